@@ -35,7 +35,7 @@ export default defineConfig({
     format: 'es',
     plugins: () => [
       descriptionsAddress(),
-      lateModules('src/engine/engine.worker.ts'),
+      lateModules('src/hosts/engine/engine.worker.ts'),
       ...notices.forWorkers(),
     ],
   },

@@ -5,7 +5,7 @@ import https from 'node:https'
 import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { type Browser, test as base, expect, type Page } from '@playwright/test'
-import { pageFiles } from '../src/server/page-files'
+import { pageFiles } from '../src/hosts/server/page-files'
 import { Playground, web } from './page'
 
 const command = path.resolve(import.meta.dirname, '../bin/kubarium.mjs')

@@ -1,9 +1,9 @@
 import type { BrowserContext, Page } from '@playwright/test'
-import type { FromEngine } from '../src/engine/protocol'
+import type { FromEngine } from '../src/hosts/engine/protocol'
 
 declare global {
   interface Window {
-    /** Sends a message of `src/engine/protocol.ts` that has an answer; fails when the cluster ends. */
+    /** Sends a message of `src/hosts/engine/protocol.ts` that has an answer; fails when the cluster ends. */
     askEngine(message: object): Promise<FromEngine>
     /** Makes a ConfigMap of this name. */
     writeNote(name: string): Promise<void>

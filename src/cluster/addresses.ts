@@ -1,6 +1,6 @@
+import { mannerOf } from '../add-ons/cloud/provider/manners'
 import { formatIpv4, parseCidr } from '../api/machinery/ipv4'
-import { mannerOf } from '../cloud/provider/manners'
-import type { ClusterSpec } from '../control/spec'
+import type { ClusterSpec } from '../lab/spec'
 
 /** The balancer before the API servers, as kubeadm's controlPlaneEndpoint. */
 export const balancerName = 'lb-1'

@@ -1,9 +1,9 @@
 import type { ApiRequest, ApiResponse } from '../client/request'
 import { apiServerPort, type WireRequest } from '../client/wire'
-import type { HttpAnswer, HttpRequest } from '../shell/network'
 import type { ProcessEnv } from '../sim/process'
 import { Future } from '../sim/task'
 import { seconds } from '../sim/time'
+import type { HttpAnswer, HttpRequest } from '../userland/shell/network'
 import { rootCa } from './control-plane/root-ca'
 
 const patience = seconds(60)

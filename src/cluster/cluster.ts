@@ -1,20 +1,20 @@
 import type { KubeObject } from '../api/object'
 import type { Connection, ConnectionFrame } from '../client/connection'
 import type { ApiRequest, ApiResponse } from '../client/request'
-import type { LabCommand, TrafficResponse, TypedAnswer, TypedLine } from '../control/commands'
+import type { LabCommand, TrafficResponse, TypedAnswer, TypedLine } from '../lab/commands'
 import type {
   CompletionInspection,
   Inspection,
   InspectRequest,
   Observation,
-} from '../control/inspection'
-import { shellPath } from '../control/lab'
-import type { FinalState, Outcome } from '../control/outcome'
-import type { ClusterSpec } from '../control/spec'
-import type { LabState } from '../control/state'
-import { PublicAddresses } from '../network/public-addresses'
-import { RouteTable } from '../network/route-table'
-import { OwnImages } from '../runtime/own-images'
+} from '../lab/inspection'
+import { shellPath } from '../lab/lab'
+import type { FinalState, Outcome } from '../lab/outcome'
+import type { ClusterSpec } from '../lab/spec'
+import type { LabState } from '../lab/state'
+import { PublicAddresses } from '../node/network/public-addresses'
+import { RouteTable } from '../node/network/route-table'
+import { OwnImages } from '../node/runtime/own-images'
 import type { Machine } from '../sim/machine'
 import { Simulation } from '../sim/simulation'
 import type { Future } from '../sim/task'

@@ -1,10 +1,10 @@
 import { parseQuantity, quantityValue } from '../api/machinery/quantity'
-import type { LabCommand } from '../control/commands'
-import { parseDuration } from '../control/duration'
-import type { ImageNames } from '../control/own-image'
-import type { ToldProgram } from '../runtime/images/servers/described'
-import type { OwnImages } from '../runtime/own-images'
+import type { LabCommand } from '../lab/commands'
+import { parseDuration } from '../lab/duration'
+import type { ImageNames } from '../lab/own-image'
+import type { OwnImages } from '../node/runtime/own-images'
 import { millis } from '../sim/time'
+import type { ToldProgram } from '../userland/images/servers/described'
 
 const usualStart = millis(200)
 const usualMemoryBytes = 16 * 2 ** 20

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import { GATEWAYS, INGRESSES, PODS } from '../api/resources'
-import type { TrafficResponse } from '../control/commands'
-import { hopText } from '../control/hop-text'
+import type { TrafficResponse } from '../lab/commands'
+import { hopText } from '../lab/hop-text'
 import { minutes, seconds } from '../sim/time'
 import { type Scenario, scenario } from '../testing/scenario/scenario'
 

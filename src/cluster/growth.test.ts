@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { defaultSpec } from '../control/spec'
+import { defaultSpec } from '../lab/spec'
 import { seconds } from '../sim/time'
 import { Cluster } from './cluster'
 

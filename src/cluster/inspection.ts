@@ -1,5 +1,8 @@
 import type { Pod } from '../api/generated/core-v1'
 import { splitKey } from '../api/object'
+import type { MemberInspection } from '../control-plane/etcd/inspection'
+import type { DecisionReport } from '../control-plane/scheduler/decision-log'
+import type { KubeScheduler } from '../control-plane/scheduler/kube-scheduler'
 import type {
   ContainerInspection,
   EtcdInspection,
@@ -8,14 +11,11 @@ import type {
   MachineInspection,
   PodInspection,
   SchedulingDecision,
-} from '../control/inspection'
-import type { ClusterSpec } from '../control/spec'
-import type { MemberInspection } from '../etcd/inspection'
-import type { Kubelet } from '../kubelet/kubelet'
-import type { Containerd } from '../runtime/containerd'
-import { runtimeProcess } from '../runtime/runtime-kind'
-import type { DecisionReport } from '../scheduler/decision-log'
-import type { KubeScheduler } from '../scheduler/kube-scheduler'
+} from '../lab/inspection'
+import type { ClusterSpec } from '../lab/spec'
+import type { Kubelet } from '../node/kubelet/kubelet'
+import type { Containerd } from '../node/runtime/containerd'
+import { runtimeProcess } from '../node/runtime/runtime-kind'
 import type { Machine } from '../sim/machine'
 import type { Simulation } from '../sim/simulation'
 import { etcdHosts } from './addresses'

@@ -13,7 +13,7 @@ import {
 } from '../api/resources'
 import { ApiClient } from '../client/api-client'
 import { isAlreadyExists, isInvalid } from '../client/result'
-import type { ClusterSpec } from '../control/spec'
+import type { ClusterSpec } from '../lab/spec'
 import type { ProcessEnv, ProcessFactory } from '../sim/process'
 import { type Task, wait } from '../sim/task'
 import { millis, seconds } from '../sim/time'

@@ -1,7 +1,7 @@
+import type { Dial } from '../cli/workstation/kubectl-program'
 import { ApiClient } from '../client/api-client'
 import type { ProcessEnv } from '../sim/process'
 import { seconds } from '../sim/time'
-import type { Dial } from '../workstation/kubectl-program'
 import { administrator } from './outside'
 import type { UserActions } from './user-actions/user-actions'
 

@@ -1,10 +1,10 @@
-import { systemdOf } from '../login/systemd'
-import { datapathPort, datapathServiceName } from '../network/datapath'
-import { answerOf, ContainerNetwork, type NetworkPlace } from '../runtime/container-network'
-import type { HttpAnswer, HttpRequest, Outcome, Socket } from '../shell/network'
+import { systemdOf } from '../cli/login/systemd'
+import { datapathPort, datapathServiceName } from '../node/network/datapath'
+import { answerOf, ContainerNetwork, type NetworkPlace } from '../node/runtime/container-network'
 import type { ProcessEnv } from '../sim/process'
 import { Future } from '../sim/task'
 import type { Micros } from '../sim/time'
+import type { HttpAnswer, HttpRequest, Outcome, Socket } from '../userland/shell/network'
 
 const loopback = /^(localhost|127\.\d+\.\d+\.\d+|\[?::1\]?)$/
 

@@ -1,8 +1,8 @@
-import { machineFiles } from '../files/machine-files'
-import { root } from '../files/user'
-import { PodNetwork } from '../network/pod-network'
-import { Sockets } from '../runtime/sockets'
+import { PodNetwork } from '../node/network/pod-network'
+import { Sockets } from '../node/runtime/sockets'
 import type { ProcessEnv } from '../sim/process'
+import { machineFiles } from '../userland/files/machine-files'
+import { root } from '../userland/files/user'
 import { LoopbackNetwork } from './loopback-network'
 
 /** The network as the shell of a machine sees it. */

@@ -1,7 +1,7 @@
-import { providerName } from '../cloud/provider/api'
-import type { LinkState, MachineRole, MachineState, PhysicalPod } from '../control/state'
-import type { Containerd } from '../runtime/containerd'
-import { runtimeProcess } from '../runtime/runtime-kind'
+import { providerName } from '../add-ons/cloud/provider/api'
+import type { LinkState, MachineRole, MachineState, PhysicalPod } from '../lab/state'
+import type { Containerd } from '../node/runtime/containerd'
+import { runtimeProcess } from '../node/runtime/runtime-kind'
 import type { Machine } from '../sim/machine'
 import type { Simulation } from '../sim/simulation'
 

@@ -4,11 +4,11 @@ import type { ConnectionFrame, ConnectionInput } from '../client/connection'
 import type { KubeletRequest } from '../client/kubelet-wire'
 import type { ApiResponse, WatchEvent } from '../client/request'
 import type { WatchFrame, WireRequest } from '../client/wire'
-import type { MessageKind } from '../control/inspection'
-import type { EtcdRequest, EtcdResult, WatchMessage, WatchRequest } from '../etcd/rpc'
-import type { Message } from '../raft'
-import type { Question } from '../shell/network'
+import type { EtcdRequest, EtcdResult, WatchMessage, WatchRequest } from '../control-plane/etcd/rpc'
+import type { Message } from '../control-plane/raft'
+import type { MessageKind } from '../lab/inspection'
 import type { CallResult } from '../sim/network'
+import type { Question } from '../userland/shell/network'
 
 /** What a conversation began with: its kind, and its label for the answers. */
 export interface Topic {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { WireMessage } from '../control/inspection'
-import { defaultSpec } from '../control/spec'
+import type { WireMessage } from '../lab/inspection'
+import { defaultSpec } from '../lab/spec'
 import { seconds } from '../sim/time'
 import { Cluster } from './cluster'
 

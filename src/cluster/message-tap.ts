@@ -1,4 +1,4 @@
-import type { MessageKind, WireMessage } from '../control/inspection'
+import type { MessageKind, WireMessage } from '../lab/inspection'
 import type { Simulation } from '../sim/simulation'
 import type { Micros } from '../sim/time'
 import type { Flight } from '../sim/wires'

@@ -1,6 +1,6 @@
-import type { GroupOptions } from '../cloud/provider/account'
-import { mannerOf } from '../cloud/provider/manners'
-import type { ClusterSpec } from '../control/spec'
+import type { GroupOptions } from '../add-ons/cloud/provider/account'
+import { mannerOf } from '../add-ons/cloud/provider/manners'
+import type { ClusterSpec } from '../lab/spec'
 import { workerName } from './addresses'
 
 /** So many more instances than at first the first group may have. */

@@ -1,4 +1,6 @@
-import type { ClusterSpec } from '../control/spec'
+import type { MemberInspection } from '../control-plane/etcd/inspection'
+import type { EtcdMember } from '../control-plane/etcd/member'
+import type { ClusterSpec } from '../lab/spec'
 import type {
   EtcdState,
   LabState,
@@ -6,9 +8,7 @@ import type {
   MachineState,
   ProviderState,
   TrafficState,
-} from '../control/state'
-import type { MemberInspection } from '../etcd/inspection'
-import type { EtcdMember } from '../etcd/member'
+} from '../lab/state'
 import type { Simulation } from '../sim/simulation'
 import { type EtcdHost, etcdHosts, masterNames } from './addresses'
 

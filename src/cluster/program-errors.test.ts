@@ -1,14 +1,14 @@
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
+import { Metrics } from '../add-ons/coredns/metrics'
+import { Nginx } from '../add-ons/ingress/nginx/nginx'
 import { PODS } from '../api/resources'
-import { Metrics } from '../coredns/metrics'
-import { Nginx } from '../ingress/nginx/nginx'
-import { Exchange } from '../runtime/images/nginx/exchange'
-import { Server } from '../runtime/images/servers/server'
-import { Accounts } from '../shell/accounts'
 import { seconds } from '../sim/time'
 import { isReady } from '../testing/scenario/questions'
 import { Scenario } from '../testing/scenario/scenario'
 import { workstationAt } from '../testing/workstation/workstation'
+import { Exchange } from '../userland/images/nginx/exchange'
+import { Server } from '../userland/images/servers/server'
+import { Accounts } from '../userland/shell/accounts'
 
 const message = /kubarium: \S+ crashed because of a bug in Kubarium's .*: TypeError: injected/
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ApiResponse } from '../client/request'
-import { defaultSpec } from '../control/spec'
+import { defaultSpec } from '../lab/spec'
 import { minutes, seconds } from '../sim/time'
 import { Cluster } from './cluster'
 

@@ -1,6 +1,6 @@
 import type { Node, Pod } from '../api/generated/core-v1'
-import type { ClusterSpec } from '../control/spec'
-import type { EtcdMember } from '../etcd/member'
+import type { EtcdMember } from '../control-plane/etcd/member'
+import type { ClusterSpec } from '../lab/spec'
 import type { Machine } from '../sim/machine'
 import type { Simulation } from '../sim/simulation'
 import { type Micros, seconds } from '../sim/time'

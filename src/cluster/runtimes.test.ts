@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { Event, Node, Pod } from '../api/generated/core-v1'
 import type { KubeObject } from '../api/object'
-import { type RuntimeName, runtimeNames } from '../control/spec'
-import type { Containerd } from '../runtime/containerd'
-import { runtimeKinds, runtimeProcess } from '../runtime/runtime-kind'
+import { type RuntimeName, runtimeNames } from '../lab/spec'
+import type { Containerd } from '../node/runtime/containerd'
+import { runtimeKinds, runtimeProcess } from '../node/runtime/runtime-kind'
 import { seconds } from '../sim/time'
 import { type Scenario, scenario } from '../testing/scenario/scenario'
 

@@ -1,7 +1,7 @@
 import type { Deployment } from '../api/generated/apps-v1'
 import type { Node, Pod } from '../api/generated/core-v1'
-import type { ClusterSpec } from '../control/spec'
-import type { KeyValue } from '../etcd/rpc'
+import type { KeyValue } from '../control-plane/etcd/rpc'
+import type { ClusterSpec } from '../lab/spec'
 import type { Simulation } from '../sim/simulation'
 import { newestMember } from './physical-state'
 

@@ -4,8 +4,8 @@ import {
   type Systemd,
   systemdName,
   type UnitState,
-} from '../login/systemd'
-import { componentLine } from '../runtime/component-log'
+} from '../cli/login/systemd'
+import { componentLine } from '../node/runtime/component-log'
 import type {
   NoteListener,
   Process,

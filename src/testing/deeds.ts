@@ -1,5 +1,5 @@
 import type { ApiRequest } from '../client/request'
-import type { LabCommand } from '../control/commands'
+import type { LabCommand } from '../lab/commands'
 import type { Random } from '../sim/random'
 
 const deployments = '/apis/apps/v1/namespaces/default/deployments'

@@ -1,7 +1,7 @@
-import { basePrograms } from '../runtime/images/bases/programs'
-import type { Image } from '../runtime/images/image'
-import type { Program } from '../shell/process'
 import { seconds } from '../sim/time'
+import { basePrograms } from '../userland/images/bases/programs'
+import type { Image } from '../userland/images/image'
+import type { Program } from '../userland/shell/process'
 import { type RunOptions, type Started, TestComputer } from './computer'
 import { LocalNetwork } from './local-network'
 

@@ -1,9 +1,9 @@
 // Begins a cluster as a page's engine does: `late-modules.test.ts` builds this as a page is built.
 import { loadLate } from 'virtual:late-modules'
-import type { LabCommand } from '../control/commands'
-import type { Run } from '../control/run'
-import { type ClusterSpec, defaultSpec, newCluster } from '../control/spec'
-import { Session } from '../engine/session'
+import { Session } from '../hosts/engine/session'
+import type { LabCommand } from '../lab/commands'
+import type { Run } from '../lab/run'
+import { type ClusterSpec, defaultSpec, newCluster } from '../lab/spec'
 
 export interface Start {
   /** Whether it was up before anything was loaded late. */

@@ -1,3 +1,4 @@
+import { Future } from '../sim/task'
 import {
   type HttpRequest,
   type Network,
@@ -8,9 +9,8 @@ import {
   type Talk,
   type Transport,
   transportOf,
-} from '../shell/network'
-import { RequestChain } from '../shell/request-chain'
-import { Future } from '../sim/task'
+} from '../userland/shell/network'
+import { RequestChain } from '../userland/shell/request-chain'
 
 type Protocol = Transport
 

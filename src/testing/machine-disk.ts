@@ -1,9 +1,9 @@
-import type { UserFiles } from '../files/file-system'
-import { machineFiles } from '../files/machine-files'
-import { root } from '../files/user'
 import type { Machine } from '../sim/machine'
 import type { ProcessEnv } from '../sim/process'
 import type { Simulation } from '../sim/simulation'
+import type { UserFiles } from '../userland/files/file-system'
+import { machineFiles } from '../userland/files/machine-files'
+import { root } from '../userland/files/user'
 
 /** The disk of a running machine, as root sees it. What is done by it is an input of the run. */
 export function onDisk<T>(sim: Simulation, machine: Machine, act: (files: UserFiles) => T): T {

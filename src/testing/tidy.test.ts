@@ -4,8 +4,16 @@ import { describe, expect, it } from 'vitest'
 
 const src = path.resolve(import.meta.dirname, '..')
 const engineFolders = [
-  ...['sim', 'raft', 'api', 'etcd', 'client', 'apiserver', 'controllers', 'scheduler'],
-  ...['kubelet', 'runtime', 'network', 'cluster', 'control', 'regex'],
+  'sim',
+  'api',
+  'client',
+  'lab',
+  'control-plane',
+  'userland',
+  'node',
+  'add-ons',
+  'cli',
+  'cluster',
 ]
 
 /** What makes a run depend on its host. */

@@ -12,7 +12,7 @@ export default defineConfig({
   define: { 'process.env.KUBARIUM_ENGINE': JSON.stringify(engineVersion()) },
   ssr: { noExternal: true },
   build: {
-    ssr: 'src/server/main.ts',
+    ssr: 'src/hosts/server/main.ts',
     target: 'node20',
     outDir: 'bin',
     rolldownOptions: {

@@ -6,7 +6,7 @@ import { packages as described } from './descriptions.mjs'
 import { root } from './setup.mjs'
 
 /** What decides nothing in a cluster: everything else in `src` is part of its engine. */
-const aside = ['engine', 'server', 'testing', 'tools', 'ui']
+const aside = ['hosts', 'testing', 'tools', 'ui']
 const imported = /^(?:import|export|\}) .*from '(@[^/']+\/[^/']+|[^./'][^/']*)/gm
 
 function* sources(folder) {

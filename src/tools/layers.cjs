@@ -5,7 +5,7 @@ const table = {
   files: ['sim'],
   regex: ['files/bytes'],
   dns: ['sim', 'api/machinery/ipv6'],
-  shell: ['dns', 'files', 'regex', 'sim', 'api/machinery/(time|ipv6)', 'control/hops'],
+  shell: ['dns', 'files', 'regex', 'sim', 'api/machinery/(time|ipv6)', 'lab/hops'],
   api: [],
   etcd: ['raft', 'sim'],
   client: ['api', 'sim'],
@@ -17,13 +17,14 @@ const table = {
     'shell/(process|streams|network|programs/(files/tar-format|network/raw-http))',
     'sim/(task|time)',
   ],
-  control: ['api', 'sim', 'client/(request|connection)'],
+  lab: ['api', 'sim', 'client/(request|connection)'],
   apiserver: ['api', 'client', 'sim', 'etcd/(client|rpc)'],
   controllers: ['api', 'client', 'sim'],
   scheduler: ['api', 'client', 'sim'],
-  cloud: ['api', 'client', 'sim', 'control/(spec|state)'],
+  cloud: ['api', 'client', 'sim', 'lab/(spec|state)'],
   kubelet: ['api', 'client', 'files', 'sim', 'runtime/cri'],
-  runtime: ['api', 'dns', 'files', 'regex', 'shell', 'sim', 'control/dockerfile'],
+  images: ['api', 'files', 'regex', 'shell', 'sim'],
+  runtime: ['api', 'dns', 'files', 'images', 'regex', 'shell', 'sim', 'lab/dockerfile'],
   coredns: ['api', 'client', 'dns', 'regex', 'sim', 'runtime/pod-program', 'shell/network'],
   login: [
     ...['api', 'client', 'etcd/(client|rpc)', 'files'],
@@ -33,24 +34,25 @@ const table = {
   workstation: [
     'api',
     'client',
-    'control/commands',
+    'lab/commands',
     'files',
+    'images',
     'kubectl',
     'login',
     'runtime',
     'shell',
     'sim',
   ],
-  network: ['api', 'client', 'dns', 'sim', 'shell/network', 'control/hops'],
-  ingress: ['api', 'client', 'files', 'regex', 'runtime', 'shell', 'sim', 'control/hops'],
+  network: ['api', 'client', 'dns', 'sim', 'shell/network', 'lab/hops'],
+  ingress: ['api', 'client', 'files', 'images', 'regex', 'runtime', 'shell', 'sim', 'lab/hops'],
   cluster: [
     ...['sim', 'raft', 'api', 'etcd', 'client', 'apiserver', 'controllers', 'scheduler'],
-    ...['files', 'kubelet', 'runtime', 'network', 'control', 'shell/network', 'cloud'],
+    ...['files', 'images', 'kubelet', 'runtime', 'network', 'lab', 'shell/network', 'cloud'],
     ...['coredns', 'ingress', 'login', 'workstation', 'kubectl/environment'],
   ],
-  engine: ['cluster', 'control', 'api', 'sim', 'client'],
-  server: ['engine', 'cluster', 'control', 'api', 'client', 'sim'],
-  ui: ['api', 'client', 'control', 'engine/(client|guest|protocol)'],
+  engine: ['cluster', 'lab', 'api', 'sim', 'client'],
+  server: ['engine', 'cluster', 'lab', 'api', 'client', 'sim'],
+  ui: ['api', 'client', 'lab', 'engine/(client|guest|protocol)'],
   testing: ['.*'],
   tools: [],
 }
@@ -88,6 +90,21 @@ const ui = uiFloors.flatMap((rooms, floor) =>
   }),
 )
 
+const groups = {
+  hosts: ['engine', 'server'],
+  cli: ['kubectl', 'login', 'workstation'],
+  'add-ons': ['coredns', 'ingress', 'cloud'],
+  node: ['kubelet', 'runtime', 'network'],
+  userland: ['shell', 'files', 'dns', 'regex', 'images'],
+  'control-plane': ['apiserver', 'etcd', 'raft', 'scheduler', 'controllers'],
+}
+
+/** The path below `src` of a component, or of a part of one. */
+function pathOf(name) {
+  const group = Object.keys(groups).find((one) => groups[one].includes(name.split('/')[0]))
+  return group ? `${group}/${name}` : name
+}
+
 const folders = Object.keys(table)
 const layers = folders
   .filter((folder) => folder !== 'testing')
@@ -95,10 +112,10 @@ const layers = folders
     name: `${folder}-imports`,
     comment: `src/${folder} may import: ${table[folder].join(', ') || 'nothing of ours'}`,
     severity: 'error',
-    from: { path: `^src/${folder}/`, pathNot: '\\.test\\.tsx?$' },
+    from: { path: `^src/${pathOf(folder)}/`, pathNot: '\\.test\\.tsx?$' },
     to: {
       path: '^src/',
-      pathNot: [folder, ...table[folder]].map((to) => `^src/${to}(/|\\.ts$|$)`),
+      pathNot: [folder, ...table[folder]].map((to) => `^src/${pathOf(to)}(/|\\.ts$|$)`),
     },
   }))
 
@@ -117,7 +134,7 @@ module.exports = {
       name: 'folder-without-a-row',
       comment: 'Every folder of src has a row in the import table.',
       severity: 'error',
-      from: { path: '^src/', pathNot: `^src/(${folders.join('|')})/` },
+      from: { path: '^src/', pathNot: `^src/(${folders.map(pathOf).join('|')})/` },
       to: {},
     },
     {
@@ -134,14 +151,17 @@ module.exports = {
       name: 'sibling-controllers',
       comment: 'A controller knows no other controller.',
       severity: 'error',
-      from: { path: '^src/controllers/([^/]+)/', pathNot: '\\.test\\.ts$' },
-      to: { path: '^src/controllers/[^/]+/', pathNot: '^src/controllers/$1/' },
+      from: { path: '^src/control-plane/controllers/([^/]+)/', pathNot: '\\.test\\.ts$' },
+      to: {
+        path: '^src/control-plane/controllers/[^/]+/',
+        pathNot: '^src/control-plane/controllers/$1/',
+      },
     },
     {
       name: 'node-only-in-server',
       comment: 'Only server, testing and tools may ask Node.',
       severity: 'error',
-      from: { path: '^src/', pathNot: ['^src/(server|testing|tools)/', '\\.test\\.tsx?$'] },
+      from: { path: '^src/', pathNot: ['^src/(hosts/server|testing|tools)/', '\\.test\\.tsx?$'] },
       to: { dependencyTypes: ['core'] },
     },
     {
@@ -149,7 +169,7 @@ module.exports = {
       comment:
         'The data of every protobuf message is for the HTTP front end: the page never needs it.',
       severity: 'error',
-      from: { path: '^src/', pathNot: '^src/(api/protobuf|server|testing)/' },
+      from: { path: '^src/', pathNot: '^src/(api/protobuf|hosts/server|testing)/' },
       to: { path: '^src/api/(protobuf/|data/protobuf)' },
     },
     {

@@ -1,4 +1,4 @@
-// Writes src/kubectl/interface/data/commands.json: texts and flags of a real kubectl's `--help`.
+// Writes src/cli/kubectl/interface/data/commands.json: texts and flags of a real kubectl's `--help`.
 // Usage: node src/tools/record-kubectl.mjs PATH_TO_KUBECTL
 import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
@@ -156,5 +156,5 @@ for (const part of ask('--help').split('\n\n')) {
 }
 const options = ask('options')
 const globalFlags = flagsIn(options.slice(options.indexOf('\n') + 1)).map(nameOf)
-const file = new URL('../kubectl/interface/data/commands.json', import.meta.url)
+const file = new URL('../cli/kubectl/interface/data/commands.json', import.meta.url)
 writeFileSync(file, `${JSON.stringify({ groups, commands, globalFlags, flags: known }, null, 1)}\n`)

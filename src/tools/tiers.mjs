@@ -2,17 +2,17 @@
 
 /** The unit test files of the slow tier. Every other unit test file is in the quick tier. */
 export const slowTestFiles = [
-  'src/cloud/autoscaler/autoscaler.test.ts',
-  'src/cloud/cloud.test.ts',
-  'src/cloud/groups.test.ts',
-  'src/cloud/scenarios.test.ts',
+  'src/add-ons/cloud/autoscaler/autoscaler.test.ts',
+  'src/add-ons/cloud/cloud.test.ts',
+  'src/add-ons/cloud/groups.test.ts',
+  'src/add-ons/cloud/scenarios.test.ts',
   'src/cluster/growth.test.ts',
   'src/cluster/loops.test.ts',
   'src/cluster/managed.test.ts',
   'src/cluster/program-errors.test.ts',
   'src/cluster/traffic.test.ts',
   'src/cluster/user-patterns.test.ts',
-  'src/etcd/swarm.test.ts',
+  'src/control-plane/etcd/swarm.test.ts',
   'src/testing/clients/client-node.test.ts',
   'src/testing/clients/protobuf.test.ts',
   'src/testing/gallery/gallery.test.ts',
@@ -34,7 +34,7 @@ export const slowTestFiles = [
   'src/ui/setup/explain.test.ts',
   'src/ui/setup/presets.test.ts',
   'src/ui/stage/layout/stage-layout.test.ts',
-  'src/workstation/runaway-programs.test.ts',
+  'src/cli/workstation/runaway-programs.test.ts',
 ]
 
 /** Each tier's projects in vite.config.ts and in e2e/playwright.config.ts. */

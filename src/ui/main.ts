@@ -1,4 +1,4 @@
-import { type EngineClient, startEngine } from '../engine/client'
+import { type EngineClient, startEngine } from '../hosts/engine/client'
 import { isEmbedded } from './base/embedded'
 import { type Beginning, beginning, engineOf, newBeginning } from './session/runs/own-run'
 

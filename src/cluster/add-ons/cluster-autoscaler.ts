@@ -1,5 +1,5 @@
 import { DEPLOYMENTS, SERVICEACCOUNTS } from '../../api/resources'
-import type { ClusterSpec } from '../../control/spec'
+import type { ClusterSpec } from '../../lab/spec'
 import { autoscalerImage } from '../autoscaler'
 import { groupsOf } from '../node-groups'
 import { gatePod, type Manifests } from './gate-pod'

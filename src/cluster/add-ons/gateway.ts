@@ -1,6 +1,6 @@
 import { gatewayGroup } from '../../api/gateway-group'
 import { DEPLOYMENTS, GATEWAYCLASSES } from '../../api/resources'
-import type { ClusterSpec } from '../../control/spec'
+import type { ClusterSpec } from '../../lab/spec'
 import { gatePod, type Manifests, rights } from './gate-pod'
 
 const name = 'gateway-system'

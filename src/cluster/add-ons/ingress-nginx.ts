@@ -1,5 +1,5 @@
 import { DEPLOYMENTS, INGRESSCLASSES, SERVICES } from '../../api/resources'
-import type { ClusterSpec } from '../../control/spec'
+import type { ClusterSpec } from '../../lab/spec'
 import { gatePod, type Manifests, rights } from './gate-pod'
 
 const name = 'ingress-nginx'

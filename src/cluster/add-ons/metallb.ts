@@ -1,3 +1,4 @@
+import { poolMap } from '../../add-ons/cloud/metallb/pool'
 import {
   CONFIGMAPS,
   DAEMONSETS,
@@ -5,8 +6,7 @@ import {
   NAMESPACES,
   SERVICEACCOUNTS,
 } from '../../api/resources'
-import { poolMap } from '../../cloud/metallb/pool'
-import type { ClusterSpec } from '../../control/spec'
+import type { ClusterSpec } from '../../lab/spec'
 import { gatePod, type Manifests } from './gate-pod'
 
 const { namespace } = poolMap

@@ -1,5 +1,5 @@
 import type { ClientLimit } from '../../client/rate-limit'
-import type { ClusterSpec } from '../../control/spec'
+import type { ClusterSpec } from '../../lab/spec'
 import type { Flags } from './flags'
 
 /** By default controllers give some 20 Nodes a second what they need: more would wait for minutes. */

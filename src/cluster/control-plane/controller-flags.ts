@@ -1,6 +1,6 @@
 import { goQuote } from '../../api/machinery/go-text'
-import { type ClusterSpec, podNetworksOf } from '../../control/spec'
-import { type ControllerSettings, defaultSettings } from '../../controllers/settings'
+import { type ControllerSettings, defaultSettings } from '../../control-plane/controllers/settings'
+import { type ClusterSpec, podNetworksOf } from '../../lab/spec'
 import { clientLimit } from './client-limit'
 import type { Flags } from './flags'
 

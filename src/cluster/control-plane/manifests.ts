@@ -1,4 +1,4 @@
-import { type ClusterSpec, podNetworksOf, serviceNetworksOf } from '../../control/spec'
+import { type ClusterSpec, podNetworksOf, serviceNetworksOf } from '../../lab/spec'
 import { etcdHosts, masterIp, masterName, masterNames } from '../addresses'
 import { largeClusterFlags } from './client-limit'
 import { componentImage, type MasterComponent } from './images'

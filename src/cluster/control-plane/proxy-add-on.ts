@@ -1,4 +1,4 @@
-import { type ClusterSpec, podNetworksOf } from '../../control/spec'
+import { type ClusterSpec, podNetworksOf } from '../../lab/spec'
 import { componentImage } from './images'
 
 const metadata = { name: 'kube-proxy', namespace: 'kube-system' }

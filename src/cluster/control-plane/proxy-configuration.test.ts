@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { defaultSpec } from '../../control/spec'
+import { defaultSpec } from '../../lab/spec'
 import { seconds } from '../../sim/time'
 import { type Flags, parseFlags } from './flags'
 import { proxyConfiguration } from './proxy-add-on'

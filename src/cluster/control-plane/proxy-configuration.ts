@@ -7,8 +7,8 @@ import {
   type ProxySettings,
   primaryAddress,
   usualSettings,
-} from '../../network/proxy-settings'
-import { schedulers } from '../../network/virtual-servers'
+} from '../../node/network/proxy-settings'
+import { schedulers } from '../../node/network/virtual-servers'
 import type { ReadFile } from './command'
 import type { Flags } from './flags'
 import { commandFailed, type Refusal } from './refusal'

@@ -1,5 +1,5 @@
-import type { HomeFile } from '../../control/outcome'
-import type { UserFiles } from '../../files/file-system'
+import type { HomeFile } from '../../lab/outcome'
+import type { UserFiles } from '../../userland/files/file-system'
 
 /** Notes, scripts, keys and manifests are far smaller. A larger file is listed without its content. */
 const contentBytesMax = 64 * 1024

@@ -1,7 +1,7 @@
-import type { LabCommand } from '../../control/commands'
-import type { MachineChanges } from '../../control/outcome'
-import type { MachineState } from '../../control/state'
-import type { Systemd } from '../../login/systemd'
+import type { Systemd } from '../../cli/login/systemd'
+import type { LabCommand } from '../../lab/commands'
+import type { MachineChanges } from '../../lab/outcome'
+import type { MachineState } from '../../lab/state'
 import type { Machine } from '../../sim/machine'
 import type { Simulation } from '../../sim/simulation'
 

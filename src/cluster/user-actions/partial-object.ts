@@ -1,6 +1,6 @@
 // Partial objects are JSON merge patches (RFC 7386): `null` stands for a field that is absent.
 import type { KubeObject } from '../../api/object'
-import { isPlainObject } from '../../control/checks'
+import { isPlainObject } from '../../lab/checks'
 
 export type Fields = { readonly [field: string]: unknown }
 

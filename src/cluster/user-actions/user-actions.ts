@@ -1,7 +1,7 @@
 import type { Status } from '../../api/generated/meta-v1'
 import type { ApiRequest, ApiResponse } from '../../client/request'
-import type { LabCommand } from '../../control/commands'
-import type { EtcdMember } from '../../etcd/member'
+import type { EtcdMember } from '../../control-plane/etcd/member'
+import type { LabCommand } from '../../lab/commands'
 import type { Future } from '../../sim/task'
 import { ObjectWrites } from './object-writes'
 

@@ -1,7 +1,7 @@
 import type { Browser, Page } from '@playwright/test'
 import type { ApiRequest, ApiResponse } from '../../client/request'
-import type { CommandResult, LabCommand } from '../../control/commands'
-import type { ClusterSpec } from '../../control/spec'
+import type { CommandResult, LabCommand } from '../../lab/commands'
+import type { ClusterSpec } from '../../lab/spec'
 
 declare global {
   interface Window {

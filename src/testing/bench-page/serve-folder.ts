@@ -1,5 +1,5 @@
 import { createServer } from 'node:http'
-import { pageFiles } from '../../server/page-files'
+import { pageFiles } from '../../hosts/server/page-files'
 
 /** Serves a built page on a free loopback port. */
 export function serveFolder(folder: string): Promise<{ readonly origin: string; close(): void }> {

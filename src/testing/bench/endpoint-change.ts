@@ -1,6 +1,6 @@
 import type { ApiRequest } from '../../client/request'
 import { Cluster } from '../../cluster/cluster'
-import { defaultSpec } from '../../control/spec'
+import { defaultSpec } from '../../lab/spec'
 import { minutes, seconds } from '../../sim/time'
 import type { Measurement } from './measurement'
 

@@ -1,4 +1,4 @@
-import type { EtcdClient } from '../../etcd/client'
+import type { EtcdClient } from '../../control-plane/etcd/client'
 import type { Task } from '../../sim/task'
 import { millis, seconds } from '../../sim/time'
 import { EtcdCluster } from '../etcd/cluster'

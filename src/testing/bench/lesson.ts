@@ -1,6 +1,6 @@
 import { Cluster } from '../../cluster/cluster'
-import type { LabCommand } from '../../control/commands'
-import { defaultSpec } from '../../control/spec'
+import type { LabCommand } from '../../lab/commands'
+import { defaultSpec } from '../../lab/spec'
 import { minutes, seconds } from '../../sim/time'
 import { fleet } from './fleet'
 import { costOf, type Measurement, repeated } from './measurement'

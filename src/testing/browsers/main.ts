@@ -2,7 +2,7 @@
 // each browser, go on there, and then in Node again. The traces must be the same.
 import path from 'node:path'
 import { parseArgs } from 'node:util'
-import type { Run } from '../../control/run'
+import type { Run } from '../../lab/run'
 import { record, replay } from '../journals/journal'
 import { type BrowserKind, browsers, programOf } from './browsers'
 import { openBrowser } from './open-browser'

@@ -1,5 +1,5 @@
 // What `npm run browsers` opens in each browser: plays what it is given with the page's own engine.
-import { type EngineClient, startEngine } from '../../engine/client'
+import { type EngineClient, startEngine } from '../../hosts/engine/client'
 import { randomStream } from '../../sim/random'
 import { openSession } from '../../ui/session/session'
 import { live } from '../journals/live'

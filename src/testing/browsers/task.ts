@@ -1,4 +1,4 @@
-import type { Run } from '../../control/run'
+import type { Run } from '../../lab/run'
 
 /** For a browser: to live through a run again, and to go on from there. */
 export interface Task {

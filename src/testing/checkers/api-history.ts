@@ -1,6 +1,6 @@
 import type { KubeObject, ResourceRef } from '../../api/object'
-import { storagePrefix } from '../../apiserver/storage/keys'
 import type { WatchEvent } from '../../client/request'
+import { storagePrefix } from '../../control-plane/apiserver/storage/keys'
 import { isEqual } from './equal'
 import type { EtcdHistory } from './etcd-history'
 import type { Ledger } from './ledger'

@@ -1,4 +1,4 @@
-import type { ProviderState } from '../../control/state'
+import type { ProviderState } from '../../lab/state'
 import type { Ledger } from './ledger'
 import { nameOf, type QuietObjects } from './quiet-objects'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { EtcdClient } from '../../etcd/client'
+import type { EtcdClient } from '../../control-plane/etcd/client'
 import { type Task, wait } from '../../sim/task'
 import { millis, seconds } from '../../sim/time'
 import { EtcdCluster, type EtcdSeat } from '../etcd/cluster'

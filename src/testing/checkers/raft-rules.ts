@@ -1,4 +1,4 @@
-import type { MemberInspection } from '../../etcd/inspection'
+import type { MemberInspection } from '../../control-plane/etcd/inspection'
 import type { Simulation } from '../../sim/simulation'
 import { type Micros, seconds } from '../../sim/time'
 import type { Ledger } from './ledger'

@@ -1,8 +1,8 @@
 import type { Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { defaultSpec } from '../../control/spec'
-import { Session } from '../../engine/session'
-import { createHttpApi } from '../../server/http-api'
+import { Session } from '../../hosts/engine/session'
+import { createHttpApi } from '../../hosts/server/http-api'
+import { defaultSpec } from '../../lab/spec'
 
 export interface ServedCluster {
   readonly port: number

@@ -1,4 +1,4 @@
-import type { EtcdClient, KeyValue, WatchEvent } from '../../etcd/client'
+import type { EtcdClient, KeyValue, WatchEvent } from '../../control-plane/etcd/client'
 import { Channel, type Task, wait } from '../../sim/task'
 import { millis } from '../../sim/time'
 import type { EtcdCluster, EtcdSeat } from './cluster'

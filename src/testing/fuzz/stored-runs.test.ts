@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import { expect, it } from 'vitest'
-import { parseRun, writeRun } from '../../control/run-file'
+import { parseRun, writeRun } from '../../lab/run-file'
 import { randomStream } from '../../sim/random'
 import { hashOf, textOfHash } from '../../ui/runs/link'
 import { mutate, mutateJson } from './mutate'

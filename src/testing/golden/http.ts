@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http'
 import type { ApiRequest } from '../../client/request'
-import { toApiRequest, urlOf } from '../../server/http-request'
-import { written } from '../../server/respond'
+import { toApiRequest, urlOf } from '../../hosts/server/http-request'
+import { written } from '../../hosts/server/respond'
 import { type Scenario, scenario } from '../scenario/scenario'
 
 export interface HttpRequest {

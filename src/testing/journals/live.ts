@@ -1,7 +1,7 @@
 import type { Transport } from '../../client/transport'
-import type { LabCommand } from '../../control/commands'
-import type { LabChannel } from '../../control/lab'
-import type { Run } from '../../control/run'
+import type { LabCommand } from '../../lab/commands'
+import type { LabChannel } from '../../lab/lab'
+import type { Run } from '../../lab/run'
 import type { Random } from '../../sim/random'
 import { harm, write } from '../deeds'
 

@@ -13,8 +13,8 @@ import {
   SERVICES,
   STATEFULSETS,
 } from '../../api/resources'
-import type { ClusterSpec } from '../../control/spec'
-import type { LabState } from '../../control/state'
+import type { ClusterSpec } from '../../lab/spec'
+import type { LabState } from '../../lab/state'
 import { type Micros, millis, seconds } from '../../sim/time'
 import { ActivityLog } from '../../ui/kinds/activity/activity-log'
 import { FOLLOWED, type Followed } from '../../ui/kinds/activity/facts'

@@ -1,4 +1,4 @@
-import type { ClusterSpec } from '../../control/spec'
+import type { ClusterSpec } from '../../lab/spec'
 import type { Classroom } from './classroom'
 
 /** What is done to a cluster and when, as data and calls: no page is needed to play it. */

@@ -1,6 +1,6 @@
 import { Cluster } from '../../cluster/cluster'
 import { newestMember } from '../../cluster/physical-state'
-import { defaultSpec } from '../../control/spec'
+import { defaultSpec } from '../../lab/spec'
 import { randomStream } from '../../sim/random'
 import { type Micros, millis, seconds } from '../../sim/time'
 import { harm, write } from '../deeds'

@@ -3,13 +3,13 @@ import {
   jointCommittedIndex,
   jointIds,
   jointVoteResult,
-} from '../../raft/quorum/joint'
+} from '../../control-plane/raft/quorum/joint'
 import {
   type AckedIndexer,
   type MajorityConfig,
   majorityCommittedIndex,
   majorityVoteResult,
-} from '../../raft/quorum/majority'
+} from '../../control-plane/raft/quorum/majority'
 import type { Directive } from './datadriven'
 
 class AckedMap extends Map<number, number> implements AckedIndexer {

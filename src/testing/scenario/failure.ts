@@ -1,5 +1,5 @@
-import type { LabCommand } from '../../control/commands'
-import type { ClusterSpec } from '../../control/spec'
+import type { LabCommand } from '../../lab/commands'
+import type { ClusterSpec } from '../../lab/spec'
 
 /** What was done to a cluster, and when: with the spec, a replay of the run. */
 export interface ScenarioStep {

@@ -1,5 +1,5 @@
-import type { LabCommand } from '../../control/commands'
-import type { MachineState } from '../../control/state'
+import type { LabCommand } from '../../lab/commands'
+import type { MachineState } from '../../lab/state'
 
 /** One machine of a scenario: what can be done to it by hand. */
 export class MachineHandle {

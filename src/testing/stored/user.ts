@@ -1,9 +1,9 @@
 import type { Connection } from '../../client/connection'
 import type { ApiRequest } from '../../client/request'
-import type { LabCommand } from '../../control/commands'
-import { shellPath } from '../../control/lab'
-import type { Session } from '../../engine/session'
-import { bytesOf } from '../../files/bytes'
+import type { Session } from '../../hosts/engine/session'
+import type { LabCommand } from '../../lab/commands'
+import { shellPath } from '../../lab/lab'
+import { bytesOf } from '../../userland/files/bytes'
 
 /** Acts on a paused session through the same inputs as the page. */
 export class User {

@@ -1,7 +1,7 @@
+import { providerName } from '../../add-ons/cloud/provider/api'
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { Service } from '../../api/generated/core-v1'
 import { DEPLOYMENTS, SERVICES } from '../../api/resources'
-import { providerName } from '../../cloud/provider/api'
 import type { Random } from '../../sim/random'
 import type { Scenario } from '../scenario/scenario'
 import { duration, type Fault, lab } from './faults'

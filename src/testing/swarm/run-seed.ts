@@ -8,9 +8,9 @@ import {
   SERVICES,
 } from '../../api/resources'
 import { masterNames } from '../../cluster/addresses'
-import { hopText } from '../../control/hop-text'
-import { EtcdClient } from '../../etcd/client'
-import type { MemberInspection } from '../../etcd/inspection'
+import { EtcdClient } from '../../control-plane/etcd/client'
+import type { MemberInspection } from '../../control-plane/etcd/inspection'
+import { hopText } from '../../lab/hop-text'
 import { type Random, randomStream } from '../../sim/random'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
 import { prefixOf } from '../checkers/api-history'

@@ -1,7 +1,7 @@
 // npm run type -- LINE …: types lines at a fresh cluster, one after the other, and prints what they
 // answer. `--workers N` for more than one worker; `@5s` lets time pass.
 import { parseGoDuration } from '../../api/machinery/go-duration'
-import { readDescriptions } from '../../server/descriptions'
+import { readDescriptions } from '../../hosts/server/descriptions'
 import { scenario } from '../scenario/scenario'
 import { workstationAt } from './workstation'
 

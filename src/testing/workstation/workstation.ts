@@ -1,4 +1,4 @@
-import type { TypedAnswer } from '../../control/commands'
+import type { TypedAnswer } from '../../lab/commands'
 import { millis, seconds } from '../../sim/time'
 import type { Scenario } from '../scenario/scenario'
 

@@ -1,5 +1,5 @@
 import { Suspense, useEffect, useState } from 'react'
-import type { EngineClient } from '../../engine/client'
+import type { EngineClient } from '../../hosts/engine/client'
 import { ErrorBoundary } from '../base/error-boundary'
 import { lazyPart } from '../base/lazy-part'
 import { usePresenterAttribute } from '../base/presenter-mode'

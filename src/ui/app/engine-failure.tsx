@@ -1,5 +1,5 @@
 import { RotateCcw, Save, TriangleAlert } from 'lucide-react'
-import type { Run } from '../../control/run'
+import type { Run } from '../../lab/run'
 import { saveFailedRun } from '../runs/save-run'
 
 export interface Failure {

@@ -1,4 +1,4 @@
-import type { ClusterSpec } from '../../control/spec'
+import type { ClusterSpec } from '../../lab/spec'
 import { Tip } from '../base/tip'
 import { useActionDialog } from '../commands/dialog-state'
 import { quorumText } from '../kinds/machine/etcd'

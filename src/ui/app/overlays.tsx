@@ -1,5 +1,5 @@
 import { Suspense, useCallback, useEffect } from 'react'
-import type { ClusterSpec } from '../../control/spec'
+import type { ClusterSpec } from '../../lab/spec'
 import { isEmbedded } from '../base/embedded'
 import { lazyPart } from '../base/lazy-part'
 import { TipLayer } from '../base/tip-layer'

@@ -1,5 +1,5 @@
 import { createRoot } from 'react-dom/client'
-import { type EngineClient, startEngine } from '../../engine/client'
+import { type EngineClient, startEngine } from '../../hosts/engine/client'
 import type { Beginning } from '../session/runs/own-run'
 import { App } from './app'
 import '../base/theme/theme.css'

@@ -1,5 +1,5 @@
 import { Suspense, useEffect } from 'react'
-import type { ClusterSpec } from '../../control/spec'
+import type { ClusterSpec } from '../../lab/spec'
 import { Announcer } from '../base/announcer'
 import { isEmbedded } from '../base/embedded'
 import { ErrorBoundary } from '../base/error-boundary'

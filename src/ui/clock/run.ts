@@ -1,4 +1,4 @@
-import type { CommandResult, LabCommand } from '../../control/commands'
+import type { CommandResult, LabCommand } from '../../lab/commands'
 import { sessionStore } from '../base/stores'
 import { clockText } from '../base/time'
 import { timersOf } from '../kinds/cluster/timers'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { LabCommand } from '../../control/commands'
+import type { LabCommand } from '../../lab/commands'
 import { endSession } from '../base/stores'
 import type { Speed } from '../session/clock-mode'
 import type { Session } from '../session/session'

@@ -1,4 +1,4 @@
-import type { TraceRecord } from '../../control/state'
+import type { TraceRecord } from '../../lab/state'
 import { kindOfPlural } from '../session/object-path'
 import type { Session } from '../session/session'
 

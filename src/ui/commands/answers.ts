@@ -1,4 +1,4 @@
-import type { TrafficResponse } from '../../control/commands'
+import type { TrafficResponse } from '../../lab/commands'
 import { sessionStore } from '../base/stores'
 
 export interface Answer {

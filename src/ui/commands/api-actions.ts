@@ -1,6 +1,6 @@
 import { splitKey } from '../../api/object'
-import type { TrafficResponse } from '../../control/commands'
-import { answeringPod } from '../../control/hop-text'
+import type { TrafficResponse } from '../../lab/commands'
+import { answeringPod } from '../../lab/hop-text'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { keepAnswer } from './answers'

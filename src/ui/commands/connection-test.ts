@@ -1,4 +1,4 @@
-import type { TrafficResponse } from '../../control/commands'
+import type { TrafficResponse } from '../../lab/commands'
 import { stopsOf } from '../kinds/stops'
 import { useConnectionTest } from '../session/connection-test'
 import type { Session } from '../session/session'

@@ -1,4 +1,4 @@
-import type { Input } from '../../control/run'
+import type { Input } from '../../lab/run'
 import { useVisit } from '../session/runs/visit'
 import { type Session, timeOf } from '../session/session'
 

@@ -1,6 +1,6 @@
 import type { Status } from '../../api/generated/meta-v1'
 import type { ObjectOutcome } from '../../client/connection'
-import { type ProgramBody, shellPath } from '../../control/lab'
+import { type ProgramBody, shellPath } from '../../lab/lab'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { useTypedLines } from './typed-lines'

@@ -1,4 +1,4 @@
-import type { CommandResult, LabCommand } from '../../control/commands'
+import type { CommandResult, LabCommand } from '../../lab/commands'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
 

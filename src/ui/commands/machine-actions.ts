@@ -17,7 +17,7 @@ import {
   Waypoints,
 } from 'lucide-react'
 import { compareText } from '../../api/machinery/go-text'
-import type { LabState, MachineState } from '../../control/state'
+import type { LabState, MachineState } from '../../lab/state'
 import { machineView } from '../kinds/machine/state'
 import type { Session } from '../session/session'
 import { type ObjectAction, submenu } from './action'

@@ -8,8 +8,8 @@ import {
   SquarePlus,
   Trash2,
 } from 'lucide-react'
-import { managedOf } from '../../control/spec'
-import type { MachineState } from '../../control/state'
+import { managedOf } from '../../lab/spec'
+import type { MachineState } from '../../lab/state'
 import type { Session } from '../session/session'
 import type { ObjectAction } from './action'
 import { useActionDialog } from './dialog-state'

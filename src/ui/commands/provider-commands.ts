@@ -1,5 +1,5 @@
-import type { LabCommand } from '../../control/commands'
-import type { ProviderApiState, QuotaName } from '../../control/state'
+import type { LabCommand } from '../../lab/commands'
+import type { ProviderApiState, QuotaName } from '../../lab/state'
 import { providerSubject, quotaLabels } from '../kinds/provider'
 import type { Session } from '../session/session'
 import { act, back, subjectOf } from './machine-commands'

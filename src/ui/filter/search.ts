@@ -1,5 +1,5 @@
 import { type KubeObject, keyOf } from '../../api/object'
-import type { MachineState } from '../../control/state'
+import type { MachineState } from '../../lab/state'
 import { isSystemNamespace } from '../kinds/system-namespaces'
 import { pathOf, subjectOfPath } from '../session/object-path'
 import type { Session } from '../session/session'

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { InspectRequest, MachineInspection, PodInspection } from '../../control/inspection'
+import type { InspectRequest, MachineInspection, PodInspection } from '../../lab/inspection'
 import { useSession } from '../session/session'
 import { shareStructure } from '../session/share'
 

@@ -1,7 +1,7 @@
 import type { Deployment, ReplicaSet } from '../../api/generated/apps-v1'
 import { scaledValue } from '../../api/machinery/int-or-string'
 import { keyOf } from '../../api/object'
-import type { LabState } from '../../control/state'
+import type { LabState } from '../../lab/state'
 import { durationText, microsOf } from '../base/time'
 import { counted, worded } from '../base/words'
 import { compared } from './comparison'

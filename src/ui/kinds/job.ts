@@ -1,6 +1,6 @@
 import type { Job } from '../../api/generated/batch-v1'
 import { JOBS } from '../../api/resources'
-import type { LabState } from '../../control/state'
+import type { LabState } from '../../lab/state'
 import { clockText, microsOf } from '../base/time'
 import { counted, worded } from '../base/words'
 import { bounded, compared } from './comparison'

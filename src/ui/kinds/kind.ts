@@ -1,6 +1,6 @@
 import type { Pod, PodTemplateSpec } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
-import type { LabState } from '../../control/state'
+import type { LabState } from '../../lab/state'
 import type { Subject } from '../session/ui-state'
 import type { ServiceEndpoint } from './service/endpoints'
 

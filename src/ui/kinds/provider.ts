@@ -1,5 +1,5 @@
-import type { ManagedName } from '../../control/spec'
-import type { BalancerState, ProviderApiState, ProviderState, QuotaName } from '../../control/state'
+import type { ManagedName } from '../../lab/spec'
+import type { BalancerState, ProviderApiState, ProviderState, QuotaName } from '../../lab/state'
 import { counted } from '../base/words'
 
 const managers: { readonly [name in ManagedName]: string } = {

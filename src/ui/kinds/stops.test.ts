@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Hop } from '../../control/hops'
+import type { Hop } from '../../lab/hops'
 import { stopsOf } from './stops'
 
 const hops: readonly Hop[] = [

@@ -1,4 +1,4 @@
-import type { Hop } from '../../control/hops'
+import type { Hop } from '../../lab/hops'
 import type { Stop } from '../session/connection-test'
 import { pathOfReference } from '../session/object-path'
 import type { Subject } from '../session/ui-state'

@@ -1,4 +1,4 @@
-import type { TrafficSecond, TrafficState } from '../../control/state'
+import type { TrafficSecond, TrafficState } from '../../lab/state'
 
 /** Never rounds a failure away. */
 export function rateText({ answered, failed }: Pick<TrafficState, 'answered' | 'failed'>): string {

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import type { Node } from '../../api/generated/core-v1'
-import type { EtcdState, MachineState } from '../../control/state'
+import type { EtcdState, MachineState } from '../../lab/state'
 import { viewsOf } from '../kinds/cluster/views'
 import { type ComponentView, componentViews, ownComponents } from '../kinds/machine/components'
 import { machinesByName } from '../kinds/machine/lookup'

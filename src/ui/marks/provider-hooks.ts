@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { ProviderState } from '../../control/state'
+import type { ProviderState } from '../../lab/state'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Pod } from '../../api/generated/core-v1'
-import { defaultSpec } from '../../control/spec'
+import { defaultSpec } from '../../lab/spec'
 import type { Session } from '../session/session'
 import { find } from './find'
 import { targetsOf } from './targets'

@@ -2,7 +2,7 @@
 import { act } from 'react'
 import { createRoot } from 'react-dom/client'
 import { expect, it, vi } from 'vitest'
-import type { LabState } from '../../control/state'
+import type { LabState } from '../../lab/state'
 import { lab, machine } from '../kinds/machine/lab-fixture'
 import { SessionProvider } from '../session/session'
 import { sessionFixture } from '../session/session-fixture'

@@ -1,5 +1,5 @@
 import { TriangleAlert, X } from 'lucide-react'
-import type { Outcome, RestoreProblem, RestoreReport } from '../../control/outcome'
+import type { Outcome, RestoreProblem, RestoreReport } from '../../lab/outcome'
 import { IconButton } from '../base/icon-button'
 import { sessionStore } from '../base/stores'
 import { counted } from '../base/words'

@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
-import { writeRun } from '../../control/run-file'
-import { defaultSpec } from '../../control/spec'
+import { writeRun } from '../../lab/run-file'
+import { defaultSpec } from '../../lab/spec'
 import { readRunFile } from './run-files'
 
 const run = { spec: defaultSpec, inputs: [], time: 20, traceHash: 'ab', objects: [] }

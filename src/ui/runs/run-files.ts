@@ -1,5 +1,5 @@
-import type { Run } from '../../control/run'
-import { parseRun, type RunFile, writeRun } from '../../control/run-file'
+import type { Run } from '../../lab/run'
+import { parseRun, type RunFile, writeRun } from '../../lab/run-file'
 import { clockText } from '../base/time'
 import { adapted, type Beginning, engine, newRun, speedOf } from '../session/runs/own-run'
 import { useTask } from '../session/runs/task'

@@ -1,4 +1,4 @@
-import type { Run } from '../../control/run'
+import type { Run } from '../../lab/run'
 import type { Session } from '../session/session'
 
 /** Hands the whole run over as a file; what writes it is loaded then. */

@@ -1,5 +1,5 @@
-import { isPlainObject } from '../../control/checks'
-import type { RunFile } from '../../control/run-file'
+import { isPlainObject } from '../../lab/checks'
+import type { RunFile } from '../../lab/run-file'
 import { editorTexts } from '../commands/open-text'
 import { type Arrangement, arrangements, useArrangement } from '../session/arrangement-state'
 import { type Subject, useUi } from '../session/ui-state'

@@ -1,4 +1,4 @@
-import type { LabState } from '../../control/state'
+import type { LabState } from '../../lab/state'
 
 export type Speed = number | 'max'
 

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import type { LabState } from '../../control/state'
+import type { LabState } from '../../lab/state'
 import { firstLook } from './first-look'
 import type { LabStore } from './lab-store'
 

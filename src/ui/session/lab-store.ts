@@ -1,5 +1,5 @@
-import type { LabChannel } from '../../control/lab'
-import type { LabState, MachineState } from '../../control/state'
+import type { LabChannel } from '../../lab/lab'
+import type { LabState, MachineState } from '../../lab/state'
 import type { Source } from './derive'
 import { isInteracting, untilNextLook } from './refresh-rate'
 import { shareStructure } from './share'

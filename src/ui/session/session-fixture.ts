@@ -1,4 +1,4 @@
-import type { LabState } from '../../control/state'
+import type { LabState } from '../../lab/state'
 import type { ClusterStore } from './cluster-store'
 import type { Session } from './session'
 import { ObjectTable } from './table'

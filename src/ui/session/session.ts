@@ -1,6 +1,6 @@
 import { createContext, useContext } from 'react'
-import type { ClusterSpec } from '../../control/spec'
-import type { EngineClient } from '../../engine/client'
+import type { EngineClient } from '../../hosts/engine/client'
+import type { ClusterSpec } from '../../lab/spec'
 import { type ApiProbe, openApiProbe } from './api-probe'
 import { type ClusterStore, openClusterStore } from './cluster-store'
 import { firstLook } from './first-look'

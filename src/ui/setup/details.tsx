@@ -1,7 +1,7 @@
 import { Dices } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { managedBy } from '../../control/presets'
-import { regions } from '../../control/regions'
+import { managedBy } from '../../lab/presets'
+import { regions } from '../../lab/regions'
 import {
   type ClusterSpec,
   type ExpanderName,
@@ -12,7 +12,7 @@ import {
   type ProviderName,
   type RuntimeName,
   runtimeNames,
-} from '../../control/spec'
+} from '../../lab/spec'
 import { Amount, Choice, TextField } from '../base/fields'
 import { workerRuntimes } from '../kinds/machine/runtimes'
 import { type QuantityField, quantityFault } from '../session/spec-faults'

@@ -1,4 +1,4 @@
-import { type ClusterSpec, managedOf } from '../../control/spec'
+import { type ClusterSpec, managedOf } from '../../lab/spec'
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven']
 

@@ -1,6 +1,6 @@
 import { Label } from 'react-aria-components/Label'
 import { Radio, RadioGroup } from 'react-aria-components/RadioGroup'
-import { presetGroups } from '../../control/presets'
+import { presetGroups } from '../../lab/presets'
 
 interface Props {
   readonly chosen?: string

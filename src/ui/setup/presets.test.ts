@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { Node, Pod } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
 import { DEPLOYMENTS, INGRESSCLASSES, NODES, PODS } from '../../api/resources'
-import { presets, specOf } from '../../control/presets'
+import { presets, specOf } from '../../lab/presets'
 import { millis, minutes, seconds } from '../../sim/time'
 import { type Scenario, scenario } from '../../testing/scenario/scenario'
 

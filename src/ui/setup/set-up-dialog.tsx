@@ -1,5 +1,5 @@
 import { type FormEvent, useState } from 'react'
-import { type ClusterSpec, mastersMax, workersMax } from '../../control/spec'
+import { type ClusterSpec, mastersMax, workersMax } from '../../lab/spec'
 import { DialogFrame } from '../base/dialog-frame'
 import { Amount } from '../base/fields'
 import { counted } from '../base/words'

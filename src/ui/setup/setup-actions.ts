@@ -1,4 +1,4 @@
-import { presets } from '../../control/presets'
+import { presets } from '../../lab/presets'
 import { inGroup, type PageAction } from '../commands/action'
 import { openPreset } from './setup-state'
 

@@ -1,6 +1,6 @@
 import type { Service } from '../../api/generated/core-v1'
 import { type KubeObject, keyOf } from '../../api/object'
-import type { MachineRole, MachineState } from '../../control/state'
+import type { MachineRole, MachineState } from '../../lab/state'
 import { gatePath } from '../kinds/gates'
 import { isSystemNamespace } from '../kinds/system-namespaces'
 import { type Derived, derive } from '../session/derive'

@@ -1,4 +1,4 @@
-import type { MachineState } from '../../control/state'
+import type { MachineState } from '../../lab/state'
 import type { ComponentView } from '../kinds/machine/components'
 import type { MachineView } from '../kinds/machine/state'
 import type { ContainerView } from '../kinds/pod/container-view'

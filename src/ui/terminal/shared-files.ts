@@ -1,4 +1,4 @@
-import type { FilesInspection } from '../../control/inspection'
+import type { FilesInspection } from '../../lab/inspection'
 import { editorTexts } from '../commands/open-text'
 import { sharedTexts } from '../commands/shared-texts'
 import { perSession } from '../session/per-session'

@@ -9,15 +9,15 @@ export interface Mutant extends Edit {
   readonly caught: RegExp
 }
 
-const raft = 'raft/swarm.test.ts'
-const etcd = 'etcd/swarm.test.ts'
+const raft = 'control-plane/raft/swarm.test.ts'
+const etcd = 'control-plane/etcd/swarm.test.ts'
 const swarm = 'testing/swarm/swarm.test.ts'
 const registers = 'testing/checkers/etcd-registers.test.ts'
 
 export const mutants: readonly Mutant[] = [
   {
     name: 'the vote is not persisted',
-    file: 'etcd/wal.ts',
+    file: 'control-plane/etcd/wal.ts',
     replace: "this.#mark({ mark: 'state', term, vote, commit }, hardState)",
     by: "this.#mark({ mark: 'state', term, vote: 0, commit }, hardState)",
     suite: etcd,
@@ -25,7 +25,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a quorum for commit is n/2',
-    file: 'raft/quorum/majority.ts',
+    file: 'control-plane/raft/quorum/majority.ts',
     replace: 'const quorum = Math.floor(config.size / 2) + 1\n  let best',
     by: 'const quorum = Math.max(1, Math.floor(config.size / 2))\n  let best',
     suite: raft,
@@ -33,7 +33,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a quorum for votes is n/2',
-    file: 'raft/quorum/majority.ts',
+    file: 'control-plane/raft/quorum/majority.ts',
     replace: 'const quorum = Math.floor(config.size / 2) + 1\n  if (granted',
     by: 'const quorum = Math.max(1, Math.floor(config.size / 2))\n  if (granted',
     suite: raft,
@@ -41,7 +41,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'entries of an old term are committed by counting',
-    file: 'raft/log/raft-log.ts',
+    file: 'control-plane/raft/log/raft-log.ts',
     replace: 'if (index <= this.committed || term === 0 || this.term(index) !== term) return false',
     by: 'if (index <= this.committed || term === 0) return false',
     suite: raft,
@@ -49,7 +49,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a read index is answered before a quorum has spoken',
-    file: 'raft/reads.ts',
+    file: 'control-plane/raft/reads.ts',
     replace: 'if (r.tracker.isSingleton() || isCertain) {',
     by: 'if (r.tracker.config !== undefined) {',
     suite: registers,
@@ -57,7 +57,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a read does not wait for its index to be applied',
-    file: 'etcd/read-barrier.ts',
+    file: 'control-plane/etcd/read-barrier.ts',
     replace: 'if (round?.index === undefined || index < round.index) return',
     by: 'if (round?.index === undefined || index < 0) return',
     suite: etcd,
@@ -65,7 +65,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'an append is acknowledged before it is persisted',
-    file: 'etcd/raft-driver.ts',
+    file: 'control-plane/etcd/raft-driver.ts',
     replace: "return type === 'MsgAppResp' || type === 'MsgVoteResp' || type === 'MsgPreVoteResp'",
     by: "return type === 'MsgPreVoteResp'",
     suite: etcd,
@@ -73,7 +73,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the entry before an append is not compared',
-    file: 'raft/log/raft-log.ts',
+    file: 'control-plane/raft/log/raft-log.ts',
     replace: 'if (!this.matchTerm(prevIndex, prevTerm)) return undefined',
     by: 'if (prevIndex > this.lastIndex()) return undefined',
     suite: raft,
@@ -81,7 +81,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'votes are given to any log',
-    file: 'raft/log/raft-log.ts',
+    file: 'control-plane/raft/log/raft-log.ts',
     replace: 'return term > ours || (term === ours && index >= this.lastIndex())',
     by: 'return term >= 0 && index >= 0 && ours >= 0',
     suite: raft,
@@ -89,7 +89,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'votes of the last election still count',
-    file: 'raft/tracker/tracker.ts',
+    file: 'control-plane/raft/tracker/tracker.ts',
     replace: 'this.#votes.clear()',
     by: '',
     suite: raft,
@@ -97,7 +97,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a resumed watch skips a revision',
-    file: 'etcd/watch-hub.ts',
+    file: 'control-plane/etcd/watch-hub.ts',
     replace: 'const next = request.startRevision || revision + 1',
     by: 'const next = request.startRevision ? request.startRevision + 1 : revision + 1',
     suite: etcd,
@@ -105,7 +105,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a watcher that lags loses a batch',
-    file: 'etcd/watch-hub.ts',
+    file: 'control-plane/etcd/watch-hub.ts',
     replace: 'if (batch.length > 0) this.#send(watcher, batch, revision)',
     by: 'if (batch.length > 3) this.#send(watcher, batch, revision)',
     suite: etcd,
@@ -113,7 +113,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a watch repeats its last revision',
-    file: 'etcd/watch-hub.ts',
+    file: 'control-plane/etcd/watch-hub.ts',
     replace: 'watcher.next = Math.max(watcher.next, revision + 1)',
     by: 'watcher.next = revision',
     suite: etcd,
@@ -121,7 +121,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'compaction forgets the version that is still readable',
-    file: 'etcd/mvcc/key-index.ts',
+    file: 'control-plane/etcd/mvcc/key-index.ts',
     replace: 'else if (keep > 0) record.older = older.slice(keep)',
     by: 'else if (keep > 0) record.older = older.slice(keep + 1)',
     suite: registers,
@@ -129,7 +129,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a restored store forgets the last revision',
-    file: 'etcd/mvcc/store.ts',
+    file: 'control-plane/etcd/mvcc/store.ts',
     replace: 'this.#revision = picture.revision\n    this.#compactRevision',
     by: 'this.#revision = picture.revision - 1\n    this.#compactRevision',
     suite: etcd,
@@ -145,7 +145,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a read is answered from the cache as it is',
-    file: 'apiserver/handlers/read.ts',
+    file: 'control-plane/apiserver/handlers/read.ts',
     replace:
       'return resourceVersion === undefined ? cache.freshOrBehind() : cache.reach(resourceVersion)',
     by: 'return cache.reach(resourceVersion ?? 0)',
@@ -154,7 +154,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a resumed API watch skips the next revision',
-    file: 'apiserver/cache/watcher.ts',
+    file: 'control-plane/apiserver/cache/watcher.ts',
     replace: 'if (event.revision <= this.startRevision) return false',
     by: 'if (event.revision <= this.startRevision + 1) return false',
     suite: swarm,
@@ -162,7 +162,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a bookmark is ahead of the events',
-    file: 'apiserver/handlers/watch.ts',
+    file: 'control-plane/apiserver/handlers/watch.ts',
     replace: 'watcher.push(bookmark(request, revision, false))',
     by: 'watcher.push(bookmark(request, revision + 20, false))',
     suite: swarm,
@@ -170,7 +170,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a rolling update forgets the pods that are there',
-    file: 'controllers/deployment/plan.ts',
+    file: 'control-plane/controllers/deployment/plan.ts',
     replace: "const room = wanted + scaled(maxSurge, wanted, 'up') - totalReplicas(all)",
     by: "const room = wanted + scaled(maxSurge, wanted, 'up') - 0 * all.length",
     suite: swarm,
@@ -178,7 +178,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the collector overlooks what a removed owner leaves behind',
-    file: 'controllers/garbage-collector/graph.ts',
+    file: 'control-plane/controllers/garbage-collector/graph.ts',
     replace:
       'for (const dependent of node.dependents) this.#sink.attemptToDelete(dependent)\n    for',
     by: 'for',
@@ -187,7 +187,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'kube-proxy does not follow the endpoints',
-    file: 'network/kube-proxy.ts',
+    file: 'node/network/kube-proxy.ts',
     replace: 'onAdd: slice, onUpdate: slice, onDelete: slice',
     by: 'onAdd: slice, onDelete: slice',
     suite: swarm,

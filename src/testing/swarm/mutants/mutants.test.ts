@@ -15,7 +15,7 @@ describe('a defect put into the engine', () => {
   })
 
   it('must have its place in the source', () => {
-    const edit = { file: 'etcd/wal.ts', replace: 'no such line', by: '' }
+    const edit = { file: 'control-plane/etcd/wal.ts', replace: 'no such line', by: '' }
     expect(() => edited(edit)).toThrow('adapt the mutant')
   })
 })

@@ -1,4 +1,4 @@
-import { defaultSpec } from '../../../control/spec'
+import { defaultSpec } from '../../../lab/spec'
 import { pageStore } from '../../base/stores'
 import { isRunLink } from '../../runs/link'
 import { beginningFrom } from '../../runs/run-files'

@@ -1,4 +1,4 @@
-import { type ParsedRun, parseRun, type RunFile, writeRun } from '../../../control/run-file'
+import { type ParsedRun, parseRun, type RunFile, writeRun } from '../../../lab/run-file'
 import { hashOf, textOfHash } from '../../runs/link'
 import { runFileOf } from '../../runs/run-files'
 import { engine } from '../../session/runs/own-run'

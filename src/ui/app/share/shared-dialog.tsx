@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { RunFile } from '../../../control/run-file'
+import type { RunFile } from '../../../lab/run-file'
 import { DialogFrame } from '../../base/dialog-frame'
 import { clockText } from '../../base/time'
 import { counted } from '../../base/words'

@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { parseRun } from '../../../control/run-file'
+import { parseRun } from '../../../lab/run-file'
 import { textOfHash } from '../../runs/link'
 import { sharedPage } from '../../runs/shared-page'
 

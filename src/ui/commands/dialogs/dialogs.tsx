@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { RuntimeName } from '../../../control/spec'
+import type { RuntimeName } from '../../../lab/spec'
 import { Amount, Choice, TextField } from '../../base/fields'
 import { counted } from '../../base/words'
 import { workerRuntimes } from '../../kinds/machine/runtimes'

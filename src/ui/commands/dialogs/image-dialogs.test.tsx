@@ -2,7 +2,7 @@
 import { act, type ReactNode } from 'react'
 import { createRoot, type Root } from 'react-dom/client'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import type { LabCommand } from '../../../control/commands'
+import type { LabCommand } from '../../../lab/commands'
 import { lab } from '../../kinds/machine/lab-fixture'
 import { SessionProvider } from '../../session/session'
 import { sessionFixture } from '../../session/session-fixture'

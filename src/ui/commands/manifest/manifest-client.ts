@@ -1,4 +1,4 @@
-import type { ProviderName } from '../../../control/spec'
+import type { ProviderName } from '../../../lab/spec'
 import type { Note } from './find-notes'
 import type { Formatted } from './format-manifest'
 import type { ManifestDocument, ParsedManifest, TextRange } from './parse-manifest'

@@ -13,7 +13,13 @@ const schema = JSON.parse(
 
 /** What acts on fields. The API server and `api` only store and check them. */
 const engine = [
-  ...['kubelet', 'runtime', 'scheduler', 'controllers', 'network', 'cluster', 'ingress', 'cloud'],
+  'node',
+  'userland/images',
+  'control-plane/scheduler',
+  'control-plane/controllers',
+  'cluster',
+  'add-ons/ingress',
+  'add-ons/cloud',
 ].flatMap((folder) =>
   readdirSync(path.join(src, folder), { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ts') && !/test|testing|-flags/.test(file))
@@ -26,27 +32,29 @@ const engine = [
 /** Words that the engine says for another reason, with the files in which it does. */
 const otherUses: { readonly [field: string]: RegExp } = {
   // Only told in /proc.
-  seccompProfile: /^(cluster\/control-plane|kubelet\/rights)/,
+  seccompProfile: /^(cluster\/control-plane|node\/kubelet\/rights)/,
   type: /./,
   kind: /./,
-  metrics: /^(controllers\/pod-autoscaler|runtime\/images|cluster\/control-plane)\//,
-  behavior: /^controllers\/(pod-autoscaler|disruption)\//,
+  metrics:
+    /^(control-plane\/controllers\/pod-autoscaler|userland\/images|cluster\/control-plane)\//,
+  behavior: /^control-plane\/controllers\/(pod-autoscaler|disruption)\//,
   cpu: /./,
   'ephemeral-storage': /./,
-  claims: /^(scheduler\/|controllers\/(statefulset|storage-protection))/,
+  claims:
+    /^(control-plane\/scheduler\/|control-plane\/controllers\/(statefulset|storage-protection))/,
   service: /./,
   // No static pod may refer to them.
-  imagePullSecrets: /^kubelet\/api-references/,
-  resourceClaims: /^kubelet\/api-references/,
+  imagePullSecrets: /^node\/kubelet\/api-references/,
+  resourceClaims: /^node\/kubelet\/api-references/,
   image: /./,
   ephemeral:
-    /^(cloud\/autoscaler|kubelet\/(admission|api-references|node-object|pod-eviction)|scheduler|controllers\/storage-protection)/,
-  subdomain: /^(kubelet\/hosts-file|controllers\/(pod-endpoints|statefulset))/,
-  volumeClaimTemplates: /^controllers\/statefulset/,
-  os: /^(kubelet\/node-object|runtime\/programs|cluster\/control-plane)/,
-  recursiveReadOnly: /^kubelet\/pod-status/,
-  csi: /^runtime\/images\//,
-  nfs: /^runtime\/images\//,
+    /^(add-ons\/cloud\/autoscaler|node\/kubelet\/(admission|api-references|node-object|pod-eviction)|control-plane\/scheduler|control-plane\/controllers\/storage-protection)/,
+  subdomain: /^(node\/kubelet\/hosts-file|control-plane\/controllers\/(pod-endpoints|statefulset))/,
+  volumeClaimTemplates: /^control-plane\/controllers\/statefulset/,
+  os: /^(node\/kubelet\/node-object|node\/runtime\/programs|cluster\/control-plane)/,
+  recursiveReadOnly: /^node\/kubelet\/pod-status/,
+  csi: /^userland\/images\//,
+  nfs: /^userland\/images\//,
 }
 
 /** What the API server acts on alone, or what means nothing to a real cluster either. */

@@ -1,4 +1,4 @@
-import { isDockerfile } from '../../../control/dockerfile'
+import { isDockerfile } from '../../../lab/dockerfile'
 
 /** What is read from dropped or chosen files. */
 export const FILE_ENDINGS: readonly string[] = ['.yaml', '.yml', '.json']

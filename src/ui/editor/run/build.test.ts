@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { CommandResult, LabCommand } from '../../../control/commands'
+import type { CommandResult, LabCommand } from '../../../lab/commands'
 import type { Session } from '../../session/session'
 import { START, type Tab } from '../tabs/tab-storage'
 import { buildImage } from './build'

@@ -1,5 +1,5 @@
-import type { CommandResult, LineNote } from '../../../control/commands'
-import { readDockerfile } from '../../../control/dockerfile'
+import type { CommandResult, LineNote } from '../../../lab/commands'
+import { readDockerfile } from '../../../lab/dockerfile'
 import type { TextRange } from '../../commands/manifest/parse-manifest'
 import { unpulledContainers } from '../../kinds/pod/container-view'
 import type { Session } from '../../session/session'

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { defaultSpec } from '../../../control/spec'
-import { Session } from '../../../engine/session'
+import { Session } from '../../../hosts/engine/session'
+import { defaultSpec } from '../../../lab/spec'
 import { endSession } from '../../base/stores'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { type Manifest, parseManifest } from '../../commands/manifest/parse-manifest'

@@ -1,4 +1,4 @@
-import { isDockerfile } from '../../../control/dockerfile'
+import { isDockerfile } from '../../../lab/dockerfile'
 import type { Tab } from '../tabs/tab-storage'
 
 /** What a tab's text is: a manifest can be applied, a Dockerfile built, and a file copied by one. */

@@ -1,7 +1,7 @@
 import { CircleCheck, CircleX } from 'lucide-react'
-import type { TrafficResponse } from '../../../control/commands'
-import { hopText } from '../../../control/hop-text'
-import type { Hop } from '../../../control/hops'
+import type { TrafficResponse } from '../../../lab/commands'
+import { hopText } from '../../../lab/hop-text'
+import type { Hop } from '../../../lab/hops'
 import { requestText } from '../../commands/api-actions'
 import { Section, Verdict } from '../parts'
 

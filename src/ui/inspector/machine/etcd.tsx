@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { EtcdInspection } from '../../../control/inspection'
+import type { EtcdInspection } from '../../../lab/inspection'
 import { quorumSentence, quorumText, quorumView } from '../../kinds/machine/etcd'
 import { useEtcd } from '../../marks/machine-hooks'
 import { derive } from '../../session/derive'

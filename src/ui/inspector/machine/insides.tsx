@@ -1,6 +1,6 @@
 import { Skull } from 'lucide-react'
-import type { MachineInspection } from '../../../control/inspection'
-import type { MachineState } from '../../../control/state'
+import type { MachineInspection } from '../../../lab/inspection'
+import type { MachineState } from '../../../lab/state'
 import { durationText } from '../../base/time'
 import { counted } from '../../base/words'
 import { killProcess } from '../../commands/machine-commands'

@@ -1,6 +1,6 @@
 import { Snail, Unplug } from 'lucide-react'
 import { useMemo } from 'react'
-import type { LinkState, MachineState } from '../../../control/state'
+import type { LinkState, MachineState } from '../../../lab/state'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'

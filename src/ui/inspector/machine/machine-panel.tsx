@@ -1,4 +1,4 @@
-import type { MachineState } from '../../../control/state'
+import type { MachineState } from '../../../lab/state'
 import { useEtcd, useMachine } from '../../marks/machine-hooks'
 import { pathOfSubject } from '../../session/object-path'
 import type { Subject } from '../../session/ui-state'

@@ -1,4 +1,4 @@
-import type { EtcdInspection } from '../../../control/inspection'
+import type { EtcdInspection } from '../../../lab/inspection'
 import { Hint, Section } from '../parts'
 
 const KINDS: { readonly [kind: string]: string } = {

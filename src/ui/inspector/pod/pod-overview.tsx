@@ -1,5 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
-import type { PodInspection } from '../../../control/inspection'
+import type { PodInspection } from '../../../lab/inspection'
 import { clockText, durationText } from '../../base/time'
 import { viewsOf } from '../../kinds/cluster/views'
 import { containerViews } from '../../kinds/pod/container-view'

@@ -1,6 +1,6 @@
 import { Fragment, useMemo } from 'react'
 import type { Pod } from '../../../api/generated/core-v1'
-import type { SchedulingDecision } from '../../../control/inspection'
+import type { SchedulingDecision } from '../../../lab/inspection'
 import { clockText } from '../../base/time'
 import { counted } from '../../base/words'
 import { viewsOf } from '../../kinds/cluster/views'

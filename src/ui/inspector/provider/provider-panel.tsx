@@ -1,4 +1,4 @@
-import type { BalancerState, InstanceState, ProviderState } from '../../../control/state'
+import type { BalancerState, InstanceState, ProviderState } from '../../../lab/state'
 import { Amount } from '../../base/fields'
 import { setCloudQuota } from '../../commands/provider-commands'
 import { priceText, providerView, quotaLabels, targetsText } from '../../kinds/provider'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Lease } from '../../../api/generated/coordination-v1'
 import type { Event, Node } from '../../../api/generated/core-v1'
-import type { LabState, MachineState, ProcessState } from '../../../control/state'
+import type { LabState, MachineState, ProcessState } from '../../../lab/state'
 import { emptyTables } from '../../session/session-fixture'
 import { lab, machine } from '../machine/lab-fixture'
 import { ActivityLog } from './activity-log'

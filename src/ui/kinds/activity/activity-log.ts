@@ -1,6 +1,6 @@
 import type { Event } from '../../../api/generated/core-v1'
 import { type KubeObject, keyOf } from '../../../api/object'
-import type { LabState } from '../../../control/state'
+import type { LabState } from '../../../lab/state'
 import { counted } from '../../base/words'
 import type { Source } from '../../session/derive'
 import { isUp } from '../../session/lab-store'

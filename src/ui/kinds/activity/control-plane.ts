@@ -1,4 +1,4 @@
-import type { LabState, MachineState } from '../../../control/state'
+import type { LabState, MachineState } from '../../../lab/state'
 import { counted, listed, worded } from '../../base/words'
 import { canWrite, etcdMachines, quorumView, roleWord } from '../machine/etcd'
 import { reachOf } from '../machine/reach'

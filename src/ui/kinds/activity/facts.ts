@@ -1,6 +1,6 @@
 import type { Event, Pod } from '../../../api/generated/core-v1'
 import { controllerOf } from '../../../api/object'
-import type { LabState } from '../../../control/state'
+import type { LabState } from '../../../lab/state'
 import { microsOf } from '../../base/time'
 import type { ClusterStore } from '../../session/cluster-store'
 import type { Change } from '../../session/table'

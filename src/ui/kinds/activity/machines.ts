@@ -1,5 +1,5 @@
 import type { Node } from '../../../api/generated/core-v1'
-import type { LabState, MachineState } from '../../../control/state'
+import type { LabState, MachineState } from '../../../lab/state'
 import { counted, listed, worded } from '../../base/words'
 import { isUp } from '../../session/lab-store'
 import type { Change } from '../../session/table'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { ProviderState } from '../../../control/state'
+import type { ProviderState } from '../../../lab/state'
 import type { Changes, Facts } from './facts'
 import { ProviderTeller } from './provider'
 

@@ -1,5 +1,5 @@
 import type { Event, Service } from '../../../api/generated/core-v1'
-import type { ProviderApiState, ProviderState } from '../../../control/state'
+import type { ProviderApiState, ProviderState } from '../../../lab/state'
 import { counted } from '../../base/words'
 import { subjectOf } from '../../session/object-path'
 import type { Change } from '../../session/table'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { LabState } from '../../../control/state'
+import type { LabState } from '../../../lab/state'
 import { cut, lab, machine } from '../machine/lab-fixture'
 import { clusterStatus, withPods } from './status'
 

@@ -1,4 +1,4 @@
-import type { LabState, MachineState } from '../../../control/state'
+import type { LabState, MachineState } from '../../../lab/state'
 import { clockText } from '../../base/time'
 import { counted, listed, worded } from '../../base/words'
 import type { ApiHealth } from '../../session/api-probe'

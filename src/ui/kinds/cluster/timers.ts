@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../api/object'
-import type { LabState } from '../../../control/state'
+import type { LabState } from '../../../lab/state'
 import { type Derived, derive } from '../../session/derive'
 import { perSession } from '../../session/per-session'
 import type { Session } from '../../session/session'

@@ -1,6 +1,6 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { controllerOf } from '../../../api/object'
-import type { MachineState } from '../../../control/state'
+import type { MachineState } from '../../../lab/state'
 
 const COMPONENTS = ['kube-apiserver', 'etcd', 'kube-controller-manager', 'kube-scheduler'] as const
 

@@ -1,4 +1,4 @@
-import type { EtcdState, LabState, MachineState } from '../../../control/state'
+import type { EtcdState, LabState, MachineState } from '../../../lab/state'
 import { counted } from '../../base/words'
 import type { Mismatch } from '../kind'
 import { machinesByName } from './lookup'

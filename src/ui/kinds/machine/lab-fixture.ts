@@ -1,4 +1,4 @@
-import type { LabState, MachineState } from '../../../control/state'
+import type { LabState, MachineState } from '../../../lab/state'
 
 /** A machine for tests; its role follows from its name. */
 export function machine(id: string, changes: Partial<MachineState> = {}): MachineState {

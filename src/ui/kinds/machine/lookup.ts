@@ -1,4 +1,4 @@
-import type { MachineState } from '../../../control/state'
+import type { MachineState } from '../../../lab/state'
 
 const known = new WeakMap<readonly MachineState[], ReadonlyMap<string, MachineState>>()
 

@@ -1,5 +1,5 @@
 import type { Node } from '../../../api/generated/core-v1'
-import type { MachineState } from '../../../control/state'
+import type { MachineState } from '../../../lab/state'
 import { hasSlowWires, reachOf } from './reach'
 import { isUninitialized } from './state'
 

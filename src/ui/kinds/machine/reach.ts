@@ -1,4 +1,4 @@
-import type { LinkState, MachineState } from '../../../control/state'
+import type { LinkState, MachineState } from '../../../lab/state'
 import { machinesByName } from './lookup'
 
 /** Whom a machine can still talk to. */

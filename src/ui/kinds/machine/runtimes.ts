@@ -1,4 +1,4 @@
-import type { RuntimeName } from '../../../control/spec'
+import type { RuntimeName } from '../../../lab/spec'
 
 /** What the workers' containers can run by, as people call it. */
 export const workerRuntimes: readonly { readonly value: RuntimeName; readonly label: string }[] = [

@@ -1,6 +1,6 @@
 import type { Lease } from '../../../api/generated/coordination-v1'
 import type { Node } from '../../../api/generated/core-v1'
-import type { LabState, MachineState } from '../../../control/state'
+import type { LabState, MachineState } from '../../../lab/state'
 import { microsOf } from '../../base/time'
 import type { ObjectTable } from '../../session/table'
 import type { LabTimer } from '../kind'

@@ -1,6 +1,6 @@
 import type { Pod } from '../../../api/generated/core-v1'
-import type { PodInspection } from '../../../control/inspection'
-import type { MachineState } from '../../../control/state'
+import type { PodInspection } from '../../../lab/inspection'
+import type { MachineState } from '../../../lab/state'
 import type { Mismatch } from '../kind'
 import { podView } from './state'
 

@@ -1,6 +1,6 @@
 import type { Node, Pod, Taint } from '../../../api/generated/core-v1'
 import { tolerates } from '../../../api/machinery/toleration'
-import type { SchedulingDecision } from '../../../control/inspection'
+import type { SchedulingDecision } from '../../../lab/inspection'
 import { listed } from '../../base/words'
 import { amountText, podRequests, type Room, roomOf } from '../machine/capacity'
 

@@ -1,6 +1,6 @@
 import type { Node, Pod, Taint, Toleration } from '../../../api/generated/core-v1'
 import { keyOf } from '../../../api/object'
-import type { LabState } from '../../../control/state'
+import type { LabState } from '../../../lab/state'
 import { microsOf } from '../../base/time'
 import type { LabTimer } from '../kind'
 import { podName } from './names'

@@ -1,4 +1,4 @@
-import type { MachineState } from '../../../control/state'
+import type { MachineState } from '../../../lab/state'
 import { counted, worded } from '../../base/words'
 import type { Mismatch } from '../kind'
 import { reachOf } from '../machine/reach'

@@ -1,7 +1,7 @@
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import { compareText } from '../../../api/machinery/go-text'
 import { type KubeObject, keyOf } from '../../../api/object'
-import type { MachineState } from '../../../control/state'
+import type { MachineState } from '../../../lab/state'
 import { createdAt } from '../created-at'
 import { reachOf } from '../machine/reach'
 import { balancerIps, type ServiceEndpoint } from './endpoints'

@@ -1,4 +1,4 @@
-import type { LabState, LinkState, MachineState } from '../../../control/state'
+import type { LabState, LinkState, MachineState } from '../../../lab/state'
 import { clockText } from '../../base/time'
 import type { Session } from '../../session/session'
 import { wireSince } from './wire-history'

@@ -1,4 +1,4 @@
-import type { Outcome } from '../../../control/outcome'
+import type { Outcome } from '../../../lab/outcome'
 import { isEmbedded } from '../../base/embedded'
 import { pageStore } from '../../base/stores'
 import { isUp } from '../lab-store'

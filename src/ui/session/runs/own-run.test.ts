@@ -2,7 +2,7 @@
 import 'fake-indexeddb/auto'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { KubeObject } from '../../../api/object'
-import { defaultSpec, newCluster } from '../../../control/spec'
+import { defaultSpec, newCluster } from '../../../lab/spec'
 import { LocksFixture } from './locks-fixture'
 import { beginning, comeBackTo, engine, forgetUnplayed } from './own-run'
 import { findRun, type KeptRun, putRun } from './storage'

@@ -1,8 +1,8 @@
 import { createStore, delMany, get, getMany, keys, setMany, type UseStore } from 'idb-keyval'
 import type { KubeObject } from '../../../api/object'
-import type { FinalState, Outcome } from '../../../control/outcome'
-import type { Input, Past } from '../../../control/run'
-import type { ClusterSpec } from '../../../control/spec'
+import type { FinalState, Outcome } from '../../../lab/outcome'
+import type { Input, Past } from '../../../lab/run'
+import type { ClusterSpec } from '../../../lab/spec'
 import { isEmbedded } from '../../base/embedded'
 import type { Subject } from '../ui-state'
 

@@ -1,7 +1,7 @@
 import './machine.css'
 import { CloudCog, Eye, EyeOff } from 'lucide-react'
 import { memo } from 'react'
-import { managedOf } from '../../../control/spec'
+import { managedOf } from '../../../lab/spec'
 import { managerName } from '../../kinds/provider'
 import { useCurtain } from '../../session/curtain-state'
 import { useSession } from '../../session/session'

@@ -1,7 +1,7 @@
 import './machine.css'
 import { Circle, CircleDashed, Crown } from 'lucide-react'
 import { memo } from 'react'
-import type { EtcdState } from '../../../control/state'
+import type { EtcdState } from '../../../lab/state'
 import type { ComponentView } from '../../kinds/machine/components'
 import { ApiBadge, PowerBadge, ReadyBadge, TruthMark, XrayBadge } from '../../marks/machine-badges'
 import {

@@ -1,6 +1,6 @@
 import './machine.css'
 import { memo, useMemo } from 'react'
-import type { MachineState } from '../../../control/state'
+import type { MachineState } from '../../../lab/state'
 import { viewsOf } from '../../kinds/cluster/views'
 import { type Capacity, capacityOf, cpuText, memoryText } from '../../kinds/machine/capacity'
 import {

@@ -1,4 +1,4 @@
-import type { MessageKind } from '../../../control/inspection'
+import type { MessageKind } from '../../../lab/inspection'
 import type { Palette } from '../../base/theme/palette'
 
 export interface KindLook {

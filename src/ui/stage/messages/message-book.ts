@@ -1,4 +1,4 @@
-import type { WireMessage } from '../../../control/inspection'
+import type { WireMessage } from '../../../lab/inspection'
 
 /** A message as it is drawn: `part` of its way lies behind it. */
 export interface DrawnMessage {

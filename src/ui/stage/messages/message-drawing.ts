@@ -1,5 +1,5 @@
 import type { ReactFlowState } from '@xyflow/react'
-import type { MessageKind, WireMessage } from '../../../control/inspection'
+import type { MessageKind, WireMessage } from '../../../lab/inspection'
 import type { Palette } from '../../base/theme/palette'
 import type { Places } from '../stage-context'
 import { MessageBook } from './message-book'

@@ -1,4 +1,4 @@
-import type { MessageKind } from '../../../control/inspection'
+import type { MessageKind } from '../../../lab/inspection'
 import { KIND_LOOKS, type KindLook } from './kinds'
 
 interface Props {

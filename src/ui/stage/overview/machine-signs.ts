@@ -1,5 +1,5 @@
 import type { Node } from '../../../api/generated/core-v1'
-import type { MachineState } from '../../../control/state'
+import type { MachineState } from '../../../lab/state'
 import { type MachineView, machineView } from '../../kinds/machine/state'
 import { type Derived, derive } from '../../session/derive'
 import type { Session } from '../../session/session'

@@ -1,5 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
-import type { PhysicalPod } from '../../../control/state'
+import type { PhysicalPod } from '../../../lab/state'
 import type { PodView } from '../../kinds/pod/state'
 
 /** How a pod stands on its machine, whatever the API says; without `real` the machine has none. */

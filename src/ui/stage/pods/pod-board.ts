@@ -1,6 +1,6 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { controllerOf, keyOf } from '../../../api/object'
-import type { PhysicalPod } from '../../../control/state'
+import type { PhysicalPod } from '../../../lab/state'
 import { viewsOf } from '../../kinds/cluster/views'
 import { componentOf } from '../../kinds/machine/components'
 import { podMatcher } from '../../kinds/matcher'

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { PullState } from '../../../control/state'
+import type { PullState } from '../../../lab/state'
 import type { LabTimer } from '../../kinds/kind'
 import { CountdownRing, TimerRing } from '../../marks/countdown'
 import { PodIcon, ProgressRing } from '../../marks/pod-icon'

@@ -1,6 +1,6 @@
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
-import type { MachineRole } from '../../../control/state'
+import type { MachineRole } from '../../../lab/state'
 import { viewsOf } from '../../kinds/cluster/views'
 import { type Gate, gatesOf } from '../../kinds/gates'
 import { objectMatcher, podMatcher } from '../../kinds/matcher'

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { MachineState } from '../../../control/state'
+import type { MachineState } from '../../../lab/state'
 import { useAnswer } from '../../commands/answers'
 import type { Gate } from '../../kinds/gates'
 import type { EndpointState, TrafficService } from '../../kinds/service/traffic-model'

@@ -1,5 +1,5 @@
 import { Fragment, memo, type SVGProps } from 'react'
-import type { LinkState, MachineState } from '../../../control/state'
+import type { LinkState, MachineState } from '../../../lab/state'
 import type { Point } from '../../base/rect'
 import { latencyText } from '../../marks/latency-text'
 import { useMachine } from '../../marks/machine-hooks'

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { LinkState, MachineRole, MachineState } from '../../../control/state'
+import type { LinkState, MachineRole, MachineState } from '../../../lab/state'
 import { machinesByName } from '../../kinds/machine/lookup'
 import { reachOf, slownessOf } from '../../kinds/machine/reach'
 import { latencyText } from '../../marks/latency-text'

@@ -1,0 +1,401 @@
+import type { Node, Pod } from '../../../api/generated/core-v1'
+import type { PodDisruptionBudget } from '../../../api/generated/policy-v1'
+import { controllerOf } from '../../../api/object'
+import { NODES, PODDISRUPTIONBUDGETS, PODS } from '../../../api/resources'
+import { ApiClient } from '../../../client/api-client'
+import { EventRecorder, type EventType } from '../../../client/event-recorder'
+import { InformerSet } from '../../../client/informer'
+import { componentElection, type LeaderElection } from '../../../client/leader-election'
+import type { Reflector } from '../../../client/reflector'
+import { systemAccount } from '../../../client/service-account'
+import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
+import { type Task, wait } from '../../../sim/task'
+import { type Micros, minutes } from '../../../sim/time'
+import type { InstanceGroup } from '../provider/api'
+import { faultText, ProviderClient } from '../provider/client'
+import { bestOptions, type ScaleUpOption } from './expander'
+import { blockerOf, staysBehind } from './movable'
+import { type AutoscalerSettings, defaultAutoscaler } from './options'
+import { nextRemovals } from './removals'
+import { isBeingDeleted, NodeRemoval } from './scale-down'
+import { planScaleUp } from './scale-up'
+import { type GroupStatus, StatusMap, statusMap } from './status-map'
+import { templateNode } from './template'
+import type { Trial, Trials } from './trial'
+
+export interface AutoscalerOptions {
+  /** `host:port` of the API server or the balancer before it. */
+  readonly server: string
+  readonly trials: Trials
+  readonly settings?: Partial<AutoscalerSettings>
+}
+
+const name = 'cluster-autoscaler'
+/** Of pods below, nobody expects a node for them. */
+const expendableBelow = -10
+const backoffFirst: Micros = minutes(5)
+const backoffMax: Micros = minutes(30)
+
+/**
+ * cluster-autoscaler: buys nodes for pods that fit nowhere, and gives back those that are not needed
+ * for long. Asks nothing while there is nothing to do.
+ */
+export function clusterAutoscaler(options: AutoscalerOptions): ProcessFactory {
+  return (env) => new ClusterAutoscaler(env, options)
+}
+
+class ClusterAutoscaler implements Process {
+  readonly #env: ProcessEnv
+  readonly #settings: AutoscalerSettings
+  readonly #provider: ProviderClient
+  readonly #recorder: EventRecorder
+  readonly #informers: InformerSet
+  readonly #pods: Reflector<Pod>
+  readonly #nodes: Reflector<Node>
+  readonly #budgets: Reflector<PodDisruptionBudget>
+  readonly #newTrial: () => Trial
+  readonly #removal: NodeRemoval
+  readonly #status: StatusMap
+  readonly #election: LeaderElection
+  /** Since when nodes are not needed, by name. */
+  readonly #unneeded = new Map<string, Micros>()
+  readonly #removing = new Set<string>()
+  /** The one of them that had pods to move. */
+  #draining: string | undefined
+  #quietUntil: Micros = 0
+  /** Groups that failed to grow, by name. */
+  readonly #backoffs = new Map<string, Backoff>()
+  /** As last told by the provider: with no more nodes than this, no group has any to give back. */
+  #smallest = 0
+
+  constructor(env: ProcessEnv, { server, trials, settings }: AutoscalerOptions) {
+    this.#env = env
+    this.#settings = { ...defaultAutoscaler, ...settings }
+    this.#provider = new ProviderClient(env)
+    const identity = systemAccount(name)
+    const client = new ApiClient(env, { server, identity, userAgent: name, qps: 5, burst: 10 })
+    this.#recorder = new EventRecorder(env, client, name)
+    this.#informers = new InformerSet(env, client)
+    this.#pods = this.#informers.for<Pod>(PODS).store
+    this.#nodes = this.#informers.for<Node>(NODES).store
+    this.#budgets = this.#informers.for<PodDisruptionBudget>(PODDISRUPTIONBUDGETS).store
+    this.#newTrial = trials(this.#informers)
+    this.#status = new StatusMap(env, client)
+    this.#removal = new NodeRemoval({
+      ...{ env, client, provider: this.#provider, recorder: this.#recorder, pods: this.#pods },
+    })
+    const lead = () => void env.spawn(this.#lead())
+    const candidate = client.as(identity, 'leader-election')
+    this.#election = componentElection(env, candidate, { name, lead })
+  }
+
+  start(): void {
+    this.#election.start()
+  }
+
+  inspect(): ReturnType<LeaderElection['inspect']> {
+    return this.#election.inspect()
+  }
+
+  *#lead(): Task<void> {
+    this.#informers.start()
+    yield* this.#informers.synced()
+    for (;;) {
+      yield* this.#scan()
+      yield* wait(this.#env.clock.sleep(this.#settings.scanInterval, 'autoscaler.scan'))
+    }
+  }
+
+  *#scan(): Task<void> {
+    const pending = [...this.#pods.values()].filter(isUnschedulable)
+    const mayShrink = this.#settings.scaleDownEnabled && this.#nodes.size > this.#smallest
+    if (pending.length === 0 && !mayShrink) return
+    const listed = yield* this.#provider.ask('listGroups', {})
+    if (!listed.ok) return
+    const groups = listed.value.map((told) => ({ ...told, ...this.#settings.bounds[told.name] }))
+    const hasGrown = pending.length > 0 && (yield* this.#grow(groups, pending))
+    if (!hasGrown && this.#settings.scaleDownEnabled) yield* this.#shrink(groups)
+    // A group that has lost some of its least takes nothing from the others.
+    const spareIn = ({ members, min }: InstanceGroup) => Math.max(0, members.length - min)
+    const spare = groups.reduce((sum, group) => sum + spareIn(group), 0)
+    this.#smallest = this.#nodes.size - spare
+    yield* this.#status.write(groups.map((group) => this.#statusOf(group)))
+  }
+
+  #statusOf({ name, min, max, size, members }: InstanceGroup): GroupStatus {
+    const isThere = (member: string) => {
+      const node = this.#nodes.get(member)
+      return node !== undefined && isReady(node)
+    }
+    const ready = members.filter(isThere).length
+    const candidates = members.filter((member) => this.#unneeded.has(member)).length
+    const isBackingOff = this.#isBackingOff(name)
+    return { name, min, max, size, ready, candidates, isBackingOff }
+  }
+
+  #isBackingOff(group: string): boolean {
+    return this.#env.clock.monotonic() < (this.#backoffs.get(group)?.until ?? 0)
+  }
+
+  #backOff(group: string): void {
+    const next = this.#backoffs.get(group)?.next ?? backoffFirst
+    const until = this.#env.clock.monotonic() + next
+    this.#backoffs.set(group, { until, next: Math.min(next * 2, backoffMax) })
+  }
+
+  /** The cluster as it is, and with nodes of all groups that are on their way. */
+  #trialOf(groups: readonly InstanceGroup[]): Tried {
+    const trial = this.#newTrial()
+    const present: string[] = []
+    for (const node of this.#nodes.values()) {
+      if (!isReady(node) || isBeingDeleted(node)) continue
+      trial.addNode(node)
+      present.push(node.metadata.name)
+    }
+    const readyOf = ({ members }: InstanceGroup) =>
+      members.flatMap((member) => this.#nodes.get(member) ?? []).filter(isReady)
+    // A group without nodes gets the same DaemonSets as the others.
+    const someWorker = groups.flatMap(readyOf)[0]?.metadata.name
+    let count = 0
+    const addNode = (group: InstanceGroup) => {
+      const [sample] = readyOf(group)
+      const like = sample?.metadata.name ?? someWorker
+      const daemons = [...this.#pods.values()].filter(
+        (pod) => pod.spec.nodeName === like && controllerOf(pod)?.kind === 'DaemonSet',
+      )
+      const node = `template-node-for-${group.name}-${++count}`
+      trial.addNode(templateNode(group, sample, node))
+      for (const pod of daemons) {
+        const uid = `${pod.metadata.uid}-${count}`
+        trial.put({ ...pod, metadata: { ...pod.metadata, uid } }, node)
+      }
+      return node
+    }
+    for (const pod of this.#pods.values()) {
+      const { phase } = pod.status
+      const isOver = phase === 'Succeeded' || phase === 'Failed'
+      if (pod.spec.nodeName && !isOver) trial.put(pod, pod.spec.nodeName)
+    }
+    for (const group of groups) {
+      const coming = group.size - readyOf(group).length
+      for (let left = coming; left > 0; left--) present.push(addNode(group))
+    }
+    return { trial, present, addNode }
+  }
+
+  /** What a group could do for the pods; none of them is helped while it backs off. */
+  #optionOf(
+    groups: readonly InstanceGroup[],
+    group: InstanceGroup,
+    pods: readonly Pod[],
+  ): ScaleUpOption {
+    const { trial, present, addNode } = this.#trialOf(groups)
+    const room = Math.max(0, group.max - group.size)
+    const plan = planScaleUp(trial, { pods, present, room }, () => addNode(group))
+    const waste = trial.waste(plan.added)
+    if (!this.#isBackingOff(group.name)) return { group, plan, waste }
+    const refused = new Map(plan.refused)
+    for (const pod of plan.helped) refused.set(pod, [inBackoff])
+    return { group, plan: { count: 0, added: [], helped: [], refused }, waste }
+  }
+
+  /** True when more nodes were asked for. */
+  *#grow(groups: readonly InstanceGroup[], pods: readonly Pod[]): Task<boolean> {
+    const { clock, random } = this.#env
+    const all = groups.map((group) => this.#optionOf(groups, group, pods))
+    const best = bestOptions(
+      this.#settings.expander,
+      all.filter(({ plan }) => plan.count > 0),
+    )
+    const chosen = best.length > 1 ? best[random.below(best.length)] : best[0]
+    if (!chosen) {
+      for (const pod of pods) {
+        this.#refuse(
+          pod,
+          all.flatMap(({ plan }) => plan.refused.get(pod) ?? []),
+        )
+      }
+      return false
+    }
+    const { group, plan } = chosen
+    const size = group.size + plan.count
+    const change = `to ${size} instead of ${group.size} (max: ${group.max})`
+    this.#tell('ScaledUpGroup', `Scale-up: setting group ${group.name} size ${change}`)
+    const resized = yield* this.#provider.ask('resizeGroup', { name: group.name, size })
+    if (!resized.ok) {
+      const why = `Scale-up failed for group ${group.name}: ${faultText(resized.fault)}`
+      this.#tell('FailedToScaleUpGroup', why, 'Warning')
+      this.#backOff(group.name)
+      return false
+    }
+    this.#tell('ScaledUpGroup', `Scale-up: group ${group.name} size set ${change}`)
+    const { unmet } = resized.value
+    if (unmet) {
+      const { count, code } = unmet
+      const what = `Failed adding ${count} nodes to group ${group.name} due to ${code}`
+      this.#tell('ScaleUpFailed', `${what}; source errors: ${unmet.message}`, 'Warning')
+      this.#backOff(group.name)
+    } else this.#backoffs.delete(group.name)
+    this.#quietUntil = clock.monotonic() + this.#settings.scaleDownDelayAfterAdd
+    const text = `[{${group.name} ${group.size}->${size} (max: ${group.max})}]`
+    for (const pod of plan.helped) {
+      this.#recorder.event(pod, 'Normal', 'TriggeredScaleUp', `pod triggered scale-up: ${text}`)
+    }
+    return true
+  }
+
+  /** Each reason of each group; with none the pod has a place already. */
+  #refuse(pod: Pod, reasons: readonly string[]): void {
+    if (reasons.length === 0) return
+    const counts = new Map<string, number>()
+    for (const reason of reasons) counts.set(reason, (counts.get(reason) ?? 0) + 1)
+    const text = [...counts].map(([reason, count]) => `${count} ${reason}`).join(', ')
+    const message = `pod didn't trigger scale-up: ${text}`
+    this.#recorder.event(pod, 'Normal', 'NotTriggerScaleUp', message)
+  }
+
+  #tell(reason: string, message: string, type: EventType = 'Normal'): void {
+    const severity = type === 'Warning' ? 'W' : 'I'
+    this.#env.note('program.output', `${severity} event_sink_logging_wrapper.go:48] ${message}`)
+    this.#recorder.event(statusMap, type, reason, message)
+  }
+
+  /** One plan for all groups: they share the room that pods of a node to be given back move to. */
+  *#shrink(groups: readonly InstanceGroup[]): Task<void> {
+    const now = this.#env.clock.monotonic()
+    const removable = this.#removable(groups)
+    const names = new Set(removable.map(({ node }) => node.metadata.name))
+    for (const member of groups.flatMap(({ members }) => members)) {
+      const node = this.#nodes.get(member)
+      if (!node || this.#removing.has(member)) continue
+      const isUnneeded = names.has(member)
+      if (!isUnneeded) this.#unneeded.delete(member)
+      else if (!this.#unneeded.has(member)) this.#unneeded.set(member, now)
+      yield* this.#removal.mark(node, isUnneeded)
+    }
+    if (now < this.#quietUntil) return
+    const due = removable.filter(({ node }) => {
+      const since = this.#unneeded.get(node.metadata.name) ?? now
+      return now - since >= this.#settings.scaleDownUnneededTime
+    })
+    const spareOf = (group: InstanceGroup) => this.#spareOf(group)
+    for (const one of nextRemovals(due, spareOf, this.#draining !== undefined)) this.#remove(one)
+  }
+
+  /** So many nodes may still be taken from a group. */
+  #spareOf({ members, min }: InstanceGroup): number {
+    return members.filter((member) => !this.#removing.has(member)).length - min
+  }
+
+  #remove({ node, pods, utilization }: Removable): void {
+    const { name: own } = node.metadata
+    if (pods.length === 0) {
+      this.#tell('ScaleDownEmpty', `Scale-down: removing empty node "${own}"`)
+    } else {
+      const names = pods.map(({ metadata }) => metadata.name).join()
+      const what = `utilization: ${utilization}, pods to reschedule: ${names}`
+      this.#tell('ScaleDown', `Scale-down: removing node ${own}, ${what}`)
+      this.#draining = own
+    }
+    this.#removing.add(own)
+    this.#env.spawn(this.#removal.remove(node)).onDone((isGone) => {
+      this.#removing.delete(own)
+      if (this.#draining === own) this.#draining = undefined
+      this.#unneeded.delete(own)
+      const { scaleDownDelayAfterFailure } = this.#settings
+      if (!isGone) this.#quietUntil = this.#env.clock.monotonic() + scaleDownDelayAfterFailure
+    })
+  }
+
+  /** Members that are little used, and whose pods have room elsewhere, all of them together. */
+  #removable(groups: readonly InstanceGroup[]): Removable[] {
+    const shrinking = groups.filter((group) => group.members.length > group.min)
+    if (shrinking.length === 0) return []
+    const { trial, present } = this.#trialOf(groups.map((one) => ({ ...one, size: 0 })))
+    const budgets = [...this.#budgets.values()]
+    const found: Removable[] = []
+    const gone = new Set<string>(this.#removing)
+    const others = () => present.filter((other) => !gone.has(other))
+    const movableOn = (name: string) =>
+      [...this.#pods.values()].filter((pod) => pod.spec.nodeName === name && !staysBehind(pod))
+    // Pods of nodes that are on their way out need their room before any others.
+    for (const name of this.#removing) {
+      for (const pod of movableOn(name)) movesAll(trial, [pod], name, others())
+    }
+    const candidates = shrinking.flatMap((group) =>
+      group.members.map((member) => ({ group, member })),
+    )
+    for (const { group, member } of candidates) {
+      const node = this.#nodes.get(member)
+      if (!node || !present.includes(member) || gone.has(member)) continue
+      const utilization = trial.utilization(member)
+      if (utilization >= this.#settings.scaleDownUtilizationThreshold) continue
+      const pods = movableOn(member)
+      if (pods.some((pod) => blockerOf(pod, budgets, this.#settings))) continue
+      gone.add(member)
+      if (movesAll(trial, pods, member, others())) found.push({ node, group, pods, utilization })
+      else gone.delete(member)
+    }
+    return found
+  }
+}
+
+interface Backoff {
+  readonly until: Micros
+  readonly next: Micros
+}
+
+interface Tried {
+  readonly trial: Trial
+  readonly present: readonly string[]
+  /** Another node of that group: its name. */
+  addNode(group: InstanceGroup): string
+}
+
+interface Removable {
+  readonly node: Node
+  readonly group: InstanceGroup
+  /** Those that have to go elsewhere. */
+  readonly pods: readonly Pod[]
+  readonly utilization: number
+}
+
+const inBackoff = 'in backoff after failed scale-up'
+
+/** Leaves the trial as it was when not all of them find a place. */
+function movesAll(
+  trial: Trial,
+  pods: readonly Pod[],
+  from: string,
+  to: readonly string[],
+): boolean {
+  const moved: Pod[] = []
+  for (const pod of pods) {
+    trial.take(pod)
+    // As its controller would make it again: bound to no node.
+    const { nodeName: _, ...spec } = pod.spec
+    moved.push(pod)
+    if ('node' in trial.place({ ...pod, spec }, to)) continue
+    for (const back of moved) {
+      trial.take(back)
+      trial.put(back, from)
+    }
+    return false
+  }
+  return true
+}
+
+const isReady = ({ status }: Node): boolean =>
+  status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True') ?? false
+
+function isUnschedulable({ metadata, spec, status }: Pod): boolean {
+  if (spec.nodeName || metadata.deletionTimestamp || (spec.priority ?? 0) < expendableBelow) {
+    return false
+  }
+  return (
+    status.conditions?.some(
+      ({ type, status: is, reason }) =>
+        type === 'PodScheduled' && is === 'False' && reason === 'Unschedulable',
+    ) ?? false
+  )
+}

@@ -1,0 +1,56 @@
+import type { Pod } from '../../../api/generated/core-v1'
+import type { PodDisruptionBudget } from '../../../api/generated/policy-v1'
+import { selectorMatches } from '../../../api/machinery/selectors'
+import { controllerOf } from '../../../api/object'
+import type { AutoscalerSettings } from './options'
+
+const safeToEvict = 'cluster-autoscaler.kubernetes.io/safe-to-evict'
+const safeVolumes = 'cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes'
+const mirror = 'kubernetes.io/config.mirror'
+
+type Skips = Pick<AutoscalerSettings, 'skipNodesWithLocalStorage' | 'skipNodesWithSystemPods'>
+
+/** Pods that end with their node and are missed by nobody. */
+export function staysBehind(pod: Pod): boolean {
+  const { phase } = pod.status
+  const isOver = phase === 'Succeeded' || phase === 'Failed'
+  const { annotations = {}, deletionTimestamp } = pod.metadata
+  const isOwn = controllerOf(pod)?.kind === 'DaemonSet' || annotations[mirror] !== undefined
+  return isOver || isOwn || deletionTimestamp !== undefined
+}
+
+/** Why a pod keeps its node from being given back, in the autoscaler's own word. */
+export function blockerOf(
+  pod: Pod,
+  budgets: readonly PodDisruptionBudget[],
+  { skipNodesWithLocalStorage, skipNodesWithSystemPods }: Skips,
+): string | undefined {
+  const { annotations = {}, namespace } = pod.metadata
+  const isSafe = annotations[safeToEvict] === 'true'
+  if (annotations[safeToEvict] === 'false') return 'NotSafeToEvictAnnotation'
+  const own = budgets.filter((budget) => covers(budget, pod))
+  if (!isSafe) {
+    if (!controllerOf(pod)) return 'NotReplicated'
+    if (skipNodesWithSystemPods && namespace === 'kube-system' && own.length === 0) {
+      return 'UnmovableKubeSystemPod'
+    }
+    if (skipNodesWithLocalStorage && hasLocalStorage(pod)) return 'LocalStorageRequested'
+  }
+  const isHeld = own.some(({ status }) => (status?.disruptionsAllowed ?? 0) < 1)
+  return isHeld ? 'NotEnoughPdb' : undefined
+}
+
+function covers({ metadata, spec }: PodDisruptionBudget, pod: Pod): boolean {
+  return (
+    metadata.namespace === pod.metadata.namespace &&
+    selectorMatches(spec.selector, pod.metadata.labels)
+  )
+}
+
+function hasLocalStorage({ metadata, spec }: Pod): boolean {
+  const safe = new Set(metadata.annotations?.[safeVolumes]?.split(',').map((name) => name.trim()))
+  return (spec.volumes ?? []).some(({ name, emptyDir, hostPath }) => {
+    const isLocal = hostPath !== undefined || (emptyDir && emptyDir.medium !== 'Memory')
+    return isLocal && !safe.has(name)
+  })
+}

@@ -1,0 +1,69 @@
+import type { ConfigMap } from '../../../api/generated/core-v1'
+import { formatTime } from '../../../api/machinery/time'
+import { CONFIGMAPS } from '../../../api/resources'
+import type { ApiClient } from '../../../client/api-client'
+import { isAlreadyExists } from '../../../client/result'
+import type { ProcessEnv } from '../../../sim/process'
+import type { Task } from '../../../sim/task'
+
+/** Where the autoscaler tells how things stand, and what events about the whole are about. */
+export const statusMap = {
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: { namespace: 'kube-system', name: 'cluster-autoscaler-status' },
+} as const
+
+export interface GroupStatus {
+  readonly name: string
+  readonly min: number
+  readonly max: number
+  readonly size: number
+  readonly ready: number
+  /** Members that are not needed now. */
+  readonly candidates: number
+  readonly isBackingOff: boolean
+}
+
+/** Writes only what is new: the time is that of the last change. */
+export class StatusMap {
+  readonly #env: ProcessEnv
+  readonly #client: ApiClient
+  #written = ''
+
+  constructor(env: ProcessEnv, client: ApiClient) {
+    this.#env = env
+    this.#client = client
+  }
+
+  *write(groups: readonly GroupStatus[]): Task<void> {
+    const text = `autoscalerStatus: Running\nnodeGroups:\n${groups.map(groupText).join('')}`
+    if (text === this.#written) return
+    const now = formatTime(this.#env.clock.wall())
+    const data = { status: `time: "${now}"\n${text}` }
+    const created = yield* this.#client.create<ConfigMap>(CONFIGMAPS, { ...statusMap, data })
+    if (created.ok) this.#written = text
+    if (created.ok || !isAlreadyExists(created.error)) return
+    const { metadata } = statusMap
+    const patched = yield* this.#client.patch(CONFIGMAPS, metadata, 'merge', { data })
+    if (patched.ok) this.#written = text
+  }
+}
+
+function groupText({ name, min, max, size, ready, candidates, isBackingOff }: GroupStatus): string {
+  const scaleUp = isBackingOff ? 'Backoff' : size > ready ? 'InProgress' : 'NoActivity'
+  return `- name: ${name}
+  health:
+    status: Healthy
+    nodeCounts:
+      registered:
+        ready: ${ready}
+    cloudProviderTarget: ${size}
+    minSize: ${min}
+    maxSize: ${max}
+  scaleUp:
+    status: ${scaleUp}
+  scaleDown:
+    status: ${candidates > 0 ? 'CandidatesPresent' : 'NoCandidates'}
+    candidates: ${candidates}
+`
+}

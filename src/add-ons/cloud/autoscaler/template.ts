@@ -1,0 +1,37 @@
+import type { Node, Taint } from '../../../api/generated/core-v1'
+import type { InstanceGroup } from '../provider/api'
+
+/** Taints that say something of one node's moment, not of its group. */
+const passing =
+  /^(node\.kubernetes\.io\/|node\.cloudprovider\.kubernetes\.io\/|.*ClusterAutoscaler$)/
+
+/** What the next node of a group will be like: as one that is there, or as its size says. */
+export function templateNode(group: InstanceGroup, sample: Node | undefined, name: string): Node {
+  const hostname = { 'kubernetes.io/hostname': name }
+  if (sample) {
+    const { labels } = sample.metadata
+    const taints = (sample.spec.taints ?? []).filter(({ key }: Taint) => !passing.test(key))
+    return {
+      ...sample,
+      metadata: { name, labels: { ...labels, ...hostname } },
+      spec: { taints },
+    }
+  }
+  const { cpu, memory, pods, labels } = group
+  const size = { cpu, memory, pods: String(pods), 'ephemeral-storage': '100Gi' }
+  return {
+    apiVersion: 'v1',
+    kind: 'Node',
+    metadata: {
+      name,
+      labels: {
+        ...hostname,
+        'kubernetes.io/arch': 'amd64',
+        'kubernetes.io/os': 'linux',
+        ...labels,
+      },
+    },
+    spec: {},
+    status: { capacity: size, allocatable: size },
+  }
+}

@@ -1,0 +1,104 @@
+import type { Node, Service, ServiceSpec } from '../../../api/generated/core-v1'
+import type { Family } from '../../../api/machinery/address-range'
+import { semanticEqual } from '../../../api/machinery/semantic-equal'
+import { keyOf } from '../../../api/object'
+import type { BalancerWish } from '../provider/api'
+
+export const cleanupFinalizer = 'service.kubernetes.io/load-balancer-cleanup'
+const excludeLabel = 'node.kubernetes.io/exclude-from-external-load-balancers'
+/** Where kube-proxy says whether its node takes traffic. */
+const proxyHealthPort = 10_256
+const nameMax = 32
+
+/** One of another class is somebody else's work. */
+export const wantsBalancer = ({ spec }: Service): boolean =>
+  spec?.type === 'LoadBalancer' && spec.loadBalancerClass === undefined
+
+/** Those that its balancer's addresses are of. */
+export const familiesOf = ({ spec }: Service): readonly Family[] =>
+  spec?.ipFamilies?.map((one) => (one === 'IPv6' ? 'IPv6' : 'IPv4')) ?? ['IPv4']
+
+export const addressesOf = ({ status }: Service): readonly string[] =>
+  status?.loadBalancer?.ingress?.flatMap(({ ip }) => ip ?? []) ?? []
+
+/** It had a balancer, and shall have none any more. */
+export function needsCleanup({ metadata, spec }: Service): boolean {
+  if (!metadata.finalizers?.includes(cleanupFinalizer)) return false
+  return metadata.deletionTimestamp !== undefined || spec?.type !== 'LoadBalancer'
+}
+
+/** As cloud providers name them: by the uid, which no other Service ever has. */
+export function balancerName({ metadata }: Service): string {
+  return `a${(metadata.uid ?? '').replaceAll('-', '')}`.slice(0, nameMax)
+}
+
+/** Nodes that balancers send traffic to; their health checks decide about the rest. */
+export function isTarget({ metadata, spec }: Node): boolean {
+  const isThere = metadata.deletionTimestamp === undefined && spec?.providerID !== undefined
+  return isThere && metadata.labels?.[excludeLabel] === undefined
+}
+
+export function balancerWish(service: Service, targets: readonly string[]): BalancerWish {
+  const { spec = {} } = service
+  const isLocal = spec.externalTrafficPolicy === 'Local'
+  const healthPort = isLocal ? spec.healthCheckNodePort : undefined
+  return {
+    name: balancerName(service),
+    service: keyOf(service),
+    ...(spec.loadBalancerIP ? { ip: spec.loadBalancerIP } : {}),
+    families: familiesOf(service),
+    ports: (spec.ports ?? []).map(({ protocol = 'TCP', port, nodePort = 0 }) => ({
+      ...{ protocol, port, nodePort },
+    })),
+    sourceRanges: spec.loadBalancerSourceRanges ?? [],
+    keepsClients: spec.sessionAffinity === 'ClientIP',
+    keepsSource: isLocal,
+    health: { port: healthPort ?? proxyHealthPort, path: '/healthz' },
+    targets,
+  }
+}
+
+export interface ServiceChange {
+  readonly reason: string
+  readonly message: string
+}
+
+const goList = (list: readonly string[] = []) => `[${list.join(' ')}]`
+
+/**
+ * Whether the balancer has to be looked at because of a change: false, true, or an event that tells
+ * of it.
+ */
+export function balancerChange(old: Service, next: Service): boolean | ServiceChange {
+  const wants = wantsBalancer(next)
+  if (!wants && !wantsBalancer(old)) return false
+  const [before, after]: readonly ServiceSpec[] = [old.spec ?? {}, next.spec ?? {}]
+  const told = (reason: string, from: unknown, to: unknown) => ({
+    reason,
+    message: `${from} -> ${to}`,
+  })
+  if (wants !== wantsBalancer(old)) return told('Type', before?.type, after?.type)
+  const ranges = [before?.loadBalancerSourceRanges, after?.loadBalancerSourceRanges] as const
+  if (!semanticEqual(ranges[0], ranges[1])) {
+    return told('LoadBalancerSourceRanges', goList(ranges[0]), goList(ranges[1]))
+  }
+  if (!semanticEqual(before?.ports, after?.ports)) return true
+  const families = [before?.ipFamilies?.length ?? 0, after?.ipFamilies?.length ?? 0] as const
+  if (families[0] !== families[1]) {
+    return { reason: 'IPFamilies', message: `Count: ${families[0]} -> ${families[1]}` }
+  }
+  if (before?.sessionAffinity !== after?.sessionAffinity) return true
+  if (!semanticEqual(before?.sessionAffinityConfig, after?.sessionAffinityConfig)) return true
+  for (const [reason, field] of fields) {
+    if (before?.[field] !== after?.[field]) {
+      return told(reason, before?.[field] ?? '', after?.[field] ?? '')
+    }
+  }
+  return !semanticEqual(old.metadata.annotations, next.metadata.annotations)
+}
+
+const fields = [
+  ['LoadbalancerIP', 'loadBalancerIP'],
+  ['ExternalTrafficPolicy', 'externalTrafficPolicy'],
+  ['HealthCheckNodePort', 'healthCheckNodePort'],
+] as const

@@ -1,0 +1,96 @@
+import type { Node, Service } from '../../../api/generated/core-v1'
+import { NODES, SERVICES } from '../../../api/resources'
+import { ApiClient } from '../../../client/api-client'
+import { EventRecorder } from '../../../client/event-recorder'
+import { InformerSet } from '../../../client/informer'
+import { componentElection, type LeaderElection } from '../../../client/leader-election'
+import type { Identity } from '../../../client/request'
+import { systemAccount } from '../../../client/service-account'
+import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
+import type { Task } from '../../../sim/task'
+import { ProviderClient } from '../provider/client'
+import type { CloudContext, CloudController } from './context'
+import { nodeController } from './node-controller'
+import { nodeLifecycleController } from './node-lifecycle'
+import { routeController } from './route-controller'
+import { serviceController } from './service-controller'
+
+export interface CloudManagerOptions {
+  /** `host:port` of the API server or the balancer before it. */
+  readonly server: string
+  /** --controllers: which do not run; absent: all do. */
+  readonly isOff?: (controller: string) => boolean
+}
+
+/** By the names that --controllers takes. */
+const controllers: { readonly [name: string]: CloudController } = {
+  'cloud-node-controller': nodeController,
+  'cloud-node-lifecycle-controller': nodeLifecycleController,
+  'service-lb-controller': serviceController,
+  'node-route-controller': routeController,
+}
+
+const name = 'cloud-controller-manager'
+const version = `${name}/v1.36.3 (linux/amd64) kubernetes`
+const managerIdentity: Identity = {
+  user: 'system:cloud-controller-manager',
+  groups: ['system:authenticated'],
+}
+const limit = { qps: 20, burst: 30 }
+
+/**
+ * cloud-controller-manager: stands for the lease of its name in kube-system; the holder keeps what the
+ * cluster has at its provider in line with the API, and ends with exit code 1 when it loses the lease.
+ */
+export function cloudControllerManager(options: CloudManagerOptions): ProcessFactory {
+  return (env) => new CloudControllerManager(env, options)
+}
+
+class CloudControllerManager implements Process {
+  readonly #env: ProcessEnv
+  readonly #options: CloudManagerOptions
+  readonly #election: LeaderElection
+
+  constructor(env: ProcessEnv, options: CloudManagerOptions) {
+    this.#env = env
+    this.#options = options
+    const client = this.#client('leader-election', managerIdentity)
+    const recorder = new EventRecorder(env, client, name)
+    const lead = () => void env.spawn(this.#lead())
+    this.#election = componentElection(env, client, { name, recorder, lead })
+  }
+
+  start(): void {
+    this.#election.start()
+  }
+
+  inspect(): ReturnType<LeaderElection['inspect']> {
+    return this.#election.inspect()
+  }
+
+  #client(user: string, identity: Identity): ApiClient {
+    const { server } = this.#options
+    const userAgent = `${version}/${user}`
+    return new ApiClient(this.#env, { server, identity, userAgent, ...limit })
+  }
+
+  *#lead(): Task<void> {
+    const env = this.#env
+    const informers = new InformerSet(env, this.#client('shared-informers', managerIdentity))
+    const context: CloudContext = {
+      env,
+      provider: new ProviderClient(env),
+      nodes: informers.for<Node>(NODES).store,
+      services: informers.for<Service>(SERVICES).store,
+      client: (account) => this.#client(account, systemAccount(account)),
+      recorder: (client, component) => new EventRecorder(env, client, component),
+    }
+    const { isOff } = this.#options
+    const wired = Object.entries(controllers)
+      .filter(([controller]) => !isOff?.(controller))
+      .map(([, wire]) => wire(context))
+    informers.start()
+    yield* informers.synced()
+    for (const run of wired) run()
+  }
+}

@@ -1,0 +1,137 @@
+import type { Node, NodeAddress, Taint } from '../../../api/generated/core-v1'
+import { semanticEqual } from '../../../api/machinery/semantic-equal'
+import { NODES } from '../../../api/resources'
+import type { ApiClient } from '../../../client/api-client'
+import type { EventRecorder } from '../../../client/event-recorder'
+import { isNotFound } from '../../../client/result'
+import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
+import { type Task, wait } from '../../../sim/task'
+import { type Micros, minutes } from '../../../sim/time'
+import type { Instance } from '../provider/api'
+import { faultText, isMissing } from '../provider/client'
+import type { CloudContext, CloudController } from './context'
+
+/** What a kubelet with `--cloud-provider=external` registers its node with. */
+export const uninitializedTaint = 'node.cloudprovider.kubernetes.io/uninitialized'
+
+/** --concurrent-node-syncs and --node-status-update-frequency. */
+const workers = 1
+const statusPeriod: Micros = minutes(5)
+
+/** Tells new nodes what their provider knows of them, and only then lets pods come. */
+export const nodeController: CloudController = (context) => {
+  const nodes = new CloudNodes(context)
+  return () => nodes.run()
+}
+
+class CloudNodes {
+  readonly #context: CloudContext
+  readonly #client: ApiClient
+  readonly #recorder: EventRecorder
+  readonly #queue: WorkQueue
+
+  constructor(context: CloudContext) {
+    this.#context = context
+    this.#client = context.client('cloud-node-controller')
+    this.#recorder = context.recorder(this.#client, 'cloud-node-controller')
+    this.#queue = new WorkQueue(context.env.clock)
+    const look = (node: Node) => {
+      if (isUninitialized(node)) this.#queue.add(node.metadata.name)
+    }
+    context.nodes.addHandler({ onAdd: look, onUpdate: look })
+  }
+
+  run(): void {
+    const { env } = this.#context
+    startWorkers(env, this.#queue, workers, (name) => this.#sync(name))
+    env.spawn(this.#keepAddresses())
+  }
+
+  *#sync(name: string): Task<SyncResult> {
+    const node = this.#context.nodes.get(name)
+    if (!node || !isUninitialized(node)) return synced
+    this.#log(`Initializing node ${name} with cloud provider`)
+    const found = yield* this.#context.provider.ask('getInstance', { name })
+    if (!found.ok) {
+      const why = isMissing(found.fault) ? 'instance not found' : faultText(found.fault)
+      const message = `failed to get instance metadata for node ${name}: ${why}`
+      this.#log(`error syncing '${name}': ${message}, requeuing`)
+      return { ok: false, error: { code: 0, reason: '', message } }
+    }
+    const body = initialised(node, found.value)
+    const patched = yield* this.#client.patch(NODES, { name }, 'strategic-merge', body)
+    if (!patched.ok) return isNotFound(patched.error) ? synced : patched
+    yield* this.#setAddresses(patched.value as Node, found.value)
+    this.#log(`Successfully initialized node ${name} with cloud provider`)
+    this.#recorder.event(node, 'Normal', 'Synced', 'Node synced successfully')
+    return synced
+  }
+
+  #log(text: string): void {
+    this.#context.env.note('program.output', `I node_controller.go:429] ${text}`)
+  }
+
+  /** The provider is asked for all instances at once. */
+  *#keepAddresses(): Task<void> {
+    const { env, nodes, provider } = this.#context
+    for (;;) {
+      yield* wait(env.clock.sleep(statusPeriod, 'cloud.addresses'))
+      const listed = yield* provider.ask('listInstances', {})
+      if (!listed.ok) continue
+      for (const instance of listed.value) {
+        const node = nodes.get(instance.name)
+        if (node && !isUninitialized(node)) yield* this.#setAddresses(node, instance)
+      }
+    }
+  }
+
+  *#setAddresses(node: Node, { ip, name }: Instance): Task<void> {
+    // The provider knows of no other family: that address is the kubelet's own word.
+    const six = (node.status?.addresses ?? []).filter(({ address }) => address.includes(':'))
+    const addresses: NodeAddress[] = [
+      { type: 'InternalIP', address: ip },
+      ...six,
+      { type: 'Hostname', address: name },
+    ]
+    if (semanticEqual(node.status?.addresses, addresses)) return
+    const where = { name, subresource: 'status' }
+    // Addresses merge by their type, of which there may be two.
+    const whole = six.length > 0 ? [...addresses, { $patch: 'replace' }] : addresses
+    yield* this.#client.patch(NODES, where, 'strategic-merge', { status: { addresses: whole } })
+  }
+}
+
+/** A machine of the user's own: its kubelet knows of no provider, and the provider not of it. */
+export const isForeign = (node: Node): boolean =>
+  node.spec?.providerID === undefined && !isUninitialized(node)
+
+const isUninitialized = ({ spec }: Node): boolean =>
+  spec?.taints?.some(({ key }) => key === uninitializedTaint) ?? false
+
+/** What changes of a node, once its provider has told of it. */
+function initialised(node: Node, instance: Instance): object {
+  const { type, zone, region, providerId } = instance
+  const taints: readonly Taint[] = (node.spec.taints ?? []).filter(
+    ({ key }) => key !== uninitializedTaint,
+  )
+  const places =
+    zone === ''
+      ? {}
+      : { 'topology.kubernetes.io/zone': zone, 'failure-domain.beta.kubernetes.io/zone': zone }
+  return {
+    metadata: {
+      resourceVersion: node.metadata.resourceVersion,
+      labels: {
+        'node.kubernetes.io/instance-type': type,
+        'beta.kubernetes.io/instance-type': type,
+        ...places,
+        'topology.kubernetes.io/region': region,
+        'failure-domain.beta.kubernetes.io/region': region,
+      },
+    },
+    spec: {
+      ...(node.spec.providerID ? {} : { providerID: providerId }),
+      taints: taints.length > 0 ? taints : null,
+    },
+  }
+}

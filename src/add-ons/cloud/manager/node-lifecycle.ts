@@ -1,0 +1,89 @@
+import type { Node, Taint } from '../../../api/generated/core-v1'
+import { parseTime } from '../../../api/machinery/time'
+import { NODES } from '../../../api/resources'
+import type { ApiClient } from '../../../client/api-client'
+import type { EventRecorder } from '../../../client/event-recorder'
+import { hasTaint, swapTaints } from '../../../client/node-taints'
+import { isNotFound } from '../../../client/result'
+import { type Task, wait } from '../../../sim/task'
+import { type Micros, minutes, seconds } from '../../../sim/time'
+import { isMissing } from '../provider/client'
+import type { CloudContext, CloudController } from './context'
+import { isForeign, uninitializedTaint } from './node-controller'
+
+const shutdownTaint: Taint = {
+  key: 'node.cloudprovider.kubernetes.io/shutdown',
+  effect: 'NoSchedule',
+}
+/** --node-monitor-period */
+const monitorPeriod: Micros = seconds(5)
+const uninitializedDelay: Micros = minutes(1)
+
+/** Takes away the Nodes of instances that are gone, and taints those of instances that are stopped. */
+export const nodeLifecycleController: CloudController = (context) => {
+  const lifecycle = new CloudNodeLifecycle(context)
+  return () => void context.env.spawn(lifecycle.run())
+}
+
+class CloudNodeLifecycle {
+  readonly #context: CloudContext
+  readonly #client: ApiClient
+  readonly #recorder: EventRecorder
+
+  constructor(context: CloudContext) {
+    this.#context = context
+    this.#client = context.client('cloud-node-lifecycle-controller')
+    this.#recorder = context.recorder(this.#client, 'cloud-node-lifecycle-controller')
+  }
+
+  *run(): Task<void> {
+    const { clock } = this.#context.env
+    for (;;) {
+      for (const node of [...this.#context.nodes.values()]) {
+        if (isForeign(node)) continue
+        if (isReady(node)) {
+          if (hasTaint(node, shutdownTaint)) {
+            yield* swapTaints(this.#client, node, [], [shutdownTaint])
+          }
+        } else if (!this.#isNew(node)) yield* this.#look(node)
+      }
+      yield* wait(clock.sleep(monitorPeriod, 'cloud.nodes'))
+    }
+  }
+
+  /** Its provider may not know it yet. */
+  #isNew({ metadata, spec }: Node): boolean {
+    if (spec?.providerID || !spec?.taints?.some(({ key }) => key === uninitializedTaint)) {
+      return false
+    }
+    const created = parseTime(metadata.creationTimestamp ?? '') ?? 0
+    return this.#context.env.clock.wall() - created < uninitializedDelay
+  }
+
+  *#look(node: Node): Task<void> {
+    const { name } = node.metadata
+    const found = yield* this.#context.provider.ask('getInstance', { name })
+    if (found.ok) {
+      const isOff = found.value.state === 'stopped'
+      if (isOff && !hasTaint(node, shutdownTaint)) {
+        yield* swapTaints(this.#client, node, [shutdownTaint], [])
+      }
+    } else if (isMissing(found.fault)) yield* this.#delete(node)
+  }
+
+  *#delete(node: Node): Task<void> {
+    const { name, uid } = node.metadata
+    const subject = { kind: 'Node', metadata: { name, uid } }
+    const log = `deleting node since it is no longer present in cloud provider: ${name}`
+    this.#context.env.note('program.output', `I node_lifecycle_controller.go:164] ${log}`)
+    const why = `Deleting node ${name} because it does not exist in the cloud provider`
+    this.#recorder.event(subject, 'Normal', 'DeletingNode', why)
+    const deleted = yield* this.#client.delete(NODES, { name })
+    if (deleted.ok || isNotFound(deleted.error)) return
+    const failure = `Failed deleting node ${name}: ${deleted.error.message}`
+    this.#recorder.event(subject, 'Warning', 'DeletingNodeFailed', failure)
+  }
+}
+
+const isReady = ({ status }: Node): boolean =>
+  status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True') ?? false

@@ -1,0 +1,139 @@
+import type { Node } from '../../../api/generated/core-v1'
+import { formatTime } from '../../../api/machinery/time'
+import { NODES } from '../../../api/resources'
+import type { ApiClient } from '../../../client/api-client'
+import type { EventRecorder } from '../../../client/event-recorder'
+import { isNotFound } from '../../../client/result'
+import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
+import { type Task, wait } from '../../../sim/task'
+import { type Micros, seconds } from '../../../sim/time'
+import type { Route } from '../provider/api'
+import { faultText, isMissing } from '../provider/client'
+import type { CloudContext, CloudController } from './context'
+import { isForeign } from './node-controller'
+
+/** At most one pass over all routes in this time. */
+const resyncMin: Micros = seconds(10)
+const everything = 'routes'
+
+/** Keeps a route at the provider for each node's range of pod addresses. */
+export const routeController: CloudController = (context) => {
+  const routes = new CloudRoutes(context)
+  return () => routes.run()
+}
+
+class CloudRoutes {
+  readonly #context: CloudContext
+  readonly #client: ApiClient
+  readonly #recorder: EventRecorder
+  readonly #queue: WorkQueue
+  #lastSync: Micros = -resyncMin
+
+  constructor(context: CloudContext) {
+    this.#context = context
+    this.#client = context.client('route-controller')
+    this.#recorder = context.recorder(this.#client, 'route_controller')
+    this.#queue = new WorkQueue(context.env.clock)
+    const changed = () => {
+      const next = this.#lastSync + resyncMin - context.env.clock.monotonic()
+      this.#queue.addAfter(everything, next)
+    }
+    context.nodes.addHandler({
+      onAdd: changed,
+      onUpdate: ({ spec }, old) => {
+        if (spec.podCIDR !== old.spec.podCIDR) changed()
+      },
+      onDelete: changed,
+    })
+  }
+
+  run(): void {
+    startWorkers(this.#context.env, this.#queue, 1, () => this.#sync())
+  }
+
+  *#sync(): Task<SyncResult> {
+    const { env, nodes, provider } = this.#context
+    this.#lastSync = env.clock.monotonic()
+    const listed = yield* provider.ask('listRoutes', {})
+    if (!listed.ok) return failed(`error listing routes: ${faultText(listed.fault)}`)
+    const { add, remove } = planRoutes([...nodes.values()], listed.value)
+    let isWhole = true
+    for (const { cidr } of remove) {
+      const deleted = yield* provider.ask('deleteRoute', { cidr })
+      if (!deleted.ok && !isMissing(deleted.fault)) isWhole = false
+    }
+    // Each takes a while at the provider, and none waits for another.
+    const puts = add.flatMap((route) => {
+      const node = nodes.get(route.target)
+      return node ? [env.spawn(this.#put(node, route))] : []
+    })
+    for (const put of puts) isWhole = (yield* wait(put)) && isWhole
+    // The answer may have been lost of a route that was made all the same.
+    const missing = new Set(add.map(({ target }) => target))
+    for (const node of [...nodes.values()]) {
+      if (missing.has(node.metadata.name) || !isCutOff(node)) continue
+      isWhole = (yield* this.#tell(node, true)) && isWhole
+    }
+    return isWhole ? synced : failed('not all routes could be created or deleted')
+  }
+
+  *#put(node: Node, route: Route): Task<boolean> {
+    const { name, uid } = node.metadata
+    const began = this.#context.env.clock.monotonic()
+    const put = yield* this.#context.provider.ask('putRoute', route)
+    if (!put.ok) {
+      const took = `${(this.#context.env.clock.monotonic() - began) / seconds(1)}s`
+      const what = `Could not create route ${uid} ${route.cidr} for node ${name} after ${took}`
+      const message = `${what}: ${faultText(put.fault)}`
+      this.#recorder.event(node, 'Warning', 'FailedToCreateRoute', message)
+    }
+    return (yield* this.#tell(node, put.ok)) && put.ok
+  }
+
+  /** Without a route no pod may come: the node lifecycle controller taints by this condition. */
+  *#tell(node: Node, hasRoute: boolean): Task<boolean> {
+    const { name } = node.metadata
+    const status = hasRoute ? 'False' : 'True'
+    const old = node.status?.conditions?.find(({ type }) => type === 'NetworkUnavailable')
+    if (old?.status === status) return true
+    const now = formatTime(this.#context.env.clock.wall())
+    const condition = {
+      type: 'NetworkUnavailable',
+      status,
+      reason: hasRoute ? 'RouteCreated' : 'NoRouteCreated',
+      message: `RouteController ${hasRoute ? 'created a route' : 'failed to create a route'}`,
+      lastTransitionTime: now,
+      lastHeartbeatTime: now,
+    }
+    const body = { status: { conditions: [condition] } }
+    const where = { name, subresource: 'status' }
+    const patched = yield* this.#client.patch(NODES, where, 'strategic-merge', body)
+    return patched.ok || isNotFound(patched.error)
+  }
+}
+
+const isCutOff = ({ status }: Node): boolean =>
+  status?.conditions?.some((c) => c.type === 'NetworkUnavailable' && c.status === 'True') ?? false
+
+const failed = (message: string): SyncResult => ({
+  ok: false,
+  error: { code: 0, reason: '', message },
+})
+
+/** Which routes are missing, and which lead to nodes that are gone or have another range. */
+export function planRoutes(
+  nodes: readonly Node[],
+  present: readonly Route[],
+): { readonly add: readonly Route[]; readonly remove: readonly Route[] } {
+  const targets = new Map(present.map(({ cidr, target }) => [cidr, target]))
+  const wanted = new Map<string, string>()
+  for (const node of nodes) {
+    if (isForeign(node)) continue
+    const { metadata, spec } = node
+    for (const cidr of spec.podCIDRs ?? []) wanted.set(cidr, metadata.name)
+  }
+  const add = [...wanted].flatMap(([cidr, target]) =>
+    targets.get(cidr) === target ? [] : [{ cidr, target }],
+  )
+  return { add, remove: present.filter(({ cidr }) => !wanted.has(cidr)) }
+}

@@ -1,0 +1,227 @@
+import type { Node, Service } from '../../../api/generated/core-v1'
+import { semanticEqual } from '../../../api/machinery/semantic-equal'
+import { keyOf, splitKey } from '../../../api/object'
+import { SERVICES } from '../../../api/resources'
+import type { ApiClient } from '../../../client/api-client'
+import type { EventRecorder, EventType } from '../../../client/event-recorder'
+import { isNotFound } from '../../../client/result'
+import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
+import type { Task } from '../../../sim/task'
+import { seconds } from '../../../sim/time'
+import { faultText, isMissing } from '../provider/client'
+import {
+  balancerChange,
+  balancerName,
+  balancerWish,
+  cleanupFinalizer,
+  isTarget,
+  needsCleanup,
+  wantsBalancer,
+} from './balancer-wish'
+import type { CloudContext, CloudController } from './context'
+
+const retries = { first: seconds(5), max: seconds(300) }
+/** --concurrent-service-syncs */
+const workers = 1
+/** A change of the set of nodes is work of its own. */
+const nodesKey = 'nodes'
+
+/** Gives Services of type LoadBalancer a balancer at the provider, and takes it back. */
+export const serviceController: CloudController = (context) => {
+  const services = new BalancedServices(context)
+  return () => services.run()
+}
+
+class BalancedServices {
+  readonly #context: CloudContext
+  readonly #client: ApiClient
+  readonly #recorder: EventRecorder
+  readonly #queue: WorkQueue
+  readonly #nodeQueue: WorkQueue
+  /** Services that have a balancer, as they were last seen. */
+  readonly #balanced = new Map<string, Service>()
+  #targets = ''
+
+  constructor(context: CloudContext) {
+    this.#context = context
+    this.#client = context.client('service-controller')
+    this.#recorder = context.recorder(this.#client, 'service-controller')
+    this.#queue = new WorkQueue(context.env.clock, retries)
+    this.#nodeQueue = new WorkQueue(context.env.clock, retries)
+    context.services.addHandler({
+      onAdd: (service) => {
+        if (wantsBalancer(service) || needsCleanup(service)) this.#queue.add(keyOf(service))
+      },
+      onUpdate: (service, old) => this.#changed(service, old),
+      onDelete: (service) => {
+        if (this.#balanced.has(keyOf(service))) this.#queue.add(keyOf(service))
+      },
+    })
+    const node = () => this.#nodeQueue.add(nodesKey)
+    context.nodes.addHandler({
+      onAdd: node,
+      onUpdate: (next, old) => {
+        if (isTarget(next) !== isTarget(old)) node()
+      },
+      onDelete: node,
+    })
+  }
+
+  run(): void {
+    const { env } = this.#context
+    this.#targets = this.#targetNames().join()
+    startWorkers(env, this.#queue, workers, (key) => this.#sync(key))
+    startWorkers(env, this.#nodeQueue, 1, () => this.#syncNodes())
+  }
+
+  #changed(service: Service, old: Service): void {
+    const change = balancerChange(old, service)
+    if (typeof change === 'object') this.#tell(service, change.reason, change.message)
+    if (change || needsCleanup(service)) this.#queue.add(keyOf(service))
+  }
+
+  #tell(service: Service, reason: string, message: string, type: EventType = 'Normal'): void {
+    this.#recorder.event(service, type, reason, message)
+  }
+
+  #log(severity: 'I' | 'E', text: string): void {
+    this.#context.env.note('program.output', `${severity} controller.go:402] ${text}`)
+  }
+
+  #targetNames(): string[] {
+    const nodes: readonly Node[] = [...this.#context.nodes.values()]
+    return nodes
+      .filter(isTarget)
+      .map(({ metadata }) => metadata.name)
+      .sort()
+  }
+
+  *#sync(key: string): Task<SyncResult> {
+    const service = this.#context.services.get(key)
+    const before = this.#balanced.get(key)
+    // Somebody took the finalizer off by hand: the balancer has to go all the same.
+    if (before && before.metadata.uid !== service?.metadata.uid) {
+      const fault = yield* this.#remove(before)
+      if (fault) {
+        this.#tell(before, 'DeleteLoadBalancerFailed', `Error deleting load balancer: ${fault}`)
+        return failed(fault)
+      }
+      this.#balanced.delete(key)
+    }
+    if (!service) return synced
+    const isWanted = wantsBalancer(service) && !needsCleanup(service)
+    const fault = yield* isWanted ? this.#ensure(service) : this.#cleanUp(service)
+    if (fault === undefined) return synced
+    const message = `Error syncing load balancer: ${fault}`
+    this.#tell(service, 'SyncLoadBalancerFailed', message, 'Warning')
+    this.#log('E', `error processing service ${key} (retrying with exponential backoff): ${fault}`)
+    return failed(fault)
+  }
+
+  *#ensure(service: Service): Task<string | undefined> {
+    this.#balanced.set(keyOf(service), service)
+    this.#log('I', `Ensuring load balancer for service ${keyOf(service)}`)
+    this.#tell(service, 'EnsuringLoadBalancer', 'Ensuring load balancer')
+    const marked = yield* this.#markFinalizer(service, true)
+    if (marked) return `failed to add load balancer cleanup finalizer: ${marked}`
+    let targets = this.#targetNames()
+    if (targets.length === 0) this.#tellNoNodes(service)
+    const { provider } = this.#context
+    let put = yield* provider.ask('putBalancer', balancerWish(service, targets))
+    // Making one takes a while: nodes may have come or gone meanwhile.
+    while (put.ok && targets.join() !== this.#targetNames().join()) {
+      targets = this.#targetNames()
+      put = yield* provider.ask('putBalancer', balancerWish(service, targets))
+    }
+    if (!put.ok) return `failed to ensure load balancer: ${faultText(put.fault)}`
+    this.#tell(service, 'EnsuredLoadBalancer', 'Ensured load balancer')
+    const ingress = put.value.ips.map((ip) => ({ ip, ipMode: 'VIP' }))
+    return yield* this.#writeIngress(service, ingress)
+  }
+
+  *#cleanUp(service: Service): Task<string | undefined> {
+    const name = balancerName(service)
+    const found = yield* this.#context.provider.ask('getBalancer', { name })
+    if (!found.ok && !isMissing(found.fault)) {
+      return `failed to check if load balancer exists before cleanup: ${faultText(found.fault)}`
+    }
+    if (found.ok) {
+      this.#log('I', `Deleting existing load balancer for service ${keyOf(service)}`)
+      this.#tell(service, 'DeletingLoadBalancer', 'Deleting load balancer')
+      const deleted = yield* this.#context.provider.ask('deleteBalancer', { name })
+      if (!deleted.ok && !isMissing(deleted.fault)) {
+        return `failed to delete load balancer: ${faultText(deleted.fault)}`
+      }
+    }
+    const marked = yield* this.#markFinalizer(service, false)
+    if (marked) return `failed to remove load balancer cleanup finalizer: ${marked}`
+    this.#balanced.delete(keyOf(service))
+    this.#tell(service, 'DeletedLoadBalancer', 'Deleted load balancer')
+    return yield* this.#writeIngress(service, undefined)
+  }
+
+  /** Of a Service that is gone from the API. */
+  *#remove(service: Service): Task<string | undefined> {
+    this.#tell(service, 'DeletingLoadBalancer', 'Deleting load balancer')
+    const name = balancerName(service)
+    const deleted = yield* this.#context.provider.ask('deleteBalancer', { name })
+    if (!deleted.ok && !isMissing(deleted.fault)) return faultText(deleted.fault)
+    this.#tell(service, 'DeletedLoadBalancer', 'Deleted load balancer')
+    return undefined
+  }
+
+  *#markFinalizer(service: Service, isWanted: boolean): Task<string | undefined> {
+    const { finalizers = [], uid } = service.metadata
+    if (finalizers.includes(cleanupFinalizer) === isWanted) return undefined
+    const field = isWanted ? 'finalizers' : '$deleteFromPrimitiveList/finalizers'
+    const body = { metadata: { uid, [field]: [cleanupFinalizer] } }
+    const where = splitKey(keyOf(service))
+    const patched = yield* this.#client.patch(SERVICES, where, 'strategic-merge', body)
+    return patched.ok || isNotFound(patched.error) ? undefined : patched.error.message
+  }
+
+  *#writeIngress(
+    service: Service,
+    ingress: readonly object[] | undefined,
+  ): Task<string | undefined> {
+    if (semanticEqual(service.status?.loadBalancer?.ingress, ingress)) return undefined
+    const where = { ...splitKey(keyOf(service)), subresource: 'status' }
+    const body = { status: { loadBalancer: { ingress: ingress ?? null } } }
+    const patched = yield* this.#client.patch(SERVICES, where, 'merge', body)
+    if (patched.ok || isNotFound(patched.error)) return undefined
+    return `failed to update load balancer status: ${patched.error.message}`
+  }
+
+  /** Balancers learn of nodes that came and went. */
+  *#syncNodes(): Task<SyncResult> {
+    const targets = this.#targetNames()
+    if (targets.join() === this.#targets) return synced
+    let isWhole = true
+    for (const service of [...this.#balanced.values()]) {
+      const wish = { name: balancerName(service), targets }
+      const put = yield* this.#context.provider.ask('setTargets', wish)
+      // One that is still to be made gets the present nodes by itself.
+      if (!put.ok && isMissing(put.fault)) continue
+      if (!put.ok) {
+        const hosts = `map[${targets.map((target) => `${target}:{}`).join(' ')}]`
+        const message = `Error updating load balancer with new hosts ${hosts}: ${faultText(put.fault)}`
+        this.#tell(service, 'UpdateLoadBalancerFailed', message, 'Warning')
+        isWhole = false
+      } else if (targets.length === 0) this.#tellNoNodes(service)
+      else this.#tell(service, 'UpdatedLoadBalancer', 'Updated load balancer with new hosts')
+    }
+    if (!isWhole) return failed('not all load balancers could be updated')
+    this.#targets = targets.join()
+    return synced
+  }
+
+  #tellNoNodes(service: Service): void {
+    const message = 'There are no available nodes for LoadBalancer'
+    this.#tell(service, 'UnAvailableLoadBalancer', message, 'Warning')
+  }
+}
+
+const failed = (message: string): SyncResult => ({
+  ok: false,
+  error: { code: 0, reason: '', message },
+})

@@ -1,0 +1,123 @@
+import type { ConfigMap, Service } from '../../../api/generated/core-v1'
+import { goQuote } from '../../../api/machinery/go-text'
+import { keyOf, splitKey } from '../../../api/object'
+import { CONFIGMAPS, SERVICES } from '../../../api/resources'
+import { ApiClient } from '../../../client/api-client'
+import { EventRecorder } from '../../../client/event-recorder'
+import { InformerSet } from '../../../client/informer'
+import type { Reflector } from '../../../client/reflector'
+import { isNotFound } from '../../../client/result'
+import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
+import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
+import type { Task } from '../../../sim/task'
+import { addressesOf, familiesOf, wantsBalancer } from '../manager/balancer-wish'
+import { metallbAccount } from './account'
+import { poolAddresses, poolMap } from './pool'
+
+/** Gives Services of type LoadBalancer an address from a pool, where there is no provider. */
+export function metallbController(server: string): ProcessFactory {
+  return (env) => new MetallbController(env, server)
+}
+
+class MetallbController implements Process {
+  readonly #env: ProcessEnv
+  readonly #client: ApiClient
+  readonly #recorder: EventRecorder
+  readonly #informers: InformerSet
+  readonly #services: Reflector<Service>
+  readonly #config: Reflector<ConfigMap>
+  readonly #queue: WorkQueue
+  /** Addresses by the Service that has them, also before the cache shows it. */
+  readonly #given = new Map<string, readonly string[]>()
+
+  constructor(env: ProcessEnv, server: string) {
+    this.#env = env
+    const identity = metallbAccount('controller')
+    this.#client = new ApiClient(env, { server, identity, userAgent: 'metallb-controller' })
+    this.#recorder = new EventRecorder(env, this.#client, 'metallb-controller')
+    this.#queue = new WorkQueue(env.clock)
+    this.#informers = new InformerSet(env, this.#client)
+    this.#services = this.#informers.for<Service>(SERVICES).store
+    const where = { namespace: poolMap.namespace, fieldSelector: `metadata.name=${poolMap.name}` }
+    this.#config = this.#informers.for<ConfigMap>(CONFIGMAPS, where).store
+  }
+
+  start(): void {
+    const look = (service: Service) => {
+      const addresses = addressesOf(service)
+      if (addresses.length > 0) this.#given.set(keyOf(service), addresses)
+      const wanted = wantsBalancer(service) ? familiesOf(service).length : 0
+      if (wanted !== addresses.length) this.#queue.add(keyOf(service))
+    }
+    const all = () => {
+      for (const service of this.#services.values()) look(service)
+    }
+    this.#services.addHandler({
+      onAdd: look,
+      onUpdate: look,
+      onDelete: (service) => {
+        this.#given.delete(keyOf(service))
+        all()
+      },
+    })
+    this.#config.addHandler({ onAdd: all, onUpdate: all })
+    this.#informers.start()
+    this.#env.spawn(this.#work())
+  }
+
+  *#work(): Task<void> {
+    yield* this.#informers.synced()
+    startWorkers(this.#env, this.#queue, 1, (key) => this.#sync(key))
+  }
+
+  *#sync(key: string): Task<SyncResult> {
+    const service = this.#services.get(key)
+    if (!service) return synced
+    if (!wantsBalancer(service)) {
+      // One of another class has its address from somebody else.
+      if (service.spec?.type === 'LoadBalancer') return synced
+      this.#given.delete(key)
+      return yield* this.#write(service, [])
+    }
+    const addresses = this.#choose(service)
+    if (addresses === undefined) {
+      const message = `Failed to allocate IP for ${goQuote(key)}: no available IPs`
+      this.#recorder.event(service, 'Warning', 'AllocationFailed', message)
+      return synced
+    }
+    if (addresses.join() === addressesOf(service).join()) return synced
+    this.#given.set(key, addresses)
+    const written = yield* this.#write(service, addresses)
+    if (written.ok) {
+      const message = `Assigned IP [${addresses.map(goQuote).join(' ')}]`
+      this.#recorder.event(service, 'Normal', 'IPAllocated', message)
+    }
+    return written
+  }
+
+  /** What it has stays; undefined where the pool has too little. */
+  #choose(service: Service): readonly string[] | undefined {
+    const { ipFamilyPolicy, loadBalancerIP = '' } = service.spec ?? {}
+    const own = this.#given.get(keyOf(service)) ?? []
+    const taken = new Set([...this.#given.values()].flat())
+    const [config] = [...this.#config.values()]
+    const free = poolAddresses(config?.data?.config ?? '').filter((ip) => !taken.has(ip))
+    const families = familiesOf(service)
+    const found = families.flatMap((family) => {
+      const isSame = (ip: string) => ip.includes(':') === (family === 'IPv6')
+      const isAsked = loadBalancerIP !== '' && isSame(loadBalancerIP)
+      const isFit = (ip: string) => (isAsked ? ip === loadBalancerIP : isSame(ip))
+      return own.find(isSame) ?? free.find(isFit) ?? []
+    })
+    const least = ipFamilyPolicy === 'PreferDualStack' ? 1 : families.length
+    return found.length >= least ? found : undefined
+  }
+
+  *#write(service: Service, ips: readonly string[]): Task<SyncResult> {
+    const where = { ...splitKey(keyOf(service)), subresource: 'status' }
+    const ingress = ips.length === 0 ? null : ips.map((ip) => ({ ip, ipMode: 'VIP' }))
+    const body = { status: { loadBalancer: { ingress } } }
+    const patched = yield* this.#client.patch(SERVICES, where, 'merge', body)
+    return patched.ok || isNotFound(patched.error) ? synced : patched
+  }
+}

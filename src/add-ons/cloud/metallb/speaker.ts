@@ -1,0 +1,132 @@
+import type { Node, Service } from '../../../api/generated/core-v1'
+import type { EndpointSlice } from '../../../api/generated/discovery-v1'
+import { goQuote } from '../../../api/machinery/go-text'
+import { keyOf } from '../../../api/object'
+import { ENDPOINTSLICES, NODES, SERVICES } from '../../../api/resources'
+import { ApiClient } from '../../../client/api-client'
+import { EventRecorder } from '../../../client/event-recorder'
+import { InformerSet } from '../../../client/informer'
+import type { Reflector } from '../../../client/reflector'
+import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
+import { hash32 } from '../../../sim/random'
+import type { Task } from '../../../sim/task'
+import { addressesOf, wantsBalancer } from '../manager/balancer-wish'
+import type { PublicRoutes } from '../provider/account'
+import { metallbAccount } from './account'
+
+const serviceIndex = 'service'
+const serviceLabel = 'kubernetes.io/service-name'
+const excludeLabel = 'node.kubernetes.io/exclude-from-external-load-balancers'
+
+/** Answers for the addresses of Services, one node for each, as MetalLB does in layer 2 mode. */
+export function metallbSpeaker(server: string, network: PublicRoutes): ProcessFactory {
+  return (env) => new MetallbSpeaker(env, server, network)
+}
+
+class MetallbSpeaker implements Process {
+  readonly #env: ProcessEnv
+  readonly #network: PublicRoutes
+  readonly #recorder: EventRecorder
+  readonly #informers: InformerSet
+  readonly #services: Reflector<Service>
+  readonly #nodes: Reflector<Node>
+  readonly #slices: Reflector<EndpointSlice>
+  /** Addresses that this node answers for, by Service. */
+  readonly #announced = new Map<string, readonly string[]>()
+  #isReady = false
+
+  constructor(env: ProcessEnv, server: string, network: PublicRoutes) {
+    this.#env = env
+    this.#network = network
+    const identity = metallbAccount('speaker')
+    const client = new ApiClient(env, { server, identity, userAgent: 'metallb-speaker' })
+    this.#recorder = new EventRecorder(env, client, 'metallb-speaker')
+    this.#informers = new InformerSet(env, client)
+    this.#services = this.#informers.for<Service>(SERVICES).store
+    this.#nodes = this.#informers.for<Node>(NODES).store
+    this.#slices = this.#informers.for<EndpointSlice>(ENDPOINTSLICES).store
+  }
+
+  start(): void {
+    this.#slices.addIndex(serviceIndex, serviceOf)
+    const service = (one: Service) => this.#look(keyOf(one))
+    this.#services.addHandler({ onAdd: service, onUpdate: service, onDelete: service })
+    const slice = (one: EndpointSlice) => this.#look(serviceOf(one))
+    this.#slices.addHandler({ onAdd: slice, onUpdate: slice, onDelete: slice })
+    this.#nodes.addHandler({
+      onAdd: () => this.#lookAtAll(),
+      onUpdate: (node, old) => {
+        if (maySpeak(node) !== maySpeak(old)) this.#lookAtAll()
+      },
+      onDelete: () => this.#lookAtAll(),
+    })
+    this.#informers.start()
+    this.#env.spawn(this.#begin())
+  }
+
+  *#begin(): Task<void> {
+    yield* this.#informers.synced()
+    this.#isReady = true
+    this.#lookAtAll()
+  }
+
+  #lookAtAll(): void {
+    for (const key of new Set([...this.#announced.keys(), ...this.#balanced()])) this.#look(key)
+  }
+
+  *#balanced(): Generator<string> {
+    for (const service of this.#services.values()) if (wantsBalancer(service)) yield keyOf(service)
+  }
+
+  #look(key: string): void {
+    if (!this.#isReady) return
+    const service = this.#services.get(key)
+    const addresses = service && wantsBalancer(service) ? addressesOf(service) : []
+    const own = this.#env.self.machine
+    const speaker = service && addresses[0] ? this.#speakerOf(service, addresses[0]) : undefined
+    const before = this.#announced.get(key) ?? []
+    // Another node may speak for it already, for this Service or for the next one that got it.
+    const isSilent = speaker === undefined
+    for (const address of before) {
+      if (isSilent || !addresses.includes(address)) this.#network.withdraw(address, own)
+    }
+    if (speaker !== own || !service) {
+      this.#announced.delete(key)
+      return
+    }
+    const added = addresses.filter((address) => !before.includes(address))
+    this.#announced.set(key, addresses)
+    if (added.length === 0) return
+    for (const address of added) this.#network.publish(address, { machine: own })
+    const message = `announcing from node ${goQuote(own)} with protocol "layer2"`
+    this.#recorder.event(service, 'Normal', 'nodeAssigned', message)
+  }
+
+  /** The same on every node: the first by a hash of those that could. */
+  #speakerOf(service: Service, address: string): string | undefined {
+    const serving = new Set<string>()
+    for (const { endpoints = [] } of this.#slices.byIndex(serviceIndex, keyOf(service))) {
+      for (const { nodeName, conditions } of endpoints) {
+        if (conditions?.ready !== false) serving.add(nodeName ?? '')
+      }
+    }
+    if (serving.size === 0) return undefined
+    const isLocal = service.spec?.externalTrafficPolicy === 'Local'
+    let first: { readonly name: string; readonly hash: number } | undefined
+    for (const node of this.#nodes.values()) {
+      const { name } = node.metadata
+      if (!maySpeak(node) || (isLocal && !serving.has(name))) continue
+      const hash = hash32(`${name}#${address}`)
+      if (!first || hash < first.hash) first = { name, hash }
+    }
+    return first?.name
+  }
+}
+
+const serviceOf = ({ metadata }: EndpointSlice) =>
+  `${metadata.namespace}/${metadata.labels?.[serviceLabel] ?? ''}`
+
+function maySpeak({ metadata, status }: Node): boolean {
+  const isReady = status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True')
+  return isReady === true && metadata.labels?.[excludeLabel] === undefined
+}

@@ -1,0 +1,388 @@
+import { formatIpv4, parseCidr } from '../../../api/machinery/ipv4'
+import {
+  type ProviderApiState,
+  type ProviderState,
+  type QuotaName,
+  quotaNames,
+} from '../../../lab/state'
+import type { Machine, MachinePower } from '../../../sim/machine'
+import { hash32 } from '../../../sim/random'
+import type { Micros } from '../../../sim/time'
+import {
+  type BalancerWish,
+  type Instance,
+  type InstanceGroup,
+  type ProviderAnswer,
+  type ProviderFault,
+  providerName,
+  type Route,
+  type Unmet,
+} from './api'
+import type { Manner } from './manners/manner'
+import {
+  coresOf,
+  type InstanceType,
+  instanceType,
+  millsPerBalancer,
+  millsPerControlPlane,
+  type Size,
+} from './prices'
+
+/** What the provider rents out: the machines of the simulation. */
+export interface Datacenter {
+  /** The cluster's machines that stand here. */
+  machines(): readonly Machine[]
+  machine(name: string): Machine | undefined
+  /** Puts up one more worker and gives it power; nothing where there is no place for it. */
+  add(group: GroupSize): Machine | undefined
+}
+
+/** The internet's routes. */
+export interface PublicRoutes {
+  publish(address: string, route: { readonly machine: string }): void
+  /** With a machine: only if the route still leads there. */
+  withdraw(address: string, machine?: string): void
+}
+
+/** What each instance of a group is. */
+export interface GroupSize extends Size {
+  readonly name: string
+}
+
+export interface GroupOptions extends GroupSize {
+  readonly min: number
+  readonly max: number
+  /** Instances that are there from the beginning. */
+  readonly members: readonly string[]
+}
+
+export interface AccountOptions {
+  readonly datacenter: Datacenter
+  readonly internet: PublicRoutes
+  readonly manner: Manner
+  readonly region: string
+  readonly groups: readonly GroupOptions[]
+  /** Whether the provider runs the masters, too. */
+  readonly isHosted: boolean
+  readonly podsPerNode: number
+  /** A machine's address of IPv6; missing: there is none. */
+  readonly ipv6Of?: ((ip: string) => string) | undefined
+}
+
+interface Group extends GroupSize {
+  readonly min: number
+  readonly max: number
+  readonly members: Set<string>
+  /** As asked for last. */
+  size: number
+}
+
+export interface Balancer {
+  readonly wish: BalancerWish
+  /** Kept for it, whether it wants one of IPv4 or not. */
+  readonly ip: string
+  /** One of each family that it wants. */
+  readonly ips: readonly string[]
+  /** Before, it is known but takes no traffic. */
+  readonly readyAt: Micros
+}
+
+/** Where public addresses come from: the first is the network's own. */
+const publicRange = '203.0.113.0/24'
+/** A balancer's address of IPv6 ends as the one of IPv4 does. */
+const publicPrefix6 = '2001:db8:203:113::'
+/** So many instances the account may have beside full groups, and so many cores each on average. */
+const quotaBeside = 20
+const coresPerInstance = 16
+const balancersMax = 50
+
+const stateOf: { readonly [power in MachinePower]: Instance['state'] } = {
+  off: 'stopped',
+  booting: 'pending',
+  on: 'running',
+  'shutting-down': 'stopping',
+}
+
+const noCapacity = {
+  ok: false,
+  fault: { code: 'LimitExceeded', message: 'There is no capacity left in this region.' },
+} as const
+
+/** All that the cluster's owner has at the provider. It outlives every process. */
+export class CloudAccount {
+  readonly #balancers = new Map<string, Balancer>()
+  readonly #internet: PublicRoutes
+  readonly routes = new Map<string, Route>()
+  readonly #datacenter: Datacenter
+  readonly #isHosted: boolean
+  readonly #podsPerNode: number
+  readonly #manner: Manner
+  readonly #region: string
+  readonly #groups: readonly Group[]
+  readonly #types = new WeakMap<Machine, InstanceType>()
+  readonly #quotas: { [quota in QuotaName]: number }
+  #lastAddress = 0
+  #api: ProviderApiState = 'ok'
+  readonly #ipv6Of: AccountOptions['ipv6Of']
+  /** Counts changes that no machine shows. */
+  version = 0
+
+  constructor(options: AccountOptions) {
+    const { datacenter, internet, isHosted, manner, region, groups } = options
+    this.#datacenter = datacenter
+    this.#internet = internet
+    this.#isHosted = isHosted
+    this.#podsPerNode = options.podsPerNode
+    this.#ipv6Of = options.ipv6Of
+    this.#manner = manner
+    this.#region = region
+    this.#groups = groups.map((group) => ({
+      ...{ ...group, members: new Set(group.members), size: group.members.length },
+    }))
+    const instances = groups.reduce((sum, { max }) => sum + max, quotaBeside)
+    const cpus = instances * coresPerInstance
+    this.#quotas = { instances, cpus, loadBalancers: balancersMax }
+  }
+
+  get api(): ProviderApiState {
+    return this.#api
+  }
+
+  set api(state: ProviderApiState) {
+    this.#api = state
+    this.version++
+  }
+
+  machine(name: string): Machine | undefined {
+    return this.#datacenter.machine(name)
+  }
+
+  instances(): Instance[] {
+    return this.#datacenter.machines().map((machine) => this.#instance(machine))
+  }
+
+  instance(name: string): Instance | undefined {
+    const machine = this.machine(name)
+    return machine && this.#instance(machine)
+  }
+
+  /** What of a quota is used up. */
+  #used(quota: QuotaName): number {
+    if (quota === 'loadBalancers') return this.#balancers.size
+    const machines = this.#datacenter.machines()
+    if (quota === 'instances') return machines.length
+    return machines.reduce((sum, machine) => sum + this.#type(machine).cores, 0)
+  }
+
+  setQuota(quota: QuotaName, max: number): void {
+    this.#quotas[quota] = max
+    this.version++
+  }
+
+  /** Why so much more cannot be had. */
+  #quotaFault(quota: QuotaName, wanted: number): ProviderFault | undefined {
+    const max = this.#quotas[quota]
+    const used = this.#used(quota)
+    if (used + wanted <= max) return undefined
+    const text = this.#manner.quotaText({ quota, max, used, wanted, region: this.#region })
+    return { code: 'LimitExceeded', message: text, text }
+  }
+
+  /** Why no further instances of so many cores each can be had. */
+  instanceFault(cpu: string, count = 1): ProviderFault | undefined {
+    return this.#quotaFault('instances', count) ?? this.#quotaFault('cpus', coresOf(cpu) * count)
+  }
+
+  delete(machine: Machine): void {
+    const group = this.#groupOf(machine.id)
+    if (group?.members.delete(machine.id)) group.size = Math.max(0, group.size - 1)
+    machine.sim.removeMachine(machine)
+    this.version++
+  }
+
+  #groupOf(machine: string): Group | undefined {
+    return this.#groups.find(({ members }) => members.has(machine))
+  }
+
+  groups(): InstanceGroup[] {
+    return this.#groups.map((group) => this.#told(group))
+  }
+
+  #told(group: Group): InstanceGroup {
+    const { name, cpu, memory, min, max, size, members } = group
+    const { name: type, millsPerHour } = instanceType(this.#manner, group)
+    const place = { number: 1, ip: '', group: name, region: this.#region }
+    const labels = {
+      ...this.#manner.nodeLabels(place),
+      'node.kubernetes.io/instance-type': type,
+      'topology.kubernetes.io/region': this.#region,
+    }
+    const pods = this.#podsPerNode
+    const told = { name, type, cpu, memory, pods, min, max, size, members: [...members] }
+    return { ...told, millsPerHour, labels }
+  }
+
+  /**
+   * Only up: to get smaller, a group is told which instance to give back. Where a quota has less left
+   * than is asked for, most providers give that.
+   */
+  resize(name: string, size: number): ProviderAnswer<{ readonly unmet?: Unmet }> {
+    const group = this.#groups.find((one) => one.name === name)
+    if (!group) return { ok: false, fault: { code: 'NotFound', message: `no group "${name}"` } }
+    const { members, max, cpu } = group
+    if (size > max || size < members.size) {
+      const message = `size must be from ${members.size} to ${max}`
+      return { ok: false, fault: { code: 'InvalidParameter', message } }
+    }
+    const more = size - members.size
+    const fault = more > 0 ? this.instanceFault(cpu, more) : undefined
+    const given = fault ? this.#instancesLeft(cpu) : more
+    const { outOfQuota } = this.#manner
+    if (fault && (given === 0 || !outOfQuota)) return { ok: false, fault }
+    this.version++
+    for (let left = given; left > 0; left--) {
+      const machine = this.#datacenter.add(group)
+      if (!machine) return noCapacity
+      members.add(machine.id)
+      group.size = members.size
+    }
+    if (!fault || !outOfQuota) return { ok: true, value: {} }
+    const { code, message = fault.message } = outOfQuota
+    return { ok: true, value: { unmet: { count: more - given, code, message } } }
+  }
+
+  /** As many of so many cores each as all quotas allow. */
+  #instancesLeft(cpu: string): number {
+    const left = (quota: QuotaName) => Math.max(0, this.#quotas[quota] - this.#used(quota))
+    return Math.min(left('instances'), Math.floor(left('cpus') / coresOf(cpu)))
+  }
+
+  get balancers(): ReadonlyMap<string, Balancer> {
+    return this.#balancers
+  }
+
+  balancerAt(address: string): Balancer | undefined {
+    for (const balancer of this.#balancers.values()) {
+      if (balancer.ips.includes(address)) return balancer
+    }
+    return undefined
+  }
+
+  /** By which address of an instance a balancer sends on what came to its own. */
+  targetIp(name: string, address: string): string | undefined {
+    const ip = this.machine(name)?.ip
+    return ip !== undefined && address.includes(':') ? this.#ipv6Of?.(ip) : ip
+  }
+
+  /** Makes a balancer or changes the one with that name, which keeps its address. */
+  put(wish: BalancerWish, readyAt: Micros): ProviderAnswer<Balancer> {
+    const old = this.balancers.get(wish.name)
+    const ip = old?.ip ?? this.#address(wish.ip)
+    const portless = wish.ports.find(({ nodePort }) => nodePort === 0)
+    if (portless) {
+      const message = `port ${portless.port} has no node port to send traffic to`
+      return { ok: false, fault: { code: 'InvalidParameter', message } }
+    }
+    const fault = old ? undefined : this.#quotaFault('loadBalancers', 1)
+    if (fault) return { ok: false, fault }
+    if (ip === undefined) {
+      const message = `the address ${wish.ip} is not free, or not one of ${publicRange}`
+      return { ok: false, fault: { code: 'InvalidParameter', message } }
+    }
+    const ips = wish.families.map((family) => (family === 'IPv6' ? ipv6Beside(ip) : ip))
+    const balancer = { wish, ip, ips, readyAt: old?.readyAt ?? readyAt }
+    this.#balancers.set(wish.name, balancer)
+    for (const gone of old?.ips ?? []) if (!ips.includes(gone)) this.#internet.withdraw(gone)
+    for (const own of ips) this.#internet.publish(own, { machine: providerName })
+    this.version++
+    return { ok: true, value: balancer }
+  }
+
+  /** False: there was none. */
+  deleteBalancer(name: string): boolean {
+    const balancer = this.#balancers.get(name)
+    if (!balancer) return false
+    this.#balancers.delete(name)
+    for (const ip of balancer.ips) this.#internet.withdraw(ip)
+    this.version++
+    return true
+  }
+
+  /** For the console. */
+  picture(isHealthy: (balancer: Balancer, target: string) => boolean): ProviderState {
+    const instances = this.#datacenter.machines().map((machine) => {
+      const { id, name, type, zone, state } = this.#instance(machine)
+      const own = this.#groupOf(name)
+      const group = own ? { group: own.name } : {}
+      const millsPerHour = state === 'stopped' ? 0 : this.#type(machine).millsPerHour
+      return { id, machine: name, type, zone, state, ...group, millsPerHour }
+    })
+    const balancers = [...this.balancers.values()].map((balancer) => ({
+      name: balancer.wish.name,
+      ip: balancer.ips.join(', '),
+      service: balancer.wish.service,
+      targets: balancer.wish.targets.map((machine) => ({
+        machine,
+        isHealthy: isHealthy(balancer, machine),
+      })),
+    }))
+    const rent = instances.reduce((sum, { millsPerHour }) => sum + millsPerHour, 0)
+    const masters = this.#isHosted ? millsPerControlPlane : 0
+    const quotas = quotaNames.map((name) => ({
+      ...{ name, used: this.#used(name), max: this.#quotas[name] },
+    }))
+    return {
+      region: this.#region,
+      api: this.#api,
+      quotas,
+      instances,
+      balancers,
+      groups: this.groups().map(({ name, type, min, max, size }) => ({
+        ...{ name, type, min, max, size },
+      })),
+      millsPerHour: rent + masters + balancers.length * millsPerBalancer,
+    }
+  }
+
+  #type(machine: Machine): InstanceType {
+    let type = this.#types.get(machine)
+    if (!type) {
+      const { cpu = '2', memory = '4Gi' } = machine.spec.size ?? {}
+      type = instanceType(this.#manner, { cpu, memory })
+      this.#types.set(machine, type)
+    }
+    return type
+  }
+
+  #instance(machine: Machine): Instance {
+    const { id: name, ip, power, spec } = machine
+    const digits = (salt: string) => hash32(`${salt} ${name}`).toString(16).padStart(8, '0')
+    const id = `i-${digits('a')}${digits('b')}`
+    const named = { id, name, zone: spec.zone ?? '', region: this.#region }
+    return {
+      ...named,
+      providerId: this.#manner.providerId(named),
+      ip,
+      type: this.#type(machine).name,
+      state: stateOf[power],
+    }
+  }
+
+  /** The wanted one, or the next after the last given. */
+  #address(wanted: string | undefined): string | undefined {
+    const range = parseCidr(publicRange) as { first: number; size: number }
+    const taken = new Set([...this.balancers.values()].map(({ ip }) => ip))
+    const usable = range.size - 2
+    for (let tries = 0; tries < usable; tries++) {
+      const place = wanted ? tries : (this.#lastAddress + tries) % usable
+      const ip = formatIpv4(range.first + 1 + place)
+      if (taken.has(ip) || (wanted && ip !== wanted)) continue
+      if (!wanted) this.#lastAddress = place + 1
+      return ip
+    }
+    return undefined
+  }
+}
+
+const ipv6Beside = (ip: string): string =>
+  publicPrefix6 + Number(ip.slice(ip.lastIndexOf('.') + 1)).toString(16)

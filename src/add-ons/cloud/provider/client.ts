@@ -1,0 +1,39 @@
+import type { ProcessEnv } from '../../../sim/process'
+import { type Task, wait } from '../../../sim/task'
+import {
+  type Operation,
+  type Operations,
+  type ProviderAnswer,
+  type ProviderFault,
+  providerName,
+  providerPort,
+  providerTimeout,
+} from './api'
+
+/** The provider's API, for processes of the simulation. Failures are values. */
+export class ProviderClient {
+  readonly #env: ProcessEnv
+
+  constructor(env: ProcessEnv) {
+    this.#env = env
+  }
+
+  *ask<O extends Operation>(
+    operation: O,
+    ask: Operations[O]['ask'],
+  ): Task<ProviderAnswer<Operations[O]['answer']>> {
+    const to = `${providerName}:${providerPort}`
+    const request = { operation, ask }
+    const called = this.#env.network.call(to, request, providerTimeout, 'cloud.request')
+    const result = yield* wait(called)
+    if (result.ok) return result.value as ProviderAnswer<Operations[O]['answer']>
+    const message = `Post "https://${providerName}/${operation}": ${result.error}`
+    return { ok: false, fault: { code: 'Unreachable', message } }
+  }
+}
+
+export const isMissing = ({ code }: ProviderFault): boolean => code === 'NotFound'
+
+/** As it stands in events and logs. */
+export const faultText = ({ code, message, text }: ProviderFault): string =>
+  text ?? (code === 'Unreachable' ? message : `${code}: ${message}`)

@@ -1,0 +1,73 @@
+import { type MachineHttp, machineHttpName } from '../../../client/machine-http'
+import type { ProcessEnv } from '../../../sim/process'
+import { type Micros, seconds } from '../../../sim/time'
+
+const interval: Micros = seconds(8)
+const timeout: Micros = seconds(1)
+const failuresToDown = 3
+
+export interface Checked {
+  readonly host: string
+  readonly port: number
+  readonly path: string
+}
+
+interface Check extends Checked {
+  isHealthy: boolean
+  failures: number
+  isOver: boolean
+}
+
+const keyOf = ({ host, port, path }: Checked) => `${host}:${port}${path}`
+
+/** Asks targets again and again whether they take traffic; balancers that ask the same share it. */
+export class HealthChecks {
+  readonly #env: ProcessEnv
+  readonly #onChange: (host: string, isHealthy: boolean) => void
+  readonly #checks = new Map<string, Check>()
+
+  constructor(env: ProcessEnv, onChange: (host: string, isHealthy: boolean) => void) {
+    this.#env = env
+    this.#onChange = onChange
+  }
+
+  /** Checks these from now on, and no others. */
+  watch(all: readonly Checked[]): void {
+    const wanted = new Map(all.map((one) => [keyOf(one), one]))
+    for (const [key, check] of this.#checks) {
+      if (wanted.has(key)) continue
+      check.isOver = true
+      this.#checks.delete(key)
+    }
+    for (const [key, { host, port, path }] of wanted) {
+      if (this.#checks.has(key)) continue
+      const check = { host, port, path, isHealthy: false, failures: 0, isOver: false }
+      this.#checks.set(key, check)
+      this.#ask(check)
+    }
+  }
+
+  isHealthy(one: Checked): boolean {
+    return this.#checks.get(keyOf(one))?.isHealthy ?? false
+  }
+
+  #ask(check: Check): void {
+    const { host, port, path } = check
+    const { clock } = this.#env
+    const again = () => {
+      if (!check.isOver) this.#ask(check)
+    }
+    const http = { method: 'GET', path, headers: { host: `${host}:${port}` }, body: '' }
+    const network = this.#env.host.find<MachineHttp>(machineHttpName)
+    const asked = network?.ask('node', { host, port }, { http }, timeout)
+    asked?.onDone(({ status }) => {
+      if (check.isOver) return
+      check.failures = status === 200 ? 0 : check.failures + 1
+      const isHealthy = status === 200 || (check.isHealthy && check.failures < failuresToDown)
+      const changed = isHealthy !== check.isHealthy
+      check.isHealthy = isHealthy
+      if (changed) this.#onChange(host, isHealthy)
+    })
+    clock.after(interval, again, 'cloud.health')
+  }
+}

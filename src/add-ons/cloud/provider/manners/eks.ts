@@ -1,0 +1,45 @@
+import { hash32 } from '../../../../sim/random'
+import type { Manner } from './manner'
+
+/** Sizes by their cores, and families by their memory. */
+const sizes: { readonly [cores: number]: string } = {
+  2: 'large',
+  4: 'xlarge',
+  8: '2xlarge',
+  16: '4xlarge',
+  32: '8xlarge',
+  64: '16xlarge',
+}
+const families: { readonly [gibsPerCore: number]: string } = { 2: 'c5', 4: 'm5', 8: 'r5' }
+const account = '123456789012'
+
+/** The region that came first has names without it. */
+const domainOf = (region: string) =>
+  region === 'us-east-1' ? 'ec2.internal' : `${region}.compute.internal`
+
+/** Amazon Elastic Kubernetes Service. */
+export const eks: Manner = {
+  firstGroup: 'ng-1',
+  system: { osImage: 'Amazon Linux 2023', release: '-eks-1000abc' },
+  nodeName: ({ ip, region }) => `ip-${ip.replaceAll('.', '-')}.${domainOf(region)}`,
+  nodeLabels: ({ group }) => ({
+    'eks.amazonaws.com/capacityType': 'ON_DEMAND',
+    'eks.amazonaws.com/nodegroup': group,
+    'eks.amazonaws.com/nodegroup-image': `ami-0${hash32('image').toString(16).padStart(16, '0')}`,
+  }),
+  instanceType: (cores, gibs) => {
+    const [family, size] = [families[gibs / cores], sizes[cores]]
+    return family && size ? `${family}.${size}` : undefined
+  },
+  providerId: ({ zone, id }) => `aws:///${zone}/${id}`,
+  quotaText: ({ quota, max }) =>
+    quota === 'loadBalancers'
+      ? `TooManyLoadBalancers: Exceeded quota of account ${account}`
+      : quota === 'cpus'
+        ? `VcpuLimitExceeded: You have requested more vCPU capacity than your current vCPU limit of ${max} allows for the instance bucket that the specified instance type belongs to.`
+        : `InstanceLimitExceeded: You have requested more instances than your current instance limit of ${max} allows for the specified instance type.`,
+  outOfQuota: {
+    code: 'OutOfResource.placeholder-cannot-be-fulfilled',
+    message: 'AWS cannot provision any more instances for this node group',
+  },
+}

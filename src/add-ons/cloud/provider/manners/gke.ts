@@ -1,0 +1,48 @@
+import { hash32 } from '../../../../sim/random'
+import type { Manner } from './manner'
+
+/** Letters and digits of a name's end: every number has one of its own. */
+const letters = '0123456789bcdfghjklmnpqrstvwxz'
+const suffixLength = 4
+/** Has no factor in common with the number of letters. */
+const stride = 104_729
+
+function suffix(number: number): string {
+  let rest = (number * stride) % letters.length ** suffixLength
+  let text = ''
+  for (let at = 0; at < suffixLength; at++) {
+    text += letters[rest % letters.length]
+    rest = Math.floor(rest / letters.length)
+  }
+  return text
+}
+
+const quotas = { instances: 'INSTANCES', cpus: 'CPUS', loadBalancers: 'FORWARDING_RULES' }
+const families: { readonly [gibsPerCore: number]: string } = {
+  1: 'highcpu',
+  4: 'standard',
+  8: 'highmem',
+}
+
+/** Google Kubernetes Engine. */
+export const gke: Manner = {
+  firstGroup: 'default-pool',
+  system: { osImage: 'Container-Optimized OS from Google', release: '-gke.1000' },
+  nodeName: ({ number, group }) => {
+    const template = hash32(`gke ${group}`).toString(16).padStart(8, '0')
+    return `gke-kubarium-${group}-${template}-${suffix(number)}`
+  },
+  nodeLabels: ({ group }) => ({
+    'cloud.google.com/gke-nodepool': group,
+    'cloud.google.com/gke-os-distribution': 'cos',
+    'cloud.google.com/machine-family': 'e2',
+  }),
+  instanceType: (cores, gibs) => {
+    const family = families[gibs / cores]
+    return family ? `e2-${family}-${cores}` : `e2-custom-${cores}-${Math.round(gibs * 1024)}`
+  },
+  providerId: ({ zone, name }) => `gce://kubarium/${zone}/${name}`,
+  quotaText: ({ quota, max, region }) =>
+    `googleapi: Error 403: Quota '${quotas[quota]}' exceeded. Limit: ${max}.0 in region ${region}., quotaExceeded`,
+  outOfQuota: { code: 'OutOfResource.QUOTA_EXCEEDED' },
+}

@@ -1,0 +1,37 @@
+import { mustQuantity, quantityMilliValue, quantityValue } from '../../../api/machinery/quantity'
+import type { Manner } from './manners/manner'
+
+/** Thousandths of a dollar an hour. */
+const millsPerCore = 30
+const millsPerGib = 4
+export const millsPerBalancer = 25
+/** For masters that the provider runs. */
+export const millsPerControlPlane = 100
+
+const gib = 2 ** 30
+
+export interface Size {
+  readonly cpu: string
+  readonly memory: string
+}
+
+export const coresOf = (cpu: string): number => quantityMilliValue(mustQuantity(cpu)) / 1000
+
+export interface InstanceType {
+  readonly name: string
+  readonly cores: number
+  readonly millsPerHour: number
+}
+
+/** The type of a machine of this size; one that its provider doesn't know has a name from its size. */
+export function instanceType({ instanceType: nameOf }: Manner, size: Size): InstanceType {
+  const { cpu, memory } = size
+  const cores = coresOf(cpu)
+  const gibs = quantityValue(mustQuantity(memory)) / gib
+  const known = Number.isInteger(cores) ? nameOf(cores, gibs) : undefined
+  return {
+    name: known ?? `custom-${cpu}-${memory}`,
+    cores,
+    millsPerHour: Math.round(cores * millsPerCore + gibs * millsPerGib),
+  }
+}

@@ -1,0 +1,194 @@
+import { TokenBucket } from '../../../client/rate-limit'
+import type { ProviderState } from '../../../lab/state'
+import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
+import { type Task, wait } from '../../../sim/task'
+import { type Micros, millis, seconds } from '../../../sim/time'
+import type { Balancer, CloudAccount } from './account'
+import {
+  type BalancerWish,
+  type Operation,
+  type Operations,
+  type ProviderAnswer,
+  type ProviderFault,
+  type ProviderRequest,
+  providerPort,
+} from './api'
+import { type Checked, HealthChecks } from './health-checks'
+import { BalancerTraffic } from './traffic'
+
+/** What every account may ask for, and what is left of it while the API is throttled. */
+const usualRate = { qps: 100, burst: 1_000 }
+const throttledRate = { qps: 0.1, burst: 1 }
+
+const answerTime: Micros = millis(20)
+const balancerTime: Micros = seconds(8)
+const balancerSpread: Micros = seconds(4)
+const routeTime: Micros = seconds(1)
+
+const failing: ProviderFault = {
+  code: 'InternalError',
+  message: 'An internal error has occurred. Retry your request.',
+}
+const throttled: ProviderFault = {
+  code: 'RequestLimitExceeded',
+  message: 'Request limit exceeded.',
+}
+
+/** An answer at once, or some work first. */
+type Outcome<T> = ProviderAnswer<T> | Task<ProviderAnswer<T>>
+
+type Handlers = {
+  readonly [O in Operation]: (ask: Operations[O]['ask']) => Outcome<Operations[O]['answer']>
+}
+
+const done = { ok: true, value: null } as const
+const missing = (what: string) =>
+  ({ ok: false, fault: { code: 'NotFound', message: `There is no ${what}.` } }) as const
+
+/**
+ * The provider's API and its balancers. `balancerService` is the name under which a machine's kernel
+ * looks for who takes what comes to public addresses.
+ */
+export function providerServer(account: CloudAccount, balancerService: string): ProcessFactory {
+  return (env) => new ProviderServer(env, account, balancerService)
+}
+
+export class ProviderServer implements Process {
+  readonly #env: ProcessEnv
+  readonly #account: CloudAccount
+  readonly #balancerService: string
+  readonly #checks: HealthChecks
+  readonly #handlers: Handlers
+  readonly #usual: TokenBucket
+  readonly #throttled: TokenBucket
+
+  constructor(env: ProcessEnv, account: CloudAccount, balancerService: string) {
+    this.#env = env
+    this.#balancerService = balancerService
+    this.#account = account
+    this.#usual = new TokenBucket(env.clock, usualRate.qps, usualRate.burst)
+    this.#throttled = new TokenBucket(env.clock, throttledRate.qps, throttledRate.burst)
+    this.#checks = new HealthChecks(env, (host, isHealthy) => {
+      account.version++
+      env.note(isHealthy ? 'cloud.target.up' : 'cloud.target.down', host)
+    })
+    this.#handlers = this.#makeHandlers()
+  }
+
+  start(): void {
+    const isHealthy = (balancer: Balancer, target: string) => this.#isHealthy(balancer, target)
+    const traffic = new BalancerTraffic(this.#env, this.#account, isHealthy)
+    this.#env.host.provide(this.#balancerService, traffic)
+    this.#env.network.listen(providerPort, {
+      onCall: (request, reply) => {
+        this.#env.spawn(this.#answer(request as ProviderRequest)).onDone(reply)
+      },
+    })
+    this.#watchTargets()
+  }
+
+  inspect(): ProviderState {
+    return this.#account.picture((balancer, target) => this.#isHealthy(balancer, target))
+  }
+
+  *#answer({ operation, ask }: ProviderRequest): Task<ProviderAnswer<unknown>> {
+    yield* this.#pause(answerTime)
+    const { api } = this.#account
+    if (api === 'failing') return { ok: false, fault: failing }
+    const bucket = api === 'throttled' ? this.#throttled : this.#usual
+    if (!bucket.tryTake()) return { ok: false, fault: throttled }
+    const outcome = (this.#handlers[operation] as (ask: unknown) => Outcome<unknown>)(ask)
+    return 'ok' in outcome ? outcome : yield* outcome
+  }
+
+  #makeHandlers(): Handlers {
+    const account = this.#account
+    const server = this
+    return {
+      getInstance({ name }) {
+        const value = account.instance(name)
+        return value ? { ok: true, value } : missing(`instance "${name}"`)
+      },
+      listInstances() {
+        return { ok: true, value: account.instances() }
+      },
+      deleteInstance({ name }) {
+        const machine = account.machine(name)
+        if (machine) account.delete(machine)
+        return machine ? done : missing(`instance "${name}"`)
+      },
+      listGroups() {
+        return { ok: true, value: account.groups() }
+      },
+      resizeGroup({ name, size }) {
+        return account.resize(name, size)
+      },
+      getBalancer({ name }) {
+        const value = account.balancers.get(name)
+        return value ? { ok: true, value } : missing(`load balancer "${name}"`)
+      },
+      putBalancer: (wish) => server.#putBalancer(wish),
+      setTargets({ name, targets }) {
+        const known = account.balancers.get(name)
+        if (!known) return missing(`load balancer "${name}"`)
+        const put = account.put({ ...known.wish, targets }, known.readyAt)
+        server.#watchTargets()
+        return put
+      },
+      *deleteBalancer({ name }) {
+        yield* server.#pause(routeTime)
+        if (!account.deleteBalancer(name)) return missing(`load balancer "${name}"`)
+        server.#watchTargets()
+        return done
+      },
+      listRoutes() {
+        return { ok: true, value: [...account.routes.values()] }
+      },
+      *putRoute(route) {
+        yield* server.#pause(routeTime)
+        account.routes.set(route.cidr, route)
+        return done
+      },
+      deleteRoute({ cidr }) {
+        return account.routes.delete(cidr) ? done : missing(`route to ${cidr}`)
+      },
+    }
+  }
+
+  *#putBalancer(wish: BalancerWish): Task<ProviderAnswer<Balancer>> {
+    const { clock, random } = this.#env
+    const { balancers } = this.#account
+    const takes = balancers.has(wish.name) ? 0 : balancerTime + random.below(balancerSpread)
+    const put = this.#account.put(wish, clock.monotonic() + takes)
+    if (!put.ok) return put
+    this.#watchTargets()
+    yield* this.#pause(Math.max(0, put.value.readyAt - clock.monotonic()))
+    // Whoever wanted it may have given it up meanwhile.
+    return balancers.has(wish.name) ? put : missing(`load balancer "${wish.name}"`)
+  }
+
+  *#pause(time: Micros): Task<void> {
+    yield* wait(this.#env.clock.sleep(time, 'cloud.work'))
+  }
+
+  #watchTargets(): void {
+    const all: Checked[] = []
+    for (const balancer of this.#account.balancers.values()) {
+      for (const target of balancer.wish.targets) {
+        const checked = this.#checkOf(balancer, target)
+        if (checked) all.push(checked)
+      }
+    }
+    this.#checks.watch(all)
+  }
+
+  #checkOf({ wish }: Balancer, target: string): Checked | undefined {
+    const host = this.#account.machine(target)?.ip
+    return host === undefined ? undefined : { host, ...wish.health }
+  }
+
+  #isHealthy(balancer: Balancer, target: string): boolean {
+    const checked = this.#checkOf(balancer, target)
+    return checked !== undefined && this.#checks.isHealthy(checked)
+  }
+}

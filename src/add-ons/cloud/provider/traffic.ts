@@ -1,0 +1,65 @@
+import { isInRange, parseRange } from '../../../api/machinery/address-range'
+import type { ProcessEnv } from '../../../sim/process'
+import { hash32 } from '../../../sim/random'
+import type { Balancer, CloudAccount } from './account'
+import type { BalancerWish } from './api'
+
+/** What comes to a public address. */
+interface Arrival {
+  readonly source: string
+  readonly address: string
+  readonly port: number
+  readonly protocol: 'tcp' | 'udp' | 'sctp'
+}
+
+/** A port of a node. */
+interface Onward {
+  readonly ip: string
+  readonly port: number
+  readonly keepsSource: boolean
+}
+
+/** Sends each connection that comes to a balancer on to one of its healthy nodes. */
+export class BalancerTraffic {
+  readonly #env: ProcessEnv
+  readonly #account: CloudAccount
+  readonly #isHealthy: (balancer: Balancer, target: string) => boolean
+
+  constructor(
+    env: ProcessEnv,
+    account: CloudAccount,
+    isHealthy: (balancer: Balancer, target: string) => boolean,
+  ) {
+    this.#env = env
+    this.#account = account
+    this.#isHealthy = isHealthy
+  }
+
+  /** Undefined: no balancer has the address. */
+  choose({ source, address, port, protocol }: Arrival): Onward | 'dropped' | undefined {
+    const balancer = this.#account.balancerAt(address)
+    if (!balancer || balancer.readyAt > this.#env.clock.monotonic()) return undefined
+    const { wish } = balancer
+    const found = wish.ports.find(
+      (one) => one.port === port && one.protocol.toLowerCase() === protocol,
+    )
+    if (!found || !isAdmitted(wish, source)) return 'dropped'
+    const healthy = wish.targets.filter((target) => this.#isHealthy(balancer, target))
+    // With no healthy target at all the checks may be what is wrong: then every one is tried.
+    const targets = healthy.length > 0 ? healthy : wish.targets
+    const place = wish.keepsClients
+      ? hash32(source) % Math.max(1, targets.length)
+      : this.#env.random.below(Math.max(1, targets.length))
+    const ip = this.#account.targetIp(targets[place] ?? '', address)
+    if (ip === undefined) return 'dropped'
+    return { ip, port: found.nodePort, keepsSource: wish.keepsSource }
+  }
+}
+
+function isAdmitted({ sourceRanges }: BalancerWish, source: string): boolean {
+  const isIn = (text: string) => {
+    const range = parseRange(text.trim())
+    return range !== undefined && isInRange(range, source)
+  }
+  return sourceRanges.length === 0 || sourceRanges.some(isIn)
+}

@@ -1,0 +1,123 @@
+import type { Namespace, Pod, Service } from '../../api/generated/core-v1'
+import type { Endpoint, EndpointSlice } from '../../api/generated/discovery-v1'
+import { type KubeObject, keyOf } from '../../api/object'
+import { ENDPOINTSLICES, NAMESPACES, PODS, SERVICES } from '../../api/resources'
+import type { ApiClient } from '../../client/api-client'
+import { InformerSet } from '../../client/informer'
+import type { Reflector } from '../../client/reflector'
+import type { ProcessEnv } from '../../sim/process'
+import type { Future } from '../../sim/task'
+import { seconds } from '../../sim/time'
+
+const byService = 'service'
+const byAddress = 'address'
+const bySecondAddress = 'second address'
+const serviceLabel = 'kubernetes.io/service-name'
+
+const serviceOf = ({ metadata }: EndpointSlice) =>
+  `${metadata.namespace}/${metadata.labels?.[serviceLabel] ?? ''}`
+
+/** An endpoint by its Service. */
+export interface NamedEndpoint {
+  readonly service: string
+  readonly endpoint: Endpoint
+}
+
+/** Services, their endpoints and namespaces, as the API server tells them. */
+export class ClusterRecords {
+  readonly #env: ProcessEnv
+  readonly #informers: InformerSet
+  readonly #services: Reflector<Service>
+  readonly #slices: Reflector<EndpointSlice>
+  readonly #namespaces: Reflector<Namespace>
+  #synced: Future<void> | undefined
+  #pods: Reflector<Pod> | undefined
+  /** When something changed last: seconds since 1970. */
+  serial = 0
+
+  constructor(env: ProcessEnv, client: ApiClient) {
+    this.#env = env
+    this.#informers = new InformerSet(env, client)
+    this.#services = this.#informers.for<Service>(SERVICES).store
+    this.#slices = this.#informers.for<EndpointSlice>(ENDPOINTSLICES).store
+    this.#namespaces = this.#informers.for<Namespace>(NAMESPACES).store
+    this.#services.addIndex(byAddress, ({ spec }) => spec.clusterIP ?? '')
+    this.#services.addIndex(bySecondAddress, ({ spec }) => spec.clusterIPs?.[1] ?? '')
+    this.#slices.addIndex(byService, serviceOf)
+    const note = () => {
+      this.serial = Math.floor(env.clock.wall() / seconds(1))
+    }
+    this.#services.addHandler({ onAdd: note, onUpdate: note, onDelete: note })
+    this.#slices.addHandler({ onAdd: note, onUpdate: note, onDelete: note })
+  }
+
+  /** Begins to watch, once; resolves when all is known. */
+  start(): Future<void> {
+    if (!this.#synced) {
+      this.#informers.start()
+      this.#synced = this.#env.spawn(this.#informers.synced())
+    }
+    return this.#synced
+  }
+
+  get hasSynced(): boolean {
+    return this.#synced?.done ?? false
+  }
+
+  /** Pods are watched only for who verifies their names. */
+  watchPods(): void {
+    const informer = this.#informers.for<Pod>(PODS)
+    this.#pods = informer.store
+    this.#pods.addIndex(byAddress, ({ status }) => status.podIP ?? '')
+    this.#pods.addIndex(bySecondAddress, ({ status }) => status.podIPs?.[1]?.ip ?? '')
+    if (this.#synced) informer.start()
+  }
+
+  hasNamespace(name: string): boolean {
+    return this.#namespaces.get(name) !== undefined
+  }
+
+  namespace(name: string): Namespace | undefined {
+    return this.#namespaces.get(name)
+  }
+
+  /** By `namespace/name`. */
+  service(key: string): Service | undefined {
+    return this.#services.get(key)
+  }
+
+  slices(service: string): readonly EndpointSlice[] {
+    return this.#slices.byIndex(byService, service)
+  }
+
+  /** The Service that has the address. */
+  serviceAt(address: string): string | undefined {
+    const [service] = having(this.#services, address)
+    return service && keyOf(service)
+  }
+
+  endpointsAt(address: string): readonly NamedEndpoint[] {
+    const found: NamedEndpoint[] = []
+    for (const slice of this.#slices.values()) {
+      for (const endpoint of slice.endpoints ?? []) {
+        if (endpoint.addresses[0] !== address || !isServed(endpoint)) continue
+        found.push({ service: serviceOf(slice), endpoint })
+      }
+    }
+    return found
+  }
+
+  hasPod(namespace: string, address: string): boolean {
+    const pods = this.#pods ? having(this.#pods, address) : []
+    return pods.some(({ metadata }) => metadata.namespace === namespace)
+  }
+}
+
+/** Whoever has an address, as its first or its second one. */
+const having = <T extends KubeObject>(store: Reflector<T>, address: string): readonly T[] => {
+  const found = store.byIndex(byAddress, address)
+  return found.length > 0 ? found : store.byIndex(bySecondAddress, address)
+}
+
+/** Nothing said counts as ready. */
+export const isServed = ({ conditions }: Endpoint): boolean => conditions?.ready !== false

@@ -1,0 +1,231 @@
+import { describe, expect, it } from 'vitest'
+import { Future } from '../../sim/task'
+import { seconds } from '../../sim/time'
+import { type DnsMessage, headerBits, questionOf } from '../../userland/dns/message'
+import type { ClusterRecords } from './cluster-records'
+import { answerAt, configure } from './configuration'
+import { parseCorefile } from './corefile'
+import { knownDirectives } from './directives'
+import type { Reply, Surroundings, Upstream } from './plugin'
+
+const zone = `$TTL 1h
+@   IN SOA ns admin ( 7 ; serial
+      2h 1h 2w 5m )
+    IN NS  ns
+ns  60 IN A 10.3.0.1
+www IN CNAME web
+web IN A 10.3.0.2
+    IN A 10.3.0.3
+far IN CNAME a.far.
+*.apps IN A 10.3.0.9
+`
+
+/** A server with this Corefile; other servers know every name below `far.`. */
+function server(text: string) {
+  const said: string[] = []
+  let time = 0
+  const asked: string[] = []
+  const around: Surroundings = {
+    monotonic: () => time,
+    wall: () => time,
+    random: () => 0,
+    say: (level, line) => said.push(`${level} ${line}`),
+    fail: (line) => said.push(`FATAL ${line}`),
+    read: (path) =>
+      ({ '/etc/resolv.conf': 'nameserver 9.9.9.9', '/etc/hosts': '10.0.0.7 own.', '/db': zone })[
+        path
+      ],
+    exchange: ({ address }: Upstream, question: DnsMessage) => {
+      const answer = new Future<DnsMessage | string>()
+      const { name, type } = question
+      asked.push(`${name} ${address}`)
+      const answers = name.endsWith('far.') ? [{ name, type, ttl: 60, data: '10.5.5.5' }] : []
+      const code = answers.length > 0 ? 'NOERROR' : 'NXDOMAIN'
+      const bits = headerBits.qr | headerBits.ra
+      answer.resolve(name === 'dead.' ? 'i/o timeout' : { ...question, bits, code, answers })
+      return answer
+    },
+    cluster: {} as ClusterRecords,
+  }
+  const source = { file: 'Corefile', text, known: knownDirectives, variables: {} }
+  const blocks = parseCorefile({ ...source, read: around.read })
+  const { servers, starts } = configure(blocks, around, 53)
+  const ask = (name: string, type = 'A'): Reply => {
+    const message = questionOf(name, type, 7)
+    const client = { client: '10.244.0.5', port: 4_000, protocol: 'udp', size: 40 } as const
+    const reply = answerAt(servers, 53)({ message, name, type, ...client })
+    return reply instanceof Future ? (reply.value as Reply) : reply
+  }
+  return {
+    ...{ said, asked, starts, ask },
+    /** The answers' data, or the code where there are none. */
+    told: (name: string, type?: string) => {
+      const { answers, code } = ask(name, type)
+      return answers.map(({ name: owner, data }) => `${owner} ${data}`).join(', ') || code
+    },
+    advance: (span: number) => {
+      time += span
+    },
+  }
+}
+
+describe('plugins', () => {
+  it('hosts answers for its names, and passes others on only if told', () => {
+    const lines = 'hosts {\n 10.1.1.1 printer.office\n'
+    const passing = server(`. {\n ${lines} fallthrough\n }\n forward . 1.1.1.1\n}`)
+    expect(passing.told('printer.office.')).toBe('printer.office. 10.1.1.1')
+    expect(passing.told('own.')).toBe('own. 10.0.0.7')
+    expect(passing.told('1.1.1.10.in-addr.arpa.', 'PTR')).toContain('printer.office.')
+    expect(passing.told('printer.office.', 'AAAA')).toBe('NOERROR')
+    expect(passing.told('a.far.')).toBe('a.far. 10.5.5.5')
+    expect(server(`. {\n ${lines} }\n forward . 1.1.1.1\n}`).told('a.far.')).toBe('SERVFAIL')
+  })
+
+  it('rewrite asks for another name, and answers for the first', () => {
+    const { told } = server(`. {
+      rewrite name old.example new.far
+      rewrite name suffix .shop .far answer auto
+      rewrite name regex (.*)-x\\.org {1}.far answer name (.*)\\.far {1}-x.org
+      rewrite stop type ANY TXT
+      forward . 1.1.1.1
+    }`)
+    expect(told('old.example.')).toBe('old.example. 10.5.5.5')
+    expect(told('web.shop.')).toBe('web.shop. 10.5.5.5')
+    expect(told('db-x.org.')).toBe('db-x.org. 10.5.5.5')
+    expect(told('other.')).toBe('NXDOMAIN')
+  })
+
+  it('template makes answers up', () => {
+    const { told } = server(`. {
+      template IN A example {
+        match ^ip-(?P<a>\\d+)-(?P<b>\\d+)[.]example[.]$
+        answer "{{ .Name }} 60 IN A 10.0.{{ .Group.a }}.{{ index .Match 2 }}"
+        fallthrough
+      }
+      template ANY ANY invalid {
+        rcode NXDOMAIN
+      }
+      forward . 1.1.1.1
+    }`)
+    expect(told('ip-3-4.example.')).toBe('ip-3-4.example. 10.0.3.4')
+    expect(told('a.invalid.', 'TXT')).toBe('NXDOMAIN')
+    expect(told('a.far.')).toBe('a.far. 10.5.5.5')
+  })
+
+  it('the longest zone answers, and forward has exceptions', () => {
+    const { told, asked } = server(`. {
+      forward . /etc/resolv.conf {
+        except local
+      }
+      whoami
+    }
+    corp.far {
+      forward . 10.9.9.9 {
+        policy sequential
+      }
+    }`)
+    told('a.corp.far.')
+    told('a.far.')
+    expect(told('a.local.')).toBe('NOERROR')
+    expect(asked).toEqual(['a.corp.far. 10.9.9.9', 'a.far. 9.9.9.9'])
+  })
+
+  it('file answers from a zone file', () => {
+    const { told, ask } = server('. {\n file /db corp.example\n forward . 1.1.1.1\n}')
+    expect(told('www.corp.example.')).toBe(
+      'www.corp.example. web.corp.example., web.corp.example. 10.3.0.2, web.corp.example. 10.3.0.3',
+    )
+    expect(told('far.corp.example.')).toBe('far.corp.example. a.far., a.far. 10.5.5.5')
+    expect(told('shop.apps.corp.example.')).toBe('shop.apps.corp.example. 10.3.0.9')
+    expect(told('apps.corp.example.')).toBe('NOERROR')
+    expect(told('gone.corp.example.')).toBe('NXDOMAIN')
+    expect(ask('ns.corp.example.').answers[0]?.ttl).toBe(60)
+    expect(told('corp.example.', 'SOA')).toBe(
+      'corp.example. ns.corp.example. admin.corp.example. 7 7200 3600 1209600 300',
+    )
+    expect(told('a.far.')).toBe('a.far. 10.5.5.5')
+  })
+
+  it('cache keeps what it may, for its time', () => {
+    const { ask, asked, advance } = server(`. {
+      cache 30 {
+        disable success off.far
+      }
+      forward . 1.1.1.1
+    }`)
+    expect(ask('a.far.').answers[0]?.ttl).toBe(30)
+    advance(seconds(10))
+    expect(ask('a.far.').answers[0]?.ttl).toBe(20)
+    expect(asked).toHaveLength(1)
+    advance(seconds(21))
+    ask('a.far.')
+    ask('b.off.far.')
+    ask('b.off.far.')
+    expect(asked).toHaveLength(4)
+  })
+
+  it('log and errors tell what was asked', () => {
+    const { ask, said } = server('. {\n log\n errors\n forward . 1.1.1.1\n}')
+    ask('a.far.')
+    ask('dead.')
+    expect(said[0]).toMatch(
+      /^INFO 10.244.0.5:4000 - 7 "A IN a.far. udp 40 false 512" NOERROR qr,rd,ra 44 0.0\d+s$/,
+    )
+    expect(said[2]).toBe('ERROR plugin/errors: 2 dead. A: i/o timeout')
+  })
+
+  it('loop ends a server that asks itself', () => {
+    const circle = server('. {\n loop\n forward . 1.1.1.1\n}')
+    for (const start of circle.starts) start()
+    const own = circle.asked[0]?.split(' ')[0] as string
+    expect(own).toMatch(/^\d+\.\d+\.$/)
+    expect(circle.said).toEqual([])
+  })
+})
+
+describe('a Corefile is refused when', () => {
+  it.each([
+    [
+      'ttl 9999',
+      'plugin/kubernetes: Corefile:3 - Error during parsing: ttl must be in range [0, 3600]: 9999',
+    ],
+    [
+      'pods maybe',
+      'plugin/kubernetes: wrong value for pods: maybe,  must be one of: disabled, verified, insecure',
+    ],
+    ['upstrem', "plugin/kubernetes: Corefile:3 - Error during parsing: unknown property 'upstrem'"],
+  ])('kubernetes has %s', (option, fault) => {
+    expect(() => server(`. {\n kubernetes cluster.local {\n  ${option}\n }\n}`)).toThrow(fault)
+  })
+
+  it.each([
+    [
+      'forward .',
+      "plugin/forward: Corefile:2 - Error during parsing: Wrong argument count or unexpected line ending after '.'",
+    ],
+    ['file /nowhere a', 'plugin/file: open /nowhere: no such file or directory'],
+    ['forward . /nowhere', 'plugin/forward: not an IP address or file'],
+    ['cache 0', 'plugin/cache: cache TTL can not be zero or negative: 0'],
+    ['reload 1s', 'plugin/reload: interval value must be greater or equal to 2s'],
+    [
+      'health {\n   lamduck 5s\n }',
+      'plugin/health: Corefile:3 - Error during parsing: Wrong argument count',
+    ],
+    ['rewrite nme a b', 'plugin/rewrite: invalid rule type "nme"'],
+    ['cache\n cache', 'plugin/cache: this plugin can only be used once per Server Block'],
+  ])('it has %j', (line, fault) => {
+    expect(() => server(`. {\n ${line}\n}`)).toThrow(fault)
+  })
+
+  it('two blocks have one zone', () => {
+    expect(() => server('. {\n whoami\n}\n.:53 {\n whoami\n}')).toThrow(
+      'cannot serve dns://.:53 - it is already defined',
+    )
+  })
+
+  it('and a plugin that is not simulated is told', () => {
+    expect(server('. {\n dnssec\n whoami\n}').said).toEqual([
+      'WARNING plugin/dnssec: it is not simulated, and does nothing',
+    ])
+  })
+})

@@ -1,0 +1,173 @@
+import type { Service } from '../../../api/generated/core-v1'
+import type { Endpoint } from '../../../api/generated/discovery-v1'
+import { type ClusterRecords, isServed } from '../cluster-records'
+import { isAddress } from '../zones'
+
+/** What a name leads to. */
+export interface Found {
+  /** An address, or the name that an alias or a pointer stands for. */
+  readonly host: string
+  /** The name of the host itself. */
+  readonly owner: string
+  readonly port?: number
+  readonly isAlias?: true
+  readonly text?: string
+}
+
+/** What the configuration says of names. */
+export interface Naming {
+  /** The first zone that is not a reverse one. */
+  readonly primary: string
+  readonly pods: 'disabled' | 'verified' | 'insecure'
+  readonly ignoresEmpty: boolean
+  /** An endpoint without a hostname is called after its pod. */
+  readonly usesPodNames: boolean
+  readonly selects: (service: Service) => boolean
+  readonly exposes: (namespace: string, cluster: ClusterRecords) => boolean
+}
+
+/** The version of the rules for names in Kubernetes. */
+const version = '1.1.0'
+const dnsService = 'kube-system/kube-dns'
+const nothing: readonly Found[] = []
+
+/** The name, in its parts: `_port._protocol.service.namespace.svc`, `host.service.namespace.svc`. */
+interface Asked {
+  readonly namespace: string
+  readonly service: string
+  readonly host?: string
+  readonly port?: string
+  readonly protocol?: string
+}
+
+/** Finds the names of a cluster. Undefined: there is no such name. */
+export class Names {
+  readonly #naming: Naming
+  readonly #cluster: ClusterRecords
+
+  constructor(naming: Naming, cluster: ClusterRecords) {
+    this.#naming = naming
+    this.#cluster = cluster
+  }
+
+  find(name: string, zone: string, type: string): readonly Found[] | undefined {
+    const base = name === zone ? '' : name.slice(0, -zone.length - 1)
+    if (type === 'TXT' && base === 'dns-version') {
+      return [{ host: '', owner: name, text: version }]
+    }
+    if (base === 'ns.dns') return this.nameServers()
+    const labels = base === '' ? [] : base.split('.')
+    const kind = labels.pop()
+    if (kind === undefined) return nothing
+    if (kind !== 'svc' && kind !== 'pod') return undefined
+    const namespace = labels.pop()
+    if (namespace === undefined) return nothing
+    if (!this.#naming.exposes(namespace, this.#cluster)) return undefined
+    const service = labels.pop()
+    if (service === undefined) return nothing
+    if (labels.length > 2) return undefined
+    if (kind === 'pod') return this.#pod(namespace, service, zone)
+    const [first = '', second = ''] = labels
+    const bare = (label: string) => label.replace(/^_/, '')
+    return this.#service(
+      {
+        ...{ namespace, service },
+        ...(labels.length === 1 ? { host: first } : {}),
+        ...(labels.length === 2 ? { port: bare(first), protocol: bare(second) } : {}),
+      },
+      zone,
+    )
+  }
+
+  /** `10-244-1-2.default.pod`: it need not exist, unless the configuration wants that. */
+  #pod(namespace: string, label: string, zone: string): readonly Found[] | undefined {
+    const { pods } = this.#naming
+    const isV4 = /^\d+(-\d+){3}$/.test(label)
+    const host = label.replaceAll('-', isV4 ? '.' : ':')
+    if (pods === 'disabled' || !isAddress(host)) return undefined
+    if (pods === 'verified' && !this.#cluster.hasPod(namespace, host)) return undefined
+    return [{ host, owner: `${label}.${namespace}.pod.${zone}` }]
+  }
+
+  #service(asked: Asked, zone: string): readonly Found[] | undefined {
+    const { namespace, service: name, host, port, protocol } = asked
+    const key = `${namespace}/${name}`
+    const service = this.#cluster.service(key)
+    if (!service || !this.#naming.selects(service)) return undefined
+    const owner = `${name}.${namespace}.svc.${zone}`
+    const { type, externalName = '', clusterIP, clusterIPs, ports = [] } = service.spec
+    if (type === 'ExternalName') {
+      if (host !== undefined || port !== undefined || isAddress(externalName)) return undefined
+      const target = externalName.replace(/\.?$/, '.').toLowerCase()
+      return [{ host: target, owner, isAlias: true }]
+    }
+    const isHeadless = clusterIP === 'None'
+    if (isHeadless || host !== undefined) return some(this.#endpoints(asked, owner))
+    if (
+      this.#naming.ignoresEmpty &&
+      this.#endpoints({ namespace, service: name }, owner).length === 0
+    )
+      return undefined
+    const addresses = clusterIPs ?? (clusterIP ? [clusterIP] : [])
+    return some(
+      ports
+        .filter((one) => isPort(one, port, protocol))
+        .flatMap((one) => addresses.map((address) => ({ host: address, owner, port: one.port }))),
+    )
+  }
+
+  #endpoints({ namespace, service, host, port, protocol }: Asked, owner: string): Found[] {
+    const found: Found[] = []
+    for (const slice of this.#cluster.slices(`${namespace}/${service}`)) {
+      const ports = slice.ports?.length ? slice.ports : [{}]
+      for (const endpoint of slice.endpoints ?? []) {
+        const label = this.#labelOf(endpoint)
+        if (!isServed(endpoint) || (host !== undefined && host !== label)) continue
+        const [address = ''] = endpoint.addresses
+        for (const one of ports) {
+          if (!isPort(one, port, protocol)) continue
+          const own = { host: address, owner: `${label}.${owner}` }
+          found.push(one.port === undefined ? own : { ...own, port: one.port })
+        }
+      }
+    }
+    return found
+  }
+
+  /** What an endpoint is called: its hostname, or else its address. */
+  #labelOf({ hostname, addresses, targetRef }: Endpoint): string {
+    const pod = this.#naming.usesPodNames ? targetRef?.name : undefined
+    return hostname ?? pod ?? (addresses[0] ?? '').replace(/[.:]/g, '-').replace(/-$/, '-0')
+  }
+
+  /** Names for an address: a Service's, or else those of the pods behind Services. */
+  behind(address: string): readonly Found[] | undefined {
+    const end = `svc.${this.#naming.primary}`
+    const nameOf = (key: string) => `${key.split('/').reverse().join('.')}.${end}`
+    const service = this.#cluster.serviceAt(address)
+    if (service !== undefined) return [{ host: nameOf(service), owner: '' }]
+    return some(
+      this.#cluster.endpointsAt(address).map(({ service: key, endpoint }) => {
+        return { host: `${this.#labelOf(endpoint)}.${nameOf(key)}`, owner: '' }
+      }),
+    )
+  }
+
+  /** Who answers for the cluster: its own Service. */
+  nameServers(): readonly Found[] {
+    const host = this.#cluster.service(dnsService)?.spec.clusterIP
+    if (!host) return nothing
+    return [{ host, owner: `kube-dns.kube-system.svc.${this.#naming.primary}` }]
+  }
+}
+
+const some = (found: readonly Found[]) => (found.length > 0 ? found : undefined)
+
+function isPort(
+  port: { readonly name?: string; readonly protocol?: string },
+  name: string | undefined,
+  protocol: string | undefined,
+): boolean {
+  if (name && name !== port.name?.toLowerCase()) return false
+  return !protocol || protocol === (port.protocol ?? 'TCP').toLowerCase()
+}

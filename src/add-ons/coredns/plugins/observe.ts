@@ -1,0 +1,86 @@
+import { hasBit, headerBits } from '../../../userland/dns/message'
+import type { Statement } from '../corefile'
+import { packetOf } from '../packet'
+import { after, type Plugin, type Query, type Reply, unknownProperty, wrongCount } from '../plugin'
+import { CorefileFault } from '../tokens'
+import { isWithin, wholeName } from '../zones'
+
+const common =
+  '{remote}:{port} - {>id} "{type} {class} {name} {proto} {size} {>do} {>bufsize}" {rcode} {>rflags} {rsize} {duration}'
+const classes = /^(all|success|denial|error)$/
+/** What an answer from memory takes: CoreDNS needs about this long. */
+const leastMicros = 60
+
+/** Tells why a question could not be answered. */
+export const errors: Plugin =
+  (_, { around }, next) =>
+  (query) =>
+    after(next(query), (reply) => {
+      if (reply.error !== undefined) {
+        const code = { SERVFAIL: 2, REFUSED: 5 }[reply.code as string] ?? 0
+        around.say('ERROR', `plugin/errors: ${code} ${query.name} ${query.type}: ${reply.error}`)
+      }
+      return reply
+    })
+
+interface Rule {
+  readonly zone: string
+  readonly format: string
+  readonly classes: readonly string[]
+}
+
+/** A line for each question. */
+export const log: Plugin = (lines, { around }, next) => {
+  const rules = lines.flatMap(({ args, block }): Rule[] => {
+    const own = block.flatMap(classesOf)
+    const format =
+      args.length > 1 && args.at(-1)?.includes('{') ? (args.at(-1) as string) : undefined
+    const zones = format === undefined ? args : args.slice(0, -1)
+    const text = (format ?? '{common}')
+      .replaceAll('{common}', common)
+      .replaceAll('{combined}', `${common} "{>opcode}"`)
+    const names = zones.length > 0 ? zones.map(wholeName) : ['.']
+    return names.map((zone) => ({ zone, format: text, classes: own.length > 0 ? own : ['all'] }))
+  })
+  return (query) => {
+    const rule = rules.find(({ zone }) => isWithin(query.name, zone))
+    if (!rule) return next(query)
+    const began = around.monotonic()
+    return after(next(query), (reply) => {
+      if (rule.classes.includes('all') || rule.classes.includes(classOf(reply))) {
+        const took = around.monotonic() - began + leastMicros + (query.message.id % 90)
+        around.say('INFO', lineOf(rule.format, query, reply, took))
+      }
+      return reply
+    })
+  }
+}
+
+function classesOf(option: Statement): readonly string[] {
+  if (option.name !== 'class') unknownProperty(option)
+  if (option.args.length === 0) wrongCount(option)
+  const unknown = option.args.find((word) => !classes.test(word))
+  if (unknown !== undefined) throw new CorefileFault(`invalid Class: ${unknown}`)
+  return option.args
+}
+
+function classOf({ code, answers }: Reply): string {
+  if (code === 'NXDOMAIN' || (code === 'NOERROR' && answers.length === 0)) return 'denial'
+  return code === 'NOERROR' ? 'success' : 'error'
+}
+
+function lineOf(format: string, query: Query, reply: Reply, took: number): string {
+  const { message, protocol } = query
+  const answer = packetOf(query, reply)
+  const flags = (Object.keys(headerBits) as (keyof typeof headerBits)[]).filter((bit) =>
+    hasBit(answer.message, bit),
+  )
+  const values: { readonly [label: string]: string | number } = {
+    ...{ remote: query.client, port: query.port, '>id': message.id, type: query.type },
+    ...{ class: 'IN', name: query.name, proto: protocol, size: query.size, '>do': 'false' },
+    ...{ '>bufsize': protocol === 'tcp' ? 65_535 : (message.udpSize ?? 512), rcode: reply.code },
+    ...{ '>rflags': flags.join(','), rsize: answer.text.length, '>opcode': 0 },
+    duration: `${took / 1_000_000}s`,
+  }
+  return format.replace(/\{([^{}]+)\}/g, (_, label: string) => `${values[label] ?? '-'}`)
+}

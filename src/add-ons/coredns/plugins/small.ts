@@ -1,0 +1,39 @@
+import type { DnsRecord } from '../../../userland/dns/message'
+import { after, authoritative, type Plugin, type Surroundings } from '../plugin'
+import { CorefileFault } from '../tokens'
+
+/** Gives the addresses of a name in another order each time. */
+export const loadbalance: Plugin = ([line], { around }, next) => {
+  const [policy = 'round_robin'] = line?.args ?? []
+  if (policy !== 'round_robin' && policy !== 'weighted')
+    throw new CorefileFault(`unknown policy: ${policy}`)
+  return (query) =>
+    after(next(query), (reply) => {
+      if (reply.answers.length < 2) return reply
+      return { ...reply, answers: shuffled(reply.answers, around) }
+    })
+}
+
+function shuffled(records: readonly DnsRecord[], { random }: Surroundings): readonly DnsRecord[] {
+  const isAddress = ({ type }: DnsRecord) => type === 'A' || type === 'AAAA'
+  const addresses = records.filter(isAddress)
+  if (addresses.length < 2) return records
+  for (let i = addresses.length - 1; i > 0; i--) {
+    const other = random(i + 1)
+    const one = addresses[i] as DnsRecord
+    addresses[i] = addresses[other] as DnsRecord
+    addresses[other] = one
+  }
+  return [...records.filter((record) => !isAddress(record)), ...addresses]
+}
+
+/** Tells a client who it is. */
+export const whoami: Plugin =
+  () =>
+  ({ name, client, port, protocol }) =>
+    authoritative([], {
+      additional: [
+        { name, type: 'A', ttl: 0, data: client },
+        { name: `_${protocol}.${name}`, type: 'SRV', ttl: 0, data: `0 0 ${port} .` },
+      ],
+    })

@@ -1,0 +1,82 @@
+import { expect, it } from 'vitest'
+import {
+  GATEWAYCLASSES,
+  GATEWAYS,
+  HTTPROUTES,
+  INGRESSES,
+  PODS,
+  SERVICES,
+} from '../../../api/resources'
+import { minutes, seconds } from '../../../sim/time'
+import { scenario } from '../../../testing/scenario/scenario'
+
+const gate = (name: string, className: string) => `
+apiVersion: gateway.networking.k8s.io/v1
+kind: Gateway
+metadata: { name: ${name} }
+spec: { gatewayClassName: ${className}, listeners: [{ name: http, port: 80, protocol: HTTP }] }
+---`
+
+const web = `
+apiVersion: v1
+kind: Pod
+metadata: { name: web, labels: { app: web } }
+spec: { containers: [{ name: c, image: "hashicorp/http-echo:1.0", args: ["-text=through the gate"] }] }
+---
+apiVersion: v1
+kind: Service
+metadata: { name: web }
+spec: { selector: { app: web }, ports: [{ port: 80, targetPort: 5678 }] }
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata: { name: web }
+spec: { parentRefs: [{ name: gate }], rules: [{ backendRefs: [{ name: web, port: 80 }] }] }
+---
+apiVersion: networking.k8s.io/v1
+kind: IngressClass
+metadata: { name: other }
+spec: { controller: example.com/other }
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: { name: other }
+spec: { ingressClassName: other, defaultBackend: { service: { name: web, port: { number: 80 } } } }
+`
+
+it('serves the Gateways of its class at addresses of their own, and no other', () => {
+  const c = scenario({ masters: 1, workers: 1, ingress: true })
+  c.boot()
+  const isAccepted = () =>
+    c.get(GATEWAYCLASSES, 'kubarium')?.status?.conditions?.[0]?.status === 'True'
+  c.until('the class is accepted', isAccepted)
+  c.apply(gate('gate', 'kubarium') + gate('second', 'kubarium') + gate('foreign', 'other') + web)
+  const addressOf = (name: string) =>
+    c.get(GATEWAYS, `default/${name}`)?.status?.addresses?.[0]?.value
+  c.until('both have addresses', () => !!addressOf('gate') && !!addressOf('second'), minutes(1))
+  c.until('the pod runs', () => c.get(PODS, 'default/web')?.status?.phase === 'Running')
+  c.advance(seconds(2))
+  for (const from of ['outside', 'internet']) {
+    const answer = c.request(from, `http://${addressOf('gate')}/`)
+    expect(answer).toMatchObject({ status: 200, body: 'through the gate\n' })
+  }
+  expect(addressOf('second')).not.toBe(addressOf('gate'))
+  expect(c.request('outside', `http://${addressOf('second')}/`).status).toBe(404)
+  expect(c.get(HTTPROUTES, 'default/web')?.status?.parents[0]?.conditions).toMatchObject([
+    { type: 'Accepted', status: 'True' },
+    { type: 'ResolvedRefs', status: 'True' },
+  ])
+  expect(c.get(GATEWAYS, 'default/foreign')?.status?.conditions?.[0]?.reason).toBe('Pending')
+  expect(c.get(INGRESSES, 'default/other')?.status).toEqual({ loadBalancer: {} })
+
+  c.delete(GATEWAYS, 'default/gate')
+  const isGone = () => c.get(SERVICES, 'default/gate-kubarium') === undefined
+  c.until('its Service goes with it', isGone, minutes(2))
+})
+
+it('is not there without its definitions', () => {
+  const c = scenario({ masters: 1, workers: 0 })
+  c.boot()
+  const list = { method: 'GET', path: '/apis/gateway.networking.k8s.io/v1/gateways' } as const
+  expect(c.answer(list).status).toBe(404)
+})

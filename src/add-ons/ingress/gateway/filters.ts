@@ -1,0 +1,98 @@
+import type {
+  HTTPCORSFilter,
+  HTTPHeaderFilter,
+  HTTPPathModifier,
+  HTTPRequestRedirectFilter,
+  HTTPRouteFilter,
+} from '../../../api/generated/gateway-v1'
+import type { HttpAnswer, HttpRequest } from '../../../userland/shell/network'
+import { hostOf } from '../host-names'
+import type { Candidate } from './match'
+
+export type Headers = { readonly [name: string]: string }
+
+/** `set`, then `add`, then `remove`. Of an answer, names are as somebody has written them. */
+export function changedHeaders(headers: Headers, filter: HTTPHeaderFilter, isRequest: boolean) {
+  const changed = new Map(Object.entries(headers))
+  const known = (name: string) =>
+    [...changed.keys()].find((key) => key.toLowerCase() === name.toLowerCase())
+  const nameOf = (name: string) => known(name) ?? (isRequest ? name.toLowerCase() : name)
+  for (const { name, value } of filter.set ?? []) changed.set(nameOf(name), value)
+  for (const { name, value } of filter.add ?? []) {
+    const before = changed.get(nameOf(name))
+    changed.set(nameOf(name), before === undefined ? value : `${before},${value}`)
+  }
+  for (const name of filter.remove ?? []) changed.delete(nameOf(name))
+  return Object.fromEntries(changed)
+}
+
+/** What a path becomes; the query stays. */
+function changedPath(path: string, change: HTTPPathModifier | undefined, prefix: string): string {
+  if (!change) return path
+  const [own = '/', ...query] = path.split('?')
+  const rest = query.length > 0 ? `?${query.join('?')}` : ''
+  if (change.type === 'ReplaceFullPath') return (change.replaceFullPath ?? '/') + rest
+  const left = own.slice(prefix.replace(/\/$/, '').length)
+  const joined = `${(change.replacePrefixMatch ?? '').replace(/\/$/, '')}${left}`
+  return (joined.startsWith('/') ? joined : `/${joined}`) + rest
+}
+
+const prefixOf = ({ match }: Candidate) => match.path?.value ?? '/'
+const usualPorts: { readonly [scheme: string]: number } = { http: 80, https: 443 }
+
+export function redirected(
+  filter: HTTPRequestRedirectFilter,
+  request: HttpRequest,
+  candidate: Candidate,
+  listener: { readonly port: number; readonly isSecure: boolean },
+): HttpAnswer {
+  const own = listener.isSecure ? 'https' : 'http'
+  const scheme = filter.scheme ?? own
+  const host = filter.hostname ?? hostOf(request.headers.host)
+  const port = filter.port ?? (filter.scheme ? usualPorts[scheme] : listener.port)
+  const place = port === usualPorts[scheme] ? host : `${host}:${port}`
+  const path = changedPath(request.path, filter.path, prefixOf(candidate))
+  const headers = { Location: `${scheme}://${place}${path}` }
+  return { status: Number(filter.statusCode ?? 302), headers, body: '' }
+}
+
+/** The request as filters have it passed on. */
+export function filtered(
+  request: HttpRequest,
+  filters: readonly HTTPRouteFilter[],
+  candidate: Candidate,
+): HttpRequest {
+  let { headers, path } = request
+  for (const { requestHeaderModifier, urlRewrite } of filters) {
+    if (requestHeaderModifier) headers = changedHeaders(headers, requestHeaderModifier, true)
+    if (!urlRewrite) continue
+    path = changedPath(path, urlRewrite.path, prefixOf(candidate))
+    if (urlRewrite.hostname) headers = { ...headers, host: urlRewrite.hostname }
+  }
+  return { ...request, headers, path }
+}
+
+export function corsHeaders(cors: HTTPCORSFilter, { headers, method }: HttpRequest): Headers {
+  const { origin = '' } = headers
+  const { allowOrigins = [], allowMethods = [], allowHeaders = [], exposeHeaders = [] } = cors
+  const isKnown = allowOrigins.some((one) => {
+    if (one === '*' || one === origin) return true
+    const [before = '', after] = one.split('*')
+    return after !== undefined && origin.startsWith(before) && origin.endsWith(after)
+  })
+  if (origin === '' || !isKnown) return {}
+  const list = (name: string, values: readonly string[]) =>
+    values.length > 0 ? { [name]: values.join(', ') } : {}
+  return {
+    'Access-Control-Allow-Origin': allowOrigins.includes('*') ? '*' : origin,
+    ...(cors.allowCredentials ? { 'Access-Control-Allow-Credentials': 'true' } : {}),
+    ...list('Access-Control-Expose-Headers', exposeHeaders),
+    ...(method === 'OPTIONS'
+      ? {
+          ...list('Access-Control-Allow-Methods', allowMethods),
+          ...list('Access-Control-Allow-Headers', allowHeaders),
+          'Access-Control-Max-Age': String(cors.maxAge ?? 5),
+        }
+      : {}),
+  }
+}

@@ -1,0 +1,125 @@
+import { gatewayGroup } from '../../../api/gateway-group'
+import type { Pod, Service } from '../../../api/generated/core-v1'
+import type { EndpointSlice } from '../../../api/generated/discovery-v1'
+import type { Gateway } from '../../../api/generated/gateway-v1'
+import { type Cidr, formatIpv4, parseIpv4 } from '../../../api/machinery/ipv4'
+import type { Reached } from './status'
+import { verdict } from './world'
+
+export const gatewayLabel = `${gatewayGroup}/gateway-name`
+const classLabel = `${gatewayGroup}/gateway-class-name`
+const managedBy = 'endpointslice.kubernetes.io/managed-by'
+
+/** The Service of a Gateway is called after both, so that two controllers have two. */
+export function frontKey({ metadata, spec }: Gateway): string {
+  return `${metadata.namespace}/${metadata.name}-${spec.gatewayClassName}`
+}
+
+function metadataOf(gateway: Gateway) {
+  const { name, namespace, uid = '' } = gateway.metadata
+  const { gatewayClassName, infrastructure } = gateway.spec
+  const owner = { apiVersion: `${gatewayGroup}/v1`, kind: 'Gateway', name, uid, controller: true }
+  return {
+    ...{ name: `${name}-${gatewayClassName}`, namespace },
+    labels: {
+      ...infrastructure?.labels,
+      [gatewayLabel]: name,
+      [classLabel]: gatewayClassName,
+    },
+    ...(infrastructure?.annotations ? { annotations: infrastructure.annotations } : {}),
+    ownerReferences: [owner],
+  }
+}
+
+const portsOf = ({ spec }: Gateway) => [...new Set(spec.listeners.map(({ port }) => port))]
+
+/**
+ * The Service that leads to a Gateway: at an address of its own, or, without one, at whatever a
+ * provider of load balancers gives it.
+ */
+export function frontService(gateway: Gateway, address: string | undefined): object {
+  const ports = portsOf(gateway).map((port) => ({ name: `port-${port}`, port }))
+  const spec = address ? { externalIPs: [address], ports } : { type: 'LoadBalancer', ports }
+  return { metadata: metadataOf(gateway), spec }
+}
+
+/** Where its requests go: to ports of the controller's own pod. */
+export function frontSlice(
+  gateway: Gateway,
+  { metadata, spec }: Pod,
+  address: string,
+  targets: ReadonlyMap<number, number>,
+): EndpointSlice {
+  const { labels, ...rest } = metadataOf(gateway)
+  const { name, namespace = '', uid = '' } = metadata
+  const targetRef = { kind: 'Pod', name, namespace, uid }
+  return {
+    metadata: {
+      ...rest,
+      labels: {
+        ...labels,
+        'kubernetes.io/service-name': rest.name,
+        [managedBy]: 'gateway-controller',
+      },
+    },
+    addressType: 'IPv4',
+    endpoints: [
+      {
+        addresses: [address],
+        conditions: { ready: true },
+        ...(spec.nodeName ? { nodeName: spec.nodeName } : {}),
+        targetRef,
+      },
+    ],
+    ports: portsOf(gateway).map((port) => ({
+      ...{ name: `port-${port}`, port: targets.get(port) ?? port, protocol: 'TCP' },
+    })),
+  } as EndpointSlice
+}
+
+/** The address for a Gateway: the one it has, the one it asks for, or the first that is free. */
+export function addressFor(
+  { spec }: Gateway,
+  front: Service | undefined,
+  pool: Cidr,
+  taken: ReadonlySet<string>,
+): string | undefined {
+  const [asked] = spec.addresses ?? []
+  const present = front?.spec?.externalIPs?.[0]
+  const wanted = asked?.value ?? present
+  if (wanted !== undefined) {
+    const at = (parseIpv4(wanted) ?? -1) - pool.first
+    const isFree = wanted === present || !taken.has(wanted)
+    return at > 0 && at < pool.size && isFree ? wanted : undefined
+  }
+  for (let at = 1; at < pool.size - 1; at++) {
+    const address = formatIpv4(pool.first + at)
+    if (!taken.has(address)) return address
+  }
+  return undefined
+}
+
+/** What a Gateway's status says of its addresses. */
+export function reachedAt({ spec }: Gateway, front: Service | undefined): Reached {
+  const fail = (reason: string, message: string) => ({
+    addresses: [],
+    fault: verdict('Programmed', false, reason, message),
+  })
+  const other = spec.addresses?.find(({ type = 'IPAddress' }) => type !== 'IPAddress')
+  if (other) return fail('AddressNotUsable', `Addresses of type ${other.type} are not supported`)
+  const given = front?.spec?.externalIPs ?? []
+  const ingress = front?.status?.loadBalancer?.ingress ?? []
+  const addresses = [
+    ...given.map((value) => ({ type: 'IPAddress', value })),
+    ...ingress.map(({ ip, hostname = '' }) => {
+      return ip ? { type: 'IPAddress', value: ip } : { type: 'Hostname', value: hostname }
+    }),
+  ]
+  const asked = spec.addresses?.[0]?.value
+  if (asked !== undefined && !addresses.some(({ value }) => value === asked)) {
+    return fail('AddressNotUsable', `Address ${asked} can't be used`)
+  }
+  return addresses.length > 0
+    ? { addresses }
+    : fail('AddressNotAssigned', 'No address has been assigned to the Gateway')
+}

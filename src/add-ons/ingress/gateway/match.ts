@@ -1,0 +1,121 @@
+import type { HTTPRouteMatch, HTTPRouteRule } from '../../../api/generated/gateway-v1'
+import { pathOf, queryOf } from '../../../userland/images/servers/http'
+import { Expression } from '../../../userland/regex/expression'
+import type { HttpRequest } from '../../../userland/shell/network'
+import { hostOf } from '../host-names'
+import { type Attachment, covers, type ServedGateway } from './attach'
+import type { Judged } from './listeners'
+import type { Route } from './world'
+
+/** One match of one rule, and for which hosts. */
+export interface Candidate {
+  readonly route: Route
+  readonly rule: HTTPRouteRule
+  readonly match: HTTPRouteMatch
+  /** Empty: any. */
+  readonly hostname: string
+}
+
+/** One listener with all that can match there, the most specific first. */
+export interface Door {
+  readonly listener: Judged
+  readonly candidates: readonly Candidate[]
+}
+
+const anything: HTTPRouteMatch = { path: { type: 'PathPrefix', value: '/' } }
+
+export function doorsOf({ listeners, attachments }: ServedGateway): readonly Door[] {
+  return listeners
+    .filter(({ isProgrammed }) => isProgrammed)
+    .map((listener) => {
+      const own = attachments.filter((one) => one.listener === listener)
+      return { listener, candidates: own.flatMap(candidatesOf).sort(byPrecedence) }
+    })
+}
+
+function candidatesOf({ route, hostnames }: Attachment): Candidate[] {
+  const hosts = hostnames.length > 0 ? hostnames : ['']
+  return hosts.flatMap((hostname) =>
+    route.rules.flatMap((rule) =>
+      (rule.matches?.length ? rule.matches : [anything]).map((match) => ({
+        ...{ route, rule, match, hostname },
+      })),
+    ),
+  )
+}
+
+const pathRanks = ['Exact', 'RegularExpression', 'PathPrefix']
+
+/** Host, path, method, number of headers and of parameters; then the older route, then its name. */
+function byPrecedence(a: Candidate, b: Candidate): number {
+  const keys = [a, b].map(({ hostname, match, route }) => {
+    const { path, method, headers = [], queryParams = [] } = match
+    const { creationTimestamp = '', namespace, name } = route.object.metadata
+    return [
+      hostname === '' ? 2 : hostname.startsWith('*') ? 1 : 0,
+      -hostname.length,
+      pathRanks.indexOf(path?.type ?? 'PathPrefix'),
+      -(path?.value ?? '/').length,
+      method === undefined ? 1 : 0,
+      -headers.length,
+      -queryParams.length,
+      creationTimestamp ?? '',
+      `${namespace}/${name}`,
+    ] as const
+  })
+  const [first = [], second = []] = keys
+  for (let i = 0; i < first.length; i++) {
+    const [x, y] = [first[i] as string | number, second[i] as string | number]
+    if (x !== y) return x < y ? -1 : 1
+  }
+  return 0
+}
+
+/** The listener for a host: the one that names it most closely. */
+export function doorFor(doors: readonly Door[], port: number, host: string): Door | undefined {
+  const rank = ({ listener }: Door) => {
+    const { hostname = '' } = listener.listener
+    return hostname === '' ? 0 : hostname.startsWith('*') ? hostname.length : 1_000
+  }
+  return doors
+    .filter(({ listener: { listener } }) => {
+      return listener.port === port && (!listener.hostname || covers(listener.hostname, host))
+    })
+    .sort((a, b) => rank(b) - rank(a))[0]
+}
+
+export function findMatch({ candidates }: Door, request: HttpRequest): Candidate | undefined {
+  const host = hostOf(request.headers.host)
+  const path = pathOf(request)
+  const query = queryOf({ ...request, headers: {}, body: '' })
+  return candidates.find(
+    ({ hostname, match }) =>
+      (hostname === '' || covers(hostname, host)) &&
+      isPath(match, path) &&
+      (match.method === undefined || match.method === request.method) &&
+      (match.headers ?? []).every((one) => isValue(one, request.headers[one.name.toLowerCase()])) &&
+      (match.queryParams ?? []).every((one) => isValue(one, query.get(one.name))),
+  )
+}
+
+function isPath({ path }: HTTPRouteMatch, asked: string): boolean {
+  const { type = 'PathPrefix', value = '/' } = path ?? {}
+  if (type === 'Exact') return asked === value
+  if (type === 'RegularExpression') return matches(value, asked)
+  const prefix = value.replace(/\/$/, '')
+  return asked === prefix || asked.startsWith(`${prefix}/`)
+}
+
+function isValue(
+  { type, value }: { readonly type?: string; readonly value: string },
+  given: string | undefined,
+): boolean {
+  if (given === undefined) return false
+  return type === 'RegularExpression' ? matches(value, given) : given === value
+}
+
+/** The whole text; what is no expression matches nothing. */
+function matches(pattern: string, text: string): boolean {
+  const regex = Expression.compile(pattern, { kind: 're2', whole: 'line' })
+  return regex instanceof Expression && regex.exec(text) !== undefined
+}

@@ -1,0 +1,111 @@
+import type {
+  Gateway,
+  GatewayClass,
+  GatewayStatusAddress,
+  RouteParentStatus,
+} from '../../../api/generated/gateway-v1'
+import type { Condition } from '../../../api/generated/meta-v1'
+import { semanticEqual } from '../../../api/machinery/semantic-equal'
+import type { KubeObject } from '../../../api/object'
+import type { ParentVerdict, ServedGateway } from './attach'
+import { type Route, type Verdict, verdict } from './world'
+
+export const controllerName = 'kubarium/gateway-controller'
+
+/** What stands in a new status besides what was found out. */
+export interface Moment {
+  /** RFC 3339. */
+  readonly now: string
+}
+
+/** A condition keeps its time for as long as its status stays the same. */
+function conditionsOf(
+  verdicts: readonly Verdict[],
+  old: readonly Condition[] | undefined,
+  observedGeneration: number | undefined,
+  { now }: Moment,
+): readonly Condition[] {
+  return verdicts.map((one): Condition => {
+    const before = old?.find(({ type }) => type === one.type)
+    const lastTransitionTime = before?.status === one.status ? before.lastTransitionTime : now
+    const next = { ...one, lastTransitionTime }
+    return observedGeneration === undefined ? next : { ...next, observedGeneration }
+  })
+}
+
+/** The object with its new status; undefined when it says all that already. */
+function changed<T extends KubeObject & { readonly status?: unknown }>(
+  object: T,
+  status: T['status'],
+): T | undefined {
+  return semanticEqual(object.status, status) ? undefined : { ...object, status }
+}
+
+export function classWithStatus(one: GatewayClass, moment: Moment): GatewayClass | undefined {
+  const accepted = verdict('Accepted', true, 'Accepted', 'GatewayClass is accepted')
+  const { conditions } = one.status ?? {}
+  const next = conditionsOf([accepted], conditions, one.metadata.generation, moment)
+  return changed(one, { ...one.status, conditions: next })
+}
+
+export interface Reached {
+  readonly addresses: readonly GatewayStatusAddress[]
+  /** Why it has none, or not the one that it asked for. */
+  readonly fault?: Verdict
+}
+
+export function gatewayWithStatus(
+  { gateway, listeners, attachments }: ServedGateway,
+  { addresses, fault }: Reached,
+  moment: Moment,
+): Gateway | undefined {
+  const { status, metadata } = gateway
+  const isValid = listeners.some(({ isProgrammed }) => isProgrammed)
+  const areAll = listeners.every(({ isProgrammed }) => isProgrammed)
+  const accepted = isValid
+    ? areAll
+      ? verdict('Accepted', true, 'Accepted', 'Gateway is accepted')
+      : verdict('Accepted', true, 'ListenersNotValid', 'Gateway has listeners that are not valid')
+    : verdict('Accepted', false, 'ListenersNotValid', 'Gateway has no valid listeners')
+  const programmed = !isValid
+    ? verdict('Programmed', false, 'Invalid', 'Gateway has no valid listeners')
+    : (fault ?? verdict('Programmed', true, 'Programmed', 'Gateway is programmed'))
+  const generation = metadata.generation
+  return changed(gateway, {
+    ...(addresses.length > 0 ? { addresses } : {}),
+    conditions: conditionsOf([accepted, programmed], status?.conditions, generation, moment),
+    listeners: listeners.map((one) => {
+      const { name } = one.listener
+      const old = status?.listeners?.find((before) => before.name === name)?.conditions
+      const routes = attachments.filter(({ listener }) => listener === one)
+      return {
+        attachedRoutes: new Set(routes.map(({ route }) => route)).size,
+        conditions: conditionsOf(one.verdicts, old, generation, moment),
+        name,
+        supportedKinds: one.kinds,
+      }
+    }),
+  })
+}
+
+/** Other controllers keep what they have said. */
+export function routeWithStatus(
+  { object }: Route,
+  parents: readonly ParentVerdict[],
+  moment: Moment,
+): Route['object'] | undefined {
+  const before = object.status?.parents ?? []
+  const others = before.filter((one) => one.controllerName !== controllerName)
+  const own = parents.map(({ parentRef, verdicts }): RouteParentStatus => {
+    const old = before.find(
+      (one) => one.controllerName === controllerName && semanticEqual(one.parentRef, parentRef),
+    )
+    const { generation } = object.metadata
+    return {
+      ...{ parentRef, controllerName },
+      conditions: conditionsOf(verdicts, old?.conditions, generation, moment),
+    }
+  })
+  if (own.length === 0 && others.length === before.length) return undefined
+  return changed(object, { ...object.status, parents: [...others, ...own] })
+}

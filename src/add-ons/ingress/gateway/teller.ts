@@ -1,0 +1,69 @@
+import type { Witness } from '../../../lab/hops'
+import type { HttpAnswer, HttpRequest } from '../../../userland/shell/network'
+import { ownAnswer, type ProxyPlace, Teller } from '../teller'
+import { covers, planOf } from './attach'
+import type { Candidate } from './match'
+import { parentKey, type Verdict, type World } from './world'
+
+/** Knows what the plan of a Gateway says of its listeners and routes. */
+export class GatewayTeller extends Teller {
+  readonly #gateway: string
+  readonly #world: World
+
+  constructor(
+    place: ProxyPlace,
+    request: HttpRequest,
+    way: Witness,
+    { gateway, world }: { readonly gateway: string; readonly world: World },
+  ) {
+    super(place, request, way, `Gateway ${gateway}`)
+    this.#gateway = gateway
+    this.#world = world
+  }
+
+  /** `answer` is what the proxy says itself, `reason` why the Service can't be asked. */
+  matched(
+    { route, match, hostname }: Candidate,
+    service: string | undefined,
+    { answer, reason }: { readonly answer?: HttpAnswer; readonly reason?: string } = {},
+  ): void {
+    this.rule({
+      object: `${route.kind} ${route.object.metadata.namespace}/${route.object.metadata.name}`,
+      rule: `${hostname}${match.path?.value ?? '/'}`,
+      ...(service === undefined ? {} : { service }),
+      ...(answer ? ownAnswer(answer) : {}),
+      ...(reason === undefined ? {} : { fault: 'no backend' as const, reason }),
+    })
+  }
+
+  /** No listener takes what comes to this port: most often one that is not right. */
+  unheard(port: number, status: number): void {
+    const served = planOf(this.#world).gateways.get(this.#gateway)
+    const wrong = served?.listeners.find((one) => one.listener.port === port && !one.isProgrammed)
+    const reason = wrong && faultOf(wrong.verdicts)
+    if (reason === undefined) this.rule({ status, fault: 'no host' })
+    else this.rule({ status, fault: 'ignored', object: `Gateway ${this.#gateway}`, reason })
+  }
+
+  /** No route takes it: perhaps there is one that the Gateway refuses. */
+  unmatched(status: number): void {
+    const { host } = this.asked
+    for (const [{ kind, object }, verdicts] of planOf(this.#world).parents) {
+      const { namespace = '', name } = object.metadata
+      const hosts = object.spec.hostnames ?? []
+      if (hosts.length > 0 && !hosts.some((one) => covers(one, host))) continue
+      const own = verdicts.find((one) => parentKey(one.parentRef, namespace) === this.#gateway)
+      const reason = own && faultOf(own.verdicts)
+      if (reason === undefined) continue
+      this.rule({ status, fault: 'ignored', object: `${kind} ${namespace}/${name}`, reason })
+      return
+    }
+    this.rule({ status, fault: 'no path' })
+  }
+}
+
+/** Of the first condition that doesn't hold, as the object's status has it. */
+function faultOf(verdicts: readonly Verdict[]): string | undefined {
+  const wanted = verdicts.filter(({ type }) => /^(Accepted|ResolvedRefs)$/.test(type))
+  return wanted.find(({ status }) => status === 'False')?.message
+}

@@ -1,0 +1,20 @@
+import { ApiClient } from '../../client/api-client'
+import type { PodPlace } from '../../node/runtime/pod-program'
+import type { ProcessEnv } from '../../sim/process'
+import { textOf } from '../../userland/files/bytes'
+
+const tokenFile = '/var/run/secrets/kubernetes.io/serviceaccount/token'
+const anonymous = { user: 'system:anonymous', groups: ['system:unauthenticated'] }
+
+/** A client by the name of the pod's service account. */
+export function inClusterClient(
+  env: ProcessEnv,
+  { files }: PodPlace,
+  options: { readonly server: string; readonly userAgent: string },
+): ApiClient {
+  const token = () => {
+    const read = files.read(tokenFile)
+    return read.ok ? textOf(read.value) : undefined
+  }
+  return new ApiClient(env, { ...options, identity: anonymous, token })
+}

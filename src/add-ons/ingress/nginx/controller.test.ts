@@ -1,0 +1,79 @@
+import { describe, expect, it } from 'vitest'
+import { EVENTS, INGRESSES, PODS } from '../../../api/resources'
+import { minutes, seconds } from '../../../sim/time'
+import { type Scenario, scenario } from '../../../testing/scenario/scenario'
+
+const echo = (name: string, text: string) => `
+apiVersion: v1
+kind: Pod
+metadata: { name: ${name}, labels: { app: ${name} } }
+spec: { containers: [{ name: c, image: "hashicorp/http-echo:1.0", args: ["-text=${text}"] }] }
+---
+apiVersion: v1
+kind: Service
+metadata: { name: ${name} }
+spec: { selector: { app: ${name} }, ports: [{ port: 80, targetPort: 5678 }] }
+---`
+
+const menu = `${echo('tea', 'a cup of tea')}${echo('coffee', 'a cup of coffee')}
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: { name: menu }
+spec:
+  rules:
+    - http:
+        paths:
+          - { path: /tea, pathType: Prefix, backend: { service: { name: tea, port: { number: 80 } } } }
+          - { path: /coffee, pathType: Exact, backend: { service: { name: coffee, port: { number: 80 } } } }
+`
+
+function typed(c: Scenario, line: string): string {
+  const future = c.inject('test.type', () => c.cluster.type({ session: 'test', line }))
+  if (typeof future === 'string') return c.fail(future)
+  c.until(`"${line}" has ended`, () => future.done)
+  const { stdout = '', stderr = '' } = future.value ?? {}
+  return stdout + stderr
+}
+
+const addressOf = (c: Scenario, name: string) =>
+  c.get(INGRESSES, `default/${name}`)?.status?.loadBalancer?.ingress?.[0]?.ip
+
+describe('ingress-nginx', () => {
+  it('gives an Ingress its address, leads by path, and tells what it does', () => {
+    const c = scenario({ masters: 1, workers: 1, ingress: true })
+    c.boot()
+    c.apply(menu)
+    expect(c.get(INGRESSES, 'default/menu')?.spec?.ingressClassName).toBe('nginx')
+    c.until('it has an address', () => addressOf(c, 'menu') !== undefined, minutes(1))
+    const address = addressOf(c, 'menu')
+    const [node] = c.list(PODS, 'ingress-nginx')
+    expect(address).toBe(node?.status?.hostIP)
+    c.advance(seconds(5))
+    expect(c.request('outside', `http://${address}/tea`)).toMatchObject({
+      ...{ status: 200, body: 'a cup of tea\n' },
+    })
+    expect(c.request('internet', `http://${address}/tea/green?x=1`)).toMatchObject({
+      ...{ status: 200, body: 'a cup of tea\n' },
+    })
+    expect(c.request('outside', `http://${address}/coffee`).body).toBe('a cup of coffee\n')
+    const missing = c.request('outside', `http://${address}/teapot`)
+    expect(missing.status).toBe(404)
+    expect(missing.body).toContain('<center>nginx</center>')
+
+    const events = c.list(EVENTS, 'default').filter(({ reason }) => reason === 'Sync')
+    expect(events[0]).toMatchObject({
+      ...{ message: 'Scheduled for sync', source: { component: 'nginx-ingress-controller' } },
+    })
+    const log = typed(c, 'kubectl logs -n ingress-nginx deploy/ingress-nginx-controller')
+    expect(log).toMatch(
+      /^[\d.]+ - - \[01\/Jan\/2026:00:0\d:\d\d \+0000\] "GET \/tea HTTP\/1.1" 200 13 "-" "curl\/8.17.0" \d+ 0.00\d \[default-tea-80\] \[\] 10.244.1.\d+:5678 13 0.00\d 200 [0-9a-f]{32}$/m,
+    )
+
+    c.delete(PODS, 'default/tea')
+    c.until('tea has no pod', () => c.get(PODS, 'default/tea') === undefined, minutes(1))
+    c.advance(seconds(5))
+    const empty = c.request('outside', `http://${address}/tea`)
+    expect(empty.status).toBe(503)
+    expect(empty.body).toContain('<h1>503 Service Temporarily Unavailable</h1>')
+  })
+})

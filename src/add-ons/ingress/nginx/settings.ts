@@ -1,0 +1,224 @@
+import { type Cidr, parseCidr } from '../../../api/machinery/ipv4'
+
+const annotationPrefix = 'nginx.ingress.kubernetes.io/'
+
+/** Which requests of a host and path go to another Service than most. */
+export interface Canary {
+  readonly weight: number
+  readonly weightTotal: number
+  readonly header: string
+  readonly headerValue: string
+  readonly headerPattern: string
+  readonly cookie: string
+}
+
+/** A client stays with its pod by a cookie. */
+export interface Affinity {
+  readonly cookie: string
+  /** Missing: the path of the rule. */
+  readonly path: string | undefined
+  /** Attributes behind the value: `Max-Age=172800`. */
+  readonly attributes: readonly string[]
+  /** Missing: over TLS only when the request came so. */
+  readonly secure: boolean | undefined
+}
+
+export interface Redirect {
+  readonly code: number
+  readonly url: string
+}
+
+export interface Cors {
+  readonly origins: readonly string[]
+  readonly methods: string
+  readonly headers: string
+  readonly hasCredentials: boolean
+  readonly maxAge: string
+}
+
+export interface BasicAuth {
+  /** `namespace/name`. */
+  readonly secret: string
+  readonly realm: string
+  readonly isMap: boolean
+}
+
+/** What the annotations of an Ingress ask for, with the usual values for all others. */
+export interface Settings {
+  readonly rewriteTarget: string
+  readonly useRegex: boolean
+  readonly sslRedirect: boolean
+  readonly forceSslRedirect: boolean
+  readonly preserveTrailingSlash: boolean
+  readonly appRoot: string
+  readonly redirect: Redirect | undefined
+  readonly fromToWww: boolean
+  readonly allowed: readonly Cidr[]
+  readonly denied: readonly Cidr[]
+  /** An annotation that guards the place is wrong: nobody gets in. */
+  readonly isBroken: boolean
+  /** 0: any. */
+  readonly bodyBytesMax: number
+  readonly protocol: string
+  readonly canary: Canary | undefined
+  readonly affinity: Affinity | undefined
+  readonly upstreamHost: string
+  readonly forwardedPrefix: string
+  readonly aliases: readonly string[]
+  readonly cors: Cors | undefined
+  readonly auth: BasicAuth | undefined
+  readonly usesServiceAddress: boolean
+  readonly readTimeoutSeconds: number
+  readonly connectTimeoutSeconds: number
+  /** A Service that answers where no pod is ready: `namespace/name`. */
+  readonly defaultBackend: string | undefined
+  /** Of one client; 0: any. */
+  readonly requestsPerMinute: number
+}
+
+type Texts = { readonly [name: string]: string }
+
+interface Source {
+  readonly namespace?: string
+  readonly annotations?: Texts
+  /** The controller's ConfigMap, where some annotations have their usual values. */
+  readonly options?: Texts
+}
+
+const inOptions = new Set(
+  `allowlist-source-range denylist-source-range force-ssl-redirect preserve-trailing-slash
+  proxy-body-size proxy-connect-timeout proxy-read-timeout ssl-redirect whitelist-source-range`.split(
+    /\s+/,
+  ),
+)
+
+const usualMethods = 'GET, PUT, POST, DELETE, PATCH, OPTIONS'
+const usualHeaders =
+  'DNT,Keep-Alive,User-Agent,X-Requested-With,If-Modified-Since,Cache-Control,Content-Type,Range,Authorization'
+const protocols = new Set(['HTTP', 'HTTPS', 'AUTO_HTTP', 'GRPC', 'GRPCS', 'FCGI'])
+const truths = new Set(['1', 't', 'T', 'true', 'TRUE', 'True'])
+const megabyte = 1_048_576
+
+export function settingsOf({ namespace = '', annotations = {}, options = {} }: Source): Settings {
+  const text = (name: string, usual = '') => {
+    const given = annotations[annotationPrefix + name]
+    return (given ?? (inOptions.has(name) ? options[name] : undefined))?.trim() ?? usual
+  }
+  const is = (name: string, usual = false) => {
+    const given = text(name)
+    return given === '' ? usual : truths.has(given)
+  }
+  const whole = (name: string, usual: number) => (/^\d+$/.test(text(name)) ? +text(name) : usual)
+  const list = (name: string) =>
+    text(name)
+      .split(',')
+      .map((item) => item.trim())
+      .filter((item) => item !== '')
+  const allowed = rangesOf([...list('whitelist-source-range'), ...list('allowlist-source-range')])
+  const denied = rangesOf(list('denylist-source-range'))
+  const protocol = text('backend-protocol', 'HTTP').toUpperCase()
+  return {
+    rewriteTarget: text('rewrite-target'),
+    useRegex: is('use-regex'),
+    sslRedirect: is('ssl-redirect', true),
+    forceSslRedirect: is('force-ssl-redirect'),
+    preserveTrailingSlash: is('preserve-trailing-slash'),
+    appRoot: text('app-root').startsWith('/') ? text('app-root') : '',
+    redirect: redirectOf(text, whole),
+    fromToWww: is('from-to-www-redirect'),
+    allowed: allowed ?? [],
+    denied: denied ?? [],
+    isBroken: !allowed || !denied,
+    bodyBytesMax: bytesOfSize(text('proxy-body-size')) ?? megabyte,
+    protocol: protocols.has(protocol) ? protocol : 'HTTP',
+    canary: is('canary')
+      ? {
+          weight: whole('canary-weight', 0),
+          weightTotal: Math.max(100, whole('canary-weight-total', 100)),
+          header: text('canary-by-header').toLowerCase(),
+          headerValue: text('canary-by-header-value'),
+          headerPattern: text('canary-by-header-pattern'),
+          cookie: text('canary-by-cookie'),
+        }
+      : undefined,
+    affinity: text('affinity') === 'cookie' ? affinityOf(text) : undefined,
+    upstreamHost: text('upstream-vhost'),
+    forwardedPrefix: text('x-forwarded-prefix'),
+    aliases: list('server-alias'),
+    cors: is('enable-cors')
+      ? {
+          origins: text('cors-allow-origin') === '' ? ['*'] : list('cors-allow-origin'),
+          methods: text('cors-allow-methods', usualMethods),
+          headers: text('cors-allow-headers', usualHeaders),
+          hasCredentials: is('cors-allow-credentials', true),
+          maxAge: text('cors-max-age', '1728000'),
+        }
+      : undefined,
+    auth:
+      text('auth-type') === 'basic'
+        ? {
+            secret: text('auth-secret').includes('/')
+              ? text('auth-secret')
+              : `${namespace}/${text('auth-secret')}`,
+            realm: text('auth-realm'),
+            isMap: text('auth-secret-type') === 'auth-map',
+          }
+        : undefined,
+    usesServiceAddress: is('service-upstream'),
+    readTimeoutSeconds: whole('proxy-read-timeout', 60),
+    connectTimeoutSeconds: whole('proxy-connect-timeout', 5),
+    defaultBackend:
+      text('default-backend') === '' ? undefined : `${namespace}/${text('default-backend')}`,
+    requestsPerMinute: whole('limit-rps', 0) * 60 || whole('limit-rpm', 0),
+  }
+}
+
+type Text = (name: string, usual?: string) => string
+
+function redirectOf(
+  text: Text,
+  whole: (name: string, usual: number) => number,
+): Redirect | undefined {
+  const codeOf = (name: string, usual: number) => {
+    const code = whole(name, usual)
+    return code >= 300 && code <= 308 ? code : usual
+  }
+  const temporary = text('temporal-redirect')
+  if (temporary !== '') return { code: codeOf('temporal-redirect-code', 302), url: temporary }
+  const permanent = text('permanent-redirect')
+  if (permanent === '') return undefined
+  return { code: codeOf('permanent-redirect-code', 301), url: permanent }
+}
+
+function affinityOf(text: Text): Affinity {
+  const named = [
+    ['session-cookie-max-age', 'Max-Age'],
+    ['session-cookie-domain', 'Domain'],
+    ['session-cookie-samesite', 'SameSite'],
+  ] as const
+  const attributes = named.flatMap(([name, attribute]) => {
+    return text(name) === '' ? [] : [`${attribute}=${text(name)}`]
+  })
+  const secure = text('session-cookie-secure')
+  return {
+    cookie: text('session-cookie-name') || 'INGRESSCOOKIE',
+    path: text('session-cookie-path') || undefined,
+    attributes,
+    secure: secure === '' ? undefined : truths.has(secure),
+  }
+}
+
+/** Undefined when one of them is no range. */
+function rangesOf(texts: readonly string[]): readonly Cidr[] | undefined {
+  const ranges = texts
+    .filter((text) => !text.includes(':'))
+    .map((text) => parseCidr(text.includes('/') ? text : `${text}/32`))
+  return ranges.every((range) => range !== undefined) ? (ranges as readonly Cidr[]) : undefined
+}
+
+/** `8m`; undefined for what is no size. */
+function bytesOfSize(text: string): number | undefined {
+  const [, number, unit = ''] = /^(\d+)([kmg]?)$/i.exec(text) ?? []
+  if (number === undefined) return undefined
+  return Number(number) * { '': 1, k: 1_024, m: megabyte, g: megabyte * 1_024 }[unit.toLowerCase()]!
+}

@@ -1,0 +1,243 @@
+import { describe, expect, it } from 'vitest'
+import type { Service } from '../../../api/generated/core-v1'
+import type { EndpointSlice } from '../../../api/generated/discovery-v1'
+import type { Ingress } from '../../../api/generated/networking-v1'
+import { randomStream } from '../../../sim/random'
+import type { HttpRequest } from '../../../userland/shell/network'
+import { Balancer } from './balance'
+import { guard } from './guards'
+import { rewritten, routeOf } from './route'
+import { fakeCertificate, siteOf } from './site'
+
+type Annotations = { readonly [name: string]: string }
+/** `host/path type service`, where no host is `*`. */
+interface Wish {
+  readonly name: string
+  readonly rules?: readonly string[]
+  readonly annotations?: Annotations
+  readonly usual?: string
+  readonly tls?: readonly { readonly hosts?: readonly string[]; readonly secretName?: string }[]
+}
+
+const types = { p: 'Prefix', e: 'Exact', i: 'ImplementationSpecific' } as const
+
+function ingressOf(wish: Wish, age: number): Ingress {
+  const { name, rules = [], annotations = {}, usual, tls } = wish
+  const service = (one: string) => ({ service: { name: one, port: { number: 80 } } })
+  const prefixed = Object.entries(annotations).map(([key, value]) => [
+    `nginx.ingress.kubernetes.io/${key}`,
+    value,
+  ])
+  return {
+    metadata: {
+      ...{ name, namespace: 'shop', creationTimestamp: `2026-01-01T00:00:${10 + age}Z` },
+      annotations: Object.fromEntries(prefixed),
+    },
+    spec: {
+      ...(usual ? { defaultBackend: service(usual) } : {}),
+      ...(tls ? { tls } : {}),
+      rules: rules.map((rule) => {
+        const [, host, path, type, to = ''] = /^([^/]*)(\S*) (\w) (\S+)$/.exec(rule) ?? []
+        const pathType = types[type as keyof typeof types]
+        return {
+          ...(host === '*' ? {} : { host }),
+          http: { paths: [{ path, pathType, backend: service(to) }] },
+        }
+      }),
+    },
+  } as unknown as Ingress
+}
+
+const services = ['tea', 'green', 'coffee', 'next']
+const certificate = { subject: 'CN = tea', issuer: 'CN = ca', names: ['tea.example.com'] }
+
+function site(...wishes: readonly Wish[]) {
+  return siteOf({
+    ingresses: wishes.map(ingressOf),
+    options: {},
+    service: (key) =>
+      services.includes(key.slice('shop/'.length))
+        ? ({ spec: { ports: [{ port: 80, targetPort: 8080 }] } } as unknown as Service)
+        : undefined,
+    slices: (key) => {
+      const at = services.indexOf(key.slice('shop/'.length))
+      const endpoints = [1, 2].map((n) => ({ addresses: [`10.0.${at}.${n}`] }))
+      return [{ ports: [{ port: 8080, protocol: 'TCP' }], endpoints } as unknown as EndpointSlice]
+    },
+    certificate: (key) => (key === 'shop/tea-tls' ? certificate : undefined),
+  })
+}
+
+const request = (url: string, headers: HttpRequest['headers'] = {}): HttpRequest => {
+  const slash = url.indexOf('/')
+  const host = url.slice(0, slash)
+  return { method: 'GET', path: url.slice(slash), headers: { host, ...headers }, body: '' }
+}
+
+/** The Service that a URL leads to, with the path that it sees. */
+function led(at: ReturnType<typeof site>, url: string): string {
+  const { location } = routeOf(at, request(url))
+  const name = /^shop-(.*)-80$/.exec(location.upstream ?? '')?.[1] ?? '404'
+  return `${name} ${rewritten(location, request(url))}`
+}
+
+describe('paths', () => {
+  const menu = site({
+    name: 'menu',
+    rules: ['*/tea p tea', '*/tea/green p green', '*/coffee e coffee', 'a.com/ p next'],
+  })
+  it.each([
+    ['x.com/tea', 'tea /tea'],
+    ['x.com/tea/', 'tea /tea/'],
+    ['x.com/tea/black', 'tea /tea/black'],
+    ['x.com/teapot', '404 /teapot'],
+    ['x.com/tea/green/1', 'green /tea/green/1'],
+    ['x.com/coffee', 'coffee /coffee'],
+    ['x.com/coffee/', '404 /coffee/'],
+    ['a.com/tea', 'next /tea'],
+    ['a.com:8080/x?q=1', 'next /x?q=1'],
+    ['A.COM/', 'next /'],
+  ])('%s leads to %s', (url, to) => expect(led(menu, url)).toBe(to))
+})
+
+describe('hosts', () => {
+  const all = site(
+    { name: 'old', rules: ['*.tea.com/ p tea', 'green.tea.com/ p green'] },
+    { name: 'young', rules: ['green.tea.com/ p coffee', 'green.tea.com/new p next'] },
+    { name: 'rest', usual: 'coffee' },
+    { name: 'own', usual: 'next', rules: ['own.com/tea p tea'] },
+  )
+  it.each([
+    ['green.tea.com/', 'green /'],
+    ['green.tea.com/new', 'next /new'],
+    ['black.tea.com/', 'tea /'],
+    ['a.black.tea.com/', 'coffee /'],
+    ['tea.com/', 'coffee /'],
+    ['own.com/', 'next /'],
+    ['own.com/tea', 'tea /tea'],
+  ])('%s leads to %s', (url, to) => expect(led(all, url)).toBe(to))
+})
+
+describe('rewriting', () => {
+  const groups = site({
+    name: 'groups',
+    rules: ['*/api(/|$)(.*) i tea'],
+    annotations: { 'rewrite-target': '/$2', 'use-regex': 'true' },
+  })
+  const whole = site(
+    { name: 'whole', rules: ['*/tea p tea'], annotations: { 'rewrite-target': '/' } },
+    { name: 'beside', rules: ['*/coffee p coffee'] },
+  )
+  it.each([
+    [groups, 'x/api/v1/cups?size=2', 'tea /v1/cups?size=2'],
+    [groups, 'x/api', 'tea /'],
+    [groups, 'x/apis', '404 /apis'],
+    [whole, 'x/tea/green', 'tea /'],
+    // One rule that rewrites makes expressions of all paths of its host.
+    [whole, 'x/coffeemaker', 'coffee /coffeemaker'],
+    [whole, 'x/COFFEE', 'coffee /COFFEE'],
+  ])('%#: %s leads to %s', (at, url, to) => expect(led(at, url)).toBe(to))
+})
+
+function stopped(annotations: Annotations, url: string, changes: Partial<HttpRequest> = {}) {
+  const tls = [{ hosts: ['tea.example.com'], secretName: 'tea-tls' }]
+  const at = site({ name: 'a', rules: ['tea.example.com/ p tea'], annotations, tls })
+  const asked = { ...request(url), ...changes }
+  const { location, server } = routeOf(at, asked)
+  const given = guard(
+    { request: asked, from: '10.1.2.3', isSecure: changes.tls !== undefined },
+    {
+      settings: location.settings,
+      hasTls: server.certificate !== undefined,
+      isEmpty: false,
+      users: () => ['jane:{PLAIN}secret'],
+      mayAsk: () => true,
+    },
+  )
+  return given && [given.status, given.headers?.Location ?? ''].join(' ').trim()
+}
+
+describe('what nginx answers by itself', () => {
+  const tls = 'tea.example.com'
+  it.each([
+    [{}, '/cup?x=1', {}, '308 https://tea.example.com/cup?x=1'],
+    [{}, '/cup', { tls }, undefined],
+    [{ 'ssl-redirect': 'false' }, '/cup', {}, undefined],
+    [
+      { 'ssl-redirect': 'false', 'force-ssl-redirect': 'true' },
+      '/',
+      {},
+      '308 https://tea.example.com',
+    ],
+    [{ 'app-root': '/shop' }, '/', { tls }, '302 https://tea.example.com/shop'],
+    [{ 'permanent-redirect': 'https://new.com' }, '/', {}, '301 https://new.com'],
+    [{ 'temporal-redirect': 'https://new.com' }, '/', {}, '302 https://new.com'],
+    [{ 'whitelist-source-range': '10.0.0.0/8' }, '/', { tls }, undefined],
+    [{ 'whitelist-source-range': '192.168.0.0/16,10.9.0.0/16' }, '/', { tls }, '403'],
+    [{ 'whitelist-source-range': 'home' }, '/', { tls }, '503'],
+    [{ 'denylist-source-range': '10.1.2.3' }, '/', { tls }, '403'],
+    [{ 'proxy-body-size': '1k' }, '/', { tls, body: 'x'.repeat(1_025) }, '413'],
+    [{ 'proxy-body-size': '0' }, '/', { tls, body: 'x'.repeat(2_000_000) }, undefined],
+    [{ 'auth-type': 'basic', 'auth-secret': 's' }, '/', { tls }, '401'],
+  ] as const)('%j %s %j: %s', (annotations, path, changes, answer) => {
+    expect(stopped(annotations, `tea.example.com${path}`, changes)).toBe(answer)
+  })
+
+  it('knows a user by name and password', () => {
+    const headers = { host: 'tea.example.com', authorization: 'Basic amFuZTpzZWNyZXQ=' }
+    const annotations = { 'auth-type': 'basic', 'auth-secret': 's' }
+    expect(stopped(annotations, 'tea.example.com/', { tls, headers })).toBeUndefined()
+  })
+})
+
+it('shows the certificate of a host, or the fake one', () => {
+  const rules = ['tea.example.com/ p tea', 'other.com/ p tea', 'plain.com/ p tea']
+  const tls = [{ hosts: ['tea.example.com'], secretName: 'tea-tls' }, { hosts: ['other.com'] }]
+  const { servers } = site({ name: 'a', rules, tls }, { name: 'b', rules: ['no.com/ p tea'] })
+  expect(servers.get('tea.example.com')?.certificate).toBe(certificate)
+  expect(servers.get('other.com')?.certificate).toBe(fakeCertificate)
+  expect(servers.get('no.com')?.certificate).toBeUndefined()
+})
+
+describe('a canary', () => {
+  const share = (canary: Annotations, headers: HttpRequest['headers'] = {}) => {
+    const at = site(
+      { name: 'main', rules: ['a.com/ p tea'] },
+      { name: 'canary', rules: ['a.com/ p next'], annotations: { canary: 'true', ...canary } },
+    )
+    const balancer = new Balancer(randomStream(1, 'test'))
+    const primary = at.upstreams.get('shop-tea-80')!
+    const chosen = Array.from({ length: 1_000 }, () =>
+      balancer.choose(at.upstreams, primary, request('a.com/', headers), 0),
+    )
+    return chosen.filter(({ upstream }) => upstream.name === 'shop-next-80').length
+  }
+  const byHeader = { 'canary-by-header': 'X-Next' }
+  it('gets its share', () => {
+    expect(share({ 'canary-weight': '20' })).toBeGreaterThan(150)
+    expect(share({ 'canary-weight': '20' })).toBeLessThan(250)
+    expect(share({})).toBe(0)
+  })
+  it.each([
+    [byHeader, { 'x-next': 'always' }, 1_000],
+    [{ ...byHeader, 'canary-weight': '100' }, { 'x-next': 'never' }, 0],
+    [{ ...byHeader, 'canary-by-header-value': 'yes' }, { 'x-next': 'yes' }, 1_000],
+    [{ ...byHeader, 'canary-by-header-value': 'yes' }, { 'x-next': 'always' }, 0],
+    [{ 'canary-by-cookie': 'next' }, { cookie: 'a=b; next=always' }, 1_000],
+  ])('%j with %j gets %i of 1000', (canary, headers, count) => {
+    expect(share(canary, headers as HttpRequest['headers'])).toBe(count)
+  })
+})
+
+it('brings a client with its cookie to the same pod', () => {
+  const at = site({ name: 'a', rules: ['a.com/ p tea'], annotations: { affinity: 'cookie' } })
+  const balancer = new Balancer(randomStream(1, 'test'))
+  const primary = at.upstreams.get('shop-tea-80')!
+  const choose = (cookie: string) =>
+    balancer.choose(at.upstreams, primary, request('a.com/', { cookie }), 1)
+  const first = choose('')
+  expect(first.cookie).toMatch(/^1\.\d+\.\d+\|[0-9a-f]{32}$/)
+  const again = Array.from({ length: 20 }, () => choose(`INGRESSCOOKIE=${first.cookie}`))
+  expect(again.every(({ endpoints }) => endpoints[0]?.host === first.endpoints[0]?.host)).toBe(true)
+  expect(again[0]?.cookie).toBeUndefined()
+})

@@ -1,0 +1,72 @@
+import type { Ingress } from '../../../api/generated/networking-v1'
+import { textOf } from '../../../userland/files/bytes'
+import { certificateIn } from '../../../userland/images/servers/certificate'
+import { jsonAnswer, textAnswer } from '../../../userland/images/servers/http'
+import type { HttpAnswer, HttpRequest } from '../../../userland/shell/network'
+import type { ClassRule } from './classes'
+
+interface Review {
+  readonly apiVersion?: string
+  readonly request?: { readonly uid: string; readonly object?: Ingress | null }
+}
+
+interface Claim {
+  readonly host: string
+  readonly path: string
+}
+
+const canary = 'nginx.ingress.kubernetes.io/canary'
+
+function claimsOf({ spec }: Ingress): Claim[] {
+  return (spec?.rules ?? []).flatMap(({ host = '', http }) =>
+    (http?.paths ?? []).map(({ path = '/' }) => ({ host, path })),
+  )
+}
+
+/** Why nginx would not take an Ingress: somebody else has the same host and path. */
+function faultOf(
+  ingress: Ingress,
+  others: readonly Ingress[],
+  rule: ClassRule,
+): string | undefined {
+  const { metadata, spec } = ingress
+  const { ingressClassName } = spec ?? {}
+  if (ingressClassName !== undefined && ingressClassName !== rule.annotationValue) return undefined
+  if (metadata.annotations?.[canary] === 'true') return undefined
+  for (const { host, path } of claimsOf(ingress)) {
+    const owner = others.find(
+      (other) =>
+        !(
+          other.metadata.name === metadata.name && other.metadata.namespace === metadata.namespace
+        ) &&
+        other.metadata.annotations?.[canary] !== 'true' &&
+        claimsOf(other).some((claim) => claim.host === host && claim.path === path),
+    )
+    if (!owner) continue
+    const place = `${owner.metadata.namespace}/${owner.metadata.name}`
+    return `host "${host || '_'}" and path "${path}" is already defined in ingress ${place}`
+  }
+  return undefined
+}
+
+/** The validating webhook: `/networking/v1/ingresses`. */
+export function reviewed(
+  request: HttpRequest,
+  pem: string,
+  others: readonly Ingress[],
+  rule: ClassRule,
+): HttpAnswer {
+  const certificate = certificateIn(pem, 'ingress-nginx-controller-admission')
+  let review: Review
+  try {
+    review = JSON.parse(textOf(request.body)) as Review
+  } catch {
+    return { ...textAnswer('Failed to decode request body\n', 400), certificate }
+  }
+  const { uid = '', object } = review.request ?? {}
+  const fault = object ? faultOf(object, others, rule) : undefined
+  const status = { message: fault, reason: 'BadRequest', code: 400 }
+  const response = { uid, allowed: fault === undefined, ...(fault === undefined ? {} : { status }) }
+  const answer = jsonAnswer({ apiVersion: review.apiVersion, kind: 'AdmissionReview', response })
+  return { ...answer, certificate }
+}

@@ -1,0 +1,74 @@
+import type { Secret, Service } from '../../api/generated/core-v1'
+import type { EndpointSlice } from '../../api/generated/discovery-v1'
+import { type KubeObject, keyOf } from '../../api/object'
+import { ENDPOINTSLICES, SECRETS, SERVICES } from '../../api/resources'
+import type { InformerSet } from '../../client/informer'
+import type { Reflector } from '../../client/reflector'
+import { certificateIn } from '../../userland/images/servers/certificate'
+import type { Certificate } from '../../userland/shell/network'
+import { fromBase64 } from '../../userland/shell/programs/network/pem'
+import { readCertificate } from '../../userland/shell/programs/network/x509'
+import type { Backends } from './endpoints'
+
+const byService = 'service'
+const serviceLabel = 'kubernetes.io/service-name'
+
+const serviceOf = ({ metadata }: EndpointSlice) =>
+  `${metadata.namespace}/${metadata.labels?.[serviceLabel] ?? ''}`
+
+/**
+ * Services, endpoints and Secrets, as far as rules name them: only changes of what was looked up since
+ * the last `begin` are told.
+ */
+export class Surroundings implements Backends {
+  readonly #services: Reflector<Service>
+  readonly #slices: Reflector<EndpointSlice>
+  readonly #secrets: Reflector<Secret>
+  #used = new Set<string>()
+
+  constructor(informers: InformerSet, onChange: () => void) {
+    this.#services = informers.for<Service>(SERVICES).store
+    this.#slices = informers.for<EndpointSlice>(ENDPOINTSLICES).store
+    this.#secrets = informers.for<Secret>(SECRETS).store
+    this.#slices.addIndex(byService, serviceOf)
+    const tell = (name: string) => {
+      if (this.#used.has(name)) onChange()
+    }
+    const on = <T extends KubeObject>(store: Reflector<T>, nameOf: (object: T) => string) => {
+      const changed = (object: T) => tell(nameOf(object))
+      store.addHandler({ onAdd: changed, onUpdate: changed, onDelete: changed })
+    }
+    on(this.#services, (service) => `service ${keyOf(service)}`)
+    on(this.#slices, (slice) => `service ${serviceOf(slice)}`)
+    on(this.#secrets, (secret) => `secret ${keyOf(secret)}`)
+  }
+
+  /** Forgets what was looked up. */
+  begin(): void {
+    this.#used = new Set()
+  }
+
+  service(key: string): Service | undefined {
+    this.#used.add(`service ${key}`)
+    return this.#services.get(key)
+  }
+
+  slices(key: string): readonly EndpointSlice[] {
+    this.#used.add(`service ${key}`)
+    return this.#slices.byIndex(byService, key)
+  }
+
+  /** The text under a key of a Secret. */
+  secret(key: string): { readonly [name: string]: string } | undefined {
+    this.#used.add(`secret ${key}`)
+    const data = this.#secrets.get(key)?.data
+    if (!data) return undefined
+    return Object.fromEntries(Object.entries(data).map(([name, text]) => [name, fromBase64(text)]))
+  }
+
+  /** Undefined when a Secret holds none that can be read. */
+  certificate(key: string): Certificate | undefined {
+    const pem = this.secret(key)?.['tls.crt'] ?? ''
+    return readCertificate(pem) && certificateIn(pem, '')
+  }
+}

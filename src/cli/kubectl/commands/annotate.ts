@@ -1,0 +1,66 @@
+import type { KubeObject } from '../../../api/object'
+import type { Call } from '../call'
+import type { Command } from '../command'
+import { Failure } from '../failure'
+import { interfaceOf } from '../interface/interface'
+import { ObjectPrinter } from '../printers/print-objects'
+import { allFound, sendChange } from '../writing/change'
+import { checkChange, listPairs } from '../writing/metadata-change'
+import { type Changes, changedMap, readPairs, splitPairs } from '../writing/pairs'
+import { beginWriting } from '../writing/writing'
+
+export const annotate: Command = {
+  ...interfaceOf('annotate'),
+  *run(call) {
+    const { flags } = call
+    const writing = yield* beginWriting(call)
+    const { resources, words } = splitPairs(call.args, 'annotation')
+    const changes = readPairs(words, 'annotation')
+    checkChange(call, { resources, changes, what: 'annotation', file: 'rsrc' })
+    const both = changes.removed.filter((key) => changes.set.has(key))
+    if (both.length > 0) {
+      throw new Failure(
+        `can not both modify and remove the following annotation(s) in the same command: ${both.join(', ')}`,
+      )
+    }
+    const printer = new ObjectPrinter(call, { operation: 'annotated' })
+    const found = yield* allFound(call, resources)
+    const version = flags.text('resource-version')
+    if (version && found.length !== 1) {
+      throw new Failure('--resource-version may only be used with a single resource')
+    }
+    for (const one of found) {
+      const object = annotated(call, one.object, changes)
+      if (flags.is('list')) {
+        yield* listPairs(
+          call,
+          found.length === 1,
+          object,
+          object.metadata.annotations,
+          'annotations',
+        )
+        continue
+      }
+      const metadata = version ? { ...object.metadata, resourceVersion: version } : object.metadata
+      yield* printer.print(yield* sendChange(call, writing, one, { ...object, metadata }))
+    }
+  },
+}
+
+const causeName = 'kubernetes.io/change-cause'
+
+function annotated({ flags }: Call, object: KubeObject, changes: Changes): KubeObject {
+  const { annotations = {} } = object.metadata
+  const others = [...changes.set].filter(
+    ([key, value]) =>
+      key !== causeName && Object.hasOwn(annotations, key) && annotations[key] !== value,
+  )
+  if (others.length > 0 && !flags.is('overwrite')) {
+    const told = others.map(([key]) => `'${key}' already has a value (${annotations[key]})`)
+    throw new Failure(
+      `--overwrite is false but found the following declared annotation(s): ${told.join('; ')}`,
+    )
+  }
+  const metadata = { ...object.metadata, annotations: changedMap(annotations, changes) }
+  return { ...object, metadata }
+}

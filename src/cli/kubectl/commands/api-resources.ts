@@ -1,0 +1,93 @@
+import { compareText } from '../../../api/machinery/go-text'
+import type { KubeObject } from '../../../api/object'
+import type { Command } from '../command'
+import { type ApiResource, fullName, groupVersionOf } from '../discovery'
+import { Failure } from '../failure'
+import type { Flags } from '../flags'
+import { interfaceOf } from '../interface/interface'
+import { formatOf, printFormatted } from '../printers/output-format'
+import { unknownFormatOf } from '../printers/print-objects'
+import { TabWriter } from '../printers/tab-writer'
+
+export const apiResources: Command = {
+  ...interfaceOf('api-resources'),
+  *run(call) {
+    const { flags, args } = call
+    if (args.length > 0) throw call.misuse(`unexpected arguments: [${args.join(' ')}]`)
+    const order = flags.text('sort-by')
+    if (!['', 'name', 'kind'].includes(order)) {
+      throw new Failure('--sort-by accepts only name or kind')
+    }
+    const output = flags.text('output')
+    if (!/^(|wide|name|json|k?yaml)$/.test(output)) {
+      throw unknownFormatOf(output, ['json', 'kyaml', 'name', 'wide', 'yaml'])
+    }
+    const found = inOrder((yield* call.client.resources()).filter(wantedBy(flags)), order)
+    if (output === 'name') {
+      yield* call.print(found.map((resource) => `${fullName(resource)}\n`).join(''))
+      return
+    }
+    const format = output === '' || output === 'wide' ? undefined : formatOf(call)
+    if (format) {
+      yield* printFormatted(call, format, resourceList(found), true)
+      return
+    }
+    const isWide = output === 'wide'
+    const heading = ['NAME', 'SHORTNAMES', 'APIVERSION', 'NAMESPACED', 'KIND']
+    if (isWide) heading.push('VERBS', 'CATEGORIES')
+    const rows = found.map((resource) => cellsOf(resource, isWide))
+    const lines = flags.is('no-headers') ? rows : [heading, ...rows]
+    yield* call.print(new TabWriter().text(lines))
+  },
+}
+
+const wantedBy = (flags: Flags) => (resource: ApiResource) => {
+  const { group, namespaced, isPreferred, verbs, categories } = resource
+  return (
+    isPreferred &&
+    (!flags.has('api-group') || flags.text('api-group') === group) &&
+    (!flags.has('namespaced') || flags.is('namespaced') === namespaced) &&
+    flags.list('verbs').every((verb) => verbs.includes(verb)) &&
+    flags.list('categories').every((category) => categories.includes(category))
+  )
+}
+
+function inOrder(found: readonly ApiResource[], order: string): readonly ApiResource[] {
+  if (order === 'name') return found.toSorted((a, b) => compareText(a.resource, b.resource))
+  if (order === 'kind') return found.toSorted((a, b) => compareText(a.kind, b.kind))
+  return found.toSorted(
+    (a, b) => compareText(a.group, b.group) || compareText(a.resource, b.resource),
+  )
+}
+
+function cellsOf(resource: ApiResource, isWide: boolean): string[] {
+  const { shortNames, namespaced, kind, verbs, categories } = resource
+  return [
+    ...[
+      resource.resource,
+      shortNames.join(','),
+      groupVersionOf(resource),
+      String(namespaced),
+      kind,
+    ],
+    ...(isWide ? [verbs.join(','), categories.join(',')] : []),
+  ]
+}
+
+function resourceList(found: readonly ApiResource[]): KubeObject {
+  const resources = found.map(
+    ({ resource, singular, namespaced, group, version, kind, ...more }) => ({
+      name: resource,
+      singularName: singular,
+      namespaced,
+      ...(group ? { group } : {}),
+      version,
+      kind,
+      verbs: more.verbs,
+      ...(more.shortNames.length > 0 ? { shortNames: more.shortNames } : {}),
+      ...(more.categories.length > 0 ? { categories: more.categories } : {}),
+    }),
+  )
+  const list = { kind: 'APIResourceList', apiVersion: 'v1', groupVersion: '', resources }
+  return list as unknown as KubeObject
+}

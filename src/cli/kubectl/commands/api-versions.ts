@@ -1,0 +1,14 @@
+import { compareText } from '../../../api/machinery/go-text'
+import type { Command } from '../command'
+import { groupVersionOf } from '../discovery'
+import { interfaceOf } from '../interface/interface'
+
+export const apiVersions: Command = {
+  ...interfaceOf('api-versions'),
+  *run(call) {
+    if (call.args.length > 0) throw call.misuse(`unexpected arguments: [${call.args.join(' ')}]`)
+    const all = new Set((yield* call.client.resources()).map(groupVersionOf))
+    const versions = [...all].sort(compareText)
+    yield* call.print(versions.map((version) => `${version}\n`).join(''))
+  },
+}

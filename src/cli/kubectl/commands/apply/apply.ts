@@ -1,0 +1,100 @@
+import type { KubeObject } from '../../../../api/object'
+import type { Task } from '../../../../sim/task'
+import type { Call } from '../../call'
+import type { Command } from '../../command'
+import { readPolicy } from '../../deleting'
+import { Failure } from '../../failure'
+import { interfaceOf } from '../../interface/interface'
+import { forEachTarget } from '../../outcomes'
+import { ObjectPrinter } from '../../printers/print-objects'
+import { type Target, writtenTargets } from '../../select'
+import { requiredFiles } from '../../writing/files'
+import { withCause } from '../../writing/record'
+import { beginWriting, type Writing } from '../../writing/writing'
+import { type Applied, applyClientSide } from './client-side'
+import { editLastApplied, setLastApplied, viewLastApplied } from './last-applied'
+import { prune } from './prune'
+import { applyServerSide } from './server-side'
+
+export const apply: Command = {
+  ...interfaceOf('apply'),
+  commands: [editLastApplied, setLastApplied, viewLastApplied],
+  *run(call) {
+    const { flags } = call
+    if (call.args.length > 0) throw call.misuse(`Unexpected args: [${call.args.join(' ')}]`)
+    const files = requiredFiles(call)
+    const begun = yield* beginWriting(call)
+    const isServerSide = flags.is('server-side')
+    const writing = isServerSide && !flags.has('field-manager') ? begun.as('kubectl') : begun
+    check(call, writing)
+    const propagationPolicy = yield* readPolicy(call)
+    const targets = yield* writtenTargets(call, files)
+    if (targets.length === 0) throw new Failure('no objects passed to apply')
+    const output = flags.text('output')
+    const isShown = output !== '' && output !== 'name'
+    const printer = new ObjectPrinter(call, { operation: 'configured' })
+    const results: KubeObject[] = []
+    yield* forEachTarget(call, targets, function* (target) {
+      const { object, operation, before } = yield* applyOne(call, writing, target)
+      if (object.metadata.deletionTimestamp) {
+        yield* call.tell(
+          `Warning: Detected changes to resource ${object.metadata.name} which is currently being deleted.`,
+        )
+      }
+      results.push(object)
+      if (!isShown) yield* printer.print(object, operation)
+      return { operation, after: object, ...(before ? { before } : {}) }
+    })
+    const [first] = results
+    if (isShown && first) yield* printer.print(results.length > 1 ? listOf(results) : first)
+    if (flags.is('prune')) yield* prune(call, writing, { targets, results, propagationPolicy })
+  },
+}
+
+/** One object of a file, as `kubectl apply` brings it to the server. */
+export function* applyOne(call: Call, writing: Writing, target: Target): Task<Applied> {
+  const written = withCause(call, target.written!)
+  const { generateName } = written.metadata ?? {}
+  if (!target.name && generateName) {
+    throw new Failure(`from ${generateName}: cannot use generate name with apply`)
+  }
+  const whole = { ...target, written }
+  return yield* call.flags.is('server-side')
+    ? applyServerSide(call, writing, whole)
+    : applyClientSide(call, writing, whole)
+}
+
+const listOf = (items: readonly KubeObject[]) =>
+  ({ apiVersion: 'v1', items, kind: 'List', metadata: {} }) as unknown as KubeObject
+
+/** Flags that do not go together, in the order in which kubectl looks. */
+function check({ flags }: Call, { dryRun }: Writing): void {
+  const is = (name: string) => flags.is(name)
+  const wrong: readonly (readonly [boolean, string])[] = [
+    [
+      is('force-conflicts') && !is('server-side'),
+      '--force-conflicts only works with --server-side',
+    ],
+    [
+      dryRun === 'client' && is('server-side'),
+      "--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)",
+    ],
+    [is('server-side') && is('force'), '--force cannot be used with --server-side'],
+    [dryRun === 'server' && is('force'), '--dry-run=server cannot be used with --force'],
+    [
+      is('all') && flags.text('selector') !== '',
+      'cannot set --all and --selector at the same time',
+    ],
+    [is('prune') && is('force'), '--force cannot be used with --prune'],
+    [
+      is('prune') && !is('all') && !flags.text('selector'),
+      'all resources selected for prune without explicitly passing --all. To prune all resources, pass the --all flag. If you did not mean to prune all resources, specify a label selector',
+    ],
+    [
+      is('prune') && is('server-side'),
+      "--prune is in alpha and doesn't currently work on objects created by server-side apply",
+    ],
+  ]
+  const found = wrong.find(([isWrong]) => isWrong)
+  if (found) throw new Failure(found[1])
+}

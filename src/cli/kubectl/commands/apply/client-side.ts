@@ -1,0 +1,129 @@
+import { parseJson } from '../../../../api/machinery/json'
+import { threeWayMergePatch, threeWayPatch } from '../../../../api/machinery/strategic-diff'
+import type { KubeObject } from '../../../../api/object'
+import { type Task, wait } from '../../../../sim/task'
+import { seconds } from '../../../../sim/time'
+import type { Call } from '../../call'
+import { readPolicy, untilGone } from '../../deleting'
+import { ServerFailure } from '../../failure'
+import { describedTarget, lookUp, type Target } from '../../select'
+import { lastAppliedName, withLastApplied } from '../../writing/last-applied'
+import { patchedAs, typeOfObject } from '../../writing/local-patch'
+import { placeOf, sourced, type Writing } from '../../writing/writing'
+
+const triesMax = 5
+const retryDelay = seconds(1)
+const forceTimeout = seconds(300)
+
+export interface Applied {
+  readonly object: KubeObject
+  readonly operation: 'created' | 'configured' | 'unchanged' | 'serverside-applied'
+  /** As the server had it; missing when it had none. */
+  readonly before?: KubeObject
+}
+
+/** Creates it, or sends the difference of file, last application and server. */
+export function* applyClientSide(call: Call, writing: Writing, target: Target): Task<Applied> {
+  const { resource, namespace, name, source } = target
+  const wanted = withLastApplied(target.written!)
+  const place = placeOf(namespace, name)
+  const finding = `retrieving current configuration of:\n${describedTarget(target)}\nfrom server for:`
+  const live = yield* sourced(lookUp(call, target), finding, source)
+  if (!live) {
+    const object = withoutNulls(wanted)
+    if (writing.dryRun === 'client') return { object, operation: 'created' }
+    const asked = writing.create(resource, place, object)
+    return { object: yield* sourced(asked, 'creating', source), operation: 'created' }
+  }
+  if (live.metadata.annotations?.[lastAppliedName] === undefined) {
+    yield* call.tell(missingAnnotation(`${resource.resource}/${name}`))
+  }
+  return yield* patchLive(call, writing, { target, wanted, live })
+}
+
+const missingAnnotation = (name: string) =>
+  `Warning: resource ${name} is missing the ${lastAppliedName} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.`
+
+interface Sides {
+  readonly target: Target
+  readonly wanted: KubeObject
+  readonly live: KubeObject
+}
+
+function* patchLive(call: Call, writing: Writing, { target, wanted, live }: Sides): Task<Applied> {
+  const { resource, namespace, name, source } = target
+  const place = placeOf(namespace, name)
+  let current = live
+  for (let tries = 1; ; tries++) {
+    const { type, body } = applyPatch(current, wanted)
+    if (Object.keys(body).length === 0)
+      return { object: current, operation: 'unchanged', before: current }
+    if (writing.dryRun === 'client') {
+      return { object: patchedAs(type, current, body), operation: 'configured', before: current }
+    }
+    try {
+      const object = yield* writing.patch<KubeObject>(resource, place, { type, body })
+      return { object, operation: 'configured', before: current }
+    } catch (error) {
+      if (!(error instanceof ServerFailure)) throw error
+      const { code } = error.status
+      if (code === 409 && tries <= triesMax) {
+        if (tries > 1) yield* wait(call.env.sleep(retryDelay))
+        current = yield* call.client.get(resource, place)
+      } else if ((code === 409 || code === 422) && call.flags.is('force')) {
+        return yield* replaceLive(call, writing, { target, wanted, live })
+      } else throw describedFailure(error, { target, wanted, live }, body, source)
+    }
+  }
+}
+
+/** `{}` when the server has all that is wanted. */
+export function applyPatch(current: KubeObject, modified: KubeObject) {
+  const text = current.metadata.annotations?.[lastAppliedName]
+  const parsed = text === undefined ? undefined : parseJson(text)
+  const original = parsed?.ok ? parsed.value : undefined
+  const type = typeOfObject(modified)
+  const sides = { original, modified, current }
+  return type
+    ? ({ type: 'strategic', body: threeWayPatch(type, sides) } as const)
+    : ({ type: 'merge', body: threeWayMergePatch(sides) } as const)
+}
+
+/** `--force`: what cannot be changed is deleted and made anew. */
+function* replaceLive(
+  call: Call,
+  writing: Writing,
+  { target, wanted, live }: Sides,
+): Task<Applied> {
+  const place = placeOf(target.namespace, target.name)
+  const grace = call.flags.number('grace-period')
+  yield* writing.delete(target.resource, place, {
+    ...(grace >= 0 ? { gracePeriodSeconds: grace } : {}),
+    propagationPolicy: yield* readPolicy(call),
+  })
+  const timeout = call.flags.duration('timeout') || forceTimeout
+  yield* untilGone(call, target, live.metadata.uid, timeout)
+  const object = yield* writing.create(target.resource, place, withoutNulls(wanted))
+  return { object, operation: 'configured', before: live }
+}
+
+/** A refused patch is told with all that led to it. */
+function describedFailure(
+  error: ServerFailure,
+  { target, live }: Sides,
+  body: object,
+  source = '',
+): ServerFailure {
+  const { status } = error
+  if (status.code === 0) return error
+  const why = `error when patching "${source}": ${status.message}`
+  const message = `error when applying patch:\n${JSON.stringify(body)}\nto:\n${describedTarget(target)}\nfor: "${source}": ${why}`
+  return live ? new ServerFailure({ ...status, message }, error.answered) : error
+}
+
+function withoutNulls<T>(value: T): T {
+  if (Array.isArray(value)) return value.map(withoutNulls) as T
+  if (typeof value !== 'object' || value === null) return value
+  const kept = Object.entries(value).filter(([, item]) => item !== null)
+  return Object.fromEntries(kept.map(([key, item]) => [key, withoutNulls(item)])) as T
+}

@@ -1,0 +1,98 @@
+import { parseYaml } from '../../../../api/machinery/yaml-text'
+import type { KubeObject } from '../../../../api/object'
+import type { Command } from '../../command'
+import { editObjects } from '../../editing'
+import { Failure, forEach } from '../../failure'
+import { interfaceOf } from '../../interface/interface'
+import { compactJson } from '../../printers/json'
+import { ObjectPrinter } from '../../printers/print-objects'
+import { yamlText } from '../../printers/yaml'
+import { writtenTargets } from '../../select'
+import { allFound, eachFound } from '../../writing/change'
+import { lastAppliedName } from '../../writing/last-applied'
+import { beginWriting, placeOf } from '../../writing/writing'
+
+const appliedTo = ({ metadata }: KubeObject) => metadata.annotations?.[lastAppliedName]
+
+export const viewLastApplied: Command = {
+  ...interfaceOf('apply view-last-applied'),
+  *run(call) {
+    const output = call.flags.text('output')
+    if (output !== 'yaml' && output !== 'json') {
+      throw call.misuse(
+        `Unexpected -o output mode: ${output}, the flag 'output' must be one of yaml|json`,
+      )
+    }
+    yield* eachFound(call, call.args, function* ({ object }) {
+      const text = appliedTo(object)
+      if (text === undefined) {
+        throw new Failure(
+          `no last-applied-configuration annotation found on resource: ${object.metadata.name}\n`,
+        )
+      }
+      const value = configurationIn(text)
+      yield* call.print(output === 'yaml' ? yamlText(value) : `${JSON.stringify(value, null, 2)}\n`)
+    })
+  },
+}
+
+function configurationIn(text: string): KubeObject {
+  const parsed = parseYaml(text)
+  if (parsed.ok) return parsed.value as KubeObject
+  throw new Failure(parsed.error)
+}
+
+export const setLastApplied: Command = {
+  ...interfaceOf('apply set-last-applied'),
+  *run(call) {
+    const { flags } = call
+    const writing = yield* beginWriting(call)
+    const printer = new ObjectPrinter(call, { operation: 'configured' })
+    const targets = yield* writtenTargets(call, flags.list('filename'))
+    yield* forEach(targets, function* ({ resource, namespace, name, written }) {
+      const text = `${compactJson(written)}\n`
+      const place = placeOf(namespace, name)
+      const live: KubeObject = yield* call.client.get(resource, place)
+      const before = appliedTo(live)
+      if (before === undefined && !flags.is('create-annotation')) {
+        throw new Failure(
+          `no last-applied-configuration annotation found on resource: ${name}, to create the annotation, run the command with --create-annotation`,
+        )
+      }
+      if (before === text) {
+        yield* call.print(`set-last-applied ${name}: no changes required.\n`)
+        return
+      }
+      const body = { metadata: { annotations: { [lastAppliedName]: text } } }
+      if (writing.dryRun === 'client') yield* printer.print(live)
+      else yield* printer.print(yield* writing.patch(resource, place, { type: 'merge', body }))
+    })
+  },
+}
+
+export const editLastApplied: Command = {
+  ...interfaceOf('apply edit-last-applied'),
+  *run(call) {
+    const applied = (yield* allFound(call, call.args)).flatMap(({ object }) => {
+      const text = appliedTo(object)
+      return text === undefined ? [] : [configurationIn(text)]
+    })
+    if (applied.length === 0) {
+      throw new Failure(
+        'no last-applied-configuration annotation found on resources, to create the annotation, use command `kubectl apply set-last-applied --create-annotation`',
+      )
+    }
+    const writing = yield* beginWriting(call)
+    const heading =
+      "# Please edit the 'last-applied-configuration' annotations below.\n# Lines beginning with a '#' will be ignored, and an empty file will abort the edit.\n#\n"
+    return yield* editObjects(call, applied, {
+      heading,
+      *save({ resource, namespace, name }, object) {
+        const text = `${compactJson(object)}\n`
+        const body = { metadata: { annotations: { [lastAppliedName]: text } } }
+        yield* writing.patch(resource, placeOf(namespace, name), { type: 'merge', body })
+        return object
+      },
+    })
+  },
+}

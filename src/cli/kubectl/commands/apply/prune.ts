@@ -1,0 +1,80 @@
+import type { KubeObject } from '../../../../api/object'
+import type { Task } from '../../../../sim/task'
+import type { Call } from '../../call'
+import { type ApiResource, findKind } from '../../discovery'
+import { Failure } from '../../failure'
+import { ObjectPrinter } from '../../printers/print-objects'
+import type { Target } from '../../select'
+import { lastAppliedName } from '../../writing/last-applied'
+import { logWarning } from '../../writing/log'
+import { placeOf, type Writing } from '../../writing/writing'
+
+/** What is looked through when nothing is said, as `--prune-allowlist` writes it. */
+const usual = `core/v1/ConfigMap core/v1/Endpoints core/v1/PersistentVolumeClaim core/v1/Pod
+  core/v1/ReplicationController core/v1/Secret core/v1/Service batch/v1/Job batch/v1/CronJob
+  networking.k8s.io/v1/Ingress apps/v1/DaemonSet apps/v1/Deployment apps/v1/ReplicaSet
+  apps/v1/StatefulSet core/v1/Namespace core/v1/PersistentVolume`.split(/\s+/)
+
+interface Kept {
+  readonly targets: readonly Target[]
+  readonly results: readonly KubeObject[]
+  readonly propagationPolicy: string
+}
+
+/** Deletes what was applied once and is in the files no more. */
+export function* prune(
+  call: Call,
+  writing: Writing,
+  { targets, results, propagationPolicy }: Kept,
+): Task<void> {
+  const { flags } = call
+  const allowed = flags.list('prune-allowlist')
+  const resources = yield* resourcesOf(call, allowed.length > 0 ? allowed : usual)
+  if (allowed.length === 0 && call.namespace) {
+    yield* logWarning(
+      call,
+      'prune.go:71',
+      'Deprecated: kubectl apply will no longer prune non-namespaced resources by default when used with the --namespace flag in a future release. To preserve the current behaviour, list the resources you want to target explicitly in the --prune-allowlist flag.',
+    )
+  }
+  const known = new Set(results.map(({ metadata }) => metadata.uid))
+  const selector = flags.text('selector')
+  const query: { readonly [name: string]: string } = selector ? { labelSelector: selector } : {}
+  const printer = new ObjectPrinter(call, { operation: 'pruned' })
+  const namespaces = new Set(targets.map(({ namespace }) => namespace).filter(Boolean))
+  if (call.chosen.isNamespaceGiven) namespaces.add(call.namespace)
+  const grace = flags.number('grace-period')
+  const options = { ...(grace >= 0 ? { gracePeriodSeconds: grace } : {}), propagationPolicy }
+  const places = [
+    ...[...namespaces].flatMap((namespace) =>
+      resources.filter(({ namespaced }) => namespaced).map((resource) => ({ resource, namespace })),
+    ),
+    ...resources
+      .filter(({ namespaced }) => !namespaced)
+      .map((resource) => ({ resource, namespace: '' })),
+  ]
+  for (const { resource, namespace } of places) {
+    for (const object of yield* call.client.list(resource, namespace || undefined, query)) {
+      const { annotations, uid, name } = object.metadata
+      if (annotations?.[lastAppliedName] === undefined || known.has(uid)) continue
+      if (writing.dryRun !== 'client')
+        yield* writing.delete(resource, placeOf(namespace, name), options)
+      yield* printer.print(object)
+    }
+  }
+}
+
+function* resourcesOf(call: Call, names: readonly string[]): Task<readonly ApiResource[]> {
+  const all = yield* call.client.resources()
+  return names.map((name) => {
+    const [group = '', version = '', kind = '', ...more] = name.split('/')
+    if (!kind || more.length > 0) {
+      throw new Failure(
+        `invalid GroupVersionKind format: ${name}, please follow <group/version/kind>`,
+      )
+    }
+    const found = findKind(all, group === 'core' ? version : `${group}/${version}`, kind)
+    if (found) return found
+    throw new Failure(`no matches for kind "${kind}" in version "${group}/${version}"`)
+  })
+}

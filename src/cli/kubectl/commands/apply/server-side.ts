@@ -1,0 +1,88 @@
+import type { KubeObject } from '../../../../api/object'
+import type { Task } from '../../../../sim/task'
+import type { Call } from '../../call'
+import { Failure, ServerFailure } from '../../failure'
+import type { Target } from '../../select'
+import { lastAppliedName } from '../../writing/last-applied'
+import { placeOf, type Writing } from '../../writing/writing'
+import type { Applied } from './client-side'
+
+const conflictHelp = `Please review the fields above--they currently have other managers. Here
+are the ways you can resolve this warning:
+* If you intend to manage all of these fields, please re-run the apply
+  command with the \`--force-conflicts\` flag.
+* If you do not intend to manage all of the fields, please edit your
+  manifest to remove references to the fields that should keep their
+  current managers.
+* You may co-own fields by updating your manifest to match the existing
+  value; in this case, you'll become the manager if the other manager(s)
+  stop managing the field (remove it from their configuration).
+See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts`
+
+const updater = 'kubectl-client-side-apply'
+
+/** Sends the file as it is: the server knows who owns which field. */
+export function* applyServerSide(call: Call, writing: Writing, target: Target): Task<Applied> {
+  const { resource, namespace, name } = target
+  const body = target.written!
+  const subresource = call.flags.text('subresource')
+  const place = { ...placeOf(namespace, name), ...(subresource ? { subresource } : {}) }
+  const query = { force: String(call.flags.is('force-conflicts')) }
+  const send = () => writing.patch<KubeObject>(resource, place, { type: 'apply', body, query })
+  try {
+    const object = yield* send()
+    const migrated = yield* migrate(call, writing, target, object)
+    return { object: migrated ? yield* send() : object, operation: 'serverside-applied' }
+  } catch (error) {
+    if (!(error instanceof ServerFailure) || error.status.code !== 409) throw error
+    throw new Failure(`${error.status.message}\n${conflictHelp}`)
+  }
+}
+
+/**
+ * Fields that client-side apply has set would stay for ever: their owner becomes the one of now, and
+ * the annotation gets an owner of its own.
+ */
+function* migrate(
+  call: Call,
+  writing: Writing,
+  { resource, namespace, name }: Target,
+  object: KubeObject,
+): Task<boolean> {
+  const { managedFields = [], annotations } = object.metadata
+  const text = annotations?.[lastAppliedName]
+  const old = managedFields.find(
+    ({ manager, operation, subresource }) =>
+      manager === updater && operation === 'Update' && !subresource,
+  )
+  if (text === undefined || !old || call.flags.has('field-manager')) return false
+  const place = placeOf(namespace, name)
+  const { apiVersion, kind } = object
+  const metadata = {
+    name,
+    ...(namespace ? { namespace } : {}),
+    annotations: { [lastAppliedName]: text },
+  }
+  yield* writing.as('kubectl-last-applied').patch(resource, place, {
+    type: 'apply',
+    body: { apiVersion, kind, metadata },
+    query: { force: 'true' },
+  })
+  const current = yield* call.client.get(resource, place)
+  const fields = (current.metadata.managedFields ?? []).filter(
+    ({ manager, operation, subresource }) =>
+      !(manager === updater && operation === 'Update' && !subresource),
+  )
+  yield* writing.patch(resource, place, {
+    type: 'json',
+    body: [
+      { op: 'replace', path: '/metadata/managedFields', value: fields },
+      {
+        op: 'replace',
+        path: '/metadata/resourceVersion',
+        value: current.metadata.resourceVersion,
+      },
+    ],
+  })
+  return true
+}

@@ -1,0 +1,59 @@
+import type { Pod } from '../../../api/generated/core-v1'
+import { resourcePath } from '../../../api/object'
+import { PODS } from '../../../api/resources'
+import type { Task } from '../../../sim/task'
+import type { Call } from '../call'
+import type { Command } from '../command'
+import { Failure } from '../failure'
+import { interfaceOf } from '../interface/interface'
+import { converse, endedWith } from '../pods/converse'
+import { containerOf, podsBehind } from '../pods/find-pod'
+import { streamQuery, takesTerminal } from './exec'
+
+export const attach: Command = {
+  ...interfaceOf('attach'),
+  *run(call) {
+    const [typed, ...more] = call.args
+    if (typed === undefined) throw call.misuse('at least 1 argument is required for attach')
+    if (more.length > 0)
+      throw call.misuse('expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments)')
+    const [pod] = (yield* podsBehind(call, typed, 'attach')).pods
+    if (!pod) throw new Failure('timed out waiting for the condition')
+    const container = yield* containerToAttach(call, pod)
+    return endedWith(yield* attachTo(call, pod, container))
+  },
+}
+
+function* containerToAttach(call: Call, pod: Pod): Task<string> {
+  try {
+    return yield* containerOf(call, pod, call.flags.is('quiet'))
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error
+    throw new Failure(`cannot attach to the container: ${error.message}`)
+  }
+}
+
+const attachNote = `All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.
+If you don't see a command prompt, try pressing enter.`
+
+/** Joins the terminal, or the streams, with the container's first program. Gives its exit code. */
+export function* attachTo(call: Call, pod: Pod, container: string): Task<number> {
+  const { flags, env } = call
+  const { phase } = pod.status
+  if (phase === 'Succeeded' || phase === 'Failed') {
+    throw new Failure(`cannot attach a container in a completed pod; current phase is ${phase}`)
+  }
+  const { containers, ephemeralContainers = [] } = pod.spec
+  const found = [...containers, ...ephemeralContainers].find(({ name }) => name === container)
+  const isTerminal = (yield* takesTerminal(call)) && found?.tty === true
+  const hasInput = flags.is('stdin') && found?.stdin !== false
+  if (!flags.is('quiet')) yield* call.tell(attachNote)
+  const { namespace, name } = pod.metadata
+  const request = {
+    method: 'POST',
+    path: resourcePath(PODS, { namespace: namespace ?? '', name, subresource: 'attach' }),
+    query: streamQuery(container, hasInput, isTerminal),
+  } as const
+  const { input, output, errors } = env
+  return yield* converse(call, request, { input: hasInput ? input : undefined, output, errors })
+}

@@ -1,0 +1,72 @@
+import type { PolicyRule, Subject } from '../../../../api/generated/rbac-v1'
+import { type KubeObject, resourcePath } from '../../../../api/object'
+import type { Task } from '../../../../sim/task'
+import type { Call } from '../../call'
+import type { Command } from '../../command'
+import { Failure } from '../../failure'
+import { interfaceOf } from '../../interface/interface'
+import { compactJson, sortKeys } from '../../printers/json'
+import { ObjectPrinter } from '../../printers/print-objects'
+import { lookUp, type Target, writtenTargets } from '../../select'
+
+interface RbacObject extends KubeObject {
+  readonly rules?: readonly PolicyRule[]
+  readonly subjects?: readonly Subject[]
+  readonly roleRef?: unknown
+}
+
+const rbac = 'rbac.authorization.k8s.io'
+
+/** Adds what is missing to roles and bindings; what is more is taken away only when asked for. */
+export const reconcile: Command = {
+  ...interfaceOf('auth reconcile'),
+  *run(call) {
+    const { flags, args } = call
+    if (args.length > 0) throw new Failure(`extra arguments: [${args.join(' ')}]`)
+    const files = flags.list('filename')
+    if (files.length === 0) throw new Failure('must specify one of -f and -k')
+    const printer = new ObjectPrinter(call, { operation: 'reconciled' })
+    for (const target of yield* writtenTargets(call, files)) {
+      if (target.resource.group !== rbac) continue
+      yield* printer.print(yield* reconcileOne(call, target))
+    }
+  },
+}
+
+function* reconcileOne(call: Call, target: Target): Task<KubeObject> {
+  const { resource, namespace, name } = target
+  const written = target.written as RbacObject
+  const live = (yield* lookUp(call, target)) as RbacObject | undefined
+  const wanted = live ? merged(call, live, written) : written
+  if (call.flags.text('dry-run') === 'client') return wanted
+  const query: { readonly [name: string]: string } =
+    call.flags.text('dry-run') === 'server' ? { dryRun: 'All' } : {}
+  return yield* call.client.request<KubeObject>({
+    method: live ? 'PUT' : 'POST',
+    path: resourcePath(resource, { namespace, ...(live ? { name } : {}) }),
+    query,
+    body: wanted,
+  })
+}
+
+function merged({ flags }: Call, live: RbacObject, written: RbacObject): RbacObject {
+  const { metadata } = written
+  const labels = { ...live.metadata.labels, ...metadata.labels }
+  const annotations = { ...live.metadata.annotations, ...metadata.annotations }
+  return {
+    ...live,
+    metadata: { ...live.metadata, labels, annotations },
+    ...(written.rules
+      ? { rules: union(live.rules, written.rules, flags.is('remove-extra-permissions')) }
+      : {}),
+    ...(written.subjects
+      ? { subjects: union(live.subjects, written.subjects, flags.is('remove-extra-subjects')) }
+      : {}),
+  }
+}
+
+function union<T>(live: readonly T[] = [], wanted: readonly T[], removesExtra: boolean) {
+  if (removesExtra) return wanted
+  const known = new Set(live.map((one) => compactJson(sortKeys(one))))
+  return [...live, ...wanted.filter((one) => !known.has(compactJson(sortKeys(one))))]
+}

@@ -1,0 +1,111 @@
+import { canonicalQuantity, parseQuantity } from '../../../api/machinery/quantity'
+import { apiVersionOf, type KubeObject } from '../../../api/object'
+import { HORIZONTALPODAUTOSCALERS } from '../../../api/resources'
+import type { Call } from '../call'
+import type { Command } from '../command'
+import { Failure, forEach, ServerFailure } from '../failure'
+import { interfaceOf } from '../interface/interface'
+import { ObjectPrinter } from '../printers/print-objects'
+import { type Target, targetsOf } from '../select'
+import { withLastApplied } from '../writing/last-applied'
+import { withCause } from '../writing/record'
+import { beginWriting, placeOf } from '../writing/writing'
+import { metadataOf, requireFlags } from './create/creator'
+
+export const autoscale: Command = {
+  ...interfaceOf('autoscale'),
+  *run(call) {
+    const { flags } = call
+    requireFlags(call, ['max'])
+    const writing = yield* beginWriting(call)
+    check(call)
+    const printer = new ObjectPrinter(call, { operation: 'autoscaled', isBuilt: true })
+    const targets = yield* targetsOf(call)
+    yield* forEach(targets, function* (target) {
+      const { resource, namespace, name } = target
+      yield* call.client.get(resource, placeOf(namespace, name))
+      if (!resource.subresources.includes('scale')) {
+        const gv = apiVersionOf(resource)
+        throw new Failure(
+          `cannot autoscale a ${resource.kind}: could not find scale subresource for ${gv.includes('/') ? gv : `/${gv}`}, Resource=${resource.resource} in discovery information`,
+        )
+      }
+      const object = withCause(call, autoscalerOf(call, target))
+      if (writing.dryRun === 'client') {
+        yield* printer.print(object, 'created')
+        return
+      }
+      const whole = flags.is('save-config') ? withLastApplied(object) : object
+      try {
+        yield* printer.print(yield* writing.create(HORIZONTALPODAUTOSCALERS, { namespace }, whole))
+      } catch (error) {
+        if (!(error instanceof ServerFailure) || isOfOldForm(call)) throw error
+        const why = flags.text('cpu') ? '%!w(<nil>)' : 'empty input'
+        throw new Failure(
+          `failed to create autoscaling/v2 HPA and the configuration is incompatible with autoscaling/v1: ${why}`,
+        )
+      }
+    })
+    if (targets.length === 0) throw new Failure('no objects passed to autoscale')
+  },
+}
+
+/**
+ * The first version knows a share of the CPU only: then kubectl tries it, and tells its refusal. It
+ * looks for the share in `--cpu` alone.
+ */
+function isOfOldForm({ flags }: Call): boolean {
+  return !flags.text('memory') && flags.text('cpu').endsWith('%')
+}
+
+function check({ flags }: Call): void {
+  const [min, max] = [flags.number('min'), flags.number('max')]
+  if (max < 1) throw new Failure(`--max=MAXPODS is required and must be at least 1, max: ${max}`)
+  if (max < min) {
+    throw new Failure(
+      `--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`,
+    )
+  }
+  if (flags.knows('cpu-percent') && flags.number('cpu-percent') > 0 && flags.text('cpu')) {
+    throw new Failure('--cpu-percent and --cpu are mutually exclusive')
+  }
+}
+
+function autoscalerOf(call: Call, { resource, name }: Target): KubeObject {
+  const { flags } = call
+  const min = flags.number('min')
+  const percent = flags.knows('cpu-percent') ? flags.number('cpu-percent') : -1
+  const metrics = [
+    ...(percent > 0 ? [metricOf('cpu', `${percent}%`)] : []),
+    ...(flags.text('cpu') ? [metricOf('cpu', flags.text('cpu'))] : []),
+    ...(flags.text('memory') ? [metricOf('memory', flags.text('memory'))] : []),
+  ]
+  return {
+    kind: 'HorizontalPodAutoscaler',
+    apiVersion: 'autoscaling/v2',
+    metadata: metadataOf(call, flags.text('name') || name),
+    spec: {
+      scaleTargetRef: { kind: resource.kind, name, apiVersion: apiVersionOf(resource) },
+      ...(min > 0 ? { minReplicas: min } : {}),
+      maxReplicas: flags.number('max'),
+      ...(metrics.length > 0 ? { metrics } : {}),
+    },
+    status: { desiredReplicas: 0, currentMetrics: null },
+  } as KubeObject
+}
+
+const units = { cpu: 'm', memory: 'Mi' }
+
+/** `80%` of what is requested, or an amount: a bare number counts milli-CPUs or MiB. */
+function metricOf(name: 'cpu' | 'memory', said: string): object {
+  const text = said.trim()
+  const resource = (target: object) => ({ type: 'Resource', resource: { name, target } })
+  if (text.endsWith('%')) {
+    const percent = text.slice(0, -1)
+    if (!/^\+?\d+$/.test(percent)) throw new Failure(`invalid percentage value: ${percent}`)
+    return resource({ type: 'Utilization', averageUtilization: Number(percent) })
+  }
+  const amount = /^[-+]?(\d+\.?\d*|\.\d+)$/.test(text) ? `${Number(text)}${units[name]}` : text
+  if (!parseQuantity(amount).ok) throw new Failure(`invalid resource ${name} value: ${text}`)
+  return resource({ type: 'AverageValue', averageValue: canonicalQuantity(amount) })
+}

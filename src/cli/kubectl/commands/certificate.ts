@@ -1,0 +1,72 @@
+import type {
+  CertificateSigningRequest,
+  CertificateSigningRequestCondition,
+} from '../../../api/generated/certificates-v1'
+import { formatTime } from '../../../api/machinery/time'
+import { resourcePath } from '../../../api/object'
+import type { Task } from '../../../sim/task'
+import type { Call } from '../call'
+import type { Command } from '../command'
+import { Failure } from '../failure'
+import { interfaceOf } from '../interface/interface'
+import { ObjectPrinter } from '../printers/print-objects'
+import { writtenTargets } from '../select'
+
+interface Verdict {
+  readonly type: 'Approved' | 'Denied'
+  readonly reason: string
+  readonly operation: string
+}
+
+const verdict = (name: string, { type, reason, operation }: Verdict): Command => ({
+  ...interfaceOf(`certificate ${name}`),
+  *run(call) {
+    const names = yield* requestNames(call)
+    if (names.length === 0) {
+      throw new Failure('one or more CSRs must be specified as <name> or -f <filename>')
+    }
+    const printer = new ObjectPrinter(call, { operation })
+    const resource = yield* call.client.resource('certificatesigningrequests')
+    for (const csrName of names) {
+      const csr = yield* call.client.get<CertificateSigningRequest>(resource, { name: csrName })
+      const conditions = csr.status?.conditions ?? []
+      const opposite = type === 'Approved' ? 'Denied' : 'Approved'
+      if (conditions.some((condition) => condition.type === opposite)) {
+        throw new Failure(`certificate signing request "${csrName}" is already ${opposite}`)
+      }
+      const isDone = conditions.some((condition) => condition.type === type)
+      if (isDone && !call.flags.is('force')) {
+        yield* printer.print({ ...csr, kind: resource.kind })
+        continue
+      }
+      const now = formatTime(call.env.now())
+      const condition: CertificateSigningRequestCondition = {
+        type,
+        status: 'True',
+        reason,
+        message: `This CSR was ${type.toLowerCase()} by kubectl certificate ${name}.`,
+        lastUpdateTime: now,
+      }
+      const others = conditions.filter((one) => one.type !== type)
+      const changed = yield* call.client.request<CertificateSigningRequest>({
+        method: 'PUT',
+        path: resourcePath(resource, { name: csrName, subresource: 'approval' }),
+        body: { ...csr, status: { ...csr.status, conditions: [...others, condition] } },
+      })
+      yield* printer.print(changed)
+    }
+  },
+})
+
+function* requestNames(call: Call): Task<readonly string[]> {
+  const written = yield* writtenTargets(call, call.flags.list('filename'))
+  return [...call.args, ...written.map(({ name }) => name)]
+}
+
+export const certificate: Command = {
+  ...interfaceOf('certificate'),
+  commands: [
+    verdict('approve', { type: 'Approved', reason: 'KubectlApprove', operation: 'approved' }),
+    verdict('deny', { type: 'Denied', reason: 'KubectlDeny', operation: 'denied' }),
+  ],
+}

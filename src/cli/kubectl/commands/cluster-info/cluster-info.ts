@@ -1,0 +1,41 @@
+import type { Service } from '../../../../api/generated/core-v1'
+import type { Command } from '../../command'
+import { interfaceOf } from '../../interface/interface'
+import { dump } from './dump'
+
+const systemNamespace = 'kube-system'
+
+export const clusterInfo: Command = {
+  ...interfaceOf('cluster-info'),
+  commands: [dump],
+  *run(call) {
+    const { client } = call
+    const services = yield* client.list<Service>(
+      yield* client.resource('services'),
+      systemNamespace,
+      { labelSelector: 'kubernetes.io/cluster-service=true' },
+    )
+    yield* call.print(`Kubernetes control plane is running at ${client.url}\n`)
+    for (const service of services) {
+      const { labels, name } = service.metadata
+      const shown = labels?.['kubernetes.io/name'] || name
+      yield* call.print(`${shown} is running at ${addressOf(service, client.url)}\n`)
+    }
+    yield* call.print(
+      "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n",
+    )
+  },
+}
+
+/** A load balancer's own address, or the way through the API server. */
+function addressOf({ metadata, spec, status }: Service, server: string): string {
+  const { ports = [] } = spec ?? {}
+  const [outside] = status?.loadBalancer?.ingress ?? []
+  if (outside) {
+    return ports.map(({ port }) => `http://${outside.ip || outside.hostname}:${port} `).join('')
+  }
+  const [port] = ports
+  const scheme = port && /^https|^443$/.test(port.name ?? String(port.port)) ? 'https:' : ''
+  const name = port?.name ? `${metadata.name}:${port.name}` : metadata.name
+  return `${server}/api/v1/namespaces/${metadata.namespace}/services/${scheme}${name}/proxy`
+}

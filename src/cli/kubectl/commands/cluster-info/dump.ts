@@ -1,0 +1,124 @@
+import type { Pod } from '../../../../api/generated/core-v1'
+import { type KubeObject, resourcePath } from '../../../../api/object'
+import type { Task } from '../../../../sim/task'
+import { bytesOf } from '../../../../userland/files/bytes'
+import type { Call } from '../../call'
+import type { ObjectList } from '../../client'
+import type { Command } from '../../command'
+import { Failure } from '../../failure'
+import { interfaceOf } from '../../interface/interface'
+import { type Format, formatOf } from '../../printers/output-format'
+import { typedOrder } from '../../printers/typed-order'
+
+const systemNamespace = 'kube-system'
+
+/** What is dumped of each namespace, in this order. */
+const dumped = [
+  ...['events', 'replicationcontrollers', 'services', 'daemonsets', 'deployments', 'replicasets'],
+  'pods',
+]
+
+export const dump: Command = {
+  ...interfaceOf('cluster-info dump'),
+  *run(call) {
+    const { flags } = call
+    const format = formatOf(call)
+    if (!format)
+      throw new Failure(
+        `unable to match a printer suitable for the output format "${flags.text('output')}"`,
+      )
+    const writer = new DumpWriter(call, format)
+    yield* writer.list('nodes')
+    for (const namespace of yield* namespacesOf(call)) {
+      for (const resource of dumped) yield* writer.list(resource, namespace)
+      yield* writer.logs(namespace)
+    }
+    const folder = flags.text('output-directory')
+    if (folder && folder !== '-') yield* call.print(`Cluster info dumped to ${folder}\n`)
+  },
+}
+
+function* namespacesOf(call: Call): Task<readonly string[]> {
+  const given = call.flags.list('namespaces').filter((name) => name !== '')
+  if (call.flags.is('all-namespaces')) {
+    const all = yield* call.client.list(yield* call.client.resource('namespaces'), undefined)
+    return all.map(({ metadata }) => metadata.name)
+  }
+  return given.length > 0 ? given : [...new Set([systemNamespace, call.namespace])]
+}
+
+/** To the output, or into a folder for each namespace. */
+class DumpWriter {
+  readonly #call: Call
+  readonly #format: Format
+  readonly #folder: string
+  #isFirst = true
+
+  constructor(call: Call, format: Format) {
+    this.#call = call
+    this.#format = format
+    const folder = call.flags.text('output-directory')
+    this.#folder = folder === '-' ? '' : folder
+  }
+
+  *list(name: string, namespace = ''): Task<void> {
+    const { client, flags } = this.#call
+    const resource = yield* client.resource(name)
+    const path = resourcePath(resource, { namespace })
+    const list = yield* client.request<ObjectList>({ method: 'GET', path })
+    const items = flags.is('show-managed-fields') ? list.items : list.items.map(withoutManagers)
+    const { text } = this.#format(typedOrder({ ...list, items }), this.#isFirst)
+    if (this.#folder === '') this.#isFirst = false
+    yield* this.#write(
+      text,
+      namespace,
+      `${fileNames[name] ?? name}.${extensionOf(flags.text('output'))}`,
+    )
+  }
+
+  *logs(namespace: string): Task<void> {
+    const { client } = this.#call
+    const resource = yield* client.resource('pods')
+    for (const { metadata, spec } of yield* client.list<Pod>(resource, namespace)) {
+      const containers = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])]
+      let text = ''
+      for (const { name } of containers) {
+        const path = resourcePath(resource, { namespace, name: metadata.name, subresource: 'log' })
+        const answer = yield* client.answer({ method: 'GET', path, query: { container: name } })
+        const where = `container ${name} of pod ${namespace}/${metadata.name}`
+        const log =
+          typeof answer.body === 'string'
+            ? answer.body
+            : 'Request log error: container is not running\n'
+        text += `==== START logs for ${where} ====\n${log}==== END logs for ${where} ====\n`
+      }
+      yield* this.#write(text, `${namespace}/${metadata.name}`, 'logs.txt')
+    }
+  }
+
+  *#write(text: string, folder: string, name: string): Task<void> {
+    if (this.#folder === '') {
+      yield* this.#call.print(text)
+      return
+    }
+    const { files } = this.#call.env
+    let path = ''
+    for (const part of `${this.#folder}/${folder}`.split('/')) {
+      path += path === '' && part !== '' ? part : `/${part}`
+      if (part !== '' && !files.stat(path).ok) files.makeFolder(path)
+    }
+    const written = files.write(`${path.replace(/\/$/, '')}/${name}`, bytesOf(text))
+    if (!written.ok) throw new Failure(`open ${path}/${name}: ${written.error}`)
+  }
+}
+
+const fileNames: { readonly [resource: string]: string } = {
+  replicationcontrollers: 'replication-controllers',
+}
+
+const extensionOf = (output: string) => (/^(json|yaml)$/.test(output) ? output : 'txt')
+
+function withoutManagers(object: KubeObject): KubeObject {
+  const { managedFields: _, ...metadata } = object.metadata
+  return { ...object, metadata }
+}

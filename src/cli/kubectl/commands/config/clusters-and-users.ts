@@ -1,0 +1,111 @@
+import { toBase64 } from '../../../../api/machinery/base64'
+import type { Call } from '../../call'
+import type { Command } from '../../command'
+import { Failure } from '../../failure'
+import { interfaceOf } from '../../interface/interface'
+import { absolute, ConfigFiles, type Section } from './config-files'
+import { needsWords } from './contexts'
+
+const listCommand = (path: string, section: Section): Command => ({
+  ...interfaceOf(path),
+  *run(call) {
+    const names = new ConfigFiles(call).entries(section).keys()
+    yield* call.print(['NAME', ...names].map((name) => `${name}\n`).join(''))
+  },
+})
+
+const deleteCommand = (path: string, section: Section, word: string): Command => ({
+  ...interfaceOf(path),
+  *run(call) {
+    if (yield* needsWords(call, 1)) return 0
+    const [name = ''] = call.args
+    const files = new ConfigFiles(call)
+    if (!files.entries(section).has(name)) {
+      throw new Failure(`cannot delete ${word} ${name}, not in ${files.path}`)
+    }
+    files.delete(section, name)
+    files.save()
+    yield* call.print(`deleted ${word} ${name} from ${files.path}\n`)
+    return 0
+  },
+})
+
+export const getClusters = listCommand('config get-clusters', 'clusters')
+export const getUsers = listCommand('config get-users', 'users')
+export const deleteCluster = deleteCommand('config delete-cluster', 'clusters', 'cluster')
+export const deleteUser = deleteCommand('config delete-user', 'users', 'user')
+
+/** Flags that go into an entry as they are; files among them may be embedded. */
+const clusterFlags = ['server', 'tls-server-name', 'certificate-authority', 'proxy-url']
+const userFlags = ['client-certificate', 'client-key', 'token', 'username', 'password']
+const fileFlags = ['certificate-authority', 'client-certificate', 'client-key']
+
+function changesOf(call: Call, names: readonly string[]): { [name: string]: unknown } {
+  const { flags } = call
+  const changes: { [name: string]: unknown } = {}
+  for (const name of names) {
+    if (!flags.has(name)) continue
+    const value = flags.text(name)
+    if (!fileFlags.includes(name)) changes[name] = value
+    else if (flags.is('embed-certs')) {
+      changes[`${name}-data`] = embedded(call, value)
+      changes[name] = undefined
+    } else {
+      changes[name] = absolute(call.env.files.folder, value)
+      changes[`${name}-data`] = undefined
+    }
+  }
+  return changes
+}
+
+function embedded({ env }: Call, path: string): string {
+  const read = env.files.read(path)
+  if (read.ok) return toBase64(Uint8Array.from(read.value, (byte) => byte.charCodeAt(0)))
+  throw new Failure(`could not stat ${path}: stat ${path}: no such file or directory`)
+}
+
+export const setCluster: Command = {
+  ...interfaceOf('config set-cluster'),
+  *run(call) {
+    if (yield* needsWords(call, 1)) return 1
+    const { flags, args } = call
+    const [name = ''] = args
+    const files = new ConfigFiles(call)
+    const changes = changesOf(call, clusterFlags)
+    if (flags.has('insecure-skip-tls-verify')) {
+      const isInsecure = flags.is('insecure-skip-tls-verify')
+      changes['insecure-skip-tls-verify'] = isInsecure || undefined
+      if (isInsecure) {
+        changes['certificate-authority'] = undefined
+        changes['certificate-authority-data'] = undefined
+      }
+    }
+    files.set('clusters', name, { ...files.entries('clusters').get(name), ...changes })
+    files.save()
+    yield* call.print(`Cluster "${name}" set.\n`)
+    return 0
+  },
+}
+
+export const setCredentials: Command = {
+  ...interfaceOf('config set-credentials'),
+  *run(call) {
+    if (yield* needsWords(call, 1)) return 1
+    const { flags, args } = call
+    const [name = ''] = args
+    if (flags.text('token') && (flags.text('username') || flags.text('password'))) {
+      throw new Failure(
+        'you cannot specify more than one authentication method at the same time: --token, --username/--password',
+      )
+    }
+    const files = new ConfigFiles(call)
+    const changes = changesOf(call, userFlags)
+    // One way to prove who somebody is takes the place of the other.
+    if (flags.has('token')) Object.assign(changes, { username: undefined, password: undefined })
+    else if (flags.has('username') || flags.has('password')) changes.token = undefined
+    files.set('users', name, { ...files.entries('users').get(name), ...changes })
+    files.save()
+    yield* call.print(`User "${name}" set.\n`)
+    return 0
+  },
+}

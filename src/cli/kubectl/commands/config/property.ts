@@ -1,0 +1,95 @@
+import { toBase64 } from '../../../../api/machinery/base64'
+import { bytesOf } from '../../../../userland/files/bytes'
+import type { Command } from '../../command'
+import { Failure } from '../../failure'
+import { interfaceOf } from '../../interface/interface'
+import { ConfigFiles, type Section } from './config-files'
+import { needsWords } from './contexts'
+
+interface Property {
+  readonly section: Section
+  readonly name: string
+  /** Missing: the whole entry. */
+  readonly field?: string
+}
+
+const types = { clusters: 'Cluster', contexts: 'Context', users: 'AuthInfo' } as const
+
+const fields: { readonly [section in Section]: readonly string[] } = {
+  clusters: [
+    ...['server', 'tls-server-name', 'insecure-skip-tls-verify', 'certificate-authority'],
+    ...['certificate-authority-data', 'proxy-url', 'disable-compression'],
+  ],
+  contexts: ['cluster', 'user', 'namespace'],
+  users: [
+    ...['client-certificate', 'client-certificate-data', 'client-key', 'client-key-data'],
+    ...['token', 'tokenFile', 'as', 'as-uid', 'username', 'password'],
+  ],
+}
+
+/** `clusters.NAME.server`; names may have dots of their own, if there is an entry with them. */
+function propertyOf(files: ConfigFiles, path: string): Property {
+  const [section = '', ...more] = path.split('.')
+  if (!Object.hasOwn(types, section) || more.length === 0) {
+    throw new Failure(`unable to parse ${path} after [] at api.Config`)
+  }
+  const rest = more.join('.')
+  const known = [...files.entries(section as Section).keys()]
+  const found = known.filter((name) => rest === name || rest.startsWith(`${name}.`))
+  const name = found.toSorted((a, b) => b.length - a.length)[0] ?? (more[0] as string)
+  const field = rest.slice(name.length + 1)
+  const property = { section: section as Section, name }
+  if (field === '') return property
+  if (!fields[property.section].includes(field)) {
+    throw new Failure(`unable to parse ${path} after [] at api.${types[property.section]}`)
+  }
+  return { ...property, field }
+}
+
+export const setProperty: Command = {
+  ...interfaceOf('config set'),
+  *run(call) {
+    if (yield* needsWords(call, 2)) return 1
+    const [path = '', value = ''] = call.args
+    const files = new ConfigFiles(call)
+    if (path === 'current-context') files.current = value
+    else {
+      const { section, name, field } = propertyOf(files, path)
+      if (!field) throw new Failure(`unable to set ${path}: it has fields of its own`)
+      const known = files.entries(section).get(name)
+      const given = typedValue(field, value, call.flags.is('set-raw-bytes'))
+      files.set(section, name, { ...known, [field]: given })
+    }
+    files.save()
+    yield* call.print(`Property "${path}" set.\n`)
+    return 0
+  },
+}
+
+function typedValue(field: string, value: string, isRaw: boolean): unknown {
+  if (/^(insecure-skip-tls-verify|disable-compression)$/.test(field))
+    return /^(1|t|true)$/i.test(value)
+  if (!field.endsWith('-data') || !isRaw) return value
+  return toBase64(Uint8Array.from(bytesOf(value), (byte) => byte.charCodeAt(0)))
+}
+
+export const unsetProperty: Command = {
+  ...interfaceOf('config unset'),
+  *run(call) {
+    if (yield* needsWords(call, 1)) return 1
+    const [path = ''] = call.args
+    const files = new ConfigFiles(call)
+    if (path === 'current-context') files.current = ''
+    else if (Object.hasOwn(types, path)) {
+      for (const name of files.entries(path as Section).keys()) files.delete(path as Section, name)
+    } else {
+      const { section, name, field } = propertyOf(files, path)
+      const known = files.entries(section).get(name)
+      if (field) files.set(section, name, { ...known, [field]: undefined })
+      else files.delete(section, name)
+    }
+    files.save()
+    yield* call.print(`Property "${path}" unset.\n`)
+    return 0
+  },
+}

@@ -1,0 +1,63 @@
+import type { KubeObject } from '../../../../api/object'
+import type { Command } from '../../command'
+import { Failure } from '../../failure'
+import { interfaceOf } from '../../interface/interface'
+import { printObjects } from '../../printers/print-objects'
+import { ConfigFiles, configOf, type Fields } from './config-files'
+
+const omitted = 'DATA+OMITTED'
+
+/** What nobody should read over a shoulder. */
+const hidden: Fields = {
+  'certificate-authority-data': omitted,
+  'client-certificate-data': omitted,
+  'client-key-data': omitted,
+  token: 'REDACTED',
+  password: 'REDACTED',
+}
+
+type Entries = ReadonlyMap<string, Fields>
+
+export const view: Command = {
+  ...interfaceOf('config view'),
+  *run(call) {
+    if (call.args.length > 0) throw call.misuse(`unexpected arguments: [${call.args.join(' ')}]`)
+    const { flags } = call
+    const files = new ConfigFiles(call)
+    let sections = {
+      clusters: files.entries('clusters'),
+      contexts: files.entries('contexts'),
+      users: files.entries('users'),
+    }
+    const current = flags.text('context') || files.current
+    if (flags.is('minify')) {
+      const context = sections.contexts.get(current)
+      if (!context) {
+        throw new Failure(
+          current === ''
+            ? 'current-context must exist in order to minify'
+            : `cannot locate context ${current}`,
+        )
+      }
+      sections = {
+        clusters: only(sections.clusters, context.cluster),
+        contexts: only(sections.contexts, current),
+        users: only(sections.users, context.user),
+      }
+    }
+    if (!flags.is('raw')) {
+      sections = { ...sections, clusters: shown(sections.clusters), users: shown(sections.users) }
+    }
+    const config = configOf(sections, current) as unknown as KubeObject
+    yield* printObjects(call, [config], { operation: '', isBuilt: true })
+  },
+}
+
+const only = (entries: Entries, wanted: unknown): Entries =>
+  new Map([...entries].filter(([name]) => name === wanted))
+
+function shown(entries: Entries): Entries {
+  const hide = (fields: Fields) =>
+    Object.fromEntries(Object.entries(fields).map(([key, value]) => [key, hidden[key] ?? value]))
+  return new Map([...entries].map(([name, fields]) => [name, hide(fields)]))
+}

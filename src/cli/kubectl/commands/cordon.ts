@@ -1,0 +1,73 @@
+import type { Node } from '../../../api/generated/core-v1'
+import { NODES } from '../../../api/resources'
+import type { Task } from '../../../sim/task'
+import type { Call } from '../call'
+import type { Command } from '../command'
+import { ServerFailure } from '../failure'
+import { interfaceOf } from '../interface/interface'
+import { ObjectPrinter } from '../printers/print-objects'
+import { beginWriting, type Writing } from '../writing/writing'
+
+export const cordon: Command = {
+  ...interfaceOf('cordon'),
+  *run(call) {
+    const writing = yield* beginWriting(call)
+    yield* setSchedulable(call, writing, yield* nodesOf(call), false)
+  },
+}
+
+export const uncordon: Command = {
+  ...interfaceOf('uncordon'),
+  *run(call) {
+    const writing = yield* beginWriting(call)
+    yield* setSchedulable(call, writing, yield* nodesOf(call), true)
+  },
+}
+
+/** The nodes of the words, or of `-l`. */
+export function* nodesOf(call: Call): Task<readonly Node[]> {
+  const { flags, args, command } = call
+  const selector = flags.text('selector')
+  if (args.length === 0 && !flags.has('selector')) {
+    throw call.misuse(`USAGE: ${command.name} NODE [flags]`)
+  }
+  if (args.length > 0 && selector) {
+    throw call.misuse('error: cannot specify both a node name and a --selector option')
+  }
+  if (args.length === 0) {
+    return yield* call.client.list<Node>(NODES, undefined, { labelSelector: selector })
+  }
+  const nodes: Node[] = []
+  for (const word of args) {
+    const name = word.replace(/^(nodes?|no)\//, '')
+    nodes.push(yield* call.client.get<Node>(NODES, { name }))
+  }
+  return nodes
+}
+
+/** Tells of each node, also of one that is so already. */
+export function* setSchedulable(
+  call: Call,
+  writing: Writing,
+  nodes: readonly Node[],
+  isSchedulable: boolean,
+): Task<void> {
+  const verb = isSchedulable ? 'uncordon' : 'cordon'
+  const printer = new ObjectPrinter(call, { operation: `${verb}ed` })
+  for (const node of nodes) {
+    if (Boolean(node.spec?.unschedulable) !== isSchedulable) {
+      yield* printer.print(node, `already ${verb}ed`)
+      continue
+    }
+    const { name } = node.metadata
+    const body = { spec: { unschedulable: isSchedulable ? null : true } }
+    try {
+      if (writing.dryRun !== 'client')
+        yield* writing.patch(NODES, { name }, { type: 'strategic', body })
+      yield* printer.print(node)
+    } catch (error) {
+      if (!(error instanceof ServerFailure)) throw error
+      yield* call.tell(`error: unable to ${verb} node "${name}": ${error.status.message}`)
+    }
+  }
+}

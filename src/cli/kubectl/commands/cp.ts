@@ -1,0 +1,163 @@
+import type { Pod } from '../../../api/generated/core-v1'
+import { resourcePath } from '../../../api/object'
+import { PODS } from '../../../api/resources'
+import type { Task } from '../../../sim/task'
+import type { Bytes } from '../../../userland/files/bytes'
+import type { FileNode } from '../../../userland/files/node'
+import {
+  type Member,
+  readMembers,
+  writeMember,
+} from '../../../userland/shell/programs/files/tar-format'
+import { inputOf, type Output, outputTo } from '../../../userland/shell/streams'
+import type { Call } from '../call'
+import type { Command } from '../command'
+import { Failure } from '../failure'
+import { interfaceOf } from '../interface/interface'
+import { converse, endedWith } from '../pods/converse'
+import { containerOf } from '../pods/find-pod'
+import { streamQuery } from './exec'
+
+interface FileSpec {
+  readonly pod?: string
+  readonly namespace: string
+  readonly path: string
+}
+
+/** What ends an archive. */
+const end = '\0'.repeat(1024)
+
+export const cp: Command = {
+  ...interfaceOf('cp'),
+  *run(call) {
+    if (call.args.length !== 2) throw call.misuse('source and destination are required')
+    const [from, to] = call.args.map((arg) => specOf(call, arg)) as [FileSpec, FileSpec]
+    if (from.pod && to.pod) {
+      throw new Failure('one of src or dest must be a local file specification')
+    }
+    if (from.path === '' || to.path === '') throw new Failure('filepath can not be empty')
+    if (to.pod) yield* copyToPod(call, from.path, to)
+    else if (from.pod) yield* copyFromPod(call, from, to.path)
+    else throw new Failure('one of src or dest must be a remote file specification')
+  },
+}
+
+/** `namespace/pod:path`, `pod:path` or a local path. */
+function specOf({ namespace }: Call, arg: string): FileSpec {
+  const colon = arg.indexOf(':')
+  if (colon < 0) return { namespace, path: arg }
+  const path = arg.slice(colon + 1)
+  const parts = arg.slice(0, colon).split('/')
+  if (parts.length === 1 && parts[0]) return { namespace, pod: parts[0], path }
+  if (parts.length === 2 && parts[0] && parts[1]) {
+    return { namespace: parts[0], pod: parts[1], path }
+  }
+  throw new Failure('filespec must match the canonical format: [[namespace/]pod:]file/path')
+}
+
+const baseOf = (path: string) => path.replace(/\/+$/, '').split('/').at(-1) ?? ''
+const folderOf = (path: string) => {
+  const trimmed = path.replace(/(.)\/+$/, '$1')
+  const slash = trimmed.lastIndexOf('/')
+  return slash < 0 ? '.' : trimmed.slice(0, slash) || '/'
+}
+
+interface Streams {
+  readonly input?: Bytes
+  readonly output?: Output
+  readonly errors?: Output
+}
+
+/** Runs a program in the pod's container; gives its exit code. */
+function* execute(
+  call: Call,
+  { namespace, pod }: FileSpec,
+  command: readonly string[],
+  { input, output = nowhere(), errors = nowhere() }: Streams,
+): Task<number> {
+  const found: Pod = yield* call.client.get(PODS, { namespace, name: pod as string })
+  const container = yield* containerOf(call, found)
+  const request = {
+    method: 'POST',
+    path: resourcePath(PODS, { namespace, name: pod as string, subresource: 'exec' }),
+    query: streamQuery(container, input !== undefined, false),
+    command,
+  } as const
+  const read = input === undefined ? undefined : inputOf(input)
+  return yield* converse(call, request, { input: read, output, errors })
+}
+
+const nowhere = () => outputTo(() => {})
+
+function* copyToPod(call: Call, local: string, to: FileSpec): Task<void> {
+  const { files } = call.env
+  if (!files.exists(local)) throw new Failure(`${local} doesn't exist in local filesystem`)
+  const isFolder = (yield* execute(call, to, ['test', '-d', to.path], {})) === 0
+  const path = isFolder ? `${to.path.replace(/\/+$/, '')}/${baseOf(local)}` : to.path
+  const archive = archiveOf(call, local, baseOf(path)) + end
+  const keeps = call.flags.is('no-preserve') ? ['--no-same-permissions', '--no-same-owner'] : []
+  const command = ['tar', ...keeps, '-xmf', '-', '-C', folderOf(path)]
+  const { output, errors } = call.env
+  endedWith(yield* execute(call, to, command, { input: archive, output, errors }))
+}
+
+/** A file or a folder with all below it, under another name. */
+function archiveOf(call: Call, path: string, name: string): Bytes {
+  const { files } = call.env
+  const found = files.stat(path)
+  if (!found.ok) return ''
+  const node = found.value
+  const member = memberOf(node, name)
+  if (node.type !== 'folder') {
+    const content = node.type === 'file' ? files.read(path) : undefined
+    return writeMember({ ...member, content: content?.ok ? content.value : '' }, true)
+  }
+  const names = files.list(path)
+  const inside = names.ok ? names.value : []
+  return (
+    writeMember(member, true) +
+    inside.map((one) => archiveOf(call, `${path}/${one}`, `${name}/${one}`)).join('')
+  )
+}
+
+function memberOf(node: FileNode, name: string): Member {
+  const { mode, uid, gid, modified } = node
+  return {
+    ...{ mode, uid, gid, modified, user: '', group: '', content: '' },
+    path: node.type === 'folder' ? `${name}/` : name,
+    type: node.type === 'device' ? 'other' : node.type,
+    target: node.type === 'link' ? node.target : '',
+  }
+}
+
+function* copyFromPod(call: Call, from: FileSpec, local: string): Task<void> {
+  let archive = ''
+  const output = outputTo((bytes) => {
+    archive += bytes
+  })
+  // kubectl ends as soon as the archive does: what tar says after it, and how it ended, is not heard.
+  const isWhole = () => archive.endsWith(end)
+  const errors: Output = {
+    write: (bytes) => (isWhole() ? nowhere() : call.env.output).write(bytes),
+  }
+  const code = yield* execute(call, from, ['tar', 'cf', '-', from.path], { output, errors })
+  if (!isWhole()) endedWith(code)
+  const { files } = call.env
+  const stat = files.stat(local)
+  const isFolder = stat.ok && stat.value.type === 'folder'
+  const target = isFolder ? `${local.replace(/\/+$/, '')}/${baseOf(from.path)}` : local
+  const prefix = from.path.replace(/^\/+|\/+$/g, '')
+  for (const member of readMembers(archive).members) {
+    const rest = member.path.replace(/^\/+/, '').slice(prefix.length).replace(/\/$/, '')
+    const path = target + rest
+    if (member.type === 'folder') files.makeFolder(path)
+    else if (member.type === 'file') {
+      const written = files.write(path, member.content, member.mode)
+      if (!written.ok) throw new Failure(`open ${path}: ${written.error}`)
+    } else if (member.type === 'link') {
+      yield* call.tell(
+        `warning: skipping symlink: "${path}" -> "${member.target}" (consider using "kubectl exec -n "${from.namespace}" "${from.pod}" -- tar cf - "${from.path}" | tar xf -")`,
+      )
+    }
+  }
+}

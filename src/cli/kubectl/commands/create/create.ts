@@ -1,0 +1,87 @@
+import type { Task } from '../../../../sim/task'
+import type { Call } from '../../call'
+import type { Command } from '../../command'
+import { Failure } from '../../failure'
+import { interfaceOf } from '../../interface/interface'
+import { objectsIn } from '../../manifest'
+import { forEachTarget } from '../../outcomes'
+import { ObjectPrinter } from '../../printers/print-objects'
+import { writtenTargets } from '../../select'
+import { requiredFiles, textIn } from '../../writing/files'
+import { withLastApplied } from '../../writing/last-applied'
+import { withCause } from '../../writing/record'
+import { beginWriting, placeOf, sourced } from '../../writing/writing'
+import { createClusterRoleBinding, createRoleBinding } from './bindings'
+import { createConfigMap } from './configmap'
+import { createDeployment } from './deployment'
+import { createIngress } from './ingress'
+import { createClusterRole, createRole } from './roles'
+import { createSecret } from './secret'
+import { createService } from './service'
+import {
+  createBudget,
+  createNamespace,
+  createPriorityClass,
+  createQuota,
+  createServiceAccount,
+} from './small-kinds'
+import { createToken } from './token'
+import { createCronJob, createJob } from './workloads'
+
+export const create: Command = {
+  ...interfaceOf('create'),
+  commands: [
+    createClusterRole,
+    createClusterRoleBinding,
+    createConfigMap,
+    createCronJob,
+    createDeployment,
+    createIngress,
+    createJob,
+    createNamespace,
+    createBudget,
+    createPriorityClass,
+    createQuota,
+    createRole,
+    createRoleBinding,
+    createSecret,
+    createService,
+    createServiceAccount,
+    createToken,
+  ],
+  run: createWritten,
+}
+
+/** `kubectl create -f`. */
+export function* createWritten(call: Call): Task<void> {
+  const { flags } = call
+  if (call.args.length > 0) throw call.misuse(`Unexpected args: [${call.args.join(' ')}]`)
+  const files = requiredFiles(call)
+  if (flags.text('raw')) {
+    yield* createRaw(call, flags.text('raw'), files)
+    return
+  }
+  const writing = yield* beginWriting(call)
+  const printer = new ObjectPrinter(call, { operation: 'created' })
+  const targets = yield* writtenTargets(call, files)
+  yield* forEachTarget(call, targets, function* (target) {
+    const { resource, namespace, name, source } = target
+    const written = withCause(call, target.written!)
+    const object = flags.is('save-config') ? withLastApplied(written) : written
+    const create = () => writing.create(resource, placeOf(namespace, name), object)
+    const after =
+      writing.dryRun === 'client' ? object : yield* sourced(create(), 'creating', source)
+    yield* printer.print(after)
+    return { operation: 'created', after }
+  })
+  if (targets.length === 0) throw new Failure('no objects passed to create')
+}
+
+/** Sends a file as it stands, to any path of the server. */
+function* createRaw(call: Call, path: string, files: readonly string[]): Task<void> {
+  if (files.length !== 1) throw new Failure('--raw can only use a single local file or stdin')
+  const [file = ''] = files
+  const [written] = objectsIn(yield* textIn(call, file), file)
+  const answer = yield* call.client.request({ method: 'POST', path, body: written?.object })
+  yield* call.print(JSON.stringify(answer))
+}

@@ -1,0 +1,49 @@
+import { randomSuffix } from '../../../../api/kinds/generate-name'
+import type { Call } from '../../call'
+import { Failure } from '../../failure'
+import { creator, metadataOf, programIn } from './creator'
+
+export const createDeployment = creator('create deployment', {
+  resource: 'deployments',
+  failed: 'failed to create deployment: ',
+  needs: ['image'],
+  build(call, name) {
+    const labels = { app: name }
+    return {
+      kind: 'Deployment',
+      apiVersion: 'apps/v1',
+      metadata: { ...metadataOf(call, name), labels },
+      spec: {
+        replicas: call.flags.number('replicas'),
+        selector: { matchLabels: labels },
+        template: { metadata: { labels }, spec: { containers: containersOf(call) } },
+        strategy: {},
+      },
+      status: {},
+    }
+  },
+})
+
+function containersOf(call: Call): readonly object[] {
+  const images = call.flags.list('image')
+  const command = programIn(call)
+  const port = call.flags.number('port')
+  if (images.length > 1 && command.length > 0) {
+    throw new Failure('cannot specify multiple --image options and command')
+  }
+  return images.map((image, at) => ({
+    name: containerName(call, image),
+    image,
+    ...(command.length > 0 ? { command } : {}),
+    ...(port >= 0 && at === 0 ? { ports: [{ containerPort: port }] } : {}),
+    resources: {},
+  }))
+}
+
+/** `nginx` of `registry:5000/library/nginx:1.29@sha256:…`. */
+function containerName({ env }: Call, image: string): string {
+  const last = image.slice(image.lastIndexOf('/') + 1)
+  const [name = ''] = last.split(/[:@]/)
+  if (!/[_.]/.test(name)) return name
+  return `${name.replace(/[_.]/g, '-')}-${randomSuffix((below) => env.random(below))}`
+}

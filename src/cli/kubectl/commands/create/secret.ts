@@ -1,0 +1,103 @@
+import { goJson, goQuote } from '../../../../api/machinery/go-text'
+import { isConfigMapKey } from '../../../../api/machinery/names'
+import type { KubeObject } from '../../../../api/object'
+import { type Bytes, bytesOf } from '../../../../userland/files/bytes'
+import type { Call } from '../../call'
+import type { Command } from '../../command'
+import { Failure } from '../../failure'
+import { interfaceOf } from '../../interface/interface'
+import { sortKeys } from '../../printers/json'
+import { base64Of } from '../../writing/base64'
+import { hashOf } from '../../writing/name-hash'
+import { creator, metadataOf } from './creator'
+import { type KeyValue, readKeys } from './key-sources'
+
+const about = { resource: 'secrets', failed: 'failed to create secret ' }
+
+const createGeneric = creator('create secret generic', {
+  ...about,
+  build: (call, name) => secretOf(call, name, call.flags.text('type'), readKeys(call, isValidKey)),
+})
+
+const dockerKey = '.dockerconfigjson'
+
+const createDocker = creator('create secret docker-registry', {
+  ...about,
+  build(call, name) {
+    const type = 'kubernetes.io/dockerconfigjson'
+    const files = readKeys(call, isValidKey)
+    if (files.length > 0) return secretOf(call, name, type, files)
+    const [server, username, password, email] = ['server', 'username', 'password', 'email'].map(
+      (field) => call.flags.text(`docker-${field}`),
+    ) as [string, string, string, string]
+    if (!username || !password || !server) {
+      throw new Failure(
+        'either --from-file or the combination of --docker-username, --docker-password and --docker-server is required',
+      )
+    }
+    const auth = base64Of(bytesOf(`${username}:${password}`))
+    const login = [
+      ['username', username],
+      ['password', password],
+      ['email', email],
+      ['auth', auth],
+    ].flatMap(([field, value]) => (value ? [`"${field}":${goJson(value)}`] : []))
+    const text = `{"auths":{${goJson(server)}:{${login.join(',')}}}}`
+    return secretOf(call, name, type, [{ key: dockerKey, value: bytesOf(text) }])
+  },
+})
+
+const createTls = creator('create secret tls', {
+  ...about,
+  build(call, name) {
+    const [cert, key] = [call.flags.text('cert'), call.flags.text('key')]
+    if (!cert || !key) throw new Failure('key and cert must be specified')
+    const [certificate, secret] = [readPem(call, cert), readPem(call, key)]
+    if (!/-----BEGIN CERTIFICATE-----/.test(certificate)) {
+      throw new Failure('tls: failed to find any PEM data in certificate input')
+    }
+    if (!/-----BEGIN (\w+ )?PRIVATE KEY-----/.test(secret)) {
+      throw new Failure('tls: failed to find any PEM data in key input')
+    }
+    return secretOf(call, name, 'kubernetes.io/tls', [
+      { key: 'tls.crt', value: certificate },
+      { key: 'tls.key', value: secret },
+    ])
+  },
+})
+
+export const createSecret: Command = {
+  ...interfaceOf('create secret'),
+  commands: [createDocker, createGeneric, createTls],
+}
+
+const isValidKey = (key: string) => isConfigMapKey(key).length === 0
+
+function readPem({ env }: Call, path: string): Bytes {
+  const read = env.files.read(path)
+  if (read.ok) return read.value
+  throw new Failure(`Cannot read file ${path}, open ${path}: no such file or directory`)
+}
+
+function secretOf(call: Call, name: string, type: string, keys: readonly KeyValue[]): KubeObject {
+  const data: { [key: string]: string } = {}
+  for (const { key, value } of keys) {
+    const faults = isConfigMapKey(key)
+    if (faults.length > 0) {
+      throw new Failure(`${goQuote(key)} is not valid key name for a Secret ${faults.join(';')}`)
+    }
+    if (Object.hasOwn(data, key)) {
+      throw new Failure(`cannot add key ${key}, another key by that name already exists`)
+    }
+    data[key] = base64Of(value)
+  }
+  const hashed = { kind: 'Secret', type, name, data }
+  const whole = call.flags.is('append-hash') ? `${name}-${hashOf(hashed)}` : name
+  return {
+    kind: 'Secret',
+    apiVersion: 'v1',
+    metadata: metadataOf(call, whole),
+    ...(keys.length > 0 ? { data: sortKeys(data) } : {}),
+    ...(type ? { type } : {}),
+  } as KubeObject
+}

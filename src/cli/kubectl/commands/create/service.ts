@@ -1,0 +1,86 @@
+import type { ServicePort } from '../../../../api/generated/core-v1'
+import {
+  isDNS1123Subdomain,
+  isValidPortName,
+  isValidPortNum,
+} from '../../../../api/machinery/names'
+import type { Call } from '../../call'
+import type { Command } from '../../command'
+import { Failure } from '../../failure'
+import { interfaceOf } from '../../interface/interface'
+import { creator, metadataOf } from './creator'
+
+type ServiceType = 'ClusterIP' | 'NodePort' | 'LoadBalancer' | 'ExternalName'
+
+export const createService: Command = {
+  ...interfaceOf('create service'),
+  commands: [
+    serviceCreator('ClusterIP'),
+    serviceCreator('ExternalName', ['external-name']),
+    serviceCreator('LoadBalancer'),
+    serviceCreator('NodePort'),
+  ],
+}
+
+function serviceCreator(type: ServiceType, needs: readonly string[] = []): Command {
+  return creator(`create service ${type.toLowerCase()}`, {
+    resource: 'services',
+    failed: `failed to create ${type} service: `,
+    needs,
+    build(call, name) {
+      const labels = { app: name }
+      const { flags } = call
+      const clusterIP = flags.knows('clusterip') ? flags.text('clusterip') : ''
+      const externalName = flags.knows('external-name') ? flags.text('external-name') : ''
+      const ports = flags.list('tcp').map((pair) => portOf(call, pair))
+      if (ports.length === 0 && clusterIP !== 'None' && type !== 'ExternalName') {
+        throw new Failure('at least one tcp port specifier must be provided')
+      }
+      if (externalName && isDNS1123Subdomain(externalName).length > 0) {
+        throw new Failure(`invalid service external name ${externalName}`)
+      }
+      return {
+        kind: 'Service',
+        apiVersion: 'v1',
+        metadata: { ...metadataOf(call, name), labels },
+        spec: {
+          ...(ports.length > 0 ? { ports } : {}),
+          selector: labels,
+          ...(clusterIP ? { clusterIP } : {}),
+          type,
+          ...(externalName ? { externalName } : {}),
+        },
+        status: { loadBalancer: {} },
+      }
+    },
+  })
+}
+
+/** `80`, `5678:8080` or `80:http`. */
+function portOf({ flags }: Call, pair: string): ServicePort {
+  const [first = '', second] = pair.split(':')
+  const port = numberOf(first)
+  const nodePort = flags.knows('node-port') ? flags.number('node-port') : 0
+  return {
+    name: pair.replaceAll(':', '-'),
+    protocol: 'TCP',
+    port,
+    targetPort: second === undefined ? port : targetOf(second),
+    ...(nodePort > 0 ? { nodePort } : {}),
+  }
+}
+
+function numberOf(text: string): number {
+  if (!/^\d+$/.test(text)) throw new Failure(`strconv.ParseUint: parsing "${text}": invalid syntax`)
+  if (Number(text) > 65_535) {
+    throw new Failure(`strconv.ParseUint: parsing "${text}": value out of range`)
+  }
+  return Number(text)
+}
+
+function targetOf(text: string): number | string {
+  const isNumber = /^[-+]?\d+$/.test(text)
+  const faults = isNumber ? isValidPortNum(Number(text)) : isValidPortName(text)
+  if (faults.length > 0) throw new Failure(faults.join(','))
+  return isNumber ? Number(text) : text
+}

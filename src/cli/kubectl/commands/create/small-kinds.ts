@@ -1,0 +1,119 @@
+import { canonicalQuantity, parseQuantity } from '../../../../api/machinery/quantity'
+import { parseLabelSelector } from '../../../../api/machinery/selectors'
+import type { KubeObject } from '../../../../api/object'
+import type { Call } from '../../call'
+import { Failure } from '../../failure'
+import { selectorOf } from '../../writing/label-selector'
+import { creator, metadataOf } from './creator'
+
+export const createNamespace = creator('create namespace', {
+  resource: 'namespaces',
+  isClusterWide: true,
+  build: (_, name) => ({
+    kind: 'Namespace',
+    apiVersion: 'v1',
+    metadata: { name },
+    spec: {},
+    status: {},
+  }),
+})
+
+export const createServiceAccount = creator('create serviceaccount', {
+  resource: 'serviceaccounts',
+  failed: 'failed to create serviceaccount: ',
+  build: (call, name) => ({
+    kind: 'ServiceAccount',
+    apiVersion: 'v1',
+    metadata: metadataOf(call, name),
+  }),
+})
+
+export const createPriorityClass = creator('create priorityclass', {
+  resource: 'priorityclasses',
+  isClusterWide: true,
+  failed: 'failed to create priorityclass: ',
+  build({ flags }, name) {
+    const description = flags.text('description')
+    return {
+      kind: 'PriorityClass',
+      apiVersion: 'scheduling.k8s.io/v1',
+      metadata: { name },
+      value: flags.number('value'),
+      ...(flags.is('global-default') ? { globalDefault: true } : {}),
+      ...(description ? { description } : {}),
+      preemptionPolicy: flags.text('preemption-policy'),
+    } as KubeObject
+  },
+})
+
+export const createQuota = creator('create quota', {
+  resource: 'resourcequotas',
+  failed: 'failed to create quota: ',
+  build(call, name) {
+    const hard = Object.fromEntries(listOf(call, 'hard').map(amountOf))
+    const scopes = listOf(call, 'scopes')
+    if (scopes.includes('')) throw new Failure('invalid resource quota scope ""')
+    return {
+      kind: 'ResourceQuota',
+      apiVersion: 'v1',
+      metadata: metadataOf(call, name),
+      spec: {
+        ...(Object.keys(hard).length > 0 ? { hard } : {}),
+        ...(scopes.length > 0 ? { scopes } : {}),
+      },
+      status: {},
+    }
+  },
+})
+
+const listOf = ({ flags }: Call, name: string) =>
+  flags.text(name) === '' ? [] : flags.text(name).split(',')
+
+/** `cpu=1000m`, which is `cpu: "1"`. */
+function amountOf(word: string): readonly [string, string] {
+  const parts = word.split('=')
+  if (parts.length !== 2) {
+    throw new Failure(`Invalid argument syntax ${word}, expected <resource>=<value>`)
+  }
+  const [name = '', amount = ''] = parts
+  const parsed = parseQuantity(amount)
+  if (!parsed.ok) throw new Failure(parsed.error)
+  return [name, canonicalQuantity(amount) ?? amount]
+}
+
+export const createBudget = creator('create poddisruptionbudget', {
+  resource: 'poddisruptionbudgets',
+  failed: 'failed to create poddisruptionbudgets: ',
+  build(call, name) {
+    const { flags } = call
+    const [least, most] = [flags.text('min-available'), flags.text('max-unavailable')]
+    const selector = flags.text('selector')
+    if (!selector) throw new Failure('a selector must be specified')
+    if (!least && !most) {
+      throw new Failure('one of min-available or max-unavailable must be specified')
+    }
+    if (least && most) {
+      throw new Failure('min-available and max-unavailable cannot be both specified')
+    }
+    const count = least || most
+    if (!/^\d+%?$/.test(count)) {
+      throw new Failure(
+        `invalid format specified for ${least ? 'min-available' : 'max-unavailable'}`,
+      )
+    }
+    const amount = count.endsWith('%') ? count : Number(count)
+    const parsed = parseLabelSelector(selector)
+    if (!parsed.ok) throw new Failure(parsed.error)
+    return {
+      kind: 'PodDisruptionBudget',
+      apiVersion: 'policy/v1',
+      metadata: metadataOf(call, name),
+      spec: {
+        ...(least ? { minAvailable: amount } : {}),
+        selector: selectorOf(parsed.selector),
+        ...(most ? { maxUnavailable: amount } : {}),
+      },
+      status: { disruptionsAllowed: 0, currentHealthy: 0, desiredHealthy: 0, expectedPods: 0 },
+    }
+  },
+})

@@ -1,0 +1,73 @@
+import type { TokenRequest } from '../../../../api/generated/authentication-v1'
+import { SERVICEACCOUNTS } from '../../../../api/resources'
+import { seconds } from '../../../../sim/time'
+import type { Call } from '../../call'
+import type { Command } from '../../command'
+import { Failure } from '../../failure'
+import { interfaceOf } from '../../interface/interface'
+import { ObjectPrinter } from '../../printers/print-objects'
+import { Writing } from '../../writing/writing'
+import { explained, nameIn } from './creator'
+
+/** API versions of what a token may end with. */
+const boundKinds: { readonly [kind: string]: string } = { Node: 'v1', Pod: 'v1', Secret: 'v1' }
+
+export const createToken: Command = {
+  ...interfaceOf('create token'),
+  *run(call) {
+    const place = { namespace: call.namespace, name: nameIn(call), subresource: 'token' }
+    const request = {
+      kind: 'TokenRequest',
+      apiVersion: 'authentication.k8s.io/v1',
+      metadata: {},
+      spec: specOf(call),
+    } as unknown as TokenRequest
+    const writing = new Writing(call, 'none', {})
+    const asked = writing.create(SERVICEACCOUNTS, place, request)
+    const answer = yield* explained(asked, 'failed to create token: ')
+    if (call.flags.has('output')) {
+      const printer = new ObjectPrinter(call, { operation: 'created', isBuilt: true })
+      yield* printer.print(answer)
+      return
+    }
+    yield* call.print(`${answer.status?.token ?? ''}${call.env.terminal ? '\n' : ''}`)
+  },
+}
+
+function specOf({ flags }: Call): object {
+  const audiences = flags.list('audience')
+  const duration = flags.duration('duration')
+  const [kind, name, uid] = ['kind', 'name', 'uid'].map((of) => flags.text(`bound-object-${of}`))
+  if (duration < 0) throw new Failure('--duration must be greater than or equal to 0')
+  if (duration % seconds(1) !== 0) {
+    throw new Failure('--duration cannot be expressed in units less than seconds')
+  }
+  if (audiences.includes('')) throw new Failure('--audience must not be an empty string')
+  if (!kind && name) {
+    throw new Failure('--bound-object-name can only be set if --bound-object-kind is provided')
+  }
+  if (!kind && uid) {
+    throw new Failure('--bound-object-uid can only be set if --bound-object-kind is provided')
+  }
+  if (kind && !Object.hasOwn(boundKinds, kind)) {
+    const known = Object.keys(boundKinds).join(', ')
+    throw new Failure(`supported --bound-object-kind values are ${known}`)
+  }
+  if (kind && !name) {
+    throw new Failure('--bound-object-name is required if --bound-object-kind is provided')
+  }
+  return {
+    audiences: audiences.length > 0 ? audiences : null,
+    ...(duration > 0 ? { expirationSeconds: duration / seconds(1) } : {}),
+    ...(kind
+      ? {
+          boundObjectRef: {
+            kind,
+            apiVersion: boundKinds[kind],
+            name,
+            ...(uid ? { uid } : {}),
+          },
+        }
+      : {}),
+  }
+}

@@ -1,0 +1,111 @@
+import type { JobSpec } from '../../../../api/generated/batch-v1'
+import type { KubeObject } from '../../../../api/object'
+import type { Task } from '../../../../sim/task'
+import type { Call } from '../../call'
+import { Failure } from '../../failure'
+import { readNames } from '../../select'
+import { creator, metadataOf, programIn } from './creator'
+
+export const createJob = creator('create job', {
+  resource: 'jobs',
+  failed: 'failed to create job: ',
+  build(call, name) {
+    const [image, from] = [call.flags.text('image'), call.flags.text('from')]
+    if (Boolean(image) === Boolean(from)) {
+      throw new Failure('either --image or --from must be specified')
+    }
+    if (from && programIn(call).length > 0) {
+      throw new Failure('cannot specify --from and command')
+    }
+    if (from) return jobFrom(call, name, from)
+    return {
+      kind: 'Job',
+      apiVersion: 'batch/v1',
+      metadata: metadataOf(call, name),
+      spec: { template: templateOf(call, name, 'Never') },
+      status: {},
+    }
+  },
+})
+
+export const createCronJob = creator('create cronjob', {
+  resource: 'cronjobs',
+  failed: 'failed to create cronjob: ',
+  needs: ['image', 'schedule'],
+  build: (call, name) => ({
+    kind: 'CronJob',
+    apiVersion: 'batch/v1',
+    metadata: metadataOf(call, name),
+    spec: {
+      schedule: call.flags.text('schedule'),
+      jobTemplate: {
+        metadata: { name },
+        spec: { template: templateOf(call, name, call.flags.text('restart') || 'OnFailure') },
+      },
+    },
+    status: {},
+  }),
+})
+
+function templateOf(call: Call, name: string, restartPolicy: string): object {
+  const command = programIn(call)
+  return {
+    metadata: {},
+    spec: {
+      containers: [
+        {
+          name,
+          image: call.flags.text('image'),
+          ...(command.length > 0 ? { command } : {}),
+          resources: {},
+        },
+      ],
+      restartPolicy,
+    },
+  }
+}
+
+interface CronJobLike extends KubeObject {
+  readonly spec: {
+    readonly jobTemplate: {
+      readonly metadata?: KubeObject['metadata']
+      readonly spec: JobSpec
+    }
+  }
+}
+
+/** What the CronJob would start now. */
+function* jobFrom(call: Call, name: string, from: string): Task<KubeObject> {
+  const named = yield* readNames(call, [from])
+  const [first] = named
+  if (named.length !== 1 || !first?.names?.[0]) {
+    throw new Failure('resource(s) were provided, but no name was specified')
+  }
+  const place = { namespace: call.namespace, name: first.names[0] }
+  const found = (yield* call.client.get(first.resource, place)) as CronJobLike
+  if (first.resource.kind !== 'CronJob') {
+    const { group, version, kind } = first.resource
+    throw new Failure(`unknown object type *${group === '' ? 'v1' : version}.${kind}`)
+  }
+  const { metadata, spec } = found.spec.jobTemplate
+  return {
+    kind: 'Job',
+    apiVersion: 'batch/v1',
+    metadata: {
+      ...metadataOf(call, name),
+      ...(metadata?.labels ? { labels: metadata.labels } : {}),
+      annotations: { 'cronjob.kubernetes.io/instantiate': 'manual', ...metadata?.annotations },
+      ownerReferences: [
+        {
+          apiVersion: 'batch/v1',
+          kind: 'CronJob',
+          name: found.metadata.name,
+          uid: found.metadata.uid ?? '',
+          controller: true,
+        },
+      ],
+    },
+    spec,
+    status: {},
+  } as KubeObject
+}

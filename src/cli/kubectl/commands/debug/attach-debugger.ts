@@ -1,0 +1,53 @@
+import type { ContainerStatus, Pod } from '../../../../api/generated/core-v1'
+import { resourcePath } from '../../../../api/object'
+import { PODS } from '../../../../api/resources'
+import type { Task } from '../../../../sim/task'
+import type { Call } from '../../call'
+import { Failure } from '../../failure'
+import { follow, timeIsOver } from '../../following'
+import { attachTo } from '../attach'
+
+/** Goes in as soon as the container runs. Of one that has ended already, its log is shown. */
+export function* attachDebugger(call: Call, pod: Pod, container: string): Task<void> {
+  const { namespace = '', name } = pod.metadata
+  const told = new Set<string>()
+  const begun = yield* follow(
+    call,
+    { resource: PODS, namespace, name },
+    undefined,
+    function* ({ type, object }) {
+      if (!object || type === 'DELETED') throw new Failure('pods "" not found')
+      const { state } = statusOf(object as Pod, container) ?? {}
+      if (state?.running || state?.terminated) return object as Pod
+      const why = state?.waiting?.message
+      if (why && !told.has(why) && !call.flags.is('quiet')) {
+        told.add(why)
+        yield* call.tell(`Warning: container ${container}: ${why}`)
+      }
+      return undefined
+    },
+  )
+  if (begun === timeIsOver) return
+  if (!statusOf(begun, container)?.state?.terminated) {
+    try {
+      yield* attachTo(call, begun, container)
+      return
+    } catch (error) {
+      if (!(error instanceof Failure)) throw error
+      const why = `couldn't attach to pod/${name}, falling back to streaming logs: ${error.message}`
+      yield* call.tell(`warning: ${why}`)
+    }
+  }
+  const path = resourcePath(PODS, { namespace, name, subresource: 'log' })
+  const log = yield* call.client.request<string>({ method: 'GET', path, query: { container } })
+  yield* call.print(log)
+}
+
+function statusOf({ status }: Pod, container: string): ContainerStatus | undefined {
+  const { initContainerStatuses = [], containerStatuses = [], ephemeralContainerStatuses } = status
+  return [
+    ...initContainerStatuses,
+    ...containerStatuses,
+    ...(ephemeralContainerStatuses ?? []),
+  ].find(({ name }) => name === container)
+}

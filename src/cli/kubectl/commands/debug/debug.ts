@@ -1,0 +1,123 @@
+import type { Container, Node, Pod } from '../../../../api/generated/core-v1'
+import { goQuote } from '../../../../api/machinery/go-text'
+import { parseYaml } from '../../../../api/machinery/yaml-text'
+import type { Task } from '../../../../sim/task'
+import { textOf } from '../../../../userland/files/bytes'
+import type { Call } from '../../call'
+import type { Command } from '../../command'
+import { groupVersionOf } from '../../discovery'
+import { Failure } from '../../failure'
+import { interfaceOf } from '../../interface/interface'
+import { readNames } from '../../select'
+import { placeOf } from '../../writing/writing'
+import { attachDebugger } from './attach-debugger'
+import { addGuest, copyPod, createOnNode, type Debugged } from './debug-pods'
+import { requireProfile } from './profiles'
+
+export const debug: Command = {
+  ...interfaceOf('debug'),
+  *run(call) {
+    const { flags, args } = call
+    requireProfile(flags.text('profile'))
+    const custom = customOf(call)
+    const targets = flags.dash === undefined ? args : args.slice(0, flags.dash)
+    yield* check(call, targets.length, custom)
+    const typed = targets.every((one) => one.includes('/')) ? targets : ['pods', ...targets]
+    for (const { resource, names = [] } of yield* readNames(call, typed)) {
+      for (const name of names) {
+        const place = placeOf(resource.namespaced ? call.namespace : '', name)
+        const object = yield* call.client.get(resource, place)
+        let debugged: Debugged
+        if (resource.kind === 'Node') debugged = yield* createOnNode(call, object as Node, custom)
+        else if (resource.kind !== 'Pod') {
+          const kind = `${groupVersionOf(resource)}, Kind=${resource.kind}`
+          throw new Failure(`${goQuote(kind)} not supported by debug`)
+        } else if (flags.text('copy-to')) debugged = yield* copyPod(call, object as Pod, custom)
+        else debugged = yield* addGuest(call, object as Pod, custom)
+        const { pod, container } = debugged
+        if (isAttached(call) && container) yield* attachDebugger(call, pod, container)
+      }
+    }
+  },
+}
+
+const isAttached = ({ flags }: Call) => flags.is(flags.has('attach') ? 'attach' : 'stdin')
+
+const pullPolicies = ['', 'Always', 'IfNotPresent', 'Never']
+
+/** In the order in which kubectl looks. */
+function* check(call: Call, targets: number, custom: Partial<Container> = {}): Task<void> {
+  const { flags, args } = call
+  const has = (name: string) => flags.text(name) !== ''
+  const words = args.length - targets
+  const isCopy = has('copy-to')
+  const wrong: readonly (readonly [boolean, string])[] = [
+    [
+      flags.has('attach') && flags.is('attach') && !has('image') && !has('container'),
+      'you must specify --container or create a new container using --image in order to attach.',
+    ],
+    [
+      isCopy && !has('image') && !flags.has('set-image') && words === 0,
+      'you must specify --image, --set-image or command arguments.',
+    ],
+    [
+      isCopy && words > 0 && !has('container') && !has('image'),
+      'you must specify an existing container or a new image when specifying args.',
+    ],
+    [!isCopy && flags.is('replace'), '--replace may only be used with --copy-to.'],
+    [!isCopy && flags.is('same-node'), '--same-node may only be used with --copy-to.'],
+    [!isCopy && flags.has('set-image'), '--set-image may only be used with --copy-to.'],
+    [!isCopy && !has('image'), 'you must specify --image when not using --copy-to.'],
+    [
+      /\s|[A-Z][^:]*\//.test(flags.text('image')),
+      `invalid image name ${goQuote(flags.text('image'))}: invalid reference format`,
+    ],
+    [
+      targets === 0 && flags.list('filename').length === 0,
+      'NAME or filename is required for debug',
+    ],
+    [
+      !pullPolicies.includes(flags.text('image-pull-policy')),
+      `invalid image pull policy: ${flags.text('image-pull-policy')}`,
+    ],
+    [
+      isCopy && has('target'),
+      '--target is incompatible with --copy-to. Use --share-processes instead.',
+    ],
+  ]
+  const found = wrong.find(([isWrong]) => isWrong)
+  if (found) throw new Failure(found[1])
+  if (has('target') && !flags.is('quiet')) {
+    yield* call.print(
+      `Targeting container "${flags.text('target')}". If you don't see processes from this container it may be because the container runtime doesn't support this feature.\n`,
+    )
+  }
+  if (flags.is('tty') && !flags.is('stdin')) {
+    throw new Failure('-i/--stdin is required for containers with -t/--tty=true')
+  }
+  const fixed = ['name', 'command', 'image', 'lifecycle', 'volumeDevices']
+  if (fixed.some((field) => Object.hasOwn(custom, field))) {
+    throw new Failure(
+      'name, command, image, lifecycle and volume devices are not modifiable via custom profile',
+    )
+  }
+  if (flags.text('profile') === 'legacy') {
+    yield* call.tell(
+      '--profile=legacy is deprecated and planned to be removed in v1.39. It is recommended to specify other profile, for example "--profile=general".',
+    )
+  }
+}
+
+/** `--custom`: a file with fields of a container. */
+function customOf({ env, flags }: Call): Partial<Container> | undefined {
+  const path = flags.text('custom')
+  if (!path) return undefined
+  const read = env.files.read(path)
+  if (!read.ok) {
+    const why = `open ${path}: no such file or directory`
+    throw new Failure(`must pass a container spec json file for custom profile: ${why}`)
+  }
+  const parsed = parseYaml(textOf(read.value))
+  if (parsed.ok) return (parsed.value ?? {}) as Partial<Container>
+  throw new Failure(`${path} does not contain a valid container spec: ${parsed.error}`)
+}

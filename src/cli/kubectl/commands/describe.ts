@@ -1,0 +1,62 @@
+import type { KubeObject } from '../../../api/object'
+import type { Task } from '../../../sim/task'
+import type { Call } from '../call'
+import type { Command } from '../command'
+import { describe as textOf } from '../describers/describe'
+import { Failure } from '../failure'
+import { interfaceOf } from '../interface/interface'
+import { lookUp, type Target, targetsOf } from '../select'
+
+export const describe: Command = {
+  ...interfaceOf('describe'),
+  *run(call) {
+    const { args, flags } = call
+    if (args.length === 0 && !flags.has('filename') && !flags.has('kustomize')) {
+      throw new Failure(
+        'You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.',
+      )
+    }
+    const targets = yield* targetsOf(call, args, { takesAll: true })
+    // Of several objects events are told only when they are asked for.
+    const isWanted = flags.has('show-events') && flags.is('show-events')
+    const hasEvents = flags.has('show-events') ? isWanted : targets.length === 1
+    const failures: Failure[] = []
+    let isFirst = true
+    for (const target of targets) {
+      try {
+        const object = yield* lookUp(call, target)
+        if (object) {
+          const text = yield* textOf(call, target, object, hasEvents)
+          yield* call.print(isFirst ? text : `\n\n${text}`)
+        } else {
+          for (const [one, similar] of yield* beginningWith(call, target)) {
+            yield* call.print(`${yield* textOf(call, one, similar, isWanted)}\n`)
+          }
+        }
+        isFirst = false
+      } catch (error) {
+        if (!(error instanceof Failure)) throw error
+        failures.push(error)
+      }
+    }
+    if (failures.length > 0) throw new Failure(failures.map(({ message }) => message).join('\n'))
+    if (isFirst) {
+      const everywhere = flags.is('all-namespaces')
+      const where = everywhere ? '' : ` in ${call.namespace} namespace`
+      yield* call.tell(`No resources found${where}.`)
+    }
+  },
+}
+
+/** A name that no object has may be the beginning of some. */
+function* beginningWith(
+  call: Call,
+  target: Target,
+): Task<readonly (readonly [Target, KubeObject])[]> {
+  const { resource, namespace, name } = target
+  const all = yield* call.client.list(resource, namespace || undefined)
+  const similar = all.filter((object) => object.metadata.name.startsWith(name))
+  // The server says that there is none.
+  if (similar.length === 0) yield* call.client.get(resource, { namespace, name })
+  return similar.map((object) => [{ ...target, name: object.metadata.name }, object] as const)
+}

@@ -1,0 +1,149 @@
+import type { KubeObject } from '../../../api/object'
+import type { Task } from '../../../sim/task'
+import type { Call } from '../call'
+import type { Command } from '../command'
+import { complaintOf, Failure, ServerFailure, throwAll } from '../failure'
+import { interfaceOf } from '../interface/interface'
+import { sortKeys } from '../printers/json'
+import { shownObject } from '../printers/print-objects'
+import { yamlText } from '../printers/yaml'
+import { lookUp, type Target, writtenTargets } from '../select'
+import { requiredFiles } from '../writing/files'
+import { lastAppliedName } from '../writing/last-applied'
+import { temporaryName, writeText } from '../writing/temporary'
+import { placeOf, Writing } from '../writing/writing'
+import { applyPatch } from './apply/client-side'
+
+export const diff: Command = {
+  ...interfaceOf('diff'),
+  *run(call) {
+    try {
+      return yield* compare(call)
+    } catch (error) {
+      if (!(error instanceof Failure)) throw error
+      yield* call.tell(complaintOf(error))
+      return errorCode
+    }
+  },
+}
+
+/** 1 means that there are differences. */
+const errorCode = 2
+
+function* compare(call: Call): Task<number> {
+  const { flags, env } = call
+  if (call.args.length > 0) throw call.misuse(`Unexpected args: [${call.args.join(' ')}]`)
+  const files = requiredFiles(call)
+  if (flags.is('force-conflicts') && !flags.is('server-side')) {
+    throw new Failure('--force-conflicts only works with --server-side')
+  }
+  const folders = [temporaryName(env, 'LIVE-'), temporaryName(env, 'MERGED-')] as const
+  for (const folder of folders) env.files.makeFolder(folder, 0o700)
+  try {
+    for (const target of yield* writtenTargets(call, files)) {
+      const { live, merged } = yield* bothSides(call, target)
+      const sides = [live, merged].map((one) => one && shownObject(call, one))
+      const shown =
+        target.resource.kind === 'Secret' && !flags.is('show-secrets')
+          ? masked(sides[0], sides[1])
+          : sides
+      shown.forEach((object, at) => {
+        if (object) writeText(env, `${folders[at]}/${fileName(target)}`, yamlText(sortKeys(object)))
+      })
+    }
+    throwAll(call.postponed.splice(0))
+    return yield* env.run([...programOf(call), ...folders])
+  } finally {
+    for (const folder of folders) remove(call, folder)
+  }
+}
+
+function remove({ env: { files } }: Call, folder: string): void {
+  const names = files.list(folder)
+  for (const name of names.ok ? names.value : []) files.remove(`${folder}/${name}`)
+  files.remove(folder)
+}
+
+function programOf({ env }: Call): readonly string[] {
+  const own = env.variables.get('KUBECTL_EXTERNAL_DIFF')
+  if (!own) return ['diff', '-u', '-N']
+  const [program = '', ...words] = own.split(' ')
+  return [program, ...words.filter((word) => /^[a-zA-Z0-9-=]+$/.test(word))]
+}
+
+function fileName({ resource: { group, version, kind }, namespace, name }: Target): string {
+  return `${group ? `${group}.` : ''}${version}.${kind}.${namespace}.${name}`
+}
+
+interface Sides {
+  readonly live: KubeObject | undefined
+  readonly merged: KubeObject
+}
+
+const triesMax = 4
+
+/** Of the same moment: when the object has changed in between, both are asked for again. */
+function* bothSides(call: Call, target: Target): Task<Sides> {
+  for (let tries = 1; ; tries++) {
+    const live = yield* lookUp(call, target)
+    try {
+      return { live, merged: yield* mergedWith(call, target, live, tries === triesMax) }
+    } catch (error) {
+      const isChanged = error instanceof ServerFailure && error.status.reason === 'Conflict'
+      if (!isChanged || tries === triesMax) throw error
+    }
+  }
+}
+
+/** As the server would have it after `apply`. */
+function* mergedWith(
+  call: Call,
+  target: Target,
+  live: KubeObject | undefined,
+  isForced: boolean,
+): Task<KubeObject> {
+  const { flags } = call
+  const { resource, namespace, name, written } = target
+  const place = placeOf(namespace, name)
+  const isServerSide = flags.is('server-side')
+  const said = flags.text('field-manager')
+  const fieldManager = isServerSide && !flags.has('field-manager') ? 'kubectl' : said
+  const writing = new Writing(call, 'server', { dryRun: 'All', fieldManager })
+  const object = written!
+  const { metadata } = object
+  if (isServerSide) {
+    const query = { force: String(flags.is('force-conflicts')) }
+    return yield* writing.patch(resource, place, { type: 'apply', body: object, query })
+  }
+  if (!live) return yield* writing.create(resource, place, object)
+  const { [lastAppliedName]: _, ...annotations } = metadata.annotations ?? {}
+  const modified = { ...object, metadata: { ...metadata, annotations } }
+  const { type, body } = applyPatch(live, modified)
+  if (Object.keys(body).length === 0) return live
+  if (isForced) return yield* writing.patch(resource, place, { type, body })
+  const { resourceVersion } = live.metadata
+  const locked = { ...body, metadata: { ...(body.metadata as object), resourceVersion } }
+  return yield* writing.patch(resource, place, { type, body: locked })
+}
+
+interface SecretLike extends KubeObject {
+  readonly data?: { readonly [key: string]: string }
+}
+
+/** What is secret stays so; whether it changes is seen. */
+function masked(
+  from: KubeObject | undefined,
+  to: KubeObject | undefined,
+): readonly (KubeObject | undefined)[] {
+  const [before = {}, after = {}] = [(from as SecretLike)?.data, (to as SecretLike)?.data]
+  const hidden = (data: object, ending: string) =>
+    Object.fromEntries(
+      Object.keys(data).map((key) => {
+        const isBoth = Object.hasOwn(before, key) && Object.hasOwn(after, key)
+        return [key, isBoth && before[key] !== after[key] ? `*** (${ending})` : '***']
+      }),
+    )
+  const withData = (object: KubeObject | undefined, data: object, ending: string) =>
+    object && Object.keys(data).length > 0 ? { ...object, data: hidden(data, ending) } : object
+  return [withData(from, before, 'before'), withData(to, after, 'after')]
+}

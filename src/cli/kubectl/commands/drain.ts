@@ -1,0 +1,78 @@
+import type { Node, Pod } from '../../../api/generated/core-v1'
+import { parseLabelSelector } from '../../../api/machinery/selectors'
+import { PODS } from '../../../api/resources'
+import type { Task } from '../../../sim/task'
+import type { Call } from '../call'
+import type { Command } from '../command'
+import { evictPods } from '../evicting'
+import { BareFailure, Failure } from '../failure'
+import { interfaceOf } from '../interface/interface'
+import { podsToLeave } from '../pods-to-leave'
+import { ObjectPrinter } from '../printers/print-objects'
+import { beginWriting, type Writing } from '../writing/writing'
+import { nodesOf, setSchedulable } from './cordon'
+
+export const drain: Command = {
+  ...interfaceOf('drain'),
+  *run(call) {
+    const { flags } = call
+    const selector = flags.text('pod-selector')
+    if (selector && !parseLabelSelector(selector).ok) {
+      throw new Failure('--pod-selector=<pod_selector> must be a valid label selector')
+    }
+    const nodes = yield* nodesOf(call)
+    const writing = yield* beginWriting(call)
+    yield* setSchedulable(call, writing, nodes, false)
+    const printer = new ObjectPrinter(call, { operation: 'drained' })
+    const failures: Failure[] = []
+    const left: string[] = []
+    for (const node of nodes) {
+      const { name } = node.metadata
+      try {
+        yield* drainNode(call, writing, node)
+        yield* printer.print(node)
+      } catch (error) {
+        if (!(error instanceof Failure)) throw error
+        yield* call.tell(
+          `error: unable to drain node "${name}" due to error: ${error.message}, continuing command...`,
+        )
+        failures.push(error)
+        left.push(` ${name}`)
+      }
+    }
+    if (left.length > 0) {
+      yield* call.tell(`There are pending nodes to be drained:\n${left.join('\n')}`)
+    }
+    if (failures.length > 0)
+      throw new BareFailure(failures.map(({ message }) => message).join('\n'))
+  },
+}
+
+function* drainNode(call: Call, writing: Writing, node: Node): Task<void> {
+  const { name } = node.metadata
+  const { pods, warnings } = yield* podsToLeave(call, name)
+  if (warnings) yield* call.tell(`Warning: ${warnings}`)
+  if (writing.dryRun === 'client') {
+    for (const { metadata } of pods) {
+      yield* call.print(`evicting pod ${metadata.namespace}/${metadata.name} (dry run)\n`)
+    }
+    return
+  }
+  try {
+    yield* evictPods(call, writing, pods)
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error
+    const pending = yield* call.client.list<Pod>(PODS, undefined, {
+      fieldSelector: `spec.nodeName=${name}`,
+    })
+    const still = pending.filter((pod) =>
+      pods.some(({ metadata }) => metadata.uid === pod.metadata.uid),
+    )
+    if (still.length > 0) {
+      yield* call.tell(
+        `There are pending pods in node "${name}" when an error occurred: ${error.message}\n${still.map(({ metadata }) => `pod/${metadata.name}`).join('\n')}`,
+      )
+    }
+    throw error
+  }
+}

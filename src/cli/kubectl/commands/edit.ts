@@ -1,0 +1,42 @@
+import { mergeDiff, strategicDiff } from '../../../api/machinery/strategic-diff'
+import type { KubeObject } from '../../../api/object'
+import type { Command } from '../command'
+import { editHeading, editObjects } from '../editing'
+import { Failure } from '../failure'
+import { interfaceOf } from '../interface/interface'
+import { shownObject } from '../printers/print-objects'
+import { targetsOf } from '../select'
+import { withLastApplied } from '../writing/last-applied'
+import { typeOfObject } from '../writing/local-patch'
+import { withCause } from '../writing/record'
+import { beginWriting, placeOf } from '../writing/writing'
+
+export const edit: Command = {
+  ...interfaceOf('edit'),
+  *run(call) {
+    const { flags } = call
+    const writing = yield* beginWriting(call)
+    const objects: KubeObject[] = []
+    for (const target of yield* targetsOf(call, call.args, { takesAll: true })) {
+      const { resource, namespace, name } = target
+      const place = placeOf(namespace, name)
+      objects.push(shownObject(call, yield* call.client.get(resource, place)))
+    }
+    if (objects.length === 0) throw new Failure('edit cancelled, no objects found')
+    const subresource = flags.text('subresource')
+    return yield* editObjects(call, objects, {
+      heading: editHeading,
+      *save({ resource, namespace, name }, edited, before) {
+        const saved = flags.is('save-config') ? withLastApplied(edited) : edited
+        const after = withCause(call, saved)
+        const type = typeOfObject(after)
+        const body = type
+          ? strategicDiff(type, before, after)
+          : mergeDiff({ ...before }, { ...after })
+        if (flags.is('output-patch')) yield* call.print(`Patch: ${JSON.stringify(body)}\n`)
+        const place = { ...placeOf(namespace, name), ...(subresource ? { subresource } : {}) }
+        return yield* writing.patch(resource, place, { type: type ? 'strategic' : 'merge', body })
+      },
+    })
+  },
+}

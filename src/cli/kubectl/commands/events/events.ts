@@ -1,0 +1,102 @@
+import type { Event } from '../../../../api/generated/core-v1'
+import { resourcePath } from '../../../../api/object'
+import type { WatchEvent } from '../../../../client/request'
+import type { Task } from '../../../../sim/task'
+import type { Call } from '../../call'
+import type { Command } from '../../command'
+import { Failure } from '../../failure'
+import { interfaceOf } from '../../interface/interface'
+import { goSort } from '../../printers/go-sort'
+import { formatOf, outputOf, printFormatted } from '../../printers/output-format'
+import { unknownFormat } from '../../printers/print-objects'
+import { TabWriter } from '../../printers/tab-writer'
+import { typedOrder } from '../../printers/typed-order'
+import { followWatch } from '../../watching'
+import { eventCells, eventHeading, timeOf } from './event-cells'
+
+const typesKnown = ['Normal', 'Warning']
+
+export const events: Command = {
+  ...interfaceOf('events'),
+  *run(call) {
+    const { flags, args } = call
+    if (args.length > 0) throw call.misuse(`unexpected arguments: [${args.join(' ')}]`)
+    const types = flags.list('types').filter((type) => type !== '')
+    for (const type of types) {
+      if (!typesKnown.some((known) => known.toLowerCase() === type.toLowerCase())) {
+        throw new Failure('valid --types are Normal or Warning')
+      }
+    }
+    const resource = yield* call.client.resource('events')
+    const isEverywhere = flags.is('all-namespaces')
+    const namespace = isEverywhere ? undefined : call.namespace
+    const query = yield* subjectQuery(call)
+    const isWanted = ({ type = '' }: Event) =>
+      types.length === 0 || types.some((one) => one.toLowerCase() === type.toLowerCase())
+    const all = yield* call.client.list<Event>(resource, namespace, query)
+    const found = goSort(all.filter(isWanted), (a, b) => timeOf(a) - timeOf(b))
+    const show = eventScreen(call)
+    if (found.length === 0 && outputOf(call) === '' && !flags.is('watch')) {
+      yield* call.tell(
+        isEverywhere ? 'No events found.' : `No events found in ${call.namespace} namespace.`,
+      )
+      return 0
+    }
+    if (!flags.is('watch')) {
+      yield* show(found)
+      return 0
+    }
+    for (const event of found) yield* show([event])
+    const request = {
+      method: 'GET' as const,
+      path: resourcePath(resource, namespace ? { namespace } : {}),
+      query,
+    }
+    const seen = new Set(found.map(({ metadata }) => metadata.resourceVersion))
+    return yield* followWatch(call, request, function* next({ type, object }: WatchEvent<Event>) {
+      if (type === 'DELETED' || seen.has(object.metadata.resourceVersion)) return
+      if (isWanted(object)) yield* show([object])
+    })
+  },
+}
+
+/** `--for pod/web` */
+function* subjectQuery(call: Call): Task<{ readonly [name: string]: string }> {
+  const subject = call.flags.text('for')
+  if (subject === '') return {}
+  const [type = '', name = '', ...more] = subject.split('/')
+  if (type === '' || name === '' || more.length > 0) {
+    throw new Failure('--for must be in resource/name form')
+  }
+  const { kind, group, version } = yield* call.client.resource(type)
+  const apiVersion = group ? `${group}/${version}` : version
+  const fields = { kind, apiVersion, name }
+  const selector = Object.entries(fields).map(
+    ([field, value]) => `involvedObject.${field}=${value}`,
+  )
+  return { fieldSelector: selector.join(',') }
+}
+
+function eventScreen(call: Call): (events: readonly Event[]) => Task<unknown> {
+  const output = outputOf(call)
+  if (output === '') {
+    const isEverywhere = call.flags.is('all-namespaces')
+    const writer = new TabWriter()
+    let heading = call.flags.is('no-headers') ? [] : [eventHeading(isEverywhere)]
+    return (found) => {
+      const rows = found.map((event) => eventCells(event, call.env.now(), isEverywhere))
+      const lines = [...heading, ...rows]
+      heading = []
+      return call.print(writer.text(lines))
+    }
+  }
+  // The real program finds no names in a list of events.
+  if (output === 'name') return () => call.print('')
+  const format = formatOf(call)
+  if (!format) throw unknownFormat(output)
+  return (found) => {
+    const items = found.map((event) => ({ firstTimestamp: null, lastTimestamp: null, ...event }))
+    const list = { kind: 'EventList', apiVersion: 'v1', metadata: {}, items }
+    return printFormatted(call, format, typedOrder(list), true)
+  }
+}

@@ -1,0 +1,68 @@
+import { resourcePath } from '../../../api/object'
+import { PODS } from '../../../api/resources'
+import type { Task } from '../../../sim/task'
+import type { Call } from '../call'
+import type { Command } from '../command'
+import { Failure } from '../failure'
+import { interfaceOf } from '../interface/interface'
+import { converse, endedWith } from '../pods/converse'
+import { containerOf, podsBehind } from '../pods/find-pod'
+
+export const exec: Command = {
+  ...interfaceOf('exec'),
+  *run(call) {
+    const { flags, args, env } = call
+    const [typed, ...command] = args
+    if (flags.dash === undefined && args.length > 1) {
+      throw call.misuse(
+        'exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead',
+      )
+    }
+    if (typed === undefined || flags.dash === 0) {
+      throw new Failure('pod, type/name or --filename must be specified')
+    }
+    if (command.length === 0) {
+      throw new Failure('you must specify at least one command for the container')
+    }
+    const [pod] = (yield* podsBehind(call, typed, 'attach')).pods
+    if (!pod) throw new Failure('timed out waiting for the condition')
+    const { phase } = pod.status
+    if (phase === 'Succeeded' || phase === 'Failed') {
+      throw new Failure(
+        `cannot exec into a container in a completed pod; current phase is ${phase}`,
+      )
+    }
+    const container = yield* containerOf(call, pod, flags.is('quiet'))
+    const isTerminal = yield* takesTerminal(call)
+    const { namespace, name } = pod.metadata
+    const request = {
+      method: 'POST',
+      path: resourcePath(PODS, { namespace: namespace ?? '', name, subresource: 'exec' }),
+      query: streamQuery(container, flags.is('stdin'), isTerminal),
+      command,
+    } as const
+    const { input, output, errors } = env
+    const ends = { input: flags.is('stdin') ? input : undefined, output, errors }
+    return endedWith(yield* converse(call, request, ends))
+  },
+}
+
+/** `-t` without a terminal is told, and goes on without. */
+export function* takesTerminal(call: Call): Task<boolean> {
+  const { flags, env } = call
+  if (!flags.is('tty')) return false
+  if (flags.is('stdin') && env.terminal) return true
+  if (flags.is('stdin')) {
+    yield* call.tell('Unable to use a TTY - input is not a terminal or the right kind of file')
+  }
+  return false
+}
+
+export function streamQuery(container: string, hasInput: boolean, isTerminal: boolean) {
+  return {
+    container,
+    stdout: 'true',
+    ...(hasInput ? { stdin: 'true' } : {}),
+    ...(isTerminal ? { tty: 'true' } : { stderr: 'true' }),
+  }
+}

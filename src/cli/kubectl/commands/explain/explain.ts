@@ -1,0 +1,89 @@
+import type { Task } from '../../../../sim/task'
+import type { Call } from '../../call'
+import type { Command } from '../../command'
+import { type ApiResource, findKind, findResource, fullName, groupVersionOf } from '../../discovery'
+import { BareFailure, Failure } from '../../failure'
+import { interfaceOf } from '../../interface/interface'
+import { olderText } from './older-text'
+import { plainText } from './plain-text'
+import { type Schema, type Schemas, schemasOf } from './schema'
+
+const outputs = ['plaintext', 'plaintext-openapiv2']
+
+export const explain: Command = {
+  ...interfaceOf('explain'),
+  *run(call) {
+    const { flags, args } = call
+    if (args.length === 0) {
+      throw new Failure(
+        'You must specify the type of resource to explain. Use "kubectl api-resources" for a complete list of supported resources.',
+      )
+    }
+    if (args.length > 1) throw new Failure('We accept only this format: explain RESOURCE')
+    const output = flags.text('output')
+    const { resource, path } = yield* explained(call, (args[0] as string).replace(/\.$/, ''))
+    if (!outputs.includes(output)) throw new Failure(`unrecognized format: ${output}`)
+    const schemas = yield* schemasOf(call, resource)
+    const kind = schemas.ofKind(resource)
+    const isRecursive = flags.is('recursive')
+    if (output === 'plaintext-openapiv2') {
+      const schema = fieldAt(schemas, { kind, path, toName: 'missing' })
+      yield* call.print(olderText(schemas, resource, schema, path.at(-1), isRecursive))
+      return
+    }
+    const group = resource.group ? `GROUP:      ${resource.group}\n` : ''
+    yield* call.print(`${group}KIND:       ${resource.kind}\nVERSION:    ${resource.version}\n\n`)
+    const schema = fieldAt(schemas, { kind, path, toName: 'last' })
+    yield* call.print(plainText(schemas, schema, path.at(-1), isRecursive))
+  },
+}
+
+interface Explained {
+  readonly resource: ApiResource
+  readonly path: readonly string[]
+}
+
+function* explained(call: Call, typed: string): Task<Explained> {
+  const [type = '', ...path] = typed.split('.')
+  const all = yield* call.client.resources()
+  const found = findResource(all, type)
+  // The one failure that kubectl tells without `error:`.
+  if (!found) throw new BareFailure(`the server doesn't have a resource type "${type}"`)
+  const version = call.flags.text('api-version')
+  if (version === '') {
+    const named = [found, ...all.filter(({ isPreferred }) => isPreferred)].find(
+      (one) => one.resource === found.resource && typed.startsWith(fullName(one)),
+    )
+    if (!named) return { resource: found, path }
+    return { resource: named, path: typed.slice(fullName(named).length).split('.').slice(1) }
+  }
+  if (version === groupVersionOf(found)) return { resource: found, path }
+  const other = findKind(all, version, found.kind)
+  if (other) return { resource: other, path }
+  const [group, name] = version.includes('/') ? version.split('/') : ['', version]
+  throw new Failure(`couldn't find resource for "${group}/${name}, Resource=${found.resource}"`)
+}
+
+/** `toName`: which part of a path that leads nowhere the message names. */
+function fieldAt(
+  schemas: Schemas,
+  {
+    kind,
+    path,
+    toName,
+  }: {
+    readonly kind: Schema
+    readonly path: readonly string[]
+    readonly toName: 'last' | 'missing'
+  },
+): Schema {
+  let schema = kind
+  for (const name of path) {
+    const field = schemas.inside(schema).properties?.[name]
+    if (!field) {
+      throw new Failure(`field "${toName === 'last' ? path.at(-1) : name}" does not exist`)
+    }
+    schema = field
+  }
+  return schema
+}

@@ -1,0 +1,109 @@
+import type { Task } from '../../../../sim/task'
+import type { Call } from '../../call'
+import { type ApiResource, groupVersionOf } from '../../discovery'
+import { Failure } from '../../failure'
+
+/** A schema of OpenAPI v3, as far as it is explained. */
+export interface Schema {
+  readonly $ref?: string
+  readonly allOf?: readonly Schema[]
+  readonly type?: string
+  readonly description?: string
+  readonly enum?: readonly (string | null)[]
+  readonly required?: readonly string[]
+  readonly properties?: { readonly [name: string]: Schema }
+  readonly items?: Schema
+  readonly additionalProperties?: Schema | boolean
+  readonly 'x-kubernetes-group-version-kind'?: readonly {
+    readonly group: string
+    readonly version: string
+    readonly kind: string
+  }[]
+}
+
+interface Index {
+  readonly paths: { readonly [path: string]: { readonly serverRelativeURL: string } }
+}
+
+interface Document {
+  readonly components?: { readonly schemas?: { readonly [name: string]: Schema } }
+}
+
+/** All schemas of one group and version. */
+export class Schemas {
+  readonly #all: { readonly [name: string]: Schema }
+
+  constructor(all: { readonly [name: string]: Schema }) {
+    this.#all = all
+  }
+
+  ofKind({ group, version, kind }: ApiResource): Schema {
+    const found = Object.values(this.#all).find((schema) =>
+      schema['x-kubernetes-group-version-kind']?.some(
+        (one) => one.group === group && one.version === version && one.kind === kind,
+      ),
+    )
+    if (found) return found
+    throw new Failure(`GVR (${group}/${version}, Resource=${kind}) not found in OpenAPI schema`)
+  }
+
+  /** What a reference stands for; the only part of `allOf` is one, too. */
+  resolve(schema: Schema): Schema {
+    const inner = schema.$ref ? schema : schema.allOf?.[0]
+    if (!inner) return schema
+    const name = refName(inner)
+    return name === undefined ? inner : (this.#all[name] ?? {})
+  }
+
+  /** `PodSpec`, `[]string`, `map[string]string`. */
+  typeOf(schema: Schema): string {
+    const target = schema.$ref ? schema : (schema.allOf?.[0] ?? schema)
+    const name = refName(target)
+    if (name !== undefined) {
+      const found = this.#all[name]
+      const isNamed = found?.type === undefined || found.type === 'object'
+      return isNamed ? (name.split('.').at(-1) as string) : (found.type as string)
+    }
+    if (schema.type === 'array') return `[]${this.typeOf(schema.items ?? {})}`
+    const { additionalProperties: values } = schema
+    if (values && typeof values === 'object') return `map[string]${this.typeOf(values)}`
+    return schema.type === undefined || schema.type === 'object' ? 'Object' : schema.type
+  }
+
+  /** The schema whose fields a value has: behind references, lists and maps. */
+  inside(schema: Schema): Schema {
+    const found = this.resolve(schema)
+    if (found.items) return this.inside(found.items)
+    const { additionalProperties: values } = found
+    return values && typeof values === 'object' ? this.inside(values) : found
+  }
+
+  /** What is said of a value, of its type, and of what is in it: one for each, empty or not. */
+  descriptionsOf(schema: Schema): readonly string[] {
+    const { description = '', $ref, allOf = [], items, additionalProperties: values } = schema
+    const inner = $ref ? this.resolve(schema) : (allOf[0] ?? items ?? values)
+    const own = $ref && allOf.length === 0 ? [] : [description]
+    return typeof inner === 'object' ? [...own, ...this.descriptionsOf(inner)] : own
+  }
+}
+
+const refName = ({ $ref }: Schema) => $ref?.slice($ref.lastIndexOf('/') + 1)
+
+export function* schemasOf(call: Call, resource: ApiResource): Task<Schemas> {
+  const { client } = call
+  const { paths } = yield* client.request<Index>({ method: 'GET', path: '/openapi/v3' })
+  const name = `${resource.group ? 'apis' : 'api'}/${groupVersionOf(resource)}`
+  const address = paths[name]?.serverRelativeURL
+  if (address === undefined) {
+    throw new Failure(
+      `couldn't find resource for "${resource.group}/${resource.version}, Resource=${resource.resource}"`,
+    )
+  }
+  const [path = '', query = ''] = address.split('?')
+  const document = yield* client.request<Document>({
+    method: 'GET',
+    path,
+    query: Object.fromEntries(query.split('&').map((part) => part.split('=') as [string, string])),
+  })
+  return new Schemas(document.components?.schemas ?? {})
+}

@@ -1,0 +1,167 @@
+import type { Pod, ReplicationController, Service } from '../../../api/generated/core-v1'
+import type { LabelSelector } from '../../../api/generated/meta-v1'
+import type { KubeObject } from '../../../api/object'
+import { SERVICES } from '../../../api/resources'
+import type { Call } from '../call'
+import type { Command } from '../command'
+import { Failure } from '../failure'
+import { interfaceOf } from '../interface/interface'
+import { ObjectPrinter } from '../printers/print-objects'
+import { eachFound } from '../writing/change'
+import { withLastApplied } from '../writing/last-applied'
+import { overridden } from '../writing/override'
+import { withCause } from '../writing/record'
+import { beginWriting } from '../writing/writing'
+import { parseLabels } from './run'
+
+const nameLengthMax = 63
+
+export const expose: Command = {
+  ...interfaceOf('expose'),
+  *run(call) {
+    const writing = yield* beginWriting(call)
+    const printer = new ObjectPrinter(call, { operation: 'exposed', isBuilt: true })
+    const { namespace, isNamespaceGiven } = call.chosen
+    yield* eachFound(call, call.args, function* ({ object }) {
+      const service = withCause(call, overridden(call, serviceFor(call, object)))
+      if (writing.dryRun === 'client') {
+        const { name, ...rest } = service.metadata
+        const metadata = { name, ...(isNamespaceGiven ? { namespace } : {}), ...rest }
+        yield* printer.print({ ...service, metadata })
+        return
+      }
+      const whole = call.flags.is('save-config') ? withLastApplied(service) : service
+      yield* printer.print(yield* writing.create(SERVICES, { namespace }, whole))
+    })
+  },
+}
+
+function serviceFor({ flags }: Call, object: KubeObject): KubeObject {
+  const said = (name: string) => flags.text(name)
+  const known = exposed(object)
+  const selector = said('selector') ? parseLabels(said('selector')) : known.selector()
+  const clusterIP = said('cluster-ip')
+  const numbers = said('port') ? said('port').split(',') : [...new Set(known.ports.map(numberOf))]
+  if (numbers.length === 0 && clusterIP !== 'None') {
+    throw new Failure("couldn't find port via --port flag or introspection")
+  }
+  const labels = said('labels') ? parseLabels(said('labels')) : object.metadata.labels
+  const type = said('type')
+  const affinity = said('session-affinity')
+  if (affinity && affinity !== 'None' && affinity !== 'ClientIP') {
+    throw new Failure(`unknown session affinity: ${affinity}`)
+  }
+  const ports = numbers.flatMap((port, at) => portsFor(port, at, numbers.length, known.ports, said))
+  return {
+    kind: 'Service',
+    apiVersion: 'v1',
+    metadata: {
+      name: said('name') || object.metadata.name.slice(0, nameLengthMax),
+      ...(labels && Object.keys(labels).length > 0 ? { labels } : {}),
+    },
+    spec: {
+      ...(ports.length > 0 ? { ports } : {}),
+      selector,
+      ...(clusterIP ? { clusterIP } : {}),
+      ...(type ? { type } : {}),
+      ...(said('external-ip') ? { externalIPs: [said('external-ip')] } : {}),
+      ...(affinity ? { sessionAffinity: affinity } : {}),
+      ...(type === 'LoadBalancer' && said('load-balancer-ip')
+        ? { loadBalancerIP: said('load-balancer-ip') }
+        : {}),
+    },
+    status: { loadBalancer: {} },
+  } as KubeObject
+}
+
+interface KnownPort {
+  readonly port: number
+  readonly protocol: string
+}
+
+const numberOf = ({ port }: KnownPort) => String(port)
+
+/** A port that the object has in several protocols becomes as many of the Service. */
+function portsFor(
+  text: string,
+  at: number,
+  count: number,
+  known: readonly KnownPort[],
+  said: (name: string) => string,
+): readonly object[] {
+  const port = Number(text)
+  if (!/^[-+]?\d+$/.test(text)) {
+    throw new Failure(`strconv.Atoi: parsing "${text}": invalid syntax`)
+  }
+  const target = said('target-port')
+  const targetPort = target === '' ? port : /^\d+$/.test(target) ? Number(target) : target
+  const same = known.filter((one) => one.port === port).map(({ protocol }) => protocol)
+  const protocols = said('protocol') ? [said('protocol')] : [...new Set(same)]
+  const base = count > 1 ? `port-${at + 1}` : ''
+  if (protocols.length < 2) {
+    return [{ ...(base ? { name: base } : {}), protocol: protocols[0] ?? 'TCP', port, targetPort }]
+  }
+  return protocols.map((protocol) => ({
+    name: `port-${at + 1}-${protocol.toLowerCase()}`,
+    protocol,
+    port,
+    targetPort,
+  }))
+}
+
+interface Exposed {
+  readonly ports: readonly KnownPort[]
+  selector(): { readonly [label: string]: string }
+}
+
+interface Workload extends KubeObject {
+  readonly spec: { readonly selector?: LabelSelector; readonly template: Pod }
+}
+
+/** What an object says of its own ports and labels. */
+function exposed(object: KubeObject): Exposed {
+  const { kind = '' } = object
+  const unable = "couldn't retrieve selectors via --selector flag or introspection: "
+  if (kind === 'Service') {
+    const { ports = [], selector } = (object as Service).spec!
+    return {
+      ports: ports.map(({ port, protocol = 'TCP' }) => ({ port, protocol })),
+      selector() {
+        if (selector && Object.keys(selector).length > 0) return selector
+        throw new Failure(`${unable}the service has no pod selector set`)
+      },
+    }
+  }
+  if (kind === 'Pod') {
+    const { labels = {} } = object.metadata
+    return {
+      ports: portsOf(object as Pod),
+      selector() {
+        if (Object.keys(labels).length > 0) return labels
+        throw new Failure(`${unable}the pod has no labels and cannot be exposed`)
+      },
+    }
+  }
+  if (kind === 'ReplicationController') {
+    const { spec } = object as ReplicationController
+    return { ports: portsOf(spec?.template as Pod), selector: () => spec?.selector ?? {} }
+  }
+  if (kind !== 'Deployment' && kind !== 'ReplicaSet') throw new Failure(`cannot expose a ${kind}`)
+  const { selector, template } = (object as Workload).spec
+  return {
+    ports: portsOf(template),
+    selector() {
+      const { matchLabels = {}, matchExpressions = [] } = selector ?? {}
+      if (matchExpressions.length === 0) return matchLabels
+      const shown = JSON.stringify(matchExpressions)
+      throw new Failure(
+        `${unable}couldn't convert expressions - "${shown}" to map-based selector format`,
+      )
+    },
+  }
+}
+
+const portsOf = ({ spec }: Pod): readonly KnownPort[] =>
+  (spec?.containers ?? []).flatMap(({ ports = [] }) =>
+    ports.map(({ containerPort, protocol = 'TCP' }) => ({ port: containerPort, protocol })),
+  )

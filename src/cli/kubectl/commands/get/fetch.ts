@@ -1,0 +1,76 @@
+import type { Task } from '../../../../sim/task'
+import type { Call } from '../../call'
+import { type Failure, ServerFailure } from '../../failure'
+import { type Asked, pathOf, resourceText } from './asked'
+
+export const tableType =
+  'application/json;as=Table;v=v1;g=meta.k8s.io,application/json;as=Table;v=v1beta1;g=meta.k8s.io,application/json'
+
+interface Page {
+  readonly metadata?: object
+}
+
+/** All parts of what the server has for one thing asked; the command goes on when it has nothing. */
+export function* fetchAll<T extends Page>(
+  call: Call,
+  asked: Asked,
+  failures: Failure[],
+  accept?: string,
+): Task<readonly T[]> {
+  const pages: T[] = []
+  let next: string | undefined = ''
+  while (next !== undefined) {
+    try {
+      const page: T = yield* call.client.request<T>({
+        method: 'GET',
+        path: pathOf(call, asked),
+        query: asked.name ? queryOfOne(call, accept) : queryOf(call, accept, next),
+        ...(accept ? { accept } : {}),
+      })
+      pages.push(page)
+      next = (page.metadata as { continue?: string } | undefined)?.continue || undefined
+    } catch (error) {
+      const place = asked.name ? asked.namespace : undefined
+      const failure = yield* call.client.whatIsMissing(error, place)
+      if (!(failure instanceof ServerFailure)) throw failure
+      const isFine = failure.isNotFound && call.flags.is('ignore-not-found')
+      if (!isFine) failures.push(asked.name ? failure : listFailure(call, asked, failure))
+      return pages
+    }
+  }
+  return pages
+}
+
+/** Rows are put in order by fields that only whole objects have. */
+const queryOfOne = ({ flags }: Call, accept: string | undefined): { [name: string]: string } =>
+  accept && flags.text('sort-by') ? { includeObject: 'Object' } : {}
+
+function queryOf(call: Call, accept: string | undefined, next: string) {
+  const { flags } = call
+  const query = { ...queryOfOne(call, accept), ...selectorQuery(call) }
+  const size = flags.text('sort-by') ? 0 : flags.number('chunk-size')
+  if (size > 0) query.limit = String(size)
+  if (next) query.continue = next
+  return query
+}
+
+export function selectorQuery({ flags }: Call): { [name: string]: string } {
+  const [labels, fields] = [flags.text('selector'), flags.text('field-selector')]
+  return {
+    ...(labels ? { labelSelector: labels } : {}),
+    ...(fields ? { fieldSelector: fields } : {}),
+  }
+}
+
+/** A server that refuses a list does not say which. */
+function listFailure({ flags }: Call, { resource }: Asked, failure: ServerFailure): Failure {
+  const { status } = failure
+  if (status.reason !== 'BadRequest' && status.reason !== 'NotFound') return failure
+  const [labels, fields] = [flags.text('selector'), flags.text('field-selector')]
+  const what = `"${resourceText(resource)}"`
+  const wanted =
+    labels || fields
+      ? `find ${what} that match label selector "${labels}", field selector "${fields}"`
+      : `list ${what}`
+  return new ServerFailure({ ...status, message: `Unable to ${wanted}: ${status.message}` })
+}

@@ -1,0 +1,49 @@
+import type { KubeObject } from '../../../../api/object'
+import type { Task } from '../../../../sim/task'
+import type { Call } from '../../call'
+import { groupVersionOf } from '../../discovery'
+import { type Failure, Failures } from '../../failure'
+import { sortByPath } from '../../printers/sort-by'
+import { type Asked, askedOf } from './asked'
+import { fetchAll } from './fetch'
+import { printerOf } from './printer'
+
+interface Answer extends KubeObject {
+  readonly items?: readonly KubeObject[]
+}
+
+/** `get` with an output format: one object, or a list of all. */
+export function* getObjects(call: Call): Task<void> {
+  const asked = yield* askedOf(call)
+  const isSingle = asked.length === 1 && asked[0]?.name !== undefined
+  const failures: Failure[] = []
+  const items: KubeObject[] = []
+  for (const one of asked) {
+    for (const answer of yield* fetchAll<Answer>(call, one, failures)) {
+      items.push(...(one.name ? [answer] : typedItems(one, answer)))
+    }
+  }
+  const [failure] = failures
+  if (isSingle && failure) throw failure
+  if (items.length === 0 && call.flags.is('ignore-not-found')) return
+  const print = printerOf(call)
+  if (isSingle) yield* print(items[0] as KubeObject)
+  else yield* print(listOf(call, items))
+  if (failures.length > 0) throw new Failures(failures)
+}
+
+/** Items of a list do not say what they are. */
+export function typedItems({ resource }: Asked, { items = [] }: Answer): readonly KubeObject[] {
+  const type = { apiVersion: groupVersionOf(resource), kind: resource.kind }
+  return items.map((item) => ({ ...type, ...item }))
+}
+
+function listOf({ flags }: Call, items: readonly KubeObject[]): KubeObject {
+  const field = flags.text('sort-by')
+  return {
+    apiVersion: 'v1',
+    kind: 'List',
+    metadata: { resourceVersion: '' },
+    items: field ? sortByPath(items, field, (item) => item) : items,
+  } as unknown as KubeObject
+}

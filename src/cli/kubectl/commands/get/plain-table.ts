@@ -1,0 +1,19 @@
+import type { Table } from '../../../../api/machinery/table'
+import { age, NAME, text } from '../../../../api/machinery/table-column'
+import type { KubeObject } from '../../../../api/object'
+import type { Micros } from '../../../../sim/time'
+
+const columns = [NAME, text('Age', '')]
+
+/** Names and ages, for a server or a user that wants no columns of the server. */
+export function plainTable(answer: Table | KubeObject, now: Micros): Table {
+  if (answer.kind === 'Table') return answer as Table
+  const { items = [answer as KubeObject] } = answer as { items?: readonly KubeObject[] }
+  return {
+    kind: 'Table',
+    apiVersion: 'meta.k8s.io/v1',
+    metadata: {},
+    columnDefinitions: columns,
+    rows: items.map((object) => ({ cells: [object.metadata.name, age(object, now)], object })),
+  }
+}

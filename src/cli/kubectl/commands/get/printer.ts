@@ -1,0 +1,55 @@
+import type { KubeObject } from '../../../../api/object'
+import type { Task } from '../../../../sim/task'
+import type { Call } from '../../call'
+import { type CustomColumn, customCells, customColumnsOf } from '../../printers/custom-columns'
+import { sortKeys } from '../../printers/json'
+import { formatOf, isEvent, outputOf, printFormatted } from '../../printers/output-format'
+import { objectName, shownObject, unknownFormat } from '../../printers/print-objects'
+import { TabWriter } from '../../printers/tab-writer'
+
+type Print = (object: KubeObject) => Task<unknown>
+
+const ownFormats = ['custom-columns', 'custom-columns-file', 'wide']
+
+/** What prints objects as `-o` says; a list may hold many. */
+export function printerOf(call: Call): Print {
+  const output = outputOf(call)
+  if (output === 'name') return (object) => call.print(itemsOf(object).map(nameLine).join(''))
+  const columns = customColumnsOf(call)
+  if (columns) return columnPrinter(call, columns)
+  const format = formatOf(call)
+  if (!format) throw unknownFormat(output, ownFormats)
+  const isPlain = /^(json|k?yaml)$/.test(output)
+  let isFirst = true
+  return (object) => {
+    const shown = isPlain ? withoutManagers(call, object) : object
+    const wasFirst = isFirst
+    isFirst = false
+    return printFormatted(call, format, isEvent(object) ? object : sortKeys(shown), wasFirst)
+  }
+}
+
+function columnPrinter(call: Call, columns: readonly CustomColumn[]): Print {
+  const writer = new TabWriter()
+  let heading = call.flags.is('no-headers') ? [] : [columns.map((column) => column.heading)]
+  return function* print(object) {
+    const lines = heading
+    heading = []
+    try {
+      for (const item of itemsOf(object)) lines.push(customCells(columns, item))
+    } finally {
+      yield* call.print(writer.text(lines))
+    }
+  }
+}
+
+const nameLine = (object: KubeObject) => `${objectName(isEvent(object) ? object.object : object)}\n`
+
+const itemsOf = (object: KubeObject): readonly KubeObject[] =>
+  (object as { items?: readonly KubeObject[] }).items ?? [object]
+
+function withoutManagers(call: Call, object: KubeObject): KubeObject {
+  const { items } = object as { items?: readonly KubeObject[] }
+  if (!items) return shownObject(call, object)
+  return { ...object, items: items.map((item) => shownObject(call, item)) } as KubeObject
+}

@@ -1,0 +1,44 @@
+import type { Task } from '../../../../sim/task'
+import type { Call } from '../../call'
+import { Failure } from '../../failure'
+import { compactJson } from '../../printers/json'
+
+/** `get --raw /healthz`: what the server answers, as it comes. */
+export function* getRaw(call: Call): Task<void> {
+  const { flags, args } = call
+  if (args.length > 0) throw new Failure('arguments may not be passed when --raw is specified')
+  if (flags.is('watch') || flags.is('watch-only') || flags.text('selector')) {
+    throw new Failure(
+      '--raw may not be specified with other flags that filter the server request or alter the output',
+    )
+  }
+  if (flags.text('output')) throw new Failure('--raw and --output are mutually exclusive')
+  const address = flags.text('raw')
+  if (!address.startsWith('/')) {
+    throw new Failure(`--raw must be a valid URL path: parse "${address}": invalid URI for request`)
+  }
+  const [path = '', query = ''] = address.split('?')
+  const body = yield* call.client.request<unknown>({
+    method: 'GET',
+    path,
+    ...(query ? { query: queryIn(query) } : {}),
+  })
+  yield* call.print(typeof body === 'string' ? body : `${compactJson(body)}\n`)
+}
+
+function queryIn(text: string): { readonly [name: string]: string } {
+  return Object.fromEntries(
+    text.split('&').map((part) => {
+      const [name = '', value = ''] = part.split('=')
+      return [decoded(name), decoded(value)]
+    }),
+  )
+}
+
+function decoded(text: string): string {
+  try {
+    return decodeURIComponent(text.replaceAll('+', ' '))
+  } catch {
+    return text
+  }
+}

@@ -1,0 +1,96 @@
+import type { Table, TableRow } from '../../../../api/machinery/table'
+import type { KubeObject } from '../../../../api/object'
+import type { Task } from '../../../../sim/task'
+import type { Call } from '../../call'
+import { fullKind } from '../../discovery'
+import { Failure, Failures } from '../../failure'
+import { sortByPath } from '../../printers/sort-by'
+import { TabWriter } from '../../printers/tab-writer'
+import { type TableOptions, TablePrinter } from '../../printers/table'
+import { type Asked, askedOf } from './asked'
+import { fetchAll, tableType } from './fetch'
+import { plainTable } from './plain-table'
+
+/** `get` without `-o`, or with `-o wide`: a table for each resource. */
+export function* getTables(call: Call): Task<void> {
+  const asked = yield* askedOf(call)
+  const failures: Failure[] = []
+  const found: { readonly asked: Asked; readonly table: Table }[] = []
+  const accept = call.flags.is('server-print') ? tableType : undefined
+  for (const one of asked) {
+    const pages = yield* fetchAll<Table>(call, one, failures, accept)
+    found.push(...pages.map((page) => ({ asked: one, table: plainTable(page, call.env.now()) })))
+  }
+  const kinds = new Set(found.map(({ asked: { resource } }) => resource))
+  const isEverywhere = call.flags.is('all-namespaces')
+  let withNamespace = false
+  let written = ''
+  for (const group of groupsOf(found)) {
+    const { resource } = (group[0] as (typeof found)[number]).asked
+    withNamespace ||= isEverywhere && resource.namespaced
+    const options = tableOptions(
+      call,
+      withNamespace,
+      kinds.size > 1 || call.flags.is('show-kind') ? fullKind(resource) : undefined,
+    )
+    const text = tableText(
+      call,
+      group.map(({ table }) => table),
+      options,
+    )
+    if (text === '') continue
+    const gap = written && !call.flags.is('no-headers') ? '\n' : ''
+    yield* call.print(gap + text)
+    written = text
+  }
+  if (written === '' && failures.length === 0 && !call.flags.is('ignore-not-found')) {
+    const isInNamespace = !isEverywhere && asked.every(({ resource }) => resource.namespaced)
+    yield* call.tell(`No resources found${isInNamespace ? ` in ${call.namespace} namespace.` : ''}`)
+  }
+  if (failures.length > 0) throw new Failures(failures)
+}
+
+/** Neighbors of one resource stand in one table. */
+function groupsOf<T extends { readonly asked: Asked }>(all: readonly T[]): readonly T[][] {
+  const groups: T[][] = []
+  for (const one of all) {
+    const last = groups.at(-1)
+    if (last?.[0]?.asked.resource === one.asked.resource) last.push(one)
+    else groups.push([one])
+  }
+  return groups
+}
+
+export function tableOptions(
+  { flags }: Call,
+  withNamespace: boolean,
+  kind: string | undefined,
+): TableOptions & { readonly kind?: string } {
+  return {
+    isWide: flags.text('output') === 'wide',
+    hasNoHeaders: flags.is('no-headers'),
+    withNamespace,
+    showLabels: flags.is('show-labels'),
+    labelColumns: flags.list('label-columns'),
+    ...(kind ? { kind } : {}),
+  }
+}
+
+function tableText(call: Call, tables: readonly Table[], options: TableOptions): string {
+  const field = call.flags.text('sort-by')
+  const printer = new TablePrinter(options)
+  return new TabWriter().text(
+    tables.flatMap((table) => printer.lines(field ? sorted(table, field) : table)),
+  )
+}
+
+/** A field that no object has leaves an empty table, as the real program does. */
+function sorted(table: Table, field: string): Table {
+  try {
+    const objectOf = ({ object }: TableRow) => object as KubeObject
+    return { ...table, rows: sortByPath(table.rows ?? [], field, objectOf) }
+  } catch (failure) {
+    if (failure instanceof Failure) return { ...table, rows: [] }
+    throw failure
+  }
+}

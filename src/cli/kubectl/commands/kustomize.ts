@@ -1,0 +1,26 @@
+import { bytesOf } from '../../../userland/files/bytes'
+import type { Command } from '../command'
+import { Failure } from '../failure'
+import { interfaceOf } from '../interface/interface'
+import { buildFolder } from '../kustomize/build'
+import { sortKeys } from '../printers/json'
+import { yamlText } from '../printers/yaml'
+
+export const kustomize: Command = {
+  ...interfaceOf('kustomize'),
+  *run(call) {
+    const [folder = '.', ...more] = call.args
+    if (more.length > 0) {
+      throw new Failure('specify one path to a kustomization.yaml')
+    }
+    const objects = yield* buildFolder(call, folder)
+    const text = objects.map((object) => yamlText(sortKeys(object))).join('---\n')
+    const path = call.flags.text('output')
+    if (!path) {
+      yield* call.print(text)
+      return
+    }
+    const written = call.env.files.write(path, bytesOf(text))
+    if (!written.ok) throw new Failure(`open ${path}: no such file or directory`)
+  },
+}

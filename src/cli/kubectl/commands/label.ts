@@ -1,0 +1,104 @@
+import { goQuote } from '../../../api/machinery/go-text'
+import { isValidLabelValue } from '../../../api/machinery/names'
+import type { KubeObject } from '../../../api/object'
+import type { Task } from '../../../sim/task'
+import type { Call } from '../call'
+import type { Command } from '../command'
+import { Failure, throwAll } from '../failure'
+import { interfaceOf } from '../interface/interface'
+import { ObjectPrinter } from '../printers/print-objects'
+import { allFound, type Found, isLocal, sendChange } from '../writing/change'
+import { checkChange, listPairs } from '../writing/metadata-change'
+import { type Changes, changedMap, splitPairs } from '../writing/pairs'
+import { beginWriting } from '../writing/writing'
+
+export const label: Command = {
+  ...interfaceOf('label'),
+  *run(call) {
+    const { flags } = call
+    const writing = yield* beginWriting(call)
+    const { resources, words } = splitPairs(call.args, 'label')
+    const changes = labelChanges(words)
+    checkChange(call, { resources, changes, what: 'label', file: 'pod' })
+    const printer = new ObjectPrinter(call, { operation: 'labeled' })
+    const found = yield* allFound(call, resources)
+    const version = flags.text('resource-version')
+    if (version && found.length !== 1) {
+      throw new Failure('--resource-version may only be used with a single resource')
+    }
+    for (const one of found) {
+      const isTried = writing.dryRun === 'client' || isLocal(call) || flags.is('list')
+      if (!isTried) yield* tellMissing(call, one, changes)
+      const { object, operation } = labelled(call, one.object, changes)
+      if (flags.is('list')) {
+        yield* listPairs(call, found.length === 1, object, object.metadata.labels, 'labels')
+        continue
+      }
+      const isChanged = operation !== 'not labeled'
+      const versioned = version
+        ? { ...object, metadata: { ...object.metadata, resourceVersion: version } }
+        : object
+      if (isChanged && !isTried) yield* sendChange(call, writing, one, versioned)
+      yield* printer.print(object, operation)
+    }
+  },
+}
+
+function labelChanges(words: readonly string[]): Changes {
+  const set = new Map<string, string>()
+  const removed: string[] = []
+  for (const word of words) {
+    const [key = '', value, ...more] = word.split('=')
+    if (value === undefined) {
+      removed.push(word.slice(0, -1))
+      continue
+    }
+    if (more.length > 0) throw new Failure(`invalid label spec: ${word}`)
+    const faults = isValidLabelValue(value)
+    if (faults.length > 0) {
+      throw new Failure(`invalid label value: ${goQuote(word)}: ${faults.join(';')}`)
+    }
+    set.set(key, value)
+  }
+  if (removed.some((key) => set.has(key))) {
+    throw new Failure('can not both modify and remove a label in the same command')
+  }
+  return { set, removed }
+}
+
+function* tellMissing(call: Call, { object }: Found, { removed }: Changes): Task<void> {
+  for (const key of removed) {
+    if (object.metadata.labels?.[key] !== undefined) continue
+    yield* call.print(`label ${goQuote(key)} not found.\n`)
+  }
+}
+
+function labelled(
+  { flags }: Call,
+  object: KubeObject,
+  changes: Changes,
+): { readonly object: KubeObject; readonly operation: string } {
+  const { labels = {} } = object.metadata
+  const others = [...changes.set].filter(
+    ([key, value]) => Object.hasOwn(labels, key) && labels[key] !== value,
+  )
+  if (!flags.is('overwrite')) {
+    throwAll(
+      others.map(
+        ([key]) =>
+          new Failure(`'${key}' already has a value (${labels[key]}), and --overwrite is false`),
+      ),
+    )
+  }
+  const isAdded = [...changes.set].some(([key, value]) => labels[key] !== value)
+  const isRemoved = changes.removed.some((key) => Object.hasOwn(labels, key))
+  const operation = isAdded
+    ? isRemoved
+      ? 'modified'
+      : 'labeled'
+    : isRemoved
+      ? 'unlabeled'
+      : 'not labeled'
+  const metadata = { ...object.metadata, labels: changedMap(labels, changes) }
+  return { object: { ...object, metadata }, operation }
+}

@@ -1,0 +1,206 @@
+import type { Pod } from '../../../api/generated/core-v1'
+import { resourcePath } from '../../../api/object'
+import { PODS } from '../../../api/resources'
+import { ReceiveBuffer } from '../../../client/receive-buffer'
+import type { ApiRequest, ApiResponse } from '../../../client/request'
+import type { WatchHandle } from '../../../client/transport'
+import { type Task, wait } from '../../../sim/task'
+import { seconds } from '../../../sim/time'
+import { bytesOf } from '../../../userland/files/bytes'
+import type { Call } from '../call'
+import type { Command } from '../command'
+import { Failure, ServerFailure, statusOf } from '../failure'
+import { interfaceOf } from '../interface/interface'
+import {
+  type FoundPods,
+  firstContainer,
+  hasContainer,
+  knownContainer,
+  markedContainer,
+  podsBehind,
+} from '../pods/find-pod'
+
+/** Of many pods at once, so many lines of each unless told otherwise. */
+const linesOfMany = 10
+const retryPeriod = seconds(1)
+
+interface Source {
+  readonly pod: Pod
+  readonly container: string
+}
+
+export const logs: Command = {
+  ...interfaceOf('logs'),
+  *run(call) {
+    const { flags } = call
+    check(call)
+    const sources = yield* sourcesOf(call, yield* podsOf(call))
+    const max = flags.number('max-log-requests')
+    if (flags.is('follow') && sources.length > 1 && sources.length > max) {
+      throw new Failure(
+        `you are attempting to follow ${sources.length} log streams, but maximum allowed concurrency is ${max}, use --max-log-requests to increase the limit`,
+      )
+    }
+    if (flags.is('follow')) yield* follow(call, sources)
+    else for (const source of sources) yield* show(call, source)
+  },
+}
+
+const usage =
+  "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command"
+
+function check(call: Call): void {
+  const { flags, args } = call
+  const isSelected = flags.text('selector') !== ''
+  if (args.length > 2 || (args.length === 0 && !isSelected)) throw call.misuse(usage)
+  if (isSelected && args.length === 1) {
+    throw call.misuse('only a selector (-l) or a POD name is allowed')
+  }
+  if (flags.text('since-time') && flags.duration('since') !== 0) {
+    throw new Failure('at most one of `sinceTime` or `sinceSeconds` may be specified')
+  }
+  const container = args[1] ?? flags.text('container')
+  if (flags.is('all-containers') && container) {
+    throw new Failure(
+      `--all-containers=true should not be specified with container name ${container}`,
+    )
+  }
+  if (flags.has('container') && args.length === 2) {
+    throw new Failure('only one of -c or an inline [CONTAINER] arg is allowed')
+  }
+  if (flags.number('limit-bytes') < 0) throw new Failure('--limit-bytes must be greater than 0')
+  if (flags.duration('since') < 0) throw new Failure('--since must be greater than 0')
+  if (flags.number('tail') < -1) throw new Failure('--tail must be greater than or equal to -1')
+}
+
+function* podsOf(call: Call): Task<readonly Pod[]> {
+  const { flags, args, client, namespace } = call
+  const labelSelector = flags.text('selector')
+  if (labelSelector) {
+    const all = yield* client.list<Pod>(PODS, namespace, { labelSelector })
+    if (all.length === 0) yield* call.tell(`No resources found in ${namespace} namespace.`)
+    return all
+  }
+  const { pods, isNamed } = yield* podsNamed(call, args[0] as string)
+  const [first] = pods
+  if (!first) throw new Failure('timed out waiting for the condition')
+  if (flags.is('all-pods')) return pods
+  if (pods.length > 1 && !isNamed) {
+    yield* call.tell(`Found ${pods.length} pods, using pod/${first.metadata.name}`)
+  }
+  return [first]
+}
+
+function* podsNamed(call: Call, typed: string): Task<FoundPods> {
+  try {
+    return yield* podsBehind(call, typed, 'logs')
+  } catch (error) {
+    if (!(error instanceof ServerFailure) || !error.isNotFound) throw error
+    const where = `in namespace "${call.namespace}"`
+    throw new Failure(`error from server (NotFound): ${error.status.message} ${where}`)
+  }
+}
+
+function* sourcesOf(call: Call, pods: readonly Pod[]): Task<readonly Source[]> {
+  const sources: Source[] = []
+  for (const pod of pods) {
+    if (call.flags.is('all-containers')) {
+      const { containers, initContainers = [], ephemeralContainers = [] } = pod.spec
+      const all = [...initContainers, ...containers, ...ephemeralContainers]
+      sources.push(...all.map(({ name }) => ({ pod, container: name })))
+    } else sources.push({ pod, container: yield* containerIn(call, pod) })
+  }
+  return sources
+}
+
+function* containerIn(call: Call, pod: Pod): Task<string> {
+  const wanted = call.args[1] ?? call.flags.text('container')
+  if (wanted) return knownContainer(pod, wanted)
+  const marked = markedContainer(pod)
+  if (marked && hasContainer(pod, marked)) return marked
+  if (marked) {
+    yield* call.tell(`Default container name "${marked}" not found in pod ${pod.metadata.name}`)
+  }
+  return yield* firstContainer(call, pod, call.flags.is('all-pods'))
+}
+
+function requestFor({ flags }: Call, { pod, container }: Source): ApiRequest {
+  const { namespace, name } = pod.metadata
+  const isMany = flags.text('selector') !== '' && !flags.has('tail')
+  const tail = isMany ? linesOfMany : flags.number('tail')
+  const since = Math.round(flags.duration('since') / seconds(1))
+  const query: { [name: string]: string } = { container }
+  if (flags.is('follow')) query.follow = 'true'
+  if (flags.is('previous')) query.previous = 'true'
+  if (flags.is('timestamps')) query.timestamps = 'true'
+  if (tail >= 0) query.tailLines = String(tail)
+  if (flags.number('limit-bytes') > 0) query.limitBytes = flags.text('limit-bytes')
+  if (flags.text('since-time')) query.sinceTime = flags.text('since-time')
+  if (flags.duration('since') > 0) query.sinceSeconds = String(since)
+  const path = resourcePath(PODS, { namespace: namespace ?? '', name, subresource: 'log' })
+  return { method: 'GET', path, query }
+}
+
+function* show(call: Call, source: Source): Task<void> {
+  try {
+    const text = yield* call.client.request<string>(requestFor(call, source))
+    yield* call.print(marked(call, source, text))
+  } catch (error) {
+    if (!(error instanceof ServerFailure) || !call.flags.is('ignore-errors')) throw error
+    yield* call.print(`error: ${error.status.message}\n`)
+  }
+}
+
+/** With `--prefix`, each line says whose it is. */
+function marked({ flags }: Call, { pod, container }: Source, text: string): string {
+  if (!flags.is('prefix') && !flags.is('all-pods')) return text
+  return text.replace(/^(?=.|\n)/gm, `[pod/${pod.metadata.name}/${container}] `)
+}
+
+type Heard =
+  | { readonly text: string }
+  | { readonly source: Source; readonly end: ApiResponse }
+  | { readonly again: Source }
+
+/** All at once. A container that is not there yet is asked for again, each second. */
+function* follow(call: Call, sources: readonly Source[]): Task<void> {
+  const { env, flags } = call
+  const heard = new ReceiveBuffer<Heard>()
+  const watches = new Map<Source, WatchHandle>()
+  const until = env.now() + flags.duration('pod-running-timeout')
+  const listen = (source: Source) => {
+    const watch = call.client.server.watch(requestFor(call, source), {
+      onEvent: () => {},
+      onText: (text) => {
+        // A reader that falls behind misses lines, as it does when a real log is rotated.
+        if (!heard.isFull) heard.push({ text: marked(call, source, text) }, text.length)
+      },
+      onClose: (end) => heard.push({ source, end }),
+    })
+    watches.set(source, watch)
+  }
+  try {
+    for (const source of sources) listen(source)
+    for (let open = sources.length; open > 0; ) {
+      const next = yield* wait(heard.receive())
+      if ('text' in next) yield* env.output.write(bytesOf(next.text))
+      else if ('again' in next) listen(next.again)
+      else if (next.end.status >= 200 && next.end.status < 300) open--
+      else {
+        const { source, end } = next
+        const status = statusOf(end.status, end.body)
+        if (flags.is('ignore-errors')) {
+          yield* call.print(`error: ${status.message}\n`)
+          open--
+          continue
+        }
+        if (end.status === 0) throw new ServerFailure(status)
+        yield* call.tell(status.message ?? '')
+        if (env.now() + retryPeriod > until) throw new Failure('context deadline exceeded')
+        env.sleep(retryPeriod).onDone(() => heard.push({ again: source }))
+      }
+    }
+  } finally {
+    for (const watch of watches.values()) watch.close()
+  }
+}

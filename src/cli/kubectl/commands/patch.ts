@@ -1,0 +1,81 @@
+import { goQuote } from '../../../api/machinery/go-text'
+import { semanticEqual } from '../../../api/machinery/semantic-equal'
+import { parseYaml } from '../../../api/machinery/yaml-text'
+import type { Task } from '../../../sim/task'
+import type { Call } from '../call'
+import type { Command } from '../command'
+import { Failure } from '../failure'
+import { interfaceOf } from '../interface/interface'
+import { ObjectPrinter } from '../printers/print-objects'
+import { eachFound, isLocal } from '../writing/change'
+import { textIn } from '../writing/files'
+import { patchedAs } from '../writing/local-patch'
+import { withCause } from '../writing/record'
+import { beginWriting, placeOf } from '../writing/writing'
+
+const types = ['json', 'merge', 'strategic'] as const
+type Type = (typeof types)[number]
+
+export const patch: Command = {
+  ...interfaceOf('patch'),
+  *run(call) {
+    const { flags, args } = call
+    const writing = yield* beginWriting(call)
+    if (isLocal(call) && args.length > 0) {
+      throw new Failure('cannot specify --local and server resources')
+    }
+    const body = yield* patchIn(call)
+    const type = typeIn(call)
+    const printer = new ObjectPrinter(call, { operation: 'patched' })
+    const subresource = flags.text('subresource')
+    const count = yield* eachFound(call, args, function* ({ target, object }) {
+      const place = placeOf(target.namespace, target.name)
+      const where = subresource ? { ...place, subresource } : place
+      let changed = object
+      if (writing.dryRun === 'client' || isLocal(call)) changed = patchedAs(type, object, body)
+      else {
+        changed = yield* writing.patch(target.resource, where, { type, body })
+        const caused = withCause(call, changed)
+        if (caused !== changed) {
+          const { annotations } = caused.metadata
+          const cause = { type: 'merge', body: { metadata: { annotations } } } as const
+          changed = yield* writing.patch(target.resource, where, cause)
+        }
+      }
+      const isSame = semanticEqual(object, changed)
+      yield* printer.print(changed, isSame ? 'patched (no change)' : 'patched')
+    })
+    if (count === 0) throw new Failure('no objects passed to patch')
+  },
+}
+
+function* patchIn(call: Call): Task<unknown> {
+  const { flags } = call
+  const [given, file] = [flags.text('patch'), flags.text('patch-file')]
+  if (given && file) throw new Failure('cannot specify --patch and --patch-file together')
+  if (!given && !file) {
+    throw new Failure('must specify --patch or --patch-file containing the contents of the patch')
+  }
+  const text = file ? yield* fileIn(call, file) : given
+  const parsed = parseYaml(text)
+  if (parsed.ok) return parsed.value
+  // What looks like JSON is for the server to read, and to refuse.
+  if (text.trimStart().startsWith('{') && !isLocal(call)) return text
+  throw new Failure(`unable to parse ${goQuote(given)}: ${parsed.error}`)
+}
+
+function* fileIn(call: Call, path: string): Task<string> {
+  try {
+    return yield* textIn(call, path)
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error
+    throw new Failure(`unable to read patch file: ${error.message}`)
+  }
+}
+
+function typeIn({ flags }: Call): Type {
+  const said = flags.text('type')
+  const type = types.find((one) => one === said.toLowerCase())
+  if (type) return type
+  throw new Failure(`--type must be one of [${types.join(' ')}], not ${goQuote(said)}`)
+}

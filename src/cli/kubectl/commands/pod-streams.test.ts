@@ -1,0 +1,117 @@
+import { beforeAll, expect, it } from 'vitest'
+import { seconds } from '../../../sim/time'
+import { scenario } from '../../../testing/scenario/scenario'
+import { workstationAt } from '../../../testing/workstation/workstation'
+
+const lab = scenario({ masters: 1, workers: 1 })
+const { type } = workstationAt(lab)
+
+beforeAll(() => {
+  lab.boot()
+  lab.apply(`
+apiVersion: v1
+kind: Pod
+metadata: {name: two}
+spec:
+  containers:
+  - {name: web, image: 'nginx:1.27'}
+  - {name: side, image: 'busybox:1.36', command: [sh, -c, 'while true; do echo tick; sleep 1; done']}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: reader}
+spec:
+  containers:
+  - {name: cat, image: 'busybox:1.36', command: [cat], stdin: true}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: many}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: many}}
+  template:
+    metadata: {labels: {app: many}}
+    spec: {containers: [{name: a, image: 'busybox:1.36', command: [sh, -c, 'echo one; echo two; sleep 900']}]}
+`)
+  lab.advance(seconds(20))
+})
+
+it.each([
+  ['exec two -- echo hi', 'hi\n', 'Defaulted container "web" out of: web, side\n', 0],
+  ['exec two -c side -- sh -c "exit 3"', '', 'command terminated with exit code 3\n', 3],
+  ['exec two -c web -q -- cat /etc/hostname', 'two\n', '', 0],
+  ['logs deploy/many --tail 1', 'two\n', /^Found 2 pods, using pod\/many-\w+-\w+\n$/, 0],
+  ['logs two -c side --tail 2 --prefix', '[pod/two/side] tick\n[pod/two/side] tick\n', '', 0],
+  [
+    'logs two -c side,web',
+    '',
+    /^error: container side,web is not valid .* out of: web, side\n$/,
+    1,
+  ],
+])('kubectl %s', (words, stdout, stderr, exitCode) => {
+  const answer = type(`kubectl ${words}`)
+  expect(answer).toMatchObject({ stdout, exitCode })
+  if (typeof stderr === 'string') expect(answer.stderr).toBe(stderr)
+  else expect(answer.stderr).toMatch(stderr)
+})
+
+it('hands the input of exec on, to its end', () => {
+  expect(type('echo "echo given; exit 4" | kubectl exec -i two -c web -- sh')).toMatchObject({
+    ...{ stdout: 'given\n', exitCode: 4 },
+  })
+  expect(type('kubectl exec -i two -c side -- sh\nhostname\nexit 0')).toMatchObject({
+    stdout: 'two\n',
+  })
+})
+
+it('follows a log until Ctrl+C', () => {
+  const { stdout, exitCode } = type('timeout 3 kubectl logs -f two -c side --tail 1')
+  expect(stdout).toMatch(/^(tick\n){3,5}$/)
+  expect(exitCode).toBe(124)
+})
+
+it('attaches to the first program of a container', () => {
+  expect(type('echo said | timeout 2 kubectl attach -i reader')).toMatchObject({ stdout: 'said\n' })
+})
+
+it('copies files both ways', () => {
+  const lines = [
+    'mkdir -p site/deep; echo one > site/a; echo two > site/deep/b',
+    'kubectl cp site two:/tmp/site -c web',
+    'kubectl exec two -c web -- cat /tmp/site/a /tmp/site/deep/b',
+    'kubectl cp two:/etc/hostname name -c web >/dev/null; cat name',
+  ]
+  expect(type(lines.join('\n'))).toMatchObject({ stdout: 'one\ntwo\ntwo\n', exitCode: 0 })
+  expect(type('kubectl cp nowhere two:/tmp -c web').stderr).toBe(
+    "error: nowhere doesn't exist in local filesystem\n",
+  )
+})
+
+it('debugs with a guest, and on a node', () => {
+  const guest = 'kubectl debug two --image=busybox:1.36 -c guest -i -- hostname'
+  expect(type(guest)).toMatchObject({ stdout: 'two\n', exitCode: 0 })
+  const node = 'kubectl debug node/worker-1 --image=busybox:1.36 -qi -- cat /host/etc/hostname'
+  expect(type(node)).toMatchObject({ stdout: 'worker-1\n', exitCode: 0 })
+})
+
+it('forwards a port to a pod, and the API to a port', () => {
+  const lines = [
+    'kubectl port-forward two 8080:80 > said & sleep 1',
+    'curl -s localhost:8080 | grep -o "Welcome to nginx!" | head -n 1',
+    'cat said; kill %1; sleep 1; curl -s localhost:8080 || echo gone',
+    'kubectl proxy --port=9000 & sleep 1',
+    'curl -s localhost:9000/api/v1/namespaces/default/pods/two | jq -r .metadata.name; kill %1',
+  ]
+  expect(type(lines.join('\n')).stdout).toBe(
+    [
+      'Welcome to nginx!',
+      'Forwarding from 127.0.0.1:8080 -> 80',
+      'Forwarding from [::1]:8080 -> 80',
+      'Handling connection for 8080',
+      'gone',
+      'Starting to serve on 127.0.0.1:9000',
+      'two\n',
+    ].join('\n'),
+  )
+})

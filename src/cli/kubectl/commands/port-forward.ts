@@ -1,0 +1,152 @@
+import type { Pod, Service } from '../../../api/generated/core-v1'
+import { resourcePath } from '../../../api/object'
+import { PODS } from '../../../api/resources'
+import type { Connection, ConnectionFrame } from '../../../client/connection'
+import { Channel, Future, type Task, wait } from '../../../sim/task'
+import type { Bytes } from '../../../userland/files/bytes'
+import type { HttpAnswer, HttpRequest } from '../../../userland/shell/network'
+import { parseAnswer, requestText } from '../../../userland/shell/programs/network/raw-http'
+import type { Call } from '../call'
+import type { Command } from '../command'
+import { Failure } from '../failure'
+import { interfaceOf } from '../interface/interface'
+import { podsBehind } from '../pods/find-pod'
+import { readNames } from '../select'
+
+interface Forwarded {
+  readonly local: number
+  readonly remote: number
+}
+
+/** The first port that is given where none is asked for. */
+const anyPortFrom = 30_000
+
+export const portForward: Command = {
+  ...interfaceOf('port-forward'),
+  *run(call) {
+    const [typed, ...ports] = call.args
+    if (typed === undefined || ports.length === 0) {
+      throw call.misuse('TYPE/NAME and list of ports are required for port-forward')
+    }
+    const [pod] = (yield* podsBehind(call, typed, 'attach')).pods
+    if (!pod) throw new Failure('timed out waiting for the condition')
+    if (pod.status.phase !== 'Running') {
+      throw new Failure(
+        `unable to forward port because pod is not running. Current status=${pod.status.phase}`,
+      )
+    }
+    const service = yield* serviceOf(call, typed)
+    const forwarded = ports.map((port) => portsOf(port, pod, service))
+    yield* serve(call, pod, forwarded)
+  },
+}
+
+function* serviceOf(call: Call, typed: string): Task<Service | undefined> {
+  if (!typed.includes('/')) return undefined
+  const [named] = yield* readNames(call, [typed])
+  if (named?.resource.kind !== 'Service') return undefined
+  const place = { namespace: call.namespace, name: named.names?.[0] as string }
+  return (yield* call.client.get(named.resource, place)) as Service
+}
+
+/** `8080:80`, `80`, `:80` or `8080:http`. A Service's port is that of its pods. */
+function portsOf(text: string, pod: Pod, service: Service | undefined): Forwarded {
+  const [first = '', second] = text.split(':')
+  const wanted = second ?? first
+  const spec = service?.spec?.ports?.find(
+    ({ port, name }) => String(port) === wanted || name === wanted,
+  )
+  if (service && !spec) {
+    throw new Failure(`Service ${service.metadata.name} does not have a service port ${wanted}`)
+  }
+  const target = String(spec ? (spec.targetPort ?? spec.port) : wanted)
+  const all = pod.spec.containers.flatMap(({ ports = [] }) => ports)
+  const remote = /^\d+$/.test(target)
+    ? Number(target)
+    : all.find(({ name }) => name === target)?.containerPort
+  if (!remote || remote > 65_535) {
+    throw new Failure(`Pod '${pod.metadata.name}' does not have a named port '${target}'`)
+  }
+  const local = second === undefined ? (spec?.port ?? remote) : Number(first || 0)
+  return { local, remote }
+}
+
+function* serve(call: Call, pod: Pod, forwarded: readonly Forwarded[]): Task<void> {
+  const { env, client } = call
+  const { namespace = '', name } = pod.metadata
+  const path = resourcePath(PODS, { namespace, name, subresource: 'portforward' })
+  const heard = new Channel<string>()
+  const tunnel = new Tunnel((hear) => client.server.connect({ method: 'POST', path }, hear))
+  let open = 0
+  for (const { local, remote } of forwarded) {
+    const port = local || anyPortFrom + env.random(10_000)
+    const isFree = env.listen(port, {
+      name: 'kubectl',
+      http: (request) => {
+        heard.send(`Handling connection for ${port}\n`)
+        return tunnel.ask(remote, request)
+      },
+    })
+    if (isFree) {
+      open++
+      yield* call.print(`Forwarding from 127.0.0.1:${port} -> ${remote}\n`)
+      yield* call.print(`Forwarding from [::1]:${port} -> ${remote}\n`)
+    } else {
+      const taken = `unable to create listener: Error listen tcp4 127.0.0.1:${port}: bind: address already in use`
+      yield* call.tell(
+        `Unable to listen on port ${port}: Listeners failed to create with the following errors: [${taken}]`,
+      )
+    }
+  }
+  if (open === 0) {
+    const pairs = forwarded.map(({ local, remote }) => `{${local} ${remote}}`).join(' ')
+    throw new Failure(`unable to listen on any of the requested ports: [${pairs}]`)
+  }
+  for (;;) {
+    const text = yield* wait(heard.receive())
+    yield* call.print(text)
+  }
+}
+
+/** All requests go over one connection to the pod, each on a channel of its own. */
+class Tunnel {
+  readonly #connection: Connection
+  readonly #answers = new Map<number, { bytes: Bytes; readonly answer: Future<HttpAnswer> }>()
+  #last = 0
+
+  constructor(connect: (hear: (frame: ConnectionFrame) => void) => Connection) {
+    this.#connection = connect((frame) => this.#hear(frame))
+  }
+
+  ask(port: number, request: HttpRequest): Future<HttpAnswer> {
+    const channel = ++this.#last
+    const answer = new Future<HttpAnswer>()
+    this.#answers.set(channel, { bytes: '', answer })
+    const headers = {
+      ...request.headers,
+      connection: 'close',
+      ...(request.body ? { 'content-length': String(request.body.length) } : {}),
+    }
+    this.#connection.send({ type: 'dial', channel, port })
+    this.#connection.send({
+      type: 'bytes',
+      channel,
+      bytes: requestText({ ...request, headers }),
+    })
+    return answer
+  }
+
+  #hear(frame: ConnectionFrame): void {
+    if (frame.type !== 'bytes' && frame.type !== 'end') return
+    const waiting = this.#answers.get(frame.channel)
+    if (!waiting) return
+    if (frame.type === 'bytes') waiting.bytes += frame.bytes
+    else {
+      this.#answers.delete(frame.channel)
+      const isRefused = waiting.bytes === ''
+      waiting.answer.resolve(
+        isRefused ? { status: 502, body: frame.error ?? '' } : parseAnswer(waiting.bytes),
+      )
+    }
+  }
+}

@@ -1,0 +1,54 @@
+import type { ApiRequest } from '../../../client/request'
+import { Future, wait } from '../../../sim/task'
+import { bytesOf, textOf } from '../../../userland/files/bytes'
+import type { HttpAnswer, HttpRequest } from '../../../userland/shell/network'
+import type { Command } from '../command'
+import type { Server } from '../environment'
+import { Failure } from '../failure'
+import { interfaceOf } from '../interface/interface'
+
+export const proxy: Command = {
+  ...interfaceOf('proxy'),
+  *run(call) {
+    const port = call.flags.number('port') || 8001
+    const { server } = call.client
+    const isFree = call.env.listen(port, {
+      name: 'kubectl',
+      http: (request) => pass(server, request),
+    })
+    if (!isFree) {
+      throw new Failure(`listen tcp 127.0.0.1:${port}: bind: address already in use`)
+    }
+    yield* call.print(`Starting to serve on 127.0.0.1:${port}\n`)
+    yield* wait(new Future<void>())
+  },
+}
+
+function pass(server: Server, request: HttpRequest): Future<HttpAnswer> {
+  const [path = '/', search = ''] = request.path.split('?')
+  const pairs = search.split('&').filter((pair) => pair !== '')
+  const query = Object.fromEntries(
+    pairs.map((pair) => {
+      const [name = '', value = ''] = pair.split('=')
+      return [decodeURIComponent(name), decodeURIComponent(value)]
+    }),
+  )
+  const answer = new Future<HttpAnswer>()
+  const asked: ApiRequest = {
+    method: request.method as ApiRequest['method'],
+    path,
+    query,
+    contentType: request.headers['content-type'],
+    accept: request.headers.accept,
+    ...(request.body ? { body: textOf(request.body) } : {}),
+  }
+  server.send(asked).onDone(({ status, body }) => {
+    const text = typeof body === 'string' ? body : `${JSON.stringify(body, null, 2)}\n`
+    answer.resolve({
+      status: status || 502,
+      headers: { 'content-type': typeof body === 'string' ? 'text/plain' : 'application/json' },
+      body: bytesOf(text),
+    })
+  })
+  return answer
+}

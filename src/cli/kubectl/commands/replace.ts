@@ -1,0 +1,82 @@
+import type { KubeObject } from '../../../api/object'
+import type { Task } from '../../../sim/task'
+import type { Call } from '../call'
+import type { Command } from '../command'
+import { deleteAll, readDeletion } from '../deleting'
+import { Failure, forEach } from '../failure'
+import { interfaceOf } from '../interface/interface'
+import { ObjectPrinter } from '../printers/print-objects'
+import { type Target, writtenTargets } from '../select'
+import { requiredFiles } from '../writing/files'
+import { withLastApplied } from '../writing/last-applied'
+import { withCause } from '../writing/record'
+import { beginWriting, placeOf, sourced, type Writing } from '../writing/writing'
+
+export const replace: Command = {
+  ...interfaceOf('replace'),
+  *run(call) {
+    const { flags } = call
+    const writing = yield* beginWriting(call)
+    const isForced = flags.is('force')
+    const files = requiredFiles(call)
+    if (flags.number('grace-period') >= 0 && !isForced) {
+      throw new Failure('--grace-period must have --force specified')
+    }
+    if (flags.duration('timeout') !== 0 && !isForced) {
+      throw new Failure('--timeout must have --force specified')
+    }
+    if (isForced && writing.dryRun !== 'none') {
+      throw new Failure('--dry-run can not be used when --force is set')
+    }
+    const targets = yield* writtenTargets(call, files)
+    if (targets.length === 0) throw new Failure('no objects passed to replace')
+    if (isForced) yield* remade(call, writing, targets)
+    else yield* replaced(call, writing, targets)
+  },
+}
+
+const written = (call: Call, object: KubeObject) =>
+  withCause(call, call.flags.is('save-config') ? withLastApplied(object) : object)
+
+function* replaced(call: Call, writing: Writing, targets: readonly Target[]): Task<void> {
+  const printer = new ObjectPrinter(call, { operation: 'replaced' })
+  const subresource = call.flags.text('subresource')
+  yield* forEach(targets, function* ({ resource, namespace, name, source, ...target }) {
+    const object = written(call, target.written!)
+    if (writing.dryRun === 'client') {
+      yield* printer.print(object)
+      return
+    }
+    const place = { ...placeOf(namespace, name), ...(subresource ? { subresource } : {}) }
+    const asked = unconditionally(call, writing, { resource, namespace, name }, object, place)
+    yield* printer.print(yield* sourced(asked, 'replacing', source))
+  })
+}
+
+/** A file without a version replaces whatever is there. */
+function* unconditionally(
+  call: Call,
+  writing: Writing,
+  { resource, namespace, name }: Target,
+  object: KubeObject,
+  place: ReturnType<typeof placeOf>,
+): Task<KubeObject> {
+  if (object.metadata.resourceVersion) return yield* writing.replace(resource, place, object)
+  const live = yield* call.client.get(resource, placeOf(namespace, name))
+  const { resourceVersion } = live.metadata
+  const metadata = { ...object.metadata, resourceVersion }
+  return yield* writing.replace(resource, place, { ...object, metadata } as KubeObject)
+}
+
+/** `--force`: deletes all, then creates all. */
+function* remade(call: Call, writing: Writing, targets: readonly Target[]): Task<void> {
+  const said = yield* readDeletion(call)
+  // Without a word on it, pods have a second to end.
+  const deletion = said.gracePeriodSeconds === 0 ? { ...said, gracePeriodSeconds: 1 } : said
+  yield* deleteAll(call, writing, targets, { ...deletion, waits: true, ignoresMissing: true })
+  const printer = new ObjectPrinter(call, { operation: 'replaced' })
+  yield* forEach(targets, function* ({ resource, namespace, name, ...target }) {
+    const object = written(call, target.written!)
+    yield* printer.print(yield* writing.create(resource, placeOf(namespace, name), object))
+  })
+}

@@ -1,0 +1,48 @@
+import type { KubeObject } from '../../../../api/object'
+import type { Command } from '../../command'
+import { Failure, forEach } from '../../failure'
+import { interfaceOf } from '../../interface/interface'
+import { ObjectPrinter } from '../../printers/print-objects'
+import { placeOf } from '../../writing/writing'
+import { groupKind, rolloutTargets } from './named'
+import { type Revision, revisionsOf } from './revisions'
+import { podTemplateText } from './template-text'
+
+const kinds = ['Deployment', 'DaemonSet', 'StatefulSet']
+
+export const history: Command = {
+  ...interfaceOf('rollout history'),
+  *run(call) {
+    const { flags } = call
+    const wanted = flags.number('revision')
+    const targets = yield* rolloutTargets(call)
+    if (wanted < 0) throw new Failure(`revision must be a positive integer: ${wanted}`)
+    const printer = new ObjectPrinter(call, { operation: '', isBuilt: true })
+    yield* forEach(targets, function* (target) {
+      const place = placeOf(target.namespace, target.name)
+      const object: KubeObject = yield* call.client.get(target.resource, place)
+      if (!kinds.includes(target.resource.kind)) {
+        throw new Failure(`no history viewer has been implemented for "${groupKind(target)}"`)
+      }
+      const all = yield* revisionsOf(call, object)
+      const found = all.find(({ number }) => number === wanted)
+      if (wanted > 0 && !found && (all.length > 0 || flags.has('output'))) {
+        throw new Failure('unable to find the specified revision')
+      }
+      if (flags.has('output')) {
+        for (const one of found ? [found] : all) yield* printer.print(one.object)
+        return
+      }
+      const heading = wanted > 0 ? `with revision #${wanted}` : ''
+      const text = found ? podTemplateText(found.template) : tableOf(all)
+      yield* printer.print(object, `${heading}\n${text}`)
+    })
+  },
+}
+
+function tableOf(revisions: readonly Revision[]): string {
+  if (revisions.length === 0) return 'No rollout history found.'
+  const rows = revisions.map(({ number, cause }) => [String(number), cause || '<none>'] as const)
+  const lines = [['REVISION', 'CHANGE-CAUSE'] as const, ...rows]
+  return lines.map(([number, cause]) => `${number.padEnd(10)}${cause}\n`).join('')
+}

@@ -1,0 +1,21 @@
+import type { Task } from '../../../../sim/task'
+import type { Call } from '../../call'
+import { Failure } from '../../failure'
+import { type Target, targetsOf } from '../../select'
+
+/** What `rollout …` is for: a type without a name means all of its objects. */
+export function* rolloutTargets(call: Call): Task<readonly Target[]> {
+  const { flags, args } = call
+  if (args.length === 0 && flags.list('filename').length === 0 && !flags.text('kustomize')) {
+    throw new Failure('required resource not specified')
+  }
+  return yield* targetsOf(call, args, { takesAll: true })
+}
+
+/** `Deployment.apps`, `Pod`. */
+export const groupKind = ({ resource: { kind, group } }: Target) =>
+  group ? `${kind}.${group}` : kind
+
+export function* tellNothing(call: Call): Task<void> {
+  yield* call.tell(`No resources found in ${call.namespace} namespace.`)
+}

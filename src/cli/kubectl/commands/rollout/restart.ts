@@ -1,0 +1,110 @@
+import type { Deployment } from '../../../../api/generated/apps-v1'
+import { goQuote } from '../../../../api/machinery/go-text'
+import { semanticEqual } from '../../../../api/machinery/semantic-equal'
+import { formatTime } from '../../../../api/machinery/time'
+import type { KubeObject } from '../../../../api/object'
+import type { Call } from '../../call'
+import type { Command } from '../../command'
+import { fullName } from '../../discovery'
+import { Failure, ServerFailure, throwAll } from '../../failure'
+import { interfaceOf } from '../../interface/interface'
+import { ObjectPrinter } from '../../printers/print-objects'
+import { sendChange } from '../../writing/change'
+import { placeOf, Writing } from '../../writing/writing'
+import { rolloutTargets, tellNothing } from './named'
+
+export const restart = changer('restart', {
+  done: 'restarted',
+  change: (object, call) => restarted(object, formatTime(call.env.now())),
+  same: (name) =>
+    new Failure(
+      `failed to create patch for ${name}: if restart has already been triggered within the past second, please wait before attempting to trigger another`,
+    ),
+})
+
+export const pause = changer('pause', {
+  done: 'paused',
+  change: (object) => withPause(object, true),
+})
+
+export const resume = changer('resume', {
+  done: 'resumed',
+  change: (object) => withPause(object, false),
+})
+
+interface Changer {
+  readonly done: string
+  change(object: KubeObject, call: Call): KubeObject
+  /** What is wrong with no change; missing: it is told as `already paused`. */
+  same?(name: string): Failure
+}
+
+function changer(name: string, { done, change, same }: Changer): Command {
+  return {
+    ...interfaceOf(`rollout ${name}`),
+    *run(call) {
+      const targets = yield* rolloutTargets(call)
+      const writing = new Writing(call, 'none', { fieldManager: call.flags.text('field-manager') })
+      const printer = new ObjectPrinter(call, { operation: done, isBuilt: true })
+      const failures: Failure[] = []
+      for (const target of targets) {
+        try {
+          const place = placeOf(target.namespace, target.name)
+          const object = yield* call.client.get(target.resource, place)
+          const after = changed(
+            () => change(object, call),
+            `${fullName(target.resource)} ${goQuote(target.name)}`,
+          )
+          if (semanticEqual(object, after)) {
+            if (same) throw same(target.name)
+            yield* printer.print(object, `already ${done}`)
+          } else yield* printer.print(yield* sendChange(call, writing, { target, object }, after))
+        } catch (error) {
+          if (!(error instanceof Failure)) throw error
+          const isPatch = error instanceof ServerFailure && !error.isNotFound
+          failures.push(isPatch ? new Failure(`failed to patch: ${error.status.message}`) : error)
+        }
+      }
+      if (targets.length === 0) yield* tellNothing(call)
+      throwAll(failures)
+    },
+  }
+}
+
+function changed(change: () => KubeObject, subject: string): KubeObject {
+  try {
+    return change()
+  } catch (error) {
+    if (error instanceof Failure) throw new Failure(`error: ${subject} ${error.message}`)
+    throw error
+  }
+}
+
+/** New pods for all: their template has another annotation. */
+export function restarted<T extends KubeObject>(object: T, time: string): T {
+  if (!['Deployment', 'DaemonSet', 'StatefulSet'].includes(object.kind ?? '')) {
+    throw new Failure('restarting is not supported')
+  }
+  const { spec } = object as unknown as Deployment
+  if (spec?.paused) {
+    throw new Failure("can't restart paused deployment (run rollout resume first)")
+  }
+  const template = spec!.template
+  const annotations = {
+    ...template.metadata?.annotations,
+    'kubectl.kubernetes.io/restartedAt': time,
+  }
+  const metadata = { ...template.metadata, annotations }
+  return { ...object, spec: { ...spec, template: { ...template, metadata } } }
+}
+
+function withPause(object: KubeObject, isPaused: boolean): KubeObject {
+  if (object.kind !== 'Deployment') {
+    throw new Failure(`${isPaused ? 'pausing' : 'resuming'} is not supported`)
+  }
+  const { paused, ...spec } = (object as Deployment).spec!
+  if (Boolean(paused) === isPaused) {
+    throw new Failure(isPaused ? 'is already paused' : 'is not paused')
+  }
+  return { ...object, spec: isPaused ? { ...spec, paused: true } : spec } as KubeObject
+}

@@ -1,0 +1,68 @@
+import type { ControllerRevision, DaemonSet, Deployment } from '../../../../api/generated/apps-v1'
+import type { PodTemplateSpec } from '../../../../api/generated/core-v1'
+import { requirementsText, selectorRequirements } from '../../../../api/machinery/selectors'
+import { controllerOf, type KubeObject } from '../../../../api/object'
+import { CONTROLLERREVISIONS, REPLICASETS } from '../../../../api/resources'
+import type { Task } from '../../../../sim/task'
+import type { Call } from '../../call'
+import { patchedAs } from '../../writing/local-patch'
+
+export const revisionName = 'deployment.kubernetes.io/revision'
+const causeName = 'kubernetes.io/change-cause'
+
+/** One state that a workload has had. */
+export interface Revision {
+  readonly number: number
+  readonly cause: string
+  readonly template: PodTemplateSpec
+  /** The ReplicaSet, or the workload as it was. */
+  readonly object: KubeObject
+  /** What brings it back, where a ControllerRevision keeps it. */
+  readonly data?: unknown
+}
+
+/** Oldest first. */
+export function* revisionsOf(call: Call, workload: KubeObject): Task<readonly Revision[]> {
+  const { spec, metadata } = workload as Deployment
+  const labelSelector = requirementsText(selectorRequirements(spec?.selector) ?? [])
+  const isOwned = (one: KubeObject) => controllerOf(one)?.uid === metadata.uid
+  const { namespace } = metadata
+  const all =
+    workload.kind === 'Deployment'
+      ? (yield* call.client.list(REPLICASETS, namespace, { labelSelector })).flatMap(ofReplicaSet)
+      : (yield* call.client.list(CONTROLLERREVISIONS, namespace, { labelSelector })).map((one) =>
+          ofRevision(workload, one),
+        )
+  const owned = all.filter(({ owner }) => isOwned(owner))
+  return owned.toSorted((a, b) => a.number - b.number)
+}
+
+type Owned = Revision & { readonly owner: KubeObject }
+
+function ofReplicaSet(set: KubeObject): readonly Owned[] {
+  const { annotations = {} } = set.metadata
+  const number = Number(annotations[revisionName])
+  if (!number) return []
+  const cause = annotations[causeName] ?? ''
+  const template = (set as Deployment).spec!.template
+  return [{ number, cause, template: withCause(template, cause), object: set, owner: set }]
+}
+
+function withCause(template: PodTemplateSpec, cause: string): PodTemplateSpec {
+  if (!cause) return template
+  const annotations = { ...template.metadata?.annotations, [causeName]: cause }
+  return { ...template, metadata: { ...template.metadata, annotations } } as PodTemplateSpec
+}
+
+function ofRevision(workload: KubeObject, revision: ControllerRevision): Owned {
+  const { data, metadata } = revision
+  const object = patchedAs('strategic', workload, data) as DaemonSet
+  return {
+    number: revision.revision,
+    cause: metadata.annotations?.[causeName] ?? '',
+    template: object.spec!.template,
+    object,
+    data,
+    owner: revision,
+  }
+}

@@ -1,0 +1,138 @@
+import type { DaemonSet, Deployment, StatefulSet } from '../../../../api/generated/apps-v1'
+import type { KubeObject } from '../../../../api/object'
+import type { Command } from '../../command'
+import { Failure } from '../../failure'
+import { follow, timeIsOver } from '../../following'
+import { interfaceOf } from '../../interface/interface'
+import { groupKind, rolloutTargets, tellNothing } from './named'
+
+const revisionName = 'deployment.kubernetes.io/revision'
+
+interface Progress {
+  readonly text: string
+  readonly isDone: boolean
+}
+
+export const status: Command = {
+  ...interfaceOf('rollout status'),
+  *run(call) {
+    const { flags } = call
+    const revision = flags.number('revision')
+    const targets = yield* rolloutTargets(call)
+    if (revision < 0) throw new Failure(`revision must be a positive integer: ${revision}`)
+    const timeout = flags.duration('timeout') || undefined
+    for (const target of targets) {
+      const { namespace, name } = target
+      yield* call.client.get(target.resource, { namespace, name })
+      if (!Object.hasOwn(viewers, target.resource.kind)) {
+        throw new Failure(`no status viewer has been implemented for ${groupKind(target)}`)
+      }
+      const end = yield* follow(call, target, timeout, function* ({ object }) {
+        if (!object || object.metadata.deletionTimestamp === null) {
+          throw new Failure('object has been deleted')
+        }
+        const { text, isDone } = progressOf(object, revision)
+        yield* call.print(text)
+        return isDone || !flags.is('watch') ? true : undefined
+      })
+      if (end === timeIsOver) throw new Failure('timed out waiting for the condition')
+    }
+    if (targets.length === 0) yield* tellNothing(call)
+  },
+}
+
+const viewers: { readonly [kind: string]: (object: never, revision: number) => Progress } = {
+  Deployment: deploymentProgress,
+  DaemonSet: daemonSetProgress,
+  StatefulSet: statefulSetProgress,
+}
+
+/** How far the new pods are, in one sentence. */
+function progressOf(object: KubeObject, revision: number): Progress {
+  return viewers[object.kind ?? '']!(object as never, revision)
+}
+
+const going = (text: string): Progress => ({ text: `${text}...\n`, isDone: false })
+
+function deploymentProgress({ metadata, spec, status = {} }: Deployment, revision: number) {
+  const { name, generation = 0, annotations } = metadata
+  const running = Number(annotations?.[revisionName] ?? 0)
+  if (revision > 0 && revision !== running) {
+    throw new Failure(
+      `desired revision (${revision}) is different from the running revision (${running})`,
+    )
+  }
+  if (generation > (status.observedGeneration ?? 0)) {
+    return going('Waiting for deployment spec update to be observed')
+  }
+  const condition = status.conditions?.find(({ type }) => type === 'Progressing')
+  if (condition?.reason === 'ProgressDeadlineExceeded') {
+    throw new Failure(`deployment "${name}" exceeded its progress deadline`)
+  }
+  const { updatedReplicas = 0, replicas = 0, availableReplicas = 0 } = status
+  const wanted = spec?.replicas ?? 1
+  const begin = `Waiting for deployment "${name}" rollout to finish:`
+  if (updatedReplicas < wanted) {
+    return going(`${begin} ${updatedReplicas} out of ${wanted} new replicas have been updated`)
+  }
+  if (replicas > updatedReplicas) {
+    return going(`${begin} ${replicas - updatedReplicas} old replicas are pending termination`)
+  }
+  if (availableReplicas < updatedReplicas) {
+    return going(
+      `${begin} ${availableReplicas} of ${updatedReplicas} updated replicas are available`,
+    )
+  }
+  return { text: `deployment "${name}" successfully rolled out\n`, isDone: true }
+}
+
+const onlyRolling = 'rollout status is only available for RollingUpdate strategy type'
+
+function daemonSetProgress({ metadata, spec, status }: DaemonSet): Progress {
+  const { name, generation = 0 } = metadata
+  if (spec?.updateStrategy?.type !== 'RollingUpdate') throw new Failure(onlyRolling)
+  if (generation > (status?.observedGeneration ?? 0)) {
+    return going('Waiting for daemon set spec update to be observed')
+  }
+  const wanted = status?.desiredNumberScheduled ?? 0
+  const [updated, available] = [status?.updatedNumberScheduled ?? 0, status?.numberAvailable ?? 0]
+  const begin = `Waiting for daemon set "${name}" rollout to finish:`
+  if (updated < wanted) {
+    return going(`${begin} ${updated} out of ${wanted} new pods have been updated`)
+  }
+  if (available < wanted) {
+    return going(`${begin} ${available} of ${wanted} updated pods are available`)
+  }
+  return { text: `daemon set "${name}" successfully rolled out\n`, isDone: true }
+}
+
+function statefulSetProgress({ metadata, spec, status }: StatefulSet): Progress {
+  const { type, rollingUpdate } = spec?.updateStrategy ?? {}
+  if (type !== 'RollingUpdate') throw new Failure(onlyRolling)
+  const observed = status?.observedGeneration ?? 0
+  if (observed === 0 || (metadata.generation ?? 0) > observed) {
+    return going('Waiting for statefulset spec update to be observed')
+  }
+  const wanted = spec?.replicas ?? 1
+  const ready = status?.readyReplicas ?? 0
+  const updated = status?.updatedReplicas ?? 0
+  if (ready < wanted) return going(`Waiting for ${wanted - ready} pods to be ready`)
+  if (rollingUpdate) {
+    const share = wanted - (rollingUpdate.partition ?? 0)
+    if (rollingUpdate.partition !== undefined && updated < share) {
+      return going(
+        `Waiting for partitioned roll out to finish: ${updated} out of ${share} new pods have been updated`,
+      )
+    }
+    const text = `partitioned roll out complete: ${updated} new pods have been updated...\n`
+    return { text, isDone: true }
+  }
+  const { updateRevision, currentRevision, currentReplicas = 0 } = status ?? {}
+  if (updateRevision !== currentRevision) {
+    return going(
+      `waiting for statefulset rolling update to complete ${updated} pods at revision ${updateRevision}`,
+    )
+  }
+  const text = `statefulset rolling update complete ${currentReplicas} pods at revision ${currentRevision}...\n`
+  return { text, isDone: true }
+}

@@ -1,0 +1,111 @@
+import type { Deployment, ReplicaSet } from '../../../../api/generated/apps-v1'
+import type { PodTemplateSpec } from '../../../../api/generated/core-v1'
+import { semanticEqual } from '../../../../api/machinery/semantic-equal'
+import type { KubeObject } from '../../../../api/object'
+import type { Task } from '../../../../sim/task'
+import type { Call } from '../../call'
+import type { Command } from '../../command'
+import { Failure, forEach, ServerFailure } from '../../failure'
+import { interfaceOf } from '../../interface/interface'
+import { ObjectPrinter } from '../../printers/print-objects'
+import type { Target } from '../../select'
+import { readDryRun } from '../../writing/dry-run'
+import { lastAppliedName } from '../../writing/last-applied'
+import { type Patch, placeOf, Writing } from '../../writing/writing'
+import { groupKind, rolloutTargets } from './named'
+import { type Revision, revisionName, revisionsOf } from './revisions'
+import { podTemplateText } from './template-text'
+
+const hashName = 'pod-template-hash'
+const kept = [
+  lastAppliedName,
+  revisionName,
+  'deployment.kubernetes.io/revision-history',
+  'deployment.kubernetes.io/desired-replicas',
+  'deployment.kubernetes.io/max-replicas',
+  'deprecated.deployment.rollback.to',
+]
+
+export const undo: Command = {
+  ...interfaceOf('rollout undo'),
+  *run(call) {
+    const dryRun = yield* readDryRun(call)
+    const writing = new Writing(call, dryRun, dryRun === 'server' ? { dryRun: 'All' } : {})
+    const printer = new ObjectPrinter(call, { operation: 'rolled back', isBuilt: true })
+    yield* forEach(yield* rolloutTargets(call), function* (target) {
+      const place = placeOf(target.namespace, target.name)
+      const object: KubeObject = yield* call.client.get(target.resource, place)
+      if (!['Deployment', 'DaemonSet', 'StatefulSet'].includes(target.resource.kind)) {
+        throw new Failure(`no rollbacker has been implemented for "${groupKind(target)}"`)
+      }
+      if (object.metadata.annotations?.[lastAppliedName] !== undefined) {
+        yield* call.tell(managedByApply(`${target.resource.resource}/${target.name}`))
+      }
+      yield* printer.print(object, yield* rollBack(call, writing, target, object))
+    })
+  },
+}
+
+const managedByApply = (name: string) =>
+  `Warning: resource ${name} was previously managed with 'kubectl apply'. Rolling back will not update the ${lastAppliedName} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.`
+
+function* rollBack(call: Call, writing: Writing, target: Target, object: KubeObject): Task<string> {
+  const wanted = call.flags.number('to-revision')
+  const all = yield* revisionsOf(call, object)
+  const revision = revisionFor(object, all, wanted)
+  const isDeployment = object.kind === 'Deployment'
+  const before = isDeployment ? (revision.object as ReplicaSet).spec!.template! : revision.template
+  if (writing.dryRun === 'client') {
+    return `${isDeployment ? '' : 'will roll back to '}${podTemplateText(before)}`
+  }
+  const { paused, template } = (object as Deployment).spec!
+  if (paused) {
+    throw new Failure(
+      "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again",
+    )
+  }
+  if (semanticEqual(withoutHash(before), withoutHash(template))) {
+    return `skipped rollback (current template already matches revision ${wanted})`
+  }
+  const patch: Patch = isDeployment
+    ? { type: 'json', body: deploymentPatch(object, revision.object, before) }
+    : { type: 'strategic', body: revision.data }
+  try {
+    yield* writing.patch(target.resource, placeOf(target.namespace, target.name), patch)
+  } catch (error) {
+    if (!(error instanceof ServerFailure)) throw error
+    throw new Failure(`failed restoring revision ${wanted}: ${error.status.message}`)
+  }
+  return 'rolled back'
+}
+
+/** Without a number: the one before the last. */
+function revisionFor(object: KubeObject, all: readonly Revision[], wanted: number): Revision {
+  const found = wanted === 0 ? all.at(-2) : all.find(({ number }) => number === wanted)
+  if (found) return found
+  if (wanted !== 0) throw new Failure(`unable to find specified revision ${wanted} in history`)
+  throw new Failure(
+    object.kind === 'Deployment'
+      ? `no rollout history found for deployment "${object.metadata.name}"`
+      : 'no last revision to roll back to',
+  )
+}
+
+function withoutHash(template: PodTemplateSpec): PodTemplateSpec {
+  const { [hashName]: _, ...labels } = template.metadata?.labels ?? {}
+  return { ...template, metadata: { ...template.metadata, labels } } as PodTemplateSpec
+}
+
+function deploymentPatch(
+  { metadata }: KubeObject,
+  set: KubeObject,
+  template: PodTemplateSpec,
+): readonly object[] {
+  const entries = (from: KubeObject['metadata'], isKept: boolean) =>
+    Object.entries(from.annotations ?? {}).filter(([name]) => kept.includes(name) === isKept)
+  const annotations = [...entries(metadata, true), ...entries(set.metadata, false)]
+  return [
+    { op: 'replace', path: '/spec/template', value: withoutHash(template) },
+    { op: 'replace', path: '/metadata/annotations', value: Object.fromEntries(annotations) },
+  ]
+}

@@ -1,0 +1,77 @@
+import type { Pod } from '../../../api/generated/core-v1'
+import { resourcePath } from '../../../api/object'
+import { PODS } from '../../../api/resources'
+import type { Task } from '../../../sim/task'
+import type { Call } from '../call'
+import { deleteAll } from '../deleting'
+import { BareFailure, Failure } from '../failure'
+import { follow, timeIsOver } from '../following'
+import type { Target } from '../select'
+import type { Writing } from '../writing/writing'
+import { attachTo } from './attach'
+
+/** `run -it`: joins the new pod's first container, and ends as it ends. */
+export function* runAttached(call: Call, writing: Writing, pod: Pod): Task<number> {
+  const { flags } = call
+  const { restartPolicy } = pod.spec
+  const { name } = pod.metadata
+  const resource = (yield* call.client.kind('v1', 'Pod'))!
+  const target = { resource, namespace: call.namespace, name }
+  try {
+    const begun = yield* untilPod(call, target, hasBegun)
+    if (isOver(begun)) yield* showLog(call, begun)
+    else yield* attachTo(call, begun, target.name)
+    if (flags.is('leave-stdin-open') || restartPolicy === 'Always') return 0
+    const isDone = restartPolicy === 'OnFailure' ? hasSucceeded : isOver
+    return exitOf(yield* untilPod(call, target, isDone))
+  } finally {
+    if (flags.is('rm')) {
+      yield* deleteAll(call, writing, [target], {
+        propagationPolicy: 'Background',
+        gracePeriodSeconds: -1,
+        isForced: false,
+        ignoresMissing: true,
+        waits: true,
+      })
+    }
+  }
+}
+
+const hasSucceeded = ({ status }: Pod) => status.phase === 'Succeeded'
+const isOver = (pod: Pod) => hasSucceeded(pod) || pod.status.phase === 'Failed'
+const hasBegun = (pod: Pod) =>
+  isOver(pod) ||
+  (pod.status.phase === 'Running' &&
+    pod.status.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ===
+      true)
+
+function* untilPod(call: Call, target: Target, isMeant: (pod: Pod) => boolean): Task<Pod> {
+  const timeout = call.flags.duration('pod-running-timeout') || undefined
+  // biome-ignore lint/correctness/useYield: it never has to wait
+  const found = yield* follow(call, target, timeout, function* ({ type, object }) {
+    if (type === 'DELETED' || type === 'MISSING')
+      throw new Failure(`pods "${target.name}" not found`)
+    return object && isMeant(object as Pod) ? (object as Pod) : undefined
+  })
+  if (found === timeIsOver) throw new Failure('timed out waiting for the condition')
+  return found
+}
+
+function* showLog(call: Call, { metadata: { namespace = '', name } }: Pod): Task<void> {
+  const path = resourcePath(PODS, { namespace, name, subresource: 'log' })
+  const text = yield* call.client.request<string>({
+    method: 'GET',
+    path,
+    query: { container: name },
+  })
+  yield* call.print(text)
+}
+
+/** The container's exit code; what it is for the user to know is said. */
+function exitOf({ metadata: { namespace, name }, status }: Pod): number {
+  if (status.phase === 'Succeeded') return 0
+  const ended = status.containerStatuses?.[0]?.state?.terminated
+  if (!ended?.exitCode) throw new Failure(`pod ${namespace}/${name} failed with unknown exit code`)
+  const { exitCode, reason = '', message = '' } = ended
+  throw new BareFailure(`pod ${namespace}/${name} terminated (${reason})\n${message}`, exitCode)
+}

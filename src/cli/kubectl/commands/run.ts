@@ -1,0 +1,174 @@
+import type { Pod } from '../../../api/generated/core-v1'
+import { isRelaxedEnvVarName } from '../../../api/machinery/names'
+import type { KubeObject } from '../../../api/object'
+import { PODS, SERVICES } from '../../../api/resources'
+import type { Task } from '../../../sim/task'
+import type { Call } from '../call'
+import type { Command } from '../command'
+import { Failure } from '../failure'
+import { interfaceOf } from '../interface/interface'
+import { sortKeys } from '../printers/json'
+import { ObjectPrinter } from '../printers/print-objects'
+import { withLastApplied } from '../writing/last-applied'
+import { overridden } from '../writing/override'
+import { withCause } from '../writing/record'
+import { beginWriting, type Writing } from '../writing/writing'
+import { requireFlags } from './create/creator'
+import { runAttached } from './run-attached'
+
+export const run: Command = {
+  ...interfaceOf('run'),
+  *run(call) {
+    requireFlags(call, ['image'])
+    check(call)
+    const writing = yield* beginWriting(call)
+    const isAttached = call.flags.is(call.flags.has('attach') ? 'attach' : 'stdin')
+    checkAttached(call, writing, isAttached)
+    const printer = new ObjectPrinter(call, { operation: 'created', isBuilt: true })
+    if (call.flags.is('expose')) {
+      const service = yield* created(call, writing, serviceOf(call))
+      yield* printer.print(service)
+      if (call.flags.text('output') === 'yaml') yield* call.print('---\n')
+    }
+    const pod = yield* created(call, writing, overridden(call, podOf(call)))
+    if (isAttached) return yield* runAttached(call, writing, pod as Pod)
+    yield* printer.print(pod)
+    return 0
+  },
+}
+
+const imageFormat = /^[a-z0-9]+([._-]+[a-z0-9]+)*([:/@][\w.-]+)*(@[\w+.-]+:[0-9a-fA-F]{32,})?$/
+
+function check(call: Call): void {
+  const { flags, args } = call
+  const image = flags.text('image')
+  if (args.length === 0 || flags.dash === 0) throw call.misuse('NAME is required for run')
+  if (!imageFormat.test(image)) {
+    throw new Failure(`Invalid image name "${image}": invalid reference format`)
+  }
+  if (flags.is('tty') && !flags.is('stdin')) {
+    throw call.misuse('-i/--stdin is required for containers with -t/--tty=true')
+  }
+  const port = flags.text('port')
+  if (port && !/^[-+]?\d+$/.test(port)) {
+    throw new Failure(`strconv.Atoi: parsing "${port}": invalid syntax`)
+  }
+  if (flags.is('expose') && !port) {
+    throw call.misuse('--port must be set when exposing a service')
+  }
+}
+
+function checkAttached(call: Call, { dryRun }: Writing, isAttached: boolean): void {
+  if (!isAttached && call.flags.is('rm')) {
+    throw call.misuse('--rm should only be used for attached containers')
+  }
+  if (isAttached && dryRun !== 'none') {
+    throw call.misuse(
+      "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)",
+    )
+  }
+}
+
+/** In a dry run nobody is asked; else the server names the namespace. */
+function* created(call: Call, writing: Writing, object: KubeObject): Task<KubeObject> {
+  const named = withCause(call, object)
+  const { namespace, isNamespaceGiven } = call.chosen
+  if (writing.dryRun === 'client') {
+    if (!isNamespaceGiven) return named
+    const { name, ...rest } = named.metadata
+    return { ...named, metadata: { name, namespace, ...rest } }
+  }
+  const whole = call.flags.is('save-config') ? withLastApplied(named) : named
+  return yield* writing.create(object.kind === 'Pod' ? PODS : SERVICES, { namespace }, whole)
+}
+
+function podOf(call: Call): KubeObject {
+  const { flags, args } = call
+  const [name = '', ...words] = args
+  const annotations = Object.fromEntries(flags.list('annotations').map(pairOf))
+  const port = flags.text('port')
+  const policy = flags.text('image-pull-policy')
+  const isOpen = flags.is('stdin')
+  const env = flags.list('env').map(variableOf)
+  const container = {
+    name,
+    image: flags.text('image'),
+    ...(words.length > 0 ? { [flags.is('command') ? 'command' : 'args']: words } : {}),
+    ...(port ? { ports: [{ containerPort: Number(port) }] } : {}),
+    ...(env.length > 0 ? { env } : {}),
+    resources: {},
+    ...(policy ? { imagePullPolicy: policy } : {}),
+    ...(flags.is('privileged') ? { securityContext: { privileged: true } } : {}),
+    ...(isOpen ? { stdin: true } : {}),
+    ...(isOpen && !flags.is('leave-stdin-open') ? { stdinOnce: true } : {}),
+    ...(flags.is('tty') ? { tty: true } : {}),
+  }
+  return {
+    kind: 'Pod',
+    apiVersion: 'v1',
+    metadata: {
+      name,
+      labels: labelsOf(call) ?? { run: name },
+      ...(Object.keys(annotations).length > 0 ? { annotations } : {}),
+    },
+    spec: {
+      containers: [container],
+      restartPolicy: restartPolicyOf(call),
+      dnsPolicy: 'ClusterFirst',
+    },
+    status: {},
+  } as KubeObject
+}
+
+function serviceOf(call: Call): KubeObject {
+  const [name = ''] = call.args
+  const labels = labelsOf(call)
+  const port = Number(call.flags.text('port'))
+  return {
+    kind: 'Service',
+    apiVersion: 'v1',
+    metadata: { name, ...(labels ? { labels } : {}) },
+    spec: {
+      ports: [{ protocol: 'TCP', port, targetPort: port }],
+      selector: labels ?? { run: name },
+    },
+    status: { loadBalancer: {} },
+  } as KubeObject
+}
+
+function restartPolicyOf(call: Call): string {
+  const policy = call.flags.text('restart')
+  if (policy === '') return 'Always'
+  if (['Always', 'OnFailure', 'Never'].includes(policy)) return policy
+  throw call.misuse(`invalid restart policy: ${policy}`)
+}
+
+function labelsOf({ flags }: Call): { readonly [name: string]: string } | undefined {
+  const text = flags.text('labels')
+  return text ? parseLabels(text) : undefined
+}
+
+/** `app=web,tier=front`. */
+export function parseLabels(text: string): { readonly [name: string]: string } {
+  const pairs = text.split(',').map((word) => {
+    const parts = word.split('=')
+    if (parts.length !== 2) throw new Failure(`unexpected label spec: ${word}`)
+    if (parts[0] === '') throw new Failure('unexpected empty label key')
+    return parts
+  })
+  return sortKeys(Object.fromEntries(pairs))
+}
+
+function pairOf(word: string): readonly [string, string] {
+  const at = word.indexOf('=')
+  if (at < 1) throw new Failure(`unknown annotation spec: ${word}`)
+  return [word.slice(0, at), word.slice(at + 1)]
+}
+
+function variableOf(word: string): { readonly name: string; readonly value?: string } {
+  const at = word.indexOf('=')
+  const name = word.slice(0, at)
+  if (at < 1 || isRelaxedEnvVarName(name).length > 0) throw new Failure(`invalid env: ${word}`)
+  const value = word.slice(at + 1)
+  return value ? { name, value } : { name }
+}

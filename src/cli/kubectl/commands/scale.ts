@@ -1,0 +1,105 @@
+import type { KubeObject } from '../../../api/object'
+import type { Task } from '../../../sim/task'
+import { wait } from '../../../sim/task'
+import { seconds } from '../../../sim/time'
+import type { Call } from '../call'
+import type { Command } from '../command'
+import { Failure, throwAll } from '../failure'
+import { interfaceOf } from '../interface/interface'
+import { ObjectPrinter } from '../printers/print-objects'
+import type { Target } from '../select'
+import { foundAndMissing } from '../writing/change'
+import { causeOf } from '../writing/record'
+import { beginWriting, placeOf, type Writing } from '../writing/writing'
+import { requireFlags } from './create/creator'
+
+interface Scale extends KubeObject {
+  readonly spec?: { readonly replicas?: number }
+  readonly status?: { readonly replicas?: number }
+}
+
+export const scale: Command = {
+  ...interfaceOf('scale'),
+  *run(call) {
+    const { flags } = call
+    requireFlags(call, ['replicas'])
+    const writing = yield* beginWriting(call)
+    const replicas = flags.number('replicas')
+    if (replicas < 0) {
+      throw new Failure(
+        'The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0',
+      )
+    }
+    if (flags.number('current-replicas') < -1) {
+      throw new Failure('The --current-replicas must specify an integer of -1 or greater')
+    }
+    const printer = new ObjectPrinter(call, { operation: 'scaled' })
+    const { all: found, failures } = yield* foundAndMissing(call, call.args)
+    if (flags.text('resource-version') && found.length > 1) {
+      throw new Failure('cannot use --resource-version with multiple resources')
+    }
+    if (found.length === 0) {
+      throwAll(failures)
+      throw new Failure('no objects passed to scale')
+    }
+    for (const { target, object } of found) {
+      if (writing.dryRun !== 'client') yield* scaleTo(call, writing, target, replicas)
+      yield* printer.print(withReplicas(object, replicas))
+    }
+    throwAll(failures)
+  },
+}
+
+function withReplicas(object: KubeObject, replicas: number): KubeObject {
+  const { spec } = object as Scale
+  return { ...object, spec: { ...spec, replicas } } as KubeObject
+}
+
+/** Through the subresource `scale`, which all that has replicas has. */
+export function* scaleTo(
+  call: Call,
+  writing: Writing,
+  { resource, namespace, name }: Target,
+  replicas: number,
+): Task<void> {
+  const { flags } = call
+  const place = { ...placeOf(namespace, name), subresource: 'scale' }
+  const size = flags.number('current-replicas')
+  const version = flags.text('resource-version')
+  if (size !== -1 || version) {
+    const current = yield* call.client.get<Scale>(resource, place)
+    expect('replicas', size === -1 ? '' : String(size), String(current.spec?.replicas ?? 0))
+    expect('resource version', version, current.metadata.resourceVersion ?? '')
+    yield* writing.replace(resource, place, withReplicas(current, replicas))
+  } else {
+    yield* writing.patch(resource, place, { type: 'merge', body: { spec: { replicas } } })
+  }
+  const cause = causeOf(call)
+  if (cause !== undefined) {
+    const body = { metadata: { annotations: { 'kubernetes.io/change-cause': cause } } }
+    yield* writing.patch(resource, placeOf(namespace, name), { type: 'merge', body })
+  }
+  if (flags.duration('timeout') > 0 && writing.dryRun === 'none') {
+    yield* synced(call, { resource, namespace, name }, replicas)
+  }
+}
+
+function expect(what: string, wanted: string, actual: string): void {
+  if (wanted && wanted !== actual) {
+    throw new Failure(`Expected ${what} to be ${wanted}, was ${actual}`)
+  }
+}
+
+const pollInterval = seconds(1)
+
+/** Until there are as many as wanted, or somebody wants another number. */
+function* synced(call: Call, { resource, namespace, name }: Target, replicas: number): Task<void> {
+  const place = { ...placeOf(namespace, name), subresource: 'scale' }
+  const end = call.env.now() + call.flags.duration('timeout')
+  while (call.env.now() < end) {
+    const { spec, status } = yield* call.client.get<Scale>(resource, place)
+    if (spec?.replicas !== replicas || (status?.replicas ?? 0) === replicas) return
+    yield* wait(call.env.sleep(pollInterval))
+  }
+  throw new Failure(`timed out waiting for "${name}" to be synced`)
+}

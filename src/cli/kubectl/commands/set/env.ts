@@ -1,0 +1,179 @@
+import type { ConfigMap, Container, EnvVar, Secret } from '../../../../api/generated/core-v1'
+import { compareText, goQuote } from '../../../../api/machinery/go-text'
+import type { KubeObject } from '../../../../api/object'
+import type { Task } from '../../../../sim/task'
+import { textOf } from '../../../../userland/files/bytes'
+import { readAll } from '../../../../userland/shell/streams'
+import type { Call } from '../../call'
+import type { Command } from '../../command'
+import { Failure } from '../../failure'
+import { interfaceOf } from '../../interface/interface'
+import { targetsOf } from '../../select'
+import { allFound } from '../../writing/change'
+import { containersOf, matcherOf, withContainers, withPodSpec } from '../../writing/pod-spec'
+import { beginWriting, placeOf } from '../../writing/writing'
+import { changeEach, checkSelection, noResources } from './change'
+import { listVariables } from './list-env'
+
+const variableName = /^[-._a-zA-Z][-._a-zA-Z0-9]*$/
+
+interface Variables {
+  readonly set: readonly EnvVar[]
+  readonly removed: readonly string[]
+}
+
+export const setEnv: Command = {
+  ...interfaceOf('set env'),
+  *run(call) {
+    const { flags } = call
+    checkSelection(call)
+    const { resources, words } = splitWords(call.args)
+    const writing = yield* beginWriting(call)
+    check(call, resources)
+    const typed = yield* readVariables(call, [...flags.list('env'), ...words])
+    const prefix = flags.text('prefix')
+    const set = [...typed.set, ...(yield* variablesFrom(call))].map((one) => ({
+      ...one,
+      name: prefix + one.name,
+    }))
+    const isMeant = matcherOf(flags.text('containers'))
+    const change = (object: KubeObject) =>
+      withPodSpec(object, (spec) =>
+        withContainers(spec, isMeant, (container) =>
+          withVariables(call, container, { set, removed: typed.removed }),
+        ),
+      )
+    if (flags.is('list')) {
+      for (const { object } of yield* allFound(call, resources)) {
+        yield* listVariables(call, change(object), isMeant)
+      }
+      return
+    }
+    const found = yield* allFound(call, resources)
+    for (const { object } of found) yield* warnOfNone(call, object, isMeant)
+    yield* changeEach(call, writing, found, {
+      operation: 'env updated',
+      failed: 'failed to patch env update to pod template: ',
+      change,
+    })
+  },
+}
+
+function* warnOfNone(
+  call: Call,
+  object: KubeObject,
+  isMeant: (name: string) => boolean,
+): Task<void> {
+  if (containersOf(object).some(({ name }) => isMeant(name))) return
+  const [{ kind, metadata }, pattern] = [object, call.flags.text('containers')]
+  yield* call.tell(
+    `Warning: ${kind}/${metadata.name} does not have any containers matching ${goQuote(pattern)}`,
+  )
+}
+
+function splitWords(args: readonly string[]) {
+  const isVariable = (word: string) => word.indexOf('=') > 0 || word.endsWith('-')
+  const first = args.findIndex(isVariable)
+  if (first < 0) return { resources: args, words: [] }
+  const words = args.slice(first)
+  if (words.every(isVariable)) return { resources: args.slice(0, first), words }
+  throw new Failure(`all resources must be specified before environment changes: ${args.join(' ')}`)
+}
+
+function check({ flags }: Call, resources: readonly string[]): void {
+  if (flags.list('filename').length === 0 && resources.length === 0) throw new Failure(noResources)
+  if (flags.is('list') && flags.text('output')) {
+    throw new Failure('--list and --output may not be specified together')
+  }
+  if (flags.list('keys').length > 0 && !flags.text('from')) {
+    throw new Failure('when specifying --keys, a configmap or secret must be provided with --from')
+  }
+}
+
+/** `NAME=value`, `NAME-`, and `-` for more of them from the input. */
+function* readVariables(call: Call, words: readonly string[]): Task<Variables> {
+  const set: EnvVar[] = []
+  const removed: string[] = []
+  for (const word of words) {
+    const at = word.indexOf('=')
+    if (word === '-') set.push(...linesOf(textOf(yield* readAll(call.env.input))))
+    else if (at >= 0) {
+      const name = word.slice(0, at)
+      if (!variableName.test(name)) throw new Failure(badName(name))
+      set.push(variable(name, word.slice(at + 1)))
+    } else if (word.endsWith('-')) removed.push(word.slice(0, -1))
+    else throw new Failure(`unknown environment variable: ${word}`)
+  }
+  if (removed.some((name) => set.some((one) => one.name === name))) {
+    throw new Failure(
+      'can not both modify and remove the same environment variable in the same command',
+    )
+  }
+  return { set, removed }
+}
+
+const variable = (name: string, value: string): EnvVar => (value ? { name, value } : { name })
+
+const linesOf = (text: string): readonly EnvVar[] =>
+  text.split('\n').flatMap((line) => {
+    const said = line.replace(/#.*/, '')
+    const at = said.indexOf('=')
+    return at < 0 ? [] : [variable(said.slice(0, at), said.slice(at + 1))]
+  })
+
+const badName = (name: string) =>
+  `${goQuote(name)} is not a valid key name: a valid environment variable name must consist of alphabetic characters, digits, '_', '-', or '.', and must not start with a digit (e.g. 'my.env-name',  or 'MY_ENV.NAME',  or 'MyEnvName1', regex used for validation is '[-._a-zA-Z][-._a-zA-Z0-9]*')`
+
+/** `--from=configmap/settings`: a reference for each of its keys. */
+function* variablesFrom(call: Call): Task<readonly EnvVar[]> {
+  const from = call.flags.text('from')
+  if (!from) return []
+  const keys = call.flags.list('keys')
+  const variables: EnvVar[] = []
+  for (const { resource, namespace, name } of yield* targetsOf(call, [from])) {
+    const source = yield* call.client.get<ConfigMap | Secret>(resource, placeOf(namespace, name))
+    const isSecret = resource.kind === 'Secret'
+    if (!isSecret && resource.kind !== 'ConfigMap') {
+      throw new Failure('unsupported resource specified in --from')
+    }
+    for (const key of Object.keys(source.data ?? {}).toSorted(compareText)) {
+      if (keys.length > 0 && !keys.includes(key)) continue
+      const known = key.replace(/[^a-zA-Z0-9_]/g, '_').toUpperCase()
+      if (known !== key) yield* call.tell(`Warning: key ${key} transferred to ${known}`)
+      const ref = { name, key }
+      variables.push({
+        name: known,
+        valueFrom: isSecret ? { secretKeyRef: ref } : { configMapKeyRef: ref },
+      })
+    }
+  }
+  return variables
+}
+
+/** A new value stands where the old one stood; new names come last. */
+function withVariables(
+  { flags }: Call,
+  container: Container,
+  { set, removed }: Variables,
+): Container {
+  const before = container.env ?? []
+  if (!flags.is('overwrite')) {
+    const taken = before.find((old) => set.some(({ name }) => name === old.name))
+    if (taken) {
+      throw new Failure(
+        `'${taken.name}' already has a value (${taken.value ?? ''}), and --overwrite is false`,
+      )
+    }
+  }
+  const wanted = new Map(set.map((one) => [one.name, one]))
+  for (const name of removed) wanted.delete(name)
+  const env = before.flatMap((old) => {
+    if (removed.includes(old.name)) return []
+    const newer = wanted.get(old.name)
+    wanted.delete(old.name)
+    return [newer ?? old]
+  })
+  const { env: _, ...rest } = container
+  const all = [...env, ...wanted.values()]
+  return all.length > 0 ? { ...rest, env: all } : rest
+}

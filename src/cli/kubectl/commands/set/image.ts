@@ -1,0 +1,62 @@
+import { goQuote } from '../../../../api/machinery/go-text'
+import type { KubeObject } from '../../../../api/object'
+import type { Command } from '../../command'
+import { BareFailure, Failure, throwAll } from '../../failure'
+import { interfaceOf } from '../../interface/interface'
+import { allFound } from '../../writing/change'
+import { readPairs, splitPairs } from '../../writing/pairs'
+import { withContainers, withPodSpec } from '../../writing/pod-spec'
+import { beginWriting } from '../../writing/writing'
+import { changeEach, noResources } from './change'
+
+export const setImage: Command = {
+  ...interfaceOf('set image'),
+  *run(call) {
+    const { flags } = call
+    const writing = yield* beginWriting(call)
+    const { resources, words } = splitPairs(call.args, 'image')
+    const { set: images } = readPairs(words, 'image', false)
+    const found = yield* allFound(call, resources)
+    const faults: Failure[] = []
+    if (flags.is('all') && flags.text('selector')) {
+      faults.push(new Failure('cannot set --all and --selector at the same time'))
+    }
+    if (resources.length === 0 && flags.list('filename').length === 0 && !flags.text('kustomize')) {
+      faults.push(new Failure(noResources))
+    }
+    if (images.size === 0) faults.push(new Failure('at least one image update is required'))
+    if (images.size > 1 && images.has('*')) {
+      faults.push(
+        new Failure(
+          'all containers are already specified by *, but saw more than one container_name=container_image pairs',
+        ),
+      )
+    }
+    throwAll(faults)
+    yield* changeEach(call, writing, found, {
+      operation: 'image updated',
+      failed: 'failed to patch image update to pod template: ',
+      change: (object) => withImages(object, images),
+    })
+  },
+}
+
+/** `*` means all containers. */
+export function withImages<T extends KubeObject>(
+  object: T,
+  images: ReadonlyMap<string, string>,
+): T {
+  return withPodSpec(object, (spec) => {
+    const names = [...spec.containers, ...(spec.initContainers ?? [])].map(({ name }) => name)
+    for (const name of images.keys()) {
+      if (name === '*' || names.includes(name)) continue
+      throw new BareFailure(`error: unable to find container named ${goQuote(name)}`)
+    }
+    const imageOf = (name: string) => images.get(name) ?? images.get('*')
+    return withContainers(
+      spec,
+      (name) => imageOf(name) !== undefined,
+      (container) => ({ ...container, image: imageOf(container.name)! }),
+    )
+  })
+}

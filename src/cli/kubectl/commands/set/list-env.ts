@@ -1,0 +1,50 @@
+import type { ConfigMap, EnvVar, EnvVarSource, Secret } from '../../../../api/generated/core-v1'
+import { fromBase64 } from '../../../../api/machinery/base64'
+import type { KubeObject } from '../../../../api/object'
+import { CONFIGMAPS, SECRETS } from '../../../../api/resources'
+import type { Task } from '../../../../sim/task'
+import { textOf } from '../../../../userland/files/bytes'
+import type { Call } from '../../call'
+import { containersOf } from '../../writing/pod-spec'
+
+/** `kubectl set env --list`. */
+export function* listVariables(
+  call: Call,
+  object: KubeObject,
+  isMeant: (name: string) => boolean,
+): Task<void> {
+  for (const { name, env = [] } of containersOf(object).filter((one) => isMeant(one.name))) {
+    yield* call.print(`# ${object.kind} ${object.metadata.name}, container ${name}\n`)
+    for (const variable of env) yield* call.print(`${yield* lineOf(call, variable)}\n`)
+  }
+}
+
+function* lineOf(call: Call, { name, value = '', valueFrom }: EnvVar): Task<string> {
+  if (!valueFrom) return `${name}=${value}`
+  const known = call.flags.is('resolve') ? yield* resolved(call, valueFrom) : undefined
+  return known === undefined ? `# ${name} from ${sourceText(valueFrom)}` : `${name}=${known}`
+}
+
+function sourceText({ configMapKeyRef, secretKeyRef, fieldRef, resourceFieldRef }: EnvVarSource) {
+  if (configMapKeyRef) return `configmap ${configMapKeyRef.name}, key ${configMapKeyRef.key}`
+  if (secretKeyRef) return `secret ${secretKeyRef.name}, key ${secretKeyRef.key}`
+  if (fieldRef) return `field path ${fieldRef.fieldPath}`
+  if (!resourceFieldRef) return 'invalid valueFrom'
+  const { containerName, resource } = resourceFieldRef
+  return `resource field ${containerName ? `${containerName}/` : ''}${resource}`
+}
+
+function* resolved(
+  { client, namespace }: Call,
+  { configMapKeyRef, secretKeyRef }: EnvVarSource,
+): Task<string | undefined> {
+  if (configMapKeyRef) {
+    const { name = '', key } = configMapKeyRef
+    return (yield* client.get<ConfigMap>(CONFIGMAPS, { namespace, name })).data?.[key]
+  }
+  if (!secretKeyRef) return undefined
+  const { name = '', key } = secretKeyRef
+  const value = (yield* client.get<Secret>(SECRETS, { namespace, name })).data?.[key]
+  if (value === undefined) return undefined
+  return textOf(Array.from(fromBase64(value), (byte) => String.fromCharCode(byte)).join(''))
+}

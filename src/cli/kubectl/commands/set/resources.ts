@@ -1,0 +1,73 @@
+import type { Container } from '../../../../api/generated/core-v1'
+import { canonicalQuantity, parseQuantity } from '../../../../api/machinery/quantity'
+import type { Command } from '../../command'
+import { BareFailure, Failure } from '../../failure'
+import { interfaceOf } from '../../interface/interface'
+import { allFound } from '../../writing/change'
+import { matcherOf, withContainers, withPodSpec } from '../../writing/pod-spec'
+import { beginWriting } from '../../writing/writing'
+import { changeEach, checkSelection } from './change'
+
+type Amounts = { readonly [resource: string]: string }
+
+export const setResources: Command = {
+  ...interfaceOf('set resources'),
+  *run(call) {
+    const { flags, args } = call
+    const writing = yield* beginWriting(call)
+    const found = yield* allFound(call, args)
+    checkSelection(call)
+    const [limits, requests] = [flags.text('limits'), flags.text('requests')]
+    if (!limits && !requests) {
+      throw new Failure(
+        'you must specify an update to requests or limits (in the form of --requests/--limits)',
+      )
+    }
+    const wanted = { limits: amountsIn(limits), requests: amountsIn(requests) }
+    const pattern = flags.text('containers')
+    const isMeant = matcherOf(pattern)
+    yield* changeEach(call, writing, found, {
+      operation: 'resource requirements updated',
+      failed: 'failed to patch resources update to pod template ',
+      change: (object) =>
+        withPodSpec(object, (spec) => {
+          const all = [...spec.containers, ...(spec.initContainers ?? [])]
+          if (!all.some(({ name }) => isMeant(name))) {
+            throw new BareFailure(`error: unable to find container named ${pattern}`)
+          }
+          return withContainers(spec, isMeant, (container) => withAmounts(container, wanted))
+        }),
+    })
+  },
+}
+
+function withAmounts(
+  container: Container,
+  { limits, requests }: { readonly limits: Amounts; readonly requests: Amounts },
+): Container {
+  const { resources = {} } = container
+  const has = (amounts: Amounts) => Object.keys(amounts).length > 0
+  return {
+    ...container,
+    resources: {
+      ...resources,
+      ...(has(limits) ? { limits: { ...resources.limits, ...limits } } : {}),
+      ...(has(requests) ? { requests: { ...resources.requests, ...requests } } : {}),
+    },
+  }
+}
+
+function amountsIn(text: string): Amounts {
+  if (text === '') return {}
+  const pairs = text.split(',').map((word) => {
+    const parts = word.split('=')
+    const [name = '', amount = ''] = parts
+    if (parts.length !== 2) {
+      throw new Failure(`invalid argument syntax ${word}, expected <resource>=<value>`)
+    }
+    const parsed = parseQuantity(amount)
+    if (!parsed.ok) throw new Failure(parsed.error)
+    return [name, canonicalQuantity(amount) ?? amount]
+  })
+  return Object.fromEntries(pairs)
+}

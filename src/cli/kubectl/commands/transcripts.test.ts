@@ -1,0 +1,38 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { scenario } from '../../../testing/scenario/scenario'
+import { workstationAt } from '../../../testing/workstation/workstation'
+
+/**
+ * What the real kubectl v1.36 answers: `$ LINE`, its output, its errors with `! ` before them, and
+ * `= CODE` when it is not 0.
+ */
+const folder = new URL('./testdata/', import.meta.url)
+
+interface Step {
+  readonly line: string
+  readonly answer: string
+}
+
+function stepsOf(text: string): readonly Step[] {
+  return text
+    .split(/^\$ /m)
+    .slice(1)
+    .map((part) => {
+      const end = part.indexOf('\n')
+      return { line: part.slice(0, end), answer: part.slice(end + 1) }
+    })
+}
+
+for (const file of readdirSync(folder)) {
+  test(`${file}: as the real program`, () => {
+    const lab = scenario({ workers: 2 })
+    lab.boot()
+    const { type } = workstationAt(lab)
+    for (const { line, answer } of stepsOf(readFileSync(new URL(file, folder), 'utf8'))) {
+      const { stdout, stderr, exitCode } = type(line)
+      const errors = stderr.replace(/^(?=.)/gm, '! ')
+      expect(stdout + errors + (exitCode === 0 ? '' : `= ${exitCode}\n`), line).toBe(answer)
+    }
+  }, 60_000)
+}

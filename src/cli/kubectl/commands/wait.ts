@@ -1,0 +1,181 @@
+import { goQuote } from '../../../api/machinery/go-text'
+import type { KubeObject } from '../../../api/object'
+import { wait as pause, type Task } from '../../../sim/task'
+import { seconds } from '../../../sim/time'
+import type { Call } from '../call'
+import type { Command } from '../command'
+import { untilGone, week } from '../deleting'
+import { Failure, ServerFailure } from '../failure'
+import { follow, timeIsOver } from '../following'
+import { interfaceOf } from '../interface/interface'
+import { findByPath, relaxedPath, valueText } from '../printers/json-path'
+import { PathFault } from '../printers/json-path-syntax'
+import { ObjectPrinter } from '../printers/print-objects'
+import { lookUp, type Target, targetsOf } from '../select'
+
+/** One `--for`. */
+type Condition =
+  | { readonly type: 'create' | 'delete' }
+  | { readonly type: 'state'; isMet(object: KubeObject): boolean }
+
+const createInterval = seconds(0.5)
+
+export const wait: Command = {
+  ...interfaceOf('wait'),
+  *run(call) {
+    const { flags } = call
+    const said = flags.duration('timeout')
+    const timeout = said < 0 ? week : said
+    const conditions = flags.list('for').map(conditionOf)
+    if (conditions.length === 0) throw new Failure('unrecognized condition: []')
+    const printer = new ObjectPrinter(call, { operation: 'condition met' })
+    const has = (type: Condition['type']) => conditions.some((one) => one.type === type)
+    const end = call.env.now() + timeout
+    if (has('create')) yield* untilThere(call, end)
+    const targets = yield* targetsOf(call)
+    if (targets.length === 0 && !has('delete')) throw new Failure('no matching resources found')
+    for (const target of targets) {
+      const object = yield* lookUp(call, target)
+      if (!object) {
+        if (has('delete')) continue
+        yield* call.client.get(target.resource, { namespace: target.namespace, name: target.name })
+      }
+      let shown = object!
+      for (const condition of conditions) {
+        const left = timeout === 0 ? 0 : end - call.env.now()
+        if (condition.type === 'delete') {
+          yield* untilGone(call, target, undefined, left)
+        } else if (condition.type === 'state') {
+          shown = yield* untilMet(call, target, condition, left)
+        }
+        yield* printer.print(shown)
+      }
+    }
+  },
+}
+
+function conditionOf(text: string): Condition {
+  const word = text.toLowerCase()
+  if (word === 'create' || word === 'delete') return { type: word }
+  if (text.startsWith('condition=')) {
+    const [name = '', ...value] = text.slice('condition='.length).split('=')
+    return {
+      type: 'state',
+      isMet: (object) => hasCondition(object, name, value.join('=') || 'true'),
+    }
+  }
+  if (text.startsWith('jsonpath=')) return pathCondition(text.slice('jsonpath='.length))
+  throw new Failure(`unrecognized condition: ${goQuote(text)}`)
+}
+
+interface WithConditions extends KubeObject {
+  readonly status?: {
+    readonly observedGeneration?: number
+    /** `null` in a new CustomResourceDefinition. */
+    readonly conditions?:
+      | readonly {
+          readonly type: string
+          readonly status: string
+          readonly observedGeneration?: number
+        }[]
+      | null
+  }
+}
+
+/** A condition that was seen before the last change of the spec does not count yet. */
+function hasCondition(object: KubeObject, name: string, value: string): boolean {
+  const isSame = (a: string, b: string) => a.toLowerCase() === b.toLowerCase()
+  const { conditions, observedGeneration } = (object as WithConditions).status ?? {}
+  const found = conditions?.find(({ type }) => isSame(type, name))
+  if (!found) return false
+  const seen = found.observedGeneration ?? observedGeneration
+  const { generation } = object.metadata
+  if (generation !== undefined && seen !== undefined && seen < generation) return false
+  return isSame(found.status, value)
+}
+
+/** `'{.status.phase}'=Running`; a `==` inside of a filter parts nothing. */
+function pathCondition(text: string): Condition {
+  const parts = text.split(/(?<!=)=(?!=)/)
+  if (parts.length > 2) {
+    throw new Failure(
+      "jsonpath wait format must be --for=jsonpath='{.status.readyReplicas}'=3 or --for=jsonpath='{.status.readyReplicas}'",
+    )
+  }
+  const path = readPath(() => relaxedPath(parts[0] ?? ''))
+  if (path === '') throw new Failure('jsonpath expression cannot be empty')
+  const wanted = parts[1]?.replace(/^['"]+|['"]+$/g, '')
+  if (wanted === '') {
+    throw new Failure(
+      "jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3",
+    )
+  }
+  return { type: 'state', isMet: (object) => isAt(object, path, wanted) }
+}
+
+function isAt(object: KubeObject, path: string, wanted: string | undefined): boolean {
+  const found = readPath(() => findByPath(path, object, { allowsMissing: true }))
+  const [first = []] = found
+  if (first.length === 0) return false
+  if (found.length > 1) {
+    throw new Failure('given jsonpath expression matches more than one list')
+  }
+  if (first.length > 1) {
+    throw new Failure('given jsonpath expression matches more than one value')
+  }
+  if (wanted === undefined) return true
+  if (typeof first[0] === 'object' && first[0] !== null) {
+    throw new Failure('jsonpath leads to a nested object or list which is not supported')
+  }
+  return valueText(first[0]).trim() === wanted.trim()
+}
+
+function readPath<T>(read: () => T): T {
+  try {
+    return read()
+  } catch (fault) {
+    if (fault instanceof PathFault) throw new Failure(fault.message)
+    throw fault
+  }
+}
+
+/** Until all that the words name is there. */
+function* untilThere(call: Call, end: number): Task<void> {
+  while (true) {
+    try {
+      const targets = yield* targetsOf(call)
+      for (const { resource, namespace, name } of targets) {
+        yield* call.client.get(resource, { namespace, name })
+      }
+      if (targets.length > 0) return
+    } catch (error) {
+      if (!(error instanceof ServerFailure && error.isNotFound)) throw error
+    }
+    if (call.env.now() >= end) throw new Failure('timed out waiting for the condition')
+    yield* pause(call.env.sleep(createInterval))
+  }
+}
+
+function* untilMet(
+  call: Call,
+  target: Target,
+  condition: Extract<Condition, { type: 'state' }>,
+  timeout: number,
+): Task<KubeObject> {
+  const { resource, namespace, name } = target
+  const shown = `${resource.resource}/${name}`
+  const over = new Failure(`timed out waiting for the condition on ${shown}`)
+  if (timeout === 0) {
+    const object = yield* call.client.get(resource, { namespace, name })
+    if (condition.isMet(object)) return object
+    throw new Failure(`condition not met for ${shown}`)
+  }
+  if (timeout < 0) throw over
+  const met = yield* follow(call, target, timeout, function* ({ type, object }) {
+    // What is gone at the beginning is an error; what goes later may come back.
+    if (type === 'MISSING') yield* call.client.get(resource, { namespace, name })
+    return type !== 'DELETED' && object && condition.isMet(object) ? object : undefined
+  })
+  if (met === timeIsOver) throw over
+  return met
+}

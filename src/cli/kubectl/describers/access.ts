@@ -1,0 +1,61 @@
+import type { ClusterRole, PolicyRule, RoleBinding } from '../../../api/generated/rbac-v1'
+import { compareText } from '../../../api/machinery/go-text'
+import type { Description } from './description'
+
+interface Part {
+  readonly resource: string
+  readonly group: string
+  readonly url: string
+  readonly name: string
+  verbs: string[]
+}
+
+/** A role's rules, taken apart to one resource each, with the verbs of equal ones joined. */
+export function addRole(to: Description, { metadata, rules }: ClusterRole): void {
+  to.line(0, 'Name:', metadata.name).labels(metadata.labels).annotations(metadata.annotations)
+  const titles = ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs']
+  to.line(0, 'PolicyRule:')
+    .line(1, ...titles)
+    .line(1, ...titles.map((one) => '-'.repeat(one.length)))
+  const list = (value: string) => (value ? `[${value}]` : '[]')
+  for (const part of partsOf(rules ?? [])) {
+    to.line(1, resourceText(part), list(part.url), list(part.name), `[${part.verbs.join(' ')}]`)
+  }
+}
+
+function partsOf(rules: readonly PolicyRule[]): readonly Part[] {
+  const parts = new Map<string, Part>()
+  const add = (part: Omit<Part, 'verbs'>, verbs: readonly string[]) => {
+    const key = JSON.stringify([part.resource, part.group, part.url, part.name])
+    const known = parts.get(key)
+    if (!known) parts.set(key, { ...part, verbs: [...verbs] })
+    else known.verbs.push(...verbs.filter((verb) => !known.verbs.includes(verb)))
+  }
+  for (const { apiGroups = [], resources = [], resourceNames, nonResourceURLs, verbs } of rules) {
+    for (const url of nonResourceURLs ?? []) add({ resource: '', group: '', url, name: '' }, verbs)
+    for (const group of apiGroups) {
+      for (const resource of resources) {
+        const names = resourceNames?.length ? resourceNames : ['']
+        for (const name of names) add({ resource, group, url: '', name }, verbs)
+      }
+    }
+  }
+  // As the texts of whole rules sort: `pods/log` comes before `pods`.
+  const keyOf = ({ resource, group, url, name, verbs }: Part) =>
+    `${verbs.join(' ')}],[${group}],[${resource}],[${name}],[${url}]`
+  return [...parts.values()].sort((a, b) => compareText(keyOf(a), keyOf(b)))
+}
+
+/** `deployments.apps/scale`. */
+function resourceText({ resource, group }: Part): string {
+  const [name = '', sub] = resource.split('/')
+  return `${name}${group ? `.${group}` : ''}${sub === undefined ? '' : `/${sub}`}`
+}
+
+export function addRoleBinding(to: Description, binding: RoleBinding): void {
+  const { metadata, roleRef, subjects = [] } = binding
+  to.line(0, 'Name:', metadata.name).labels(metadata.labels).annotations(metadata.annotations)
+  to.line(0, 'Role:').line(1, 'Kind:', roleRef.kind).line(1, 'Name:', roleRef.name)
+  to.line(0, 'Subjects:').line(1, 'Kind', 'Name', 'Namespace').line(1, '----', '----', '---------')
+  for (const { kind, name, namespace = '' } of subjects) to.line(1, kind, name, namespace)
+}

@@ -1,0 +1,99 @@
+import type { KubeObject } from '../../../api/object'
+import type { Task } from '../../../sim/task'
+import type { Call } from '../call'
+import { groupVersionOf } from '../discovery'
+import type { Target } from '../select'
+import { addRole, addRoleBinding } from './access'
+import { addAnyKind } from './any-kind'
+import { addAutoscaler } from './autoscaler'
+import { addConfigMap, addSecret, addServiceAccount } from './config'
+import { Description } from './description'
+import { addEvents, eventsOf } from './events'
+import { addCronJob, addJob } from './jobs'
+import {
+  addEndpointSlice,
+  addEndpoints,
+  addIngress,
+  addIngressClass,
+  addIpAddress,
+  addService,
+  addServiceCidr,
+} from './network'
+import { addNetworkPolicy } from './network-policy'
+import { addNode } from './node'
+import { addPod } from './pod'
+import { addDisruptionBudget, addPriorityClass } from './policy'
+import { addLimitRange, addNamespace, addResourceQuota } from './quota'
+import { addClaim, addCsiNode, addStorageClass, addVolume } from './storage'
+import {
+  addDaemonSet,
+  addDeployment,
+  addReplicaSet,
+  addReplicationController,
+  addStatefulSet,
+} from './workloads'
+
+// Each function takes objects of its own kind: the table's keys see to that.
+// biome-ignore lint/suspicious/noExplicitAny: as above
+type Describer = (to: Description, object: any, call: Call) => Task<void> | void
+
+/** `group/Kind`. */
+const describers: { readonly [kind: string]: Describer } = {
+  '/Pod': (to, pod, { env }) => addPod(to, pod, env.now()),
+  '/Node': addNode,
+  '/Service': addService,
+  '/Endpoints': addEndpoints,
+  '/ConfigMap': addConfigMap,
+  '/Secret': addSecret,
+  '/ServiceAccount': addServiceAccount,
+  '/Namespace': addNamespace,
+  '/ResourceQuota': addResourceQuota,
+  '/LimitRange': addLimitRange,
+  '/PersistentVolume': addVolume,
+  '/PersistentVolumeClaim': addClaim,
+  '/ReplicationController': addReplicationController,
+  'apps/Deployment': addDeployment,
+  'apps/ReplicaSet': addReplicaSet,
+  'apps/DaemonSet': addDaemonSet,
+  'apps/StatefulSet': addStatefulSet,
+  'batch/Job': addJob,
+  'batch/CronJob': addCronJob,
+  'autoscaling/HorizontalPodAutoscaler': addAutoscaler,
+  'discovery.k8s.io/EndpointSlice': addEndpointSlice,
+  'networking.k8s.io/Ingress': addIngress,
+  'networking.k8s.io/IngressClass': addIngressClass,
+  'networking.k8s.io/IPAddress': addIpAddress,
+  'networking.k8s.io/ServiceCIDR': addServiceCidr,
+  'networking.k8s.io/NetworkPolicy': addNetworkPolicy,
+  'policy/PodDisruptionBudget': addDisruptionBudget,
+  'rbac.authorization.k8s.io/ClusterRole': addRole,
+  'rbac.authorization.k8s.io/ClusterRoleBinding': addRoleBinding,
+  'rbac.authorization.k8s.io/Role': addRole,
+  'rbac.authorization.k8s.io/RoleBinding': addRoleBinding,
+  'scheduling.k8s.io/PriorityClass': addPriorityClass,
+  'storage.k8s.io/CSINode': addCsiNode,
+  'storage.k8s.io/StorageClass': addStorageClass,
+}
+
+/** What is told of these has no events. */
+const withoutEvents = new Set([
+  ...['Namespace', 'ResourceQuota', 'LimitRange', 'Secret', 'NetworkPolicy'],
+  ...['Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding'],
+])
+
+/** The whole text of one object. */
+export function* describe(
+  call: Call,
+  { resource }: Target,
+  found: KubeObject,
+  hasEvents: boolean,
+): Task<string> {
+  const object = { ...found, kind: resource.kind, apiVersion: groupVersionOf(resource) }
+  const to = new Description()
+  const task = (describers[`${resource.group}/${resource.kind}`] ?? addAnyKind)(to, object, call)
+  if (task) yield* task
+  if (hasEvents && !withoutEvents.has(resource.kind)) {
+    addEvents(to, yield* eventsOf(call, object), call.env.now())
+  }
+  return to.toString()
+}

@@ -1,0 +1,53 @@
+import type { Event } from '../../../api/generated/core-v1'
+import { parseTime } from '../../../api/machinery/time'
+import type { KubeObject } from '../../../api/object'
+import { EVENTS } from '../../../api/resources'
+import type { Task } from '../../../sim/task'
+import type { Call } from '../call'
+import type { Description } from './description'
+import { since } from './values'
+
+/** What was told of an object. */
+export function* eventsOf(call: Call, object: KubeObject): Task<readonly Event[]> {
+  const { name, namespace = '', uid = '', annotations } = object.metadata
+  // A static pod's events are the kubelet's, who knows it by another uid.
+  const mirrored = annotations?.['kubernetes.io/config.mirror']
+  const fieldSelector = [
+    `involvedObject.name=${name}`,
+    `involvedObject.namespace=${namespace}`,
+    `involvedObject.uid=${mirrored ?? uid}`,
+  ].join(',')
+  const events = yield* call.client.list(EVENTS, namespace || undefined, { fieldSelector })
+  if (object.kind !== 'Node') return events
+  // The kubelet names its node where others give the uid.
+  const byName = fieldSelector.replace(uid, name)
+  return [...events, ...(yield* call.client.list(EVENTS, undefined, { fieldSelector: byName }))]
+}
+
+export function addEvents(to: Description, events: readonly Event[], now: number): void {
+  if (events.length === 0) {
+    to.line(0, 'Events:', '<none>')
+    return
+  }
+  // Those of the newer API have no such time: they come first.
+  const timeOf = ({ lastTimestamp }: Event) => parseTime(lastTimestamp ?? '') ?? 0
+  to.part().line(0, 'Events:')
+  to.line(1, 'Type', 'Reason', 'Age', 'From', 'Message')
+  to.line(1, '----', '------', '----', '----', '-------')
+  for (const event of events.toSorted((a, b) => timeOf(a) - timeOf(b))) {
+    const { type, reason, source, reportingComponent, message = '' } = event
+    const from = source?.component || reportingComponent
+    const { fieldPath } = event.involvedObject
+    const text = `${fieldPath ? `${fieldPath}: ` : ''}${message.trim()}`
+    to.line(1, type, reason, ageOf(event, now), from, text)
+  }
+}
+
+function ageOf(
+  { series, count = 1, eventTime, firstTimestamp, lastTimestamp }: Event,
+  now: number,
+) {
+  const first = since(eventTime ?? firstTimestamp, now)
+  if (series) return `${since(series.lastObservedTime, now)} (x${series.count} over ${first})`
+  return count > 1 ? `${since(lastTimestamp, now)} (x${count} over ${first})` : first
+}

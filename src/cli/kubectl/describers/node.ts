@@ -1,0 +1,130 @@
+import type { Node, Pod } from '../../../api/generated/core-v1'
+import { compareText } from '../../../api/machinery/go-text'
+import { type Amounts, amountsOf, podAmounts, sumOf } from '../../../api/machinery/pod-resources'
+import { formatQuantity, quantityMilliValue, quantityValue } from '../../../api/machinery/quantity'
+import { LEASES, PODS } from '../../../api/resources'
+import type { Task } from '../../../sim/task'
+import type { Call } from '../call'
+import { ServerFailure } from '../failure'
+import type { Description } from './description'
+import { since, sortedKeys, stamp } from './values'
+
+const rolePrefix = 'node-role.kubernetes.io/'
+const standard = new Set(['cpu', 'memory', 'ephemeral-storage', 'pods'])
+
+export function* addNode(to: Description, node: Node, call: Call): Task<void> {
+  const { metadata, spec, status } = node
+  const { labels = {} } = metadata
+  const roles = sortedKeys(labels).flatMap((key) =>
+    key.startsWith(rolePrefix) && key !== rolePrefix ? key.slice(rolePrefix.length) : [],
+  )
+  to.line(0, 'Name:', metadata.name).line(0, 'Roles:', roles.join(',') || '<none>')
+  to.labels(labels).annotations(metadata.annotations)
+  to.line(0, 'CreationTimestamp:', stamp(metadata.creationTimestamp))
+  const taints = (spec.taints ?? [])
+    .toSorted((a, b) => compareText(`${a.effect},${a.key}`, `${b.effect},${b.key}`))
+    .map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`)
+  to.values('Taints', taints)
+  to.line(0, 'Unschedulable:', spec.unschedulable === true)
+  yield* addLease(to, metadata.name, call)
+  if (status.conditions?.length) {
+    const titles = [
+      'Type',
+      'Status',
+      'LastHeartbeatTime',
+      'LastTransitionTime',
+      'Reason',
+      'Message',
+    ]
+    to.line(0, 'Conditions:').line(1, ...titles)
+    to.line(1, ...titles.map((title) => '-'.repeat(title.length)))
+  }
+  for (const one of status.conditions ?? []) {
+    const times = [`${stamp(one.lastHeartbeatTime)} `, `${stamp(one.lastTransitionTime)} `]
+    to.line(1, `${one.type} `, `${one.status} `, ...times, `${one.reason} `, one.message)
+  }
+  to.line(0, 'Addresses:')
+  for (const { type, address } of status.addresses ?? []) to.line(1, `${type}:`, address)
+  addAmounts(to, 'Capacity', status.capacity)
+  addAmounts(to, 'Allocatable', status.allocatable)
+  addSystem(to, node)
+  if (spec.podCIDR) to.line(0, 'PodCIDR:', spec.podCIDR)
+  if (spec.podCIDRs?.length) to.line(0, 'PodCIDRs:', spec.podCIDRs.join(','))
+  if (spec.providerID) to.line(0, 'ProviderID:', spec.providerID)
+  const fieldSelector = `spec.nodeName=${metadata.name},status.phase!=Succeeded,status.phase!=Failed`
+  addPods(to, node, yield* call.client.list(PODS, undefined, { fieldSelector }), call.env.now())
+}
+
+function* addLease(to: Description, name: string, call: Call): Task<void> {
+  try {
+    const { spec } = yield* call.client.get(LEASES, { namespace: 'kube-node-lease', name })
+    const time = (value: string | undefined) => (value ? stamp(value) : '<unset>')
+    to.line(0, 'Lease:').line(1, 'HolderIdentity:', spec?.holderIdentity ?? '<unset>')
+    to.line(1, 'AcquireTime:', time(spec?.acquireTime))
+    to.line(1, 'RenewTime:', time(spec?.renewTime))
+  } catch (error) {
+    if (!(error instanceof ServerFailure)) throw error
+    to.line(0, 'Lease:', `Failed to get lease: ${error.status.message}`)
+  }
+}
+
+type Quantities = { readonly [name: string]: string | number } | undefined
+
+function addAmounts(to: Description, title: string, amounts: Quantities): void {
+  const names = sortedKeys(amounts)
+  if (names.length > 0) to.line(0, `${title}:`)
+  for (const name of names) to.line(1, `${name}:`, amounts?.[name])
+}
+
+function addSystem(to: Description, { status }: Node): void {
+  const info = status.nodeInfo
+  to.line(0, 'System Info:')
+  to.line(1, 'Machine ID:', info?.machineID).line(1, 'System UUID:', info?.systemUUID)
+  to.line(1, 'Boot ID:', info?.bootID).line(1, 'Kernel Version:', info?.kernelVersion)
+  to.line(1, 'OS Image:', info?.osImage).line(1, 'Operating System:', info?.operatingSystem)
+  to.line(1, 'Architecture:', info?.architecture)
+  to.line(1, 'Container Runtime Version:', info?.containerRuntimeVersion)
+  to.line(1, 'Kubelet Version:', info?.kubeletVersion)
+}
+
+function addPods(to: Description, node: Node, pods: readonly Pod[], now: number): void {
+  const whole = amountsOf(node.status.allocatable ?? node.status.capacity)
+  const of = (amounts: Amounts, name: string) => {
+    const amount = amounts.get(name)
+    const all = whole.get(name)
+    const count = name === 'cpu' ? quantityMilliValue : quantityValue
+    const part = amount && all && count(all) > 0 ? (count(amount) / count(all)) * 100 : 0
+    return `${amount ? formatQuantity(amount) : '0'} (${Math.floor(part)}%)`
+  }
+  to.line(0, 'Non-terminated Pods:', `(${pods.length} in total)`)
+  const titles = ['CPU Requests', 'CPU Limits', 'Memory Requests', 'Memory Limits', 'Age']
+  const rule = (title: string) => '-'.repeat(title.length)
+  to.line(1, 'Namespace', 'Name', '', ...titles)
+  to.line(1, rule('Namespace'), rule('Name'), '', ...titles.map(rule))
+  let requests: Amounts = new Map()
+  let limits: Amounts = new Map()
+  for (const { metadata, spec } of pods) {
+    const asked = podAmounts(spec, 'requests')
+    const limit = podAmounts(spec, 'limits')
+    requests = sumOf(requests, asked)
+    limits = sumOf(limits, limit)
+    const cells = [of(asked, 'cpu'), of(limit, 'cpu'), of(asked, 'memory'), of(limit, 'memory')]
+    const age = since(metadata.creationTimestamp, now)
+    to.line(1, metadata.namespace, metadata.name, '', ...cells, age)
+  }
+  to.line(0, 'Allocated resources:')
+  to.line(1, '(Total limits may be over 100 percent, i.e., overcommitted.)')
+  to.line(1, 'Resource', 'Requests', 'Limits').line(1, '--------', '--------', '------')
+  const huge = [...whole.keys()].filter((name) => name.startsWith('hugepages-')).sort(compareText)
+  for (const name of ['cpu', 'memory', 'ephemeral-storage', ...huge]) {
+    to.line(1, name, of(requests, name), of(limits, name))
+  }
+  const plain = (amounts: Amounts, name: string) => {
+    const amount = amounts.get(name)
+    return amount ? formatQuantity(amount) : '0'
+  }
+  const others = [...whole.keys()].filter((name) => !standard.has(name) && !huge.includes(name))
+  for (const name of others.sort(compareText)) {
+    to.line(1, name, plain(requests, name), plain(limits, name))
+  }
+}

@@ -1,0 +1,124 @@
+import type {
+  NodeSelectorTerm,
+  PersistentVolume,
+  PersistentVolumeClaim,
+} from '../../../api/generated/core-v1'
+import type { CSINode, StorageClass } from '../../../api/generated/storage-v1'
+import { compareText, goValue } from '../../../api/machinery/go-text'
+import { PODS } from '../../../api/resources'
+import type { Task } from '../../../sim/task'
+import type { Call } from '../call'
+import type { Description } from './description'
+import { pairsText, since, stamp, truth } from './values'
+import { addVolumeSource } from './volumes'
+
+const short: { readonly [mode: string]: string } = {
+  ReadWriteOnce: 'RWO',
+  ReadOnlyMany: 'ROX',
+  ReadWriteMany: 'RWX',
+  ReadWriteOncePod: 'RWOP',
+}
+const modes = (all: readonly string[] = []) => all.map((mode) => short[mode] ?? mode).join(',')
+
+export function addVolume(to: Description, volume: PersistentVolume, call: Call): void {
+  const { metadata, spec = {}, status } = volume
+  to.line(0, 'Name:', metadata.name).labels(metadata.labels).annotations(metadata.annotations)
+  to.line(0, 'Finalizers:', goValue(metadata.finalizers ?? []))
+  to.line(0, 'StorageClass:', spec.storageClassName ?? '')
+  const { deletionTimestamp } = metadata
+  const ends =
+    deletionTimestamp && `Terminating (lasts ${since(deletionTimestamp, call.env.now())})`
+  to.line(0, 'Status:', ends ?? status?.phase)
+  const { claimRef } = spec
+  to.line(0, 'Claim:', claimRef ? `${claimRef.namespace}/${claimRef.name}` : '')
+  to.line(0, 'Reclaim Policy:', spec.persistentVolumeReclaimPolicy)
+  to.line(0, 'Access Modes:', modes(spec.accessModes))
+  if (spec.volumeMode) to.line(0, 'VolumeMode:', spec.volumeMode)
+  to.line(0, 'Capacity:', spec.capacity?.storage ?? '0')
+  const terms = spec.nodeAffinity?.required?.nodeSelectorTerms
+  if (!terms) to.line(0, 'Node Affinity:', '<none>')
+  else {
+    to.line(0, 'Node Affinity:', '')
+    if (terms.length === 0) to.line(1, 'Required Terms:', '<none>')
+    else to.line(1, 'Required Terms:', '')
+    for (const [at, term] of terms.entries()) to.values(`Term ${at}`, termLines(term), 2)
+  }
+  to.line(0, 'Message:', status?.message ?? '').line(0, 'Source:')
+  addVolumeSource(to, spec)
+}
+
+const termLines = ({ matchExpressions = [] }: NodeSelectorTerm) =>
+  matchExpressions.map(({ key, operator, values }) => {
+    const listed = values?.length ? ` [${values.join(', ')}]` : ''
+    return `${key} ${operator.toLowerCase()}${listed}`
+  })
+
+export function* addClaim(to: Description, claim: PersistentVolumeClaim, call: Call): Task<void> {
+  const { metadata, spec = {}, status } = claim
+  to.line(0, 'Name:', metadata.name).line(0, 'Namespace:', metadata.namespace)
+  to.line(0, 'StorageClass:', spec.storageClassName ?? '')
+  const { deletionTimestamp } = metadata
+  const ends =
+    deletionTimestamp && `Terminating (lasts ${since(deletionTimestamp, call.env.now())})`
+  to.line(0, 'Status:', ends ?? status?.phase).line(0, 'Volume:', spec.volumeName ?? '')
+  to.labels(metadata.labels).annotations(metadata.annotations)
+  to.line(0, 'Finalizers:', goValue(metadata.finalizers ?? []))
+  const isBound = Boolean(spec.volumeName)
+  to.line(0, 'Capacity:', isBound ? (status?.capacity?.storage ?? '0') : '')
+  to.line(0, 'Access Modes:', isBound ? modes(status?.accessModes) : '')
+  if (spec.volumeMode) to.line(0, 'VolumeMode:', spec.volumeMode)
+  if (spec.dataSource) {
+    const { apiGroup, kind, name } = spec.dataSource
+    to.line(0, 'DataSource:')
+    if (apiGroup) to.line(1, 'APIGroup:', apiGroup)
+    to.line(1, 'Kind:', kind).line(1, 'Name:', name)
+  }
+  const pods = yield* call.client.list(PODS, metadata.namespace)
+  const users = pods.filter((pod) =>
+    pod.spec.volumes?.some((one) => one.persistentVolumeClaim?.claimName === metadata.name),
+  )
+  to.values('Used By', users.map((pod) => pod.metadata.name).sort(compareText))
+  if (!status?.conditions?.length) return
+  const titles = ['Type', 'Status', 'LastProbeTime', 'LastTransitionTime', 'Reason', 'Message']
+  to.line(0, 'Conditions:').line(1, ...titles)
+  to.line(1, '----', '------', '-----------------', '------------------', '------', '-------')
+  for (const one of status.conditions) {
+    const times = [`${stamp(one.lastProbeTime)} `, `${stamp(one.lastTransitionTime)} `]
+    to.line(1, `${one.type} `, `${one.status} `, ...times, `${one.reason} `, one.message)
+  }
+}
+
+export function addStorageClass(to: Description, object: StorageClass): void {
+  const { metadata, provisioner, parameters, allowVolumeExpansion, mountOptions } = object
+  const { annotations } = metadata
+  const isDefault = annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true'
+  to.line(0, 'Name:', metadata.name).line(0, 'IsDefaultClass:', isDefault ? 'Yes' : 'No')
+  to.line(0, 'Annotations:', pairsText(annotations)).line(0, 'Provisioner:', provisioner)
+  to.line(0, 'Parameters:', pairsText(parameters))
+  const grows = allowVolumeExpansion === undefined ? '<unset>' : truth(allowVolumeExpansion)
+  to.line(0, 'AllowVolumeExpansion:', grows)
+  if (!mountOptions?.length) to.line(0, 'MountOptions:', '<none>')
+  else to.line(0, 'MountOptions:')
+  for (const option of mountOptions ?? []) to.line(1, option)
+  if (object.reclaimPolicy) to.line(0, 'ReclaimPolicy:', object.reclaimPolicy)
+  if (object.volumeBindingMode) to.line(0, 'VolumeBindingMode:', object.volumeBindingMode)
+  const { allowedTopologies } = object
+  if (allowedTopologies) to.line(0, 'AllowedTopologies:', '')
+  allowedTopologies?.forEach(({ matchLabelExpressions = [] }, at) => {
+    const lines = matchLabelExpressions.map(({ key, values }) => `${key} in [${values.join(', ')}]`)
+    to.values(`Term ${at}`, lines, 1)
+  })
+}
+
+export function addCsiNode(to: Description, { metadata, spec }: CSINode): void {
+  to.line(0, 'Name:', metadata.name).labels(metadata.labels).annotations(metadata.annotations)
+  to.line(0, 'CreationTimestamp:', stamp(metadata.creationTimestamp)).line(0, 'Spec:')
+  if (spec.drivers) to.line(1, 'Drivers:')
+  for (const { name, nodeID, allocatable, topologyKeys } of spec.drivers ?? []) {
+    to.line(2, `${name}:`).line(3, 'Node ID:', nodeID)
+    if (allocatable?.count !== undefined) {
+      to.line(3, 'Allocatables:').line(4, 'Count:', allocatable.count)
+    }
+    if (topologyKeys) to.line(3, 'Topology Keys:', goValue(topologyKeys))
+  }
+}

@@ -1,0 +1,53 @@
+import type { LabelSelector } from '../../../api/generated/meta-v1'
+import { compareText } from '../../../api/machinery/go-text'
+import { requirementsText, selectorRequirements } from '../../../api/machinery/selectors'
+import { dateOf, humanDuration, parseTime, weekdayOf } from '../../../api/machinery/time'
+import type { KubeObject } from '../../../api/object'
+import { controllerOf } from '../../../api/object'
+import type { Micros } from '../../../sim/time'
+
+const dayNames = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat']
+const monthNames = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ')
+const secondMicros = 1_000_000
+const daySeconds = 86_400
+
+/** `Thu, 01 Jan 2026 00:00:07 +0000`. */
+export function stamp(time: string | undefined): string {
+  const micros = parseTime(time ?? '')
+  if (micros === undefined) return 'Mon, 01 Jan 0001 00:00:00 +0000'
+  const seconds = Math.floor(micros / secondMicros)
+  const days = Math.floor(seconds / daySeconds)
+  const rest = seconds - days * daySeconds
+  const { year, month, day } = dateOf(days)
+  const two = (value: number) => String(value).padStart(2, '0')
+  const clock = [rest / 3600, (rest / 60) % 60, rest % 60].map((part) => two(Math.floor(part)))
+  const date = `${dayNames[weekdayOf(days)]}, ${two(day)} ${monthNames[month - 1]} ${year}`
+  return `${date} ${clock.join(':')} +0000`
+}
+
+/** How long ago, as people say it: `5m12s`. */
+export function since(time: string | undefined, now: Micros): string {
+  const micros = parseTime(time ?? '')
+  return micros === undefined ? '<unknown>' : humanDuration(now - micros)
+}
+
+/** `app=web,tier in (a,b)`. */
+export function selectorText(selector: LabelSelector | undefined): string {
+  return requirementsText(selectorRequirements(selector) ?? []) || '<none>'
+}
+
+/** `a=1,b=2`, by their keys. */
+export function pairsText(pairs: { readonly [key: string]: string } | undefined): string {
+  const sorted = Object.entries(pairs ?? {}).sort(([a], [b]) => compareText(a, b))
+  return sorted.map(([key, value]) => `${key}=${value}`).join(',') || '<none>'
+}
+
+export const sortedKeys = (map: object | undefined) => Object.keys(map ?? {}).sort(compareText)
+
+/** `ReplicaSet/web-5d8f`; undefined without one. */
+export function controllerName(object: KubeObject): string | undefined {
+  const owner = controllerOf(object)
+  return owner && `${owner.kind}/${owner.name}`
+}
+
+export const truth = (value: boolean | undefined) => (value ? 'True' : 'False')

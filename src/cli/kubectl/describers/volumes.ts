@@ -1,0 +1,155 @@
+import type {
+  PersistentVolumeSpec,
+  ProjectedVolumeSource,
+  Volume,
+} from '../../../api/generated/core-v1'
+import type { Description } from './description'
+import { sortedKeys } from './values'
+
+type Source = { readonly [field: string]: unknown }
+/** A field's title and its value, if it is not the field's own. */
+type Row = readonly [title: string, value: (source: Source) => unknown]
+
+const own =
+  (field: string, missing: unknown = '') =>
+  (source: Source) =>
+    source[field] ?? missing
+const isSet = (field: string) => own(field, false)
+
+/** What each kind of source is called, and what is told of it. */
+const sources: { readonly [kind: string]: readonly [title: string, ...rows: readonly Row[]] } = {
+  hostPath: [
+    'HostPath (bare host directory volume)',
+    ['Path', own('path')],
+    ['HostPathType', (source) => source.type ?? '<none>'],
+  ],
+  emptyDir: [
+    "EmptyDir (a temporary directory that shares a pod's lifetime)",
+    ['Medium', own('medium')],
+    ['SizeLimit', own('sizeLimit', '<unset>')],
+  ],
+  secret: [
+    'Secret (a volume populated by a Secret)',
+    ['SecretName', own('secretName')],
+    ['Optional', isSet('optional')],
+  ],
+  configMap: [
+    'ConfigMap (a volume populated by a ConfigMap)',
+    ['Name', own('name')],
+    ['Optional', isSet('optional')],
+  ],
+  nfs: [
+    'NFS (an NFS mount that lasts the lifetime of a pod)',
+    ['Server', own('server')],
+    ['Path', own('path')],
+    ['ReadOnly', isSet('readOnly')],
+  ],
+  persistentVolumeClaim: [
+    'PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)',
+    ['ClaimName', own('claimName')],
+    ['ReadOnly', isSet('readOnly')],
+  ],
+  local: [
+    'LocalVolume (a persistent volume backed by local storage on a node)',
+    ['Path', own('path')],
+  ],
+  image: [
+    'Image (a container image or OCI artifact)',
+    ['Reference', own('reference')],
+    ['PullPolicy', own('pullPolicy')],
+  ],
+  csi: [
+    'CSI (a Container Storage Interface (CSI) volume source)',
+    ['Driver', own('driver')],
+    ['FSType', own('fsType')],
+    ['ReadOnly', isSet('readOnly')],
+  ],
+  ephemeral: [
+    'EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)',
+  ],
+  fc: [
+    'FC (a Fibre Channel disk)',
+    ['TargetWWNs', ({ targetWWNs }) => (targetWWNs as readonly string[] | undefined)?.join(', ')],
+    ['LUN', own('lun', '<none>')],
+    ['FSType', own('fsType')],
+    ['ReadOnly', isSet('readOnly')],
+  ],
+}
+
+export function addVolumes(
+  to: Description,
+  volumes: readonly Volume[] | undefined,
+  isTemplate = false,
+): void {
+  const level = isTemplate ? 1 : 0
+  if (!volumes?.length) {
+    to.line(level, 'Volumes:', '<none>')
+    return
+  }
+  to.line(level, 'Volumes:')
+  for (const { name, ...source } of volumes) {
+    to.line(1, `${isTemplate ? ' ' : ''}${name}:`)
+    addVolumeSource(to, source as Source)
+  }
+}
+
+/** Of a pod's volume, or of a PersistentVolume. */
+export function addVolumeSource(to: Description, volume: Source | PersistentVolumeSpec): void {
+  const all = volume as Source
+  const { projected, downwardAPI } = all
+  if (projected) {
+    addProjected(to, projected as ProjectedVolumeSource)
+    return
+  }
+  if (downwardAPI) {
+    to.line(2, 'Type:', 'DownwardAPI (a volume populated by information about the pod)')
+    to.line(2, 'Items:')
+    const { items = [] } = downwardAPI as { items?: readonly Item[] }
+    for (const { fieldRef, resourceFieldRef, path } of items) {
+      to.line(3, `${fieldRef?.fieldPath ?? resourceFieldRef?.resource} -> ${path}`)
+    }
+    return
+  }
+  const kind = Object.keys(sources).find((name) => all[name])
+  const known = kind && sources[kind]
+  if (!known) {
+    to.line(1, '<unknown>')
+    return
+  }
+  const source = all[kind] as Source
+  const [title, ...rows] = known
+  to.line(2, 'Type:', title)
+  for (const [name, value] of rows) {
+    // A PersistentVolume's driver has its own name for the volume.
+    if (kind === 'csi' && name === 'ReadOnly' && source.volumeHandle !== undefined) {
+      to.line(2, 'VolumeHandle:', source.volumeHandle)
+    }
+    to.line(2, `${name}:`, value(source))
+  }
+  if (kind === 'csi') {
+    const attributes = source.volumeAttributes as { [key: string]: string } | undefined
+    const lines = sortedKeys(attributes).map((key) => `${key}=${attributes?.[key]}`)
+    to.values('VolumeAttributes', lines, 2)
+  }
+}
+
+interface Item {
+  readonly path: string
+  readonly fieldRef?: { readonly fieldPath: string }
+  readonly resourceFieldRef?: { readonly resource: string }
+}
+
+function addProjected(to: Description, { sources: parts = [] }: ProjectedVolumeSource): void {
+  to.line(2, 'Type:', 'Projected (a volume that contains injected data from multiple sources)')
+  for (const { secret, configMap, downwardAPI, serviceAccountToken } of parts) {
+    if (secret) {
+      to.line(2, 'SecretName:', secret.name).line(2, 'Optional:', secret.optional === true)
+    } else if (downwardAPI) to.line(2, 'DownwardAPI:', true)
+    else if (configMap) {
+      to.line(2, 'ConfigMapName:', configMap.name)
+      to.line(2, 'Optional:', configMap.optional === true)
+    } else if (serviceAccountToken) {
+      to.line(2, 'TokenExpirationSeconds:', serviceAccountToken.expirationSeconds)
+    }
+  }
+}

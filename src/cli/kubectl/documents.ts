@@ -1,0 +1,102 @@
+import { parseJson } from '../../api/machinery/json'
+import { parseYaml } from '../../api/machinery/yaml-text'
+
+export interface Documents {
+  /** Those without content are left out. */
+  readonly values: readonly unknown[]
+  /** Why the next one cannot be read; nothing is read after it. */
+  readonly error?: string
+}
+
+/**
+ * What stands in a stream: JSON objects one after the other, or YAML documents with `---` between
+ * them. Each is read alone, so that lines are counted in its document.
+ */
+export function readDocuments(text: string): Documents {
+  const json = /^\s*\{/.test(text) ? readJson(text) : undefined
+  if (json && json.error === undefined) return json
+  // One object may also be the beginning of YAML.
+  if (json && json.values.length > 1) return json
+  const yaml = readYaml(json?.rest ?? text)
+  const values = [...(json?.values ?? []), ...yaml.values]
+  const isNeither = json?.error !== undefined && yaml.error !== undefined && !yaml.values.length
+  const error = isNeither ? json.error : yaml.error
+  return error === undefined ? { values } : { values, error }
+}
+
+/** `rest` begins with what is no JSON. */
+function readJson(text: string): Documents & { readonly rest: string } {
+  const values: unknown[] = []
+  for (let at = 0; ; ) {
+    const rest = text.slice(at).trimStart()
+    if (rest === '') return { values, rest }
+    const end = endOfObject(rest)
+    const parsed = parseJson(rest.slice(0, end))
+    if (!parsed.ok) {
+      const { error } = parsed
+      const where = `json: offset ${offsetOf(rest, error)}`
+      return { values, rest, error: error === cut ? 'unexpected EOF' : `${where}: ${error}` }
+    }
+    values.push(parsed.value)
+    at = text.length - rest.length + end
+  }
+}
+
+const cut = 'unexpected end of JSON input'
+
+/** How much was read when the fault was found: the least that has the same fault. */
+function offsetOf(text: string, error: string): number {
+  let [low, high] = [0, text.length]
+  while (low < high) {
+    const middle = (low + high) >> 1
+    const parsed = parseJson(text.slice(0, middle))
+    if (!parsed.ok && parsed.error === error) high = middle
+    else low = middle + 1
+  }
+  return low
+}
+
+/** Behind the bracket that closes the first one; the end of the text when there is none. */
+function endOfObject(text: string): number {
+  let depth = 0
+  for (const { 0: sign, index } of text.matchAll(/"(?:\\.|[^"\\])*"|[{}[\]]/g)) {
+    if (sign === '{' || sign === '[') depth++
+    else if (sign === '}' || sign === ']') depth--
+    if (depth === 0 && sign.length === 1) return index + 1
+  }
+  return text.length
+}
+
+function readYaml(text: string): Documents {
+  const values: unknown[] = []
+  const { parts, error } = partsOf(text)
+  for (const part of parts) {
+    const parsed = parseYaml(part)
+    if (!parsed.ok) {
+      return { values, error: `error converting YAML to JSON: ${parsed.error}` }
+    }
+    if (parsed.value !== null) values.push(parsed.value)
+  }
+  return error === undefined ? { values } : { values, error }
+}
+
+/** A separator is a line that begins with three dashes; only a remark may follow them. */
+function partsOf(text: string): { readonly parts: readonly string[]; readonly error?: string } {
+  const parts: string[] = []
+  let part = ''
+  for (const line of text.replace(/\r?\n$/, '').split(/\r?\n/)) {
+    if (line.startsWith('---')) {
+      const more = line.slice(3).trim()
+      if (more !== '' && !more.startsWith('#')) {
+        return { parts, error: `invalid Yaml document separator: ${more}` }
+      }
+      if (part !== '') {
+        parts.push(part)
+        part = ''
+        continue
+      }
+    }
+    part += `${line}\n`
+  }
+  return { parts: [...parts, part] }
+}

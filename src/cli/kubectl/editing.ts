@@ -1,0 +1,177 @@
+import { semanticEqual } from '../../api/machinery/semantic-equal'
+import type { KubeObject } from '../../api/object'
+import type { Task } from '../../sim/task'
+import { textOf } from '../../userland/files/bytes'
+import type { Call } from './call'
+import { fullName } from './discovery'
+import { Failure, ServerFailure } from './failure'
+import { objectsIn } from './manifest'
+import { jsonText, sortKeys } from './printers/json'
+import { ObjectPrinter } from './printers/print-objects'
+import { yamlText } from './printers/yaml'
+import type { Target } from './select'
+import { temporaryName, writeText } from './writing/temporary'
+
+export const editHeading =
+  "# Please edit the object below. Lines beginning with a '#' will be ignored,\n# and an empty file will abort the edit. If an error occurs while saving this file will be\n# reopened with the relevant failures.\n#\n"
+
+export interface Editing {
+  /** Above the objects, in YAML. */
+  readonly heading: string
+  readonly operation?: string
+  /** Brings one that was changed to the server. */
+  save(target: Target, object: KubeObject, before: KubeObject): Task<KubeObject>
+}
+
+/** Why the editor opens once more. */
+interface Reason {
+  readonly head: string
+  readonly causes: readonly string[]
+}
+
+/**
+ * Opens the objects in the user's editor until they are saved as the server takes them. What it
+ * refuses comes back with the reasons on top; saving that unchanged gives up.
+ */
+export function* editObjects(
+  call: Call,
+  objects: readonly KubeObject[],
+  editing: Editing,
+): Task<number> {
+  const { env } = call
+  const isJson = call.flags.text('output') === 'json'
+  const [first] = objects
+  const shown = objects.length === 1 ? first : listOf(objects)
+  const original = isJson ? `${jsonText(sortKeys(shown))}\n` : yamlText(sortKeys(shown))
+  const heading = isJson ? '' : editing.heading
+  let text = heading + original
+  let refused: string | undefined
+  while (true) {
+    const path = temporaryName(env, 'kubectl-edit-', isJson ? '.json' : '.yaml')
+    writeText(env, path, text)
+    yield* openEditor(call, path)
+    const read = env.files.read(path)
+    const edited = read.ok ? textOf(read.value) : ''
+    const bare = withoutComments(edited)
+    if (refused !== undefined && bare === refused) {
+      yield* call.tell(`A copy of your changes has been stored to "${path}"`)
+      throw new Failure('Edit cancelled, no valid changes were saved.')
+    }
+    if (bare === withoutComments(original) || bare.trim() === '') {
+      env.files.remove(path)
+      const why = bare.trim() === '' ? 'saved file was empty' : 'no changes made'
+      yield* call.tell(`Edit cancelled, ${why}.`)
+      return 0
+    }
+    const reasons = yield* saveAll(call, objects, bare, { editing, path })
+    if (typeof reasons === 'number') return reasons
+    if (reasons.length === 0) {
+      env.files.remove(path)
+      return 0
+    }
+    refused = bare
+    text = heading + reasons.map(reasonText).join('') + bare
+  }
+}
+
+const listOf = (items: readonly KubeObject[]) =>
+  ({ apiVersion: 'v1', items, kind: 'List', metadata: {} }) as unknown as KubeObject
+
+function* openEditor({ env }: Call, path: string): Task<void> {
+  const editor = env.variables.get('KUBE_EDITOR') || env.variables.get('EDITOR') || 'vi'
+  // As kubectl does: an editor with flags or quotes is for the shell to read.
+  const words = /["'\\]/.test(editor)
+    ? ['sh', '-c', `${editor} ${path}`]
+    : [...editor.split(' '), path]
+  const code = yield* env.run(words)
+  if (code !== 0) {
+    throw new Failure(`there was a problem with the editor ${JSON.stringify(editor)}`)
+  }
+}
+
+const withoutComments = (text: string) =>
+  text
+    .split('\n')
+    .filter((line) => !line.trimStart().startsWith('#'))
+    .join('\n')
+
+function reasonText({ head, causes }: Reason): string {
+  const commented = (text: string) => text.replace(/\n(?!#)/g, '\n# ')
+  const lines = causes.map((cause) => `# * ${commented(cause)}\n`)
+  return `# ${commented(head)}${causes.length > 0 ? ':' : ''}\n${lines.join('')}#\n`
+}
+
+interface Saving {
+  readonly editing: Editing
+  readonly path: string
+}
+
+/** Reasons to open the editor again, or the exit code. */
+function* saveAll(
+  call: Call,
+  before: readonly KubeObject[],
+  text: string,
+  { editing, path }: Saving,
+): Task<readonly Reason[] | number> {
+  const edited = parsed(text)
+  if (typeof edited === 'string') {
+    const { apiVersion = '', kind = '', metadata } = before[0]!
+    const resource = (yield* call.client.kind(apiVersion, kind))!
+    const subject = `${fullName(resource)} "${metadata.name}"`
+    yield* call.tell(`error: ${subject} is invalid`)
+    const cause = `<nil>: Invalid value: "The edited file failed validation": ${edited}`
+    return [{ head: `${subject} was not valid`, causes: [cause] }]
+  }
+  const printer = new ObjectPrinter(call, { operation: editing.operation ?? 'edited' })
+  const reasons: Reason[] = []
+  let code = 0
+  for (const object of edited) {
+    const old = before.find((one) => isSame(one, object))
+    if (!old) {
+      yield* call.tell(`A copy of your changes has been stored to "${path}"`)
+      throw new Failure('At least one of apiVersion, kind and name was changed')
+    }
+    if (semanticEqual(old, object)) {
+      yield* printer.print(object, 'skipped')
+      continue
+    }
+    const { apiVersion = '', kind = '', metadata } = object
+    const resource = (yield* call.client.kind(apiVersion, kind))!
+    const namespace = resource.namespaced ? metadata.namespace || call.namespace : ''
+    const target = { resource, namespace, name: metadata.name }
+    try {
+      yield* printer.print(yield* editing.save(target, object, old))
+    } catch (error) {
+      if (!(error instanceof ServerFailure)) throw error
+      const subject = `${fullName(resource)} "${metadata.name}"`
+      const { reason, message, details } = error.status
+      if (reason === 'Invalid') {
+        const causes = (details?.causes ?? []).map((cause) => `${cause.field}: ${cause.message}`)
+        reasons.push({ head: `${subject} was not valid`, causes })
+        yield* call.tell(`error: ${subject} is invalid`)
+      } else if (error.isNotFound) {
+        yield* call.tell(`error: ${subject} could not be found on the server`)
+        yield* call.tell(`The edits you made on deleted resources have been saved to "${path}"`)
+        code = 1
+      } else {
+        yield* call.tell(`error: ${subject} could not be patched: ${message}`)
+        yield* call.tell(`You can run \`kubectl replace -f ${path}\` to try this update again.`)
+        code = 1
+      }
+    }
+  }
+  return code || reasons
+}
+
+function parsed(text: string): readonly KubeObject[] | string {
+  try {
+    return objectsIn(text, 'edited-file').map(({ object }) => object)
+  } catch (error) {
+    if (error instanceof Failure) return error.message
+    throw error
+  }
+}
+
+/** One that the server knows by its uid may change its kind or name only by mistake. */
+const isSame = (a: KubeObject, b: KubeObject) =>
+  a.apiVersion === b.apiVersion && a.kind === b.kind && a.metadata.name === b.metadata?.name

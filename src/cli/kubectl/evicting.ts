@@ -1,0 +1,127 @@
+import type { Pod } from '../../api/generated/core-v1'
+import type { KubeObject } from '../../api/object'
+import { PODS } from '../../api/resources'
+import { type Task, wait } from '../../sim/task'
+import { seconds } from '../../sim/time'
+import type { Call } from './call'
+import { Failure, ServerFailure, throwListed } from './failure'
+import { isLongGone } from './pods-to-leave'
+import { ObjectPrinter } from './printers/print-objects'
+import type { Writing } from './writing/writing'
+
+const retryDelay = seconds(5)
+const pollInterval = seconds(1)
+
+/** A pod on its way, and when it is to be asked for again. */
+interface Leaving {
+  pod: Pod
+  state: 'asked' | 'evicted'
+  next: number
+}
+
+/** Evicts all at once, as `drain` does, and tells when each is gone. */
+export function* evictPods(call: Call, writing: Writing, pods: readonly Pod[]): Task<void> {
+  const { env, flags } = call
+  const timeout = flags.duration('timeout')
+  const end = timeout > 0 ? env.now() + timeout : Number.POSITIVE_INFINITY
+  const usesDelete = flags.is('disable-eviction')
+  const failures: Failure[] = []
+  const leaving = new Set<Leaving>(pods.map((pod) => ({ pod, state: 'asked', next: 0 })))
+  while (leaving.size > 0) {
+    for (const one of [...leaving]) {
+      if (one.next > env.now()) continue
+      try {
+        const isDone =
+          one.state === 'asked'
+            ? yield* ask(call, writing, one, { end, usesDelete })
+            : yield* isGone(call, one, { end, usesDelete })
+        if (isDone) leaving.delete(one)
+      } catch (error) {
+        if (!(error instanceof Failure)) throw error
+        failures.push(error)
+        leaving.delete(one)
+      }
+    }
+    if (leaving.size === 0) break
+    const next = Math.min(...[...leaving].map((one) => one.next))
+    if (next > env.now()) yield* wait(env.sleep(next - env.now()))
+  }
+  throwListed(failures)
+}
+
+interface How {
+  readonly end: number
+  readonly usesDelete: boolean
+}
+
+function* ask(call: Call, writing: Writing, one: Leaving, { end, usesDelete }: How): Task<boolean> {
+  const { env } = call
+  const { name, namespace = '' } = one.pod.metadata
+  const isTried = writing.dryRun === 'server'
+  if (!usesDelete) {
+    yield* call.print(`evicting pod ${namespace}/${name}${isTried ? ' (server dry run)' : ''}\n`)
+  }
+  if (env.now() >= end) {
+    throw new Failure(
+      `error when evicting pods/"${name}" -n "${namespace}": global timeout reached: ${call.flags.text('timeout')}`,
+    )
+  }
+  const grace = call.flags.number('grace-period')
+  const options = grace >= 0 ? { gracePeriodSeconds: grace } : {}
+  try {
+    if (usesDelete) yield* writing.delete(PODS, { namespace, name }, options)
+    else {
+      const place = { namespace, name, subresource: 'eviction' }
+      yield* writing.create(PODS, place, {
+        kind: 'Eviction',
+        apiVersion: 'policy/v1',
+        metadata: { name, namespace },
+        deleteOptions: options,
+      } as KubeObject)
+    }
+  } catch (error) {
+    if (!(error instanceof ServerFailure)) throw error
+    if (error.isNotFound) return true
+    if (error.status.code !== 429) {
+      throw new Failure(
+        `error when evicting pods/"${name}" -n "${namespace}": ${error.status.message}`,
+      )
+    }
+    yield* call.tell(
+      `error when evicting pods/"${name}" -n "${namespace}" (will retry after 5s): ${error.status.message}`,
+    )
+    one.next = env.now() + retryDelay
+    return false
+  }
+  one.state = 'evicted'
+  return isTried
+}
+
+function* isGone(call: Call, one: Leaving, { end, usesDelete }: How): Task<boolean> {
+  const { env } = call
+  const { name, namespace = '', uid } = one.pod.metadata
+  const printer = new ObjectPrinter(call, { operation: usesDelete ? 'deleted' : 'evicted' })
+  try {
+    const pod = yield* call.client.get(PODS, { namespace, name })
+    if (pod.metadata.uid === uid) {
+      if (isLongGone(call, pod)) {
+        const limit = call.flags.number('skip-wait-for-delete-timeout')
+        yield* call.print(
+          `pod "${name}" has DeletionTimestamp older than ${limit} seconds, skipping\n`,
+        )
+        return true
+      }
+      if (env.now() >= end) {
+        throw new Failure(
+          `error when waiting for pod "${name}" in namespace "${namespace}" to terminate: context deadline exceeded`,
+        )
+      }
+      one.next = env.now() + pollInterval
+      return false
+    }
+  } catch (error) {
+    if (!(error instanceof ServerFailure && error.isNotFound)) throw error
+  }
+  yield* printer.print({ ...one.pod, kind: 'Pod', apiVersion: 'v1' })
+  return true
+}

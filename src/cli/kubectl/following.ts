@@ -1,0 +1,75 @@
+import { type KubeObject, type ResourceRef, resourcePath } from '../../api/object'
+import type { ApiResponse, WatchEvent } from '../../client/request'
+import { Channel, firstOf, type Task, wait } from '../../sim/task'
+import type { Micros } from '../../sim/time'
+import type { Call } from './call'
+import type { ObjectList } from './client'
+
+export interface Followed {
+  readonly resource: ResourceRef
+  /** `''` for what belongs to the whole cluster. */
+  readonly namespace: string
+  readonly name: string
+}
+
+export interface Happened {
+  readonly type: 'ADDED' | 'MODIFIED' | 'DELETED' | 'MISSING'
+  /** Absent when there was none at the beginning. */
+  readonly object?: KubeObject
+}
+
+/** What `follow` gives when the time is over. */
+export const timeIsOver = Symbol('time is over')
+
+/**
+ * Tells how one object is now and each time that it changes, until `hear` gives a value. A watch
+ * that breaks is begun anew.
+ */
+export function* follow<T>(
+  call: Call,
+  followed: Followed,
+  timeout: Micros | undefined,
+  hear: (happened: Happened) => Task<T | undefined>,
+): Task<T | typeof timeIsOver> {
+  const { resource, namespace, name } = followed
+  const path = resourcePath(resource, namespace ? { namespace } : {})
+  const fieldSelector = `metadata.name=${name}`
+  const over = timeout === undefined ? undefined : call.env.sleep(timeout)
+  let isKnown = false
+  while (true) {
+    const query = { fieldSelector }
+    const list = yield* call.client.request<ObjectList>({ method: 'GET', path, query })
+    const [object] = list.items
+    if (object) {
+      const found = yield* hear({ type: isKnown ? 'MODIFIED' : 'ADDED', object })
+      if (found !== undefined) return found
+    } else {
+      const found = yield* hear({ type: isKnown ? 'DELETED' : 'MISSING' })
+      if (found !== undefined) return found
+    }
+    isKnown = object !== undefined
+    const events = new Channel<WatchEvent<KubeObject> | ApiResponse>()
+    const resourceVersion = list.metadata.resourceVersion ?? ''
+    const watch = call.client.server.watch(
+      { method: 'GET', path, query: { fieldSelector, resourceVersion, watch: 'true' } },
+      {
+        onEvent: (event) => events.send(event as WatchEvent<KubeObject>),
+        onClose: (end) => events.send(end),
+      },
+    )
+    try {
+      while (true) {
+        const next = events.receive()
+        if (over && (yield* wait(firstOf(next, over))) === 1 && !next.done) return timeIsOver
+        const event = yield* wait(next)
+        if ('status' in event || event.type === 'ERROR') break
+        if (event.type === 'BOOKMARK') continue
+        isKnown = event.type !== 'DELETED'
+        const found = yield* hear({ type: event.type, object: event.object })
+        if (found !== undefined) return found
+      }
+    } finally {
+      watch.close()
+    }
+  }
+}

@@ -1,0 +1,114 @@
+import { parseYaml } from '../../api/machinery/yaml-text'
+import { bytesOf, textOf } from '../../userland/files/bytes'
+import type { ConfigUser, Environment } from './environment'
+import { BareFailure, Failure } from './failure'
+import type { Flags } from './flags'
+
+/** A kubeconfig file as it is written. */
+export interface Kubeconfig {
+  readonly apiVersion?: string
+  readonly kind?: string
+  readonly 'current-context'?: string
+  readonly clusters?: readonly NamedCluster[]
+  readonly contexts?: readonly NamedContext[]
+  readonly users?: readonly NamedUser[]
+  readonly preferences?: object
+}
+
+export interface NamedCluster {
+  readonly name: string
+  readonly cluster: { readonly server?: string; readonly [field: string]: unknown }
+}
+
+export interface NamedContext {
+  readonly name: string
+  readonly context: {
+    readonly cluster?: string
+    readonly user?: string
+    readonly namespace?: string
+  }
+}
+
+export interface NamedUser {
+  readonly name: string
+  readonly user: ConfigUser
+}
+
+/** The cluster, the user and the namespace that a command is for. */
+export interface Chosen {
+  readonly server: string
+  readonly user: ConfigUser
+  readonly namespace: string
+  /** The user said `-n`: objects of another namespace are refused. */
+  readonly isNamespaceGiven: boolean
+}
+
+const localServer = 'http://localhost:8080'
+
+/** The files that count, first ones first: `--kubeconfig`, `KUBECONFIG`, `~/.kube/config`. */
+export function configPaths({ variables }: Environment, flags: Flags): readonly string[] {
+  const given = flags.text('kubeconfig')
+  if (given) return [given]
+  const several = (variables.get('KUBECONFIG') ?? '').split(':').filter((path) => path !== '')
+  return several.length > 0 ? several : [`${variables.get('HOME') ?? '/'}/.kube/config`]
+}
+
+export function readConfigFile({ files }: Environment, path: string): Kubeconfig | undefined {
+  const read = files.read(path)
+  if (!read.ok) return undefined
+  const parsed = parseYaml(textOf(read.value))
+  if (!parsed.ok) throw new Failure(`error loading config file "${path}": ${parsed.error}`)
+  return (parsed.value ?? {}) as Kubeconfig
+}
+
+/** All files as one: of things with one name the first counts. */
+export function readConfig(env: Environment, flags: Flags): Kubeconfig {
+  const paths = configPaths(env, flags)
+  const files = paths.flatMap((path) => readConfigFile(env, path) ?? [])
+  if (files.length === 0 && flags.has('kubeconfig')) {
+    throw new Failure(`stat ${paths[0]}: no such file or directory`)
+  }
+  const current = files.map((file) => file['current-context']).find((name) => name)
+  return {
+    apiVersion: 'v1',
+    kind: 'Config',
+    clusters: firstOfEach(files.flatMap(({ clusters }) => clusters ?? [])),
+    contexts: firstOfEach(files.flatMap(({ contexts }) => contexts ?? [])),
+    users: firstOfEach(files.flatMap(({ users }) => users ?? [])),
+    ...(current ? { 'current-context': current } : {}),
+  }
+}
+
+function firstOfEach<T extends { readonly name: string }>(all: readonly T[]): readonly T[] {
+  return all.filter(({ name }, at) => all.findIndex((other) => other.name === name) === at)
+}
+
+export function chosenContext(env: Environment, flags: Flags): Chosen {
+  const config = readConfig(env, flags)
+  const name = flags.text('context') || config['current-context']
+  const context = config.contexts?.find((one) => one.name === name)?.context
+  if (name && !context && flags.has('context')) {
+    throw new BareFailure(
+      `Error in configuration: context was not found for specified context: ${name}`,
+    )
+  }
+  const clusterName = flags.text('cluster') || context?.cluster
+  const cluster = config.clusters?.find((one) => one.name === clusterName)?.cluster
+  if (flags.has('cluster') && !cluster)
+    throw new Failure(`no server found for cluster "${clusterName}"`)
+  const userName = flags.text('user') || context?.user
+  const user = config.users?.find((one) => one.name === userName)?.user
+  if (flags.has('user') && !user) throw new Failure(`auth info "${userName}" does not exist`)
+  const token = flags.text('token')
+  return {
+    server: flags.text('server') || cluster?.server || localServer,
+    user: token ? { token } : (user ?? {}),
+    namespace: flags.text('namespace') || context?.namespace || 'default',
+    isNamespaceGiven: flags.has('namespace'),
+  }
+}
+
+export function writeConfig({ files }: Environment, path: string, text: string): void {
+  const written = files.write(path, bytesOf(text))
+  if (!written.ok) throw new Failure(`open ${path}: ${written.error}`)
+}

@@ -1,0 +1,172 @@
+import type { Task } from '../../sim/task'
+import { bytesOf } from '../../userland/files/bytes'
+import { Call } from './call'
+import type { Command } from './command'
+import { commands } from './commands'
+import { complete } from './completion/complete'
+import type { Environment } from './environment'
+import { complaintOf, Failure, throwAll } from './failure'
+import { type Flag, readFlags } from './flags'
+import { helpOf } from './help'
+import { globalFlags, interfaceOf } from './interface/interface'
+import { addDefaults, expandAlias, preferencesFor } from './preferences'
+
+const root: Command = { ...interfaceOf(''), commands }
+
+const helpFlag: Flag = { name: 'help', short: 'h', kind: 'bool', usage: 'help', isHidden: true }
+
+/** Runs `kubectl …`: `args` without its own name. Gives the exit code. */
+export function* runKubectl(env: Environment, args: readonly string[]): Task<number> {
+  try {
+    return yield* run(env, args)
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error
+    if (error.message !== '')
+      yield* env.errors.write(bytesOf(`${complaintOf(error).replace(/\n$/, '')}\n`))
+    return error.code
+  }
+}
+
+function* run(env: Environment, args: readonly string[]): Task<number> {
+  if (args[0] === '__complete') {
+    return yield* complete(env, findCommand(args.slice(1, -1)), args.at(-1) as string)
+  }
+  if (args[0] === 'help') return yield* help(env, args.slice(1))
+  const preferences = preferencesFor(env, args)
+  const alias = commands.some(({ name }) => name === args[0])
+    ? undefined
+    : preferences.aliases?.find(({ name }) => name === args[0])
+  const { command, path, words } = findCommand(alias ? expandAlias(alias, args.slice(1)) : args)
+  const known = [...globalFlags, helpFlag, ...(command.flags ?? [])]
+  let flags: ReturnType<typeof readFlags>
+  try {
+    flags = readFlags(known, words)
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error
+    const wrong = `${error.message}\nSee '${path} --help' for usage.`
+    throw new Failure(wrong, error.code)
+  }
+  const usual = preferences.defaults?.find((one) => path === `${root.name} ${one.command}`)
+  addDefaults(flags, known, alias?.options)
+  addDefaults(flags, known, usual?.options)
+  const call = new Call(env, command, path, flags)
+  for (const { name, deprecated } of known) {
+    if (deprecated && flags.has(name)) {
+      yield* call.tell(`Flag --${name} has been deprecated, ${deprecated}`)
+    }
+  }
+  if (flags.is('help')) {
+    yield* call.print(helpOf(command, path))
+    return 0
+  }
+  if (!command.run) return yield* showGroup(call)
+  const code = yield* runWhole(call, command.run(call))
+  if (code !== 0) return code
+  if (call.warningCount > 0 && flags.is('warnings-as-errors')) {
+    throw new Failure(`${call.warningCount} warning${call.warningCount === 1 ? '' : 's'} received`)
+  }
+  return 0
+}
+
+/** The command, and then all that it could not do. */
+function* runWhole(call: Call, task: Task<unknown>): Task<number> {
+  let code: unknown
+  try {
+    code = yield* task
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error
+    throwAll([error, ...call.postponed])
+  }
+  throwAll(call.postponed)
+  return typeof code === 'number' ? code : 0
+}
+
+/** `kubectl help rollout status` */
+function* help(env: Environment, args: readonly string[]): Task<number> {
+  const { command, path, words } = findCommand(args)
+  const text = helpOf(command, path)
+  const topics = words.filter((word) => !word.startsWith('-'))
+  if (command !== root || topics.length === 0) {
+    yield* env.output.write(bytesOf(text))
+    return 0
+  }
+  const [, commandList] = /\n\n(Basic[\s\S]*)$/.exec(text) ?? []
+  const shown = topics.map((topic) => `\`${topic}\``).join(' ')
+  yield* env.errors.write(bytesOf(`Unknown help topic [${shown}]\n\n\n${commandList}`))
+  return 0
+}
+
+/** Groups whose help goes to the output even when nobody asked for it. */
+const openGroups = ['kubectl', 'kubectl certificate', 'kubectl rollout']
+
+function* showGroup(call: Call): Task<number> {
+  const { command, path, args } = call
+  if (args.length > 0) {
+    if (path === root.name) throw unknownCommand(args[0] as string)
+    if (path !== 'kubectl certificate') {
+      throw call.misuse(`unknown command "${args.join(' ')}"`)
+    }
+  }
+  const help = bytesOf(helpOf(command, path))
+  yield* (openGroups.includes(path) ? call.env.output : call.env.errors).write(help)
+  return path === root.name || path === 'kubectl certificate' ? 0 : 1
+}
+
+interface FoundCommand {
+  readonly command: Command
+  readonly path: string
+  readonly words: readonly string[]
+}
+
+/** Flags may stand before the command's name: `kubectl -n web get pods`. */
+function findCommand(args: readonly string[]): FoundCommand {
+  let command = root
+  let path = root.name
+  const words = [...args]
+  for (let at = 0; at < words.length; at++) {
+    const word = words[at] as string
+    if (word === '--') break
+    if (word.startsWith('-')) {
+      if (takesValue(command, word)) at++
+      continue
+    }
+    const next = command.commands?.find(
+      ({ name, aliases = [] }) => name === word || aliases.includes(word),
+    )
+    if (!next) break
+    command = next
+    path += ` ${next.name}`
+    words.splice(at--, 1)
+  }
+  return { command, path, words }
+}
+
+function takesValue({ flags = [] }: Command, word: string): boolean {
+  if (word.includes('=')) return false
+  const all = [...flags, ...globalFlags]
+  const flag = word.startsWith('--')
+    ? all.find(({ name }) => `--${name}` === word)
+    : all.find(({ short }) => short === word[1] && word.length === 2)
+  return flag !== undefined && flag.kind !== 'bool' && flag.bare === undefined
+}
+
+function unknownCommand(word: string): Failure {
+  const similar = commands.filter(({ name }) => name.startsWith(word) || isNear(name, word))
+  const meant = similar.map(({ name }) => `\t${name}\n`).join('')
+  const hint = meant ? `\n\nDid you mean this?\n${meant}` : ''
+  return new Failure(`unknown command "${word}" for "kubectl"${hint}`)
+}
+
+/** At most two letters to add, drop or change. */
+function isNear(a: string, b: string): boolean {
+  let row = Array.from({ length: b.length + 1 }, (_, at) => at)
+  for (let i = 1; i <= a.length; i++) {
+    const next = [i]
+    for (let j = 1; j <= b.length; j++) {
+      const change = (row[j - 1] as number) + (a[i - 1] === b[j - 1] ? 0 : 1)
+      next.push(Math.min(change, (row[j] as number) + 1, (next[j - 1] as number) + 1))
+    }
+    row = next
+  }
+  return (row.at(-1) as number) <= 2
+}

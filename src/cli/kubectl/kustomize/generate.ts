@@ -1,0 +1,172 @@
+import { compareText } from '../../../api/machinery/go-text'
+import type { KubeObject } from '../../../api/object'
+import { type Bytes, bytesOf, textOf } from '../../../userland/files/bytes'
+import type { Call } from '../call'
+import { Failure } from '../failure'
+import { base64Of } from '../writing/base64'
+import type { Built } from './build'
+import type { GeneratorRule, Kustomization } from './kustomization'
+
+interface Generated extends KubeObject {
+  readonly data?: { readonly [key: string]: string }
+  readonly binaryData?: { readonly [key: string]: string }
+}
+
+/** ConfigMaps and Secrets of `…Generator`; one may add to that of a base. */
+export function generate(
+  call: Call,
+  folder: string,
+  own: Kustomization,
+  before: readonly Built[],
+): readonly Built[] {
+  const rules = [
+    ...(own.configMapGenerator ?? []).map((rule) => ({ rule, kind: 'ConfigMap' })),
+    ...(own.secretGenerator ?? []).map((rule) => ({ rule, kind: 'Secret' })),
+  ]
+  return rules.reduce((all, { rule, kind }) => {
+    const options = { ...own.generatorOptions, ...rule.options }
+    const isHashed = !options.disableNameSuffixHash
+    const object = generatedBy(call, folder, rule, kind, options)
+    const { behavior = 'create' } = rule
+    const isSame = (one: Built) => one.object.kind === kind && one.written === rule.name
+    const old = all.find(isSame)
+    if (behavior === 'create') {
+      if (!old) return all.concat({ object, written: rule.name, isHashed })
+      throw new Failure(
+        `may not add resource with an already registered id: ${kind}.v1.[noGrp]/${rule.name}.[noNs]`,
+      )
+    }
+    if (!old) {
+      throw new Failure(
+        `id '${kind}.v1.[noGrp]/${rule.name}.[noNs]' does not exist; cannot merge or replace`,
+      )
+    }
+    const joined = behavior === 'merge' ? merged(old.object, object) : object
+    return all.map((one) =>
+      isSame(one)
+        ? {
+            ...one,
+            object: { ...joined, metadata: { ...joined.metadata, name: old.object.metadata.name } },
+          }
+        : one,
+    )
+  }, before)
+}
+
+function merged(old: Generated, object: Generated): KubeObject {
+  const { metadata } = object
+  return {
+    ...old,
+    ...(old.data || object.data ? { data: { ...old.data, ...object.data } } : {}),
+    ...(old.binaryData || object.binaryData
+      ? { binaryData: { ...old.binaryData, ...object.binaryData } }
+      : {}),
+    metadata: {
+      ...old.metadata,
+      ...(metadata.labels ? { labels: { ...old.metadata.labels, ...metadata.labels } } : {}),
+    },
+  } as KubeObject
+}
+
+function generatedBy(
+  call: Call,
+  folder: string,
+  rule: GeneratorRule,
+  kind: string,
+  options: NonNullable<Kustomization['generatorOptions']>,
+): KubeObject {
+  const entries = new Map<string, Bytes>()
+  for (const [key, value] of entriesOf(call, folder, rule)) {
+    if (entries.has(key))
+      throw new Failure(`cannot add key ${key}, another key by that name already exists: map`)
+    entries.set(key, value)
+  }
+  const isSecret = kind === 'Secret'
+  const isText = (value: Bytes) => bytesOf(textOf(value)) === value
+  const pick = (isWanted: (value: Bytes) => boolean, write: (value: Bytes) => string) =>
+    Object.fromEntries(
+      [...entries]
+        .filter(([, value]) => isWanted(value))
+        .map(([key, value]) => [key, write(value)]),
+    )
+  const data = isSecret ? pick(() => true, base64Of) : pick(isText, textOf)
+  const binaryData = isSecret ? {} : pick((value) => !isText(value), base64Of)
+  const has = (pairs: object) => Object.keys(pairs).length > 0
+  return {
+    apiVersion: 'v1',
+    kind,
+    metadata: {
+      name: rule.name,
+      ...(rule.namespace ? { namespace: rule.namespace } : {}),
+      ...(options.labels ? { labels: options.labels } : {}),
+      ...(options.annotations ? { annotations: options.annotations } : {}),
+    },
+    ...(has(data) ? { data } : {}),
+    ...(has(binaryData) ? { binaryData } : {}),
+    ...(options.immutable ? { immutable: true } : {}),
+    ...(isSecret ? { type: rule.type ?? 'Opaque' } : {}),
+  } as KubeObject
+}
+
+function entriesOf(
+  call: Call,
+  folder: string,
+  { envs = [], env, literals = [], files = [] }: GeneratorRule,
+): readonly (readonly [string, Bytes])[] {
+  const read = (path: string): Bytes => {
+    const found = call.env.files.read(`${folder}/${path}`)
+    if (found.ok) return found.value
+    throw new Failure(
+      `loading KV pairs: file sources: [${files.join(' ')}]: evalsymlink failure on '${folder}/${path}' : lstat ${folder}/${path}: no such file or directory`,
+    )
+  }
+  const lines = [...envs, ...(env ? [env] : [])].flatMap((path) =>
+    textOf(read(path))
+      .split('\n')
+      .map((line) => line.trimStart())
+      .filter((line) => line !== '' && !line.startsWith('#')),
+  )
+  return [
+    ...lines.map(pairOf),
+    ...literals.map((literal): readonly [string, Bytes] => {
+      const [key, value] = pairOf(literal)
+      const quoted = /^(["'])([\s\S]*)\1$/.exec(value)
+      return [key, quoted ? (quoted[2] as string) : value]
+    }),
+    ...files.map((source): readonly [string, Bytes] => {
+      const at = source.indexOf('=')
+      const path = source.slice(at + 1)
+      const key = at < 0 ? path.slice(path.lastIndexOf('/') + 1) : source.slice(0, at)
+      return [key, read(path)]
+    }),
+  ]
+}
+
+function pairOf(text: string): readonly [string, Bytes] {
+  const at = text.indexOf('=')
+  if (at < 1) throw new Failure(`invalid literal source ${text}, expected key=value`)
+  return [text.slice(0, at), bytesOf(text.slice(at + 1))]
+}
+
+const firstKinds = `Namespace ResourceQuota StorageClass CustomResourceDefinition ServiceAccount
+  PodSecurityPolicy Role ClusterRole RoleBinding ClusterRoleBinding ConfigMap Secret Endpoints Service
+  LimitRange PriorityClass PersistentVolume PersistentVolumeClaim Deployment StatefulSet CronJob
+  PodDisruptionBudget`.split(/\s+/)
+const lastKinds = ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration']
+
+/** What others need comes first. */
+export function inOrderOfKinds(objects: readonly KubeObject[]): readonly KubeObject[] {
+  const placeOf = (kind: string) => {
+    const first = firstKinds.indexOf(kind)
+    if (first >= 0) return first
+    const last = lastKinds.indexOf(kind)
+    return firstKinds.length + (last < 0 ? 0 : last + 1)
+  }
+  const nameOf = ({ apiVersion = '', kind = '', metadata }: KubeObject) => {
+    const [group, version] = apiVersion.includes('/') ? apiVersion.split('/') : ['~G', apiVersion]
+    return `${group}_${version}_${kind}|${metadata.namespace || '~X'}|${metadata.name}`
+  }
+  return objects.toSorted(
+    (a, b) => placeOf(a.kind ?? '') - placeOf(b.kind ?? '') || compareText(nameOf(a), nameOf(b)),
+  )
+}

@@ -1,0 +1,72 @@
+import type { KubeObject } from '../../../api/object'
+import type { Built } from './build'
+
+type Parts = { readonly [field: string]: unknown }
+
+/** Fields with an object that names another: `configMapRef: {name: settings}`. */
+const namedIn: { readonly [field: string]: string } = {
+  configMap: 'ConfigMap',
+  configMapRef: 'ConfigMap',
+  configMapKeyRef: 'ConfigMap',
+  secret: 'Secret',
+  secretRef: 'Secret',
+  secretKeyRef: 'Secret',
+  imagePullSecrets: 'Secret',
+  secrets: 'Secret',
+  service: 'Service',
+}
+/** Fields that are a name themselves. */
+const names: { readonly [field: string]: string } = {
+  secretName: 'Secret',
+  claimName: 'PersistentVolumeClaim',
+  volumeName: 'PersistentVolume',
+  serviceName: 'Service',
+  serviceAccountName: 'ServiceAccount',
+  priorityClassName: 'PriorityClass',
+  storageClassName: 'StorageClass',
+}
+/** Fields with an object that says the kind as well. */
+const typed = ['scaleTargetRef', 'roleRef', 'subjects']
+
+/** Whoever names an object by its old name gets the new one. Both lists have the same order. */
+export function withNewNames(before: readonly Built[], after: readonly Built[]): readonly Built[] {
+  const renamed = new Map<string, string>()
+  before.forEach(({ object }, at) => {
+    const { name } = after[at]!.object.metadata
+    if (object.metadata.name !== name) renamed.set(`${object.kind}/${object.metadata.name}`, name)
+  })
+  if (renamed.size === 0) return after
+  const newName = (kind: string, name: unknown) => renamed.get(`${kind}/${name}`) ?? name
+  return after.map((one) => {
+    const { metadata, ...rest } = one.object
+    const linked = { metadata, ...(linkedParts(rest, newName) as object) } as KubeObject
+    return { ...one, object: { ...one.object, ...linked } }
+  })
+}
+
+type NewName = (kind: string, name: unknown) => unknown
+
+function linkedParts(value: unknown, newName: NewName): unknown {
+  if (Array.isArray(value)) return value.map((item) => linkedParts(item, newName))
+  if (typeof value !== 'object' || value === null) return value
+  return Object.fromEntries(
+    Object.entries(value).map(([field, part]) => [field, linkedField(field, part, newName)]),
+  )
+}
+
+function linkedField(field: string, part: unknown, newName: NewName): unknown {
+  const own = (table: { readonly [field: string]: string }) =>
+    Object.hasOwn(table, field) ? table[field] : undefined
+  const nameKind = own(names)
+  if (nameKind && typeof part === 'string') return newName(nameKind, part)
+  const deep = linkedParts(part, newName)
+  const kind = own(namedIn)
+  if (!kind && !typed.includes(field)) return deep
+  const rename = (item: unknown) => {
+    if (typeof item !== 'object' || item === null) return item
+    const parts = item as Parts
+    if (typeof parts.name !== 'string') return item
+    return { ...parts, name: newName(kind ?? String(parts.kind), parts.name) }
+  }
+  return Array.isArray(deep) ? deep.map(rename) : rename(deep)
+}

@@ -1,0 +1,100 @@
+import { API_GROUPS } from '../../../api/machinery/discovery'
+import type { KubeObject } from '../../../api/object'
+import type { Built } from './build'
+import type { ImageRule, Kustomization } from './kustomization'
+
+const clusterWide = new Set(
+  API_GROUPS.flatMap(({ versions }) =>
+    versions.flatMap(({ resources }) =>
+      resources.filter(({ namespaced }) => !namespaced).map(({ kind }) => kind),
+    ),
+  ),
+)
+
+export function withNamespace(
+  all: readonly Built[],
+  { namespace }: Kustomization,
+): readonly Built[] {
+  if (!namespace) return all
+  return all.map((one) => {
+    const { object } = one
+    const { kind = '', metadata } = object
+    if (kind === 'Namespace') {
+      return { ...one, object: { ...object, metadata: { ...metadata, name: namespace } } }
+    }
+    const { subjects } = object as { readonly subjects?: readonly KubeObject[] }
+    const bound = subjects && {
+      subjects: subjects.map((subject) =>
+        subject.kind === 'ServiceAccount' ? { ...subject, namespace } : subject,
+      ),
+    }
+    const placed = clusterWide.has(kind) ? metadata : { ...metadata, namespace }
+    return { ...one, object: { ...object, ...bound, metadata: placed } }
+  })
+}
+
+const unnamed = ['Namespace', 'CustomResourceDefinition', 'APIService']
+
+export function withNames(
+  all: readonly Built[],
+  { namePrefix = '', nameSuffix = '' }: Kustomization,
+): readonly Built[] {
+  if (!namePrefix && !nameSuffix) return all
+  return all.map((one) => {
+    const { kind = '', metadata } = one.object
+    if (unnamed.includes(kind)) return one
+    const name = `${namePrefix}${metadata.name}${nameSuffix}`
+    return { ...one, object: { ...one.object, metadata: { ...metadata, name } } }
+  })
+}
+
+const scaled = ['Deployment', 'ReplicaSet', 'StatefulSet', 'ReplicationController']
+
+export function withReplicas(
+  all: readonly Built[],
+  { replicas = [] }: Kustomization,
+): readonly Built[] {
+  return all.map((one) => {
+    const rule = replicas.find(({ name }) => [one.written, one.object.metadata.name].includes(name))
+    if (!rule || !scaled.includes(one.object.kind ?? '')) return one
+    const { spec } = one.object as KubeObject & { readonly spec?: object }
+    const object = { ...one.object, spec: { ...spec, replicas: rule.count } }
+    return { ...one, object }
+  })
+}
+
+export function withImages(
+  all: readonly Built[],
+  { images = [] }: Kustomization,
+): readonly Built[] {
+  if (images.length === 0) return all
+  return all.map((one) => ({ ...one, object: imagesIn(one.object, images) as KubeObject }))
+}
+
+/** In all lists of containers, at any depth. */
+function imagesIn(value: unknown, rules: readonly ImageRule[]): unknown {
+  if (Array.isArray(value)) return value.map((item) => imagesIn(item, rules))
+  if (typeof value !== 'object' || value === null) return value
+  const changed = Object.entries(value).map(([field, part]) => {
+    if ((field !== 'containers' && field !== 'initContainers') || !Array.isArray(part)) {
+      return [field, imagesIn(part, rules)]
+    }
+    return [
+      field,
+      part.map((container: { readonly image?: string }) =>
+        container.image ? { ...container, image: newImage(container.image, rules) } : container,
+      ),
+    ]
+  })
+  return Object.fromEntries(changed)
+}
+
+function newImage(image: string, rules: readonly ImageRule[]): string {
+  const [, name = '', tag = ''] = /^(.+?)((?::[\w.-]+)?(?:@.+)?)$/.exec(image) ?? []
+  return rules.reduce((now, rule) => {
+    if (rule.name !== name) return now
+    const newer = rule.newName ?? name
+    if (rule.digest) return `${newer}@${rule.digest}`
+    return newer + (rule.newTag === undefined ? tag : `:${rule.newTag}`)
+  }, image)
+}

@@ -1,0 +1,48 @@
+import type { Status } from '../../api/generated/meta-v1'
+import { decodeValue } from '../../api/machinery/decode-value'
+import { structOfKind } from '../../api/machinery/schema'
+import { resourcePath } from '../../api/object'
+import type { ObjectOutcome } from '../../client/connection'
+import type { Task } from '../../sim/task'
+import type { Call } from './call'
+import { Failure, forEach, ServerFailure } from './failure'
+import { type Target, targetName } from './select'
+
+type Done = Pick<ObjectOutcome, 'operation' | 'before' | 'after'>
+
+/** As `forEach`, for who wants to hear of each object as data too. Undefined: nothing was done. */
+export function* forEachTarget(
+  call: Call,
+  targets: readonly Target[],
+  act: (target: Target) => Task<Done | undefined>,
+): Task<void> {
+  const { onOutcome } = call.env
+  if (!onOutcome) {
+    yield* forEach(targets, act)
+    return
+  }
+  yield* forEach([...targets.entries()], function* ([position, target]) {
+    const { resource, namespace, name, index = position } = target
+    const path = resourcePath(resource, { namespace, name })
+    const tell = (how: Done | Pick<ObjectOutcome, 'failure'>) =>
+      onOutcome({ index, name: targetName(target), path, ...how })
+    try {
+      const done = yield* act(target)
+      if (done) tell(done)
+    } catch (error) {
+      if (error instanceof Failure) tell({ failure: reasonOf(error, target) })
+      throw error
+    }
+  })
+}
+
+/** A patch is refused as a whole: then the object itself says which of its fields cannot be read. */
+function reasonOf(failure: Failure, { resource, written }: Target): Partial<Status> {
+  if (!(failure instanceof ServerFailure)) return { message: failure.message }
+  const { answered } = failure
+  const isPatch = answered.details?.causes?.some(({ field }) => field === 'patch')
+  const { group, version, kind } = resource
+  const type = isPatch && written ? structOfKind(group, version, kind) : undefined
+  const fault = type && decodeValue(type, written).error
+  return fault === undefined ? answered : { message: fault }
+}

@@ -1,0 +1,104 @@
+import type { Status } from '../../../api/generated/meta-v1'
+import type { ConnectionFrame } from '../../../client/connection'
+import { ReceiveBuffer } from '../../../client/receive-buffer'
+import type { ApiRequest, ApiResponse } from '../../../client/request'
+import { type Future, firstOf, type Task, wait } from '../../../sim/task'
+import type { Bytes } from '../../../userland/files/bytes'
+import type { Input, Output } from '../../../userland/shell/streams'
+import type { Call } from '../call'
+import { Failure, ServerFailure, statusOf } from '../failure'
+import { Reading } from './reading'
+
+export interface Ends {
+  readonly input?: Input | undefined
+  readonly output: Output
+  readonly errors: Output
+}
+
+/**
+ * Joins the streams of a program in a container with these, until it ends. Gives its exit code; a
+ * program that could not be started ends the command.
+ */
+export function* converse(call: Call, request: ApiRequest, ends: Ends): Task<number> {
+  const { env, client } = call
+  // kubectl pauses a command that it has started. Of a container's own output it drops the excess.
+  const isExec = request.command !== undefined
+  const heard = new ReceiveBuffer<ConnectionFrame>((message) => {
+    if (isExec) connection.controlFlow?.(message)
+  })
+  const isTerminal = request.query?.tty === 'true' && env.terminal !== undefined
+  const connection = client.server.connect(request, (frame) => {
+    if (frame.type !== 'bytes') heard.push(frame)
+    else if (isExec || !heard.isFull) heard.push(frame, frame.bytes.length)
+  })
+  if (isTerminal && env.terminal) {
+    const { columns, rows } = env.terminal
+    env.terminal.isRaw = true
+    connection.send({ type: 'resize', columns, rows })
+  }
+  let reading = ends.input && new Reading(ends.input)
+  let isOpen = false
+  try {
+    let next = heard.receive()
+    for (;;) {
+      if (reading)
+        reading = speak(reading, ends.input, (bytes) => {
+          connection.send(
+            bytes === '' ? { type: 'end', channel: 0 } : { type: 'bytes', channel: 0, bytes },
+          )
+        })
+      const waited: Future<unknown>[] = reading?.next ? [next, reading.next] : [next]
+      yield* wait(firstOf(...waited))
+      reading?.goOn()
+      if (!next.done) continue
+      const frame = next.value as ConnectionFrame
+      next = heard.receive()
+      if (frame.type === 'bytes') {
+        yield* (frame.channel === 2 ? ends.errors : ends.output).write(frame.bytes)
+      } else if (frame.type === 'open') isOpen = true
+      else if (frame.type === 'done') {
+        if (!isOpen) throw refusalOf(frame.response)
+        return endOf(frame.response)
+      }
+    }
+  } finally {
+    if (isTerminal && env.terminal) env.terminal.isRaw = false
+    connection.send({ type: 'hangUp' })
+  }
+}
+
+/** Sends what has been read; undefined after the end. */
+function speak(
+  reading: Reading,
+  input: Input | undefined,
+  send: (bytes: Bytes) => void,
+): Reading | undefined {
+  let current = reading
+  while (current.bytes !== undefined) {
+    send(current.bytes)
+    if (current.bytes === '' || !input) return undefined
+    current = new Reading(input)
+  }
+  return current
+}
+
+/** The connection never became one. */
+function refusalOf({ status, body }: ApiResponse): Failure {
+  if (status === 0) return new ServerFailure(statusOf(status, body))
+  return new Failure(`unable to upgrade connection: ${statusOf(status, body).message}`)
+}
+
+function endOf({ status: httpStatus, body }: ApiResponse): number {
+  if (httpStatus !== 200) throw new ServerFailure(statusOf(httpStatus, body))
+  const status = body as Status
+  if (status.status === 'Success') return 0
+  const code = status.details?.causes?.find(({ reason }) => reason === 'ExitCode')?.message
+  if (code === undefined) throw new Failure(status.message ?? '')
+  return Number(code)
+}
+
+/** What kubectl says of a program that failed. */
+export function endedWith(code: number): number {
+  if (code === 0) return 0
+  throw new Failure(`command terminated with exit code ${code}`, code)
+}

@@ -1,0 +1,127 @@
+import type { Pod } from '../../../api/generated/core-v1'
+import type { LabelSelector } from '../../../api/generated/meta-v1'
+import { requirementsText, selectorRequirements } from '../../../api/machinery/selectors'
+import { parseTime } from '../../../api/machinery/time'
+import type { KubeObject } from '../../../api/object'
+import { PODS } from '../../../api/resources'
+import type { Task } from '../../../sim/task'
+import { wait } from '../../../sim/task'
+import { millis } from '../../../sim/time'
+import type { Call } from '../call'
+import { Failure } from '../failure'
+import { readNames, type Target } from '../select'
+
+const lookEvery = millis(500)
+
+export interface FoundPods {
+  /** The best first. */
+  readonly pods: readonly Pod[]
+  /** What the user named was a pod itself. */
+  readonly isNamed: boolean
+}
+
+/** `web`, `pod/web` or `deploy/web`: the pods behind it; waits for a workload's first one. */
+export function* podsBehind(call: Call, typed: string, order: 'logs' | 'attach'): Task<FoundPods> {
+  const [named] = yield* readNames(call, typed.includes('/') ? [typed] : ['pods', typed])
+  const target = named as { resource: Target['resource']; names: readonly string[] }
+  const name = target.names[0] as string
+  const { namespace, client } = call
+  const object = yield* client.get(target.resource, { namespace, name })
+  if (target.resource.kind === 'Pod') return { pods: [object as Pod], isNamed: true }
+  const labelSelector = selectorOf(object, order)
+  const until = call.env.now() + call.flags.duration('pod-running-timeout')
+  for (;;) {
+    const pods = yield* client.list<Pod>(PODS, namespace, { labelSelector })
+    if (pods.length > 0) return { pods: pods.toSorted(comparisonFor(order)), isNamed: false }
+    if (call.env.now() >= until) throw new Failure('timed out waiting for the condition')
+    yield* wait(call.env.sleep(lookEvery))
+  }
+}
+
+const selecting = ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job']
+const selectingPlainly = ['Service', 'ReplicationController']
+
+function selectorOf(object: KubeObject, order: 'logs' | 'attach'): string {
+  const { apiVersion = '', kind = '', metadata } = object
+  const { selector } = (object as { spec?: { selector?: object } }).spec ?? {}
+  const isPlain = selectingPlainly.includes(kind)
+  const type = `*${apiVersion.slice(apiVersion.indexOf('/') + 1)}.${kind}`
+  const doing = order === 'logs' ? 'get the logs from' : 'attach to'
+  if (!isPlain && !selecting.includes(kind)) {
+    throw new Failure(`cannot ${doing} ${type}: selector for ${type} not implemented`)
+  }
+  if (kind === 'Service' && Object.keys(selector ?? {}).length === 0) {
+    const why = `invalid service '${metadata.name}': Service is defined without a selector`
+    throw new Failure(`cannot ${doing} ${type}: ${why}`)
+  }
+  const whole = (isPlain ? { matchLabels: selector } : selector) as LabelSelector
+  const requirements = selectorRequirements(whole)
+  return requirementsText(Array.isArray(requirements) ? requirements : [])
+}
+
+const phases = ['Running', 'Unknown', 'Pending']
+
+/** Those that work, and have for longest, first. Logs of what restarts often tell more. */
+function comparisonFor(order: 'logs' | 'attach') {
+  const restartsFirst = order === 'logs' ? -1 : 1
+  return (a: Pod, b: Pod): number =>
+    Number(!a.spec.nodeName) - Number(!b.spec.nodeName) ||
+    phases.indexOf(a.status.phase ?? '') - phases.indexOf(b.status.phase ?? '') ||
+    Number(readySince(a) === undefined) - Number(readySince(b) === undefined) ||
+    (readySince(a) ?? 0) - (readySince(b) ?? 0) ||
+    restartsFirst * (restartsOf(a) - restartsOf(b)) ||
+    (parseTime(a.metadata.creationTimestamp ?? '') ?? 0) -
+      (parseTime(b.metadata.creationTimestamp ?? '') ?? 0)
+}
+
+function readySince({ status }: Pod): number | undefined {
+  const ready = status.conditions?.find(({ type }) => type === 'Ready')
+  return ready?.status === 'True' ? parseTime(ready.lastTransitionTime ?? '') : undefined
+}
+
+const restartsOf = ({ status }: Pod) =>
+  Math.max(0, ...(status.containerStatuses ?? []).map(({ restartCount }) => restartCount))
+
+/** The container that is meant; says so on the error output when it had to be guessed. */
+export function* containerOf(call: Call, pod: Pod, isQuiet = false): Task<string> {
+  const wanted = call.flags.text('container') || markedContainer(pod)
+  return wanted ? knownContainer(pod, wanted) : yield* firstContainer(call, pod, isQuiet)
+}
+
+/** The one that an annotation makes the usual one. */
+export const markedContainer = ({ metadata }: Pod): string =>
+  metadata.annotations?.['kubectl.kubernetes.io/default-container'] ?? ''
+
+export function hasContainer({ spec }: Pod, wanted: string): boolean {
+  const { containers, initContainers = [], ephemeralContainers = [] } = spec
+  return [...containers, ...initContainers, ...ephemeralContainers].some(
+    ({ name }) => name === wanted,
+  )
+}
+
+/** The same name, if the pod has such a container. */
+export function knownContainer(pod: Pod, wanted: string): string {
+  if (hasContainer(pod, wanted)) return wanted
+  throw new Failure(
+    `container ${wanted} is not valid for pod ${pod.metadata.name} out of: ${namesIn(pod)}`,
+  )
+}
+
+export function* firstContainer(call: Call, pod: Pod, isQuiet: boolean): Task<string> {
+  const { containers, initContainers = [], ephemeralContainers = [] } = pod.spec
+  const first = containers[0]?.name ?? ''
+  const count = containers.length + initContainers.length + ephemeralContainers.length
+  if (count > 1 && !isQuiet) {
+    yield* call.tell(`Defaulted container "${first}" out of: ${namesIn(pod)}`)
+  }
+  return first
+}
+
+function namesIn({ spec }: Pod): string {
+  const { containers, initContainers = [], ephemeralContainers = [] } = spec
+  return [
+    ...containers.map(({ name }) => name),
+    ...ephemeralContainers.map(({ name }) => `${name} (ephem)`),
+    ...initContainers.map(({ name }) => `${name} (init)`),
+  ].join(', ')
+}

@@ -1,0 +1,73 @@
+import { parseYaml } from '../../api/machinery/yaml-text'
+import { textOf } from '../../userland/files/bytes'
+import type { Environment } from './environment'
+import { Failure } from './failure'
+import type { Flag, Flags } from './flags'
+
+interface Option {
+  readonly name: string
+  readonly default: string
+}
+
+/** What the user wants a command to mean: the flags that it has unless others are given. */
+export interface CommandDefaults {
+  readonly command: string
+  readonly options?: readonly Option[]
+}
+
+export interface Alias extends CommandDefaults {
+  readonly name: string
+  readonly prependArgs?: readonly string[]
+  readonly appendArgs?: readonly string[]
+}
+
+/** The file `~/.kube/kuberc`. */
+export interface Preferences {
+  readonly kind?: string
+  readonly apiVersion?: string
+  readonly defaults?: readonly CommandDefaults[] | null
+  readonly aliases?: readonly Alias[] | null
+  readonly [field: string]: unknown
+}
+
+export function preferencesPath({ variables }: Environment, given: string): string {
+  return given || variables.get('KUBERC') || `${variables.get('HOME') ?? ''}/.kube/kuberc`
+}
+
+export function readPreferences({ files }: Environment, path: string): Preferences | undefined {
+  const read = files.read(path)
+  if (!read.ok) return undefined
+  const parsed = parseYaml(textOf(read.value))
+  if (!parsed.ok) throw new Failure(`error loading kuberc file "${path}": ${parsed.error}`)
+  return (parsed.value ?? {}) as Preferences
+}
+
+/** Those that count for a command line; the user may have switched them off. */
+export function preferencesFor(env: Environment, args: readonly string[]): Preferences {
+  const { variables } = env
+  if (variables.get('KUBERC') === 'off' || variables.get('KUBECTL_KUBERC') === 'false') return {}
+  const at = args.findIndex((word) => /^--kuberc(=|$)/.test(word))
+  const word = args[at] ?? ''
+  const given = word.includes('=') ? word.slice(word.indexOf('=') + 1) : (args[at + 1] ?? '')
+  return readPreferences(env, preferencesPath(env, at < 0 ? '' : given)) ?? {}
+}
+
+/** The words that an alias stands for. */
+export function expandAlias(
+  { command, prependArgs = [], appendArgs = [] }: Alias,
+  rest: readonly string[],
+) {
+  return [...command.split(' '), ...prependArgs, ...rest, ...appendArgs]
+}
+
+/** Gives the flags that the user has not. */
+export function addDefaults(
+  flags: Flags,
+  known: readonly Flag[],
+  options: readonly Option[] = [],
+): void {
+  for (const { name, default: value } of options) {
+    const flag = known.find((one) => one.name === name)
+    if (flag && !flags.has(name)) flags.give(flag, value)
+  }
+}

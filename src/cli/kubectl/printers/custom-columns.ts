@@ -1,0 +1,78 @@
+import { goValue } from '../../../api/machinery/go-text'
+import type { KubeObject } from '../../../api/object'
+import { textOf } from '../../../userland/files/bytes'
+import type { Call } from '../call'
+import { Failure } from '../failure'
+import { findByPath, relaxedPath } from './json-path'
+import { PathFault, parseJsonPath } from './json-path-syntax'
+import { withoutEscapes } from './table'
+
+export interface CustomColumn {
+  readonly heading: string
+  readonly path: string
+}
+
+/** What `-o custom-columns=…` or `-o custom-columns-file=…` says; undefined: something else. */
+export function customColumnsOf(call: Call): readonly CustomColumn[] | undefined {
+  const output = call.flags.text('output')
+  const [, name, given] = /^(custom-columns(?:-file)?)(?:=([\s\S]*))?$/.exec(output) ?? []
+  if (name === undefined) return undefined
+  const argument = given || call.flags.text('template')
+  if (argument === '')
+    throw new Failure('custom-columns format specified but no custom columns given')
+  return name === 'custom-columns' ? columnsIn(argument) : columnsInFile(call, argument)
+}
+
+function columnsIn(text: string): readonly CustomColumn[] {
+  return text.split(',').map((part) => {
+    const colon = part.indexOf(':')
+    if (colon < 0) {
+      throw new Failure(
+        `unexpected custom-columns spec: ${part}, expected <header>:<json-path-expr>`,
+      )
+    }
+    return { heading: part.slice(0, colon), path: checkedPath(part.slice(colon + 1)) }
+  })
+}
+
+/** Headings in the first line, paths below them. */
+function columnsInFile({ env }: Call, path: string): readonly CustomColumn[] {
+  const read = env.files.read(path)
+  if (!read.ok) {
+    throw new Failure(`error reading template ${path}, open ${path}: no such file or directory\n`)
+  }
+  const [first = '', second = ''] = textOf(read.value).split('\n')
+  const words = (line: string) => line.split(/\s+/).filter((word) => word !== '')
+  const headings = words(first)
+  const paths = words(second)
+  if (headings.length !== paths.length) {
+    throw new Failure(
+      `number of headers (${headings.length}) and field specifications (${paths.length}) don't match`,
+    )
+  }
+  return headings.map((heading, at) => ({ heading, path: checkedPath(paths[at] as string) }))
+}
+
+function checkedPath(text: string): string {
+  try {
+    const path = relaxedPath(text)
+    parseJsonPath(path)
+    return path
+  } catch (fault) {
+    throw fault instanceof PathFault ? new Failure(fault.message) : fault
+  }
+}
+
+/** The cells of one object; what it does not have is `<none>`. */
+export function customCells(columns: readonly CustomColumn[], object: KubeObject): string[] {
+  return columns.map(({ path }) => {
+    try {
+      const values = findByPath(path, object, { allowsMissing: true })[0] ?? []
+      return values.length === 0 ? '<none>' : values.map(cellText).join(',')
+    } catch (fault) {
+      throw fault instanceof PathFault ? new Failure(fault.message) : fault
+    }
+  })
+}
+
+const cellText = (value: unknown) => withoutEscapes(goValue(value))

@@ -1,0 +1,314 @@
+import { compareText, goQuote } from '../../../../api/machinery/go-text'
+import { functions } from './functions'
+import {
+  type Command,
+  type Nodes,
+  type ParsedTemplate,
+  type Pipe,
+  TemplateFault,
+  type TemplateNode,
+  type Word,
+} from './syntax'
+import { goType, isMap, isTrue, shown, type Value } from './values'
+
+export interface TemplateOptions {
+  /** A field that is missing gives `<no value>` instead of an error. */
+  readonly allowsMissing: boolean
+}
+
+export interface Executed {
+  /** Up to where it went wrong. */
+  readonly text: string
+  readonly fault?: string
+}
+
+interface Place {
+  readonly at: number
+  readonly text: string
+}
+
+interface Variable {
+  readonly name: string
+  value: Value
+}
+
+/** `{{break}}` and `{{continue}}` leave the parts that they stand in. */
+type Leaving = 'break' | 'continue' | undefined
+
+/** How deep template calls and the blocks in them may be nested. */
+const depthMax = 1000
+/** A template runs in one go, without letting time pass. These bound its nodes and the characters it makes. */
+const stepsMax = 2_000_000
+const charactersMax = 50_000_000
+
+export function executeTemplate(
+  template: ParsedTemplate,
+  data: Value,
+  options: TemplateOptions,
+): Executed {
+  const execution = new Execution(template, data, options)
+  try {
+    execution.walk(template.main, data)
+    return { text: execution.text }
+  } catch (fault) {
+    if (!(fault instanceof TemplateFault)) throw fault
+    return { text: execution.text, fault: execution.located(fault.message) }
+  }
+}
+
+class Execution {
+  text = ''
+  readonly #template: ParsedTemplate
+  readonly #options: TemplateOptions
+  #variables: Variable[]
+  /** What is being worked out: an error is said to be there. */
+  #place: Place = { at: 0, text: '' }
+  #depth = 0
+  #steps = 0
+  #characters = 0
+
+  constructor(template: ParsedTemplate, data: Value, options: TemplateOptions) {
+    this.#template = template
+    this.#options = options
+    this.#variables = [{ name: '$', value: data }]
+  }
+
+  located(message: string): string {
+    const before = this.#template.text.slice(0, this.#place.at).split('\n')
+    const column = (before.at(-1) as string).length
+    return `template: output:${before.length}:${column}: executing "output" at <${this.#place.text}>: ${message}`
+  }
+
+  walk(nodes: Nodes, dot: Value): Leaving {
+    if (++this.#depth > depthMax) {
+      throw new TemplateFault(`exceeded maximum template depth (${depthMax})`)
+    }
+    this.#count(1 + nodes.length, 0)
+    let leaving: Leaving
+    for (const node of nodes) {
+      leaving = this.#step(node, dot)
+      if (leaving) break
+    }
+    this.#depth--
+    return leaving
+  }
+
+  #count(steps: number, characters: number): void {
+    this.#steps += steps
+    this.#characters += characters
+    if (this.#steps > stepsMax || this.#characters > charactersMax) {
+      const limits = `${stepsMax} steps or ${charactersMax} characters`
+      throw new TemplateFault(`the template exceeds Kubarium's limit of ${limits}`)
+    }
+  }
+
+  #write(text: string): void {
+    this.#count(0, text.length)
+    this.text += text
+  }
+
+  #step(node: TemplateNode, dot: Value): Leaving {
+    switch (node.type) {
+      case 'text':
+        this.#write(node.text)
+        return undefined
+      case 'print': {
+        const value = this.#pipe(node.pipe, dot)
+        if (node.pipe.variables.length === 0) this.#write(printed(value))
+        return undefined
+      }
+      case 'template':
+        this.#call(node, dot)
+        return undefined
+      case 'if':
+      case 'with':
+      case 'range': {
+        const known = this.#variables.length
+        const leaving = node.type === 'range' ? this.#range(node, dot) : this.#choose(node, dot)
+        this.#variables.length = known
+        return leaving
+      }
+      default:
+        return node.type
+    }
+  }
+
+  #choose(node: Extract<TemplateNode, { type: 'if' | 'with' | 'range' }>, dot: Value): Leaving {
+    const value = this.#pipe(node.pipe, dot)
+    if (!isTrue(value)) return this.walk(node.otherwise, dot)
+    return this.walk(node.body, node.type === 'with' ? value : dot)
+  }
+
+  #range(node: Extract<TemplateNode, { type: 'if' | 'with' | 'range' }>, dot: Value): undefined {
+    const { variables, isAssignment } = node.pipe
+    const found = this.#pipe({ ...node.pipe, variables: [] }, dot)
+    const entries = this.#entries(found)
+    if (entries.length === 0) this.walk(node.otherwise, dot)
+    for (const [key, value] of entries) {
+      const known = this.#variables.length
+      const [first, second] = variables
+      if (second !== undefined) {
+        this.#set(first as string, key, isAssignment)
+        this.#set(second, value, isAssignment)
+      } else if (first !== undefined) this.#set(first, value, isAssignment)
+      const leaving = this.walk(node.body, value)
+      this.#variables.length = known
+      if (leaving === 'break') break
+    }
+    return undefined
+  }
+
+  #entries(value: Value): readonly (readonly [Value, Value])[] {
+    if (value === undefined || value === null) return []
+    if (Array.isArray(value)) return value.map((item, at) => [BigInt(at), item])
+    if (isMap(value)) {
+      return Object.keys(value)
+        .sort(compareText)
+        .map((key) => [key, value[key]])
+    }
+    if (typeof value === 'bigint' || (typeof value === 'number' && Number.isInteger(value))) {
+      this.#count(Math.max(0, Number(value)), 0)
+      return Array.from({ length: Number(value) }, (_, at) => [BigInt(at), BigInt(at)])
+    }
+    throw new TemplateFault(`range can't iterate over ${shown(value)}`)
+  }
+
+  #call(node: Extract<TemplateNode, { type: 'template' }>, dot: Value): void {
+    this.#place = node.place
+    const nodes = this.#template.defined.get(node.name)
+    if (!nodes) throw new TemplateFault(`template ${goQuote(node.name)} not defined`)
+    const data = node.pipe ? this.#pipe(node.pipe, dot) : undefined
+    const outer = this.#variables
+    this.#variables = [{ name: '$', value: data }]
+    this.walk(nodes, data)
+    this.#variables = outer
+  }
+
+  #set(name: string, value: Value, isAssignment: boolean): void {
+    const known = isAssignment ? this.#variables.findLast((one) => one.name === name) : undefined
+    if (known) known.value = value
+    else this.#variables.push({ name, value })
+  }
+
+  #pipe(pipe: Pipe, dot: Value): Value {
+    this.#place = pipe
+    let value: Value
+    let hasValue = false
+    for (const command of pipe.commands) {
+      value = this.#command(command, dot, hasValue ? [value] : [])
+      hasValue = true
+    }
+    for (const name of pipe.variables) this.#set(name, value, pipe.isAssignment)
+    return value
+  }
+
+  /** `last` is what the command before it in the pipe has given. */
+  #command(command: Command, dot: Value, last: readonly Value[]): Value {
+    const [first, ...rest] = command.words
+    if (first.type === 'function') return this.#function(first, command, rest, dot, last)
+    this.#place = first
+    const value = first.type === 'nil' ? undefined : this.#word(first, dot)
+    if (rest.length === 0 && last.length === 0) {
+      if (first.type === 'nil') throw new TemplateFault('nil is not a command')
+      return value
+    }
+    if (first.type === 'field' || (first.type === 'variable' && first.names.length > 0)) {
+      throw new TemplateFault(`${first.names.at(-1)} is not a method but has arguments`)
+    }
+    throw new TemplateFault(`can't give argument to non-function ${first.text}`)
+  }
+
+  #function(
+    { name, at, text }: Extract<Word, { type: 'function' }>,
+    command: Command,
+    words: readonly Word[],
+    dot: Value,
+    last: readonly Value[],
+  ): Value {
+    this.#place = { at, text }
+    const { count, isOpen, texts = [], run } = functions[name] as (typeof functions)[string]
+    const given = words.length + last.length
+    if (given < count || (given > count && !isOpen)) {
+      const wanted = `${isOpen ? 'at least ' : ''}${count}`
+      throw new TemplateFault(`wrong number of args for ${name}: want ${wanted} got ${given}`)
+    }
+    const args: Value[] = []
+    for (const word of words) {
+      const value = this.#argument(word, dot)
+      this.#count(1, typeof value === 'string' ? value.length : 0)
+      if (texts.includes(args.length)) this.#checkText(word, value)
+      args.push(value)
+      // What follows is not even looked at.
+      if (name === 'and' && !isTrue(value)) return value
+      if (name === 'or' && isTrue(value)) return value
+    }
+    for (const value of last) {
+      this.#count(1, typeof value === 'string' ? value.length : 0)
+      if (texts.includes(args.length)) this.#checkText(undefined, value)
+      args.push(value)
+    }
+    try {
+      return run(args)
+    } catch (fault) {
+      if (!(fault instanceof TemplateFault)) throw fault
+      this.#place = command
+      throw new TemplateFault(`error calling ${name}: ${fault.message}`)
+    }
+  }
+
+  /** `word` is undefined for the value that a pipe passes on. */
+  #checkText(word: Word | undefined, value: Value): void {
+    if (typeof value === 'string') return
+    if (word?.type === 'literal') throw new TemplateFault(`expected string; found ${word.text}`)
+    if (value === undefined) throw new TemplateFault('invalid value; expected string')
+    throw new TemplateFault(`wrong type for value; expected string; got ${goType(value)}`)
+  }
+
+  #argument(word: Word, dot: Value): Value {
+    this.#place = word
+    return word.type === 'function'
+      ? this.#function(word, { ...word, words: [word] }, [], dot, [])
+      : this.#word(word, dot)
+  }
+
+  #word(word: Exclude<Word, { type: 'function' }>, dot: Value): Value {
+    switch (word.type) {
+      case 'dot':
+        return dot
+      case 'nil':
+        return undefined
+      case 'literal':
+        return word.value
+      case 'field':
+        return this.#fields(dot, word.names)
+      case 'variable': {
+        const variable = this.#variables.findLast(({ name }) => name === word.name)
+        return this.#fields(variable?.value, word.names)
+      }
+      case 'pipe':
+        return this.#fields(this.#pipe(word.pipe, dot), word.names)
+    }
+  }
+
+  #fields(start: Value, names: readonly string[]): Value {
+    return names.reduce((value: Value, name, at) => this.#field(value, name, at === 0), start)
+  }
+
+  #field(value: Value, name: string, isFirst: boolean): Value {
+    if (value === undefined) {
+      if (this.#options.allowsMissing) return undefined
+      throw new TemplateFault(`nil data; no entry for key ${goQuote(name)}`)
+    }
+    if (value === null) throw new TemplateFault(`nil pointer evaluating interface {}.${name}`)
+    if (!isMap(value)) {
+      const type = isFirst ? goType(value) : 'interface {}'
+      throw new TemplateFault(`can't evaluate field ${name} in type ${type}`)
+    }
+    if (Object.hasOwn(value, name)) return value[name]
+    if (this.#options.allowsMissing) return undefined
+    throw new TemplateFault(`map has no entry for key ${goQuote(name)}`)
+  }
+}
+
+const printed = (value: Value) =>
+  value === undefined || value === null ? '<no value>' : shown(value)

@@ -1,0 +1,159 @@
+import { base64Fault, fromBase64 } from '../../../../api/machinery/base64'
+import { bytesOf, textOf } from '../../../../userland/files/bytes'
+import { compares, isEqualToAny } from './comparison'
+import { sprintf } from './printf'
+import { TemplateFault } from './syntax'
+import { type GoMap, goType, isMap, isTrue, shown, type Value } from './values'
+
+interface TemplateFunction {
+  /** How many arguments it takes at least; with `isOpen`, more are fine. */
+  readonly count: number
+  readonly isOpen?: boolean
+  /** Positions that must hold a text. */
+  readonly texts?: readonly number[]
+  run(args: readonly Value[]): Value
+}
+
+const fail = (message: string): never => {
+  throw new TemplateFault(message)
+}
+
+const join = (args: readonly Value[]) => (args.length === 1 ? shown(args[0]) : print(args))
+
+/** Go's `Sprint`: spaces only between values that are both no texts. */
+function print(args: readonly Value[]): string {
+  return args
+    .map((value, at) => {
+      const needsSpace = at > 0 && typeof value !== 'string' && typeof args[at - 1] !== 'string'
+      return `${needsSpace ? ' ' : ''}${shown(value)}`
+    })
+    .join('')
+}
+
+/** What Go's templates have, and the two that kubectl adds. `and` and `or` stop early: see execute. */
+export const functions: { readonly [name: string]: TemplateFunction } = {
+  and: {
+    count: 1,
+    isOpen: true,
+    run: (args) => args.find((value) => !isTrue(value)) ?? args.at(-1),
+  },
+  or: { count: 1, isOpen: true, run: (args) => args.find(isTrue) ?? args.at(-1) },
+  not: { count: 1, run: ([value]) => !isTrue(value) },
+  len: { count: 1, run: ([value]) => lengthOf(value) },
+  index: { count: 1, isOpen: true, run: ([value, ...keys]) => keys.reduce(itemAt, value) },
+  slice: { count: 1, isOpen: true, run: ([value, ...bounds]) => sliceOf(value, bounds) },
+  print: { count: 0, isOpen: true, run: print },
+  printf: {
+    count: 1,
+    isOpen: true,
+    texts: [0],
+    run: ([format, ...args]) => sprintf(format as string, args),
+  },
+  println: { count: 0, isOpen: true, run: (args) => `${args.map(shown).join(' ')}\n` },
+  call: {
+    count: 1,
+    isOpen: true,
+    run: ([value]) => fail(`non-function ${shown(value)} of type ${goType(value)}`),
+  },
+  html: { count: 0, isOpen: true, run: (args) => escapeHtml(join(args)) },
+  js: { count: 0, isOpen: true, run: (args) => escapeScript(join(args)) },
+  urlquery: {
+    count: 0,
+    isOpen: true,
+    run: (args) =>
+      encodeURIComponent(textOf(bytesOf(join(args))))
+        .replace(/%20/g, '+')
+        .replace(/[!'()*]/g, percent),
+  },
+  eq: { count: 1, isOpen: true, run: ([value, ...others]) => isEqualToAny(value, others) },
+  ne: { count: 2, run: ([a, b]) => !isEqualToAny(a, [b]) },
+  lt: { count: 2, run: ([a, b]) => compares(a, b) < 0 },
+  le: { count: 2, run: ([a, b]) => compares(a, b) <= 0 },
+  gt: { count: 2, run: ([a, b]) => compares(a, b) > 0 },
+  ge: { count: 2, run: ([a, b]) => compares(a, b) >= 0 },
+  exists: { count: 1, isOpen: true, run: ([value, ...keys]) => exists(value, keys) },
+  base64decode: { count: 1, texts: [0], run: ([text]) => decoded(text as string) },
+}
+
+function lengthOf(value: Value): bigint {
+  if (value === undefined || value === null) {
+    return fail('reflect: call of reflect.Value.Type on zero Value')
+  }
+  if (typeof value === 'string') return BigInt(bytesOf(value).length)
+  if (Array.isArray(value)) return BigInt(value.length)
+  if (isMap(value)) return BigInt(Object.keys(value).length)
+  return fail(`len of type ${goType(value)}`)
+}
+
+function itemAt(value: Value, key: Value, position?: number): Value {
+  if (value === undefined || value === null) {
+    return fail(position === 0 ? 'index of untyped nil' : 'index of nil pointer')
+  }
+  if (isMap(value)) {
+    if (typeof key !== 'string') return fail(`value has type ${goType(key)}; should be string`)
+    return Object.hasOwn(value, key) ? value[key] : undefined
+  }
+  if (!Array.isArray(value) && typeof value !== 'string') {
+    return fail(`can't index item of type ${goType(value)}`)
+  }
+  const at = positionOf(key)
+  if (at < 0 || at >= value.length) return fail(`index out of range: ${at}`)
+  return typeof value === 'string' ? BigInt(value.charCodeAt(at)) : value[at]
+}
+
+function positionOf(key: Value): number {
+  if (typeof key === 'bigint' || (typeof key === 'number' && Number.isInteger(key)))
+    return Number(key)
+  if (key === undefined || key === null) return fail('cannot index slice/array with nil')
+  return fail(`cannot index slice/array with type ${goType(key)}`)
+}
+
+function sliceOf(value: Value, bounds: readonly Value[]): Value {
+  if (value === undefined || value === null) return fail('slice of untyped nil')
+  if (bounds.length > 3) return fail(`too many slice indexes: ${bounds.length}`)
+  if (!Array.isArray(value) && typeof value !== 'string') {
+    return fail(`can't slice item of type ${goType(value)}`)
+  }
+  const [start = 0, end = value.length] = bounds.map((bound) => {
+    const at = positionOf(bound)
+    return at < 0 || at > value.length ? fail(`index out of range: ${at}`) : at
+  })
+  if (start > end) return fail(`invalid slice index: ${start} > ${end}`)
+  return value.slice(start, end)
+}
+
+function exists(value: Value, keys: readonly Value[]): boolean {
+  let inner = value
+  for (const key of keys) {
+    if (isMap(inner) && Object.hasOwn(inner, String(key))) inner = (inner as GoMap)[String(key)]
+    else if (Array.isArray(inner) && typeof key !== 'string' && Number(key) < inner.length) {
+      inner = inner[Number(key)]
+    } else return false
+  }
+  return true
+}
+
+function decoded(text: string): string {
+  const fault = base64Fault(text)
+  if (fault >= 0) return fail(`base64 decode failed: illegal base64 data at input byte ${fault}`)
+  return textOf(Array.from(fromBase64(text), (byte) => String.fromCharCode(byte)).join(''))
+}
+
+const entities: { readonly [char: string]: string } = {
+  '"': '&#34;',
+  "'": '&#39;',
+  '&': '&amp;',
+  '<': '&lt;',
+  '>': '&gt;',
+}
+
+const escapeHtml = (text: string) => text.replace(/["'&<>]/g, (char) => entities[char] as string)
+
+const percent = (char: string) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`
+
+const escapeScript = (text: string) =>
+  text.replace(/[\\'"<>&=\p{Cc}]/gu, (char) =>
+    /[\\'"]/.test(char)
+      ? `\\${char}`
+      : `\\u${char.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`,
+  )

@@ -1,0 +1,133 @@
+import { goQuote } from '../../../../api/machinery/go-text'
+import { bytesOf } from '../../../../userland/files/bytes'
+import { TemplateFault } from './syntax'
+import { exponentText, floatText, goType, isMap, shown, type Value } from './values'
+
+interface Verb {
+  readonly flags: string
+  readonly width: number | undefined
+  readonly precision: number | undefined
+  readonly letter: string
+}
+
+const verbs = /%([-+# 0]*)(\d+|\*)?(?:\.(\d+|\*)?)?([\s\S])?/gu
+/** Go's limit for a width or a precision. */
+const widthMax = 1_000_000
+/** JavaScript's limit for the digits after the point. */
+const precisionMax = 100
+const lengthMax = 10 * widthMax
+
+/** Go's `fmt.Sprintf`, with what it says of arguments that don't fit. */
+export function sprintf(format: string, args: readonly Value[]): string {
+  let next = 0
+  let length = 0
+  const text = format.replace(verbs, (whole, flags, width, precision, letter) => {
+    if (letter === undefined) return '%!(NOVERB)'
+    if (letter === '%') return '%'
+    const number = (part: string | undefined) =>
+      part === '*' ? Number(args[next++]) : part === undefined ? undefined : Number(part)
+    const verb: Verb = {
+      flags,
+      width: number(width),
+      precision: precision === undefined && whole.includes('.') ? 0 : number(precision),
+      letter,
+    }
+    if (next >= args.length) return `%!${letter}(MISSING)`
+    const value = args[next++]
+    if (!(Math.abs(verb.width ?? 0) <= widthMax)) return '%!(BADWIDTH)'
+    if (!((verb.precision ?? 0) >= 0 && (verb.precision ?? 0) <= widthMax)) return '%!(BADPREC)'
+    const part = padded(formatted(value, verb), verb)
+    length += part.length
+    if (length > lengthMax) throw new TemplateFault(`the result exceeds ${lengthMax} characters`)
+    return part
+  })
+  if (next >= args.length) return text
+  const extra = args.slice(next).map((value) => `${goType(value)}=${shown(value)}`)
+  return `${text}%!(EXTRA ${extra.join(', ')})`
+}
+
+function padded(text: string, { flags, width = 0, letter }: Verb): string {
+  const missing = width - [...text].length
+  if (missing <= 0) return text
+  if (flags.includes('-')) return text + ' '.repeat(missing)
+  if (!flags.includes('0') || /[svqT]/.test(letter)) return ' '.repeat(missing) + text
+  const [sign = ''] = /^[-+]/.exec(text) ?? []
+  return sign + '0'.repeat(missing) + text.slice(sign.length)
+}
+
+function formatted(value: Value, verb: Verb): string {
+  const { letter, precision } = verb
+  if (letter === 'T') return goType(value)
+  if (letter === 'v')
+    return verb.flags.includes('+') && typeof value === 'number' && value >= 0
+      ? `+${shown(value)}`
+      : shown(value)
+  if (value === null || value === undefined) return `%!${letter}(<nil>)`
+  if (Array.isArray(value)) return `[${value.map((item) => formatted(item, verb)).join(' ')}]`
+  if (isMap(value)) {
+    const parts = Object.keys(value)
+      .sort()
+      .map((key) => `${formatted(key, verb)}:${formatted(value[key], verb)}`)
+    return `map[${parts.join(' ')}]`
+  }
+  const text = scalarText(value, verb)
+  if (text === undefined) return `%!${letter}(${goType(value)}=${shown(value)})`
+  return letter === 's' && precision !== undefined ? [...text].slice(0, precision).join('') : text
+}
+
+function scalarText(value: Value, verb: Verb): string | undefined {
+  if (typeof value === 'string') return stringText(value, verb)
+  if (typeof value === 'boolean') return verb.letter === 't' ? String(value) : undefined
+  const isWhole = typeof value === 'bigint' || Number.isInteger(value)
+  const text = isWhole
+    ? integerText(BigInt(value as number), verb)
+    : floatingText(value as number, verb)
+  return text !== undefined && verb.flags.includes('+') && !/^[-+]/.test(text) ? `+${text}` : text
+}
+
+function stringText(value: string, { letter }: Verb): string | undefined {
+  if (letter === 's') return value
+  if (letter === 'q') return goQuote(value)
+  if (letter !== 'x' && letter !== 'X') return undefined
+  const hex = [...bytesOf(value)]
+    .map((byte) => byte.charCodeAt(0).toString(16).padStart(2, '0'))
+    .join('')
+  return letter === 'x' ? hex : hex.toUpperCase()
+}
+
+function integerText(value: bigint, { letter, flags }: Verb): string | undefined {
+  const prefix = flags.includes('#')
+  switch (letter) {
+    case 'd':
+      return String(value)
+    case 'b':
+      return value.toString(2)
+    case 'o':
+      return `${prefix ? '0' : ''}${value.toString(8)}`
+    case 'x':
+      return `${prefix ? '0x' : ''}${value.toString(16)}`
+    case 'X':
+      return `${prefix ? '0X' : ''}${value.toString(16).toUpperCase()}`
+    case 'c':
+      return runeText(value)
+    case 'q':
+      return `'${runeText(value)}'`
+    case 'U':
+      return `U+${value.toString(16).toUpperCase().padStart(4, '0')}`
+    default:
+      return undefined
+  }
+}
+
+const runeText = (code: bigint): string =>
+  code >= 0 && code <= 0x10ffff ? String.fromCodePoint(Number(code)) : '\ufffd'
+
+function floatingText(value: number, verb: Verb): string | undefined {
+  const { letter } = verb
+  const precision = Math.min(verb.precision ?? 6, precisionMax)
+  if (letter === 'f' || letter === 'F') return value.toFixed(precision)
+  if (letter === 'g' || letter === 'G') return floatText(value)
+  if (letter !== 'e' && letter !== 'E') return undefined
+  const [digits, exponent = ''] = value.toExponential(precision).split('e')
+  return `${digits}${letter}${exponentText(exponent)}`
+}

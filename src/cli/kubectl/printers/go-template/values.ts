@@ -1,0 +1,49 @@
+import { compareText } from '../../../../api/machinery/go-text'
+
+/**
+ * What a template works with: JSON, `bigint` for Go's int (numbers that the template itself has) and
+ * `undefined` for what is not there.
+ */
+export type Value = unknown
+
+export type GoMap = { readonly [key: string]: Value }
+
+export const isMap = (value: Value): value is GoMap =>
+  value !== null && typeof value === 'object' && !Array.isArray(value)
+
+export function goType(value: Value): string {
+  if (value === null || value === undefined) return '<nil>'
+  if (Array.isArray(value)) return '[]interface {}'
+  if (typeof value === 'bigint') return 'int'
+  if (typeof value === 'number') return Number.isInteger(value) ? 'int64' : 'float64'
+  if (typeof value === 'boolean') return 'bool'
+  return typeof value === 'string' ? 'string' : 'map[string]interface {}'
+}
+
+export function isTrue(value: Value): boolean {
+  if (typeof value === 'bigint') return value !== 0n
+  if (Array.isArray(value)) return value.length > 0
+  if (isMap(value)) return Object.keys(value).length > 0
+  return Boolean(value)
+}
+
+/** As `%v` prints it. */
+export function shown(value: Value): string {
+  if (value === null || value === undefined) return '<nil>'
+  if (Array.isArray(value)) return `[${value.map(shown).join(' ')}]`
+  if (typeof value === 'number') return floatText(value)
+  if (!isMap(value)) return String(value)
+  const keys = Object.keys(value).sort(compareText)
+  return `map[${keys.map((key) => `${key}:${shown(value[key])}`).join(' ')}]`
+}
+
+/** The shortest form: `1.5`, `1.5e+06`. */
+export function floatText(value: number): string {
+  if (Number.isInteger(value)) return String(value)
+  const [digits = '', exponent = '0'] = value.toExponential().split('e')
+  if (Number(exponent) >= -4 && Number(exponent) < 21) return String(value)
+  return `${digits}e${exponentText(exponent)}`
+}
+
+export const exponentText = (exponent: string) =>
+  `${exponent.startsWith('-') ? '-' : '+'}${exponent.replace(/^[-+]/, '').padStart(2, '0')}`

@@ -1,0 +1,45 @@
+import { compareText } from '../../../api/machinery/go-text'
+
+const usualStep = '    '
+
+/** JSON as Go writes it with an indent: `<`, `>` and `&` escaped. What is undefined is left out. */
+export function jsonText(value: unknown, step = usualStep, margin = ''): string {
+  if (value === null || typeof value !== 'object') return scalarJson(value)
+  const inner = margin + step
+  const isList = Array.isArray(value)
+  const parts = isList
+    ? value.map((item) => jsonText(item, step, inner))
+    : Object.entries(value).flatMap(([key, part]) =>
+        part === undefined ? [] : [`${scalarJson(key)}: ${jsonText(part, step, inner)}`],
+      )
+  const [open, close] = isList ? '[]' : '{}'
+  if (parts.length === 0) return `${open}${close}`
+  return `${open}\n${inner}${parts.join(`,\n${inner}`)}\n${margin}${close}`
+}
+
+/** In one line: `{"a":1}`. */
+export function compactJson(value: unknown): string {
+  if (value === null || typeof value !== 'object') return scalarJson(value)
+  if (Array.isArray(value)) return `[${value.map(compactJson).join(',')}]`
+  const parts = Object.entries(value).flatMap(([key, part]) =>
+    part === undefined ? [] : [`${scalarJson(key)}:${compactJson(part)}`],
+  )
+  return `{${parts.join(',')}}`
+}
+
+function scalarJson(value: unknown): string {
+  if (typeof value === 'bigint') return String(value)
+  const text = JSON.stringify(value ?? null)
+  return typeof value === 'string' ? text.replace(/[<>&\u2028\u2029]/g, codeOf) : text
+}
+
+const codeOf = (char: string) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`
+
+/** The same value with the keys of each object in order, as Go keeps what has no type. */
+export function sortKeys<T>(value: T): T {
+  if (value === null || typeof value !== 'object') return value
+  if (Array.isArray(value)) return value.map(sortKeys) as T
+  const entries = Object.entries(value).filter(([, part]) => part !== undefined)
+  entries.sort(([a], [b]) => compareText(a, b))
+  return Object.fromEntries(entries.map(([key, part]) => [key, sortKeys(part)])) as T
+}

@@ -1,0 +1,139 @@
+import { goQuote } from '../../../api/machinery/go-text'
+import type { KubeObject } from '../../../api/object'
+import type { Task } from '../../../sim/task'
+import { textOf } from '../../../userland/files/bytes'
+import type { Call } from '../call'
+import { Failure } from '../failure'
+import { goSyntax } from './go-syntax'
+import { executeTemplate } from './go-template/execute'
+import { parseTemplate } from './go-template/parse'
+import { TemplateFault } from './go-template/syntax'
+import { shown } from './go-template/values'
+import { compactJson, jsonText, sortKeys } from './json'
+import { findByPath, pathJson, pathText } from './json-path'
+import { PathFault, parseJsonPath } from './json-path-syntax'
+import { kyamlText } from './kyaml'
+import { yamlText } from './yaml'
+
+/** What comes of one object. A Go template may fail in its middle, when some is printed already. */
+interface Formatted {
+  readonly text: string
+  readonly failure?: Failure
+}
+
+/** A document before it has an effect on YAML. */
+export type Format = (object: unknown, isFirst: boolean) => Formatted
+
+const plain: { readonly [name: string]: Format } = {
+  json: (object) => ({
+    text: `${isEvent(object as object) ? compactJson(object) : jsonText(object)}\n`,
+  }),
+  yaml: (object, isFirst) => ({ text: `${isFirst ? '' : '---\n'}${yamlText(object)}` }),
+  kyaml: (object) => ({ text: kyamlText(object) }),
+}
+
+/** What a watch with `--output-watch-events` shows stands in one line. */
+export const isEvent = (object: object): object is { readonly object: KubeObject } =>
+  Object.keys(object).join() === 'type,object'
+
+const templates: { readonly [name: string]: (template: string, call: Call) => Format } = {
+  'go-template': goTemplateFormat,
+  template: goTemplateFormat,
+  jsonpath: jsonPathFormat(pathText),
+  'jsonpath-as-json': jsonPathFormat(pathJson),
+}
+
+/** Names of the formats that take a file with a template, and what they are then. */
+const inFiles: { readonly [name: string]: string } = {
+  'go-template-file': 'go-template',
+  templatefile: 'template',
+  'jsonpath-file': 'jsonpath',
+}
+
+export const formatNames: readonly string[] = [
+  ...Object.keys(plain),
+  ...Object.keys(templates),
+  ...Object.keys(inFiles),
+]
+
+/** What `-o` asks for; undefined: a word that is no format, or one that the command knows itself. */
+export function formatOf(call: Call): Format | undefined {
+  const written = outputOf(call)
+  if (Object.hasOwn(plain, written)) return plain[written]
+  const [, name = written, given = ''] = /^([^=]*)=([\s\S]*)$/.exec(written) ?? []
+  const isFile = Object.hasOwn(inFiles, name)
+  const template = templates[isFile ? (inFiles[name] as string) : name]
+  if (!template || !(isFile || Object.hasOwn(templates, name))) return undefined
+  const argument = given || call.flags.text('template')
+  if (argument === '') throw new Failure('template format specified but no template given')
+  return template(isFile ? templateIn(call, argument) : argument, call)
+}
+
+/** `-o`, or a template that stands alone. */
+export function outputOf({ flags }: Call): string {
+  const said = (name: string) => (flags.knows(name) ? flags.text(name) : '')
+  return said('output') || (said('template') ? 'go-template' : '')
+}
+
+function templateIn({ env }: Call, path: string): string {
+  const read = env.files.read(path)
+  if (read.ok) return textOf(read.value)
+  throw new Failure(`error reading --template ${path}, open ${path}: no such file or directory\n`)
+}
+
+function jsonPathFormat(print: typeof pathText) {
+  return (template: string, { flags }: Call): Format => {
+    const allowsMissing = flags.is('allow-missing-template-keys')
+    try {
+      parseJsonPath(template)
+    } catch (fault) {
+      if (!(fault instanceof PathFault)) throw fault
+      throw new Failure(`error parsing jsonpath ${template}, ${fault.message}\n`)
+    }
+    return (object) => {
+      const sorted = sortKeys(object)
+      try {
+        return { text: print(findByPath(template, sorted, { allowsMissing })) }
+      } catch (fault) {
+        if (!(fault instanceof PathFault)) throw fault
+        throw new Failure(
+          `error executing jsonpath ${goQuote(template)}: Error executing template: ${fault.message}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\tobject given to jsonpath engine was:\n\t\t${goSyntax(sorted)}\n\n\n`,
+        )
+      }
+    }
+  }
+}
+
+function goTemplateFormat(template: string, { flags }: Call): Format {
+  const allowsMissing = flags.is('allow-missing-template-keys')
+  const parsed = parsedTemplate(template)
+  return (object) => {
+    const sorted = sortKeys(object)
+    const { text, fault } = executeTemplate(parsed, sorted, { allowsMissing })
+    if (fault === undefined) return { text }
+    const more = `Error executing template: ${fault}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template}\n\traw data was:\n\t\t${compactJson(sorted)}\n\tobject given to template engine was:\n\t\t${shown(sorted)}\n\n`
+    const failure = new Failure(`error executing template ${goQuote(template)}: ${fault}`)
+    return { text: `${text}${more}`, failure }
+  }
+}
+
+function parsedTemplate(template: string) {
+  try {
+    return parseTemplate(template)
+  } catch (fault) {
+    if (!(fault instanceof TemplateFault)) throw fault
+    throw new Failure(`error parsing template ${template}, ${fault.message}\n`)
+  }
+}
+
+/** Prints one object, and ends the command if its template could not go on. */
+export function* printFormatted(
+  call: Call,
+  format: Format,
+  object: unknown,
+  isFirst: boolean,
+): Task<void> {
+  const { text, failure } = format(object, isFirst)
+  yield* call.print(text)
+  if (failure) throw failure
+}

@@ -1,0 +1,94 @@
+import { compareText } from '../../../api/machinery/go-text'
+import type { KubeObject } from '../../../api/object'
+import type { Task } from '../../../sim/task'
+import type { Call } from '../call'
+import { nameOf } from '../discovery'
+import { Failure } from '../failure'
+import { dryRunOf } from '../writing/dry-run'
+import { sortKeys } from './json'
+import { type Format, formatNames, formatOf, outputOf, printFormatted } from './output-format'
+import { typedOrder } from './typed-order'
+
+export interface PrintOptions {
+  /** What was done, for the line without `-o`: `created` gives `pod/web created`. */
+  readonly operation: string
+  /**
+   * kubectl knows the Go type of the objects, as `create deployment` does: JSON has their keys in its
+   * order (`kind`, `apiVersion`, `metadata`, `spec`).
+   */
+  readonly isBuilt?: boolean
+}
+
+/**
+ * Prints what a command has done as `-o` asks: a line `deployment.apps/web created`, or the objects.
+ * `--dry-run` is told of. One printer serves all objects of a command: between documents of YAML it
+ * writes `---`.
+ */
+export class ObjectPrinter {
+  readonly #call: Call
+  readonly #options: PrintOptions
+  readonly #format: Format | undefined
+  #isFirst = true
+
+  constructor(call: Call, options: PrintOptions) {
+    this.#call = call
+    this.#options = options
+    const output = outputOf(call)
+    this.#format = output === '' || output === 'name' ? undefined : formatOf(call)
+    if (output !== '' && output !== 'name' && !this.#format) throw unknownFormat(output)
+  }
+
+  *print(object: KubeObject, operation = this.#options.operation): Task<void> {
+    const output = outputOf(this.#call)
+    if (this.#format) {
+      const shown = shownObject(this.#call, object)
+      const ordered = this.#options.isBuilt ? typedOrder(shown) : sortKeys(shown)
+      yield* printFormatted(this.#call, this.#format, ordered, this.#isFirst)
+      this.#isFirst = false
+    } else {
+      const done = output === 'name' ? '' : ` ${operation}${dryRunNote(this.#call)}`
+      yield* this.#call.print(`${objectName(object)}${done}\n`)
+    }
+  }
+}
+
+export function* printObjects(
+  call: Call,
+  objects: readonly KubeObject[],
+  options: PrintOptions,
+): Task<void> {
+  const printer = new ObjectPrinter(call, options)
+  for (const object of objects) yield* printer.print(object)
+}
+
+/** `pod/web`, `deployment.apps/web`. */
+export function objectName({ apiVersion = '', kind = '', metadata }: KubeObject): string {
+  const group = apiVersion.includes('/') ? (apiVersion.split('/')[0] as string) : ''
+  return nameOf({ group, version: '', resource: '', kind, namespaced: true }, metadata.name)
+}
+
+/** Who owns which field is shown only to those who ask; in a List, of each. */
+export function shownObject<T extends KubeObject>(call: Call, object: T): T {
+  if (call.flags.is('show-managed-fields')) return object
+  const { items } = object as { readonly items?: readonly KubeObject[] }
+  if (items) return { ...object, items: items.map((item) => shownObject(call, item)) }
+  if (!object.metadata?.managedFields) return object
+  const { managedFields: _, ...metadata } = object.metadata
+  return { ...object, metadata }
+}
+
+function dryRunNote({ flags }: Call): string {
+  const mode = dryRunOf(flags)
+  return mode === 'server' ? ' (server dry run)' : mode === 'client' ? ' (dry run)' : ''
+}
+
+export function unknownFormat(output: string, more: readonly string[] = []): Failure {
+  return unknownFormatOf(output, [...formatNames, 'name', ...more])
+}
+
+export function unknownFormatOf(output: string, allowed: readonly string[]): Failure {
+  const names = allowed.toSorted(compareText).join(',')
+  return new Failure(
+    `unable to match a printer suitable for the output format "${output}", allowed formats are: ${names}`,
+  )
+}

@@ -1,0 +1,37 @@
+import { compareQuantity, parseQuantity } from '../../../api/machinery/quantity'
+import { Failure } from '../failure'
+import { goSort } from './go-sort'
+import { findByPath, relaxedPath } from './json-path'
+import { PathFault } from './json-path-syntax'
+import { compareNaturally } from './natural-order'
+
+/** Puts items in the order of a field, as `--sort-by` does. Those without it come first. */
+export function sortByPath<T>(
+  items: readonly T[],
+  field: string,
+  objectOf: (item: T) => unknown,
+): readonly T[] {
+  try {
+    const path = relaxedPath(field)
+    const keyOf = (item: T) => findByPath(path, objectOf(item), { allowsMissing: true })[0]?.[0]
+    const keyed = items.map((item) => ({ item, value: keyOf(item) }))
+    if (items.length > 0 && keyed.every(({ value }) => value === undefined)) {
+      throw new Failure(`couldn't find any field with path "${path}" in the list of objects`)
+    }
+    return goSort(keyed, (a, b) => compareValues(a.value, b.value)).map(({ item }) => item)
+  } catch (fault) {
+    throw fault instanceof PathFault ? new Failure(fault.message) : fault
+  }
+}
+
+function compareValues(a: unknown, b: unknown): number {
+  // As the real program does, which puts two that lack the field in order all the same.
+  if (a === undefined) return -1
+  if (b === undefined) return 1
+  if (a === null || b === null) return Number(a !== null) - Number(b !== null)
+  if (typeof a !== 'string' || typeof b !== 'string') return Number(a) - Number(b)
+  const [left, right] = [parseQuantity(a), parseQuantity(b)]
+  return left.ok && right.ok
+    ? compareQuantity(left.quantity, right.quantity)
+    : compareNaturally(a, b)
+}

@@ -1,0 +1,93 @@
+import type { Table, TableRow } from '../../../api/machinery/table'
+import { type Column, labelsText } from '../../../api/machinery/table-column'
+import type { KubeObject } from '../../../api/object'
+
+export interface TableOptions {
+  readonly isWide?: boolean
+  readonly hasNoHeaders?: boolean
+  readonly withNamespace?: boolean
+  /** `deployment.apps`: stands before each name. */
+  readonly kind?: string
+  readonly showLabels?: boolean
+  /** Labels with a column of their own. */
+  readonly labelColumns?: readonly string[]
+}
+
+/** A table of the server, or a part of one; parts that come later have no columns of their own. */
+export type TablePart = Pick<Table, 'columnDefinitions' | 'rows'>
+
+type Shown = Pick<Column, 'name' | 'type' | 'format' | 'priority'>
+
+/** Turns the server's tables into lines of cells; a heading comes once for the same columns. */
+export class TablePrinter {
+  readonly #options: TableOptions
+  #columns: readonly Shown[] = []
+  #isHeadingShown = false
+
+  constructor(options: TableOptions) {
+    this.#options = options
+  }
+
+  /** `event` is what a watch says of the rows. */
+  lines({ columnDefinitions, rows }: TablePart, event?: string): string[][] {
+    const columns = columnDefinitions ?? []
+    const areNew = columns.length > 0 && !isSame(columns, this.#columns)
+    if (areNew) {
+      this.#columns = columns
+      this.#isHeadingShown = false
+    }
+    if (!rows || rows.length === 0) return []
+    const lines = rows.map((row) => this.#cells(row, event))
+    if (!this.#isHeadingShown && !this.#options.hasNoHeaders) lines.unshift(this.#heading(event))
+    this.#isHeadingShown = true
+    return lines
+  }
+
+  #heading(event: string | undefined): string[] {
+    const { withNamespace, labelColumns = [], showLabels, isWide } = this.#options
+    const names = this.#columns.filter(({ priority }) => isWide || priority === 0)
+    return [
+      ...(event === undefined ? [] : ['EVENT']),
+      ...(withNamespace ? ['NAMESPACE'] : []),
+      ...names.map(({ name }) => name.toUpperCase()),
+      ...labelColumns.map((label) => label.slice(label.lastIndexOf('/') + 1).toUpperCase()),
+      ...(showLabels ? ['LABELS'] : []),
+    ]
+  }
+
+  #cells({ cells, object }: TableRow, event: string | undefined): string[] {
+    const { withNamespace, labelColumns = [], showLabels, isWide, kind } = this.#options
+    const metadata = (object as KubeObject | undefined)?.metadata
+    const labels: { readonly [name: string]: string } = metadata?.labels ?? {}
+    const named = this.#columns.findIndex(
+      ({ type, format }) => type === 'string' && format === 'name',
+    )
+    const shown = this.#columns.flatMap(({ priority }, at) => {
+      if (!isWide && priority !== 0) return []
+      const text = cellText(cells[at])
+      return [at === named && kind ? `${kind}/${text}` : text]
+    })
+    return [
+      ...(event === undefined ? [] : [event.padEnd(8)]),
+      ...(withNamespace ? [metadata?.namespace ?? ''] : []),
+      ...shown,
+      ...labelColumns.map((label) => labels[label] ?? ''),
+      ...(showLabels ? [labelsText(labels)] : []),
+    ]
+  }
+}
+
+const isSame = (a: readonly Shown[], b: readonly Shown[]) =>
+  a === b ||
+  (a.length === b.length &&
+    a.every(({ name, priority }, at) => name === b[at]?.name && priority === b[at]?.priority))
+
+/** One line, without what would act on a terminal. */
+export function cellText(cell: unknown): string {
+  if (cell === null || cell === undefined) return ''
+  const text = String(cell)
+  const end = text.search(/[\f\n\r]/)
+  return withoutEscapes(end < 0 ? text : `${text.slice(0, end)}...`)
+}
+
+export const withoutEscapes = (text: string) => text.replaceAll('\x1b', '^[')

@@ -1,0 +1,28 @@
+import { structOfKind, type TypeNode } from '../../../api/machinery/schema'
+import type { KubeObject } from '../../../api/object'
+
+/** The object, or the list, with its keys in the order of its Go type; unknown kinds as they are. */
+export function typedOrder<T extends object>(object: T): T {
+  const { apiVersion = '', kind = '' } = object as Partial<KubeObject>
+  const [version = '', group = ''] = apiVersion.split('/').reverse()
+  const type = structOfKind(group, version, kind)
+  return type ? (ordered(type, object) as T) : object
+}
+
+function ordered(type: TypeNode, value: unknown): unknown {
+  if (value === null || typeof value !== 'object') return value
+  if (type.kind === 'list')
+    return (value as readonly unknown[]).map((item) => ordered(type.items, item))
+  const fields = value as { readonly [key: string]: unknown }
+  if (type.kind === 'map') {
+    const keys = Object.keys(fields).sort()
+    return Object.fromEntries(keys.map((key) => [key, ordered(type.values, fields[key])]))
+  }
+  if (type.kind !== 'struct') return value
+  const known = [...type.fields.values()].filter(({ name }) => fields[name] !== undefined)
+  const rest = Object.entries(fields).filter(([key]) => !type.fields.has(key))
+  return Object.fromEntries([
+    ...known.map(({ name, type: inner }) => [name, ordered(inner, fields[name])] as const),
+    ...rest,
+  ])
+}

@@ -1,0 +1,48 @@
+import type { ApiRequest, ApiResponse, WatchEvent } from '../../client/request'
+import { Channel, type Task, wait } from '../../sim/task'
+import type { Call } from './call'
+import { patienceOf } from './client'
+import { bodyOf } from './failure'
+
+type News<T> =
+  | { readonly event: WatchEvent<T> }
+  | { readonly end: ApiResponse }
+  | { readonly isInterrupted: true }
+
+/**
+ * Hands on what a watch says until Ctrl+C or the server ends it; gives the exit code. `request` is of
+ * the collection, with where to begin.
+ */
+export function* followWatch<T>(
+  call: Call,
+  request: ApiRequest,
+  hear: (event: WatchEvent<T>) => Task<unknown>,
+): Task<number> {
+  const news = new Channel<News<T>>()
+  const watch = call.client.server.watch(
+    { ...request, query: { ...request.query, watch: 'true' } },
+    {
+      onEvent: (event) => news.send({ event: event as WatchEvent<T> }),
+      onClose: (end) => news.send({ end }),
+    },
+  )
+  call.env.onInterrupt(() => news.send({ isInterrupted: true }))
+  const patience = patienceOf(call.flags)
+  if (patience > 0) {
+    call.env.sleep(patience).onDone(() => news.send({ end: { status: 200, body: {} } }))
+  }
+  try {
+    for (;;) {
+      const next = yield* wait(news.receive())
+      if ('isInterrupted' in next) return 1
+      if ('end' in next) {
+        if (next.end.status !== 0) bodyOf(next.end)
+        return 0
+      }
+      if (next.event.type !== 'BOOKMARK') yield* hear(next.event)
+    }
+  } finally {
+    watch.close()
+    call.env.onInterrupt(undefined)
+  }
+}

@@ -1,0 +1,34 @@
+import type { Task } from '../../../sim/task'
+import type { Call } from '../call'
+import { Failure } from '../failure'
+import type { Flags } from '../flags'
+import { logWarning } from './log'
+
+export type DryRun = 'none' | 'client' | 'server'
+
+/** What `--dry-run` means, older spellings included; undefined: nothing. */
+export function dryRunOf(flags: Flags): DryRun | undefined {
+  const said = flags.knows('dry-run') ? flags.text('dry-run') : 'none'
+  if (said === 'none' || said === 'client' || said === 'server') return said
+  if (said === 'unchanged') return 'client'
+  if (!/^(1|t|true|0|f|false)$/i.test(said)) return undefined
+  return /^(1|t|true)$/i.test(said) ? 'client' : 'none'
+}
+
+/** The same for a command that begins: it is told what is out of date, and what is wrong. */
+export function* readDryRun(call: Call): Task<DryRun> {
+  if (!call.flags.knows('dry-run')) return 'none'
+  const mode = dryRunOf(call.flags)
+  const said = call.flags.text('dry-run')
+  if (!mode) {
+    throw new Failure(`Invalid dry-run value (${said}). Must be "none", "server", or "client".`)
+  }
+  if (said === mode) return mode
+  const [line, what, why] =
+    said === 'unchanged'
+      ? ['719', '--dry-run', '']
+      : ['733', `--dry-run=${said}`, ' (boolean value)']
+  const text = `${what} is deprecated${why} and can be replaced with --dry-run=${mode}.`
+  yield* logWarning(call, `helpers.go:${line}`, text)
+  return mode
+}

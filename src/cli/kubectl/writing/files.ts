@@ -1,0 +1,24 @@
+import type { Task } from '../../../sim/task'
+import { textOf } from '../../../userland/files/bytes'
+import { readAll } from '../../../userland/shell/streams'
+import type { Call } from '../call'
+import { Failure } from '../failure'
+
+/** What `-f` names, for a command that needs it or `-k`. */
+export function requiredFiles({ flags }: Call): readonly string[] {
+  const files = flags.list('filename')
+  const isFolder = flags.text('kustomize') !== ''
+  if (files.length === 0 && !isFolder) throw new Failure('must specify one of -f and -k')
+  if (files.length > 0 && isFolder) throw new Failure('only one of -f or -k can be specified')
+  return files
+}
+
+/** The text of a file, or of the input for `-`. */
+export function* textIn({ env }: Call, path: string): Task<string> {
+  if (path === '-') return textOf(yield* readAll(env.input))
+  const read = env.files.read(path)
+  if (read.ok) return textOf(read.value)
+  throw new Failure(
+    `open ${path}: ${read.error === 'ENOENT' ? 'no such file or directory' : 'permission denied'}`,
+  )
+}

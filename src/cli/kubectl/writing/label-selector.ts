@@ -1,0 +1,30 @@
+import type { LabelSelector } from '../../../api/generated/meta-v1'
+import { goQuote } from '../../../api/machinery/go-text'
+import type { Requirements } from '../../../api/machinery/selectors'
+import { Failure } from '../failure'
+
+const operators: { readonly [operator: string]: string } = {
+  in: 'In',
+  notin: 'NotIn',
+  exists: 'Exists',
+  '!': 'DoesNotExist',
+}
+
+/** `app=web,tier in (a,b)` as an object's `selector`; `!=` has no form there. */
+export function selectorOf(requirements: Requirements): LabelSelector {
+  const matchLabels: { [key: string]: string } = {}
+  const matchExpressions: { key: string; operator: string; values?: readonly string[] }[] = []
+  for (const { key, operator, values } of requirements) {
+    if (operator === '=' || operator === '==') {
+      matchLabels[key] = values[0] ?? ''
+      continue
+    }
+    const named = operators[operator]
+    if (!named) throw new Failure(`${goQuote(operator)} is not a valid label selector operator`)
+    matchExpressions.push({ key, operator: named, ...(values.length > 0 ? { values } : {}) })
+  }
+  return {
+    ...(Object.keys(matchLabels).length > 0 ? { matchLabels } : {}),
+    ...(matchExpressions.length > 0 ? { matchExpressions } : {}),
+  }
+}

@@ -1,0 +1,39 @@
+import { applyJsonPatch } from '../../../api/machinery/json-patch'
+import { applyMergePatch } from '../../../api/machinery/merge-patch'
+import { structOfKind } from '../../../api/machinery/schema'
+import { applyStrategicPatch } from '../../../api/machinery/strategic-patch'
+import type { KubeObject } from '../../../api/object'
+import { Failure } from '../failure'
+import type { PatchType } from './writing'
+
+/** The object as the patch makes it, without the server. */
+export function patchedAs<T extends KubeObject>(
+  type: Exclude<PatchType, 'apply'>,
+  object: T,
+  patch: unknown,
+): T {
+  if (type === 'merge') return applyMergePatch(object, patch) as T
+  if (type === 'json') {
+    const patched = applyJsonPatch(object, patch)
+    if (patched.ok) return patched.value as T
+    throw new Failure(patched.error)
+  }
+  const struct = typeOfObject(object)
+  if (!struct) {
+    const { apiVersion = '', kind = '' } = object
+    const name = `${apiVersion}, Kind=${kind}`
+    throw new Failure(
+      `strategic merge patch is not supported for ${name} locally, try --type merge`,
+    )
+  }
+  const patched = applyStrategicPatch(struct, object, patch)
+  if (patched.ok) return patched.value as T
+  throw new Failure(patched.error)
+}
+
+/** Missing for kinds that are not built in. */
+export function typeOfObject({ apiVersion = '', kind = '' }: KubeObject) {
+  const slash = apiVersion.indexOf('/')
+  const group = slash < 0 ? '' : apiVersion.slice(0, slash)
+  return structOfKind(group, apiVersion.slice(slash + 1), kind)
+}

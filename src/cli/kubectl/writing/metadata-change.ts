@@ -1,0 +1,56 @@
+import type { KubeObject } from '../../../api/object'
+import type { Task } from '../../../sim/task'
+import type { Call } from '../call'
+import { Failure } from '../failure'
+import { isLocal } from './change'
+import type { Changes } from './pairs'
+
+interface Asked {
+  readonly resources: readonly string[]
+  readonly changes: Changes
+  readonly what: 'label' | 'annotation'
+  /** As the hint names a file. */
+  readonly file: 'pod' | 'rsrc'
+}
+
+/** What `label` and `annotate` refuse before they ask the server. */
+export function checkChange(call: Call, { resources, changes, what, file }: Asked): void {
+  const { flags } = call
+  if (flags.is('list') && flags.text('output')) {
+    throw new Failure('--list and --output may not be specified together')
+  }
+  for (const selector of ['selector', 'field-selector']) {
+    if (!flags.is('all') || !flags.text(selector)) continue
+    throw new Failure(`cannot set --all and --${selector} at the same time`)
+  }
+  const hasFiles = flags.list('filename').length > 0 || flags.text('kustomize') !== ''
+  const names = `-f ${file}.yaml or --filename=${file}.json`
+  if (isLocal(call)) {
+    if (resources.length > 0) {
+      throw new Failure(`can only use local files by ${names} when --local=true is set`)
+    }
+    if (!hasFiles) throw new Failure(`one or more files must be specified as ${names}`)
+  } else if (resources.length === 0 && !hasFiles) {
+    throw new Failure(
+      'one or more resources must be specified as <resource> <name> or <resource>/<name>',
+    )
+  }
+  if (changes.set.size === 0 && changes.removed.length === 0 && !flags.is('list')) {
+    throw new Failure(`at least one ${what} update is required`)
+  }
+}
+
+/** `--list`. */
+export function* listPairs(
+  call: Call,
+  isSingle: boolean,
+  { apiVersion = '', kind, metadata }: KubeObject,
+  pairs: { readonly [key: string]: string } | undefined,
+  what: string,
+): Task<void> {
+  const group = apiVersion.includes('/') ? apiVersion.split('/')[0] : ''
+  const indent = isSingle ? '' : ' '
+  const heading = isSingle ? '' : `Listing ${what} for ${kind}.${group}/${metadata.name}:\n`
+  const lines = Object.entries(pairs ?? {}).map(([key, value]) => `${indent}${key}=${value}\n`)
+  yield* call.print(heading + lines.join(''))
+}

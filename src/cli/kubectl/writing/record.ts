@@ -1,0 +1,17 @@
+import type { KubeObject } from '../../../api/object'
+import type { Call } from '../call'
+
+const causeName = 'kubernetes.io/change-cause'
+
+/** What `--record` writes: the command line, which `rollout history` shows. */
+export function causeOf(call: Call): string | undefined {
+  if (!call.flags.knows('record') || !call.flags.is('record')) return undefined
+  return [call.path, ...call.args, ...call.flags.written].join(' ')
+}
+
+export function withCause<T extends KubeObject>(call: Call, object: T): T {
+  const cause = causeOf(call)
+  if (cause === undefined) return object
+  const annotations = { ...object.metadata.annotations, [causeName]: cause }
+  return { ...object, metadata: { ...object.metadata, annotations } }
+}

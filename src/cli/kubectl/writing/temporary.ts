@@ -1,0 +1,16 @@
+import { bytesOf } from '../../../userland/files/bytes'
+import type { Environment } from '../environment'
+import { Failure } from '../failure'
+
+const tenDigits = 1_000_000_000
+
+/** A free name in the folder for such files: `/tmp/kubectl-edit-3141592653.yaml`. */
+export function temporaryName({ random, variables }: Environment, begin: string, end = ''): string {
+  const folder = variables.get('TMPDIR') || '/tmp'
+  return `${folder}/${begin}${tenDigits + random(0x1_0000_0000 - tenDigits)}${end}`
+}
+
+export function writeText({ files }: Environment, path: string, text: string): void {
+  const written = files.write(path, bytesOf(text), 0o600)
+  if (!written.ok) throw new Failure(`open ${path}: ${written.error}`)
+}

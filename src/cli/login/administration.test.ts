@@ -1,0 +1,126 @@
+import { beforeAll, expect, it } from 'vitest'
+import { seconds } from '../../sim/time'
+import { scenario } from '../../testing/scenario/scenario'
+import { workstationAt } from '../../testing/workstation/workstation'
+
+const lab = scenario({ masters: 1, workers: 1 })
+const { type } = workstationAt(lab)
+const on = (machine: string, line: string) => type(`ssh ${machine}\n${line}\nexit`).stdout
+
+beforeAll(() => {
+  lab.boot()
+  type('kubectl create deployment web --image=nginx --replicas=2')
+  type('kubectl expose deployment web --port=80 --type=NodePort')
+  lab.advance(seconds(20))
+})
+
+it('names the chains of a service as kube-proxy does, and leads through them to its pods', () => {
+  const rules = on('worker-1', 'iptables-save -t nat').split('\n')
+  const api = rules.find((line) => line.includes('"default/kubernetes:https cluster IP"')) ?? ''
+  expect(api).toBe(
+    '-A KUBE-SERVICES -d 10.96.0.1/32 -p tcp -m comment --comment "default/kubernetes:https cluster IP" -m tcp --dport 443 -j KUBE-SVC-NPX46M4PTMTKRN6Y',
+  )
+  const jumpsFrom = (chain: string, said: string) =>
+    rules.flatMap((line) =>
+      line.startsWith(`-A ${chain} `) && line.includes(said)
+        ? [/ -j (\S+)/.exec(line)?.[1] as string]
+        : [],
+    )
+  const [outside = ''] = jumpsFrom('KUBE-NODEPORTS', '"default/web"')
+  expect(outside).toMatch(/^KUBE-EXT-[A-Z2-7]{16}$/)
+  const [mark, service = ''] = jumpsFrom(outside, '')
+  expect(mark).toBe('KUBE-MARK-MASQ')
+  const endpoints = jumpsFrom(service, ' -> ')
+  expect(endpoints).toHaveLength(2)
+  const ips = type(`kubectl get pods -l app=web -o jsonpath='{.items[*].status.podIP}'`).stdout
+  const targets = endpoints.map(
+    (chain) =>
+      /--to-destination (\S+):80/.exec(
+        rules.find((r) => r.startsWith(`-A ${chain} -p`)) ?? '',
+      )?.[1],
+  )
+  expect(targets.sort()).toEqual(ips.split(' ').sort())
+})
+
+it('lists rules, and rejects what has no endpoints', () => {
+  const [heading, ...rows] = on('worker-1', 'iptables -t nat -nL KUBE-MARK-MASQ').split('\n')
+  expect(heading).toMatch(/^Chain KUBE-MARK-MASQ \(\d+ references\)$/)
+  expect(rows).toEqual([
+    'target     prot opt source               destination         ',
+    'MARK       all  --  0.0.0.0/0            0.0.0.0/0            MARK or 0x4000',
+    '',
+  ])
+  type('kubectl create service clusterip nobody --tcp=80')
+  lab.advance(seconds(5))
+  expect(on('worker-1', 'iptables -S KUBE-SERVICES')).toMatch(
+    /--comment "default\/nobody:80 has no endpoints" -m tcp --dport 80 -j REJECT /,
+  )
+})
+
+it('leads requests from outside to pods of this machine alone where the Service says so', () => {
+  const expose = 'kubectl expose deployment web --name=near --port=80 --type=NodePort'
+  type(`${expose} --overrides='{"spec":{"externalTrafficPolicy":"Local"}}'`)
+  lab.advance(seconds(5))
+  const rules = on('worker-1', 'iptables-save -t nat')
+  const [, local = ''] = /^-A KUBE-EXT-\w+ -j (KUBE-SVL-\w+)$/m.exec(rules) ?? []
+  expect(rules.match(new RegExp(`^-A ${local} .*-j KUBE-SEP-`, 'gm'))).toHaveLength(2)
+  expect(on('master-1', 'iptables-save')).toContain('"default/near has no local endpoints"')
+})
+
+it('tells where pods are, and what listens', () => {
+  expect(on('worker-1', 'ip route')).toMatch(
+    /^default via .*\n10\.244\.0\.0\/24 via 192\.168\.0\.11 dev eth0 \n10\.244\.1\.0\/24 dev cni0 /,
+  )
+  expect(on('master-1', 'ss -tlnp')).toMatch(/:6443 .*"kube-apiserver"/)
+})
+
+it('has kubeadm tell of certificates by their files and the clock', () => {
+  const shown = () => on('master-1', 'kubeadm certs check-expiration')
+  expect(shown()).toMatch(/^apiserver +Jan 01, 2027 00:00 UTC {3}364d {12}ca +no +$/m)
+  on('master-1', 'rm /etc/kubernetes/pki/apiserver.crt')
+  expect(shown()).toMatch(/^!MISSING! apiserver$/m)
+})
+
+it('has kubeadm put back a manifest, and keep what was there', () => {
+  const file = '/etc/kubernetes/manifests/kube-scheduler.yaml'
+  on('master-1', `echo '# mine' >> ${file}`)
+  const said = on('master-1', 'kubeadm upgrade node')
+  expect(said).toContain('Current and new manifests of etcd are equal, skipping upgrade')
+  expect(said).toContain(`Moving new manifest to "${file}"`)
+  expect(on('master-1', `grep -c mine ${file} /etc/kubernetes/tmp/*/kube-scheduler.yaml`)).toMatch(
+    /^\S+:0\n\S+:1\n$/,
+  )
+})
+
+it('lists the images of its release in its order', () => {
+  const names = on('master-1', 'kubeadm config images list').replace(
+    /^registry.k8s.io\/|:.*$/gm,
+    '',
+  )
+  expect(names.trim().split('\n')).toEqual([
+    ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'],
+    ...['coredns/coredns', 'pause', 'etcd'],
+  ])
+})
+
+it('makes tokens that the API has, and shows their time', () => {
+  const [, token = ''] =
+    /--token (\S+) --discovery-token-ca-cert-hash sha256:\w{64} \n$/.exec(
+      on('master-1', 'kubeadm token create --print-join-command --ttl 2h'),
+    ) ?? []
+  expect(on('master-1', 'kubeadm token list')).toMatch(
+    new RegExp(`^TOKEN +TTL +EXPIRES .*\n${token} +(1h|119m|120m) `),
+  )
+  on('master-1', `kubeadm token delete ${token}`)
+  expect(on('master-1', 'kubeadm token list')).toBe('')
+})
+
+it('plans no upgrade while a master is lost', () => {
+  expect(on('master-1', 'kubeadm upgrade plan')).toContain('Cluster version: 1.36.')
+  type('ssh master-1 systemctl stop kubelet')
+  lab.advance(seconds(60))
+  expect(type('ssh master-1 kubeadm upgrade plan')).toMatchObject({
+    stderr: expect.stringContaining('there are NotReady control-planes in the cluster: [master-1]'),
+    exitCode: 1,
+  })
+})

@@ -1,0 +1,61 @@
+import { programs } from '../../node/runtime/programs'
+import type { ProcessEnv } from '../../sim/process'
+import type { Future } from '../../sim/task'
+import type { Micros } from '../../sim/time'
+import type { FileSystem } from '../../userland/files/file-system'
+import { machineFiles } from '../../userland/files/machine-files'
+import type { Network } from '../../userland/shell/network'
+import type { Computer, Program } from '../../userland/shell/process'
+import { ProcessTable } from '../../userland/shell/process-table'
+import { systemMounts } from '../../userland/shell/system-files'
+
+export interface HostOptions {
+  readonly hostname: string
+  readonly network: Network
+  /** Beside those that every Linux has. */
+  readonly programs: { readonly [name: string]: Program }
+}
+
+/** A machine of the simulation as the shells on it see it: no container is around them. */
+export class HostComputer implements Computer {
+  readonly hostname: string
+  readonly files: FileSystem
+  readonly processes: ProcessTable
+  readonly network: Network
+  readonly #env: ProcessEnv
+  readonly #programs: { readonly [name: string]: Program }
+
+  constructor(env: ProcessEnv, { hostname, network, programs: own }: HostOptions) {
+    this.#env = env
+    this.hostname = hostname
+    this.network = network
+    this.#programs = { ...programs, ...own }
+    this.files = machineFiles(env)
+    this.processes = new ProcessTable(this, (process) => {
+      env.spawn(process.run())
+    })
+    for (const mount of systemMounts(this, true)) this.files.mount(mount)
+  }
+
+  now(): Micros {
+    return this.#env.clock.wall()
+  }
+
+  sleep(delay: Micros): Future<void> {
+    return this.#env.clock.sleep(delay, 'shell.sleep')
+  }
+
+  random(bound: number): number {
+    return this.#env.random.below(bound)
+  }
+
+  program(name: string): Program | undefined {
+    return Object.hasOwn(this.#programs, name) ? this.#programs[name] : undefined
+  }
+
+  holdMemory(): void {}
+
+  onFault(name: string, error: unknown): string {
+    return this.#env.reportProgramError(name, error)
+  }
+}

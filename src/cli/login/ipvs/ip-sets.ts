@@ -1,0 +1,141 @@
+import type { Place } from '../../../node/network/endpoints'
+import type { RuleTable } from '../../../node/network/rule-table'
+import { type ServicePortView, servicePortsOf } from '../proxy/service-ports'
+
+type SetType = 'hash:ip,port' | 'hash:ip,port,ip' | 'hash:ip,port,net' | 'bitmap:port' | 'hash:ip'
+
+export interface IpSet {
+  readonly name: string
+  readonly type: SetType
+  /** What kube-proxy writes beside the rules that ask for it. */
+  readonly comment: string
+  readonly members: readonly string[]
+}
+
+interface Around {
+  readonly node: string
+  readonly nodeIp: string
+  readonly healthPorts: readonly number[]
+  /** Addresses of the device `kube-ipvs0`. */
+  readonly bound: readonly string[]
+}
+
+/** The sets of a machine whose rules these are. */
+export function kernelSets(place: Place, rules: RuleTable, nodeIp: string): readonly IpSet[] {
+  const healthPorts = [...rules.healthPorts()].map(([port]) => port)
+  const ports = servicePortsOf(rules, place, nodeIp)
+  const around = { node: place.node, nodeIp, healthPorts, bound: rules.addresses(nodeIp) }
+  return setsOf(ports, around)
+}
+
+/** Addresses and ports by which iptables, in IPVS mode, tells packets apart: all sets that there are. */
+function setsOf(
+  ports: readonly ServicePortView[],
+  { node, nodeIp, healthPorts, bound }: Around,
+): readonly IpSet[] {
+  const set = (
+    name: string,
+    type: SetType,
+    comment: string,
+    members: readonly string[],
+  ): IpSet => ({
+    ...{ name: `KUBE-${name}`, type, comment: `Kubernetes ${comment}` },
+    members: [...new Set(members)],
+  })
+  const entry = (ip: string, { protocol, port }: ServicePortView) => `${ip},${protocol}:${port}`
+  const loops = ports.flatMap((view) =>
+    view.reachable
+      .filter(({ endpoint }) => endpoint.nodeName === node)
+      .map(({ ip, port }) => `${ip},${view.protocol}:${port},${ip}`),
+  )
+  const local = ports.filter(({ isOutsideLocal }) => isOutsideLocal)
+  const others = ports.filter(({ isOutsideLocal }) => !isOutsideLocal)
+  const external = (views: readonly ServicePortView[]) =>
+    views.flatMap((view) => view.externalIps.map((ip) => entry(ip, view)))
+  const balanced = (views: readonly ServicePortView[]) =>
+    views.flatMap((view) => view.balancerIps.map((ip) => entry(ip, view)))
+  const guarded = ports.filter(({ sourceRanges }) => sourceRanges.length > 0)
+  const sources = guarded.flatMap((view) =>
+    balanced([view]).flatMap((to) => view.sourceRanges.map((range) => `${to},${range}`)),
+  )
+  const fromNode = guarded.flatMap((view) =>
+    view.allowsNode ? view.balancerIps.map((ip) => `${entry(ip, view)},${ip}`) : [],
+  )
+  const nodePorts = (views: readonly ServicePortView[], protocol: string) =>
+    views
+      .filter((view) => view.nodePort > 0 && view.protocol === protocol)
+      .map(({ nodePort }) => (protocol === 'sctp' ? `${nodeIp},sctp:${nodePort}` : `${nodePort}`))
+  const atNode = (protocol: 'tcp' | 'udp') => {
+    const [big, text] = [protocol.toUpperCase(), `nodeport ${protocol.toUpperCase()} port`]
+    return [
+      set(`NODE-PORT-${big}`, 'bitmap:port', `${text} for masquerade purpose`, [
+        ...nodePorts(ports, protocol),
+      ]),
+      set(`NODE-PORT-LOCAL-${big}`, 'bitmap:port', `${text} with externalTrafficPolicy=local`, [
+        ...nodePorts(local, protocol),
+      ]),
+    ]
+  }
+  const balancer = 'service load balancer ip + port'
+  const hashed = "with type 'hash ip:port'"
+  const purpose = 'for packet filter purpose'
+  const loopText = 'endpoints dst ip:port, source ip for solving hairpin purpose'
+  const clusterIps = ports.map((view) => entry(view.clusterIp, view))
+  return [
+    set('LOOP-BACK', 'hash:ip,port,ip', loopText, loops),
+    set(
+      'CLUSTER-IP',
+      'hash:ip,port',
+      'service cluster ip + port for masquerade purpose',
+      clusterIps,
+    ),
+    set(
+      ...(['EXTERNAL-IP', 'hash:ip,port'] as const),
+      'service external ip + port for masquerade and filter purpose',
+      external(others),
+    ),
+    set(
+      ...(['EXTERNAL-IP-LOCAL', 'hash:ip,port'] as const),
+      'service external ip + port with externalTrafficPolicy=local',
+      external(local),
+    ),
+    set('LOAD-BALANCER', 'hash:ip,port', 'service lb portal', balanced(ports)),
+    set(
+      ...(['LOAD-BALANCER-FW', 'hash:ip,port'] as const),
+      `${balancer} for load balancer with sourceRange`,
+      balanced(guarded),
+    ),
+    set(
+      ...(['LOAD-BALANCER-LOCAL', 'hash:ip,port'] as const),
+      `${balancer} with externalTrafficPolicy=local`,
+      balanced(local),
+    ),
+    set(
+      ...(['LOAD-BALANCER-SOURCE-IP', 'hash:ip,port,ip'] as const),
+      `${balancer} + source IP ${purpose}`,
+      fromNode,
+    ),
+    set(
+      ...(['LOAD-BALANCER-SOURCE-CIDR', 'hash:ip,port,net'] as const),
+      `${balancer} + source cidr ${purpose}`,
+      sources,
+    ),
+    ...atNode('tcp'),
+    ...atNode('udp'),
+    set(
+      ...(['NODE-PORT-SCTP-HASH', 'hash:ip,port'] as const),
+      `nodeport SCTP port for masquerade purpose ${hashed}`,
+      nodePorts(ports, 'sctp'),
+    ),
+    set(
+      ...(['NODE-PORT-LOCAL-SCTP-HASH', 'hash:ip,port'] as const),
+      `nodeport SCTP port with externalTrafficPolicy=local ${hashed}`,
+      nodePorts(local, 'sctp'),
+    ),
+    set('HEALTH-CHECK-NODE-PORT', 'bitmap:port', 'health check node port', healthPorts.map(String)),
+    {
+      ...{ name: 'KUBE-IPVS-IPS', type: 'hash:ip', comment: 'Addresses on the ipvs interface' },
+      members: bound,
+    },
+  ]
+}

@@ -1,0 +1,118 @@
+import { withPort } from '../../../api/machinery/address-range'
+import { kernelNetwork, virtualRules } from '../../../node/network/kernel'
+import { opensNodePorts } from '../../../node/network/proxy-settings'
+import {
+  type Connection,
+  expiryOf,
+  loadsOf,
+  serverText,
+  type Totals,
+} from '../../../node/network/virtual-servers'
+import type { ProcessEnv } from '../../../sim/process'
+import { type Micros, seconds } from '../../../sim/time'
+import type { Program } from '../../../userland/shell/process'
+import { servicePortsOf } from '../proxy/service-ports'
+import { type VirtualService, virtualServices } from './virtual-services'
+
+const version = 'v1.31 2019/12/24 (compiled with popt and IPVS v1.2.1)'
+const title = 'IP Virtual Server version 1.2.1 (size=4096)\n'
+const changes =
+  /^(-[ADEaedCRSZ]|--(add|edit|delete)-(service|server)|--clear|--restore|--zero|--set)$/
+const misuse = 2
+
+/** `ipvsadm`, for who looks: kube-proxy alone writes its table. `nodeIps`: the machine's own, by family. */
+export function ipvsadm(env: ProcessEnv, nodeIps: readonly string[]): Program {
+  return function* (process) {
+    const words = process.args.slice(1)
+    const letters = words.filter((word) => /^-\w+$/.test(word)).join('')
+    const has = (letter: string, name: string) => letters.includes(letter) || words.includes(name)
+    if (has('v', '--version') || has('h', '--help')) {
+      yield* process.print(`ipvsadm ${version}\n`)
+      return 0
+    }
+    if (words.some((word) => changes.test(word))) {
+      yield* process.errors.write('ipvsadm: the table can only be listed here, with -L\n')
+      return misuse
+    }
+    const kernel = kernelNetwork(env.host)
+    const now = env.clock.monotonic()
+    const connections = kernel.servers.connections(now)
+    if (has('c', '--connection')) {
+      yield* process.print(connectionText(connections, now))
+      return 0
+    }
+    const rules = virtualRules(kernel)
+    const services = nodeIps.flatMap((nodeIp) => {
+      const ports = rules ? servicePortsOf(rules, kernel.place, nodeIp) : []
+      return virtualServices(ports, nodeIp, opensNodePorts(kernel.proxy, nodeIp))
+    })
+    if (words.includes('--stats')) {
+      const totals = (service: VirtualService, server: string) => {
+        const { ip, port, protocol } = service
+        return kernel.servers.totals({
+          ...{ protocol: protocol as Connection['protocol'], virtual: withPort(ip, port), server },
+        })
+      }
+      yield* process.print(statisticsText(services, totals))
+      return 0
+    }
+    const rows = services.map((service) => {
+      const { protocol, ip, port, servers, affinitySeconds: time } = service
+      const loads = loadsOf(
+        connections.filter(
+          (one) => one.virtual === withPort(ip, port) && one.protocol === protocol,
+        ),
+      )
+      const flags = time > 0 ? ` persistent ${time}` : ''
+      const head = `${protocol.toUpperCase().padEnd(4)} ${withPort(ip, port)} ${kernel.proxy.scheduler}${flags}\n`
+      const each = servers.map((server) => {
+        const { active = 0, inactive = 0 } = loads.get(serverText(server)) ?? {}
+        const counts = `${`${active}`.padEnd(10)} ${`${inactive}`.padEnd(10)}`
+        return `  -> ${serverText(server).padEnd(28)} Masq    1      ${counts}\n`
+      })
+      return head + each.join('')
+    })
+    yield* process.print(
+      `${title}Prot LocalAddress:Port Scheduler Flags\n  -> RemoteAddress:Port           Forward Weight ActiveConn InActConn\n${rows.join('')}`,
+    )
+    return 0
+  }
+}
+
+/** Each request is one packet here, and so is each answer. */
+function statisticsText(
+  services: readonly VirtualService[],
+  totalsOf: (service: VirtualService, server: string) => Readonly<Totals>,
+): string {
+  const columns = (counts: readonly (number | string)[]) =>
+    counts.map((count) => ` ${`${count}`.padStart(8)}`).join('')
+  const names = columns(['Conns', 'InPkts', 'OutPkts', 'InBytes', 'OutBytes'])
+  const rows = services.map((service) => {
+    const { protocol, ip, port, servers } = service
+    const each = servers.map((server) => {
+      const text = serverText(server)
+      const { connections, requests, answers, bytesIn, bytesOut } = totalsOf(service, text)
+      return { text, counts: [connections, requests, answers, bytesIn, bytesOut] }
+    })
+    const sums = [0, 1, 2, 3, 4].map((at) =>
+      each.reduce((sum, { counts }) => sum + (counts[at] as number), 0),
+    )
+    const head = `${protocol.toUpperCase().padEnd(4)} ${withPort(ip, port).padEnd(28)}${columns(sums)}\n`
+    const lines = each.map(({ text, counts }) => `  -> ${text.padEnd(28)}${columns(counts)}\n`)
+    return head + lines.join('')
+  })
+  return `${title}${'Prot LocalAddress:Port'.padEnd(33)}${names}\n  -> RemoteAddress:Port\n${rows.join('')}`
+}
+
+function connectionText(connections: readonly Connection[], now: Micros): string {
+  const rows = connections.map((connection) => {
+    const { protocol, client, virtual, server, ended } = connection
+    const left = Math.floor((expiryOf(connection) - now) / seconds(1))
+    const expire = [Math.floor(left / 60), left % 60].map((part) => `${part}`.padStart(2, '0'))
+    const state = protocol === 'udp' ? 'UDP' : ended === undefined ? 'ESTABLISHED' : 'TIME_WAIT'
+    const [from, to] = [client.padEnd(18), virtual.padEnd(18)]
+    const kind = protocol.toUpperCase().padEnd(3)
+    return `${kind} ${expire.join(':')}  ${state.padEnd(11)} ${from} ${to} ${server}\n`
+  })
+  return `IPVS connection entries\npro expire state       source             virtual            destination\n${rows.join('')}`
+}

@@ -1,0 +1,26 @@
+import { formatTime } from '../../api/machinery/time'
+import type { Journal, JournalLine } from './systemd'
+
+const months = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ')
+
+interface Chosen {
+  readonly machine: string
+  /** Missing: what all units have said. */
+  readonly unit?: string
+  /** So many of the last lines; missing: all. */
+  readonly count?: number
+}
+
+/** What a machine's units have said, as `journalctl` shows it. */
+export function journalText(journal: Journal | undefined, chosen: Chosen): string {
+  const { machine, unit, count = Number.POSITIVE_INFINITY } = chosen
+  const all = journal?.lines ?? []
+  const lines = unit === undefined ? all : all.filter((line) => line.unit === unit)
+  const last = count < lines.length ? lines.slice(-count) : lines
+  return last.map((line) => textOf(machine, line)).join('')
+}
+
+function textOf(machine: string, { at, speaker, pid, text }: JournalLine): string {
+  const [, month, day, clock] = /-(\d\d)-(\d\d)T([\d:]+)/.exec(formatTime(at)) ?? []
+  return `${months[Number(month) - 1]} ${day} ${clock} ${machine} ${speaker}[${pid}]: ${text}\n`
+}

@@ -1,0 +1,102 @@
+import type { Task } from '../../../sim/task'
+import { type Micros, seconds } from '../../../sim/time'
+import { formatDate } from '../../../userland/shell/dates'
+import { type Call, inTable, KubeadmFailure, readConfiguration } from './call'
+
+const folder = '/etc/kubernetes'
+const day = seconds(86_400)
+const year = 365 * day
+
+interface Certificate {
+  readonly name: string
+  readonly file: string
+  /** Missing: it signs others. */
+  readonly authority?: string
+  /** What `kubeadm certs renew` calls it. */
+  readonly purpose?: string
+}
+
+const signed = (name: string, authority: string, purpose: string): Certificate => ({
+  ...{ name, authority, purpose: `certificate ${purpose}` },
+  file: `pki/${name.replace(/^etcd-/, 'etcd/')}.crt`,
+})
+const embedded = (name: string, user: string): Certificate => ({
+  ...{ name, authority: 'ca', file: name },
+  purpose: `certificate embedded in the kubeconfig file for ${user}`,
+})
+
+const certificates: readonly Certificate[] = [
+  embedded('admin.conf', 'the admin to use and for kubeadm itself'),
+  signed('apiserver', 'ca', 'for serving the Kubernetes API'),
+  signed('apiserver-etcd-client', 'etcd-ca', 'the apiserver uses to access etcd'),
+  signed('apiserver-kubelet-client', 'ca', 'for the API server to connect to kubelet'),
+  embedded('controller-manager.conf', 'the controller manager to use'),
+  signed('etcd-healthcheck-client', 'etcd-ca', 'for liveness probes to healthcheck etcd'),
+  signed('etcd-peer', 'etcd-ca', 'for etcd nodes to communicate with each other'),
+  signed('etcd-server', 'etcd-ca', 'for serving etcd'),
+  signed('front-proxy-client', 'front-proxy-ca', 'for the front proxy client'),
+  embedded('scheduler.conf', 'the scheduler manager to use'),
+  embedded('super-admin.conf', 'the super-admin'),
+]
+const authorities: readonly Certificate[] = [
+  { name: 'ca', file: 'pki/ca.crt' },
+  { name: 'etcd-ca', file: 'pki/etcd/ca.crt' },
+  { name: 'front-proxy-ca', file: 'pki/front-proxy-ca.crt' },
+]
+
+/** Certificates run from the moment in which their file was written. */
+function expiryOf({ process }: Call, { file, authority }: Certificate): Micros | undefined {
+  const found = process.files.stat(`${folder}/${file}`)
+  if (!found.ok) return undefined
+  return found.value.modified + (authority === undefined ? 10 * year : year)
+}
+
+function residual(left: Micros): string {
+  if (left < 0) return '<invalid>'
+  if (left >= year) return `${Math.floor(left / year)}y`
+  return left >= 2 * day ? `${Math.floor(left / day)}d` : `${Math.floor(left / seconds(3600))}h`
+}
+
+export function* checkExpiration(call: Call): Task<number> {
+  yield* readConfiguration(call, 'check-expiration')
+  const now = call.process.computer.now()
+  const rows = (all: readonly Certificate[]) =>
+    all.map((one) => {
+      const expiry = expiryOf(call, one)
+      if (expiry === undefined) return [`!MISSING! ${one.name}`]
+      const { name, authority } = one
+      const times = [formatDate(expiry, '%b %d, %Y %H:%M UTC'), residual(expiry - now)]
+      return [name, ...times, ...(authority === undefined ? [] : [authority]), 'no      ']
+    })
+  const titles = ['EXPIRES', 'RESIDUAL TIME']
+  const first = ['CERTIFICATE', ...titles, 'CERTIFICATE AUTHORITY', 'EXTERNALLY MANAGED']
+  const second = ['CERTIFICATE AUTHORITY', ...titles, 'EXTERNALLY MANAGED']
+  yield* call.process.print(
+    `\n${inTable([first, ...rows(certificates)])}\n${inTable([second, ...rows(authorities)])}`,
+  )
+  return 0
+}
+
+/** `kubeadm certs renew all`, or one by its name. */
+export function* renew(call: Call): Task<number> {
+  const [wanted] = call.operands
+  const chosen = certificates.filter(({ name }) => wanted === 'all' || wanted === name)
+  if (chosen.length === 0) {
+    const names = certificates.map(({ name }) => name).join(', ')
+    throw new KubeadmFailure(`missing subcommand; "renew" takes all or one of ${names}`)
+  }
+  yield* readConfiguration(call, 'renew')
+  yield* call.process.print('\n')
+  for (const { file, name, purpose } of chosen) {
+    if (!call.process.files.touch(`${folder}/${file}`).ok) {
+      yield* call.process.print(`MISSING! ${purpose}\n`)
+      if (wanted === name) return 1
+    } else yield* call.process.print(`${purpose} renewed\n`)
+  }
+  if (wanted === 'all') {
+    yield* call.process.print(
+      '\nDone renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler and etcd, so that they can use the new certificates.\n',
+    )
+  }
+  return 0
+}

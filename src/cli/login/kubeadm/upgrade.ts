@@ -1,0 +1,103 @@
+import type { Node } from '../../../api/generated/core-v1'
+import { NODES } from '../../../api/resources'
+import type { Task } from '../../../sim/task'
+import { formatDate } from '../../../userland/shell/dates'
+import { answered, type Call, isMaster, KubeadmFailure, readConfiguration, worked } from './call'
+
+const masterLabel = 'node-role.kubernetes.io/control-plane'
+const kubeletFile = '/var/lib/kubelet/config.yaml'
+const manifests = '/etc/kubernetes/manifests'
+
+const isReady = ({ status }: Node) =>
+  status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True') === true
+
+/** `kubeadm upgrade plan`: nothing newer than what runs can be had here. */
+export function* plan(call: Call): Task<number> {
+  const { process, client, release } = call
+  yield* process.print('[preflight] Running pre-flight checks.\n')
+  const version = yield* readConfiguration(call, 'upgrade/config')
+  yield* process.print('[upgrade] Running cluster health checks\n')
+  const masters = answered(yield* client.list<Node>(NODES, { labelSelector: masterLabel }))
+  const lost = masters.items.filter((node) => !isReady(node)).map(({ metadata }) => metadata.name)
+  if (lost.length > 0) {
+    throw new KubeadmFailure(`[upgrade/health] FATAL: [preflight] Some fatal errors occurred:
+	[ERROR ControlPlaneNodesReady]: there are NotReady control-planes in the cluster: [${lost.join(' ')}]
+[preflight] If you know what you are doing, you can make a check non-fatal with \`--ignore-preflight-errors=...\``)
+  }
+  const newest = release.build.gitVersion ?? ''
+  const series = newest.split('.').slice(0, 2).join('.')
+  yield* process.print(`[upgrade] Fetching available versions to upgrade to
+[upgrade/versions] Cluster version: ${version.replace(/^v/, '')}
+[upgrade/versions] kubeadm version: ${newest}
+[upgrade/versions] Target version: ${newest}
+[upgrade/versions] Latest version in the ${series} series: ${newest}
+`)
+  return 0
+}
+
+/** `kubeadm upgrade node`: puts what the release has in place of what the machine has. */
+export function* upgradeNode(call: Call): Task<number> {
+  const { process } = call
+  const version = yield* readConfiguration(call, 'upgrade')
+  yield* process.print('[upgrade/preflight] Running pre-flight checks\n')
+  if (isMaster(call)) yield* upgradeMaster(call, version)
+  else {
+    yield* process.print(`[upgrade/preflight] Skipping prepull. Not a control plane node.
+[upgrade/control-plane] Skipping phase. Not a control plane node.
+[upgrade/kubeconfig] Skipping phase. Not a control plane node.
+`)
+  }
+  const kept = `/etc/kubernetes/tmp/kubeadm-kubelet-config-${stampOf(call)}`
+  const configuration = worked(process.files.read(kubeletFile), kubeletFile)
+  keep(call, kept, 'config.yaml', configuration)
+  worked(process.files.write(kubeletFile, configuration), kubeletFile)
+  yield* process.print(`[upgrade] Backing up kubelet config file to ${kept}/config.yaml
+[kubelet-start] Writing kubelet configuration to file "${kubeletFile}"
+[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!
+`)
+  if (!isMaster(call)) {
+    yield* process.print(`[upgrade/addon] Skipping the addon/coredns phase. Not a control plane node.
+[upgrade/addon] Skipping the addon/kube-proxy phase. Not a control plane node.
+`)
+  }
+  return 0
+}
+
+function* upgradeMaster(call: Call, version: string): Task<void> {
+  const { process, release } = call
+  const stamp = stampOf(call)
+  yield* process.print(`[upgrade/preflight] Pulling images required for setting up a Kubernetes cluster
+[upgrade/preflight] This might take a minute or two, depending on the speed of your internet connection
+[upgrade/preflight] You can also perform this action beforehand using 'kubeadm config images pull'
+[upgrade/control-plane] Upgrading your Static Pod-hosted control plane instance to version "${version}"...
+[upgrade/staticpods] Writing new Static Pod manifests to "/etc/kubernetes/tmp/kubeadm-upgraded-manifests-${stamp}"
+`)
+  for (const [component, text] of Object.entries(release.manifests)) {
+    const file = `${manifests}/${component}.yaml`
+    const present = process.files.read(file)
+    yield* process.print(`[upgrade/staticpods] Preparing for "${component}" upgrade\n`)
+    if (present.ok && present.value === text) {
+      yield* process.print(
+        `[upgrade/staticpods] Current and new manifests of ${component} are equal, skipping upgrade\n`,
+      )
+      continue
+    }
+    const kept = `/etc/kubernetes/tmp/kubeadm-backup-manifests-${stamp}`
+    if (present.ok) keep(call, kept, `${component}.yaml`, present.value)
+    worked(process.files.write(file, text, 0o600), file)
+    yield* process.print(
+      `[upgrade/staticpods] Moving new manifest to "${file}" and backing up old manifest to "${kept}/${component}.yaml"\n`,
+    )
+  }
+  yield* process.print(
+    '[upgrade/control-plane] The control plane instance for this node was successfully upgraded!\n',
+  )
+}
+
+const stampOf = ({ process }: Call) => formatDate(process.computer.now(), '%Y-%m-%d-%H-%M-%S')
+
+function keep({ process: { files } }: Call, folder: string, name: string, content: string): void {
+  files.makeFolder('/etc/kubernetes/tmp', 0o700)
+  files.makeFolder(folder, 0o700)
+  worked(files.write(`${folder}/${name}`, content, 0o600), `${folder}/${name}`)
+}

@@ -1,0 +1,113 @@
+import { beforeAll, expect, it } from 'vitest'
+import { seconds } from '../../sim/time'
+import { scenario } from '../../testing/scenario/scenario'
+import { workstationAt } from '../../testing/workstation/workstation'
+
+const lab = scenario({ masters: 1, workers: 1 })
+const { type } = workstationAt(lab)
+
+beforeAll(() => lab.boot())
+
+it('lets people log in where there is power and a wire', () => {
+  expect(type('ssh worker-1 "hostname; exit 3"')).toMatchObject({
+    stdout: 'worker-1\n',
+    exitCode: 3,
+  })
+  expect(type('ssh worker-1\ncd /etc\npwd\nexit')).toMatchObject({ stdout: '/etc\n' })
+  expect(type('ssh worker-1 "ls /nothing 2> /dev/null"')).toMatchObject({ stdout: '', stderr: '' })
+  expect(type('ssh moon')).toMatchObject({
+    stderr: 'ssh: connect to host moon port 22: No route to host\n',
+    exitCode: 255,
+  })
+})
+
+it('shows what the runtime has, and ends it', () => {
+  const found = type('ssh worker-1 "sudo crictl ps --name kube-proxy -q"').stdout.trim()
+  expect(found).toMatch(/^\w{20,}$/)
+  const { status } = JSON.parse(type(`ssh worker-1 crictl inspect ${found}`).stdout)
+  expect(status.labels).toMatchObject({
+    'io.kubernetes.container.name': 'kube-proxy',
+    'io.kubernetes.pod.name': expect.stringMatching(/^kube-proxy-/),
+    'io.kubernetes.pod.namespace': 'kube-system',
+  })
+  expect(type(`ssh worker-1 crictl stop ${found}`).stdout.trim()).toBe(found)
+  lab.advance(seconds(30))
+  expect(type('ssh worker-1 crictl ps -a').stdout).toMatch(/(Exited|Running) +kube-proxy/)
+})
+
+it('stops, starts and tells of units', () => {
+  expect(type('ssh worker-1 "systemctl stop kubelet; systemctl is-active kubelet"').stdout).toBe(
+    'inactive\n',
+  )
+  lab.advance(seconds(60))
+  expect(type('kubectl get nodes').stdout).toMatch(/^worker-1 +NotReady/m)
+  expect(type('ssh worker-1 "systemctl start kubelet; systemctl status kubelet"').stdout).toMatch(
+    /Active: active \(running\)/,
+  )
+  lab.advance(seconds(20))
+  expect(type('kubectl get nodes').stdout).toMatch(/^worker-1 +Ready/m)
+  expect(type('ssh worker-1 "journalctl -u kubelet | tail -n 1"').stdout).toMatch(
+    /kubelet\[\d+\]: /,
+  )
+})
+
+it('has kubectl on machines, and on masters whom it asks', () => {
+  expect(type('ssh master-1 kubectl get node worker-1 -o name').stdout).toBe('node/worker-1\n')
+  expect(type('ssh worker-1 kubectl get nodes')).toMatchObject({
+    stdout: '',
+    stderr: expect.stringContaining(
+      'The connection to the server localhost:8080 was refused - did you specify the right host or port?\n',
+    ),
+  })
+  const config = '--kubeconfig /etc/kubernetes/kubelet.conf'
+  expect(type(`ssh worker-1 "kubectl ${config} get node worker-1 -o name"`).stdout).toBe(
+    'node/worker-1\n',
+  )
+})
+
+it('reads and writes etcd on a master', () => {
+  const lines = [
+    'etcdctl put /mine hello',
+    'etcdctl get /mine --print-value-only',
+    'etcdctl member list',
+    'etcdctl snapshot save /tmp/backup',
+    'etcdctl snapshot status /tmp/backup | grep -c KEYS',
+  ]
+  const { stdout } = type(`ssh master-1\n${lines.join('\n')}\nexit`)
+  expect(stdout).toMatch(
+    /^OK\nhello\n1, started, master-1, .*\nSnapshot saved at \/tmp\/backup\n1\n$/,
+  )
+  expect(type('ssh worker-1 etcdctl').exitCode).toBe(127)
+})
+
+it('breaks the API server by its manifest, says why, and mends it', () => {
+  const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml'
+  type(`ssh master-1 "sudo sed -i s/--secure-port/--secure-prot/ ${manifest}"`)
+  lab.advance(seconds(60))
+  expect(type('kubectl get nodes')).toMatchObject({ stdout: '', exitCode: 1 })
+  const logs = 'crictl logs $(crictl ps -a --name kube-apiserver -q | head -n 1)'
+  expect(type(`ssh master-1\n${logs}\nexit`).stdout).toContain('unknown flag: --secure-prot')
+  type(`ssh master-1 "sudo sed -i s/--secure-prot/--secure-port/ ${manifest}"`)
+  lab.advance(seconds(120))
+  expect(type('kubectl get nodes').stdout).toMatch(/^master-1 +Ready/m)
+})
+
+it("shows kube-proxy's rules as iptables does", () => {
+  const saved = type('ssh worker-1 "sudo iptables-save -t nat | grep kubernetes:https"').stdout
+  // The same name as in every cluster: a hash of the Service's port.
+  expect(saved).toMatch(
+    /^-A KUBE-SERVICES -d 10\.96\.0\.1\/32 -p tcp -m comment --comment "default\/kubernetes:https cluster IP" -m tcp --dport 443 -j KUBE-SVC-NPX46M4PTMTKRN6Y$/m,
+  )
+  expect(saved).toMatch(/^-A KUBE-SEP-\w{16} .* -j DNAT --to-destination 192\.168\.0\.11:6443$/m)
+  const listed = type('ssh worker-1 "iptables -t nat -nL KUBE-SVC-NPX46M4PTMTKRN6Y"').stdout
+  expect(listed.split('\n').slice(0, 3)).toEqual([
+    'Chain KUBE-SVC-NPX46M4PTMTKRN6Y (1 references)',
+    'target     prot opt source               destination         ',
+    expect.stringMatching(/^KUBE-MARK-MASQ {2}tcp {2}-- {2}!10\.244\.0\.0\/16 +10\.96\.0\.1 /),
+  ])
+  expect(type('ssh worker-1 "iptables -t nat -S NOTHING"').exitCode).toBe(1)
+  expect(type('ssh worker-1 "iptables -A INPUT -j DROP"')).toMatchObject({
+    stderr: expect.stringContaining('can only be listed here'),
+    exitCode: 2,
+  })
+})

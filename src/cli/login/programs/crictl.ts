@@ -1,0 +1,289 @@
+import { formatMicroTime } from '../../../api/machinery/time'
+import { ReceiveBuffer } from '../../../client/receive-buffer'
+import {
+  type ContainerStatus,
+  type Cri,
+  criServiceName,
+  type SandboxStatus,
+} from '../../../node/runtime/cri'
+import type { ProcessEnv } from '../../../sim/process'
+import { type Task, wait } from '../../../sim/task'
+import { seconds } from '../../../sim/time'
+import { bytesOf } from '../../../userland/files/bytes'
+import type { Process, Program } from '../../../userland/shell/process'
+import { inColumns } from './columns'
+
+const idShown = 13
+const names = { created: 'Created', running: 'Running', exited: 'Exited' }
+const usage = `NAME:
+   crictl - client for CRI
+
+USAGE:
+   crictl [global options] command [command options] [arguments...]
+
+COMMANDS:
+   exec, images, info, inspect, logs, pods, ps, pull, rm, rmi, rmp, stop, stopp, version
+`
+
+/** Speaks to the container runtime of the machine, as the kubelet does. */
+export function crictl(env: ProcessEnv): Program {
+  return function* (process) {
+    const words = process.args.slice(1)
+    while (words[0]?.startsWith('-'))
+      words.splice(0, /^(-r|--runtime-endpoint)$/.test(words[0]) ? 2 : 1)
+    const [command, ...rest] = words
+    const cri = env.host.find<Cri>(criServiceName)
+    if (!cri) {
+      yield* fatal(process, 'validate service connection: connect: connection refused')
+      return 1
+    }
+    const run = command === undefined ? undefined : commands[command]
+    if (!run) {
+      yield* process.print(usage)
+      return command === undefined ? 0 : 1
+    }
+    return yield* run({ process, cri, words: rest })
+  }
+}
+
+interface Call {
+  readonly process: Process
+  readonly cri: Cri
+  readonly words: readonly string[]
+}
+
+const fatal = (process: Process, text: string) =>
+  process.errors.write(`FATA[0000] ${text.replaceAll('\n', ' ')}\n`)
+
+const operandsOf = (words: readonly string[]) => words.filter((word) => !word.startsWith('-'))
+
+const containersOf = (cri: Cri): readonly ContainerStatus[] =>
+  cri
+    .podUids()
+    .flatMap((uid) => cri.pod(uid).containers)
+    .toSorted((a, b) => b.createdAt - a.createdAt)
+
+const sandboxesOf = (cri: Cri): readonly SandboxStatus[] =>
+  cri.podUids().flatMap((uid) => cri.pod(uid).sandboxes)
+
+function ago(then: number, now: number): string {
+  const passed = Math.max(0, Math.floor((now - then) / seconds(1)))
+  const [unit, size] = passed < 60 ? ['second', 1] : passed < 3600 ? ['minute', 60] : ['hour', 3600]
+  const count = Math.floor(passed / (size as number))
+  return count === 1 ? `About a ${unit} ago` : `${count} ${unit}s ago`
+}
+
+function* find(call: Call, id = ''): Task<ContainerStatus | undefined> {
+  const found = id === '' ? undefined : containersOf(call.cri).find((one) => one.id.startsWith(id))
+  if (!found) yield* fatal(call.process, `could not find container "${id}": container not found`)
+  return found
+}
+
+/** As every container of a pod has them; its configuration leaves out what its sandbox says. */
+function labelsOf(cri: Cri, { sandboxId, podUid, config }: ContainerStatus) {
+  const pod = cri.pod(podUid).sandboxes.find(({ id }) => id === sandboxId)?.config
+  return {
+    'io.kubernetes.container.name': config.name,
+    'io.kubernetes.pod.name': pod?.name,
+    'io.kubernetes.pod.namespace': pod?.namespace,
+    'io.kubernetes.pod.uid': podUid,
+  }
+}
+
+const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
+  *ps({ process, cri, words }) {
+    const all = words.includes('-a') || words.includes('--all')
+    const wanted = words[words.indexOf('--name') + 1]
+    const shown = containersOf(cri).filter(
+      ({ state, config }) =>
+        (all || state === 'running') && (!words.includes('--name') || config.name === wanted),
+    )
+    if (words.includes('-q')) {
+      yield* process.print(shown.map(({ id }) => `${id}\n`).join(''))
+      return 0
+    }
+    const pods = new Map(sandboxesOf(cri).map((sandbox) => [sandbox.id, sandbox]))
+    const rows = shown.map((one) => {
+      const pod = pods.get(one.sandboxId)?.config
+      return [
+        one.id.slice(0, idShown),
+        one.imageId.replace(/^.*sha256:/, '').slice(0, idShown),
+        ago(one.createdAt, process.computer.now()),
+        names[one.state],
+        one.config.name,
+        String(one.config.attempt),
+        one.sandboxId.slice(0, idShown),
+        pod?.name ?? '',
+        pod?.namespace ?? '',
+      ]
+    })
+    const titles = ['CONTAINER', 'IMAGE', 'CREATED', 'STATE', 'NAME', 'ATTEMPT', 'POD ID', 'POD']
+    yield* process.print(inColumns([[...titles, 'NAMESPACE'], ...rows]))
+    return 0
+  },
+  *pods({ process, cri }) {
+    const rows = sandboxesOf(cri).map(({ id, ready, createdAt, config }) => [
+      id.slice(0, idShown),
+      ago(createdAt, process.computer.now()),
+      ready ? 'Ready' : 'NotReady',
+      config.name,
+      config.namespace,
+      '0',
+      '(default)',
+    ])
+    const titles = ['POD ID', 'CREATED', 'STATE', 'NAME', 'NAMESPACE', 'ATTEMPT', 'RUNTIME']
+    yield* process.print(inColumns([titles, ...rows]))
+    return 0
+  },
+  *images({ process, cri }) {
+    const rows = cri.images().flatMap(({ names: all, id, sizeBytes }) =>
+      all.map((name) => {
+        const colon = name.lastIndexOf(':')
+        const size = `${(sizeBytes / 1_000_000).toPrecision(3)}MB`
+        return [
+          name.slice(0, colon),
+          name.slice(colon + 1),
+          id.replace(/^.*:/, '').slice(0, idShown),
+          size,
+        ]
+      }),
+    )
+    yield* process.print(inColumns([['IMAGE', 'TAG', 'IMAGE ID', 'SIZE'], ...rows]))
+    return 0
+  },
+  *logs(call) {
+    const { process, cri, words } = call
+    const found = yield* find(call, operandsOf(words).at(-1))
+    if (!found) return 1
+    const lines = cri.logs(found.id) ?? []
+    const write = (text: string) => process.print(`${text}\n`)
+    for (const { text } of lines) yield* write(text)
+    if (!words.includes('-f') && !words.includes('--follow')) return 0
+    const heard = new ReceiveBuffer<string | undefined>()
+    const stop = cri.followLogs(found.id, {
+      lines: (added) => {
+        // A reader that falls behind misses lines, as it does when a real log is rotated.
+        if (heard.isFull) return
+        const text = added.map((line) => line.text).join('\n')
+        heard.push(text, text.length)
+      },
+      end: () => heard.push(undefined),
+    })
+    try {
+      for (;;) {
+        const text = yield* wait(heard.receive())
+        if (text === undefined) return 0
+        yield* write(text)
+      }
+    } finally {
+      stop()
+    }
+  },
+  *exec(call) {
+    const [id, ...command] =
+      operandsOf(call.words.slice(0, 3)).length > 0 ? withoutFlags(call.words) : []
+    const found = yield* find(call, id)
+    if (!found) return 1
+    const { output, exitCode, error } = yield* wait(call.cri.exec(found.id, command, seconds(60)))
+    if (error) yield* fatal(call.process, `execing command in container: ${error}`)
+    yield* call.process.write(output)
+    return exitCode
+  },
+  *inspect(call) {
+    const found = yield* find(call, operandsOf(call.words)[0])
+    if (!found) return 1
+    const { id, state, config, createdAt, startedAt, finishedAt, exitCode, reason } = found
+    const status = {
+      id,
+      metadata: { attempt: config.attempt, name: config.name },
+      state: `CONTAINER_${state.toUpperCase()}`,
+      createdAt: formatMicroTime(createdAt),
+      startedAt: formatMicroTime(startedAt),
+      finishedAt: formatMicroTime(finishedAt),
+      ...{ exitCode, reason, message: found.message },
+      image: { image: found.imageName },
+      imageRef: found.imageId,
+      labels: labelsOf(call.cri, found),
+      annotations: config.annotations,
+      mounts: (config.mounts ?? []).map(({ path, hostPath, readOnly }) => ({
+        ...{ containerPath: path, hostPath, readonly: readOnly },
+      })),
+    }
+    yield* call.process.write(bytesOf(`${JSON.stringify({ status }, null, 2)}\n`))
+    return 0
+  },
+  *stop(call) {
+    for (const id of operandsOf(call.words)) {
+      const found = yield* find(call, id)
+      if (!found) return 1
+      yield* wait(call.cri.stopContainer(found.id, 0))
+      yield* call.process.print(`${found.id}\n`)
+    }
+    return 0
+  },
+  *rm(call) {
+    for (const id of operandsOf(call.words)) {
+      const found = yield* find(call, id)
+      if (!found) return 1
+      if (found.state === 'running' && !call.words.includes('-f')) {
+        yield* fatal(call.process, `container ${found.id} is running, please stop it first`)
+        return 1
+      }
+      if (found.state === 'running') yield* wait(call.cri.stopContainer(found.id, 0))
+      yield* wait(call.cri.removeContainer(found.id))
+      yield* call.process.print(`${found.id}\n`)
+    }
+    return 0
+  },
+  stopp: (call) => onSandbox(call, 'Stopped', (id) => call.cri.stopPodSandbox(id)),
+  rmp: (call) => onSandbox(call, 'Removed', (id) => call.cri.removePodSandbox(id)),
+  *pull({ process, cri, words }) {
+    const [name = ''] = operandsOf(words)
+    const pulled = yield* wait(cri.pullImage(name))
+    if (!pulled.ok) {
+      yield* fatal(process, `pulling image: ${pulled.error}`)
+      return 1
+    }
+    yield* process.print(`Image is up to date for ${pulled.value.id}\n`)
+    return 0
+  },
+  *rmi({ process, cri, words }) {
+    for (const name of operandsOf(words)) {
+      cri.removeImage(name)
+      yield* process.print(`Deleted: ${name}\n`)
+    }
+    return 0
+  },
+  *version({ process, cri }) {
+    const lines = [
+      'Version:  0.1.0',
+      `RuntimeName:  ${cri.name}`,
+      `RuntimeVersion:  v${cri.version}`,
+    ]
+    yield* process.print(`${lines.join('\n')}\nRuntimeApiVersion:  v1\n`)
+    return 0
+  },
+}
+
+/** Flags stand before the container's id; what follows it is the command's. */
+function withoutFlags(words: readonly string[]): readonly string[] {
+  const at = words.findIndex((word) => !word.startsWith('-'))
+  return words.slice(at)
+}
+
+function* onSandbox(
+  { process, cri, words }: Call,
+  done: string,
+  act: (id: string) => ReturnType<Cri['stopPodSandbox']>,
+): Task<number> {
+  for (const id of operandsOf(words)) {
+    const found = sandboxesOf(cri).find((one) => one.id.startsWith(id))
+    if (!found) {
+      yield* fatal(process, `could not find sandbox "${id}": not found`)
+      return 1
+    }
+    yield* wait(act(found.id))
+    yield* process.print(`${done} sandbox ${found.id}\n`)
+  }
+  return 0
+}

@@ -1,0 +1,266 @@
+import { fnv1a32 } from '../../../api/machinery/hash'
+import { EtcdClient } from '../../../control-plane/etcd/client'
+import { clientPort, fromKeyOn, type KeyValue, prefixEnd } from '../../../control-plane/etcd/rpc'
+import type { ProcessEnv } from '../../../sim/process'
+import { Channel, type Task, wait } from '../../../sim/task'
+import { bytesOf } from '../../../userland/files/bytes'
+import { errorText } from '../../../userland/files/errno'
+import type { Process, Program } from '../../../userland/shell/process'
+
+const usage = `NAME:
+	etcdctl - A simple command line client for etcd3.
+
+COMMANDS:
+	compaction, del, endpoint health, endpoint status, get, member list, put, snapshot save, snapshot status, version, watch
+`
+const snapshotFormat = 'etcd-snapshot '
+
+/** A member of etcd, by its machine. */
+export interface EtcdMachine {
+  readonly name: string
+  readonly ip: string
+}
+
+/** Speaks to the etcd member of this machine, or to those that `--endpoints` names. */
+export function etcdctl(env: ProcessEnv, members: readonly EtcdMachine[]): Program {
+  return function* (process) {
+    const { words, flags } = read(process.args.slice(1))
+    const endpoints = (flags.get('endpoints') ?? `127.0.0.1:${clientPort}`)
+      .split(',')
+      .map((one) => one.replace(/^https?:\/\//, ''))
+    const local = endpoints.map((one) => one.replace(/^(127\.0\.0\.1|localhost)/, env.self.ip))
+    const client = new EtcdClient(env, local)
+    const name = ['endpoint', 'member', 'snapshot'].includes(words[0] ?? '')
+      ? `${words[0]} ${words[1]}`
+      : (words[0] ?? '')
+    const run = commands[name]
+    if (!run) {
+      yield* process.print(usage)
+      return words.length === 0 ? 0 : 1
+    }
+    const operands = words.slice(name.split(' ').length)
+    return yield* run({ process, client, members, endpoints, operands, flags })
+  }
+}
+
+interface Call {
+  readonly process: Process
+  readonly client: EtcdClient
+  readonly members: readonly EtcdMachine[]
+  readonly endpoints: readonly string[]
+  readonly operands: readonly string[]
+  readonly flags: ReadonlyMap<string, string>
+}
+
+const plainFlags = new Set([
+  'prefix',
+  'keys-only',
+  'from-key',
+  'print-value-only',
+  'count-only',
+  'cluster',
+])
+
+function read(args: readonly string[]): {
+  readonly words: readonly string[]
+  readonly flags: ReadonlyMap<string, string>
+} {
+  const words: string[] = []
+  const flags = new Map<string, string>()
+  const rest = [...args]
+  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
+    const [, name = '', value] = /^--?([\w-]+)(?:=(.*))?$/.exec(word) ?? []
+    if (name === '') words.push(word)
+    else
+      flags.set(
+        name === 'w' ? 'write-out' : name,
+        value ?? (plainFlags.has(name) ? 'true' : (rest.shift() ?? '')),
+      )
+  }
+  return { words, flags }
+}
+
+type Answer<T> =
+  | { readonly ok: true; readonly value: T }
+  | { readonly ok: false; readonly error: unknown }
+
+function* valueIn<T>({ process }: Call, answer: Answer<T>): Task<T | undefined> {
+  if (answer.ok) return answer.value
+  const { error } = answer
+  const text =
+    typeof error === 'string' ? error : ((error as { message?: string }).message ?? 'unavailable')
+  yield* process.errors.write(
+    `{"level":"warn","msg":"retrying of unary invoker failed"}\nError: ${text}\n`,
+  )
+  return undefined
+}
+
+const textOf = ({ value }: KeyValue) => (typeof value === 'string' ? value : JSON.stringify(value))
+
+const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
+  *get(call) {
+    const { process, client, operands, flags } = call
+    const [key = '', to] = operands
+    const from = flags.has('from-key') ? fromKeyOn : undefined
+    const rangeEnd = flags.has('prefix') ? prefixEnd(key) : (to ?? from)
+    const limit = Number(flags.get('limit') ?? 0)
+    const found = yield* valueIn(
+      call,
+      yield* client.range({ key, limit, ...(rangeEnd ? { rangeEnd } : {}) }),
+    )
+    if (!found) return 1
+    if (flags.has('count-only')) yield* process.print(`"Count" : ${found.count}\n`)
+    else {
+      for (const kv of found.kvs) {
+        if (!flags.has('print-value-only')) yield* process.print(`${kv.key}\n`)
+        if (!flags.has('keys-only')) yield* process.print(`${textOf(kv)}\n`)
+        else yield* process.print('\n')
+      }
+    }
+    return 0
+  },
+  *put(call) {
+    const [key = '', value = ''] = call.operands
+    if (!(yield* valueIn(call, yield* call.client.put({ key, value })))) return 1
+    yield* call.process.print('OK\n')
+    return 0
+  },
+  *del(call) {
+    const [key = ''] = call.operands
+    const range = call.flags.has('prefix') ? { rangeEnd: prefixEnd(key) } : {}
+    const deleted = yield* valueIn(call, yield* call.client.deleteRange({ key, ...range }))
+    if (!deleted) return 1
+    yield* call.process.print(`${deleted.deleted}\n`)
+    return 0
+  },
+  *compaction(call) {
+    const revision = Number(call.operands[0])
+    if (!(yield* valueIn(call, yield* call.client.compact(revision)))) return 1
+    yield* call.process.print(`compacted revision ${revision}\n`)
+    return 0
+  },
+  *watch(call) {
+    const { process, client, operands, flags } = call
+    const [key = ''] = operands
+    const heard = new Channel<string>()
+    const range = flags.has('prefix') ? { rangeEnd: prefixEnd(key) } : {}
+    const handle = client.watch(
+      { key, ...range },
+      {
+        onEvents: (events) => {
+          for (const { type, kv } of events) {
+            const isGone = String(type).toUpperCase().startsWith('DEL')
+            heard.send(`${isGone ? 'DELETE' : 'PUT'}\n${kv.key}\n${isGone ? '' : textOf(kv)}\n`)
+          }
+        },
+        onProgress: () => {},
+        onClosed: () => heard.send(''),
+      },
+    )
+    try {
+      for (;;) yield* process.print(yield* wait(heard.receive()))
+    } finally {
+      handle.close()
+    }
+  },
+  *'endpoint health'(call) {
+    const { process, client, endpoints } = call
+    const began = process.computer.now()
+    const answer = yield* client.range({ key: 'health' })
+    const took = `${((process.computer.now() - began) / 1_000).toFixed(3)}ms`
+    for (const endpoint of endpoints) {
+      yield* answer.ok
+        ? process.print(`${endpoint} is healthy: successfully committed proposal: took = ${took}\n`)
+        : process.errors.write(
+            `${endpoint} is unhealthy: failed to commit proposal: context deadline exceeded\n`,
+          )
+    }
+    return answer.ok ? 0 : 1
+  },
+  *'endpoint status'(call) {
+    const status = yield* valueIn(call, yield* call.client.status())
+    if (!status) return 1
+    const { header, version, leader, raftIndex, raftAppliedIndex, isLearner } = status
+    const cells = [
+      ...[call.endpoints[0] ?? '', header.memberId.toString(16), version, `${status.keys} keys`],
+      ...[String(leader === header.memberId), String(isLearner), String(header.raftTerm)],
+      ...[String(raftIndex), String(raftAppliedIndex), ''],
+    ]
+    const titles = ['ENDPOINT', 'ID', 'VERSION', 'DB SIZE', 'IS LEADER', 'IS LEARNER', 'RAFT TERM']
+    const all = [...titles, 'RAFT INDEX', 'RAFT APPLIED INDEX', 'ERRORS']
+    const isTable = call.flags.get('write-out') === 'table'
+    yield* call.process.print(isTable ? tableText([all, cells]) : `${cells.join(', ')}\n`)
+    return 0
+  },
+  *'member list'(call) {
+    const { process, members } = call
+    // Asked of a quorum, as all that is not said to be local.
+    if (!(yield* valueIn(call, yield* call.client.range({ key: 'health' })))) return 1
+    const rows = members.map(({ name, ip }, at) => [
+      (at + 1).toString(16),
+      'started',
+      name,
+      `https://${ip}:2380`,
+      `https://${ip}:2379`,
+      'false',
+    ])
+    const titles = ['ID', 'STATUS', 'NAME', 'PEER ADDRS', 'CLIENT ADDRS', 'IS LEARNER']
+    const isTable = call.flags.get('write-out') === 'table'
+    yield* process.print(
+      isTable ? tableText([titles, ...rows]) : rows.map((row) => `${row.join(', ')}\n`).join(''),
+    )
+    return 0
+  },
+  *'snapshot save'(call) {
+    const { process, client, operands } = call
+    const [path = ''] = operands
+    if (path === '') {
+      yield* process.errors.write('Error: snapshot save expects one argument\n')
+      return 1
+    }
+    const all = yield* valueIn(call, yield* client.range({ key: '\0', rangeEnd: fromKeyOn }))
+    if (!all) return 1
+    const { kvs, header } = all
+    const content = `${snapshotFormat}${header.revision} ${kvs.length}\n${JSON.stringify(kvs)}`
+    const written = process.files.write(path, bytesOf(content), 0o600)
+    if (!written.ok) {
+      yield* process.errors.write(
+        `Error: open ${path}.part: ${errorText(written.error).toLowerCase()}\n`,
+      )
+      return 1
+    }
+    yield* process.print(`Snapshot saved at ${path}\n`)
+    return 0
+  },
+  *'snapshot status'({ process, operands }) {
+    const read = process.files.read(operands[0] ?? '')
+    const [, revision, keys] =
+      (read.ok && /^etcd-snapshot (\d+) (\d+)\n/.exec(read.value.slice(0, 100))) || []
+    if (!read.ok || revision === undefined) {
+      yield* process.errors.write(`Error: stat ${operands[0]}: no such file or directory\n`)
+      return 1
+    }
+    const size = `${(read.value.length / 1_000_000).toPrecision(2)} MB`
+    const rows = [
+      ['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE'],
+      [fnv1a32(read.value).toString(16), revision, keys ?? '', size],
+    ]
+    yield* process.print(tableText(rows))
+    return 0
+  },
+  *version({ process }) {
+    yield* process.print('etcdctl version: 3.6.6\nAPI version: 3.6\n')
+    return 0
+  },
+}
+
+function tableText(rows: readonly (readonly string[])[]): string {
+  const widths = (rows[0] ?? []).map((_, at) =>
+    Math.max(...rows.map((row) => row[at]?.length ?? 0)),
+  )
+  const rule = `+${widths.map((width) => '-'.repeat(width + 2)).join('+')}+\n`
+  const line = (row: readonly string[]) =>
+    `|${row.map((cell, at) => ` ${cell.padStart(widths[at] ?? 0)} `).join('|')}|\n`
+  const [head = [], ...rest] = rows
+  return rule + line(head) + rule + rest.map(line).join('') + rule
+}

@@ -1,0 +1,161 @@
+import { beforeAll, expect, it } from 'vitest'
+import { seconds } from '../../sim/time'
+import { scenario } from '../../testing/scenario/scenario'
+import { workstationAt } from '../../testing/workstation/workstation'
+
+const lab = scenario({ masters: 1, workers: 1 })
+const { type } = workstationAt(lab)
+const on = (line: string) => type(`ssh worker-1\n${line}\nexit`).stdout
+
+/** As people do it: change the ConfigMap, and start kube-proxy anew. */
+function choose(mode: string): void {
+  const get = 'kubectl -n kube-system get configmap kube-proxy -o yaml'
+  type(`${get} | sed 's/mode: .*$/mode: ${mode}/' | kubectl apply -f -`)
+  type('kubectl -n kube-system rollout restart daemonset kube-proxy')
+  lab.advance(seconds(60))
+}
+
+const ipOf = (name: string) =>
+  type(`kubectl get service ${name} -o jsonpath='{.spec.clusterIP}'`).stdout
+const podsOf = () =>
+  type(`kubectl get pods -l app=web -o jsonpath='{.items[*].status.podIP}'`)
+    .stdout.split(' ')
+    .sort()
+/** How many of so many pings come back. */
+const echoes = (ip: string) => / (\d+) received/.exec(on(`ping -c 1 -W 1 ${ip}`))?.[1]
+
+const balanced = {
+  type: 'LoadBalancer',
+  loadBalancerSourceRanges: ['198.51.100.0/24', '192.168.0.0/16'],
+  externalTrafficPolicy: 'Local',
+}
+
+beforeAll(() => {
+  lab.boot()
+  type('kubectl create deployment web --image=nginx --replicas=2')
+  type('kubectl expose deployment web --port=80 --type=NodePort')
+  const overrides = JSON.stringify({ spec: balanced })
+  type(`kubectl expose deployment web --name=front --port=80 --overrides='${overrides}'`)
+  const status = JSON.stringify({ status: { loadBalancer: { ingress: [{ ip: '203.0.113.7' }] } } })
+  type(`kubectl patch service front --subresource=status -p '${status}'`)
+  type('kubectl create service clusterip nobody --tcp=80')
+  lab.advance(seconds(20))
+}, 60_000)
+
+it('begins in iptables mode, with a chain for those whom a load balancer lets in', () => {
+  expect(on('curl -s localhost:10249/proxyMode')).toBe('iptables')
+  expect(echoes(ipOf('web'))).toBe('0')
+  const rules = on('iptables-save')
+  const [, firewall = ''] = /-d 203\.0\.113\.7\/32 .* -j (KUBE-FW-\w{16})$/m.exec(rules) ?? []
+  const outside = firewall.replace('FW', 'EXT')
+  expect(rules.match(new RegExp(`^-A ${firewall} .*$`, 'gm'))).toEqual([
+    ...['198.51.100.0/24', '192.168.0.0/16', '203.0.113.7/32'].map(
+      (range) =>
+        `-A ${firewall} -s ${range} -m comment --comment "default/front loadbalancer IP" -j ${outside}`,
+    ),
+    `-A ${firewall} -m comment --comment "other traffic to default/front will be dropped by KUBE-PROXY-FIREWALL"`,
+  ])
+  expect(rules).toContain(
+    `-A KUBE-PROXY-FIREWALL -d 203.0.113.7/32 -p tcp -m comment --comment "default/front traffic not accepted by ${firewall}" -m tcp --dport 80 -j DROP`,
+  )
+  expect(on('nft list table ip nat')).toContain(`chain ${firewall} {\n\t\tip saddr 198.51.100.0/24`)
+  expect(on('ipvsadm -Ln').split('\n')).toHaveLength(4)
+})
+
+it('tells balancers that its node is about to go', () => {
+  const health = () => on('curl -si localhost:10256/healthz').split('\n')
+  expect(health()[0]).toContain('200 OK')
+  type('kubectl taint node worker-1 ToBeDeletedByClusterAutoscaler=1:NoSchedule')
+  lab.advance(seconds(2))
+  expect(health()[0]).toContain('503 Service Unavailable')
+  expect(health().at(-1)).toContain('"nodeEligible": false')
+  expect(on('curl -s -o /dev/null -w "%{http_code}" localhost:10256/livez')).toBe('200')
+  type('kubectl taint node worker-1 ToBeDeletedByClusterAutoscaler-')
+  lab.advance(seconds(2))
+  expect(health()[0]).toContain('200 OK')
+})
+
+it('has virtual servers in IPVS mode, whose addresses are the machine’s own', () => {
+  choose('ipvs')
+  const web = ipOf('web')
+  expect(on('curl -s localhost:10249/proxyMode')).toBe('ipvs')
+  expect(echoes(web)).toBe('1')
+  for (let i = 0; i < 4; i++) expect(on(`curl -s ${web}`)).toContain('Welcome to nginx!')
+  const table = on('ipvsadm -Ln')
+  const servers = podsOf().map(
+    (ip) => `  -> ${`${ip}:80`.padEnd(28)} Masq    1      0          2         \n`,
+  )
+  expect(table).toContain(`TCP  ${web}:80 rr\n${servers.join('')}`)
+  expect(on('ipvsadm -lnc').match(/TIME_WAIT/g)).toHaveLength(4)
+  expect(on(`ipvsadm -Ln --stats | grep ${web}`)).toMatch(/:80 +4 +8 +8 +0 +\d+\n$/)
+  expect(on('ip addr show kube-ipvs0')).toContain(`    inet ${web}/32 scope global kube-ipvs0\n`)
+  expect(on('ipset list KUBE-CLUSTER-IP')).toMatch(
+    new RegExp(`^Name: KUBE-CLUSTER-IP\nType: hash:ip,port\n[^]*\n${web},tcp:80\n`),
+  )
+  const rules = on('iptables-save -t nat')
+  expect(rules).toContain('-m set --match-set KUBE-CLUSTER-IP dst,dst -j ACCEPT')
+  // What the other mode wrote stays until somebody cleans up, and nothing leads there.
+  expect(rules).toMatch(/^-A KUBE-SVC-/m)
+  expect(rules).not.toMatch(/^-A KUBE-SERVICES .* -j KUBE-SVC-/m)
+  expect(type('kubectl get events').stdout).toContain('IPVSDeprecation')
+})
+
+/** `kube-proxy --cleanup`, in a pod on the worker. */
+function cleanUp(): void {
+  const image = 'registry.k8s.io/kube-proxy:v1.36.3'
+  const containers = [{ name: 'clean', image, command: ['kube-proxy', '--cleanup'] }]
+  const spec = { hostNetwork: true, nodeName: 'worker-1', restartPolicy: 'Never', containers }
+  const overrides = JSON.stringify({ spec })
+  type(`kubectl -n kube-system run clean --image=${image} --overrides='${overrides}'`)
+  lab.advance(seconds(60))
+  expect(type('kubectl -n kube-system get pod clean').stdout).toContain('Completed')
+}
+
+it('leaves addresses behind in iptables mode, and nothing in nftables mode', () => {
+  choose('iptables')
+  expect(on('curl -s localhost:10249/proxyMode')).toBe('iptables')
+  expect(echoes(ipOf('web'))).toBe('1')
+  expect(on(`curl -s ${ipOf('web')}`)).toContain('Welcome to nginx!')
+  cleanUp()
+  expect(echoes(ipOf('web'))).toBe('0')
+  expect(on(`curl -s ${ipOf('web')}`)).toContain('Welcome to nginx!')
+  choose('ipvs')
+  choose('nftables')
+  expect(echoes(ipOf('web'))).toBe('0')
+  expect(type('ssh worker-1 ip addr show kube-ipvs0').stderr).toBe(
+    'Device "kube-ipvs0" does not exist.\n',
+  )
+  expect(on('iptables-save')).not.toContain('KUBE-SERVICES')
+})
+
+it('has a table of its own in nftables mode', () => {
+  const [web, nobody] = [ipOf('web'), ipOf('nobody')]
+  expect(on('nft list tables')).toContain('table ip kube-proxy\n')
+  const rules = on('nft list table ip kube-proxy')
+  // The same name as in every cluster: a hash of the Service's port.
+  expect(rules).toContain(
+    '10.96.0.1 . tcp . 443 : goto service-2QRHZV4L-default/kubernetes/tcp/https',
+  )
+  const [, chain = ''] = new RegExp(`${web} \\. tcp \\. 80 : goto (\\S+?),?\n`).exec(rules) ?? []
+  const one = on(`nft list chain ip kube-proxy ${chain}`)
+  const [first, second] = podsOf()
+  expect(one).toMatch(
+    new RegExp(`mod 2 vmap { 0 : goto \\S+__${first}/80, 1 : goto \\S+__${second}/80 }`),
+  )
+  expect(rules).toContain(`${nobody} . tcp . 80 comment "default/nobody:80" : goto reject-chain`)
+  expect(rules).toContain('ip saddr != { 198.51.100.0/24, 192.168.0.0/16, 203.0.113.7 } drop')
+  expect(on(`curl -s ${web}`)).toContain('Welcome to nginx!')
+  const wrong = type(`ssh worker-1 curl -sS --connect-timeout 2 ${web}:81`)
+  expect(wrong.stderr).toContain('Could not connect to server')
+})
+
+it('does not begin in a mode that there is not, and says why', () => {
+  choose('iptable')
+  const pods = type('kubectl -n kube-system get pods').stdout
+  const [, broken = ''] = /^(kube-proxy-\w+) .* CrashLoopBackOff /m.exec(pods) ?? []
+  expect(type(`kubectl -n kube-system logs ${broken}`).stdout).toContain(
+    'KubeProxyConfiguration.Mode.ProxyMode: Invalid value: \\"iptable\\": must be iptables, ipvs, nftables or blank',
+  )
+  // The last rules go on.
+  expect(on(`curl -s ${ipOf('web')}`)).toContain('Welcome to nginx!')
+})

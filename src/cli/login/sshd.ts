@@ -1,0 +1,74 @@
+import { OpenStreams } from '../../node/runtime/session'
+import type { StreamEnd } from '../../sim/network'
+import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
+import { root } from '../../userland/files/user'
+import type { Program } from '../../userland/shell/process'
+import type { HostComputer } from './host-computer'
+import { type LoginOptions, machineComputer } from './machine-computer'
+import { type SshInput, type SshOutput, type SshRequest, sshPort } from './ssh-wire'
+
+/** Lets people log in to a machine. What they would find is made when the first one comes. */
+export function sshd(options: () => LoginOptions): ProcessFactory {
+  return (env) => new Sshd(env, options)
+}
+
+class Sshd implements Process {
+  readonly #env: ProcessEnv
+  readonly #options: () => LoginOptions
+  #computer: HostComputer | undefined
+
+  constructor(env: ProcessEnv, options: () => LoginOptions) {
+    this.#env = env
+    this.#options = options
+  }
+
+  start(): void {
+    this.#env.network.listen(sshPort, {
+      onStream: (request, stream) => this.#login(request as SshRequest, stream),
+    })
+  }
+
+  #login({ command, terminal }: SshRequest, client: StreamEnd): void {
+    this.#computer ??= machineComputer(this.#env, this.#options())
+    const computer = this.#computer
+    const send = (output: SshOutput) => {
+      if (client.open) client.send(output)
+    }
+    const streams = new OpenStreams(
+      { stdin: true, tty: terminal !== undefined },
+      () => computer.processes,
+      { show: (stream, bytes) => send({ type: 'bytes', stream, bytes }) },
+    )
+    if (terminal) streams.resize(terminal.columns, terminal.rows)
+    const { input, output, errors, terminal: own } = streams
+    const process = computer.processes.start({
+      program: computer.program('bash') as Program,
+      args: command === undefined ? ['-bash'] : ['bash', '-c', command],
+      variables: new Map([
+        ['HOME', '/root'],
+        ['USER', 'root'],
+        ['SHELL', '/bin/bash'],
+      ]),
+      files: computer.files.for(root, '/root'),
+      ...{ input, output, errors, terminal: own, parent: 1 },
+    })
+    if (!process) {
+      send({ type: 'exit', code: 255 })
+      client.close()
+      return
+    }
+    streams.begin(process.group)
+    client.onMessage = (message) => {
+      const said = message as SshInput
+      if (said.type === 'bytes') streams.write(said.bytes)
+      else if (said.type === 'end') streams.closeInput()
+      else if (said.type === 'resize') streams.resize(said.columns, said.rows)
+      else streams.setPaused(said.type === 'pause')
+    }
+    client.onClose = () => streams.hangUp()
+    process.exited.onDone((code) => {
+      send({ type: 'exit', code })
+      if (client.open) client.close()
+    })
+  }
+}

@@ -1,0 +1,85 @@
+import { beforeAll, expect, it } from 'vitest'
+import type { Connection } from '../../client/connection'
+import { shellPath } from '../../lab/lab'
+import { seconds } from '../../sim/time'
+import { scenario } from '../../testing/scenario/scenario'
+
+const lab = scenario({ masters: 1, workers: 1 })
+const { sim } = lab.cluster
+let terminal: Connection
+
+function typed(line: string) {
+  sim.inject('test.type', () => terminal.send({ type: 'bytes', channel: 0, bytes: `${line}\r` }))
+  lab.advance(seconds(2))
+}
+
+/** The words that fit, joined with what stands before them. */
+function offered(line: string): readonly string[] {
+  let found: ReturnType<typeof lab.cluster.complete>
+  sim.look(() => {
+    found = lab.cluster.complete({ kind: 'completion', shell: 'a', line })
+  })
+  const { from, words } = found?.value ?? { from: 0, words: ['nobody answered'] }
+  return words.map((word) => line.slice(0, from) + word)
+}
+
+beforeAll(() => {
+  lab.boot()
+  sim.inject('test.open', () => {
+    const request = { method: 'POST', path: shellPath, query: { shell: 'a' } } as const
+    terminal = lab.cluster.connect(request, () => {})
+  })
+  typed('mkdir -p work/deep; cd work; touch web.yaml "my notes"; alias k=kubectl')
+  typed('kubectl config set-context --current --namespace=kube-system')
+})
+
+it.each([
+  ['whoa', ['whoami']],
+  ['kube', ['kubectl']],
+  ['kubectl ge', ['kubectl get']],
+  ['k get no', ['k get nodes']],
+  ['sudo kubectl get nodes wo', ['sudo kubectl get nodes worker-1']],
+  ['watch -n 1 k get nodes wo', ['watch -n 1 k get nodes worker-1']],
+  ['for n in $(kubectl get nodes wo', ['for n in $(kubectl get nodes worker-1']],
+  ['kubectl get pods etcd', ['kubectl get pods etcd-master-1']],
+  ['kubectl get pods --namespace=kube-s', ['kubectl get pods --namespace=kube-system']],
+  ['kubectl get pods -o wi', ['kubectl get pods -o wide']],
+  ['kubectl apply -f w', ['kubectl apply -f web.yaml']],
+  ['kubectl get pods > w', ['kubectl get pods > web.yaml']],
+  ['cat ', ['cat deep/', 'cat my\\ notes', 'cat web.yaml']],
+  ['cat "my', ['cat "my notes"']],
+  ['cd ', ['cd deep/']],
+  ['cat ~/wo', ['cat ~/work/']],
+  ['cat $HOME/work/we', ['cat $HOME/work/web.yaml']],
+  ['echo $OLDP', ['echo $OLDPWD']],
+  ['kubectl get nodes x', []],
+])('%s', (line, expected) => {
+  expect(offered(line)).toEqual(expected)
+})
+
+it('changes nothing of the run', () => {
+  const before = sim.traceHash()
+  offered('kubectl get pods et')
+  expect(sim.traceHash()).toBe(before)
+})
+
+it('offers nothing while a program has the terminal', () => {
+  typed('cat')
+  expect(offered('kube')).toEqual([])
+})
+
+it('knows the files of a container in which somebody has a shell', () => {
+  const pod = 'kube-system/etcd-master-1'
+  const request = { kind: 'completion', container: 'web', line: 'cat /etc/host' } as const
+  typed('\x03')
+  typed('kubectl run web -n default --image=nginx')
+  lab.advance(seconds(20))
+  expect(lab.cluster.inspect({ ...request, pod: 'default/web' })).toBeUndefined()
+  typed('kubectl exec -it -n default web -- bash')
+  expect(lab.cluster.inspect({ ...request, pod: 'default/web' })).toEqual({
+    kind: 'completion',
+    from: 4,
+    words: ['/etc/host.conf', '/etc/hostname', '/etc/hosts'],
+  })
+  expect(lab.cluster.inspect({ ...request, pod })).toBeUndefined()
+})

@@ -1,0 +1,46 @@
+import type { ObjectOutcome } from '../../client/connection'
+import { noInput, outputTo } from '../../userland/shell/streams'
+import type { ShellPlace } from './typed-shell'
+import type { Workstation } from './workstation'
+
+interface Listener {
+  /** 1 is its output, 2 are its errors. */
+  write(channel: 1 | 2, bytes: string): void
+  /** Of each object of a file that kubectl works through. */
+  onOutcome(outcome: ObjectOutcome): void
+  onEnd(code: number): void
+}
+
+export interface SingleProgram {
+  readonly isOver: boolean
+  hangUp(): void
+}
+
+/** Runs one program without a terminal and without input, as a button of the page does. */
+export function startProgram(
+  { computer, files, variables }: ShellPlace & { readonly computer: Workstation },
+  words: readonly string[],
+  { write, onOutcome, onEnd }: Listener,
+): SingleProgram {
+  const [name = ''] = words
+  const program = computer.program(name)
+  const errors = outputTo((bytes) => write(2, bytes))
+  computer.listeners.set(errors, onOutcome)
+  const process =
+    program &&
+    computer.processes.start({
+      ...{ program, files, variables, args: words, parent: 1, input: noInput, errors },
+      output: outputTo((bytes) => write(1, bytes)),
+    })
+  if (process) process.exited.onDone(onEnd)
+  else {
+    write(2, `${name}: ${program ? 'Resource temporarily unavailable' : 'command not found'}\n`)
+    onEnd(program ? 126 : 127)
+  }
+  return {
+    hangUp: () => process && computer.processes.signalGroup(process.group, 'HUP'),
+    get isOver() {
+      return !process || process.exited.done
+    },
+  }
+}

@@ -1,0 +1,88 @@
+import { programs } from '../../node/runtime/programs'
+import type { ProcessEnv } from '../../sim/process'
+import { type FileList, treeOf } from '../../userland/files/build'
+import { installSystem } from '../../userland/files/machine-files'
+import { newFile, newFolder, newProgram } from '../../userland/files/node'
+import type { User } from '../../userland/files/user'
+import { programsIn } from '../../userland/images/bases/base'
+import { debian } from '../../userland/images/bases/debian'
+import { programsOf } from '../../userland/images/packages/contents'
+import type { Network } from '../../userland/shell/network'
+import type { Terminal } from '../../userland/shell/process'
+import { HostComputer } from '../login/host-computer'
+import type { Desk } from './desk'
+import { editorNames, pageEditor } from './editor-program'
+import { type KubectlHost, kubectlProgram, type OutcomeListeners } from './kubectl-program'
+import { ssh } from './ssh'
+
+export const home = '/home/user'
+/** Who sits at it. */
+export const owner: User = { uid: 1000, gid: 1000, groups: [27] }
+
+export interface WorkstationOptions extends Pick<KubectlHost, 'dial' | 'onExit'> {
+  /** `https://load-balancer:6443`, as the kubeconfig names it. */
+  readonly server: string
+  readonly network: Network
+}
+
+/** The user's own computer: a home folder, a shell with its programs, a kubeconfig and kubectl. */
+export class Workstation extends HostComputer {
+  /** Of the terminals that have an editor beside them. */
+  readonly desks: WeakMap<Terminal, Desk>
+  readonly listeners: OutcomeListeners
+
+  constructor(env: ProcessEnv, { server, network, dial, onExit }: WorkstationOptions) {
+    installSystem(env.host, () => treeOf(installed(server), debian().files()))
+    const desks = new WeakMap<Terminal, Desk>()
+    const listeners: OutcomeListeners = new WeakMap()
+    const editor = pageEditor(desks)
+    const own = {
+      ...Object.fromEntries(editorNames.map((name) => [name, editor])),
+      kubectl: kubectlProgram({ dial, listeners, onExit }),
+      ssh: ssh(env),
+    }
+    super(env, { hostname: 'laptop', network, programs: own })
+    this.desks = desks
+    this.listeners = listeners
+  }
+}
+
+/** Beside Debian's own programs; those that nobody has written yet are not there. */
+const packages =
+  'sudo curl jq less openssl wget procps psmisc dnsutils iproute2 iputils-ping net-tools netcat tree'
+
+function installed(server: string): FileList {
+  const { passwd = '', group = '' } = debian()
+  const names = packages.split(' ').flatMap((name) => programsOf(name) ?? [])
+  const known = names.filter((name) => Object.hasOwn(programs, name))
+  return {
+    ...programsIn('usr/bin', known.join(' '), 'gnu/'),
+    ...programsIn('usr/bin', editorNames.join(' ')),
+    'usr/local/bin/kubectl': newProgram('kubectl'),
+    'usr/bin/ssh': newProgram('ssh'),
+    'home/user': newFolder(owner),
+    'home/user/.kube': newFolder(owner),
+    'home/user/.kube/config': newFile(kubeconfigOf(server), { ...owner, mode: 0o600 }),
+    'etc/passwd': `${passwd}user:x:1000:1000::${home}:/bin/bash\n`,
+    'etc/group': `${group.replace(/^sudo:.*/m, '$&user')}user:x:1000:\n`,
+  }
+}
+
+/** As kubeadm's admin.conf, for a user who has copied it. */
+const kubeconfigOf = (server: string) => `apiVersion: v1
+clusters:
+- cluster:
+    server: ${server}
+  name: kubernetes
+contexts:
+- context:
+    cluster: kubernetes
+    user: kubernetes-admin
+  name: kubernetes-admin@kubernetes
+current-context: kubernetes-admin@kubernetes
+kind: Config
+preferences: {}
+users:
+- name: kubernetes-admin
+  user: {}
+`

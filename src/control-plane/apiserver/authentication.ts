@@ -1,0 +1,47 @@
+import type { Status } from '../../api/generated/meta-v1'
+import { failure, forbiddenStatus } from '../../api/machinery/status'
+import type { Identity } from '../../client/request'
+import type { WireRequest } from '../../client/wire'
+
+const anonymous: Identity = { user: 'system:anonymous', groups: ['system:unauthenticated'] }
+const authenticatedGroup = 'system:authenticated'
+const complete = new WeakMap<Identity, Identity>()
+
+/**
+ * Who is asking: whose token the request bears, else whom the connection proves, or whom that one
+ * acts as. Only members of `system:masters` may impersonate; groups are those the headers name.
+ */
+export function authenticated(
+  wire: WireRequest,
+  bearer: (token: string) => Identity | undefined,
+): { readonly identity: Identity } | { readonly status: Status } {
+  const { token } = wire.request
+  const proved = token === undefined ? wire.identity : bearer(token)
+  if (token !== undefined && !proved) {
+    return { status: failure(401, 'Unauthorized', 'Unauthorized') }
+  }
+  const own = withAuthenticated(proved)
+  const wanted = wire.request.impersonate
+  if (!wanted) return { identity: own }
+  if (!own.groups.includes('system:masters')) {
+    const why = `User "${own.user}" cannot impersonate resource "users" in API group "" at the cluster scope`
+    return { status: forbiddenStatus({ group: '', name: 'users' }, wanted.user, why) }
+  }
+  const groups = wanted.groups ?? []
+  if (wanted.user === anonymous.user)
+    return { identity: { user: wanted.user, groups: anonymous.groups } }
+  return { identity: { user: wanted.user, groups: [...groups, authenticatedGroup] } }
+}
+
+function withAuthenticated(identity: Identity | undefined): Identity {
+  if (!identity?.user || identity.user === anonymous.user) return anonymous
+  let full = complete.get(identity)
+  if (!full) {
+    const { user, groups } = identity
+    full = groups.includes(authenticatedGroup)
+      ? identity
+      : { user, groups: [...groups, authenticatedGroup] }
+    complete.set(identity, full)
+  }
+  return full
+}

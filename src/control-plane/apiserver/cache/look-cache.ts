@@ -1,0 +1,77 @@
+import type { Clock } from '../../../sim/process'
+import type { Task } from '../../../sim/task'
+import type { Micros } from '../../../sim/time'
+import type { EtcdClient, KeyValue } from '../../etcd/client'
+import type { CacheView, Freshness } from './cache-view'
+import { waitAtMost } from './deadline'
+import type { ResourceCache } from './resource-cache'
+import { freshnessTimeout, type WatchCache } from './watch-cache'
+import type { WatcherIndex } from './watcher-index'
+
+/** The cache for those who only look: they see what it knows and leave no trace in it. */
+export class LookCache implements CacheView {
+  readonly #cache: WatchCache
+  /** Both of the mirror. */
+  readonly #clock: Clock
+  readonly #etcd: EtcdClient
+
+  constructor(cache: WatchCache, { clock, etcd }: { clock: Clock; etcd: EtcdClient }) {
+    this.#cache = cache
+    this.#clock = clock
+    this.#etcd = etcd
+  }
+
+  get revision(): number {
+    return this.#cache.revision
+  }
+
+  get ready(): boolean {
+    return this.#cache.ready
+  }
+
+  resource(prefix: string): ResourceCache {
+    return this.#cache.peek(prefix)
+  }
+
+  watchersOf(resource: ResourceCache): WatcherIndex {
+    return resource.onlookers
+  }
+
+  internal(key: string): KeyValue | undefined {
+    return this.#cache.internal(key)
+  }
+
+  internalWithPrefix(prefix: string): IterableIterator<KeyValue> {
+    return this.#cache.internalWithPrefix(prefix)
+  }
+
+  *untilReady(timeout: Micros): Task<boolean> {
+    return yield* waitAtMost(this.#clock, this.#cache.filled, timeout)
+  }
+
+  *fresh(): Task<Freshness> {
+    const present = yield* this.#etcd.currentRevision()
+    if (!present.ok) return { ok: false, failure: present }
+    return yield* this.reach(present.value)
+  }
+
+  /** Does not wait: the clock may be paused. */
+  *freshOrBehind(): Task<Freshness> {
+    const present = yield* this.#etcd.currentRevision()
+    if (!present.ok) return { ok: false, failure: present }
+    const { ready, revision: current } = this.#cache
+    if (!ready) return yield* this.reach(present.value)
+    if (current >= present.value) return { ok: true }
+    return { ok: false, behind: { wanted: present.value, current } }
+  }
+
+  *reach(revision: number): Task<Freshness> {
+    if (!this.ready && !(yield* this.untilReady(freshnessTimeout))) {
+      return { ok: false, initializing: true }
+    }
+    if (this.revision >= revision) return { ok: true }
+    const { onlookersWaiting } = this.#cache
+    if (yield* onlookersWaiting.wait(this.#clock, revision, freshnessTimeout)) return { ok: true }
+    return { ok: false, behind: { wanted: revision, current: this.revision } }
+  }
+}

@@ -1,0 +1,109 @@
+import type { KubeObject } from '../../../api/object'
+import { type Micros, seconds } from '../../../sim/time'
+import type { ObjectKey } from '../storage/keys'
+import { CacheEvent } from './cache-event'
+import { ObjectsByNode } from './objects-by-node'
+import { OrderedObjects } from './ordered-objects'
+import { type ObjectFilter, selects, type Watcher } from './watcher'
+import { WatcherIndex } from './watcher-index'
+
+/**
+ * So many changes are remembered per resource for watches that begin in the past, and more while
+ * they are young: the real server's dynamic cache size.
+ */
+export const historyEventsMin = 100
+const historyEventsMax = 16_384
+/** A change younger than this is kept beyond the minimum. */
+const freshFor: Micros = seconds(75)
+
+/** The objects of one resource, their latest changes, and who watches them. */
+export class ResourceCache {
+  readonly objects = new OrderedObjects()
+  /** Oldest first; those before `#head` are forgotten. */
+  #history: CacheEvent[] = []
+  #head = 0
+  /** Everything after this revision is in the history. */
+  #floor: number
+  readonly watchers: WatcherIndex
+  /** Those from outside, who only look: nothing in the run may depend on them. */
+  readonly onlookers: WatcherIndex
+  readonly #byNode: ObjectsByNode | undefined
+
+  constructor(floor: number, indexesNodes: boolean) {
+    this.#floor = floor
+    if (indexesNodes) this.#byNode = new ObjectsByNode()
+    this.watchers = new WatcherIndex(indexesNodes)
+    this.onlookers = new WatcherIndex(indexesNodes)
+  }
+
+  /** A watch can begin after any revision not below this one. */
+  get floor(): number {
+    return this.#floor
+  }
+
+  /** The revision of the last change; the floor when there was none since. */
+  get lastRevision(): number {
+    return this.#history.at(-1)?.revision ?? this.#floor
+  }
+
+  /** Puts what a first list brought; no event. */
+  seed({ namespace, name, full }: ObjectKey, object: KubeObject): void {
+    const before = this.objects.put(namespace, name, object)
+    this.#byNode?.change(full, before, object)
+  }
+
+  /** What a filter selects, in key order. */
+  find(filter: ObjectFilter): KubeObject[] {
+    const { namespace, name, nodeName } = filter
+    let near = name === undefined ? undefined : this.objects.named(name)
+    if (nodeName) near ??= this.#byNode?.on(nodeName)
+    return (near ?? this.objects.list(namespace)).filter((object) => selects(filter, object))
+  }
+
+  /** Takes a change in and offers it to the watchers that may want it; `touched` collects them. */
+  apply(
+    { namespace, name, full }: ObjectKey,
+    object: KubeObject | undefined,
+    at: { readonly revision: number; readonly time: Micros },
+    touched: Watcher[],
+  ): void {
+    const before = object
+      ? this.objects.put(namespace, name, object)
+      : this.objects.remove(namespace, name)
+    if (!object && !before) return
+    this.#byNode?.change(full, before, object)
+    const { revision, time } = at
+    const event = new CacheEvent({ revision, time, namespace, name, after: object, before })
+    this.#remember(event)
+    if (this.watchers.size > 0) this.watchers.offer(event, touched)
+    if (this.onlookers.size > 0) this.onlookers.offer(event, touched)
+  }
+
+  /** The events after a revision, oldest first. The revision must not be below the floor. */
+  *since(revision: number): IterableIterator<CacheEvent> {
+    const history = this.#history
+    let low = this.#head
+    let high = history.length
+    while (low < high) {
+      const middle = (low + high) >> 1
+      if ((history[middle] as CacheEvent).revision <= revision) low = middle + 1
+      else high = middle
+    }
+    for (let i = low; i < history.length; i++) yield history[i] as CacheEvent
+  }
+
+  #remember(event: CacheEvent): void {
+    const history = this.#history
+    history.push(event)
+    for (let count = history.length - this.#head; count > historyEventsMin; count--) {
+      const oldest = history[this.#head] as CacheEvent
+      if (count <= historyEventsMax && event.time - oldest.time < freshFor) break
+      this.#floor = oldest.revision
+      this.#head++
+    }
+    if (this.#head > historyEventsMin && this.#head * 2 > history.length) {
+      this.#history = history.slice(this.#head)
+      this.#head = 0
+    }
+  }
+}

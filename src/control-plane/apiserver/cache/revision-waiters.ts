@@ -1,0 +1,40 @@
+import type { Clock } from '../../../sim/process'
+import { Future, type Task } from '../../../sim/task'
+import type { Micros } from '../../../sim/time'
+import { waitAtMost } from './deadline'
+
+interface RevisionWaiter {
+  readonly revision: number
+  readonly reached: Future<unknown>
+}
+
+/** Requests that want the cache to have seen a revision. */
+export class RevisionWaiters {
+  readonly #waiters: RevisionWaiter[] = []
+
+  get size(): number {
+    return this.#waiters.length
+  }
+
+  /** False when the time was up first. */
+  *wait(clock: Clock, revision: number, timeout: Micros): Task<boolean> {
+    const waiter = { revision, reached: new Future<unknown>() }
+    this.#waiters.push(waiter)
+    if (yield* waitAtMost(clock, waiter.reached, timeout)) return true
+    const at = this.#waiters.indexOf(waiter)
+    if (at >= 0) this.#waiters.splice(at, 1)
+    return false
+  }
+
+  /** The cache has seen this revision. */
+  advance(revision: number): void {
+    const waiters = this.#waiters
+    if (waiters.length === 0) return
+    let kept = 0
+    for (const waiter of waiters) {
+      if (waiter.revision <= revision) waiter.reached.resolve(undefined)
+      else waiters[kept++] = waiter
+    }
+    waiters.length = kept
+  }
+}

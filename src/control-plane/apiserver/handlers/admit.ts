@@ -1,0 +1,124 @@
+import type { LimitRange, Namespace, Pod, ServiceAccount } from '../../../api/generated/core-v1'
+import type { IngressClass } from '../../../api/generated/networking-v1'
+import type { RuntimeClass } from '../../../api/generated/node-v1'
+import type { PriorityClass } from '../../../api/generated/scheduling-v1'
+import { defaultClassAnnotation } from '../../../api/kinds/admission/ingress-class'
+import {
+  type AdmissionContext,
+  type AdmissionLookups,
+  type Admitted,
+  admitCreate,
+  admitStatusUpdate,
+  admitUpdate,
+} from '../../../api/kinds/pipeline'
+import { formatTime } from '../../../api/machinery/time'
+import type { KubeObject } from '../../../api/object'
+import type { KeyValue } from '../../etcd/client'
+import type { CacheView } from '../cache/cache-view'
+import type { Backend, ResourceRequest } from './backend'
+import { fieldValidation } from './body'
+
+export const namespacesPrefix = '/registry/namespaces/'
+export const servicesPrefix = '/registry/services/'
+export const podsPrefix = '/registry/pods/'
+const accountsPrefix = '/registry/serviceaccounts/'
+const limitRangesPrefix = '/registry/limitranges/'
+const runtimeClassesPrefix = '/registry/node.k8s.io/runtimeclasses/'
+const ingressClassesPrefix = '/registry/networking.k8s.io/ingressclasses/'
+const priorityClassesPrefix = '/registry/scheduling.k8s.io/priorityclasses/'
+
+export type Seen = ReadonlyMap<string, KeyValue | undefined>
+
+/** What admission plugins look up, as this server's cache knows it. */
+export function lookupsOf(cache: CacheView): AdmissionLookups {
+  return {
+    namespacePhase(name) {
+      const namespace = cache.resource(namespacesPrefix).objects.get('', name) as
+        | Namespace
+        | undefined
+      if (!namespace) return undefined
+      const ends = namespace.metadata.deletionTimestamp !== undefined
+      return ends || namespace.status?.phase === 'Terminating' ? 'Terminating' : 'Active'
+    },
+    namespaceLabels: (name) =>
+      cache.resource(namespacesPrefix).objects.get('', name)?.metadata.labels,
+    podsIn: (namespace) => cache.resource(podsPrefix).objects.list(namespace) as readonly Pod[],
+    serviceAccount: (namespace, name) =>
+      cache.resource(accountsPrefix).objects.get(namespace, name) as ServiceAccount | undefined,
+    priorityClass(name) {
+      const { objects } = cache.resource(priorityClassesPrefix)
+      if (name !== undefined) return objects.get('', name) as PriorityClass | undefined
+      const all = objects.list(undefined) as readonly PriorityClass[]
+      return all.find(({ globalDefault }) => globalDefault === true)
+    },
+    runtimeClass: (name) =>
+      cache.resource(runtimeClassesPrefix).objects.get('', name) as RuntimeClass | undefined,
+    defaultIngressClasses: () =>
+      (
+        cache.resource(ingressClassesPrefix).objects.list(undefined) as readonly IngressClass[]
+      ).filter(({ metadata }) => metadata.annotations?.[defaultClassAnnotation] === 'true'),
+    limitRanges: (namespace) =>
+      cache.resource(limitRangesPrefix).objects.list(namespace) as readonly LimitRange[],
+  }
+}
+
+/** The new object as it is to be stored, from a POSTed body. */
+export function admitNew(
+  backend: Backend,
+  request: ResourceRequest,
+  create: { readonly body: unknown; readonly uid: string; readonly seen: Seen },
+): Admitted {
+  const { env } = backend
+  return admitCreate(
+    {
+      body: create.body,
+      fieldValidation: fieldValidation(request),
+      now: formatTime(env.clock.wall()),
+      uid: create.uid,
+    },
+    contextOf(backend, request, create.seen),
+  )
+}
+
+/** The changed object, or `old` itself when nothing changes. */
+export function admitChange(
+  backend: Backend,
+  request: ResourceRequest,
+  change: {
+    readonly body: unknown
+    readonly old: KubeObject
+    readonly seen: Seen
+    readonly isRead?: boolean
+  },
+): Admitted {
+  const update = {
+    body: change.body,
+    isRead: change.isRead,
+    fieldValidation: fieldValidation(request),
+    name: request.info.name,
+    old: change.old,
+  }
+  const context = contextOf(backend, request, change.seen)
+  return request.info.subresource === ''
+    ? admitUpdate(update, context)
+    : admitStatusUpdate(update, context)
+}
+
+function contextOf(backend: Backend, request: ResourceRequest, seen: Seen): AdmissionContext {
+  const { resource, info } = request
+  return {
+    resource,
+    subresource: info.subresource,
+    namespace: resource.namespaced ? info.namespace : undefined,
+    user: request.user,
+    lookups: backend.lookups,
+    plugins: backend.plugins,
+    allocator:
+      resource.prefix === servicesPrefix
+        ? backend.pools.allocator(seen, info.namespace)
+        : undefined,
+    randomInt: backend.env.random.below,
+    nameSource: (prefix) =>
+      backend.env.sharedRandom(`name/${resource.resource}/${info.namespace}/${prefix}`).below,
+  }
+}

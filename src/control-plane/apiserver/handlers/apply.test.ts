@@ -1,0 +1,98 @@
+import { expect, it } from 'vitest'
+import type { Deployment } from '../../../api/generated/apps-v1'
+import { type ApiFixture, apiFixture } from '../../../testing/api-fixture'
+
+const path = '/apis/apps/v1/namespaces/default/deployments/web'
+const template = {
+  metadata: { labels: { a: 'b' } },
+  spec: { containers: [{ name: 'c', image: 'nginx' }] },
+}
+const selector = { matchLabels: { a: 'b' } }
+
+const types = {
+  apply: 'application/apply-patch+yaml',
+  merge: 'application/merge-patch+json',
+}
+
+function client(api: ApiFixture) {
+  return (how: keyof typeof types, target: string, body: object, query = {}) => {
+    const request = { path: target, contentType: types[how], body: JSON.stringify(body), query }
+    const response = api.runTask(api.client.send({ method: 'PATCH', ...request }))
+    return { status: response.status, body: response.body as unknown as Deployment & Error }
+  }
+}
+
+const configuration = (spec: object) => ({
+  ...{ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web' } },
+  spec: { selector, template, ...spec },
+})
+const managersOf = ({ metadata }: Deployment) =>
+  metadata.managedFields?.map(({ manager, operation, subresource }) =>
+    [manager, operation, subresource].filter(Boolean).join(' '),
+  )
+
+it('creates and changes what a manager applies, and refuses what another one owns (P15)', () => {
+  const api = apiFixture()
+  const send = client(api)
+  const apply = (spec: object, query: object) =>
+    send('apply', path, configuration(spec), { fieldManager: 'alice', ...query })
+  const made = apply({ replicas: 2 }, {})
+  expect([made.status, made.body.spec.strategy?.type]).toEqual([201, 'RollingUpdate'])
+  expect(managersOf(made.body)).toEqual(['alice Apply'])
+
+  const scaled = send('merge', `${path}/scale`, { spec: { replicas: 5 } }, { fieldManager: 'bob' })
+  expect(scaled.status).toBe(200)
+  const refused = apply({ replicas: 2 }, {})
+  expect(refused).toMatchObject({
+    status: 409,
+    body: {
+      message:
+        'Apply failed with 1 conflict: conflict with "bob" with subresource "scale" using apps/v1: .spec.replicas',
+    },
+  })
+  const forced = apply({ replicas: 2 }, { force: 'true' })
+  expect([forced.status, forced.body.spec.replicas]).toEqual([200, 2])
+  expect(managersOf(forced.body)).toEqual(['alice Apply'])
+
+  const again = apply({ replicas: 2 }, {})
+  expect(again.body.metadata.resourceVersion).toBe(forced.body.metadata.resourceVersion)
+  const without = apply({}, {})
+  expect([without.status, without.body.spec.replicas]).toEqual([200, 1])
+})
+
+it('takes fields that nobody kept account of for those of one before', () => {
+  const api = apiFixture()
+  const body = { ...configuration({ replicas: 2 }) }
+  const collection = path.slice(0, path.lastIndexOf('/'))
+  const made = api.runTask(api.client.send({ method: 'POST', path: collection, body }))
+  expect((made.body as unknown as Deployment).metadata.managedFields).toBeUndefined()
+  const refused = client(api)('apply', path, configuration({ replicas: 3 }), { fieldManager: 'a' })
+  expect(refused.body.message).toContain(
+    'conflict with "before-first-apply" using apps/v1: .spec.replicas',
+  )
+})
+
+it('says what is wrong with a configuration', () => {
+  const send = client(apiFixture())
+  const query = { fieldManager: 'a' }
+  expect(send('apply', path, configuration({}))).toMatchObject({
+    status: 422,
+    body: { message: expect.stringContaining('fieldManager: Required value') },
+  })
+  expect(send('apply', path, configuration({ size: 1 }), query)).toMatchObject({
+    status: 500,
+    body: {
+      message:
+        'failed to create typed patch object (default/web; apps/v1, Kind=Deployment): .spec.size: field not declared in schema',
+    },
+  })
+  expect(send('apply', path, { ...configuration({}), apiVersion: 'apps/v2' }, query)).toMatchObject(
+    {
+      status: 400,
+      body: {
+        message:
+          'Incorrect version specified in apply patch. Specified patch version: apps/v2, expected: apps/v1',
+      },
+    },
+  )
+})

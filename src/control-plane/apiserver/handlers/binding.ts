@@ -1,0 +1,98 @@
+import type { Binding, Pod, PodCondition } from '../../../api/generated/core-v1'
+import { extended } from '../../../api/kinds/sharing'
+import { invalidStatus, notSupported, required } from '../../../api/machinery/field'
+import type { Labels } from '../../../api/machinery/selectors'
+import { conflictStatus, notFoundStatus, preconditionStatus } from '../../../api/machinery/status'
+import { formatTime } from '../../../api/machinery/time'
+import type { ApiResponse } from '../../../client/request'
+import type { Task } from '../../../sim/task'
+import { addressOf } from '../resources'
+import { type Backend, type ResourceRequest, refused, successStatus } from './backend'
+import { checkName, isDryRun, readBody } from './body'
+import { withWarnings } from './warnings'
+
+const bindingKind = { group: '', version: 'v1', kind: 'Binding' }
+const bindings = { group: '', name: 'pods/binding' }
+
+const nodesPrefix = '/registry/nodes/'
+const zoneLabel = 'topology.kubernetes.io/zone'
+const regionLabel = 'topology.kubernetes.io/region'
+
+/** POST of `pods/x/binding`: gives the pod its node, once. */
+export function* bindPod(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
+  const body = readBody(request, bindingKind)
+  if (!body.ok) return refused(body.status)
+  const named = checkName(request, body.value.object)
+  if (!named.ok) return refused(named.status)
+  const binding = named.value as Binding
+  const { info, resource } = request
+  const errors = []
+  if (!binding.target?.name) errors.push(required('target.name'))
+  const kind = binding.target?.kind
+  if (kind && kind !== 'Node') errors.push(notSupported('target.kind', kind, ['Node', '<empty>']))
+  if (errors.length > 0) return refused(invalidStatus(bindingKind, info.name, errors))
+  const topology = topologyOf(backend, binding)
+  const at = addressOf(resource, info.namespace, info.name)
+  const result = yield* backend.store.write(at, (current) => {
+    if (!current) {
+      return { type: 'refuse', status: notFoundStatus(resource.groupResource, info.name) }
+    }
+    const { uid } = binding.metadata
+    if (uid && uid !== current.metadata.uid) {
+      const values = { wanted: uid, actual: current.metadata.uid ?? '' }
+      return { type: 'refuse', status: preconditionStatus(bindings, info.name, 'UID', values) }
+    }
+    const pod = current as Pod
+    const obstacle = bindingObstacle(pod)
+    if (obstacle) return { type: 'refuse', status: conflictStatus(bindings, info.name, obstacle) }
+    const bound = withNode(pod, binding, topology, formatTime(backend.env.clock.wall()))
+    return isDryRun(request) ? { type: 'answer', object: bound } : { type: 'put', object: bound }
+  })
+  if (!result.ok) return refused(result.status)
+  return withWarnings(successStatus(201), body.value.warnings)
+}
+
+/** The PodTopologyLabels plugin: a pod is told the zone and the region of its node. */
+function topologyOf({ cache }: Backend, { target }: Binding): Labels | undefined {
+  const node = cache.resource(nodesPrefix).objects.get('', target.name ?? '')
+  const { [zoneLabel]: zone, [regionLabel]: region } = node?.metadata.labels ?? {}
+  if (zone === undefined) return region === undefined ? undefined : { [regionLabel]: region }
+  return region === undefined ? { [zoneLabel]: zone } : { [zoneLabel]: zone, [regionLabel]: region }
+}
+
+function bindingObstacle(pod: Pod): string | undefined {
+  const { name } = pod.metadata
+  if (pod.metadata.deletionTimestamp !== undefined) {
+    return `pod ${name} is being deleted, cannot be assigned to a host`
+  }
+  if (pod.spec?.nodeName) {
+    return `pod ${name} is already assigned to node "${pod.spec.nodeName}"`
+  }
+  if ((pod.spec?.schedulingGates?.length ?? 0) > 0) {
+    return `pod ${name} has non-empty .spec.schedulingGates`
+  }
+  return undefined
+}
+
+function withNode(pod: Pod, binding: Binding, topology: Labels | undefined, now: string): Pod {
+  const scheduled: PodCondition = {
+    type: 'PodScheduled',
+    status: 'True',
+    lastProbeTime: null,
+    lastTransitionTime: now,
+  } as unknown as PodCondition
+  const before = pod.status?.conditions ?? []
+  const known = before.some(({ type }) => type === 'PodScheduled')
+  const conditions = known
+    ? before.map((old) => (old.type === 'PodScheduled' ? scheduled : old))
+    : [...before, scheduled]
+  const { annotations, labels } = binding.metadata
+  let { metadata } = pod
+  if (annotations)
+    metadata = { ...metadata, annotations: { ...metadata.annotations, ...annotations } }
+  if (labels ?? topology) {
+    metadata = { ...metadata, labels: { ...metadata.labels, ...labels, ...topology } }
+  }
+  const spec = extended(pod.spec, { nodeName: binding.target.name })
+  return extended(pod, { metadata, spec, status: extended(pod.status ?? {}, { conditions }) })
+}

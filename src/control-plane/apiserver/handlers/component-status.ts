@@ -1,0 +1,78 @@
+import type { ComponentCondition, ComponentStatus } from '../../../api/generated/core-v1'
+import { notFoundStatus } from '../../../api/machinery/status'
+import { type HealthAnswer, healthPorts } from '../../../client/health-wire'
+import type { ApiResponse } from '../../../client/request'
+import type { CallResult } from '../../../sim/network'
+import { type Task, wait } from '../../../sim/task'
+import { seconds } from '../../../sim/time'
+import { selects } from '../cache/watcher'
+import { listBody, objectBody } from '../response'
+import { storagePrefix } from '../storage/keys'
+import { type Backend, type ResourceRequest, refused } from './backend'
+import { listOptions } from './list-options'
+import { getFailure } from './unreachable'
+
+export const componentStatusesPrefix = storagePrefix('', 'componentstatuses')
+
+const probeTimeout = seconds(20)
+
+type Condition = Omit<ComponentCondition, 'type'>
+
+/** What this server's machine can tell of the components beside it; nothing of it is stored. */
+const checks: ReadonlyMap<string, (backend: Backend) => Task<Condition>> = new Map([
+  ['scheduler', (backend: Backend) => askComponent(backend, healthPorts.scheduler)],
+  [
+    'controller-manager',
+    (backend: Backend) => askComponent(backend, healthPorts['controller-manager']),
+  ],
+  ['etcd-0', askEtcd],
+])
+
+/** GET and LIST of `componentstatuses`: every component is asked anew. */
+export function* serveComponentStatuses(
+  backend: Backend,
+  request: ResourceRequest,
+): Task<ApiResponse> {
+  const { info } = request
+  if (info.verb === 'get') {
+    const check = checks.get(info.name)
+    // The real server names the resource in the singular here.
+    const singular = { group: '', name: 'componentstatus' }
+    if (!check) return refused(notFoundStatus(singular, info.name))
+    return objectBody(request, statusOf(info.name, yield* check(backend)))
+  }
+  const options = listOptions(request, false)
+  if (!options.ok) return refused(options.status)
+  const asked = [...checks].map(([name, check]) => ({
+    name,
+    answer: backend.env.spawn(check(backend)),
+  }))
+  const items: ComponentStatus[] = []
+  for (const { name, answer } of asked) {
+    const item = statusOf(name, yield* wait(answer))
+    if (selects(options.value.filter, item)) items.push(item)
+  }
+  return listBody(request, items, {})
+}
+
+function statusOf(name: string, condition: Condition): ComponentStatus {
+  const conditions = [{ type: 'Healthy', ...condition }]
+  return { kind: 'ComponentStatus', apiVersion: 'v1', metadata: { name }, conditions }
+}
+
+function* askComponent({ env }: Backend, port: number): Task<Condition> {
+  const address = `127.0.0.1:${port}`
+  const path = '/healthz'
+  const call = env.network.call(address, { method: 'GET', path }, probeTimeout, 'health')
+  const result: CallResult = yield* wait(call)
+  if (!result.ok) return { status: 'False', message: getFailure(address, path, result.error) }
+  const { status, body } = result.value as HealthAnswer
+  if (status < 400) return { status: 'True', message: body }
+  return { status: 'False', message: `HTTP probe failed with statuscode: ${status}` }
+}
+
+function* askEtcd({ etcd }: Backend): Task<Condition> {
+  const present = yield* etcd.currentRevision()
+  if (present.ok) return { status: 'True', message: 'ok' }
+  return { status: 'False', error: present.message }
+}

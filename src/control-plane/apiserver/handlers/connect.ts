@@ -1,0 +1,134 @@
+import type { Pod } from '../../../api/generated/core-v1'
+import type { Status } from '../../../api/generated/meta-v1'
+import { isTrue } from '../../../api/machinery/request-info'
+import {
+  badRequestStatus,
+  internalErrorStatus,
+  unknownErrorStatus,
+} from '../../../api/machinery/status'
+import type { ConnectionFrame } from '../../../client/connection'
+import type { KubeletRequest } from '../../../client/kubelet-wire'
+import type { ApiResponse } from '../../../client/request'
+import type { StreamEnd } from '../../../sim/network'
+import type { Task } from '../../../sim/task'
+import { type Backend, type ResourceRequest, refused } from './backend'
+import { kubeletAddress } from './kubelet-address'
+import type { Parsed } from './list-options'
+import { containerOf } from './pod-log'
+import { findObject } from './read'
+import { dialFailure } from './unreachable'
+
+const connecting: ReadonlySet<string> = new Set(['exec', 'attach', 'portforward'])
+
+/** A request that leads to a program and goes on. */
+export function connects({ info }: Pick<ResourceRequest, 'info'>): boolean {
+  return info.resource === 'pods' && connecting.has(info.subresource)
+}
+
+interface Target {
+  readonly address: string
+  readonly asked: KubeletRequest
+}
+
+const no = (status: Status): { ok: false; status: Status } => ({ ok: false, status })
+
+/**
+ * Hands on what a client and a program say to each other. As in the real server, exec and attach are
+ * open once the pod is found: what the kubelet then says against it comes as the program's end. A
+ * port-forward is open when the kubelet says so.
+ */
+export function* connectToPod(
+  backend: Backend,
+  request: ResourceRequest,
+  client: StreamEnd,
+): Task<void> {
+  const end = (response: ApiResponse) => {
+    client.send({ type: 'done', response })
+    client.close()
+  }
+  const target = yield* locate(backend, request)
+  if (!client.open) return
+  if (!target.ok) {
+    end(refused(target.status))
+    return
+  }
+  const { address, asked } = target.value
+  const isForward = request.info.subresource === 'portforward'
+  const kubelet = backend.env.network.stream(address, asked, 'kubelet.connect')
+  let isOpen = false
+  if (!isForward) client.send({ type: 'open' })
+  kubelet.onMessage = (message) => {
+    const frame = message as ConnectionFrame
+    if (frame.type === 'done') {
+      kubelet.close()
+      end(isForward ? frame.response : { status: 200, body: translated(frame.response, isOpen) })
+    } else if (frame.type !== 'open' || isForward) client.send(frame)
+    if (frame.type === 'open') isOpen = true
+  }
+  kubelet.onClose = (reason) => {
+    const why = dialFailure(address, reason === 'closed' ? 'reset' : reason)
+    if (isOpen) client.close()
+    else if (isForward) end(refused(unknownErrorStatus(`error dialing backend: ${why}`)))
+    else {
+      const post = `Post "https://${address}${urlOf(asked)}"`
+      end({ status: 200, body: internalErrorStatus(`error sending request: ${post}: ${why}`) })
+    }
+  }
+  client.onMessage = (message) => kubelet.send(message)
+  client.onClose = () => kubelet.close()
+}
+
+function* locate(backend: Backend, request: ResourceRequest): Task<Parsed<Target>> {
+  const { info, query } = request
+  const { command } = request.request
+  const options = ['stdin', 'stdout', 'stderr', 'tty'].filter((name) => isTrue(query[name]))
+  const found = yield* findObject(backend, { ...request, query: {} })
+  if (!found.ok) return found
+  const pod = found.value as Pod
+  const { namespace = '', name } = pod.metadata
+  let path = `/portForward/${namespace}/${name}`
+  if (info.subresource !== 'portforward') {
+    const container = containerOf(pod, query.container ?? '')
+    if (!container.ok) return container
+    path = `/${info.subresource}/${namespace}/${name}/${container.value}`
+    if (options.filter((option) => option !== 'tty').length === 0) {
+      return no(badRequestStatus('you must specify at least 1 of stdin, stdout, stderr'))
+    }
+  }
+  const { nodeName } = pod.spec
+  if (!nodeName) return no(badRequestStatus(`pod ${name} does not have a host assigned`))
+  const address = kubeletAddress(backend, nodeName)
+  if (!address.ok) return address
+  const asked: KubeletRequest = {
+    method: 'POST',
+    path,
+    query: Object.fromEntries(options.map((option) => [kubeletNames[option], '1'])),
+    command,
+  }
+  return { ok: true, value: { address: address.value, asked } }
+}
+
+/** What the options are called between API server and kubelet. */
+const kubeletNames: { readonly [option: string]: string } = {
+  stdin: 'input',
+  stdout: 'output',
+  stderr: 'error',
+  tty: 'tty',
+}
+
+function urlOf({ path, query, command = [] }: KubeletRequest): string {
+  const pairs = [
+    ...command.map((word) => ['command', word] as const),
+    ...Object.entries(query).sort(([a], [b]) => (a < b ? -1 : 1)),
+  ]
+  const text = pairs.map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join('&')
+  return text === '' ? path : `${path}?${text}`
+}
+
+/** The end of a program, as the server tells it to a client whose protocol is not the kubelet's. */
+function translated({ body }: ApiResponse, wasOpen: boolean): Status {
+  if (!wasOpen) return internalErrorStatus(`unable to upgrade connection: ${body}`)
+  const status = body as Status
+  const isOwnEnd = status.status === 'Success' || status.reason === 'NonZeroExitCode'
+  return isOwnEnd ? status : internalErrorStatus(status.message ?? '')
+}

@@ -1,0 +1,73 @@
+import { afterUpdate, type Managers, type Writer } from '../../../api/apply/managers'
+import { goShape } from '../../../api/kinds/go-shape'
+import { findResource } from '../../../api/machinery/discovery'
+import { type StructType, structOfKind } from '../../../api/machinery/schema'
+import { formatTime } from '../../../api/machinery/time'
+import type { KubeObject } from '../../../api/object'
+import type { Backend, ResourceRequest } from './backend'
+
+const managerLengthMax = 128
+
+/** Who the request says it comes from, or else the program's name. */
+export function writerOf(backend: Backend, request: ResourceRequest): Writer {
+  const { resource, info, query } = request
+  const { group, version } = resource
+  const program = request.request.userAgent?.split('/')[0] || 'unknown'
+  const hasStatus = findResource(group, version, resource.resource, 'status') !== undefined
+  const foreign = info.subresource === '' ? 'status' : 'spec'
+  return {
+    manager: query.fieldManager || program.slice(0, managerLengthMax),
+    apiVersion: group === '' ? version : `${group}/${version}`,
+    subresource: request.through ?? info.subresource,
+    now: formatTime(backend.env.clock.wall()),
+    foreign: hasStatus ? foreign : undefined,
+  }
+}
+
+export function typeOfRequest({ resource }: ResourceRequest): StructType {
+  return structOfKind(resource.group, resource.version, resource.kind) as StructType
+}
+
+export function withManagers(object: KubeObject, managedFields: Managers): KubeObject {
+  return { ...object, metadata: { ...object.metadata, managedFields } }
+}
+
+/** What an object of the kind is before anybody has written anything. */
+export function blank({ resource }: ResourceRequest): KubeObject {
+  const { group, version, kind } = resource
+  return goShape(group, version, kind, { metadata: {} } as KubeObject)
+}
+
+/** A new object, with its first manager if the request names one. */
+export function managedFromBirth(
+  backend: Backend,
+  request: ResourceRequest,
+  object: KubeObject,
+): KubeObject {
+  if (request.managers) return withManagers(object, request.managers)
+  if (!request.query.fieldManager) return object
+  const change = { before: blank(request), after: object, managers: [] }
+  const managers = afterUpdate(typeOfRequest(request), change, writerOf(backend, request))
+  return withManagers(object, managers)
+}
+
+const APPLY_PATCH = 'application/apply-patch+yaml'
+
+export function isApply({ request, info }: ResourceRequest): boolean {
+  if (info.verb !== 'patch' || !request.contentType?.includes(APPLY_PATCH)) return false
+  return request.contentType.split(';')[0]?.trim() === APPLY_PATCH
+}
+
+/** A changed object; only those whose fields have managers are looked at. Who applies has told. */
+export function managedOn(
+  backend: Backend,
+  request: ResourceRequest,
+  change: { readonly before: KubeObject; readonly after: KubeObject },
+): KubeObject {
+  const { before, after } = change
+  const managers = after.metadata.managedFields
+  if (before === after || !managers?.length || isApply(request)) return after
+  const writer = writerOf(backend, request)
+  const next = afterUpdate(typeOfRequest(request), { ...change, managers }, writer)
+  return next === managers ? after : withManagers(after, next)
+}

@@ -1,0 +1,27 @@
+import type { Status } from '../../../api/generated/meta-v1'
+import { endpointOf } from '../../../api/machinery/discovery'
+import {
+  acceptRefusal,
+  bodyFormat,
+  unsupportedBodyStatus,
+} from '../../../api/machinery/negotiation'
+import { badRequestStatus } from '../../../api/machinery/status'
+import type { ResourceRequest } from './backend'
+
+/**
+ * Why a request is refused before its body is looked at: nothing it accepts is served (406), its body
+ * is in an unknown encoding (415), or could not be decoded (400). Patches have types of their own.
+ */
+export function headerRefusal({ request, info }: ResourceRequest): Status | undefined {
+  const { accept, contentType, method, body, bodyFault } = request
+  if (accept) {
+    const verb = info.verb === 'list' || info.verb === 'watch' ? info.verb : 'other'
+    const refusal = acceptRefusal(accept, verb, endpointOf(info))
+    if (refusal) return refusal
+  }
+  if (contentType && method !== 'PATCH' && method !== 'GET') {
+    const hasBody = method !== 'DELETE' || body !== undefined || bodyFault !== undefined
+    if (hasBody && bodyFormat(contentType) === undefined) return unsupportedBodyStatus()
+  }
+  return bodyFault === undefined ? undefined : badRequestStatus(bodyFault)
+}

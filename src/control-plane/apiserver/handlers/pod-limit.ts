@@ -1,0 +1,36 @@
+import type { Pod } from '../../../api/generated/core-v1'
+import type { Status } from '../../../api/generated/meta-v1'
+import { forbiddenStatus } from '../../../api/machinery/status'
+import { controllerOf, type KubeObject } from '../../../api/object'
+import { podsPrefix } from './admit'
+import type { Backend, ResourceRequest } from './backend'
+
+/** The most pods that a cluster stores, so that it fits in a browser tab. See docs/limits.md. */
+export const defaultPodsMax = 60_000
+
+/** Pods of kube-system may exceed the limit by this many, so that a full cluster keeps working. */
+const systemReserve = 1_000
+/** The static and DaemonSet pods among them by this many: two for each node of the largest cluster. */
+const nodeReserve = systemReserve + 10_000
+
+/**
+ * Refuses a new pod in a full cluster, as the ResourceQuota admission plugin would; Kubernetes has no
+ * such limit. Undefined if the object may be created. Concurrent requests can overshoot a little.
+ */
+export function checkPodLimit(
+  { cache, podsMax }: Backend,
+  { resource }: ResourceRequest,
+  object: KubeObject,
+): Status | undefined {
+  if (resource.prefix !== podsPrefix) return undefined
+  const { size } = cache.resource(podsPrefix).objects
+  if (size < podsMax + reserveFor(object as Pod)) return undefined
+  const why = `exceeded Kubarium's limit of ${podsMax} pods, which protects the simulation's memory and is not a limit of Kubernetes: scale down or delete a workload`
+  return forbiddenStatus(resource.groupResource, object.metadata.name, why)
+}
+
+function reserveFor(pod: Pod): number {
+  if (pod.metadata.namespace !== 'kube-system') return 0
+  const owner = controllerOf(pod)?.kind
+  return owner === 'Node' || owner === 'DaemonSet' ? nodeReserve : systemReserve
+}

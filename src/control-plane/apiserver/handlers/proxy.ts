@@ -1,0 +1,199 @@
+import type { Endpoints, Pod, Service } from '../../../api/generated/core-v1'
+import type { Status } from '../../../api/generated/meta-v1'
+import { badRequestStatus, failure, notFoundStatus } from '../../../api/machinery/status'
+import type { KubeletRequest, KubeletResponse } from '../../../client/kubelet-wire'
+import {
+  type MachineHttp,
+  type MachineHttpAnswer,
+  machineHttpName,
+} from '../../../client/machine-http'
+import type { ApiResponse } from '../../../client/request'
+import type { CallResult } from '../../../sim/network'
+import { type Task, wait } from '../../../sim/task'
+import { type Micros, seconds } from '../../../sim/time'
+import { storagePrefix } from '../storage/keys'
+import { type Backend, type ResourceRequest, refused } from './backend'
+import { kubeletAddress } from './kubelet-address'
+import type { Parsed } from './list-options'
+import { proxiedLink, withProxiedLinks } from './proxied-links'
+import { findObject } from './read'
+import { getFailure } from './unreachable'
+
+const timeout: Micros = seconds(30)
+
+/** The target of a proxy path: `web`, `web:8080` or `http:web:8080`. */
+interface Target {
+  readonly scheme: string
+  readonly name: string
+  readonly port: string
+}
+
+const no = (status: Status): { ok: false; status: Status } => ({ ok: false, status })
+const unavailable = (message: string) => failure(503, 'ServiceUnavailable', message)
+
+/** Hands a request on to a pod, to one behind a Service, or to a kubelet. */
+export function* serveProxy(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
+  const { info } = request
+  const { method } = request.request
+  const isRead = method === 'GET' || method === 'HEAD'
+  if (info.rest === '' && !info.path.endsWith('/') && isRead) {
+    return { status: 301, body: '', headers: { Location: `${info.path}/${queryOf(request)}` } }
+  }
+  const target = targetOf(info.name)
+  if (!target) {
+    const kind = info.resource.replace(/s$/, '')
+    return refused(badRequestStatus(`invalid ${kind} request "${info.name}"`))
+  }
+  if (info.resource === 'nodes') return yield* askKubelet(backend, request, target)
+  const located =
+    info.resource === 'pods'
+      ? yield* podAddress(backend, request, target)
+      : yield* serviceAddress(backend, request, target)
+  if (!located.ok) return refused(located.status)
+  const { value: address } = located
+  const http = backend.env.host.find<MachineHttp>(machineHttpName)
+  if (!http) return refused(unreachable(`dial tcp ${address}: connect: network is unreachable`))
+  const [host = '', port = '80'] = address.split(':')
+  const question = { http: questionOf(request, target, address) }
+  const answer = http.ask('node', { host, port: Number(port) }, question, timeout)
+  const { status, headers, body, error } = yield* wait(answer)
+  if (status === 0) {
+    const why =
+      error === 'Connection timed out' ? 'i/o timeout' : `connect: ${error?.toLowerCase()}`
+    return refused(unreachable(`dial tcp ${address}: ${why}`))
+  }
+  return handedBack({ status, body, headers }, prefixOf(request))
+}
+
+/** Where the proxy is, for links that come back through it. */
+function prefixOf({ info }: ResourceRequest): string {
+  const rest = info.rest === '' ? '' : `/${info.rest}`
+  const path = info.path.replace(/\/$/, '')
+  return path.endsWith(rest) ? path.slice(0, path.length - rest.length) : path
+}
+
+/** The client's own request, as the pod gets it. */
+function questionOf(request: ResourceRequest, { scheme }: Target, address: string) {
+  const { method, body, accept, contentType, userAgent } = request.request
+  const given = { accept, 'content-type': contentType, 'user-agent': userAgent }
+  const headers: { [name: string]: string } = { host: address }
+  for (const [name, value] of Object.entries(given)) if (value !== undefined) headers[name] = value
+  return {
+    method,
+    path: pathOf(request) + queryOf(request),
+    headers,
+    body: typeof body === 'string' ? body : '',
+    ...(scheme === 'https' && { tls: address.split(':')[0] }),
+  }
+}
+
+/** These are about the connection, which is another one. */
+const hopByHop: ReadonlySet<string> = new Set(['connection', 'content-length', 'transfer-encoding'])
+
+function handedBack(
+  { body, headers = {}, status }: MachineHttpAnswer,
+  prefix: string,
+): ApiResponse {
+  const type = body.trimStart().startsWith('<') ? 'text/html' : 'text/plain'
+  const handed: { [name: string]: string } = { 'Content-Type': `${type}; charset=utf-8` }
+  for (const [name, value] of Object.entries(headers)) {
+    const known = name.toLowerCase()
+    if (known === 'content-type') handed['Content-Type'] = value
+    else if (known === 'location') handed.Location = proxiedLink(value, prefix)
+    else if (!hopByHop.has(known)) handed[name] = value
+  }
+  const isPage = handed['Content-Type']?.startsWith('text/html')
+  return { status, body: isPage ? withProxiedLinks(body, prefix) : body, headers: handed }
+}
+
+const unreachable = (why: string) => unavailable(`error trying to reach service: ${why}`)
+
+function targetOf(id: string): Target | undefined {
+  const parts = id.split(':')
+  const [scheme = '', name = '', port = ''] = parts.length === 3 ? parts : ['', parts[0], parts[1]]
+  const isKnown = scheme === '' || scheme === 'http' || scheme === 'https'
+  return parts.length > 3 || name === '' || !isKnown ? undefined : { scheme, name, port }
+}
+
+/** What follows `proxy`, as it was sent but for its encoding. */
+function pathOf({ info }: ResourceRequest): string {
+  const end = info.rest !== '' && info.path.endsWith('/') ? '/' : ''
+  return `/${encodeURI(info.rest)}${end}`
+}
+
+function queryOf({ query }: ResourceRequest): string {
+  const pairs = Object.entries(query).map(
+    ([name, value]) => `${encodeURIComponent(name)}=${encodeURIComponent(value ?? '')}`,
+  )
+  return pairs.length > 0 ? `?${pairs.join('&')}` : ''
+}
+
+function* find<T>(backend: Backend, request: ResourceRequest, name: string): Task<Parsed<T>> {
+  const info = { ...request.info, name }
+  return (yield* findObject(backend, { ...request, info, query: {} })) as Parsed<T>
+}
+
+/** Without a port, the first that a container declares. */
+function* podAddress(
+  backend: Backend,
+  request: ResourceRequest,
+  { name, port }: Target,
+): Task<Parsed<string>> {
+  const found = yield* find<Pod>(backend, request, name)
+  if (!found.ok) return found
+  const { spec, status } = found.value
+  if (!status?.podIP) return no(badRequestStatus('address not allowed'))
+  const declared = spec.containers.find(({ ports }) => ports?.length)?.ports?.[0]?.containerPort
+  const chosen = port || declared
+  return { ok: true, value: chosen ? `${status.podIP}:${chosen}` : status.podIP }
+}
+
+/** The port is a number or a name of the Service; one of its ready addresses is taken by chance. */
+function* serviceAddress(
+  backend: Backend,
+  request: ResourceRequest,
+  { name, port }: Target,
+): Task<Parsed<string>> {
+  const found = yield* find<Service>(backend, request, name)
+  if (!found.ok) return found
+  let wanted = port
+  if (/^\d+$/.test(port)) {
+    const own = found.value.spec.ports?.find((one) => one.port === Number(port))
+    if (!own) return no(unavailable(`no service port ${port} found for service "${name}"`))
+    wanted = own.name ?? ''
+  }
+  const endpoints = backend.cache
+    .resource(storagePrefix('', 'endpoints'))
+    .objects.get(request.info.namespace, name) as Endpoints | undefined
+  if (!endpoints) return no(notFoundStatus({ group: '', name: 'endpoints' }, name))
+  const subsets = endpoints.subsets ?? []
+  for (const { addresses = [], ports = [] } of subsets) {
+    const match = ports.find((one) => (one.name ?? '') === wanted)
+    const address = match && addresses[backend.env.random.below(Math.max(1, addresses.length))]
+    if (address) return { ok: true, value: `${address.ip}:${match.port}` }
+  }
+  const what = subsets.length === 0 ? name : request.info.name
+  return no(unavailable(`no endpoints available for service "${what}"`))
+}
+
+function* askKubelet(
+  backend: Backend,
+  request: ResourceRequest,
+  { name, port }: Target,
+): Task<ApiResponse> {
+  const located = kubeletAddress(backend, name)
+  if (!located.ok) return refused(located.status)
+  const own = located.value
+  const address = port === '' ? own : `${own.slice(0, own.lastIndexOf(':'))}:${port}`
+  const query = request.query as KubeletRequest['query']
+  const asked: KubeletRequest = { method: 'GET', path: pathOf(request), query }
+  const answer = (yield backend.env.network.call(
+    address,
+    asked,
+    timeout,
+    'kubelet.proxy',
+  )) as CallResult
+  if (!answer.ok) return refused(unreachable(getFailure(address, asked.path, answer.error)))
+  const { status, body } = answer.value as KubeletResponse
+  return { status, body, headers: { 'Content-Type': 'text/plain; charset=utf-8' } }
+}

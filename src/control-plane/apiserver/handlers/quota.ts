@@ -1,0 +1,89 @@
+import type { ResourceQuota } from '../../../api/generated/core-v1'
+import type { Status } from '../../../api/generated/meta-v1'
+import { chargeQuotas } from '../../../api/kinds/policy/quota-admission'
+import { forbiddenStatus } from '../../../api/machinery/status'
+import type { KubeObject } from '../../../api/object'
+import { Future, type Task, wait } from '../../../sim/task'
+import { type Companions, keyAt, objectOf } from '../storage/object-store'
+import type { Seen } from './admit'
+import type { Backend, ResourceRequest } from './backend'
+
+const prefix = '/registry/resourcequotas/'
+
+function quotasIn(backend: Backend, request: ResourceRequest): readonly ResourceQuota[] {
+  if (!request.resource.namespaced || request.info.namespace === '') return []
+  if (backend.plugins?.off.has('ResourceQuota')) return []
+  const { objects } = backend.cache.resource(prefix)
+  return objects.list(request.info.namespace) as readonly ResourceQuota[]
+}
+
+type Charged =
+  | { readonly ok: true; readonly companions: Companions | undefined }
+  | { readonly ok: false; readonly status: Status }
+
+/**
+ * Takes what the object uses from its namespace's quotas, in the same transaction that stores it. `seen`
+ * has the quotas that a former try failed on.
+ */
+export function chargedQuotas(
+  backend: Backend,
+  request: ResourceRequest,
+  change: {
+    readonly object: KubeObject
+    readonly old: KubeObject | undefined
+    readonly seen: Seen
+  },
+): Charged {
+  const cached = quotasIn(backend, request)
+  if (cached.length === 0) return { ok: true, companions: undefined }
+  const { resource } = request
+  const quotas = cached.flatMap((quota) => {
+    const key = keyOf(quota)
+    if (!change.seen.has(key)) return quota
+    const found = change.seen.get(key)
+    return found ? (objectOf(found) as ResourceQuota) : []
+  })
+  const { object, old } = change
+  const charge = chargeQuotas(quotas, { ref: resource, object, old, now: request.now })
+  if (!charge.ok) {
+    const status = forbiddenStatus(resource.groupResource, object.metadata.name, charge.why)
+    return { ok: false, status }
+  }
+  if (charge.charged.length === 0) return { ok: true, companions: undefined }
+  const compare = charge.charged.map((quota) => {
+    const value = Number(quota.metadata.resourceVersion)
+    return { key: keyOf(quota), target: 'mod', result: '=', value } as const
+  })
+  const ops = charge.charged.map((quota) => {
+    const { resourceVersion: _, ...metadata } = quota.metadata
+    const value = { ...quota, metadata }
+    return { type: 'put', request: { key: keyOf(quota), value } } as const
+  })
+  return { ok: true, companions: { compare, ops } }
+}
+
+const keyOf = ({ metadata: { namespace = '', name } }: ResourceQuota): string =>
+  keyAt({ prefix, namespace, name })
+
+const turns = new WeakMap<Backend, Map<string, Future<void>>>()
+
+/**
+ * One write after the other in a namespace with quotas: they would all want to change the same quota. Call
+ * the answer when done.
+ */
+export function* quotaTurn(backend: Backend, request: ResourceRequest): Task<() => void> {
+  if (quotasIn(backend, request).length === 0) return noTurn
+  const last = turns.get(backend) ?? new Map<string, Future<void>>()
+  turns.set(backend, last)
+  const { namespace } = request.info
+  const before = last.get(namespace)
+  const mine = new Future<void>()
+  last.set(namespace, mine)
+  if (before) yield* wait(before)
+  return () => {
+    if (last.get(namespace) === mine) last.delete(namespace)
+    mine.resolve()
+  }
+}
+
+const noTurn = (): void => {}

@@ -1,0 +1,83 @@
+import { badRequestStatus } from '../../../api/machinery/status'
+import { formatTime } from '../../../api/machinery/time'
+import type { KubeObject } from '../../../api/object'
+import type { ApiResponse } from '../../../client/request'
+import { type Attributes, authorize } from '../authorization'
+import { tokenIssuer, tokenUser } from '../service-account'
+import { type Backend, created, type ResourceRequest, refused } from './backend'
+import { readBody } from './body'
+
+interface AccessSpec {
+  readonly user?: string
+  readonly groups?: readonly string[]
+  readonly resourceAttributes?: { readonly [name: string]: string }
+  readonly nonResourceAttributes?: { readonly path?: string; readonly verb?: string }
+}
+
+const reviewGroups: ReadonlySet<string> = new Set(['authentication.k8s.io', 'authorization.k8s.io'])
+
+/** Kinds that are questions: they are answered, never stored. Undefined: not one of them. */
+export function answerReview(backend: Backend, request: ResourceRequest): ApiResponse | undefined {
+  const { resource, user } = request
+  if (!reviewGroups.has(resource.group)) return undefined
+  const answers: { readonly [name: string]: (object: KubeObject) => object } = {
+    'selfsubjectreviews.authentication.k8s.io': (object) => ({
+      ...object,
+      metadata: { ...object.metadata, creationTimestamp: formatTime(backend.env.clock.wall()) },
+      status: { userInfo: { username: user.user, groups: user.groups } },
+    }),
+    'tokenreviews.authentication.k8s.io': (object) => ({
+      ...object,
+      status: tokenVerdict(backend, (object as KubeObject & TokenReview).spec),
+    }),
+    'selfsubjectaccessreviews.authorization.k8s.io': (object) => reviewed(object, user),
+    'localsubjectaccessreviews.authorization.k8s.io': (object) => reviewed(object),
+    'subjectaccessreviews.authorization.k8s.io': (object) => reviewed(object),
+    'selfsubjectrulesreviews.authorization.k8s.io': (object) => ({
+      ...object,
+      status: {
+        resourceRules: [{ verbs: ['*'], apiGroups: ['*'], resources: ['*'] }],
+        nonResourceRules: [{ verbs: ['*'], nonResourceURLs: ['*'] }],
+        incomplete: false,
+      },
+    }),
+  }
+  const answer = answers[`${resource.resource}.${resource.group}`]
+  if (!answer) return undefined
+  const body = readBody(request, resource)
+  if (!body.ok) return refused(body.status)
+  const { spec } = body.value.object as Partial<TokenReview>
+  if (resource.kind === 'TokenReview' && !spec?.token) {
+    return refused(badRequestStatus('token is required for TokenReview in authentication'))
+  }
+  return created(answer(body.value.object))
+}
+
+interface TokenReview {
+  readonly spec: { readonly token?: string }
+}
+
+function tokenVerdict(backend: Backend, { token = '' }: TokenReview['spec']): object {
+  const user = tokenUser(backend, token)
+  if (!user) return { user: {}, error: 'invalid bearer token' }
+  const groups = [...user.groups, 'system:authenticated']
+  return { authenticated: true, user: { ...user, groups }, audiences: [tokenIssuer] }
+}
+
+function reviewed(object: KubeObject, self?: ResourceRequest['user']): object {
+  const spec = (object as { readonly spec?: AccessSpec }).spec ?? {}
+  const { resourceAttributes: resource, nonResourceAttributes: path } = spec
+  const attributes: Attributes = {
+    verb: resource?.verb ?? path?.verb ?? '',
+    group: resource?.group ?? '',
+    resource: resource?.resource ?? '',
+    subresource: resource?.subresource ?? '',
+    namespace: resource?.namespace ?? '',
+    name: resource?.name ?? '',
+    path: path?.path ?? '',
+    isResource: resource !== undefined,
+  }
+  const groups = [...(spec.groups ?? []), 'system:authenticated']
+  const decision = authorize(self ?? { user: spec.user ?? '', groups }, attributes)
+  return { ...object, status: { allowed: decision.allowed, reason: decision.reason } }
+}

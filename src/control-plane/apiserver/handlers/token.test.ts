@@ -1,0 +1,75 @@
+import { expect, it } from 'vitest'
+import type { TokenRequest } from '../../../api/generated/authentication-v1'
+import type { ApiRequest } from '../../../client/request'
+import { minutes } from '../../../sim/time'
+import { type ApiFixture, apiFixture, createServiceAccount } from '../../../testing/api-fixture'
+
+const accounts = '/api/v1/namespaces/default/serviceaccounts'
+const review = (kind: string, group: string) => `/apis/${group}/v1/${kind.toLowerCase()}s`
+
+const send = (api: ApiFixture, request: ApiRequest) => api.runTask(api.client.send(request))
+
+function tokenOf(api: ApiFixture, spec: object = {}): string {
+  const request = { method: 'POST', path: `${accounts}/default/token`, body: { spec } } as const
+  const { status, body } = send(api, request)
+  expect(status).toBe(201)
+  return (body as TokenRequest).status.token ?? ''
+}
+
+function whoIs(api: ApiFixture, token: string) {
+  const path = review('SelfSubjectReview', 'authentication.k8s.io')
+  return send(api, { method: 'POST', path, body: {}, token })
+}
+
+it('makes the bearer of a token the service account, until it expires', () => {
+  const api = apiFixture({ masters: 3 })
+  createServiceAccount(api)
+  const token = tokenOf(api, { expirationSeconds: 600 })
+  const [header = '', claims = ''] = token
+    .split('.')
+    .map((part) => atob(part.replace(/-/g, '+').replace(/_/g, '/')))
+  expect(JSON.parse(header)).toMatchObject({ alg: 'HS256' })
+  expect(JSON.parse(claims)).toMatchObject({ sub: 'system:serviceaccount:default:default' })
+  const userInfo = {
+    username: 'system:serviceaccount:default:default',
+    groups: ['system:serviceaccounts', 'system:serviceaccounts:default', 'system:authenticated'],
+  }
+  expect(whoIs(api, token)).toMatchObject({ status: 201, body: { status: { userInfo } } })
+  expect(whoIs(api, `${token}x`)).toMatchObject({ status: 401, body: { reason: 'Unauthorized' } })
+  api.advance(minutes(11))
+  expect(whoIs(api, token).status).toBe(401)
+})
+
+it('ends with the account or the pod that it is bound to', () => {
+  const api = apiFixture()
+  createServiceAccount(api)
+  const pods = '/api/v1/namespaces/default/pods'
+  const spec = { containers: [{ name: 'c', image: 'nginx' }] }
+  send(api, { method: 'POST', path: pods, body: { metadata: { name: 'p' }, spec } })
+  const bound = tokenOf(api, { boundObjectRef: { apiVersion: 'v1', kind: 'Pod', name: 'p' } })
+  const free = tokenOf(api)
+  const verdict = (token: string) => {
+    const path = review('TokenReview', 'authentication.k8s.io')
+    const { body } = send(api, { method: 'POST', path, body: { spec: { token } } })
+    return (body as { status: { authenticated?: boolean } }).status.authenticated
+  }
+  expect([verdict(bound), verdict(free)]).toEqual([true, true])
+  send(api, { method: 'DELETE', path: `${pods}/p`, query: { gracePeriodSeconds: '0' } })
+  expect([verdict(bound), verdict(free)]).toEqual([undefined, true])
+  send(api, { method: 'DELETE', path: `${accounts}/default` })
+  expect(verdict(free)).toBeUndefined()
+})
+
+it('refuses what the real server refuses', () => {
+  const api = apiFixture()
+  createServiceAccount(api)
+  const ask = (name: string, spec: object) => {
+    const request = { method: 'POST', path: `${accounts}/${name}/token`, body: { spec } } as const
+    return (send(api, request).body as Error).message
+  }
+  expect(ask('ghost', {})).toBe('serviceaccounts "ghost" not found')
+  expect(ask('default', { expirationSeconds: 5 })).toContain(
+    'may not specify a duration less than 10 minutes',
+  )
+  expect(ask('default', { boundObjectRef: { kind: 'Pod', name: 'p' } })).toBe('pods "p" not found')
+})

@@ -1,0 +1,132 @@
+import type { TokenRequest } from '../../../api/generated/authentication-v1'
+import type { Pod } from '../../../api/generated/core-v1'
+import { type FieldError, invalid, invalidStatus } from '../../../api/machinery/field'
+import { badRequestStatus, conflictStatus, notFoundStatus } from '../../../api/machinery/status'
+import { formatTime } from '../../../api/machinery/time'
+import type { KubeObject } from '../../../api/object'
+import type { ApiResponse } from '../../../client/request'
+import type { Task } from '../../../sim/task'
+import { seconds } from '../../../sim/time'
+import { tokenIssuer } from '../service-account'
+import { storagePrefix } from '../storage/keys'
+import { signToken, type TokenClaims } from '../web-token'
+import { type Backend, created, type ResourceRequest, refused } from './backend'
+import { readBody } from './body'
+import { uuid } from './create'
+import type { Parsed } from './list-options'
+import { findObject } from './read'
+
+const kind = { group: 'authentication.k8s.io', version: 'v1', kind: 'TokenRequest' }
+const podsPrefix = storagePrefix('', 'pods')
+const nodesPrefix = storagePrefix('', 'nodes')
+const lifetimeMin = 600
+const lifetimeMax = 2 ** 32
+/** What kubelets ask for; such tokens of pods live on for a year, for clients that never reload. */
+const kubeletLifetime = 3607
+const extendedLifetime = 31_536_000
+
+type Bound = Pick<TokenClaims['kubernetes.io'], 'node' | 'pod'>
+
+/** POST of `serviceaccounts/x/token`: a token by which its bearer is that account for a time. */
+export function* requestToken(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
+  const { info } = request
+  const body = readBody(request, kind)
+  if (!body.ok) return refused(body.status)
+  const asked = body.value.object as unknown as TokenRequest
+  const found = yield* findAccount(backend, request)
+  if (!found.ok) return refused(found.status)
+  const { uid = '' } = found.value.metadata
+  const { expirationSeconds = 3600, boundObjectRef, audiences } = asked.spec ?? {}
+  const errors = requestErrors(asked, info, expirationSeconds)
+  if (errors.length > 0) return refused(invalidStatus(kind, info.name, errors))
+  const bound = boundTo(backend, info, boundObjectRef)
+  if (!bound.ok) return refused(bound.status)
+  const isExtended = bound.value.pod !== undefined && expirationSeconds === kubeletLifetime
+  const now = Math.floor(request.now / seconds(1))
+  const claims: TokenClaims = {
+    aud: audiences?.length ? audiences : [tokenIssuer],
+    exp: now + (isExtended ? extendedLifetime : expirationSeconds),
+    iat: now,
+    iss: tokenIssuer,
+    jti: uuid(backend.env),
+    'kubernetes.io': {
+      namespace: info.namespace,
+      ...bound.value,
+      serviceaccount: { name: info.name, uid },
+    },
+    nbf: now,
+    sub: `system:serviceaccount:${info.namespace}:${info.name}`,
+  }
+  const creationTimestamp = formatTime(request.now)
+  return created({
+    kind: kind.kind,
+    apiVersion: `${kind.group}/${kind.version}`,
+    metadata: { name: info.name, namespace: info.namespace, uid, creationTimestamp },
+    spec: { audiences: claims.aud, expirationSeconds, boundObjectRef: boundObjectRef ?? null },
+    status: {
+      token: signToken(claims, backend.accountSecret),
+      expirationTimestamp: formatTime(request.now + seconds(expirationSeconds)),
+    },
+  })
+}
+
+/** From the cache, if it is there: kubelets ask once for each pod. */
+function* findAccount(backend: Backend, request: ResourceRequest): Task<Parsed<KubeObject>> {
+  const cached = yield* findObject(backend, { ...request, query: { resourceVersion: '0' } })
+  return cached.ok ? cached : yield* findObject(backend, { ...request, query: {} })
+}
+
+function requestErrors(
+  { metadata }: TokenRequest,
+  info: ResourceRequest['info'],
+  lifetime: number,
+): FieldError[] {
+  const errors: FieldError[] = []
+  for (const field of ['name', 'namespace'] as const) {
+    const given = metadata?.[field]
+    if (!given || given === info[field]) continue
+    const detail = `must match the service account ${field} if specified`
+    errors.push(invalid(`metadata.${field}`, given, detail))
+  }
+  const at = 'spec.expirationSeconds'
+  if (lifetime < lifetimeMin) {
+    errors.push(invalid(at, lifetime, 'may not specify a duration less than 10 minutes'))
+  }
+  if (lifetime > lifetimeMax) {
+    errors.push(invalid(at, lifetime, 'may not specify a duration larger than 2^32 seconds'))
+  }
+  return errors
+}
+
+/** The object with whose end the token ends too. */
+function boundTo(
+  { cache }: Backend,
+  { name, namespace }: ResourceRequest['info'],
+  reference: TokenRequest['spec']['boundObjectRef'],
+): Parsed<Bound> {
+  if (!reference) return { ok: true, value: {} }
+  const { kind: bound = '', name: wanted = '', uid } = reference
+  if (bound !== 'Pod' && bound !== 'Node') {
+    const message = `cannot bind token to object of type /${reference.apiVersion ?? 'v1'}, Kind=${bound}`
+    return { ok: false, status: badRequestStatus(message) }
+  }
+  const find = (resource: string, within: string, key: string): KubeObject | undefined =>
+    cache.resource(resource === 'pods' ? podsPrefix : nodesPrefix).objects.get(within, key)
+  const resource = `${bound.toLowerCase()}s`
+  const object = find(resource, bound === 'Pod' ? namespace : '', wanted)
+  if (!object) return { ok: false, status: notFoundStatus({ group: '', name: resource }, wanted) }
+  const own = { name: wanted, uid: object.metadata.uid }
+  if (uid && uid !== own.uid) {
+    const why = `the UID in the bound object reference (${uid}) does not match the UID in record. The object might have been deleted and then recreated`
+    return { ok: false, status: conflictStatus({ group: '', name: bound }, wanted, why) }
+  }
+  if (bound === 'Node') return { ok: true, value: { node: own } }
+  const { serviceAccountName, nodeName } = (object as Pod).spec
+  if (serviceAccountName !== name) {
+    const message = `cannot bind token for serviceaccount "${name}" to pod running with different serviceaccount name.`
+    return { ok: false, status: badRequestStatus(message) }
+  }
+  if (!nodeName) return { ok: true, value: { pod: own } }
+  const node = { name: nodeName, uid: find('nodes', '', nodeName)?.metadata.uid }
+  return { ok: true, value: { node, pod: own } }
+}

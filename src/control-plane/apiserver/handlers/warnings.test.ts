@@ -1,0 +1,76 @@
+import { describe, expect, it } from 'vitest'
+import type { ApiRequest } from '../../../client/request'
+import { type ApiFixture, apiFixture, createServiceAccount } from '../../../testing/api-fixture'
+import { warningTexts, withWarnings } from './warnings'
+
+function warned(api: ApiFixture, request: ApiRequest): [status: number, texts: string[]] {
+  const { status, headers } = api.runTask(api.client.send(request))
+  return [status, warningTexts(headers?.Warning)]
+}
+
+const template = {
+  metadata: { labels: { a: 'b' } },
+  spec: { restartPolicy: 'Never', containers: [{ name: 'c', image: 'busybox' }] },
+}
+const jobs = '/apis/batch/v1/namespaces/default/jobs'
+const keepsPods =
+  'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning'
+
+describe('P14 warnings', () => {
+  it('come with every answer about a deprecated kind', () => {
+    const api = apiFixture()
+    const path = '/api/v1/namespaces/default/endpoints'
+    const news = 'v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice'
+    expect(warned(api, { method: 'GET', path })).toEqual([200, [news]])
+    expect(warned(api, { method: 'GET', path: `${path}/none` })).toEqual([404, [news]])
+    expect(warned(api, { method: 'GET', path: '/api/v1/componentstatuses' })).toEqual([
+      200,
+      ['v1 ComponentStatus is deprecated in v1.19+'],
+    ])
+    expect(warned(api, { method: 'GET', path: '/api/v1/namespaces/default/services' })[1]).toEqual(
+      [],
+    )
+  })
+
+  it('tell what was not meant, beside unknown fields, on create, update and patch', () => {
+    const api = apiFixture()
+    createServiceAccount(api)
+    const path = '/api/v1/namespaces/default/services'
+    const ports = [{ port: 80 }]
+    const body = { metadata: { name: 's' }, spec: { ports, externalIPs: ['10.1.1.1'] }, x: 1 }
+    const news = 'spec.externalIPs is deprecated and may no longer be implemented in some clusters'
+    const unknown = 'unknown field "x"'
+    expect(warned(api, { method: 'POST', path, body: JSON.stringify(body) })).toEqual([
+      201,
+      [unknown, news],
+    ])
+    const patch = { metadata: { labels: { a: 'b' } }, x: 1 }
+    const contentType = 'application/merge-patch+json'
+    const patched = { method: 'PATCH', path: `${path}/s`, body: JSON.stringify(patch) } as const
+    expect(warned(api, { ...patched, contentType })).toEqual([200, [unknown, news]])
+    expect(warned(api, { method: 'PUT', path: `${path}/s`, body: JSON.stringify(body) })).toEqual([
+      200,
+      [unknown, news],
+    ])
+  })
+
+  it('say that the pods of a deleted Job stay, unless the client chose', () => {
+    const api = apiFixture()
+    for (const name of ['a', 'b', 'c']) {
+      const body = { metadata: { name }, spec: { template } }
+      expect(warned(api, { method: 'POST', path: jobs, body })[0]).toBe(201)
+    }
+    const query = { propagationPolicy: 'Background' }
+    expect(warned(api, { method: 'DELETE', path: `${jobs}/a` })).toEqual([200, [keepsPods]])
+    expect(warned(api, { method: 'DELETE', path: `${jobs}/b`, query })).toEqual([200, []])
+    expect(warned(api, { method: 'DELETE', path: jobs })).toEqual([200, [keepsPods]])
+  })
+
+  it('are told once, and cut when they are very many', () => {
+    const once = withWarnings(withWarnings({ status: 200, body: {} }, ['"b"', 'c']), ['a', '"b"'])
+    expect(warningTexts(once.headers?.Warning)).toEqual(['a', '"b"', 'c'])
+    const many = Array.from({ length: 100 }, (_, i) => `${i} `.padEnd(1_000, 'x'))
+    const texts = warningTexts(withWarnings({ status: 200, body: {} }, many).headers?.Warning)
+    expect(texts.map((text) => text.length)).toEqual(Array.from({ length: 16 }, () => 256))
+  })
+})

@@ -1,0 +1,150 @@
+import type { Lease } from '../../api/generated/coordination-v1'
+import { sha256 } from '../../api/machinery/sha256'
+import { formatMicroTime, formatTime, parseTime } from '../../api/machinery/time'
+import type { KubeObject } from '../../api/object'
+import { type Task, wait } from '../../sim/task'
+import { type Micros, minutes, seconds } from '../../sim/time'
+import type { Backend } from './handlers/backend'
+import { uuid } from './handlers/create'
+import { storagePrefix } from './storage/keys'
+import type { ObjectAddress } from './storage/object-store'
+
+const leaseDurationSeconds = 3600
+const renewInterval: Micros = seconds(10)
+const collectInterval: Micros = minutes(60)
+
+const component = 'kube-apiserver'
+const identityLabel = 'apiserver.kubernetes.io/identity'
+
+/**
+ * The Lease in `kube-system` by which every API server tells that it is there (the feature
+ * APIServerIdentity). A new server replaces what one of the same machine has left; any server
+ * removes those that nobody has renewed for an hour.
+ */
+export class IdentityLease {
+  readonly #backend: Backend
+  readonly #at: ObjectAddress
+  readonly #holder: string
+  #stopped = false
+
+  readonly #address: string
+
+  /** `address`: where other servers reach this one. */
+  constructor(backend: Backend, address: string) {
+    const { env } = backend
+    const name = serverIdentity(env.self.machine)
+    this.#backend = backend
+    this.#at = leaseAt(name)
+    this.#address = address
+    this.#holder = `${name}_${uuid(env)}`
+  }
+
+  *keep(): Task<void> {
+    const { env } = this.#backend
+    yield* removeLease(this.#backend, this.#at, () => true)
+    yield* this.#renew()
+    env.spawn(this.#collect())
+    for (;;) {
+      yield* wait(env.clock.sleep(renewInterval, 'apiserver.identity'))
+      if (this.#stopped) return
+      yield* this.#renew()
+    }
+  }
+
+  /** Takes the lease away before the server ends. */
+  *leave(): Task<void> {
+    this.#stopped = true
+    yield* removeLease(this.#backend, this.#at, () => true)
+  }
+
+  /** One of the server that was here before may have been written late: it has to go first. */
+  *#renew(): Task<void> {
+    for (let isOther = true; isOther; ) {
+      const written = yield* this.#backend.store.write(this.#at, (current) => {
+        const lease = current as Lease | undefined
+        isOther = lease !== undefined && lease.spec?.holderIdentity !== this.#holder
+        if (isOther) return { type: 'delete' }
+        return { type: 'put', object: lease ? this.#renewed(lease) : this.#born() }
+      })
+      if (!written.ok) return
+    }
+  }
+
+  #born(): Lease {
+    const { env } = this.#backend
+    const { name, namespace } = this.#at
+    const labels = { [identityLabel]: component, 'kubernetes.io/hostname': env.self.machine }
+    const creationTimestamp = formatTime(env.clock.wall())
+    const annotations = { 'kubernetes.io/peer-advertise-address': this.#address }
+    const system = { uid: uuid(env), creationTimestamp }
+    const metadata = { name, namespace, ...system, labels, annotations }
+    const spec = { holderIdentity: this.#holder, leaseDurationSeconds }
+    const lease = { kind: 'Lease', apiVersion: 'coordination.k8s.io/v1', metadata, spec }
+    return this.#renewed(lease as Lease)
+  }
+
+  #renewed(lease: Lease): Lease {
+    const renewTime = formatMicroTime(this.#backend.env.clock.wall())
+    return { ...lease, spec: { ...lease.spec, renewTime } }
+  }
+
+  *#collect(): Task<void> {
+    const { env, cache } = this.#backend
+    while (!this.#stopped) {
+      const { prefix, namespace } = this.#at
+      const isStale = (lease: KubeObject) => isExpired(lease as Lease, env.clock.wall())
+      for (const lease of cache.resource(prefix).objects.list(namespace)) {
+        if (lease.metadata.labels?.[identityLabel] !== component || !isStale(lease)) continue
+        yield* removeLease(this.#backend, leaseAt(lease.metadata.name), isStale)
+      }
+      yield* wait(env.clock.sleep(collectInterval, 'apiserver.identity'))
+    }
+  }
+}
+
+function leaseAt(name: string): ObjectAddress {
+  const prefix = storagePrefix('coordination.k8s.io', 'leases')
+  return { prefix, namespace: 'kube-system', name }
+}
+
+function* removeLease(
+  backend: Backend,
+  at: ObjectAddress,
+  condition: (lease: KubeObject) => boolean,
+): Task<void> {
+  yield* backend.store.write(at, (lease) =>
+    lease && condition(lease) ? { type: 'delete' } : { type: 'answer', object: lease ?? nothing },
+  )
+}
+
+const nothing = { metadata: { name: '' } } as KubeObject
+
+/** Without a time or a duration a lease is worth nothing. */
+function isExpired({ spec }: Lease, now: Micros): boolean {
+  const renewed = parseTime(spec?.renewTime ?? '')
+  const { leaseDurationSeconds: lasts } = spec ?? {}
+  return renewed === undefined || lasts === undefined || renewed + seconds(lasts) < now
+}
+
+/** `apiserver-` and 26 characters from the machine's name, as the real server computes them. */
+export function serverIdentity(hostname: string): string {
+  const bytes = [hostname, component].flatMap((text) => [
+    text.length >> 8,
+    text.length & 0xff,
+    ...Array.from(text, (char) => char.charCodeAt(0)),
+  ])
+  return `apiserver-${base32(sha256(Uint8Array.from(bytes)).subarray(0, 16))}`
+}
+
+const alphabet = 'abcdefghijklmnopqrstuvwxyz234567'
+
+function base32(bytes: Uint8Array): string {
+  let text = ''
+  let bits = 0
+  let held = 0
+  for (const byte of bytes) {
+    held = ((held << 8) | byte) & 0xfff
+    for (bits += 8; bits >= 5; bits -= 5) text += alphabet[(held >> (bits - 5)) & 31]
+  }
+  return bits > 0 ? text + alphabet[(held << (5 - bits)) & 31] : text
+}

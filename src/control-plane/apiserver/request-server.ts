@@ -1,0 +1,187 @@
+import { gatewayGroup } from '../../api/gateway-group'
+import { discoveryAnswer } from '../../api/machinery/discovery'
+import { openApiDocument, openApiIndex, swaggerDocument } from '../../api/machinery/openapi'
+import { isTrue, type RequestInfo, requestInfo } from '../../api/machinery/request-info'
+import {
+  badRequestStatus,
+  forbiddenStatus,
+  internalErrorStatus,
+  methodNotAllowedStatus,
+  resourceNotFoundStatus,
+} from '../../api/machinery/status'
+import type { ApiRequest, ApiResponse } from '../../client/request'
+import { streamKind, type WireRequest } from '../../client/wire'
+import type { Service, StreamEnd } from '../../sim/network'
+import type { Task } from '../../sim/task'
+import { authenticated } from './authentication'
+import { authorize, denialText } from './authorization'
+import { type Backend, type ResourceRequest, refused } from './handlers/backend'
+import { connects, connectToPod } from './handlers/connect'
+import { followPodLog, followsLog } from './handlers/pod-log'
+import { serveResource } from './handlers/resource'
+import { deprecationOf, withWarnings } from './handlers/warnings'
+import { serveWatch, watchNeedsStream } from './handlers/watch'
+import type { Health } from './health'
+import { type ServedResource, servedResource } from './resources'
+import { rootPaths } from './root-paths'
+import { tokenIdentity } from './service-account'
+import { storagePrefix } from './storage/keys'
+
+const definitionsPrefix = storagePrefix('apiextensions.k8s.io', 'customresourcedefinitions')
+
+/** What a server says of itself. */
+interface About {
+  /** `host:port`, as discovery tells it. */
+  readonly address: string
+  /** Missing: that of Kubernetes' own release. */
+  readonly gitVersion?: string | undefined
+}
+
+/** Takes requests from the wire to their handlers. */
+export class RequestServer implements Service {
+  readonly #backend: Backend
+  readonly #health: Health
+  readonly #about: About
+  served = 0
+  inFlight = 0
+  panics = 0
+
+  constructor(backend: Backend, health: Health, about: About) {
+    this.#backend = backend
+    this.#health = health
+    this.#about = about
+  }
+
+  onCall(request: unknown, reply: (response: unknown) => void): void {
+    this.#backend.env.spawn(this.#call(request as WireRequest, reply))
+  }
+
+  onStream(request: unknown, stream: StreamEnd): void {
+    this.#backend.env.spawn(this.#stream(request as WireRequest, stream))
+  }
+
+  *#call(wire: WireRequest, reply: (response: unknown) => void): Task<void> {
+    this.inFlight++
+    let response: ApiResponse
+    try {
+      const routed = this.#route(wire)
+      if ('response' in routed) response = routed.response
+      else if (!isForResource(routed)) response = yield* this.#servePath(routed)
+      else if (routed.info.verb === 'watch') response = refused(watchNeedsStream())
+      else {
+        const answer = yield* serveResource(this.#backend, routed)
+        response = withWarnings(answer, deprecationOf(routed.resource))
+      }
+    } catch (error) {
+      response = this.#panicked(wire, error)
+    }
+    this.inFlight--
+    this.served++
+    reply(response)
+  }
+
+  *#stream(wire: WireRequest, stream: StreamEnd): Task<void> {
+    this.served++
+    let response: ApiResponse | undefined
+    try {
+      const routed = this.#route(wire)
+      if ('response' in routed) response = routed.response
+      else if (isForResource(routed) && followsLog(routed)) {
+        yield* followPodLog(this.#backend, routed, stream)
+      } else if (isForResource(routed) && connects(routed)) {
+        yield* connectToPod(this.#backend, routed, stream)
+      } else if (!isForResource(routed) || routed.info.verb !== 'watch') {
+        response = refused(badRequestStatus('only a watch is served on a stream'))
+      } else yield* serveWatch(this.#backend, routed, stream)
+    } catch (error) {
+      response = this.#panicked(wire, error)
+    }
+    if (!response) return
+    const isWatch = streamKind(wire) === 'api.watch'
+    stream.send({ type: isWatch ? 'end' : 'done', response })
+    stream.close()
+  }
+
+  /** One request must not take the server down: as in the real one, it gets a 500. */
+  #panicked({ request }: WireRequest, error: unknown): ApiResponse {
+    this.panics++
+    const why = error instanceof Error ? error.message : String(error)
+    this.#backend.env.note('apiserver.panic', `${request.method} ${request.path}: ${why}`)
+    const text = 'This request caused apiserver to panic. Look in the logs for details.'
+    return refused(internalErrorStatus(text))
+  }
+
+  /** What the request is for, by whom, and whether it may. */
+  #route(wire: WireRequest): Routed | { readonly response: ApiResponse } {
+    const request = withBody(wire.request)
+    const query = request.query ?? {}
+    const info = requestInfo(request.method, request.path, query)
+    const user = authenticated(wire, (token) => tokenIdentity(this.#backend, token))
+    if ('status' in user) return { response: refused(user.status) }
+    const { identity } = user
+    if (!authorize(identity, info).allowed) {
+      const resource = { group: info.group, name: info.resource }
+      const status = forbiddenStatus(resource, info.name, denialText(identity, info))
+      return { response: refused(status) }
+    }
+    const now = this.#backend.env.clock.wall()
+    if (!info.isResource) return { request, info, query, user: identity, now, resource: undefined }
+    const resource = servedResource(info.group, info.version, info.resource)
+    const isMissing = info.group === gatewayGroup && !this.#hasGateways
+    if (!resource || isMissing || isMisplaced(resource, info)) {
+      return { response: refused(resourceNotFoundStatus()) }
+    }
+    return { request, info, query, user: identity, now, resource }
+  }
+
+  /** The Gateway API's kinds are there once somebody has installed them. */
+  get #hasGateways(): boolean {
+    const { objects } = this.#backend.cache.resource(definitionsPrefix)
+    return objects.get('', `gateways.${gatewayGroup}`) !== undefined
+  }
+
+  *#servePath(routed: Routed): Task<ApiResponse> {
+    const { request, query } = routed
+    const { path } = request
+    const health = yield* this.#health.answer(path, isTrue(query.verbose) || query.verbose === '')
+    if (health) return health
+    const { address: serverAddress, gitVersion } = this.#about
+    const accept = request.accept
+    const without = this.#hasGateways ? undefined : gatewayGroup
+    const asked = { path, serverAddress, without }
+    const answer = discoveryAnswer(accept ? { ...asked, accept } : asked)
+    if (answer) {
+      if (request.method !== 'GET') return refused(methodNotAllowedStatus())
+      const body = gitVersion && path === '/version' ? { ...answer.body, gitVersion } : answer.body
+      return { status: 200, body, headers: { 'Content-Type': answer.contentType } }
+    }
+    const document = openApiAnswer(path)
+    if (document) return { status: 200, body: document }
+    if (path === '/' || path === '') return { status: 200, body: { paths: rootPaths } }
+    return refused(resourceNotFoundStatus())
+  }
+}
+
+function openApiAnswer(path: string): object | undefined {
+  if (path === '/openapi/v3') return openApiIndex()
+  if (path === '/openapi/v2') return swaggerDocument()
+  return path.startsWith('/openapi/v3/') ? openApiDocument(path.slice(12)) : undefined
+}
+
+/** No body is the empty text. */
+function withBody(request: ApiRequest): ApiRequest {
+  const { method, body } = request
+  const needed = method === 'POST' || method === 'PUT' || method === 'PATCH'
+  return needed && body === undefined ? { ...request, body: '' } : request
+}
+
+/** A cluster-scoped resource below a namespace's path. */
+function isMisplaced(resource: ServedResource, info: RequestInfo): boolean {
+  return !resource.namespaced && info.namespace !== '' && info.resource !== 'namespaces'
+}
+
+type Routed = Omit<ResourceRequest, 'resource'> & { readonly resource: ServedResource | undefined }
+
+function isForResource(routed: Routed): routed is ResourceRequest {
+  return routed.resource !== undefined
+}

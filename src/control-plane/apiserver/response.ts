@@ -1,0 +1,102 @@
+import type { ListMeta } from '../../api/generated/meta-v1'
+import { type Negotiated, negotiate } from '../../api/machinery/negotiation'
+import { partial } from '../../api/machinery/partial-metadata'
+import { type IncludeObject, tableOf } from '../../api/machinery/table'
+import type { KubeObject } from '../../api/object'
+import type { ApiResponse, WatchEvent } from '../../client/request'
+import type { ResourceRequest } from './handlers/backend'
+
+/** What the Accept header turns an answer into. */
+function transformOf(request: ResourceRequest): Negotiated['transform'] {
+  const { accept } = request.request
+  return accept ? negotiate(accept)?.transform : undefined
+}
+
+/** An older client may ask for the transformed object in an older version of `meta.k8s.io`. */
+function inMetaVersion<T extends object>(request: ResourceRequest, body: T): T {
+  const { accept } = request.request
+  if (!accept || negotiate(accept)?.version !== 'v1beta1') return body
+  return { ...body, apiVersion: 'meta.k8s.io/v1beta1' }
+}
+
+/** One object in the form asked for. */
+export function objectBody(
+  request: ResourceRequest,
+  object: KubeObject,
+  status = 200,
+): ApiResponse {
+  const transform = transformOf(request)
+  if (transform === undefined) return { status, body: object }
+  if (transform !== 'Table') return { status, body: inMetaVersion(request, partial(object)) }
+  const { resourceVersion } = object.metadata
+  return { status, body: table(request, [object], { resourceVersion }) }
+}
+
+/** A list in the form asked for. Items carry apiVersion and kind, unlike the real server's lists. */
+export function listBody(
+  request: ResourceRequest,
+  items: readonly KubeObject[],
+  metadata: ListMeta,
+): ApiResponse {
+  const transform = transformOf(request)
+  if (transform === 'Table') return { status: 200, body: table(request, items, metadata) }
+  const { kind, apiVersion } = request.resource
+  const body =
+    transform === undefined
+      ? { kind: `${kind}List`, apiVersion, metadata, items }
+      : {
+          kind: 'PartialObjectMetadataList',
+          apiVersion: 'meta.k8s.io/v1',
+          metadata,
+          items: items.map(partial),
+        }
+  return { status: 200, body: transform === undefined ? body : inMetaVersion(request, body) }
+}
+
+/**
+ * How a watch's events must be changed on their way out; undefined: not at all. `wall` tells the
+ * time, for a row says how old its object is when the event is sent.
+ */
+export function eventForm(
+  request: ResourceRequest,
+  wall: () => number,
+): ((event: WatchEvent<KubeObject>) => WatchEvent) | undefined {
+  const transform = transformOf(request)
+  const { conversion } = request.resource
+  if (conversion && transform !== 'Table') {
+    return ({ type, object }) => {
+      const converted = type === 'BOOKMARK' ? object : conversion.fromStored(object)
+      if (transform === undefined) return { type, object: converted }
+      return { type, object: inMetaVersion(request, partial(converted)) }
+    }
+  }
+  if (transform === undefined) return undefined
+  if (transform !== 'Table') {
+    return ({ type, object }) => ({ type, object: inMetaVersion(request, partial(object)) })
+  }
+  let omitColumns = false
+  return ({ type, object }) => {
+    const { resourceVersion } = object.metadata
+    const rows = type === 'BOOKMARK' ? [] : [conversion?.fromStored(object) ?? object]
+    const sent = { ...request, now: wall() }
+    const body = table(sent, rows, { resourceVersion }, omitColumns)
+    omitColumns = true
+    return { type, object: body }
+  }
+}
+
+function table(
+  request: ResourceRequest,
+  objects: readonly KubeObject[],
+  metadata: ListMeta,
+  omitColumns = false,
+): object {
+  const { resource, now } = request
+  const { kind, conversion } = resource
+  const includeObject = request.query.includeObject as IncludeObject | undefined
+  // Columns are those of the stored version.
+  const group = conversion?.storedGroup ?? resource.group
+  const printed = conversion ? objects.map(conversion.toStored) : objects
+  const shown = { group, kind, objects: printed, metadata, now, includeObject, omitColumns }
+  return inMetaVersion(request, tableOf(shown))
+}

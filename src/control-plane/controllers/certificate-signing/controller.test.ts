@@ -1,0 +1,55 @@
+import { X509Certificate } from 'node:crypto'
+import { expect, it } from 'vitest'
+import { decodeBase64, encodeBase64 } from '../../../api/kinds/core/base64'
+import { CERTIFICATESIGNINGREQUESTS as REQUESTS } from '../../../api/resources'
+import { seconds } from '../../../sim/time'
+import { lab } from '../../../testing/controller-lab'
+
+/** openssl req -new -key ec.key -subj "/CN=anna/O=devs" */
+const pem = `-----BEGIN CERTIFICATE REQUEST-----
+MIHaMIGAAgEAMB4xDTALBgNVBAMMBGFubmExDTALBgNVBAoMBGRldnMwWTATBgcq
+hkjOPQIBBggqhkjOPQMBBwNCAAR8kD7ye7P87FMY8ch8v4UPbpuhMbc3C2Tup0To
+rqmmX3R/pRYthM64YEp+gV0ZKz3gwnTEGatJTe+gt/ZppXwKoAAwCgYIKoZIzj0E
+AwIDSQAwRgIhAMLxqADiLiWov9YxXq7wSjGp7dCyrU7GpDt6bjf40bCIAiEA45E2
+nIxLXmK6eaOtZvkT0C9ygTy5FRkcSQCl3S2Hx/E=
+-----END CERTIFICATE REQUEST-----`
+
+function requested(signerName: string, request = pem) {
+  const c = lab()
+  const metadata = { name: 'anna' }
+  const usages = ['client auth']
+  const spec = { request: encodeBase64(request), signerName, usages, expirationSeconds: 86_400 }
+  const made = c.runTask(c.client.create(REQUESTS, { metadata, spec }))
+  if (!made.ok) throw new Error(made.error.message)
+  const status = { conditions: [{ type: 'Approved', status: 'True', reason: 'Yes' }] }
+  const certificate = () => {
+    const found = c.runTask(c.client.get(REQUESTS, metadata))
+    return found.ok ? found.value.status?.certificate : undefined
+  }
+  const approve = () => c.runTask(c.client.update(REQUESTS, { ...made.value, status }, 'approval'))
+  return { c, certificate, approve, spec: made.value.spec }
+}
+
+it('signs what was approved, for as long as was asked', () => {
+  const { c, certificate, approve, spec } = requested('kubernetes.io/kube-apiserver-client')
+  expect(spec.username).toBe(c.client.identity.user)
+  c.advance(seconds(5))
+  expect(certificate()).toBeUndefined()
+  expect(approve().ok).toBe(true)
+  c.until(() => certificate() !== undefined)
+  const read = new X509Certificate(decodeBase64(certificate() ?? ''))
+  expect([read.subject, read.issuer]).toEqual(['O=devs\nCN=anna', 'CN=kubernetes'])
+  expect(read.publicKey.asymmetricKeyType).toBe('ec')
+  const life = Date.parse(read.validTo) - Date.parse(read.validFrom)
+  expect(life).toBe((86_400 + 300) * 1000)
+})
+
+it.each([
+  ['a signer of somebody else', 'example.com/mine', pem],
+  ['what is no request', 'kubernetes.io/kube-apiserver-client', 'MIHa'],
+])('leaves %s alone', (_, signerName, request) => {
+  const { c, certificate, approve } = requested(signerName, request)
+  expect(approve().ok).toBe(true)
+  c.advance(seconds(5))
+  expect(certificate()).toBeUndefined()
+})

@@ -1,0 +1,58 @@
+import type { CertificateSigningRequest } from '../../../api/generated/certificates-v1'
+import { decodeBase64, encodeBase64 } from '../../../api/kinds/core/base64'
+import { CERTIFICATESIGNINGREQUESTS } from '../../../api/resources'
+import { isNotFound } from '../../../client/result'
+import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
+import type { Task } from '../../../sim/task'
+import { minutes, seconds } from '../../../sim/time'
+import type { Controller } from '../context'
+import { certificateFor } from './certificate'
+
+const workers = 5
+const signers: ReadonlySet<string> = new Set([
+  'kubernetes.io/kube-apiserver-client',
+  'kubernetes.io/kube-apiserver-client-kubelet',
+  'kubernetes.io/kubelet-serving',
+  'kubernetes.io/legacy-unknown',
+])
+const lifetimeMax = 365 * 86_400
+/** Clocks may differ by so much. */
+const backdate = minutes(5)
+
+/** Approved, by a signer of the cluster's own, and neither signed nor given up. */
+function isDue({ spec, status }: CertificateSigningRequest): boolean {
+  const has = (type: string) => status?.conditions?.some((one) => one.type === type) ?? false
+  if (status?.certificate || has('Denied') || has('Failed')) return false
+  return has('Approved') && signers.has(spec.signerName)
+}
+
+/** Gives out the certificates that people have approved. */
+export const certificateSigningController: Controller = {
+  name: 'certificatesigningrequest-signing-controller',
+  wire: (context) => {
+    const { env } = context
+    const client = context.client('certificate-controller')
+    const requests = context.informer(CERTIFICATESIGNINGREQUESTS).store
+    const queue = new WorkQueue(env.clock)
+    const changed = (request: CertificateSigningRequest) => {
+      if (isDue(request)) queue.add(request.metadata.name)
+    }
+    requests.addHandler({ onAdd: changed, onUpdate: changed })
+    function* sync(name: string): Task<SyncResult> {
+      const request = requests.get(name)
+      if (!request || !isDue(request)) return synced
+      const { request: encoded, expirationSeconds = lifetimeMax } = request.spec
+      const now = env.clock.wall()
+      const to = now + seconds(Math.min(expirationSeconds, lifetimeMax))
+      // Positive, and without zeros in front.
+      const serial = Array.from({ length: 16 }, (_, i) => 1 + env.random.below(i === 0 ? 127 : 255))
+      const validity = { from: now - backdate, to }
+      const certificate = certificateFor(decodeBase64(encoded), validity, serial)
+      if (certificate === undefined) return synced
+      const status = { ...request.status, certificate: encodeBase64(certificate) }
+      const written = yield* client.updateStatus(CERTIFICATESIGNINGREQUESTS, { ...request, status })
+      return written.ok || isNotFound(written.error) ? synced : written
+    }
+    return () => startWorkers(env, queue, workers, sync)
+  },
+}

@@ -1,0 +1,62 @@
+import type { ClusterRole, PolicyRule } from '../../../api/generated/rbac-v1'
+import { selectorMatches } from '../../../api/machinery/selectors'
+import { semanticEqual } from '../../../api/machinery/semantic-equal'
+import { CLUSTERROLES } from '../../../api/resources'
+import { isNotFound } from '../../../client/result'
+import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
+import type { Task } from '../../../sim/task'
+import type { Controller } from '../context'
+
+const workers = 5
+
+/** The rules of all roles that an aggregated one selects, each once, in the order of their names. */
+export function aggregatedRules(
+  role: ClusterRole,
+  roles: Iterable<ClusterRole>,
+): readonly PolicyRule[] {
+  const others = [...roles]
+    .filter(({ metadata }) => metadata.name !== role.metadata.name)
+    .sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1))
+  const rules = new Map<string, PolicyRule>()
+  for (const selector of role.aggregationRule?.clusterRoleSelectors ?? []) {
+    for (const other of others) {
+      if (!selectorMatches(selector, other.metadata.labels)) continue
+      for (const rule of other.rules ?? []) {
+        const key = textOf(rule)
+        if (!rules.has(key)) rules.set(key, rule)
+      }
+    }
+  }
+  return [...rules.values()]
+}
+
+/** The same for equal rules alone. */
+function textOf(rule: PolicyRule): string {
+  const { verbs, apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] } = rule
+  return JSON.stringify([verbs, apiGroups, resources, resourceNames, nonResourceURLs])
+}
+
+/** Keeps ClusterRoles with an aggregationRule filled with the rules of those that they select. */
+export const clusterRoleAggregationController: Controller = {
+  name: 'clusterrole-aggregation-controller',
+  wire: (context) => {
+    const client = context.client('clusterrole-aggregation-controller')
+    const roles = context.informer(CLUSTERROLES).store
+    const queue = new WorkQueue(context.env.clock)
+    const changed = () => {
+      for (const { metadata, aggregationRule } of roles.values()) {
+        if (aggregationRule) queue.add(metadata.name)
+      }
+    }
+    roles.addHandler({ onAdd: changed, onUpdate: changed, onDelete: changed })
+    function* sync(name: string): Task<SyncResult> {
+      const role = roles.get(name)
+      if (!role?.aggregationRule) return synced
+      const rules = aggregatedRules(role, roles.values())
+      if (semanticEqual(role.rules ?? [], rules)) return synced
+      const written = yield* client.update(CLUSTERROLES, { ...role, rules })
+      return written.ok || isNotFound(written.error) ? synced : written
+    }
+    return () => startWorkers(context.env, queue, workers, sync)
+  },
+}

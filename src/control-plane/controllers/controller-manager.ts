@@ -1,0 +1,138 @@
+import { formatTime } from '../../api/machinery/time'
+import type { KubeObject, ResourceRef } from '../../api/object'
+import { ApiClient } from '../../client/api-client'
+import { EventRecorder } from '../../client/event-recorder'
+import { type Informer, InformerSet } from '../../client/informer'
+import { componentElection, type LeaderElection } from '../../client/leader-election'
+import type { ClientLimit } from '../../client/rate-limit'
+import type { Identity } from '../../client/request'
+import { systemAccount } from '../../client/service-account'
+import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
+import { type Task, wait } from '../../sim/task'
+import { controllers } from './catalogue'
+import type { Controller, ControllerContext } from './context'
+import { type ControllerSettings, defaultSettings } from './settings'
+
+export interface ControllerManagerOptions {
+  /** `host:port` of the API server or the balancer before it. */
+  readonly server: string
+  /** Who the manager itself is; each controller has a service account of its own. */
+  readonly identity?: Identity
+  readonly settings?: Partial<ControllerSettings>
+}
+
+const version = 'kube-controller-manager/v1.36.3 (linux/amd64) kubernetes'
+const managerIdentity: Identity = {
+  user: 'system:kube-controller-manager',
+  groups: ['system:authenticated'],
+}
+
+/**
+ * kube-controller-manager: stands for the lease kube-system/kube-controller-manager; the holder
+ * starts shared informers and every controller, and ends with exit code 1 when it loses the lease.
+ */
+export function kubeControllerManager(options: ControllerManagerOptions): ProcessFactory {
+  return (env) => new ControllerManagerProcess(env, options)
+}
+
+class ControllerManagerProcess implements Process {
+  readonly #env: ProcessEnv
+  readonly #options: ControllerManagerOptions
+  readonly #settings: ControllerSettings
+  readonly #election: LeaderElection
+
+  constructor(env: ProcessEnv, options: ControllerManagerOptions) {
+    this.#env = env
+    this.#options = options
+    this.#settings = { ...defaultSettings, ...options.settings }
+    const name = 'kube-controller-manager'
+    const client = this.#client('leader-election')
+    const recorder = new EventRecorder(env, client, name)
+    this.#election = componentElection(env, client, { name, recorder, lead: () => this.#lead() })
+  }
+
+  start(): void {
+    this.#election.start()
+  }
+
+  inspect(): ReturnType<LeaderElection['inspect']> {
+    return this.#election.inspect()
+  }
+
+  #client(
+    name: string,
+    limit: ClientLimit = this.#settings.clientLimit,
+    identity?: Identity,
+  ): ApiClient {
+    return new ApiClient(this.#env, {
+      server: this.#options.server,
+      identity: identity ?? this.#options.identity ?? managerIdentity,
+      userAgent: `${version}/${name}`,
+      ...limit,
+    })
+  }
+
+  #lead(): void {
+    const informers = new Informers(
+      new InformerSet(this.#env, this.#client('shared-informers')),
+      new InformerSet(this.#env, this.#client('metadata-informers')),
+    )
+    const { isOff } = this.#settings
+    for (const controller of controllers) {
+      if (!isOff?.(controller.name)) this.#wire(controller, informers)
+    }
+    informers.shared.start()
+  }
+
+  #wire(controller: Controller, informers: Informers): void {
+    const needed: Informer<KubeObject>[] = []
+    const run = controller.wire(this.#context(informers, needed))
+    this.#env.spawn(runSynced(needed, run))
+  }
+
+  #context(informers: Informers, needed: Informer<KubeObject>[]): ControllerContext {
+    const env = this.#env
+    return {
+      env,
+      settings: this.#settings,
+      informer<T extends KubeObject>(ref: ResourceRef<T>): Informer<T> {
+        const informer = informers.typed(ref)
+        needed.push(informer as unknown as Informer<KubeObject>)
+        return informer
+      },
+      metadataInformer: (ref) => informers.any(ref),
+      client: (account, limit) =>
+        this.#client(`system:serviceaccount:kube-system:${account}`, limit, systemAccount(account)),
+      recorder: (client, component) => new EventRecorder(env, client, component),
+      now: () => formatTime(env.clock.wall()),
+      wall: () => env.clock.wall(),
+    }
+  }
+}
+
+/** Informers of the resources that controllers name, and of all others. */
+class Informers {
+  readonly shared: InformerSet
+  readonly #others: InformerSet
+  readonly #named = new Set<string>()
+
+  constructor(shared: InformerSet, others: InformerSet) {
+    this.shared = shared
+    this.#others = others
+  }
+
+  typed<T extends KubeObject>(ref: ResourceRef<T>): Informer<T> {
+    this.#named.add(`${ref.group}/${ref.version}/${ref.resource}`)
+    return this.shared.for(ref)
+  }
+
+  any(ref: ResourceRef): Informer<KubeObject> {
+    const isNamed = this.#named.has(`${ref.group}/${ref.version}/${ref.resource}`)
+    return isNamed ? this.shared.for(ref) : this.#others.for(ref)
+  }
+}
+
+function* runSynced(needed: readonly Informer<KubeObject>[], run: () => void): Task<void> {
+  for (const informer of needed) yield* wait(informer.hasSynced)
+  run()
+}

@@ -1,0 +1,59 @@
+import { describe, expect, it } from 'vitest'
+import { formatTime } from '../../../api/machinery/time'
+import { CRONJOBS, JOBS } from '../../../api/resources'
+import { minutes, seconds } from '../../../sim/time'
+import { type Lab, lab } from '../../../testing/controller-lab'
+
+const jobTemplate = (image: string) => ({
+  spec: { template: { spec: { restartPolicy: 'Never', containers: [{ name: 'c', image }] } } },
+})
+const startedAt = (c: Lab) =>
+  c.list(JOBS).map(({ metadata }) => formatTime(Number(metadata.name.split('-')[1]) * minutes(1)))
+/** Goes on to the next time that the clock shows a full ten minutes, and some seconds more. */
+function advanceToTen(c: Lab, more: number): void {
+  const rest = minutes(10) - (c.wall() % minutes(10))
+  c.advance(rest + seconds(more))
+}
+
+describe('CronJob (C7)', () => {
+  it('does not make up for times of a schedule that came later', () => {
+    const c = lab()
+    advanceToTen(c, -120)
+    c.create(CRONJOBS, 'c', { schedule: '0 0 1 1 *', jobTemplate: jobTemplate('true') })
+    advanceToTen(c, 300)
+    c.patch(CRONJOBS, 'c', { schedule: '*/10 * * * *' })
+    c.advance(seconds(60))
+    expect(startedAt(c)).toEqual([])
+    advanceToTen(c, 5)
+    expect(startedAt(c)).toHaveLength(1)
+  })
+
+  it('starts by the clock of its time zone', () => {
+    const c = lab()
+    advanceToTen(c, 1)
+    const now = new Date(c.wall() / 1000 + 60_000)
+    const time = now.toLocaleTimeString('en-GB', { timeZone: 'Asia/Kathmandu' })
+    const [hour, minute] = time.split(':').map(Number)
+    c.create(CRONJOBS, 'c', {
+      schedule: `${minute} ${hour} * * *`,
+      timeZone: 'Asia/Kathmandu',
+      jobTemplate: jobTemplate('true'),
+    })
+    c.advance(minutes(3))
+    expect(startedAt(c)).toHaveLength(1)
+    expect(c.events('c').some((text) => text.includes('UnknownTimeZone'))).toBe(false)
+  })
+
+  it('tells of a Job that somebody else started in its name', () => {
+    const c = lab()
+    c.create(CRONJOBS, 'c', { schedule: '0 0 1 1 *', jobTemplate: jobTemplate('sleep') })
+    const { uid } = c.get(CRONJOBS, 'c').metadata
+    const owner = { apiVersion: 'batch/v1', kind: 'CronJob', name: 'c', uid, controller: true }
+    const metadata = { name: 'mine', namespace: 'default', ownerReferences: [owner] }
+    c.runTask(c.client.create(JOBS, { metadata, spec: jobTemplate('sleep').spec }))
+    c.advance(seconds(5))
+    expect(c.events('c')).toContain(
+      'Warning UnexpectedJob Saw a job that the controller did not create or forgot: mine',
+    )
+  })
+})

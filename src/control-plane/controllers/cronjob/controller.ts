@@ -1,0 +1,270 @@
+import type { CronJob, CronJobStatus, Job } from '../../../api/generated/batch-v1'
+import type { ObjectReference } from '../../../api/generated/core-v1'
+import type { Schedule } from '../../../api/machinery/cron-schedule'
+import { goQuote } from '../../../api/machinery/go-text'
+import { semanticEqual } from '../../../api/machinery/semantic-equal'
+import { formatTime } from '../../../api/machinery/time'
+import { timeZone } from '../../../api/machinery/time-zones'
+import { controllerOf, keyOf } from '../../../api/object'
+import { CRONJOBS, JOBS } from '../../../api/resources'
+import type { ApiClient } from '../../../client/api-client'
+import type { EventRecorder } from '../../../client/event-recorder'
+import type { Reflector } from '../../../client/reflector'
+import type { ApiError } from '../../../client/request'
+import { isAlreadyExists, isNotFound } from '../../../client/result'
+import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
+import type { Task } from '../../../sim/task'
+import type { Controller, ControllerContext } from '../context'
+import { byController, controllerIndex, resolveOwner } from '../owners'
+import { isNamespaceTerminating } from '../pod-control'
+import {
+  dueStart,
+  endOf,
+  excessHistory,
+  hasZone,
+  jobFor,
+  jobName,
+  scheduleOf,
+  untilNext,
+} from './plan'
+
+const workers = 5
+
+/** Starts Jobs by the clock. */
+export const cronJobController: Controller = {
+  name: 'cronjob-controller',
+  wire: (context) => {
+    const crons = new CronJobs(context)
+    return () => crons.run()
+  },
+}
+
+class CronJobs {
+  readonly #context: ControllerContext
+  readonly #client: ApiClient
+  readonly #recorder: EventRecorder
+  readonly #crons: Reflector<CronJob>
+  readonly #jobs: Reflector<Job>
+  readonly #queue: WorkQueue
+
+  constructor(context: ControllerContext) {
+    this.#context = context
+    this.#client = context.client('cronjob-controller')
+    this.#recorder = context.recorder(this.#client, 'cronjob-controller')
+    this.#queue = new WorkQueue(context.env.clock)
+    this.#crons = context.informer(CRONJOBS).store
+    this.#jobs = context.informer(JOBS).store
+    this.#jobs.addIndex(byController, controllerIndex)
+    const add = (cron: CronJob) => this.#queue.add(keyOf(cron))
+    this.#crons.addHandler({ onAdd: add, onUpdate: (cron, old) => this.#cronChanged(cron, old) })
+    const changed = (job: Job) => {
+      const { namespace } = job.metadata
+      const owner = resolveOwner(CRONJOBS, this.#crons, namespace, controllerOf(job))
+      if (owner) this.#queue.add(keyOf(owner))
+    }
+    this.#jobs.addHandler({ onAdd: changed, onUpdate: changed, onDelete: changed })
+  }
+
+  run(): void {
+    startWorkers(this.#context.env, this.#queue, workers, (key) => this.#sync(key))
+  }
+
+  /** A new schedule is for the times to come: what it would have started before is not made up for. */
+  #cronChanged(cron: CronJob, old: CronJob): void {
+    const { schedule, timeZone } = cron.spec
+    if (schedule === old.spec.schedule && timeZone === old.spec.timeZone) {
+      this.#queue.add(keyOf(cron))
+      return
+    }
+    const parsed = scheduleOf(cron)
+    if (typeof parsed === 'string') {
+      const text = `unparseable schedule for cronjob: ${schedule}`
+      this.#recorder.event(cron, 'Warning', 'UnParseableCronJobSchedule', text)
+      return
+    }
+    const after = untilNext(cron, parsed, this.#context.wall())
+    if (after !== undefined) this.#queue.addAfter(keyOf(cron), after)
+  }
+
+  *#sync(key: string): Task<SyncResult> {
+    const cached = this.#crons.get(key)
+    if (!cached) return synced
+    const jobs = this.#jobs.byIndex(byController, cached.metadata.uid ?? '')
+    const cron = yield* this.#withAllActive(cached, jobs)
+    for (const job of excessHistory(cron, jobs)) yield* this.#deleteJob(cron, job)
+    const status = yield* this.#followJobs(cron, jobs)
+    const { outcome, started } = yield* this.#start(cron, status)
+    const next = started ?? status
+    if (!semanticEqual(cron.status, next)) {
+      const written = yield* this.#client.updateStatus(CRONJOBS, { ...cron, status: next })
+      if (!written.ok && !isNotFound(written.error)) return written
+    }
+    return outcome
+  }
+
+  /**
+   * Tells of Jobs that somebody else started in the CronJob's name. The cache may only be late: the
+   * server knows.
+   */
+  *#withAllActive(cached: CronJob, jobs: readonly Job[]): Task<CronJob> {
+    const { namespace, name } = cached.metadata
+    let cron = cached
+    for (const job of jobs) {
+      const isActive = () => cron.status?.active?.some(({ uid }) => uid === job.metadata.uid)
+      if (endOf(job) || isActive()) continue
+      const fresh = yield* this.#client.get(CRONJOBS, { namespace, name })
+      if (fresh.ok) cron = fresh.value
+      if (isActive()) continue
+      const text = `Saw a job that the controller did not create or forgot: ${job.metadata.name}`
+      this.#recorder.event(cron, 'Warning', 'UnexpectedJob', text)
+    }
+    return cron
+  }
+
+  /** The status with ended Jobs taken off the active list. */
+  *#followJobs(cron: CronJob, jobs: readonly Job[]): Task<CronJobStatus> {
+    const byUid = new Map(jobs.map((job) => [job.metadata.uid, job]))
+    const active: ObjectReference[] = []
+    let lastSuccessfulTime = cron.status?.lastSuccessfulTime
+    for (const reference of cron.status?.active ?? []) {
+      const job = byUid.get(reference.uid)
+      const end = job && endOf(job)
+      if (end) {
+        const text = `Saw completed job: ${reference.name}, condition: ${end}`
+        this.#recorder.event(cron, 'Normal', 'SawCompletedJob', text)
+      } else if (job || !(yield* this.#isGone(reference))) active.push(reference)
+      else {
+        const text = `Active job went missing: ${reference.name}`
+        this.#recorder.event(cron, 'Normal', 'MissingJob', text)
+      }
+    }
+    for (const job of jobs) {
+      const { completionTime } = job.status ?? {}
+      if (endOf(job) !== 'Complete' || !completionTime) continue
+      if (!lastSuccessfulTime || completionTime > lastSuccessfulTime) {
+        lastSuccessfulTime = completionTime
+      }
+    }
+    const { lastScheduleTime } = cron.status ?? {}
+    return {
+      ...(active.length > 0 && { active }),
+      ...(lastScheduleTime && { lastScheduleTime }),
+      ...(lastSuccessfulTime && { lastSuccessfulTime }),
+    }
+  }
+
+  /** A Job that is not in the cache may just not have come there yet. */
+  *#isGone({ namespace, name }: ObjectReference): Task<boolean> {
+    const found = yield* this.#client.get(JOBS, { namespace, name: name ?? '' })
+    return !found.ok && isNotFound(found.error)
+  }
+
+  *#start(cron: CronJob, status: CronJobStatus): Task<Started> {
+    const { spec, metadata } = cron
+    if (metadata.deletionTimestamp || this.#hasUnknownZone(cron) || spec.suspend) {
+      return { outcome: synced }
+    }
+    const schedule = this.#schedule(cron)
+    if (!schedule) return { outcome: synced }
+    const wall = this.#context.wall()
+    const { at, isTooMany, isImpossible } = dueStart(cron, schedule, wall)
+    if (isImpossible) {
+      const problem = 'time difference between two schedules is less than 1 second'
+      const text = `invalid schedule: ${spec.schedule} : ${problem}`
+      this.#recorder.event(cron, 'Warning', 'InvalidSchedule', text)
+      return { outcome: synced }
+    }
+    if (isTooMany) {
+      const text =
+        'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew'
+      this.#recorder.event(cron, 'Warning', 'TooManyMissedTimes', text)
+    }
+    const outcome: SyncResult = { ok: true, requeueAfter: untilNext(cron, schedule, wall) }
+    if (at === undefined || formatTime(at) === cron.status?.lastScheduleTime) return { outcome }
+    const name = jobName(cron, at)
+    let active = status.active ?? []
+    if (active.some((reference) => reference.name === name)) return { outcome }
+    if (spec.concurrencyPolicy === 'Forbid' && active.length > 0) {
+      const text =
+        'Not starting job because prior execution is running and concurrency policy is Forbid'
+      this.#recorder.event(cron, 'Normal', 'JobAlreadyActive', text)
+      return { outcome }
+    }
+    if (spec.concurrencyPolicy === 'Replace') {
+      for (const reference of active) {
+        const job = this.#jobs.get(`${metadata.namespace}/${reference.name}`)
+        const error = job && (yield* this.#deleteJob(cron, job))
+        if (error) return { outcome: { ok: false, error } }
+      }
+      active = []
+    }
+    const created = yield* this.#client.create(JOBS, jobFor(cron, at))
+    if (!created.ok) return yield* this.#refused(cron, created.error, name, outcome)
+    this.#recorder.event(cron, 'Normal', 'SuccessfulCreate', `Created job ${name}`)
+    const started = { ...status, lastScheduleTime: formatTime(at) }
+    return { outcome, started: { ...started, active: [...active, referenceTo(created.value)] } }
+  }
+
+  /** A Job of that name is one that an earlier attempt made without noting it. */
+  *#refused(cron: CronJob, error: ApiError, name: string, outcome: SyncResult): Task<Started> {
+    if (isNamespaceTerminating(error)) return { outcome: synced }
+    if (!isAlreadyExists(error)) {
+      const text = `Error creating job: ${error.message}`
+      this.#recorder.event(cron, 'Warning', 'FailedCreate', text)
+      return { outcome: { ok: false, error } }
+    }
+    const { namespace, uid } = cron.metadata
+    const found = yield* this.#client.get(JOBS, { namespace, name })
+    if (!found.ok) return { outcome: found }
+    const { value: job } = found
+    if (controllerOf(job)?.uid !== uid) return { outcome }
+    const at = job.metadata.annotations?.['batch.kubernetes.io/cronjob-scheduled-timestamp']
+    const active = [...(cron.status?.active ?? []), ...(endOf(job) ? [] : [referenceTo(job)])]
+    return { outcome, started: { ...cron.status, lastScheduleTime: at, active } }
+  }
+
+  #hasUnknownZone(cron: CronJob): boolean {
+    const { timeZone: zone } = cron.spec
+    if (zone === undefined || timeZone(zone)) return false
+    const message = `invalid timeZone: ${goQuote(zone)}: unknown time zone ${zone}`
+    this.#recorder.event(cron, 'Warning', 'UnknownTimeZone', message)
+    return true
+  }
+
+  #schedule(cron: CronJob): Schedule | undefined {
+    const text = goQuote(cron.spec.schedule)
+    if (hasZone(text)) {
+      const message = `CRON_TZ or TZ used in schedule ${text} is not officially supported, see https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/ for more details`
+      this.#recorder.event(cron, 'Warning', 'UnsupportedSchedule', message)
+    }
+    const schedule = scheduleOf(cron)
+    if (typeof schedule !== 'string') return schedule
+    const message = `unparseable schedule: ${text} : ${schedule}`
+    this.#recorder.event(cron, 'Warning', 'UnparseableSchedule', message)
+    return undefined
+  }
+
+  *#deleteJob(cron: CronJob, job: Job): Task<ApiError | undefined> {
+    const { namespace, name } = job.metadata
+    const options = { propagationPolicy: 'Background' } as const
+    const deleted = yield* this.#client.delete(JOBS, { namespace, name }, options)
+    if (deleted.ok) {
+      this.#recorder.event(cron, 'Normal', 'SuccessfulDelete', `Deleted job ${name}`)
+      return undefined
+    }
+    if (isNotFound(deleted.error)) return undefined
+    const text = `Deleted job: ${deleted.error.message}`
+    this.#recorder.event(cron, 'Warning', 'FailedDelete', text)
+    return deleted.error
+  }
+}
+
+interface Started {
+  readonly outcome: SyncResult
+  readonly started?: CronJobStatus
+}
+
+function referenceTo({ metadata }: Job): ObjectReference {
+  const { namespace, name, uid, resourceVersion } = metadata
+  return { apiVersion: 'batch/v1', kind: 'Job', namespace, name, uid, resourceVersion }
+}

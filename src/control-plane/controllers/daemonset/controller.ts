@@ -1,0 +1,400 @@
+import type { ControllerRevision, DaemonSet } from '../../../api/generated/apps-v1'
+import type { Node, Pod } from '../../../api/generated/core-v1'
+import {
+  matchesLabels,
+  selectorMatches,
+  selectorRequirements,
+} from '../../../api/machinery/selectors'
+import { semanticEqual } from '../../../api/machinery/semantic-equal'
+import { controllerOf, keyOf } from '../../../api/object'
+import { CONTROLLERREVISIONS, DAEMONSETS, NODES, PODS } from '../../../api/resources'
+import type { ApiClient } from '../../../client/api-client'
+import type { EventRecorder } from '../../../client/event-recorder'
+import type { Reflector } from '../../../client/reflector'
+import type { ApiError } from '../../../client/request'
+import { isNotFound } from '../../../client/result'
+import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
+import { type Task, wait } from '../../../sim/task'
+import { type Micros, micros, millis, minutes, seconds } from '../../../sim/time'
+import type { Controller, ControllerContext } from '../context'
+import { Expectations } from '../expectations'
+import { cacheIsBehind, OwnWrites } from '../own-writes'
+import {
+  byController,
+  claim,
+  controllerIndex,
+  ownedOrOrphaned,
+  planClaims,
+  resolveOwner,
+  selectsEverything,
+} from '../owners'
+import { isNamespaceTerminating, PodControl } from '../pod-control'
+import { byNode, nodeIndex } from '../pod-index'
+import { isPodTerminal, nextAvailability } from '../pod-state'
+import { currentRevision, trimRevisions } from '../revisions'
+import { allAtOnce, slowStartBatch } from '../slow-start'
+import { Census } from './census'
+import {
+  concerns,
+  type DaemonView,
+  daemonPod,
+  daemonSpec,
+  daemonStatus,
+  hashLabel,
+  isSettled,
+  planPlacement,
+  targetNode,
+} from './plan'
+import { allowsSurge, planRollingUpdate } from './rolling-update'
+
+const workers = 2
+const burst = 250
+/** What the real controller takes for a node when it looks at all of them: a few passes in Go. */
+const lookPerNode: Micros = micros(20)
+/** A look that is over sooner is as good as none. */
+const lookMin: Micros = millis(2)
+const failedBackoffFirst: Micros = seconds(1)
+const failedBackoffMax: Micros = minutes(15)
+/** Name of the pod index by the node that a pod is on or made for. */
+const byTarget = 'target'
+
+/** Runs one pod of each DaemonSet on every node that it is for. */
+export const daemonSetController: Controller = {
+  name: 'daemonset-controller',
+  wire: (context) => {
+    const daemons = new Daemons(context)
+    return () => daemons.run()
+  },
+}
+
+class Daemons {
+  readonly #context: ControllerContext
+  readonly #client: ApiClient
+  readonly #recorder: EventRecorder
+  readonly #podControl: PodControl
+  readonly #sets: Reflector<DaemonSet>
+  readonly #revisions: Reflector<ControllerRevision>
+  readonly #pods: Reflector<Pod>
+  readonly #nodes: Reflector<Node>
+  readonly #queue: WorkQueue
+  readonly #expectations: Expectations
+  readonly #writes = new OwnWrites()
+  /** By the key of the DaemonSet, from its first sync on. */
+  readonly #censuses = new Map<string, Census>()
+  /** By DaemonSet and node. */
+  readonly #backoff = new Map<string, { readonly delay: Micros; readonly until: Micros }>()
+
+  constructor(context: ControllerContext) {
+    this.#context = context
+    this.#client = context.client('daemon-set-controller')
+    this.#recorder = context.recorder(this.#client, 'daemonset-controller')
+    this.#podControl = new PodControl(this.#client, this.#recorder, (pod, ds) =>
+      this.#writes.wrote(ds, this.#pods, pod),
+    )
+    this.#queue = new WorkQueue(context.env.clock)
+    this.#expectations = new Expectations(context.env.clock)
+    this.#sets = context.informer(DAEMONSETS).store
+    this.#revisions = context.informer(CONTROLLERREVISIONS).store
+    this.#pods = context.informer(PODS).store
+    this.#nodes = context.informer(NODES).store
+    this.#revisions.addIndex(byController, controllerIndex)
+    this.#pods.addIndex(byController, controllerIndex)
+    this.#pods.addIndex(byNode, nodeIndex)
+    this.#pods.addIndex(byTarget, targetNode)
+    const add = (ds: DaemonSet) => this.#queue.add(keyOf(ds))
+    this.#sets.addHandler({
+      onAdd: add,
+      onUpdate: add,
+      onDelete: (ds) => {
+        this.#writes.forget(keyOf(ds))
+        add(ds)
+      },
+    })
+    this.#pods.addHandler({
+      onAdd: (pod) => this.#podChanged(pod, true),
+      onUpdate: (pod, old) => {
+        if (controllerOf(old)?.uid !== controllerOf(pod)?.uid) this.#podChanged(old, false)
+        this.#podChanged(pod, false)
+      },
+      onDelete: (pod) => this.#podGone(pod),
+    })
+    this.#nodes.addHandler({
+      onAdd: (node) => this.#nodeChanged(node),
+      onUpdate: (node, old) => {
+        const same =
+          semanticEqual(node.metadata.labels, old.metadata.labels) &&
+          semanticEqual(node.spec.taints, old.spec.taints)
+        if (!same) this.#nodeChanged(node, old)
+      },
+      // It takes its pods with it: they tell.
+      onDelete: ({ metadata: { name } }) => {
+        for (const census of this.#censuses.values()) census.reopen(name)
+      },
+    })
+  }
+
+  run(): void {
+    startWorkers(this.#context.env, this.#queue, workers, (key) => this.#sync(key))
+  }
+
+  #nodeChanged(node: Node, before?: Node): void {
+    if (this.#sets.size === 0) return
+    const owners = new Set<string>()
+    for (const pod of this.#pods.byIndex(byNode, node.metadata.name)) {
+      const owner = controllerOf(pod)
+      if (owner) owners.add(owner.uid)
+    }
+    for (const ds of this.#sets.values()) {
+      const key = keyOf(ds)
+      this.#censuses.get(key)?.reopen(node.metadata.name)
+      const hasPod = owners.has(ds.metadata.uid ?? '')
+      if (concerns(node, ds, hasPod, before)) this.#queue.add(key)
+    }
+  }
+
+  #ownerOf(pod: Pod): DaemonSet | undefined {
+    return resolveOwner(DAEMONSETS, this.#sets, pod.metadata.namespace, controllerOf(pod))
+  }
+
+  #podChanged(pod: Pod, isNew: boolean): void {
+    if (pod.metadata.deletionTimestamp) {
+      this.#podGone(pod)
+      return
+    }
+    const owner = this.#ownerOf(pod)
+    if (owner) {
+      if (isNew) this.#expectations.creationObserved(keyOf(owner))
+      this.#podsChanged(owner, pod)
+    } else if (!controllerOf(pod) && pod.metadata.labels) {
+      for (const ds of this.#sets.byIndex('namespace', pod.metadata.namespace ?? '')) {
+        if (selectorMatches(ds.spec.selector, pod.metadata.labels)) this.#podsChanged(ds, pod)
+      }
+    }
+  }
+
+  #podsChanged(ds: DaemonSet, pod: Pod): void {
+    const key = keyOf(ds)
+    this.#censuses.get(key)?.reopen(targetNode(pod))
+    this.#queue.add(key)
+  }
+
+  #podGone(pod: Pod): void {
+    const owner = this.#ownerOf(pod)
+    if (!owner) return
+    this.#expectations.deletionObserved(keyOf(owner), keyOf(pod))
+    this.#podsChanged(owner, pod)
+  }
+
+  *#sync(key: string): Task<SyncResult> {
+    if (!this.#writes.areSeen(key)) return cacheIsBehind
+    const look = this.#nodes.size * lookPerNode
+    if (look > lookMin) yield* wait(this.#context.env.clock.sleep(look, 'daemonset.look'))
+    const ds = this.#sets.get(key)
+    if (!ds) {
+      this.#expectations.forget(key)
+      this.#censuses.delete(key)
+      return synced
+    }
+    if (selectsEverything(ds.spec.selector)) {
+      const text = 'This daemon set is selecting all pods. A non-empty selector is required.'
+      this.#recorder.event(ds, 'Warning', 'SelectingAll', text)
+      return synced
+    }
+    const { uid = '', deletionTimestamp } = ds.metadata
+    if (deletionTimestamp) return synced
+    const revisions = this.#revisions.byIndex(byController, uid)
+    const { labels = {} } = ds.spec.template.metadata ?? {}
+    const { annotations } = ds.metadata
+    const owner = {
+      ref: DAEMONSETS,
+      object: ds,
+      template: ds.spec.template,
+      labels,
+      ...(annotations && { annotations }),
+      hashLabel,
+    }
+    const current = yield* currentRevision(this.#client, owner, revisions)
+    if (!current.ok) return current
+    const hash = current.value.metadata.labels?.[hashLabel] ?? ''
+    const before = yield* this.#view(ds, hash)
+    if ('code' in before) return { ok: false, error: before }
+    if (!this.#expectations.satisfied(key)) return yield* this.#writeStatus(before, false)
+    const error =
+      (yield* this.#manage(key, before)) ??
+      (yield* this.#trim(ds, current.value.metadata.name, revisions))
+    // The status tells how far it came, also when something was refused.
+    const isFresh = before.wall === this.#context.wall()
+    const after = isFresh ? before : yield* this.#view(ds, hash)
+    if ('code' in after) return { ok: false, error: error ?? after }
+    const written = yield* this.#writeStatus(after, true)
+    return error ? { ok: false, error } : written
+  }
+
+  *#trim(
+    ds: DaemonSet,
+    current: string,
+    revisions: readonly ControllerRevision[],
+  ): Task<ApiError | undefined> {
+    const { revisionHistoryLimit = 10 } = ds.spec
+    if (revisions.length <= revisionHistoryLimit) return undefined
+    const inUse = this.#revisionsInUse(ds.metadata.uid ?? '', current, revisions)
+    const kept = inUse.size - 1
+    const limit = Math.max(0, revisionHistoryLimit - kept)
+    const trimmed = yield* trimRevisions(this.#client, revisions, inUse, limit)
+    return trimmed.ok ? undefined : trimmed.error
+  }
+
+  #revisionsInUse(
+    uid: string,
+    current: string,
+    revisions: readonly ControllerRevision[],
+  ): ReadonlySet<string> {
+    const hashes = new Set(
+      this.#pods.byIndex(byController, uid).map(({ metadata }) => metadata.labels?.[hashLabel]),
+    )
+    const used = revisions.filter(({ metadata }) => hashes.has(metadata.labels?.[hashLabel]))
+    return new Set([current, ...used.map(({ metadata }) => metadata.name)])
+  }
+
+  /** Claims the pods of open nodes, and settles the nodes where nothing is to be done. */
+  *#view(ds: DaemonSet, hash: string): Task<DaemonView | ApiError> {
+    const selector = selectorRequirements(ds.spec.selector)
+    const matches = ({ metadata: { namespace, labels } }: Pod) =>
+      selector !== undefined &&
+      namespace === ds.metadata.namespace &&
+      matchesLabels(selector, labels)
+    const census = this.#censusOf(ds, hash)
+    const version = { ds, spec: daemonSpec(ds), hash, wall: this.#context.wall() }
+    const nodes: Node[] = []
+    const candidates: Pod[] = []
+    for (const name of census.open) {
+      const node = this.#nodes.get(name)
+      const here = this.#pods.byIndex(byTarget, name)
+      const { owned, adopt, release } = planClaims(ds, here, matches)
+      const isKept = adopt.length === 0 && release.length === 0 && owned.length < 2
+      if (isKept && isSettled(version, node, owned[0])) {
+        census.settle(name, owned[0])
+        continue
+      }
+      if (node) nodes.push(node)
+      candidates.push(...here)
+    }
+    const settled = { pods: census.pods, ready: census.ready }
+    const kinds = { client: this.#client, ownerRef: DAEMONSETS, objectRef: PODS }
+    const claimed = yield* claim(kinds, ds, planClaims(ds, candidates, matches))
+    if (!claimed.ok) return claimed.error
+    const pods = new Map<string, Pod[]>()
+    for (const pod of claimed.value) {
+      if (isPodTerminal(pod) && pod.metadata.deletionTimestamp) continue
+      const node = targetNode(pod)
+      const here = pods.get(node)
+      if (here) here.push(pod)
+      else pods.set(node, [pod])
+    }
+    return { ...version, settled, nodes, pods }
+  }
+
+  /** All is open to a DaemonSet that is new or changed. */
+  #censusOf(ds: DaemonSet, hash: string): Census {
+    const key = keyOf(ds)
+    const version = `${ds.metadata.uid} ${ds.metadata.generation} ${hash}`
+    let census = this.#censuses.get(key)
+    if (census?.version !== version) {
+      const open = [...this.#nodes.values()].map(({ metadata }) => metadata.name)
+      census = new Census(version, open.concat(ownedOrOrphaned(this.#pods, ds).map(targetNode)))
+      this.#censuses.set(key, census)
+    }
+    return census
+  }
+
+  *#manage(key: string, view: DaemonView): Task<ApiError | undefined> {
+    const { ds } = view
+    const plan = planPlacement(view, allowsSurge(ds))
+    const failed = plan.failed.filter((pod) => this.#mayKill(key, pod))
+    for (const pod of failed) this.#tellEnded(ds, pod, 'Warning', 'failed', 'kill')
+    for (const pod of plan.succeeded) this.#tellEnded(ds, pod, 'Normal', 'succeeded', 'delete')
+    const remove = [...plan.remove, ...failed, ...plan.succeeded]
+    const error = yield* this.#change(key, view, plan.create, remove)
+    if (error) return error
+    if (ds.spec.updateStrategy?.type === 'OnDelete' || !this.#expectations.satisfied(key)) {
+      return undefined
+    }
+    const update = planRollingUpdate(view)
+    return yield* this.#change(key, view, update.create, update.remove)
+  }
+
+  /** Pods that fail on one node again and again are replaced later and later. */
+  #mayKill(key: string, pod: Pod): boolean {
+    const { env } = this.#context
+    const now = env.clock.monotonic()
+    const place = `${key}/${pod.metadata.ownerReferences?.[0]?.uid}/${pod.spec.nodeName}`
+    const before = this.#backoff.get(place)
+    if (before && now < before.until) {
+      this.#queue.addAfter(key, before.until - now)
+      return false
+    }
+    const isOld = !before || now - before.until > 2 * failedBackoffMax
+    const delay = isOld ? failedBackoffFirst : Math.min(before.delay * 2, failedBackoffMax)
+    this.#backoff.set(place, { delay, until: now + delay })
+    return true
+  }
+
+  #tellEnded(
+    ds: DaemonSet,
+    pod: Pod,
+    type: 'Warning' | 'Normal',
+    how: 'failed' | 'succeeded',
+    verb: string,
+  ): void {
+    const reason = how === 'failed' ? 'FailedDaemonPod' : 'SucceededDaemonPod'
+    const where = `${keyOf(pod)} on node ${pod.spec.nodeName ?? ''}`
+    this.#recorder.event(
+      ds,
+      type,
+      reason,
+      `Found ${how} daemon pod ${where}, will try to ${verb} it`,
+    )
+  }
+
+  *#change(
+    key: string,
+    { ds, spec, hash }: DaemonView,
+    create: readonly string[],
+    remove: readonly Pod[],
+  ): Task<ApiError | undefined> {
+    const wanted = create.slice(0, burst)
+    const doomed = remove.slice(0, burst)
+    if (wanted.length === 0 && doomed.length === 0) return undefined
+    this.#expectations.expect(key, wanted.length, doomed.map(keyOf))
+    const [control, expectations] = [this.#podControl, this.#expectations]
+    let next = 0
+    function* createOne(): Task<ApiError | undefined> {
+      const pod = daemonPod(ds, spec, wanted[next++] as string, hash)
+      const error = yield* control.create(pod, ds)
+      return error && isNamespaceTerminating(error) ? undefined : error
+    }
+    const made = yield* slowStartBatch(this.#context.env, wanted.length, createOne)
+    for (let i = made.successes; i < wanted.length; i++) expectations.creationObserved(key)
+    function* deleteOne(pod: Pod): Task<ApiError | undefined> {
+      const error = yield* control.delete(pod, ds)
+      if (error) expectations.deletionObserved(key, keyOf(pod))
+      return error && !isNotFound(error) ? error : undefined
+    }
+    const errors = yield* allAtOnce(this.#context.env, doomed.map(deleteOne))
+    return made.error ?? errors[0]
+  }
+
+  *#writeStatus(view: DaemonView, observed: boolean): Task<SyncResult> {
+    const { ds } = view
+    const status = daemonStatus(view, observed)
+    if (!semanticEqual(ds.status, status)) {
+      const written = yield* this.#client.updateStatus(DAEMONSETS, { ...ds, status })
+      if (!written.ok) return isNotFound(written.error) ? synced : written
+      this.#writes.wrote(ds, this.#sets, written.value)
+    }
+    const { minReadySeconds } = ds.spec
+    if (!minReadySeconds) return synced
+    const pods = [...view.pods.values()].flat()
+    return { ok: true, requeueAfter: nextAvailability(pods, minReadySeconds, view.wall) }
+  }
+}

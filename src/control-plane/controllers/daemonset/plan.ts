@@ -1,0 +1,294 @@
+import type { DaemonSet, DaemonSetStatus } from '../../../api/generated/apps-v1'
+import type {
+  Node,
+  Pod,
+  PodSpec,
+  PodTemplateSpec,
+  Toleration,
+} from '../../../api/generated/core-v1'
+import { nodeFitsPod } from '../../../api/machinery/node-selector'
+import { semanticEqual } from '../../../api/machinery/semantic-equal'
+import { tolerates } from '../../../api/machinery/toleration'
+import { DAEMONSETS } from '../../../api/resources'
+import type { Micros } from '../../../sim/time'
+import { controllerRef } from '../owners'
+import { isPodAvailable, isPodReady, isPodTerminal } from '../pod-state'
+import type { SettledPods } from './census'
+
+export const hashLabel = 'controller-revision-hash'
+const generationLabel = 'pod-template-generation'
+export const generationAnnotation = 'deprecated.daemonset.template.generation'
+
+const exists = (key: string, effect: string): Toleration => ({
+  key: `node.kubernetes.io/${key}`,
+  operator: 'Exists',
+  effect,
+})
+const ownTolerations: readonly Toleration[] = [
+  exists('not-ready', 'NoExecute'),
+  exists('unreachable', 'NoExecute'),
+  exists('disk-pressure', 'NoSchedule'),
+  exists('memory-pressure', 'NoSchedule'),
+  exists('pid-pressure', 'NoSchedule'),
+  exists('unschedulable', 'NoSchedule'),
+]
+
+/** By template: each change of a node asks for them again. */
+const specs = new WeakMap<PodTemplateSpec, PodSpec>()
+
+/** The spec of every daemon pod, apart from the node that it is for. */
+export function daemonSpec({ spec: { template } }: DaemonSet): PodSpec {
+  let spec = specs.get(template)
+  if (!spec) {
+    spec = withOwnTolerations(template.spec as PodSpec)
+    specs.set(template, spec)
+  }
+  return spec
+}
+
+function withOwnTolerations(spec: PodSpec): PodSpec {
+  const tolerations = [...(spec.tolerations ?? [])]
+  const own = spec.hostNetwork
+    ? [...ownTolerations, exists('network-unavailable', 'NoSchedule')]
+    : ownTolerations
+  for (const toleration of own) {
+    if (!tolerations.some((other) => semanticEqual(other, toleration))) tolerations.push(toleration)
+  }
+  return { ...spec, tolerations }
+}
+
+/** Node affinity to exactly one node, found by the default scheduler. */
+export function daemonPod(ds: DaemonSet, spec: PodSpec, node: string, hash: string): object {
+  const { labels, annotations, finalizers } = ds.spec.template.metadata ?? {}
+  const generation = ds.metadata.annotations?.[generationAnnotation]
+  const matchFields = [{ key: 'metadata.name', operator: 'In', values: [node] }]
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: {
+      generateName: `${ds.metadata.name}-`,
+      namespace: ds.metadata.namespace,
+      labels: {
+        ...labels,
+        ...(generation && { [generationLabel]: generation }),
+        [hashLabel]: hash,
+      },
+      ...(annotations && { annotations }),
+      ...(finalizers && { finalizers }),
+      ownerReferences: [controllerRef(DAEMONSETS, ds)],
+    },
+    spec: {
+      ...spec,
+      affinity: {
+        ...spec.affinity,
+        nodeAffinity: {
+          ...spec.affinity?.nodeAffinity,
+          requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [{ matchFields }] },
+        },
+      },
+    },
+  }
+}
+
+/** The node that a daemon pod is on or made for. */
+export function targetNode(pod: Pod): string {
+  if (pod.spec.nodeName) return pod.spec.nodeName
+  const terms =
+    pod.spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
+      ?.nodeSelectorTerms ?? []
+  for (const { matchFields = [] } of terms) {
+    for (const { key, operator, values = [] } of matchFields) {
+      if (key === 'metadata.name' && operator === 'In' && values.length === 1)
+        return values[0] ?? ''
+    }
+  }
+  return ''
+}
+
+interface Placement {
+  readonly start: boolean
+  readonly stay: boolean
+}
+
+const welcome: Placement = { start: true, stay: true }
+const kept: Placement = { start: false, stay: true }
+const unwanted: Placement = { start: false, stay: false }
+
+/** Whether a node shall get a daemon pod, and whether one that is there may stay. */
+export function placement(spec: PodSpec, node: Node): Placement {
+  if (spec.nodeName && spec.nodeName !== node.metadata.name) return unwanted
+  if ((spec.nodeSelector || spec.affinity) && !nodeFitsPod(node, spec)) return unwanted
+  const { taints } = node.spec
+  if (!taints) return welcome
+  const tolerations = spec.tolerations ?? []
+  let found = welcome
+  for (const taint of taints) {
+    if (taint.effect === 'PreferNoSchedule') continue
+    if (tolerations.some((toleration) => tolerates(toleration, taint))) continue
+    if (taint.effect === 'NoExecute') return unwanted
+    found = kept
+  }
+  return found
+}
+
+/**
+ * Whether a node that came or changed makes work for a DaemonSet, `hasPod` telling whether one of
+ * its pods is bound there. Misplaced pods are counted anew, for this may have been one of them, and
+ * so is all where the node `before` the change would have been treated in another way.
+ */
+export function concerns(node: Node, ds: DaemonSet, hasPod: boolean, before?: Node): boolean {
+  const spec = daemonSpec(ds)
+  const now = placement(spec, node)
+  if (before && placement(spec, before) !== now) return true
+  const { start, stay } = now
+  if (!hasPod) return start
+  return !stay || (ds.status?.numberMisscheduled ?? 0) > 0
+}
+
+export interface DaemonView {
+  readonly ds: DaemonSet
+  readonly spec: PodSpec
+  /** What is on the nodes left out of this view, where nothing is to be done. */
+  readonly settled: SettledPods
+  readonly nodes: readonly Node[]
+  /** Claimed pods by node. */
+  readonly pods: ReadonlyMap<string, readonly Pod[]>
+  readonly hash: string
+  readonly wall: Micros
+}
+
+/** Whether a node has the pod it shall have, or none, until it or the pod changes. */
+export function isSettled(
+  { ds, spec, hash, wall }: Pick<DaemonView, 'ds' | 'spec' | 'hash' | 'wall'>,
+  node: Node | undefined,
+  pod: Pod | undefined,
+): boolean {
+  const start = node !== undefined && placement(spec, node).start
+  if (!start || !pod) return !start && !pod
+  if (!isStaying(pod) || isPodTerminal(pod) || !isCurrent(ds, pod, hash)) return false
+  return !isPodReady(pod) || isPodAvailable(pod, ds.spec.minReadySeconds ?? 0, wall)
+}
+
+export interface DaemonPlan {
+  readonly create: readonly string[]
+  readonly remove: readonly Pod[]
+  readonly failed: readonly Pod[]
+  readonly succeeded: readonly Pod[]
+}
+
+/**
+ * One pod on every node that is eligible, none elsewhere; ended pods are replaced (C5). With `surge` an
+ * old pod may stay beside a new one.
+ */
+export function planPlacement(view: DaemonView, surge: boolean): DaemonPlan {
+  const { spec, nodes, pods } = view
+  const create: string[] = []
+  const remove: Pod[] = []
+  const failed: Pod[] = []
+  const succeeded: Pod[] = []
+  let nodesWithPods = 0
+  for (const node of nodes) {
+    const { name } = node.metadata
+    const here = pods.get(name) ?? none
+    if (here.length > 0) nodesWithPods++
+    const { start, stay } = placement(spec, node)
+    if (!stay) remove.push(...here.filter(isStaying))
+    else if (here.length === 0) {
+      if (start) create.push(name)
+    } else {
+      const running: Pod[] = []
+      for (const pod of here.filter(isStaying)) {
+        if (pod.status?.phase === 'Failed') failed.push(pod)
+        else if (pod.status?.phase === 'Succeeded') succeeded.push(pod)
+        else running.push(pod)
+      }
+      running.sort(oldestFirst)
+      if (!surge) remove.push(...running.slice(1))
+      else if (running.length > 0) remove.push(...beyondPair(view, running))
+      else if (start) create.push(name)
+    }
+  }
+  if (nodesWithPods === pods.size) return { create, remove, failed, succeeded }
+  const known = new Set(nodes.map(({ metadata }) => metadata.name))
+  for (const [name, stranded] of pods) {
+    if (known.has(name)) continue
+    remove.push(...stranded.filter((pod) => !pod.spec.nodeName && isStaying(pod)))
+  }
+  return { create, remove, failed, succeeded }
+}
+
+/** All but the oldest old and the oldest new pod; of these the old one only as long as it serves. */
+function beyondPair({ ds, hash, wall }: DaemonView, running: readonly Pod[]): readonly Pod[] {
+  const old = running.find((pod) => !isCurrent(ds, pod, hash))
+  const fresh = running.find((pod) => isCurrent(ds, pod, hash))
+  const excess = running.filter((pod) => pod !== old && pod !== fresh)
+  if (!old || !fresh) return excess
+  const isReplaced = isPodAvailable(fresh, ds.spec.minReadySeconds ?? 0, wall)
+  return isPodReady(old) && !isReplaced ? excess : [...excess, old]
+}
+
+export const isStaying = (pod: Pod): boolean => !pod.metadata.deletionTimestamp
+
+const none: readonly Pod[] = []
+
+function oldestOf(pods: readonly Pod[]): Pod | undefined {
+  let oldest = pods[0]
+  for (let i = 1; i < pods.length; i++) {
+    const pod = pods[i] as Pod
+    if (oldest && oldestFirst(pod, oldest) < 0) oldest = pod
+  }
+  return oldest
+}
+
+function oldestFirst(a: Pod, b: Pod): number {
+  const [x, y] = [a.metadata.creationTimestamp ?? '', b.metadata.creationTimestamp ?? '']
+  if (!!a.spec.nodeName !== !!b.spec.nodeName) return a.spec.nodeName ? -1 : 1
+  if (x !== y) return x < y ? -1 : 1
+  return a.metadata.name < b.metadata.name ? -1 : 1
+}
+
+/** Made from the present template. */
+export function isCurrent(ds: DaemonSet, { metadata }: Pod, hash: string): boolean {
+  const generation = ds.metadata.annotations?.[generationAnnotation]
+  const isSame = generation !== undefined && metadata.labels?.[generationLabel] === generation
+  return isSame || metadata.labels?.[hashLabel] === hash
+}
+
+export function daemonStatus(view: DaemonView, observed: boolean): DaemonSetStatus {
+  const { ds, spec, settled, nodes, pods, hash, wall } = view
+  const minReady = ds.spec.minReadySeconds ?? 0
+  let desired = settled.pods
+  let current = settled.pods
+  let updated = settled.pods
+  let ready = settled.ready
+  let available = settled.ready
+  let misscheduled = 0
+  for (const node of nodes) {
+    const oldest = oldestOf(pods.get(node.metadata.name) ?? none)
+    if (!placement(spec, node).start) {
+      if (oldest) misscheduled++
+      continue
+    }
+    desired++
+    if (!oldest) continue
+    current++
+    if (isCurrent(ds, oldest, hash)) updated++
+    if (!isPodReady(oldest)) continue
+    ready++
+    if (minReady === 0 || isPodAvailable(oldest, minReady, wall)) available++
+  }
+  const generation = observed ? ds.metadata.generation : ds.status?.observedGeneration
+  const { collisionCount, conditions } = ds.status ?? {}
+  return {
+    currentNumberScheduled: current,
+    numberMisscheduled: misscheduled,
+    desiredNumberScheduled: desired,
+    numberReady: ready,
+    ...(generation && { observedGeneration: generation }),
+    ...(updated > 0 && { updatedNumberScheduled: updated }),
+    ...(available > 0 && { numberAvailable: available }),
+    ...(desired > available && { numberUnavailable: desired - available }),
+    ...(collisionCount !== undefined && { collisionCount }),
+    ...(conditions && { conditions }),
+  }
+}

@@ -1,0 +1,141 @@
+import { describe, expect, it } from 'vitest'
+import type { ControllerRevision, DaemonSet } from '../../../api/generated/apps-v1'
+import type { Node, Pod, PodSpec } from '../../../api/generated/core-v1'
+import { CONTROLLERREVISIONS, DAEMONSETS, PODS, RESOURCEQUOTAS } from '../../../api/resources'
+import { seconds } from '../../../sim/time'
+import { lab } from '../../../testing/controller-lab'
+import { Census } from './census'
+import { type DaemonView, daemonStatus, hashLabel, isSettled, planPlacement } from './plan'
+import { planRollingUpdate } from './rolling-update'
+
+/** `o`, `n`: an old and a new pod that are available; in capitals: ones that are not. */
+function view(rollingUpdate: object, ...nodes: string[]): DaemonView {
+  const pods = new Map<string, Pod[]>()
+  for (const [i, letters] of nodes.entries()) {
+    const here = [...letters].map((letter, at) => {
+      const isReady = letter === letter.toLowerCase() ? 'True' : 'False'
+      const conditions = [
+        { type: 'Ready', status: isReady, lastTransitionTime: '2026-01-01T00:00:00Z' },
+      ]
+      const labels = { [hashLabel]: letter.toLowerCase() === 'n' ? 'new' : 'old' }
+      const creationTimestamp = `2026-01-01T00:00:0${at}Z`
+      const metadata = { name: `${letter}${i}`, labels, creationTimestamp }
+      return { metadata, spec: { nodeName: `n${i}` }, status: { phase: 'Running', conditions } }
+    })
+    if (here.length > 0) pods.set(`n${i}`, here as unknown as Pod[])
+  }
+  return {
+    ds: {
+      metadata: { name: 'd' },
+      spec: { updateStrategy: { type: 'RollingUpdate', rollingUpdate } },
+    } as unknown as DaemonSet,
+    spec: {} as PodSpec,
+    settled: { pods: 0, ready: 0 },
+    nodes: nodes.map((_, i) => ({ metadata: { name: `n${i}` }, spec: {} }) as Node),
+    pods,
+    hash: 'new',
+    wall: Date.UTC(2027, 0, 1) * 1000,
+  }
+}
+
+describe('planRollingUpdate (C5)', () => {
+  it.each([
+    [{ maxUnavailable: 1 }, ['o', 'o', 'o'], ['o0']],
+    [{ maxUnavailable: 2 }, ['o', 'o', 'o'], ['o0', 'o1']],
+    [{ maxUnavailable: '50%' }, ['o', 'o', 'o'], ['o0', 'o1']],
+    [{ maxUnavailable: 1 }, ['N', 'o', 'o'], []],
+    [{ maxUnavailable: 1 }, ['', 'o', 'o'], []],
+    [{ maxUnavailable: 1 }, ['O', 'o', 'o'], ['O0']],
+    [{ maxUnavailable: 2 }, ['O', 'o', 'o'], ['O0', 'o1']],
+  ])('%j with %j deletes %j', (bounds, nodes, removed) => {
+    const plan = planRollingUpdate(view(bounds, ...nodes))
+    expect(plan.remove.map(({ metadata }) => metadata.name)).toEqual(removed)
+    expect(plan.create).toEqual([])
+  })
+
+  it.each([
+    [['o', 'o', 'o'], [], ['n0']],
+    [['oN', 'o', 'o'], [], []],
+    [['on', 'o', 'o'], ['o0'], ['n1']],
+    [['O', 'o', 'o'], [], ['n0', 'n1']],
+  ])('a surge of one with %j deletes %j and starts on %j', (nodes, removed, started) => {
+    const plan = planRollingUpdate(view({ maxSurge: 1, maxUnavailable: 0 }, ...nodes))
+    expect(plan.remove.map(({ metadata }) => metadata.name)).toEqual(removed)
+    expect(plan.create).toEqual(started)
+  })
+
+  it('lets placement keep a pair only while the old pod serves and the new one does not', () => {
+    const removed = (surge: boolean, node: string) =>
+      planPlacement(view({}, node), surge).remove.map(({ metadata }) => metadata.name)
+    expect(removed(true, 'oN')).toEqual([])
+    expect(removed(true, 'on')).toEqual(['o0'])
+    expect(removed(true, 'ON')).toEqual(['O0'])
+    expect(removed(false, 'oN')).toEqual(['N0'])
+  })
+})
+
+/** The same view as a sync has it, once settled nodes are only counted. */
+function withoutSettled(all: DaemonView): DaemonView {
+  const census = new Census('', [])
+  const pods = new Map(all.pods)
+  const nodes = all.nodes.filter((node) => {
+    const { name } = node.metadata
+    const [first, second] = pods.get(name) ?? []
+    if (second || !isSettled(all, node, first)) return true
+    census.settle(name, first)
+    pods.delete(name)
+    return false
+  })
+  return { ...all, settled: { pods: census.pods, ready: census.ready }, nodes, pods }
+}
+
+it('plans and counts the same whether settled nodes are looked at or not', () => {
+  const kinds = ['', 'o', 'O', 'n', 'N', 'on', 'oN', 'nN']
+  const bounds = [{ maxUnavailable: 2 }, { maxSurge: 2, maxUnavailable: 0 }]
+  for (let at = 0; at < kinds.length ** 3; at++) {
+    const letters = [1, 8, 64].map((place) => kinds[Math.floor(at / place) % 8] as string)
+    const all = view(bounds[at % 2] as object, ...letters)
+    const few = withoutSettled(all)
+    const surge = at % 2 === 1
+    expect(planPlacement(few, surge), letters.join()).toEqual(planPlacement(all, surge))
+    expect(planRollingUpdate(few), letters.join()).toEqual(planRollingUpdate(all))
+    expect(daemonStatus(few, true), letters.join()).toEqual(daemonStatus(all, true))
+  }
+})
+
+it('keeps every old pod until the new one beside it is ready', () => {
+  const c = lab()
+  const labels = { app: 'x' }
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'c', image: 'a:1' }] } }
+  const rollingUpdate = { maxSurge: 1, maxUnavailable: 0 }
+  const updateStrategy = { type: 'RollingUpdate', rollingUpdate }
+  c.create(DAEMONSETS, 'd', { selector: { matchLabels: labels }, template, updateStrategy })
+  c.until(() => c.get(DAEMONSETS, 'd').status.numberReady === 3)
+  // The older pod of a node counts, and times have whole seconds.
+  c.advance(seconds(1))
+  c.patch(DAEMONSETS, 'd', { template: { metadata: { labels: { broken: '' } } } })
+  c.advance(seconds(60))
+  expect(c.get(DAEMONSETS, 'd').status.numberAvailable).toBe(3)
+  expect(c.list(PODS)).toHaveLength(4)
+  c.patch(DAEMONSETS, 'd', { template: { metadata: { labels: { broken: null } } } })
+  c.until(() => c.get(DAEMONSETS, 'd').status.updatedNumberScheduled === 3)
+  c.until(() => c.list(PODS).length === 3)
+  const data = c.list(CONTROLLERREVISIONS).map((r: ControllerRevision) => JSON.stringify(r.data))
+  expect(data[0]).toMatch(
+    /^{"spec":{"template":{"\$patch":"replace","metadata":{.*},"spec":{"containers":\[{"image"/,
+  )
+})
+
+it('tells that it has seen a change although the server refuses new pods', () => {
+  const c = lab()
+  const labels = { app: 'x' }
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'c', image: 'a:1' }] } }
+  c.create(DAEMONSETS, 'd', { selector: { matchLabels: labels }, template })
+  c.until(() => c.get(DAEMONSETS, 'd').status.numberReady === 3)
+  c.create(RESOURCEQUOTAS, 'q', { hard: { pods: '0' } })
+  c.until(() => c.get(RESOURCEQUOTAS, 'q').status?.used !== undefined)
+  c.patch(DAEMONSETS, 'd', { template: { spec: { containers: [{ name: 'c', image: 'a:2' }] } } })
+  c.until(() => c.get(DAEMONSETS, 'd').status.observedGeneration === 2)
+  c.until(() => c.get(DAEMONSETS, 'd').status.numberUnavailable === 1)
+  expect(c.events('d').at(-1)).toMatch(/exceeded quota: q/)
+})

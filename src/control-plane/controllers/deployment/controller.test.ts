@@ -1,0 +1,13 @@
+import { expect, it } from 'vitest'
+import { DEPLOYMENTS, REPLICASETS } from '../../../api/resources'
+import { lab } from '../../../testing/controller-lab'
+
+it('cuts a long name so that the ReplicaSet has one', () => {
+  const c = lab()
+  const name = 'n'.repeat(250)
+  const labels = { app: 'x' }
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'c', image: 'a' }] } }
+  c.create(DEPLOYMENTS, name, { selector: { matchLabels: labels }, template })
+  c.until(() => c.list(REPLICASETS).length > 0)
+  expect(c.list(REPLICASETS)[0]?.metadata.name).toMatch(/^n{242,}-\w+$/)
+})

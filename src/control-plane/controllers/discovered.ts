@@ -1,0 +1,64 @@
+import type { ResourceRef } from '../../api/object'
+import type { ApiClient } from '../../client/api-client'
+import type { Result } from '../../client/request'
+import type { Task } from '../../sim/task'
+
+/** A resource that the server offers, in its group's preferred version. */
+export interface Discovered {
+  readonly ref: ResourceRef
+  readonly verbs: readonly string[]
+}
+
+interface DiscoveryList {
+  readonly items: readonly {
+    readonly metadata?: { readonly name?: string }
+    readonly versions: readonly {
+      readonly version: string
+      readonly resources: readonly {
+        readonly resource: string
+        readonly responseKind: { readonly kind: string }
+        readonly scope: string
+        readonly verbs: readonly string[]
+      }[]
+    }[]
+  }[]
+}
+
+const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
+
+/** What was found in the last document of each kind: they stay the same for most of the time. */
+let last: { core: DiscoveryList; groups: DiscoveryList; found: readonly Discovered[] } | undefined
+
+/**
+ * Asks the server what it serves (aggregated discovery), subresources left out. The answer is the
+ * same list as before when nothing has changed.
+ */
+export function* discover(client: ApiClient): Task<Result<readonly Discovered[]>> {
+  const core = yield* client.request<DiscoveryList>({ method: 'GET', path: '/api', accept })
+  if (!core.ok) return core
+  const groups = yield* client.request<DiscoveryList>({ method: 'GET', path: '/apis', accept })
+  if (!groups.ok) return groups
+  if (last?.core !== core.value || last.groups !== groups.value) {
+    const found = [core.value, groups.value].flatMap(resourcesIn)
+    last = { core: core.value, groups: groups.value, found }
+  }
+  return { ok: true, value: last.found }
+}
+
+/** Each resource once, in the first version that has it. */
+function resourcesIn({ items = [] }: DiscoveryList): readonly Discovered[] {
+  const found = new Map<string, Discovered>()
+  for (const { metadata, versions } of items) {
+    const group = metadata?.name ?? ''
+    for (const { version, resources } of versions) {
+      for (const { resource, responseKind, scope, verbs } of resources) {
+        const name = `${group}/${resource}`
+        if (found.has(name)) continue
+        const namespaced = scope === 'Namespaced'
+        const ref = { group, version, resource, kind: responseKind.kind, namespaced }
+        found.set(name, { ref, verbs })
+      }
+    }
+  }
+  return [...found.values()]
+}

@@ -1,0 +1,52 @@
+import { expect, it } from 'vitest'
+import { DAEMONSETS, PODDISRUPTIONBUDGETS, PODS } from '../../../api/resources'
+import { seconds } from '../../../sim/time'
+import { lab } from '../../../testing/controller-lab'
+
+const containers = [{ name: 'c', image: 'sleep' }]
+const selector = { matchLabels: { app: 'x' } }
+
+it('tells of pods that nobody controls, and lets none of them go (C10)', () => {
+  const c = lab()
+  const metadata = { name: 'p', namespace: 'default', labels: { app: 'x' } }
+  c.runTask(c.client.create(PODS, { metadata, spec: { containers } }))
+  c.create(PODDISRUPTIONBUDGETS, 'b', { maxUnavailable: 1, selector })
+  c.advance(seconds(10))
+  const { status } = c.get(PODDISRUPTIONBUDGETS, 'b')
+  expect(status).toMatchObject({ currentHealthy: 1, expectedPods: 0, disruptionsAllowed: 0 })
+  const selected =
+    '&LabelSelector{MatchLabels:map[string]string{app: x,},MatchExpressions:[]LabelSelectorRequirement{},}'
+  expect(c.events('b').at(-1)).toMatch(
+    `Warning UnmanagedPods Pods selected by this PodDisruptionBudget (selector: ${selected}) were found to be unmanaged.`,
+  )
+})
+
+it('says when the size of a controller cannot be known', () => {
+  const c = lab()
+  const template = { metadata: { labels: { app: 'x' } }, spec: { containers } }
+  c.create(DAEMONSETS, 'd', { selector, template })
+  c.create(PODDISRUPTIONBUDGETS, 'b', { maxUnavailable: 1, selector })
+  c.advance(seconds(10))
+  expect(c.get(PODDISRUPTIONBUDGETS, 'b').status?.conditions?.[0]).toMatchObject({
+    status: 'False',
+    reason: 'SyncFailed',
+    message: 'daemonsets.apps does not implement the scale subresource',
+  })
+})
+
+it('takes back that a pod is to be disrupted when nothing comes of it', () => {
+  const c = lab()
+  c.create(PODS, 'p', { containers })
+  c.until(() => c.get(PODS, 'p').status?.phase === 'Running')
+  const lastTransitionTime = new Date(c.wall() / 1000).toISOString().replace(/\.\d+/, '')
+  const target = { type: 'DisruptionTarget', status: 'True', reason: 'x', lastTransitionTime }
+  const where = { namespace: 'default', name: 'p', subresource: 'status' }
+  const body = { status: { conditions: [target] } }
+  c.runTask(c.client.patch(PODS, where, 'strategic-merge', body))
+  const isTarget = () =>
+    c.get(PODS, 'p').status?.conditions?.find(({ type }) => type === 'DisruptionTarget')?.status
+  c.advance(seconds(110))
+  expect(isTarget()).toBe('True')
+  c.advance(seconds(15))
+  expect(isTarget()).toBe('False')
+})

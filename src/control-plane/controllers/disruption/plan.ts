@@ -1,0 +1,111 @@
+import type { Pod } from '../../../api/generated/core-v1'
+import type { Condition } from '../../../api/generated/meta-v1'
+import type {
+  PodDisruptionBudget,
+  PodDisruptionBudgetStatus,
+} from '../../../api/generated/policy-v1'
+import { scaledValue } from '../../../api/machinery/int-or-string'
+import { parseTime } from '../../../api/machinery/time'
+import { type Micros, minutes } from '../../../sim/time'
+import { isPodReady } from '../pod-state'
+
+/** An eviction that was allowed must be seen to happen within this time, or it counts no more. */
+const deletionTimeout: Micros = minutes(2)
+
+/** Whether the size of the pods' controllers matters; else the pods themselves are counted. */
+export const countsScale = ({ spec }: PodDisruptionBudget): boolean =>
+  spec.maxUnavailable !== undefined || typeof spec.minAvailable === 'string'
+
+/** How many of `expected` pods must stay healthy. */
+export function healthyOf({ spec }: PodDisruptionBudget, expected: number): number {
+  const { maxUnavailable, minAvailable } = spec
+  if (maxUnavailable !== undefined) {
+    return Math.max(0, expected - (scaledValue(maxUnavailable, expected, 'up') ?? 0))
+  }
+  return typeof minAvailable === 'string'
+    ? (scaledValue(minAvailable, expected, 'up') ?? 0)
+    : (minAvailable ?? 0)
+}
+
+export interface BudgetView {
+  readonly pods: readonly Pod[]
+  readonly expected: number
+  /** Pods that must stay healthy. */
+  readonly healthy: number
+  readonly wall: Micros
+  readonly now: string
+}
+
+/** The budget's status (C10), and when an allowed eviction that did not happen lapses. */
+export function budgetStatus(
+  pdb: PodDisruptionBudget,
+  { pods, expected, healthy, wall, now }: BudgetView,
+): {
+  readonly status: PodDisruptionBudgetStatus
+  readonly recheck: Micros | undefined
+  /** Pods whose eviction was allowed and that are still there. */
+  readonly notDeleted: readonly Pod[]
+} {
+  const notDeleted: Pod[] = []
+  const disrupted: { [name: string]: string } = {}
+  let recheck: Micros | undefined
+  let current = 0
+  for (const pod of pods) {
+    if (pod.metadata.deletionTimestamp) continue
+    const { name } = pod.metadata
+    const since = pdb.status?.disruptedPods?.[name]
+    const left = since === undefined ? 0 : (parseTime(since) ?? 0) + deletionTimeout - wall
+    if (since !== undefined && left > 0) {
+      disrupted[name] = since
+      recheck = Math.min(recheck ?? left, left)
+      continue
+    }
+    if (since !== undefined) notDeleted.push(pod)
+    if (isPodReady(pod)) current++
+  }
+  const allowed = expected <= 0 ? 0 : Math.max(0, current - healthy)
+  const { generation } = pdb.metadata
+  const reason = allowed > 0 ? 'SufficientPods' : 'InsufficientPods'
+  return {
+    recheck,
+    notDeleted,
+    status: {
+      ...(generation && { observedGeneration: generation }),
+      ...(Object.keys(disrupted).length > 0 && { disruptedPods: disrupted }),
+      disruptionsAllowed: allowed,
+      currentHealthy: current,
+      desiredHealthy: healthy,
+      expectedPods: expected,
+      conditions: [condition(pdb, { isAllowed: allowed > 0, reason, message: '' }, now)],
+    },
+  }
+}
+
+/** What is written when the sizes cannot be found out: no eviction is allowed. */
+export function failedStatus(
+  pdb: PodDisruptionBudget,
+  message: string,
+  now: string,
+): PodDisruptionBudgetStatus {
+  const before = pdb.status ?? { currentHealthy: 0, desiredHealthy: 0, expectedPods: 0 }
+  const failed = { isAllowed: false, reason: 'SyncFailed', message }
+  return { ...before, disruptionsAllowed: 0, conditions: [condition(pdb, failed, now)] }
+}
+
+function condition(
+  pdb: PodDisruptionBudget,
+  to: { readonly isAllowed: boolean; readonly reason: string; readonly message: string },
+  now: string,
+): Condition {
+  const { isAllowed, reason, message } = to
+  const old = pdb.status?.conditions?.find(({ type }) => type === 'DisruptionAllowed')
+  const status = isAllowed ? 'True' : 'False'
+  return {
+    type: 'DisruptionAllowed',
+    status,
+    observedGeneration: pdb.metadata.generation,
+    lastTransitionTime: old?.status === status ? old.lastTransitionTime : now,
+    reason,
+    message,
+  }
+}

@@ -1,0 +1,95 @@
+import type { Pod } from '../../../api/generated/core-v1'
+import type { OwnerReference } from '../../../api/generated/meta-v1'
+import { controllerOf, type KubeObject, type ResourceRef } from '../../../api/object'
+import {
+  DEPLOYMENTS,
+  REPLICASETS,
+  REPLICATIONCONTROLLERS,
+  STATEFULSETS,
+} from '../../../api/resources'
+import type { ApiClient } from '../../../client/api-client'
+import type { Reflector } from '../../../client/reflector'
+import { isNotFound } from '../../../client/result'
+import type { Task } from '../../../sim/task'
+import type { ControllerContext } from '../context'
+import { discover } from '../discovered'
+import { resolveOwner } from '../owners'
+
+interface Sized extends KubeObject {
+  readonly spec: { readonly replicas?: number }
+}
+
+interface Scale {
+  readonly uid: string
+  readonly size: number
+}
+
+/** The wanted sizes of what controls pods, or why they cannot be had. */
+export class Scales {
+  readonly #client: ApiClient
+  readonly #cached: readonly {
+    readonly ref: ResourceRef<Sized>
+    readonly store: Reflector<Sized>
+  }[]
+  readonly #deployments: Reflector<Sized>
+
+  constructor(context: ControllerContext, client: ApiClient) {
+    this.#client = client
+    this.#deployments = context.informer<Sized>(DEPLOYMENTS).store
+    this.#cached = [REPLICASETS, STATEFULSETS, REPLICATIONCONTROLLERS].map((ref) => ({
+      ref: ref as ResourceRef<Sized>,
+      store: context.informer(ref as ResourceRef<Sized>).store,
+    }))
+  }
+
+  /** The sizes of all controllers of these pods together; a text tells what went wrong. */
+  *total(pods: readonly Pod[]): Task<number | string> {
+    const sizes = new Map<string, number>()
+    const known = new Set<string>()
+    for (const pod of pods) {
+      const owner = controllerOf(pod)
+      if (!owner || known.has(owner.uid)) continue
+      known.add(owner.uid)
+      const { namespace, name } = pod.metadata
+      const scale = this.#fromCache(owner, namespace) ?? (yield* this.#ask(owner, namespace))
+      if (typeof scale === 'string') return scale
+      if (!scale) return `found no controllers for pod "${name}"`
+      sizes.set(scale.uid, scale.size)
+    }
+    let total = 0
+    for (const size of sizes.values()) total += size
+    return total
+  }
+
+  #fromCache(owner: OwnerReference, namespace: string | undefined): Scale | undefined {
+    for (const { ref, store } of this.#cached) {
+      const found = resolveOwner(ref, store, namespace, owner)
+      if (!found) continue
+      const above = controllerOf(found)
+      const top = resolveOwner(DEPLOYMENTS, this.#deployments, namespace, above) ?? found
+      return { uid: top.metadata.uid ?? '', size: top.spec.replicas ?? 1 }
+    }
+    return undefined
+  }
+
+  /** Any other kind may have a scale. */
+  *#ask(owner: OwnerReference, namespace: string | undefined): Task<Scale | string | undefined> {
+    const discovered = yield* discover(this.#client)
+    if (!discovered.ok) return discovered.error.message
+    const group = owner.apiVersion.includes('/') ? (owner.apiVersion.split('/')[0] ?? '') : ''
+    const ref = discovered.value.find(
+      (one) => one.ref.kind === owner.kind && one.ref.group === group,
+    )?.ref as ResourceRef<Sized> | undefined
+    if (!ref) return `no matches for kind "${owner.kind}" in version "${owner.apiVersion}"`
+    const where = { name: owner.name, namespace: ref.namespaced ? namespace : undefined }
+    const scale = yield* this.#client.get(ref, { ...where, subresource: 'scale' })
+    if (scale.ok) {
+      const { metadata, spec } = scale.value
+      return metadata.uid === owner.uid ? { uid: owner.uid, size: spec.replicas ?? 0 } : undefined
+    }
+    if (!isNotFound(scale.error)) return scale.error.message
+    const exists = yield* this.#client.get(ref, where)
+    const resource = group === '' ? ref.resource : `${ref.resource}.${group}`
+    return exists.ok ? `${resource} does not implement the scale subresource` : undefined
+  }
+}

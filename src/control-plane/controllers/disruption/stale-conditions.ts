@@ -1,0 +1,63 @@
+import type { Pod } from '../../../api/generated/core-v1'
+import { parseTime } from '../../../api/machinery/time'
+import { keyOf } from '../../../api/object'
+import { PODS } from '../../../api/resources'
+import type { ApiClient } from '../../../client/api-client'
+import type { Reflector } from '../../../client/reflector'
+import { isNotFound } from '../../../client/result'
+import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
+import type { Task } from '../../../sim/task'
+import { type Micros, minutes } from '../../../sim/time'
+import type { ControllerContext } from '../context'
+import { isPodTerminal, podCondition, withPodCondition } from '../pod-state'
+
+const staleAfter: Micros = minutes(2)
+
+/** How long a pod that was to be deleted and was not keeps its DisruptionTarget condition. */
+export function untilStale(pod: Pod, wall: Micros): Micros | undefined {
+  if (pod.metadata.deletionTimestamp || isPodTerminal(pod)) return undefined
+  const target = podCondition(pod, 'DisruptionTarget')
+  if (target?.status !== 'True' || target.reason === 'TerminationByKubelet') return undefined
+  return Math.max(0, (parseTime(target.lastTransitionTime ?? '') ?? 0) + staleAfter - wall)
+}
+
+/** Takes the word back that a pod is about to be disrupted when nothing came of it. */
+export class StaleConditions {
+  readonly #context: ControllerContext
+  readonly #client: ApiClient
+  readonly #pods: Reflector<Pod>
+  readonly #queue: WorkQueue
+
+  constructor(context: ControllerContext, client: ApiClient) {
+    this.#context = context
+    this.#client = client
+    this.#queue = new WorkQueue(context.env.clock)
+    this.#pods = context.informer(PODS).store
+    const look = (pod: Pod) => {
+      const left = untilStale(pod, context.wall())
+      if (left !== undefined) this.#queue.addAfter(keyOf(pod), left)
+    }
+    this.#pods.addHandler({ onAdd: look, onUpdate: look })
+  }
+
+  run(): void {
+    startWorkers(this.#context.env, this.#queue, 1, (key) => this.#sync(key))
+  }
+
+  *#sync(key: string): Task<SyncResult> {
+    const pod = this.#pods.get(key)
+    const left = pod && untilStale(pod, this.#context.wall())
+    if (!pod || left === undefined) return synced
+    if (left > 0) return { ok: true, requeueAfter: left }
+    const { generation } = pod.metadata
+    const conditions = withPodCondition(pod.status?.conditions, {
+      type: 'DisruptionTarget',
+      ...(generation && { observedGeneration: generation }),
+      status: 'False',
+      lastTransitionTime: this.#context.now(),
+    })
+    const status = { ...pod.status, conditions }
+    const written = yield* this.#client.updateStatus(PODS, { ...pod, status })
+    return written.ok || isNotFound(written.error) ? synced : written
+  }
+}

@@ -1,0 +1,134 @@
+import type { EndpointAddress, EndpointSubset, Endpoints } from '../../../api/generated/core-v1'
+import type { Endpoint, EndpointPort, EndpointSlice } from '../../../api/generated/discovery-v1'
+import { semanticEqual } from '../../../api/machinery/semantic-equal'
+import { ENDPOINTS } from '../../../api/resources'
+import { portsKey, sliceLabels } from '../endpoint-slices'
+import { controllerRef } from '../owners'
+
+export const mirrorName = 'endpointslicemirroring-controller.k8s.io'
+/** --mirroring-max-endpoints-per-subset */
+const addressesMax = 1000
+const notCopied = [
+  'endpoints.kubernetes.io/last-change-trigger-time',
+  'kubectl.kubernetes.io/last-applied-configuration',
+]
+
+/** Endpoints that are not meant as such: marked to be left alone, or an old lock of an election. */
+export function isForMirror({ metadata }: Endpoints): boolean {
+  return (
+    metadata.labels?.['endpointslice.kubernetes.io/skip-mirror'] !== 'true' &&
+    metadata.annotations?.['control-plane.alpha.kubernetes.io/leader'] === undefined
+  )
+}
+
+export interface MirrorPlan {
+  readonly create: readonly object[]
+  readonly update: readonly EndpointSlice[]
+  readonly delete: readonly EndpointSlice[]
+  /** Addresses beyond the most that are mirrored. */
+  readonly skipped: number
+}
+
+interface Group {
+  readonly addressType: string
+  readonly ports: readonly EndpointPort[]
+  readonly endpoints: Endpoint[]
+}
+
+/** One slice for each kind of address and set of ports, with what the Endpoints have for it. */
+export function planMirror(source: Endpoints, existing: readonly EndpointSlice[]): MirrorPlan {
+  const groups = new Map<string, Group>()
+  let skipped = 0
+  for (const subset of source.subsets ?? []) skipped += addSubset(groups, subset)
+  const spare = [...existing]
+  const create: object[] = []
+  const update: EndpointSlice[] = []
+  const unplaced: Group[] = []
+  for (const [key, group] of groups) {
+    const at = spare.findIndex((slice) => groupKey(slice.addressType, slice.ports ?? []) === key)
+    const slice = at < 0 ? undefined : spare.splice(at, 1)[0]
+    if (!slice) unplaced.push(group)
+    else if (!isMirror(slice, source, group)) update.push(renewed(slice, source, group))
+  }
+  for (const group of unplaced) {
+    const at = spare.findIndex(({ addressType }) => addressType === group.addressType)
+    const slice = at < 0 ? undefined : spare.splice(at, 1)[0]
+    if (slice) update.push(renewed(slice, source, group))
+    else create.push(draft(source, group))
+  }
+  return { create, update, delete: spare, skipped }
+}
+
+function addSubset(groups: Map<string, Group>, subset: EndpointSubset): number {
+  const { addresses = [], notReadyAddresses = [], ports: given = [] } = subset
+  const ports = given.map(({ name = '', port, protocol = 'TCP', appProtocol }) => ({
+    name,
+    protocol,
+    port,
+    ...(appProtocol && { appProtocol }),
+  }))
+  const all = [
+    ...addresses.map((address) => endpointOf(address, true)),
+    ...notReadyAddresses.map((address) => endpointOf(address, false)),
+  ]
+  for (const endpoint of all.slice(0, addressesMax)) {
+    const addressType = endpoint.addresses[0]?.includes(':') ? 'IPv6' : 'IPv4'
+    const key = groupKey(addressType, ports)
+    const group = groups.get(key) ?? { addressType, ports, endpoints: [] }
+    group.endpoints.push(endpoint)
+    groups.set(key, group)
+  }
+  return Math.max(0, all.length - addressesMax)
+}
+
+const groupKey = (addressType: string, ports: readonly EndpointPort[]): string =>
+  `${addressType} ${portsKey(ports)}`
+
+function endpointOf({ ip, hostname, nodeName, targetRef }: EndpointAddress, ready: boolean) {
+  return {
+    addresses: [ip],
+    conditions: { ready },
+    ...(hostname && { hostname }),
+    ...(targetRef && { targetRef }),
+    ...(nodeName && { nodeName }),
+  }
+}
+
+function notes({ metadata }: Endpoints) {
+  const annotations = Object.entries(metadata.annotations ?? {}).filter(
+    ([name]) => !notCopied.includes(name),
+  )
+  const labels = { ...metadata.labels, ...sliceLabels(metadata.name, mirrorName) }
+  return {
+    labels,
+    ...(annotations.length > 0 && { annotations: Object.fromEntries(annotations) }),
+  }
+}
+
+function isMirror(slice: EndpointSlice, source: Endpoints, { endpoints }: Group): boolean {
+  const { labels, annotations } = slice.metadata
+  return (
+    semanticEqual(slice.endpoints, endpoints) &&
+    semanticEqual(notes(source), { labels, annotations })
+  )
+}
+
+function renewed(slice: EndpointSlice, source: Endpoints, group: Group): EndpointSlice {
+  const { annotations: _, ...metadata } = slice.metadata
+  return { ...slice, ...group, metadata: { ...metadata, ...notes(source) } }
+}
+
+function draft(source: Endpoints, group: Group): object {
+  const { name, namespace } = source.metadata
+  return {
+    apiVersion: 'discovery.k8s.io/v1',
+    kind: 'EndpointSlice',
+    metadata: {
+      generateName: `${name}-`,
+      namespace,
+      ...notes(source),
+      ownerReferences: [controllerRef(ENDPOINTS, source)],
+    },
+    ...group,
+  }
+}

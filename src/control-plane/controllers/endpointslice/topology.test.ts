@@ -1,0 +1,128 @@
+import { expect, it } from 'vitest'
+import type { Node, Service } from '../../../api/generated/core-v1'
+import type { EndpointSlice } from '../../../api/generated/discovery-v1'
+import { ENDPOINTSLICES, EVENTS } from '../../../api/resources'
+import { seconds } from '../../../sim/time'
+import { scenario } from '../../../testing/scenario/scenario'
+import { workstationAt } from '../../../testing/workstation/workstation'
+import type { PodEndpoint } from './plan'
+import { TopologyHints } from './topology'
+
+const service = (mode?: string): Service => ({
+  metadata: {
+    ...{ name: 'web', namespace: 'default' },
+    ...(mode ? { annotations: { 'service.kubernetes.io/topology-mode': mode } } : {}),
+  },
+  spec: { clusterIP: '10.96.0.10' },
+  status: {},
+})
+
+/** `a4 b4`: zones by the CPU of their one node; `master`: in the control plane. */
+const nodesOf = (text: string): Node[] =>
+  text.split(' ').map((part) => {
+    const [, zone = '', cpu = '', more = ''] = /^([a-z]?)(\d*)(\w*)$/.exec(part) ?? []
+    const labels = {
+      ...(zone ? { 'topology.kubernetes.io/zone': zone } : {}),
+      ...(more === 'master' ? { 'node-role.kubernetes.io/control-plane': '' } : {}),
+    }
+    const status = more === 'down' ? 'False' : 'True'
+    return {
+      metadata: { name: part, labels },
+      spec: {},
+      status: { allocatable: { cpu }, conditions: [{ type: 'Ready', status }] },
+    } as unknown as Node
+  })
+
+/** One ready pod for each letter, in that zone. */
+const podsIn = (zones: string): PodEndpoint[] =>
+  [...zones].map((zone, i) => ({
+    endpoint: {
+      ...{ addresses: [`10.244.0.${i}`], conditions: { ready: true } },
+      ...(zone === '?' ? {} : { zone }),
+    },
+    ...{ ports: [], portsKey: '' },
+  }))
+
+const zonesOf = (pods: readonly PodEndpoint[]) =>
+  pods.map(({ endpoint }) => endpoint?.hints?.forZones?.[0]?.name ?? '-').join('')
+
+function given(nodes: string, zones: string) {
+  const hints = new TopologyHints(() => nodesOf(nodes))
+  const { pods, events } = hints.give('default/web', service('Auto'), podsIn(zones), [])
+  return { zones: zonesOf(pods), told: events.map(({ message }) => message).join() }
+}
+
+const enabled = 'Topology Aware Hints has been enabled, addressType: IPv4'
+
+it.each([
+  ['a4 b4', 'aabb', 'aabb'],
+  // Each zone has what its CPU deserves: the third of zone a helps out in zone b.
+  ['a4 b4', 'aaab', 'baab'],
+  ['a4 b4 c4', 'aaaaaa', 'bcbcaa'],
+  ['a8 b4', 'abbbbb', 'aaaabb'],
+  ['a4 b4 c4master c4down', 'aabb', 'aabb'],
+])('gives zones their share: %s, pods in %s for %s', (nodes, pods, zones) => {
+  const found = given(nodes, pods)
+  expect(found.told).toBe(enabled)
+  expect([...found.zones].sort()).toEqual([...zones].sort())
+})
+
+const nodeInformation =
+  'Insufficient Node information: allocatable CPU or zone not specified on one or more nodes'
+
+it.each([
+  ['a4', 'aa', nodeInformation],
+  ['a4 4', 'aa', nodeInformation],
+  ['a4 b4', 'a', 'Insufficient number of endpoints (1 endpoints, 2 zones)'],
+  ['a4 b4', 'a?', 'One or more endpoints do not have a zone specified'],
+  [
+    'a4 b4',
+    'aab',
+    'Unable to allocate minimum required endpoints to each zone without exceeding overload threshold (3 endpoints, 2 zones)',
+  ],
+])('gives no hints, and says why: %s, pods in %s', (nodes, pods, why) => {
+  expect(given(nodes, pods)).toEqual({
+    zones: '-'.repeat(pods.length),
+    told: `${why}, addressType: IPv4`,
+  })
+})
+
+it('keeps hints that are still fair, and tells when they go', () => {
+  let nodes = nodesOf('a4 b4')
+  const hints = new TopologyHints(() => nodes)
+  const give = (mode: string | undefined, existing: readonly EndpointSlice[]) =>
+    hints.give('default/web', service(mode), podsIn('aaaabb'), existing)
+  const first = give('Auto', [])
+  const endpoints = first.pods.flatMap(({ endpoint }) => endpoint ?? [])
+  const slices: EndpointSlice[] = [{ metadata: { name: 's' }, addressType: 'IPv4', endpoints }]
+  nodes = nodesOf('a4 b5')
+  expect([...hints.nodesChanged()]).toEqual(['default/web'])
+  expect(give('Auto', slices)).toEqual({ pods: first.pods, events: [] })
+  expect(give(undefined, slices).events).toEqual([
+    {
+      ...{ type: 'Warning', reason: 'TopologyAwareHintsDisabled' },
+      message: 'Topology Aware Hints has been disabled, addressType: IPv4',
+    },
+  ])
+  expect(hints.isUsed).toBe(false)
+})
+
+it('writes hints into the slices of a Service that asks for them', () => {
+  const lab = scenario({ masters: 1, workers: 2, zones: ['a', 'b'] })
+  const { type } = workstationAt(lab)
+  lab.boot()
+  type('kubectl create deployment web --image=nginx --replicas=4')
+  type('kubectl expose deployment web --port=80')
+  lab.advance(seconds(20))
+  type('kubectl annotate service web service.kubernetes.io/topology-mode=Auto')
+  lab.advance(seconds(3))
+  const hintsOf = () =>
+    lab
+      .list(ENDPOINTSLICES, 'default')
+      .filter(({ metadata }) => metadata.name.startsWith('web-'))
+      .flatMap(({ endpoints = [] }) => endpoints)
+      .map(({ hints, zone }) => zone !== undefined && hints?.forZones?.[0]?.name === zone)
+  expect(hintsOf()).toEqual([true, true, true, true])
+  const told = lab.list(EVENTS, 'default').map(({ reason }) => reason)
+  expect(told).toContain('TopologyAwareHintsEnabled')
+}, 60_000)

@@ -1,0 +1,227 @@
+import type { Node, Service } from '../../../api/generated/core-v1'
+import type { Endpoint, EndpointSlice } from '../../../api/generated/discovery-v1'
+import type { Family } from '../../../api/machinery/address-range'
+import { mustQuantity, quantityMilliValue } from '../../../api/machinery/quantity'
+import { familiesOf } from '../pod-endpoints'
+import type { PodEndpoint } from './plan'
+
+export const zoneLabel = 'topology.kubernetes.io/zone'
+const annotation = 'service.kubernetes.io/topology-mode'
+const olderAnnotation = 'service.kubernetes.io/topology-aware-hints'
+/** So much more than its share an endpoint may have to bear. */
+const overloadMax = 0.2
+
+const disabled = 'TopologyAwareHintsDisabled'
+const noNodes =
+  'Insufficient Node information: allocatable CPU or zone not specified on one or more nodes'
+const noZone = 'One or more endpoints do not have a zone specified'
+const tooFew = 'Insufficient number of endpoints'
+const uneven =
+  'Unable to allocate minimum required endpoints to each zone without exceeding overload threshold'
+
+/** Zones by their part of the CPU that the cluster has for pods. */
+type Shares = ReadonlyMap<string, number>
+
+export interface TopologyEvent {
+  readonly type: 'Normal' | 'Warning'
+  readonly reason: string
+  readonly message: string
+}
+
+/** Whether a Service asks for endpoints in proportion to its zones: `topology-mode: Auto`. */
+export function isProportional({ metadata: { annotations } }: Service): boolean {
+  const mode = annotations?.[olderAnnotation] ?? annotations?.[annotation]
+  return mode === 'Auto' || mode === 'auto'
+}
+
+/**
+ * Gives the endpoints of Services with `topology-mode: Auto` to zones, in proportion to the CPU there,
+ * as long as none of them gets much more to do than the others.
+ */
+export class TopologyHints {
+  readonly #nodes: () => Iterable<Node>
+  #shares: Shares | undefined
+  #isKnown = false
+  /** Services with the annotation, and the families of addresses for which it works. */
+  readonly #services = new Map<string, Set<Family>>()
+
+  constructor(nodes: () => Iterable<Node>) {
+    this.#nodes = nodes
+  }
+
+  /** Without such a Service nobody needs to follow the nodes. */
+  get isUsed(): boolean {
+    return this.#services.size > 0
+  }
+
+  /** Nodes came, went, or changed in what counts here. Returns the services to look at again. */
+  nodesChanged(): Iterable<string> {
+    this.#isKnown = false
+    return this.#services.keys()
+  }
+
+  forget(key: string): void {
+    this.#services.delete(key)
+  }
+
+  /** The same pods with their hints, and what is to be told. */
+  give(
+    key: string,
+    service: Service,
+    pods: readonly PodEndpoint[],
+    existing: readonly EndpointSlice[],
+  ): { readonly pods: readonly PodEndpoint[]; readonly events: readonly TopologyEvent[] } {
+    const hinted = this.#services.get(key)
+    if (!isProportional(service)) {
+      this.#services.delete(key)
+      const events = [...(hinted ?? [])].map((family) =>
+        warning('Topology Aware Hints has been disabled', family),
+      )
+      return { pods, events }
+    }
+    const working = hinted ?? new Set()
+    this.#services.set(key, working)
+    const events: TopologyEvent[] = []
+    const zones = familiesOf(service).map((family, i) => {
+      const ready = pods
+        .map((pod) => (i > 0 ? pod.second : pod.endpoint))
+        .filter((endpoint) => endpoint?.conditions?.ready === true) as readonly Endpoint[]
+      const slices = existing.filter(({ addressType }) => addressType === family)
+      const found = allocate(ready, this.#known(), heldIn(slices))
+      if (typeof found === 'string') {
+        working.delete(family)
+        events.push(warning(found, family))
+        return undefined
+      }
+      if (working.size === 0) {
+        const message = `Topology Aware Hints has been enabled, addressType: ${family}`
+        events.push({ type: 'Normal', reason: 'TopologyAwareHintsEnabled', message })
+      }
+      working.add(family)
+      return found
+    })
+    const withHint = (endpoint: Endpoint | undefined, i: number): Endpoint | undefined => {
+      if (!endpoint) return undefined
+      const zone = zones[i]?.get(endpoint)
+      return zone === undefined ? endpoint : { ...endpoint, hints: { forZones: [{ name: zone }] } }
+    }
+    const given = pods.map((pod): PodEndpoint => {
+      const [endpoint, second] = [withHint(pod.endpoint, 0), withHint(pod.second, 1)]
+      return { ...pod, ...(endpoint && { endpoint }), ...(second && { second }) }
+    })
+    return { pods: given, events }
+  }
+
+  #known(): Shares | undefined {
+    if (!this.#isKnown) this.#shares = sharesOf(this.#nodes())
+    this.#isKnown = true
+    return this.#shares
+  }
+}
+
+const warning = (text: string, family: Family): TopologyEvent => ({
+  ...{ type: 'Warning', reason: disabled, message: `${text}, addressType: ${family}` },
+})
+
+const isReady = ({ status }: Node): boolean =>
+  status?.conditions?.some((each) => each.type === 'Ready' && each.status === 'True') === true
+
+/** What of a node counts for the shares of zones. */
+export function topologyOf(node: Node): string {
+  const { labels } = node.metadata
+  return `${isReady(node)} ${labels?.[zoneLabel]} ${node.status?.allocatable?.cpu}`
+}
+
+/** Undefined unless all nodes that take pods say where they are, in two zones or more. */
+function sharesOf(nodes: Iterable<Node>): Shares | undefined {
+  const byZone = new Map<string, number>()
+  let total = 0
+  for (const node of nodes) {
+    const { labels = {} } = node.metadata
+    if (labels['node-role.kubernetes.io/control-plane'] !== undefined || !isReady(node)) continue
+    const zone = labels[zoneLabel]
+    const cpu = quantityMilliValue(mustQuantity(node.status?.allocatable?.cpu ?? '0'))
+    if (!zone || cpu === 0) return undefined
+    byZone.set(zone, (byZone.get(zone) ?? 0) + cpu)
+    total += cpu
+  }
+  if (byZone.size < 2) return undefined
+  return new Map([...byZone].sort().map(([zone, cpu]) => [zone, cpu / total]))
+}
+
+const nameOf = ({ targetRef, addresses }: Endpoint): string => targetRef?.name ?? addresses[0] ?? ''
+
+/** To which zones endpoints have been given, in their order. */
+function heldIn(slices: readonly EndpointSlice[]): ReadonlyMap<string, string | undefined> {
+  const all = slices.flatMap(({ endpoints = [] }) => endpoints)
+  return new Map(all.map((each) => [nameOf(each), each.hints?.forZones?.[0]?.name]))
+}
+
+/** A zone for each endpoint, or why there are none. */
+function allocate(
+  endpoints: readonly Endpoint[],
+  shares: Shares | undefined,
+  held: ReadonlyMap<string, string | undefined>,
+): ReadonlyMap<Endpoint, string> | string {
+  const count = endpoints.length
+  if (!shares) return noNodes
+  const numbers = `(${count} endpoints, ${shares.size} zones)`
+  if (shares.size > count) return `${tooFew} ${numbers}`
+  const least = (share: number) => Math.ceil((share * count) / (1 + overloadMax))
+  const spare = count - [...shares.values()].reduce((sum, share) => sum + least(share), 0)
+  if (spare < 0) return `${uneven} ${numbers}`
+  const kept = endpoints.map((endpoint) => [endpoint, held.get(nameOf(endpoint))] as const)
+  const isKept = kept.every(([, zone]) => zone !== undefined && shares.has(zone))
+  if (isKept) {
+    const counts = countOf(kept.map(([, zone]) => zone as string))
+    const isFair = [...shares].every(
+      ([zone, share]) => (counts.get(zone) ?? 0) <= least(share) + spare,
+    )
+    if (isFair) return new Map(kept as readonly (readonly [Endpoint, string])[])
+  }
+  if (endpoints.some(({ zone }) => !zone)) return noZone
+  return spread(
+    endpoints,
+    (zone) => {
+      const share = shares.get(zone)
+      return share === undefined ? undefined : Math.max(share * count, least(share))
+    },
+    [...shares.keys()],
+  )
+}
+
+function countOf(zones: readonly string[]): Map<string, number> {
+  const counts = new Map<string, number>()
+  for (const zone of zones) counts.set(zone, (counts.get(zone) ?? 0) + 1)
+  return counts
+}
+
+/** Each endpoint for its own zone, but for those that zones with too many give to others. */
+function spread(
+  endpoints: readonly Endpoint[],
+  wantedIn: (zone: string) => number | undefined,
+  zones: readonly string[],
+): ReadonlyMap<Endpoint, string> {
+  const counts = countOf(endpoints.map(({ zone = '' }) => zone))
+  const surplus = new Map(
+    zones.map((zone) => [zone, (counts.get(zone) ?? 0) - (wantedIn(zone) ?? 0)]),
+  )
+  const most = (sign: 1 | -1) =>
+    [...surplus].reduce((best, each) => (sign * each[1] > sign * best[1] ? each : best))
+  const moves: { readonly from: string; readonly to: string }[] = []
+  for (;;) {
+    const [[from, more], [to, missing]] = [most(1), most(-1)]
+    if (more < 0.5 || -missing < 0.5 || (more < 1 && -missing < 1)) break
+    moves.push({ from, to })
+    surplus.set(from, more - 1)
+    surplus.set(to, missing + 1)
+  }
+  return new Map(
+    endpoints.map((endpoint) => {
+      const { zone = '' } = endpoint
+      const at = moves.findIndex(({ from }) => from === zone)
+      const [move] = at < 0 ? [] : moves.splice(at, 1)
+      return [endpoint, move?.to ?? zone]
+    }),
+  )
+}

@@ -1,0 +1,72 @@
+import type { ContainerStatus, Pod } from '../../../api/generated/core-v1'
+import { parseTime } from '../../../api/machinery/time'
+import { type Micros, minutes, seconds } from '../../../sim/time'
+import { podCondition } from '../pod-state'
+
+const backoffFirst: Micros = seconds(10)
+const backoffMax: Micros = minutes(10)
+
+/** Failures since the last success, and when the last one was, microseconds since 1970. */
+export interface Failures {
+  readonly count: number
+  readonly last: Micros
+}
+
+export const noFailures: Failures = { count: 0, last: 0 }
+
+export function withEnded(
+  before: Failures,
+  succeeded: readonly Pod[],
+  failed: readonly Pod[],
+): Failures {
+  const ends = failed.map(endedAt)
+  if (succeeded.length === 0) {
+    return ends.length === 0
+      ? before
+      : { count: before.count + ends.length, last: Math.max(...ends) }
+  }
+  const success = Math.max(...succeeded.map(endedAt))
+  const since = ends.filter((end) => end > success)
+  return since.length === 0 ? noFailures : { count: since.length, last: Math.max(...since) }
+}
+
+/** How long a replacement still has to wait; the wait doubles with every failure. */
+export function backoffLeft({ count, last }: Failures, wall: Micros): Micros {
+  if (count === 0) return 0
+  const wait = Math.min(backoffFirst * 2 ** Math.min(count - 1, 20), backoffMax)
+  return Math.max(0, last + wait - wall)
+}
+
+/**
+ * When the pod ended: with its last container, as its Ready condition tells, when it was deleted,
+ * or, if nothing is known, when it was created.
+ */
+export function endedAt(pod: Pod): Micros {
+  const { creationTimestamp, deletionTimestamp, deletionGracePeriodSeconds = 0 } = pod.metadata
+  const ready = podCondition(pod, 'Ready')
+  const deleted = parseTime(deletionTimestamp ?? '')
+  return (
+    containersEndedAt(pod) ??
+    (ready?.status === 'False' ? parseTime(ready.lastTransitionTime ?? '') : undefined) ??
+    (deleted !== undefined ? deleted - seconds(deletionGracePeriodSeconds) : undefined) ??
+    parseTime(creationTimestamp ?? '') ??
+    0
+  )
+}
+
+/** Sidecars count: they end last. */
+function containersEndedAt({ spec, status }: Pod): Micros | undefined {
+  const isSidecar = ({ name }: ContainerStatus) =>
+    spec.initContainers?.some((c) => c.name === name && c.restartPolicy === 'Always')
+  const lasting = [
+    ...(status?.containerStatuses ?? []),
+    ...(status?.initContainerStatuses ?? []).filter(isSidecar),
+  ]
+  let last: Micros | undefined
+  for (const { state } of lasting) {
+    const end = parseTime(state?.terminated?.finishedAt ?? '')
+    if (end === undefined) return undefined
+    last = Math.max(last ?? end, end)
+  }
+  return last
+}

@@ -1,0 +1,89 @@
+import { describe, expect, it } from 'vitest'
+import type { Job } from '../../../api/generated/batch-v1'
+import { JOBS, PODS } from '../../../api/resources'
+import { seconds } from '../../../sim/time'
+import { type Lab, lab } from '../../../testing/controller-lab'
+
+const template = (image: string) => ({
+  spec: { restartPolicy: 'Never', containers: [{ name: 'c', image }] },
+})
+const typesOf = (job: Job) => job.status.conditions?.map(({ type }) => type)
+
+function ended(c: Lab, spec: object): Job {
+  c.create(JOBS, 'j', spec)
+  const isOver = () => typesOf(c.get(JOBS, 'j'))?.some((type) => /^(Complete|Failed)$/.test(type))
+  c.until(() => isOver() ?? false, seconds(600))
+  return c.get(JOBS, 'j')
+}
+
+describe('Job (C6)', () => {
+  it('says what is decided before it says that it is over', () => {
+    const c = lab()
+    expect(typesOf(ended(c, { template: template('true') }))).toEqual([
+      'SuccessCriteriaMet',
+      'Complete',
+    ])
+  })
+
+  it('ends at once by an exit code that is not worth another try', () => {
+    const c = lab()
+    const onExitCodes = { containerName: 'c', operator: 'In', values: [42] }
+    const podFailurePolicy = { rules: [{ action: 'FailJob', onExitCodes }] }
+    const job = ended(c, { backoffLimit: 4, podFailurePolicy, template: template('exit:42') })
+    expect(job.status.failed).toBe(1)
+    expect(typesOf(job)).toEqual(['FailureTarget', 'Failed'])
+    expect(job.status.conditions?.[1]?.reason).toBe('PodFailurePolicy')
+    expect(c.events('j').at(-1)).toMatch(
+      /^Warning PodFailurePolicy Container c for pod default\/j-/,
+    )
+  })
+
+  it('goes on with the other indexes when one has failed too often', () => {
+    const c = lab()
+    const job = ended(c, {
+      completions: 4,
+      parallelism: 2,
+      completionMode: 'Indexed',
+      backoffLimitPerIndex: 1,
+      template: template('fails:1'),
+    })
+    expect(job.status).toMatchObject({ completedIndexes: '0,2,3', failedIndexes: '1', failed: 2 })
+    expect(job.status.conditions?.at(-1)?.reason).toBe('FailedIndexes')
+  })
+
+  it('is over when enough indexes have succeeded, and stops the others', () => {
+    const c = lab()
+    const job = ended(c, {
+      completions: 3,
+      parallelism: 3,
+      completionMode: 'Indexed',
+      successPolicy: { rules: [{ succeededCount: 1 }] },
+      template: template('ends:1'),
+    })
+    expect(job.status).toMatchObject({ completedIndexes: '1', succeeded: 1 })
+    expect(typesOf(job)).toEqual(['SuccessCriteriaMet', 'Complete'])
+    expect(job.status.conditions?.at(-1)?.reason).toBe('SuccessPolicy')
+  })
+
+  it('counts failures of all its pods together', () => {
+    const c = lab()
+    const spec = { parallelism: 2, completions: 2, backoffLimit: 3, template: template('false') }
+    const job = ended(c, spec)
+    expect(job.status.failed).toBe(4)
+    expect(job.status.conditions?.at(-1)?.reason).toBe('BackoffLimitExceeded')
+  })
+
+  it('takes a pod back whose owner was struck off', () => {
+    const c = lab()
+    c.create(JOBS, 'j', { template: template('sleep') })
+    c.until(() => c.list(PODS)[0]?.status?.phase === 'Running')
+    const { name } = (c.list(PODS)[0] as { metadata: { name: string } }).metadata
+    const body = { metadata: { ownerReferences: null } }
+    c.runTask(c.client.patch(PODS, { namespace: 'default', name }, 'merge', body))
+    c.advance(seconds(5))
+    const [pod, ...others] = c.list(PODS)
+    expect(others).toEqual([])
+    expect(pod?.metadata.ownerReferences?.[0]?.name).toBe('j')
+    expect(pod?.metadata.finalizers).toEqual(['batch.kubernetes.io/job-tracking'])
+  })
+})

@@ -1,0 +1,65 @@
+import type { Job } from '../../../api/generated/batch-v1'
+import type { Pod } from '../../../api/generated/core-v1'
+import { endedAt } from './backoff'
+import { judgeFailure } from './failure-policy'
+import { hasIndex, type Indexes, validIndexOf } from './indexes'
+
+/** A pod of a Job with backoffLimitPerIndex knows how often its index failed before. */
+const failuresAnnotation = 'batch.kubernetes.io/job-index-failure-count'
+const ignoredAnnotation = 'batch.kubernetes.io/job-index-ignored-failure-count'
+const int32Max = 0x7fff_ffff
+
+function countIn(pod: Pod, annotation: string): number {
+  const text = pod.metadata.annotations?.[annotation] ?? ''
+  const count = /^\d+$/.test(text) ? Number(text) : 0
+  return count <= int32Max ? count : 0
+}
+
+/** All failures of the pod's index before this pod, also those that do not count. */
+export function earlierFailures(pod: Pod): number {
+  return countIn(pod, failuresAnnotation) + countIn(pod, ignoredAnnotation)
+}
+
+/** Whether this failed pod was the last try of its index. */
+export function failsIndex(job: Job, pod: Pod): boolean {
+  const { action } = judgeFailure(job.spec.podFailurePolicy, pod)
+  if (action === 'FailIndex') return true
+  const limit = job.spec.backoffLimitPerIndex ?? 0
+  return action !== 'Ignore' && countIn(pod, failuresAnnotation) >= limit
+}
+
+/** The annotations of an index's next pod; `last` is the failed one that it replaces. */
+export function failureAnnotations(
+  job: Job,
+  last: Pod | undefined,
+): { readonly [name: string]: string } {
+  if (!last) return { [failuresAnnotation]: '0' }
+  const isIgnored = judgeFailure(job.spec.podFailurePolicy, last).action === 'Ignore'
+  const failures = countIn(last, failuresAnnotation) + (isIgnored ? 0 : 1)
+  const ignored = countIn(last, ignoredAnnotation) + (isIgnored ? 1 : 0)
+  return {
+    [failuresAnnotation]: String(failures),
+    ...(ignored > 0 && { [ignoredAnnotation]: String(ignored) }),
+  }
+}
+
+/**
+ * The last failed pod of each index that waits for its next one. It keeps its finalizer, and so
+ * stays, until the next one has taken its count over.
+ */
+export function lastFailures(
+  job: Job,
+  failed: readonly Pod[],
+  settled: Indexes,
+): ReadonlyMap<number, Pod> {
+  const last = new Map<number, Pod>()
+  for (const pod of failed) {
+    const index = validIndexOf(pod, job)
+    if (index === undefined || hasIndex(settled, index)) continue
+    const other = last.get(index)
+    const isLater =
+      !other || (earlierFailures(other) <= earlierFailures(pod) && endedAt(pod) >= endedAt(other))
+    if (isLater) last.set(index, pod)
+  }
+  return last
+}

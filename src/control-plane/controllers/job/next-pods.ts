@@ -1,0 +1,77 @@
+import type { Job } from '../../../api/generated/batch-v1'
+import type { Pod } from '../../../api/generated/core-v1'
+import type { Micros } from '../../../sim/time'
+import { isPodTerminating } from '../pod-state'
+import { backoffLeft, endedAt, type Failures } from './backoff'
+import { earlierFailures } from './index-failures'
+import { freeIndexes, indexesOf, isIndexed, joinIndexes } from './indexes'
+import { awaitsEnd, type Progress, wantedActive } from './plan'
+import { indexedJobPod, jobPod } from './pod'
+import { surplusPods } from './surplus'
+
+const podsPerSyncMax = 500
+
+/** What a Job's pods need next: either some too many go, or new ones come, perhaps later. */
+export interface PodPlan {
+  readonly dismiss: readonly Pod[]
+  readonly create: readonly object[]
+  /** How long a back-off holds all new ones back. */
+  readonly after?: Micros
+}
+
+const nothing: PodPlan = { dismiss: [], create: [] }
+
+export function planPods(
+  job: Job,
+  pods: readonly Pod[],
+  progress: Progress,
+  failures: Failures,
+  wall: Micros,
+): PodPlan {
+  const { active, succeeded, terminating } = progress
+  const wanted = wantedActive(job, succeeded, active.length)
+  const surplus = surplusPods(job, active, Math.max(0, active.length - wanted))
+  if (surplus.length > 0) return { ...nothing, dismiss: surplus.slice(0, podsPerSyncMax) }
+  const missing = wanted - active.length - (awaitsEnd(job) ? terminating : 0)
+  if (missing <= 0) return nothing
+  const count = Math.min(missing, podsPerSyncMax)
+  if (job.spec.backoffLimitPerIndex !== undefined) {
+    return replaceByIndex(job, progress, pendingIndexes(job, pods, progress, count), wall)
+  }
+  const after = backoffLeft(failures, wall)
+  if (after > 0) return { ...nothing, after }
+  if (!isIndexed(job)) return { ...nothing, create: Array<object>(count).fill(jobPod(job)) }
+  const indexes = pendingIndexes(job, pods, progress, count)
+  return { ...nothing, create: indexes.map((index) => indexedJobPod(job, index, undefined)) }
+}
+
+/** The lowest indexes that are neither done nor being worked on. */
+function pendingIndexes(
+  job: Job,
+  pods: readonly Pod[],
+  { active, succeededIndexes, failedIndexes = [] }: Progress,
+  count: number,
+): readonly number[] {
+  const ending = awaitsEnd(job) ? pods.filter(isPodTerminating) : []
+  const taken = joinIndexes(succeededIndexes, failedIndexes, indexesOf(active), indexesOf(ending))
+  return freeIndexes(taken, job.spec.completions ?? 0, count)
+}
+
+/** Each index has a back-off of its own. */
+function replaceByIndex(
+  job: Job,
+  { lastFailures }: Progress,
+  indexes: readonly number[],
+  wall: Micros,
+): PodPlan {
+  const create: object[] = []
+  let after: Micros | undefined
+  for (const index of indexes) {
+    const last = lastFailures.get(index)
+    const tries = last && { count: earlierFailures(last) + 1, last: endedAt(last) }
+    const left = tries ? backoffLeft(tries, wall) : 0
+    if (left === 0) create.push(indexedJobPod(job, index, last))
+    else after = Math.min(after ?? left, left)
+  }
+  return create.length > 0 ? { ...nothing, create } : { ...nothing, after }
+}

@@ -1,0 +1,183 @@
+import { describe, expect, it } from 'vitest'
+import type { Job } from '../../../api/generated/batch-v1'
+import type { Pod } from '../../../api/generated/core-v1'
+import { seconds } from '../../../sim/time'
+import { backoffLeft, noFailures, withEnded } from './backoff'
+import { judgeFailure } from './failure-policy'
+import { countCommon, freeIndexes, indexesText, joinIndexes, parseIndexes } from './indexes'
+import { planPods } from './next-pods'
+import { endingOf, progressOf, trackingFinalizer } from './plan'
+import { successByPolicy } from './success-policy'
+
+const at = (second: number) => `2026-01-01T00:00:${String(second).padStart(2, '0')}Z`
+const wall = Date.UTC(2026, 0, 1) * 1000
+
+function pod(
+  name: string,
+  more: { code?: number; index?: number; status?: object; meta?: object },
+) {
+  const { code, index, status, meta } = more
+  const terminated = { exitCode: code, finishedAt: at(0) }
+  const phase = code === undefined ? 'Running' : code === 0 ? 'Succeeded' : 'Failed'
+  return {
+    metadata: {
+      name,
+      namespace: 'n',
+      uid: name,
+      finalizers: [trackingFinalizer],
+      annotations:
+        index === undefined ? {} : { 'batch.kubernetes.io/job-completion-index': `${index}` },
+      ...meta,
+    },
+    spec: { containers: [{ name: 'c' }] },
+    status: {
+      phase,
+      ...(code !== undefined && { containerStatuses: [{ name: 'c', state: { terminated } }] }),
+      ...status,
+    },
+  } as unknown as Pod
+}
+
+function job(spec: object, status: object = {}): Job {
+  const template = { spec: { restartPolicy: 'Never', containers: [{ name: 'c', image: 'i' }] } }
+  return { metadata: { name: 'j', namespace: 'n' }, spec: { template, ...spec }, status } as Job
+}
+
+describe('indexes', () => {
+  it('reads and writes ranges', () => {
+    expect(indexesText(parseIndexes('0,1,3-5,7,8', 100))).toBe('0,1,3-5,7,8')
+    expect(indexesText(parseIndexes('0,1,2,6-9', 8))).toBe('0-2,6,7')
+    expect(indexesText(joinIndexes(parseIndexes('0-3,9', 10), parseIndexes('4,5', 10)))).toBe(
+      '0-5,9',
+    )
+    expect(countCommon(parseIndexes('0-4,8-9', 10), parseIndexes('3-8', 10))).toBe(3)
+  })
+
+  it('finds the lowest free ones', () => {
+    expect(freeIndexes(parseIndexes('0,2-3,6', 8), 8, 10)).toEqual([1, 4, 5, 7])
+    expect(freeIndexes([], 1_000_000, 2)).toEqual([0, 1])
+  })
+})
+
+describe('judgeFailure', () => {
+  const rules = (rule: object) => ({ rules: [rule] }) as never
+
+  it.each([
+    [{ operator: 'In', values: [42] }, 42, 'FailJob'],
+    [{ operator: 'In', values: [42] }, 1, undefined],
+    [{ operator: 'NotIn', values: [42] }, 1, 'FailJob'],
+    [{ operator: 'NotIn', values: [42] }, 42, undefined],
+    [{ operator: 'In', values: [1], containerName: 'other' }, 1, undefined],
+  ])('%j for code %i', (onExitCodes, code, action) => {
+    const verdict = judgeFailure(rules({ action: 'FailJob', onExitCodes }), pod('p', { code }))
+    expect(verdict.action).toBe(action)
+  })
+
+  it('says which pod, container and rule', () => {
+    const onExitCodes = { operator: 'In', values: [3] }
+    const policy = {
+      rules: [
+        { action: 'Ignore', onPodConditions: [] },
+        { action: 'FailJob', onExitCodes },
+      ],
+    }
+    expect(judgeFailure(policy as never, pod('p', { code: 3 })).message).toBe(
+      'Container c for pod n/p failed with exit code 3 matching FailJob rule at index 1',
+    )
+    const conditions = [{ type: 'DisruptionTarget', status: 'True' }]
+    const onPodConditions = [{ type: 'DisruptionTarget' }]
+    const evicted = pod('p', { code: 137, status: { conditions } })
+    expect(judgeFailure(rules({ action: 'FailJob', onPodConditions }), evicted).message).toBe(
+      'Pod n/p has condition DisruptionTarget matching FailJob rule at index 0',
+    )
+  })
+})
+
+describe('endingOf', () => {
+  const ending = (j: Job, pods: readonly Pod[]) =>
+    endingOf(j, pods, progressOf(j, pods), wall)?.reason
+  const indexed = { completionMode: 'Indexed', completions: 4, parallelism: 4, backoffLimit: 99 }
+  const pods = (...codes: (number | undefined)[]) =>
+    codes.map((code, index) => pod(`p${index}`, { code, index }))
+
+  it('waits for all indexes before failed ones fail the Job', () => {
+    const j = job({ ...indexed, backoffLimitPerIndex: 0 })
+    expect(ending(j, pods(0, 1, 0, undefined))).toBeUndefined()
+    expect(ending(j, pods(0, 1, 0, 0))).toBe('FailedIndexes')
+    expect(ending(job({ ...j.spec, maxFailedIndexes: 1 }), pods(1, 1, undefined, undefined))).toBe(
+      'MaxFailedIndexesExceeded',
+    )
+  })
+
+  it('lets the policy fail one index at once', () => {
+    const onExitCodes = { operator: 'In', values: [42] }
+    const podFailurePolicy = { rules: [{ action: 'FailIndex', onExitCodes }] }
+    const j = job({ ...indexed, backoffLimitPerIndex: 5, podFailurePolicy })
+    expect(indexesText(progressOf(j, pods(42, 1, 0)).failedIndexes ?? [])).toBe('0')
+  })
+
+  it('does not count what the policy ignores', () => {
+    const onPodConditions = [{ type: 'DisruptionTarget', status: 'True' }]
+    const podFailurePolicy = { rules: [{ action: 'Ignore', onPodConditions }] }
+    const evicted = pod('p', { code: 137, status: { conditions: onPodConditions } })
+    const limited = { backoffLimit: 0, completions: 1 }
+    expect(ending(job({ ...limited, podFailurePolicy }), [evicted])).toBeUndefined()
+    expect(ending(job(limited), [evicted])).toBe('BackoffLimitExceeded')
+  })
+
+  it.each([
+    [{ succeededIndexes: '0,2' }, 'Matched rules at index 0'],
+    [{ succeededIndexes: '0-3' }, undefined],
+    [{ succeededIndexes: '0-3', succeededCount: 2 }, 'Matched rules at index 0'],
+    [{ succeededCount: 3 }, undefined],
+  ])('by the success policy %j', (rule, message) => {
+    const j = job({ ...indexed, successPolicy: { rules: [rule] } })
+    expect(successByPolicy(j, parseIndexes('0,2', 4))).toBe(message)
+  })
+})
+
+describe('planPods', () => {
+  const plan = (j: Job, pods: readonly Pod[], failures = noFailures, now = wall) =>
+    planPods(j, pods, progressOf(j, pods), failures, now)
+
+  it('waits 10 s after the first failure and twice as long after the next', () => {
+    const j = job({ completions: 1, parallelism: 1 })
+    const one = withEnded(noFailures, [], [pod('a', { code: 1 })])
+    expect(plan(j, [], one, wall + seconds(4)).after).toBe(seconds(6))
+    const two = withEnded(one, [], [pod('b', { code: 1 })])
+    expect(backoffLeft(two, wall)).toBe(seconds(20))
+    expect(plan(j, [], two, wall + seconds(20)).create).toHaveLength(1)
+    expect(withEnded(two, [pod('c', { code: 0 })], [])).toEqual(noFailures)
+  })
+
+  it('gives an index its own host name, count of failures and back-off', () => {
+    const j = job({
+      completionMode: 'Indexed',
+      completions: 2,
+      parallelism: 2,
+      backoffLimitPerIndex: 3,
+      template: { spec: { hostname: 'mine', containers: [{ name: 'c', image: 'i' }] } },
+    })
+    const failed = pod('a', { code: 1, index: 0 })
+    const now = plan(j, [failed]).create
+    expect(now).toMatchObject([{ metadata: { generateName: 'j-1-' }, spec: { hostname: 'j-1' } }])
+    const [next] = plan(j, [failed], noFailures, wall + seconds(10)).create
+    const annotations = { 'batch.kubernetes.io/job-index-failure-count': '1' }
+    expect(next).toMatchObject({ metadata: { generateName: 'j-0-', annotations } })
+  })
+
+  it('replaces deleted pods at once or, if told so, after their end', () => {
+    const deleted = pod('a', { meta: { deletionTimestamp: at(1) } })
+    const spec = { completions: 1, parallelism: 1 }
+    const much = wall + seconds(60)
+    expect(plan(job(spec), [deleted], noFailures, much).create).toHaveLength(1)
+    const patient = job({ ...spec, podReplacementPolicy: 'Failed' })
+    expect(plan(patient, [deleted], noFailures, much).create).toHaveLength(0)
+  })
+
+  it('lets go of pods of one index but one', () => {
+    const j = job({ completionMode: 'Indexed', completions: 2, parallelism: 2 })
+    const twins = [pod('a', { index: 0 }), pod('b', { index: 0 }), pod('c', {})]
+    expect(plan(j, twins).dismiss.map(({ metadata }) => metadata.name)).toHaveLength(2)
+  })
+})

@@ -1,0 +1,238 @@
+import type { Job, JobCondition, JobStatus } from '../../../api/generated/batch-v1'
+import type { Pod } from '../../../api/generated/core-v1'
+import { parseTime } from '../../../api/machinery/time'
+import { type Micros, seconds } from '../../../sim/time'
+import { isPodActive, isPodReady, isPodTerminating } from '../pod-state'
+import { judgeFailure } from './failure-policy'
+import { failsIndex, lastFailures } from './index-failures'
+import {
+  countIndexes,
+  type Indexes,
+  indexesOf,
+  isIndexed,
+  joinIndexes,
+  parseIndexes,
+  validIndexOf,
+} from './indexes'
+import { successByPolicy } from './success-policy'
+
+export const trackingFinalizer = 'batch.kubernetes.io/job-tracking'
+
+export const isTracked = (pod: Pod): boolean =>
+  pod.metadata.finalizers?.includes(trackingFinalizer) === true
+
+export function conditionOf(job: Job, type: string): JobCondition | undefined {
+  return job.status?.conditions?.find((c) => c.type === type && c.status === 'True')
+}
+
+export const isFinished = (job: Job): boolean =>
+  conditionOf(job, 'Complete') !== undefined || conditionOf(job, 'Failed') !== undefined
+
+/** Whether a deleted pod is replaced only when it has really ended. */
+export const awaitsEnd = ({ spec }: Job): boolean =>
+  spec.podReplacementPolicy === 'Failed' || spec.podFailurePolicy !== undefined
+
+export function hasFailed(pod: Pod, job: Job): boolean {
+  const phase = pod.status?.phase
+  if (phase === 'Failed') return true
+  return !awaitsEnd(job) && phase !== 'Succeeded' && pod.metadata.deletionTimestamp !== undefined
+}
+
+/** How far a Job has come: its counters and what its pods add to them. */
+export interface Progress {
+  readonly active: readonly Pod[]
+  readonly ready: number
+  readonly terminating: number
+  /** Ended pods that are in no counter and on no list of the status yet. */
+  readonly newlySucceeded: readonly Pod[]
+  readonly newlyFailed: readonly Pod[]
+  readonly succeeded: number
+  readonly failed: number
+  /** Of an Indexed Job. */
+  readonly succeededIndexes: Indexes
+  /** With backoffLimitPerIndex. */
+  readonly failedIndexes: Indexes | undefined
+  /** The failed pods that wait for the next one of their index. */
+  readonly lastFailures: ReadonlyMap<number, Pod>
+}
+
+export function progressOf(job: Job, pods: readonly Pod[]): Progress {
+  const { status = {}, spec } = job
+  const { completions = 0, podFailurePolicy } = spec
+  const { succeeded = [], failed = [] } = status.uncountedTerminatedPods ?? {}
+  const listed = new Set([...succeeded, ...failed])
+  const tracked = pods.filter(isTracked)
+  const counting = isIndexed(job)
+    ? tracked.filter((pod) => validIndexOf(pod, job) !== undefined)
+    : tracked
+  const fresh = counting.filter(({ metadata }) => !listed.has(metadata.uid ?? ''))
+  const newlySucceeded = fresh.filter((pod) => pod.status?.phase === 'Succeeded')
+  const newlyFailed = fresh.filter((pod) => hasFailed(pod, job))
+  const counted = newlyFailed.filter(
+    (pod) => judgeFailure(podFailurePolicy, pod).action !== 'Ignore',
+  )
+  const active = pods.filter(isPodActive)
+  const base = {
+    active,
+    ready: active.filter(isPodReady).length,
+    terminating: pods.filter(isPodTerminating).length,
+    newlySucceeded,
+    newlyFailed,
+    failed: (status.failed ?? 0) + failed.length + counted.length,
+  }
+  if (!isIndexed(job)) {
+    const total = (status.succeeded ?? 0) + succeeded.length + newlySucceeded.length
+    const none = { succeededIndexes: [], failedIndexes: undefined, lastFailures: new Map() }
+    return { ...base, ...none, succeeded: total }
+  }
+  const ended = counting.filter((pod) => pod.status?.phase === 'Succeeded')
+  const succeededIndexes = joinIndexes(
+    parseIndexes(status.completedIndexes, completions),
+    indexesOf(ended),
+  )
+  const common = { ...base, succeededIndexes, succeeded: countIndexes(succeededIndexes) }
+  if (spec.backoffLimitPerIndex === undefined) {
+    return { ...common, failedIndexes: undefined, lastFailures: new Map() }
+  }
+  const allFailed = counting.filter((pod) => hasFailed(pod, job))
+  const failedIndexes = joinIndexes(
+    parseIndexes(status.failedIndexes, completions),
+    indexesOf(allFailed.filter((pod) => failsIndex(job, pod))),
+  )
+  const settled = joinIndexes(succeededIndexes, failedIndexes, indexesOf(active))
+  return { ...common, failedIndexes, lastFailures: lastFailures(job, allFailed, settled) }
+}
+
+/** How the Job ends, if it does: a reason and a message as in its conditions. */
+export interface Ending {
+  readonly type: 'Failed' | 'Complete'
+  readonly reason: string
+  readonly message: string
+}
+
+const failure = (reason: string, message: string): Ending => ({ type: 'Failed', reason, message })
+
+/** The Job is over although pods may still run: what was decided before comes first. */
+export function endingOf(
+  job: Job,
+  pods: readonly Pod[],
+  progress: Progress,
+  wall: Micros,
+): Ending | undefined {
+  const met = conditionOf(job, 'SuccessCriteriaMet')
+  if (met) return { type: 'Complete', reason: met.reason ?? '', message: met.message ?? '' }
+  const target = conditionOf(job, 'FailureTarget')
+  if (target) return failure(target.reason ?? '', target.message ?? '')
+  return failureByPolicy(job, pods) ?? failureByLimit(job, pods, progress, wall) ?? byIndexes()
+
+  function byIndexes(): Ending | undefined {
+    if (!isIndexed(job)) return undefined
+    const failed = failureByIndexes(job, progress)
+    if (failed) return failed
+    const message = successByPolicy(job, progress.succeededIndexes)
+    return message === undefined
+      ? undefined
+      : { type: 'Complete', reason: 'SuccessPolicy', message }
+  }
+}
+
+function failureByPolicy(job: Job, pods: readonly Pod[]): Ending | undefined {
+  const { podFailurePolicy } = job.spec
+  if (!podFailurePolicy) return undefined
+  for (const pod of pods) {
+    if (!hasFailed(pod, job)) continue
+    const { message } = judgeFailure(podFailurePolicy, pod)
+    if (message !== undefined) return failure('PodFailurePolicy', message)
+  }
+  return undefined
+}
+
+function failureByLimit(
+  job: Job,
+  pods: readonly Pod[],
+  { failed }: Progress,
+  wall: Micros,
+): Ending | undefined {
+  if (failed > (job.spec.backoffLimit ?? 6) || restartsExceed(job, pods)) {
+    return failure('BackoffLimitExceeded', 'Job has reached the specified backoff limit')
+  }
+  const left = untilDeadline(job, wall)
+  if (left === undefined || left > 0) return undefined
+  return failure('DeadlineExceeded', 'Job was active longer than specified deadline')
+}
+
+function failureByIndexes(
+  { spec }: Job,
+  { failedIndexes, succeeded }: Progress,
+): Ending | undefined {
+  const failed = countIndexes(failedIndexes ?? [])
+  if (spec.maxFailedIndexes !== undefined && failed > spec.maxFailedIndexes) {
+    const message = 'Job has exceeded the specified maximal number of failed indexes'
+    return failure('MaxFailedIndexesExceeded', message)
+  }
+  if (failed === 0 || failed + succeeded < (spec.completions ?? 0)) return undefined
+  return failure('FailedIndexes', 'Job has failed indexes')
+}
+
+/** All that was wanted is done, and `active` pods still run. */
+export function completionOf(job: Job, succeeded: number, active: number): Ending | undefined {
+  const { completions } = job.spec
+  const isDone = completions === undefined ? succeeded > 0 : succeeded >= completions
+  if (!isDone || active > 0) return undefined
+  const message = 'Reached expected number of succeeded pods'
+  return { type: 'Complete', reason: 'CompletionsReached', message }
+}
+
+/** With restartPolicy OnFailure the containers' restarts count against the limit. */
+function restartsExceed(job: Job, pods: readonly Pod[]): boolean {
+  if (job.spec.template.spec?.restartPolicy !== 'OnFailure') return false
+  let restarts = 0
+  for (const { status } of pods) {
+    if (status?.phase !== 'Running' && status?.phase !== 'Pending') continue
+    const containers = [
+      ...(status.initContainerStatuses ?? []),
+      ...(status.containerStatuses ?? []),
+    ]
+    for (const { restartCount } of containers) restarts += restartCount
+  }
+  const limit = job.spec.backoffLimit ?? 6
+  return limit === 0 ? restarts > 0 : restarts >= limit
+}
+
+/** Time left of activeDeadlineSeconds; undefined without one or while suspended. */
+export function untilDeadline(job: Job, wall: Micros): Micros | undefined {
+  const { activeDeadlineSeconds, suspend } = job.spec
+  const started = parseTime(job.status?.startTime ?? '')
+  if (activeDeadlineSeconds === undefined || suspend || started === undefined) return undefined
+  return started + seconds(activeDeadlineSeconds) - wall
+}
+
+/** How many pods shall run at once now. */
+export function wantedActive(job: Job, succeeded: number, active: number): number {
+  if (job.spec.suspend) return 0
+  const { parallelism = 1, completions } = job.spec
+  if (completions === undefined) return succeeded > 0 ? active : parallelism
+  return Math.max(0, Math.min(parallelism, completions - succeeded))
+}
+
+/** Conditions with one added or replaced. */
+export function withJobCondition(
+  status: JobStatus,
+  [type, value, reason, message]: readonly [string, string, string, string],
+  now: string,
+): JobStatus {
+  const next = {
+    type,
+    status: value,
+    lastProbeTime: now,
+    lastTransitionTime: now,
+    reason,
+    message,
+  }
+  const conditions = status.conditions ?? []
+  const at = conditions.findIndex((c) => c.type === type)
+  if (at < 0) return { ...status, conditions: [...conditions, next] }
+  const old = conditions[at]
+  if (old?.status === value && old.reason === reason && old.message === message) return status
+  return { ...status, conditions: conditions.map((c, i) => (i === at ? next : c)) }
+}

@@ -1,0 +1,73 @@
+import type { Job } from '../../../api/generated/batch-v1'
+import type { Container, Pod, PodSpec } from '../../../api/generated/core-v1'
+import { JOBS } from '../../../api/resources'
+import { controllerRef } from '../owners'
+import { failureAnnotations } from './index-failures'
+import { indexAnnotation } from './indexes'
+import { trackingFinalizer } from './plan'
+
+const indexVariable = 'JOB_COMPLETION_INDEX'
+/** The server adds five characters and cuts off what is longer. */
+const generatedNameMax = 58
+
+/** The next pod of a Job that counts its pods alike. */
+export function jobPod(job: Job): object {
+  return draft(job, `${job.metadata.name}-`, {}, job.spec.template.spec as PodSpec)
+}
+
+/**
+ * The next pod of an index: it knows its own in name, host name and environment. `last` is the failed
+ * one that it replaces, where failures count by index.
+ */
+export function indexedJobPod(job: Job, index: number, last: Pod | undefined): object {
+  const { name } = job.metadata
+  const spec = job.spec.template.spec as PodSpec
+  const { initContainers } = spec
+  const end = `-${index}-`
+  const own = { [indexAnnotation]: String(index) }
+  const indexed = {
+    ...spec,
+    containers: spec.containers.map(withIndex),
+    ...(initContainers && { initContainers: initContainers.map(withIndex) }),
+    hostname: `${name}-${index}`,
+  }
+  const pod = draft(job, name.slice(0, generatedNameMax - end.length) + end, own, indexed)
+  if (job.spec.backoffLimitPerIndex === undefined) return pod
+  const annotations = { ...pod.metadata.annotations, ...failureAnnotations(job, last) }
+  return { ...pod, metadata: { ...pod.metadata, annotations } }
+}
+
+function draft(
+  job: Job,
+  generateName: string,
+  own: { readonly [name: string]: string },
+  spec: PodSpec,
+) {
+  const { labels, annotations, finalizers = [] } = job.spec.template.metadata ?? {}
+  const hasAnnotations = annotations !== undefined || Object.keys(own).length > 0
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: {
+      generateName,
+      namespace: job.metadata.namespace,
+      labels: { ...labels, ...own },
+      ...(hasAnnotations && { annotations: { ...annotations, ...own } }),
+      finalizers: finalizers.includes(trackingFinalizer)
+        ? finalizers
+        : [...finalizers, trackingFinalizer],
+      ownerReferences: [controllerRef(JOBS, job)],
+    },
+    spec,
+  }
+}
+
+function withIndex(container: Container): Container {
+  const { env = [] } = container
+  if (env.some(({ name }) => name === indexVariable)) return container
+  const fieldPath = `metadata.labels['${indexAnnotation}']`
+  return {
+    ...container,
+    env: [...env, { name: indexVariable, valueFrom: { fieldRef: { fieldPath } } }],
+  }
+}

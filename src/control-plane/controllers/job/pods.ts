@@ -1,0 +1,121 @@
+import type { Job } from '../../../api/generated/batch-v1'
+import type { Pod } from '../../../api/generated/core-v1'
+import { keyOf } from '../../../api/object'
+import { PODS } from '../../../api/resources'
+import type { ApiClient } from '../../../client/api-client'
+import type { EventRecorder } from '../../../client/event-recorder'
+import type { ApiError } from '../../../client/request'
+import { isNotFound } from '../../../client/result'
+import type { ProcessEnv } from '../../../sim/process'
+import type { Task } from '../../../sim/task'
+import type { Expectations } from '../expectations'
+import { isNamespaceTerminating, PodControl } from '../pod-control'
+import { isPodReady } from '../pod-state'
+import { allAtOnce, slowStartBatch } from '../slow-start'
+import { isTracked, trackingFinalizer } from './plan'
+import type { Managed } from './status'
+
+export interface Attempt extends Managed {
+  readonly error?: ApiError
+}
+
+export const nothingDone: Attempt = { created: 0, deleted: 0, deletedReady: 0 }
+
+/** Creates and deletes the pods of Jobs and takes their finalizers off. */
+export class JobPods {
+  readonly #env: ProcessEnv
+  readonly #client: ApiClient
+  readonly #control: PodControl
+  readonly #expectations: Expectations
+  readonly #onWritten: (job: Job, pod: Pod) => void
+
+  constructor(
+    env: ProcessEnv,
+    client: ApiClient,
+    recorder: EventRecorder,
+    expectations: Expectations,
+    onWritten: (job: Job, pod: Pod) => void,
+  ) {
+    this.#env = env
+    this.#client = client
+    this.#expectations = expectations
+    this.#onWritten = onWritten
+    this.#control = new PodControl(client, recorder, (pod, job) => onWritten(job as Job, pod))
+  }
+
+  *create(job: Job, drafts: readonly object[]): Task<Attempt> {
+    const key = keyOf(job)
+    this.#expectations.expect(key, drafts.length, [])
+    const control = this.#control
+    let next = 0
+    function* createOne(): Task<ApiError | undefined> {
+      const error = yield* control.create(drafts[next++] as object, job)
+      return error && isNamespaceTerminating(error) ? undefined : error
+    }
+    const made = yield* slowStartBatch(this.#env, drafts.length, createOne)
+    for (let i = made.successes; i < drafts.length; i++) this.#expectations.creationObserved(key)
+    return { ...nothingDone, created: made.successes, error: made.error }
+  }
+
+  /** Pods that the Job has too many: they neither succeed nor fail, so their finalizers go first. */
+  *dismiss(job: Job, pods: readonly Pod[]): Task<Attempt> {
+    const key = keyOf(job)
+    this.#expectations.expect(key, 0, pods.map(keyOf))
+    return yield* this.#deleteAll(pods, (pod) => this.#dismissOne(job, pod))
+  }
+
+  /** Pods of a Job that ends: their finalizers stay until they are counted. */
+  *stop(job: Job, pods: readonly Pod[]): Task<Attempt> {
+    return yield* this.#deleteAll(pods, (pod) => this.#delete(job, pod))
+  }
+
+  /** Takes the finalizers off, all at once. */
+  *release(job: Job, pods: readonly Pod[]): Task<ApiError | undefined> {
+    return (yield* allAtOnce(
+      this.#env,
+      pods.map((pod) => this.untrack(pod, job)),
+    ))[0]
+  }
+
+  *untrack(pod: Pod, job?: Job): Task<ApiError | undefined> {
+    if (!isTracked(pod)) return undefined
+    const { namespace, name, uid } = pod.metadata
+    const body = { metadata: { uid, '$deleteFromPrimitiveList/finalizers': [trackingFinalizer] } }
+    const where = { namespace, name }
+    const patched = yield* this.#client.patch(PODS, where, 'strategic-merge', body)
+    if (patched.ok) {
+      if (job) this.#onWritten(job, patched.value)
+      return undefined
+    }
+    const isGone = isNotFound(patched.error) || patched.error.reason === 'Conflict'
+    return isGone ? undefined : patched.error
+  }
+
+  *#deleteAll(
+    pods: readonly Pod[],
+    remove: (pod: Pod) => Task<ApiError | undefined>,
+  ): Task<Attempt> {
+    const gone: Pod[] = []
+    function* removeOne(pod: Pod): Task<ApiError | undefined> {
+      const error = yield* remove(pod)
+      if (!error) gone.push(pod)
+      return error
+    }
+    const [error] = yield* allAtOnce(this.#env, pods.map(removeOne))
+    const deletedReady = gone.filter(isPodReady).length
+    return { ...nothingDone, deleted: gone.length, deletedReady, error }
+  }
+
+  *#dismissOne(job: Job, pod: Pod): Task<ApiError | undefined> {
+    const error = (yield* this.untrack(pod, job)) ?? (yield* this.#delete(job, pod))
+    if (error) this.#expectations.deletionObserved(keyOf(job), keyOf(pod))
+    return error
+  }
+
+  *#delete(job: Job, pod: Pod): Task<ApiError | undefined> {
+    const error = yield* this.#control.delete(pod, job)
+    if (!error) return undefined
+    this.#expectations.deletionObserved(keyOf(job), keyOf(pod))
+    return isNotFound(error) ? undefined : error
+  }
+}

@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest'
+import { NODES } from '../../../api/resources'
+import { seconds } from '../../../sim/time'
+import { lab } from '../../../testing/controller-lab'
+
+it('taints a silent node for pods to come and for pods that run at the same time', () => {
+  const c = lab()
+  c.nodes.silent.add('node-2')
+  c.advance(seconds(30))
+  const taints = () => {
+    const node = c.runTask(c.client.get(NODES, { name: 'node-2' }))
+    return (node.ok && node.value.spec.taints) || []
+  }
+  c.until(() => taints().length > 0, seconds(60))
+  c.advance(seconds(1))
+  expect(taints().map(({ effect }) => effect)).toEqual(['NoSchedule', 'NoExecute'])
+  const [first, second] = taints().map(({ timeAdded }) => Date.parse(timeAdded ?? ''))
+  expect((second as number) - (first as number)).toBeLessThanOrEqual(1000)
+})

@@ -1,0 +1,104 @@
+import type {
+  HorizontalPodAutoscaler,
+  HorizontalPodAutoscalerCondition,
+  HorizontalPodAutoscalerStatus,
+  MetricSpec,
+} from '../../../api/generated/autoscaling-v2'
+import { selectorAsGo } from '../../../api/machinery/go-selector'
+
+export type SizePlan =
+  | { readonly type: 'resize'; readonly to: number; readonly reason: string }
+  /** Within its bounds: metrics decide. */
+  | { readonly type: 'measure' }
+  /** Somebody scaled the target to nothing: hands off. */
+  | { readonly type: 'disabled' }
+
+/** What the bounds alone demand (C12). */
+export function planSize(hpa: HorizontalPodAutoscaler, current: number): SizePlan {
+  const { minReplicas = 1, maxReplicas } = hpa.spec
+  if (current === 0 && minReplicas !== 0) return { type: 'disabled' }
+  if (current > maxReplicas) {
+    const reason = 'Current number of replicas above Spec.MaxReplicas'
+    return { type: 'resize', to: maxReplicas, reason }
+  }
+  if (current < minReplicas) {
+    const reason = 'Current number of replicas below Spec.MinReplicas'
+    return { type: 'resize', to: minReplicas, reason }
+  }
+  return { type: 'measure' }
+}
+
+export interface MetricFailure {
+  readonly reason: string
+  readonly message: string
+  /** As the summary of all metrics repeats it. */
+  readonly summary: string
+}
+
+const noCustomMetrics =
+  'unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered'
+
+/**
+ * Why a metric has no value on a cluster that serves no metrics; `answer` is what the API server said to
+ * the question for those of pods. The words are the real controller's, their order too.
+ */
+export function metricFailure(
+  metric: MetricSpec,
+  namespace: string,
+  answer: string,
+): MetricFailure {
+  const reason = `FailedGet${metric.type}Metric`
+  const resource = metric.resource ?? metric.containerResource
+  if (resource) {
+    const what = resource.target.type === 'Utilization' ? 'utilization' : 'usage'
+    const why = `unable to get metrics for resource ${resource.name}: unable to fetch metrics from resource metrics API: ${answer}`
+    const message = `failed to get ${resource.name} ${what}: ${why}`
+    const { containerResource } = metric
+    const whose = containerResource
+      ? `${containerResource.container} container`
+      : `${resource.name} resource`
+    return { reason, message, summary: `failed to get ${whose} metric value: ${message}` }
+  }
+  if (metric.object) {
+    const { metric: wanted, describedObject, target } = metric.object
+    const { kind, name } = describedObject
+    const message = `unable to get metric ${wanted.name}: ${kind} on ${namespace} ${name}/${noCustomMetrics}`
+    const isValue = target.type === 'Value'
+    const told = isValue ? message : `failed to get ${wanted.name} object metric: ${message}`
+    return { reason, message, summary: `failed to get object metric value: ${told}` }
+  }
+  if (metric.external) {
+    const { name, selector } = metric.external.metric
+    const which = selector ? selectorAsGo(selector) : 'nil'
+    const why = `the server could not find the requested resource (get ${name}.external.metrics.k8s.io)`
+    const message = `unable to get external metric ${namespace}/${name}/${which}: unable to fetch metrics from external metrics API: ${why}`
+    const told = metric.external.target.averageValue
+      ? `failed to get ${name} external metric: ${message}`
+      : `failed to get external metric ${name}: ${message}`
+    return { reason, message, summary: `failed to get ${name} external metric value: ${told}` }
+  }
+  const message = `unable to get metric ${metric.pods?.metric.name}: ${noCustomMetrics}`
+  return { reason, message, summary: `failed to get pods metric value: ${message}` }
+}
+
+type Verdict = readonly [type: string, status: string, reason: string, message: string]
+
+/** Conditions with one set; an unchanged status keeps its transition time. */
+export function withScalingCondition(
+  status: HorizontalPodAutoscalerStatus,
+  [type, value, reason, message]: Verdict,
+  now: string,
+): HorizontalPodAutoscalerStatus {
+  const conditions = status.conditions ?? []
+  const old = conditions.find((c) => c.type === type)
+  const next: HorizontalPodAutoscalerCondition = {
+    type,
+    status: value,
+    lastTransitionTime: old?.status === value ? old.lastTransitionTime : now,
+    reason,
+    message,
+  }
+  const at = conditions.findIndex((c) => c.type === type)
+  const all = at < 0 ? [...conditions, next] : conditions.map((c, i) => (i === at ? next : c))
+  return { ...status, conditions: all }
+}

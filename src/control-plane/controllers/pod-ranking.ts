@@ -1,0 +1,92 @@
+import type { Pod } from '../../api/generated/core-v1'
+import { parseTime } from '../../api/machinery/time'
+import type { Micros } from '../../sim/time'
+import { isPodReady, maxRestarts, readySince } from './pod-state'
+
+const deletionCostAnnotation = 'controller.kubernetes.io/pod-deletion-cost'
+const phaseOrder: { readonly [phase: string]: number } = { Pending: 0, Unknown: 1, Running: 2 }
+
+/**
+ * The pods that a shrinking controller deletes, the least useful first (kubernetes.io/docs,
+ * ReplicaSet, "Scaling down a ReplicaSet"): unassigned, pending, not ready, low deletion cost,
+ * crowded on their node, ready for a short time, often restarted, young. Ages count by orders of
+ * magnitude (LogarithmicScaleDown), equal ones by uid. `related` are the active pods of all
+ * controllers with the same owner: they make a node crowded.
+ */
+export function podsToDelete(
+  pods: readonly Pod[],
+  related: readonly Pod[],
+  count: number,
+  now: Micros,
+): readonly Pod[] {
+  if (count >= pods.length) return pods
+  const onNode = new Map<string, number>()
+  for (const { spec } of related) {
+    if (spec.nodeName) onNode.set(spec.nodeName, (onNode.get(spec.nodeName) ?? 0) + 1)
+  }
+  const crowd = (pod: Pod) => onNode.get(pod.spec.nodeName ?? '') ?? 0
+  const readyAt = (pod: Pod) => readySince(pod) ?? 0
+  const ranked = [...pods].sort(
+    (a, b) =>
+      byUse(a, b) ||
+      deletionCost(a) - deletionCost(b) ||
+      crowd(b) - crowd(a) ||
+      (byAge(a, b, readyAt, now) ?? (byRestarts(a, b) || (byAge(a, b, createdAt, now) ?? 0))),
+  )
+  return ranked.slice(0, count)
+}
+
+/** The order without deletion costs, crowds and magnitudes: Jobs and StatefulSets use it. */
+export function leastUsefulFirst(a: Pod, b: Pod): number {
+  return (
+    byUse(a, b) ||
+    (readySince(b) ?? 0) - (readySince(a) ?? 0) ||
+    byRestarts(a, b) ||
+    createdAt(b) - createdAt(a)
+  )
+}
+
+function byUse(a: Pod, b: Pod): number {
+  const phase = (pod: Pod) => phaseOrder[pod.status?.phase ?? ''] ?? 0
+  return (
+    Number(Boolean(a.spec.nodeName)) - Number(Boolean(b.spec.nodeName)) ||
+    phase(a) - phase(b) ||
+    Number(isPodReady(a)) - Number(isPodReady(b))
+  )
+}
+
+/** Restarts of sidecars count where those of the containers are equal. */
+function byRestarts(a: Pod, b: Pod): number {
+  const [first, second] = [maxRestarts(a), maxRestarts(b)]
+  return second.containers - first.containers || second.sidecars - first.sidecars
+}
+
+/**
+ * By the magnitudes of two ages; pods of one magnitude go by uid, whatever else tells them apart.
+ * Undefined for equal times.
+ */
+function byAge(a: Pod, b: Pod, timeOf: (pod: Pod) => Micros, now: Micros): number | undefined {
+  const [first, second] = [timeOf(a), timeOf(b)]
+  if (first === second) return undefined
+  const difference = magnitude(now - first) - magnitude(now - second)
+  return difference || ((a.metadata.uid ?? '') < (b.metadata.uid ?? '') ? -1 : 1)
+}
+
+const createdAt = (pod: Pod): Micros => parseTime(pod.metadata.creationTimestamp ?? '') ?? 0
+
+function deletionCost(pod: Pod): number {
+  const text = pod.metadata.annotations?.[deletionCostAnnotation] ?? ''
+  return /^(0|-?[1-9]\d*)$/.test(text) ? Number(text) : 0
+}
+
+/** Binary order of magnitude of an age in nanoseconds, as Go measures it; -1 for none. */
+function magnitude(age: Micros): number {
+  if (age <= 0) return -1
+  let nanoseconds = age * 1000
+  let order = 0
+  while (nanoseconds >= 0x1_0000_0000) {
+    nanoseconds /= 2
+    order++
+  }
+  return order + 31 - Math.clz32(nanoseconds)
+}

@@ -1,0 +1,126 @@
+import type { ResourceQuota } from '../../../api/generated/core-v1'
+import { isCounted, isInScope, totalUsage, usageOf } from '../../../api/kinds/policy/quota-usage'
+import type { Amounts } from '../../../api/machinery/pod-resources'
+import { semanticEqual } from '../../../api/machinery/semantic-equal'
+import { type KubeObject, keyOf, type ResourceRef } from '../../../api/object'
+import { RESOURCEQUOTAS } from '../../../api/resources'
+import type { ApiClient } from '../../../client/api-client'
+import type { Informer } from '../../../client/informer'
+import type { Reflector } from '../../../client/reflector'
+import { isNotFound } from '../../../client/result'
+import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
+import { type Task, wait } from '../../../sim/task'
+import { minutes } from '../../../sim/time'
+import type { Controller, ControllerContext } from '../context'
+import { discover } from '../discovered'
+
+const workers = 5
+/** --resource-quota-sync-period */
+const period = minutes(5)
+
+/**
+ * Counts what the objects of a namespace use of its quotas, when a quota changes and when something
+ * is given back. What new objects take is counted by the API server, which lets them in.
+ */
+export const resourceQuotaController: Controller = {
+  name: 'resourcequota-controller',
+  wire: (context) => {
+    const quotas = new Quotas(context)
+    return () => quotas.run()
+  },
+}
+
+class Quotas {
+  readonly #context: ControllerContext
+  readonly #client: ApiClient
+  readonly #quotas: Reflector<ResourceQuota>
+  readonly #queue: WorkQueue
+  /** What quotas can name, by `group/resource`; watched once a quota names it. */
+  readonly #kinds = new Map<string, ResourceRef>()
+  readonly #watched = new Map<string, Informer<KubeObject>>()
+
+  constructor(context: ControllerContext) {
+    this.#context = context
+    this.#client = context.client('resourcequota-controller')
+    this.#queue = new WorkQueue(context.env.clock)
+    this.#quotas = context.informer(RESOURCEQUOTAS).store
+    const add = (quota: ResourceQuota) => this.#queue.add(keyOf(quota))
+    this.#quotas.addHandler({
+      onAdd: add,
+      onUpdate: (quota, old) => {
+        if (!semanticEqual(quota.spec, old.spec)) add(quota)
+      },
+    })
+  }
+
+  run(): void {
+    startWorkers(this.#context.env, this.#queue, workers, (key) => this.#sync(key))
+  }
+
+  *#sync(key: string): Task<SyncResult> {
+    const quota = this.#quotas.get(key)
+    if (!quota) return synced
+    const { hard = {} } = quota.spec
+    const names = Object.keys(hard)
+    const usages: Amounts[] = []
+    const known = new Set<string>()
+    for (const ref of yield* this.#kindsFor(names)) {
+      for (const name of names) if (isCounted(ref, name)) known.add(name)
+      const informer = this.#watch(ref)
+      yield* wait(informer.hasSynced)
+      for (const object of informer.store.byIndex('namespace', quota.metadata.namespace ?? '')) {
+        if (isInScope(quota, ref, object)) usages.push(usageOf(ref, object, this.#context.wall()))
+      }
+    }
+    const status = { hard, used: totalUsage([...known], usages) }
+    if (!semanticEqual(quota.status, status)) {
+      const written = yield* this.#client.updateStatus(RESOURCEQUOTAS, { ...quota, status })
+      if (!written.ok && !isNotFound(written.error)) return written
+    }
+    return { ok: true, requeueAfter: period }
+  }
+
+  /** The kinds whose objects use what these names limit. */
+  *#kindsFor(names: readonly string[]): Task<readonly ResourceRef[]> {
+    const found = () =>
+      [...this.#kinds.values()].filter((ref) => names.some((n) => isCounted(ref, n)))
+    const isKnown = names.every((name) => found().some((ref) => isCounted(ref, name)))
+    if (isKnown) return found()
+    const discovered = yield* discover(this.#client)
+    for (const { ref, verbs } of discovered.ok ? discovered.value : []) {
+      const isCountable =
+        ref.namespaced &&
+        ['create', 'list', 'watch', 'delete'].every((verb) => verbs.includes(verb))
+      if (isCountable) this.#kinds.set(`${ref.group}/${ref.resource}`, ref)
+    }
+    return found()
+  }
+
+  #watch(ref: ResourceRef): Informer<KubeObject> {
+    const name = `${ref.group}/${ref.resource}`
+    const before = this.#watched.get(name)
+    if (before) return before
+    const informer = this.#context.metadataInformer(ref)
+    this.#watched.set(name, informer)
+    informer.store.addHandler({
+      onUpdate: (object, old) => this.#givenBack(ref, object, old),
+      onDelete: (object) => this.#givenBack(ref, object, undefined),
+    })
+    informer.start()
+    return informer
+  }
+
+  /** An object is gone, or uses something else than before. */
+  #givenBack(ref: ResourceRef, object: KubeObject, old: KubeObject | undefined): void {
+    const quotas = this.#quotas.byIndex('namespace', object.metadata.namespace ?? '')
+    if (quotas.length === 0) return
+    const wall = this.#context.wall()
+    const isSame =
+      old && semanticEqual([...usageOf(ref, object, wall)], [...usageOf(ref, old, wall)])
+    if (isSame) return
+    for (const quota of quotas) {
+      const names = Object.keys(quota.spec.hard ?? {})
+      if (names.some((name) => isCounted(ref, name))) this.#queue.add(keyOf(quota))
+    }
+  }
+}

@@ -1,0 +1,55 @@
+import { expect, it } from 'vitest'
+import { PERSISTENTVOLUMECLAIMS, PODS, STATEFULSETS } from '../../../api/resources'
+import { seconds } from '../../../sim/time'
+import { type Lab, lab } from '../../../testing/controller-lab'
+
+const labels = { app: 's' }
+const names = (c: Lab) => c.list(PERSISTENTVOLUMECLAIMS).map(({ metadata }) => metadata.name)
+
+function create(c: Lab, policy: object, image = 'sleep'): void {
+  c.create(STATEFULSETS, 's', {
+    replicas: 2,
+    serviceName: 's',
+    podManagementPolicy: 'Parallel',
+    selector: { matchLabels: labels },
+    template: { metadata: { labels }, spec: { containers: [{ name: 'c', image }] } },
+    persistentVolumeClaimRetentionPolicy: policy,
+    volumeClaimTemplates: [
+      {
+        metadata: { name: 'data' },
+        spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+      },
+    ],
+  })
+  c.until(() => c.get(STATEFULSETS, 's').status.readyReplicas === 2 || image !== 'sleep')
+}
+const remove = (c: Lab) => {
+  const options = { propagationPolicy: 'Background' } as const
+  c.runTask(c.client.delete(STATEFULSETS, { namespace: 'default', name: 's' }, options))
+}
+
+it('keeps claims or lets them go with the set or with a pod, as its policy says (C4)', () => {
+  const kept = lab()
+  create(kept, { whenScaled: 'Retain', whenDeleted: 'Retain' })
+  remove(kept)
+  kept.advance(seconds(30))
+  expect(names(kept)).toEqual(['data-s-0', 'data-s-1'])
+
+  const c = lab()
+  create(c, { whenScaled: 'Delete', whenDeleted: 'Delete' })
+  c.patch(STATEFULSETS, 's', { replicas: 1 })
+  c.until(() => names(c).length === 1)
+  expect(names(c)).toEqual(['data-s-0'])
+  c.patch(STATEFULSETS, 's', { replicas: 2 })
+  c.until(() => c.get(STATEFULSETS, 's').status.readyReplicas === 2)
+  remove(c)
+  c.until(() => names(c).length === 0)
+})
+
+it('replaces an ended pod without more words than for another', () => {
+  const c = lab()
+  create(c, {}, 'exit:1')
+  c.until(() => c.events('s').some((text) => text.includes('Delete Pod s-0')))
+  expect(c.events('s').some((text) => text.includes('Recreating'))).toBe(false)
+  expect(c.list(PODS).length).toBeLessThanOrEqual(2)
+})

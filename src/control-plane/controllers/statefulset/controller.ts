@@ -1,0 +1,250 @@
+import type { ControllerRevision, StatefulSet } from '../../../api/generated/apps-v1'
+import type { PersistentVolumeClaim, Pod } from '../../../api/generated/core-v1'
+import { selectorMatches } from '../../../api/machinery/selectors'
+import { semanticEqual } from '../../../api/machinery/semantic-equal'
+import { keyOf } from '../../../api/object'
+import {
+  CONTROLLERREVISIONS,
+  PERSISTENTVOLUMECLAIMS,
+  PODS,
+  STATEFULSETS,
+} from '../../../api/resources'
+import type { ApiClient } from '../../../client/api-client'
+import type { EventRecorder } from '../../../client/event-recorder'
+import type { Reflector } from '../../../client/reflector'
+import type { ApiError } from '../../../client/request'
+import { isAlreadyExists, isNotFound } from '../../../client/result'
+import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
+import type { Task } from '../../../sim/task'
+import type { Controller, ControllerContext } from '../context'
+import { cacheIsBehind, OwnWrites } from '../own-writes'
+import {
+  byController,
+  claim,
+  controllerIndex,
+  ownedOrOrphaned,
+  planClaims,
+  selectsEverything,
+  watchDependents,
+} from '../owners'
+import { nextAvailability } from '../pod-state'
+import { currentRevision, templateOf, trimRevisions } from '../revisions'
+import {
+  claimsOf,
+  hashLabel,
+  ordinalOf,
+  planSet,
+  revisionLabel,
+  type SetStep,
+  type SetView,
+  setStatus,
+  statefulPod,
+} from './plan'
+import { isLeftBehind, ownersByPolicy } from './retention'
+
+const workers = 5
+
+/** Gives every StatefulSet its pods with stable names and claims, in order. */
+export const statefulSetController: Controller = {
+  name: 'statefulset-controller',
+  wire: (context) => {
+    const sets = new StatefulSets(context)
+    return () => sets.run()
+  },
+}
+
+class StatefulSets {
+  readonly #context: ControllerContext
+  readonly #client: ApiClient
+  readonly #recorder: EventRecorder
+  readonly #sets: Reflector<StatefulSet>
+  readonly #revisions: Reflector<ControllerRevision>
+  readonly #pods: Reflector<Pod>
+  readonly #claims: Reflector<PersistentVolumeClaim>
+  readonly #queue: WorkQueue
+  readonly #writes = new OwnWrites()
+
+  constructor(context: ControllerContext) {
+    this.#context = context
+    this.#client = context.client('statefulset-controller')
+    this.#recorder = context.recorder(this.#client, 'statefulset-controller')
+    this.#queue = new WorkQueue(context.env.clock)
+    this.#sets = context.informer(STATEFULSETS).store
+    this.#revisions = context.informer(CONTROLLERREVISIONS).store
+    this.#pods = context.informer(PODS).store
+    this.#claims = context.informer(PERSISTENTVOLUMECLAIMS).store
+    this.#revisions.addIndex(byController, controllerIndex)
+    this.#pods.addIndex(byController, controllerIndex)
+    const add = (set: StatefulSet) => this.#queue.add(keyOf(set))
+    this.#sets.addHandler({
+      onAdd: add,
+      onUpdate: add,
+      onDelete: (set) => this.#writes.forget(keyOf(set)),
+    })
+    const selects = (set: StatefulSet, labels: { readonly [key: string]: string }) =>
+      selectorMatches(set.spec.selector, labels)
+    // A pod may wait for the claims of its predecessor to go.
+    this.#claims.addHandler({
+      onDelete: ({ metadata }) => {
+        for (const set of this.#sets.byIndex('namespace', metadata.namespace ?? '')) {
+          if (metadata.name.includes(`-${set.metadata.name}-`)) add(set)
+        }
+      },
+    })
+    watchDependents({ ref: STATEFULSETS, store: this.#sets, selects }, this.#pods, (set) =>
+      this.#queue.addBatchedIfFailing(keyOf(set)),
+    )
+  }
+
+  run(): void {
+    startWorkers(this.#context.env, this.#queue, workers, (key) => this.#sync(key))
+  }
+
+  *#sync(key: string): Task<SyncResult> {
+    if (!this.#writes.areSeen(key)) return cacheIsBehind
+    const set = this.#sets.get(key)
+    if (!set || selectsEverything(set.spec.selector)) return synced
+    const { uid = '' } = set.metadata
+    const plan = planClaims(
+      set,
+      ownedOrOrphaned(this.#pods, set),
+      (pod) =>
+        selectorMatches(set.spec.selector, pod.metadata.labels) &&
+        ordinalOf(set, pod) !== undefined,
+    )
+    const kinds = { client: this.#client, ownerRef: STATEFULSETS, objectRef: PODS }
+    const claimed = yield* claim(kinds, set, plan)
+    if (!claimed.ok) return claimed
+    const revisions = this.#revisions.byIndex(byController, uid)
+    const { labels = {} } = set.spec.template.metadata ?? {}
+    const { template } = set.spec
+    const owner = { ref: STATEFULSETS, object: set, template, labels, hashLabel }
+    const update = yield* currentRevision(this.#client, owner, revisions)
+    if (!update.ok) return update
+    const known = revisions.find(({ metadata }) => metadata.name === set.status?.currentRevision)
+    const current = known ?? update.value
+    const view: SetView = {
+      set,
+      pods: claimed.value,
+      current: current.metadata.name,
+      update: update.value.metadata.name,
+      wall: this.#context.wall(),
+    }
+    return yield* this.#apply(view, current, revisions)
+  }
+
+  *#apply(
+    view: SetView,
+    current: ControllerRevision,
+    revisions: readonly ControllerRevision[],
+  ): Task<SyncResult> {
+    const { set } = view
+    const done: SetStep[] = []
+    let failure: ApiError | undefined
+    if (!set.metadata.deletionTimestamp) {
+      for (const pod of view.pods) failure ??= yield* this.#followPolicy(set, pod)
+      for (const step of failure ? [] : planSet(view)) {
+        if (step.type === 'create' && this.#mustWait(set, step.ordinal)) {
+          if (set.spec.podManagementPolicy === 'Parallel') continue
+          break
+        }
+        failure = yield* this.#carryOut(view, step, current)
+        if (failure) break
+        done.push(step)
+      }
+    }
+    const status = setStatus(view, done)
+    if (!semanticEqual(set.status, status)) {
+      const written = yield* this.#client.updateStatus(STATEFULSETS, { ...set, status })
+      if (!written.ok) return isNotFound(written.error) ? synced : written
+      this.#writes.wrote(set, this.#sets, written.value)
+    }
+    if (failure) return { ok: false, error: failure }
+    const used = view.pods.map(({ metadata }) => metadata.labels?.[revisionLabel] ?? '')
+    const inUse = new Set([view.current, view.update, ...used])
+    const limit = set.spec.revisionHistoryLimit ?? 10
+    const trimmed = yield* trimRevisions(this.#client, revisions, inUse, limit)
+    if (!trimmed.ok) return trimmed
+    const minReady = set.spec.minReadySeconds ?? 0
+    return { ok: true, requeueAfter: nextAvailability(view.pods, minReady, view.wall) }
+  }
+
+  *#carryOut(
+    view: SetView,
+    step: SetStep,
+    current: ControllerRevision,
+  ): Task<ApiError | undefined> {
+    const { set } = view
+    if (step.type === 'delete') {
+      const { namespace, name, uid } = step.pod.metadata
+      const options = { preconditions: { uid } }
+      const deleted = yield* this.#client.delete(PODS, { namespace, name }, options)
+      if (!deleted.ok && isNotFound(deleted.error)) return undefined
+      return this.#tell(set, 'Delete', `Pod ${name}`, deleted.ok ? undefined : deleted.error)
+    }
+    const failed = yield* this.#createClaims(set, step.ordinal)
+    if (failed) return failed
+    const template = step.isUpdate ? set.spec.template : (templateOf(current) ?? set.spec.template)
+    const revision = step.isUpdate ? view.update : view.current
+    const pod = statefulPod(set, template, step.ordinal, revision)
+    const created = yield* this.#client.create(PODS, pod)
+    if (!created.ok && isAlreadyExists(created.error)) return created.error
+    if (created.ok) this.#writes.wrote(set, this.#pods, created.value)
+    const what = `Pod ${set.metadata.name}-${step.ordinal}`
+    return this.#tell(set, 'Create', what, created.ok ? undefined : created.error)
+  }
+
+  #tell(
+    set: StatefulSet,
+    verb: 'Create' | 'Delete',
+    what: string,
+    error: ApiError | undefined,
+  ): ApiError | undefined {
+    const where = `${verb} ${what} in StatefulSet ${set.metadata.name}`
+    if (error) {
+      const text = `${where} failed error: ${error.message}`
+      this.#recorder.event(set, 'Warning', `Failed${verb}`, text)
+    } else this.#recorder.event(set, 'Normal', `Successful${verb}`, `${where} successful`)
+    return error
+  }
+
+  /** Claims of a pod that scaling removed are on their way out: the next pod gets new ones. */
+  #mustWait(set: StatefulSet, ordinal: number): boolean {
+    const pod = `${set.metadata.name}-${ordinal}`
+    return claimsOf(set, ordinal).some((wanted) => {
+      const claim = this.#claims.get(keyOf(wanted))
+      return claim !== undefined && isLeftBehind(set, pod, claim)
+    })
+  }
+
+  *#followPolicy(set: StatefulSet, pod: Pod): Task<ApiError | undefined> {
+    for (const { metadata } of claimsOf(set, ordinalOf(set, pod) ?? 0)) {
+      const claim = this.#claims.get(`${metadata.namespace}/${metadata.name}`)
+      const ownerReferences = claim && ownersByPolicy(set, pod, claim)
+      if (!ownerReferences) continue
+      const changed = { ...claim, metadata: { ...claim.metadata, ownerReferences } }
+      const written = yield* this.#client.update(PERSISTENTVOLUMECLAIMS, changed)
+      if (!written.ok && !isNotFound(written.error)) return written.error
+      if (written.ok) this.#writes.wrote(set, this.#claims, written.value)
+    }
+    return undefined
+  }
+
+  *#createClaims(set: StatefulSet, ordinal: number): Task<ApiError | undefined> {
+    const pod = `${set.metadata.name}-${ordinal}`
+    for (const wanted of claimsOf(set, ordinal)) {
+      if (this.#claims.get(keyOf(wanted))) continue
+      const created = yield* this.#client.create(PERSISTENTVOLUMECLAIMS, wanted)
+      if (!created.ok && isAlreadyExists(created.error)) continue
+      const what = `Claim ${wanted.metadata.name} Pod ${pod} in StatefulSet ${set.metadata.name}`
+      if (!created.ok) {
+        const text = `Create ${what} failed error: ${created.error.message}`
+        this.#recorder.event(set, 'Warning', 'FailedCreate', text)
+        return created.error
+      }
+      this.#writes.wrote(set, this.#claims, created.value)
+      this.#recorder.event(set, 'Normal', 'SuccessfulCreate', `Create ${what} success`)
+    }
+    return undefined
+  }
+}

@@ -1,0 +1,50 @@
+import { expect, it } from 'vitest'
+import { NAMESPACES, PERSISTENTVOLUMECLAIMS, PERSISTENTVOLUMES, PODS } from '../../../api/resources'
+import { seconds } from '../../../sim/time'
+import { type Lab, lab } from '../../../testing/controller-lab'
+
+const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
+const remove = (c: Lab, name: string) =>
+  c.runTask(c.client.delete(PERSISTENTVOLUMECLAIMS, { namespace: 'default', name }))
+
+it('lets an unused claim go, and a used one with its last pod', () => {
+  const c = lab()
+  c.create(PERSISTENTVOLUMECLAIMS, 'spare', claim)
+  c.create(PERSISTENTVOLUMECLAIMS, 'used', claim)
+  const volumes = [{ name: 'v', persistentVolumeClaim: { claimName: 'used' } }]
+  c.create(PODS, 'p', { containers: [{ name: 'c', image: 'sleep' }], volumes })
+  c.until(() => c.get(PODS, 'p').status?.phase === 'Running')
+  expect(c.get(PERSISTENTVOLUMECLAIMS, 'spare').metadata.finalizers).toEqual([
+    'kubernetes.io/pvc-protection',
+  ])
+  remove(c, 'spare')
+  remove(c, 'used')
+  c.advance(seconds(5))
+  const [left, ...others] = c.list(PERSISTENTVOLUMECLAIMS)
+  expect(others).toEqual([])
+  expect(left?.metadata).toMatchObject({ name: 'used', deletionTimestamp: expect.any(String) })
+  c.runTask(c.client.delete(PODS, { namespace: 'default', name: 'p' }))
+  c.until(() => c.list(PERSISTENTVOLUMECLAIMS).length === 0)
+})
+
+it('does not hold a namespace back', () => {
+  const c = lab()
+  c.runTask(c.client.create(NAMESPACES, { metadata: { name: 'n' } }))
+  const metadata = { name: 'c', namespace: 'n' }
+  c.runTask(c.client.create(PERSISTENTVOLUMECLAIMS, { metadata, spec: claim }))
+  c.runTask(c.client.delete(NAMESPACES, { name: 'n' }))
+  c.until(() => !c.runTask(c.client.get(NAMESPACES, { name: 'n' })).ok)
+})
+
+it('lets a volume go that no claim has', () => {
+  const c = lab()
+  const spec = {
+    accessModes: ['ReadWriteOnce'],
+    capacity: { storage: '1Gi' },
+    hostPath: { path: '/x' },
+  }
+  const made = c.runTask(c.client.create(PERSISTENTVOLUMES, { metadata: { name: 'v' }, spec }))
+  expect(made.ok && made.value.metadata.finalizers).toEqual(['kubernetes.io/pv-protection'])
+  c.runTask(c.client.delete(PERSISTENTVOLUMES, { name: 'v' }))
+  c.until(() => !c.runTask(c.client.get(PERSISTENTVOLUMES, { name: 'v' })).ok)
+})

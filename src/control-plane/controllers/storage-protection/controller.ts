@@ -1,0 +1,154 @@
+import type { Pod } from '../../../api/generated/core-v1'
+import { type KubeObject, keyOf, type ResourceRef } from '../../../api/object'
+import {
+  PERSISTENTVOLUMECLAIMS,
+  PERSISTENTVOLUMES,
+  PODS,
+  VOLUMEATTRIBUTESCLASSES,
+} from '../../../api/resources'
+import type { ApiClient } from '../../../client/api-client'
+import type { Reflector } from '../../../client/reflector'
+import type { Result } from '../../../client/request'
+import { isNotFound } from '../../../client/result'
+import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
+import type { Task } from '../../../sim/task'
+import type { Controller, ControllerContext } from '../context'
+import { claimsOf, keepsClaim } from './claim-use'
+
+/** Keeps claims that pods use: a deleted one stays Terminating until the last of them is gone. */
+export const claimProtectionController: Controller = {
+  name: 'persistentvolumeclaim-protection-controller',
+  wire: (context) => {
+    const client = context.client('pvc-protection-controller')
+    const pods = context.informer(PODS).store
+    const protection = new Protection(context, client, {
+      ref: PERSISTENTVOLUMECLAIMS,
+      finalizer: 'kubernetes.io/pvc-protection',
+      isUsed: (claim) =>
+        pods.byIndex('namespace', claim.metadata.namespace ?? '').some((p) => keepsClaim(p, claim)),
+      *isUsedAfterAll(claim) {
+        const { namespace } = claim.metadata
+        const listed = yield* client.list(PODS, { namespace })
+        if (!listed.ok) return listed
+        return { ok: true, value: listed.value.items.some((pod) => keepsClaim(pod, claim)) }
+      },
+    })
+    const lookAgain = (pod: Pod) => {
+      for (const name of claimsOf(pod)) protection.look(`${pod.metadata.namespace}/${name}`)
+    }
+    const hasEnded = (pod: Pod) => pod.metadata.deletionGracePeriodSeconds === 0
+    pods.addHandler({
+      onUpdate: (pod) => hasEnded(pod) && lookAgain(pod),
+      onDelete: lookAgain,
+    })
+    return () => protection.run()
+  },
+}
+
+/** Keeps volumes that are bound to a claim. */
+export const volumeProtectionController: Controller = {
+  name: 'persistentvolume-protection-controller',
+  wire: (context) => {
+    const protection = new Protection(context, context.client('pv-protection-controller'), {
+      ref: PERSISTENTVOLUMES,
+      finalizer: 'kubernetes.io/pv-protection',
+      isUsed: ({ status }) => status?.phase === 'Bound',
+    })
+    return () => protection.run()
+  },
+}
+
+/** Keeps classes of volume attributes that a volume or claim has or is to get. */
+export const attributesClassProtectionController: Controller = {
+  name: 'volumeattributesclass-protection-controller',
+  wire: (context) => {
+    const client = context.client('volumeattributesclass-protection-controller')
+    const volumes = context.informer(PERSISTENTVOLUMES).store
+    const claims = context.informer(PERSISTENTVOLUMECLAIMS).store
+    const protection = new Protection(context, client, {
+      ref: VOLUMEATTRIBUTESCLASSES,
+      finalizer: 'kubernetes.io/vac-protection',
+      isUsed: ({ metadata: { name } }) =>
+        [...volumes.values()].some(({ spec }) => spec.volumeAttributesClassName === name) ||
+        [...claims.values()].some(
+          ({ spec, status }) =>
+            spec.volumeAttributesClassName === name ||
+            status?.currentVolumeAttributesClassName === name ||
+            status?.modifyVolumeStatus?.targetVolumeAttributesClassName === name,
+        ),
+    })
+    const lookAgain = () => protection.lookAtAll()
+    volumes.addHandler({ onUpdate: lookAgain, onDelete: lookAgain })
+    claims.addHandler({ onUpdate: lookAgain, onDelete: lookAgain })
+    return () => protection.run()
+  },
+}
+
+interface Protected<T extends KubeObject> {
+  readonly ref: ResourceRef<T>
+  readonly finalizer: string
+  /** As far as the caches tell. */
+  isUsed(object: T): boolean
+  /** Asks the server: a user may be so new that no cache has it. */
+  isUsedAfterAll?(object: T): Task<Result<boolean>>
+}
+
+/** Holds objects by a finalizer, and lets go of deleted ones as soon as nothing uses them. */
+class Protection<T extends KubeObject> {
+  readonly #context: ControllerContext
+  readonly #client: ApiClient
+  readonly #kind: Protected<T>
+  readonly #store: Reflector<T>
+  readonly #queue: WorkQueue
+
+  constructor(context: ControllerContext, client: ApiClient, kind: Protected<T>) {
+    this.#context = context
+    this.#client = client
+    this.#kind = kind
+    this.#queue = new WorkQueue(context.env.clock)
+    this.#store = context.informer(kind.ref).store
+    const changed = (object: T) => this.look(keyOf(object))
+    this.#store.addHandler({ onAdd: changed, onUpdate: changed })
+  }
+
+  run(): void {
+    startWorkers(this.#context.env, this.#queue, 1, (key) => this.#sync(key))
+  }
+
+  look(key: string): void {
+    const object = this.#store.get(key)
+    if (object && this.#needsCare(object)) this.#queue.add(key)
+  }
+
+  lookAtAll(): void {
+    for (const object of this.#store.values()) this.look(keyOf(object))
+  }
+
+  /** Deleted and still held, or neither. */
+  #needsCare({ metadata }: T): boolean {
+    const isHeld = metadata.finalizers?.includes(this.#kind.finalizer) === true
+    return isHeld === (metadata.deletionTimestamp !== undefined)
+  }
+
+  *#sync(key: string): Task<SyncResult> {
+    const object = this.#store.get(key)
+    if (!object || !this.#needsCare(object)) return synced
+    const { finalizer } = this.#kind
+    const { finalizers = [], deletionTimestamp } = object.metadata
+    if (!deletionTimestamp) return yield* this.#write(object, [...finalizers, finalizer])
+    if (this.#kind.isUsed(object)) return synced
+    if (this.#kind.isUsedAfterAll) {
+      const used = yield* this.#kind.isUsedAfterAll(object)
+      if (!used.ok) return used
+      if (used.value) return synced
+    }
+    const others = finalizers.filter((other) => other !== finalizer)
+    return yield* this.#write(object, others)
+  }
+
+  *#write(object: T, finalizers: readonly string[]): Task<SyncResult> {
+    const metadata = { ...object.metadata, finalizers }
+    const written = yield* this.#client.update(this.#kind.ref, { ...object, metadata })
+    return written.ok || isNotFound(written.error) ? synced : written
+  }
+}

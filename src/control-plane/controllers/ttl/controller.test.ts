@@ -1,0 +1,27 @@
+import { it } from 'vitest'
+import { NODES } from '../../../api/resources'
+import { lab } from '../../../testing/controller-lab'
+
+const annotation = 'node.alpha.kubernetes.io/ttl'
+
+it('tells kubelets how long they may keep what they read', () => {
+  const c = lab()
+  const ttl = () => {
+    const node = c.runTask(c.client.get(NODES, { name: 'node-1' }))
+    return node.ok && node.value.metadata.annotations?.[annotation]
+  }
+  c.until(() => ttl() === '0')
+})
+
+it('says it again when somebody has taken it away', () => {
+  const c = lab()
+  const node = () => {
+    const found = c.runTask(c.client.get(NODES, { name: 'node-1' }))
+    return found.ok ? found.value.metadata : undefined
+  }
+  const isTold = () => node()?.annotations?.[annotation] === '0'
+  c.until(isTold)
+  const body = { metadata: { annotations: { [annotation]: null } } }
+  c.runTask(c.client.patch(NODES, { name: 'node-1' }, 'merge', body))
+  c.until(isTold)
+})

@@ -1,0 +1,87 @@
+import type { Node } from '../../../api/generated/core-v1'
+import { NODES } from '../../../api/resources'
+import type { ApiClient } from '../../../client/api-client'
+import type { Reflector } from '../../../client/reflector'
+import { isNotFound } from '../../../client/result'
+import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
+import type { Task } from '../../../sim/task'
+import type { Controller, ControllerContext } from '../context'
+
+const annotation = 'node.alpha.kubernetes.io/ttl'
+const workers = 5
+
+/** The sizes overlap, so that a cluster at a border does not change its mind with every node. */
+const steps: readonly { readonly from: number; readonly to: number; readonly seconds: number }[] = [
+  { from: 0, to: 100, seconds: 0 },
+  { from: 90, to: 500, seconds: 15 },
+  { from: 450, to: 1000, seconds: 30 },
+  { from: 900, to: 2000, seconds: 60 },
+  { from: 1800, to: Number.POSITIVE_INFINITY, seconds: 300 },
+]
+
+/** Tells kubelets how long they may keep Secrets and ConfigMaps: the longer, the more nodes there are. */
+export const ttlController: Controller = {
+  name: 'ttl-controller',
+  wire: (context) => {
+    const notes = new TtlNotes(context)
+    return () => notes.run()
+  },
+}
+
+class TtlNotes {
+  readonly #context: ControllerContext
+  readonly #client: ApiClient
+  readonly #nodes: Reflector<Node>
+  readonly #queue: WorkQueue
+  /** By node, the resource version that the last answer had: the cache may lack it yet. */
+  readonly #written = new Map<string, number>()
+  #count = 0
+  #step = 0
+
+  constructor(context: ControllerContext) {
+    this.#context = context
+    this.#client = context.client('ttl-controller')
+    this.#queue = new WorkQueue(context.env.clock)
+    this.#nodes = context.informer(NODES).store
+    this.#nodes.addHandler({
+      onAdd: (node) => {
+        this.#counted(1)
+        this.#look(node)
+      },
+      onUpdate: (node) => this.#look(node),
+      onDelete: ({ metadata }) => {
+        this.#written.delete(metadata.name)
+        this.#counted(-1)
+      },
+    })
+  }
+
+  run(): void {
+    startWorkers(this.#context.env, this.#queue, workers, (name) => this.#sync(name))
+  }
+
+  get #seconds(): string {
+    return String(steps[this.#step]?.seconds)
+  }
+
+  #counted(by: number): void {
+    this.#count += by
+    const { from, to } = steps[this.#step] as (typeof steps)[number]
+    if (this.#count > to) this.#step++
+    else if (this.#count < from) this.#step--
+  }
+
+  #look({ metadata }: Node): void {
+    if (metadata.annotations?.[annotation] !== this.#seconds) this.#queue.add(metadata.name)
+  }
+
+  *#sync(name: string): Task<SyncResult> {
+    const node = this.#nodes.get(name)
+    if (!node || node.metadata.annotations?.[annotation] === this.#seconds) return synced
+    if (Number(node.metadata.resourceVersion) < (this.#written.get(name) ?? 0)) return synced
+    const body = { metadata: { annotations: { [annotation]: this.#seconds } } }
+    const patched = yield* this.#client.patch(NODES, { name }, 'strategic-merge', body)
+    if (patched.ok) this.#written.set(name, Number(patched.value.metadata.resourceVersion))
+    return patched.ok || isNotFound(patched.error) ? synced : patched
+  }
+}

@@ -1,0 +1,175 @@
+import { hash32, type Random } from '../../sim/random'
+import { Attempt } from './attempt'
+import type { Cluster, Refusal, Rejection, SchedulerPlugin, ScoreStep } from './framework'
+import type { NodeInfo, PodInfo } from './node-info'
+
+/** Points of the feasible nodes, a row for each plugin, weights included. */
+export interface Scores {
+  readonly plugins: readonly string[]
+  readonly points: readonly (readonly number[])[]
+  /** The sum of each node's. */
+  readonly totals: readonly number[]
+}
+
+/** What the scheduler found out about one pod: where it goes, or why nowhere. */
+export interface Decision {
+  /** The chosen node. */
+  readonly node: string | undefined
+  /** Why the pod as a whole is refused, without a look at the nodes. */
+  readonly refusal: (Refusal & { readonly plugin: string }) | undefined
+  /** Nodes there were. */
+  readonly nodes: number
+  readonly feasible: readonly NodeInfo[]
+  readonly rejected: ReadonlyMap<string, Rejection>
+  /** Undefined when there was nothing to choose between. */
+  readonly scores: Scores | undefined
+}
+
+/** Why nodes were not taken: a map of them all is only made for who asks. */
+class Rejections {
+  readonly looked: [node: string, rejection: Rejection][] = []
+  others: () => Map<string, Rejection> = () => new Map()
+  #all: ReadonlyMap<string, Rejection> | undefined
+
+  get all(): ReadonlyMap<string, Rejection> {
+    this.#all ??= new Map([...this.others(), ...this.looked])
+    return this.#all
+  }
+}
+
+class Decided implements Decision {
+  readonly nodes: number
+  node: string | undefined
+  refusal: Decision['refusal']
+  feasible: readonly NodeInfo[] = none
+  scores: Scores | undefined
+  readonly rejections = new Rejections()
+
+  constructor(nodes: number) {
+    this.nodes = nodes
+  }
+
+  get rejected(): ReadonlyMap<string, Rejection> {
+    return this.rejections.all
+  }
+}
+
+const none: readonly NodeInfo[] = []
+
+/** Fewer feasible nodes than this are never enough to stop looking. */
+const feasibleMin = 100
+const percentMin = 5
+
+/** Kube-scheduler's adaptive sampling: half of 100 nodes, a twentieth of very many. */
+export function feasibleWanted(nodes: number): number {
+  if (nodes < feasibleMin) return nodes
+  const percent = Math.max(percentMin, 50 - Math.floor(nodes / 125))
+  return Math.max(feasibleMin, Math.floor((nodes * percent) / 100))
+}
+
+/** One scheduling cycle after another over the same plugins. Synchronous; changes nothing. */
+export class SchedulingCycle {
+  readonly plugins: readonly SchedulerPlugin[]
+  readonly #streamOf: (workload: string) => Random
+  /** Where the next pod's search begins, so that all nodes get their turn. */
+  #nextStart = 0
+
+  constructor(plugins: readonly SchedulerPlugin[], streamOf: (workload: string) => Random) {
+    this.plugins = plugins
+    this.#streamOf = streamOf
+  }
+
+  /** The pods of one workload share a stream, so other workloads don't affect their placement. */
+  randomFor({ pod }: PodInfo): Random {
+    const { namespace, generateName, name } = pod.metadata
+    return this.#streamOf(`${namespace}/${generateName ?? name}`)
+  }
+
+  decide(pod: PodInfo, cluster: Cluster): Decision {
+    const decision = new Decided(cluster.nodeList.length)
+    if (decision.nodes === 0) return decision
+    const attempt = new Attempt(this.plugins, pod, cluster)
+    decision.refusal = attempt.refusal
+    if (attempt.refusal) return decision
+    const feasible = this.#feasible(attempt, decision.rejections)
+    if (feasible.length === 0) return decision
+    decision.feasible = feasible
+    if (feasible.length > 1) decision.scores = this.#score(pod, feasible, cluster)
+    const chosen = decision.scores ? this.#best(pod, feasible, decision.scores.totals) : 0
+    decision.node = feasible[chosen]?.name
+    return decision
+  }
+
+  #feasible(attempt: Attempt, rejections: Rejections): NodeInfo[] {
+    const promised = attempt.promised()
+    if (promised && attempt.reject(promised) === undefined) return [promised]
+    const { nodes, others } = attempt.candidates()
+    rejections.others = others
+    const wanted = feasibleWanted(nodes.length)
+    const feasible: NodeInfo[] = []
+    let at = nodes.length > 0 ? this.#nextStart % nodes.length : 0
+    let looked = 0
+    for (; looked < nodes.length && feasible.length < wanted; looked++) {
+      const node = nodes[at] as NodeInfo
+      at = at + 1 === nodes.length ? 0 : at + 1
+      const rejection = attempt.reject(node)
+      if (rejection) rejections.looked.push([node.name, rejection])
+      else feasible.push(node)
+    }
+    this.#nextStart = at
+    return feasible
+  }
+
+  #score(pod: PodInfo, feasible: readonly NodeInfo[], cluster: Cluster): Scores {
+    const names: string[] = []
+    const points: number[][] = []
+    const totals = new Array<number>(feasible.length).fill(0)
+    for (const plugin of this.plugins) {
+      const step = plugin.scoreStep?.(pod, cluster, feasible)
+      if (!step) continue
+      names.push(plugin.name)
+      const row = pointsOf(step, feasible, plugin.weight ?? 1)
+      points.push(row)
+      for (let at = 0; at < row.length; at++) (totals[at] as number) += row[at] as number
+    }
+    return { plugins: names, points, totals }
+  }
+
+  /**
+   * The scheduler's `selectHost`: the index of the highest total, and among equals a random one. The draw
+   * is combined with the nodes' names, so the order in which nodes registered doesn't affect it.
+   */
+  #best(pod: PodInfo, nodes: readonly NodeInfo[], totals: readonly number[]): number {
+    const draw = this.randomFor(pod).next32()
+    let best = 0
+    let highest = -1
+    let bestRank = -1
+    for (let node = 0; node < totals.length; node++) {
+      const total = totals[node] as number
+      if (total < highest) continue
+      const rank = rankOf((nodes[node] as NodeInfo).name, draw)
+      if (total === highest && rank <= bestRank) continue
+      best = node
+      highest = total
+      bestRank = rank
+    }
+    return best
+  }
+}
+
+/** Uniform in 0 … 2³²−1, also for names that differ only in their last character. */
+function rankOf(name: string, draw: number): number {
+  const hash = hash32(name, draw)
+  const mixed = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b)
+  return Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35) >>> 0
+}
+
+function pointsOf(step: ScoreStep, nodes: readonly NodeInfo[], weight: number): number[] {
+  const { score } = step
+  const points = new Array<number>(nodes.length)
+  for (let at = 0; at < nodes.length; at++) points[at] = score(nodes[at] as NodeInfo)
+  step.normalize?.(points, nodes)
+  if (weight === 1) return points
+  for (let at = 0; at < points.length; at++) points[at] = (points[at] as number) * weight
+  return points
+}

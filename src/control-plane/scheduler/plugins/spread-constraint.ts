@@ -1,0 +1,178 @@
+import type { Pod, TopologySpreadConstraint } from '../../../api/generated/core-v1'
+import type { LabelSelector } from '../../../api/generated/meta-v1'
+import { nodeFitsPod } from '../../../api/machinery/node-selector'
+import {
+  type LabelRequirement,
+  type Labels,
+  matchesLabels,
+  type Requirements,
+  requirementsText,
+  selectorRequirements,
+} from '../../../api/machinery/selectors'
+import { controllerOf } from '../../../api/object'
+import { selectorFor } from '../affinity-term'
+import type { NodeInfo } from '../node-info'
+import type { PodQuery } from '../pod-tally'
+import type { SchedulingSnapshot } from '../surroundings'
+import { hasNodeConstraints } from './node-affinity'
+import { toleratesNode } from './taint-toleration'
+
+/** A spread constraint, made ready for counting. */
+export interface Constraint {
+  readonly key: string
+  readonly maxSkew: number
+  readonly minDomains: number
+  readonly selector: Requirements
+  readonly query: PodQuery
+  /** Nodes the pod cannot go to for their labels do not count. */
+  readonly honorAffinity: boolean
+  /** Nor those it cannot go to for their taints. */
+  readonly honorTaints: boolean
+}
+
+const nothing: Requirements = [{ key: '', operator: 'in', values: [] }]
+
+/** Pods of the namespace that are not on their way out; an empty selector counts none. */
+function queryOf(namespace: string, selector: Requirements): PodQuery {
+  return {
+    key: `spread|${namespace}|${requirementsText(selector)}`,
+    matches: ({ metadata }) =>
+      selector.length > 0 &&
+      metadata.namespace === namespace &&
+      !metadata.deletionTimestamp &&
+      matchesLabels(selector, metadata.labels),
+  }
+}
+
+/** Whether a placed pod is one of those the constraint counts. */
+export function counts({ query }: Constraint, pod: Pod): boolean {
+  return query.matches(pod)
+}
+
+function constraintOf(pod: Pod, given: TopologySpreadConstraint): Constraint {
+  const keys = { match: given.matchLabelKeys }
+  const selector = selectorFor(pod, given.labelSelector, keys) ?? nothing
+  return {
+    key: given.topologyKey,
+    maxSkew: given.maxSkew,
+    minDomains: given.minDomains ?? 1,
+    selector,
+    query: queryOf(pod.metadata.namespace ?? '', selector),
+    honorAffinity: given.nodeAffinityPolicy !== 'Ignore',
+    honorTaints: given.nodeTaintsPolicy === 'Honor',
+  }
+}
+
+export function constraintsOf(
+  pod: Pod,
+  whenUnsatisfiable: TopologySpreadConstraint['whenUnsatisfiable'],
+): readonly Constraint[] {
+  const given = pod.spec.topologySpreadConstraints ?? []
+  return given
+    .filter((constraint) => constraint.whenUnsatisfiable === whenUnsatisfiable)
+    .map((constraint) => constraintOf(pod, constraint))
+}
+
+/** What selects the pods that one belongs with. */
+interface Kin {
+  readonly namespace: string
+  /** Of its services and its ReplicationController. */
+  readonly labels: readonly Labels[]
+  /** Of the workload that made it. */
+  readonly workload: LabelSelector | undefined
+}
+
+function kinOf(pod: Pod, surroundings: SchedulingSnapshot): Kin {
+  const { namespace = '' } = pod.metadata
+  const labels: Labels[] = []
+  for (const { spec } of surroundings.services.byIndex('namespace', namespace)) {
+    if (spec.selector && isAmong(spec.selector, pod.metadata.labels)) labels.push(spec.selector)
+  }
+  const owner = controllerOf(pod)
+  const name = `${namespace}/${owner?.name ?? ''}`
+  switch (owner?.kind) {
+    case 'ReplicationController': {
+      const { selector } = surroundings.replicationControllers.get(name)?.spec ?? {}
+      if (selector) labels.push(selector)
+      return { namespace, labels, workload: undefined }
+    }
+    case 'ReplicaSet':
+      return { namespace, labels, workload: surroundings.replicaSets.get(name)?.spec.selector }
+    case 'StatefulSet':
+      return { namespace, labels, workload: surroundings.statefulSets.get(name)?.spec.selector }
+  }
+  return { namespace, labels, workload: undefined }
+}
+
+/** A service without a selector has no pods. */
+function isAmong(selector: Labels, labels: Labels | undefined): boolean {
+  const keys = Object.keys(selector)
+  return keys.length > 0 && keys.every((key) => labels?.[key] === selector[key])
+}
+
+function isSameKin(a: Kin, b: Kin): boolean {
+  return (
+    a.workload === b.workload &&
+    a.namespace === b.namespace &&
+    a.labels.length === b.labels.length &&
+    a.labels.every((selector, i) => selector === b.labels[i])
+  )
+}
+
+const none: readonly Constraint[] = []
+
+function spreadOf({ namespace, labels, workload }: Kin): readonly Constraint[] {
+  const equal = new Map(labels.flatMap((selector) => Object.entries(selector)))
+  const selector: LabelRequirement[] = []
+  for (const [key, value] of equal) selector.push({ key, operator: '=', values: [value] })
+  selector.push(...(selectorRequirements(workload) ?? []))
+  if (selector.length === 0) return none
+  const shared = {
+    minDomains: 1,
+    selector,
+    query: queryOf(namespace, selector),
+    honorAffinity: true,
+    honorTaints: false,
+  }
+  return [
+    { ...shared, key: 'kubernetes.io/hostname', maxSkew: 3 },
+    { ...shared, key: 'topology.kubernetes.io/zone', maxSkew: 5 },
+  ]
+}
+
+let lastKin: Kin | undefined
+let lastSpread = none
+
+/**
+ * What the system asks for a pod without constraints of its own: a soft spread over hosts and
+ * zones. Pods of one workload come in a row: theirs is worked out once.
+ */
+export function defaultConstraints(
+  pod: Pod,
+  surroundings: SchedulingSnapshot,
+): readonly Constraint[] {
+  const kin = kinOf(pod, surroundings)
+  if (!lastKin || !isSameKin(lastKin, kin)) {
+    lastSpread = spreadOf(kin)
+    lastKin = kin
+  }
+  return lastSpread
+}
+
+export function hasEveryKey(node: NodeInfo, constraints: readonly Constraint[]): boolean {
+  for (const { key } of constraints) if (node.labels[key] === undefined) return false
+  return true
+}
+
+/** Whether no node's pods are left out by the constraint's inclusion policies. */
+export function includesAll({ honorAffinity, honorTaints }: Constraint, pod: Pod): boolean {
+  return !honorTaints && !(honorAffinity && hasNodeConstraints(pod))
+}
+
+/** Whether the node's pods count, by the constraint's inclusion policies. */
+export function includes(constraint: Constraint, pod: Pod, { node, taints }: NodeInfo): boolean {
+  if (!node) return false
+  if (constraint.honorAffinity && hasNodeConstraints(pod) && !nodeFitsPod(node, pod.spec))
+    return false
+  return !constraint.honorTaints || toleratesNode(pod, taints)
+}

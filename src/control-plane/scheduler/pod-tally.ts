@@ -1,0 +1,87 @@
+import type { Pod } from '../../api/generated/core-v1'
+import type { NodeInfo } from './node-info'
+
+/** Which placed pods to count. Queries of one key must mean the same. */
+export interface PodQuery {
+  readonly key: string
+  matches(pod: Pod): boolean
+}
+
+/** A standing count of the pods a query matches, by node; nodes without any are absent. */
+export class PodTally {
+  readonly query: PodQuery
+  readonly counts = new Map<NodeInfo, number>()
+  /** By label: how many are on nodes with each of its values. Those labels that were asked for. */
+  readonly #byLabel = new Map<string, Map<string, number>>()
+
+  constructor(query: PodQuery) {
+    this.query = query
+  }
+
+  count(pod: Pod, node: NodeInfo, sign: 1 | -1): void {
+    if (!this.query.matches(pod)) return
+    const count = (this.counts.get(node) ?? 0) + sign
+    if (count > 0) this.counts.set(node, count)
+    else this.counts.delete(node)
+    for (const [label, sums] of this.#byLabel) addTo(sums, node, label, sign)
+  }
+
+  /** Pods on the nodes that have each value of the label. */
+  byLabel(label: string): ReadonlyMap<string, number> {
+    let sums = this.#byLabel.get(label)
+    if (!sums) {
+      sums = new Map()
+      for (const [node, pods] of this.counts) addTo(sums, node, label, pods)
+      this.#byLabel.set(label, sums)
+    }
+    return sums
+  }
+
+  nodesChanged(): void {
+    this.#byLabel.clear()
+  }
+}
+
+function addTo(sums: Map<string, number>, node: NodeInfo, label: string, pods: number): void {
+  const value = node.labels[label]
+  if (value !== undefined && node.node) sums.set(value, (sums.get(value) ?? 0) + pods)
+}
+
+const talliesMax = 256
+
+/** The tallies asked for lately; every pod that comes or goes is counted in each of them. */
+export class PodTallies {
+  readonly #tallies = new Map<string, PodTally>()
+
+  get(query: PodQuery, nodes: Iterable<NodeInfo>): PodTally {
+    const known = this.#tallies.get(query.key)
+    if (known) {
+      this.#tallies.delete(query.key)
+      this.#tallies.set(query.key, known)
+      return known
+    }
+    const tally = new PodTally(query)
+    for (const node of nodes) {
+      for (const { pod } of node.pods.values()) tally.count(pod, node, 1)
+    }
+    if (this.#tallies.size >= talliesMax) {
+      this.#tallies.delete(this.#tallies.keys().next().value ?? '')
+    }
+    this.#tallies.set(query.key, tally)
+    return tally
+  }
+
+  count(pod: Pod, node: NodeInfo, sign: 1 | -1): void {
+    for (const tally of this.#tallies.values()) tally.count(pod, node, sign)
+  }
+
+  /** Nodes came, went or have other labels. */
+  nodesChanged(): void {
+    for (const tally of this.#tallies.values()) tally.nodesChanged()
+  }
+
+  /** What queries depend on beside the pods has changed. */
+  clear(): void {
+    this.#tallies.clear()
+  }
+}

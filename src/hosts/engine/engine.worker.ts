@@ -1,0 +1,88 @@
+/// <reference lib="webworker" />
+import descriptionsAddress from 'virtual:kubernetes-descriptions'
+import { loadLate } from 'virtual:late-modules'
+import { type Descriptions, readDescriptionsWith } from '../../api/machinery/descriptions'
+import { PageEnd } from './page-end'
+import type { FromEngine, ToEngine } from './protocol'
+import { Session } from './session'
+
+/** A worker that ends with its page is the page's wire itself; one that outlives it has one for each page. */
+declare const self: DedicatedWorkerGlobalScope | SharedWorkerGlobalScope
+type Wire = Pick<MessagePort, 'postMessage' | 'onmessage'>
+type Post = (message: FromEngine) => void
+
+readDescriptionsWith(() => {
+  const request = new XMLHttpRequest()
+  request.open('GET', descriptionsAddress, false)
+  try {
+    request.send()
+    return request.status === 200 ? (JSON.parse(request.responseText) as Descriptions) : undefined
+  } catch {
+    return undefined
+  }
+})
+
+/** The cluster that this worker runs, and the page that sees it. */
+let session: Session | undefined
+let page: PageEnd | undefined
+let tell: Post = () => {}
+
+/** A page comes: to a new cluster, or to the one that it left when it was loaded again. */
+function welcome(start: Extract<ToEngine, { readonly type: 'start' }>, post: Post): void {
+  const { spec, speed, past } = start
+  leave()
+  tell = post
+  if (session && past && session.continues(past)) session.wake()
+  else {
+    session?.close()
+    session = new Session({ spec, speed, past, loadLate, onFailure, catchesProgramErrors: true })
+  }
+  page = new PageEnd(session, post)
+}
+
+/** The lock is free once the page is gone. */
+function leaveWith(lock: string): void {
+  const seen = page
+  navigator.locks.request(lock, () => {
+    if (page === seen) leave()
+  })
+}
+
+/** No page sees it any more, or another one from now on. */
+function leave(): void {
+  if (!page) return
+  page.close()
+  page = undefined
+  session?.rest()
+}
+
+async function onFailure(message: string): Promise<void> {
+  const run = await session?.run()
+  session = undefined
+  tell({ type: 'failed', message, ...(run ? { run } : {}) })
+}
+
+function end(): void {
+  session?.close()
+  self.close()
+}
+
+function serve(wire: Wire): void {
+  const post: Post = (message) => wire.postMessage(message)
+  wire.onmessage = ({ data }: MessageEvent<ToEngine>) => {
+    try {
+      if (data.type === 'start') welcome(data, post)
+      else if (data.type === 'present') leaveWith(data.lock)
+      else if (data.type === 'end') end()
+      else if (page) page.receive(data)
+      else throw new Error(`"${data.type}" came before "start"`)
+    } catch (error) {
+      post({ type: 'failed', message: error instanceof Error ? error.message : String(error) })
+    }
+  }
+}
+
+if ('onconnect' in self) {
+  self.onconnect = ({ ports: [port] }) => port && serve(port)
+  self.onerror = (event) => tell({ type: 'failed', message: String(event) })
+} else serve(self as unknown as Wire)

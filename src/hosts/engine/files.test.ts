@@ -1,0 +1,74 @@
+import { expect, it } from 'vitest'
+import { shellPath } from '../../lab/lab'
+import { defaultSpec } from '../../lab/spec'
+import { Session } from './session'
+
+it('shares the files of the home folder', async () => {
+  const session = new Session({
+    spec: { ...defaultSpec, masters: 1, workers: 1 },
+    speed: 0,
+    onFailure: (message) => {
+      throw new Error(message)
+    },
+  })
+  await session.booted
+  const config = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: tea}\n'
+  const line = 'kubectl apply -f tea.yaml; kubectl get cm tea -o name > told.json'
+  const results = await session.command([
+    { type: 'writeFile', path: 'tea.yaml', text: config },
+    { type: 'typeLine', session: 'a', line },
+    { type: 'writeFile', path: 'no/such/folder.yaml', text: config },
+  ])
+  expect(results).toMatchObject([
+    { ok: true },
+    { ok: true, typed: { stdout: 'configmap/tea created\n' } },
+    { ok: false, error: 'no/such/folder.yaml: No such file or directory' },
+  ])
+  expect(await session.inspect({ kind: 'files' })).toEqual({
+    kind: 'files',
+    files: [
+      { name: 'tea.yaml', text: config },
+      { name: 'told.json', text: 'configmap/tea\n' },
+    ],
+  })
+  session.close()
+})
+
+const spec = { ...defaultSpec, masters: 1, workers: 1 }
+const onFailure = (message: string) => {
+  throw new Error(message)
+}
+
+/** What kubectl prints when a button applies a ConfigMap. */
+function applied({ transport }: Session, name: string): Promise<string> {
+  const command = ['kubectl', 'apply', '-f', 'tea.yaml']
+  const text = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`
+  const body = { files: { 'tea.yaml': text } }
+  const request = { method: 'POST', path: shellPath, command, body } as const
+  return new Promise((resolve) => {
+    let printed = ''
+    transport.connect(request, (frame) => {
+      if (frame.type === 'bytes') printed += frame.bytes
+      if (frame.type === 'done') resolve(printed)
+    })
+  })
+}
+
+it('runs what a button asks for while the clock stands still, and again in a replay', async () => {
+  const first = new Session({ spec, speed: 0, onFailure })
+  await first.booted
+  expect(await applied(first, 'tea')).toBe('configmap/tea created\n')
+  const run = await first.run()
+  expect(run.inputs.filter((input) => 'connection' in input)).toHaveLength(1)
+  expect(run.objects).toMatchObject([{ metadata: { name: 'tea' } }])
+
+  const past = JSON.parse(JSON.stringify(run))
+  const second = new Session({ spec, speed: 0, past, onFailure })
+  // Who is quick presses a button before the past is over.
+  expect(await applied(second, 'milk')).toBe('configmap/milk created\n')
+  expect(await applied(first, 'milk')).toBe('configmap/milk created\n')
+  expect((await second.run()).traceHash).toBe((await first.run()).traceHash)
+  expect((await second.run()).objects).toEqual((await first.run()).objects)
+  first.close()
+  second.close()
+})

@@ -1,0 +1,56 @@
+import type { Cluster } from '../../cluster/cluster'
+import type { Pending } from '../../lab/outcome'
+import { type Action, type Input, isSpeed } from '../../lab/run'
+import type { Future } from '../../sim/task'
+import type { Connections } from './connections'
+
+/** The inputs of a run, in order: records them, and performs those of a stored run again. */
+export class Journal {
+  readonly #cluster: Cluster
+  readonly #connections: Connections
+  readonly #inputs: Input[] = []
+
+  constructor(cluster: Cluster, connections: Connections) {
+    this.#cluster = cluster
+    this.#connections = connections
+  }
+
+  get inputs(): readonly Input[] {
+    return this.#inputs
+  }
+
+  /** Adds an input just before it acts. One that is replayed keeps what was recorded with it. */
+  record(input: Action | Input): void {
+    const { now } = this.#cluster.sim
+    if ('at' in input) this.#inputs.push(input)
+    else if (isSpeed(input)) this.#inputs.push({ at: now, ...input })
+    else {
+      const pending = this.pending()
+      const isIdle = pending.objects + pending.commands === 0
+      this.#inputs.push({ ...input, at: now + 1, ...(isIdle ? {} : { pending }) })
+    }
+  }
+
+  /** Performs a stored input, inside `sim.enter`. Returns the result of one that takes time. */
+  perform(action: Action): Future<unknown> | undefined {
+    const cluster = this.#cluster
+    if ('connection' in action) return void this.#connections.repeat(action)
+    if ('request' in action) return cluster.send(action.request)
+    const { command } = action
+    if (command.type === 'buildImage') return cluster.build(command)
+    if (command.type === 'request') return void cluster.request(command.from, command.url)
+    if (command.type !== 'typeLine') return void cluster.perform(command)
+    const result = cluster.type(command)
+    return typeof result === 'string' ? undefined : result
+  }
+
+  /** A key for each command that is running: a connection's number, or a result to come. */
+  runningCommands(): readonly (number | object)[] {
+    return [...this.#connections.busy, ...this.#cluster.actions.running]
+  }
+
+  pending(): Pending {
+    const objects = this.#cluster.pendingObjects().length
+    return { objects, commands: this.runningCommands().length }
+  }
+}

@@ -1,0 +1,237 @@
+import type { KubeObject } from '../../api/object'
+import type { Connection, ConnectionFrame } from '../../client/connection'
+import type { ApiRequest, ApiResponse } from '../../client/request'
+import type { AbortSignalLike, Transport, WatchSink } from '../../client/transport'
+import type { CommandResult, LabCommand } from '../../lab/commands'
+import type { Inspection, WireMessage } from '../../lab/inspection'
+import type { LabChannel } from '../../lab/lab'
+import type { RestoreReport } from '../../lab/outcome'
+import type { Run } from '../../lab/run'
+import type { LabState, TraceRecord } from '../../lab/state'
+import type { FromEngine, ToEngine } from './protocol'
+import { withChange } from './state-changes'
+
+/** `run`: what led to it, where the simulation itself failed. */
+export type OnFailure = (message: string, run?: Run) => void
+
+/** What carries messages to an engine, wherever it is. */
+export interface EnginePort {
+  post(message: ToEngine): void
+  close(): void
+}
+
+const noAnswer = (message: string): ApiResponse => ({
+  status: 0,
+  body: { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, code: 0 },
+})
+
+const cancelled = 'the request was cancelled'
+
+export function transportOver(link: EngineLink): Transport {
+  return {
+    send: <T>(request: ApiRequest, signal?: AbortSignalLike) => link.send<T>(request, signal),
+    watch: <T>(request: ApiRequest, sink: WatchSink<T>) => link.watch(request, sink as WatchSink),
+    connect: (request, hear) => link.connect(request, hear),
+  }
+}
+
+export function labOver(link: EngineLink): LabChannel {
+  return {
+    state: () => link.ask<LabState>((id) => ({ type: 'state', id })),
+    subscribe: (listener) => link.subscribe(listener),
+    command: (commands: readonly LabCommand[]) =>
+      link.ask<readonly CommandResult[]>((id) => ({ type: 'command', id, commands })),
+    trace: (from, limit) =>
+      link.ask<readonly TraceRecord[]>((id) => ({ type: 'trace', id, from, limit })),
+    run: (from = 0) => link.ask<Run>((id) => ({ type: 'run', id, from })),
+    restoreReport: () =>
+      link.ask<RestoreReport | undefined>((id) => ({ type: 'restoreReport', id })),
+    objects: (kinds) => link.ask<readonly KubeObject[]>((id) => ({ type: 'objects', id, kinds })),
+    cancel: () => link.post({ type: 'cancel' }),
+    inspect: (request) =>
+      link.ask<Inspection | undefined>((id) => ({ type: 'inspect', id, request })),
+    observe: (what) => link.post({ type: 'observe', what }),
+    subscribeMessages: (listener) => link.subscribeMessages(listener),
+  }
+}
+
+interface Waiting {
+  answer(value: unknown): void
+  fail(reason: string): void
+}
+
+/** The asking end of an engine: ties answers to what was asked. */
+export class EngineLink {
+  readonly #port: EnginePort
+  readonly #waiting = new Map<number, Waiting>()
+  readonly #watches = new Map<number, WatchSink>()
+  readonly #connections = new Map<number, (frame: ConnectionFrame) => void>()
+  readonly #stateListeners = new Set<(state: LabState) => void>()
+  readonly #messageListeners = new Set<(messages: readonly WireMessage[]) => void>()
+  readonly #failureListeners = new Set<OnFailure>()
+  #lastState: LabState | undefined
+  #failure: string | undefined
+  #failedRun: Run | undefined
+  #lastId = 0
+
+  constructor(port: EnginePort) {
+    this.#port = port
+  }
+
+  post(message: ToEngine): void {
+    this.#port.post(message)
+  }
+
+  ask<T>(message: (id: number) => ToEngine): Promise<T> {
+    return new Promise((resolve, reject) => {
+      if (this.#failure) {
+        reject(new Error(this.#failure))
+        return
+      }
+      const id = ++this.#lastId
+      this.#waiting.set(id, {
+        answer: resolve as (value: unknown) => void,
+        fail: (reason) => reject(new Error(reason)),
+      })
+      this.post(message(id))
+    })
+  }
+
+  send<T>(request: ApiRequest, signal?: AbortSignalLike): Promise<ApiResponse<T>> {
+    return new Promise((resolve) => {
+      const id = ++this.#lastId
+      const answer = (response: unknown) => {
+        this.#waiting.delete(id)
+        resolve(response as ApiResponse<T>)
+      }
+      if (this.#failure || signal?.aborted) {
+        answer(noAnswer(this.#failure ?? cancelled))
+        return
+      }
+      this.#waiting.set(id, { answer, fail: (reason) => answer(noAnswer(reason)) })
+      signal?.addEventListener('abort', () => answer(noAnswer(cancelled)))
+      this.post({ type: 'send', id, request })
+    })
+  }
+
+  watch(request: ApiRequest, sink: WatchSink): { close(): void } {
+    const id = ++this.#lastId
+    if (this.#failure) {
+      sink.onClose(noAnswer(this.#failure))
+      return { close: () => {} }
+    }
+    this.#watches.set(id, sink)
+    this.post({ type: 'watch', id, request })
+    return {
+      close: () => {
+        if (this.#watches.delete(id)) this.post({ type: 'unwatch', id })
+      },
+    }
+  }
+
+  connect(request: ApiRequest, hear: (frame: ConnectionFrame) => void): Connection {
+    const id = ++this.#lastId
+    if (this.#failure) hear({ type: 'done', response: noAnswer(this.#failure) })
+    else {
+      this.#connections.set(id, hear)
+      this.post({ type: 'connect', id, request })
+    }
+    return {
+      send: (said) => {
+        if (!this.#connections.has(id)) return
+        if (said.type === 'hangUp') this.#connections.delete(id)
+        this.post({ type: 'say', id, said })
+      },
+    }
+  }
+
+  subscribe(listener: (state: LabState) => void): () => void {
+    this.#stateListeners.add(listener)
+    if (this.#lastState) listener(this.#lastState)
+    return () => this.#stateListeners.delete(listener)
+  }
+
+  subscribeMessages(listener: (messages: readonly WireMessage[]) => void): () => void {
+    this.#messageListeners.add(listener)
+    return () => this.#messageListeners.delete(listener)
+  }
+
+  onFailure(listener: OnFailure): void {
+    this.#failureListeners.add(listener)
+    if (this.#failure) listener(this.#failure, this.#failedRun)
+  }
+
+  close(reason: string): void {
+    this.#port.close()
+    this.#failure ??= reason
+    const watches = [...this.#watches.values()]
+    this.#watches.clear()
+    for (const sink of watches) sink.onClose(noAnswer(this.#failure))
+    const connections = [...this.#connections.values()]
+    this.#connections.clear()
+    for (const hear of connections) hear({ type: 'done', response: noAnswer(this.#failure) })
+    for (const waiting of this.#waiting.values()) waiting.fail(this.#failure)
+    this.#waiting.clear()
+  }
+
+  fail(message: string, run?: Run): void {
+    if (this.#failure) return
+    this.#failure = message
+    this.#failedRun = run
+    this.close(message)
+    for (const listener of this.#failureListeners) listener(message, run)
+  }
+
+  receive(message: FromEngine): void {
+    switch (message.type) {
+      case 'events':
+        for (const { id, events } of message.batches) {
+          for (const event of events) this.#watches.get(id)?.onEvent(event)
+        }
+        break
+      case 'opened':
+        this.#watches.get(message.id)?.onOpen?.()
+        break
+      case 'text':
+        this.#watches.get(message.id)?.onText?.(message.text)
+        break
+      case 'closed': {
+        const sink = this.#watches.get(message.id)
+        this.#watches.delete(message.id)
+        sink?.onClose(message.end)
+        break
+      }
+      case 'heard': {
+        const hear = this.#connections.get(message.id)
+        if (message.frame.type === 'done') this.#connections.delete(message.id)
+        hear?.(message.frame)
+        break
+      }
+      case 'changed':
+        this.#lastState = withChange(this.#lastState, message.change)
+        for (const listener of this.#stateListeners) listener(this.#lastState)
+        break
+      case 'messages':
+        for (const listener of this.#messageListeners) listener(message.messages)
+        break
+      case 'failed':
+        this.fail(message.message, message.run)
+        break
+      default:
+        this.#settle(message)
+    }
+  }
+
+  #settle(message: Extract<FromEngine, { readonly id: number }>): void {
+    const waiting = this.#waiting.get(message.id)
+    this.#waiting.delete(message.id)
+    if (message.type === 'answer') waiting?.answer(message.response)
+    else if (message.type === 'commanded') waiting?.answer(message.results)
+    else if (message.type === 'state') waiting?.answer(message.state)
+    else if (message.type === 'trace') waiting?.answer(message.records)
+    else if (message.type === 'run') waiting?.answer(message.run)
+    else if (message.type === 'objects') waiting?.answer(message.objects)
+    else if (message.type === 'restoreReport') waiting?.answer(message.report)
+    else if (message.type === 'inspected') waiting?.answer(message.inspection)
+  }
+}

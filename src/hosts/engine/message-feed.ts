@@ -1,0 +1,18 @@
+import type { WireMessage } from '../../lab/inspection'
+
+type Listener = (messages: readonly WireMessage[]) => void
+
+/** Tells whoever listens what has passed on the wires. */
+export class MessageFeed {
+  readonly #listeners = new Set<Listener>()
+
+  subscribe(listener: Listener): () => void {
+    this.#listeners.add(listener)
+    return () => this.#listeners.delete(listener)
+  }
+
+  tell(messages: readonly WireMessage[]): void {
+    if (messages.length === 0) return
+    for (const listener of this.#listeners) listener(messages)
+  }
+}

@@ -1,0 +1,72 @@
+import type { KubeObject } from '../../api/object'
+import type { ConnectionFrame, ConnectionInput } from '../../client/connection'
+import type { ApiRequest, ApiResponse, WatchEvent } from '../../client/request'
+import type { CommandResult, LabCommand } from '../../lab/commands'
+import type { Inspection, InspectRequest, Observation, WireMessage } from '../../lab/inspection'
+import type { RestoreReport } from '../../lab/outcome'
+import type { Past, Run } from '../../lab/run'
+import type { ClusterSpec } from '../../lab/spec'
+import type { LabState, MachineState, TraceRecord } from '../../lab/state'
+
+/** From the page to its engine worker. `id` ties answers and watch events to what was asked. */
+export type ToEngine =
+  | {
+      readonly type: 'start'
+      readonly spec: ClusterSpec
+      readonly speed: number | 'max'
+      readonly past?: Past | undefined
+    }
+  /** The page holds this lock for as long as it is there: for workers that do not end with it. */
+  | { readonly type: 'present'; readonly lock: string }
+  | { readonly type: 'end' }
+  | { readonly type: 'send'; readonly id: number; readonly request: ApiRequest }
+  | { readonly type: 'watch'; readonly id: number; readonly request: ApiRequest }
+  | { readonly type: 'unwatch'; readonly id: number }
+  | { readonly type: 'connect'; readonly id: number; readonly request: ApiRequest }
+  | { readonly type: 'say'; readonly id: number; readonly said: ConnectionInput }
+  | { readonly type: 'command'; readonly id: number; readonly commands: readonly LabCommand[] }
+  | { readonly type: 'state'; readonly id: number }
+  | { readonly type: 'trace'; readonly id: number; readonly from: number; readonly limit: number }
+  | { readonly type: 'run'; readonly id: number; readonly from: number }
+  | { readonly type: 'restoreReport'; readonly id: number }
+  | { readonly type: 'objects'; readonly id: number; readonly kinds: readonly string[] }
+  | { readonly type: 'cancel' }
+  | { readonly type: 'inspect'; readonly id: number; readonly request: InspectRequest }
+  | { readonly type: 'observe'; readonly what: Observation }
+
+/** One key's change since the last batch; what happened in between has been folded together. */
+export interface WatchBatch {
+  readonly id: number
+  readonly events: readonly WatchEvent[]
+}
+
+/** The state since the last one sent. */
+export interface StateChange {
+  readonly state: Omit<LabState, 'machines'>
+  /** Machines that look different now. */
+  readonly machines: readonly MachineState[]
+  /** All names in order, when machines came or went. */
+  readonly names?: readonly string[]
+}
+
+export type FromEngine =
+  | { readonly type: 'answer'; readonly id: number; readonly response: ApiResponse }
+  | { readonly type: 'opened'; readonly id: number }
+  | { readonly type: 'events'; readonly batches: readonly WatchBatch[] }
+  | { readonly type: 'text'; readonly id: number; readonly text: string }
+  | { readonly type: 'closed'; readonly id: number; readonly end: ApiResponse }
+  | { readonly type: 'heard'; readonly id: number; readonly frame: ConnectionFrame }
+  | { readonly type: 'commanded'; readonly id: number; readonly results: readonly CommandResult[] }
+  | { readonly type: 'state'; readonly id: number; readonly state: LabState }
+  | { readonly type: 'trace'; readonly id: number; readonly records: readonly TraceRecord[] }
+  | { readonly type: 'run'; readonly id: number; readonly run: Run }
+  | { readonly type: 'objects'; readonly id: number; readonly objects: readonly KubeObject[] }
+  | {
+      readonly type: 'restoreReport'
+      readonly id: number
+      readonly report: RestoreReport | undefined
+    }
+  | { readonly type: 'inspected'; readonly id: number; readonly inspection: Inspection | undefined }
+  | { readonly type: 'messages'; readonly messages: readonly WireMessage[] }
+  | { readonly type: 'changed'; readonly change: StateChange }
+  | { readonly type: 'failed'; readonly message: string; readonly run?: Run }

@@ -1,0 +1,156 @@
+import { afterEach, describe, expect, it } from 'vitest'
+import type { KubeObject } from '../../api/object'
+import type { ConnectionFrame } from '../../client/connection'
+import type { ApiRequest } from '../../client/request'
+import type { LabCommand } from '../../lab/commands'
+import type { Past } from '../../lab/run'
+import { defaultSpec } from '../../lab/spec'
+import { Session } from './session'
+
+const open: Session[] = []
+afterEach(() => {
+  for (const session of open.splice(0)) session.close()
+})
+
+async function begin(past?: Past): Promise<Session> {
+  const onFailure = (message: string) => {
+    throw new Error(message)
+  }
+  const session = new Session({ spec: defaultSpec, speed: 0, past, onFailure })
+  open.push(session)
+  await session.booted
+  return session
+}
+
+const web = {
+  apiVersion: 'apps/v1',
+  kind: 'Deployment',
+  metadata: { name: 'web' },
+  spec: {
+    replicas: 3,
+    selector: { matchLabels: { app: 'web' } },
+    template: {
+      metadata: { labels: { app: 'web' } },
+      spec: { containers: [{ name: 'web', image: 'nginx:1.27' }] },
+    },
+  },
+}
+const path = '/apis/apps/v1/namespaces/default/deployments'
+const evening: readonly LabCommand[] = [
+  { type: 'advance', by: '3s' },
+  { type: 'powerOff', machine: 'worker-2' },
+  { type: 'step' },
+  { type: 'request', from: 'outside', url: 'http://kubernetes.default' },
+  { type: 'advance', by: '6m' },
+  { type: 'crashProcess', machine: 'master-1', process: 'etcd' },
+  { type: 'powerOn', machine: 'worker-2' },
+  { type: 'step' },
+]
+
+describe('a past', () => {
+  it('K20 leads to the same present', async () => {
+    const first = await begin()
+    const sent = first.transport.send({ method: 'POST', path, body: web })
+    await first.command(evening)
+    await sent
+    const run = await first.run()
+    const second = await begin(JSON.parse(JSON.stringify(run)))
+    const now = { at: run.time, command: { type: 'speed', speed: 0 } }
+    expect(await second.run()).toEqual({ ...run, inputs: [...run.inputs, now] })
+    const more: LabCommand[] = [{ type: 'advance', by: '1m' }]
+    await first.command(more)
+    await second.command(more)
+    expect((await second.run()).traceHash).toBe((await first.run()).traceHash)
+  })
+
+  it('K20 has in it the images that somebody built and described', async () => {
+    const first = await begin()
+    const dockerfile = 'FROM alpine\nRUN apk add curl\nCOPY a.txt /\nCMD cat /a.txt'
+    const results = await first.command([
+      { type: 'buildImage', image: 'my-app:1.0', dockerfile, files: { 'a.txt': 'hello' } },
+      { type: 'buildImage', image: 'my-app:1.1', dockerfile },
+      { type: 'describeImage', image: 'my-api', ports: [80], logs: 'listening' },
+    ])
+    expect(results).toMatchObject([
+      { ok: true, notes: [] },
+      { ok: false, line: 3, error: expect.stringMatching(/^Dockerfile, line 3: COPY can't find/) },
+      { ok: true },
+    ])
+    for (const image of ['my-app:1.0', 'my-api']) {
+      const name = image.replace(/:.*/, '')
+      const spec = { containers: [{ name, image }] }
+      const body = { apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec }
+      const sent = first.transport.send({
+        method: 'POST',
+        path: '/api/v1/namespaces/default/pods',
+        body,
+      })
+      await first.command([{ type: 'advance', by: '30s' }])
+      await sent
+    }
+    const run = await first.run()
+    const second = await begin(JSON.parse(JSON.stringify(run)))
+    expect((await second.run()).traceHash).toBe(run.traceHash)
+    const path = '/api/v1/namespaces/default/pods/my-api/log'
+    expect((await second.transport.send({ method: 'GET', path })).body).toBe('listening\n')
+  })
+
+  it('K20 has in it what was typed into a container', async () => {
+    const first = await begin()
+    const sent = first.transport.send({ method: 'POST', path, body: web })
+    await first.command([{ type: 'advance', by: '30s' }])
+    await sent
+    const pods = await first.transport.send<{ readonly items: readonly KubeObject[] }>({
+      method: 'GET',
+      path: '/api/v1/namespaces/default/pods',
+    })
+    const { name } = (pods.body as { items: readonly KubeObject[] }).items[0]?.metadata ?? {}
+    const heard: ConnectionFrame[] = []
+    const request: ApiRequest = {
+      method: 'POST',
+      path: `/api/v1/namespaces/default/pods/${name}/exec`,
+      query: { stdin: 'true', stdout: 'true' },
+      command: ['sleep', '1000'],
+    }
+    const connection = first.transport.connect(request, (frame) => heard.push(frame))
+    await first.command([{ type: 'advance', by: '1s' }])
+    connection.send({ type: 'bytes', channel: 0, bytes: 'hostname\n' })
+    await first.command([{ type: 'advance', by: '1s' }])
+    expect(heard[0]).toEqual({ type: 'open' })
+    const run = await first.run()
+    const second = await begin(JSON.parse(JSON.stringify(run)))
+    expect((await second.run()).traceHash).toBe(run.traceHash)
+    // Whoever typed is not there any more, which shows once time goes on.
+    await second.command([{ type: 'speed', speed: 'max' }])
+    expect((await second.run()).inputs.at(-2)).toMatchObject({ said: { type: 'hangUp' } })
+  })
+
+  it('K21 is the same whether a page was open or not', async () => {
+    const first = await begin()
+    let [events, answers] = [0, 0]
+    const watches = ['/api/v1/pods', '/api/v1/nodes', '/api/v1/events'].map((watched) =>
+      first.transport.watch(
+        { method: 'GET', path: watched, query: { watch: 'true' } },
+        { onEvent: () => events++, onClose: () => {} },
+      ),
+    )
+    // At moments that the host decides, so that they differ from run to run.
+    const reading = setInterval(async () => {
+      const query = { dryRun: 'All' }
+      const tried = { ...web, metadata: { generateName: 'tried-' } }
+      await first.transport.send({ method: 'POST', path, body: tried, query })
+      const { status } = await first.transport.send({ method: 'GET', path: '/api/v1/pods' })
+      if (status === 200) answers++
+    }, 1)
+    const sent = first.transport.send({ method: 'POST', path, body: web })
+    await first.command(evening)
+    await sent
+    clearInterval(reading)
+    for (const watch of watches) watch.close()
+    const run = await first.run()
+    expect(Math.min(events, answers)).toBeGreaterThan(10)
+    expect(run.inputs.filter((input) => 'request' in input)).toHaveLength(1)
+    const alone = await begin(JSON.parse(JSON.stringify(run)))
+    expect((await alone.run()).traceHash).toBe(run.traceHash)
+  })
+})

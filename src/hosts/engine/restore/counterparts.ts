@@ -1,0 +1,128 @@
+import type { ReplicaSet } from '../../../api/generated/apps-v1'
+import type { Pod } from '../../../api/generated/core-v1'
+import type { KubeObject } from '../../../api/object'
+
+/** The five characters that the API server appends to a `generateName`. */
+const randomSuffix = /-[bcdfghjklmnpqrstvwxz2456789]{5}$/
+/** A `pod-template-hash`, or the scheduled minute that ends the name of a CronJob's Job. */
+const hashSuffix = /-(?:[bcdf4-9]{6,10}|\d{8})$/
+/** Words that users put at the end of names, and that look random for their lack of vowels. */
+const words = /-(?:grpcs|httpd|https|mssql|pgsql|smtps)$/
+const nameToken = /[a-z0-9][a-z0-9-]*/g
+const generatedKinds = new Set(['Pod', 'ReplicaSet', 'Job', 'ControllerRevision'])
+
+/**
+ * What stays the same when a name is generated again: `web-#-*` for `web-6667559c97-rbs4f`. Undefined
+ * for a name that doesn't look generated.
+ */
+export function familyOf(name: string): string | undefined {
+  const hasSuffix = randomSuffix.test(name) && !words.test(name)
+  const family = (hasSuffix ? name.slice(0, -6) : name).replace(hashSuffix, '-#')
+  if (hasSuffix) return `${family}-*`
+  return family === name ? undefined : family
+}
+
+/** Where a name is used. It decides between objects that could each be the counterpart. */
+export interface Usage {
+  /** The input that contains the name. */
+  readonly text: string
+  /** Whether a later input names a machine, and so may take it down. */
+  isMentionedLater(machine: string): boolean
+}
+
+/** Maps the generated names of a stored run to the objects that play their part in its replay. */
+export class Counterparts {
+  readonly #objects: () => readonly KubeObject[]
+  /** A name that exists in the replay too maps to itself. */
+  readonly #names = new Map<string, string>()
+  readonly #taken = new Set<string>()
+
+  /** `chosen`: names that the user chose, whatever they look like. */
+  constructor(objects: () => readonly KubeObject[], chosen: readonly string[]) {
+    this.#objects = objects
+    for (const name of chosen) this.set(name, name)
+  }
+
+  /** The names that changed. */
+  get renamed(): { readonly [name: string]: string } {
+    return Object.fromEntries([...this.#names].filter(([old, name]) => old !== name))
+  }
+
+  set(old: string, name: string): void {
+    this.#names.set(old, name)
+    this.#taken.add(name)
+  }
+
+  /** Finds counterparts for the generated names in a text that have none yet. */
+  learn(usage: Usage): void {
+    const tokens = new Set(usage.text.match(nameToken))
+    const unknown = [...tokens].filter((token) => !this.#names.has(token) && familyOf(token))
+    if (unknown.length === 0) return
+    const objects = this.#objects()
+    const existing = new Set(objects.map(({ metadata }) => metadata.name))
+    for (const name of unknown) if (existing.has(name)) this.set(name, name)
+    const hasSlices = /endpointslice/i.test(usage.text)
+    const generated = objects.filter(({ kind = '' }) => {
+      return generatedKinds.has(kind) || (hasSlices && kind === 'EndpointSlice')
+    })
+    for (const name of unknown) {
+      if (this.#names.has(name)) continue
+      const found = likeliest(this.#candidates(name, generated, existing), tokens, usage)
+      if (found) this.#adopt(name, found.metadata.name)
+    }
+  }
+
+  /** Replaces the names that have counterparts. */
+  rename(text: string): string {
+    return text.replace(nameToken, (token) => this.#names.get(token) ?? token)
+  }
+
+  #candidates(name: string, objects: readonly KubeObject[], existing: ReadonlySet<string>) {
+    const family = familyOf(name)
+    const owner = this.rename(ownerOf(name))
+    // The pods of a ReplicaSet that exists in the replay can only stand for each other.
+    const prefix = owner !== name && existing.has(owner) ? `${owner}-` : ''
+    return objects.filter(({ metadata: { name: other } }) => {
+      return other.startsWith(prefix) && !this.#taken.has(other) && familyOf(other) === family
+    })
+  }
+
+  /** A pod's counterpart also decides those of its ReplicaSet and of its `pod-template-hash`. */
+  #adopt(old: string, name: string): void {
+    this.set(old, name)
+    const [oldOwner, owner] = [ownerOf(old), ownerOf(name)]
+    const [oldHash, hash] = [oldOwner, owner].map((one) => hashSuffix.exec(one)?.[0].slice(1))
+    if (oldHash === undefined || hash === undefined) return
+    this.set(oldOwner, owner)
+    this.set(oldHash, hash)
+  }
+}
+
+const ownerOf = (name: string) => name.replace(randomSuffix, '')
+
+/** The candidate that the user most likely meant. `tokens`: the words of the input. */
+function likeliest(
+  candidates: readonly KubeObject[],
+  tokens: ReadonlySet<string>,
+  usage: Usage,
+): KubeObject | undefined {
+  const isForced = /--force|gracePeriodSeconds\W+0/.test(usage.text)
+  let best: KubeObject | undefined
+  let bestScore = -1
+  for (const object of candidates) {
+    const { namespace = '', deletionTimestamp } = object.metadata
+    const pod = object.kind === 'Pod' ? (object as Pod) : undefined
+    const node = pod?.spec.nodeName
+    // In order of weight. The last keeps what the user did to a pod from being lost with its machine.
+    const merits = [
+      tokens.has(namespace),
+      namespace === 'default',
+      (deletionTimestamp !== undefined) === isForced,
+      pod ? pod.status.phase === 'Running' : (object as Partial<ReplicaSet>).spec?.replicas !== 0,
+      node === undefined || !usage.isMentionedLater(node),
+    ]
+    const score = merits.reduce((sum, merit) => sum * 2 + Number(merit), 0)
+    if (score > bestScore) [best, bestScore] = [object, score]
+  }
+  return best
+}

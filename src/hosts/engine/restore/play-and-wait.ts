@@ -1,0 +1,23 @@
+import type { LabCommand } from '../../../lab/commands'
+import type { Action } from '../../../lab/run'
+import { minutes } from '../../../sim/time'
+import type { Player } from '../player'
+
+/** Longer than the API server's own timeout. */
+const resultTimeout = minutes(2)
+
+/** Plays an input and waits for its result. Undefined if it has none, or none came in time. */
+export async function resultOf<T>(player: Player, action: Action): Promise<T | undefined> {
+  const result = player.play(action)
+  if (result) await player.runFor(resultTimeout, () => result.done)
+  return result?.value as T | undefined
+}
+
+/** Runs a line at a shell of the user's own computer. */
+export function typeLine(player: Player, line: string): Promise<unknown> {
+  const command: LabCommand = { type: 'typeLine', session: 'restore', line }
+  return resultOf(player, { command })
+}
+
+/** Makes any text one word for the shell. */
+export const shellQuote = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`

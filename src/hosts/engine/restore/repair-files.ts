@@ -1,0 +1,32 @@
+import { toBase64 } from '../../../api/machinery/base64'
+import type { HomeFile, RestoreProblem } from '../../../lab/outcome'
+import type { Player } from '../player'
+import { shellQuote, typeLine } from './play-and-wait'
+
+/** Writes the files of the home folder that are missing or differ. Returns those that still do. */
+export async function repairFiles(
+  player: Player,
+  wanted: readonly HomeFile[],
+): Promise<RestoreProblem[]> {
+  const problems: RestoreProblem[] = []
+  for (const { path, mode, content } of wanted) {
+    const isThere = () => {
+      const live = player.cluster.readHomeFile(path)
+      return live !== undefined && live === (content ?? live)
+    }
+    if (content !== undefined && !isThere()) {
+      const bytes = toBase64(Uint8Array.from(content, (byte) => byte.charCodeAt(0)))
+      const steps = [
+        `file=~/${shellQuote(path)}`,
+        'mkdir -p "$(dirname "$file")"',
+        `echo ${bytes} | base64 -d > "$file"`,
+        `chmod ${mode.toString(8)} "$file"`,
+      ]
+      await typeLine(player, steps.join(' && '))
+    }
+    if (isThere()) continue
+    const why = content === undefined ? 'it was too large to store' : "it couldn't be written"
+    problems.push({ what: `File ~/${path}`, why })
+  }
+  return problems
+}

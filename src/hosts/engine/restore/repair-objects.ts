@@ -1,0 +1,126 @@
+import type { Node } from '../../../api/generated/core-v1'
+import { API_GROUPS } from '../../../api/machinery/discovery'
+import { type KubeObject, keyOf, resourcePath } from '../../../api/object'
+import type { ApiRequest, ApiResponse } from '../../../client/request'
+import { isSystemTaint, manifestOf } from '../../../cluster/user-actions/manifest-of'
+import { compose, type Fields, isEmpty, select } from '../../../cluster/user-actions/partial-object'
+import { errorOf } from '../../../cluster/user-actions/user-actions'
+import type { Outcome, RestoreProblem } from '../../../lab/outcome'
+import { seconds } from '../../../sim/time'
+import type { Player } from '../player'
+import { findObject } from './find-object'
+import { resultOf } from './play-and-wait'
+
+/** An object may need another that comes later, such as its namespace or a service account. */
+const roundsMax = 3
+const roundDelay = seconds(1)
+
+/** A difference between the stored outcome and the replay. */
+interface Difference {
+  readonly object: KubeObject
+  /** The request that repairs it, or why there is none. */
+  readonly repair: ApiRequest | string
+}
+
+/** Creates, patches and deletes objects until they are as the user left them. Returns what still differs. */
+export async function repairObjects(player: Player, outcome: Outcome): Promise<RestoreProblem[]> {
+  const errors = new Map<string, string>()
+  let isApiDown = false
+  for (let round = 1; ; round++) {
+    const objects = player.cluster.objects()
+    // While every etcd member is off, there is nothing to compare with.
+    const differences = objects.length > 0 ? compare(objects, outcome) : []
+    const canRepair = differences.some(({ repair }) => typeof repair !== 'string')
+    if (!canRepair || isApiDown || round > roundsMax) {
+      const unexplained = isApiDown
+        ? "the API server didn't respond"
+        : 'it differs from the original'
+      return differences.map(({ object, repair }) => ({
+        what: labelOf(object),
+        why: typeof repair === 'string' ? repair : (errors.get(labelOf(object)) ?? unexplained),
+      }))
+    }
+    for (const { object, repair: request } of differences) {
+      if (typeof request === 'string' || isApiDown) continue
+      const response = await resultOf<ApiResponse>(player, { request })
+      isApiDown = !response || response.status === 0 || response.status > 500
+      const error = response && errorOf(response)
+      if (error) errors.set(labelOf(object), error)
+    }
+    await player.runFor(roundDelay)
+  }
+}
+
+function compare(live: readonly KubeObject[], { objects, state }: Outcome): readonly Difference[] {
+  const differences: Difference[] = []
+  const byName = new Map<string, KubeObject[]>()
+  for (const object of live) {
+    const namesakes = byName.get(object.metadata.name)
+    if (namesakes) namesakes.push(object)
+    else byName.set(object.metadata.name, [object])
+  }
+  const check = (
+    list: readonly KubeObject[] | undefined,
+    repairOf: (
+      object: KubeObject,
+      found: KubeObject | undefined,
+    ) => Difference['repair'] | undefined,
+  ) => {
+    for (const object of list ?? []) {
+      const repair = repairOf(object, findObject(byName.get(object.metadata.name) ?? [], object))
+      if (repair) differences.push({ object, repair })
+    }
+  }
+  check(state?.deleted, (object, found) => {
+    return found && !found.metadata.deletionTimestamp ? requestFor('DELETE', object) : undefined
+  })
+  check(objects, (object, found) => {
+    return found ? patchFor(object, found) : requestFor('POST', object, object)
+  })
+  check(state?.changes, (object, found) => {
+    return found ? patchFor(object, found) : "it doesn't exist, so your changes to it are missing"
+  })
+  return differences
+}
+
+/** Annotations that differ in every replay. A new `restartedAt` would also start another rollout. */
+const volatile: Fields = {
+  metadata: { annotations: { 'kubectl.kubernetes.io/last-applied-configuration': undefined } },
+  spec: {
+    template: { metadata: { annotations: { 'kubectl.kubernetes.io/restartedAt': undefined } } },
+  },
+}
+
+/** Undefined if the live object has all that the user wrote. */
+function patchFor(wanted: KubeObject, live: KubeObject): Difference['repair'] | undefined {
+  const { apiVersion: _, ...fields } = wanted
+  // A pod's spec can't be changed, and admission adds to its lists.
+  const comparable = wanted.kind === 'Pod' ? { metadata: wanted.metadata } : fields
+  let patch = select(manifestOf(live), compose(comparable, volatile), false)
+  if (isEmpty(patch)) return undefined
+  const { spec } = patch as Partial<Node>
+  if (live.kind === 'Node' && spec?.taints !== undefined) {
+    const system = (live as Node).spec.taints?.filter(isSystemTaint) ?? []
+    patch = compose(patch, { spec: { taints: [...(spec.taints ?? []), ...system] } })
+  }
+  return requestFor('PATCH', wanted, patch)
+}
+
+function requestFor(
+  method: 'POST' | 'PATCH' | 'DELETE',
+  { apiVersion = '', kind, metadata }: KubeObject,
+  body?: object,
+): Difference['repair'] {
+  const [version = '', group = ''] = apiVersion.split('/').reverse()
+  const resource = API_GROUPS.find(({ name }) => name === group)
+    ?.versions.find((one) => one.version === version)
+    ?.resources.find((one) => one.kind === kind)
+  if (!resource) return `this version has no kind ${kind} in ${apiVersion}`
+  const { namespace = '', name } = metadata
+  const ref = { ...resource, group, version, resource: resource.name }
+  const path = resourcePath(ref, method === 'POST' ? { namespace } : { namespace, name })
+  if (method !== 'PATCH') return body ? { method, path, body } : { method, path }
+  return { method, path, contentType: 'application/merge-patch+json', body }
+}
+
+const labelOf = (object: KubeObject) => `${object.kind} ${keyOf(object)}`

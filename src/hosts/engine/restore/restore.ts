@@ -1,0 +1,147 @@
+import { manifestOf } from '../../../cluster/user-actions/manifest-of'
+import { isPlainObject } from '../../../lab/checks'
+import { inputFault } from '../../../lab/input-checks'
+import type { Outcome, RestoreProblem, RestoreReport } from '../../../lab/outcome'
+import {
+  type Action,
+  hasBooted,
+  type Input,
+  isSpeed,
+  type Past,
+  type RestoreTarget,
+} from '../../../lab/run'
+import { seconds } from '../../../sim/time'
+import { bootMax } from '../patience'
+import type { Player } from '../player'
+import { CatchUp, nothingPending } from './catch-up'
+import { Counterparts } from './counterparts'
+import { joinTypedNames } from './keystrokes'
+import { repairFiles } from './repair-files'
+import { repairFaults, repairFleet } from './repair-machines'
+import { repairObjects } from './repair-objects'
+import { Translator } from './translate'
+
+/**
+ * Brings a new cluster to where a stored run ended, when its inputs can't be replayed exactly. It plays
+ * them at their times, later where the cluster isn't ready for them, and with generated names mapped.
+ * Then it repairs what differs from the stored outcome. All of that is journaled like any other input.
+ */
+export async function restore(
+  player: Player,
+  past: Past,
+  target: RestoreTarget,
+): Promise<RestoreReport> {
+  const { cluster } = player
+  const objects = () => cluster.objects()
+  const chosen = target.objects.filter(({ metadata }) => !metadata.generateName)
+  const names = new Counterparts(
+    objects,
+    chosen.map(({ metadata }) => metadata.name),
+  )
+  const translator = new Translator(objects, names)
+  const catchUp = new CatchUp(player)
+  const { inputs, refused } = validate(past.inputs)
+
+  await player.runFor(bootMax, () => cluster.ready() && cluster.hasAddOns())
+  if (!hasBooted(past)) player.play({ command: { type: 'speed', speed: 0 } })
+  await playInputs(player, { inputs: joinTypedNames(inputs), time: past.time }, catchUp, translator)
+  await catchUp.wait(target.state?.pending ?? { objects: Number.POSITIVE_INFINITY, commands: 0 })
+
+  const outcome = translator.translate(withoutIntactFiles(target, player))
+  const failedBefore = new Set(outcome.state?.failed)
+  const age = outcome.state ? {} : { mayBeOld: true as const }
+  const failed = [...cluster.actions.failures]
+    .filter(([what]) => !failedBefore.has(what))
+    .map(([what, why]) => ({ what, why, ...age }))
+  const missing = await repair(player, outcome, catchUp)
+  return { problems: [...missing, ...refused, ...failed], renamed: names.renamed }
+}
+
+/** Translating a file that came back byte for byte could only make it differ. */
+function withoutIntactFiles(target: RestoreTarget, { cluster }: Player): RestoreTarget {
+  if (!target.state) return target
+  const files = target.state.files.filter(({ path, content }) => {
+    return content === undefined || content !== cluster.readHomeFile(path)
+  })
+  return { ...target, state: { ...target.state, files } }
+}
+
+/** Separates the inputs that this version can't read. */
+function validate(all: readonly Input[]) {
+  const inputs: Input[] = []
+  const refused: RestoreProblem[] = []
+  for (const [index, input] of all.entries()) {
+    const fault = inputFault(input, 'input')
+    if (fault === undefined) inputs.push(input)
+    else {
+      const what = `Action ${index + 1}, after ${Math.round(input.at / seconds(1))} s`
+      // The list of known commands is for users who write a command, and would fill the report.
+      refused.push({ what, why: fault.replace(/^input: |; known: .*/g, '') })
+    }
+  }
+  return { inputs, refused }
+}
+
+async function playInputs(
+  player: Player,
+  { inputs, time }: Past,
+  catchUp: CatchUp,
+  translator: Translator,
+): Promise<void> {
+  const { sim } = player.cluster
+  const lastMention = lastMentions(inputs)
+  /** How far the replay lags behind the stored times. */
+  let delay = 0
+  for (const [index, { at, pending, ...stored }] of inputs.entries()) {
+    // An input is the first event of its microsecond. A speed is no event.
+    const due = at + delay - (isSpeed(stored) ? 0 : 1)
+    if (due > sim.now) await player.runFor(due - sim.now)
+    await catchUp.wait(pending ?? nothingPending, stored)
+    delay += sim.now - due
+    player.play(translate(stored, translator, (machine) => lastMention(machine) >= index))
+  }
+  await player.runFor(Math.max(0, time + delay - sim.now))
+}
+
+/** Returns the index of the last input that names a machine, or -1. */
+function lastMentions(inputs: readonly Input[]): (machine: string) => number {
+  const indexes = new Map<string, number>()
+  return (machine) => {
+    const index =
+      indexes.get(machine) ??
+      inputs.findLastIndex((input) => JSON.stringify(input).includes(machine))
+    indexes.set(machine, index)
+    return index
+  }
+}
+
+function translate(
+  action: Action,
+  translator: Translator,
+  isMentionedLater: (machine: string) => boolean,
+): Action {
+  if (!('request' in action) || !isPlainObject(action.request.body)) {
+    return translator.translate(action, isMentionedLater)
+  }
+  // Preconditions are those of the first cluster. The body is translated as one manifest.
+  const { preconditions: _, ...body } = action.request.body
+  const whole = { ...action.request, body: JSON.stringify(body) }
+  const request = translator.translate(whole, isMentionedLater)
+  return { request: { ...request, body: JSON.parse(request.body) } }
+}
+
+/** Faults come last: the cluster may not work with them. */
+async function repair(
+  player: Player,
+  { objects, state }: Outcome,
+  catchUp: CatchUp,
+): Promise<readonly RestoreProblem[]> {
+  // Format 1 stored whole objects, with fields that controllers wrote.
+  if (!state) return repairObjects(player, { objects: objects.map(manifestOf) })
+  repairFleet(player, state.machines)
+  await catchUp.wait(state.pending)
+  const problems = await repairObjects(player, { objects, state })
+  await catchUp.wait(state.pending)
+  problems.push(...(await repairFiles(player, state.files)))
+  return [...problems, ...(await repairFaults(player, state.machines))]
+}

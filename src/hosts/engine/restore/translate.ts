@@ -1,0 +1,107 @@
+import type { Pod, Service } from '../../../api/generated/core-v1'
+import { parseYamlDocuments } from '../../../api/machinery/yaml-text'
+import type { KubeObject } from '../../../api/object'
+import { isPlainObject } from '../../../lab/checks'
+import type { Counterparts, Usage } from './counterparts'
+import { findObject } from './find-object'
+
+/** Fields whose values the first cluster assigned, and that are too short to replace on their own. */
+const assignedField = /\b(resourceVersion|nodeName)("?: ?"?)([\w.-]+)/g
+const address = /[0-9a-f.:]{7,}/g
+
+/**
+ * Rewrites the values that the first cluster assigned, and that the user's inputs repeat: generated
+ * names, and in exported manifests also uids, resourceVersions, nodes and cluster IPs.
+ */
+export class Translator {
+  readonly #objects: () => readonly KubeObject[]
+  readonly #names: Counterparts
+  readonly #addresses = new Map<string, string>()
+
+  constructor(objects: () => readonly KubeObject[], names: Counterparts) {
+    this.#objects = objects
+    this.#names = names
+  }
+
+  /** Translates every string of an input, or of any other plain data. */
+  translate<T>(value: T, isMentionedLater: Usage['isMentionedLater'] = () => false): T {
+    const strings: string[] = []
+    mapStrings(value, (text) => String(strings.push(text)))
+    this.#names.learn({ text: strings.join(' '), isMentionedLater })
+    return mapStrings(value, (text) => this.#translateText(text)) as T
+  }
+
+  #translateText(text: string): string {
+    const fields = /\b(uid|resourceVersion)"?:/.test(text) ? this.#learnExported(text) : undefined
+    const renamed = this.#names.rename(text)
+    const readdressed =
+      this.#addresses.size === 0
+        ? renamed
+        : renamed.replace(address, (old) => this.#addresses.get(old) ?? old)
+    if (!fields) return readdressed
+    return readdressed.replace(assignedField, (whole, name, colon, old) => {
+      const value = fields.get(`${name} ${old}`)
+      return value === undefined ? whole : name + colon + value
+    })
+  }
+
+  /** Pairs the manifests of a text with live objects. Returns new values by field and old value. */
+  #learnExported(text: string): ReadonlyMap<string, string> {
+    const fields = new Map<string, string>()
+    const parsed = parseYamlDocuments(this.#names.rename(text))
+    const objects = this.#objects()
+    for (const manifest of parsed.ok ? parsed.value.flatMap(manifestsOf) : []) {
+      const { namespace, uid, resourceVersion, ownerReferences } = manifest.metadata
+      for (const owner of listOf(ownerReferences)) {
+        const found = findObject(objects, { ...owner, metadata: { name: owner.name, namespace } })
+        this.#pairNames(owner.uid, found?.metadata.uid)
+      }
+      const live = findObject(objects, manifest)
+      if (!live) continue
+      fields.set(`resourceVersion ${resourceVersion}`, live.metadata.resourceVersion ?? '')
+      if (uid === undefined) continue
+      this.#pairNames(uid, live.metadata.uid)
+      if (live.kind === 'Service') this.#pairAddresses(manifest as Service, live as Service)
+      if (live.kind !== 'Pod') continue
+      const [old, pod] = [manifest as Partial<Pod>, live as Pod]
+      this.#pairNames(accountVolumeOf(old), accountVolumeOf(pod))
+      if (pod.spec.nodeName) fields.set(`nodeName ${old.spec?.nodeName}`, pod.spec.nodeName)
+    }
+    return fields
+  }
+
+  #pairNames(old: unknown, name: string | undefined): void {
+    // Anything shorter isn't a uid or a volume's name, and could be a word of the user's.
+    if (typeof old === 'string' && old.length > 20 && name) this.#names.set(old, name)
+  }
+
+  #pairAddresses(old: Partial<Service>, { spec }: Service): void {
+    for (const [index, ip] of listOf(old.spec?.clusterIPs).entries()) {
+      this.#addresses.set(ip, spec.clusterIPs?.[index] ?? ip)
+    }
+  }
+}
+
+function mapStrings(value: unknown, map: (text: string) => string): unknown {
+  if (typeof value === 'string') return map(value)
+  if (Array.isArray(value)) return value.map((item) => mapStrings(item, map))
+  if (!isPlainObject(value)) return value
+  return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, mapStrings(one, map)]))
+}
+
+/** The document itself, or the items of a List. */
+function manifestsOf(document: unknown): readonly KubeObject[] {
+  if (!isPlainObject(document)) return []
+  if (Array.isArray(document.items)) return document.items.flatMap(manifestsOf)
+  return isPlainObject(document.metadata) ? [document as unknown as KubeObject] : []
+}
+
+/** A manifest from a user's file may have anything where a list belongs. */
+function listOf<T>(list: readonly T[] | undefined): readonly T[] {
+  return Array.isArray(list) ? list.filter((item) => item !== null) : []
+}
+
+function accountVolumeOf({ spec }: Partial<Pod>): string | undefined {
+  const names = listOf(spec?.volumes).map(({ name }) => String(name))
+  return names.find((name) => name.startsWith('kube-api-access-'))
+}

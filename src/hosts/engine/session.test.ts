@@ -1,0 +1,200 @@
+import { afterEach, describe, expect, it } from 'vitest'
+import type { KubeObject } from '../../api/object'
+import type { WireMessage } from '../../lab/inspection'
+import { type ClusterSpec, defaultSpec } from '../../lab/spec'
+import { seconds } from '../../sim/time'
+import { Session } from './session'
+
+const open: Session[] = []
+
+async function begin(changes: Partial<ClusterSpec> = {}): Promise<Session> {
+  const spec = { ...defaultSpec, masters: 1, workers: 1, ...changes }
+  const session = new Session({
+    spec,
+    speed: 0,
+    onFailure: (message) => {
+      throw new Error(message)
+    },
+  })
+  open.push(session)
+  expect(await session.booted).toBe(true)
+  return session
+}
+
+afterEach(() => {
+  for (const session of open.splice(0)) session.close()
+})
+
+describe('a session', () => {
+  it('advances to a moment, and stays where it is when that has passed', async () => {
+    const session = await begin()
+    const { time } = await session.state()
+    const moments = [time + seconds(5), time, time + 40 * 24 * 3_600_000_000]
+    const results = await session.command(
+      moments.map((moment) => ({ type: 'advanceTo', time: moment }) as const),
+    )
+    expect(results).toEqual([
+      { ok: true, time: time + seconds(5) },
+      { ok: true, time: time + seconds(5) },
+      { ok: false, time: time + seconds(5), error: 'that moment is more than 30 days away' },
+    ])
+  })
+
+  it('steps to the very event that writes, at the same time on every run', async () => {
+    const times: number[] = []
+    for (let run = 0; run < 2; run++) {
+      const session = await begin()
+      const before = session.cluster.revision
+      const [result] = await session.command([{ type: 'step', to: 'apiWrite' }])
+      expect(result?.ok).toBe(true)
+      const written = result?.ok ? (result.written ?? []) : []
+      expect(written).toHaveLength(session.cluster.revision - before)
+      expect(written).toContainEqual(expect.stringMatching(/^\/registry\//))
+      times.push(result?.time ?? 0)
+    }
+    expect(times[0]).toBe(times[1])
+  })
+
+  it('gives up waiting for a write when nobody can write', async () => {
+    const session = await begin({ masters: 3 })
+    const results = await session.command([
+      { type: 'powerOff', machine: 'master-1' },
+      { type: 'powerOff', machine: 'master-2' },
+      { type: 'advance', by: '5s' },
+      { type: 'step', to: 'apiWrite' },
+    ])
+    expect(results.at(-1)).toMatchObject({ ok: false, error: 'nothing was written within 600 s' })
+  })
+
+  it('cancels what runs, and that alone', async () => {
+    const session = await begin()
+    const { time } = await session.state()
+    const answers = session.command([
+      { type: 'advance', by: '720h' },
+      { type: 'advance', by: '1s' },
+    ])
+    await new Promise((resolve) => setTimeout(resolve, 50))
+    session.cancel()
+    const [cancelled, next] = await answers
+    expect(cancelled).toMatchObject({ ok: false, error: 'cancelled' })
+    expect(cancelled?.time).toBeGreaterThan(time)
+    expect(next).toEqual({ ok: true, time: (cancelled?.time ?? 0) + seconds(1) })
+    session.cancel()
+    expect(await session.command([{ type: 'advance', by: '1s' }])).toMatchObject([{ ok: true }])
+  })
+
+  it('tells of messages between machines while they could be followed', async () => {
+    const session = await begin({ masters: 3 })
+    const heard: WireMessage[] = []
+    const stop = session.subscribeMessages((messages) => void heard.push(...messages))
+    await session.command([{ type: 'step', to: 'apiWrite' }])
+    expect(heard).toEqual([])
+    session.observe({ messages: true })
+    await session.command([{ type: 'advance', by: '30s' }])
+    expect(heard).toEqual([])
+    const [step] = await session.command([{ type: 'step', to: 'apiWrite' }])
+    expect(new Set(heard.map(({ kind }) => kind))).toContain('raft')
+    expect(heard.every(({ from, to }) => from !== to)).toBe(true)
+    expect(heard.every(({ sentAt, arrivesAt }) => arrivesAt > sentAt)).toBe(true)
+    expect(heard.every(({ sentAt }) => sentAt <= (step?.time ?? 0))).toBe(true)
+    expect(heard.map(({ label }) => label)).toContainEqual(expect.stringMatching(/^MsgApp 1 entry/))
+
+    heard.length = 0
+    const path = '/api/v1/namespaces/default/configmaps'
+    const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'seen' } }
+    const sent = session.transport.send({ method: 'POST', path, body })
+    await session.command([{ type: 'speed', speed: 0.1 }])
+    expect(await sent).toMatchObject({ status: 201 })
+    const own = heard.filter(({ kind, label }) => kind === 'api' && label.endsWith(path))
+    const labels = own.map((m) => [m.from, m.to, m.label])
+    const master = labels[1]?.[1]
+    expect(labels).toEqual([
+      ['outside', 'lb-1', `POST ${path}`],
+      ['lb-1', master, `POST ${path}`],
+      [master, 'lb-1', `201 POST ${path}`],
+      ['lb-1', 'outside', `201 POST ${path}`],
+    ])
+
+    heard.length = 0
+    await session.command([{ type: 'speed', speed: 1 }])
+    await session.command([{ type: 'request', from: 'outside', url: 'http://kubernetes.default' }])
+    expect(heard).toEqual([])
+    await session.command([{ type: 'speed', speed: 0 }])
+    await session.command([{ type: 'request', from: 'outside', url: 'http://kubernetes.default' }])
+    const traffic = heard.filter(({ kind }) => kind === 'traffic')
+    expect(traffic[0]?.label).toBe('GET http://kubernetes.default')
+    heard.length = 0
+    stop()
+    await session.command([{ type: 'step', to: 'apiWrite' }])
+    expect(heard).toEqual([])
+  })
+
+  it('refuses a request that nobody could send', async () => {
+    const session = await begin()
+    const url = 'http://kubernetes.default'
+    const [machine, pod] = await session.command([
+      { type: 'request', from: 'worker-99', url },
+      { type: 'request', from: 'pod/default/ghost', url },
+    ])
+    expect(machine).toMatchObject({
+      ok: false,
+      error: 'there is no machine "worker-99": use "outside", "internet", a name, or pod/ns/name',
+    })
+    expect(pod).toMatchObject({ ok: false, error: 'pod "default/ghost" runs on no machine' })
+  })
+
+  it('K21 answers who looks while it is paused, and is the same for it', async () => {
+    const session = await begin()
+    const before = await session.state()
+    const events: string[] = []
+    const watch = session.transport.watch<KubeObject>(
+      { method: 'GET', path: '/api/v1/nodes', query: { watch: 'true' } },
+      { onEvent: ({ object }) => events.push(object.metadata.name), onClose: () => {} },
+    )
+    const answer = await session.transport.send({ method: 'GET', path: '/api/v1/pods' })
+    expect(answer.status).toBe(200)
+    expect(events).toEqual(['master-1', 'worker-1'])
+    watch.close()
+    expect(await session.state()).toEqual(before)
+  })
+
+  it('rests while nobody is there, and goes on as it was left, also when it is replayed', async () => {
+    const session = await begin()
+    await session.command([{ type: 'speed', speed: 0.5 }])
+    const path = '/api/v1/namespaces/kube-system/pods/etcd-master-1/attach'
+    session.transport.connect({ method: 'POST', path, query: { stdin: 'true' } }, () => {})
+    await session.rest()
+    const left = await session.state()
+    await new Promise((resolve) => setTimeout(resolve, 50))
+    expect((await session.state()).time).toBe(left.time)
+    await session.wake()
+    expect((await session.state()).speed).toBe(0.5)
+
+    await session.command([{ type: 'speed', speed: 0 }])
+    const run = await session.run()
+    expect(run.inputs).toContainEqual(expect.objectContaining({ said: { type: 'hangUp' } }))
+    expect(session.continues(run)).toBe(true)
+    const again = new Session({ spec: run.spec, speed: 0, past: run, onFailure: () => {} })
+    open.push(again)
+    await again.command([{ type: 'speed', speed: 0 }])
+    expect(session.continues(await again.run())).toBe(false)
+    expect((await again.run()).traceHash).toBe(run.traceHash)
+  })
+
+  it('answers everybody when it closes', async () => {
+    const session = await begin()
+    const running = session.command([{ type: 'advance', by: '720h' }, { type: 'step' }])
+    const waiting = session.command([{ type: 'settle' }])
+    await new Promise((resolve) => setTimeout(resolve, 0))
+    const asked = session.transport.send({ method: 'DELETE', path: '/api/v1/nodes/none' })
+    session.close()
+    const error = 'the simulation has stopped'
+    expect(await running).toMatchObject([
+      { ok: false, error },
+      { ok: false, error },
+    ])
+    expect(await waiting).toMatchObject([{ ok: false, error }])
+    expect(await asked).toMatchObject({ status: 0 })
+    expect(await session.command([{ type: 'advance', by: '1s' }])).toMatchObject([{ ok: false }])
+  })
+})

@@ -1,0 +1,37 @@
+import { describe, expect, it } from 'vitest'
+import type { LabState, MachineState } from '../../lab/state'
+import { StateChanges, withChange } from './state-changes'
+
+const machine = (id: string, since = 0) => ({ id, since }) as MachineState
+const state = (...machines: MachineState[]) => ({ time: 1, machines }) as unknown as LabState
+
+describe('changes of the state', () => {
+  const [a, b, c] = [machine('a'), machine('b'), machine('c')]
+  const b2 = machine('b', 5)
+
+  it.each<[string, LabState, LabState, string[]]>([
+    ['nothing', state(a, b), state(a, b), []],
+    ['one machine', state(a, b), state(a, b2), ['b']],
+    ['one more', state(a, b), state(a, b, c), ['c']],
+    ['one less', state(a, b, c), state(a, c), []],
+    ['one gone, another here', state(a, b), state(a, c), ['c']],
+    ['another order', state(a, b), state(b, a), []],
+    ['none left', state(a), state(), []],
+  ])('tell of %s, and put together again keep what is the same', (_, first, second, sent) => {
+    const changes = new StateChanges()
+    const before = withChange(undefined, changes.since(first))
+    expect(before).toEqual(first)
+    const change = changes.since(second)
+    expect(change.machines.map(({ id }) => id)).toEqual(sent)
+    const after = withChange(before, change)
+    expect(after).toEqual(second)
+    expect(after.machines.every((each) => second.machines.includes(each))).toBe(true)
+  })
+
+  it('keep the list itself when no machine has changed', () => {
+    const changes = new StateChanges()
+    const both = state(a, b)
+    const before = withChange(undefined, changes.since(both))
+    expect(withChange(before, changes.since({ ...both, time: 2 })).machines).toBe(before.machines)
+  })
+})

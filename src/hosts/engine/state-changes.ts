@@ -1,0 +1,29 @@
+import type { LabState, MachineState } from '../../lab/state'
+import type { StateChange } from './protocol'
+
+/** Tells of each state only the machines that look different than in the one before. */
+export class StateChanges {
+  #sent: readonly MachineState[] = []
+
+  since({ machines, ...state }: LabState): StateChange {
+    const before = this.#sent
+    this.#sent = machines
+    if (machines === before) return { state, machines: [] }
+    const known = new Set(before)
+    const changed = machines.filter((machine) => !known.has(machine))
+    const isSameSet =
+      machines.length === before.length && machines.every(({ id }, at) => id === before[at]?.id)
+    if (isSameSet) return { state, machines: changed }
+    return { state, machines: changed, names: machines.map(({ id }) => id) }
+  }
+}
+
+/** The state after a change: what has not changed is the same object as before. */
+export function withChange(before: LabState | undefined, change: StateChange): LabState {
+  const old = before?.machines ?? []
+  if (change.machines.length === 0 && !change.names) return { ...change.state, machines: old }
+  const byName = new Map(old.map((machine) => [machine.id, machine]))
+  for (const machine of change.machines) byName.set(machine.id, machine)
+  const names = change.names ?? old.map(({ id }) => id)
+  return { ...change.state, machines: names.flatMap((name) => byName.get(name) ?? []) }
+}

@@ -1,0 +1,46 @@
+import type { LabState } from '../../lab/state'
+import { publishEveryMs, publishSeldomMs } from './patience'
+
+/** What a session does. */
+export type Activity = 'booting' | 'replaying' | 'advancing' | 'settling' | 'stepping' | 'steady'
+
+export function shownAs(activity: Activity, speed: number | 'max'): LabState['activity'] {
+  if (activity === 'steady') return speed === 0 ? 'paused' : 'playing'
+  return activity === 'stepping' ? 'advancing' : activity
+}
+
+type Listener = (state: LabState) => void
+
+/** Tells whoever listens how the lab is, as often as somebody could see it. */
+export class StateFeed {
+  readonly #state: () => LabState
+  readonly #listeners = new Set<Listener>()
+  #toldMs = 0
+  #toldTime = -1
+
+  constructor(state: () => LabState) {
+    this.#state = state
+  }
+
+  subscribe(listener: Listener): () => void {
+    this.#listeners.add(listener)
+    listener(this.#state())
+    return () => this.#listeners.delete(listener)
+  }
+
+  /**
+   * `anew`: something has changed that everybody should know of at once. `seldom`: to show it would take
+   * time from what they wait for.
+   */
+  tell(how?: 'anew' | 'seldom'): void {
+    if (this.#listeners.size === 0) return
+    const nowMs = performance.now()
+    const every = how === 'seldom' ? publishSeldomMs : publishEveryMs
+    if (how !== 'anew' && nowMs - this.#toldMs < every) return
+    const state = this.#state()
+    if (how !== 'anew' && state.time === this.#toldTime) return
+    this.#toldMs = nowMs
+    this.#toldTime = state.time
+    for (const listener of this.#listeners) listener(state)
+  }
+}

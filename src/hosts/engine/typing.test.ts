@@ -1,0 +1,100 @@
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import type { ConnectionFrame } from '../../client/connection'
+import { shellPath } from '../../lab/lab'
+import type { Past } from '../../lab/run'
+import { parseRun, writeRun } from '../../lab/run-file'
+import { defaultSpec } from '../../lab/spec'
+import { Session } from './session'
+
+const open: Session[] = []
+afterAll(() => {
+  for (const session of open) session.close()
+})
+
+async function begin(past?: Past): Promise<Session> {
+  const onFailure = (message: string) => {
+    throw new Error(message)
+  }
+  const spec = { ...defaultSpec, masters: 1, workers: 1 }
+  const session = new Session({ spec, speed: 0, past, onFailure })
+  open.push(session)
+  await session.booted
+  return session
+}
+
+let first: Session
+beforeAll(async () => {
+  first = await begin()
+})
+
+async function type(line: string, session = 'a') {
+  const [result] = await first.command([{ type: 'typeLine', session, line }])
+  return result?.ok ? result.typed : result
+}
+
+describe('a typed line', () => {
+  it('keeps its folder, variables and aliases in its session alone', async () => {
+    await type('mkdir /tmp/own; cd /tmp/own; export WHAT=this; alias hello="echo hi"; false')
+    const answer = { stdout: '1 /tmp/own this\nhi\n', stderr: '', exitCode: 0 }
+    expect(await type('echo $? $PWD $WHAT\nhello')).toEqual(answer)
+    expect(await type('echo $PWD $WHAT', 'b')).toMatchObject({ stdout: '/home/user\n' })
+  })
+
+  it('gives what follows to the program that reads, then to the shell', async () => {
+    expect(await type('cat\none\ntwo')).toMatchObject({ stdout: 'one\ntwo\n' })
+    expect(await type('head -n 1 <<END\nhere\nEND\necho after')).toMatchObject({
+      stdout: 'here\nafter\n',
+    })
+    expect(await type('bash\necho $SHLVL\nexit 4')).toMatchObject({ stdout: '2\n', exitCode: 4 })
+  })
+
+  it('presses Ctrl+C once the program is silent', async () => {
+    expect(await type('for i in 1 2; do echo $i; done; sleep 1000\n\x03')).toEqual({
+      ...{ stdout: '1\n2\n', stderr: '', exitCode: 130 },
+    })
+    expect(await type('echo quick\n\x03')).toMatchObject({ stdout: 'quick\n', exitCode: 0 })
+    expect(await type('echo still here')).toMatchObject({ stdout: 'still here\n' })
+  })
+
+  it('ends with the shell, and the next one begins anew', async () => {
+    expect(await type('LOST=1; exit 3')).toMatchObject({ exitCode: 3 })
+    expect(await type('echo "<$LOST>"')).toMatchObject({ stdout: '<>\n', exitCode: 0 })
+  })
+
+  it('is part of the run', async () => {
+    await type('kubectl get nodes > nodes; date')
+    const run = await first.run()
+    const again = await (await begin(JSON.parse(JSON.stringify(run)))).run()
+    expect(again.traceHash).toBe(run.traceHash)
+  })
+
+  it('is part of the run with what was edited for it', async () => {
+    const frames: ConnectionFrame[] = []
+    const terminal = first.transport.connect({ method: 'POST', path: shellPath }, (frame) =>
+      frames.push(frame),
+    )
+    terminal.send({ type: 'bytes', channel: 0, bytes: 'vi tea.yaml\r' })
+    await first.command([{ type: 'advance', by: '1s' }])
+    expect(frames).toContainEqual({
+      type: 'edit',
+      edit: {
+        ...{ id: 1, path: 'tea.yaml', text: '', command: 'vi tea.yaml', shared: 'tea.yaml' },
+      },
+    })
+    terminal.send({ type: 'edited', id: 1, text: 'tea: green\n' })
+    await first.command([{ type: 'advance', by: '1s' }])
+    expect(await type('cat tea.yaml')).toMatchObject({ stdout: 'tea: green\n' })
+    const run = await first.run()
+    const file = parseRun(writeRun({ ...run, engine: 'test' }))
+    if (!file.ok) throw new Error(file.error)
+    const second = await begin(file.run)
+    expect((await second.run()).traceHash).toBe(run.traceHash)
+  })
+
+  it('names a machine that has no shell', async () => {
+    const line = { type: 'typeLine', session: 'a', line: 'ls', machine: 'moon' } as const
+    expect(await first.command([line])).toMatchObject([
+      { ok: false, error: 'there is no shell on "moon"' },
+    ])
+  })
+})

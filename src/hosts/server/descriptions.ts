@@ -1,0 +1,15 @@
+import fs from 'node:fs'
+import path from 'node:path'
+import { type Descriptions, readDescriptionsWith } from '../../api/machinery/descriptions'
+
+/**
+ * Lets `kubectl explain` describe fields: from the file beside the built command, or the one that was
+ * made for a program that runs from its sources.
+ */
+export function readDescriptions(): void {
+  const file =
+    process.env.KUBARIUM_DESCRIPTIONS ?? path.join(import.meta.dirname, 'descriptions.json')
+  readDescriptionsWith(() =>
+    fs.existsSync(file) ? (JSON.parse(fs.readFileSync(file, 'utf8')) as Descriptions) : undefined,
+  )
+}

@@ -1,0 +1,93 @@
+import { once } from 'node:events'
+import type { Server } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import path from 'node:path'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { WebSocket } from 'ws'
+import { doorMetaName, doorPath } from '../../lab/door'
+import { defaultSpec } from '../../lab/spec'
+import { Guest } from '../engine/guest'
+import type { ToEngine } from '../engine/protocol'
+import { Session } from '../engine/session'
+import { createPlayground } from './playground'
+
+/** Has an index.html, as the built page does. */
+const root = path.resolve(import.meta.dirname, '../../..')
+
+let server: Server
+let url: string
+let session: Session
+beforeAll(async () => {
+  server = createPlayground(root, () => 'export KUBECONFIG=here')
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+  url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  const spec = { ...defaultSpec, masters: 1, workers: 1 }
+  session = new Session({ spec, speed: 1, onFailure: () => {} })
+  await session.booted
+})
+afterAll(() => {
+  session.close()
+  server.closeAllConnections()
+  server.close()
+})
+
+/** A tab with the cluster, as the page opens the door. */
+function tab(): Promise<{ socket: WebSocket; greeting: unknown }> {
+  const socket = new WebSocket(url.replace('http', 'ws') + doorPath)
+  const host = { transport: session.transport, lab: session }
+  const guest = new Guest(host, (message) => socket.send(JSON.stringify(message)))
+  return new Promise((resolve) => {
+    socket.on('message', (data) => {
+      const message = JSON.parse(data.toString())
+      if (message.type === 'door') resolve({ socket, greeting: message })
+      else void guest.receive(message as ToEngine)
+    })
+  })
+}
+
+const ask = async (route: string) => {
+  const response = await fetch(url + route)
+  return { status: response.status, body: await response.text() }
+}
+
+it('leads kubectl into the one tab that is open', async () => {
+  expect(await ask('/api/v1/nodes')).toMatchObject({
+    status: 503,
+    body: expect.stringMatching(/No tab is open/),
+  })
+  const { socket, greeting } = await tab()
+  expect(greeting).toEqual({ type: 'door', line: 'export KUBECONFIG=here' })
+  expect(await ask('/api/v1/nodes')).toMatchObject({
+    status: 200,
+    body: expect.stringMatching(/"master-1"/),
+  })
+  expect((await ask('/lab/v1/state')).status).toBe(200)
+  const other = await tab()
+  expect(await ask('/api/v1/nodes')).toMatchObject({
+    status: 503,
+    body: expect.stringMatching(/2 tabs are open/),
+  })
+  other.socket.close()
+  socket.close()
+  await new Promise((resolve) => setTimeout(resolve, 100))
+  expect((await ask('/api/v1/nodes')).status).toBe(503)
+})
+
+it.each(['hello', '', 'null', '{"type":"events"}', '{"type":"changed"}'])(
+  'closes the socket that sends %j, and keeps serving',
+  async (message) => {
+    const bad = await tab()
+    bad.socket.send(message)
+    expect((await once(bad.socket, 'close'))[0]).toBe(1007)
+    const { socket } = await tab()
+    expect((await ask('/api/v1/nodes')).status).toBe(200)
+    socket.close()
+    await expect.poll(async () => (await ask('/api/v1/nodes')).status).toBe(503)
+  },
+)
+
+it('announces the door in the page, and sets no cookie that other ports would see', async () => {
+  const response = await fetch(`${url}/?embed`)
+  expect(await response.text()).toContain(`<meta name="${doorMetaName}"`)
+  expect(response.headers.get('set-cookie')).toBeNull()
+})

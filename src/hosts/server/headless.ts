@@ -1,0 +1,169 @@
+import { createServer } from 'node:http'
+import { parseNodeGroups } from '../../lab/node-groups'
+import { speedMax } from '../../lab/parse-command'
+import { parseSpec } from '../../lab/parse-spec'
+import { managedBy, type Preset, presets } from '../../lab/presets'
+import { regions } from '../../lab/regions'
+import {
+  type ClusterSpec,
+  defaultSpec,
+  expanderNames,
+  managedNames,
+  mastersMax,
+  newCluster,
+  providerNames,
+  workersMax,
+} from '../../lab/spec'
+import { Session } from '../engine/session'
+import { type Options, portOf, readOptions, UsageError, wholeNumber } from './command-line'
+import { readDescriptions } from './descriptions'
+import { createHttpApi } from './http-api'
+import { exportLine, writeKubeconfig } from './kubeconfig'
+import { listen } from './listen'
+import { presetList } from './serve-help'
+
+/** Virtual time that a boot takes. */
+const bootMs = 8_000
+
+function speedOf(text: string): number | 'max' {
+  if (text === 'max') return text
+  const value = Number(text)
+  if (text === '' || !(value >= 0 && value <= speedMax)) {
+    throw new UsageError(`--speed must be "max" or a number from 0 to ${speedMax}, not "${text}"`)
+  }
+  return value
+}
+
+const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`
+
+const oneOf = <T extends string>(name: string, known: readonly T[], text: string): T => {
+  const found = known.find((one) => one === text)
+  if (found) return found
+  const all = `${known.slice(0, -1).join(', ')} or ${known.at(-1)}`
+  throw new UsageError(`--${name} must be ${all}, not "${text}"`)
+}
+
+function presetOf(name: string): Preset {
+  const found = presets.find(({ id }) => id === name)
+  if (found) return found
+  throw new UsageError(`Unknown preset "${name}". Choose one of these:\n${presetList()}\n`)
+}
+
+const optionsOfServe = {
+  port: { type: 'string', default: '8001' },
+  preset: { type: 'string' },
+  masters: { type: 'string' },
+  workers: { type: 'string' },
+  etcd: { type: 'string' },
+  hosted: { type: 'boolean' },
+  managed: { type: 'string' },
+  'bare-metal': { type: 'boolean' },
+  provider: { type: 'string' },
+  region: { type: 'string' },
+  zones: { type: 'string' },
+  'own-workers': { type: 'string' },
+  'node-groups': { type: 'string' },
+  expander: { type: 'string' },
+  latency: { type: 'string' },
+  'edge-latency': { type: 'string' },
+  'dual-stack': { type: 'boolean' },
+  seed: { type: 'string' },
+  speed: { type: 'string', default: '1' },
+} as const
+
+function groupsOf(text: string): ClusterSpec['nodeGroups'] {
+  const groups = parseNodeGroups(text)
+  if (typeof groups !== 'string') return groups
+  throw new UsageError(`--node-groups: ${groups}`)
+}
+
+const latencyMaxMs = 1_000
+
+/** Of milliseconds, which may have a fraction: half of one is usual. */
+function microsOf(name: string, text: string): number {
+  if (!/^\d+(\.\d+)?$/.test(text) || Number(text) > latencyMaxMs) {
+    const wanted = `milliseconds from 0 to ${latencyMaxMs}, such as 0.5`
+    throw new UsageError(`--${name} must be ${wanted}, not "${text}"`)
+  }
+  return Math.round(Number(text) * 1_000)
+}
+
+/** What each flag changes in the preset; those that come later win. */
+const changes: { readonly [flag: string]: (text: string) => Partial<ClusterSpec> } = {
+  masters: (text) => ({ masters: wholeNumber('masters', text, 1, mastersMax) }),
+  workers: (text) => ({ workers: wholeNumber('workers', text, 0, workersMax) }),
+  etcd: (text) => ({ etcdMachines: wholeNumber('etcd', text, 0, mastersMax) }),
+  hosted: () => ({ hosted: true, provider: 'cloud' }),
+  managed: (text) => managedBy(oneOf('managed', managedNames, text)),
+  'bare-metal': () => ({ ingress: false }),
+  provider: (text) => ({ provider: oneOf('provider', providerNames, text) }),
+  region: (text) => {
+    const known = Object.values(regions).flat()
+    const zones = known.find(({ name }) => name === text)?.zones
+    return { region: text, ...(zones ? { zones } : {}) }
+  },
+  zones: (text) => ({ zones: text.split(',').filter((zone) => zone !== '') }),
+  'own-workers': (text) => ({ ownWorkers: wholeNumber('own-workers', text, 0, workersMax) }),
+  'node-groups': (text) => ({ nodeGroups: groupsOf(text) }),
+  expander: (text) => ({ expander: oneOf('expander', expanderNames, text) }),
+  latency: (text) => ({ latencyMicros: Math.max(1, microsOf('latency', text)) }),
+  'edge-latency': (text) => ({ edgeLatencyMicros: microsOf('edge-latency', text) }),
+  'dual-stack': () => ({ dualStack: true }),
+  seed: (text) => ({ seed: wholeNumber('seed', text, 0, Number.MAX_SAFE_INTEGER) }),
+}
+
+function specOf(options: Options): ClusterSpec {
+  const preset = presetOf(String(options.preset ?? 'default'))
+  const given = Object.entries(changes).flatMap(([flag, change]) => {
+    const value = options[flag]
+    return value === undefined || value === false ? [] : [change(String(value))]
+  })
+  const spec = Object.assign({ ...defaultSpec, ...newCluster, ...preset.spec }, ...given)
+  // The boot runs ahead of the wall clock by about this much; afterwards the two agree.
+  const parsed = parseSpec({ ...spec, epochMs: Date.now() - bootMs })
+  if (!parsed.ok) throw new UsageError(parsed.error.replace(/^spec\./, '--'))
+  return parsed.spec
+}
+
+/** Ends the command before the boot, not after it, where the port cannot be had. */
+async function tryPort(port: number): Promise<void> {
+  const server = createServer()
+  await listen(server, port)
+  await new Promise((resolve) => server.close(resolve))
+}
+
+/** A cluster without a page: the Kubernetes API and the lab channel over HTTP on loopback. */
+export async function headless(args: readonly string[]): Promise<void> {
+  const options = readOptions(args, optionsOfServe)
+  const port = portOf(String(options.port))
+  const spec = specOf(options)
+  const speed = speedOf(String(options.speed))
+  await tryPort(port)
+  readDescriptions()
+  const session = new Session({
+    spec,
+    speed,
+    catchesProgramErrors: true,
+    onFailure: (message) => {
+      console.error(`The simulation stopped: ${message}`)
+      process.exit(1)
+    },
+  })
+  const booted = await session.booted
+  const url = await listen(createHttpApi(session), port)
+  const state = booted ? 'is up' : 'has not become ready'
+  const machines = `${counted(spec.masters, 'master')}, ${counted(spec.workers, 'worker')}`
+  console.log(`Kubarium ${state}: ${machines}, ${url}`)
+  console.log(`  ${kubectlHint(url)}`)
+  console.log(`  curl ${url}/lab/v1/state`)
+}
+
+/** How kubectl finds the cluster: by a file of its own, or by a flag where none can be written. */
+function kubectlHint(url: string): string {
+  try {
+    const file = writeKubeconfig(url)
+    return `${exportLine(file)}\n  kubectl get nodes`
+  } catch (error) {
+    return `kubectl --server ${url} get nodes   (no kubeconfig: ${(error as Error).message})`
+  }
+}

@@ -1,0 +1,96 @@
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
+import type { Socket } from 'node:net'
+import type { ApiRequest, ApiResponse } from '../../client/request'
+import type { Transport } from '../../client/transport'
+import type { LabChannel } from '../../lab/lab'
+import {
+  BodyTooLarge,
+  isStream,
+  MalformedPath,
+  readBody,
+  toApiRequest,
+  urlOf,
+} from './http-request'
+import { handleLab } from './lab-routes'
+import { rejectionReason } from './loopback'
+import { sendAnswer, sendStatus } from './respond'
+import { sandbox } from './sandbox'
+import { sendStream } from './stream'
+import { handleUpgrade } from './upgrade'
+
+/** A cluster as programs outside of it see it: one of this process, or one in a tab. */
+export type ServedCluster = LabChannel & { readonly transport: Transport }
+
+/** Status 0: the cluster gave no answer. */
+function answer(response: ServerResponse, request: ApiRequest, api: ApiResponse): void {
+  if (api.status !== 0) {
+    sendAnswer(response, request, api)
+    return
+  }
+  const { message = 'no answer' } = api.body as { message?: string }
+  sendStatus(response, 504, 'Timeout', message)
+}
+
+async function handle(
+  session: ServedCluster,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
+  const stranger = rejectionReason(request)
+  if (stranger) {
+    sendStatus(response, 403, 'Forbidden', stranger)
+    return
+  }
+  const url = urlOf(request)
+  const body = await readBody(request)
+  if (url.pathname.startsWith('/lab/')) {
+    await handleLab(session, request.method ?? 'GET', url, body.toString('utf8'), response)
+    return
+  }
+  const api = toApiRequest(request, url, body)
+  if (!api) {
+    sendStatus(response, 405, 'MethodNotAllowed', `${request.method} is not a method of this API`)
+  } else if (isStream(api)) {
+    sendStream(session.transport, api, response, (refusal) => answer(response, api, refusal))
+  } else answer(response, api, await session.transport.send(api))
+}
+
+/** Answers one request for a cluster, whatever is wrong with it. */
+export function answerFor(
+  session: ServedCluster,
+  request: IncomingMessage,
+  response: ServerResponse,
+): void {
+  sandbox(response)
+  handle(session, request, response)
+    .catch((error: unknown) => sendError(response, error))
+    .catch(() => response.destroy())
+}
+
+function sendError(response: ServerResponse, error: unknown): void {
+  if (response.headersSent) {
+    response.destroy()
+    return
+  }
+  // The headers of a pod's response may be what failed.
+  for (const name of response.getHeaderNames()) response.removeHeader(name)
+  sandbox(response)
+  if (error instanceof BodyTooLarge) {
+    const text = `Request entity too large: ${error.message}`
+    sendStatus(response, 413, 'RequestEntityTooLarge', text)
+  } else if (error instanceof MalformedPath) {
+    sendStatus(response, 400, 'BadRequest', error.message)
+  } else {
+    const text = error instanceof Error ? error.message : String(error)
+    sendStatus(response, 500, 'InternalError', text)
+  }
+}
+
+/** The cluster's Kubernetes API and its lab channel over plain HTTP, for loopback only. */
+export function createHttpApi(session: ServedCluster): Server {
+  const server = createServer((request, response) => answerFor(session, request, response))
+  server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) =>
+    handleUpgrade(server, session.transport, { request, socket, head }),
+  )
+  return server
+}

@@ -1,0 +1,92 @@
+import type { IncomingMessage } from 'node:http'
+import { requestInfo } from '../../api/machinery/request-info'
+import type { ApiRequest } from '../../client/request'
+import { decodedBody } from './request-body'
+
+/** The API server's own limit for a request body. */
+export const bodyBytesMax = 3 * 1024 * 1024
+
+const methods = new Set(['GET', 'POST', 'PUT', 'PATCH', 'DELETE'])
+
+export class BodyTooLarge extends Error {
+  override readonly name = 'BodyTooLarge'
+}
+
+export async function readBody(request: IncomingMessage): Promise<Buffer> {
+  const parts: Buffer[] = []
+  let bytes = 0
+  for await (const part of request) {
+    bytes += (part as Buffer).length
+    if (bytes > bodyBytesMax) throw new BodyTooLarge(`limit is ${bodyBytesMax}`)
+    parts.push(part as Buffer)
+  }
+  return Buffer.concat(parts)
+}
+
+export class MalformedPath extends Error {
+  override readonly name = 'MalformedPath'
+}
+
+/** The address asked for. Two slashes at its start do not name another host. */
+export function urlOf(request: IncomingMessage): URL {
+  const target = request.url ?? '/'
+  try {
+    const url = new URL(target.startsWith('/') ? `http://localhost${target}` : target)
+    decodeURIComponent(url.pathname)
+    return url
+  } catch (error) {
+    throw new MalformedPath(`the request's path is malformed: ${(error as Error).message}`)
+  }
+}
+
+const first = (value: string | string[] | undefined): string | undefined =>
+  Array.isArray(value) ? value[0] : value
+
+function impersonation(request: IncomingMessage): ApiRequest['impersonate'] {
+  const user = first(request.headers['impersonate-user'])
+  if (!user) return undefined
+  const groups: string[] = []
+  for (let i = 0; i < request.rawHeaders.length; i += 2) {
+    if (request.rawHeaders[i]?.toLowerCase() !== 'impersonate-group') continue
+    groups.push(request.rawHeaders[i + 1] as string)
+  }
+  return { user, groups }
+}
+
+/** The request as a value; `undefined` for a method that no API server knows. */
+export function toApiRequest(
+  request: IncomingMessage,
+  url: URL,
+  bytes: Buffer,
+): ApiRequest | undefined {
+  const isProxied = requestInfo('GET', url.pathname).subresource === 'proxy'
+  const { method: given = '' } = request
+  const method = given === 'HEAD' && !isProxied ? 'GET' : given
+  if (!methods.has(method) && !(isProxied && (given === 'HEAD' || given === 'OPTIONS'))) {
+    return undefined
+  }
+  const query: { [name: string]: string } = Object.create(null)
+  for (const [name, value] of url.searchParams) query[name] ??= value
+  const head = {
+    method: method as ApiRequest['method'],
+    path: url.pathname,
+    contentType: first(request.headers['content-type']),
+  }
+  return {
+    ...head,
+    ...(isProxied ? { body: bytes.toString('latin1') } : decodedBody(head, bytes)),
+    query,
+    accept: first(request.headers.accept),
+    userAgent: first(request.headers['user-agent']),
+    impersonate: impersonation(request),
+    token: /^Bearer +(\S+)$/i.exec(request.headers.authorization ?? '')?.[1],
+  }
+}
+
+/** Streams instead of one answer: `?watch=1` of a collection, `/watch/` paths, a log followed. */
+export function isStream({ method, path, query = {} }: ApiRequest): boolean {
+  const { verb, resource, subresource } = requestInfo(method, path, query)
+  if (verb === 'watch') return true
+  const follows = query.follow !== undefined && !/^(0|false)$/i.test(query.follow)
+  return verb === 'get' && resource === 'pods' && subresource === 'log' && follows
+}

@@ -1,0 +1,97 @@
+import { spawn } from 'node:child_process'
+import fs from 'node:fs/promises'
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
+import type { Socket } from 'node:net'
+import path from 'node:path'
+import { doorMetaName, doorPath } from '../../lab/door'
+import { serveClassroom } from './classroom'
+import { portOf, readOptions } from './command-line'
+import { Door } from './door'
+import { answerFor } from './http-api'
+import { exportLine, writeKubeconfig } from './kubeconfig'
+import { listen } from './listen'
+import { pageFiles } from './page-files'
+import { sendStatus, sendText } from './respond'
+import { handleUpgrade } from './upgrade'
+
+/** Serves the built page in `dist` and prints its address. */
+export async function playground(args: readonly string[], dist: string): Promise<void> {
+  const { host, ...options } = readOptions(args, {
+    host: { type: 'string' },
+    port: { type: 'string', default: '4173' },
+    open: { type: 'boolean', default: false },
+  })
+  const port = portOf(String(options.port))
+  const url = await (typeof host === 'string'
+    ? serveClassroom(dist, host, port)
+    : serveLocally(dist, port))
+  if (options.open) openBrowser(url)
+}
+
+async function serveLocally(dist: string, port: number): Promise<string> {
+  let line = ''
+  const url = await listen(
+    createPlayground(dist, () => line),
+    port,
+  )
+  line = lineFor(url)
+  console.log(`Kubarium plays at ${url}`)
+  if (line) console.log(`  for your own kubectl: ${line}`)
+  return url
+}
+
+/** The page, and the API of the cluster in its tab. `greeting` returns the door's first message. */
+export function createPlayground(dist: string, greeting: () => string): Server {
+  const files = pageFiles(dist)
+  const server = createServer((request, response) => {
+    if (isForCluster(request.url)) {
+      const { cluster } = door
+      if (typeof cluster !== 'string') answerFor(cluster, request, response)
+      else sendStatus(response, 503, 'ServiceUnavailable', cluster)
+    } else if (isForPage(request)) sendPage(dist, response).catch(() => files(request, response))
+    else files(request, response)
+  })
+  const door = new Door(greeting)
+  server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) => {
+    const { cluster } = door
+    if (request.url === doorPath) door.accept(request, socket, head)
+    else if (typeof cluster === 'string') socket.destroy()
+    else handleUpgrade(server, cluster.transport, { request, socket, head })
+  })
+  return server
+}
+
+const isForPage = ({ method, url = '/' }: IncomingMessage) =>
+  method === 'GET' && /^\/(index\.html)?(\?|$)/.test(url)
+
+/** Sends the page with the element that announces the door. A static host sends it without. */
+async function sendPage(dist: string, response: ServerResponse): Promise<void> {
+  const page = await fs.readFile(path.join(dist, 'index.html'), 'utf8')
+  const marked = page.replace('</head>', `<meta name="${doorMetaName}" content="true"></head>`)
+  sendText(response, 'text/html; charset=utf-8', marked)
+}
+
+/** What no file of the page is called. */
+const isForCluster = (url = '/') =>
+  /^\/(api|apis|openapi|version|healthz|livez|readyz|metrics|lab)(\/|\?|$)/.test(url)
+
+/** How a terminal is told of the cluster; empty where no file can be written. */
+function lineFor(url: string): string {
+  try {
+    return exportLine(writeKubeconfig(url))
+  } catch {
+    return ''
+  }
+}
+
+const openers: { readonly [platform: string]: readonly [string, ...string[]] } = {
+  darwin: ['open'],
+  win32: ['cmd', '/c', 'start', ''],
+}
+
+function openBrowser(url: string): void {
+  const [command, ...words] = openers[process.platform] ?? ['xdg-open']
+  const opener = spawn(command, [...words, url], { stdio: 'ignore', detached: true })
+  opener.on('error', () => console.error(`no browser could be opened: open ${url} yourself`))
+  opener.unref()
+}

@@ -1,0 +1,40 @@
+import type { WebSocket } from 'ws'
+import type { ApiRequest, ApiResponse } from '../../../client/request'
+import type { Transport } from '../../../client/transport'
+import { isStream } from '../http-request'
+
+/** A container's log as messages; the connection ends with it. `refuse`: before there is one. */
+export async function readLog(
+  transport: Transport,
+  asked: ApiRequest,
+  accept: () => WebSocket | undefined,
+  refuse: (answer: ApiResponse) => void,
+): Promise<void> {
+  let socket: WebSocket | undefined
+  const write = (text: string) => {
+    socket ??= accept()
+    const bytes = Buffer.from(text)
+    if (!socket || bytes.length === 0) return
+    socket.send(socket.protocol.startsWith('base64.') ? bytes.toString('base64') : bytes)
+  }
+  const end = (answer: ApiResponse) => {
+    if (answer.status === 200) write('')
+    if (socket) socket.close(1000)
+    else if (answer.status !== 200) refuse(answer)
+  }
+  if (!isStream(asked)) {
+    const answer = await transport.send<string>(asked)
+    if (answer.status === 200) write(String(answer.body))
+    end(answer)
+    return
+  }
+  const log = transport.watch(asked, {
+    onOpen: () => {
+      write('')
+      socket?.on('close', () => log.close())
+    },
+    onEvent: () => {},
+    onText: write,
+    onClose: end,
+  })
+}

@@ -1,0 +1,67 @@
+import fs from 'node:fs'
+import type { Past } from '../../lab/run'
+import { parseRun, type RunFile } from '../../lab/run-file'
+import { Session } from '../engine/session'
+import { UsageError } from './command-line'
+import { readDescriptions } from './descriptions'
+
+/** `engine`: see `parseRun`. */
+export function readRun(file: string, engine?: string): RunFile {
+  let content: string
+  try {
+    content = fs.readFileSync(file, 'utf8')
+  } catch (error) {
+    throw new UsageError(`cannot read "${file}": ${(error as Error).message}`)
+  }
+  const parsed = parseRun(content, engine)
+  if (!parsed.ok)
+    throw new UsageError(`"${file}" is not a run that can be replayed: ${parsed.error}`)
+  return parsed.run
+}
+
+/**
+ * Plays a saved run again at full speed. Exits with 1 if its own engine gives another trace, or if another
+ * engine can't restore all of it.
+ */
+export async function replay(args: readonly string[]): Promise<void> {
+  const [file, ...more] = args
+  if (file === undefined || more.length > 0) throw new UsageError('replay takes one file')
+  const engine = process.env.KUBARIUM_ENGINE ?? 'unknown'
+  const run = readRun(file, engine)
+  const { inputs, objects, state } = run
+  const restore = run.engine === engine ? undefined : { objects, state, mentions: '' }
+  const past: Past = { inputs, time: run.time, restore }
+  readDescriptions()
+  const started = performance.now()
+  const session = new Session({
+    spec: run.spec,
+    speed: 0,
+    past,
+    catchesProgramErrors: true,
+    onFailure: (message) => {
+      console.error(`The simulation stopped: ${message}`)
+      process.exit(1)
+    },
+  })
+  await session.booted
+  const { traceHash, time } = await session.run()
+  const report = await session.restoreReport()
+  session.close()
+  const took = ((performance.now() - started) / 1000).toFixed(1)
+  console.log(`${inputs.length} inputs, ${time / 1e6} s of virtual time, replayed in ${took} s`)
+  const isSame = traceHash === run.traceHash
+  const cause = report ? 'another version made this run' : 'the file was changed, or this is a bug'
+  console.log(
+    isSame
+      ? `trace ${traceHash}, as recorded`
+      : `trace ${traceHash}, recorded was ${run.traceHash}: ${cause}`,
+  )
+  const problems = isSame ? [] : (report?.problems ?? [])
+  for (const { what, why, mayBeOld } of problems) {
+    const kind = mayBeOld ? 'failed, perhaps in the original too' : 'not restored'
+    // The file's text must not reach the terminal as control characters.
+    console.log(`${kind}: ${what}: ${why}`.replace(/\p{Cc}+/gu, ' '))
+  }
+  const isLossless = report !== undefined && problems.every(({ mayBeOld }) => mayBeOld)
+  if (!isSame && !isLossless) process.exitCode = 1
+}

@@ -1,0 +1,50 @@
+import { undecodable } from '../../api/machinery/decode'
+import { findResource } from '../../api/machinery/discovery'
+import { bodyFormat } from '../../api/machinery/negotiation'
+import { requestInfo } from '../../api/machinery/request-info'
+import { parseYaml } from '../../api/machinery/yaml-text'
+import { type Kind, readProtobuf } from '../../api/protobuf/envelope'
+import type { ApiRequest } from '../../client/request'
+
+/**
+ * JSON stays text, which the API server reads itself; YAML and protobuf become the object they stand
+ * for. What cannot be read is told as `bodyFault`.
+ */
+export function decodedBody(
+  request: Pick<ApiRequest, 'method' | 'path' | 'contentType'>,
+  bytes: Buffer,
+): Pick<ApiRequest, 'body' | 'bodyFault'> {
+  const { method, contentType } = request
+  const format = method === 'PATCH' ? patchFormat(contentType) : (bodyFormat(contentType) ?? 'json')
+  const needsBody = method === 'POST' || method === 'PUT'
+  if (bytes.length === 0 && (format === 'json' || !needsBody)) return {}
+  if (format === 'json') return { body: bytes.toString('utf8') }
+  const expected = expectedKind(request)
+  const fault = (error: string, found?: Kind) => {
+    const body = bytes.toString('latin1')
+    return { bodyFault: undecodable({ expected: expected?.kind ?? '', error, found, body }) }
+  }
+  if (format === 'yaml') {
+    const parsed = parseYaml(bytes.toString('utf8'))
+    if (parsed.ok) return { body: parsed.value }
+    if (method !== 'PATCH') return fault(parsed.error)
+    return { bodyFault: `error decoding YAML: ${parsed.error}` }
+  }
+  const read = readProtobuf(bytes, expected)
+  return read.ok ? { body: read.object } : fault(read.error, read.kind)
+}
+
+/** Only a configuration to apply may be YAML. */
+function patchFormat(contentType: string | undefined): 'json' | 'yaml' {
+  return contentType?.startsWith('application/apply-patch+yaml') ? 'yaml' : 'json'
+}
+
+/** The kind that the address takes: protobuf may leave it out. */
+function expectedKind({ method, path }: Pick<ApiRequest, 'method' | 'path'>): Kind | undefined {
+  if (method === 'DELETE') return { apiVersion: 'v1', kind: 'DeleteOptions' }
+  const { group, version, resource, subresource } = requestInfo(method, path)
+  const found = findResource(group, version, resource, subresource)
+  if (!found) return undefined
+  const [ofGroup, ofVersion] = [found.group ?? group, found.version ?? version]
+  return { apiVersion: ofGroup === '' ? ofVersion : `${ofGroup}/${ofVersion}`, kind: found.kind }
+}

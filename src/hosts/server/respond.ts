@@ -1,0 +1,133 @@
+import type { ServerResponse } from 'node:http'
+import { endpointOf } from '../../api/machinery/discovery'
+import {
+  type Format,
+  mediaTypes,
+  type Negotiated,
+  negotiate,
+  preferredType,
+} from '../../api/machinery/negotiation'
+import { requestInfo } from '../../api/machinery/request-info'
+import { toYaml } from '../../api/machinery/yaml-text'
+import { writeProtobuf } from '../../api/protobuf/envelope'
+import { openApiTypes, writeOpenApi } from '../../api/protobuf/openapi-v2'
+import type { ApiRequest, ApiResponse } from '../../client/request'
+import { forwardHeader } from './sandbox'
+
+export function sendJson(response: ServerResponse, status: number, body: unknown): void {
+  const text = jsonText(body, false)
+  send(response, { status, type: mediaTypes.json, content: text })
+}
+
+export function sendText(response: ServerResponse, type: string, content: string): void {
+  send(response, { status: 200, type, content })
+}
+
+export function sendStatus(
+  response: ServerResponse,
+  code: number,
+  reason: string,
+  message: string,
+): void {
+  const status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure' }
+  sendJson(response, code, { ...status, message, reason, code })
+}
+
+/** Answers in the form that the request accepts; failures are never turned into tables. */
+export function sendAnswer(response: ServerResponse, request: ApiRequest, api: ApiResponse): void {
+  const { status, headers = {} } = api
+  for (const [name, value] of Object.entries(headers)) forwardHeader(response, name, value)
+  if (typeof api.body === 'string') {
+    const { resource, subresource } = requestInfo('GET', request.path)
+    const isBytes = subresource === 'proxy' && resource !== 'nodes'
+    const content = isBytes ? Buffer.from(api.body, 'latin1') : api.body
+    send(response, { status, type: 'text/plain', content })
+    return
+  }
+  if (status === 200 && request.path.startsWith('/openapi/')) {
+    sendOpenApi(response, request, api.body as Plain)
+    return
+  }
+  const endpoint = endpointOf(requestInfo(request.method, request.path, request.query))
+  const wanted = negotiate(request.accept, status < 400 ? endpoint : 'plain') ?? { format: 'json' }
+  const { format, content } = encoded(api.body, wanted, isForPeople(request))
+  const given = headers['Content-Type']
+  if (given) response.setHeader('content-type', given.replace(mediaTypes.json, mediaTypes[format]))
+  send(response, { status, type: mediaTypes[format], content })
+}
+
+type Plain = { readonly [key: string]: unknown }
+
+const documents = new WeakMap<Plain, Uint8Array>()
+
+/** The schema: of version 2 kubectl wants protobuf, of version 3 there is JSON only. */
+function sendOpenApi(response: ServerResponse, { path, accept }: ApiRequest, body: Plain): void {
+  const types = path === '/openapi/v2' ? [mediaTypes.json, ...openApiTypes] : [mediaTypes.json]
+  const wanted = preferredType(accept, types)
+  if (wanted === undefined) {
+    response.statusCode = 406
+    response.end()
+  } else if (wanted === mediaTypes.json) sendJson(response, 200, body)
+  else {
+    const content = documents.get(body) ?? writeOpenApi(body)
+    documents.set(body, content)
+    send(response, { status: 200, type: openApiTypes[0], content })
+  }
+}
+
+interface Encoded {
+  readonly format: Format
+  readonly content: string | Uint8Array
+}
+
+/** What has no protobuf form goes out as JSON. */
+function encoded(body: unknown, { format, isPretty }: Negotiated, forPeople: boolean): Encoded {
+  const binary = format === 'protobuf' ? writeProtobuf(body as Plain) : undefined
+  if (binary) return { format, content: binary }
+  if (format === 'yaml') return { format, content: toYaml(written(body)) }
+  return { format: 'json', content: jsonText(body, isPretty === true || forPeople) }
+}
+
+const browsers = /^(?:curl|Wget|Mozilla\/5\.0)/
+
+/** Whether somebody will read the answer: indented then. */
+function isForPeople({ query = {}, userAgent = '' }: ApiRequest): boolean {
+  if (query.pretty) return /^(?:1|t|true)$/i.test(query.pretty)
+  return browsers.test(userAgent)
+}
+
+function jsonText(body: unknown, isPretty: boolean): string {
+  return `${JSON.stringify(written(body), undefined, isPretty ? 2 : undefined)}\n`
+}
+
+interface TypedList {
+  readonly kind?: unknown
+  readonly items?: unknown
+}
+
+/** As the real server writes lists of one kind: the items do not repeat apiVersion and kind. */
+export function written(body: unknown): unknown {
+  if (typeof body !== 'object' || body === null) return body
+  const { kind, items } = body as TypedList
+  const typed = typeof kind === 'string' && kind.endsWith('List') && Array.isArray(items)
+  if (!typed || kind === 'PartialObjectMetadataList') return body
+  const bare = items.map(
+    ({ apiVersion: _, kind: __, ...item }: TypedList & { apiVersion?: unknown }) => item,
+  )
+  return { ...body, items: bare }
+}
+
+function send(
+  response: ServerResponse,
+  answer: {
+    readonly status: number
+    readonly type: string
+    readonly content: string | Uint8Array
+  },
+): void {
+  response.statusCode = answer.status
+  if (!response.hasHeader('content-type')) response.setHeader('content-type', answer.type)
+  if (answer.type !== 'text/plain') response.setHeader('cache-control', 'no-cache, private')
+  // As bytes: beside a text, Node would write the headers in its encoding too.
+  response.end(Buffer.from(answer.content))
+}

@@ -1,0 +1,81 @@
+import type { ConfigMap, Secret } from '../../api/generated/core-v1'
+import type { ResourceRef } from '../../api/object'
+import type { ApiClient } from '../../client/api-client'
+import { Informer } from '../../client/informer'
+import type { ProcessEnv } from '../../sim/process'
+import { Future, type Task, wait } from '../../sim/task'
+import { type Micros, seconds } from '../../sim/time'
+
+/** So long a mount waits for the first list. */
+const syncPatience: Micros = seconds(1)
+
+/** A ConfigMap or Secret. */
+export interface ConfigSource {
+  readonly ref: ResourceRef<ConfigMap | Secret>
+  readonly namespace: string
+  readonly name: string
+}
+
+interface Watched {
+  readonly informer: Informer<ConfigMap | Secret>
+  readonly listeners: Set<() => void>
+}
+
+const keyOfSource = ({ ref, namespace, name }: ConfigSource) =>
+  `${ref.resource}/${namespace}/${name}`
+
+/** Watches what pods have mounted: one watch for each object, as long as a pod here has it. */
+export class ConfigWatch {
+  readonly #env: ProcessEnv
+  readonly #client: ApiClient
+  readonly #watched = new Map<string, Watched>()
+
+  constructor(env: ProcessEnv, client: ApiClient) {
+    this.#env = env
+    this.#client = client
+  }
+
+  /** `changed` is called from the next change on. Returns the way to stop. */
+  follow(source: ConfigSource, changed: () => void): () => void {
+    const key = keyOfSource(source)
+    const watched = this.#watched.get(key) ?? this.#begin(source)
+    this.#watched.set(key, watched)
+    watched.listeners.add(changed)
+    return () => {
+      watched.listeners.delete(changed)
+      if (watched.listeners.size > 0 || this.#watched.get(key) !== watched) return
+      this.#watched.delete(key)
+      watched.informer.stop()
+    }
+  }
+
+  /** What is followed, as last seen; undefined: there is none. A text says why nobody knows. */
+  *read<T extends ConfigMap | Secret>(source: ConfigSource): Task<T | string | undefined> {
+    const { ref, namespace, name } = source
+    const informer = this.#watched.get(keyOfSource(source))?.informer
+    if (!informer?.hasSynced.done) yield* this.#firstList(informer)
+    if (informer?.hasSynced.done) return informer.store.get(`${namespace}/${name}`) as T | undefined
+    const kind = ref.resource.slice(0, -1)
+    return `failed to sync ${kind} cache: timed out waiting for the condition`
+  }
+
+  *#firstList(informer: Watched['informer'] | undefined): Task<void> {
+    const over = new Future<void>()
+    const timer = this.#env.clock.after(syncPatience, () => over.resolve(), 'kubelet.sync')
+    informer?.hasSynced.onDone(() => over.resolve())
+    yield* wait(over)
+    timer.cancel()
+  }
+
+  #begin({ ref, namespace, name }: ConfigSource): Watched {
+    const options = { namespace, fieldSelector: `metadata.name=${name}` }
+    const informer = new Informer(this.#env, this.#client, ref, options)
+    const listeners = new Set<() => void>()
+    const tell = () => {
+      if (informer.hasSynced.done) for (const listener of listeners) listener()
+    }
+    informer.store.addHandler({ onAdd: tell, onUpdate: tell, onDelete: tell })
+    informer.start()
+    return { informer, listeners }
+  }
+}

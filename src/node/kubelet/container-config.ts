@@ -1,0 +1,198 @@
+import type { ConfigMap, Container, EnvVar, Pod, Secret } from '../../api/generated/core-v1'
+import { extended } from '../../api/kinds/sharing'
+import type { ContainerConfig } from '../runtime/cri'
+import { base64Text } from './base64'
+import { containerAmount, type PodPlace, podField } from './downward-api'
+import { ephemeralContainersOf, initContainersOf, isSidecar, restartPolicyOf } from './pod-view'
+import { limitsOf } from './resize'
+import { rightsOf } from './rights'
+import type { Environment } from './service-environment'
+
+/** ConfigMaps and Secrets that a container's environment refers to, by name; absent when missing. */
+export interface ConfigSources {
+  readonly configMaps: ReadonlyMap<string, ConfigMap>
+  readonly secrets: ReadonlyMap<string, Secret>
+}
+
+/** What a container's environment is made of besides its own words. */
+export interface EnvironmentPlace extends PodPlace {
+  readonly podIps: readonly string[]
+  /** Variables of Services: the pod's own come before them. */
+  readonly services: Environment
+}
+
+export type EnvResult =
+  | { readonly ok: true; readonly env: Environment }
+  | { readonly ok: false; readonly error: string }
+
+/** Where a kubelet that lost the pod's manifest finds its grace period, in seconds. */
+export const graceAnnotation = 'io.kubernetes.pod.terminationGracePeriod'
+
+/** Names of the objects that the container's environment needs. */
+export function configRefs(container: Container): { configMaps: string[]; secrets: string[] } {
+  const configMaps = new Set<string>()
+  const secrets = new Set<string>()
+  for (const { configMapRef, secretRef } of container.envFrom ?? []) {
+    if (configMapRef?.name) configMaps.add(configMapRef.name)
+    if (secretRef?.name) secrets.add(secretRef.name)
+  }
+  for (const { valueFrom } of container.env ?? []) {
+    if (valueFrom?.configMapKeyRef?.name) configMaps.add(valueFrom.configMapKeyRef.name)
+    if (valueFrom?.secretKeyRef?.name) secrets.add(valueFrom.secretKeyRef.name)
+  }
+  return { configMaps: [...configMaps], secrets: [...secrets] }
+}
+
+/** The environment of a container, or the message of a CreateContainerConfigError. */
+export function containerEnv(
+  pod: Pod,
+  container: Container,
+  sources: ConfigSources,
+  place: EnvironmentPlace,
+): EnvResult {
+  const env: { [name: string]: string } = Object.create(null)
+  for (const { configMapRef, secretRef, prefix = '' } of container.envFrom ?? []) {
+    const ref = configMapRef ?? secretRef
+    const found = configMapRef
+      ? sources.configMaps.get(configMapRef.name ?? '')?.data
+      : decoded(sources.secrets.get(secretRef?.name ?? ''))
+    const kind = configMapRef ? 'configmap' : 'secret'
+    const missing = configMapRef
+      ? !sources.configMaps.has(configMapRef.name ?? '')
+      : !sources.secrets.has(secretRef?.name ?? '')
+    if (missing && !ref?.optional) return { ok: false, error: `${kind} "${ref?.name}" not found` }
+    for (const [key, value] of Object.entries(found ?? {})) env[prefix + key] = value
+  }
+  for (const variable of container.env ?? []) {
+    const value = variableValue({ pod, container, sources, place }, variable, env)
+    if (typeof value === 'object') return { ok: false, error: value.error }
+    if (value !== undefined) env[variable.name] = value
+  }
+  return { ok: true, env: { ...place.services, ...env } }
+}
+
+interface Scope {
+  readonly pod: Pod
+  readonly container: Container
+  readonly sources: ConfigSources
+  readonly place: EnvironmentPlace
+}
+
+function variableValue(
+  { pod, container, sources, place }: Scope,
+  variable: EnvVar,
+  env: Environment,
+): string | undefined | { readonly error: string } {
+  const { valueFrom } = variable
+  if (!valueFrom) return expand(variable.value ?? '', env, place.services)
+  const { fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef } = valueFrom
+  if (fieldRef) return podField(pod, fieldRef.fieldPath, place)
+  if (resourceFieldRef) {
+    const amount = containerAmount(pod, container, resourceFieldRef, place)
+    return amount ?? { error: `container ${resourceFieldRef.containerName} not found` }
+  }
+  const ref = configMapKeyRef ?? secretKeyRef
+  if (!ref) return undefined
+  const name = ref.name ?? ''
+  const kind = configMapKeyRef ? 'configmap' : 'secret'
+  const exists = configMapKeyRef ? sources.configMaps.has(name) : sources.secrets.has(name)
+  const data = configMapKeyRef
+    ? sources.configMaps.get(name)?.data
+    : decoded(sources.secrets.get(name))
+  if (!exists) return ref.optional ? undefined : { error: `${kind} "${name}" not found` }
+  const value = data && Object.hasOwn(data, ref.key) ? data[ref.key] : undefined
+  if (value !== undefined || ref.optional) return value
+  const title = configMapKeyRef ? 'ConfigMap' : 'Secret'
+  return { error: `couldn't find key ${ref.key} in ${title} ${pod.metadata.namespace}/${name}` }
+}
+
+/** `$(NAME)` becomes the first such variable's value; `$$(NAME)` is an escape; unknown names stay. */
+export function expand(text: string, ...environments: readonly Environment[]): string {
+  if (!text.includes('$')) return text
+  return text.replace(/\$\$|\$\(([^)]*)\)/g, (whole, name: string | undefined) => {
+    if (name === undefined) return '$'
+    return environments.find((env) => Object.hasOwn(env, name))?.[name] ?? whole
+  })
+}
+
+export function containerConfig(
+  pod: Pod,
+  container: Container,
+  attempt: number,
+  env: Environment,
+  { hosts, mounts, target }: Pick<ContainerConfig, 'hosts' | 'mounts' | 'target'>,
+): ContainerConfig {
+  const { command, args } = container
+  const expandAll = (words: readonly string[]) => words.map((word) => expand(word, env))
+  // Every container keeps this: one literal with what nearly all say.
+  const usual: ContainerConfig = {
+    name: container.name,
+    image: container.image ?? '',
+    attempt,
+    command: command?.length ? expandAll(command) : undefined,
+    args: args?.length ? expandAll(args) : undefined,
+    env,
+    ports: portsOf(container),
+    hosts,
+    mounts,
+    isTask: isTask(pod, container),
+    terminationLog: container.terminationMessagePath,
+    annotations: graceAnnotations(pod.spec.terminationGracePeriodSeconds ?? usualGrace),
+  }
+  const more = { ...unusualOf(container), ...rightsOf(pod, container), ...(target && { target }) }
+  for (const _ in more) return extended(usual, more)
+  return usual
+}
+
+/** What few containers say. */
+function unusualOf(container: Container): Partial<ContainerConfig> | undefined {
+  const { stdin, stdinOnce, tty, workingDir, lifecycle, resources } = container
+  const stopSignal = lifecycle?.stopSignal
+  const isLimited = resources?.limits ?? resources?.requests
+  if (!isLimited && !stdin && !tty && !workingDir && !stopSignal) return undefined
+  return {
+    ...(isLimited ? limitsOf(container) : {}),
+    ...(stdin || tty ? { stdin, stdinOnce, tty } : {}),
+    ...(workingDir ? { workingDir } : {}),
+    ...(stopSignal ? { stopSignal } : {}),
+  }
+}
+
+const usualGrace = 30
+const usualAnnotations = { [graceAnnotation]: String(usualGrace) }
+
+function graceAnnotations(seconds: number): ContainerConfig['annotations'] {
+  return seconds === usualGrace ? usualAnnotations : { [graceAnnotation]: String(seconds) }
+}
+
+function isTask(pod: Pod, container: Container): boolean {
+  if (initContainersOf(pod).includes(container)) return !isSidecar(container)
+  if (ephemeralContainersOf(pod).includes(container)) return true
+  return (container.restartPolicy ?? restartPolicyOf(pod)) !== 'Always'
+}
+
+const noPorts: ContainerConfig['ports'] = []
+
+/** Declared ports, and those that probes ask at: a program surely listens there. */
+function portsOf({
+  ports: declared,
+  startupProbe,
+  livenessProbe,
+  readinessProbe,
+}: Container): ContainerConfig['ports'] {
+  if (!declared && !startupProbe && !livenessProbe && !readinessProbe) return noPorts
+  const ports = (declared ?? []).map(({ containerPort, protocol }) => ({ containerPort, protocol }))
+  for (const probe of [startupProbe, livenessProbe, readinessProbe]) {
+    const port = probe?.httpGet?.port ?? probe?.tcpSocket?.port ?? probe?.grpc?.port
+    if (typeof port !== 'number' || ports.some((p) => p.containerPort === port)) continue
+    ports.push({ containerPort: port, protocol: 'TCP' })
+  }
+  return ports
+}
+
+function decoded(secret: Secret | undefined): { readonly [key: string]: string } | undefined {
+  if (!secret) return undefined
+  const values: { [key: string]: string } = Object.create(null)
+  for (const [key, value] of Object.entries(secret.data ?? {})) values[key] = base64Text(value)
+  return values
+}

@@ -1,0 +1,207 @@
+import type {
+  ConfigMap,
+  Container,
+  EphemeralContainer,
+  Pod,
+  Secret,
+} from '../../api/generated/core-v1'
+import type { ResourceRef } from '../../api/object'
+import { CONFIGMAPS, SECRETS } from '../../api/resources'
+import type { Future, Task } from '../../sim/task'
+import type { Micros } from '../../sim/time'
+import { installedText, machineFiles } from '../../userland/files/machine-files'
+import type {
+  ContainerConfig,
+  ContainerStatus,
+  Cri,
+  CriResult,
+  SandboxStatus,
+} from '../runtime/cri'
+import { goSeconds } from './backoff'
+import { configRefs, containerConfig, containerEnv, type EnvResult } from './container-config'
+import { runHook } from './hooks'
+import { hostsFile } from './hosts-file'
+import type { ContainerTarget } from './http-get'
+import { nextAttempt, reportedContainer } from './lost-container'
+import { nonRootProblem } from './non-root'
+import { nodeAddresses } from './options'
+import type { PodContext } from './pod-context'
+import { mountsOf } from './pod-folders'
+import { killContainers } from './pod-killer'
+import { addressesOf, fieldPathOf, latestContainer, type WaitingReason } from './pod-view'
+import { isStatic } from './static-pods'
+import { withSubPaths } from './sub-paths'
+import type { GivenVolumes } from './volumes'
+
+export type StartOutcome =
+  | { readonly ok: true }
+  | {
+      readonly ok: false
+      readonly waiting: WaitingReason | undefined
+      /** What is left of the back-off after a crash, if that is why. */
+      readonly backOff?: Micros
+    }
+
+/** Waits for a pull unless the pod's work is interrupted; then undefined. Short calls run through. */
+export type Interruptible = <T>(future: Future<T>) => Task<T | undefined>
+
+const servicesUnknown = 'services have not yet been read at least once, cannot construct envvars'
+const interrupted: StartOutcome = { ok: false, waiting: undefined }
+
+/** No Kubernetes event: how this laboratory marks a program that it does not know. */
+function simulatedText({ image, isTask }: ContainerConfig): string {
+  const what = isTask ? 'work of a few seconds' : 'a generic server'
+  return `No program of image "${image}" is known here: ${what} runs in its place`
+}
+
+/** Images whose files the container wants to see, in the shape that the puller takes. */
+function volumeImages({ spec }: Pod, { volumeMounts }: Container): readonly Container[] {
+  const images: Container[] = []
+  for (const { name, image } of spec.volumes ?? []) {
+    if (!image || !volumeMounts?.some((mount) => mount.name === name)) continue
+    images.push({ name, image: image.reference, imagePullPolicy: image.pullPolicy })
+  }
+  return images
+}
+
+/** Starts one container: back-off, image, configuration, create, start, postStart. */
+export class ContainerStarter {
+  readonly #context: PodContext
+
+  constructor(context: PodContext) {
+    this.#context = context
+  }
+
+  *start(
+    cri: Cri,
+    pod: Pod,
+    container: Container,
+    sandbox: SandboxStatus,
+    given: GivenVolumes,
+    until: Interruptible,
+  ): Task<StartOutcome> {
+    const { recorder, puller, runtime, statuses } = this.#context
+    const path = fieldPathOf(pod, container)
+    const last = latestContainer(cri.pod(pod.metadata.uid ?? ''), container.name)
+    const held = last && this.#backOff(pod, container, last, path)
+    if (held) return held
+    const pulled = yield* puller.ensure(cri, pod, container, path, until)
+    if (!pulled.ok) return pulled
+    for (const image of volumeImages(pod, container)) {
+      const mountable = yield* puller.ensure(cri, pod, image, '', until)
+      if (!mountable.ok) return mountable
+    }
+    const fail = (reason: string, message: string): StartOutcome => {
+      recorder.event(pod, 'Warning', 'Failed', `Error: ${message}`, path)
+      return { ok: false, waiting: { reason, message } }
+    }
+    const env = yield* this.#environment(pod, container, sandbox)
+    if (!env.ok) return fail('CreateContainerConfigError', env.error)
+    const { user } = cri.image(container.image ?? '') ?? {}
+    const asRoot = nonRootProblem(pod, container, user)
+    if (asRoot !== undefined) return fail('CreateContainerConfigError', asRoot)
+    const reported = reportedContainer(statuses.status(pod.metadata.uid ?? ''), container.name)
+    const attempt = nextAttempt(last, reported)
+    const placed = withSubPaths(container, env.env)
+    if (typeof placed === 'string') return fail('CreateContainerConfigError', placed)
+    const mounts = mountsOf(pod, placed, given, () => machineFiles(this.#context.env))
+    const { hostname } = sandbox.config
+    const machineHosts = () => installedText(this.#context.env, '/etc/hosts')
+    const hosts = hostsFile(pod, { ips: addressesOf(sandbox), hostname }, machineHosts)
+    const { targetContainerName } = container as EphemeralContainer
+    const running = cri.pod(pod.metadata.uid ?? '')
+    const target = targetContainerName && latestContainer(running, targetContainerName)?.id
+    const mounted = { hosts, mounts, ...(target ? { target } : {}) }
+    const config = containerConfig(pod, container, attempt, env.env, mounted)
+    const created = yield* runtime.guard(cri.createContainer(sandbox.id, config))
+    if (!created) return interrupted
+    if (!created.ok) return fail('CreateContainerError', created.error)
+    this.#prune(cri, pod, container)
+    recorder.event(pod, 'Normal', 'Created', 'Container created', path)
+    if (created.value.generic && attempt === 0) {
+      recorder.event(pod, 'Normal', 'Simulated', simulatedText(config), path)
+    }
+    const started: CriResult<undefined> | undefined = yield* runtime.guard(
+      cri.startContainer(created.value.id),
+    )
+    if (!started) return interrupted
+    if (!started.ok) return fail('RunContainerError', started.error)
+    recorder.event(pod, 'Normal', 'Started', 'Container started', path)
+    return yield* this.#postStart(pod, { cri, container, status: created.value, podIp: sandbox.ip })
+  }
+
+  #backOff(
+    pod: Pod,
+    container: Container,
+    last: ContainerStatus,
+    path: string,
+  ): StartOutcome | undefined {
+    if (last.state !== 'exited') return undefined
+    const { crashes, env, recorder } = this.#context
+    const { uid, name, namespace } = pod.metadata
+    const key = `${uid}_${container.name}`
+    const now = env.clock.wall()
+    const remaining = crashes.remaining(key, last.finishedAt, now)
+    if (remaining <= 0) {
+      crashes.next(key, last.finishedAt, now)
+      return undefined
+    }
+    const where = `container=${container.name} pod=${name}_${namespace}(${uid})`
+    const text = `Back-off restarting failed container ${container.name} in pod ${name}_${namespace}(${uid})`
+    recorder.event(pod, 'Warning', 'BackOff', text, path)
+    const message = `back-off ${goSeconds(crashes.delay(key))} restarting failed ${where}`
+    return { ok: false, waiting: { reason: 'CrashLoopBackOff', message }, backOff: remaining }
+  }
+
+  *#environment(pod: Pod, container: Container, sandbox: SandboxStatus): Task<EnvResult> {
+    const { options, environments, allocatable } = this.#context
+    if (!environments.areKnown && !isStatic(pod)) return { ok: false, error: servicesUnknown }
+    const links = pod.spec?.enableServiceLinks ?? true
+    const services = environments.of(pod.metadata.namespace ?? '', links)
+    if (!container.env && !container.envFrom) return { ok: true, env: services }
+    const refs = configRefs(container)
+    const place = {
+      ...{ podIps: addressesOf(sandbox), hostIps: nodeAddresses(options) },
+      ...{ nodeName: options.nodeName, services, allocatable: allocatable() },
+    }
+    const configMaps = yield* this.#fetch<ConfigMap>(CONFIGMAPS, pod, refs.configMaps)
+    const secrets = yield* this.#fetch<Secret>(SECRETS, pod, refs.secrets)
+    return containerEnv(pod, container, { configMaps, secrets }, place)
+  }
+
+  *#fetch<T extends ConfigMap | Secret>(
+    ref: ResourceRef<T>,
+    pod: Pod,
+    names: readonly string[],
+  ): Task<Map<string, T>> {
+    const found = new Map<string, T>()
+    for (const name of names) {
+      const where = { namespace: pod.metadata.namespace, name }
+      const result = yield* this.#context.client.get(ref, where, '0')
+      if (result.ok) found.set(name, result.value)
+    }
+    return found
+  }
+
+  /** The newest exited container of a name is kept for its last state; older ones go. */
+  #prune(cri: Cri, pod: Pod, container: Container): void {
+    const { containers } = cri.pod(pod.metadata.uid ?? '')
+    if (containers.length <= 2) return
+    const own = containers.filter((status) => status.config.name === container.name)
+    for (const old of own.slice(0, -2)) cri.removeContainer(old.id)
+  }
+
+  *#postStart(pod: Pod, target: ContainerTarget): Task<StartOutcome> {
+    const { cri, container, status } = target
+    const hook = container.lifecycle?.postStart
+    if (!hook) return { ok: true }
+    const message = yield* runHook(this.#context.env, pod, target, hook)
+    if (message === undefined) return { ok: true }
+    const path = fieldPathOf(pod, container)
+    const text = 'PostStartHook failed'
+    this.#context.recorder.event(pod, 'Warning', 'FailedPostStartHook', text, path)
+    const grace = pod.spec?.terminationGracePeriodSeconds ?? 30
+    yield* killContainers(this.#context, cri, pod, [status], () => grace, 'FailedPostStartHook')
+    return { ok: false, waiting: { reason: 'PostStartHookError', message } }
+  }
+}

@@ -1,0 +1,87 @@
+import type {
+  Container,
+  DownwardAPIVolumeFile,
+  Pod,
+  ResourceFieldSelector,
+} from '../../api/generated/core-v1'
+import { mustQuantity, quantityMilliValue, quantityValue } from '../../api/machinery/quantity'
+import { containerNamed, containersOf } from './pod-view'
+
+type Amounts = { readonly [name: string]: string | number }
+
+/** Where a pod runs: what it can be told of that. */
+export interface PodPlace {
+  /** Not known before there is a sandbox. */
+  readonly podIps?: readonly string[]
+  readonly hostIps: readonly string[]
+  readonly nodeName: string
+  /** What counts for a container without a limit. */
+  readonly allocatable: Amounts
+}
+
+type Field = (pod: Pod, place: PodPlace) => string | undefined
+
+const fields: ReadonlyMap<string, Field> = new Map<string, Field>([
+  ['metadata.name', ({ metadata }) => metadata.name],
+  ['metadata.namespace', ({ metadata }) => metadata.namespace],
+  ['metadata.uid', ({ metadata }) => metadata.uid],
+  ['spec.nodeName', (_, { nodeName }) => nodeName],
+  ['spec.serviceAccountName', ({ spec }) => spec?.serviceAccountName],
+  ['status.hostIP', (_, { hostIps }) => hostIps[0]],
+  ['status.hostIPs', (_, { hostIps }) => hostIps.join()],
+  ['status.podIP', (_, { podIps }) => podIps?.[0]],
+  ['status.podIPs', (_, { podIps }) => podIps?.join()],
+])
+
+/** A field of the pod as text; empty when it has none. */
+export function podField(pod: Pod, path: string, place: PodPlace): string {
+  const field = fields.get(path)
+  if (field) return field(pod, place) ?? ''
+  const [, map, key = ''] = /^metadata\.(labels|annotations)\['(.+)'\]$/.exec(path) ?? []
+  return pod.metadata[map as 'labels' | 'annotations']?.[key] ?? ''
+}
+
+/** What a container of the pod has or may have; undefined when the pod has no such container. */
+export function containerAmount(
+  pod: Pod,
+  own: Container | undefined,
+  ref: ResourceFieldSelector,
+  { allocatable }: PodPlace,
+): string | undefined {
+  const container = ref.containerName ? containerNamed(pod, ref.containerName) : own
+  if (!container) return undefined
+  const [sort = '', name = ''] = [ref.resource.split('.')[0], ref.resource.replace(/^\w+\./, '')]
+  const { limits, requests } = container.resources ?? {}
+  const asked = (sort === 'limits' ? limits : requests)?.[name] ?? '0'
+  const isOpen = sort === 'limits' && quantityMilliValue(mustQuantity(asked)) === 0
+  const ceiling = pod.spec?.resources?.limits?.[name] ?? allocatable[name]
+  const quantity = mustQuantity(isOpen ? (ceiling ?? asked) : asked)
+  const by = mustQuantity(ref.divisor === undefined || ref.divisor === '0' ? '1' : ref.divisor)
+  if (name === 'cpu')
+    return String(Math.ceil(quantityMilliValue(quantity) / quantityMilliValue(by)))
+  return String(Math.ceil(quantityValue(quantity) / Math.max(1, quantityValue(by))))
+}
+
+/** The files of a downwardAPI volume, by their paths in it. */
+export function downwardFiles(
+  items: readonly DownwardAPIVolumeFile[],
+  pod: Pod,
+  place: PodPlace,
+): { readonly [path: string]: string } {
+  const files: { [path: string]: string } = Object.create(null)
+  for (const { path, fieldRef, resourceFieldRef } of items) {
+    const whole = /^metadata\.(labels|annotations)$/.exec(fieldRef?.fieldPath ?? '')?.[1]
+    if (whole) files[path] = lines(pod.metadata[whole as 'labels' | 'annotations'])
+    else if (fieldRef) files[path] = podField(pod, fieldRef.fieldPath, place)
+    else if (resourceFieldRef) {
+      files[path] = containerAmount(pod, containersOf(pod)[0], resourceFieldRef, place) ?? ''
+    }
+  }
+  return files
+}
+
+/** `app="web"`, a line each, in the order of their names. */
+function lines(map: { readonly [name: string]: string } = {}): string {
+  const names = Object.keys(map).sort()
+  return names.map((name) => `${name}=${JSON.stringify(map[name])}`).join('\n')
+}

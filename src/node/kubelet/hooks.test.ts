@@ -1,0 +1,118 @@
+import { describe, expect, it } from 'vitest'
+import type { Container } from '../../api/generated/core-v1'
+import { PODS } from '../../api/resources'
+import { minutes, seconds } from '../../sim/time'
+import { cluster, events, eventsOf, pod, run, state } from '../../testing/node-fixture'
+
+const image = 'busybox:1.36'
+const sleeper = { name: 'c', image, command: ['sleep', '3600'] }
+
+describe('a handler after the start', () => {
+  /** A pod whose container has this handler, ten seconds after it was made. */
+  function begun(postStart: NonNullable<Container['lifecycle']>['postStart']) {
+    const { api } = cluster()
+    const lifecycle = { postStart, preStop: { exec: { command: ['true'] } } }
+    const server = { name: 'c', image: 'nginx:1.27', lifecycle }
+    run(api, 'it', { terminationGracePeriodSeconds: 1, containers: [server] })
+    api.until(() => eventsOf(api, 'Started').length > 0)
+    // Its entrypoint does not care for a signal yet.
+    api.advance(seconds(2))
+    return { status: state(api, 'it'), uid: pod(api, 'it')?.metadata.uid, said: events(api, 'it') }
+  }
+
+  it('fails without an answer, in the words of the real one', () => {
+    const { status, uid, said } = begun({ httpGet: { port: 81, path: '/' } })
+    expect(status?.state?.waiting?.reason).toBe('PostStartHookError')
+    expect(status?.state?.waiting?.message).toMatch(
+      `HTTP lifecycle hook (/) for Container "c" in Pod "it_default(${uid})" failed - error: Get "http://10.244.1.2:81/": dial tcp 10.244.1.2:81: connect: connection refused`,
+    )
+    expect(said).toContain('FailedPostStartHook: PostStartHook failed')
+    expect(said).toContain('Killing: FailedPostStartHook')
+  })
+
+  it('fails with its command', () => {
+    const { status, uid } = begun({ exec: { command: ['sh', '-c', 'exit 3'] } })
+    expect(status?.state?.waiting?.message).toBe(
+      `Exec lifecycle hook ([sh -c exit 3]) for Container "c" in Pod "it_default(${uid})" failed - error: command 'sh -c exit 3' exited with 3: , message: ""`,
+    )
+  })
+
+  it('never was one that opens a socket', () => {
+    const { status } = begun({ tcpSocket: { port: 80 } })
+    expect(status?.state?.waiting?.reason).toBe('PostStartHookError')
+  })
+})
+
+describe('the end of a pod', () => {
+  it.each([
+    ['/not-there', 80, 0],
+    ['/', 81, 1],
+  ])('asks %s at port %d first, and any answer will do', (path, port, failures) => {
+    const { api } = cluster()
+    const lifecycle = { preStop: { httpGet: { path, port } } }
+    run(api, 'it', { containers: [{ name: 'c', image: 'nginx:1.27', lifecycle }] })
+    api.advance(seconds(5))
+    api.runTask(api.client.delete(PODS, { namespace: 'default', name: 'it' }))
+    api.advance(seconds(5))
+    expect(eventsOf(api, 'FailedPreStopHook')).toHaveLength(failures)
+  })
+
+  it('runs the handlers of sidecars at once, and ends them last', () => {
+    const { api, runtime } = cluster()
+    const slow = 'trap "sleep 2; exit 0" TERM; while true; do sleep 1; done'
+    const container = (name: string, more: object = {}) => ({
+      name,
+      image,
+      command: ['sh', '-c', slow],
+      lifecycle: { preStop: { exec: { command: ['sh', '-c', 'sleep 5'] } } },
+      ...more,
+    })
+    const initContainers = ['first', 'second'].map((name) =>
+      container(name, { restartPolicy: 'Always' }),
+    )
+    run(api, 'it', { initContainers, containers: [container('main')] })
+    api.until(() => eventsOf(api, 'Started').length === 3)
+    const began = api.sim.now
+    const { uid = '' } = pod(api, 'it')?.metadata ?? {}
+    api.runTask(api.client.delete(PODS, { namespace: 'default', name: 'it' }))
+    api.advance(seconds(1))
+    expect(
+      eventsOf(api, 'Killing')
+        .map(({ message }) => message)
+        .sort(),
+    ).toEqual(['Stopping container first', 'Stopping container main', 'Stopping container second'])
+    const ended: string[] = []
+    api.until(() => {
+      const left = runtime()
+        .pod(uid)
+        .containers.filter(({ state }) => state === 'running')
+      const gone = ['first', 'second', 'main'].filter((name) => {
+        return !ended.includes(name) && left.every(({ config }) => config.name !== name)
+      })
+      ended.push(...gone)
+      return left.length === 0
+    })
+    expect(ended).toEqual(['main', 'second', 'first'])
+    expect(api.sim.now - began).toBeLessThan(seconds(16))
+  })
+})
+
+describe('a probe that cannot be made', () => {
+  it.each([
+    [
+      { exec: { command: ['healthcheck'] } },
+      /^Liveness probe errored and resulted in unknown state: rpc error: code = Unknown desc = failed to exec in container: failed to start exec "[0-9a-f]{64}": OCI runtime exec failed: exec failed: unable to start container process: exec: "healthcheck": executable file not found in \$PATH$/,
+    ],
+    [
+      { httpGet: { port: 'web', path: '/' } },
+      /^Liveness probe errored and resulted in unknown state: strconv.Atoi: parsing "web": invalid syntax$/,
+    ],
+  ])('tells so, and ends nothing: %j', (probe, message) => {
+    const { api } = cluster()
+    const livenessProbe = { ...probe, periodSeconds: 5, failureThreshold: 1 }
+    run(api, 'it', { containers: [{ ...sleeper, livenessProbe }] })
+    api.advance(minutes(1))
+    expect(eventsOf(api, 'Unhealthy')[0]?.message).toMatch(message)
+    expect(state(api, 'it')?.restartCount).toBe(0)
+  })
+})

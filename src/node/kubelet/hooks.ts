@@ -1,0 +1,40 @@
+import type { LifecycleHandler, Pod } from '../../api/generated/core-v1'
+import type { ProcessEnv } from '../../sim/process'
+import { type Task, wait } from '../../sim/task'
+import { type Micros, minutes, seconds } from '../../sim/time'
+import { type ContainerTarget, httpGet } from './http-get'
+
+const httpTimeout: Micros = minutes(1)
+const execTimeout: Micros = minutes(60)
+const userAgent = 'kube-lifecycle/1.36'
+
+/** Runs a postStart or preStop handler to its end; the message of its failure, if it fails. */
+export function* runHook(
+  env: ProcessEnv,
+  pod: Pod,
+  target: ContainerTarget,
+  hook: LifecycleHandler,
+): Task<string | undefined> {
+  const { cri, container, status } = target
+  const { name, namespace, uid } = pod.metadata
+  const where = `for Container "${container.name}" in Pod "${name}_${namespace}(${uid})" failed`
+  if (hook.exec) {
+    const { command = [] } = hook.exec
+    const { exitCode, output, error } = yield* wait(cri.exec(status.id, command, execTimeout))
+    if (exitCode === 0) return undefined
+    const why = error ?? `command '${command.join(' ')}' exited with ${exitCode}: `
+    return `Exec lifecycle hook ([${command.join(' ')}]) ${where} - error: ${why}, message: ${JSON.stringify(output)}`
+  }
+  if (hook.httpGet) {
+    // Any answer will do, whatever its status.
+    const outcome = yield* wait(httpGet(hook.httpGet, target, userAgent, httpTimeout))
+    if (outcome.type === 'answer') return undefined
+    return `HTTP lifecycle hook (${hook.httpGet.path ?? ''}) ${where} - error: ${outcome.error}`
+  }
+  if (hook.sleep) {
+    yield* wait(env.clock.sleep(seconds(hook.sleep.seconds), 'kubelet.hook'))
+    return undefined
+  }
+  // A tcpSocket can be written, and was never a handler that runs.
+  return 'Cannot run handler: invalid handler'
+}

@@ -1,0 +1,32 @@
+import type { Pod } from '../../api/generated/core-v1'
+import { aliasesBegin } from '../runtime/cri'
+import { domainOf } from './sandbox-config'
+
+const podHead = `# Kubernetes-managed hosts file.
+127.0.0.1\tlocalhost
+::1\tlocalhost ip6-localhost ip6-loopback
+fe00::0\tip6-localnet
+fe00::0\tip6-mcastprefix
+fe00::1\tip6-allnodes
+fe00::2\tip6-allrouters
+`
+const machineHead = '# Kubernetes-managed hosts file (host network).\n'
+
+/** The `/etc/hosts` that a kubelet writes for a pod's containers; `machine` has its node's. */
+export function hostsFile(
+  pod: Pod,
+  { ips, hostname }: { readonly ips: readonly string[]; readonly hostname: string },
+  machine: () => string,
+): string {
+  const { hostAliases = [], hostNetwork } = pod.spec
+  const domain = domainOf(pod)
+  const isWhole = domain !== undefined && hostname.endsWith(`.${domain}`)
+  const short = isWhole ? hostname.slice(0, -domain.length - 1) : hostname
+  const names = domain ? `${short}.${domain}\t${short}` : hostname
+  // Every pod keeps its own: what all begin with is there once.
+  let text = hostNetwork ? machineHead + machine() : podHead
+  if (!hostNetwork) for (const ip of ips) text += `${ip}\t${names}\n`
+  if (hostAliases.length > 0) text += `\n${aliasesBegin}\n`
+  for (const alias of hostAliases) text += `${[alias.ip, ...(alias.hostnames ?? [])].join('\t')}\n`
+  return text
+}

@@ -1,0 +1,159 @@
+import type { ProcessEnv } from '../../sim/process'
+import { Future } from '../../sim/task'
+import type { Cri } from '../runtime/cri'
+
+type PortService = NonNullable<ReturnType<Cri['connectPort']>>
+type HttpRequest = Parameters<NonNullable<PortService['http']>>[0]
+type HttpAnswer = Awaited<ReturnType<NonNullable<PortService['http']>>>
+type Answer = Extract<HttpAnswer, { readonly status: number }>
+
+/** Where the answers go; `close` is called once. */
+export interface Caller {
+  send(bytes: string): void
+  close(): void
+}
+
+/** A server closes on who sends a longer head, or a longer body. */
+const headMax = 65_536
+const bodyMax = 16 * 1024 * 1024
+
+/** The bytes of a TCP connection to a server, understood as HTTP/1.1. */
+export class HttpConnection {
+  readonly #env: ProcessEnv
+  readonly #service: PortService
+  readonly #caller: Caller
+  #bytes = ''
+  /** A request is being answered; the next one waits. */
+  #isBusy = false
+  #hasEnded = false
+
+  constructor(env: ProcessEnv, service: PortService, caller: Caller) {
+    this.#env = env
+    this.#service = service
+    this.#caller = caller
+  }
+
+  receive(bytes: string): void {
+    this.#bytes += bytes
+    this.#next()
+  }
+
+  /** The client says no more, and still hears what it asked for. */
+  finish(): void {
+    this.#hasEnded = true
+    this.#next()
+  }
+
+  #next(): void {
+    if (this.#isBusy) return
+    const read = readRequest(this.#bytes)
+    if (read === 'more' && !this.#hasEnded) return
+    const { http } = this.#service
+    if (typeof read === 'string' || !http) {
+      if (read === 'bad') this.#caller.send(written(badRequest, 'GET', false))
+      this.#caller.close()
+      return
+    }
+    this.#bytes = this.#bytes.slice(read.length)
+    this.#isBusy = true
+    const answer = http.call(this.#service, read.request, '127.0.0.1')
+    const reply = (value: Answer) => this.#reply(value, read)
+    if (answer instanceof Future) this.#env.whenDone(answer, reply)
+    else reply(answer)
+  }
+
+  #reply(answer: Answer, { request, staysOpen }: Read): void {
+    this.#isBusy = false
+    this.#caller.send(written(answer, request.method, staysOpen))
+    if (staysOpen) this.#next()
+    else this.#caller.close()
+  }
+}
+
+interface Read {
+  readonly request: HttpRequest
+  /** Of the bytes that it took. */
+  readonly length: number
+  readonly staysOpen: boolean
+}
+
+/** The first request in these bytes; `more` when a part is missing. */
+function readRequest(bytes: string): Read | 'more' | 'bad' {
+  const end = bytes.indexOf('\r\n\r\n')
+  if (end < 0) return bytes.length > headMax || /^[^A-Z\r]/.test(bytes) ? 'bad' : 'more'
+  const [first = '', ...lines] = bytes.slice(0, end).split('\r\n')
+  const [, method, path, minor] = /^([A-Z]+) (\S+) HTTP\/1\.([01])$/.exec(first) ?? []
+  if (method === undefined || path === undefined) return 'bad'
+  const headers: { [name: string]: string } = {}
+  for (const line of lines) {
+    const colon = line.indexOf(':')
+    if (colon < 1) return 'bad'
+    headers[line.slice(0, colon).toLowerCase()] = line.slice(colon + 1).trim()
+  }
+  const body = /\bchunked\b/i.test(headers['transfer-encoding'] ?? '')
+    ? readChunks(bytes, end + 4)
+    : readBody(bytes, end + 4, headers['content-length'] ?? '0')
+  if (typeof body === 'string') return body
+  const asked = headers.connection?.toLowerCase()
+  const staysOpen = minor === '1' ? asked !== 'close' : asked === 'keep-alive'
+  return { request: { method, path, headers, body: body.text }, length: body.end, staysOpen }
+}
+
+type Body = { readonly text: string; readonly end: number } | 'more' | 'bad'
+
+function readBody(bytes: string, from: number, size: string): Body {
+  if (!/^\d+$/.test(size) || Number(size) > bodyMax) return 'bad'
+  const end = from + Number(size)
+  return bytes.length < end ? 'more' : { text: bytes.slice(from, end), end }
+}
+
+function readChunks(bytes: string, from: number): Body {
+  let text = ''
+  for (let at = from; ; ) {
+    const line = bytes.indexOf('\r\n', at)
+    if (line < 0) return 'more'
+    const size = Number.parseInt(bytes.slice(at, line), 16)
+    if (Number.isNaN(size) || text.length + size > bodyMax) return 'bad'
+    const end = line + 2 + size + 2
+    if (bytes.length < end) return 'more'
+    if (size === 0) return { text, end }
+    text += bytes.slice(line + 2, end - 2)
+    at = end
+  }
+}
+
+const badRequest: Answer = { status: 400, body: '' }
+
+const phrases: { readonly [status: number]: string } = {
+  200: 'OK',
+  201: 'Created',
+  204: 'No Content',
+  301: 'Moved Permanently',
+  302: 'Found',
+  304: 'Not Modified',
+  400: 'Bad Request',
+  401: 'Unauthorized',
+  403: 'Forbidden',
+  404: 'Not Found',
+  405: 'Method Not Allowed',
+  500: 'Internal Server Error',
+  502: 'Bad Gateway',
+  503: 'Service Unavailable',
+  504: 'Gateway Timeout',
+}
+
+function written({ status, headers = {}, body }: Answer, method: string, staysOpen: boolean) {
+  const own = new Set(['connection', 'content-length', 'transfer-encoding'])
+  const given = Object.entries(headers).filter(([name]) => !own.has(name.toLowerCase()))
+  if (!given.some(([name]) => name.toLowerCase() === 'content-type') && body !== '') {
+    const isPage = body.trimStart().startsWith('<')
+    given.unshift(['Content-Type', isPage ? 'text/html' : 'text/plain'])
+  }
+  const lines = [
+    `HTTP/1.1 ${status} ${phrases[status] ?? 'Unknown'}`,
+    ...given.map(([name, value]) => `${name}: ${value}`),
+    ...(status === 204 || status === 304 ? [] : [`Content-Length: ${body.length}`]),
+    `Connection: ${staysOpen ? 'keep-alive' : 'close'}`,
+  ]
+  return `${lines.join('\r\n')}\r\n\r\n${method === 'HEAD' ? '' : body}`
+}

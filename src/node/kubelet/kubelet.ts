@@ -1,0 +1,364 @@
+import type { Node, Pod, Service } from '../../api/generated/core-v1'
+import { keyOf } from '../../api/object'
+import { NODES, PODS, SERVICES } from '../../api/resources'
+import { ApiClient } from '../../client/api-client'
+import { EventRecorder } from '../../client/event-recorder'
+import { Informer } from '../../client/informer'
+import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
+import { type Task, wait } from '../../sim/task'
+import { type Micros, millis, seconds } from '../../sim/time'
+import { machineFiles } from '../../userland/files/machine-files'
+import type { Cri } from '../runtime/cri'
+import { admitPod } from './admission'
+import { Backoff } from './backoff'
+import { ConfigWatch } from './config-watch'
+import { ImagePuller } from './image-puller'
+import { LogServer, type LogSource } from './log-server'
+import { ManifestFolder } from './manifest-folder'
+import { MirrorPods } from './mirror-pods'
+import { NodeAgent } from './node-agent'
+import { kubeletVersion, type NodeFacts } from './node-object'
+import type { KubeletOptions } from './options'
+import { cleanUpOrphan } from './orphans'
+import { Pleg } from './pleg'
+import type { PodContext } from './pod-context'
+import { removeFolders } from './pod-folders'
+import type { ContainerPicture } from './pod-picture'
+import { containersOf, ephemeralContainersOf, initContainersOf } from './pod-view'
+import { PodWorker } from './pod-worker'
+import { RuntimeConnection } from './runtime-connection'
+import { ServiceEnvironments } from './service-environment'
+import { hashAnnotation, isMirror, mirrorAnnotation } from './static-pods'
+import { StatusWriter } from './status-writer'
+
+/** Defaults of the kubelet's configuration. */
+const clientQps = 50
+const clientBurst = 100
+const fileCheckFrequency: Micros = seconds(20)
+/** From a change in the folder of static pods to reading it. */
+const fileEventDelay: Micros = millis(100)
+
+/** The node agent. Needs a runtime on the same machine, published as `containerd`. */
+export function kubelet(options: KubeletOptions): ProcessFactory {
+  return (env) => new Kubelet(env, options)
+}
+
+/** As the runtime takes them: with a comma between the two families. */
+const podRangesOf = (node: Node | undefined): string | undefined =>
+  node?.spec?.podCIDRs?.join() ?? node?.spec?.podCIDR
+
+export class Kubelet implements Process {
+  readonly #env: ProcessEnv
+  readonly #options: KubeletOptions
+  readonly #pods: Informer<Pod>
+  readonly #nodes: Informer<Node>
+  readonly #services: Informer<Service>
+  readonly #runtime: RuntimeConnection
+  readonly #context: PodContext
+  readonly #agent: NodeAgent
+  readonly #mirrors: MirrorPods
+  readonly #manifests: ManifestFolder
+  readonly #workers = new Map<string, PodWorker>()
+  readonly #orphans = new Set<string>()
+
+  constructor(env: ProcessEnv, options: KubeletOptions) {
+    this.#env = env
+    this.#options = options
+    const { nodeName } = options
+    const client = new ApiClient(env, {
+      server: options.server,
+      identity: {
+        user: `system:node:${nodeName}`,
+        groups: ['system:nodes', 'system:authenticated'],
+      },
+      userAgent: `kubelet/${kubeletVersion} (linux/amd64)`,
+      qps: clientQps,
+      burst: clientBurst,
+    })
+    this.#pods = new Informer(env, client, PODS, { fieldSelector: `spec.nodeName=${nodeName}` })
+    this.#nodes = new Informer(env, client, NODES, { fieldSelector: `metadata.name=${nodeName}` })
+    this.#services = new Informer(env, client, SERVICES)
+    const recorder = new EventRecorder(env, client, 'kubelet', nodeName)
+    this.#runtime = new RuntimeConnection(
+      env,
+      (cri) => this.#runtimeUp(cri),
+      () => this.#runtimeDown(),
+    )
+    this.#context = {
+      env,
+      options,
+      client,
+      recorder,
+      puller: new ImagePuller(env, recorder),
+      statuses: new StatusWriter(env, client, (uid) => this.#apiPod(uid)),
+      crashes: new Backoff(),
+      runtime: this.#runtime,
+      pleg: new Pleg(env, (uid) => this.#workers.get(uid)?.wake()),
+      environments: new ServiceEnvironments(this.#services.store),
+      configs: new ConfigWatch(env, client),
+      onGone: (uid) => this.#workers.delete(uid),
+      allocatable: () => this.#agent.node.status?.allocatable ?? {},
+    }
+    this.#manifests = new ManifestFolder(env)
+    this.#agent = new NodeAgent(env, client, recorder, {
+      options,
+      nodes: this.#nodes.store,
+      facts: () => this.#facts(),
+    })
+    this.#mirrors = new MirrorPods(env, client, {
+      pods: () => this.#manifests.pods,
+      known: this.#pods.store,
+      node: () => this.#agent.node,
+    })
+  }
+
+  start(): void {
+    this.#env.spawn(this.#checkManifests())
+    this.#watchManifests()
+    this.#runtime.connect()
+    this.#pods.store.addHandler({
+      onAdd: (pod) => this.#podChanged(pod),
+      onUpdate: (pod, old) => {
+        if (pod.metadata.uid !== old.metadata.uid) this.#podGone(old)
+        this.#podChanged(pod)
+      },
+      onDelete: (pod) => this.#podGone(pod),
+    })
+    this.#nodes.store.addHandler({
+      onAdd: (node) => this.#nodeChanged(node),
+      onUpdate: (node) => this.#nodeChanged(node),
+    })
+    this.#nodes.start()
+    this.#services.start()
+    this.#agent.start()
+    new LogServer(this.#env, this.#logSource()).start()
+    this.#env.spawn(this.#afterFirstList())
+  }
+
+  inspect(): unknown {
+    return {
+      node: this.#options.nodeName,
+      pods: [...this.#workers.values()].map((worker) => keyOf(worker.pod)),
+      runtime: this.#runtime.cri !== undefined,
+    }
+  }
+
+  /** What the lab may see of a pod's containers; undefined when it has no such pod. */
+  podPicture(uid: string): ContainerPicture[] | undefined {
+    return this.#workers.get(uid)?.pictures()
+  }
+
+  #logSource(): LogSource {
+    const runtime = this.#runtime
+    return {
+      get cri() {
+        return runtime.cri
+      },
+      pods: () =>
+        [...this.#workers.values()].map(({ pod, uid }) => ({
+          ...pod,
+          status: this.#context.statuses.status(uid) ?? pod.status,
+        })),
+      pod: (namespace, name) => {
+        for (const { pod, uid } of this.#workers.values()) {
+          if (pod.metadata.name !== name || pod.metadata.namespace !== namespace) continue
+          const status = this.#context.statuses.status(uid) ?? pod.status
+          const all = [
+            ...containersOf(pod),
+            ...initContainersOf(pod),
+            ...ephemeralContainersOf(pod),
+          ]
+          return { uid, containers: all.map((container) => container.name), status }
+        }
+        return undefined
+      },
+    }
+  }
+
+  /** Pods are read last: their containers are told of Services, and do not start before. */
+  *#afterFirstList(): Task<void> {
+    yield* wait(this.#services.hasSynced)
+    this.#pods.start()
+    yield* wait(this.#pods.hasSynced)
+    yield* wait(this.#nodes.hasSynced)
+    this.#mirrors.check()
+    this.#mirrors.sweep()
+    this.#sweep()
+  }
+
+  /** Looks at the folder of static pods, again and again; not where it can only see the same. */
+  *#checkManifests(): Task<void> {
+    const { clock } = this.#env
+    const began = clock.monotonic()
+    for (;;) {
+      this.#readManifests()
+      if (!this.#manifests.hasBroken) yield* wait(this.#manifests.nextWrite)
+      const sinceLook = (clock.monotonic() - began) % fileCheckFrequency
+      yield* wait(clock.sleep(fileCheckFrequency - sinceLook, 'kubelet.manifests'))
+    }
+  }
+
+  /** And whenever a file in it is written: what is written at once is read at once. */
+  #watchManifests(): void {
+    this.#env.whenDone(this.#manifests.nextChange, () => {
+      const read = () => {
+        this.#watchManifests()
+        this.#readManifests()
+      }
+      this.#env.clock.after(fileEventDelay, read, 'kubelet.manifests')
+    })
+  }
+
+  #readManifests(): void {
+    const before = this.#manifests.pods
+    this.#manifests.look()
+    const { pods } = this.#manifests
+    if (pods !== before) {
+      const isIn = (list: readonly Pod[], { metadata }: Pod) =>
+        list.some((other) => other.metadata.uid === metadata.uid)
+      for (const pod of before) {
+        if (!isIn(pods, pod)) this.#workers.get(pod.metadata.uid ?? '')?.remove()
+      }
+      for (const pod of pods) if (!isIn(before, pod)) this.#addStatic(pod)
+      if (this.#pods.store.synced) {
+        this.#mirrors.check()
+        this.#mirrors.sweep()
+      }
+    }
+  }
+
+  /** A pod whose manifest has changed begins when the one before it is gone. */
+  #addStatic(pod: Pod): void {
+    if (!this.#manifests.pods.includes(pod)) return
+    const key = keyOf(pod)
+    const before = [...this.#workers.values()].find((worker) => keyOf(worker.pod) === key)
+    if (before) before.gone.onDone(() => this.#addStatic(pod))
+    else this.#addWorker(pod, true)
+  }
+
+  #podChanged(pod: Pod): void {
+    if (isMirror(pod)) {
+      this.#mirrorChanged(pod)
+      return
+    }
+    const uid = pod.metadata.uid ?? ''
+    const worker = this.#workers.get(uid)
+    if (worker) {
+      worker.update(pod)
+      this.#context.statuses.reconcile(uid, pod)
+    } else this.#addWorker(pod, false)
+  }
+
+  #podGone(pod: Pod): void {
+    if (isMirror(pod)) {
+      this.#mirrorChanged(pod)
+      return
+    }
+    this.#workers.get(pod.metadata.uid ?? '')?.remove()
+  }
+
+  #mirrorChanged(mirror: Pod): void {
+    if (this.#pods.store.synced) this.#mirrors.check()
+    const uid = mirror.metadata.annotations?.[mirrorAnnotation] ?? ''
+    if (!this.#workers.has(uid)) return
+    if (this.#pods.store.get(keyOf(mirror)) === mirror) {
+      this.#context.statuses.flush(uid)
+      this.#context.statuses.reconcile(uid, mirror)
+    } else this.#context.statuses.forgetWritten(uid)
+  }
+
+  #addWorker(pod: Pod, isStatic: boolean): void {
+    const worker = new PodWorker(this.#context, pod, isStatic)
+    const others = [...this.#workers.values()]
+    this.#workers.set(worker.uid, worker)
+    if (!isStatic) this.#admit(worker, others)
+    worker.start()
+    if (pod.metadata.deletionTimestamp !== undefined) worker.update(pod)
+  }
+
+  /** A pod that was bound here must still fit, unless it runs already or is over. */
+  #admit(worker: PodWorker, others: readonly PodWorker[]): void {
+    const { pod } = worker
+    const { phase = 'Pending' } = pod.status ?? {}
+    if (phase !== 'Pending' || pod.metadata.deletionTimestamp !== undefined) return
+    if ((this.#runtime.cri?.pod(worker.uid).sandboxes.length ?? 0) > 0) return
+    const rejection = admitPod(this.#agent.node, pod, worker.footprint, others)
+    if (!rejection) return
+    worker.reject(rejection.reason, rejection.message)
+    this.#context.recorder.event(pod, 'Warning', rejection.reason, rejection.message)
+  }
+
+  /** The pod in the API server for a uid of this node: a static pod's is its mirror. */
+  #apiPod(uid: string): Pod | undefined {
+    const worker = this.#workers.get(uid)
+    if (!worker) return undefined
+    if (!worker.isStatic) return worker.isRemoved ? undefined : worker.pod
+    const found = this.#pods.store.get(keyOf(worker.pod))
+    return found?.metadata.annotations?.[hashAnnotation] === uid ? found : undefined
+  }
+
+  #nodeChanged(node: Node): void {
+    const podCidr = podRangesOf(node)
+    const cri = this.#runtime.cri
+    if (podCidr && cri && !cri.status().networkReady) {
+      cri.updatePodCidr(podCidr)
+      this.#wakeAll()
+      this.#agent.check()
+    }
+    if (this.#pods.store.synced) this.#mirrors.check()
+  }
+
+  #runtimeUp(cri: Cri): void {
+    cri.subscribe(({ podUid }) => this.#context.pleg.note(podUid))
+    const node = this.#nodes.store.get(this.#options.nodeName)
+    const podCidr = podRangesOf(node) ?? this.#options.podCidr
+    if (podCidr) cri.updatePodCidr(podCidr)
+    this.#wakeAll()
+    this.#agent.check()
+    if (this.#pods.store.synced) this.#sweep()
+  }
+
+  #runtimeDown(): void {
+    // First the workers: one that waits for its turn to pull must not take it now.
+    for (const worker of this.#workers.values()) worker.interrupt()
+    this.#context.puller.reset()
+    this.#agent.check()
+  }
+
+  #wakeAll(): void {
+    for (const worker of this.#workers.values()) worker.wake()
+  }
+
+  /** Ends what runs here for pods that nobody knows any more. */
+  #sweep(): void {
+    const { cri } = this.#runtime
+    for (const uid of cri?.podUids() ?? []) {
+      if (!cri || this.#workers.has(uid) || this.#orphans.has(uid)) continue
+      this.#orphans.add(uid)
+      const done = this.#env.spawn(cleanUpOrphan(this.#runtime, cri, uid))
+      done.onDone(() => {
+        this.#orphans.delete(uid)
+        removeFolders(machineFiles(this.#env), uid)
+      })
+    }
+  }
+
+  #facts(): NodeFacts {
+    const { cri } = this.#runtime
+    return {
+      bootCount: this.#env.host.bootCount,
+      runtimeVersion: cri ? `${cri.name}://${cri.version}` : 'Unknown',
+      problem: this.#problem(cri),
+      images: cri?.images() ?? [],
+      now: this.#env.clock.wall(),
+    }
+  }
+
+  #problem(cri: Cri | undefined): string | undefined {
+    if (!cri) return 'container runtime is down'
+    const { networkReady, networkReason, networkMessage } = cri.status()
+    if (networkReady) return undefined
+    const why = `NetworkReady=false reason:${networkReason} message:${networkMessage}`
+    return `container runtime network not ready: ${why}`
+  }
+}

@@ -1,0 +1,148 @@
+import type { Pod } from '../../api/generated/core-v1'
+import { strategyFor } from '../../api/kinds/registry'
+import { decodeBody } from '../../api/machinery/decode'
+import { fieldErrorText } from '../../api/machinery/field'
+import { goQuote } from '../../api/machinery/go-text'
+import { parseYaml } from '../../api/machinery/yaml-text'
+import type { ProcessEnv } from '../../sim/process'
+import type { Future } from '../../sim/task'
+import { type Bytes, textOf } from '../../userland/files/bytes'
+import type { UserFiles } from '../../userland/files/file-system'
+import { nextChange, touchedFiles } from '../../userland/files/machine-files'
+import type { Folder } from '../../userland/files/node'
+import { root } from '../../userland/files/user'
+import { referencedKind } from './api-references'
+import { staticPod } from './static-pods'
+
+const usualFolder = '/etc/kubernetes/manifests'
+const configuration = '/var/lib/kubelet/config.yaml'
+
+const textsMax = 32
+const noEntries: Folder['entries'] = new Map()
+
+interface Manifest {
+  readonly content: Bytes
+  /** Missing: the file is broken. */
+  readonly pod: Pod | undefined
+}
+
+/** The kubelet's `staticPodPath`: a folder on the machine's disk, with one pod in each file. */
+export class ManifestFolder {
+  readonly #env: ProcessEnv
+  #manifests: ReadonlyMap<string, Manifest> = new Map()
+  /** As the kubelet's configuration said when it was first read; empty: there is none. */
+  #folder: string | undefined
+  /** The same list for as long as no file has changed. */
+  pods: readonly Pod[] = []
+
+  constructor(env: ProcessEnv) {
+    this.#env = env
+  }
+
+  /** When a file in it is next written. */
+  get nextChange(): Future<void> {
+    return nextChange(this.#env, this.#folder || usualFolder)
+  }
+
+  /** When anything is next written on the machine: the folder itself may come and go. */
+  get nextWrite(): Future<void> {
+    return nextChange(this.#env, '/')
+  }
+
+  get hasBroken(): boolean {
+    return [...this.#manifests.values()].some(({ pod }) => !pod)
+  }
+
+  /** Reads what has changed since the last look. What is broken is told at every look. */
+  look(): void {
+    const files = touchedFiles(this.#env)?.for(root)
+    if (files) this.#folder ??= folderOf(files)
+    const found = this.#folder ? files?.stat(this.#folder) : undefined
+    const entries = found?.ok && found.value.type === 'folder' ? found.value.entries : noEntries
+    if (this.#isKnown(entries)) return
+    const manifests = new Map<string, Manifest>()
+    let isSame = true
+    for (const name of entries.keys()) {
+      const file = files?.stat(`${this.#folder}/${name}`)
+      if (name.startsWith('.') || !file?.ok || file.value.type !== 'file') continue
+      const { content } = file.value
+      const known = this.#manifests.get(name)
+      const isKnown = known?.content === content && known.pod !== undefined
+      const manifest = isKnown ? known : { content, pod: this.#read(name, content) }
+      manifests.set(name, manifest)
+      if (!isKnown) isSame = false
+    }
+    if (isSame && manifests.size === this.#manifests.size) return
+    this.#manifests = manifests
+    const sorted = [...manifests].sort(([a], [b]) => (a < b ? -1 : 1))
+    this.pods = sorted.flatMap(([, { pod }]) => pod ?? [])
+  }
+
+  /** Nearly every look ends here. */
+  #isKnown(entries: Folder['entries']): boolean {
+    if (entries.size !== this.#manifests.size) return false
+    for (const [name, node] of entries) {
+      const known = this.#manifests.get(name)
+      if (!known?.pod || node.type !== 'file' || node.content !== known.content) return false
+    }
+    return true
+  }
+
+  #read(name: string, content: Bytes): Pod | undefined {
+    const path = `${this.#folder}/${name}`
+    const read = readManifest(path, textOf(content), this.#env.self.machine)
+    if (typeof read !== 'string') return read
+    const values = `err=${goQuote(read)} path=${goQuote(path)}`
+    const told = `E file.go:187] "Could not process manifest file" ${values}`
+    this.#env.note('program.output', told)
+    return undefined
+  }
+}
+
+/** Machines of a kind are installed with the same texts: each is read once. */
+function readOnce<T>(read: (text: string) => T): (text: string) => T {
+  const known = new Map<string, T>()
+  return (text) => {
+    const same = known.get(text)
+    if (same !== undefined) return same
+    if (known.size >= textsMax) known.clear()
+    const value = read(text)
+    known.set(text, value)
+    return value
+  }
+}
+
+/** `staticPodPath` of the kubelet's configuration, where there is one. */
+function folderOf(files: UserFiles): string {
+  const read = files.read(configuration)
+  return read.ok ? folderIn(textOf(read.value)) : usualFolder
+}
+
+const folderIn = readOnce((text) => {
+  const parsed = parseYaml(text)
+  if (!parsed.ok) return usualFolder
+  const { staticPodPath = '' } = (parsed.value ?? {}) as { readonly staticPodPath?: string }
+  return String(staticPodPath)
+})
+
+/** The pod that a text describes, or why it describes none. */
+const podIn = readOnce((text): Pod | string => {
+  const parsed = parseYaml(text)
+  if (!parsed.ok) return parsed.error
+  const kind = { group: '', version: 'v1', kind: 'Pod' }
+  const decoded = decodeBody({ ...kind, body: parsed.value, fieldValidation: 'Ignore' })
+  return decoded.ok ? (decoded.object as Pod) : (decoded.status.message ?? '')
+})
+
+/** The pod of a manifest as this node runs it, or what is wrong with the file. */
+function readManifest(path: string, text: string, nodeName: string): Pod | string {
+  const described = podIn(text)
+  if (typeof described === 'string')
+    return `${path}: couldn't parse as pod(${described}), please check config file`
+  const strategy = strategyFor('', 'pods', true)
+  const pod = strategy.defaults(staticPod(described, nodeName)) as Pod
+  const errors = strategy.validate(pod)
+  if (errors.length > 0) return `invalid pod: [${errors.map(fieldErrorText).join(' ')}]`
+  const referenced = referencedKind(pod.spec)
+  return referenced ? `static pods may not reference ${referenced}` : pod
+}

@@ -1,0 +1,255 @@
+import type { Lease } from '../../api/generated/coordination-v1'
+import type { Node, NodeStatus } from '../../api/generated/core-v1'
+import { formatMicroTime } from '../../api/machinery/time'
+import { LEASES, NODES } from '../../api/resources'
+import type { ApiClient } from '../../client/api-client'
+import type { EventRecorder } from '../../client/event-recorder'
+import type { Reflector } from '../../client/reflector'
+import { isAlreadyExists, isNotFound } from '../../client/result'
+import type { ProcessEnv } from '../../sim/process'
+import { type Task, wait } from '../../sim/task'
+import { type Micros, millis, minutes, seconds } from '../../sim/time'
+import { type NodeFacts, newNode, nodeStatus } from './node-object'
+import type { KubeletOptions } from './options'
+import { sameData } from './same-data'
+
+/** Defaults of the kubelet's configuration. */
+const statusCheckInterval: Micros = seconds(10)
+const statusReportInterval: Micros = minutes(5)
+const leaseDurationSeconds = 40
+const leaseRenewInterval: Micros = seconds(10)
+const registerBackoffMax: Micros = seconds(7)
+/** Nothing here runs short of memory, disk or process ids. */
+const healthy = ['NodeHasSufficientMemory', 'NodeHasNoDiskPressure', 'NodeHasSufficientPID']
+const leaseNamespace = 'kube-node-lease'
+
+/** Keeps the Node object and its lease true: registration, heartbeats, conditions. */
+export class NodeAgent {
+  readonly #env: ProcessEnv
+  readonly #client: ApiClient
+  readonly #recorder: EventRecorder
+  readonly #options: KubeletOptions
+  readonly #facts: () => NodeFacts
+  readonly #nodes: Reflector<Node>
+  #lease: Lease | undefined
+  #registered: Node | undefined
+  #reportedAt: Micros = -1
+  #reporting = false
+  #wasCordoned = false
+  /** What was last found to say the same as the API server's status. */
+  #confirmed: { readonly status: NodeStatus | undefined; readonly facts: NodeFacts } | undefined
+
+  constructor(
+    env: ProcessEnv,
+    client: ApiClient,
+    recorder: EventRecorder,
+    node: {
+      readonly options: KubeletOptions
+      readonly nodes: Reflector<Node>
+      readonly facts: () => NodeFacts
+    },
+  ) {
+    this.#env = env
+    this.#client = client
+    this.#recorder = recorder
+    this.#options = node.options
+    this.#nodes = node.nodes
+    this.#facts = node.facts
+  }
+
+  /** The node as the API server has it, or as it will be registered. */
+  get node(): Node {
+    return (
+      this.#nodes.get(this.#options.nodeName) ??
+      this.#registered ??
+      newNode(this.#options, this.#facts())
+    )
+  }
+
+  start(): void {
+    this.#env.spawn(this.#register())
+  }
+
+  /** Something about the node may have changed: look now instead of at the next tick. */
+  check(): void {
+    if (this.#registered && !this.#reporting) this.#env.spawn(this.#report())
+  }
+
+  *#register(): Task<void> {
+    const { clock } = this.#env
+    let backoff = millis(100)
+    while (!(yield* this.#tryRegister())) {
+      yield* wait(clock.sleep(backoff, 'kubelet.register'))
+      backoff = Math.min(backoff * 2, registerBackoffMax)
+    }
+    this.#tellStart(this.#registered)
+    this.#env.spawn(this.#renew())
+    for (;;) {
+      if (!this.#reporting) yield* this.#report()
+      yield* wait(clock.sleep(statusCheckInterval, 'kubelet.status'))
+    }
+  }
+
+  *#tryRegister(): Task<boolean> {
+    const node = newNode(this.#options, this.#facts())
+    const created = yield* this.#client.create<Node>(NODES, node)
+    if (created.ok) {
+      this.#registered = created.value
+      this.#reportedAt = this.#env.clock.monotonic()
+      return true
+    }
+    if (!isAlreadyExists(created.error)) return false
+    const found = yield* this.#client.get<Node>(NODES, { name: this.#options.nodeName })
+    if (!found.ok) return false
+    this.#registered = found.value
+    return yield* this.#reconcile(found.value, node)
+  }
+
+  /** What the first look at a machine finds. */
+  #tellStart(before: Node | undefined): void {
+    const { nodeName } = this.#options
+    const tell = (reason: string, message: string, type: 'Normal' | 'Warning' = 'Normal') =>
+      this.#recorder.event(this.node, type, reason, message)
+    tell('Starting', 'Starting kubelet.')
+    for (const reason of healthy) this.#tellStatus(reason)
+    tell('NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods')
+    const { bootID } = nodeStatus(this.#options, this.#facts(), undefined).nodeInfo ?? {}
+    const known = before?.status?.nodeInfo?.bootID
+    if (!known || known === bootID) return
+    tell('Rebooted', `Node ${nodeName} has been rebooted, boot id: ${bootID}`, 'Warning')
+  }
+
+  /** A node from before keeps its taints; labels that the kubelet owns are set again. */
+  *#reconcile(existing: Node, wanted: Node): Task<boolean> {
+    const labels = { ...existing.metadata.labels, ...wanted.metadata.labels }
+    if (sameData(labels, existing.metadata.labels)) return true
+    const where = { name: this.#options.nodeName }
+    const patch = { metadata: { labels: wanted.metadata.labels } }
+    return (yield* this.#client.patch(NODES, where, 'strategic-merge', patch)).ok
+  }
+
+  *#report(): Task<void> {
+    this.#reporting = true
+    const before = this.#nodes.get(this.#options.nodeName)?.status ?? this.#registered?.status
+    const facts = this.#facts()
+    const now = this.#env.clock.monotonic()
+    const due = this.#reportedAt < 0 || now - this.#reportedAt >= statusReportInterval
+    if (due || !this.#isConfirmed(before, facts)) yield* this.#compare(before, facts, due)
+    this.#tellCordon()
+    this.#reporting = false
+  }
+
+  /** Nothing has changed since the two were compared: nearly always. */
+  #isConfirmed(status: NodeStatus | undefined, facts: NodeFacts): boolean {
+    const last = this.#confirmed
+    return last !== undefined && last.status === status && sameFacts(last.facts, facts)
+  }
+
+  /** Tells the API server what it does not know, or all of it when that is `due`. */
+  *#compare(before: NodeStatus | undefined, facts: NodeFacts, due: boolean): Task<void> {
+    const { nodeName } = this.#options
+    const startedAt = this.#env.clock.monotonic()
+    const status = nodeStatus(this.#options, facts, before)
+    if (due || !sameStatus(before, status)) {
+      const where = { name: nodeName, subresource: 'status' }
+      const body = { status: changedFields(before, status) }
+      const patched = yield* this.#client.patch<Node>(NODES, where, 'strategic-merge', body)
+      if (patched.ok) {
+        this.#registered = patched.value
+        this.#reportedAt = startedAt
+        this.#tellReadiness(before, status)
+      }
+    } else this.#confirmed = { status: before, facts }
+  }
+
+  #tellReadiness(before: NodeStatus | undefined, status: NodeStatus): void {
+    const now = readyOf(status)
+    if (now !== readyOf(before)) this.#tellStatus(now === 'True' ? 'NodeReady' : 'NodeNotReady')
+  }
+
+  #tellCordon(): void {
+    const isCordoned = this.node.spec?.unschedulable ?? false
+    if (isCordoned === this.#wasCordoned) return
+    this.#wasCordoned = isCordoned
+    this.#tellStatus(isCordoned ? 'NodeNotSchedulable' : 'NodeSchedulable')
+  }
+
+  #tellStatus(reason: string): void {
+    const message = `Node ${this.#options.nodeName} status is now: ${reason}`
+    this.#recorder.event(this.node, 'Normal', reason, message)
+  }
+
+  /** A kubelet that starts has just told the node's status, which counts as well. */
+  *#renew(): Task<void> {
+    for (;;) {
+      yield* wait(this.#env.clock.sleep(leaseRenewInterval, 'kubelet.lease'))
+      yield* this.#renewOnce()
+    }
+  }
+
+  *#renewOnce(): Task<void> {
+    const { nodeName } = this.#options
+    const renewTime = formatMicroTime(this.#env.clock.wall())
+    if (this.#lease) {
+      const lease = { ...this.#lease, spec: { ...this.#lease.spec, renewTime } }
+      const updated = yield* this.#client.update<Lease>(LEASES, lease)
+      if (updated.ok) this.#lease = updated.value
+      else if (updated.error.code !== 0) this.#lease = undefined
+      if (updated.ok || updated.error.code === 0) return
+    }
+    const where = { namespace: leaseNamespace, name: nodeName }
+    const found = yield* this.#client.get<Lease>(LEASES, where)
+    if (found.ok) {
+      const lease = { ...found.value, spec: { ...found.value.spec, renewTime } }
+      const updated = yield* this.#client.update<Lease>(LEASES, lease)
+      if (updated.ok) this.#lease = updated.value
+    } else if (isNotFound(found.error)) yield* this.#createLease(renewTime)
+  }
+
+  *#createLease(renewTime: string): Task<void> {
+    const { nodeName } = this.#options
+    const uid = this.#registered?.metadata.uid
+    const owner = { apiVersion: 'v1', kind: 'Node', name: nodeName, uid }
+    const created = yield* this.#client.create<Lease>(LEASES, {
+      apiVersion: 'coordination.k8s.io/v1',
+      kind: 'Lease',
+      metadata: {
+        namespace: leaseNamespace,
+        name: nodeName,
+        ...(uid ? { ownerReferences: [owner] } : {}),
+      },
+      spec: { holderIdentity: nodeName, leaseDurationSeconds, renewTime },
+    })
+    if (created.ok) this.#lease = created.value
+  }
+}
+
+const readyOf = (status: NodeStatus | undefined) =>
+  status?.conditions?.find(({ type }) => type === 'Ready')?.status
+
+function sameFacts(a: NodeFacts, b: NodeFacts): boolean {
+  const isSameRun = a.bootCount === b.bootCount && a.runtimeVersion === b.runtimeVersion
+  return isSameRun && a.problem === b.problem && a.images === b.images
+}
+
+/** Equal but for the heartbeat times. */
+function sameStatus(before: NodeStatus | undefined, after: NodeStatus): boolean {
+  for (const field of Object.keys(after) as (keyof NodeStatus)[]) {
+    if (field !== 'conditions' && !sameData(before?.[field], after[field])) return false
+  }
+  return (after.conditions ?? []).every((condition) => {
+    const old = before?.conditions?.find((c) => c.type === condition.type)
+    const { status, reason, message } = condition
+    return old?.status === status && old.reason === reason && old.message === message
+  })
+}
+
+function changedFields(before: NodeStatus | undefined, after: NodeStatus): object {
+  const fields: { [field: string]: unknown } = { conditions: after.conditions }
+  for (const field of Object.keys(after) as (keyof NodeStatus)[]) {
+    if (field !== 'conditions' && !sameData(before?.[field], after[field])) {
+      fields[field] = after[field]
+    }
+  }
+  return fields
+}

@@ -1,0 +1,241 @@
+import type { Node, NodeCondition, NodeStatus, Taint } from '../../api/generated/core-v1'
+import {
+  formatQuantity,
+  mustQuantity,
+  quantityOf,
+  quantityValue,
+  subtractQuantity,
+} from '../../api/machinery/quantity'
+import { formatTime } from '../../api/machinery/time'
+import { kubeletPort } from '../../client/kubelet-wire'
+import { hash32 } from '../../sim/random'
+import type { Micros } from '../../sim/time'
+import type { ImageStatus } from '../runtime/cri'
+import type { KubeletOptions } from './options'
+
+export const kubeletVersion = 'v1.36.3'
+/** The default hard eviction threshold for memory, kept from pods. */
+const evictionMemory = mustQuantity('100Mi')
+/** nodeStatusMaxImages. */
+const imagesMax = 50
+
+export interface NodeFacts {
+  readonly bootCount: number
+  /** `containerd://2.2.0`. */
+  readonly runtimeVersion: string
+  /** Why the node is not ready, or undefined. */
+  readonly problem: string | undefined
+  readonly images: readonly ImageStatus[]
+  readonly now: Micros
+}
+
+function hex(text: string, length: number): string {
+  let digits = ''
+  for (let i = 0; digits.length < length; i++) {
+    digits += hash32(`${text}/${i}`).toString(16).padStart(8, '0')
+  }
+  return digits.slice(0, length)
+}
+
+function uuid(text: string): string {
+  const digits = hex(text, 32)
+  const parts = [digits.slice(0, 8), digits.slice(8, 12), digits.slice(12, 16)]
+  return [...parts, digits.slice(16, 20), digits.slice(20)].join('-')
+}
+
+/** Stays until a cloud-controller-manager has looked at the node. */
+const uninitialized: Taint = {
+  key: 'node.cloudprovider.kubernetes.io/uninitialized',
+  value: 'true',
+  effect: 'NoSchedule',
+}
+
+/** The labels that a kubelet sets and keeps on its node. */
+function nodeLabels(options: KubeletOptions): { readonly [key: string]: string } {
+  return {
+    'beta.kubernetes.io/arch': 'amd64',
+    'beta.kubernetes.io/os': 'linux',
+    'kubernetes.io/arch': 'amd64',
+    'kubernetes.io/hostname': options.nodeName,
+    'kubernetes.io/os': 'linux',
+    ...(options.region ? { 'topology.kubernetes.io/region': options.region } : {}),
+    ...(options.zone ? { 'topology.kubernetes.io/zone': options.zone } : {}),
+    ...options.labels,
+  }
+}
+
+/** The node as this kubelet registers it. */
+export function newNode(options: KubeletOptions, facts: NodeFacts): Node {
+  const { podCidr, nodeName, cloudProvider } = options
+  const taints = [...(options.taints ?? []), ...(cloudProvider ? [uninitialized] : [])]
+  return {
+    apiVersion: 'v1',
+    kind: 'Node',
+    metadata: {
+      name: nodeName,
+      labels: nodeLabels(options),
+      annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },
+    },
+    spec: {
+      ...(podCidr ? { podCIDR: podCidr, podCIDRs: [podCidr] } : {}),
+      ...(taints.length > 0 ? { taints } : {}),
+    },
+    status: nodeStatus(options, facts, undefined),
+  }
+}
+
+/** The node's status now; times of transition come from the status before. */
+export function nodeStatus(
+  options: KubeletOptions,
+  facts: NodeFacts,
+  before: NodeStatus | undefined,
+): NodeStatus {
+  const { capacity, allocatable, addresses, daemonEndpoints, nodeInfo } = lastingOf(options, facts)
+  return {
+    capacity,
+    allocatable,
+    conditions: conditionsOf(facts, before?.conditions ?? []),
+    addresses: options.cloudProvider ? (before?.addresses ?? addresses) : addresses,
+    daemonEndpoints,
+    nodeInfo,
+    images: imagesOf(facts.images),
+  }
+}
+
+type Lasting = Omit<NodeStatus, 'conditions' | 'images'>
+
+interface Known {
+  readonly bootCount: number
+  readonly runtimeVersion: string
+  readonly status: Lasting
+}
+
+const known = new WeakMap<KubeletOptions, Known>()
+
+/** What stays until the machine boots again: kept, for kubelets look at it every 10 s. */
+function lastingOf(options: KubeletOptions, { bootCount, runtimeVersion }: NodeFacts): Lasting {
+  const last = known.get(options)
+  if (last?.bootCount === bootCount && last.runtimeVersion === runtimeVersion) return last.status
+  const { nodeName, ip, secondIp } = options
+  const status: Lasting = {
+    ...resourcesOf(options),
+    addresses: [
+      { type: 'InternalIP', address: ip },
+      ...(secondIp ? [{ type: 'InternalIP', address: secondIp }] : []),
+      { type: 'Hostname', address: nodeName },
+    ],
+    daemonEndpoints: { kubeletEndpoint: { Port: kubeletPort } },
+    nodeInfo: {
+      machineID: hex(`machine ${nodeName}`, 32),
+      systemUUID: uuid(`system ${nodeName}`),
+      bootID: uuid(`boot ${nodeName} ${bootCount}`),
+      kernelVersion: '6.12.0',
+      osImage: options.osImage ?? 'Debian GNU/Linux 13 (trixie)',
+      containerRuntimeVersion: runtimeVersion,
+      kubeletVersion: `${kubeletVersion}${options.release ?? ''}`,
+      kubeProxyVersion: '',
+      operatingSystem: 'linux',
+      architecture: 'amd64',
+    },
+  }
+  known.set(options, { bootCount, runtimeVersion, status })
+  return status
+}
+
+const namesOfImages = new WeakMap<readonly ImageStatus[], NodeStatus['images']>()
+
+/** The same for the same images: a node is looked at again and again. */
+function imagesOf(images: readonly ImageStatus[]): NodeStatus['images'] {
+  let found = namesOfImages.get(images)
+  if (!found) {
+    found = [...images]
+      .sort((a, b) => b.sizeBytes - a.sizeBytes || (a.id < b.id ? -1 : 1))
+      .slice(0, imagesMax)
+      .map(({ id, names, sizeBytes }) => ({ names: [id, ...names], sizeBytes }))
+    namesOfImages.set(images, found)
+  }
+  return found
+}
+
+type Resources = Required<Pick<NodeStatus, 'capacity' | 'allocatable'>>
+
+/** Most machines of a cluster have the same size. */
+let lastSize: { readonly size: string; readonly resources: Resources } | undefined
+
+function resourcesOf(options: KubeletOptions): Resources {
+  const { cpu, memory, ephemeralStorage } = options.capacity
+  const size = `${cpu} ${memory} ${ephemeralStorage} ${options.maxPods}`
+  if (lastSize?.size !== size) {
+    const capacity = capacityOf(options)
+    lastSize = { size, resources: { capacity, allocatable: allocatableOf(capacity) } }
+  }
+  return lastSize.resources
+}
+
+function capacityOf(options: KubeletOptions): Resources['capacity'] {
+  const { cpu, memory, ephemeralStorage = '100Gi' } = options.capacity
+  return {
+    cpu: formatQuantity(mustQuantity(cpu)),
+    'ephemeral-storage': formatQuantity(mustQuantity(ephemeralStorage)),
+    'hugepages-1Gi': '0',
+    'hugepages-2Mi': '0',
+    memory: formatQuantity(mustQuantity(memory)),
+    pods: String(options.maxPods),
+  }
+}
+
+function allocatableOf(capacity: Resources['capacity']): Resources['allocatable'] {
+  const storage = quantityValue(mustQuantity(capacity['ephemeral-storage'] ?? '0'))
+  const memory = subtractQuantity(mustQuantity(capacity.memory ?? '0'), evictionMemory)
+  return {
+    ...capacity,
+    'ephemeral-storage': formatQuantity(quantityOf(Math.floor(storage * 0.9))),
+    memory: formatQuantity(memory),
+  }
+}
+
+/** Of a node without a past, which many that boot together are. */
+let lastFirst: { readonly of: string; readonly conditions: readonly NodeCondition[] } | undefined
+
+function conditionsOf(
+  facts: NodeFacts,
+  before: readonly NodeCondition[],
+): readonly NodeCondition[] {
+  const now = formatTime(facts.now)
+  if (before.length > 0) return conditionsAt(now, facts.problem, before)
+  const of = `${now} ${facts.problem}`
+  if (lastFirst?.of !== of) lastFirst = { of, conditions: conditionsAt(now, facts.problem, before) }
+  return lastFirst.conditions
+}
+
+function conditionsAt(
+  now: string,
+  problem: string | undefined,
+  before: readonly NodeCondition[],
+): readonly NodeCondition[] {
+  const rows = [
+    [
+      'MemoryPressure',
+      'False',
+      'KubeletHasSufficientMemory',
+      'kubelet has sufficient memory available',
+    ],
+    ['DiskPressure', 'False', 'KubeletHasNoDiskPressure', 'kubelet has no disk pressure'],
+    ['PIDPressure', 'False', 'KubeletHasSufficientPID', 'kubelet has sufficient PID available'],
+    problem === undefined
+      ? ['Ready', 'True', 'KubeletReady', 'kubelet is posting ready status']
+      : ['Ready', 'False', 'KubeletNotReady', problem],
+  ]
+  return rows.map(([type = '', status = '', reason = '', message = '']) => {
+    const old = before.find((condition) => condition.type === type)
+    const since = old?.status === status ? old.lastTransitionTime : undefined
+    return {
+      type,
+      status,
+      lastHeartbeatTime: now,
+      lastTransitionTime: since ?? now,
+      reason,
+      message,
+    }
+  })
+}

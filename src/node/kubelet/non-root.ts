@@ -1,0 +1,26 @@
+import type { Container, Pod } from '../../api/generated/core-v1'
+
+/**
+ * Why a container that must not run as root may not be made, or undefined. `imageUser` is a number or
+ * a name, and absent for root: of a name nobody can tell.
+ */
+export function nonRootProblem(
+  pod: Pod,
+  container: Container,
+  imageUser: string | undefined,
+): string | undefined {
+  const own = container.securityContext
+  const common = pod.spec?.securityContext
+  if (!(own?.runAsNonRoot ?? common?.runAsNonRoot)) return undefined
+  const { name, namespace, uid } = pod.metadata
+  const where = `(pod: "${name}_${namespace}(${uid})", container: ${container.name})`
+  const user = own?.runAsUser ?? common?.runAsUser
+  if (user === 0) return `container's runAsUser breaks non-root policy ${where}`
+  if (user !== undefined) return undefined
+  const policy = 'container has runAsNonRoot and image'
+  if (imageUser === undefined || Number(imageUser) === 0) {
+    return `${policy} will run as root ${where}`
+  }
+  if (/^\d+$/.test(imageUser)) return undefined
+  return `${policy} has non-numeric user (${imageUser}), cannot verify user is non-root ${where}`
+}

@@ -1,0 +1,30 @@
+import type { ApiClient } from '../../client/api-client'
+import type { EventRecorder } from '../../client/event-recorder'
+import type { ProcessEnv } from '../../sim/process'
+import type { Backoff } from './backoff'
+import type { ConfigWatch } from './config-watch'
+import type { ImagePuller } from './image-puller'
+import type { KubeletOptions } from './options'
+import type { Pleg } from './pleg'
+import type { RuntimeConnection } from './runtime-connection'
+import type { ServiceEnvironments } from './service-environment'
+import type { StatusWriter } from './status-writer'
+
+/** What all pod workers of a kubelet share. */
+export interface PodContext {
+  readonly env: ProcessEnv
+  readonly options: KubeletOptions
+  readonly client: ApiClient
+  readonly recorder: EventRecorder
+  readonly puller: ImagePuller
+  readonly statuses: StatusWriter
+  readonly crashes: Backoff
+  readonly runtime: RuntimeConnection
+  readonly pleg: Pleg
+  readonly environments: ServiceEnvironments
+  readonly configs: ConfigWatch
+  /** Nothing of the pod is left on this node. */
+  readonly onGone: (uid: string) => void
+  /** What the node has for pods. */
+  readonly allocatable: () => { readonly [name: string]: string | number }
+}

@@ -1,0 +1,112 @@
+import type { Pod } from '../../api/generated/core-v1'
+import { mustQuantity, quantityValue } from '../../api/machinery/quantity'
+import type { Timer } from '../../sim/process'
+import { type Micros, seconds } from '../../sim/time'
+import type { FileSystem } from '../../userland/files/file-system'
+import { machineFiles } from '../../userland/files/machine-files'
+import type { FileNode } from '../../userland/files/node'
+import { root } from '../../userland/files/user'
+import type { PodContext } from './pod-context'
+import { emptyFolder } from './pod-folders'
+import { containersOf } from './pod-view'
+
+/** How often the eviction manager looks. */
+const lookEvery: Micros = seconds(10)
+
+/** Sees to it that a pod takes no more of the node's disk than it may. */
+export class PodEviction {
+  readonly #context: PodContext
+  readonly #pod: () => Pod
+  readonly #evict: (message: string) => void
+  #timer: Timer | undefined
+
+  constructor(context: PodContext, pod: () => Pod, evict: (message: string) => void) {
+    this.#context = context
+    this.#pod = pod
+    this.#evict = evict
+  }
+
+  start(): void {
+    if (this.#timer) return
+    this.#timer = this.#context.env.clock.after(lookEvery, () => this.#look(), 'kubelet.eviction')
+  }
+
+  stop(): void {
+    this.#timer?.cancel()
+    this.#timer = undefined
+  }
+
+  #look(): void {
+    this.#timer = undefined
+    const message = this.#excess()
+    if (message === undefined) this.start()
+    else this.#evict(message)
+  }
+
+  #excess(): string | undefined {
+    const { metadata, spec } = this.#pod()
+    const machine = machineFiles(this.#context.env)
+    const sizes = new Map<string, number>()
+    for (const { name, emptyDir } of spec.volumes ?? []) {
+      if (!emptyDir) continue
+      const size = sizeAt(machine, emptyFolder(metadata.uid ?? '', name))
+      if (emptyDir.medium !== 'Memory') sizes.set(name, size)
+      const { sizeLimit } = emptyDir
+      if (sizeLimit && size > bytesOf(sizeLimit)) {
+        return `Usage of EmptyDir volume "${name}" exceeds the limit "${sizeLimit}". `
+      }
+    }
+    const cri = this.#context.runtime.cri
+    const layers = new Map<string, number>()
+    for (const { id, state, config } of cri?.pod(metadata.uid ?? '').containers ?? []) {
+      if (state === 'running') layers.set(config.name, cri?.writtenBytes(id) ?? 0)
+    }
+    return containerExcess(this.#pod(), layers, sum(sizes.values()))
+  }
+}
+
+function containerExcess(
+  pod: Pod,
+  layers: ReadonlyMap<string, number>,
+  volumes: number,
+): string | undefined {
+  const limits = containersOf(pod).map(({ resources }) => resources?.limits?.['ephemeral-storage'])
+  const total = sum(limits.map((limit) => (limit ? bytesOf(limit) : 0)))
+  if (limits.every((limit) => limit) && sum(layers.values()) + volumes > total) {
+    const shown = limits.length === 1 ? limits[0] : String(total)
+    return `Pod ephemeral local storage usage exceeds the total limit of containers ${shown}. `
+  }
+  for (const { name, resources } of containersOf(pod)) {
+    const limit = resources?.limits?.['ephemeral-storage']
+    if (limit && (layers.get(name) ?? 0) > bytesOf(limit)) {
+      return `Container ${name} exceeded its local ephemeral storage limit "${limit}". `
+    }
+  }
+  return undefined
+}
+
+export function limitsDisk(pod: Pod): boolean {
+  const hasSmallVolume = pod.spec.volumes?.some(({ emptyDir }) => emptyDir?.sizeLimit)
+  const isLimited = containersOf(pod).some(
+    ({ resources }) => resources?.limits?.['ephemeral-storage'],
+  )
+  return hasSmallVolume || isLimited
+}
+
+const bytesOf = (limit: string | number) => quantityValue(mustQuantity(limit))
+
+function sizeAt(machine: FileSystem, path: string): number {
+  const found = machine.for(root).stat(path)
+  return found.ok ? sizeOf(found.value) : 0
+}
+
+function sizeOf(node: FileNode): number {
+  if (node.type === 'file') return node.content.length
+  return node.type === 'folder' ? sum([...node.entries.values()].map(sizeOf)) : 0
+}
+
+function sum(numbers: Iterable<number>): number {
+  let total = 0
+  for (const number of numbers) total += number
+  return total
+}

@@ -1,0 +1,120 @@
+import type { Container, HostPathVolumeSource, Pod, Volume } from '../../api/generated/core-v1'
+import { mustQuantity, quantityValue } from '../../api/machinery/quantity'
+import type { FileSystem } from '../../userland/files/file-system'
+import { makePath } from '../../userland/files/make-path'
+import { newFolder } from '../../userland/files/node'
+import { FileTree } from '../../userland/files/tree'
+import { root } from '../../userland/files/user'
+import type { Mount } from '../runtime/cri'
+import type { GivenVolumes } from './volumes'
+
+const allPods = '/var/lib/kubelet/pods'
+const emptyFolderMode = 0o777
+const setGroup = 0o2000
+/** What a folder in memory may hold when the pod says nothing of it. */
+const memoryMax = 64 * 2 ** 20
+
+/** Where an emptyDir lies on the machine. */
+export function emptyFolder(podUid: string, volume: string): string {
+  return `${allPods}/${podUid}/volumes/kubernetes.io~empty-dir/${volume}`
+}
+
+/** Where a volume lies on the machine. Undefined when its files are given out, or unknown here. */
+function volumeFolder(pod: Pod, { name, emptyDir, hostPath }: Volume): string | undefined {
+  if (hostPath) return hostPath.path.replace(/\/+$/, '')
+  return emptyDir && emptyFolder(pod.metadata.uid ?? '', name)
+}
+
+/** Makes the pod's own folders and looks at those of the machine; tells what is wrong with one. */
+export function prepareFolders(pod: Pod, machine: FileSystem): string | undefined {
+  for (const volume of pod.spec.volumes ?? []) {
+    const { name, emptyDir, hostPath } = volume
+    if (emptyDir) makeEmptyFolder(pod, volume, machine)
+    const why = hostPath && hostPathProblem(hostPath, machine)
+    if (why)
+      return `MountVolume.SetUp failed for volume "${name}" : hostPath type check failed: ${why}`
+  }
+  return undefined
+}
+
+function makeEmptyFolder(pod: Pod, { name, emptyDir }: Volume, machine: FileSystem): void {
+  const files = machine.for(root)
+  const path = emptyFolder(pod.metadata.uid ?? '', name)
+  const isMounted = machine.mounts.some(({ at }) => at === path)
+  const inMemory = emptyDir?.medium === 'Memory'
+  if (files.exists(path) && (isMounted || !inMemory)) return
+  const { fsGroup: gid = 0 } = pod.spec.securityContext ?? {}
+  const mode = gid === 0 ? emptyFolderMode : emptyFolderMode | setGroup
+  makePath(files, path)
+  if (inMemory) {
+    const limit = emptyDir?.sizeLimit
+    const bytesMax = limit ? quantityValue(mustQuantity(limit)) : memoryMax
+    const tree = new FileTree(newFolder({ gid, mode }), bytesMax)
+    machine.mount({ at: path, tree, source: 'tmpfs' })
+  } else {
+    files.changeMode(path, mode)
+    files.changeOwner(path, 0, gid)
+  }
+}
+
+const kinds: { readonly [type: string]: readonly [device: boolean, what: string] } = {
+  Socket: [true, 'a socket file'],
+  CharDevice: [true, 'a character device'],
+  BlockDevice: [true, 'a block device'],
+}
+
+function hostPathProblem(
+  { path, type = '' }: HostPathVolumeSource,
+  machine: FileSystem,
+): string | undefined {
+  const files = machine.for(root)
+  // The runtime makes a folder where there is nothing, if nobody asks for more.
+  if (type === '' || type === 'DirectoryOrCreate') makePath(files, path)
+  if (type === 'FileOrCreate' && !files.exists(path)) files.touch(path)
+  const found = files.stat(path)
+  const is = found.ok ? found.value.type : undefined
+  if (type.startsWith('Directory'))
+    return is === 'folder' ? undefined : `${path} is not a directory`
+  if (type.startsWith('File')) return is === 'file' ? undefined : `${path} is not a file`
+  const kind = kinds[type]
+  return kind && is !== 'device' ? `${path} is not ${kind[1]}` : undefined
+}
+
+/** What the runtime is to mount into a container. */
+export function mountsOf(
+  pod: Pod,
+  { volumeMounts }: Container,
+  volumes: GivenVolumes,
+  machine: () => FileSystem,
+): readonly Mount[] | undefined {
+  return volumeMounts?.map((mount): Mount => {
+    const path = mount.mountPath.replace(/\/+$/, '')
+    const part = mount.subPath?.replace(/^\.?\/+|\/+$/g, '') || undefined
+    const readOnly = mount.readOnly === true
+    const given = volumes.find(({ name }) => name === mount.name)
+    if (given)
+      return part === undefined ? { path, readOnly, given } : { path, readOnly, given, part }
+    const volume = pod.spec?.volumes?.find(({ name }) => name === mount.name)
+    if (volume?.image) {
+      const image = volume.image.reference ?? ''
+      return part === undefined
+        ? { path, readOnly: true, image }
+        : { path, readOnly: true, image, part }
+    }
+    const folder = volume && volumeFolder(pod, volume)
+    if (folder === undefined) return { path, readOnly }
+    const hostPath = part === undefined ? folder : `${folder}/${part}`
+    if (part !== undefined) makePath(machine().for(root), hostPath)
+    return { path, readOnly, hostPath }
+  })
+}
+
+/** A pod's own folders go with it; those of the machine stay. */
+export function removeFolders(machine: FileSystem, podUid: string): void {
+  const own = `${allPods}/${podUid}`
+  for (const { at } of machine.mounts) if (at.startsWith(`${own}/`)) machine.unmount(at)
+  const found = machine.for(root).find(own)
+  if (!found.ok || !found.value.node) return
+  const { mount, steps } = found.value
+  mount.tree.remove(steps.slice(0, -1), podUid)
+}

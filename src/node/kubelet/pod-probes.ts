@@ -1,0 +1,130 @@
+import type { Container, Pod } from '../../api/generated/core-v1'
+import type { ContainerStatus, Cri, PodRuntimeStatus } from '../runtime/cri'
+import type { PodContext } from './pod-context'
+import { type ProbePicture, probePicture, probesOf } from './pod-picture'
+import {
+  containersOf,
+  fieldPathOf,
+  initContainersOf,
+  isSidecar,
+  type ProbeState,
+  podIpOf,
+} from './pod-view'
+import { ContainerProbes, stateBefore } from './prober'
+
+/** Of most pods: they have no probes. */
+const none: ReadonlyMap<string, ContainerProbes> = new Map()
+const absent: ProbeState = { started: true, ready: false, unhealthy: undefined }
+const unprobed: ProbeState = { started: true, ready: true, unhealthy: undefined }
+
+interface ProbeOwner {
+  readonly pod: Pod
+  /** What a probe tells has changed. */
+  wake(): void
+}
+
+/** The probes of a pod's running containers: one set per container that has any. */
+export class PodProbes {
+  readonly #context: PodContext
+  readonly #owner: ProbeOwner
+  #byId: ReadonlyMap<string, ContainerProbes> = none
+  /** The containers when they were last looked at. */
+  #containers: readonly ContainerStatus[] = []
+  #terminating = false
+
+  constructor(context: PodContext, owner: ProbeOwner) {
+    this.#context = context
+    this.#owner = owner
+  }
+
+  state(containerId: string): ProbeState {
+    const probes = this.#byId.get(containerId)
+    if (probes) return probes.state
+    return this.#isRunning(containerId) ? unprobed : absent
+  }
+
+  #isRunning(containerId: string): boolean {
+    return this.#containers.some(({ id, state }) => id === containerId && state === 'running')
+  }
+
+  /** How a container's probes stand, for the lab; those it declares when they do not run. */
+  pictures(container: Container): ProbePicture[] {
+    for (const probes of this.#byId.values()) {
+      if (probes.container === container.name) return probes.pictures()
+    }
+    const nothing = { nextAt: undefined, streak: undefined }
+    return probesOf(container).map((declared) => probePicture(container, declared, nothing))
+  }
+
+  /** Starts probes for containers that run, ends those of containers that do not. */
+  reconcile(cri: Cri, runtime: PodRuntimeStatus): void {
+    this.#containers = runtime.containers
+    for (const status of runtime.containers) {
+      if (status.state !== 'running') continue
+      const known = this.#byId.get(status.id)
+      if (known?.cri === cri) {
+        known.look()
+        continue
+      }
+      known?.stop()
+      const container = this.#find(status.config.name)
+      if (!container || !hasProbes(container)) continue
+      const target = { cri, container, status, podIp: podIpOf(runtime) }
+      const probes = new ContainerProbes(
+        this.#context.env.clock,
+        target,
+        {
+          changed: () => this.#owner.wake(),
+          failed: (message) => this.#failed(container, message),
+        },
+        known?.state ?? stateBefore(container, this.#wasReady(status.id)),
+      )
+      this.#byId = new Map([...this.#byId, [status.id, probes]])
+      if (this.#terminating) probes.terminate()
+    }
+    for (const [id, probes] of this.#byId) {
+      if (this.#isRunning(id)) continue
+      probes.stop()
+      this.#byId = new Map([...this.#byId].filter(([other]) => other !== id))
+    }
+  }
+
+  /** Liveness and startup do not count any more: what ends slowly is not killed for it. */
+  terminate(): void {
+    this.#terminating = true
+    for (const probes of this.#byId.values()) probes.terminate()
+  }
+
+  stop(): void {
+    for (const probes of this.#byId.values()) probes.stop()
+    this.#byId = none
+    this.#containers = []
+  }
+
+  /** A container that an earlier kubelet found ready stays so until a probe says otherwise. */
+  #wasReady(containerId: string): boolean {
+    const status = this.#context.statuses.status(this.#owner.pod.metadata.uid ?? '')
+    const all = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])]
+    return all.some((s) => s.containerID?.endsWith(`://${containerId}`) && s.ready)
+  }
+
+  #failed(container: Container, message: string): void {
+    const pod = this.#owner.pod
+    const { recorder, env } = this.#context
+    recorder.event(pod, 'Warning', 'Unhealthy', message, fieldPathOf(pod, container))
+    env.note('probe.fail', `${pod.metadata.namespace}/${pod.metadata.name} ${message}`)
+  }
+
+  #find(name: string): Container | undefined {
+    const pod = this.#owner.pod
+    return (
+      containersOf(pod).find((container) => container.name === name) ??
+      initContainersOf(pod).find((container) => container.name === name && isSidecar(container))
+    )
+  }
+}
+
+function hasProbes(container: Container): boolean {
+  const { livenessProbe, readinessProbe, startupProbe } = container
+  return Boolean(livenessProbe ?? readinessProbe ?? startupProbe)
+}

@@ -1,0 +1,392 @@
+import type {
+  ContainerStatus as ApiContainerStatus,
+  Container,
+  ContainerState,
+  ContainerStateTerminated,
+  Pod,
+  PodCondition,
+  PodStatus,
+  VolumeMount,
+  VolumeMountStatus,
+} from '../../api/generated/core-v1'
+import { extended } from '../../api/kinds/sharing'
+import { isRestarted, mayRestartAll } from '../../api/machinery/container-restart'
+import { formatTime } from '../../api/machinery/time'
+import type { Micros } from '../../sim/time'
+import type { ContainerStatus } from '../runtime/cri'
+import { inferredPast, reportedContainer } from './lost-container'
+import {
+  addressesOf,
+  containersOf,
+  ephemeralContainersOf,
+  initContainersOf,
+  isSidecar,
+  latestContainer,
+  type PodView,
+  previousContainer,
+  restartsAfter,
+  sandboxOf,
+} from './pod-view'
+import { removedStatus, restartingAll, restartingCondition, restartsAll } from './restart-all'
+import { terminationMessage } from './termination-message'
+
+export interface StatusContext {
+  /** Of the node, one of each family. */
+  readonly hostIps: readonly string[]
+  /** How the ids of containers begin: `containerd`. */
+  readonly runtime: string
+  /** Wall clock, microseconds. */
+  readonly now: Micros
+  /** The status written before, for times of transition. */
+  readonly previous: PodStatus | undefined
+  /** Every container is dead and none will start: phases are final. */
+  readonly terminal: boolean
+  /** Overrides the phase: DeadlineExceeded, Evicted and the like. */
+  readonly failure?: { readonly reason: string; readonly message: string }
+}
+
+/** What a kubelet reports of a pod. Fields that belong to others are undefined. */
+export function podStatus(view: PodView, context: StatusContext): PodStatus {
+  const { pod } = view
+  const initContainerStatuses = initContainersOf(pod).map((c) =>
+    containerStatus(view, c, true, context),
+  )
+  const containerStatuses = containersOf(pod).map((c) => containerStatus(view, c, false, context))
+  const computed = phaseOf(view, initContainerStatuses, containerStatuses, context.terminal)
+  const before = context.previous?.phase
+  const over = before === 'Succeeded' || before === 'Failed'
+  const phase = context.failure ? 'Failed' : over ? before : computed
+  const generation = pod.metadata.generation
+  const sandbox = sandboxOf(view.runtime)
+  const own = sandbox?.ready ? addressesOf(sandbox).map((ip) => ({ ip })) : []
+  const last = over || context.terminal ? context.previous?.podIPs : undefined
+  const podIPs = own.length > 0 ? own : last
+  return {
+    observedGeneration: generation,
+    phase,
+    conditions: conditionsOf(view, phase, initContainerStatuses, containerStatuses, context),
+    hostIP: context.hostIps[0],
+    hostIPs: context.hostIps.map((ip) => ({ ip })),
+    startTime: context.previous?.startTime ?? formatTime(context.now),
+    containerStatuses,
+    reason: context.failure?.reason,
+    message: context.failure?.message,
+    podIP: podIPs?.[0]?.ip,
+    podIPs,
+    initContainerStatuses: initContainerStatuses.length > 0 ? initContainerStatuses : undefined,
+    ephemeralContainerStatuses: ephemeralStatuses(view, context),
+  }
+}
+
+/** Nobody asks them whether they are ready. */
+function ephemeralStatuses(
+  view: PodView,
+  context: StatusContext,
+): readonly ApiContainerStatus[] | undefined {
+  const containers = ephemeralContainersOf(view.pod)
+  if (containers.length === 0) return undefined
+  return containers.map((container) => {
+    const { started: _, ...status } = containerStatus(view, container, false, context)
+    return { ...status, ready: false }
+  })
+}
+
+function containerStatus(
+  view: PodView,
+  container: Container,
+  init: boolean,
+  context: StatusContext,
+): ApiContainerStatus {
+  const { pod, runtime } = view
+  const status = latestContainer(runtime, container.name)
+  if (!status) {
+    const reported = reportedContainer(context.previous, container.name)
+    if (reported?.state?.terminated && !removedStatus(context.previous, reported)) return reported
+    const hasInit = initContainersOf(pod).length > 0
+    const first = view.waiting.get(container.name)
+    const waiting = first ?? { reason: hasInit ? 'PodInitializing' : 'ContainerCreating' }
+    const removed = removedStatus(context.previous, reported)
+    const { restartCount, lastState } = removed ?? inferredPast(pod, reported)
+    return {
+      name: container.name,
+      image: container.image ?? '',
+      imageID: '',
+      ready: false,
+      started: false,
+      state: removed?.state ?? { waiting: compact(waiting) },
+      restartCount,
+      lastState,
+      ...(container.volumeMounts && { volumeMounts: mountStatuses(container.volumeMounts) }),
+    }
+  }
+  const probe = view.probe(status.id)
+  const running = status.state === 'running'
+  const previous = previousContainer(runtime, status)
+  const stateOf = (own: ContainerStatus) =>
+    containerState(own, terminationMessage(view, container, own), context.runtime)
+  let state = stateOf(status)
+  let lastState = previous ? stateOf(previous) : undefined
+  const waiting = view.waiting.get(container.name)
+  const restarts = status.state === 'exited' && restartsAfter(pod, container, status.exitCode)
+  const pendingInit = init && !isSidecar(container) && status.exitCode === 0
+  if (waiting && restarts && !pendingInit && !context.terminal) {
+    lastState = state
+    state = { waiting: compact(waiting) }
+  }
+  const ready = readyOf(container, init, status, probe.ready && running)
+  const told: ApiContainerStatus = {
+    name: container.name,
+    image: status.imageName,
+    imageID: status.imageId,
+    containerID: `${context.runtime}://${status.id}`,
+    ready,
+    restartCount: status.config.attempt,
+    started: running && probe.started,
+    state,
+    lastState: lastState ?? {},
+    ...resourcesOf(container),
+  }
+  const { volumeMounts } = container
+  return volumeMounts ? extended(told, { volumeMounts: mountStatuses(volumeMounts) }) : told
+}
+
+const nothingGiven = { resources: {} }
+
+/** What the container was given: the kubelet's record for in-place resizing. */
+function resourcesOf({ resources }: Container): Partial<ApiContainerStatus> {
+  const { requests, limits } = resources ?? {}
+  if (!requests && !limits) return nothingGiven
+  return {
+    ...(requests ? { allocatedResources: requests } : {}),
+    resources: { ...(limits ? { limits } : {}), ...(requests ? { requests } : {}) },
+  }
+}
+
+/** A pod's spec stays as it is while its status changes: each list is made once. */
+const mountsTold = new WeakMap<readonly VolumeMount[], readonly VolumeMountStatus[]>()
+
+function mountStatuses(mounts: readonly VolumeMount[]): readonly VolumeMountStatus[] {
+  let statuses = mountsTold.get(mounts)
+  if (!statuses) {
+    statuses = mounts.map(mountStatus)
+    mountsTold.set(mounts, statuses)
+  }
+  return statuses
+}
+
+function mountStatus({ name, mountPath, readOnly }: VolumeMount): VolumeMountStatus {
+  if (!readOnly) return { name, mountPath }
+  return { name, mountPath, readOnly, recursiveReadOnly: 'Disabled' }
+}
+
+function readyOf(
+  container: Container,
+  init: boolean,
+  status: ContainerStatus,
+  ready: boolean,
+): boolean {
+  if (!init || isSidecar(container)) return ready
+  return status.state === 'exited' && status.exitCode === 0
+}
+
+function compact(waiting: { reason: string; message?: string }) {
+  return waiting.message ? waiting : { reason: waiting.reason }
+}
+
+function containerState(status: ContainerStatus, message: string, runtime: string): ContainerState {
+  if (status.state === 'created') return { waiting: { reason: 'ContainerCreating' } }
+  const startedAt = formatTime(status.startedAt)
+  if (status.state === 'running') return { running: { startedAt } }
+  const { exitCode, reason } = status
+  return {
+    terminated: {
+      exitCode,
+      reason,
+      ...(message ? { message } : {}),
+      startedAt,
+      finishedAt: formatTime(status.finishedAt),
+      containerID: `${runtime}://${status.id}`,
+    },
+  }
+}
+
+/** The kubelet's getPhase. */
+function phaseOf(
+  view: PodView,
+  inits: readonly ApiContainerStatus[],
+  mains: readonly ApiContainerStatus[],
+  terminal: boolean,
+): string {
+  const { pod } = view
+  const sandbox = sandboxOf(view.runtime)
+  const begun = mains.some((status) => status.containerID !== undefined)
+  const containers = initContainersOf(pod)
+  for (let i = 0; i < inits.length; i++) {
+    const status = inits[i] as ApiContainerStatus
+    const container = containers[i] as Container
+    const ended = status.state?.terminated ?? status.lastState?.terminated
+    if (isSidecar(container)) {
+      if (!begun && !status.started) return terminal ? endPhase(mains) : 'Pending'
+      continue
+    }
+    if (status.state?.terminated?.exitCode === 0) continue
+    if (begun && sandbox?.ready) continue
+    if (ended && !comesBack(pod, container, ended)) return 'Failed'
+    if (terminal) return ended ? 'Failed' : endPhase(mains)
+    return 'Pending'
+  }
+  let running = 0
+  let waiting = 0
+  let stopped = 0
+  let succeeded = 0
+  let restarted = 0
+  for (let i = 0; i < mains.length; i++) {
+    const { state, lastState } = mains[i] as ApiContainerStatus
+    const ended = state?.terminated ?? (state?.waiting ? lastState?.terminated : undefined)
+    if (state?.running) running++
+    else if (ended) {
+      stopped++
+      if (ended.exitCode === 0) succeeded++
+      if (comesBack(pod, containersOf(pod)[i] as Container, ended)) restarted++
+    } else waiting++
+  }
+  if (terminal && running === 0) return endPhase(mains)
+  for (let i = 0; i < inits.length; i++) {
+    if (inits[i]?.state?.running && isSidecar(containers[i] as Container)) running++
+  }
+  if (waiting > 0) return 'Pending'
+  if (running > 0 || restarted > 0) return 'Running'
+  return stopped === succeeded ? 'Succeeded' : 'Failed'
+}
+
+function comesBack(pod: Pod, container: Container, ended: ContainerStateTerminated): boolean {
+  return ended.reason === restartingAll || isRestarted(pod.spec, container, ended.exitCode)
+}
+
+function endPhase(mains: readonly ApiContainerStatus[]): string {
+  const failed = mains.some(({ state, lastState }) => {
+    const ended = state?.terminated ?? lastState?.terminated
+    return ended === undefined || ended.exitCode !== 0
+  })
+  return failed ? 'Failed' : 'Succeeded'
+}
+
+interface Verdict {
+  readonly status: 'True' | 'False'
+  readonly reason?: string
+  readonly message?: string
+}
+
+const yes: Verdict = { status: 'True' }
+
+function conditionsOf(
+  view: PodView,
+  phase: string | undefined,
+  inits: readonly ApiContainerStatus[],
+  mains: readonly ApiContainerStatus[],
+  context: StatusContext,
+): PodCondition[] {
+  const { pod } = view
+  const sandbox = sandboxOf(view.runtime)
+  const networked: Verdict = sandbox?.ready && sandbox.ip !== '' ? yes : { status: 'False' }
+  const containersReady = readyVerdict(view, phase, inits, mains)
+  const told = (type: string, verdict: Verdict) => conditionOf(type, verdict, pod, context)
+  const restarting =
+    pod.spec && mayRestartAll(pod.spec) ? [told(restartingCondition, restartVerdict(view))] : []
+  return [
+    told('PodReadyToStartContainers', networked),
+    told('Initialized', initializedVerdict(view, phase, inits, mains)),
+    told('Ready', withGates(view, containersReady)),
+    told('ContainersReady', containersReady),
+    told('PodScheduled', yes),
+    ...restarting,
+  ]
+}
+
+function restartVerdict(view: PodView): Verdict {
+  if (!restartsAll(view)) return { status: 'False' }
+  const message = 'container exited with restart policy rule'
+  return { status: 'True', reason: 'RestartAllContainersStarted', message }
+}
+
+function conditionOf(
+  type: string,
+  verdict: Verdict,
+  pod: Pod,
+  { previous, now }: StatusContext,
+): PodCondition {
+  const { generation: observedGeneration } = pod.metadata
+  const { status, reason } = verdict
+  const old = previous?.conditions?.find((condition) => condition.type === type)
+  const since = old?.status === status ? old.lastTransitionTime : undefined
+  const lastTransitionTime = since ?? formatTime(now)
+  if (observedGeneration === undefined) return { type, ...verdict, lastTransitionTime }
+  if (reason === undefined) return { type, observedGeneration, status, lastTransitionTime }
+  return { type, observedGeneration, ...verdict, lastTransitionTime }
+}
+
+function initializedVerdict(
+  view: PodView,
+  phase: string | undefined,
+  inits: readonly ApiContainerStatus[],
+  mains: readonly ApiContainerStatus[],
+): Verdict {
+  if (phase === 'Succeeded') return { status: 'True', reason: 'PodCompleted' }
+  if (inits.length === 0 || mains.some((status) => status.containerID !== undefined)) return yes
+  const containers = initContainersOf(view.pod)
+  const open = inits.filter((status, i) => {
+    if (isSidecar(containers[i] as Container)) return !status.started
+    return status.state?.terminated?.exitCode !== 0
+  })
+  if (open.length === 0) return yes
+  const names = open.map((status) => status.name).join(' ')
+  return {
+    status: 'False',
+    reason: 'ContainersNotInitialized',
+    message: `containers with incomplete status: [${names}]`,
+  }
+}
+
+function readyVerdict(
+  view: PodView,
+  phase: string | undefined,
+  inits: readonly ApiContainerStatus[],
+  mains: readonly ApiContainerStatus[],
+): Verdict {
+  if (phase === 'Succeeded') return { status: 'False', reason: 'PodCompleted' }
+  if (phase === 'Failed') return { status: 'False', reason: 'PodFailed' }
+  const containers = initContainersOf(view.pod)
+  const unready: string[] = []
+  for (let i = 0; i < inits.length; i++) {
+    const { name, ready } = inits[i] as ApiContainerStatus
+    if (!ready && isSidecar(containers[i] as Container)) unready.push(name)
+  }
+  for (const { name, ready } of mains) if (!ready) unready.push(name)
+  if (unready.length === 0) return yes
+  return {
+    status: 'False',
+    reason: 'ContainersNotReady',
+    message: `containers with unready status: [${unready.join(' ')}]`,
+  }
+}
+
+function withGates(view: PodView, containersReady: Verdict): Verdict {
+  if (containersReady.status === 'False') return containersReady
+  const { spec, status } = view.pod
+  if (!spec?.readinessGates) return yes
+  const messages: string[] = []
+  for (const { conditionType } of spec.readinessGates) {
+    const condition = status?.conditions?.find((c) => c.type === conditionType)
+    if (!condition) {
+      messages.push(
+        `corresponding condition of pod readiness gate "${conditionType}" does not exist.`,
+      )
+    } else if (condition.status !== 'True') {
+      messages.push(
+        `the status of pod readiness gate "${conditionType}" is not "True", but ${condition.status}`,
+      )
+    }
+  }
+  if (messages.length === 0) return yes
+  return { status: 'False', reason: 'ReadinessGatesNotReady', message: messages.join(', ') }
+}

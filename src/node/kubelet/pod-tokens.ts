@@ -1,0 +1,69 @@
+import type { TokenRequest } from '../../api/generated/authentication-v1'
+import type { Pod, ServiceAccountTokenProjection } from '../../api/generated/core-v1'
+import { SERVICEACCOUNTS } from '../../api/resources'
+import type { ApiClient } from '../../client/api-client'
+import type { Clock } from '../../sim/process'
+import type { Task } from '../../sim/task'
+import { type Micros, seconds } from '../../sim/time'
+
+interface Held {
+  readonly audience: string | undefined
+  readonly lifetime: number
+  readonly token: string
+  /** Monotonic. */
+  readonly renewAt: Micros
+}
+
+/** A token is renewed when a fifth of its life is left, and after a day at the latest. */
+const agePercentMax = 80
+const ageMax: Micros = seconds(86_400)
+const lifetimeDefault = 3_600
+const kind = 'TokenRequest'
+const apiVersion = 'authentication.k8s.io/v1'
+
+/** The tokens in a pod's volumes, by which its programs are the pod's service account. */
+export class PodTokens {
+  readonly #client: ApiClient
+  readonly #clock: Clock
+  #held: readonly Held[] = []
+
+  constructor(client: ApiClient, clock: Clock) {
+    this.#client = client
+    this.#clock = clock
+  }
+
+  /** How long until the first of them should be renewed; undefined without any. */
+  get renewIn(): Micros | undefined {
+    let first: Micros | undefined
+    for (const { renewAt } of this.#held) first = Math.min(first ?? renewAt, renewAt)
+    return first && Math.max(0, first - this.#clock.monotonic())
+  }
+
+  *get(pod: Pod, source: ServiceAccountTokenProjection): Task<{ token: string } | string> {
+    const { audience, expirationSeconds: lifetime = lifetimeDefault } = source
+    const isLike = (one: Held) => one.audience === audience && one.lifetime === lifetime
+    const held = this.#held.find(isLike)
+    const now = this.#clock.monotonic()
+    if (held && now < held.renewAt) return held
+    const { name: podName, namespace, uid } = pod.metadata
+    const audiences = audience === undefined ? [] : [audience]
+    const boundObjectRef = { kind: 'Pod', apiVersion: 'v1', name: podName, uid }
+    const name = pod.spec?.serviceAccountName ?? 'default'
+    const made = yield* this.#client.createSubresource<TokenRequest>(
+      SERVICEACCOUNTS,
+      { namespace, name, subresource: 'token' },
+      {
+        kind,
+        apiVersion,
+        metadata: {},
+        spec: { audiences, expirationSeconds: lifetime, boundObjectRef },
+      },
+    )
+    if (!made.ok) return held ?? `failed to fetch token: ${made.error.message}`
+    const age = Math.min((seconds(lifetime) * agePercentMax) / 100, ageMax)
+    const { token = '' } = made.value.status
+    const fresh = { audience, lifetime, token, renewAt: now + age }
+    this.#held = this.#held.filter((one) => !isLike(one)).concat(fresh)
+    return fresh
+  }
+}

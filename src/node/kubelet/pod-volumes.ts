@@ -1,0 +1,126 @@
+import type { Pod } from '../../api/generated/core-v1'
+import type { Timer } from '../../sim/process'
+import type { Task } from '../../sim/task'
+import { type Micros, millis, seconds } from '../../sim/time'
+import { machineFiles } from '../../userland/files/machine-files'
+import { configSources, tellsOfPod } from './given-files'
+import { nodeAddresses } from './options'
+import type { PodContext } from './pod-context'
+import { prepareFolders, removeFolders } from './pod-folders'
+import { PodTokens } from './pod-tokens'
+import { containerNamed } from './pod-view'
+import { sameData } from './same-data'
+import { type GivenVolumes, mountVolumes } from './volumes'
+
+/** A mount that fails is tried again after half a second, then after twice as long each time. */
+const retryMin: Micros = millis(500)
+const retryMax: Micros = seconds(122)
+/** Mounted files are renewed with the next sync of a pod that is well: every 60 to 90 s. */
+const renewalMax: Micros = seconds(90)
+
+/** A pod's volumes: set up before its containers start, and renewed when their sources change. */
+export class PodVolumes {
+  readonly #context: PodContext
+  readonly #owner: { readonly pod: Pod }
+  readonly #tokens: PodTokens
+  #given: GivenVolumes | undefined
+  #retryDelay: Micros = retryMin
+  #renewal: Timer | undefined
+  #renewalAt: Micros = 0
+  #watches: readonly (() => void)[] | undefined
+
+  constructor(context: PodContext, owner: { readonly pod: Pod }) {
+    this.#context = context
+    this.#owner = owner
+    this.#tokens = new PodTokens(context.client, context.env.clock)
+  }
+
+  /** What is given out under its mounts; undefined before all is set up. */
+  get given(): GivenVolumes | undefined {
+    return this.#given
+  }
+
+  /** After a failure, how long to wait before the next try. */
+  *mount(): Task<Micros | undefined> {
+    const { recorder, configs, options, allocatable, env } = this.#context
+    const pod = this.#owner.pod
+    const { nodeName } = options
+    const place = { hostIps: nodeAddresses(options), nodeName, allocatable: allocatable() }
+    const sources = { configs, tokens: this.#tokens, place, rootCertificate: options.rootCa }
+    this.#watches ??= configSources(pod).map((source) =>
+      configs.follow(source, () => this.#changed()),
+    )
+    const mounted = yield* mountVolumes(sources, pod)
+    const hasFolders = pod.spec.volumes?.some(({ emptyDir, hostPath }) => emptyDir ?? hostPath)
+    const wrong = mounted.ok && hasFolders && prepareFolders(pod, machineFiles(env))
+    if (!mounted.ok || wrong) {
+      recorder.event(pod, 'Warning', 'FailedMount', mounted.ok ? `${wrong}` : mounted.message)
+      const delay = this.#retryDelay
+      this.#retryDelay = Math.min(delay * 2, retryMax)
+      return delay
+    }
+    this.#given = mounted.volumes
+    this.#retryDelay = retryMin
+    const { renewIn } = this.#tokens
+    if (renewIn !== undefined) this.#renewIn(Math.max(renewIn, renewalMax))
+    return undefined
+  }
+
+  /** Labels and annotations can be in files. */
+  podChanged(before: Pod): void {
+    const now = this.#owner.pod
+    const isSame = (field: 'labels' | 'annotations') =>
+      sameData(now.metadata[field], before.metadata[field])
+    if (isSame('labels') && isSame('annotations')) return
+    if (tellsOfPod(now)) this.#changed()
+  }
+
+  /** The pod is gone from this node, and its folders with it. */
+  stop(): void {
+    this.#renewal?.cancel()
+    for (const end of this.#watches ?? []) end()
+    this.#watches = []
+    const { metadata, spec } = this.#owner.pod
+    if (spec?.volumes?.some(({ emptyDir }) => emptyDir)) {
+      removeFolders(machineFiles(this.#context.env), metadata.uid ?? '')
+    }
+  }
+
+  #changed(): void {
+    if (this.#given) this.#renewIn(this.#context.env.random.below(renewalMax))
+  }
+
+  /** Unless that happens earlier anyway. */
+  #renewIn(delay: Micros): void {
+    const { env } = this.#context
+    const at = env.clock.monotonic() + delay
+    if (this.#renewal && this.#renewalAt <= at) return
+    this.#renewal?.cancel()
+    this.#renewalAt = at
+    this.#renewal = env.clock.after(
+      delay,
+      () => {
+        this.#renewal = undefined
+        env.spawn(this.#renew())
+      },
+      'kubelet.volumes',
+    )
+  }
+
+  /** What is mounted by its subPath stays as it was when the container started. */
+  *#renew(): Task<void> {
+    const failed = yield* this.mount()
+    const cri = this.#context.runtime.cri
+    const pod = this.#owner.pod
+    if (failed !== undefined || !cri || !this.#given) return
+    for (const { id, state, config } of cri.pod(pod.metadata.uid ?? '').containers) {
+      const container = containerNamed(pod, config.name)
+      if (state !== 'running' || !container) continue
+      for (const mount of container.volumeMounts ?? []) {
+        const given = this.#given.find(({ name }) => name === mount.name)
+        if ((mount.subPath ?? mount.subPathExpr) || !given) continue
+        cri.renewFolder(id, mount.mountPath.replace(/\/+$/, ''), given)
+      }
+    }
+  }
+}

@@ -1,0 +1,482 @@
+import type { Container, Pod, PodStatus } from '../../api/generated/core-v1'
+import { parseTime } from '../../api/machinery/time'
+import type { Timer } from '../../sim/process'
+import { Future, firstOf, type Task, wait } from '../../sim/task'
+import { type Micros, seconds } from '../../sim/time'
+import type { ContainerStatus, Cri } from '../runtime/cri'
+import { type Footprint, footprintOf } from './admission'
+import { jittered, nextSync } from './backoff'
+import { ContainerStarter } from './container-starter'
+import { nodeAddresses } from './options'
+import { type PodActions, podActions } from './pod-actions'
+import type { PodContext } from './pod-context'
+import { limitsDisk, PodEviction } from './pod-eviction'
+import { killContainers } from './pod-killer'
+import type { ContainerPicture } from './pod-picture'
+import { PodProbes } from './pod-probes'
+import { podStatus } from './pod-status'
+import {
+  containersOf,
+  initContainersOf,
+  latestContainer,
+  type PodView,
+  sandboxOf,
+  type WaitingReason,
+} from './pod-view'
+import { PodVolumes } from './pod-volumes'
+import { resizeInPlace } from './resize'
+import { restartsAll } from './restart-all'
+import { runtimeHandler } from './runtime-handler'
+import { sameData } from './same-data'
+import { hostnameProblem, sandboxConfig } from './sandbox-config'
+
+const retryNetwork: Micros = seconds(1)
+const none: ReadonlyMap<string, WaitingReason> = new Map()
+const deadlineMessage = 'Pod was active on the node longer than the specified deadline'
+
+interface Termination {
+  graceSeconds: number
+  /** The object is gone from the API server already. */
+  readonly orphan: boolean
+}
+
+/**
+ * Everything the kubelet does for one pod, in one task: looks at the pod and at the runtime, does
+ * what is missing, waits to be woken. Nothing is scheduled while there is nothing to do.
+ */
+export class PodWorker {
+  readonly uid: string
+  readonly isStatic: boolean
+  /** The API server has no such pod any more. */
+  isRemoved = false
+  readonly #context: PodContext
+  readonly #probes: PodProbes
+  readonly #volumes: PodVolumes
+  #eviction: PodEviction | undefined
+  #gone: Future<void> | undefined
+  /** Of most pods: nothing waits. */
+  #waiting: ReadonlyMap<string, WaitingReason> = none
+  #pod: Pod
+  #footprint: Footprint | undefined
+  #wake = new Future<void>()
+  #interrupt = new Future<void>()
+  #timer: Timer | undefined
+  #timerAt = 0
+  #termination: Termination | undefined
+  #dead = false
+  #failure: { reason: string; message: string } | undefined
+
+  constructor(context: PodContext, pod: Pod, isStatic: boolean) {
+    this.#context = context
+    this.#pod = pod
+    this.uid = pod.metadata.uid ?? ''
+    this.isStatic = isStatic
+    this.#volumes = new PodVolumes(context, this)
+    this.#probes = new PodProbes(context, this)
+  }
+
+  /** Resolves when nothing of the pod is left on this node. */
+  get gone(): Future<void> {
+    this.#gone ??= new Future()
+    return this.#gone
+  }
+
+  get pod(): Pod {
+    return this.#pod
+  }
+
+  /** What the pod takes from the node. */
+  get footprint(): Footprint {
+    this.#footprint ??= footprintOf(this.#pod)
+    return this.#footprint
+  }
+
+  /** What the lab may see of each container: its probes and when it is tried again. */
+  pictures(): ContainerPicture[] {
+    const containers = [...initContainersOf(this.#pod), ...containersOf(this.#pod)]
+    return containers.map((container) => {
+      const remaining = this.#backOff(container)
+      const probes = this.#probes.pictures(container)
+      if (remaining <= 0) return { name: container.name, probes }
+      const backOffUntil = this.#context.env.clock.monotonic() + remaining
+      return { name: container.name, probes, backOffUntil }
+    })
+  }
+
+  #backOff(container: Container): Micros {
+    const { env, runtime, crashes, puller } = this.#context
+    const own = runtime.cri && latestContainer(runtime.cri.pod(this.uid), container.name)
+    const key = `${this.uid}_${container.name}`
+    if (own?.state === 'running' || this.#termination) return 0
+    const ended = own?.state === 'exited' ? own.finishedAt : undefined
+    const held = ended !== undefined && !crashes.triedSince(key, ended)
+    const crash = held ? crashes.remaining(key, ended, env.clock.wall()) : 0
+    const pull = puller.remaining(this.uid, container.image ?? '')
+    // Until the back-off was seen by a sync, nobody knows when the next one is.
+    if (!this.#waiting.has(container.name) || this.#timer === undefined) return 0
+    return Math.max(0, crash, pull, this.#timerAt - env.clock.monotonic())
+  }
+
+  /** Counts in admission: it uses the node's resources. */
+  get isActive(): boolean {
+    return !this.#dead && !this.#isOver()
+  }
+
+  start(): void {
+    this.#context.env.spawn(this.#run())
+  }
+
+  update(pod: Pod): void {
+    const before = this.#pod
+    this.#pod = pod
+    if (pod.metadata.generation !== before.metadata.generation) this.#footprint = undefined
+    this.#volumes.podChanged(before)
+    const { deletionTimestamp, deletionGracePeriodSeconds } = pod.metadata
+    if (deletionTimestamp !== undefined) this.terminate(deletionGracePeriodSeconds ?? 30, false)
+    else if (mattersTo(before, pod)) this.wake()
+  }
+
+  /** The kubelet refuses to run this pod. */
+  reject(reason: string, message: string): void {
+    this.#failure = { reason, message: `Pod was rejected: ${message}` }
+    this.wake()
+  }
+
+  /** Few pods say how much of the disk they may take. */
+  #limitDisk(): void {
+    if (!limitsDisk(this.#pod)) return
+    this.#eviction ??= new PodEviction(
+      this.#context,
+      () => this.#pod,
+      (message) => this.#evict(message),
+    )
+    this.#eviction.start()
+  }
+
+  #evict(message: string): void {
+    this.#failure = { reason: 'Evicted', message }
+    this.#context.recorder.event(this.#pod, 'Warning', 'Evicted', message)
+    this.interrupt()
+  }
+
+  /** Ends the pod; a second call can only shorten the grace. */
+  terminate(graceSeconds: number, orphan: boolean): void {
+    const before = this.#termination
+    if (before && (before.graceSeconds <= graceSeconds || this.#dead)) return
+    if (before) {
+      before.graceSeconds = graceSeconds
+      const cri = this.#context.runtime.cri
+      for (const status of cri?.pod(this.uid).containers ?? []) {
+        if (status.state === 'running') cri?.stopContainer(status.id, seconds(graceSeconds))
+      }
+      return
+    }
+    this.#termination = { graceSeconds, orphan }
+    this.interrupt()
+  }
+
+  /** The pod is gone from the API server: ends it if needed, then cleans up after it. */
+  remove(): void {
+    this.isRemoved = true
+    if (this.#termination) this.wake()
+    else this.terminate(this.#pod.spec?.terminationGracePeriodSeconds ?? 30, true)
+  }
+
+  wake(): void {
+    this.#wake.resolve(undefined)
+  }
+
+  /** Breaks off whatever the worker waits for, then wakes it. */
+  interrupt(): void {
+    this.#interrupt.resolve(undefined)
+    this.wake()
+  }
+
+  *#run(): Task<void> {
+    for (;;) {
+      this.#wake = new Future()
+      this.#interrupt = new Future()
+      const cri = this.#context.runtime.cri
+      if (cri) {
+        this.#probes.reconcile(cri, cri.pod(this.uid))
+        if (!this.#termination) yield* this.#sync(cri)
+        if (this.#termination && !this.#dead) yield* this.#end(cri)
+        if (this.#dead && this.isRemoved) {
+          this.#cleanUp(cri)
+          return
+        }
+      }
+      yield this.#wake
+    }
+  }
+
+  *#end(cri: Cri): Task<void> {
+    const termination = this.#termination as Termination
+    this.#probes.terminate()
+    this.#report(cri, false)
+    yield* killContainers(
+      this.#context,
+      cri,
+      this.#pod,
+      this.#running(cri),
+      () => termination.graceSeconds,
+    )
+    if (this.#running(cri).length > 0 && this.#context.runtime.cri === cri) return this.wake()
+    yield* this.#stopSandboxes(cri)
+    this.#probes.stop()
+    this.#dead = true
+    this.#report(cri, true)
+  }
+
+  *#sync(cri: Cri): Task<void> {
+    this.#dropTimer()
+    if (this.#failure || this.#isOver() || this.#pastDeadline()) {
+      yield* this.#finish(cri)
+      return
+    }
+    resizeInPlace(cri, this.#pod)
+    this.#report(cri, false)
+    if (restartsAll(this.#view(cri))) yield* this.#removeAll(cri)
+    let actions = podActions(this.#view(cri))
+    if (actions.killPod) {
+      yield* this.#finish(cri)
+      return
+    }
+    if (actions.kill.length > 0) yield* this.#killUnhealthy(cri, actions)
+    if (this.#interrupt.done) return
+    const isNew = actions.createSandbox !== undefined
+    if (actions.createSandbox !== undefined) {
+      if (!(yield* this.#makeSandbox(cri, actions.createSandbox))) return
+      actions = podActions(this.#view(cri))
+    }
+    const started = actions.start.length > 0 && (yield* this.#startAll(cri, actions.start))
+    if (!isNew && !started && actions.kill.length === 0) return
+    // The next sync comes within a second, and says when the one after it is due.
+    this.#dropTimer()
+    this.#context.pleg.note(this.uid)
+  }
+
+  /** Without grace, and without a trace: all containers begin anew in the same sandbox. */
+  *#removeAll(cri: Cri): Task<void> {
+    const running = this.#running(cri)
+    yield* killContainers(this.#context, cri, this.#pod, running, () => 0, 'killing')
+    for (const { id } of cri.pod(this.uid).containers) cri.removeContainer(id)
+    this.#waiting = none
+    this.#report(cri, false)
+  }
+
+  /** The pod has ended by itself or by the kubelet's decision. */
+  *#finish(cri: Cri): Task<void> {
+    this.#probes.terminate()
+    const running = this.#running(cri)
+    const grace = this.#pod.spec?.terminationGracePeriodSeconds ?? 30
+    if (running.length > 0)
+      yield* killContainers(this.#context, cri, this.#pod, running, () => grace)
+    yield* this.#stopSandboxes(cri)
+    this.#probes.stop()
+    this.#report(cri, true)
+  }
+
+  *#killUnhealthy(cri: Cri, actions: PodActions): Task<void> {
+    for (const { container, status, message, cause } of actions.kill) {
+      const own = cause === 'startup' ? container.startupProbe : container.livenessProbe
+      const podGrace = this.#pod.spec?.terminationGracePeriodSeconds ?? 30
+      const grace =
+        (cause === 'definition' ? undefined : own?.terminationGracePeriodSeconds) ?? podGrace
+      yield* killContainers(this.#context, cri, this.#pod, [status], () => grace, message)
+    }
+  }
+
+  *#makeSandbox(cri: Cri, attempt: number): Task<boolean> {
+    const { client, recorder, runtime } = this.#context
+    const { networkReady, networkReason, networkMessage } = cri.status()
+    if (!networkReady && !this.#pod.spec?.hostNetwork) {
+      const why = `NetworkReady=false reason:${networkReason} message:${networkMessage}`
+      const message = `network is not ready: container runtime network not ready: ${why}`
+      recorder.event(this.#pod, 'Warning', 'NetworkNotReady', message)
+      this.#wakeAfter(jittered(retryNetwork, this.#context.env.random))
+      return false
+    }
+    if (!(yield* this.#mount())) return false
+    const last = sandboxOf(cri.pod(this.uid))
+    if (last) {
+      const text = 'Pod sandbox changed, it will be killed and re-created.'
+      recorder.event(this.#pod, 'Normal', 'SandboxChanged', text)
+      yield* this.#stopSandboxes(cri)
+    }
+    const handler = yield* runtimeHandler(client, this.#pod)
+    const missing = `RuntimeClass "${this.#pod.spec?.runtimeClassName}" not found`
+    const why = handler === undefined ? missing : hostnameProblem(this.#pod)
+    const made =
+      handler === undefined || why !== undefined
+        ? { ok: false as const, error: why ?? missing }
+        : yield* runtime.guard(
+            cri.runPodSandbox(sandboxConfig(this.#pod, attempt, this.#context, handler)),
+          )
+    this.#dropOldSandboxes(cri)
+    if (made?.ok) return !this.#interrupt.done
+    if (made) {
+      const text = `Failed to create pod sandbox: ${made.error}`
+      recorder.event(this.#pod, 'Warning', 'FailedCreatePodSandBox', text)
+    }
+    this.#wakeAfter(nextSync([], this.#context.env.random))
+    return false
+  }
+
+  *#mount(): Task<boolean> {
+    const delay = yield* this.#volumes.mount()
+    if (delay === undefined) this.#limitDisk()
+    if (delay !== undefined) this.#wakeAfter(delay)
+    return delay === undefined
+  }
+
+  #setWaiting(container: string, reason: WaitingReason | undefined): void {
+    if (!reason && !this.#waiting.has(container)) return
+    const others = [...this.#waiting].filter(([name]) => name !== container)
+    this.#waiting = new Map(reason ? [...others, [container, reason]] : others)
+  }
+
+  /** True when a container was started. */
+  *#startAll(cri: Cri, containers: readonly Container[]): Task<boolean> {
+    let any = false
+    const backOffs: Micros[] = []
+    const starter = new ContainerStarter(this.#context)
+    if (!this.#volumes.given && !(yield* this.#mount())) return any
+    for (const container of containers) {
+      const sandbox = sandboxOf(cri.pod(this.uid))
+      const { given } = this.#volumes
+      if (!sandbox?.ready || this.#interrupt.done || !given) return any
+      const outcome = yield* starter.start(cri, this.#pod, container, sandbox, given, (future) =>
+        this.#until(future),
+      )
+      if (outcome.ok) {
+        this.#setWaiting(container.name, undefined)
+        any = true
+        continue
+      }
+      if (outcome.waiting) this.#setWaiting(container.name, outcome.waiting)
+      if (outcome.backOff !== undefined) backOffs.push(outcome.backOff)
+      this.#wakeAfter(nextSync(backOffs, this.#context.env.random))
+      this.#report(cri, false)
+      if (initContainersOf(this.#pod).includes(container)) return any
+    }
+    return any
+  }
+
+  *#stopSandboxes(cri: Cri): Task<void> {
+    for (const sandbox of cri.pod(this.uid).sandboxes) {
+      if (sandbox.ready) yield* this.#context.runtime.guard(cri.stopPodSandbox(sandbox.id))
+    }
+  }
+
+  #dropOldSandboxes(cri: Cri): void {
+    const { sandboxes, containers } = cri.pod(this.uid)
+    for (const sandbox of sandboxes.slice(0, -1)) {
+      if (containers.some((status) => status.sandboxId === sandbox.id)) continue
+      cri.removePodSandbox(sandbox.id)
+    }
+  }
+
+  #cleanUp(cri: Cri): void {
+    for (const sandbox of cri.pod(this.uid).sandboxes) cri.removePodSandbox(sandbox.id)
+    for (const status of cri.pod(this.uid).containers) cri.removeContainer(status.id)
+    const { puller, crashes, statuses } = this.#context
+    this.#dropTimer()
+    this.#volumes.stop()
+    this.#eviction?.stop()
+    puller.forget(this.uid)
+    crashes.forget(`${this.uid}_`)
+    statuses.forget(this.uid)
+    this.#context.onGone(this.uid)
+    this.#gone?.resolve()
+  }
+
+  #running(cri: Cri): ContainerStatus[] {
+    return cri.pod(this.uid).containers.filter((status) => status.state === 'running')
+  }
+
+  #view(cri: Cri): PodView {
+    return {
+      pod: this.#pod,
+      runtime: cri.pod(this.uid),
+      probe: (id) => this.#probes.state(id),
+      waiting: this.#waiting,
+      log: (id) => cri.logs(id),
+    }
+  }
+
+  #previous(): PodStatus | undefined {
+    return this.#context.statuses.status(this.uid)
+  }
+
+  #isOver(): boolean {
+    const phase = this.#previous()?.phase
+    return phase === 'Succeeded' || phase === 'Failed'
+  }
+
+  #report(cri: Cri, terminal: boolean): void {
+    const { statuses, env, options } = this.#context
+    const status = podStatus(this.#view(cri), {
+      hostIps: nodeAddresses(options),
+      runtime: cri.name,
+      now: env.clock.wall(),
+      previous: this.#previous(),
+      terminal,
+      failure: this.#failure,
+    })
+    const remove = this.#dead && this.#termination !== undefined && !this.#termination.orphan
+    if (!this.#termination?.orphan) statuses.set(this.uid, status, remove)
+  }
+
+  #pastDeadline(): boolean {
+    const limit = this.#pod.spec?.activeDeadlineSeconds
+    if (limit === undefined) return false
+    const began = this.#previous()?.startTime
+    const startedAt = began === undefined ? undefined : parseTime(began)
+    const now = this.#context.env.clock.wall()
+    const left = (startedAt ?? now) + seconds(limit) - now
+    if (left > 0) {
+      this.#wakeAfter(left)
+      return false
+    }
+    this.#failure = { reason: 'DeadlineExceeded', message: deadlineMessage }
+    this.#context.recorder.event(this.#pod, 'Normal', 'DeadlineExceeded', deadlineMessage)
+    return true
+  }
+
+  /** Each sync says anew when the next one is due. */
+  #dropTimer(): void {
+    this.#timer?.cancel()
+    this.#timer = undefined
+  }
+
+  #wakeAfter(delay: Micros): void {
+    const { clock } = this.#context.env
+    const at = clock.monotonic() + delay
+    if (this.#timer && this.#timerAt <= at) return
+    this.#timer?.cancel()
+    this.#timerAt = at
+    this.#timer = clock.after(
+      delay,
+      () => {
+        this.#timer = undefined
+        this.wake()
+      },
+      'kubelet.pod-retry',
+    )
+  }
+
+  *#until<T>(future: Future<T>): Task<T | undefined> {
+    const first = firstOf(future as Future<unknown>, this.#interrupt as Future<unknown>)
+    if ((yield* wait(first)) === 0) return future.value as T
+    return undefined
+  }
+}
+
+/** The kubelet's own status writes come back as updates: they are no reason to look again. */
+function mattersTo(before: Pod, after: Pod): boolean {
+  if (after.spec?.readinessGates?.length) return true
+  const { generation } = after.metadata
+  if (generation !== undefined) return generation !== before.metadata.generation
+  return !sameData(before.spec, after.spec)
+}

@@ -1,0 +1,98 @@
+import type { GRPCAction, Probe } from '../../api/generated/core-v1'
+import { Future } from '../../sim/task'
+import { type Micros, seconds } from '../../sim/time'
+import type { ExecResult } from '../runtime/cri'
+import { type ContainerTarget, type HttpOutcome, httpGet, portError, portNumber } from './http-get'
+
+/** `unknown`: the probe itself went wrong, which tells nothing of the container. */
+export interface ProbeOutcome {
+  readonly result: 'success' | 'failure' | 'unknown'
+  readonly message: string
+}
+
+const outputMax = 10 * 1024
+const userAgent = 'kube-probe/1.36'
+
+/** Runs one probe of the kubelet's prober, with its messages. */
+export function runProbe(probe: Probe, target: ContainerTarget): Future<ProbeOutcome> {
+  const timeout = seconds(probe.timeoutSeconds ?? 1)
+  if (probe.exec) return execProbe(probe.exec.command ?? [], target, timeout)
+  if (probe.httpGet) return mapped(httpGet(probe.httpGet, target, userAgent, timeout), httpOutcome)
+  if (probe.grpc) return grpcProbe(probe.grpc, target)
+  return tcpProbe(probe.tcpSocket?.port ?? 0, target, false)
+}
+
+const serving: ProbeOutcome = { result: 'success', message: 'service healthy' }
+
+/** Asks a server that knows the health protocol how it is; any other is well while it listens. */
+function grpcProbe(
+  { port, service = '' }: GRPCAction,
+  target: ContainerTarget,
+): Future<ProbeOutcome> {
+  const { cri, status, podIp } = target
+  const question = { protocol: 'grpc', session: 'probe', text: service }
+  const said = cri.connectPort(status.sandboxId, port)?.talk?.(question, podIp)
+  if (said === undefined) return tcpProbe(port, target, true)
+  const judge = (text: string): ProbeOutcome => {
+    if (text === 'NOT_SERVING')
+      return { result: 'failure', message: 'service unhealthy (responded with "NOT_SERVING")' }
+    if (text !== 'SERVICE_UNKNOWN') return serving
+    const why = 'rpc error: code = NotFound desc = unknown service'
+    return { result: 'failure', message: `error: health rpc probe failed: ${why}` }
+  }
+  if (said instanceof Future) return mapped(said, judge)
+  const result = new Future<ProbeOutcome>()
+  result.resolve(judge(said))
+  return result
+}
+
+function execProbe(
+  command: readonly string[],
+  { cri, status }: ContainerTarget,
+  timeout: Micros,
+): Future<ProbeOutcome> {
+  const judge = ({ exitCode, output, error }: ExecResult): ProbeOutcome => {
+    if (error !== undefined) return { result: 'unknown', message: error }
+    if (exitCode === 124 && output === '') {
+      const text = `command timed out: ${JSON.stringify(command.join(' '))} timed out after ${timeout / 1_000_000}s`
+      return { result: 'failure', message: text }
+    }
+    return { result: exitCode === 0 ? 'success' : 'failure', message: output.slice(0, outputMax) }
+  }
+  return mapped(cri.exec(status.id, command, timeout), judge)
+}
+
+function httpOutcome(outcome: HttpOutcome): ProbeOutcome {
+  if (outcome.type !== 'answer') {
+    return { result: outcome.type === 'invalid' ? 'unknown' : 'failure', message: outcome.error }
+  }
+  const { status, body } = outcome
+  if (status >= 200 && status < 400) return { result: 'success', message: body }
+  return { result: 'failure', message: `HTTP probe failed with statuscode: ${status}` }
+}
+
+function tcpProbe(
+  named: number | string,
+  { cri, status, container, podIp }: ContainerTarget,
+  grpc: boolean,
+): Future<ProbeOutcome> {
+  const result = new Future<ProbeOutcome>()
+  const port = portNumber(named, container)
+  if (port === 0) {
+    result.resolve({ result: 'unknown', message: portError(named) })
+    return result
+  }
+  const isOpen = cri.connect(status.sandboxId, port) === 'open'
+  const address = `${podIp}:${port}`
+  const refused = grpc
+    ? `timeout: failed to connect service "${address}" within 1s: context deadline exceeded`
+    : `dial tcp ${address}: connect: connection refused`
+  result.resolve({ result: isOpen ? 'success' : 'failure', message: isOpen ? '' : refused })
+  return result
+}
+
+function mapped<A, B>(future: Future<A>, change: (value: A) => B): Future<B> {
+  const result = new Future<B>()
+  future.onDone((value) => result.resolve(change(value)))
+  return result
+}

@@ -1,0 +1,171 @@
+import type { Container, Probe } from '../../api/generated/core-v1'
+import type { Clock, Timer } from '../../sim/process'
+import { type Micros, seconds } from '../../sim/time'
+import type { Cri } from '../runtime/cri'
+import type { ContainerTarget } from './http-get'
+import { type ProbeKind, type ProbePicture, probePicture, probesOf } from './pod-picture'
+import type { ProbeState } from './pod-view'
+import { type ProbeOutcome, runProbe } from './probe-handler'
+
+export interface ProbeListener {
+  /** Started, ready or unhealthy changed. */
+  changed(): void
+  /** One probe failed: the text of the Unhealthy event. */
+  failed(message: string): void
+}
+
+/**
+ * The probes of one running container. Each runs on its own timer, nothing else happens between
+ * them; a container without probes costs nothing.
+ */
+export class ContainerProbes {
+  readonly #clock: Clock
+  readonly #target: ContainerTarget
+  readonly #listener: ProbeListener
+  readonly #timers = new Map<ProbeKind, Timer>()
+  /** When the probes that are planned begin. */
+  readonly #nextAt = new Map<ProbeKind, Micros>()
+  readonly #streaks = new Map<ProbeKind, { ok: boolean; length: number }>()
+  #state: ProbeState
+  #stopped = false
+  #terminating = false
+
+  constructor(clock: Clock, target: ContainerTarget, listener: ProbeListener, before: ProbeState) {
+    this.#clock = clock
+    this.#target = target
+    this.#listener = listener
+    this.#state = before
+    const { startupProbe } = target.container
+    if (startupProbe && !before.started) this.#begin('Startup', startupProbe)
+    else this.#beginOthers(target.container)
+  }
+
+  /** The container's name. */
+  get container(): string {
+    return this.#target.container.name
+  }
+
+  /** The runtime that they ask; when that comes back anew, these probes never end. */
+  get cri(): Cri {
+    return this.#target.cri
+  }
+
+  get state(): ProbeState {
+    return this.#state
+  }
+
+  /** The pod is synced: what is not ready yet is probed now and not only when its period is over. */
+  look(): void {
+    const probe = this.#target.container.readinessProbe
+    const timer = this.#timers.get('Readiness')
+    if (!probe || this.#state.ready || !this.#nextAt.has('Readiness')) return
+    timer?.cancel()
+    this.#begin('Readiness', probe)
+  }
+
+  /** The pod is being ended: from now on only its readiness matters. */
+  terminate(): void {
+    this.#terminating = true
+    for (const kind of ['Startup', 'Liveness'] as const) {
+      this.#timers.get(kind)?.cancel()
+      this.#nextAt.delete(kind)
+    }
+  }
+
+  stop(): void {
+    this.#stopped = true
+    for (const timer of this.#timers.values()) timer.cancel()
+    this.#timers.clear()
+    this.#nextAt.clear()
+  }
+
+  /** How each declared probe stands, for the lab. */
+  pictures(): ProbePicture[] {
+    const { container } = this.#target
+    return probesOf(container).map((declared) => {
+      const [kind] = declared
+      const now = { nextAt: this.#nextAt.get(kind), streak: this.#streaks.get(kind) }
+      return probePicture(container, declared, now)
+    })
+  }
+
+  #beginOthers(container: Container): void {
+    if (container.livenessProbe) this.#begin('Liveness', container.livenessProbe)
+    if (container.readinessProbe) this.#begin('Readiness', container.readinessProbe)
+    else if (!this.#state.ready) this.#set({ ready: true })
+  }
+
+  #begin(kind: ProbeKind, probe: Probe): void {
+    const age = this.#clock.wall() - this.#target.status.startedAt
+    const delay = Math.max(0, seconds(probe.initialDelaySeconds ?? 0) - age)
+    this.#schedule(kind, probe, delay)
+  }
+
+  #schedule(kind: ProbeKind, probe: Probe, delay: number): void {
+    const timer = this.#clock.after(delay, () => this.#run(kind, probe), 'kubelet.probe')
+    this.#timers.set(kind, timer)
+    this.#nextAt.set(kind, this.#clock.monotonic() + delay)
+  }
+
+  #run(kind: ProbeKind, probe: Probe): void {
+    const began = this.#clock.monotonic()
+    this.#nextAt.delete(kind)
+    runProbe(probe, this.#target).onDone((outcome) => {
+      if (this.#stopped || (this.#terminating && kind !== 'Readiness')) return
+      this.#take(kind, probe, outcome)
+      if (this.#stopped || !this.#wants(kind)) return
+      const took = this.#clock.monotonic() - began
+      this.#schedule(kind, probe, Math.max(0, seconds(probe.periodSeconds ?? 10) - took))
+    })
+  }
+
+  #wants(kind: ProbeKind): boolean {
+    if (this.#state.unhealthy) return kind === 'Readiness'
+    return kind !== 'Startup' || !this.#state.started
+  }
+
+  #take(kind: ProbeKind, probe: Probe, outcome: ProbeOutcome): void {
+    const { result, message } = outcome
+    if (result === 'unknown') {
+      this.#listener.failed(`${kind} probe errored and resulted in unknown state: ${message}`)
+      return
+    }
+    const ok = result === 'success'
+    const before = this.#streaks.get(kind)
+    const length = before?.ok === ok ? before.length + 1 : 1
+    this.#streaks.set(kind, { ok, length })
+    if (!ok) this.#listener.failed(`${kind} probe failed: ${message}`)
+    if (ok && length >= (probe.successThreshold ?? 1)) this.#succeed(kind)
+    if (!ok && length >= (probe.failureThreshold ?? 3)) this.#fail(kind)
+  }
+
+  #succeed(kind: ProbeKind): void {
+    if (kind === 'Readiness') this.#set({ ready: true })
+    if (kind !== 'Startup') return
+    this.#set({ started: true })
+    this.#beginOthers(this.#target.container)
+  }
+
+  #fail(kind: ProbeKind): void {
+    if (kind === 'Readiness') this.#set({ ready: false })
+    else this.#set({ unhealthy: kind === 'Liveness' ? 'liveness' : 'startup' })
+  }
+
+  #set(change: Partial<ProbeState>): void {
+    const next = { ...this.#state, ...change }
+    const { started, ready, unhealthy } = this.#state
+    if (next.started === started && next.ready === ready && next.unhealthy === unhealthy) return
+    this.#state = next
+    this.#listener.changed()
+  }
+}
+
+/** `wasReady`: an earlier kubelet found it so. */
+export function stateBefore(container: Container, wasReady: boolean): ProbeState {
+  const { startupProbe, readinessProbe } = container
+  return {
+    started: startupProbe === undefined || wasReady,
+    ready: startupProbe || readinessProbe ? wasReady : true,
+    unhealthy: undefined,
+  }
+}

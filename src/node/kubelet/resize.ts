@@ -1,0 +1,47 @@
+import type { Container, Pod } from '../../api/generated/core-v1'
+import { mustQuantity, quantityMilliValue, quantityValue } from '../../api/machinery/quantity'
+import type { ContainerLimits, ContainerStatus, Cri } from '../runtime/cri'
+import { containersOf, initContainersOf } from './pod-view'
+
+/** What a container may take, in the runtime's measures. */
+export function limitsOf({ resources }: Container): ContainerLimits {
+  const { requests, limits } = resources ?? {}
+  const cpu = (amount: string | number | undefined) =>
+    amount === undefined ? undefined : quantityMilliValue(mustQuantity(amount))
+  const memory = limits?.memory
+  return {
+    memoryLimitBytes: memory === undefined ? undefined : quantityValue(mustQuantity(memory)),
+    cpuLimitMillis: cpu(limits?.cpu),
+    cpuRequestMillis: cpu(requests?.cpu),
+  }
+}
+
+const names = ['memoryLimitBytes', 'cpuLimitMillis', 'cpuRequestMillis'] as const
+
+function changed(container: Container, { config }: ContainerStatus): readonly string[] {
+  const wanted = limitsOf(container)
+  return names.filter((name) => wanted[name] !== config[name])
+}
+
+/** Whether the container must begin anew for what its pod has been given. */
+export function resizeRestarts(container: Container, status: ContainerStatus): boolean {
+  const restarting = container.resizePolicy?.filter(
+    (one) => one.restartPolicy === 'RestartContainer',
+  )
+  if (!restarting?.length) return false
+  const differs = changed(container, status)
+  return restarting.some(({ resourceName }) =>
+    differs.some((name) => name.startsWith(resourceName)),
+  )
+}
+
+/** Gives running containers what their pod has now. */
+export function resizeInPlace(cri: Cri, pod: Pod): void {
+  for (const status of cri.pod(pod.metadata.uid ?? '').containers) {
+    if (status.state !== 'running') continue
+    const all = [...initContainersOf(pod), ...containersOf(pod)]
+    const container = all.find(({ name }) => name === status.config.name)
+    if (!container || changed(container, status).length === 0) continue
+    if (!resizeRestarts(container, status)) cri.updateContainer(status.id, limitsOf(container))
+  }
+}

@@ -1,0 +1,12 @@
+import type { Pod } from '../../api/generated/core-v1'
+import { RUNTIMECLASSES } from '../../api/resources'
+import type { ApiClient } from '../../client/api-client'
+import type { Task } from '../../sim/task'
+
+/** What the runtime calls the pod's runtime class; empty for its default. */
+export function* runtimeHandler(client: ApiClient, { spec }: Pod): Task<string | undefined> {
+  const name = spec?.runtimeClassName
+  if (name === undefined) return ''
+  const found = yield* client.get(RUNTIMECLASSES, { name }, '0')
+  return found.ok ? found.value.handler : undefined
+}

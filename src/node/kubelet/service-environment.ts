@@ -1,0 +1,89 @@
+import type { Service } from '../../api/generated/core-v1'
+import type { Reflector } from '../../client/reflector'
+
+export type Environment = { readonly [name: string]: string }
+
+/**
+ * The variables by which containers find Services without DNS: those of their own namespace that
+ * exist when the container starts, and the API server's in any case.
+ */
+export class ServiceEnvironments {
+  readonly #services: Reflector<Service>
+  readonly #byNamespace = new Map<string, Environment>()
+
+  constructor(services: Reflector<Service>) {
+    this.#services = services
+    const forget = () => this.#byNamespace.clear()
+    services.addHandler({ onAdd: forget, onUpdate: forget, onDelete: forget })
+  }
+
+  /** Before the first list nothing can be said. */
+  get areKnown(): boolean {
+    return this.#services.synced
+  }
+
+  /** `links`: the pod's enableServiceLinks. */
+  of(namespace: string, links: boolean): Environment {
+    const key = links ? namespace : ''
+    let environment = this.#byNamespace.get(key)
+    if (!environment) {
+      environment = serviceVariables(this.#services.values(), key)
+      this.#byNamespace.set(key, environment)
+    }
+    return environment
+  }
+}
+
+/** Variables of a namespace's Services with an address; of none for the namespace ''. */
+export function serviceVariables(services: Iterable<Service>, namespace: string): Environment {
+  const own: Environment[] = []
+  for (const service of services) {
+    const { metadata, spec } = service
+    const isMaster = metadata.namespace === 'default' && metadata.name === 'kubernetes'
+    if (!isMaster && metadata.namespace !== namespace) continue
+    if (!spec?.clusterIP || spec.clusterIP === 'None') continue
+    own.push(variablesOf(service))
+  }
+  // Often there is the API server's alone.
+  if (own.length === 1) return own[0] as Environment
+  const environment: { [name: string]: string } = {}
+  for (const variables of own) Object.assign(environment, variables)
+  return environment
+}
+
+/** Every node tells its containers of the same Services. */
+const known = new WeakMap<Service, Environment>()
+
+function variablesOf(service: Service): Environment {
+  let variables = known.get(service)
+  if (!variables) {
+    variables = readVariables(service)
+    known.set(service, variables)
+  }
+  return variables
+}
+
+function readVariables({ metadata, spec }: Service): Environment {
+  const name = variableName(metadata.name)
+  const ip = spec?.clusterIP ?? ''
+  const host = ip.includes(':') ? `[${ip}]` : ip
+  const variables: { [name: string]: string } = { [`${name}_SERVICE_HOST`]: ip }
+  const ports = spec?.ports ?? []
+  if (ports[0]) variables[`${name}_SERVICE_PORT`] = String(ports[0].port)
+  for (const { name: portName, port } of ports) {
+    if (portName) variables[`${name}_SERVICE_PORT_${variableName(portName)}`] = String(port)
+  }
+  ports.forEach(({ port, protocol = 'TCP' }, i) => {
+    const proto = protocol.toLowerCase()
+    const url = `${proto}://${host}:${port}`
+    const prefix = `${name}_PORT_${port}_${protocol}`
+    if (i === 0) variables[`${name}_PORT`] = url
+    variables[prefix] = url
+    variables[`${prefix}_PROTO`] = proto
+    variables[`${prefix}_PORT`] = String(port)
+    variables[`${prefix}_ADDR`] = ip
+  })
+  return variables
+}
+
+const variableName = (text: string) => text.replaceAll('-', '_').toUpperCase()

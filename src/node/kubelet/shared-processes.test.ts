@@ -1,0 +1,91 @@
+import { describe, expect, it } from 'vitest'
+import { PODS } from '../../api/resources'
+import { seconds } from '../../sim/time'
+import { cluster, execIn, isReady, pod, run, state } from '../../testing/node-fixture'
+
+const sleeper = (name: string, more: object = {}) => ({
+  name,
+  image: 'busybox:1.36',
+  command: ['sh', '-c', `echo ${name} > /tmp/name; exec sleep 1000`],
+  ...more,
+})
+
+type Fixture = ReturnType<typeof cluster>
+
+/** Runs a command in one container of a pod. */
+function inside(fixture: Fixture, container: string, script: string): string {
+  const { api, runtime } = fixture
+  const { containers } = runtime().pod(pod(api, 'it')?.metadata.uid ?? '')
+  const id = containers.find(({ config }) => config.name === container)?.id ?? ''
+  let shown = ''
+  api.sim.inject('test.exec', () => {
+    const opened = runtime().openExec(id, {
+      command: ['sh', '-c', script],
+      stdin: false,
+      tty: false,
+    })
+    if (!opened.ok) throw new Error(opened.error)
+    opened.value.onOutput = (_, bytes) => {
+      shown += bytes
+    }
+  })
+  api.advance(seconds(1))
+  return shown
+}
+
+describe('containers that share their processes', () => {
+  it('see each other and the files of each other', () => {
+    const fixture = cluster()
+    const { api } = fixture
+    run(api, 'it', { shareProcessNamespace: true, containers: [sleeper('a'), sleeper('b')] })
+    api.until(() => isReady(pod(api, 'it')))
+    const list = inside(fixture, 'a', 'ps')
+    expect(list).toMatch(/^ +1 65535 .* \/pause$/m)
+    expect(list.match(/sleep 1000/g)).toHaveLength(2)
+    const look = 'for p in $(pidof sleep); do cat /proc/$p/root/tmp/name; done | sort'
+    expect(inside(fixture, 'a', look)).toBe('a\nb\n')
+    inside(fixture, 'a', 'for p in $(pidof sleep); do echo new > /proc/$p/root/tmp/name; done')
+    expect(inside(fixture, 'b', 'cat /tmp/name')).toBe('new\n')
+    expect(inside(fixture, 'b', 'cd /proc/1/root && ls')).toContain('pause')
+  })
+
+  it('end one by one, and by each other', () => {
+    const fixture = cluster()
+    const { api } = fixture
+    run(api, 'it', { shareProcessNamespace: true, containers: [sleeper('a'), sleeper('b')] })
+    api.until(() => isReady(pod(api, 'it')))
+    inside(
+      fixture,
+      'a',
+      'for p in $(pidof sleep); do grep -q b /proc/$p/root/tmp/name && kill $p; done',
+    )
+    api.until(() => pod(api, 'it')?.status?.containerStatuses?.[1]?.restartCount === 1)
+    expect(state(api, 'it')?.restartCount).toBe(0)
+    api.runTask(api.client.delete(PODS, { namespace: 'default', name: 'it' }))
+    api.until(() => pod(api, 'it') === undefined)
+  })
+})
+
+it('kubectl debug --target sees the processes of its target, and ends with it', () => {
+  const fixture = cluster()
+  const { api, runtime } = fixture
+  run(api, 'it', { containers: [{ name: 'web', image: 'nginx:1.27' }, sleeper('other')] })
+  api.until(() => isReady(pod(api, 'it')))
+  api.advance(seconds(10))
+  const debug = { ...sleeper('debug'), targetContainerName: 'web' }
+  const where = { namespace: 'default', name: 'it', subresource: 'ephemeralcontainers' }
+  const patch = { spec: { ephemeralContainers: [debug] } }
+  const patched = api.runTask(api.client.patch(PODS, where, 'strategic-merge', patch))
+  expect(patched.ok).toBe(true)
+  const debugging = () => pod(api, 'it')?.status?.ephemeralContainerStatuses?.[0]?.state
+  api.until(() => debugging()?.running !== undefined)
+  const list = inside(fixture, 'debug', 'ps')
+  expect(list).toMatch(/^ +1 root .*nginx/m)
+  expect(list.match(/sleep 1000/g)).toHaveLength(1)
+  expect(inside(fixture, 'debug', 'head -c 15 /proc/1/root/usr/share/nginx/html/index.html')).toBe(
+    '<!DOCTYPE html>',
+  )
+  expect(execIn(fixture, 'it', ['ls', '/proc/1/root']).shown).toContain('docker-entrypoint.sh')
+  api.sim.inject('test.crash', () => runtime().crashContainer('default', 'it', 'web'))
+  api.until(() => debugging()?.terminated?.exitCode === 137)
+})

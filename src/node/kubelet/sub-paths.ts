@@ -1,0 +1,24 @@
+import type { Container, VolumeMount } from '../../api/generated/core-v1'
+import { expand } from './container-config'
+import type { Environment } from './service-environment'
+
+/** The container with each `subPathExpr` as a `subPath`, or what is wrong with one. */
+export function withSubPaths(container: Container, env: Environment): Container | string {
+  if (!container.volumeMounts?.some(({ subPath, subPathExpr }) => subPath || subPathExpr)) {
+    return container
+  }
+  const volumeMounts: VolumeMount[] = []
+  for (const mount of container.volumeMounts) {
+    const { subPathExpr = '' } = mount
+    for (const [whole, name] of subPathExpr.matchAll(/\$\$|\$\(([^)]*)\)/g)) {
+      if (whole !== '$$' && !Object.hasOwn(env, name ?? '')) return `missing value for "${name}"`
+    }
+    const subPath = subPathExpr === '' ? mount.subPath : expand(subPathExpr, env)
+    if (subPath?.startsWith('/')) return `error SubPath \`${subPath}\` must not be an absolute path`
+    if (subPath?.split('/').includes('..')) {
+      return `unable to provision SubPath \`${subPath}\`: must not contain '..'`
+    }
+    volumeMounts.push({ ...mount, subPath })
+  }
+  return { ...container, volumeMounts }
+}

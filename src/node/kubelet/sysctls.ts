@@ -1,0 +1,24 @@
+import type { Pod } from '../../api/generated/core-v1'
+
+/** What every kubelet lets pods set in the kernel. */
+const safe: ReadonlySet<string> = new Set([
+  'kernel.shm_rmid_forced',
+  'net.ipv4.ip_local_port_range',
+  'net.ipv4.tcp_syncookies',
+  'net.ipv4.ping_group_range',
+  'net.ipv4.ip_unprivileged_port_start',
+  'net.ipv4.ip_local_reserved_ports',
+  'net.ipv4.tcp_keepalive_time',
+  'net.ipv4.tcp_fin_timeout',
+  'net.ipv4.tcp_keepalive_intvl',
+  'net.ipv4.tcp_keepalive_probes',
+  'net.ipv4.tcp_rmem',
+  'net.ipv4.tcp_wmem',
+])
+
+/** Why a kubelet without `--allowed-unsafe-sysctls` refuses a pod; undefined when it does not. */
+export function forbiddenSysctl({ spec }: Pod): string | undefined {
+  const names = spec?.securityContext?.sysctls?.map(({ name }) => name) ?? []
+  const unsafe = names.find((name) => !safe.has(name.replaceAll('/', '.')))
+  return unsafe === undefined ? undefined : `forbidden sysctl: "${unsafe}" not allowlisted`
+}

@@ -1,0 +1,174 @@
+import type {
+  ConfigMap,
+  KeyToPath,
+  Pod,
+  Secret,
+  Volume,
+  VolumeProjection,
+} from '../../api/generated/core-v1'
+import { setOwn } from '../../api/machinery/json'
+import { CONFIGMAPS, SECRETS } from '../../api/resources'
+import type { Task } from '../../sim/task'
+import { type Bytes, bytesOf } from '../../userland/files/bytes'
+import type { GivenFiles } from '../runtime/cri'
+import { base64Bytes } from './base64'
+import type { ConfigWatch } from './config-watch'
+import { downwardFiles, type PodPlace } from './downward-api'
+import { rootCa } from './given-files'
+import type { PodTokens } from './pod-tokens'
+
+interface GivenVolume extends GivenFiles {
+  /** Of the pod's volume. */
+  readonly name: string
+}
+
+/** What the kubelet gives out under a pod's mounts: a short list, for every pod keeps one. */
+export type GivenVolumes = readonly GivenVolume[]
+
+export type MountResult =
+  | { readonly ok: true; readonly volumes: GivenVolumes }
+  | { readonly ok: false; readonly message: string }
+
+const nothing: GivenVolumes = []
+
+interface FileSet {
+  readonly files: { readonly [path: string]: Bytes }
+  readonly modes?: { readonly [path: string]: number }
+}
+
+/** Where the files of volumes come from. */
+export interface VolumeSources {
+  /** Follows all that the pod mounts. */
+  readonly configs: ConfigWatch
+  readonly tokens: PodTokens
+  readonly place: PodPlace
+  /** The certificate of the cluster's authority, which each namespace has in a ConfigMap. */
+  readonly rootCertificate?: string
+}
+
+/**
+ * Makes the files that a pod's volumes give out: ConfigMaps, Secrets, tokens, and what is known of the
+ * pod. A source that is missing, and not optional, keeps the pod from starting.
+ */
+export function* mountVolumes(sources: VolumeSources, pod: Pod): Task<MountResult> {
+  let volumes: GivenVolumes = nothing
+  const group = pod.spec.securityContext?.fsGroup
+  for (const volume of pod.spec?.volumes ?? []) {
+    const result = yield* volumeFiles(sources, pod, volume)
+    if (typeof result === 'string') {
+      return {
+        ok: false,
+        message: `MountVolume.SetUp failed for volume "${volume.name}" : ${result}`,
+      }
+    }
+    if (!result) continue
+    const { configMap, secret, projected, downwardAPI } = volume
+    const mode = (configMap ?? secret ?? projected ?? downwardAPI)?.defaultMode
+    const { files, modes } = result
+    volumes = volumes.concat({ name: volume.name, files, modes, mode, group })
+  }
+  return { ok: true, volumes }
+}
+
+function* volumeFiles(
+  from: VolumeSources,
+  pod: Pod,
+  volume: Volume,
+): Task<FileSet | string | undefined> {
+  const { secret, projected } = volume
+  if (secret) {
+    const { secretName: name, ...rest } = secret
+    return yield* sourceFiles(from, pod, { secret: { name, ...rest } })
+  }
+  if (!projected) return yield* sourceFiles(from, pod, volume)
+  const files: { [path: string]: Bytes } = {}
+  let modes: { [path: string]: number } | undefined
+  for (const source of projected.sources ?? []) {
+    const more = yield* sourceFiles(from, pod, source)
+    if (typeof more === 'string') return more
+    for (const path of Object.keys(more?.files ?? {})) setOwn(files, path, more?.files[path])
+    if (more?.modes) modes = { ...modes, ...more.modes }
+  }
+  return modes ? { files, modes } : { files }
+}
+
+function* sourceFiles(
+  { configs, tokens, place, rootCertificate }: VolumeSources,
+  pod: Pod,
+  { configMap, secret, downwardAPI, serviceAccountToken }: VolumeProjection,
+): Task<FileSet | string | undefined> {
+  const { namespace = 'default' } = pod.metadata
+  if (configMap) {
+    const { name = '' } = configMap
+    if (name !== rootCa) return yield* configMapFiles(configs, namespace, configMap)
+    const files: { readonly [key: string]: Bytes } = rootCertificate
+      ? { 'ca.crt': rootCertificate }
+      : {}
+    return pick(files, { items: configMap.items, optional: true })
+  }
+  if (secret) return yield* secretFiles(configs, namespace, secret)
+  if (downwardAPI) {
+    const { items = [] } = downwardAPI
+    return { files: inBytes(downwardFiles(items, pod, place), bytesOf), ...modesOf(items) }
+  }
+  if (!serviceAccountToken) return undefined
+  const made = yield* tokens.get(pod, serviceAccountToken)
+  return typeof made === 'string' ? made : { files: { [serviceAccountToken.path]: made.token } }
+}
+
+interface Source {
+  readonly name?: string
+  readonly items?: readonly KeyToPath[]
+  readonly optional?: boolean
+}
+
+function* configMapFiles(
+  configs: ConfigWatch,
+  namespace: string,
+  source: Source,
+): Task<FileSet | string> {
+  const { name = '', optional } = source
+  const found = yield* configs.read<ConfigMap>({ ref: CONFIGMAPS, namespace, name })
+  if (typeof found === 'string') return found
+  if (!found) return optional ? { files: {} } : `configmap "${name}" not found`
+  const { data = {}, binaryData = {} } = found
+  return pick({ ...inBytes(data, bytesOf), ...inBytes(binaryData, base64Bytes) }, source)
+}
+
+function* secretFiles(
+  configs: ConfigWatch,
+  namespace: string,
+  source: Source,
+): Task<FileSet | string> {
+  const { name = '', optional } = source
+  const found = yield* configs.read<Secret>({ ref: SECRETS, namespace, name })
+  if (typeof found === 'string') return found
+  if (!found) return optional ? { files: {} } : `secret "${name}" not found`
+  return pick(inBytes(found.data ?? {}, base64Bytes), source)
+}
+
+function inBytes(given: { readonly [key: string]: string }, read: (text: string) => Bytes) {
+  const data: { [key: string]: Bytes } = Object.create(null)
+  for (const key of Object.keys(given)) data[key] = read(given[key] as string)
+  return data
+}
+
+function pick(
+  data: { readonly [key: string]: Bytes },
+  { items, optional }: Source,
+): FileSet | string {
+  if (!items) return { files: data }
+  const files: { [path: string]: Bytes } = Object.create(null)
+  for (const { key, path } of items) {
+    const value = data[key]
+    if (value !== undefined) files[path] = value
+    else if (!optional) return `references non-existent config key: ${key}`
+  }
+  return { files, ...modesOf(items) }
+}
+
+function modesOf(items: readonly { readonly path: string; readonly mode?: number }[]) {
+  const own = items.filter(({ mode }) => mode !== undefined)
+  if (own.length === 0) return undefined
+  return { modes: Object.fromEntries(own.map(({ path, mode }) => [path, mode as number])) }
+}

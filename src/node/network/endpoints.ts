@@ -1,0 +1,114 @@
+import type { ServicePort } from '../../api/generated/core-v1'
+import type { Endpoint, EndpointSlice } from '../../api/generated/discovery-v1'
+import type { Family } from '../../api/machinery/address-range'
+
+export interface Backend {
+  readonly ip: string
+  readonly port: number
+  readonly endpoint: Endpoint
+}
+
+/** Where a node is: what endpoints are chosen by. */
+export interface Place {
+  readonly node: string
+  readonly zone?: string
+}
+
+type Groups = ReadonlyMap<string, readonly Backend[]>
+
+/**
+ * What lies behind one port of a service: the same for all nodes, each of which takes its part of it
+ * by its place. Parts are made when a node first asks.
+ */
+export class PortEndpoints {
+  readonly ready: readonly Backend[]
+  /** Those that still serve while they terminate: asked when nobody is ready. */
+  readonly leaving: readonly Backend[]
+  #byNode: Groups | undefined
+  #hints: { readonly nodes: Groups | undefined; readonly zones: Groups | undefined } | undefined
+
+  constructor(port: ServicePort, all: readonly EndpointSlice[], family: Family = 'IPv4') {
+    const slices = all.filter(({ addressType = 'IPv4' }) => addressType === family)
+    this.ready = collect(port, slices, ({ conditions }) => conditions?.ready !== false)
+    this.leaving = collect(port, slices, ({ conditions }) => {
+      if (conditions?.ready !== false) return false
+      return conditions.terminating === true && conditions.serving !== false
+    })
+  }
+
+  get hasSome(): boolean {
+    return this.ready.length > 0 || this.leaving.length > 0
+  }
+
+  /** For a node under the policy `Cluster`: those that hints give it, when they give it any. */
+  near({ node, zone = '' }: Place): readonly Backend[] {
+    if (this.ready.length === 0) return this.leaving
+    this.#hints ??= {
+      nodes: hinted(this.ready, ({ hints }) => hints?.forNodes),
+      zones: hinted(this.ready, ({ hints }) => hints?.forZones),
+    }
+    return this.#hints.nodes?.get(node) ?? this.#hints.zones?.get(zone) ?? this.ready
+  }
+
+  /** Under the policy `Local`: those on the node. */
+  on(node: string): readonly Backend[] {
+    this.#byNode ??= grouped(this.ready, this.leaving)
+    return this.#byNode.get(node) ?? none
+  }
+}
+
+const none: readonly Backend[] = []
+
+function collect(
+  port: ServicePort,
+  slices: readonly EndpointSlice[],
+  accepts: (endpoint: Endpoint) => boolean,
+): readonly Backend[] {
+  const found: Backend[] = []
+  const seen = new Set<string>()
+  const { name = '', protocol = 'TCP' } = port
+  for (const slice of slices) {
+    const target = slice.ports?.find(
+      (each) => (each.name ?? '') === name && (each.protocol ?? 'TCP') === protocol,
+    )?.port
+    if (target === undefined) continue
+    for (const endpoint of slice.endpoints ?? []) {
+      const ip = endpoint.addresses[0]
+      if (ip === undefined || !accepts(endpoint) || seen.has(`${ip}:${target}`)) continue
+      seen.add(`${ip}:${target}`)
+      found.push({ ip, port: target, endpoint })
+    }
+  }
+  if (found.length === 0) return none
+  return found.sort((a, b) => (a.ip < b.ip ? -1 : a.ip > b.ip ? 1 : a.port - b.port))
+}
+
+/** Hints count only when every ready endpoint has some. */
+function hinted(
+  backends: readonly Backend[],
+  hintsOf: (endpoint: Endpoint) => readonly { readonly name: string }[] | undefined,
+): Groups | undefined {
+  const groups = new Map<string, Backend[]>()
+  for (const backend of backends) {
+    const hints = hintsOf(backend.endpoint) ?? []
+    if (hints.length === 0) return undefined
+    for (const { name } of hints) put(groups, name, backend)
+  }
+  return groups
+}
+
+/** By node; there, too, those that leave count only where nobody is ready. */
+function grouped(ready: readonly Backend[], leaving: readonly Backend[]): Groups {
+  const groups = new Map<string, Backend[]>()
+  for (const backend of ready) put(groups, backend.endpoint.nodeName ?? '', backend)
+  const last = new Map<string, Backend[]>()
+  for (const backend of leaving) put(last, backend.endpoint.nodeName ?? '', backend)
+  for (const [node, backends] of last) if (!groups.has(node)) groups.set(node, backends)
+  return groups
+}
+
+function put(groups: Map<string, Backend[]>, name: string, backend: Backend): void {
+  const group = groups.get(name)
+  if (group) group.push(backend)
+  else groups.set(name, [backend])
+}

@@ -1,0 +1,16 @@
+import type { HttpAnswer } from '../../userland/shell/network'
+
+/** What kube-proxy tells balancers at a service's `healthCheckNodePort`. */
+export function healthAnswer(service: string, localEndpoints: number): HttpAnswer {
+  const [namespace, name] = service.split('/')
+  const told = { service: { namespace, name }, localEndpoints, serviceProxyHealthy: true }
+  return {
+    status: localEndpoints > 0 ? 200 : 503,
+    headers: {
+      'content-type': 'application/json',
+      'x-content-type-options': 'nosniff',
+      'x-load-balancing-endpoint-weight': String(localEndpoints),
+    },
+    body: JSON.stringify(told, undefined, '\t'),
+  }
+}

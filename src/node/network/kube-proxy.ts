@@ -1,0 +1,192 @@
+import type { Node, Service } from '../../api/generated/core-v1'
+import type { EndpointSlice } from '../../api/generated/discovery-v1'
+import { keyOf } from '../../api/object'
+import { ENDPOINTSLICES, NODES, SERVICES } from '../../api/resources'
+import { ApiClient } from '../../client/api-client'
+import { EventRecorder } from '../../client/event-recorder'
+import { InformerSet } from '../../client/informer'
+import type { Reflector } from '../../client/reflector'
+import { systemAccount } from '../../client/service-account'
+import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
+import type { Task } from '../../sim/task'
+import { type Micros, seconds } from '../../sim/time'
+import { type KernelNetwork, kernelNetwork } from './kernel'
+import { PolicyAgent } from './policy-agent'
+import { type ProxySettings, usualSettings } from './proxy-settings'
+import { serviceRules } from './rules'
+import { VirtualServers } from './virtual-servers'
+
+export interface KubeProxyOptions {
+  /** `host:port` of the API server or the balancer before it. */
+  readonly server: string
+  readonly nodeName: string
+  /** Missing: as usual. */
+  readonly settings?: ProxySettings
+}
+
+const serviceIndex = 'service'
+const serviceLabel = 'kubernetes.io/service-name'
+/** Whose value is another proxy's name leaves a service to that one. */
+const otherProxyLabel = 'service.kubernetes.io/service-proxy-name'
+const zoneLabel = 'topology.kubernetes.io/zone'
+const deprecation =
+  "The ipvs proxier is now deprecated and may be removed in a future release. Please use 'nftables' instead."
+/** `syncPeriod` of its configuration, as kubeadm leaves it. */
+const monitorPeriod: Micros = seconds(30)
+/** By it the cluster autoscaler says that a node will be gone in a moment. */
+const leavingTaint = 'ToBeDeletedByClusterAutoscaler'
+
+/**
+ * The node's service proxy. Watches Services, EndpointSlices and its own Node, and keeps the kernel's
+ * rules in line; the kernel goes on with the last ones when this process dies. Network policies are
+ * written here too, for want of a network daemon of their own.
+ */
+export function kubeProxy(options: KubeProxyOptions): ProcessFactory {
+  return (env) => new KubeProxy(env, options)
+}
+
+export class KubeProxy implements Process {
+  readonly #env: ProcessEnv
+  readonly #options: KubeProxyOptions
+  readonly #settings: ProxySettings
+  readonly #kernel: KernelNetwork
+  readonly #client: ApiClient
+  readonly #informers: InformerSet
+  readonly #services: Reflector<Service>
+  readonly #slices: Reflector<EndpointSlice>
+  readonly #policies: PolicyAgent
+  readonly #dirty = new Set<string>()
+  #synced = false
+  #scheduled = false
+  #startedAt: Micros = 0
+  #lastSync: Micros = -1
+
+  constructor(env: ProcessEnv, options: KubeProxyOptions) {
+    this.#env = env
+    this.#options = options
+    this.#settings = options.settings ?? usualSettings
+    this.#kernel = kernelNetwork(env.host)
+    this.#client = new ApiClient(env, {
+      server: options.server,
+      identity: systemAccount('kube-proxy'),
+      userAgent: 'kube-proxy/v1.36.3 (linux/amd64)',
+    })
+    this.#informers = new InformerSet(env, this.#client)
+    this.#services = this.#informers.for<Service>(SERVICES).store
+    this.#slices = this.#informers.for<EndpointSlice>(ENDPOINTSLICES).store
+    this.#policies = new PolicyAgent(env, this.#client, options.nodeName, this.#kernel.policies)
+  }
+
+  start(): void {
+    this.#startedAt = this.#env.clock.monotonic()
+    const { mode } = this.#settings
+    const say = (text: string) => this.#env.note('program.output', text)
+    say(`I server_linux.go:194] "Using ${mode} Proxier"`)
+    if (mode === 'ipvs') {
+      say(`E server_linux.go:196] "${deprecation}"`)
+      const { nodeName: name } = this.#options
+      const recorder = new EventRecorder(this.#env, this.#client, 'kube-proxy', name)
+      const node = { apiVersion: 'v1', kind: 'Node', metadata: { name, uid: name } }
+      recorder.event(node, 'Warning', 'IPVSDeprecation', deprecation)
+    }
+    this.#cleanUp()
+    this.#slices.addIndex(serviceIndex, (slice) => serviceOf(slice))
+    const service = (object: Service) => this.#touch(keyOf(object))
+    this.#services.addHandler({ onAdd: service, onUpdate: service, onDelete: service })
+    const slice = (object: EndpointSlice) => this.#touch(serviceOf(object))
+    this.#slices.addHandler({ onAdd: slice, onUpdate: slice, onDelete: slice })
+    const locate = (object: Node) => this.#locate(object)
+    const fieldSelector = `metadata.name=${this.#options.nodeName}`
+    const nodes = this.#informers.for<Node>(NODES, { fieldSelector }).store
+    nodes.addHandler({ onAdd: locate, onUpdate: locate, onDelete: () => {} })
+    this.#informers.start()
+    this.#policies.start()
+    this.#env.spawn(this.#firstSync())
+  }
+
+  inspect(): unknown {
+    const { rules, proxy } = this.#kernel
+    return { node: this.#options.nodeName, mode: proxy.mode, rules: rules.list() }
+  }
+
+  /**
+   * Rules of nftables go at once when another mode begins, and make room for none but their own. The
+   * other two modes leave what they wrote to one another, and to whoever runs `--cleanup`.
+   */
+  #cleanUp(): void {
+    const { proxy, rules } = this.#kernel
+    const { mode } = this.#settings
+    if (proxy.mode !== mode && (proxy.mode === 'nftables' || mode === 'nftables')) {
+      rules.clear()
+      this.#kernel.left = undefined
+      this.#kernel.servers = new VirtualServers()
+    }
+    if (rules.isEmpty || proxy.mode === mode) this.#kernel.proxy = this.#settings
+  }
+
+  /** From here on the machine works by this mode. */
+  #takeOver(): void {
+    const { proxy, rules } = this.#kernel
+    if (proxy === this.#settings) return
+    this.#kernel.left = { mode: proxy.mode, rules: rules.copy() }
+    this.#kernel.proxy = this.#settings
+  }
+
+  /** It looks for a chain of its own every so often, and writes all anew where that is gone. */
+  #restoreLater(): void {
+    const { clock } = this.#env
+    const restore = () => {
+      for (const service of this.#services.values()) this.#dirty.add(keyOf(service))
+      this.#kernel.proxy = this.#settings
+      this.#sync()
+    }
+    const next = monitorPeriod - ((clock.monotonic() - this.#startedAt) % monitorPeriod)
+    clock.after(next, restore, 'proxy.sync')
+  }
+
+  *#firstSync(): Task<void> {
+    yield* this.#informers.synced()
+    this.#kernel.onFlushed = () => this.#restoreLater()
+    for (const key of this.#kernel.rules.services()) this.#dirty.add(key)
+    this.#synced = true
+    this.#takeOver()
+    this.#sync()
+  }
+
+  #touch(key: string): void {
+    this.#dirty.add(key)
+    if (!this.#synced || this.#scheduled) return
+    this.#scheduled = true
+    const { clock } = this.#env
+    const { syncPeriodMin } = this.#settings
+    const next = this.#lastSync < 0 ? 0 : this.#lastSync + syncPeriodMin - clock.monotonic()
+    clock.after(Math.max(0, next), () => this.#sync(), 'proxy.sync')
+  }
+
+  #sync(): void {
+    this.#scheduled = false
+    this.#lastSync = this.#env.clock.monotonic()
+    for (const key of this.#dirty) {
+      const service = this.#services.get(key)
+      if (!service || service.metadata.labels?.[otherProxyLabel] !== undefined) {
+        this.#kernel.rules.delete(key)
+      } else {
+        const slices = this.#slices.byIndex(serviceIndex, key)
+        this.#kernel.rules.set(key, serviceRules(service, slices))
+      }
+    }
+    this.#dirty.clear()
+  }
+
+  /** Endpoints are chosen by where the node itself is. */
+  #locate({ metadata: { name, labels, deletionTimestamp }, spec }: Node): void {
+    const isTainted = spec?.taints?.some(({ key }) => key === leavingTaint) === true
+    this.#kernel.isLeaving = isTainted || deletionTimestamp !== undefined
+    const zone = labels?.[zoneLabel]
+    this.#kernel.place = { node: name, ...(zone ? { zone } : {}) }
+  }
+}
+
+function serviceOf(slice: EndpointSlice): string {
+  return `${slice.metadata.namespace}/${slice.metadata.labels?.[serviceLabel] ?? ''}`
+}

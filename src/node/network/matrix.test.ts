@@ -1,0 +1,254 @@
+import { expect, it } from 'vitest'
+import type { Service } from '../../api/generated/core-v1'
+import type { EndpointSlice } from '../../api/generated/discovery-v1'
+import { randomStream } from '../../sim/random'
+import { ProxyPods } from '../../testing/proxy-pods'
+import type { Transport } from '../../userland/shell/network'
+import { hostPortKey } from './kernel'
+import { type ProxyMode, usualSettings } from './proxy-settings'
+import { serviceRules } from './rules'
+import { podPort, type TestNode, type TestPod, World } from './testing/world'
+
+// The connectivity matrix: random clusters and requests against a short reference of who may answer.
+// KUBARIUM_CASES=2000 plays more of them, KUBARIUM_SEED others.
+
+const cases = Number(process.env.KUBARIUM_CASES ?? 250)
+const random = randomStream(Number(process.env.KUBARIUM_SEED ?? 1), 'matrix')
+const pick = <T>(list: readonly T[]): T => list[random.below(list.length)] as T
+const chance = (percent: number) => random.below(100) < percent
+
+const world = new World()
+/** The node on which the proxies of Ingresses and Gateways run. */
+const entry = world.nodes[1] as TestNode
+const proxies = new ProxyPods(world, entry)
+const balancerIp = '203.0.113.7'
+const externalIp = '192.0.2.80'
+const clusterIp = '10.96.0.9'
+const nodePort = 30_080
+const hostPort = 9_000
+const gatewayIp = '192.0.2.81'
+
+type State = 'ready' | 'not ready' | 'terminating'
+type Kind =
+  | 'pod IP'
+  | 'cluster IP'
+  | 'node port'
+  | 'balancer'
+  | 'external IP'
+  | 'headless'
+  | 'external name'
+  | 'host port'
+  | 'ingress'
+  | 'gateway'
+const kinds: readonly Kind[] = [
+  ...(['pod IP', 'cluster IP', 'node port', 'balancer', 'external IP'] as const),
+  ...(['headless', 'external name', 'host port', 'ingress', 'gateway'] as const),
+]
+
+interface Case {
+  readonly from: TestPod | TestNode | 'internet'
+  readonly kind: Kind
+  readonly protocol: Transport
+  readonly pods: readonly { readonly pod: TestPod; readonly state: State }[]
+  readonly internal: 'Cluster' | 'Local'
+  readonly external: 'Cluster' | 'Local'
+  readonly isHinted: boolean
+  /** Of the pod IP and the host port. */
+  readonly target: TestPod
+  /** Of the node port, the host port and the ingress controller, which are asked there. */
+  readonly node: TestNode
+  /** Who answers for the balancer's address. */
+  readonly speaker: TestNode
+}
+
+function randomCase(): Case {
+  world.removePods()
+  const protocol = pick(['tcp', 'udp', 'sctp'] as const)
+  const pods = Array.from({ length: 1 + random.below(4) }, (_, i) => ({
+    pod: world.addPod({
+      ...{ namespace: 'default', name: `web-${i}`, labels: {}, protocol },
+      node: pick(world.nodes),
+    }),
+    state: pick(['ready', 'ready', 'not ready', 'terminating'] as const),
+  }))
+  const node = pick(world.nodes)
+  const labels = {}
+  const client = world.addPod({ namespace: 'default', name: 'client', labels, node, protocol })
+  return {
+    from: pick([client, pick(world.nodes), 'internet'] as const),
+    kind: pick(kinds),
+    ...{ protocol, pods },
+    internal: chance(70) ? 'Cluster' : 'Local',
+    external: chance(50) ? 'Cluster' : 'Local',
+    isHinted: chance(50),
+    target: pick(pods).pod,
+    node: pick(world.nodes),
+    speaker: pick(world.nodes),
+  }
+}
+
+/** Tells all nodes of the services, as kube-proxy would. */
+function install(given: Case): void {
+  const { pods, protocol, internal, external, isHinted, target } = given
+  const ports = [{ port: 80, nodePort, protocol: protocol.toUpperCase() }]
+  const web: Service = {
+    metadata: { name: 'web', namespace: 'default' },
+    spec: {
+      ...{ clusterIP: clusterIp, ports, externalIPs: [externalIp] },
+      ...{ internalTrafficPolicy: internal, externalTrafficPolicy: external },
+    },
+    status: { loadBalancer: { ingress: [{ ip: balancerIp }] } },
+  }
+  const slice: EndpointSlice = {
+    metadata: { name: 'web-1' },
+    addressType: 'IPv4',
+    ports: [{ name: '', port: podPort, protocol: protocol.toUpperCase() }],
+    endpoints: pods.map(({ pod, state }) => ({
+      addresses: [pod.ip],
+      nodeName: pod.node.name,
+      conditions: {
+        ready: state === 'ready',
+        serving: state !== 'not ready',
+        terminating: state === 'terminating',
+      },
+      ...(isHinted ? { hints: { forZones: [{ name: pod.node.zone }] } } : {}),
+    })),
+  }
+  const named = (name: string, spec: Service['spec']): Service => ({
+    metadata: { name, namespace: 'default' },
+    spec,
+    status: {},
+  })
+  const headless = named('headless', { clusterIP: 'None', ports })
+  const externalName = 'web.default.svc.cluster.local'
+  const alias = named('alias', { type: 'ExternalName', externalName })
+  proxies.serve({ service: web, slice })
+  const gate: Service = {
+    metadata: { name: 'gate', namespace: 'default' },
+    spec: { clusterIP: '10.96.0.10', externalIPs: [gatewayIp], ports: [{ port: 80 }] },
+    status: {},
+  }
+  const front: EndpointSlice = {
+    metadata: { name: 'gate-1' },
+    addressType: 'IPv4',
+    ports: [{ name: '', port: podPort, protocol: 'TCP' }],
+    endpoints: [{ addresses: [proxies.address('gateway')], conditions: { ready: true } }],
+  }
+  const toIngress = { ip: proxies.address('ingress'), port: podPort }
+  entry.kernel.hostPorts.set(hostPortKey({ hostPort: 80 }), toIngress)
+  const key = hostPortKey({ hostPort, ...(protocol === 'tcp' ? {} : { protocol }) })
+  target.node.kernel.hostPorts.set(key, { ip: target.ip, port: podPort })
+  for (const { kernel } of world.nodes) {
+    kernel.rules.set('default/gate', serviceRules(gate, [front]))
+    kernel.rules.set('default/web', serviceRules(web, [slice]))
+    kernel.rules.set('default/headless', serviceRules(headless, [slice]))
+    kernel.rules.set('default/alias', serviceRules(alias, []))
+  }
+}
+
+type Expected = readonly string[] | 'refused' | 'timed out' | 'resolve' | 'no endpoint'
+
+/** Who may answer, said as briefly as the documentation does. */
+function reference(given: Case, mode: ProxyMode): Expected {
+  const { from, kind, protocol, pods, target, node, speaker } = given
+  const { internal, external, isHinted } = given
+  const of = (state: State) => pods.filter((each) => each.state === state).map(({ pod }) => pod)
+  const usable = of('ready').length > 0 ? of('ready') : of('terminating')
+  const names = (list: readonly TestPod[]) => list.map(({ name }) => `default/${name}`)
+  const cluster = (at: TestNode): Expected => {
+    const near = of('ready').filter((pod) => isHinted && pod.node.zone === at.zone)
+    return usable.length === 0 ? 'refused' : names(near.length > 0 ? near : usable)
+  }
+  const local = (at: TestNode): Expected => {
+    const here = [of('ready'), of('terminating')].map((list) =>
+      list.filter((pod) => pod.node === at),
+    )
+    const found = here.find((list) => list.length > 0)
+    if (found) return names(found)
+    return usable.length === 0 ? 'refused' : 'timed out'
+  }
+  // IPVS has one list of servers for an address, and those elsewhere in it when none is here.
+  const virtual = (at: TestNode, isAnswered: boolean): Expected => {
+    const found = local(at)
+    return found === 'timed out' && isAnswered ? cluster(at) : found
+  }
+  const isVirtual = mode === 'ipvs'
+  if (kind === 'host port') return node === target.node ? names([target]) : 'refused'
+  if (kind === 'ingress' || kind === 'gateway') {
+    if (kind === 'ingress' && node !== entry) return 'refused'
+    // Only with IPVS do nodes have a Gateway's address. Elsewhere what no rule takes is lost.
+    if (protocol !== 'tcp') return kind === 'gateway' && !isVirtual ? 'timed out' : 'refused'
+    return of('ready').length > 0 ? names(of('ready')) : 'no endpoint'
+  }
+  if (from === 'internet') {
+    if (kind === 'headless' || kind === 'external name') return 'resolve'
+    if (kind === 'pod IP' || kind === 'cluster IP') return 'timed out'
+    const entry = kind === 'node port' ? node : speaker
+    return external === 'Local' ? local(entry) : cluster(entry)
+  }
+  const own = 'node' in from ? from.node : from
+  switch (kind) {
+    case 'pod IP':
+      return names([target])
+    case 'headless':
+      return of('ready').length > 0 ? names(of('ready')) : 'resolve'
+    case 'cluster IP':
+    case 'external name':
+      return internal === 'Local' ? virtual(own, isVirtual) : cluster(own)
+    case 'node port': {
+      if (isVirtual && external === 'Local') return virtual(node, own === node)
+      const isInside = 'node' in from || from === node
+      return external === 'Local' && !isInside ? local(node) : cluster(node)
+    }
+    default:
+      return isVirtual && external === 'Local' ? virtual(own, true) : cluster(own)
+  }
+}
+
+const addresses: { readonly [kind in Kind]: (given: Case) => readonly [string, number] } = {
+  'pod IP': ({ target }) => [target.ip, podPort],
+  'cluster IP': () => [clusterIp, 80],
+  'node port': ({ node }) => [node.ip, nodePort],
+  balancer: () => [balancerIp, 80],
+  'external IP': () => [externalIp, 80],
+  headless: () => ['headless', podPort],
+  'external name': () => ['alias', 80],
+  'host port': ({ node }) => [node.ip, hostPort],
+  ingress: ({ node }) => [node.ip, 80],
+  gateway: () => [gatewayIp, 80],
+}
+
+it.each(['iptables', 'ipvs', 'nftables'] as const)(
+  `connects as the reference says in ${cases} random cases, in mode %s`,
+  (mode) => {
+    for (const { kernel } of world.nodes) kernel.proxy = { ...usualSettings, mode }
+    const seen = new Set<string>()
+    for (let i = 0; i < cases; i++) {
+      const given = randomCase()
+      install(given)
+      // Routers lead an external IP to a node of their choice: to this one.
+      const machine = given.speaker.name
+      for (const ip of [balancerIp, externalIp, gatewayIp])
+        world.publicAddresses.publish(ip, { machine })
+      const [host, port] = addresses[given.kind](given)
+      const answer = world.ask(given.from, host, port, given.protocol)
+      // A proxy hands on which pod it asked.
+      const pod = answer.headers?.pod && `default/${answer.headers.pod}`
+      const error = answer.status === 503 ? 'no endpoint' : (answer.error ?? '')
+      const expected = reference(given, mode)
+      const { kind, from, protocol, internal, external, isHinted } = given
+      const told = {
+        ...{ kind, protocol, internal, external, isHinted },
+        from: typeof from === 'string' ? from : from.name,
+        pods: given.pods.map((each) => `${each.pod.name}@${each.pod.node.name} ${each.state}`),
+        at: `${given.node.name}, speaker ${machine}`,
+      }
+      if (typeof expected === 'string')
+        expect(`${error} ${pod}`, JSON.stringify(told)).toMatch(expected)
+      else expect(expected, `${JSON.stringify(told)}: ${error}`).toContain(pod)
+      seen.add(`${kind} ${typeof expected === 'string' ? expected : 'answered'}`)
+    }
+    if (cases >= 250) expect(seen.size).toBeGreaterThan(15)
+  },
+  60_000 + cases * 100,
+)

@@ -1,0 +1,147 @@
+import { beforeEach, describe, expect, it } from 'vitest'
+import type { Service } from '../../api/generated/core-v1'
+import type { EndpointSlice } from '../../api/generated/discovery-v1'
+import { parseRange } from '../../api/machinery/address-range'
+import { Future } from '../../sim/task'
+import type { HttpAnswer } from '../../userland/shell/network'
+import { type ProxySettings, usualSettings } from './proxy-settings'
+import { serviceRules } from './rules'
+import { podPort, type TestPod, World } from './testing/world'
+
+const clusterIp = '10.96.0.9'
+const nodePort = 30_080
+/** `ping` asks there. */
+const echo = 0
+
+describe('what differs by the mode of kube-proxy', () => {
+  let world: World
+  let pods: readonly TestPod[]
+  beforeEach(() => {
+    world = new World()
+    pods = world.nodes.map((node, i) =>
+      world.addPod({
+        ...{ namespace: 'default', name: `web-${i}`, labels: {}, node },
+        protocol: 'tcp',
+      }),
+    )
+  })
+  const client = () => pods[0] as TestPod
+  const node = () => world.nodes[0] as World['nodes'][number]
+
+  function install(settings: Partial<ProxySettings>, spec: object = {}, on = [0, 1, 2]): void {
+    const service: Service = {
+      metadata: { name: 'web', namespace: 'default' },
+      spec: { clusterIP: clusterIp, ports: [{ port: 80, nodePort }], ...spec },
+      status: {},
+    }
+    const slice: EndpointSlice = {
+      metadata: { name: 'web-1' },
+      addressType: 'IPv4',
+      ports: [{ name: '', port: podPort }],
+      endpoints: on.map((i) => ({
+        addresses: [pods[i]?.ip as string],
+        nodeName: world.nodes[i]?.name as string,
+      })),
+    }
+    const rules = serviceRules(service, [slice])
+    for (const { kernel } of world.nodes) {
+      kernel.rules.set('default/web', rules)
+      kernel.proxy = { ...usualSettings, ...settings }
+    }
+  }
+  const ask = (host = clusterIp, port = 80) => world.ask(client(), host, port)
+
+  it.each([
+    ['iptables', 'No route to host', 'No route to host', 'No route to host'],
+    ['ipvs', 'Connection refused', 'Connection refused', 'No route to host'],
+    ['nftables', 'Connection timed out', 'Connection refused', 'Connection timed out'],
+  ] as const)('%s: an echo, a wrong port, an address of nobody', (mode, ping, wrong, nobody) => {
+    const range = parseRange('10.96.0.0/16')
+    install({ mode, serviceRanges: range ? [range] : [] })
+    expect(ask(clusterIp, echo).error).toBe(ping)
+    expect(ask(clusterIp, 81).error).toBe(wrong)
+    expect(ask('10.96.7.7', 80).error).toBe(nobody)
+  })
+
+  it.each([
+    [{ mode: 'iptables' }, true, true],
+    [{ mode: 'iptables', hasLocalNodePorts: false }, true, false],
+    [{ mode: 'iptables', nodePortAddresses: ['10.0.0.0/8'] }, false, false],
+    [{ mode: 'iptables', nodePortAddresses: ['127.0.0.0/8'] }, false, true],
+    [{ mode: 'ipvs' }, true, false],
+    [{ mode: 'nftables', nodePortAddresses: ['primary'] }, true, false],
+  ] as const)('%j: node ports at the address of the node: %s, at localhost: %s', (...given) => {
+    const [settings, isOpen, isLocal] = given
+    install(settings)
+    const at = (host: string) => world.ask(node(), host, nodePort).status === 200
+    expect([at(node().ip), at('localhost'), at('127.0.0.1')]).toEqual([isOpen, isLocal, isLocal])
+  })
+
+  const asked = (count: number) =>
+    Array.from({ length: count }, () => ask().pod?.slice(-1)).join('')
+
+  it('lets IPVS choose as its scheduler does', () => {
+    install({ mode: 'ipvs' })
+    expect(asked(6)).toBe('012012')
+    install({ mode: 'ipvs', scheduler: 'sh' })
+    expect(asked(4)).toMatch(/^(.)\1{3}$/)
+    install({ mode: 'ipvs', scheduler: 'mh' })
+    expect(asked(4)).toMatch(/^(.)\1{3}$/)
+    install({ mode: 'ipvs', scheduler: 'dh' })
+    expect(asked(2)).toMatch(/^(.)\1$/)
+  })
+
+  it.each(['lc', 'wlc', 'sed', 'nq', 'lblc'])(
+    '%s sends others past a server that still thinks',
+    (scheduler) => {
+      install({ mode: 'ipvs', scheduler })
+      const [slow] = pods as [TestPod]
+      let requests = 0
+      const answer = () => {
+        requests++
+        return new Future<HttpAnswer>()
+      }
+      const { namespace, name } = slow
+      slow.node.kernel.pods.set(slow.ip, { namespace, name, listens: () => true, answer })
+      const answers = Array.from({ length: 6 }, () => ask().status)
+      // The first server is asked first, and whoever keeps to it leaves when others have nothing to do.
+      expect(requests).toBe(scheduler === 'lblc' ? 2 : 1)
+      expect(answers.filter((status) => status === 200)).toHaveLength(6 - requests)
+    },
+  )
+
+  it('keeps a client apart for each address in IPVS', () => {
+    const affinity = { sessionAffinity: 'ClientIP' }
+    install({ mode: 'ipvs' }, affinity)
+    const first = ask().pod
+    for (let i = 0; i < 3; i++) expect(ask().pod).toBe(first)
+    // By the port of the node the same client is somebody new, and the next server's turn.
+    const other = world.ask(client(), node().ip, nodePort).pod
+    expect(world.ask(client(), node().ip, nodePort).pod).toBe(other)
+    expect(node().kernel.rules.affinity.size).toBe(2)
+  })
+
+  it('refuses in IPVS where the policy Local drops, unless the Service is for the outside, too', () => {
+    const inside = { internalTrafficPolicy: 'Local', ports: [{ port: 80 }] }
+    install({ mode: 'iptables' }, inside, [1])
+    expect(ask().error).toBe('Connection timed out')
+    install({ mode: 'ipvs' }, inside, [1])
+    expect(ask().error).toBe('Connection refused')
+    install({ mode: 'ipvs' }, { internalTrafficPolicy: 'Local' }, [1])
+    expect(ask().pod).toBe('default/web-1')
+  })
+
+  it('counts what IPVS has led to a server', () => {
+    install({ mode: 'ipvs' }, {}, [1])
+    ask()
+    ask()
+    const { servers } = node().kernel
+    const server = `${pods[1]?.ip}:${podPort}`
+    const virtual = `${clusterIp}:80`
+    expect(servers.totals({ protocol: 'tcp', virtual, server })).toMatchObject({
+      ...{ connections: 2, answers: 2, bytesOut: 2 * client().ip.length },
+    })
+    expect(servers.connections(0)).toHaveLength(2)
+    expect(servers.connections(Number.MAX_SAFE_INTEGER)).toEqual([])
+  })
+})

@@ -1,0 +1,141 @@
+import { type AddressRange, addressAt, parseRange } from '../../api/machinery/address-range'
+import type { ProcessEnv } from '../../sim/process'
+import { Future } from '../../sim/task'
+import type { Micros } from '../../sim/time'
+import type { Question } from '../../userland/shell/network'
+import { type Datapath, datapathServiceName, type HttpOutcome, type Target } from './datapath'
+import {
+  type HostPort,
+  hostPortKey,
+  type KernelNetwork,
+  kernelNetwork,
+  type PodPort,
+} from './kernel'
+
+/** One of each family that the node has a range of. */
+type Addresses = readonly [ip: string, secondIp?: string]
+
+/** More addresses than any node has pods: a range of IPv6 has far more. */
+const offsetMax = 2 ** 24
+/** The first two addresses of a range are the network's and the bridge's. */
+const firstUsable = 2
+
+/**
+ * The CNI plugin of a node (bridge and host-local in one): addresses from the node's pod range, the
+ * next free one after the last given, so that an address is not used again at once. Where there is a
+ * range of the other family, a pod has the same place in both. The routers are told of the ranges, as
+ * daemons that speak BGP do.
+ */
+export class PodNetwork {
+  readonly #env: ProcessEnv
+  readonly #kernel: KernelNetwork
+  readonly #bySandbox = new Map<string, Addresses>()
+  readonly #portsOf = new Map<string, readonly string[]>()
+  #range: AddressRange | undefined
+  #secondRange: AddressRange | undefined
+  #next = firstUsable
+
+  constructor(env: ProcessEnv) {
+    this.#env = env
+    this.#kernel = kernelNetwork(env.host)
+  }
+
+  get ready(): boolean {
+    return this.#range !== undefined
+  }
+
+  configure(podCidr: string): void {
+    const [first = '', second] = podCidr.split(',')
+    this.#range = parseRange(first)
+    this.#secondRange = second === undefined ? undefined : parseRange(second)
+    this.#next = firstUsable
+    const { machine, ip } = this.#env.self
+    this.#kernel.routes.set(machine, ip, podCidr.split(','))
+  }
+
+  attach(
+    sandboxId: string,
+    pod: PodPort,
+    options: {
+      readonly hostNetwork: boolean
+      readonly hostPorts: readonly (HostPort & { readonly containerPort: number })[]
+    },
+  ): Addresses | undefined {
+    const { hostPods, pods, otherFamily, ip6 } = this.#kernel
+    if (options.hostNetwork) {
+      hostPods.set(sandboxId, pod)
+      return ip6 ? [this.#env.self.ip, ip6] : [this.#env.self.ip]
+    }
+    const addresses = this.#allocate()
+    if (addresses === undefined) return undefined
+    const [ip, secondIp] = addresses
+    pods.set(ip, pod)
+    if (secondIp) {
+      pods.set(secondIp, pod)
+      otherFamily.set(ip, secondIp)
+      otherFamily.set(secondIp, ip)
+    }
+    this.#bySandbox.set(sandboxId, addresses)
+    for (const port of options.hostPorts)
+      this.#kernel.hostPorts.set(hostPortKey(port), { ip, port: port.containerPort })
+    this.#portsOf.set(sandboxId, options.hostPorts.map(hostPortKey))
+    return addresses
+  }
+
+  otherFamily(ip: string): string | undefined {
+    return ip === this.#env.self.ip ? this.#kernel.ip6 : this.#kernel.otherFamily.get(ip)
+  }
+
+  detach(sandboxId: string): void {
+    this.#kernel.hostPods.delete(sandboxId)
+    for (const port of this.#portsOf.get(sandboxId) ?? []) this.#kernel.hostPorts.delete(port)
+    this.#portsOf.delete(sandboxId)
+    const addresses = this.#bySandbox.get(sandboxId)
+    if (addresses === undefined) return
+    this.#bySandbox.delete(sandboxId)
+    const { pods, otherFamily } = this.#kernel
+    const [ip, secondIp] = addresses
+    pods.delete(ip)
+    if (!secondIp) return
+    pods.delete(secondIp)
+    otherFamily.delete(ip)
+    otherFamily.delete(secondIp)
+  }
+
+  reset(): void {
+    this.#kernel.pods.clear()
+    this.#kernel.otherFamily.clear()
+    this.#kernel.hostPods.clear()
+    this.#kernel.hostPorts.clear()
+    this.#bySandbox.clear()
+    this.#portsOf.clear()
+  }
+
+  /** What a pod's program asks a server. */
+  ask(fromIp: string, to: Target, question: Question, timeout: Micros): Future<HttpOutcome> {
+    const datapath = this.#datapath
+    if (datapath) return datapath.ask({ ip: fromIp }, to, question, timeout)
+    const none = new Future<HttpOutcome>()
+    none.resolve({ status: 0, body: '', error: 'Network is unreachable', latencyMicros: 0 })
+    return none
+  }
+
+  get #datapath(): Datapath | undefined {
+    return this.#env.host.find<Datapath>(datapathServiceName)
+  }
+
+  #allocate(): Addresses | undefined {
+    const range = this.#range
+    const second = this.#secondRange
+    if (!range) return undefined
+    const usable = Math.min(Number(range.size), offsetMax) - firstUsable - 1
+    for (let tries = 0; tries < usable; tries++) {
+      const offset = firstUsable + ((this.#next - firstUsable + tries) % usable)
+      const ip = addressAt(range, offset)
+      if (this.#kernel.pods.has(ip)) continue
+      this.#next = offset + 1
+      return second ? [ip, addressAt(second, offset)] : [ip]
+    }
+    return undefined
+  }
+}

@@ -1,0 +1,100 @@
+import { describe, expect, it } from 'vitest'
+import type { NetworkPolicySpec } from '../../api/generated/networking-v1'
+import { type Door, judge, type Party, type PodIdentity, policyOf } from './policies'
+
+const pod = (namespace: string, labels: { [name: string]: string }): PodIdentity => ({
+  namespace,
+  name: Object.values(labels).join('-'),
+  labels,
+})
+const web = pod('shop', { app: 'web' })
+const client = pod('shop', { app: 'client' })
+const stranger = pod('other', { app: 'client' })
+const at = (ip: string, from?: PodIdentity): Party => ({ ip, ...(from ? { pod: from } : {}) })
+const namespaces: { readonly [name: string]: { readonly [name: string]: string } } = {
+  shop: { 'kubernetes.io/metadata.name': 'shop' },
+  other: { 'kubernetes.io/metadata.name': 'other', team: 'blue' },
+}
+
+function door(port: number, protocol = 'TCP'): Door {
+  return { port, protocol, named: (name) => (name === 'http' ? 8080 : undefined) }
+}
+
+/** `open`: no policy isolates the pod; else who allows the connection, or `dropped`. */
+function verdict(
+  specs: readonly NetworkPolicySpec[],
+  peer: Party,
+  to: Door = door(80),
+  direction: 'ingress' | 'egress' = 'ingress',
+): string {
+  const policies = specs.map((spec, i) =>
+    policyOf({ metadata: { name: `p${i}`, namespace: 'shop' }, spec }),
+  )
+  const judged = judge(
+    policies,
+    direction,
+    { subject: web, peer, door: to },
+    (name) => namespaces[name],
+  )
+  return judged ? (judged.allowedBy ?? 'dropped') : 'open'
+}
+
+const selector = (app: string) => ({ matchLabels: { app } })
+
+describe('network policies', () => {
+  const friend = at('10.244.1.2', client)
+  const guest = at('10.244.2.2', stranger)
+  const machine = at('192.168.1.9')
+
+  it('isolate only the pods they select, in the directions they name', () => {
+    expect(verdict([], friend)).toBe('open')
+    expect(verdict([{ podSelector: selector('db') }], friend)).toBe('open')
+    expect(verdict([{}], friend)).toBe('dropped')
+    expect(verdict([{}], friend, door(80), 'egress')).toBe('open')
+    expect(verdict([{ policyTypes: ['Egress'] }], friend)).toBe('open')
+    expect(verdict([{ egress: [{}] }], friend)).toBe('dropped')
+    expect(verdict([{ egress: [{}] }], friend, door(80), 'egress')).toBe('shop/p0')
+    expect(verdict([{}, { ingress: [{}] }], friend)).toBe('shop/p1')
+  })
+
+  it.each([
+    ['pods of the own namespace', { podSelector: selector('client') }, [true, false, false]],
+    ['all pods of the own namespace', { podSelector: {} }, [true, false, false]],
+    ['namespaces', { namespaceSelector: { matchLabels: { team: 'blue' } } }, [false, true, false]],
+    ['all pods anywhere', { namespaceSelector: {} }, [true, true, false]],
+    [
+      'pods in namespaces: both must fit',
+      { namespaceSelector: { matchLabels: { team: 'blue' } }, podSelector: selector('web') },
+      [false, false, false],
+    ],
+    ['addresses', { ipBlock: { cidr: '192.168.0.0/16' } }, [false, false, true]],
+    ['all addresses', { ipBlock: { cidr: '0.0.0.0/0' } }, [true, true, true]],
+    [
+      'addresses with an exception',
+      { ipBlock: { cidr: '0.0.0.0/0', except: ['10.244.2.0/24'] } },
+      [true, false, true],
+    ],
+  ])('allow %s', (_, peer, passes) => {
+    const specs = [{ ingress: [{ from: [peer] }] }]
+    const allowed = [friend, guest, machine].map((each) => verdict(specs, each) === 'shop/p0')
+    expect(allowed).toEqual(passes)
+  })
+
+  it.each([
+    [{ port: 80 }, door(80), true],
+    [{ port: 80 }, door(81), false],
+    [{ port: 80 }, door(80, 'UDP'), false],
+    [{ port: 53, protocol: 'UDP' }, door(53, 'UDP'), true],
+    [{ protocol: 'UDP' }, door(9, 'UDP'), true],
+    [{ protocol: 'UDP' }, door(9), false],
+    [{ port: 8000, endPort: 9000 }, door(8080), true],
+    [{ port: 8000, endPort: 9000 }, door(9001), false],
+    [{ port: 'http' }, door(8080), true],
+    [{ port: 'http' }, door(80), false],
+    [{ port: 'https' }, door(443), false],
+  ])('allow the port %j: %#', (port, to, passes) => {
+    expect(verdict([{ ingress: [{ ports: [port] }] }], friend, to)).toBe(
+      passes ? 'shop/p0' : 'dropped',
+    )
+  })
+})

@@ -1,0 +1,170 @@
+import type {
+  IPBlock,
+  NetworkPolicy,
+  NetworkPolicyPeer,
+  NetworkPolicyPort,
+} from '../../api/generated/networking-v1'
+import { type AddressRange, isInRange, parseRange } from '../../api/machinery/address-range'
+import {
+  type Labels,
+  matchesLabels,
+  type Requirements,
+  selectorRequirements,
+} from '../../api/machinery/selectors'
+
+/** A pod, as far as policies look at it. */
+export interface PodIdentity {
+  readonly namespace: string
+  readonly name: string
+  readonly labels: Labels
+}
+
+/** One end of a connection. Without a pod: a machine, or something outside the cluster. */
+export interface Party {
+  readonly ip: string
+  readonly pod?: PodIdentity
+}
+
+export type Direction = 'ingress' | 'egress'
+
+/** What is asked at the pod that is connected to. */
+export interface Door {
+  readonly port: number
+  /** `TCP`, `UDP` or `SCTP`. */
+  readonly protocol: string
+  /** Number of a port that a container of that pod declares by name. */
+  readonly named: (name: string, protocol: string) => number | undefined
+}
+
+/** What the policies that isolate a pod say of a connection. Keys are `namespace/name`. */
+export interface PolicyVerdict {
+  readonly isolatedBy: readonly string[]
+  /** Missing: none of them allows it. */
+  readonly allowedBy?: string
+}
+
+interface Rule {
+  /** Missing: everybody. */
+  readonly peers?: readonly Peer[]
+  /** Missing: all ports. */
+  readonly ports?: readonly NetworkPolicyPort[]
+}
+
+interface Peer {
+  readonly block?: { readonly range: AddressRange; readonly except: readonly AddressRange[] }
+  /** Missing: those of the policy's own namespace. */
+  readonly namespaces?: Requirements
+  /** Missing: all. */
+  readonly pods?: Requirements
+}
+
+export interface Policy {
+  readonly key: string
+  readonly namespace: string
+  readonly selects: Requirements
+  /** Missing: the policy does not isolate in that direction. */
+  readonly ingress?: readonly Rule[]
+  readonly egress?: readonly Rule[]
+}
+
+/** All nodes read the same objects: each policy is read once. */
+const read = new WeakMap<NetworkPolicy, Policy>()
+
+export function policyOf(object: NetworkPolicy): Policy {
+  let policy = read.get(object)
+  if (!policy) {
+    policy = readPolicy(object)
+    read.set(object, policy)
+  }
+  return policy
+}
+
+function readPolicy({ metadata, spec }: NetworkPolicy): Policy {
+  const { namespace = '', name } = metadata
+  const { ingress = [], egress = [] } = spec
+  const types = spec.policyTypes ?? ['Ingress', ...(egress.length > 0 ? ['Egress'] : [])]
+  return {
+    key: `${namespace}/${name}`,
+    namespace,
+    selects: selectorRequirements(spec.podSelector ?? {}) ?? [],
+    ...(types.includes('Ingress')
+      ? { ingress: ingress.map(({ from, ports }) => ruleOf(from, ports)) }
+      : {}),
+    ...(types.includes('Egress')
+      ? { egress: egress.map(({ to, ports }) => ruleOf(to, ports)) }
+      : {}),
+  }
+}
+
+function ruleOf(
+  peers: readonly NetworkPolicyPeer[] = [],
+  ports: readonly NetworkPolicyPort[] = [],
+): Rule {
+  return {
+    ...(peers.length > 0 ? { peers: peers.map(peerOf) } : {}),
+    ...(ports.length > 0 ? { ports } : {}),
+  }
+}
+
+function peerOf({ ipBlock, namespaceSelector, podSelector }: NetworkPolicyPeer): Peer {
+  if (ipBlock) return { block: blockOf(ipBlock) }
+  const namespaces = selectorRequirements(namespaceSelector)
+  const pods = selectorRequirements(podSelector)
+  return { ...(namespaces ? { namespaces } : {}), ...(pods ? { pods } : {}) }
+}
+
+function blockOf({ cidr, except = [] }: IPBlock): NonNullable<Peer['block']> {
+  const ranges = except.map(parseRange).filter((range) => range !== undefined)
+  return { range: parseRange(cidr) ?? { first: 0, size: 0 }, except: ranges }
+}
+
+/**
+ * Whether the policies of `subject`'s namespace let it have a connection. Undefined: none of them
+ * isolates it in that direction, so that everything passes.
+ */
+export function judge(
+  policies: readonly Policy[],
+  direction: Direction,
+  connection: { readonly subject: PodIdentity; readonly peer: Party; readonly door: Door },
+  namespaceLabels: (namespace: string) => Labels | undefined,
+): PolicyVerdict | undefined {
+  const isolating = policies.filter(
+    (policy) => policy[direction] && matchesLabels(policy.selects, connection.subject.labels),
+  )
+  if (isolating.length === 0) return undefined
+  const { peer, door } = connection
+  const allowing = isolating.find((policy) =>
+    policy[direction]?.some(
+      ({ peers, ports }) =>
+        (!ports || ports.some((port) => opens(port, door))) &&
+        (!peers || peers.some((each) => includes(each, peer, policy.namespace, namespaceLabels))),
+    ),
+  )
+  return {
+    isolatedBy: isolating.map(({ key }) => key),
+    ...(allowing ? { allowedBy: allowing.key } : {}),
+  }
+}
+
+function opens({ protocol = 'TCP', port, endPort }: NetworkPolicyPort, door: Door): boolean {
+  if (protocol !== door.protocol) return false
+  if (port === undefined) return true
+  const first = typeof port === 'number' ? port : door.named(port, protocol)
+  if (first === undefined) return false
+  return door.port >= first && door.port <= (endPort ?? first)
+}
+
+function includes(
+  { block, namespaces, pods }: Peer,
+  { ip, pod }: Party,
+  ownNamespace: string,
+  namespaceLabels: (namespace: string) => Labels | undefined,
+): boolean {
+  if (block)
+    return isInRange(block.range, ip) && !block.except.some((range) => isInRange(range, ip))
+  if (!pod) return false
+  const isMeant = namespaces
+    ? matchesLabels(namespaces, namespaceLabels(pod.namespace) ?? {})
+    : pod.namespace === ownNamespace
+  return isMeant && (!pods || matchesLabels(pods, pod.labels))
+}

@@ -1,0 +1,166 @@
+import { expect, it } from 'vitest'
+import type { LabelSelector } from '../../api/generated/meta-v1'
+import type { NetworkPolicy, NetworkPolicyPeer } from '../../api/generated/networking-v1'
+import { randomStream } from '../../sim/random'
+import { policyOf } from './policies'
+import { podPort, type TestNode, type TestPod, World } from './testing/world'
+
+// Random policies and connections against a reference that reads the policies as the API describes them.
+
+const cases = Number(process.env.KUBARIUM_CASES ?? 250)
+const random = randomStream(Number(process.env.KUBARIUM_SEED ?? 1), 'policies')
+const pick = <T>(list: readonly T[]): T => list[random.below(list.length)] as T
+const chance = (percent: number) => random.below(100) < percent
+
+const world = new World()
+const namespaces = { shop: { team: 'red' }, bank: { team: 'blue' } } as const
+type Namespace = keyof typeof namespaces
+const names = Object.keys(namespaces) as Namespace[]
+const apps = ['web', 'db']
+const blocks = ['10.244.1.0/24', '10.244.0.0/16', '192.168.0.0/16', '0.0.0.0/0', '10.244.2.0/24']
+
+const selector = (key: string, values: readonly string[]): LabelSelector =>
+  pick<LabelSelector>([
+    {},
+    { matchLabels: { [key]: pick(values) } },
+    { matchExpressions: [{ key, operator: 'NotIn', values: [pick(values)] }] },
+  ])
+
+function randomPeer(): NetworkPolicyPeer {
+  if (chance(30)) {
+    const except = chance(50) ? { except: [pick(blocks.slice(0, 1))] } : {}
+    return { ipBlock: { cidr: pick(blocks), ...except } }
+  }
+  const pods = chance(70) ? { podSelector: selector('app', apps) } : {}
+  const isNamed = chance(50) || !('podSelector' in pods)
+  return { ...pods, ...(isNamed ? { namespaceSelector: selector('team', ['red', 'blue']) } : {}) }
+}
+
+const randomPorts = () =>
+  pick([
+    undefined,
+    [],
+    [{ port: podPort }],
+    [{ port: 'http' }],
+    [{ port: 8_000, endPort: 9_000 }],
+    [{ port: 53, protocol: 'UDP' }, { port: 81 }],
+  ])
+
+const listOf = <T>(max: number, make: () => T): T[] =>
+  Array.from({ length: random.below(max + 1) }, make)
+
+function randomPolicy(name: string): NetworkPolicy {
+  const ingress = listOf(2, () => ({ from: listOf(2, randomPeer), ports: randomPorts() ?? [] }))
+  const egress = listOf(2, () => ({ to: listOf(2, randomPeer), ports: randomPorts() ?? [] }))
+  const policyTypes = pick([undefined, ['Ingress'], ['Egress'], ['Ingress', 'Egress']])
+  return {
+    metadata: { name, namespace: pick(names) },
+    spec: {
+      podSelector: selector('app', apps),
+      ingress,
+      egress,
+      ...(policyTypes && { policyTypes }),
+    },
+  }
+}
+
+function selects(
+  { matchLabels = {}, matchExpressions = [] }: LabelSelector,
+  labels: object,
+): boolean {
+  const has = (key: string) => (labels as { [name: string]: string })[key]
+  return (
+    Object.entries(matchLabels).every(([key, value]) => has(key) === value) &&
+    matchExpressions.every(({ key, values = [] }) => !values.includes(has(key) ?? ''))
+  )
+}
+
+const number = (ip: string) => ip.split('.').reduce((sum, part) => sum * 256 + Number(part), 0)
+function contains(cidr: string, ip: string): boolean {
+  const [base = '', bits] = cidr.split('/')
+  const size = 2 ** (32 - Number(bits))
+  return Math.floor(number(base) / size) === Math.floor(number(ip) / size)
+}
+
+type End = TestPod | TestNode
+const isPod = (end: End): end is TestPod => 'node' in end
+
+function fits(peer: NetworkPolicyPeer, end: End, namespace: string): boolean {
+  const { ipBlock, podSelector, namespaceSelector } = peer
+  if (ipBlock) {
+    const { cidr, except = [] } = ipBlock
+    return contains(cidr, end.ip) && !except.some((range) => contains(range, end.ip))
+  }
+  if (!isPod(end)) return false
+  if (namespaceSelector && !selects(namespaceSelector, namespaces[end.namespace as Namespace])) {
+    return false
+  }
+  if (!namespaceSelector && end.namespace !== namespace) return false
+  return !podSelector || selects(podSelector, end.labels)
+}
+
+/** Whether a pod's policies let it have the other end, at `podPort` over TCP. */
+function allows(policies: readonly NetworkPolicy[], pod: TestPod, other: End, way: 'in' | 'out') {
+  const type = way === 'in' ? 'Ingress' : 'Egress'
+  const isolating = policies.filter(({ metadata, spec }) => {
+    const types = spec.policyTypes ?? (spec.egress?.length ? ['Ingress', 'Egress'] : ['Ingress'])
+    const isMeant = metadata.namespace === pod.namespace && types.includes(type)
+    return isMeant && selects(spec.podSelector ?? {}, pod.labels)
+  })
+  if (isolating.length === 0) return true
+  return isolating.some(({ metadata: { namespace = '' }, spec }) => {
+    const rules =
+      way === 'in'
+        ? spec.ingress?.map(({ from, ports }) => ({ peers: from, ports }))
+        : spec.egress?.map(({ to, ports }) => ({ peers: to, ports }))
+    return rules?.some(({ peers = [], ports = [] }) => {
+      const hasPort = ports.some(
+        ({ port, protocol = 'TCP', endPort }) =>
+          protocol === 'TCP' && (port === 'http' || port === podPort || endPort !== undefined),
+      )
+      const isPort = ports.length === 0 || hasPort
+      return isPort && (peers.length === 0 || peers.some((peer) => fits(peer, other, namespace)))
+    })
+  })
+}
+
+function reference(policies: readonly NetworkPolicy[], from: End, to: TestPod): boolean {
+  if (from === to) return true
+  if (!isPod(from)) return from === to.node || allows(policies, to, from, 'in')
+  return allows(policies, from, to, 'out') && allows(policies, to, from, 'in')
+}
+
+it(
+  `lets through what the reference does in ${cases} random cases`,
+  () => {
+    for (const node of world.nodes) {
+      for (const namespace of names) {
+        for (const app of apps) {
+          const name = `${app}-${node.name}`
+          world.addPod({ name, namespace, node, labels: { app }, protocol: 'tcp' })
+        }
+      }
+    }
+    world.know(namespaces)
+    let answered = 0
+    for (let i = 0; i < cases; i++) {
+      const policies = Array.from({ length: 1 + random.below(3) }, (_, at) =>
+        randomPolicy(`p${at}`),
+      )
+      for (const { kernel } of world.nodes) {
+        for (const key of kernel.policies.keys()) kernel.policies.delete(key)
+        for (const policy of policies) kernel.policies.set(policyOf(policy))
+      }
+      const from = chance(80) ? pick(world.pods) : pick(world.nodes)
+      const to = pick(world.pods)
+      const { status, error } = world.ask(from, to.ip, podPort)
+      const told = `${from.name} (${isPod(from) && from.namespace}) to ${to.namespace}/${to.name}`
+      const passes = reference(policies, from, to)
+      expect(status, `${told}: ${error} ${JSON.stringify(policies)}`).toBe(passes ? 200 : 0)
+      if (passes) answered++
+    }
+    expect(answered).toBeGreaterThan(cases / 5)
+    expect(answered).toBeLessThan(cases * 0.9)
+  },
+  60_000 + cases * 100,
+)

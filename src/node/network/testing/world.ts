@@ -1,0 +1,168 @@
+import type { Pod } from '../../../api/generated/core-v1'
+import type { Machine } from '../../../sim/machine'
+import type { ProcessEnv } from '../../../sim/process'
+import { Simulation } from '../../../sim/simulation'
+import { seconds } from '../../../sim/time'
+import type { Question, Transport } from '../../../userland/shell/network'
+import { type Datapath, datapath, datapathServiceName, type HttpOutcome } from '../datapath'
+import { type KernelNetwork, kernelNetwork, type PodPort } from '../kernel'
+import { ipv6OfMachine } from '../machine-ipv6'
+import { PublicAddresses } from '../public-addresses'
+import { RouteTable } from '../route-table'
+
+export interface TestNode {
+  readonly name: string
+  readonly ip: string
+  readonly ip6: string
+  readonly zone: string
+  readonly kernel: KernelNetwork
+}
+
+export interface TestPod {
+  readonly namespace: string
+  readonly name: string
+  readonly ip: string
+  readonly ip6: string
+  readonly node: TestNode
+  readonly labels: { readonly [name: string]: string }
+  readonly protocol: Transport
+}
+
+export const podPort = 8080
+const zones = ['a', 'a', 'b']
+
+/** Machines with nothing but their kernels: tests write what kube-proxy and the plugin would. */
+export class World {
+  readonly publicAddresses = new PublicAddresses()
+  readonly nodes: readonly TestNode[]
+  readonly pods: TestPod[] = []
+  readonly #sim = new Simulation({ seed: 7, epochMs: 0, latencyMicros: 500 })
+  readonly #machines = new Map<string, Machine>()
+
+  constructor() {
+    const { publicAddresses } = this
+    const routes = new RouteTable()
+    this.nodes = zones.map((zone, i) => {
+      const [name, ip] = [`n${i + 1}`, `192.168.1.${i + 1}`]
+      const ip6 = ipv6OfMachine(ip)
+      const machine = this.#add(name, ip, () => datapath({ publicAddresses, routes, ip6 }))
+      return { name, ip, ip6, zone, kernel: kernelNetwork(machine.host(machine.life)) }
+    })
+    for (const [i, { kernel, name, ip, zone }] of this.nodes.entries()) {
+      kernel.place = { node: name, zone }
+      routes.set(name, ip, [`10.244.${i + 1}.0/24`, `fd00:10:244:${i + 1}::/64`])
+    }
+    const gateways = () => this.nodes.map(({ ip }) => ip)
+    const isMachine = (ip: string) => gateways().includes(ip)
+    this.#add('outside', '192.168.9.9', () => datapath({ gateways, isMachine, publicAddresses }))
+  }
+
+  #add(id: string, ip: string, network: () => ReturnType<typeof datapath>): Machine {
+    const boot: Machine['spec']['boot'] = (host) => host.start('network', network())
+    const machine = this.#sim.addMachine({ id, ip, bootMicros: 1, boot })
+    machine.powerOn()
+    this.#sim.runUntil(this.#sim.now + seconds(1))
+    this.#machines.set(id, machine)
+    return machine
+  }
+
+  /** A pod whose server listens at `podPort`. */
+  addPod(wanted: Omit<TestPod, 'ip' | 'ip6'>): TestPod {
+    const { name, namespace, labels, node, protocol } = wanted
+    const [range, place] = [this.nodes.indexOf(node) + 1, this.pods.length + 2]
+    const ip = `10.244.${range}.${place}`
+    const ip6 = `fd00:10:244:${range}::${place.toString(16)}`
+    node.kernel.otherFamily.set(ip, ip6)
+    const port: PodPort = {
+      ...{ name, namespace, labels },
+      listens: (port, asked) => port === podPort && asked === protocol,
+      answer: (_port, _question, from) => ({ status: 200, headers: { pod: name }, body: from }),
+    }
+    for (const address of [ip, ip6]) node.kernel.pods.set(address, port)
+    const pod = { ...wanted, ip, ip6 }
+    this.pods.push(pod)
+    return pod
+  }
+
+  /** Lets so many seconds pass. */
+  wait(time: number): void {
+    this.#sim.runUntil(this.#sim.now + seconds(time))
+  }
+
+  /** A process that does nothing but run under kube-proxy's name. */
+  runProxy(): void {
+    for (const { name } of this.nodes) {
+      this.#sim.inject('test', () => {
+        const machine = this.#machines.get(name)
+        machine?.start('kube-proxy', () => ({ start: () => {} }))
+      })
+    }
+  }
+
+  /** What a process on a node works with. */
+  run({ name }: TestNode, process: string): ProcessEnv {
+    let found: ProcessEnv | undefined
+    this.#sim.inject('test', () => {
+      this.#machines.get(name)?.start(process, (env) => {
+        found = env
+        return { start: () => {} }
+      })
+    })
+    return found as unknown as ProcessEnv
+  }
+
+  datapathOf({ name }: { readonly name: string }): Datapath {
+    const machine = this.#machines.get(name) as Machine
+    return machine.host(machine.life).find<Datapath>(datapathServiceName) as Datapath
+  }
+
+  removePods(): void {
+    for (const { kernel } of this.nodes) {
+      kernel.pods.clear()
+      kernel.hostPorts.clear()
+    }
+    this.pods.length = 0
+  }
+
+  /** Lets policies be enforced: all nodes know these pods and namespaces. */
+  know(namespaces: { readonly [name: string]: { readonly [name: string]: string } }): void {
+    const pods = new Map(
+      this.pods.map(({ namespace, name, labels }) => {
+        const ports = [{ name: 'http', containerPort: podPort }]
+        const spec = { containers: [{ name: 'c', ports }] }
+        return [
+          `${namespace}/${name}`,
+          { metadata: { name, namespace, labels }, spec, status: {} } as Pod,
+        ]
+      }),
+    )
+    const found = (name: string) => ({ metadata: { name, labels: namespaces[name] ?? {} } })
+    const known = { pods, namespaces: { get: found as never } }
+    for (const { kernel } of this.nodes) kernel.policies.know(known)
+  }
+
+  ask(
+    from: TestPod | TestNode | 'internet',
+    host: string,
+    port: number,
+    protocol: Transport = 'tcp',
+  ): HttpOutcome {
+    const headers = { host }
+    const question: Question =
+      protocol !== 'tcp'
+        ? { talk: { protocol, session: '', text: 'x' } }
+        : { http: { method: 'GET', path: '/', headers, body: '' } }
+    const isPod = typeof from === 'object' && 'node' in from
+    const source = from === 'internet' ? from : isPod ? { ip: from.ip } : 'node'
+    const place = from === 'internet' ? 'outside' : isPod ? from.node.name : from.name
+    let outcome: HttpOutcome | undefined
+    this.#sim.inject('test', () => {
+      const path = this.datapathOf({ name: place })
+      path.ask(source, { host, port }, question, seconds(5)).onDone((value) => {
+        outcome = value
+      })
+    })
+    this.#sim.runUntil(this.#sim.now + seconds(6))
+    return outcome as unknown as HttpOutcome
+  }
+}

@@ -1,0 +1,94 @@
+import { beforeEach, describe, expect, it } from 'vitest'
+import type { Service } from '../../api/generated/core-v1'
+import type { EndpointSlice } from '../../api/generated/discovery-v1'
+import { serviceRules } from './rules'
+import { podPort, type TestPod, World } from './testing/world'
+
+const clusterIp = '10.96.0.9'
+const balancerIp = '203.0.113.7'
+
+describe('what the rules of a Service do with a connection', () => {
+  let world: World
+  let pods: readonly TestPod[]
+  beforeEach(() => {
+    world = new World()
+    pods = world.nodes.map((node, i) =>
+      world.addPod({
+        ...{ namespace: 'default', name: `web-${i}`, labels: {}, node },
+        protocol: 'tcp',
+      }),
+    )
+  })
+
+  /** With endpoints on these nodes, counted from 0. */
+  function install(spec: object, on: readonly number[]): void {
+    const service: Service = {
+      metadata: { name: 'web', namespace: 'default' },
+      spec: { clusterIP: clusterIp, ports: [{ port: 80, nodePort: 30_080 }], ...spec },
+      status: { loadBalancer: { ingress: [{ ip: balancerIp }] } },
+    }
+    const slice: EndpointSlice = {
+      metadata: { name: 'web-1' },
+      addressType: 'IPv4',
+      ports: [{ name: '', port: podPort }],
+      endpoints: on.map((i) => ({
+        addresses: [pods[i]?.ip as string],
+        nodeName: world.nodes[i]?.name as string,
+      })),
+    }
+    const rules = serviceRules(service, [slice])
+    for (const { kernel } of world.nodes) kernel.rules.set('default/web', rules)
+  }
+  const node = (i: number) => world.nodes[i] as World['nodes'][number]
+  const pod = (i: number) => pods[i] as TestPod
+
+  it('keeps a client at its pod while it comes again in time', () => {
+    const sessionAffinityConfig = { clientIP: { timeoutSeconds: 10 } }
+    install({ sessionAffinity: 'ClientIP', sessionAffinityConfig }, [0, 1, 2])
+    const ask = () => world.ask(pod(0), clusterIp, 80).pod
+    const first = ask()
+    // Each request takes 6 s here: the time begins anew with each.
+    for (let i = 0; i < 8; i++) expect(ask()).toBe(first)
+    const others = new Set<string | undefined>()
+    for (let i = 0; i < 12; i++) {
+      world.wait(10)
+      others.add(ask())
+    }
+    expect(others.size).toBeGreaterThan(1)
+  })
+
+  it("lets only loadBalancerSourceRanges use a balancer's address", () => {
+    install({ loadBalancerSourceRanges: ['198.51.100.0/24'] }, [1])
+    world.publicAddresses.publish(balancerIp, { machine: 'n1' })
+    expect(world.ask('internet', balancerIp, 80).pod).toBe('default/web-1')
+    expect(world.ask(pod(0), balancerIp, 80).error).toBe('Connection timed out')
+    expect(world.ask(pod(0), clusterIp, 80).status).toBe(200)
+  })
+
+  it('tells servers the address of the client only where it can be kept', () => {
+    install({}, [1])
+    const seenBy = (from: TestPod | 'internet', host: string, port: number) =>
+      world.ask(from, host, port).body
+    expect(seenBy(pod(0), clusterIp, 80)).toBe(pod(0).ip)
+    expect(seenBy('internet', node(0).ip, 30_080)).toBe(node(0).ip)
+    // To itself by way of the Service.
+    expect(seenBy(pod(1), clusterIp, 80)).toBe(node(1).ip)
+    install({ externalTrafficPolicy: 'Local' }, [1])
+    expect(seenBy('internet', node(1).ip, 30_080)).toBe('198.51.100.7')
+    expect(world.ask('internet', node(0).ip, 30_080).error).toBe('Connection timed out')
+  })
+
+  it('tells balancers at healthCheckNodePort whether a node has an endpoint', () => {
+    const spec = { type: 'LoadBalancer', externalTrafficPolicy: 'Local' }
+    install({ ...spec, healthCheckNodePort: 30_999 }, [1])
+    world.runProxy()
+    const health = (i: number) => world.ask('internet', node(i).ip, 30_999)
+    expect(health(1)).toMatchObject({ status: 200 })
+    expect(JSON.parse(health(0).body)).toEqual({
+      service: { namespace: 'default', name: 'web' },
+      localEndpoints: 0,
+      serviceProxyHealthy: true,
+    })
+    expect(health(0).status).toBe(503)
+  })
+})

@@ -1,0 +1,104 @@
+import type { ProcessEnv } from '../../../sim/process'
+import { Future, type Task } from '../../../sim/task'
+import type { Micros } from '../../../sim/time'
+import { FileSystem } from '../../../userland/files/file-system'
+import { makePath } from '../../../userland/files/make-path'
+import { newProgram } from '../../../userland/files/node'
+import type { FileTree } from '../../../userland/files/tree'
+import type { Image } from '../../../userland/images/image'
+import { toldName } from '../../../userland/images/servers/guess'
+import type { Network, Outcome } from '../../../userland/shell/network'
+import type { Computer, Process, Program } from '../../../userland/shell/process'
+import { ProcessTable } from '../../../userland/shell/process-table'
+import { containerFiles } from '../container-files'
+import type { ContainerConfig } from '../cri'
+import { programOf } from '../launch'
+
+/** A container that nobody configured. */
+export const plainConfig: ContainerConfig = {
+  ...{ name: 'build', image: '', attempt: 0, env: {}, ports: [], annotations: {} },
+}
+
+/** Where the RUN lines of a Dockerfile run: on the user's own computer, without a network. */
+export class BuildComputer implements Computer {
+  readonly hostname = 'buildkitsandbox'
+  readonly network: Network = unplugged
+  readonly files: FileSystem
+  readonly processes: ProcessTable
+  /** What ran and is not simulated: nobody knows what it has made. */
+  readonly unknownTools = new Set<string>()
+  readonly #env: ProcessEnv
+  readonly #image: Image
+
+  constructor(env: ProcessEnv, image: Image) {
+    this.#env = env
+    this.#image = image
+    this.files = containerFiles({
+      ...{ computer: this, image: image.files, config: plainConfig, folder: '/', resolver: '' },
+      machine: () => new FileSystem([], () => 0),
+      imageFiles: () => undefined,
+      onLook: () => {},
+    })
+    this.processes = new ProcessTable(this, (process) => void env.spawn(process.run()))
+  }
+
+  /** The image's own files, with what was written to them. */
+  get tree(): FileTree {
+    return this.files.mounts.find(({ at }) => at === '')?.tree as FileTree
+  }
+
+  now(): Micros {
+    return this.#env.clock.wall()
+  }
+
+  sleep(delay: Micros): Future<void> {
+    return this.#env.clock.sleep(delay, 'build.sleep')
+  }
+
+  random(bound: number): number {
+    return this.#env.random.below(bound)
+  }
+
+  program(name: string): Program {
+    const known = name === toldName ? undefined : programOf(this.#image, name)
+    return known ?? ((process) => this.#takenAsDone(process))
+  }
+
+  holdMemory(): void {}
+
+  onFault(name: string, error: unknown): string {
+    return this.#env.reportProgramError(name, error)
+  }
+
+  /** Compilers and package managers: of what they make, only a file named by `-o` is known. */
+  *#takenAsDone(process: Process): Task<number> {
+    const { args, files } = process
+    const name = args[0]?.split('/').at(-1) ?? ''
+    this.unknownTools.add(name)
+    const output = args[args.indexOf('-o') + 1]
+    if (args.includes('-o') && output) {
+      const path = makePath(files, output, true)
+      files.write(path, newProgram('guess').content)
+      files.changeMode(path, 0o755)
+    }
+    yield* process.print(`simulated: ${[name, ...args.slice(1)].join(' ')} is taken as done\n`)
+    return 0
+  }
+}
+
+function refused<T>(): Future<Outcome<T>> {
+  const future = new Future<Outcome<T>>()
+  future.resolve({ ok: false, fault: 'name' })
+  return future
+}
+
+const unplugged: Network = {
+  address: '127.0.0.1',
+  resolve: refused,
+  connect: refused,
+  http: refused,
+  talk: refused,
+  listen: () => true,
+  close: () => {},
+  sockets: [],
+}

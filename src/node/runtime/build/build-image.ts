@@ -1,0 +1,208 @@
+import { type DockerfileFault, type Instruction, readDockerfile } from '../../../lab/dockerfile'
+import type { ProcessEnv } from '../../../sim/process'
+import type { Task } from '../../../sim/task'
+import { treeOf } from '../../../userland/files/build'
+import { bytesOf } from '../../../userland/files/bytes'
+import { FileSystem } from '../../../userland/files/file-system'
+import { type FileNode, type Folder, newFile } from '../../../userland/files/node'
+import { FileTree } from '../../../userland/files/tree'
+import { scratch } from '../../../userland/images/bases/base'
+import type { Image } from '../../../userland/images/image'
+import { argvOf } from '../command'
+import { launchOf, programOf } from '../launch'
+import type { Resolution } from '../registry'
+import { plainConfig } from './build-computer'
+import { copyInto, type Source } from './copy'
+import { instructions } from './instructions'
+import { runLine } from './run'
+import { type BuildNote, Stage } from './stage'
+import { flagsOf, listIn, withValues, wordsOf } from './words'
+
+export interface BuildOrder {
+  readonly dockerfile: string
+  /** What lies beside the Dockerfile: texts by name. */
+  readonly files: { readonly [name: string]: string }
+  /** Images that FROM may name. */
+  readonly resolve: (image: string) => Resolution
+}
+
+export type BuildResult =
+  | {
+      readonly ok: true
+      readonly image: Image
+      readonly addedBytes: number
+      readonly notes: readonly BuildNote[]
+    }
+  | { readonly ok: false; readonly fault: DockerfileFault }
+
+const emptyImage: Image = {
+  ...{ repository: 'scratch', sizeBytes: 0, entrypoint: [], cmd: [], files: scratch.files },
+  base: scratch.name,
+}
+
+/** Builds an image as a Dockerfile says, on the machine of the process that asks. */
+export function* buildImage(env: ProcessEnv, order: BuildOrder): Task<BuildResult> {
+  const read = readDockerfile(order.dockerfile)
+  if (!read.ok) return read
+  const build = new Build(env, order)
+  for (const instruction of read.instructions) {
+    let text: string | undefined
+    try {
+      text = yield* build.take(instruction)
+    } catch (error) {
+      text = env.reportProgramError('the build', error)
+    }
+    if (text !== undefined) return { ok: false, fault: { line: instruction.line, text } }
+  }
+  return build.finish(read.instructions.at(-1)?.line ?? 1)
+}
+
+class Build {
+  readonly #env: ProcessEnv
+  readonly #order: BuildOrder
+  readonly #stages: Stage[] = []
+  readonly #notes: BuildNote[] = []
+  /** ARG before the first FROM. */
+  readonly #arguments = new Map<string, string>()
+
+  constructor(env: ProcessEnv, order: BuildOrder) {
+    this.#env = env
+    this.#order = order
+  }
+
+  /** Does what a line says; returns what is wrong, if so. */
+  *take(instruction: Instruction): Task<string | undefined> {
+    const { name, line, text } = instruction
+    if (name === 'FROM') return this.#from(text)
+    const stage = this.#stages.at(-1)
+    if (!stage) {
+      const [, argument = '', value = ''] = /^([^=\s]+)(?:=(.*))?$/.exec(text) ?? []
+      this.#arguments.set(argument, wordsOf(value, this.#arguments).join(' '))
+      return undefined
+    }
+    if (name === 'COPY' || name === 'ADD') return this.#copy(stage, instruction)
+    if (name !== 'RUN') return instructions[name]?.(stage, instruction, this.#notes)
+    const fault = yield* runLine(this.#env, stage, instruction)
+    if (fault === undefined || stage.unknownTools.size === 0) return fault
+    const tools = [...stage.unknownTools].join(', ')
+    this.#notes.push({ line, text: `RUN failed, maybe because ${tools} isn't simulated: ${fault}` })
+    return undefined
+  }
+
+  #from(text: string): string | undefined {
+    const { rest } = flagsOf(text)
+    const [, given = '', name] = /^(\S+)(?:\s+as\s+(\S+))?$/i.exec(rest) ?? []
+    const image = withValues(given, this.#arguments)
+    if (image === '') return 'FROM needs one image, like FROM alpine AS build.'
+    const before = this.#stageNamed(image)
+    const base = before?.image ?? this.#baseNamed(image)
+    if (typeof base === 'string') return base
+    const stage = new Stage(name, base, this.#arguments)
+    for (const tool of before?.unknownTools ?? []) stage.unknownTools.add(tool)
+    stage.addedBytes = before?.addedBytes ?? 0
+    this.#stages.push(stage)
+    return undefined
+  }
+
+  #stageNamed(name: string): Stage | undefined {
+    const own = this.#stages.find((stage) => stage.name?.toLowerCase() === name.toLowerCase())
+    return own ?? (/^\d+$/.test(name) ? this.#stages[Number(name)] : undefined)
+  }
+
+  #baseNamed(name: string): Image | string {
+    if (name === 'scratch') return emptyImage
+    const found = this.#order.resolve(name)
+    if (found.ok) return found.manifest.image
+    return `No registry has the image ${name}. Check its name and tag, or build it first.`
+  }
+
+  #copy(stage: Stage, instruction: Instruction): string | undefined {
+    const { name, text, documents } = instruction
+    const { flags, rest } = flagsOf(text)
+    const words = [...(listIn(rest) ?? wordsOf(rest, stage.variables))]
+    const target = words.pop()
+    if (target === undefined || words.length === 0) {
+      return `${name} needs a source and a target, like ${name} index.html /app/.`
+    }
+    const url = words.find((word) => /^(https?|git|ssh):/.test(word))
+    if (url) return `${name} can't download ${url} here. Open the file in a tab and copy that.`
+    const from = flags.get('from')
+    const source = from === undefined ? this.#context(stage, documents) : this.#imageNamed(from)
+    if (typeof source === 'string') return source
+    const owner = flags.has('chown') ? stage.user(flags.get('chown')) : undefined
+    if (typeof owner === 'string') return `${name} --chown: ${owner}.`
+    const mode = flags.has('chmod') ? Number.parseInt(flags.get('chmod') ?? '', 8) : undefined
+    if (Number.isNaN(mode)) return `${name} --chmod needs an octal mode, like --chmod=755.`
+    const { missing, assumed } = copyInto(stage, source, {
+      sources: words.map((word) => word.replace(/^<<-?["']?([\w.]+)["']?$/, '$1')),
+      ...{ target, owner: owner?.user, mode, now: this.#env.clock.wall() },
+    })
+    if (assumed.length > 0 && 'unknownTools' in source) {
+      const tools = [...(source.unknownTools ?? [])].join(', ')
+      const note = `${assumed.join(', ')} is only assumed, because ${tools} isn't simulated.`
+      this.#notes.push({ line: instruction.line, text: note })
+    }
+    if (missing.length === 0) return undefined
+    const names = missing.join(', ')
+    return from === undefined
+      ? `${name} can't find ${names}. Open each file in a tab with that name.`
+      : `${name} can't find ${names} in ${from}. Check the path.`
+  }
+
+  /** What lies beside the Dockerfile, and the texts that stand below the line. */
+  #context(stage: Stage, documents: Instruction['documents']): Source {
+    const texts: [string, string][] = documents.map(({ name, text, isRaw }) => [
+      name,
+      isRaw ? text : withValues(text, stage.variables),
+    ])
+    const all = documents.length > 0 ? texts : Object.entries(this.#order.files)
+    const files: [string, FileNode][] = all.map(([name, text]) => [name, fileOf(text)])
+    return { files: treeOf(Object.fromEntries(files)), isFlat: true }
+  }
+
+  #imageNamed(name: string): Source | string {
+    const stage = this.#stageNamed(name)
+    if (stage) return { files: stage.image.files(), unknownTools: stage.unknownTools }
+    const image = this.#baseNamed(name)
+    return typeof image === 'string' ? image : { files: image.files() }
+  }
+
+  finish(line: number): BuildResult {
+    const stage = this.#stages.at(-1)
+    if (!stage) return { ok: false, fault: { line: 1, text: 'A Dockerfile begins with FROM.' } }
+    const isGuess = stage.image.guess === true || stage.unknownTools.size > 0
+    const image: Image = { ...stage.image, built: true, ...(isGuess ? { guess: true } : {}) }
+    const { addedBytes } = stage
+    const fault = startFault(image)
+    if (fault) this.#notes.push({ line, text: `A container of this image can't start: ${fault}` })
+    return { ok: true, image, addedBytes, notes: this.#notes }
+  }
+}
+
+/** Texts from an editor have no modes: a script is there to be run. */
+function fileOf(text: string): FileNode {
+  return newFile(bytesOf(text), { mode: text.startsWith('#!') ? 0o755 : 0o644 })
+}
+
+/** What the runtime would say of the image's own command. */
+function startFault(image: Image): string | undefined {
+  const args = argvOf(image, plainConfig)
+  if (args.length === 0) return 'it has neither CMD nor ENTRYPOINT.'
+  const files = new FileSystem([{ at: '', tree: new FileTree(image.files() as Folder) }], () => 0)
+  const computer = { program: (name: string) => programOf(image, name), files }
+  const user = { uid: 0, gid: 0 }
+  const place = { computer, image, config: plainConfig, user, folder: image.folder ?? '/' }
+  const launch = launchOf(place, plainCommand(args))
+  return launch.ok ? undefined : `${launch.why}.`
+}
+
+const shellWords =
+  /^(\.|:|\[|case|cd|echo|eval|exec|export|false|for|if|printf|read|set|source|test|trap|true|ulimit|umask|until|while)$/
+
+/** `sh -c "gunicorn app:app"` starts gunicorn; of more than such a command only the shell is known. */
+function plainCommand(args: readonly string[]): readonly string[] {
+  const [, flag, text = ''] = args
+  const words = text.trim().split(/\s+/)
+  const isPlain = flag === '-c' && /^[\w./-]+$/.test(words[0] ?? '')
+  return isPlain && !shellWords.test(words[0] ?? '') ? words : args
+}

@@ -1,0 +1,112 @@
+import type { Instruction } from '../../../lab/dockerfile'
+import { FileSystem } from '../../../userland/files/file-system'
+import { makePath } from '../../../userland/files/make-path'
+import { FileTree } from '../../../userland/files/tree'
+import { root } from '../../../userland/files/user'
+import { absolute } from '../../../userland/files/walk'
+import type { BuildNote, Stage } from './stage'
+import { listIn, withValues, wordsOf } from './words'
+
+/** Changes a stage as a line says; returns what is wrong with the line, if so. */
+type Change = (stage: Stage, instruction: Instruction, notes: BuildNote[]) => string | undefined
+
+/** The words of CMD or ENTRYPOINT; what is no list runs in a shell. */
+function command(stage: Stage, { line, name, text }: Instruction, notes: BuildNote[]) {
+  const list = listIn(text)
+  if (!list && text.startsWith('[')) {
+    const why = "isn't a JSON list, so a shell runs it as it stands. Use double quotes."
+    notes.push({ line, text: `${name} ${why}` })
+  }
+  return list ?? [...stage.shell, text]
+}
+
+/** `NAME=value` in any number, or the old `NAME value`. */
+function pairsIn(
+  text: string,
+  variables: ReadonlyMap<string, string>,
+): [string, string][] | undefined {
+  const old = /^([A-Za-z_][\w.-]*)\s+([^=][\s\S]*)$/.exec(text)
+  if (old && !/^\S+=/.test(text))
+    return [[old[1] as string, withValues(old[2] as string, variables)]]
+  const pairs = wordsOf(text, variables).map((word): [string, string] => {
+    const sign = word.indexOf('=')
+    return [word.slice(0, Math.max(0, sign)), word.slice(sign + 1)]
+  })
+  return pairs.every(([name]) => name !== '') ? pairs : undefined
+}
+
+const ignored =
+  (why: string): Change =>
+  (_, { line, name }, notes) => {
+    notes.push({ line, text: `${name} has no effect here. ${why}`.trim() })
+    return undefined
+  }
+
+/** All but FROM, RUN, COPY and ADD. */
+export const instructions: { readonly [name: string]: Change } = {
+  ARG(stage, { text }) {
+    for (const word of wordsOf(text, stage.variables)) {
+      const [, name = '', value] = /^([^=]+)(?:=([\s\S]*))?$/.exec(word) ?? []
+      stage.arguments.set(name, value ?? stage.outerArguments.get(name) ?? '')
+    }
+    return undefined
+  },
+  CMD(stage, instruction, notes) {
+    stage.change({ cmd: command(stage, instruction, notes) })
+    stage.hasCommand = true
+    return undefined
+  },
+  ENTRYPOINT(stage, instruction, notes) {
+    const entrypoint = command(stage, instruction, notes)
+    // The base's CMD were words for the base's entry point.
+    stage.change({ entrypoint, cmd: stage.hasCommand ? stage.image.cmd : [] })
+    return undefined
+  },
+  ENV(stage, { text }) {
+    const pairs = pairsIn(text, stage.variables)
+    if (!pairs) return 'ENV needs a name and a value, like ENV PORT=8080.'
+    stage.change({ variables: { ...stage.image.variables, ...Object.fromEntries(pairs) } })
+    return undefined
+  },
+  EXPOSE(stage, { text }) {
+    const ports = wordsOf(text, stage.variables).map((word) =>
+      Number(word.replace(/\/(tcp|udp)$/i, '')),
+    )
+    const isRight = ports.every((port) => Number.isInteger(port) && port > 0 && port < 65_536)
+    if (!isRight) return 'EXPOSE needs port numbers, like EXPOSE 8080.'
+    stage.change({ ports: [...new Set([...(stage.image.ports ?? []), ...ports])] })
+    return undefined
+  },
+  HEALTHCHECK: ignored('Kubernetes ignores it. Use probes in the pod.'),
+  LABEL: ignored(''),
+  MAINTAINER: ignored(''),
+  ONBUILD: ignored(''),
+  SHELL(stage, { text }) {
+    const list = listIn(text)
+    if (!list?.length) return 'SHELL needs a JSON list, like SHELL ["/bin/bash", "-c"].'
+    stage.shell = list
+    return undefined
+  },
+  STOPSIGNAL(stage, { text }) {
+    stage.change({ stopSignal: withValues(text, stage.variables) })
+    return undefined
+  },
+  USER(stage, { text }) {
+    stage.change({ user: withValues(text, stage.variables) })
+    return undefined
+  },
+  VOLUME(stage, { text }) {
+    const volumes = listIn(text) ?? wordsOf(text, stage.variables)
+    stage.change({ volumes: [...(stage.image.volumes ?? []), ...volumes] })
+    return undefined
+  },
+  WORKDIR(stage, { text }) {
+    const [path = '/'] = wordsOf(text, stage.variables)
+    const tree = new FileTree(stage.image.files())
+    const files = new FileSystem([{ at: '', tree }], () => 0).for(root)
+    const folder = makePath(files, absolute(stage.folder === '/' ? '' : stage.folder, path)) || '/'
+    stage.setFiles(tree.root, 0)
+    stage.change({ folder })
+    return undefined
+  },
+}

@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest'
+import { seconds } from '../../sim/time'
+import { componentLine } from './component-log'
+
+const at = seconds(1_790_000_000) + 42
+
+it.each([
+  [
+    'kube-scheduler',
+    'lease.acquired',
+    'kube-scheduler',
+    'I0921 14:13:20.000042       1 leaderelection.go:271] "Successfully acquired lease" lock="kube-system/kube-scheduler"',
+  ],
+  [
+    'kube-apiserver',
+    'apiserver.ready',
+    '',
+    'I0921 14:13:20.000042       1 secure_serving.go:211] Serving securely on [::]:6443',
+  ],
+  [
+    'kube-controller-manager',
+    'node.disruption',
+    'no node is ready',
+    'I0921 14:13:20.000042       1 node.go:1] "no node is ready"',
+  ],
+  [
+    'etcd',
+    'etcd.leader',
+    'master-1 became leader at term 2',
+    '{"level":"info","ts":"2026-09-21T14:13:20.000042Z","caller":"etcdserver/server.go","msg":"master-1 became leader at term 2"}',
+  ],
+])('%s tells %s as the real one does', (program, kind, detail, line) => {
+  expect(componentLine(program, at, kind, detail)).toBe(line)
+})

@@ -1,0 +1,93 @@
+import type { ProcessEnv, ProcessFactory, ProcessHandle } from '../../sim/process'
+import type { Future } from '../../sim/task'
+import type { HttpAnswer, HttpRequest, PortService } from '../../userland/shell/network'
+import { componentLine } from './component-log'
+import type { LineText } from './container-logs'
+import type { ContainerConfig, SandboxConfig } from './cri'
+
+/** Starts the real process of a control-plane container. */
+export type ProcessProgramFactory = (
+  container: ContainerConfig,
+  pod: SandboxConfig,
+) => ProcessFactory
+
+/** What such a process answers over HTTP. Without one, 200 while it runs. */
+export type ProcessService = (
+  env: ProcessEnv,
+  request: HttpRequest,
+) => Future<HttpAnswer> | HttpAnswer
+
+interface ComponentPlace {
+  readonly env: ProcessEnv
+  readonly config: ContainerConfig
+  readonly pod: SandboxConfig
+  readonly factory: ProcessProgramFactory
+  readonly answer: ProcessService | undefined
+  readonly log: (line: LineText) => void
+}
+
+/** Where they listen on the machine. */
+const portsOf: { readonly [name: string]: readonly number[] } = {
+  'kube-apiserver': [6443],
+  'kube-controller-manager': [10_257],
+  'kube-scheduler': [10_259],
+  'cloud-controller-manager': [10_258],
+  'kube-proxy': [10_249, 10_256],
+  etcd: [2379, 2380, 2381],
+}
+
+/** A program of the control plane: a real process of the machine, in a container. */
+export class Component {
+  readonly exited: Future<number>
+  readonly #place: ComponentPlace
+  readonly #process: ProcessHandle
+  readonly #ports: readonly number[]
+
+  /**
+   * The process is named after its program; one that an earlier runtime left behind goes first. What only
+   * cleans up serves nothing, and runs beside it.
+   */
+  constructor(name: string, place: ComponentPlace) {
+    this.#place = place
+    const { env, config, pod, log } = place
+    const declared = config.ports.map(({ containerPort }) => containerPort)
+    this.#ports = [...(portsOf[name] ?? []), ...declared]
+    const { command = [], args = [] } = config
+    const cleansUp = [...command, ...args].some((word) => word.startsWith('--cleanup'))
+    const own = cleansUp ? `${name}-cleanup` : name
+    const old = env.host.process(own)
+    if (old?.status === 'running') old.kill()
+    const program = place.factory(config, pod)
+    // What it notes goes to its container's log too.
+    const tell = (kind: string, detail: string) => {
+      const at = env.clock.wall()
+      log(() => componentLine(name, at, kind, detail))
+    }
+    this.#process = env.host.start(own, program, tell)
+    this.exited = this.#process.exited
+  }
+
+  get #isRunning(): boolean {
+    return this.#process.status === 'running'
+  }
+
+  terminate(): void {
+    this.#process.terminate()
+  }
+
+  kill(): void {
+    if (this.#isRunning) this.#process.kill()
+  }
+
+  listens(port: number): boolean {
+    return this.#isRunning && this.#ports.includes(port)
+  }
+
+  readonly service: PortService = {
+    name: 'component',
+    http: (request) => {
+      const { answer, env } = this.#place
+      return answer?.(env, request) ?? { status: 200, body: 'ok' }
+    },
+  }
+}

@@ -1,0 +1,281 @@
+import type { Timer } from '../../sim/process'
+import { Future } from '../../sim/task'
+import type { Micros } from '../../sim/time'
+import type { FileSystem } from '../../userland/files/file-system'
+import { root } from '../../userland/files/user'
+import type { Hardware } from '../../userland/shell/hardware'
+import type { Computer, Declaration, Program } from '../../userland/shell/process'
+import { ProcessTable } from '../../userland/shell/process-table'
+import type { RunningProcess } from '../../userland/shell/running-process'
+import { capabilitiesOf } from './capabilities'
+import type { ContainerPlace } from './container'
+import { containerFiles, renewGiven } from './container-files'
+import { ContainerNetwork, type NetworkOwner } from './container-network'
+import type { ContainerConfig, ContainerLimits, GivenFiles } from './cri'
+import { programOf } from './launch'
+import type { QuietStart } from './quiet-start'
+
+/** What a worker has. */
+const machineMemoryBytes = 8 * 2 ** 30
+const machineDiskBytes = 40 * 2 ** 30
+const machineCpus = 4
+/**
+ * What is taken in small steps is text that a program really keeps, and the page with it: with more
+ * than this, the machine counts as full.
+ */
+const keptBytesMax = 64 * 2 ** 20
+const blockBytes = 2 ** 20
+
+export interface ComputerOwner extends NetworkOwner {
+  memoryIsFull(): void
+  noteGuess(): void
+}
+
+/** A time that is lived through again. */
+export interface Again {
+  /** Wall clock. */
+  readonly now: Micros
+  /** Until the present. */
+  readonly left: Micros
+}
+
+/** A container as its programs see it. Whatever nobody looks at is not made. */
+export class ContainerComputer implements Computer {
+  readonly #place: ContainerPlace
+  readonly #owner: ComputerOwner
+  #config: ContainerConfig
+  #files: FileSystem | undefined
+  #processes: ProcessTable | undefined
+  #network: ContainerNetwork | undefined
+  #sleeps: Set<Timer> | undefined
+  #heldBytes = 0
+  #keptBytes = 0
+  #hasDrawn = false
+  #again: Again | undefined
+  /** It has told a program its name: a script may do something else for every name. */
+  #isNamed = false
+  /** Where its programs have found what not every container has. */
+  #seen: Set<string> | undefined
+  /** When its programs last waited for nothing but the time. */
+  #workedAt: Micros = 0
+  /** The message of the last exception in one of its processes. Undefined if there was none. */
+  crashMessage: string | undefined
+
+  /**
+   * `owner` is told when its programs hold more memory than they may. What its programs did `again`
+   * they do at once, up to the present.
+   */
+  constructor(place: ContainerPlace, owner: ComputerOwner, again?: Again) {
+    this.#place = place
+    this.#config = place.config
+    this.#owner = owner
+    this.#again = again
+  }
+
+  get hostname(): string {
+    this.#isNamed = true
+    return this.#place.sandbox.config.hostname
+  }
+
+  get declared(): Declaration {
+    const { image, ports, isTask = false } = this.#config
+    // What the image says of itself is truer than what a pod says of it.
+    const { ports: exposed = [], built } = this.#place.image
+    if (built && exposed.length > 0) return { image, ports: exposed, isTask }
+    return { image, ports: ports.map(({ containerPort }) => containerPort), isTask }
+  }
+
+  get hardware(): Hardware {
+    const { memoryLimitBytes, cpuLimitMillis, cpuRequestMillis = 0, sysctls } = this.#config
+    const { clock } = this.#place.host.env
+    return {
+      kernel: '6.12.48+deb13-amd64',
+      architecture: 'x86_64',
+      cpus: machineCpus,
+      memoryBytes: machineMemoryBytes,
+      heldBytes: machineMemoryBytes / 4 + this.#heldBytes,
+      diskBytes: machineDiskBytes,
+      bootedAt: clock.wall() - clock.monotonic(),
+      load: 0.1,
+      limits: {
+        ...(memoryLimitBytes === undefined ? {} : { memoryBytes: memoryLimitBytes }),
+        ...(cpuLimitMillis === undefined ? {} : { milliCpu: cpuLimitMillis }),
+        cpuShares: Math.max(2, Math.floor((cpuRequestMillis * 1024) / 1000)),
+      },
+      ...(sysctls ? { settings: sysctls } : {}),
+      mayGainRights: !this.#config.noNewPrivileges,
+      isFiltered: this.#config.seccomp === true,
+      capabilities: capabilitiesOf(this.#config),
+    }
+  }
+
+  get processes(): ProcessTable {
+    if (this.#processes) return this.#processes
+    const run = (process: RunningProcess) => {
+      process.exited.onDone(() => this.#network?.closeAll(process.pid))
+      this.#place.host.env.spawn(process.run())
+    }
+    this.#processes = new ProcessTable(this, run, this.#place.numbers?.())
+    return this.#processes
+  }
+
+  update(limits: ContainerLimits): void {
+    this.#config = { ...this.#config, ...limits }
+  }
+
+  /** A mounted folder has other files now. */
+  renewFolder(path: string, given: GivenFiles): void {
+    const mounts = this.#config.mounts?.map((mount) =>
+      mount.path === path && mount.part === undefined ? { ...mount, given } : mount,
+    )
+    this.#config = { ...this.#config, ...(mounts ? { mounts } : {}) }
+    if (this.#files) renewGiven(this.#files, path, given, this.now())
+  }
+
+  get seen(): ReadonlySet<string> | undefined {
+    return this.#seen
+  }
+
+  /** What was made of its files; undefined when nobody has looked yet. */
+  get seenFiles(): FileSystem | undefined {
+    return this.#files
+  }
+
+  get files(): FileSystem {
+    if (this.#files) return this.#files
+    const { sandbox, image, imageFiles, host } = this.#place
+    const config = this.#config
+    this.#files = containerFiles({
+      computer: this,
+      image: image.files,
+      config,
+      folder: config.workingDir ?? image.folder ?? '/',
+      resolver: sandbox.config.resolver ?? '',
+      machine: host.machineFiles,
+      imageFiles,
+      onLook: (path) => {
+        this.#seen ??= new Set()
+        this.#seen.add(path)
+      },
+    })
+    return this.#files
+  }
+
+  get network(): ContainerNetwork {
+    if (this.#network) return this.#network
+    const { sandbox, host, sockets } = this.#place
+    this.#network = new ContainerNetwork({
+      address: sandbox.ip,
+      sandboxId: sandbox.id,
+      plugin: host.network,
+      sockets,
+      owner: this.#owner,
+      now: () => host.env.clock.monotonic(),
+      hosts: () => this.#text('/etc/hosts'),
+      resolver: () => this.#text('/etc/resolv.conf'),
+    })
+    return this.#network
+  }
+
+  #text(path: string): string {
+    const read = this.files.for(root).read(path)
+    return read.ok ? read.value : ''
+  }
+
+  /**
+   * Whether its one program does nothing but wait for others to ask, and has come to that by itself: it
+   * would come to the same again, from what no other container can change.
+   */
+  get isResting(): boolean {
+    const { all } = this.processes
+    const { sockets } = this.#place
+    const own = sockets.all.filter((listener) => listener.owner === this.#owner)
+    const isNew = own.length > 0 && own.every(({ isKnown }) => !isKnown)
+    const isAlone = all.length === 1 && (this.#sleeps?.size ?? 0) === 0
+    const isApart = !this.#hasDrawn && !this.#network?.hasAsked
+    return isNew && isAlone && isApart && !this.#config.mounts?.some(({ hostPath }) => hostPath)
+  }
+
+  /**
+   * How every container like this one begins, which began at `start`; undefined when this one does not
+   * rest, or did not come to that in one go, or when another may do something else.
+   */
+  quietStart(start: Micros): QuietStart | undefined {
+    const { opened, hasSeenAddress = false } = this.#network ?? {}
+    if (!opened || opened.first !== opened.last || opened.last !== this.#workedAt) return undefined
+    if (this.#isNamed || hasSeenAddress || this.#seen?.has('/etc') || !this.isResting)
+      return undefined
+    const own = this.#place.sockets.all.filter(({ owner }) => owner === this.#owner)
+    const ports = own.map(({ port, protocol, pid }) => ({ port, protocol, pid }))
+    return { after: opened.last - start, ports, seen: this.#seen ?? new Set() }
+  }
+
+  /** What was done again is done: time goes on. */
+  goOn(): void {
+    this.#again = undefined
+  }
+
+  now(): Micros {
+    return this.#again?.now ?? this.#place.host.env.clock.wall()
+  }
+
+  sleep(delay: Micros): Future<void> {
+    const future = new Future<void>()
+    const { clock } = this.#place.host.env
+    const { now, left } = this.#again ?? { now: 0, left: 0 }
+    if (this.#again && delay <= left) {
+      this.#again = { now: now + delay, left: left - delay }
+      future.resolve()
+      return future
+    }
+    this.goOn()
+    this.#sleeps ??= new Set()
+    const sleeps = this.#sleeps
+    const wake = () => {
+      sleeps.delete(timer)
+      this.#workedAt = clock.monotonic()
+      try {
+        future.resolve()
+      } catch (error) {
+        this.#owner.crash(error)
+      }
+    }
+    const timer = clock.after(delay - left, wake, 'container.sleep')
+    sleeps.add(timer)
+    return future
+  }
+
+  random(bound: number): number {
+    this.#hasDrawn = true
+    return this.#place.host.env.random.below(bound)
+  }
+
+  program(name: string): Program | undefined {
+    return programOf(this.#place.image, name)
+  }
+
+  noteGuess(): void {
+    this.#owner.noteGuess()
+  }
+
+  onFault(name: string, error: unknown): string {
+    this.crashMessage = this.#place.host.env.reportProgramError(name, error)
+    return this.crashMessage
+  }
+
+  holdMemory(bytes: number): void {
+    this.#heldBytes = Math.max(0, this.#heldBytes + bytes)
+    if (Math.abs(bytes) < blockBytes) this.#keptBytes = Math.max(0, this.#keptBytes + bytes)
+    const { memoryLimitBytes = machineMemoryBytes } = this.#config
+    if (this.#heldBytes > memoryLimitBytes || this.#keptBytes > keptBytesMax)
+      this.#owner.memoryIsFull()
+  }
+
+  /** The first process has ended: nothing goes on without it. */
+  end(): void {
+    for (const timer of this.#sleeps ?? []) timer.cancel()
+    this.#sleeps = undefined
+    this.#processes?.endAll()
+    this.#network?.closeAll()
+  }
+}

@@ -1,0 +1,177 @@
+import { treeOf } from '../../userland/files/build'
+import { FileSystem } from '../../userland/files/file-system'
+import { makePath } from '../../userland/files/make-path'
+import { type Folder, newFile, newFolder } from '../../userland/files/node'
+import { FileTree } from '../../userland/files/tree'
+import { root } from '../../userland/files/user'
+import type { Mount } from '../../userland/files/walk'
+import type { Computer } from '../../userland/shell/process'
+import { systemMounts } from '../../userland/shell/system-files'
+import type { ContainerConfig, GivenFiles, Mount as GivenMount } from './cri'
+import { givenFolder } from './given-folder'
+
+/** What a container's files are made of. */
+export interface FilesSource {
+  readonly computer: Computer
+  readonly image: () => Folder
+  readonly config: ContainerConfig
+  /** Where its first process begins: made if need be. */
+  readonly folder: string
+  /** The text of `/etc/resolv.conf`. */
+  readonly resolver: string
+  /** The machine's own files, of which it sees what is mounted. */
+  readonly machine: () => FileSystem
+  /** The files of another image; undefined when it is not on the machine. */
+  readonly imageFiles: (name: string) => Folder | undefined
+  /** Somebody looks at what not every container has like this. */
+  readonly onLook: (path: string) => void
+}
+
+/** What a container may write into its own layer. */
+const layerBytesMax = 128 * 2 ** 20
+const disk = '/dev/sda1'
+/** Where something is mounted in every container. */
+const usualFolders = ['/proc', '/dev', '/sys', '/var/run/secrets/kubernetes.io/serviceaccount']
+const usualFiles = ['/etc/hosts', '/etc/hostname', '/etc/resolv.conf']
+const prepared = new WeakMap<Folder, Folder>()
+
+/** The files of an image with places for what is mounted: one tree for all its containers. */
+function preparedImage(image: Folder): Folder {
+  const known = prepared.get(image)
+  if (known) return known
+  const tree = new FileTree(image)
+  const files = new FileSystem([{ at: '', tree }], () => 0).for(root)
+  for (const path of usualFolders) makePath(files, path)
+  for (const path of usualFiles) makePath(files, path, true)
+  prepared.set(image, tree.root)
+  return tree.root
+}
+
+/**
+ * What the processes of a container see: the image, the kernel's own files and the pod's volumes. A
+ * thousand containers have this: what is mounted is made when somebody looks there.
+ */
+export function containerFiles(source: FilesSource): FileSystem {
+  const { config, computer, resolver } = source
+  const tree = new FileTree(preparedImage(source.image()), layerBytesMax)
+  const system = new FileSystem([{ at: '', tree, source: 'overlay' }], () => computer.now())
+  const files = system.for(root)
+  for (const mount of kernelMounts(computer, config.privileged === true)) system.mount(mount)
+  const own = later(() => {
+    source.onLook('/etc')
+    const given = { hosts: config.hosts ?? '', hostname: `${computer.hostname}\n` }
+    return new FileTree(treeOf({ ...given, 'resolv.conf': resolver }, undefined, computer.now()))
+  })
+  for (const name of ['hosts', 'hostname', 'resolv.conf']) {
+    system.mount(new LateMount(`/etc/${name}`, own, { part: [name], source: disk }))
+  }
+  if (config.terminationLog) {
+    // What is in /dev is not made for that.
+    const path = config.terminationLog
+    const at = path.startsWith('/dev/') ? path : makePath(files, path, true)
+    const log = later(() => new FileTree(treeOf({ log: newFile('', { mode: 0o666 }) })))
+    system.mount(new LateMount(at, log, { part: ['log'], source: disk }))
+  }
+  if (source.folder !== '/') makePath(files, source.folder)
+  const mounts = [...(config.mounts ?? [])].sort((a, b) => depthOf(a) - depthOf(b))
+  for (const mount of mounts) mountVolume(source, system, mount)
+  if (config.readOnlyRoot) system.mount({ at: '', tree, readOnly: true, source: 'overlay' })
+  return system
+}
+
+const depthOf = ({ path }: GivenMount) => path.split('/').length
+
+/** A mount whose tree is made when a path leads there. */
+class LateMount implements Mount {
+  readonly at: string
+  readonly part?: readonly string[]
+  readonly readOnly?: boolean
+  readonly source?: string
+  readonly #tree: () => FileTree
+
+  constructor(at: string, tree: () => FileTree, more: Omit<Mount, 'at' | 'tree'>) {
+    this.at = at
+    this.#tree = tree
+    Object.assign(this, more)
+  }
+
+  get tree(): FileTree {
+    return this.#tree()
+  }
+}
+
+function later<T extends object>(make: () => T): () => T {
+  let made: T | undefined
+  return () => {
+    made ??= make()
+    return made
+  }
+}
+
+function kernelMounts(computer: Computer, mayTune: boolean): readonly Mount[] {
+  const all = later(() => systemMounts(computer, mayTune))
+  const late = (at: string, source: string, readOnly = false) => {
+    const tree = () => all().find((mount) => mount.at === at)?.tree ?? new FileTree()
+    return new LateMount(at, tree, { source, readOnly })
+  }
+  const readOnly = !mayTune
+  return [
+    late('/proc', 'proc'),
+    late('/proc/sys', 'proc', readOnly),
+    late('/dev', 'tmpfs'),
+    late('/sys', 'sysfs', readOnly),
+  ]
+}
+
+function mountVolume(from: FilesSource, system: FileSystem, mount: GivenMount): void {
+  const { path, readOnly, hostPath, given, image, part } = mount
+  const files = system.for(root)
+  if (image !== undefined) {
+    const tree = new FileTree(from.imageFiles(image) ?? newFolder())
+    const steps = stepsOf(part)
+    const at = makePath(files, path, tree.node(steps)?.type === 'file')
+    system.mount({ at, tree, part: steps, readOnly: true, source: 'overlay' })
+    return
+  }
+  if (given) {
+    const steps = stepsOf(part)
+    const tree = later(() => {
+      from.onLook(path)
+      return new FileTree(givenFolder(given, part === undefined, from.computer.now()))
+    })
+    const at = makePath(files, path, part !== undefined && tree().node(steps)?.type === 'file')
+    system.mount(new LateMount(at, tree, { part: steps, readOnly: true, source: 'tmpfs' }))
+    return
+  }
+  if (hostPath === undefined) {
+    // A volume that nobody can make yet: an empty folder of its own.
+    const empty = new FileTree(newFolder({ mode: 0o777 }), layerBytesMax)
+    system.mount({ at: makePath(files, path), tree: empty, readOnly, source: disk })
+    return
+  }
+  const machine = from.machine()
+  const found = machine.for(root).find(hostPath || '/')
+  if (!found.ok) return
+  const { mount: own, steps, node } = found.value
+  const at = makePath(files, path, node !== undefined && node.type !== 'folder')
+  system.mount({ at, tree: own.tree, part: steps, readOnly, source: own.source ?? disk })
+  // What the machine has mounted further down comes along.
+  const below = `${hostPath}/`
+  for (const inner of machine.mounts) {
+    if (inner.at === '' || !inner.at.startsWith(below)) continue
+    system.mount({
+      ...inner,
+      tree: inner.tree,
+      readOnly,
+      at: `${at}/${inner.at.slice(below.length)}`,
+    })
+  }
+}
+
+/** Files that have changed take the place of those that a folder shows. */
+export function renewGiven(system: FileSystem, path: string, given: GivenFiles, now: number): void {
+  const found = system.for(root).find(path)
+  if (found.ok) found.value.mount.tree.replace(givenFolder(given, true, now))
+}
+
+const stepsOf = (part = '') => part.split('/').filter((step) => step !== '' && step !== '.')

@@ -1,0 +1,261 @@
+import { parseIpv4 } from '../../api/machinery/ipv4'
+import { Future } from '../../sim/task'
+import type { Micros } from '../../sim/time'
+import { bytesOf, textOf } from '../../userland/files/bytes'
+import type {
+  HttpAnswer,
+  HttpRequest,
+  Network,
+  NetworkFault,
+  Outcome,
+  PortService,
+  Question,
+  Socket,
+  Talk,
+} from '../../userland/shell/network'
+import { RequestChain } from '../../userland/shell/request-chain'
+import { NameClient, type NamePlace } from './name-client'
+import type { HttpOutcome, PodNetworkPlugin } from './pod-network'
+import type { PortOwner, Protocol, Sockets } from './sockets'
+
+export interface NetworkOwner extends PortOwner {
+  /** Writes a line to the container's log. */
+  log(line: string): void
+  /** Ends the container after an exception in one of its programs, and returns the message. */
+  crash(error: unknown): string
+}
+
+export interface NetworkPlace extends NamePlace {
+  readonly plugin: Pick<PodNetworkPlugin, 'ask' | 'otherFamily'>
+  readonly sandboxId: string
+  readonly sockets: Sockets
+  readonly owner: NetworkOwner
+}
+
+const loopMessage =
+  'kubarium: dropped a request that servers forward in a loop. Check where this one sends its requests.'
+
+/** The pod's network as the programs of one container see it. */
+export class ContainerNetwork implements Network {
+  readonly #place: NetworkPlace
+  #names: NameClient | undefined
+  /** The chain of the request that a program is handling. Undefined if there is none. */
+  #chain: RequestChain | undefined
+  /** Its programs have asked somebody else. */
+  hasAsked = false
+  /** They have asked for its address. */
+  hasSeenAddress = false
+  /** When its first port was opened, and its last one. */
+  opened: { readonly first: Micros; readonly last: Micros } | undefined
+
+  constructor(place: NetworkPlace) {
+    this.#place = place
+  }
+
+  get address(): string {
+    this.hasSeenAddress = true
+    return this.#place.address
+  }
+
+  get address6(): string | undefined {
+    return this.#place.plugin.otherFamily(this.address)
+  }
+
+  get sockets(): readonly Socket[] {
+    return this.#place.sockets.all
+  }
+
+  resolve(name: string, timeout: Micros): Future<Outcome<readonly string[]>> {
+    this.hasAsked = true
+    this.#names ??= new NameClient({
+      ...this.#place,
+      isDual: this.#place.plugin.otherFamily(this.#place.address) !== undefined,
+    })
+    const result = new Future<Outcome<readonly string[]>>()
+    this.#names.resolve(name, timeout).onDone(this.#resolver(result))
+    return result
+  }
+
+  connect(host: string, port: number, timeout: Micros): Future<Outcome<undefined>> {
+    return this.#ask(host, port, {}, timeout, () => undefined)
+  }
+
+  http(
+    host: string,
+    port: number,
+    request: HttpRequest,
+    timeout: Micros,
+  ): Future<Outcome<HttpAnswer>> {
+    const read = ({ status, headers, certificate, body }: HttpOutcome): HttpAnswer => ({
+      ...{ status, body },
+      ...(headers ? { headers } : {}),
+      ...(certificate ? { certificate } : {}),
+    })
+    const chain = this.#extendChain(request.chain)
+    if (!chain) return this.#dropLoop('reset')
+    return this.#ask(host, port, { http: { ...request, chain } }, timeout, read)
+  }
+
+  talk(host: string, port: number, talk: Talk, timeout: Micros): Future<Outcome<string>> {
+    const read = isPacket(talk) ? ({ body }: HttpOutcome) => body : textOfAnswer
+    const chain = this.#extendChain(talk.chain)
+    if (!chain) return this.#dropLoop(isPacket(talk) ? 'timeout' : 'reset')
+    return this.#ask(host, port, { talk: { ...talk, chain } }, timeout, read)
+  }
+
+  listen(port: number, pid: number, handlers: PortService): boolean {
+    const service = this.#guard(handlers)
+    const { address, sandboxId, sockets, owner } = this.#place
+    const { protocol = 'tcp' } = service
+    const last = this.#place.now()
+    this.opened = { first: this.opened?.first ?? last, last }
+    return sockets.open({ protocol, address, port, pid, service, owner, sandboxId })
+  }
+
+  close(port: number, protocol: Protocol = 'tcp'): void {
+    this.#place.sockets.close(
+      (listener) =>
+        listener.port === port &&
+        listener.protocol === protocol &&
+        listener.owner === this.#place.owner,
+    )
+  }
+
+  /** Of one process, or of all in this container. */
+  closeAll(pid?: number): void {
+    this.#place.sockets.close(
+      (listener) =>
+        listener.owner === this.#place.owner && (pid === undefined || listener.pid === pid),
+    )
+  }
+
+  #extendChain(parent = this.#chain): RequestChain | undefined {
+    return parent ? parent.extend() : new RequestChain()
+  }
+
+  #dropLoop<T>(fault: NetworkFault): Future<Outcome<T>> {
+    this.#place.owner.log(loopMessage)
+    const result = new Future<Outcome<T>>()
+    result.resolve({ ok: false, fault })
+    return result
+  }
+
+  /** Runs a program's callback as part of a chain. After an exception, `fallback` makes the result. */
+  #run<T>(chain: RequestChain | undefined, callback: () => T, fallback: (message: string) => T): T {
+    const outer = this.#chain
+    this.#chain = chain
+    try {
+      return callback()
+    } catch (error) {
+      return fallback(this.#place.owner.crash(error))
+    } finally {
+      this.#chain = outer
+    }
+  }
+
+  #guard(service: PortService): PortService {
+    const guarded = { ...service }
+    const { http, talk } = service
+    if (http) {
+      guarded.http = (request, from) =>
+        this.#run(request.chain, () => http.call(service, request, from), internalError)
+    }
+    if (talk) {
+      guarded.talk = (message, from) =>
+        this.#run(
+          message.chain,
+          () => talk.call(service, message, from),
+          () => '',
+        )
+    }
+    return guarded
+  }
+
+  /** Resolves a future later, so that the program's callbacks continue the current chain. */
+  #resolver<T>(future: Future<T>): (value: T) => void {
+    const chain = this.#chain
+    return (value) =>
+      this.#run(
+        chain,
+        () => future.resolve(value),
+        () => {},
+      )
+  }
+
+  #ask<T>(
+    host: string,
+    port: number,
+    question: Question,
+    timeout: Micros,
+    read: (outcome: HttpOutcome) => T,
+  ): Future<Outcome<T>> {
+    const result = new Future<Outcome<T>>()
+    this.hasAsked = true
+    const resolve = this.#resolver(result)
+    const { plugin, now } = this.#place
+    const until = now() + timeout
+    const ask = (address: string) => {
+      const left = Math.max(0, until - now())
+      plugin.ask(this.address, { host: address, port }, question, left).onDone((outcome) => {
+        if (outcome.error === undefined) resolve({ ok: true, value: read(outcome) })
+        else resolve({ ok: false, fault: faultOf(outcome.error) })
+      })
+    }
+    if (host === 'localhost' || host.includes(':') || parseIpv4(host) !== undefined) ask(host)
+    else {
+      this.resolve(host, timeout).onDone((found) => {
+        if (found.ok) ask(found.value[0] as string)
+        else resolve(found)
+      })
+    }
+    return result
+  }
+}
+
+const internalError = (message: string): HttpAnswer => ({
+  status: 500,
+  body: bytesOf(`${message}\n`),
+})
+
+const textOfAnswer = ({ body }: HttpOutcome) => textOf(body)
+
+/** Packets are bytes, whatever is in them. */
+const isPacket = ({ protocol }: Talk) => protocol === 'udp' || protocol === 'dns'
+
+const faults: readonly (readonly [RegExp, NetworkFault])[] = [
+  [/refused/, 'refused'],
+  [/timed out/, 'timeout'],
+  [/reset|Empty reply/, 'reset'],
+  [/resolve host/, 'name'],
+]
+
+function faultOf(error: string): NetworkFault {
+  return faults.find(([pattern]) => pattern.test(error))?.[1] ?? 'unreachable'
+}
+
+/** What an HTTP server in Go says to who doesn't speak HTTP, before it hangs up. */
+const notHttp =
+  'HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain; charset=utf-8\r\nConnection: close\r\n\r\n400 Bad Request'
+
+/** What a service answers to a question, if it understands it. */
+export function answerOf(
+  service: PortService,
+  { http, talk }: Question,
+  from: string,
+): Future<HttpAnswer> | HttpAnswer | undefined {
+  if (http) return service.http?.(http, from)
+  if (!talk) return { status: 200, body: '' }
+  const said = service.talk?.(talk, from)
+  const answer = (text: string): HttpAnswer => {
+    return { status: 200, body: isPacket(talk) ? text : bytesOf(text) }
+  }
+  if (said === undefined) {
+    return service.http && talk.protocol === 'text' && talk.text !== ''
+      ? answer(notHttp)
+      : undefined
+  }
+  if (typeof said === 'string') return answer(said)
+  const later = new Future<HttpAnswer>()
+  said.onDone((text) => later.resolve(answer(text)))
+  return later
+}

@@ -1,0 +1,141 @@
+import type { ProcessEnv } from '../../sim/process'
+import type { ContainerStatus, PodRuntimeStatus, SandboxStatus } from './cri'
+import type { Shim } from './shim'
+
+const sandboxFiles = 'containerd/sandbox/'
+const containerFiles = 'containerd/container/'
+/** What containerd reports for a task that it did not see ending. */
+const exitUnknown = 255
+
+/** As the last write left them; whoever asks needs no runtime. */
+export function containersOnDisk({ disk }: ProcessEnv): readonly ContainerStatus[] {
+  return disk
+    .list(containerFiles)
+    .flatMap((file) => (disk.read(file)?.[0] as ContainerStatus | undefined) ?? [])
+}
+
+export function sandboxOnDisk({ disk }: ProcessEnv, id: string): SandboxStatus | undefined {
+  return disk.read(sandboxFiles + id)?.[0] as SandboxStatus | undefined
+}
+
+const none: PodRuntimeStatus = { sandboxes: [], containers: [] }
+
+/** Sandboxes and containers by id and by pod, written through to the disk. */
+export class ContainerRecords {
+  readonly #env: ProcessEnv
+  readonly #sandboxes = new Map<string, SandboxStatus>()
+  readonly #containers = new Map<string, ContainerStatus>()
+  /** Another one after each change of something of the pod. */
+  readonly #pods = new Map<string, PodRuntimeStatus>()
+
+  /** Counts changes. */
+  version = 0
+
+  constructor(env: ProcessEnv) {
+    this.#env = env
+  }
+
+  /**
+   * Reads the disk. What the last run has left to the shim goes on, and its containers are returned;
+   * whatever else ran is over.
+   */
+  recover(shim: Pick<Shim, 'container' | 'hasSandbox'>): string[] {
+    const { disk } = this.#env
+    const statuses = containersOnDisk(this.#env).toSorted((a, b) => a.createdAt - b.createdAt)
+    const alive = statuses.filter(({ id, state }) => state === 'running' && shim.container(id))
+    for (const file of disk.list(sandboxFiles)) {
+      const record = disk.read(file)?.[0] as SandboxStatus | undefined
+      if (!record) continue
+      this.putSandbox(shim.hasSandbox(record.id) ? record : { ...record, ready: false, ip: '' })
+    }
+    const finishedAt = this.#env.clock.wall()
+    for (const status of statuses) {
+      if (!this.#sandboxes.has(status.sandboxId)) disk.remove(containerFiles + status.id)
+      else if (status.state === 'exited' || alive.includes(status)) this.putContainer(status)
+      else {
+        const ended = { state: 'exited', exitCode: exitUnknown, reason: 'Unknown' } as const
+        this.putContainer({ ...status, ...ended, finishedAt })
+      }
+    }
+    return alive.map(({ id }) => id)
+  }
+
+  podUids(): readonly string[] {
+    return [...this.#pods.keys()]
+  }
+
+  pod(uid: string): PodRuntimeStatus {
+    return this.#pods.get(uid) ?? none
+  }
+
+  sandbox(id: string): SandboxStatus | undefined {
+    return this.#sandboxes.get(id)
+  }
+
+  container(id: string): ContainerStatus | undefined {
+    return this.#containers.get(id)
+  }
+
+  containersOf(sandboxId: string): ContainerStatus[] {
+    const uid = this.#sandboxes.get(sandboxId)?.config.uid
+    if (uid === undefined) return []
+    return this.pod(uid).containers.filter((status) => status.sandboxId === sandboxId)
+  }
+
+  putSandbox(status: SandboxStatus): void {
+    const { id, config } = status
+    const { sandboxes, containers } = this.pod(config.uid)
+    this.#sandboxes.set(id, status)
+    this.#pods.set(config.uid, { sandboxes: withOne(sandboxes, status), containers })
+    this.#write(sandboxFiles + id, status)
+    this.#env.disk.sync()
+  }
+
+  putContainer(status: ContainerStatus): void {
+    const { id, podUid } = status
+    const { sandboxes, containers } = this.pod(podUid)
+    this.#containers.set(id, status)
+    this.#pods.set(podUid, { sandboxes, containers: withOne(containers, status) })
+    this.#write(containerFiles + id, status)
+    // It is started at once: both reach the disk together.
+    if (status.state !== 'created') this.#env.disk.sync()
+  }
+
+  removeSandbox(id: string): void {
+    const status = this.#sandboxes.get(id)
+    if (!status) return
+    this.#sandboxes.delete(id)
+    const { uid } = status.config
+    const { sandboxes, containers } = this.pod(uid)
+    this.#keep(uid, { sandboxes: sandboxes.filter((other) => other.id !== id), containers })
+    this.#env.disk.remove(sandboxFiles + id)
+  }
+
+  removeContainer(id: string): void {
+    const status = this.#containers.get(id)
+    if (!status) return
+    this.#containers.delete(id)
+    const { sandboxes, containers } = this.pod(status.podUid)
+    const left = containers.filter((other) => other.id !== id)
+    this.#keep(status.podUid, { sandboxes, containers: left })
+    this.#env.disk.remove(containerFiles + id)
+  }
+
+  /** What is left of a pod, if anything. */
+  #keep(uid: string, pod: PodRuntimeStatus): void {
+    this.version++
+    if (pod.sandboxes.length + pod.containers.length > 0) this.#pods.set(uid, pod)
+    else this.#pods.delete(uid)
+  }
+
+  #write(file: string, record: object): void {
+    this.version++
+    this.#env.disk.put(file, [record])
+  }
+}
+
+/** The list with a new entry at its end, or in the place of what it was before. */
+function withOne<T extends { readonly id: string }>(list: readonly T[], entry: T): readonly T[] {
+  const at = list.findIndex(({ id }) => id === entry.id)
+  return at < 0 ? list.concat(entry) : list.with(at, entry)
+}

@@ -1,0 +1,93 @@
+import { FileSystem } from '../../userland/files/file-system'
+import { FileTree } from '../../userland/files/tree'
+import { root, type User } from '../../userland/files/user'
+import type { Image } from '../../userland/images/image'
+import type { ContainerConfig } from './cri'
+
+interface Account {
+  readonly name: string
+  readonly uid: number
+  readonly gid: number
+  readonly home: string
+}
+
+interface Group {
+  readonly name: string
+  readonly gid: number
+  readonly members: readonly string[]
+}
+
+interface Accounts {
+  readonly accounts: readonly Account[]
+  readonly groups: readonly Group[]
+  /** Whom a container belongs to that says nothing of it. */
+  usual?: Owner
+}
+
+/** Whom the first process of a container belongs to, or why nobody knows. */
+export type Owner =
+  | { readonly ok: true; readonly user: User; readonly home: string }
+  | { readonly ok: false; readonly error: string }
+
+const known = new WeakMap<Image, Accounts>()
+
+/** The pod's word, then the image's; names and further groups are in the image's own files. */
+export function ownerOf(config: ContainerConfig, image: Image): Owner {
+  const accounts = accountsOf(image)
+  if (config.user || config.capabilities) return ownerIn(accounts, config, image.user)
+  accounts.usual ??= ownerIn(accounts, config, image.user)
+  return accounts.usual
+}
+
+function ownerIn(
+  { accounts, groups }: Accounts,
+  { user = { groups: [] }, capabilities }: ContainerConfig,
+  imageUser = '',
+): Owner {
+  const [given = '', group = ''] = user.uid === undefined ? imageUser.split(':') : []
+  const wanted = user.uid === undefined ? given || '0' : String(user.uid)
+  const account = accounts.find(({ name, uid }) => name === wanted || String(uid) === wanted)
+  if (!account && !/^\d+$/.test(wanted)) {
+    return { ok: false, error: `unable to find user ${wanted}: no matching entries in passwd file` }
+  }
+  const named = groups.find(({ name, gid }) => name === group || String(gid) === group)?.gid
+  const gid = user.gid ?? named ?? (group === '' ? (account?.gid ?? 0) : Number(group))
+  const own = groups.filter(({ members }) => account && members.includes(account.name))
+  // The kernel sorts them.
+  const groupIds = [...new Set([gid, ...own.map((one) => one.gid), ...user.groups])]
+  const isBound = capabilities?.drop?.some((name) => /^(ALL|(CAP_)?DAC_OVERRIDE)$/i.test(name))
+  const rights = {
+    groups: groupIds.sort((a, b) => a - b),
+    ...(isBound ? { isBound } : {}),
+  }
+  return {
+    ok: true,
+    home: account?.home ?? '/',
+    user: { uid: account?.uid ?? Number(wanted), gid, ...rights },
+  }
+}
+
+function accountsOf(image: Image): Accounts {
+  const found = known.get(image)
+  if (found) return found
+  const tree = new FileTree(image.files())
+  const files = new FileSystem([{ at: '', tree }], () => 0).for(root)
+  const fieldsOf = (path: string): string[][] => {
+    const read = files.read(path)
+    const lines = read.ok ? read.value.split('\n') : []
+    return lines.flatMap((line) => (line.includes(':') ? [line.split(':')] : []))
+  }
+  const made: Accounts = {
+    accounts: fieldsOf('/etc/passwd').map(([name = '', , uid, gid, , home = '/']) => ({
+      ...{ name, home },
+      uid: Number(uid),
+      gid: Number(gid),
+    })),
+    groups: fieldsOf('/etc/group').map(([name = '', , gid, members = '']) => ({
+      ...{ name, gid: Number(gid) },
+      members: members.split(','),
+    })),
+  }
+  known.set(image, made)
+  return made
+}

@@ -1,0 +1,528 @@
+import type { ProcessEnv } from '../../sim/process'
+import { Future, type Task } from '../../sim/task'
+import { type Micros, seconds } from '../../sim/time'
+import { type Bytes, textOf } from '../../userland/files/bytes'
+import type { FileSystem } from '../../userland/files/file-system'
+import type { Folder } from '../../userland/files/node'
+import { root } from '../../userland/files/user'
+import type { Image } from '../../userland/images/image'
+import { latestShell } from '../../userland/shell/language/typing/interactive'
+import { type TypedPlace, typedPlace } from '../../userland/shell/language/typing/place'
+import type { ProcessNumbers } from '../../userland/shell/process-table'
+import type { RunningProcess } from '../../userland/shell/running-process'
+import { signalNamed } from '../../userland/shell/signals'
+import { argvOf } from './command'
+import { Component, type ProcessProgramFactory, type ProcessService } from './component'
+import { type ComputerOwner, ContainerComputer } from './container-computer'
+import type { ContainerLogs, LineText } from './container-logs'
+import { type Owner, ownerOf } from './container-user'
+import type {
+  ContainerConfig,
+  ContainerLimits,
+  ExecRequest,
+  ExecResult,
+  GivenFiles,
+  SandboxStatus,
+} from './cri'
+import { FirstStart, type ProcessPlace } from './first-start'
+import { launchOf } from './launch'
+import type { PodNetworkPlugin } from './pod-network'
+import { argsFor, PodProcess, type PodProgram } from './pod-program'
+import type { Example, QuietStart, QuietStarts } from './quiet-start'
+import { OpenSession, OpenStreams, type Screen, type StreamName } from './session'
+import type { Sockets } from './sockets'
+
+export interface ContainerExit {
+  readonly code: number
+  readonly reason?: string
+  readonly message?: string | undefined
+}
+
+/** What all containers of a machine share. */
+export interface ContainerHost {
+  readonly env: Pick<ProcessEnv, 'clock' | 'random' | 'spawn' | 'note' | 'reportProgramError'>
+  /** Where real processes begin; undefined where there are none. */
+  readonly machine: ProcessEnv | undefined
+  readonly network: Pick<PodNetworkPlugin, 'ask' | 'otherFamily'>
+  readonly machineFiles: () => FileSystem
+  readonly logs: Pick<ContainerLogs, 'write' | 'batch' | 'isFollowed'>
+  readonly starts: Pick<QuietStarts, 'find' | 'learnFrom'>
+}
+
+/** Real processes behind an image. */
+export interface RealPrograms {
+  readonly processProgram: ProcessProgramFactory | undefined
+  readonly processService: ProcessService | undefined
+  readonly podProgram: PodProgram | undefined
+}
+
+export interface ContainerPlace {
+  readonly host: ContainerHost
+  readonly id: string
+  readonly config: ContainerConfig
+  readonly image: Image
+  readonly imageFiles: (name: string) => Folder | undefined
+  /** Undefined for nearly all images. */
+  readonly real: RealPrograms | undefined
+  readonly sandbox: SandboxStatus
+  readonly sockets: Sockets
+  /** The processes that it belongs to; missing: it has its own. */
+  readonly numbers: (() => ProcessNumbers) | undefined
+}
+
+/** Whence it is known what a container does, where its program is not known itself. */
+export type Source = 'described' | 'guessed'
+
+type Begun =
+  | { readonly ok: true; readonly process: RunningProcess; readonly streams: OpenStreams }
+  | { readonly ok: false; readonly why: string }
+
+const logLineMax = 4_096
+/** By then most servers have begun. */
+const restAfter: Micros = seconds(5)
+const execOutputMax = 10_240
+const exitKilled = 137
+/** As after SIGSEGV. */
+const exitCrashed = 139
+const exitTimedOut = 124
+const exitNoProgram = 255
+const tooMany = 'resource temporarily unavailable'
+
+/** A running container: its first process, and whatever that one or an exec starts in it. */
+export class RunningContainer implements ComputerOwner, Example {
+  readonly exited = new Future<ContainerExit>()
+  /** Wall clock; 0 while it runs. */
+  endedAt: Micros = 0
+  #place: ContainerPlace
+  /** Undefined while its programs rest. */
+  #own: ContainerComputer | undefined
+  #startedAt: Micros = 0
+  /** The same moment, since the simulation began. */
+  #begunAt: Micros = 0
+  #quietStart: QuietStart | undefined
+  /** It did what others did before it, and its log does not know yet. */
+  #isUntold = false
+  #isSettled = false
+  /** Folders that have changed since. */
+  #renewed: Map<string, GivenFiles> | undefined
+  /** Its programs do again what they did: nobody is to hear it twice. */
+  #isWaking = false
+  /** Somebody has run a command in it, and may have left something. */
+  #isVisited = false
+  #isGuess = false
+  #component: Component | undefined
+  #podProcess: PodProcess | undefined
+  #first: RunningProcess | undefined
+  #streams: OpenStreams | undefined
+  #attached: Set<OpenSession> | undefined
+  /** What has no end of line yet. */
+  #line = ''
+  #errorLine = ''
+
+  constructor(place: ContainerPlace) {
+    this.#place = place
+    this.#own = new ContainerComputer(place, this)
+  }
+
+  get #computer(): ContainerComputer {
+    if (!this.#own) this.wake()
+    return this.#own as ContainerComputer
+  }
+
+  get source(): Source | undefined {
+    if (this.#place.image.told) return 'described'
+    return this.#isGuess ? 'guessed' : undefined
+  }
+
+  noteGuess(): void {
+    this.#isGuess = true
+  }
+
+  memoryIsFull(): void {
+    this.#end({ code: exitKilled, reason: 'OOMKilled' })
+  }
+
+  log(line: string): void {
+    this.#place.host.logs.write(this.#place.id, line)
+  }
+
+  crash(error: unknown): string {
+    const { host, image, config } = this.#place
+    const name = this.#first?.args[0] ?? argvOf(image, config)[0] ?? config.image
+    const message = host.env.reportProgramError(name, error)
+    if (this.exited.done) return message
+    this.log(message)
+    this.#end({ code: exitCrashed, message })
+    this.#podProcess?.kill()
+    return message
+  }
+
+  /** Its programs begin again, and come at once to where they were. */
+  wake(): void {
+    if (this.#own || this.exited.done) return
+    const { sockets, host } = this.#place
+    sockets.close(({ owner }) => owner === this)
+    const left = host.env.clock.monotonic() - this.#begunAt
+    this.#own = new ContainerComputer(this.#place, this, { now: this.#startedAt, left })
+    this.#isWaking = !this.#isUntold
+    this.#isUntold = false
+    this.#launch()
+    this.#isWaking = false
+    this.#own.goOn()
+    // What a program has read when it began was the older text.
+    for (const [path, given] of this.#renewed ?? []) this.#own.renewFolder(path, given)
+    this.#renewed = undefined
+  }
+
+  /** Thousands of servers wait to be asked: until then they need not be there. */
+  #rest(): void {
+    if (this.exited.done || this.#isVisited || !this.#own?.isResting) return
+    this.#quietStart = this.quietStart
+    this.#place.sockets.rest(this)
+    this.#own = undefined
+    this.#first = undefined
+  }
+
+  get config(): ContainerConfig {
+    return this.#place.config
+  }
+
+  get quietStart(): QuietStart | undefined {
+    const isUsual = !this.#isVisited && !this.#isGuess
+    return this.#quietStart ?? (isUsual ? this.#own?.quietStart(this.#begunAt) : undefined)
+  }
+
+  /** The mounted folders into which it has looked. */
+  get seen(): ReadonlySet<string> | undefined {
+    return this.#own?.seen
+  }
+
+  /** Begins as others like it did, with nobody there to do it. */
+  #startAtRest({ after, ports }: QuietStart): void {
+    const { host, sockets, sandbox, id } = this.#place
+    const { id: sandboxId, ip: address } = sandbox
+    this.#own = undefined
+    this.#isUntold = true
+    const open = () => {
+      if (this.#own || this.exited.done) return
+      const own = ports.map(({ port, protocol, pid }) => {
+        return { protocol, address, port, pid, owner: this, sandboxId }
+      })
+      this.#isSettled = sockets.openAtRest(own)
+      if (!this.#isSettled || host.logs.isFollowed(id)) this.wake()
+    }
+    host.env.clock.after(after, open, 'container.ports')
+  }
+
+  /** Somebody reads its log. */
+  tell(): void {
+    if (this.#isUntold && this.#isSettled) this.wake()
+  }
+
+  /** Starts the first process; what cannot start says why. */
+  start(): string | undefined {
+    const { image, config, real, host, numbers } = this.#place
+    const { env, starts } = host
+    this.#startedAt = env.clock.wall()
+    this.#begunAt = env.clock.monotonic()
+    const argv = argvOf(image, config)
+    const { machine } = host
+    const args = real?.podProgram && argsFor(real.podProgram, argv)
+    if (machine && args) return this.#startPodProgram(machine, real.podProgram, args)
+    if (machine && real?.processProgram) {
+      const [command = ''] = argv
+      const name = command.slice(command.lastIndexOf('/') + 1)
+      // Any other command is looked for in the image.
+      if (config.image.includes(`/${name}:`)) {
+        this.#startComponent(machine, name, real.processProgram)
+        return undefined
+      }
+    }
+    const canRest = !config.stdin && !config.tty
+    // Others see the processes of a pod that shares them.
+    const known = canRest && !numbers ? starts.find(image, config) : undefined
+    if (known) {
+      this.#startAtRest(known)
+      return undefined
+    }
+    const error = this.#launch()
+    if (error || !canRest) return error
+    starts.learnFrom(image, this)
+    env.clock.after(restAfter, () => this.#rest(), 'container.rest')
+    return undefined
+  }
+
+  #launch(): string | undefined {
+    const { image, config, host } = this.#place
+    const args = argvOf(image, config)
+    const owner = ownerOf(config, image)
+    if (!owner.ok) return owner.error
+    const launch = launchOf(this.#launchPlace(owner), args)
+    if (!launch.ok && !launch.isBroken) return launch.why
+    if (!launch.ok) {
+      this.show('stderr', `${launch.why}\n`)
+      host.env.clock.after(0, () => this.#end({ code: exitNoProgram }), 'container.program')
+      return undefined
+    }
+    if (config.stdin || config.tty) {
+      this.#streams = new OpenStreams(config, () => this.#computer.processes, this)
+    }
+    const start = new FirstStart(this.#processPlace(owner), launch.value, this.#streams)
+    const process = this.#computer.processes.start(start)
+    this.#first = process
+    if (process) this.#streams?.begin(process.pid)
+    process?.exited.onDone((code) => {
+      this.#end({ code, message: code === exitCrashed ? this.#own?.crashMessage : undefined })
+    })
+    return undefined
+  }
+
+  #launchPlace({ user }: Owner & { ok: true }) {
+    const { image, config } = this.#place
+    return { computer: this.#computer, image, config, user, folder: this.#folder }
+  }
+
+  #processPlace(owner: Owner & { ok: true }): ProcessPlace {
+    const { image, config, sandbox } = this.#place
+    const { hostname } = sandbox.config
+    return {
+      container: this,
+      computer: this.#computer,
+      hostname,
+      image,
+      config,
+      owner,
+      folder: this.#folder,
+    }
+  }
+
+  get #folder(): string {
+    const { image, config } = this.#place
+    return config.workingDir ?? image.folder ?? '/'
+  }
+
+  #startComponent(env: ProcessEnv, name: string, factory: ProcessProgramFactory): void {
+    const { host, config, sandbox, real, id } = this.#place
+    const log = (line: LineText) => host.logs.write(id, line)
+    const answer = real?.processService
+    const place = { env, config, pod: sandbox.config, answer, log, factory }
+    this.#component = new Component(name, place)
+    this.#component.exited.onDone((code) => this.#end({ code }))
+  }
+
+  #startPodProgram(
+    env: ProcessEnv,
+    program: PodProgram,
+    args: readonly string[],
+  ): string | undefined {
+    const { host, config: container, image, sandbox, id } = this.#place
+    const owner = ownerOf(container, image)
+    if (!owner.ok) return owner.error
+    const { network, files } = this.#computer
+    const print = (line: LineText) => host.logs.write(id, line)
+    const pod = sandbox.config
+    const place = { pod, container, args, network, files: files.for(owner.user), print }
+    this.#podProcess = new PodProcess(env, program, place, (error) => this.crash(error))
+    this.#podProcess.exited.onDone((code) => this.#end({ code }))
+    return undefined
+  }
+
+  /** What it left in its termination log. */
+  get terminationLog(): string {
+    const { terminationLog } = this.#place.config
+    const files = this.#own?.seenFiles?.for(root)
+    const read = files && terminationLog ? files.read(terminationLog) : undefined
+    return read?.ok ? textOf(read.value) : ''
+  }
+
+  /** In its own layer. */
+  get writtenBytes(): number {
+    const files = this.#own?.seenFiles
+    return files?.mounts.find(({ at }) => at === '')?.tree.written ?? 0
+  }
+
+  /** It may take more, or less, from now on. */
+  update(limits: ContainerLimits): void {
+    this.#place = { ...this.#place, config: { ...this.#place.config, ...limits } }
+    this.#own?.update(limits)
+  }
+
+  /** A mounted folder has other files now. */
+  renewFolder(path: string, given: GivenFiles): void {
+    if (this.#own) this.#own.renewFolder(path, given)
+    else {
+      this.#renewed ??= new Map()
+      this.#renewed.set(path, given)
+    }
+  }
+
+  terminate(): void {
+    const { config, image } = this.#place
+    const signal = signalNamed(config.stopSignal ?? image.stopSignal ?? 'TERM') ?? 'TERM'
+    const held = this.#component ?? this.#podProcess
+    if (held) held.terminate()
+    else {
+      this.wake()
+      this.#first?.signal(signal)
+    }
+  }
+
+  kill(): void {
+    this.#component?.kill()
+    this.#podProcess?.kill()
+    this.#end({ code: exitKilled })
+  }
+
+  /** The real process that it holds, if it is one of the control plane's. */
+  get component(): Component | undefined {
+    return this.#component
+  }
+
+  /** For a container that is to see its processes. */
+  get numbers(): ProcessNumbers {
+    this.#isVisited = true
+    return this.#computer.processes.numbers
+  }
+
+  /** Runs a command beside the first process. */
+  begin(request: ExecRequest, screen: Screen): Begun {
+    const { image, config } = this.#place
+    const owner = ownerOf(config, image)
+    if (!owner.ok) return { ok: false, why: owner.error }
+    const launch = launchOf(this.#launchPlace(owner), request.command)
+    if (!launch.ok) return { ok: false, why: launch.why }
+    this.#isVisited = true
+    const { processes } = this.#computer
+    const streams = new OpenStreams(request, () => processes, screen)
+    // Nobody knows what an unknown program checks: all is well.
+    const value = launch.isGuess ? { ...launch.value, program: succeeds } : launch.value
+    const process = processes.start(new FirstStart(this.#processPlace(owner), value, streams))
+    if (!process) return { ok: false, why: `fork/exec: ${tooMany}` }
+    streams.begin(process.pid)
+    return { ok: true, process, streams }
+  }
+
+  /** What may stand at the end of a line that is typed in its latest shell. */
+  typedPlace(line: string): TypedPlace | undefined {
+    const shell = this.#own && latestShell(this.#own)
+    return shell && typedPlace(shell, line)
+  }
+
+  /** The same for who only wants to know how it ends. */
+  exec(command: readonly string[], timeout: Micros): Future<ExecResult> {
+    const result = new Future<ExecResult>()
+    let output = ''
+    const begun = this.begin(
+      { command, stdin: false, tty: false },
+      {
+        show: (_, bytes) => {
+          if (output.length < execOutputMax) output += bytes
+        },
+      },
+    )
+    if (!begun.ok) {
+      result.resolve({ exitCode: 126, output: '', error: begun.why })
+      return result
+    }
+    const { process } = begun
+    const stop = () => {
+      result.resolve({ exitCode: exitTimedOut, output: '' })
+      process.kill()
+    }
+    const timer = this.#place.host.env.clock.after(timeout, stop, 'exec.timeout')
+    process.exited.onDone((exitCode) => {
+      timer.cancel()
+      result.resolve({ exitCode, output: textOf(output).trimEnd() })
+    })
+    return result
+  }
+
+  /** The same for who listens and types; a text says why it cannot start. */
+  open(request: ExecRequest): OpenSession | string {
+    const session: OpenSession = new OpenSession(
+      () => streams,
+      () => streams?.hangUp(),
+    )
+    const begun = this.begin(request, session)
+    if (!begun.ok) return begun.why
+    const { streams } = begun
+    begun.process.exited.onDone((code) => session.exited.resolve(code))
+    return session
+  }
+
+  attach(): OpenSession {
+    this.#attached ??= new Set()
+    const attached = this.#attached
+    const session = new OpenSession(
+      () => this.#streams,
+      () => {
+        attached.delete(session)
+        if (this.#place.config.stdinOnce) this.#streams?.closeInput()
+      },
+    )
+    attached.add(session)
+    this.exited.onDone(({ code }) => session.exited.resolve(code))
+    return session
+  }
+
+  /** What the first process writes: to the log, and to whoever is attached. */
+  show(stream: StreamName, bytes: Bytes): void {
+    if (this.#isWaking) return
+    if (this.#attached) for (const session of this.#attached) session.show(stream, bytes)
+    const { id, host } = this.#place
+    host.logs.batch(id, () => this.#logOutput(stream, bytes))
+  }
+
+  throttle(bytes: Bytes): Future<void> | undefined {
+    return this.#own?.processes.current?.busyWriting(bytes)
+  }
+
+  #logOutput(stream: StreamName, bytes: Bytes): void {
+    const isError = stream === 'stderr'
+    let rest = (isError ? this.#errorLine : this.#line) + bytes
+    let end = rest.indexOf('\n')
+    while (end >= 0) {
+      this.#log(rest.slice(0, end))
+      rest = rest.slice(end + 1)
+      end = rest.indexOf('\n')
+    }
+    while (rest.length > logLineMax) rest = this.#logPart(rest)
+    if (isError) this.#errorLine = rest
+    else this.#line = rest
+  }
+
+  #log(line: Bytes): void {
+    const { id, host } = this.#place
+    let rest = line
+    while (rest.length > logLineMax) rest = this.#logPart(rest)
+    host.logs.write(id, textOf(rest).replace(/\r$/, ''), false, this.#own?.now())
+  }
+
+  /** Logs the beginning of a line that is too long for one piece, and gives the rest. */
+  #logPart(line: Bytes): Bytes {
+    const { id, host } = this.#place
+    let end = logLineMax
+    // The bytes of a character stay together.
+    while ((line.charCodeAt(end) & 0xc0) === 0x80 && end > logLineMax - 3) end--
+    host.logs.write(id, textOf(line.slice(0, end)), true, this.#own?.now())
+    return line.slice(end)
+  }
+
+  #end(exit: ContainerExit): void {
+    if (this.exited.done || this.endedAt > 0) return
+    if (this.#isUntold) this.wake()
+    const { id, host } = this.#place
+    this.endedAt = host.env.clock.wall()
+    for (const line of [this.#line, this.#errorLine]) {
+      if (line !== '') host.logs.write(id, textOf(line), true)
+    }
+    this.#own?.end()
+    this.#place.sockets.close(({ owner }) => owner === this)
+    this.exited.resolve(exit)
+  }
+}
+
+// biome-ignore lint/correctness/useYield: it has nothing to do
+function* succeeds(): Task<number> {
+  return 0
+}

@@ -1,0 +1,573 @@
+import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
+import { Future } from '../../sim/task'
+import { type Micros, millis } from '../../sim/time'
+import { type Bytes, textOf } from '../../userland/files/bytes'
+import type { TypedPlace } from '../../userland/shell/language/typing/place'
+import type { PortService } from '../../userland/shell/network'
+import type { ProcessProgramFactory, ProcessService } from './component'
+import type { ContainerExit, RealPrograms, RunningContainer, Source } from './container'
+import type { ContainerLogs } from './container-logs'
+import { ContainerRecords } from './container-records'
+import {
+  aliasesBegin,
+  type ContainerConfig,
+  type ContainerLimits,
+  type ContainerStatus,
+  type Cri,
+  type CriResult,
+  criServiceName,
+  type ExecRequest,
+  type ExecResult,
+  type ExecSession,
+  type GivenFiles,
+  type ImageStatus,
+  type LogFollower,
+  type LogLine,
+  type PodHttpRequest,
+  type PodHttpResult,
+  type PodRuntimeStatus,
+  type RuntimeEvent,
+  type RuntimeStatus,
+  type SandboxConfig,
+  type SandboxStatus,
+} from './cri'
+import { imageMountProblem } from './image-mounts'
+import { parseImageName, repositoryOf } from './image-name'
+import { type ImagePull, ImageStore, type PullSpeed } from './image-store'
+import { isGuessed, startProblem } from './launch'
+import { newId } from './new-id'
+import { OwnImages } from './own-images'
+import type { PodNetworkPlugin } from './pod-network'
+import type { PodProgram } from './pod-program'
+import { type RuntimeKind, runtimeKinds } from './runtime-kind'
+import { SandboxPort } from './sandbox-port'
+import { type Shim, shim, shimName } from './shim'
+
+export interface ContainerdOptions {
+  readonly network: (env: ProcessEnv) => PodNetworkPlugin
+  /** Real processes behind images, by repository: `registry.k8s.io/kube-apiserver`. */
+  readonly processPrograms?: { readonly [repository: string]: ProcessProgramFactory }
+  readonly processServices?: { readonly [repository: string]: ProcessService }
+  /** The same for those that run in any pod, in its own network. */
+  readonly podPrograms?: { readonly [repository: string]: PodProgram }
+  /** Names of images that the machine was installed with. */
+  readonly preloadedImages?: readonly string[]
+  readonly pullSpeed?: PullSpeed
+  /** containerd unless given. */
+  readonly kind?: RuntimeKind
+  /** What the user has told of images; missing: nothing. */
+  readonly ownImages?: OwnImages
+}
+
+/** The names of the one low-level runtime that is installed: its own, and none at all. */
+const handlers: ReadonlySet<string> = new Set(['', 'runc'])
+const notRunning = 'container is in CONTAINER_EXITED state'
+const podCidrFile = 'containerd/pod-cidr'
+
+/** As from a registry's mirror in the same data centre: nginx takes 0.6 s. */
+const defaultSpeed: PullSpeed = {
+  downloadBytesPerSecond: 250_000_000,
+  unpackBytesPerSecond: 250_000_000,
+}
+
+/**
+ * The container runtime of a machine. Its containers run in a shim and survive its death as well as
+ * the kubelet's; they end with the machine's power. What existed is on disk: what the shim does not
+ * have any more is found as exited with 255, reason `Unknown`, as containerd does after a reboot.
+ */
+export function containerd(options: ContainerdOptions): ProcessFactory {
+  return (env) => new Containerd(env, options)
+}
+
+export class Containerd implements Process, Cri {
+  readonly #kind: RuntimeKind
+  readonly #env: ProcessEnv
+  readonly #options: ContainerdOptions
+  readonly #images: ImageStore
+  readonly #records: ContainerRecords
+  #shim: Shim
+  #listener: ((event: RuntimeEvent) => void) | undefined
+  /** What the pod asks to have in its `/etc/hosts`. */
+  readonly #aliases = (sandboxId: string): string => {
+    const { hosts = '' } = this.#records.containersOf(sandboxId)[0]?.config ?? {}
+    return hosts.split(aliasesBegin)[1] ?? ''
+  }
+
+  readonly #imageFiles = (name: string) => this.#images.manifest(name)?.image.files()
+
+  constructor(env: ProcessEnv, options: ContainerdOptions) {
+    this.#env = env
+    this.#options = options
+    const { pullSpeed = defaultSpeed, ownImages = new OwnImages() } = options
+    this.#kind = options.kind ?? runtimeKinds.containerd
+    this.#images = new ImageStore(env, pullSpeed, ownImages, this.#kind)
+    this.#records = new ContainerRecords(env)
+    this.#shim = this.#findShim()
+  }
+
+  get name(): string {
+    return this.#kind.name
+  }
+
+  get version(): string {
+    return this.#kind.version
+  }
+
+  get process(): string {
+    return this.#kind.process
+  }
+
+  start(): void {
+    this.#images.preload(this.#options.preloadedImages ?? [])
+    this.#takeOver()
+    this.#env.host.provide(criServiceName, this)
+  }
+
+  /** The shim that an earlier run has left, or a new one. */
+  #findShim(): Shim {
+    const { host } = this.#env
+    const found = host.process(shimName)
+    const process =
+      found?.status === 'running' ? found : host.start(shimName, shim(this.#options.network))
+    this.#env.whenDone(process.exited, () => this.#shimEnded())
+    return process.program as Shim
+  }
+
+  /** What runs in the shim goes on; whatever else ran when the last run ended is over. */
+  #takeOver(): void {
+    const cidr = this.#env.disk.read(podCidrFile)?.[0]
+    if (typeof cidr === 'string' && !this.#network.ready) this.#network.configure(cidr)
+    for (const id of this.#records.recover(this.#shim)) {
+      this.#watch(id, this.#shim.container(id) as RunningContainer)
+    }
+  }
+
+  /** With the shim its containers are gone, and the pods' networks. */
+  #shimEnded(): void {
+    this.#shim = this.#findShim()
+    this.#takeOver()
+    for (const podUid of this.#records.podUids()) this.#listener?.({ podUid })
+  }
+
+  get #network(): PodNetworkPlugin {
+    return this.#shim.network
+  }
+
+  inspect(): unknown {
+    return {
+      images: this.#images.list(),
+      pods: this.#records.podUids().map((uid) => this.#records.pod(uid)),
+    }
+  }
+
+  /** Image pulls under way: another list after each change. */
+  get pulls(): readonly ImagePull[] {
+    return this.#images.pulls
+  }
+
+  /** Counts the changes of sandboxes and containers. */
+  get podsVersion(): number {
+    return this.#records.version
+  }
+
+  status(): RuntimeStatus {
+    if (this.#network.ready) return { networkReady: true, networkReason: '', networkMessage: '' }
+    return {
+      networkReady: false,
+      networkReason: 'NetworkPluginNotReady',
+      networkMessage: 'Network plugin returns error: cni plugin not initialized',
+    }
+  }
+
+  updatePodCidr(podCidr: string): void {
+    if (podCidr === '' || this.#env.disk.read(podCidrFile)?.[0] === podCidr) return
+    // It reaches the disk with the first pod that needs it.
+    this.#env.disk.put(podCidrFile, [podCidr])
+    this.#network.configure(podCidr)
+  }
+
+  podUids(): readonly string[] {
+    return this.#records.podUids()
+  }
+
+  pod(uid: string): PodRuntimeStatus {
+    return this.#records.pod(uid)
+  }
+
+  container(id: string): ContainerStatus | undefined {
+    return this.#records.container(id)
+  }
+
+  /** Whence it is known what a container does, by the container's name. */
+  sourcesOf(podUid: string): ReadonlyMap<string, Source | undefined> {
+    const { containers } = this.#records.pod(podUid)
+    return new Map(containers.map((status) => [status.config.name, this.#sourceOf(status)]))
+  }
+
+  #sourceOf({ id, config, generic }: ContainerStatus): Source | undefined {
+    const running = this.#shim.container(id)
+    if (running) return running.source
+    if (this.#images.manifest(config.image)?.image.told) return 'described'
+    return generic ? 'guessed' : undefined
+  }
+
+  runPodSandbox(config: SandboxConfig): Future<CriResult<SandboxStatus>> {
+    return this.#later(this.#env.random.between(118, 122), () => {
+      if (!handlers.has(config.handler ?? '')) {
+        const why = `no runtime for "${config.handler}" is configured`
+        return failure(`rpc error: code = Unknown desc = failed to get sandbox runtime: ${why}`)
+      }
+      const id = newId(this.#env.random)
+      const shim = this.#shim
+      const port = new SandboxPort(id, config, shim, this.#aliases)
+      const addresses = this.#network.attach(id, port, config)
+      if (addresses === undefined) {
+        const error = this.#network.ready
+          ? `failed to setup network for sandbox "${id}": plugin type="host-local" failed (add): no IP addresses available in range set`
+          : `failed to setup network for sandbox "${id}": cni plugin not initialized`
+        return failure(`rpc error: code = Unknown desc = ${error}`)
+      }
+      const [ip, secondIp] = addresses
+      const createdAt = this.#env.clock.wall()
+      const status: SandboxStatus = { id, config, ready: true, ip, secondIp, createdAt }
+      shim.openSandbox(id, config.hostNetwork)
+      this.#records.putSandbox(status)
+      return success(status)
+    })
+  }
+
+  stopPodSandbox(id: string): Future<CriResult<undefined>> {
+    for (const { id: containerId } of this.#records.containersOf(id)) {
+      this.#running(containerId)?.kill()
+    }
+    return this.#later(this.#env.random.between(29, 31), () => {
+      const sandbox = this.#records.sandbox(id)
+      this.#shim.closeSandbox(id)
+      this.#network.detach(id)
+      if (sandbox?.ready) this.#records.putSandbox({ ...sandbox, ready: false, ip: '' })
+      return success(undefined)
+    })
+  }
+
+  removePodSandbox(id: string): Future<CriResult<undefined>> {
+    for (const { id: containerId } of this.#records.containersOf(id)) this.#forget(containerId)
+    this.#shim.closeSandbox(id)
+    this.#network.detach(id)
+    this.#records.removeSandbox(id)
+    return done
+  }
+
+  createContainer(sandboxId: string, config: ContainerConfig): Future<CriResult<ContainerStatus>> {
+    return this.#later(this.#env.random.between(19, 21), () => {
+      const sandbox = this.#records.sandbox(sandboxId)
+      if (!sandbox?.ready) {
+        return failure(`rpc error: code = Unknown desc = sandbox "${sandboxId}" is not running`)
+      }
+      const manifest = this.#images.manifest(config.image)
+      if (!manifest) {
+        return failure(
+          `rpc error: code = NotFound desc = failed to resolve image "${config.image}": not found`,
+        )
+      }
+      const unseen = imageMountProblem(config, (name) => this.#images.manifest(name)?.image)
+      if (unseen !== undefined) return failure(unseen)
+      const broken = this.#kind.createError && startProblem(manifest.image, config)
+      if (broken) return failure(this.#kind.createError?.(broken) ?? broken)
+      const imageName = this.#images.status(config.image)?.names[0] ?? config.image
+      const status: ContainerStatus = {
+        id: newId(this.#env.random),
+        sandboxId,
+        podUid: sandbox.config.uid,
+        config,
+        state: 'created',
+        createdAt: this.#env.clock.wall(),
+        startedAt: 0,
+        finishedAt: 0,
+        exitCode: 0,
+        reason: '',
+        message: '',
+        imageName: this.#kind.imageText(imageName),
+        imageId: this.#kind.imageText(manifest.id),
+        generic: isGuessed(manifest.image, config),
+      }
+      this.#records.putContainer(status)
+      return success(status)
+    })
+  }
+
+  startContainer(id: string): Future<CriResult<undefined>> {
+    return this.#later(this.#env.random.between(29, 31), () => {
+      const status = this.#records.container(id)
+      const sandbox = status && this.#records.sandbox(status.sandboxId)
+      const manifest = status && this.#images.manifest(status.config.image)
+      if (!status || !sandbox || !manifest) {
+        return failure(
+          `rpc error: code = NotFound desc = an error occurred when try to find container "${id}": not found`,
+        )
+      }
+      const { config } = status
+      const { image } = manifest
+      const real = this.#realPrograms(sandbox.config, config.image)
+      const order = { config, image, imageFiles: this.#imageFiles, real }
+      const running = this.#shim.create(id, sandbox, order)
+      const now = this.#env.clock.wall()
+      this.#logs.begin(id)
+      const error = running.start()
+      if (error) {
+        this.#shim.forget(id, sandbox.id)
+        const fault = this.#kind.startError(id, error)
+        // It has never run: `startedAt` stays at the beginning of time.
+        this.#records.putContainer({ ...status, ...fault, finishedAt: now, state: 'exited' })
+        return failure(fault.message)
+      }
+      this.#records.putContainer({ ...status, state: 'running', startedAt: now })
+      this.#env.note(
+        'container.start',
+        `${sandbox.config.namespace}/${sandbox.config.name} ${config.name}`,
+      )
+      this.#watch(id, running)
+      return success(undefined)
+    })
+  }
+
+  #watch(id: string, running: RunningContainer): void {
+    this.#env.whenDone(running.exited, (exit) => this.#ended(id, running, exit))
+  }
+
+  /** A container that has been started and has not ended. */
+  #running(id: string): RunningContainer | undefined {
+    const container = this.#shim.container(id)
+    return container?.exited.done ? undefined : container
+  }
+
+  get #logs(): ContainerLogs {
+    return this.#shim.logs
+  }
+
+  stopContainer(id: string, grace: Micros): Future<CriResult<undefined>> {
+    const result = new Future<CriResult<undefined>>()
+    const running = this.#running(id)
+    if (!running) {
+      result.resolve(success(undefined))
+      return result
+    }
+    this.#env.whenDone(running.exited, () => result.resolve(success(undefined)))
+    if (grace > 0) running.terminate()
+    if (!running.exited.done) {
+      const timer = this.#env.clock.after(grace, () => running.kill(), 'container.kill')
+      running.exited.onDone(() => timer.cancel())
+    }
+    return result
+  }
+
+  removeContainer(id: string): Future<CriResult<undefined>> {
+    this.#forget(id)
+    return done
+  }
+
+  updateContainer(id: string, limits: ContainerLimits): void {
+    const status = this.#records.container(id)
+    if (!status) return
+    this.#running(id)?.update(limits)
+    this.#records.putContainer({ ...status, config: { ...status.config, ...limits } })
+  }
+
+  renewFolder(id: string, path: string, given: GivenFiles): void {
+    this.#running(id)?.renewFolder(path, given)
+  }
+
+  exec(id: string, command: readonly string[], timeout: Micros): Future<ExecResult> {
+    const running = this.#running(id)
+    const result = new Future<ExecResult>()
+    const fail = (error: string) => result.resolve({ exitCode: 126, output: '', error })
+    if (!running) fail(this.#execError(notRunning))
+    else {
+      running.exec(command, timeout).onDone((ended) => {
+        if (ended.error === undefined) result.resolve(ended)
+        else fail(this.#execError(ended.error))
+      })
+    }
+    return result
+  }
+
+  openExec(id: string, request: ExecRequest): CriResult<ExecSession> {
+    const opened = this.#running(id)?.open(request)
+    if (typeof opened === 'object') return success(opened)
+    return failure(this.#execError(opened ?? notRunning))
+  }
+
+  #execError(why: string): string {
+    if (why !== notRunning) return this.#kind.execError(newId(this.#env.random), why)
+    return `rpc error: code = Unknown desc = failed to exec in container: ${why}`
+  }
+
+  openAttach(id: string): CriResult<ExecSession> {
+    const running = this.#running(id)
+    if (running) return success(running.attach())
+    return failure(`rpc error: code = Unknown desc = failed to attach to container: ${notRunning}`)
+  }
+
+  connectPort(sandboxId: string, port: number): PortService | undefined {
+    return this.#shim.service(sandboxId, port)
+  }
+
+  writtenBytes(id: string): number {
+    return this.#running(id)?.writtenBytes ?? 0
+  }
+
+  logs(id: string): readonly LogLine[] | undefined {
+    return this.#logs.read(id)
+  }
+
+  followLogs(id: string, follower: LogFollower): () => void {
+    return this.#logs.follow(id, follower)
+  }
+
+  http(
+    sandboxId: string,
+    port: number,
+    { method, path, headers, address }: PodHttpRequest,
+    timeout: Micros,
+  ): Future<PodHttpResult> {
+    const result = new Future<PodHttpResult>()
+    const question = { http: { method, path, headers, body: '' } }
+    const tell = ({ status, body }: { readonly status: number; readonly body: Bytes }) =>
+      result.resolve({ ok: true, status, body: textOf(body) })
+    const { ip } = this.#env.self
+    if (address !== undefined && address !== this.#records.sandbox(sandboxId)?.ip) {
+      this.#network.ask(ip, { host: address, port }, question, timeout).onDone((outcome) => {
+        if (outcome.status > 0) tell(outcome)
+        else
+          result.resolve({
+            ok: false,
+            error: /refused/.test(outcome.error ?? '') ? 'refused' : 'timeout',
+          })
+      })
+      return result
+    }
+    if (this.connect(sandboxId, port) === 'refused') {
+      result.resolve({ ok: false, error: 'refused' })
+      return result
+    }
+    const answer = this.#shim.answer(sandboxId, port, question, ip)
+    const { clock } = this.#env
+    if (answer instanceof Future) {
+      const give = () => result.resolve({ ok: false, error: 'timeout' })
+      const timer = clock.after(timeout, give, 'pod.http')
+      answer.onDone((given) => {
+        timer.cancel()
+        tell(given)
+      })
+    } else if (answer) clock.after(Math.min(timeout, millis(1)), () => tell(answer), 'pod.http')
+    else clock.after(timeout, () => result.resolve({ ok: false, error: 'timeout' }), 'pod.http')
+    return result
+  }
+
+  connect(sandboxId: string, port: number): 'open' | 'refused' {
+    return this.#shim.listens(sandboxId, port, 'tcp') ? 'open' : 'refused'
+  }
+
+  images(): readonly ImageStatus[] {
+    return this.#images.list()
+  }
+
+  image(name: string): ImageStatus | undefined {
+    return this.#images.status(name)
+  }
+
+  pullImage(name: string): Future<CriResult<ImageStatus>> {
+    return this.#images.pull(name)
+  }
+
+  removeImage(name: string): void {
+    this.#images.remove(name)
+  }
+
+  subscribe(listener: (event: RuntimeEvent) => void): void {
+    this.#listener = listener
+  }
+
+  /** Uids of the pods of this name of which something is here, oldest first. */
+  uidsOf(namespace: string, name: string): string[] {
+    return this.#records.podUids().filter((uid) => {
+      const config = this.#records.pod(uid).sandboxes.at(-1)?.config
+      return config?.namespace === namespace && config.name === name
+    })
+  }
+
+  /** SIGKILL from outside: the lab's way to make a container crash. False when none runs. */
+  crashContainer(namespace: string, pod: string, container: string | undefined): boolean {
+    for (const uid of this.uidsOf(namespace, pod)) {
+      for (const { id, config } of this.#records.pod(uid).containers) {
+        const running = this.#running(id)
+        if (!running || (container !== undefined && config.name !== container)) continue
+        running.kill()
+        return true
+      }
+    }
+    return false
+  }
+
+  /** What may stand at the end of a line in the latest shell of a container; only looked at. */
+  typedPlace(uid: string, container: string, line: string): TypedPlace | undefined {
+    const found = this.#records
+      .pod(uid)
+      .containers.findLast(({ id, config }) => config.name === container && this.#running(id))
+    return found && this.#running(found.id)?.typedPlace(line)
+  }
+
+  /** Only the control plane's own pods become processes of the machine. */
+  #realPrograms(pod: SandboxConfig, image: string): RealPrograms | undefined {
+    const { processPrograms, processServices, podPrograms } = this.#options
+    const repository = repositoryOf(parseImageName(image))
+    const mayBeProcess = pod.hostNetwork && pod.namespace === 'kube-system'
+    const processProgram = mayBeProcess ? processPrograms?.[repository] : undefined
+    const podProgram = podPrograms?.[repository]
+    if (!processProgram && !podProgram) return undefined
+    return { processProgram, processService: processServices?.[repository], podProgram }
+  }
+
+  #ended(id: string, running: RunningContainer, exit: ContainerExit): void {
+    const { code: exitCode, reason, message } = exit
+    const { terminationLog } = running
+    const status = this.#records.container(id)
+    if (!status) return
+    this.#shim.forget(id, status.sandboxId)
+    this.#logs.finish(id)
+    this.#records.putContainer({
+      ...status,
+      state: 'exited',
+      finishedAt: running.endedAt,
+      exitCode,
+      reason: reason ?? (exitCode === 0 ? 'Completed' : 'Error'),
+      ...(message ? { message } : {}),
+      ...(terminationLog ? { terminationLog } : {}),
+    })
+    const sandbox = this.#records.sandbox(status.sandboxId)?.config
+    this.#env.note(
+      'container.exit',
+      `${sandbox?.namespace}/${sandbox?.name} ${status.config.name} ${exitCode}`,
+    )
+    this.#listener?.({ podUid: status.podUid })
+  }
+
+  #forget(id: string): void {
+    this.#running(id)?.kill()
+    const sandboxId = this.#records.container(id)?.sandboxId
+    if (sandboxId !== undefined) this.#shim.forget(id, sandboxId)
+    this.#logs.remove(id)
+    this.#records.removeContainer(id)
+  }
+
+  #later<T>(delayMillis: number, action: () => CriResult<T>): Future<CriResult<T>> {
+    const result = new Future<CriResult<T>>()
+    this.#env.clock.after(millis(delayMillis), () => result.resolve(action()), 'cri.work')
+    return result
+  }
+}
+
+const success = <T>(value: T): CriResult<T> => ({ ok: true, value })
+const failure = (error: string): { ok: false; error: string } => ({ ok: false, error })
+
+const done = new Future<CriResult<undefined>>()
+done.resolve(success(undefined))

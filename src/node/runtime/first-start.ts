@@ -1,0 +1,66 @@
+import type { UserFiles } from '../../userland/files/file-system'
+import type { Image } from '../../userland/images/image'
+import type { Executable } from '../../userland/shell/execute'
+import type { Program, Style, Terminal } from '../../userland/shell/process'
+import type { Start } from '../../userland/shell/process-table'
+import { type Input, noInput, type Output } from '../../userland/shell/streams'
+import { environmentOf } from './command'
+import type { ContainerComputer } from './container-computer'
+import type { Owner } from './container-user'
+import type { ContainerConfig } from './cri'
+import { type OpenStreams, type Screen, ScreenOutput } from './session'
+
+export interface ProcessPlace {
+  readonly container: Screen
+  readonly computer: ContainerComputer
+  /** A server finds it among its variables, and makes no difference for that. */
+  readonly hostname: string
+  readonly image: Image
+  readonly config: ContainerConfig
+  readonly owner: Owner & { readonly ok: true }
+  readonly folder: string
+}
+
+/** What a container gives a process that nobody in it has started. Made as far as it is asked for. */
+export class FirstStart implements Start {
+  readonly program: Program
+  readonly args: readonly string[]
+  readonly style: Style
+  readonly #place: ProcessPlace
+  readonly #streams: OpenStreams | undefined
+
+  constructor(place: ProcessPlace, { program, args, style }: Executable, streams?: OpenStreams) {
+    this.program = program
+    this.args = args
+    this.style = style
+    this.#place = place
+    this.#streams = streams
+  }
+
+  get variables(): Map<string, string> {
+    const { image, config, hostname, owner } = this.#place
+    const tty = this.#streams?.terminal !== undefined
+    return environmentOf(image, { ...config, tty }, { hostname, home: owner.home })
+  }
+
+  get files(): UserFiles {
+    const { computer, owner, folder } = this.#place
+    return computer.files.for(owner.user, folder)
+  }
+
+  get input(): Input {
+    return this.#streams?.input ?? noInput
+  }
+
+  get output(): Output {
+    return this.#streams?.output ?? new ScreenOutput(this.#place.container, 'stdout')
+  }
+
+  get errors(): Output {
+    return this.#streams?.errors ?? new ScreenOutput(this.#place.container, 'stderr')
+  }
+
+  get terminal(): Terminal | undefined {
+    return this.#streams?.terminal
+  }
+}

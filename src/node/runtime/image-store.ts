@@ -1,0 +1,158 @@
+import type { ProcessEnv } from '../../sim/process'
+import { Future } from '../../sim/task'
+import { type Micros, millis } from '../../sim/time'
+import type { CriResult, ImageStatus } from './cri'
+import { fullImageName, parseImageName } from './image-name'
+import type { OwnImages } from './own-images'
+import type { ImageManifest } from './registry'
+import type { RuntimeKind } from './runtime-kind'
+
+export interface PullSpeed {
+  /** Bytes a second from any registry. */
+  readonly downloadBytesPerSecond: number
+  /** Bytes a second, compressed, while layers are unpacked. */
+  readonly unpackBytesPerSecond: number
+}
+
+/** A pull under way. Virtual times in microseconds. */
+export interface ImagePull {
+  /** As the pod spells it. */
+  readonly image: string
+  readonly startedAt: Micros
+  /** Absent when the registry will give nothing. */
+  readonly endsAt?: Micros
+}
+
+const imagesFile = 'containerd/images'
+
+/** A node's images: what was pulled, layer by layer. Kept on the machine's disk. */
+export class ImageStore {
+  readonly #env: ProcessEnv
+  readonly #speed: PullSpeed
+  readonly #own: OwnImages
+  readonly #kind: Pick<RuntimeKind, 'pullError'>
+  readonly #byName = new Map<string, ImageManifest>()
+  #statuses: readonly ImageStatus[] | undefined
+  /** Replaced at each change. */
+  pulls: readonly ImagePull[] = []
+
+  constructor(
+    env: ProcessEnv,
+    speed: PullSpeed,
+    own: OwnImages,
+    kind: Pick<RuntimeKind, 'pullError'>,
+  ) {
+    this.#kind = kind
+    this.#env = env
+    this.#speed = speed
+    this.#own = own
+    for (const record of env.disk.read(imagesFile) ?? []) {
+      for (const name of (record as ImageStatus).names) this.#keep(name)
+    }
+  }
+
+  /** Images that came with the machine's installation, and come with it at every start. */
+  preload(names: readonly string[]): void {
+    for (const name of names)
+      if (!this.manifest(name)) this.#keep(fullImageName(parseImageName(name)))
+  }
+
+  /** The same list until there is another image, or one less. */
+  list(): readonly ImageStatus[] {
+    this.#statuses ??= [...this.#byName].map(([name, manifest]) => statusOf(name, manifest))
+    return this.#statuses
+  }
+
+  status(name: string): ImageStatus | undefined {
+    const fullName = fullImageName(parseImageName(name))
+    const manifest = this.manifest(name)
+    return manifest && statusOf(fullName, manifest)
+  }
+
+  manifest(name: string): ImageManifest | undefined {
+    const fullName = fullImageName(parseImageName(name))
+    return this.#own.find(fullName, this.#byName.get(fullName))
+  }
+
+  /** Takes the time of the layers that are not here yet. */
+  pull(name: string): Future<CriResult<ImageStatus>> {
+    const result = new Future<CriResult<ImageStatus>>()
+    const parsed = parseImageName(name)
+    const resolution = this.#own.resolve(parsed)
+    const { clock, random } = this.#env
+    const lookup = millis(random.between(49, 51))
+    if (!resolution.ok) {
+      this.#note(result, { image: name, startedAt: clock.monotonic() })
+      clock.after(
+        lookup,
+        () => result.resolve({ ok: false, error: this.#kind.pullError(parsed, resolution.fault) }),
+        'image.pull',
+      )
+      return result
+    }
+    const here = new Set<string>()
+    for (const { layers } of this.#byName.values())
+      for (const { digest } of layers) here.add(digest)
+    const missing = resolution.manifest.layers.filter((layer) => !here.has(layer.digest))
+    const bytes = missing.reduce((sum, layer) => sum + layer.bytes, 0)
+    const took: Micros = lookup + this.#transferTime(bytes)
+    const startedAt = clock.monotonic()
+    this.#note(result, { image: name, startedAt, endsAt: startedAt + took })
+    clock.after(
+      took,
+      () => {
+        const name = fullImageName(parsed)
+        const manifest = this.#keep(name)
+        this.#save()
+        if (manifest) result.resolve({ ok: true, value: statusOf(name, manifest) })
+      },
+      'image.pull',
+    )
+    return result
+  }
+
+  remove(name: string): void {
+    if (!this.#byName.delete(fullImageName(parseImageName(name)))) return
+    this.#statuses = undefined
+    this.#save()
+  }
+
+  #note(result: Future<unknown>, pull: ImagePull): void {
+    this.pulls = [...this.pulls, pull]
+    result.onDone(() => {
+      this.pulls = this.pulls.filter((other) => other !== pull)
+    })
+  }
+
+  #transferTime(bytes: number): Micros {
+    const { downloadBytesPerSecond, unpackBytesPerSecond } = this.#speed
+    const seconds = bytes / downloadBytesPerSecond + bytes / unpackBytesPerSecond
+    return Math.round(seconds * 1_000_000)
+  }
+
+  #keep(fullName: string): ImageManifest | undefined {
+    const resolution = this.#own.resolve(parseImageName(fullName))
+    if (!resolution.ok) return undefined
+    this.#byName.set(fullName, resolution.manifest)
+    this.#statuses = undefined
+    return resolution.manifest
+  }
+
+  #save(): void {
+    this.#env.disk.put(imagesFile, this.list())
+    this.#env.disk.sync()
+  }
+}
+
+/** Thousands of machines have the same images, each under one name. */
+const statuses = new WeakMap<ImageManifest, ImageStatus>()
+
+function statusOf(name: string, manifest: ImageManifest): ImageStatus {
+  let status = statuses.get(manifest)
+  if (!status) {
+    const { id, sizeBytes, image } = manifest
+    status = { names: [name], id, sizeBytes, user: image.user }
+    statuses.set(manifest, status)
+  }
+  return status
+}

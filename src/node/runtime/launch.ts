@@ -1,0 +1,110 @@
+import { FileSystem, type UserFiles } from '../../userland/files/file-system'
+import { FileTree } from '../../userland/files/tree'
+import { root, type User } from '../../userland/files/user'
+import { absolute } from '../../userland/files/walk'
+import { basePrograms } from '../../userland/images/bases/programs'
+import type { Image } from '../../userland/images/image'
+import { type Executable, findExecutable } from '../../userland/shell/execute'
+import type { Computer, Program } from '../../userland/shell/process'
+import { argvOf } from './command'
+import type { ContainerConfig } from './cri'
+import { programs } from './programs'
+
+export type Launch =
+  | { readonly ok: true; readonly value: Executable; readonly isGuess: boolean }
+  | {
+      readonly ok: false
+      /** It is there, but no program: the process begins and ends at once. */
+      readonly isBroken: boolean
+      readonly why: string
+    }
+
+/** What every image keeps its programs in. */
+const usualPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
+const guess = 'guess'
+const imageFiles = new WeakMap<Image, FileSystem>()
+
+export interface LaunchPlace {
+  readonly computer: Pick<Computer, 'program' | 'files'>
+  readonly image: Image
+  readonly config: ContainerConfig
+  readonly user: User
+  /** Where it is started. */
+  readonly folder: string
+}
+
+/** What the words of a command run in a container, or what runc says of them. */
+export function launchOf(place: LaunchPlace, args: readonly string[]): Launch {
+  const { computer, image, config } = place
+  const [name = ''] = args
+  const path = config.env.PATH ?? image.variables?.PATH ?? usualPath
+  const files = searched(place, name, path)
+  const found = findExecutable(computer as Computer, files, new Map([['PATH', path]]), args)
+  const guessed = image.guess ? computer.program(guess) : undefined
+  if (found.ok) {
+    return { ok: true, value: found.value, isGuess: found.value.program === guessed }
+  }
+  const program = /^\S+$/.test(name) ? guessed : undefined
+  if (program) return { ok: true, value: { program, args, style: 'busybox' }, isGuess: true }
+  const { why } = found
+  const isBroken = why === 'Exec format error'
+  if (isBroken) return { ok: false, isBroken, why: `exec ${name}: exec format error` }
+  return { ok: false, isBroken, why: `exec: "${name}": ${reasonOf(name, why)}` }
+}
+
+function reasonOf(name: string, why: string): string {
+  if (why !== 'not found') return why.toLowerCase()
+  return name.includes('/')
+    ? `stat ${name}: no such file or directory`
+    : 'executable file not found in $PATH'
+}
+
+/** The image's own files where the container's cannot differ: those are made when they are needed. */
+function searched(place: LaunchPlace, name: string, path: string): UserFiles {
+  const { computer, image, config, user, folder } = place
+  const own = name.includes('/') ? [absolute(folder, name)] : path.split(':')
+  const isApart = (mount: string) =>
+    ![...own, '/usr/bin', '/bin'].some((one) => isWithin(one, mount) || isWithin(mount, one))
+  if (!(config.mounts ?? []).every((mount) => isApart(mount.path))) {
+    return computer.files.for(user, folder)
+  }
+  return filesOf(image).for(user, folder)
+}
+
+function filesOf(image: Image): FileSystem {
+  let files = imageFiles.get(image)
+  if (!files) {
+    files = new FileSystem([{ at: '', tree: new FileTree(image.files()) }], () => 0)
+    imageFiles.set(image, files)
+  }
+  return files
+}
+
+function isWithin(path: string, folder: string): boolean {
+  return path === folder || path.startsWith(`${folder.replace(/\/$/, '')}/`)
+}
+
+/** Why the first program of a container cannot begin, as far as its image tells. */
+export function startProblem(image: Image, config: ContainerConfig): string | undefined {
+  const launch = firstLaunch(image, config)
+  return launch.ok || launch.isBroken ? undefined : launch.why
+}
+
+function firstLaunch(image: Image, config: ContainerConfig): Launch {
+  const computer = { program: (name: string) => programOf(image, name), files: filesOf(image) }
+  const place = { computer, image, config, user: root, folder: config.workingDir ?? '/' }
+  return launchOf(place, argvOf(image, config))
+}
+
+/** Whether nobody knows the program that a container of this image begins with. */
+export function isGuessed(image: Image, config: ContainerConfig): boolean {
+  if (!image.guess || image.told) return false
+  const launch = firstLaunch(image, config)
+  return launch.ok && launch.isGuess
+}
+
+/** The program that a file names: the image's own, its base's, or one that many have. */
+export function programOf({ programs: own, system }: Image, name: string): Program | undefined {
+  const given = system && basePrograms[system]
+  return [own, given, programs].find((list) => list && Object.hasOwn(list, name))?.[name]
+}

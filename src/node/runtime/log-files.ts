@@ -1,0 +1,76 @@
+import type { ProcessEnv } from '../../sim/process'
+import { bytesOf } from '../../userland/files/bytes'
+import type { FileSystem } from '../../userland/files/file-system'
+import { type FileNode, newLink, newLiveFile, newLiveFolder } from '../../userland/files/node'
+import { FileTree } from '../../userland/files/tree'
+import { isoTime } from '../../userland/images/servers/times'
+import type { ContainerLogs } from './container-logs'
+import { containersOnDisk, sandboxOnDisk } from './container-records'
+import type { ContainerStatus, LogLine } from './cri'
+
+const podLogs = '/var/log/pods'
+const containerLogs = '/var/log/containers'
+
+/** Shows the logs of a machine's containers where agents look for them, as they are at that moment. */
+export function showLogs(machine: FileSystem, env: ProcessEnv, logs: ContainerLogs): void {
+  if (machine.mounts.some(({ at }) => at === podLogs)) return
+  const show = (at: string, list: () => Map<string, FileNode>) =>
+    machine.mount({
+      at,
+      tree: new FileTree(newLiveFolder(list, { mode: 0o755 })),
+      source: '/dev/sda1',
+    })
+  show(podLogs, () => byPod(env, logs))
+  show(containerLogs, () => links(env))
+}
+
+function byPod(env: ProcessEnv, logs: ContainerLogs): Map<string, FileNode> {
+  const pods = new Map<string, Map<string, Map<string, FileNode>>>()
+  for (const status of containersOnDisk(env)) {
+    const place = placeOf(env, status)
+    if (!place) continue
+    const pod = pods.get(place.pod) ?? new Map<string, Map<string, FileNode>>()
+    const files = pod.get(place.container) ?? new Map<string, FileNode>()
+    pods.set(place.pod, pod.set(place.container, files))
+    const text = () => (logs.read(status.id) ?? []).map(lineOf).join('')
+    files.set(
+      place.file,
+      newLiveFile(() => bytesOf(text()), { mode: 0o640 }),
+    )
+  }
+  const folder = (entries: Map<string, FileNode>) => newLiveFolder(() => entries, { mode: 0o755 })
+  const whole = (containers: Map<string, Map<string, FileNode>>) =>
+    folder(new Map([...containers].map(([name, files]) => [name, folder(files)])))
+  return new Map([...pods].map(([name, containers]) => [name, whole(containers)]))
+}
+
+function links(env: ProcessEnv): Map<string, FileNode> {
+  const found = new Map<string, FileNode>()
+  for (const status of containersOnDisk(env)) {
+    const place = placeOf(env, status)
+    if (!place) continue
+    const { pod, container, file } = place
+    const [namespace, name] = pod.split('_')
+    const link = newLink(`${podLogs}/${pod}/${container}/${file}`)
+    found.set(`${name}_${namespace}_${container}-${status.id}.log`, link)
+  }
+  return found
+}
+
+function placeOf(env: ProcessEnv, { sandboxId, config }: ContainerStatus) {
+  const pod = sandboxOnDisk(env, sandboxId)?.config
+  if (!pod) return undefined
+  const { namespace, name, uid } = pod
+  return {
+    ...{
+      pod: `${namespace}_${name}_${uid}`,
+      container: config.name,
+      file: `${config.attempt}.log`,
+    },
+  }
+}
+
+/** As containerd writes it. Nobody keeps which of its outputs a line came from. */
+function lineOf({ at, text, isPartial }: LogLine): string {
+  return `${isoTime(at, 9)} stdout ${isPartial ? 'P' : 'F'} ${text}\n`
+}

@@ -1,0 +1,94 @@
+import { canonicalAddress, parseAddress } from '../../api/machinery/address-range'
+import { parseIpv4 } from '../../api/machinery/ipv4'
+import { Future } from '../../sim/task'
+import type { Micros } from '../../sim/time'
+import { lookUp, type ResolverSettings, readResolver } from '../../userland/dns/resolver'
+import type { Outcome } from '../../userland/shell/network'
+import type { PodNetworkPlugin } from './pod-network'
+
+export interface NamePlace {
+  readonly address: string
+  readonly plugin: Pick<PodNetworkPlugin, 'ask'>
+  /** It has addresses of both families. */
+  readonly isDual?: boolean
+  /** Since the simulation began. */
+  readonly now: () => Micros
+  /** The text of `/etc/hosts`. */
+  readonly hosts: () => string
+  /** The text of `/etc/resolv.conf`. */
+  readonly resolver: () => string
+}
+
+const nameServerPort = 53
+
+/** The part of the C library that looks names up, for the programs of one place. */
+export class NameClient {
+  readonly #place: NamePlace
+  #text = ''
+  #settings: ResolverSettings | undefined
+  #questions = 0
+
+  constructor(place: NamePlace) {
+    this.#place = place
+  }
+
+  resolve(name: string, timeout: Micros): Future<Outcome<readonly string[]>> {
+    const result = new Future<Outcome<readonly string[]>>()
+    const known = parseAddress(name) === undefined ? this.#known(name) : [canonicalAddress(name)]
+    if (known.length > 0) {
+      result.resolve({ ok: true, value: known })
+      return result
+    }
+    const { address, plugin, now } = this.#place
+    const until = now() + timeout
+    const ask = (server: string, protocol: 'udp' | 'tcp', packet: string, patience: Micros) => {
+      const answer = new Future<string | undefined>()
+      const left = Math.min(patience, until - now())
+      if (left <= 0) {
+        answer.resolve(undefined)
+        return answer
+      }
+      const talk = { protocol: protocol === 'udp' ? 'udp' : 'dns', session: '', text: packet }
+      const to = { host: server, port: nameServerPort }
+      plugin.ask(address, to, { talk }, left).onDone(({ error, body }) => {
+        answer.resolve(error === undefined ? body : undefined)
+      })
+      return answer
+    }
+    const settings = this.#place.isDual ? { ...this.#read(), isDual: true } : this.#read()
+    lookUp(name, settings, ask, () => this.#newId()).onDone((found) => {
+      if (found.ok) result.resolve(found)
+      else result.resolve({ ok: false, fault: now() < until ? found.fault : 'timeout' })
+    })
+    return result
+  }
+
+  /** Read again when it has changed. */
+  #read(): ResolverSettings {
+    const text = this.#place.resolver()
+    if (!this.#settings || text !== this.#text) this.#settings = readResolver(text)
+    this.#text = text
+    return this.#settings
+  }
+
+  /** Even, and another one for every question; it draws no chance. */
+  #newId(): number {
+    this.#questions += 2
+    const place = parseIpv4(this.#place.address) ?? 0
+    return (place * 62 + this.#questions * 40_503) % 65_536
+  }
+
+  /** Addresses of a name in the hosts file, those of IPv4 first. */
+  #known(name: string): string[] {
+    const found: string[] = []
+    const six: string[] = []
+    const text = this.#place.hosts()
+    const bare = name.replace(/\.$/, '')
+    if (!text.includes(bare)) return found
+    for (const line of text.split('\n')) {
+      const [address = '', ...names] = (line.split('#')[0] ?? '').trim().split(/\s+/)
+      if (names.includes(bare)) (address.includes(':') ? six : found).push(address)
+    }
+    return this.#place.isDual ? [...found, ...six] : found
+  }
+}

@@ -1,0 +1,15 @@
+import type { Random } from '../../sim/random'
+
+/** Two digits of every byte: ids are long, and many. */
+const hexBytes = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'))
+const hex = (byte: number): string => hexBytes[byte] as string
+
+/** What a runtime calls a new container or sandbox: 64 digits. */
+export function newId(random: Random): string {
+  const bytes: string[] = []
+  for (let i = 0; i < 8; i++) {
+    const word = random.next32()
+    bytes.push(hex(word >>> 24), hex((word >>> 16) & 255), hex((word >>> 8) & 255), hex(word & 255))
+  }
+  return bytes.join('')
+}

@@ -1,0 +1,37 @@
+import { findImage } from '../../userland/images/catalogue'
+import { pauseProgram } from '../../userland/images/servers/small'
+import { noInput, outputTo } from '../../userland/shell/streams'
+import type { ContainerPlace } from './container'
+import { ContainerComputer } from './container-computer'
+import type { ContainerConfig } from './cri'
+
+const config: ContainerConfig = {
+  name: 'POD',
+  image: 'registry.k8s.io/pause:3.10.1',
+  attempt: 0,
+  env: {},
+  ports: [],
+  annotations: {},
+}
+const ignore = () => {}
+const nobody = { wake: ignore, memoryIsFull: ignore, noteGuess: ignore, log: ignore }
+const user = { uid: 65_535, gid: 65_535 }
+const nowhere = outputTo(() => {})
+
+/** The first process of a pod whose containers see each other's: it does nothing, and holds them. */
+export class PauseComputer extends ContainerComputer {
+  constructor(place: ContainerPlace) {
+    const found = findImage('registry.k8s.io/pause', '3.10.1')
+    const crash = (error: unknown) => place.host.env.reportProgramError('pause', error)
+    super({ ...place, config, image: found.ok ? found.image : place.image }, { ...nobody, crash })
+    this.processes.start({
+      program: pauseProgram,
+      args: ['/pause'],
+      variables: new Map(),
+      files: this.files.for(user),
+      input: noInput,
+      output: nowhere,
+      errors: nowhere,
+    })
+  }
+}

@@ -1,0 +1,114 @@
+import { baseLayerBytes } from '../../userland/images/bases/layers'
+import { findImage } from '../../userland/images/catalogue'
+import type { Image } from '../../userland/images/image'
+import { digestOf, fullImageName, type ImageName, repositoryOf } from './image-name'
+
+/** Registries that exist. Any other host name is unknown to DNS. */
+const knownHosts: readonly RegExp[] = [
+  /^docker\.io$/,
+  /^(.+\.)?gcr\.io$/,
+  /^(registry|cdn)\.k8s\.io$/,
+  /^ghcr\.io$/,
+  /^quay\.io$/,
+  /^mcr\.microsoft\.com$/,
+  /^public\.ecr\.aws$/,
+  /^\d+\.dkr\.ecr\.[a-z0-9-]+\.amazonaws\.com$/,
+  /^[a-z0-9-]+-docker\.pkg\.dev$/,
+  /^docker\.pkg\.github\.com$/,
+  /^[a-z0-9]+\.azurecr\.io$/,
+  /^registry\.gitlab\.com$/,
+  /^nvcr\.io$/,
+  /^docker\.elastic\.co$/,
+  /^registry\.(access\.)?redhat\.(com|io)$/,
+  /^registry\.opensource\.zalan\.do$/,
+  /^(cgr\.dev|lscr\.io|icr\.io|docker\.n8n\.io|docker\.getcollate\.io)$/,
+  /^[a-z]+\.ocir\.io$/,
+  /^container-registry\.oracle\.com$/,
+  /^registry\.[a-z0-9-]+\.aliyuncs\.com$/,
+  /^[a-z0-9]+\.mirror\.aliyuncs\.com$/,
+]
+
+export interface ImageManifest {
+  readonly image: Image
+  /** `docker.io/library/nginx@sha256:…`. */
+  readonly id: string
+  readonly sizeBytes: number
+  readonly layers: readonly { readonly digest: string; readonly bytes: number }[]
+}
+
+/** Why a registry gives nothing; runtimes tell it in their own words. */
+export interface PullFault {
+  readonly kind: 'absent' | 'denied' | 'unreachable'
+  readonly why: string
+}
+
+export type Resolution =
+  | { readonly ok: true; readonly manifest: ImageManifest }
+  | { readonly ok: false; readonly fault: PullFault }
+
+/** They answer each machine the same. */
+const answers = new WeakMap<ImageName, Resolution>()
+
+/**
+ * What the registries of the world answer. A host outside the list does not resolve; what the others
+ * have is for the catalogue to say.
+ */
+export function resolveImage(name: ImageName): Resolution {
+  let answer = answers.get(name)
+  if (!answer) {
+    answer = lookUp(name)
+    answers.set(name, answer)
+  }
+  return answer
+}
+
+function lookUp(name: ImageName): Resolution {
+  const full = fullImageName(name)
+  const refuse = (why: string, kind: PullFault['kind'] = 'unreachable'): Resolution => ({
+    ok: false,
+    fault: { kind, why },
+  })
+  const { host } = name
+  const url = `https://${apiHost(host)}/v2/${name.path}/manifests/${name.tag || name.digest}`
+  if (host.startsWith('localhost') || host.startsWith('127.')) {
+    const port = host.includes(':') ? '' : ':443'
+    return refuse(
+      `failed to do request: Head "${url}": dial tcp 127.0.0.1${port || host.slice(host.indexOf(':'))}: connect: connection refused`,
+    )
+  }
+  const bare = host.replace(/:\d+$/, '')
+  if (bare !== host || !knownHosts.some((pattern) => pattern.test(host))) {
+    return refuse(`failed to do request: Head "${url}": dial tcp: lookup ${bare}: no such host`)
+  }
+  const repository = repositoryOf(name)
+  const found = findImage(repository, name.tag)
+  if (found.ok) return { ok: true, manifest: manifestOf(name, found.image) }
+  // Docker Hub does not tell what is private from what does not exist.
+  if (found.missing === 'repository' && host === 'docker.io') return refuse(denied, 'denied')
+  return refuse(`${full}: not found`, 'absent')
+}
+
+/** An image under a name, with its layers: those of its base are shared. */
+export function manifestOf(name: ImageName, image: Image): ImageManifest {
+  const { sizeBytes, base = '' } = image
+  const shared = baseLayerBytes(base)
+  const own = digestOf(`layer ${fullImageName(name)}`)
+  const layers =
+    shared > 0 && shared < sizeBytes
+      ? [
+          { digest: digestOf(`layer ${base}`), bytes: shared },
+          { digest: own, bytes: sizeBytes - shared },
+        ]
+      : [{ digest: own, bytes: sizeBytes }]
+  const repository = repositoryOf(name)
+  const digest = name.digest || digestOf(`${repository}:${name.tag}`)
+  return { image, id: `${repository}@${digest}`, sizeBytes, layers }
+}
+
+function apiHost(host: string): string {
+  return host === 'docker.io' ? 'registry-1.docker.io' : host
+}
+
+const denied =
+  'pull access denied, repository does not exist or may require authorization: ' +
+  'server message: insufficient_scope: authorization failed'

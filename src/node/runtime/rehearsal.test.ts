@@ -1,0 +1,46 @@
+import { describe, expect, it } from 'vitest'
+import { findImage } from '../../userland/images/catalogue'
+import type { ContainerConfig } from './cri'
+import { rehearsedStart } from './rehearsal'
+
+const server: ContainerConfig = {
+  name: 'server',
+  image: 'nginx:1.27',
+  attempt: 0,
+  env: {},
+  ports: [],
+  annotations: {},
+}
+
+function startOf(repository: string, tag: string, more: Partial<ContainerConfig> = {}) {
+  const found = findImage(`docker.io/library/${repository}`, tag)
+  if (!found.ok) throw new Error(`No image ${repository}:${tag}`)
+  return rehearsedStart(found.image, { ...server, image: `${repository}:${tag}`, ...more })
+}
+
+describe('a rehearsed start', () => {
+  it('tells when a server opens which ports', () => {
+    const start = startOf('nginx', '1.27')
+    expect(start?.ports.map(({ port }) => port)).toEqual([80])
+    expect(start?.after).toBeGreaterThan(0)
+  })
+
+  it('heeds the files that it looked at', () => {
+    const text = (port: number) => `server { listen ${port}; }`
+    const configured = (port: number) => {
+      const given = { files: { 'default.conf': text(port) } }
+      return startOf('nginx', '1.27', {
+        mounts: [{ path: '/etc/nginx/conf.d', readOnly: true, given }],
+      })
+    }
+    for (const port of [81, 82, 81]) expect(configured(port)?.ports[0]?.port).toBe(port)
+  })
+
+  it('is none for what ends, or depends on its machine or its commands', () => {
+    expect(startOf('busybox', '1.36')).toBeUndefined()
+    expect(startOf('nginx', '1.27', { isTask: true })).toBeUndefined()
+    expect(startOf('nginx', '1.27', { command: ['nginx', '-g', 'daemon off;'] })).toBeUndefined()
+    const mounts = [{ path: '/data', readOnly: false, hostPath: '/srv' }]
+    expect(startOf('nginx', '1.27', { mounts })).toBeUndefined()
+  })
+})

@@ -1,0 +1,50 @@
+import type { Question } from '../../userland/shell/network'
+import type { SandboxConfig } from './cri'
+import type { PodPort } from './pod-network'
+import type { Shim } from './shim'
+import type { Protocol } from './sockets'
+
+/** A sandbox as the network finds it. Every pod has one: nothing of it is made before it is asked for. */
+export class SandboxPort implements PodPort {
+  readonly #id: string
+  readonly #config: SandboxConfig
+  readonly #shim: Shim
+  readonly #aliases: (sandboxId: string) => string
+
+  constructor(
+    id: string,
+    config: SandboxConfig,
+    shim: Shim,
+    aliases: (sandboxId: string) => string,
+  ) {
+    this.#id = id
+    this.#config = config
+    this.#shim = shim
+    this.#aliases = aliases
+  }
+
+  get namespace(): string {
+    return this.#config.namespace
+  }
+
+  get name(): string {
+    return this.#config.name
+  }
+
+  get labels(): PodPort['labels'] {
+    return this.#config.labels
+  }
+
+  get names(): PodPort['names'] {
+    const aliases = () => this.#aliases(this.#id)
+    return { resolver: this.#config.resolver ?? '', aliases }
+  }
+
+  listens(port: number, protocol: Protocol): boolean {
+    return this.#shim.listens(this.#id, port, protocol)
+  }
+
+  answer(port: number, question: Question, from: string): ReturnType<PodPort['answer']> {
+    return this.#shim.answer(this.#id, port, question, from)
+  }
+}

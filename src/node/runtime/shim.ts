@@ -1,0 +1,189 @@
+import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
+import type { Future } from '../../sim/task'
+import { type Micros, seconds } from '../../sim/time'
+import { installSystem, machineFiles } from '../../userland/files/machine-files'
+import {
+  type HttpAnswer,
+  type PortService,
+  type Question,
+  transportOf,
+} from '../../userland/shell/network'
+import type { Component } from './component'
+import { type ContainerHost, type ContainerPlace, RunningContainer } from './container'
+import { ContainerLogs } from './container-logs'
+import { answerOf } from './container-network'
+import type { SandboxStatus } from './cri'
+import { showLogs } from './log-files'
+import { machineSystem } from './machine-system'
+import { PauseComputer } from './pause-computer'
+import type { PodNetworkPlugin } from './pod-network'
+import { QuietStarts } from './quiet-start'
+import { rehearsedStart } from './rehearsal'
+import { type Protocol, Sockets } from './sockets'
+
+export const shimName = 'containerd-shim'
+
+const shutdownGrace: Micros = seconds(10)
+
+/** What the runtime says of a container; the rest of its place is known here. */
+export type ContainerOrder = Pick<ContainerPlace, 'config' | 'image' | 'imageFiles' | 'real'>
+
+interface Sandbox {
+  containers: readonly RunningContainer[]
+  readonly sockets: Sockets
+  /** Its own process, where the containers share theirs. */
+  pause?: PauseComputer
+}
+
+/**
+ * The processes that hold a machine's containers, seen as one. They outlive the runtime, which finds
+ * them again when it comes back, and end with the machine.
+ */
+export function shim(network: (env: ProcessEnv) => PodNetworkPlugin): ProcessFactory {
+  return (env) => new Shim(env, network(env))
+}
+
+export class Shim implements Process {
+  readonly network: PodNetworkPlugin
+  readonly logs: ContainerLogs
+  readonly #env: ProcessEnv
+  readonly #containers = new Map<string, RunningContainer>()
+  /** Each has a process of its own that keeps it open, whatever its containers do. */
+  readonly #sandboxes = new Map<string, Sandbox>()
+  readonly #host: ContainerHost
+  /** Ports of the machine itself. */
+  readonly #ownSockets = new Sockets()
+
+  constructor(env: ProcessEnv, network: PodNetworkPlugin) {
+    this.#env = env
+    this.network = network
+    this.logs = new ContainerLogs(env, (id) => this.#containers.get(id)?.tell())
+    installSystem(env.host, machineSystem)
+    const { logs } = this
+    const files = () => {
+      const all = machineFiles(env)
+      showLogs(all, env, logs)
+      return all
+    }
+    this.#host = {
+      env,
+      machine: env,
+      network,
+      machineFiles: files,
+      logs,
+      starts: new QuietStarts(rehearsedStart),
+    }
+  }
+
+  start(): void {
+    this.network.reset()
+  }
+
+  /** The machine shuts down: SIGTERM reaches every container. */
+  stop(): void {
+    const finish = () => this.#env.exit(0)
+    const open = [...this.#containers.values()].filter(({ exited }) => !exited.done)
+    let left = open.length
+    if (left === 0) finish()
+    for (const container of open) {
+      container.exited.onDone(() => {
+        if (--left === 0) finish()
+      })
+      container.terminate()
+    }
+    this.#env.clock.after(shutdownGrace, finish, 'containerd.stop')
+  }
+
+  openSandbox(id: string, hostNetwork: boolean): void {
+    const sockets = hostNetwork ? this.#ownSockets : new Sockets()
+    this.#sandboxes.set(id, { containers: [], sockets })
+  }
+
+  hasSandbox(id: string): boolean {
+    return this.#sandboxes.has(id)
+  }
+
+  closeSandbox(id: string): void {
+    this.#sandboxes.get(id)?.pause?.end()
+    this.#sandboxes.delete(id)
+  }
+
+  /** A container of this sandbox, not started yet. */
+  create(id: string, sandbox: SandboxStatus, order: ContainerOrder): RunningContainer {
+    const found = this.#sandboxes.get(sandbox.id)
+    const { config, image, imageFiles, real } = order
+    // Every container keeps this.
+    const place: ContainerPlace = {
+      host: this.#host,
+      id,
+      config,
+      image,
+      imageFiles,
+      real,
+      sandbox,
+      sockets: found?.sockets ?? new Sockets(),
+      numbers: undefined,
+    }
+    const numbers = this.#numbersFor(place, found)
+    const container = new RunningContainer(numbers ? { ...place, numbers } : place)
+    this.#containers.set(id, container)
+    if (found) found.containers = found.containers.concat(container)
+    return container
+  }
+
+  /** Those of another container, or of a pod whose containers share theirs; undefined: its own. */
+  #numbersFor(place: ContainerPlace, found: Sandbox | undefined): ContainerPlace['numbers'] {
+    const { config, sandbox } = place
+    const target = config.target && this.#containers.get(config.target)
+    if (target) return () => target.numbers
+    if (!sandbox.config.sharesProcesses || !found) return undefined
+    return () => {
+      found.pause ??= new PauseComputer(place)
+      return found.pause.processes.numbers
+    }
+  }
+
+  /** What was started, though it may have ended since. */
+  container(id: string): RunningContainer | undefined {
+    return this.#containers.get(id)
+  }
+
+  /** The runtime knows how it ended. */
+  forget(id: string, sandboxId: string): void {
+    const container = this.#containers.get(id)
+    if (!container) return
+    this.#containers.delete(id)
+    const sandbox = this.#sandboxes.get(sandboxId)
+    if (sandbox) sandbox.containers = sandbox.containers.filter((other) => other !== container)
+  }
+
+  listens(sandboxId: string, port: number, protocol: Protocol): boolean {
+    const sandbox = this.#sandboxes.get(sandboxId)
+    if (sandbox?.sockets.at(port, protocol, sandboxId)) return true
+    return this.#componentAt(sandboxId, port) !== undefined
+  }
+
+  answer(
+    sandboxId: string,
+    port: number,
+    question: Question,
+    from: string,
+  ): Future<HttpAnswer> | HttpAnswer | undefined {
+    const protocol = transportOf(question)
+    const service = this.service(sandboxId, port, protocol)
+    return service && answerOf(service, question, from)
+  }
+
+  /** What listens at a port of a sandbox. */
+  service(sandboxId: string, port: number, protocol: Protocol = 'tcp'): PortService | undefined {
+    const own = this.#sandboxes.get(sandboxId)?.sockets.service(port, protocol, sandboxId)
+    return own ?? this.#componentAt(sandboxId, port)?.service
+  }
+
+  #componentAt(sandboxId: string, port: number): Component | undefined {
+    for (const { component } of this.#sandboxes.get(sandboxId)?.containers ?? []) {
+      if (component?.listens(port)) return component
+    }
+    return undefined
+  }
+}

@@ -1,0 +1,50 @@
+import { expect, it } from 'vitest'
+import { formatIpv6, parseIpv6 } from '../../api/machinery/ipv6'
+import { decodeMessages, encodeMessage, headerBits, questionOf } from './message'
+
+it.each([
+  ['A', '10.96.0.10'],
+  ['AAAA', 'fd00::1'],
+  ['CNAME', 'web.default.svc.cluster.local.'],
+  ['SRV', '0 100 80 web.default.svc.cluster.local.'],
+  ['MX', '10 mail.example.'],
+  ['TXT', '"1.1.0" "and more"'],
+  ['SOA', 'ns.dns.cluster.local. hostmaster.cluster.local. 1767225610 7200 1800 86400 30'],
+])('a record of type %s comes as it went', (type, data) => {
+  const record = { name: 'a.example.', type, ttl: 4_000_000, data }
+  const question = questionOf('a.example.', type, 65_535, { udpSize: 1_232, cookie: '00ff10ab' })
+  const bits = headerBits.qr | headerBits.aa
+  const answer = { ...question, bits, answers: [record], additional: [record] }
+  expect(decodeMessages(encodeMessage(answer) + encodeMessage(question))).toEqual([
+    answer,
+    question,
+  ])
+})
+
+it('is as long as a real one', () => {
+  const name = 'kubernetes.default.svc.cluster.local.'
+  const question = questionOf(name, 'A', 1)
+  expect(encodeMessage(question)).toHaveLength(54)
+  const answers = [{ name, type: 'A', ttl: 30, data: '10.96.0.1' }]
+  expect(encodeMessage({ ...question, answers })).toHaveLength(106)
+})
+
+it.each([
+  '',
+  'hello\n',
+  'GET / HTTP/1.1\r\n\r\n',
+  encodeMessage(questionOf('a.', 'A', 1)).slice(0, -3),
+])('no DNS: %j', (text) => {
+  expect(decodeMessages(text)).toBeUndefined()
+})
+
+it.each([
+  ['::1', '::1'],
+  ['fe80:0:0:0:1:0:0:1', 'fe80::1:0:0:1'],
+  ['2001:db8::', '2001:db8::'],
+  ['1:2:3', undefined],
+  ['::1::', undefined],
+])('reads %s', (text, shown) => {
+  const read = parseIpv6(text)
+  expect(read && formatIpv6(read)).toBe(shown)
+})

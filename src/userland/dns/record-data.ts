@@ -1,0 +1,108 @@
+import { formatIpv6, parseIpv6 } from '../../api/machinery/ipv6'
+
+/** What record types are called, and their numbers. */
+export const recordTypes: ReadonlyMap<string, number> = new Map([
+  ...([
+    ['A', 1],
+    ['NS', 2],
+    ['CNAME', 5],
+    ['SOA', 6],
+    ['PTR', 12],
+    ['HINFO', 13],
+  ] as const),
+  ...([
+    ['MX', 15],
+    ['TXT', 16],
+    ['AAAA', 28],
+    ['SRV', 33],
+    ['NAPTR', 35],
+    ['DS', 43],
+  ] as const),
+  ...([
+    ['HTTPS', 65],
+    ['AXFR', 252],
+    ['ANY', 255],
+    ['CAA', 257],
+  ] as const),
+])
+
+/** Where the bytes of a record's data come from. */
+export interface RecordData {
+  byte(): number
+  short(): number
+  long(): number
+  text(length: number): string
+  name(): string
+}
+
+const short = (value = 0) => String.fromCharCode((value >>> 8) & 255, value & 255)
+const long = (value = 0) => short(value >>> 16) + short(value)
+
+/** The bytes of what a zone file says. */
+export function writeRecordData(
+  type: string,
+  data: string,
+  nameOf: (name: string) => string,
+): string {
+  const words = data.split(' ')
+  const number = (at: number) => Number(words[at] ?? 0)
+  switch (type) {
+    case 'A':
+      return String.fromCharCode(...data.split('.').map(Number))
+    case 'AAAA':
+      return (parseIpv6(data) ?? []).map(short).join('')
+    case 'NS':
+    case 'CNAME':
+    case 'PTR':
+      return nameOf(data)
+    case 'MX':
+      return short(number(0)) + nameOf(words[1] ?? '.')
+    case 'SRV':
+      return short(number(0)) + short(number(1)) + short(number(2)) + nameOf(words[3] ?? '.')
+    case 'SOA':
+      return (
+        nameOf(words[0] ?? '.') +
+        nameOf(words[1] ?? '.') +
+        [2, 3, 4, 5, 6].map((at) => long(number(at))).join('')
+      )
+    default:
+      return stringsOf(data)
+        .map((text) => String.fromCharCode(Math.min(255, text.length)) + text.slice(0, 255))
+        .join('')
+  }
+}
+
+/** `"a b" c`: texts in quotes, or single words. */
+const stringsOf = (data: string): string[] =>
+  (data.match(/"[^"]*"|\S+/g) ?? []).map((text) => text.replace(/^"|"$/g, ''))
+
+export function readRecordData(type: string, reader: RecordData, length: number): string {
+  switch (type) {
+    case 'A':
+      return `${reader.byte()}.${reader.byte()}.${reader.byte()}.${reader.byte()}`
+    case 'AAAA':
+      return formatIpv6(Array.from({ length: 8 }, () => reader.short()))
+    case 'NS':
+    case 'CNAME':
+    case 'PTR':
+      return reader.name()
+    case 'MX':
+      return `${reader.short()} ${reader.name()}`
+    case 'SRV':
+      return `${reader.short()} ${reader.short()} ${reader.short()} ${reader.name()}`
+    case 'SOA':
+      return [
+        ...[reader.name(), reader.name()],
+        ...Array.from({ length: 5 }, () => reader.long()),
+      ].join(' ')
+    default: {
+      const texts: string[] = []
+      for (let left = length; left > 0; ) {
+        const text = reader.text(reader.byte())
+        texts.push(`"${text}"`)
+        left -= text.length + 1
+      }
+      return texts.join(' ')
+    }
+  }
+}

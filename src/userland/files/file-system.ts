@@ -1,0 +1,345 @@
+import type { Future } from '../../sim/task'
+import type { Micros } from '../../sim/time'
+import type { Bytes } from './bytes'
+import { done, type FileResult, fail } from './errno'
+import { type FileNode, newFile, newFolder, newLink } from './node'
+import { OpenFile } from './open-file'
+import type { Steps } from './tree'
+import { may, reads, type User, writes } from './user'
+import { absolute, type Mount, type Mounts, type Place, walk } from './walk'
+
+export type OpenMode = 'read' | 'write' | 'append'
+
+/** What all processes of a container, or of a machine, see as their files. */
+export class FileSystem {
+  readonly #mounts = new Map<string, Mount>()
+  readonly #now: () => Micros
+
+  constructor(mounts: readonly Mount[], now: () => Micros) {
+    for (const mount of mounts) this.#mounts.set(mount.at, mount)
+    this.#now = now
+  }
+
+  get mounts(): readonly Mount[] {
+    return [...this.#mounts.values()]
+  }
+
+  mount(mount: Mount): void {
+    this.#mounts.set(mount.at, mount)
+  }
+
+  unmount(at: string): void {
+    this.#mounts.delete(at)
+  }
+
+  /** For who looks at them from outside. */
+  get table(): Mounts {
+    return this.#mounts
+  }
+
+  /** The same files as seen by who takes a folder for the root of all. */
+  below({ path: seen, mount, steps, beyond }: Place): FileSystem {
+    const path = beyond?.path ?? seen
+    const root = { ...mount, tree: mount.tree, at: '', part: steps }
+    const all = beyond ? [...beyond.mounts.values()] : this.mounts
+    const inside = all.filter(({ at }) => at.startsWith(`${path}/`))
+    const moved = inside.map((one) => ({ ...one, tree: one.tree, at: one.at.slice(path.length) }))
+    return new FileSystem([root, ...moved], this.#now)
+  }
+
+  /** The same files for one process: what it may, and from where its paths begin. */
+  for(user: User, folder = '/'): UserFiles {
+    return new UserFiles(this.#mounts, this.#now, user, folder)
+  }
+}
+
+/** Files as one process sees them. Nothing here takes time. */
+export class UserFiles {
+  readonly #mounts: ReadonlyMap<string, Mount>
+  readonly #now: () => Micros
+  readonly user: User
+  /** Where relative paths begin. */
+  folder: string
+  /** What nobody may do with what is made here, if its maker says nothing of it. */
+  umask = 0o022
+
+  constructor(mounts: ReadonlyMap<string, Mount>, now: () => Micros, user: User, folder: string) {
+    this.#mounts = mounts
+    this.#now = now
+    this.user = user
+    this.folder = folder
+  }
+
+  /** For a child of the process: the same files, a folder of its own. */
+  copy(user = this.user): UserFiles {
+    const files = new UserFiles(this.#mounts, this.#now, user, this.folder)
+    files.umask = this.umask
+    return files
+  }
+
+  /** Where a path leads; its `node` is missing when only its folder exists. */
+  find(path: string, follow = true): FileResult<Place> {
+    const begun = path === '' ? '' : absolute(this.folder, path)
+    return walk(this.#mounts, begun, this.user, follow)
+  }
+
+  /** What is at the path, without reading it: that needs no right to the file itself. */
+  stat(path: string, follow = true): FileResult<FileNode> {
+    const found = this.find(path, follow)
+    if (!found.ok) return found
+    const { node } = found.value
+    return node ? { ok: true, value: node } : fail('ENOENT')
+  }
+
+  exists(path: string): boolean {
+    return this.stat(path).ok
+  }
+
+  /** Without links, `.` and `..`. */
+  realPath(path: string): FileResult<string> {
+    const found = this.find(path)
+    if (!found.ok) return found
+    return found.value.node ? { ok: true, value: found.value.path || '/' } : fail('ENOENT')
+  }
+
+  may(path: string, wanted: number): boolean {
+    const found = this.find(path)
+    if (!found.ok || !found.value.node) return false
+    const { mount, node } = found.value
+    if ((wanted & writes) !== 0 && mount.readOnly) return false
+    return may(this.user, node, wanted, node.type === 'folder')
+  }
+
+  /** Resolves when anything is next written to the disk, or the volume, that a path leads to. */
+  nextWrite(path: string): Future<void> {
+    const found = this.find(path)
+    const mount = found.ok ? found.value.mount : (this.#mounts.get('') as Mount)
+    return mount.tree.nextChange()
+  }
+
+  /** All of a file that ends; of a device, what it gives at once. */
+  read(path: string): FileResult<Bytes> {
+    const opened = this.open(path, 'read')
+    if (!opened.ok) return opened
+    const { node } = opened.value
+    const max = node.type === 'device' ? deviceReadMax : Number.POSITIVE_INFINITY
+    return { ok: true, value: opened.value.read(max) }
+  }
+
+  /** The names in a folder, sorted by their bytes. */
+  list(path: string): FileResult<readonly string[]> {
+    const found = this.stat(path)
+    if (!found.ok) return found
+    if (found.value.type !== 'folder') return fail('ENOTDIR')
+    if (!may(this.user, found.value, reads, true)) return fail('EACCES')
+    return { ok: true, value: [...found.value.entries.keys()].sort() }
+  }
+
+  /** Makes the file, or replaces what is in it. */
+  write(path: string, content: Bytes, mode?: number): FileResult {
+    const opened = this.open(path, 'write', mode)
+    if (!opened.ok) return opened
+    return opened.value.write(content)
+  }
+
+  /** `write` empties the file; both ways to write make it when there is none. */
+  open(path: string, how: OpenMode, mode = 0o666 & ~this.umask): FileResult<OpenFile> {
+    const found = this.find(path)
+    if (!found.ok) return found
+    const { mount, node, steps } = found.value
+    const refusal = node?.type === 'device' && node.device.refusal?.()
+    if (refusal) return fail(refusal)
+    if (how === 'read') {
+      if (!node) return fail('ENOENT')
+      if (node.type === 'folder') return fail('EISDIR')
+      if (!may(this.user, node, reads)) return fail('EACCES')
+      return { ok: true, value: new OpenFile(node, mount.tree, this.#now) }
+    }
+    if (node?.type === 'folder') return fail('EISDIR')
+    if (node?.type === 'device') {
+      if (!may(this.user, node, writes)) return fail('EACCES')
+      return { ok: true, value: new OpenFile(node, mount.tree, this.#now) }
+    }
+    if (node) {
+      if (mount.readOnly) return fail('EROFS')
+      if (!may(this.user, node, writes)) return fail('EACCES')
+    } else {
+      const made = this.#add(found.value, newFile('', this.#born(mode)))
+      if (!made.ok) return made
+    }
+    const own = mount.tree.ownNode(steps) as FileNode
+    const file = new OpenFile(own, mount.tree, this.#now)
+    if (how === 'write') file.truncate()
+    else file.toEnd()
+    return { ok: true, value: file }
+  }
+
+  makeFolder(path: string, mode = 0o777 & ~this.umask): FileResult {
+    const found = this.find(path, false)
+    if (!found.ok) return found
+    if (found.value.node) return fail('EEXIST')
+    return this.#add(found.value, newFolder(this.#born(mode)))
+  }
+
+  /** `target` is kept as it is written, whether it leads somewhere or not. */
+  makeLink(target: string, path: string): FileResult {
+    const found = this.find(path, false)
+    if (!found.ok) return found
+    if (found.value.node) return fail('EEXIST')
+    return this.#add(found.value, newLink(target, this.#born(0o777)))
+  }
+
+  /** A second name of the same file. */
+  linkTo(existing: string, path: string): FileResult {
+    const from = this.find(existing, false)
+    if (!from.ok) return from
+    const { node, mount, steps } = from.value
+    if (!node) return fail('ENOENT')
+    if (node.type === 'folder') return fail('EPERM')
+    const to = this.find(path, false)
+    if (!to.ok) return to
+    if (to.value.node) return fail('EEXIST')
+    if (to.value.mount.tree !== mount.tree) return fail('EXDEV')
+    const own = mount.tree.ownNode(steps) as FileNode
+    const linked = this.#add(to.value, own)
+    if (linked.ok && own.type === 'file') own.links = (own.links ?? 1) + 1
+    return linked
+  }
+
+  /** A file, a link or an empty folder. */
+  remove(path: string): FileResult {
+    const found = this.find(path, false)
+    if (!found.ok) return found
+    const { node, mount, path: real } = found.value
+    if (!node) return fail('ENOENT')
+    if (mount.at === real) return fail('EBUSY')
+    if (node.type === 'folder' && node.entries.size > 0) return fail('ENOTEMPTY')
+    const removed = this.#drop(found.value)
+    if (removed.ok && node.type === 'file' && node.links) node.links--
+    return removed
+  }
+
+  /** Takes the place of a file that is there; a folder only that of an empty one. */
+  rename(from: string, to: string): FileResult {
+    const source = this.find(from, false)
+    if (!source.ok) return source
+    const target = this.find(to, false)
+    if (!target.ok) return target
+    const { node, mount } = source.value
+    if (!node) return fail('ENOENT')
+    const { node: before } = target.value
+    if (before === node) return done
+    if (target.value.mount.tree !== mount.tree) return fail('EXDEV')
+    if (node.type === 'folder') {
+      if (`${target.value.path}/`.startsWith(`${source.value.path}/`)) return fail('EINVAL')
+      if (before && before.type !== 'folder') return fail('ENOTDIR')
+      if (before && before.entries.size > 0) return fail('ENOTEMPTY')
+    } else if (before?.type === 'folder') return fail('EISDIR')
+    const refused = this.#mayChange(source.value) ?? this.#mayChange(target.value)
+    if (refused) return refused
+    this.#drop(source.value)
+    return this.#add(target.value, node)
+  }
+
+  /** Only the owner and root may; giving away is root's. */
+  changeMode(path: string, mode: number): FileResult {
+    return this.#change(path, false, (node) => {
+      node.mode = mode & 0o7777
+    })
+  }
+
+  changeOwner(
+    path: string,
+    uid: number | undefined,
+    gid: number | undefined,
+    follow = true,
+  ): FileResult {
+    const isOwnGroup = gid === undefined || gid === this.user.gid || this.user.groups?.includes(gid)
+    const change = (node: FileNode) => {
+      node.uid = uid ?? node.uid
+      node.gid = gid ?? node.gid
+      // Nobody gets a program that runs as somebody else by this.
+      if (node.type === 'file') node.mode &= (node.mode & 0o010) === 0 ? ~0o4000 : ~0o6000
+    }
+    return this.#change(path, uid !== undefined || !isOwnGroup, change, follow)
+  }
+
+  /** Sets when it was changed; makes an empty file where there is none. */
+  touch(path: string, modified = this.#now(), follow = true): FileResult {
+    if (!this.stat(path, follow).ok) {
+      const made = this.open(path, 'append')
+      if (!made.ok) return made
+    }
+    const change = (node: FileNode) => {
+      node.modified = modified
+    }
+    return this.#change(path, false, change, follow)
+  }
+
+  #change(
+    path: string,
+    byRoot: boolean,
+    change: (node: FileNode) => void,
+    follow = true,
+  ): FileResult {
+    const found = this.find(path, follow)
+    if (!found.ok) return found
+    const { node, mount, steps } = found.value
+    if (!node) return fail('ENOENT')
+    if (mount.readOnly) return fail('EROFS')
+    if (this.user.uid !== 0 && (byRoot || this.user.uid !== node.uid)) return fail('EPERM')
+    change(mount.tree.ownNode(steps) as FileNode)
+    return done
+  }
+
+  #born(mode: number) {
+    return { uid: this.user.uid, gid: this.user.gid, mode, modified: this.#now() }
+  }
+
+  #add(place: Place, node: FileNode): FileResult {
+    const refused = this.#mayChange(place)
+    if (refused) return refused
+    const { mount, steps } = place
+    const folder = steps.slice(0, -1)
+    const parent = mount.tree.ownNode(folder)
+    // What is new in a folder with the bit set belongs to the folder's group.
+    if (parent && (parent.mode & setGid) !== 0 && !place.node) {
+      node.gid = parent.gid
+      if (node.type === 'folder') node.mode |= setGid
+    }
+    if (parent) parent.modified = this.#now()
+    mount.tree.put(folder, steps.at(-1) as string, node)
+    return done
+  }
+
+  #drop(place: Place): FileResult {
+    const refused = this.#mayChange(place)
+    if (refused) return refused
+    const { mount, steps } = place
+    const folder = steps.slice(0, -1)
+    const parent = mount.tree.ownNode(folder)
+    if (parent) parent.modified = this.#now()
+    mount.tree.remove(folder, steps.at(-1) as string)
+    return done
+  }
+
+  /** Why nothing may be put at a place or taken away there. */
+  #mayChange({ mount, steps, node }: Place): FileResult | undefined {
+    if (steps.length === (mount.part ?? []).length) return fail('EBUSY')
+    if (mount.readOnly) return fail('EROFS')
+    const parent = mount.tree.node(steps.slice(0, -1) as Steps)
+    if (parent?.type !== 'folder') return fail('ENOENT')
+    if (parent.isAlive) return fail(node ? 'EPERM' : 'ENOENT')
+    if (!may(this.user, parent, writes, true)) return fail('EACCES')
+    const isOthers = node && this.user.uid !== 0 && node.uid !== this.user.uid
+    if ((parent.mode & sticky) !== 0 && isOthers && parent.uid !== this.user.uid) {
+      return fail('EPERM')
+    }
+    return undefined
+  }
+}
+
+const setGid = 0o2000
+const sticky = 0o1000
+/** Of a device without end. */
+const deviceReadMax = 1 << 20

@@ -1,0 +1,83 @@
+import type { Task } from '../../../sim/task'
+import type { Process } from '../../shell/process'
+import { stress } from '../servers/stress'
+import { auditProxy } from './audit-proxy'
+import { consumerController } from './consumer-controller'
+import { guestbook } from './guestbook'
+import { mounttest } from './mounttest'
+import { net } from './net'
+import { netexec } from './netexec'
+import { nettest } from './nettest'
+import { portForwardTester } from './port-forward-tester'
+import {
+  connect,
+  dnsServerList,
+  dnsSuffix,
+  effectiveUser,
+  entrypointTester,
+  etcHosts,
+  fakeGitServer,
+  grpcHealthChecking,
+  inClusterClient,
+  liveness,
+  logsGenerator,
+  pause,
+  porter,
+  serveHostname,
+  testWebserver,
+} from './small'
+import { conversionWebhook, webhook } from './webhook'
+
+const subcommands: {
+  readonly [name: string]: (process: Process, args: readonly string[]) => Task<number>
+} = {
+  'audit-proxy': auditProxy,
+  connect,
+  'crd-conversion-webhook': conversionWebhook,
+  'dns-server-list': dnsServerList,
+  'dns-suffix': dnsSuffix,
+  'entrypoint-tester': entrypointTester,
+  'etc-hosts': etcHosts,
+  'fake-gitserver': fakeGitServer,
+  'grpc-health-checking': grpcHealthChecking,
+  guestbook,
+  inclusterclient: inClusterClient,
+  liveness,
+  'logs-generator': logsGenerator,
+  mounttest,
+  net,
+  netexec,
+  nettest,
+  nonewprivs: effectiveUser,
+  pause,
+  'port-forward-tester': portForwardTester,
+  porter,
+  'resource-consumer-controller': consumerController,
+  'serve-hostname': serveHostname,
+  stress,
+  'test-webserver': testWebserver,
+  webhook,
+}
+
+/** Kubernetes' own test image: one program with many parts. */
+export function* agnhost(process: Process): Task<number> {
+  const words = process.args.slice(1)
+  const at = words.findIndex((word) => !word.startsWith('-'))
+  const [name, args] = [words[at], words.filter((_, i) => i !== at)]
+  if (name === undefined || name === 'help') {
+    const names = Object.keys(subcommands).map((one) => `  ${one}\n`)
+    yield* process.print(`Usage:\n  app [command]\n\nAvailable Commands:\n${names.join('')}`)
+    return 0
+  }
+  const subcommand = subcommands[name]
+  if (subcommand) {
+    // Go's runtime ends by these signals even as the first process.
+    if (process.pid === 1)
+      for (const signal of ['TERM', 'INT'] as const) process.handle(signal, () => process.exit(2))
+    return yield* subcommand(process, args)
+  }
+  yield* process.errors.write(
+    `Error: unknown command "${name}" for "app"\nRun 'app --help' for usage.\n`,
+  )
+  return 1
+}

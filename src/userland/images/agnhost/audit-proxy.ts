@@ -1,0 +1,35 @@
+import type { Task } from '../../../sim/task'
+import { textOf } from '../../files/bytes'
+import type { HttpRequest } from '../../shell/network'
+import type { Process } from '../../shell/process'
+import { bindFault, goLog } from '../servers/go'
+import { textAnswer } from '../servers/http'
+import { Server } from '../servers/server'
+
+const group = 'audit.k8s.io/v1'
+
+/** Writes the audit events that an API server sends, one a line. */
+export function* auditProxy(process: Process): Task<number> {
+  const server = new Server(process)
+  const http = ({ body }: HttpRequest) => {
+    const events = eventsIn(textOf(body))
+    if (!events) {
+      goLog(server, `failed decoding buf: ${textOf(body)}, apiVersion: ${group}`)
+      return textAnswer('', 500)
+    }
+    for (const event of events)
+      server.print(`${JSON.stringify({ kind: 'Event', apiVersion: group, ...event })}\n`)
+    return textAnswer('')
+  }
+  if (!server.listen(8080, { name: 'audit-proxy', http })) return yield* bindFault(process, 8080)
+  return yield* server.run()
+}
+
+function eventsIn(text: string): readonly object[] | undefined {
+  try {
+    const list = JSON.parse(text) as { readonly kind?: string; readonly items?: readonly object[] }
+    return list.kind === 'EventList' ? (list.items ?? []) : undefined
+  } catch {
+    return undefined
+  }
+}

@@ -1,0 +1,107 @@
+import { Future, type Task } from '../../../sim/task'
+import { seconds } from '../../../sim/time'
+import type { HttpAnswer, HttpRequest } from '../../shell/network'
+import type { Process } from '../../shell/process'
+import { resolverOf } from '../../shell/programs/network/addresses'
+import { bindFault, dialFault, GoFlags } from '../servers/go'
+import { pathOf, queryOf, textAnswer } from '../servers/http'
+import { Server } from '../servers/server'
+
+const patience = seconds(30)
+const requestsMax = 1_000
+
+interface Consumption {
+  /** Of the query, and of the request that goes on. */
+  readonly amount: string
+  readonly portion: string
+  readonly plan: (count: number, portion: number, rest: number) => string
+  readonly done: (amount: number, metric: string) => string
+}
+
+const parts = (unit: string) => (count: number, portion: number, rest: number) =>
+  `sending ${count} requests to consume ${portion} ${unit} each and 1 request to consume ${rest} ${unit}`
+
+const consumptions: { readonly [path: string]: Consumption } = {
+  '/ConsumeCPU': {
+    ...{ amount: 'millicores', portion: 'requestSizeMillicores', plan: parts('millicores') },
+    done: (amount) => `Consumed ${amount} millicores`,
+  },
+  '/ConsumeMem': {
+    ...{ amount: 'megabytes', portion: 'requestSizeMegabytes', plan: parts('MB') },
+    done: (amount) => `Consumed ${amount} megabytes`,
+  },
+  '/BumpMetric': {
+    ...{ amount: 'delta', portion: 'requestSizeMetrics' },
+    plan: (count, portion, rest) =>
+      `sending ${count} requests to bump custom metric by ${portion} each and 1 request to bump by ${rest}`,
+    done: (amount, metric) => `Bumped metric ${metric} by ${amount}`,
+  },
+}
+
+const fault = (text: string, status = 400): HttpAnswer => textAnswer(`${text}\n`, status)
+
+/** Spreads a wish for load over the pods of a Service. */
+export function* consumerController(process: Process, args: readonly string[]): Task<number> {
+  const flags = new GoFlags(args)
+  const port = flags.number('port', 8080)
+  const name = flags.text('consumer-service-name', 'resource-consumer')
+  const namespace = flags.text('consumer-service-namespace', 'default')
+  const domain = resolverOf(process.files)
+    .search.find((suffix) => suffix.startsWith('svc.'))
+    ?.slice(4)
+  const host = `${name}.${namespace}.svc.${domain ?? 'cluster.local'}`
+  const target = { host, port: flags.number('consumer-port', 8080) }
+  const server = new Server(process)
+  const http = (request: HttpRequest) => spread(process, request, target)
+  if (!server.listen(port, { name: 'consumer-controller', http }))
+    return yield* bindFault(process, port)
+  return yield* server.run()
+}
+
+function spread(
+  { computer }: Process,
+  request: HttpRequest,
+  { host, port }: { readonly host: string; readonly port: number },
+): HttpAnswer | Future<HttpAnswer> {
+  if (request.method !== 'POST') return fault('Bad request. Not a POST request')
+  const path = pathOf(request)
+  const consumption = consumptions[path]
+  if (!consumption) return fault('unknown function', 404)
+  const query = queryOf(request)
+  const [duration = '', metric = ''] = [query.get('durationSec'), query.get('metric')]
+  const given = [
+    duration,
+    ...[consumption.amount, consumption.portion].map((key) => query.get(key)),
+  ]
+  if (given.some((text) => !text) || (path === '/BumpMetric' && metric === ''))
+    return fault('not given function argument')
+  const [, amount = 0, portion = 0] = given.map((text) =>
+    /^-?\d+$/.test(text ?? '') ? Number(text) : Number.NaN,
+  )
+  if (Number.isNaN(Number(duration)) || Number.isNaN(amount) || !(portion > 0))
+    return fault('incorrect function argument')
+  const count = Math.min(requestsMax, Math.max(0, Math.floor(amount / portion)))
+  const rest = amount - count * portion
+  const amounts = [...Array<number>(count).fill(portion), ...(rest > 0 ? [rest] : [])]
+  let text = `RC manager: ${consumption.plan(count, portion, rest)}\n`
+  const answer = new Future<HttpAnswer>()
+  let left = amounts.length
+  const finish = () => {
+    if (left === 0) answer.resolve(textAnswer(text))
+  }
+  finish()
+  for (const part of amounts) {
+    const body = `${consumption.amount}=${part}&durationSec=${duration}${metric && `&metric=${metric}`}`
+    const headers = { host: `${host}:${port}`, 'content-type': 'application/x-www-form-urlencoded' }
+    computer.network
+      .http(host, port, { method: 'POST', path, headers, body }, patience)
+      .onDone((outcome) => {
+        text += outcome.ok
+          ? `${consumption.done(part, metric)}\n`
+          : `Failed to connect to consumer: Post "http://${host}:${port}${path}": ${dialFault(outcome.fault, host, port)}\n`
+        left--
+        finish()
+      })
+  }
+  return answer
+}

@@ -1,0 +1,32 @@
+import type { Future } from '../../../sim/task'
+import { seconds } from '../../../sim/time'
+import { bytesOf } from '../../files/bytes'
+import type { HttpAnswer, Outcome } from '../../shell/network'
+import type { Process } from '../../shell/process'
+
+const patience = seconds(10)
+const tokenFile = '/var/run/secrets/kubernetes.io/serviceaccount/token'
+
+/** The token of its pod's service account; undefined where none is mounted. */
+export function ownToken({ files }: Process): string | undefined {
+  const read = files.read(tokenFile)
+  return read.ok ? read.value : undefined
+}
+
+/** Asks the API server as a client in the cluster does; with an object, it writes that. */
+export function askApi(
+  process: Process,
+  path: string,
+  write?: { readonly method: 'POST' | 'PUT'; readonly object: object },
+): Future<Outcome<HttpAnswer>> {
+  const host = process.variables.get('KUBERNETES_SERVICE_HOST') ?? 'kubernetes.default.svc'
+  const token = ownToken(process)
+  const headers = {
+    host,
+    ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
+    ...(write ? { 'content-type': 'application/json' } : {}),
+  }
+  const body = write ? bytesOf(JSON.stringify(write.object)) : ''
+  const request = { method: write?.method ?? 'GET', path, headers, body, tls: host }
+  return process.computer.network.http(host, 443, request, patience)
+}

@@ -1,0 +1,215 @@
+import { Future, type Task } from '../../../sim/task'
+import { millis, seconds } from '../../../sim/time'
+import type { HttpAnswer, Network, Outcome } from '../../shell/network'
+import type { Process } from '../../shell/process'
+import { certificateIn } from '../servers/certificate'
+import { captured } from '../servers/execute'
+import { bindFault, dialFault, GoFlags, goLog, type Routes, routed } from '../servers/go'
+import { clientPort, jsonAnswer, queryOf, textAnswer } from '../servers/http'
+import { Server } from '../servers/server'
+import { plainTime } from '../servers/times'
+
+const triesMax = 1_000
+const patience = seconds(5)
+
+/** Answers over HTTP and UDP, asks others, and runs commands. */
+export function* netexec(process: Process, args: readonly string[]): Task<number> {
+  const flags = new GoFlags(args)
+  const { computer, files } = process
+  const port = flags.number('http-port', 8080)
+  const udpPort = flags.text('udp-port') === '-1' ? 0 : flags.number('udp-port', 8081)
+  const server = new Server(process)
+  const answer = routed(routesOf(server))
+  const override = flags.text('http-override')
+  const certificate = flags.text('tls-cert-file')
+  const read = certificate === '' ? undefined : files.read(certificate)
+  goLog(server, `Started HTTP server on port ${port}`)
+  const isFree = server.listen(port, {
+    name: 'netexec',
+    http: (request, from) => {
+      const asked = override === '' ? request : { ...request, method: 'GET', path: override }
+      const given = answer(asked, from)
+      if (!read || given instanceof Future) return given
+      return { ...given, certificate: certificateIn(read.ok ? read.value : '', computer.hostname) }
+    },
+  })
+  if (!isFree) return yield* bindFault(process, port)
+  const sctpPort = flags.number('sctp-port', -1)
+  for (const [protocol, number] of [
+    ['udp', udpPort],
+    ['sctp', sctpPort],
+  ] as const) {
+    if (number <= 0) continue
+    server.listen(number, {
+      ...{ name: 'netexec', protocol },
+      talk: ({ text }, from) => {
+        const [, word = '', rest = ''] = /^(\S*)\s*([\s\S]*?)\s*$/.exec(text) ?? []
+        if (/^hostname$/i.test(word)) return computer.hostname
+        if (word.toLowerCase() === 'echo') return rest
+        return word.toLowerCase() === 'clientip' ? `${from}:${clientPort(from, 1)}` : ''
+      },
+    })
+  }
+  return yield* server.run()
+}
+
+function routesOf(server: Server): Routes {
+  const { process } = server
+  const { computer } = process
+  let count = 0
+  const hostname = (path: string) => () => {
+    goLog(server, `GET ${path}`)
+    return textAnswer(computer.hostname)
+  }
+  return {
+    '/': () => {
+      goLog(server, 'GET /')
+      return textAnswer(`NOW: ${plainTime(computer.now())}.000000000 +0000 UTC m=+1.000000000`)
+    },
+    '/clientip': ({ from }) => {
+      goLog(server, 'GET /clientip')
+      return textAnswer(`${from}:${clientPort(from, ++count)}`)
+    },
+    '/dial': ({ request }) => dial(server, queryOf(request)),
+    '/echo': ({ request }) => {
+      const query = queryOf(request)
+      const [message, code] = [query.get('msg') ?? '', query.get('code') ?? '']
+      goLog(server, `GET /echo?msg=${message}&code=${code}`)
+      return textAnswer(message, code === '' ? 200 : Number(code) || 200)
+    },
+    '/exit': ({ request }) => exit(server, queryOf(request)),
+    '/healthz': () => {
+      goLog(server, 'GET /healthz')
+      return { status: 200, body: '' }
+    },
+    '/hostname': hostname('/hostname'),
+    '/hostName': hostname('/hostName'),
+    '/redirect': ({ request }) => {
+      const query = queryOf(request)
+      const [location, code] = [query.get('location') ?? '', query.get('code') ?? '']
+      goLog(server, `GET /redirect?location=${location}&code=${code}`)
+      return textAnswer('', Number(code) || 302, { Location: location })
+    },
+    '/shell': ({ request }) => shell(server, queryOf(request)),
+    '/shutdown': () => {
+      goLog(server, 'GET /shutdown')
+      server.end(0)
+      return textAnswer('')
+    },
+    '/upload': ({ request }) => {
+      goLog(server, 'GET /upload')
+      const [, content] = /\r\n\r\n([\s\S]*)\r\n--/.exec(request.body) ?? []
+      if (content === undefined) return jsonAnswer({ error: 'Unable to upload file.' })
+      const path = `/uploads/upload${computer.random(1_000_000_000)}`
+      process.files.makeFolder('/uploads')
+      return process.files.write(path, content, 0o777).ok
+        ? jsonAnswer({ output: path })
+        : jsonAnswer({ error: 'Unable to open file for write' })
+    },
+  }
+}
+
+function shell(server: Server, query: ReadonlyMap<string, string>): Future<HttpAnswer> {
+  const command = query.get('shellCommand') || query.get('cmd') || ''
+  goLog(server, `GET /shell?cmd=${command}`)
+  const answer = new Future<HttpAnswer>()
+  captured(server.process, ['/bin/sh', '-c', command]).onDone(({ output, code }) => {
+    const result = {
+      ...(code === 0 ? {} : { error: `exit status ${code}` }),
+      ...(output === '' ? {} : { output }),
+    }
+    const shown = Object.entries(result).map(([name, value]) => `${name}:${value}`)
+    goLog(server, `Output: map[${shown.join(' ')}]`)
+    answer.resolve(jsonAnswer(result))
+  })
+  return answer
+}
+
+function exit(server: Server, query: ReadonlyMap<string, string>): HttpAnswer {
+  const [code = '', timeout = '', wait = ''] = ['code', 'timeout', 'wait'].map(
+    (name) => query.get(name) ?? '',
+  )
+  goLog(server, `GET /exit?code=${code}&timeout=${timeout}&wait=${wait}`)
+  const shown = (text: string) => (text === '' ? '0s' : text)
+  goLog(
+    server,
+    `Will begin shutdown in ${shown(wait)}, allowing ${shown(timeout)} for connections to close, then will exit with ${Number(code) || 0}`,
+  )
+  server.process.computer.sleep(durationOf(wait)).onDone(() => server.end(Number(code) || 0))
+  return textAnswer('')
+}
+
+const units: { readonly [unit: string]: number } = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 }
+
+/** `1m30s`, in microseconds. */
+export function durationOf(text: string): number {
+  let total = 0
+  for (const [, number, unit] of text.matchAll(/([\d.]+)(ms|s|m|h)/g)) {
+    total += millis(Number(number) * (units[unit as string] as number))
+  }
+  return total
+}
+
+/** Asks another server so many times, and tells all answers. */
+function dial(server: Server, query: ReadonlyMap<string, string>): HttpAnswer | Future<HttpAnswer> {
+  const value = (name: string) => query.get(name) ?? ''
+  const [host, port, request, protocol] = [
+    value('host'),
+    Number(value('port')),
+    value('request'),
+    value('protocol').toLowerCase(),
+  ]
+  goLog(
+    server,
+    `GET /dial?host=${host}&protocol=${protocol}&port=${value('port')}&request=${request}&tries=${value('tries')}`,
+  )
+  if (request === '') return textAnswer('request parameter not specified. <nil>\n', 400)
+  if (!/^(http|udp|sctp|)$/.test(protocol))
+    return textAnswer(`unsupported protocol. ${protocol}\n`, 400)
+  const tries = Math.min(triesMax, value('tries') === '' ? 1 : Number(value('tries')))
+  const answer = new Future<HttpAnswer>()
+  const responses: string[] = []
+  const errors: string[] = []
+  const { network } = server.process.computer
+  const ask = (left: number): void => {
+    if (left <= 0) {
+      answer.resolve(
+        jsonAnswer({
+          ...(errors.length > 0 ? { errors } : {}),
+          ...(responses.length > 0 ? { responses } : {}),
+        }),
+      )
+      return
+    }
+    said(network, protocol, { host, port, request }).onDone((outcome) => {
+      if (outcome.ok) responses.push(outcome.value)
+      else if (protocol === 'udp')
+        errors.push("reading from udp connection failed. err:'read udp: i/o timeout'")
+      else
+        errors.push(
+          `Get "http://${host}:${port}/${request}": ${dialFault(outcome.fault, host, port)}`,
+        )
+      ask(left - 1)
+    })
+  }
+  ask(tries)
+  return answer
+}
+
+function said(
+  network: Network,
+  protocol: string,
+  { host, port, request }: { host: string; port: number; request: string },
+): Future<Outcome<string>> {
+  if (protocol === 'udp' || protocol === 'sctp') {
+    return network.talk(host, port, { protocol, session: '', text: request }, patience)
+  }
+  const text = new Future<Outcome<string>>()
+  const headers = { host: `${host}:${port}`, 'user-agent': 'Go-http-client/1.1' }
+  network
+    .http(host, port, { method: 'GET', path: `/${request}`, headers, body: '' }, patience)
+    .onDone((outcome) =>
+      text.resolve(outcome.ok ? { ok: true, value: outcome.value.body } : outcome),
+    )
+  return text
+}

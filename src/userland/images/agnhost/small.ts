@@ -1,0 +1,280 @@
+import { type Task, wait } from '../../../sim/task'
+import { seconds } from '../../../sim/time'
+import { textOf } from '../../files/bytes'
+import type { Process } from '../../shell/process'
+import { resolverOf } from '../../shell/programs/network/addresses'
+import { fileServer } from '../servers/file-server'
+import { bindFault, dialFault, GoFlags, goLog, routed } from '../servers/go'
+import { clientPort, queryOf, textAnswer } from '../servers/http'
+import { Server } from '../servers/server'
+import { klogTime } from '../servers/times'
+import { askApi, ownToken } from './in-cluster'
+import { durationOf } from './netexec'
+
+type Subcommand = (process: Process, args: readonly string[]) => Task<number>
+
+const noLimit = seconds(130)
+const aliveSeconds = 10
+
+export const connect: Subcommand = function* (process, args) {
+  const flags = new GoFlags(args)
+  const [target = ''] = flags.rest
+  const { network } = process.computer
+  const say = function* (text: string): Task<number> {
+    yield* process.errors.write(`${text}\n`)
+    return 1
+  }
+  const [, host = '', port] = /^\[?(.*?)\]?:(\d+)$/.exec(target) ?? []
+  if (port === undefined) return yield* say(`UNKNOWN: address ${target}: missing port in address`)
+  const limit = durationOf(flags.text('timeout')) || noLimit
+  const found = yield* wait(network.resolve(host, limit))
+  if (!found.ok || found.value.length === 0) return yield* say(`DNS: lookup ${host}: no such host`)
+  const outcome = yield* wait(network.connect(host, Number(port), limit))
+  if (outcome.ok) return 0
+  if (outcome.fault === 'timeout') return yield* say('TIMEOUT')
+  if (outcome.fault === 'refused') return yield* say('REFUSED')
+  return yield* say(`OTHER: ${dialFault(outcome.fault, host, Number(port))}`)
+}
+
+export const dnsSuffix: Subcommand = function* (process) {
+  yield* process.print(`${resolverOf(process.files).search.join(',')}\n`)
+  return 0
+}
+
+export const dnsServerList: Subcommand = function* (process) {
+  const read = process.files.read('/etc/resolv.conf')
+  const servers = (read.ok ? textOf(read.value) : '').match(/(?<=^\s*nameserver\s+)\S+/gm) ?? []
+  yield* process.print(`${servers.join(',')}\n`)
+  return 0
+}
+
+export const etcHosts: Subcommand = function* (process) {
+  const read = process.files.read('/etc/hosts')
+  yield* process.write(`${read.ok ? read.value : ''}\n`)
+  return 0
+}
+
+export const effectiveUser: Subcommand = function* (process) {
+  yield* process.print(`Effective uid: ${process.files.user.uid}\n`)
+  return 0
+}
+
+/** Tells all its words, and first among them how it was called. */
+export const entrypointTester: Subcommand = function* (process) {
+  yield* process.print(`[${process.args.join(' ')}]\n`)
+  return 0
+}
+
+export const pause: Subcommand = function* (process) {
+  yield* process.print('Paused\n')
+  const server = new Server(process)
+  server.endBy(['INT'], 1)
+  server.endBy(['TERM'], 2)
+  return yield* server.run()
+}
+
+const methods = ['GET', 'POST', 'PUT']
+const namespaces = ['kube-system', 'default', 'ns']
+const letters = 'bcdfghjklmnpqrstvwxz2456789'
+
+/** Lines as an API server writes them, evenly over the time that they may take. */
+export const logsGenerator: Subcommand = function* (process, args) {
+  const { computer, pid } = process
+  const given = args.flatMap((arg) => {
+    const [, name, value] = /^-([td])=?(.*)$/.exec(arg) ?? []
+    if (name === undefined) return [arg]
+    const long = name === 't' ? '--log-lines-total' : '--run-duration'
+    return value ? [`${long}=${value}`] : [long]
+  })
+  const flags = new GoFlags(given)
+  const total = flags.number('log-lines-total', 0)
+  const duration = durationOf(flags.text('run-duration'))
+  const line = (sign: string, text: string) =>
+    `${sign}${klogTime(computer.now())} ${String(pid).padStart(7)} logs_generator.go:76] ${text}\n`
+  if (total <= 0 || duration <= 0) {
+    const text = total <= 0 ? `Invalid total number of lines: ${total}` : 'Invalid duration: 0s'
+    yield* process.errors.write(line('F', text))
+    return 255
+  }
+  const pick = <T>(list: ArrayLike<T>) => list[computer.random(list.length)] as T
+  for (let id = 0; id < total; id++) {
+    const pod = Array.from({ length: 3 + computer.random(2) }, () => pick(letters)).join('')
+    const path = `/api/v1/namespaces/${pick(namespaces)}/pods/${pod}`
+    yield* process.errors.write(
+      line('I', `${id} ${pick(methods)} ${path} ${200 + computer.random(400)}`),
+    )
+    yield* wait(computer.sleep(Math.max(1, Math.floor(duration / total))))
+  }
+  return 0
+}
+
+/** Well for ten seconds, and then no more. */
+export const liveness: Subcommand = function* (process) {
+  const { computer } = process
+  const server = new Server(process)
+  const began = computer.now()
+  const age = () => (computer.now() - began) / 1_000_000
+  const http = routed({
+    '/healthz': () =>
+      age() > aliveSeconds ? textAnswer(`error: ${age()}`, 500) : textAnswer('ok'),
+    '/redirect': ({ request }) => {
+      const location = queryOf(request).get('loc') ?? ''
+      return textAnswer(`<a href="${location}">Found</a>.\n\n`, 302, { Location: location })
+    },
+    '/started': () => textAnswer(`${age()}s`),
+  })
+  if (!server.listen(8080, { name: 'liveness', http })) return yield* bindFault(process, 8080)
+  return yield* server.run()
+}
+
+export const serveHostname: Subcommand = function* (process, args) {
+  const flags = new GoFlags(args, 'tcp udp http close')
+  const port = flags.number('port', 9376)
+  const [tcp, udp] = [flags.is('tcp'), flags.is('udp')]
+  const server = new Server(process)
+  const { hostname } = process.computer
+  if (flags.is('http', true) && (tcp || udp)) {
+    goLog(server, "Can't server TCP/UDP mode and HTTP mode at the same time")
+    server.end(1)
+    return yield* server.run()
+  }
+  let count = 0
+  const note = (kind: string, from: string) =>
+    goLog(server, `${kind} request from ${from}:${clientPort(from, ++count)}`)
+  if (udp) {
+    const talk = (_: unknown, from: string) => {
+      note('UDP', from)
+      return hostname
+    }
+    server.listen(port, { name: 'serve-hostname', protocol: 'udp', talk })
+  }
+  if (!udp || tcp) {
+    const isFree = server.listen(port, {
+      name: 'serve-hostname',
+      http: (_, from) => {
+        note(tcp ? 'TCP' : 'HTTP', from)
+        return textAnswer(hostname)
+      },
+      talk: (_, from) => {
+        note('TCP', from)
+        return hostname
+      },
+    })
+    if (!isFree) return yield* bindFault(process, port)
+  }
+  goLog(server, `Serving on port ${port}.`)
+  server.endBy(['TERM'], 0, 1, () =>
+    goLog(server, 'Shutting down after receiving signal: terminated.'),
+  )
+  return yield* server.run()
+}
+
+/** Each variable `SERVE_PORT_80=text` opens a port that answers with the text. */
+export const porter: Subcommand = function* (process, args) {
+  const flags = new GoFlags(args, 'json-response')
+  const server = new Server(process)
+  for (const [name, value] of process.variables) {
+    const [, kind, digits] =
+      /^SERVE_(PORT|TCP_PORT|UDP_PORT|TLS_PORT|SCTP_PORT)_(\d+)$/.exec(name) ?? []
+    const port = Number(digits)
+    if (kind === undefined) continue
+    if (kind === 'UDP_PORT' || kind === 'SCTP_PORT') {
+      const protocol = kind === 'UDP_PORT' ? 'udp' : 'sctp'
+      server.listen(port, { name: 'porter', protocol, talk: () => value })
+      continue
+    }
+    const certificate = {
+      subject: 'O = Acme Co',
+      issuer: 'O = Acme Co',
+      names: ['127.0.0.1'],
+      authority: '-',
+    }
+    server.listen(port, {
+      name: 'porter',
+      http: ({ method }) => {
+        const answer = textAnswer(
+          flags.is('json-response') ? JSON.stringify({ Method: method, Body: value }) : value,
+        )
+        return kind === 'TLS_PORT' ? { ...answer, certificate } : answer
+      },
+    })
+  }
+  return yield* server.run()
+}
+
+export const testWebserver: Subcommand = function* (process, args) {
+  const port = new GoFlags(args).number('port', 80)
+  const server = new Server(process)
+  const http = fileServer(process.files, '/')
+  if (!server.listen(port, { name: 'test-webserver', http })) return yield* bindFault(process, port)
+  return yield* server.run()
+}
+
+export const fakeGitServer: Subcommand = function* (process) {
+  const server = new Server(process)
+  const http = () => textAnswer('I am a fake git server')
+  if (!server.listen(8000, { name: 'fake-gitserver', http })) return yield* bindFault(process, 8000)
+  return yield* server.run()
+}
+
+/** Says over gRPC whether it serves: a question of the protocol `grpc` is a service's name. */
+export const grpcHealthChecking: Subcommand = function* (process, args) {
+  const flags = new GoFlags(args)
+  const [port, httpPort] = [flags.number('port', 5000), flags.number('http-port', 8080)]
+  const delay = flags.text('delay-unhealthy-sec', '-1')
+  const { computer } = process
+  const server = new Server(process)
+  const began = computer.now()
+  let isForced: boolean | undefined
+  const isWell = () => {
+    if (isForced !== undefined) return isForced
+    return Number(delay) < 0 || computer.now() - began < seconds(Number(delay))
+  }
+  const force = (value: boolean) => () => {
+    goLog(server, `Mark as ${value ? 'healthy' : 'unhealthy'}`)
+    isForced = value
+    return textAnswer(`${(computer.now() - began) / 1_000_000}s`)
+  }
+  goLog(server, `Http server starting to listen on :${httpPort}`)
+  server.listen(httpPort, {
+    name: 'grpc-health-checking',
+    http: routed({ '/make-not-serving': force(false), '/make-serving': force(true) }),
+  })
+  const isFree = server.listen(port, {
+    name: 'grpc-health-checking',
+    talk: ({ text }) => {
+      goLog(server, 'Serving the Check request for health check')
+      if (text !== flags.text('service')) return 'SERVICE_UNKNOWN'
+      return isWell() ? 'SERVING' : 'NOT_SERVING'
+    },
+  })
+  if (!isFree) return yield* bindFault(process, port)
+  goLog(server, `gRPC server starting to listen on :${port}`)
+  return yield* server.run()
+}
+
+export const inClusterClient: Subcommand = function* (process, args) {
+  const { computer, pid } = process
+  const pause = seconds(new GoFlags(args).number('poll-interval', 30))
+  const say = (sign: string, text: string) =>
+    process.errors.write(
+      `${sign}${klogTime(computer.now())} ${String(pid).padStart(7)} main.go:61] ${text}\n`,
+    )
+  yield* say('I', 'started')
+  for (;;) {
+    yield* wait(computer.sleep(pause))
+    yield* say('I', 'calling /healthz')
+    const token = ownToken(process)
+    if (token === undefined) yield* say('E', 'authz_header=<empty>')
+    else yield* say('I', `authz_header=${hashText(token)}`)
+    const outcome = yield* wait(askApi(process, '/healthz'))
+    if (!outcome.ok || outcome.value.status >= 400) yield* say('E', 'status=failed')
+  }
+}
+
+/** Another token, another text. */
+function hashText(text: string): string {
+  let hash = 7
+  for (let i = 0; i < text.length; i++) hash = (hash * 31 + text.charCodeAt(i)) % 1_000_000_007
+  return `tok${hash.toString(36).padStart(40, 'x')}`
+}

@@ -1,0 +1,165 @@
+import { Future } from '../../../sim/task'
+import { textOf } from '../../files/bytes'
+import { writes } from '../../files/user'
+import type { HttpAnswer, HttpRequest } from '../../shell/network'
+import type { Process, Program } from '../../shell/process'
+import { pathOf } from '../servers/http'
+import { mimeType } from '../servers/mime'
+import { begin, Server } from '../servers/server'
+import { accessTime, apacheTime, httpTime } from '../servers/times'
+import { answerOfPhp } from './php'
+import type { PhpScript } from './script'
+
+export interface Apache {
+  readonly version: string
+  /** `Apache/2.4.65 (Unix)`. */
+  readonly system: string
+  readonly configuration: string
+  readonly root: string
+  readonly logs: string
+  /** The version of PHP, if it runs scripts. */
+  readonly php?: string
+  /** Scripts by their paths below the root that do more than print. */
+  readonly scripts?: { readonly [path: string]: PhpScript }
+}
+
+const titles: { readonly [status: number]: readonly [title: string, text: string] } = {
+  301: ['Moved Permanently', 'The document has moved.'],
+  403: ['Forbidden', "You don't have permission to access this resource."],
+  404: ['Not Found', 'The requested URL was not found on this server.'],
+  405: ['Method Not Allowed', 'The requested method is not allowed for this URL.'],
+}
+
+function page(status: number, headers: { readonly [name: string]: string } = {}): HttpAnswer {
+  const [title, text] = titles[status] ?? ['Error', '']
+  const body = `<!DOCTYPE HTML PUBLIC "-//IETF//DTD HTML 2.0//EN">\n<html><head>\n<title>${status} ${title}</title>\n</head><body>\n<h1>${title}</h1>\n<p>${text}</p>\n</body></html>\n`
+  return { status, headers: { ...headers, 'Content-Type': 'text/html; charset=iso-8859-1' }, body }
+}
+
+/** Apache's web server, as far as its configuration says port and root. */
+export function httpdOf(about: Apache): Program {
+  return function* (process) {
+    const { computer, files, args, pid } = process
+    const words = args.slice(1)
+    const product = `Apache/${about.version} (${about.system})`
+    if (words.includes('-v') || words.includes('-V')) {
+      yield* process.print(`Server version: ${product}\nServer built:   Jul 23 2025 00:00:00\n`)
+      return 0
+    }
+    const read = files.read(about.configuration)
+    const text = read.ok ? textOf(read.value) : ''
+    const setting = (name: string) =>
+      [...text.matchAll(/^[ \t]*(\w+)[ \t]+"?([^"\s][^"\n]*)/gm)]
+        .find(([, key]) => key?.toLowerCase() === name.toLowerCase())?.[2]
+        ?.trimEnd()
+    const name = `AH00558: ${args[0]?.split('/').at(-1)}: Could not reliably determine the server's fully qualified domain name, using ${computer.network.address}. Set the 'ServerName' directive globally to suppress this message\n`
+    if (words.includes('-t')) {
+      yield* process.errors.write(`${setting('ServerName') ? '' : name}Syntax OK\n`)
+      return 0
+    }
+    const unknown = /^\s*(Lisen|Listn|DocumentRot|ServrName)\b/im.exec(text)?.[1]
+    if (unknown) {
+      yield* process.errors.write(
+        `AH00526: Syntax error on line ${text.slice(0, text.indexOf(unknown)).split('\n').length} of ${about.configuration}:\nInvalid command '${unknown}', perhaps misspelled or defined by a module not included in the server configuration\n`,
+      )
+      return 1
+    }
+    yield* begin(process, 8, 60)
+    if (!setting('ServerName')) yield* process.errors.write(name + name)
+    const port = Number(/\d+$/.exec(setting('Listen') ?? '80')?.[0] ?? 80)
+    const root = setting('DocumentRoot') ?? about.root
+    const server = new Server(process)
+    const log = (module: string, line: string) =>
+      `[${apacheTime(computer.now())}] [${module}] [pid ${pid}:tid ${pid}] ${line}\n`
+    const answer = (request: HttpRequest): HttpAnswer | Future<HttpAnswer> => {
+      const [path, { method }] = [pathOf(request), request]
+      const file = path.endsWith('/') ? `${path}index.php` : path
+      const script = files.exists(root + file) ? about.scripts?.[file] : undefined
+      return script?.(process, request) ?? serveFile(process, about, { root, method, path })
+    }
+    const finished = (given: HttpAnswer, request: HttpRequest, from: string): HttpAnswer => {
+      const size = given.body.length === 0 ? '-' : given.body.length
+      server.print(
+        `${from} - - [${accessTime(computer.now())}] "${request.method} ${request.path} HTTP/1.1" ${given.status} ${size}\n`,
+      )
+      const headers = {
+        Date: httpTime(computer.now()),
+        Server: product,
+        'Content-Length': String(given.body.length),
+        ...given.headers,
+      }
+      return { ...given, headers, body: request.method === 'HEAD' ? '' : given.body }
+    }
+    const isFree = server.listen(port, {
+      name: 'httpd',
+      http: (request, from) => {
+        const finish = (given: HttpAnswer) => finished(given, request, from)
+        const given = answer(request)
+        if (!(given instanceof Future)) return finish(given)
+        const whole = new Future<HttpAnswer>()
+        given.onDone((value) => whole.resolve(finish(value)))
+        return whole
+      },
+    })
+    if (!isFree) {
+      yield* process.errors.write(
+        `(98)Address already in use: AH00072: make_sock: could not bind to address 0.0.0.0:${port}\nno listening sockets available, shutting down\nAH00015: Unable to open logs\n`,
+      )
+      return 1
+    }
+    const refused = pidFault(process, about.logs)
+    if (refused) {
+      server.close()
+      yield* process.errors.write(refused)
+      return 1
+    }
+    yield* process.errors.write(
+      log('mpm_event:notice', `AH00489: ${product} configured -- resuming normal operations`) +
+        log('core:notice', `AH00094: Command line: '${args.join(' ')}'`),
+    )
+    const ended = (signal: string) => () =>
+      server.complain(log('mpm_event:notice', `AH00${signal}, shutting down`))
+    server.endBy(['TERM'], 0, 50, ended('491: caught SIGTERM'))
+    server.endBy(['WINCH'], 0, 50, ended('492: caught SIGWINCH'))
+    return yield* server.run()
+  }
+}
+
+function pidFault({ files }: Process, folder: string): string | undefined {
+  if (files.may(folder, writes)) return undefined
+  const found = files.find(folder)
+  const why =
+    found.ok && found.value.mount.readOnly ? '(30)Read-only file system' : '(13)Permission denied'
+  return `${why}: AH00099: could not create ${folder}/httpd.pid\nAH00100: httpd: could not log pid to file ${folder}/httpd.pid\n`
+}
+
+interface Wanted {
+  readonly root: string
+  readonly method: string
+  readonly path: string
+}
+
+function serveFile(process: Process, about: Apache, { root, method, path }: Wanted): HttpAnswer {
+  const { files } = process
+  const full = root + path
+  const found = files.stat(full.replace(/(.)\/$/, '$1'))
+  if (!found.ok) return page(found.error === 'EACCES' ? 403 : 404)
+  if (found.value.type === 'folder') {
+    if (!path.endsWith('/')) return page(301, { Location: `http://localhost${path}/` })
+    const index = [...(about.php ? ['index.php'] : []), 'index.html'].find((name) =>
+      files.exists(full + name),
+    )
+    return index ? serveFile(process, about, { root, method, path: path + index }) : page(403)
+  }
+  const read = files.read(full)
+  if (!read.ok) return page(403)
+  if (about.php && path.endsWith('.php')) return answerOfPhp(process, textOf(read.value), about.php)
+  if (!/^(GET|HEAD|POST)$/.test(method)) return page(405)
+  const type = mimeType(path)
+  const headers = {
+    'Last-Modified': httpTime(found.value.modified),
+    'Accept-Ranges': 'bytes',
+    ...(type ? { 'Content-Type': type } : {}),
+  }
+  return { status: 200, headers, body: read.value }
+}

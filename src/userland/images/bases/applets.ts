@@ -1,0 +1,36 @@
+import type { Task } from '../../../sim/task'
+import type { Process } from '../../shell/process'
+import { applets } from './applet-names'
+
+const names = Object.values(applets).join(' ').trim().split(/\s+/)
+const all = new Set([...names, 'ash', 'sh', 'busybox'])
+
+/** One program that is many: the name by which it is called says which. */
+export function* busyboxProgram(process: Process): Task<number> {
+  const { args, computer, variables, files, input, output, errors } = process
+  const called = args[0]?.split('/').at(-1) ?? ''
+  const words = called === 'busybox' ? args.slice(1) : [called, ...args.slice(1)]
+  const [name] = words
+  if (name === undefined || name === '--help') {
+    yield* process.print(
+      `BusyBox v1.37.0 (2025-08-05 16:40:33 UTC) multi-call binary.\n\nUsage: busybox [function [arguments]...]\n   or: busybox --list\n\nCurrently defined functions:\n\t${[...all].sort().join(', ')}\n`,
+    )
+    return 0
+  }
+  if (name === '--list') {
+    yield* process.print(
+      [...all]
+        .sort()
+        .map((one) => `${one}\n`)
+        .join(''),
+    )
+    return 0
+  }
+  const program = all.has(name) ? computer.program(name === 'sh' ? 'ash' : name) : undefined
+  if (!program) {
+    const isKnown = all.has(name)
+    yield* errors.write(`${name}: ${isKnown ? 'not simulated here' : 'applet not found'}\n`)
+    return isKnown ? 126 : 127
+  }
+  return yield* process.become({ program, args: words, variables, files, input, output, errors })
+}

@@ -1,0 +1,32 @@
+import { newFolder } from '../../files/node'
+import { type Base, foldersOf, imageTree, mountPoints, once, temporary } from './base'
+
+const passwd = `root:x:0:0:root:/root:/sbin/nologin
+nobody:x:65534:65534:nobody:/nonexistent:/sbin/nologin
+nonroot:x:65532:65532:nonroot:/home/nonroot:/sbin/nologin
+`
+const group = 'root:x:0:\nnobody:x:65534:\ntty:x:5:\nstaff:x:50:\nnonroot:x:65532:\n'
+
+/** No shell and no programs: only what a program needs that somebody puts into it. */
+export const distroless: Base = {
+  name: 'distroless',
+  files: once(() =>
+    imageTree({
+      ...mountPoints,
+      ...foldersOf(
+        'bin boot home lib run sbin srv usr/bin usr/lib usr/sbin usr/share/zoneinfo var',
+      ),
+      'etc/debian_version': '12.12\n',
+      'etc/group': group,
+      'etc/nsswitch.conf': 'hosts: files dns\n',
+      'etc/os-release':
+        'PRETTY_NAME="Distroless"\nNAME="Debian GNU/Linux"\nID="debian"\nVERSION_ID="12"\nVERSION="Debian GNU/Linux 12 (bookworm)"\nHOME_URL="https://github.com/GoogleContainerTools/distroless"\nSUPPORT_URL="https://github.com/GoogleContainerTools/distroless/blob/master/README.md"\nBUG_REPORT_URL="https://github.com/GoogleContainerTools/distroless/issues/new"\n',
+      'etc/passwd': passwd,
+      'etc/ssl/certs/ca-certificates.crt': '',
+      'home/nonroot': newFolder({ uid: 65_532, gid: 65_532, mode: 0o700 }),
+      root: newFolder({ mode: 0o700 }),
+      tmp: temporary,
+    }),
+  ),
+  ...{ passwd, group },
+}

@@ -1,0 +1,102 @@
+import { Future } from '../../../sim/task'
+import { seconds } from '../../../sim/time'
+import { textOf } from '../../files/bytes'
+import type { HttpAnswer } from '../../shell/network'
+import type { Program } from '../../shell/process'
+import { fileServer } from '../servers/file-server'
+import { begin, Server } from '../servers/server'
+
+interface Site {
+  readonly port: number
+  readonly root: string
+  readonly text: string | undefined
+  readonly status: number
+  readonly upstream: string | undefined
+}
+
+/** `:80 { root * /usr/share/caddy  file_server }`: what most Caddyfiles say. */
+function sitesOf(text: string): readonly Site[] {
+  const plain = text.replace(/#.*$/gm, '')
+  const blocks = [...plain.matchAll(/^([^\s{][^{\n]*)\{([\s\S]*?)^\}/gm)]
+  const whole: readonly (readonly [string, string])[] = [
+    [plain.trim().split('\n')[0] ?? ':80', plain],
+  ]
+  const found = blocks.map(([, address = '', body = '']) => [address, body] as const)
+  return (found.length > 0 ? found : whole).map(([address, body]) => {
+    const respond = /respond\s+(?:\S*\/\S*\s+)?"((?:[^"\\]|\\.)*)"(?:\s+(\d{3}))?/.exec(body)
+    return {
+      port: Number(/:(\d+)/.exec(address)?.[1] ?? (address.includes('https') ? 443 : 80)),
+      root: /root\s+(?:\*\s+)?(\S+)/.exec(body)?.[1] ?? '/usr/share/caddy',
+      text: respond?.[1]?.replaceAll('\\n', '\n'),
+      status: Number(respond?.[2] ?? 200),
+      upstream: /reverse_proxy\s+(?:\/\S*\s+)?(\S+)/.exec(body)?.[1],
+    }
+  })
+}
+
+export function caddyOf(version: string): Program {
+  return function* (process) {
+    const { args, files, computer } = process
+    if (args[1] === 'version') {
+      yield* process.print(`v${version}\n`)
+      return 0
+    }
+    const path = args[args.indexOf('--config') + 1] ?? '/etc/caddy/Caddyfile'
+    const read = files.read(args.includes('--config') ? path : '/etc/caddy/Caddyfile')
+    const log = (level: string, logger: string, text: string) => {
+      const ts = (computer.now() / 1_000_000).toFixed(6)
+      return `${JSON.stringify({ level, ts: Number(ts), logger, msg: text })}\n`
+    }
+    if (!read.ok) {
+      yield* process.errors.write(
+        `Error: reading config from file: open ${path}: no such file or directory\n`,
+      )
+      return 1
+    }
+    yield* begin(process, 12, 60)
+    yield* process.errors.write(log('info', '', 'using config from file'))
+    const server = new Server(process)
+    for (const site of sitesOf(textOf(read.value))) {
+      const serve = fileServer(files, site.root)
+      const isFree = server.listen(site.port, {
+        name: 'caddy',
+        http: (request) => {
+          const named = (answer: HttpAnswer): HttpAnswer => ({
+            ...answer,
+            headers: { ...answer.headers, Server: 'Caddy' },
+          })
+          if (site.text !== undefined)
+            return named({
+              status: site.status,
+              headers: { 'Content-Type': 'text/plain; charset=utf-8' },
+              body: site.text,
+            })
+          if (site.upstream === undefined) {
+            const answer = serve(request)
+            // It shows no page of its own for what is missing.
+            return named(answer.status === 404 ? { status: 404, body: '' } : answer)
+          }
+          const [host = '', port] = site.upstream.replace(/^https?:\/\//, '').split(':')
+          const passed = new Future<HttpAnswer>()
+          computer.network
+            .http(host, Number(port ?? 80), request, seconds(30))
+            .onDone((outcome) => {
+              passed.resolve(named(outcome.ok ? outcome.value : { status: 502, body: '' }))
+            })
+          return passed
+        },
+      })
+      if (isFree) continue
+      yield* process.errors.write(
+        `Error: loading initial config: loading new config: http app module: start: listening on :${site.port}: listen tcp :${site.port}: bind: address already in use\n`,
+      )
+      server.close()
+      return 1
+    }
+    yield* process.errors.write(log('info', '', 'serving initial configuration'))
+    server.endBy(['TERM', 'INT'], 0, 20, () =>
+      server.complain(log('info', '', 'shutting down apps, then terminating')),
+    )
+    return yield* server.run()
+  }
+}

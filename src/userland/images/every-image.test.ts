@@ -1,0 +1,56 @@
+import { describe, expect, it } from 'vitest'
+import { offeredTags } from '../../api/machinery/image-tags'
+import { seconds } from '../../sim/time'
+import { ImageComputer } from '../../testing/image-computer'
+import { networkPrograms } from '../shell/programs/network'
+import { shellPrograms } from '../shell/programs/shell'
+import { systemPrograms } from '../shell/programs/system'
+import { textPrograms } from '../shell/programs/text'
+import { findImage, repositories } from './catalogue'
+
+/** Their programs are processes of the simulation. */
+const isComponent =
+  /^registry\.k8s\.io\/(kube-[a-z-]+|etcd|cloud-.+|autoscaling\/.+|ingress-nginx\/.+)$|\/coredns$|^docker\.io\/kubarium\//
+
+const programs = { ...networkPrograms, ...shellPrograms, ...systemPrograms, ...textPrograms }
+
+/** What must be said before they start. */
+const variables = {
+  ALLOW_EMPTY_PASSWORD: 'yes',
+  COUCHDB_USER: 'a',
+  MYSQL_ROOT_PASSWORD: 'p',
+  MARIADB_ROOT_PASSWORD: 'p',
+  POSTGRES_PASSWORD: 'p',
+  POSTGRESQL_PASSWORD: 'p',
+}
+
+it('knows many', () => {
+  expect(repositories().length).toBeGreaterThan(250)
+})
+
+describe('an image', () => {
+  const own = repositories().filter((one) => !isComponent.test(one))
+  it.each(own.map((one) => one.replace('*', '')))(
+    '%s starts, and either serves, waits or ends well',
+    (repository) => {
+      const name = repository.replace('docker.io/library/', '')
+      const tag = ['latest', '1.0', ...offeredTags(name)].find(
+        (one) => findImage(repository, one).ok,
+      )
+      const found = findImage(repository, tag ?? '')
+      if (!found.ok) throw new Error(`no tag of ${repository}`)
+      const { image } = found
+      expect(image.guess).toBeUndefined()
+      const c = new ImageComputer(image, programs)
+      const started = c.boot(undefined, { variables, patience: seconds(40) })
+      const said = started.stdout + started.stderr
+      // They need a configuration, or a server to work for.
+      if (/haproxy|mongo-express/.test(repository)) expect(started.code).toBe(1)
+      else if (/curl$/.test(repository)) expect(started.code).toBe(2)
+      else expect([started.code ?? 0, started.code ? said : '']).toEqual([0, ''])
+      if ((image.ports ?? []).length === 0 || started.code === 1) return
+      const open = c.computer.network.sockets.map(({ port }) => port)
+      expect(open).toEqual(expect.arrayContaining([image.ports?.[0]]))
+    },
+  )
+})

@@ -1,0 +1,227 @@
+import { newProgram } from '../../files/node'
+import { alpine } from '../bases/alpine'
+import { programsIn } from '../bases/base'
+import { debian } from '../bases/debian'
+import { distroless } from '../bases/distroless'
+import { type Contents, image, images } from '../define'
+import { mongoExpress } from '../mongo/express'
+import { entrypointOf } from '../servers/entrypoint'
+import { routed } from '../servers/go'
+import { textAnswer } from '../servers/http'
+import { plainServer } from '../servers/plain'
+
+interface Application {
+  readonly port: number
+  readonly title: string
+  readonly memoryMiB: number
+  readonly startMillis?: number
+  readonly started?: string
+  readonly on?: Contents['on']
+  readonly user?: string
+}
+
+/** Something with a page of its own that is here only to be there. */
+function application(
+  name: string,
+  { port, title, on = debian(), user, ...rest }: Application,
+): Contents {
+  const service = () => ({
+    http: () =>
+      textAnswer(
+        `<!DOCTYPE html>\n<html>\n<head>\n<title>${title}</title>\n</head>\n</html>\n`,
+        200,
+        { 'Content-Type': 'text/html; charset=utf-8' },
+      ),
+  })
+  return {
+    on,
+    files: {
+      'usr/local/bin/docker-entrypoint.sh': newProgram('entrypoint'),
+      ...programsIn('usr/local/bin', name),
+    },
+    entrypoint: ['docker-entrypoint.sh'],
+    cmd: [name],
+    ports: [port],
+    ...(user ? { user } : {}),
+    programs: {
+      entrypoint: entrypointOf(name),
+      [name]: plainServer({ name, ports: [port], service, ...rest }),
+    },
+  }
+}
+
+function controller(path: string, ports: readonly number[], started: string): Contents {
+  const name = path.split('/').at(-1) as string
+  const ok = () => textAnswer('ok')
+  const http = routed({
+    '/healthz': ok,
+    '/livez': ok,
+    '/readyz': ok,
+    '/health': ok,
+    '/ready': ok,
+    '/metrics': () => textAnswer(''),
+  })
+  return {
+    on: distroless,
+    files: programsIn(path.slice(1, -name.length - 1), name),
+    entrypoint: [path],
+    ports,
+    programs: { [name]: plainServer({ name, ports, started, service: () => ({ http }) }) },
+  }
+}
+
+/** Applications that people install, and what clusters add to themselves. */
+export const applicationImages = [
+  image(
+    'adminer',
+    40,
+    application('adminer', { port: 8080, title: 'Login - Adminer', memoryMiB: 20, on: alpine() }),
+  ),
+  image(
+    'phpmyadmin',
+    180,
+    application('apache2-foreground', { port: 80, title: 'phpMyAdmin', memoryMiB: 40 }),
+  ),
+  image('mongo-express', 55, {
+    on: alpine(),
+    files: {
+      'docker-entrypoint.sh': newProgram('entrypoint'),
+      ...programsIn('usr/local/bin', 'mongo-express'),
+    },
+    entrypoint: ['/docker-entrypoint.sh'],
+    cmd: ['mongo-express'],
+    ports: [8081],
+    variables: { ME_CONFIG_MONGODB_URL: 'mongodb://mongo:27017' },
+    programs: { entrypoint: entrypointOf('mongo-express'), 'mongo-express': mongoExpress },
+  }),
+  image(
+    'dpage/pgadmin4',
+    170,
+    application('pgadmin4', {
+      port: 80,
+      title: 'pgAdmin 4',
+      memoryMiB: 120,
+      on: alpine(),
+      startMillis: 4_000,
+    }),
+  ),
+  ...images(
+    'jenkins/jenkins jenkins/inbound-agent',
+    280,
+    application('jenkins.sh', {
+      port: 8080,
+      title: 'Sign in - Jenkins',
+      memoryMiB: 350,
+      startMillis: 12_000,
+      started: 'INFO hudson.lifecycle.Lifecycle#onReady: Jenkins is fully up and running\n',
+      user: '1000',
+    }),
+  ),
+  image(
+    'nextcloud',
+    450,
+    application('apache2-foreground', {
+      port: 80,
+      title: 'Nextcloud',
+      memoryMiB: 90,
+      startMillis: 2_000,
+    }),
+  ),
+  image(
+    'ghost',
+    190,
+    application('ghost', { port: 2368, title: 'Ghost', memoryMiB: 130, startMillis: 2_500 }),
+  ),
+  image(
+    'drupal',
+    190,
+    application('apache2-foreground', {
+      port: 80,
+      title: 'Choose language | Drupal',
+      memoryMiB: 40,
+    }),
+  ),
+  image(
+    'joomla',
+    240,
+    application('apache2-foreground', { port: 80, title: 'Joomla Installer', memoryMiB: 40 }),
+  ),
+  image(
+    'sonarqube',
+    600,
+    application('sonarqube', {
+      port: 9000,
+      title: 'SonarQube',
+      memoryMiB: 1_200,
+      startMillis: 20_000,
+    }),
+  ),
+  image(
+    'nginxproxy/nginx-proxy',
+    70,
+    application('nginx-proxy', { port: 80, title: 'nginx', memoryMiB: 10 }),
+  ),
+  ...images(
+    'quay.io/keycloak/keycloak',
+    230,
+    application('kc.sh', { port: 8080, title: 'Keycloak', memoryMiB: 400, startMillis: 8_000 }),
+  ),
+  ...images('registry.k8s.io/ingress-nginx/controller', 100, {
+    ...controller(
+      '/nginx-ingress-controller',
+      [80, 443, 8443, 10_254],
+      'NGINX Ingress controller\n',
+    ),
+    on: alpine(),
+    user: 'www-data',
+    users: ['www-data:x:101:82::/home/www-data:/sbin/nologin'],
+  }),
+  ...images(
+    'registry.k8s.io/ingress-nginx/kube-webhook-certgen',
+    20,
+    controller('/kube-webhook-certgen', [], ''),
+  ),
+  ...images(
+    'quay.io/jetstack/cert-manager-controller quay.io/jetstack/cert-manager-webhook quay.io/jetstack/cert-manager-cainjector',
+    20,
+    controller('/app/cmd/controller/controller', [9402, 9403, 10_250], ''),
+  ),
+  ...images(
+    'quay.io/argoproj/argocd',
+    170,
+    controller('/usr/local/bin/argocd-server', [8080, 8083], ''),
+  ),
+  ...images(
+    'kubernetesui/dashboard kubernetesui/metrics-scraper',
+    75,
+    controller('/dashboard', [9090, 8443, 8000], 'Starting overwatch\n'),
+  ),
+  ...images(
+    'ghcr.io/flannel-io/flannel docker.io/flannel/flannel',
+    30,
+    controller('/opt/bin/flanneld', [], 'Running backend.\n'),
+  ),
+  ...images(
+    'quay.io/calico/node docker.io/calico/node quay.io/calico/kube-controllers',
+    120,
+    controller('/usr/bin/start_runit', [9099], ''),
+  ),
+  ...images('quay.io/cilium/cilium', 230, controller('/usr/bin/cilium-agent', [9879], '')),
+  ...images('quay.io/metallb/controller', 30, controller('/controller', [7472], '')),
+  ...images('quay.io/metallb/speaker', 37, controller('/speaker', [7472], '')),
+  ...images(
+    'rancher/local-path-provisioner',
+    18,
+    controller('/usr/bin/local-path-provisioner', [], ''),
+  ),
+  ...images(
+    'registry.k8s.io/sig-storage/csi-provisioner registry.k8s.io/sig-storage/nfs-subdir-external-provisioner registry.k8s.io/sig-storage/csi-node-driver-registrar',
+    25,
+    controller('/csi-provisioner', [], ''),
+  ),
+  ...images(
+    'docker.io/istio/pilot docker.io/istio/proxyv2',
+    80,
+    controller('/usr/local/bin/pilot-discovery', [15_010, 15_021], ''),
+  ),
+]

@@ -1,0 +1,158 @@
+import { describe, expect, it } from 'vitest'
+import { seconds } from '../../../sim/time'
+import { ImageComputer } from '../../../testing/image-computer'
+import type { LocalNetwork } from '../../../testing/local-network'
+import { networkPrograms } from '../../shell/programs/network'
+import { findImage } from '../catalogue'
+
+function newComputer(name: string, tag: string, network?: LocalNetwork) {
+  const found = findImage(`docker.io/library/${name}`, tag)
+  if (!found.ok) throw new Error(found.missing)
+  return new ImageComputer(found.image, networkPrograms, network)
+}
+
+const long = { patience: seconds(20) }
+
+describe('redis', () => {
+  it('keeps what it is told', () => {
+    const c = newComputer('redis', '7')
+    const redis = c.boot()
+    const cli = (line: string) => c.run(['redis-cli', ...line.split(' ')]).stdout
+    expect(redis.stdout).toMatch(
+      /1:M 01 Jan 2026 00:00:00\.\d{3} \* Ready to accept connections tcp\n$/,
+    )
+    const said: readonly (readonly [string, string])[] = [
+      ['ping', 'PONG\n'],
+      ['set a 1', 'OK\n'],
+      ['incr a', '2\n'],
+      ['get none', '\n'],
+      ['lpush l x y z', '3\n'],
+      ['lrange l 0 -1', 'z\ny\nx\n'],
+      ['incr l', 'WRONGTYPE Operation against a key holding the wrong kind of value\n\n'],
+      ['hset h f v g w', '2\n'],
+      ['hgetall h', 'f\nv\ng\nw\n'],
+      ['get', "ERR wrong number of arguments for 'get' command\n\n"],
+      ['foo', "ERR unknown command 'foo', with args beginning with: \n\n"],
+      ['set k v ex 10', 'OK\n'],
+      ['ttl k', '10\n'],
+      ['config get maxmemory', 'maxmemory\n0\n'],
+      ['zadd z 2 two 1 one', '2\n'],
+      ['zrange z 0 -1 withscores', 'one\n1\ntwo\n2\n'],
+    ]
+    for (const [line, answer] of said) expect([line, cli(line)]).toEqual([line, answer])
+    c.advance(seconds(11))
+    expect(cli('get k')).toBe('\n')
+    redis.process?.signal('TERM')
+    c.advance(seconds(1))
+    expect(redis.code).toBe(0)
+    expect(c.run(['redis-cli', 'ping'])).toMatchObject({
+      code: 1,
+      stderr: 'Could not connect to Redis at 127.0.0.1:6379: Connection refused\n',
+    })
+    c.boot()
+    expect(cli('get a')).toBe('2\n')
+  })
+
+  it('wants its password', () => {
+    const c = newComputer('redis', '7')
+    c.boot(['redis-server', '--requirepass', 'x'])
+    expect(c.run(['redis-cli', 'get', 'a']).stdout).toBe('NOAUTH Authentication required.\n\n')
+    expect(c.run(['redis-cli', '-a', 'x', 'set', 'a', '1']).stdout).toBe('OK\n')
+  })
+})
+
+describe('postgres', () => {
+  it('is not made without a password', () => {
+    const server = newComputer('postgres', '16').boot()
+    expect(server.code).toBe(1)
+    expect(server.stderr).toMatch(
+      /^Error: Database is uninitialized and superuser password is not specified\.\n/,
+    )
+  })
+
+  it('answers psql', () => {
+    const c = newComputer('postgres', '16')
+    const server = c.boot(undefined, { ...long, variables: { POSTGRES_PASSWORD: 'p' } })
+    expect(server.stderr).toMatch(/LOG: {2}database system is ready to accept connections\n$/)
+    const sql = (...args: string[]) => {
+      const ran = c.run(['psql', '-U', 'postgres', ...args], { variables: c.image.variables ?? {} })
+      return ran.stdout + ran.stderr
+    }
+    const said: readonly (readonly [string, string])[] = [
+      [
+        'create table t (id serial primary key, name text not null, n int default 3)',
+        'CREATE TABLE\n',
+      ],
+      ["insert into t (name) values ('a'), ('b')", 'INSERT 0 2\n'],
+      ["insert into t (name, n) values ('c', null)", 'INSERT 0 1\n'],
+      [
+        'select * from t',
+        ' id | name | n \n----+------+---\n  1 | a    | 3\n  2 | b    | 3\n  3 | c    | \n(3 rows)\n\n',
+      ],
+      ['select count(*) from t', ' count \n-------\n     3\n(1 row)\n\n'],
+      [
+        'select id, name from t where n = 3 order by id desc limit 1',
+        ' id | name \n----+------\n  2 | b\n(1 row)\n\n',
+      ],
+      ['update t set n = n + 1 where id = 1', 'UPDATE 1\n'],
+      ['delete from t where id = 2', 'DELETE 1\n'],
+      [
+        'select * from none',
+        'ERROR:  relation "none" does not exist\nLINE 1: select * from none\n                      ^\n',
+      ],
+      ['selec 1', 'ERROR:  syntax error at or near "selec"\nLINE 1: selec 1\n        ^\n'],
+      [
+        "insert into t (id,name) values (1,'x')",
+        'ERROR:  duplicate key value violates unique constraint "t_pkey"\nDETAIL:  Key (id)=(1) already exists.\n',
+      ],
+      [
+        '\\dt',
+        '        List of relations\n Schema | Name | Type  |  Owner   \n--------+------+-------+----------\n public | t    | table | postgres\n(1 row)\n\n',
+      ],
+    ]
+    for (const [line, answer] of said) expect([line, sql('-c', line)]).toEqual([line, answer])
+    expect(sql('-tAc', 'select 1')).toBe('1\n')
+    expect(sql('-d', 'nope', '-c', 'select 1')).toContain(
+      'FATAL:  database "nope" does not exist\n',
+    )
+    expect(c.run(['pg_isready'], { variables: c.image.variables ?? {} })).toMatchObject({
+      code: 0,
+      stdout: '/var/run/postgresql:5432 - accepting connections\n',
+    })
+  })
+})
+
+describe('mysql', () => {
+  it('answers its client, and keeps its data', () => {
+    const c = newComputer('mysql', '8.4')
+    const variables = { MYSQL_ROOT_PASSWORD: 'p', MYSQL_DATABASE: 'shop' }
+    const server = c.boot(undefined, { ...long, variables })
+    expect(server.stderr).toContain('/usr/sbin/mysqld: ready for connections.')
+    const sql = (text: string) => {
+      const ran = c.run(['mysql', '-uroot', '-pp', 'shop', '-e', text])
+      return ran.stdout + ran.stderr.replace(/^mysql: \[Warning\].*\n/, '')
+    }
+    expect(sql('create table t (id int auto_increment primary key, name varchar(20))')).toBe('')
+    expect(sql("insert into t (name) values ('a'), ('b'); select * from t")).toBe(
+      'id\tname\n1\ta\n2\tb\n',
+    )
+    expect(sql('show tables')).toBe('Tables_in_shop\nt\n')
+    expect(sql('select * from none')).toBe(
+      "ERROR 1146 (42S02) at line 1: Table 'shop.none' doesn't exist\n",
+    )
+    expect(c.run(['mysql', '-uroot', '-e', 'select 1']).stderr).toBe(
+      "ERROR 1045 (28000): Access denied for user 'root'@'localhost' (using password: NO)\n",
+    )
+    server.process?.signal('TERM')
+    c.advance(seconds(5))
+    expect(server.code).toBe(0)
+    c.boot(undefined, { ...long, variables })
+    expect(sql('select count(*) from t')).toBe('count(*)\n2\n')
+  })
+
+  it('is not made without an option for its password', () => {
+    const server = newComputer('mariadb', '11').boot()
+    expect(server.code).toBe(1)
+    expect(server.stderr).toContain('    - MARIADB_ROOT_PASSWORD\n')
+  })
+})

@@ -1,0 +1,135 @@
+import type { FileList } from '../../files/build'
+import { newFolder, newLink, newProgram } from '../../files/node'
+import { programsIn } from '../bases/base'
+import { debian } from '../bases/debian'
+import { baseOf, type Contents, image, images, type Tag } from '../define'
+import { healthcheck, mysqlAdmin, mysqlClient } from '../mysql/client'
+import { type MysqlProduct, mysqlEntrypoint, mysqlServer } from '../mysql/server'
+import { pgIsReady, psql } from '../postgres/psql'
+import { postgres, postgresEntrypoint } from '../postgres/server'
+import { redisCli } from '../redis/cli'
+import { redisEntrypoint, redisServer } from '../redis/server'
+
+const entry = { 'usr/local/bin/docker-entrypoint.sh': newProgram('entrypoint') }
+const own = { uid: 999, gid: 999 }
+
+function postgresContents(tag: Tag): Contents {
+  const major = tag.version.split('.')[0] as string
+  const folder =
+    Number(major) >= 18 ? `/var/lib/postgresql/${major}/docker` : '/var/lib/postgresql/data'
+  const bin = `usr/lib/postgresql/${major}/bin`
+  return {
+    on: baseOf(tag),
+    files: {
+      ...entry,
+      ...programsIn(bin, 'postgres psql pg_isready'),
+      'docker-entrypoint-initdb.d': newFolder(),
+      'usr/bin/psql': newLink(`/${bin}/psql`),
+      'usr/bin/pg_isready': newLink(`/${bin}/pg_isready`),
+      'var/lib/postgresql': newFolder({ ...own, mode: 0o1777 }),
+      'run/postgresql': newFolder({ ...own, mode: 0o3777 }),
+    },
+    users: ['postgres:x:999:999::/var/lib/postgresql:/bin/bash'],
+    entrypoint: ['docker-entrypoint.sh'],
+    cmd: ['postgres'],
+    ports: [5432],
+    volumes: [Number(major) >= 18 ? '/var/lib/postgresql' : '/var/lib/postgresql/data'],
+    stopSignal: 'SIGINT',
+    variables: {
+      PATH: `/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/${bin}`,
+      LANG: 'en_US.utf8',
+      PG_MAJOR: major,
+      PG_VERSION: `${tag.version}-1.pgdg13+1`,
+      PGDATA: folder,
+    },
+    programs: { entrypoint: postgresEntrypoint, postgres, psql, pg_isready: pgIsReady },
+  }
+}
+
+export function redisContents(tag: Tag): Contents {
+  return {
+    on: baseOf(tag),
+    files: {
+      ...entry,
+      ...programsIn('usr/local/bin', 'redis-server redis-cli'),
+      data: newFolder(own),
+    },
+    users: ['redis:x:999:999::/home/redis:/bin/sh'],
+    entrypoint: ['docker-entrypoint.sh'],
+    cmd: ['redis-server'],
+    ports: [6379],
+    volumes: ['/data'],
+    folder: '/data',
+    variables: { REDIS_VERSION: tag.version },
+    programs: {
+      entrypoint: redisEntrypoint,
+      'redis-server': redisServer(tag.version),
+      'redis-cli': redisCli,
+    },
+  }
+}
+
+const mysqlFiles: FileList = {
+  ...entry,
+  'docker-entrypoint-initdb.d': newFolder(),
+  'etc/mysql/my.cnf':
+    '[mysqld]\nskip-name-resolve\ndatadir=/var/lib/mysql\nsocket=/var/run/mysqld/mysqld.sock\n',
+  'run/mysqld': newFolder({ ...own, mode: 0o1777 }),
+  'var/lib/mysql': newFolder({ ...own, mode: 0o1777 }),
+}
+
+function mysqlContents(name: MysqlProduct['name'], tag: Tag): Contents {
+  const isMysql = name === 'MySQL'
+  const product = { name, version: tag.version, daemon: isMysql ? 'mysqld' : 'mariadbd' }
+  const names = isMysql ? 'mysql mysqladmin mysqldump' : 'mariadb mariadb-admin mariadb-dump'
+  return {
+    on: debian(isMysql ? 'bookworm' : 'trixie'),
+    files: {
+      ...mysqlFiles,
+      ...programsIn('usr/bin', names),
+      ...(isMysql ? {} : programsIn('usr/local/bin', 'healthcheck.sh')),
+      [`usr/sbin/${product.daemon}`]: newProgram(product.daemon),
+    },
+    users: ['mysql:x:999:999::/var/lib/mysql:/bin/false'],
+    entrypoint: ['docker-entrypoint.sh'],
+    cmd: [product.daemon],
+    ports: [3306],
+    volumes: ['/var/lib/mysql'],
+    variables: isMysql
+      ? { MYSQL_VERSION: `${tag.version}-1.el9`, MYSQL_MAJOR: tag.version.replace(/\.\d+$/, '') }
+      : { MARIADB_VERSION: `1:${tag.version}+maria~ubu2404` },
+    programs: {
+      entrypoint: mysqlEntrypoint(product),
+      [product.daemon]: mysqlServer(product),
+      ...{
+        mysql: mysqlClient,
+        mariadb: mysqlClient,
+        mysqladmin: mysqlAdmin,
+        'mariadb-admin': mysqlAdmin,
+      },
+      'healthcheck.sh': healthcheck,
+    },
+  }
+}
+
+/** Databases with the clients that people look into them with. */
+export const databaseImages = [
+  image('postgres', 155, postgresContents),
+  ...images(
+    'postgis/postgis timescale/timescaledb pgvector/pgvector supabase/postgres public.ecr.aws/docker/library/postgres',
+    190,
+    postgresContents,
+    { version: '17.6' },
+  ),
+  image('redis', 52.8, redisContents),
+  image('valkey/valkey', 47, redisContents, { version: '8.1.4' }),
+  ...images(
+    'redis/redis-stack-server redis/redis-stack public.ecr.aws/docker/library/redis registry.k8s.io/e2e-test-images/redis registry.k8s.io/redis k8s.gcr.io/redis gcr.io/google_containers/redis',
+    120,
+    redisContents,
+    { version: '7.4.0' },
+  ),
+  image('mysql', 237, (tag) => mysqlContents('MySQL', tag)),
+  image('mysql/mysql-server', 150, (tag) => mysqlContents('MySQL', tag), { version: '8.0.32' }),
+  image('mariadb', 118, (tag) => mysqlContents('MariaDB', tag)),
+]

@@ -1,0 +1,96 @@
+import type { Task } from '../../../sim/task'
+import type { FileList } from '../../files/build'
+import { newFolder, newProgram } from '../../files/node'
+import { hardwareOf } from '../../shell/hardware'
+import type { Process } from '../../shell/process'
+import { agnhost } from '../agnhost/agnhost'
+import { alpine } from '../bases/alpine'
+import { programsIn, scratch } from '../bases/base'
+import { image, images } from '../define'
+import { textServer } from '../servers/small'
+
+const testUser = 'user-defined-in-image'
+const testGroup = 'group-defined-in-image'
+const agnhostUsers = [`${testUser}:x:1000:1000::/home/${testUser}:/bin/sh`]
+
+const agnhostFiles: FileList = {
+  agnhost: newProgram('agnhost'),
+  'agnhost-2': newProgram('agnhost'),
+  'localhost.crt': '',
+  'localhost.key': '',
+  uploads: newFolder(),
+  // A user with a group of its own, which a pod may add to or replace.
+  'etc/group': `${alpine().group}${testUser}:x:1000:\n${testGroup}:x:50000:${testUser}\n`,
+  ...programsIn('bin', 'bash'),
+  ...programsIn('usr/bin', 'curl dig host nslookup nc ss', 'gnu/'),
+  ...programsIn('usr/sbin', 'iperf ipset iptables conntrack tcpdump'),
+}
+
+/** Root's program, for everybody: who runs it becomes root, unless the container forbids that. */
+function* effectiveUser(process: Process): Task<number> {
+  const { mayGainRights = true } = hardwareOf(process.computer)
+  yield* process.print(`Effective uid: ${mayGainRights ? 0 : process.files.user.uid}\n`)
+  return 0
+}
+
+/** Pictures for agnhost to serve: a test changes from one to the other. */
+function picture(name: string) {
+  return image(`registry.k8s.io/e2e-test-images/${name}`, 53.5, {
+    on: alpine(),
+    files: {
+      ...agnhostFiles,
+      'data.json': `{\n  "image": "${name}.jpg"\n}\n`,
+      [`${name}.jpg`]: '',
+    },
+    users: agnhostUsers,
+    entrypoint: ['/agnhost'],
+    cmd: ['test-webserver'],
+    programs: { agnhost },
+  })
+}
+
+/** Of Kubernetes' tests and of its documentation's examples. */
+export const kubernetesImages = [
+  ...images(
+    'registry.k8s.io/e2e-test-images/agnhost k8s.gcr.io/e2e-test-images/agnhost registry.k8s.io/agnhost',
+    53.4,
+    {
+      on: alpine(),
+      files: agnhostFiles,
+      users: agnhostUsers,
+      entrypoint: ['/agnhost'],
+      cmd: ['pause'],
+      programs: { agnhost },
+    },
+  ),
+  picture('kitten'),
+  picture('nautilus'),
+  image('registry.k8s.io/e2e-test-images/nonewprivs', 2.2, {
+    on: alpine(),
+    files: { nnp: newProgram('nnp', { mode: 0o6755 }) },
+    entrypoint: ['/nnp'],
+    programs: { nnp: effectiveUser },
+  }),
+  image('registry.k8s.io/e2e-test-images/nonroot', 20, {
+    on: alpine(),
+    files: { ...agnhostFiles },
+    cmd: ['id', '-u'],
+    user: '1234',
+  }),
+  ...images('registry.k8s.io/liveness k8s.gcr.io/liveness', 6.1, {
+    on: scratch,
+    files: { server: newProgram('agnhost') },
+    cmd: ['/server', 'liveness'],
+    programs: { agnhost },
+  }),
+  ...images(
+    'registry.k8s.io/serve_hostname k8s.gcr.io/serve_hostname gcr.io/google_containers/serve_hostname',
+    6.1,
+    {
+      on: scratch,
+      files: { serve_hostname: newProgram('serve_hostname') },
+      cmd: ['/serve_hostname'],
+      programs: { serve_hostname: textServer({ port: 9376, text: ({ hostname }) => hostname }) },
+    },
+  ),
+]

@@ -1,0 +1,181 @@
+import { newLink, newProgram } from '../../files/node'
+import { programsIn } from '../bases/base'
+import { baseOf, type Contents, image, images, type Tag } from '../define'
+import { interpreter } from '../languages/interpreter'
+import { packageManager } from '../languages/npm'
+import { perlOf } from '../languages/perl'
+import { pip, pythonPrograms } from '../languages/pip'
+import { entrypointOf } from '../servers/entrypoint'
+import { guess } from '../servers/guess'
+import { printer } from '../servers/printer'
+
+/** Debian's images with compilers and clients beside the language; slim ones have none of it. */
+function toolsOf(tag: Tag) {
+  const isSmall = tag.has('slim') || tag.text.includes('alpine')
+  return isSmall ? {} : programsIn('usr/bin', 'curl wget git make gcc openssl ps top free', 'gnu/')
+}
+
+function python(tag: Tag): Contents {
+  const { version } = tag
+  const program = interpreter({
+    language: 'python',
+    version: `Python ${version}`,
+    codeFlag: '-c',
+    banner: `Python ${version} (main, Nov 18 2025, 05:56:04) [GCC 14.2.0] on linux\nType "help", "copyright", "credits" or "license" for more information.\n`,
+    prompt: '>>> ',
+    missing: (path) => [
+      `python3: can't open file '/${path.replace(/^\//, '')}': [Errno 2] No such file or directory\n`,
+      2,
+    ],
+  })
+  return {
+    on: baseOf(tag),
+    megabytes: tag.has('slim') ? 43 : tag.text.includes('alpine') ? 17 : 360,
+    files: {
+      ...toolsOf(tag),
+      'usr/local/bin/python3': newProgram('python'),
+      'usr/local/bin/python': newLink('python3'),
+      'usr/local/bin/pip': newProgram('pip'),
+      'usr/local/bin/pip3': newLink('pip'),
+    },
+    cmd: ['python3'],
+    variables: { LANG: 'C.UTF-8', PYTHON_VERSION: version },
+    programs: {
+      python: program,
+      pip,
+      guess,
+      ...pythonPrograms,
+    },
+  }
+}
+
+function node(tag: Tag): Contents {
+  const { version } = tag
+  const program = interpreter({
+    language: 'node',
+    version: `v${version}`,
+    codeFlag: '-e',
+    banner: `Welcome to Node.js v${version}.\nType ".help" for more information.\n`,
+    prompt: '> ',
+    missing: (path) => [
+      `node:internal/modules/cjs/loader:1424\n  throw err;\n  ^\n\nError: Cannot find module '${path.startsWith('/') ? path : `/${path}`}'\n    at node:internal/main/run_main_module:36:49 {\n  code: 'MODULE_NOT_FOUND',\n  requireStack: []\n}\n\nNode.js v${version}\n`,
+      1,
+    ],
+  })
+  return {
+    on: baseOf(tag),
+    megabytes: tag.has('slim') ? 76 : tag.text.includes('alpine') ? 55 : 390,
+    files: {
+      ...toolsOf(tag),
+      ...programsIn('usr/local/bin', 'node npm npx yarn'),
+      'usr/local/bin/docker-entrypoint.sh': newProgram('language-entrypoint'),
+    },
+    users: ['node:x:1000:1000::/home/node:/bin/bash'],
+    entrypoint: ['docker-entrypoint.sh'],
+    cmd: ['node'],
+    variables: { NODE_VERSION: version, YARN_VERSION: '1.22.22' },
+    programs: {
+      node: program,
+      npm: packageManager('npm', '11.6.2'),
+      yarn: packageManager('yarn', '1.22.22'),
+      'language-entrypoint': entrypointOf('node'),
+    },
+  }
+}
+
+const ruby = (tag: Tag): Contents => ({
+  on: baseOf(tag),
+  files: { ...toolsOf(tag), ...programsIn('usr/local/bin', 'ruby irb gem bundle') },
+  cmd: ['irb'],
+  variables: { LANG: 'C.UTF-8', RUBY_VERSION: tag.version },
+  programs: Object.fromEntries(
+    ['ruby', 'irb'].map((name) => [
+      name,
+      interpreter({
+        language: 'ruby',
+        version: `ruby ${tag.version} (2025-10-24 revision 0) +PRISM [x86_64-linux]`,
+        codeFlag: '-e',
+        banner: '',
+        prompt: 'irb(main):001> ',
+        missing: (path) => [`ruby: No such file or directory -- ${path} (LoadError)\n`, 1],
+      }),
+    ]),
+  ),
+})
+
+const perl = (tag: Tag): Contents => ({
+  on: baseOf(tag),
+  files: {
+    ...toolsOf(tag),
+    ...programsIn('usr/local/bin', 'perl cpanm'),
+    'usr/local/bin/perl5': newLink('perl'),
+  },
+  cmd: ['perl5', '-de0'],
+  programs: {
+    perl: perlOf(tag.version),
+  },
+})
+
+/** Java, Go and others: their tools are there, but no code of theirs runs here. */
+function compiler(
+  name: string,
+  tools: string,
+  cmd: readonly string[],
+  version: (tag: Tag) => string,
+) {
+  return (tag: Tag): Contents => {
+    const names = tools.split(' ')
+    const [first = name] = names
+    return {
+      on: baseOf(tag),
+      files: { ...toolsOf(tag), ...programsIn('usr/local/bin', tools) },
+      cmd,
+      programs: Object.fromEntries(names.map((one) => [one, printer(version(tag), one === first)])),
+    }
+  }
+}
+
+const java = compiler(
+  'java',
+  'java javac jshell jar',
+  ['jshell'],
+  ({ version }) =>
+    `openjdk ${version} 2025-10-21\nOpenJDK Runtime Environment (build ${version})\nOpenJDK 64-Bit Server VM (build ${version}, mixed mode, sharing)\n`,
+)
+
+export const languageImages = [
+  image('python', 360, python),
+  image('node', 390, node),
+  image('ruby', 340, ruby),
+  image('perl', 330, perl),
+  image('registry.k8s.io/e2e-test-images/perl', 330, perl, { version: '5.26.3' }),
+  image(
+    'golang',
+    300,
+    compiler('go', 'go gofmt', ['bash'], ({ version }) => `go version go${version} linux/amd64\n`),
+  ),
+  image(
+    'rust',
+    500,
+    compiler('rustc', 'rustc cargo rustup', ['bash'], ({ version }) => `rustc ${version}\n`),
+  ),
+  image('openjdk', 240, java),
+  image('eclipse-temurin', 150, java),
+  image('amazoncorretto', 190, java),
+  image(
+    'maven',
+    280,
+    compiler('mvn', 'mvn java', ['mvn'], ({ version }) => `Apache Maven ${version}\n`),
+  ),
+  image(
+    'gradle',
+    380,
+    compiler('gradle', 'gradle java', ['gradle'], ({ version }) => `\nGradle ${version}\n`),
+  ),
+  ...images(
+    'mcr.microsoft.com/dotnet/sdk mcr.microsoft.com/dotnet/runtime mcr.microsoft.com/dotnet/aspnet',
+    90,
+    compiler('dotnet', 'dotnet', ['bash'], ({ version }) => `${version}\n`),
+    { version: '9.0.11' },
+  ),
+]

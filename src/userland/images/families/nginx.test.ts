@@ -1,0 +1,163 @@
+import { describe, expect, it } from 'vitest'
+import { seconds } from '../../../sim/time'
+import { ImageComputer } from '../../../testing/image-computer'
+import { LocalNetwork } from '../../../testing/local-network'
+import { networkPrograms } from '../../shell/programs/network'
+import { findImage } from '../catalogue'
+
+function computerOf(
+  tag: string,
+  files: { readonly [path: string]: string } = {},
+  network?: LocalNetwork,
+) {
+  const found = findImage('docker.io/library/nginx', tag)
+  if (!found.ok) throw new Error(found.missing)
+  const c = new ImageComputer(found.image, networkPrograms, network)
+  const own = c.computer.files.for({ uid: 0, gid: 0 })
+  for (const [path, text] of Object.entries(files)) own.write(path, text)
+  return c
+}
+
+const site = (text: string) => ({ '/etc/nginx/conf.d/default.conf': text })
+
+describe('nginx', () => {
+  it('serves the file that lies there, and logs it', () => {
+    const c = computerOf('1.27')
+    const nginx = c.boot()
+    const get = (...args: string[]) => c.run(['curl', '-s', ...args]).stdout
+    expect(get('localhost')).toContain('<title>Welcome to nginx!</title>')
+    expect(get('localhost')).toHaveLength(615)
+    c.computer.files.for({ uid: 0, gid: 0 }).write('/usr/share/nginx/html/index.html', 'by hand\n')
+    expect(get('localhost')).toBe('by hand\n')
+    expect(get('-I', 'localhost')).toMatch(/^HTTP\/1.1 200 OK\r\nServer: nginx\/1.27.5\r\n/)
+    expect(get('-o', '/dev/null', '-w', '%{http_code}', 'localhost/none')).toBe('404')
+    expect(get('-X', 'DELETE', 'localhost')).toContain('405 Not Allowed')
+    expect(nginx.stdout).toContain('"GET /none HTTP/1.1" 404 153 "-" "curl/8.14.1" "-"\n')
+    expect(nginx.stderr).toContain('open() "/usr/share/nginx/html/none" failed (2: No such file')
+    nginx.process?.signal('QUIT')
+    c.advance(seconds(1))
+    expect(nginx.code).toBe(0)
+  })
+
+  it.each([
+    ['location ~ (a+)+$ { return 204; }', '500'],
+    ['rewrite (a+)+$ /x;', '500'],
+    ['if ($uri ~ (a+)+$) { return 204; }', '500'],
+    ['server_name ~(a+)+$;', '500'],
+    ['return 204; } map $uri $m { ~(a+)+$ 1; } server { server_name ~b$; return 200 $m;', '200'],
+  ])("logs PCRE's match limit for %s", (directive, status) => {
+    const c = computerOf('1.27', site(`server { ${directive} }`))
+    const nginx = c.boot()
+    const text = `${'a'.repeat(40)}b`
+    const args = ['-s', '-o', '/dev/null', '-w', '%{http_code}', '-H', `Host: ${text}`]
+    expect(c.run(['curl', ...args, `localhost/${text}`]).stdout).toBe(status)
+    expect(nginx.stderr).toMatch(/\[alert\] .* pcre2_match\(\) failed: -47 on "\/?a+b" using "\(a/)
+  })
+
+  it('refuses to start with a file that includes itself', () => {
+    const nginx = computerOf('1.27', site('include conf.d/*.conf;')).boot()
+    expect(nginx.code).toBe(1)
+    expect(nginx.stderr).toContain('default.conf" failed (24: Too many open files)')
+  })
+
+  it('refuses to start with an invalid regular expression', () => {
+    const nginx = computerOf('1.27', site('server { location ~ ^/(a { } }')).boot()
+    expect(nginx.code).toBe(1)
+    expect(nginx.stderr).toContain(
+      'pcre2_compile() failed: missing closing parenthesis in "^/(a" in /etc/nginx/conf.d/default.conf:1',
+    )
+  })
+
+  it.each([
+    [
+      'server { location / { try_files /x @a; } location @a { try_files /x @a; } }',
+      'localhost/',
+      '500 Internal',
+    ],
+    [
+      'map $a $b { default x$a; } map $b $a { default $b; } server { return 200 $a; }',
+      'localhost/',
+      'x',
+    ],
+    ['server { listen 8080; return 200 "hi $hostname\\n"; }', 'localhost:8080/', 'hi test'],
+    [
+      'server { location /a { return 301 /b; } }',
+      '-w %{redirect_url} localhost/a',
+      'http://localhost/b',
+    ],
+    ['server { root /none; }', 'localhost/', '404 Not Found'],
+    ['server { root /etc; index /; }', 'localhost/', '500 Internal Server Error'],
+    ['server { location /srv/ { alias /etc/; } }', 'localhost/srv/hostname', ''],
+    [
+      'server { root /usr/share/nginx/html; try_files $uri /index.html; }',
+      'localhost/deep/er',
+      'Welcome',
+    ],
+    ['server { location / { deny all; } }', 'localhost/', '403 Forbidden'],
+    [
+      'server { server_name a; return 200 A; } server { server_name b; return 200 B; }',
+      '-H host:b localhost',
+      'B',
+    ],
+    ['server { location = /s { stub_status; } }', 'localhost/s', 'Active connections: 1'],
+    [
+      'upstream u { server api:81; server api:82; } server { location /v1/ { proxy_pass http://u/; } }',
+      'localhost/v1/x',
+      'api got /x',
+    ],
+    ['server { location / { proxy_pass http://api:90; } }', 'localhost/', '502 Bad Gateway'],
+  ])('does what its configuration says: %s', (text, args, answer) => {
+    const api = new LocalNetwork('10.0.0.9')
+    api.listen(82, 1, {
+      name: 'api',
+      http: ({ path }) => ({ status: 200, body: `api got ${path}` }),
+    })
+    const c = computerOf('1.27', site(text), new LocalNetwork('10.0.0.1', { api }))
+    c.boot()
+    expect(c.run(['curl', '-s', ...args.split(' ')]).stdout).toContain(answer)
+  })
+
+  it.each([
+    ['server { listen 80 }', 'unexpected "}" in /etc/nginx/conf.d/default.conf:1'],
+    ['servr { }', 'unknown directive "servr" in /etc/nginx/conf.d/default.conf:1'],
+    ['server {', 'unexpected end of file, expecting "}" in /etc/nginx/conf.d/default.conf:1'],
+    [
+      'location / {}',
+      '"location" directive is not allowed here in /etc/nginx/conf.d/default.conf:1',
+    ],
+    [
+      'server {\n location / {\n proxy_pass http://backend; } }',
+      'host not found in upstream "backend" in /etc/nginx/conf.d/default.conf:3',
+    ],
+    [
+      'server { listen 443 ssl; }',
+      'no "ssl_certificate" is defined for the "listen ... ssl" directive',
+    ],
+  ])('does not start with %s', (text, why) => {
+    const c = computerOf('1.27', site(text))
+    const nginx = c.boot()
+    expect(nginx.code).toBe(1)
+    expect(nginx.stderr).toContain(`[emerg] 1#1: ${why}`)
+    expect(nginx.stderr).toContain(`nginx: [emerg] ${why}`)
+  })
+
+  it('gives up on a port that is taken', () => {
+    const network = new LocalNetwork()
+    network.listen(80, 99, { name: 'other' })
+    const nginx = computerOf('1.27', {}, network).boot(undefined, { patience: seconds(4) })
+    expect(nginx.stderr).toMatch(/bind\(\) to 0.0.0.0:80 failed \(98: Address already in use\)/)
+    expect(nginx.stderr).toMatch(/still could not bind\(\)\n$/)
+    expect(nginx.code).toBe(1)
+  })
+
+  it('needs to write', () => {
+    const nginx = computerOf('1.27').boot(undefined, { user: { uid: 1000, gid: 1000 } })
+    expect(nginx.stderr).toMatch(
+      /mkdir\(\) "\/var\/cache\/nginx\/client_temp" failed \(13: Permission denied\)\n$/,
+    )
+  })
+
+  it('leaves its first process unless told to stay', () => {
+    expect(computerOf('1.27').boot(['nginx']).code).toBe(0)
+  })
+})

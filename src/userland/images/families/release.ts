@@ -1,0 +1,64 @@
+import type { Task } from '../../../sim/task'
+import { newProgram } from '../../files/node'
+import type { Process } from '../../shell/process'
+import { programsIn, scratch } from '../bases/base'
+import { distroless } from '../bases/distroless'
+import { image, images } from '../define'
+import { pauseProgram } from '../servers/small'
+
+const pause = {
+  on: scratch,
+  files: { pause: newProgram('pause') },
+  entrypoint: ['/pause'],
+  user: '65535:65535',
+  programs: { pause: pauseProgram },
+}
+
+/** What they do is done by the simulation's own processes. */
+const controlPlane = [
+  ['kube-apiserver', 30.1],
+  ['kube-controller-manager', 27.7],
+  ['kube-scheduler', 21.1],
+  ['cloud-controller-manager', 24.2],
+  ['autoscaling/cluster-autoscaler', 46.7],
+  ['kube-proxy', 31.5],
+  ['etcd', 22.9],
+] as const
+
+/** Whoever starts it once more beside the real one can ask for its version, and no more. */
+function* secondCoreDns(process: Process): Task<number> {
+  if (process.args.some((arg) => /^--?version$/.test(arg))) {
+    const version = /:v?([\d.]+)$/.exec(process.computer.declared?.image ?? '')?.[1] ?? '1.14.2'
+    yield* process.print(`CoreDNS-${version}\nlinux/amd64, go1.26.1, dd1df4f\n`)
+    return 0
+  }
+  yield* process.errors.write('listen tcp :53: bind: address already in use\n')
+  return 1
+}
+
+/** Another of these: it is in the folder where it starts, and not in the path. */
+const coreDns = {
+  on: distroless,
+  files: { coredns: newProgram('coredns') },
+  entrypoint: ['/coredns'],
+  user: '65532',
+  programs: { coredns: secondCoreDns },
+}
+
+/** What a cluster itself is made of: every one begins with these. */
+export const releaseImages = [
+  ...images(
+    'registry.k8s.io/pause k8s.gcr.io/pause gcr.io/google_containers/pause* kubernetes/pause registry.k8s.io/pause-amd64 rancher/mirrored-pause mcr.microsoft.com/oss/kubernetes/pause',
+    0.32,
+    pause,
+  ),
+  ...controlPlane.map(([name, megabytes]) =>
+    image(`registry.k8s.io/${name}`, megabytes, {
+      on: distroless,
+      files: programsIn('usr/local/bin', name.slice(name.indexOf('/') + 1)),
+      cmd: [name.slice(name.indexOf('/') + 1)],
+    }),
+  ),
+  image('registry.k8s.io/coredns/coredns', 23.6, coreDns),
+  image('coredns/coredns', 23.6, coreDns),
+]

@@ -1,0 +1,402 @@
+import { newProgram } from '../../files/node'
+import type { Program } from '../../shell/process'
+import { guestbookOf } from '../apache/guestbook'
+import { alpine } from '../bases/alpine'
+import { scratch } from '../bases/base'
+import { debian } from '../bases/debian'
+import { distroless } from '../bases/distroless'
+import { type Contents, image, images, type Tag } from '../define'
+import { nginxEntrypoint } from '../nginx/entrypoint'
+import { nginxFiles, nginxUser } from '../nginx/files'
+import { nginxOf } from '../nginx/nginx'
+import { jsonAnswer, pathOf, queryOf, textAnswer } from '../servers/http'
+import { remote, textServer, type Visit } from '../servers/small'
+import { stress } from '../servers/stress'
+import { redisContents } from './databases'
+import { php } from './web'
+
+/** An image with one program and nothing else worth a look. */
+function one(path: string, program: Program, more: Partial<Contents> = {}): Contents {
+  const name = path.split('/').at(-1) as string
+  return {
+    on: scratch,
+    files: { [path.replace(/^\//, '')]: newProgram(name) },
+    entrypoint: [path],
+    programs: { [name]: program },
+    ...more,
+  }
+}
+
+const method = ({ request }: Visit) => `${request.method} ${request.path} HTTP/1.1`
+const headersOf = ({ request }: Visit, sign = ': ') =>
+  Object.entries(request.headers)
+    .map(
+      ([name, value]) =>
+        `${name.replace(/(^|-)([a-z])/g, (_, a: string, b: string) => a + b.toUpperCase())}${sign}${value}\n`,
+    )
+    .join('')
+
+const whoami = textServer({
+  ...{ port: 80, portFlag: 'port', portVariable: 'WHOAMI_PORT_NUMBER' },
+  started: 'Starting up on port PORT',
+  text: (visit) => {
+    const { hostname, address, variables, request } = visit
+    const path = pathOf(request)
+    if (path === '/health') return textAnswer('')
+    if (path === '/api')
+      return jsonAnswer({
+        hostname,
+        ip: ['127.0.0.1', address],
+        url: request.path,
+        method: request.method,
+      })
+    const name = variables.get('WHOAMI_NAME')
+    const first = name ? `Name: ${name}\n` : ''
+    return `${first}Hostname: ${hostname}\nIP: 127.0.0.1\nIP: ::1\nIP: ${address}\nRemoteAddr: ${remote(visit)}\n${method(visit)}\n${headersOf(visit)}\n`
+  },
+})
+
+const httpEcho = textServer({
+  ...{ port: 5678, portFlag: 'listen', isGraceful: true },
+  started: '[INFO] server is listening on :PORT',
+  access: ({ request, from, port }) =>
+    `[INFO] ${request.headers.host ?? `:${port}`} ${from}:40000 "${request.method} ${request.path} HTTP/1.1" 200 12 "${request.headers['user-agent'] ?? ''}" 20µs`,
+  text: ({ request, flags, variables }) =>
+    pathOf(request) === '/health'
+      ? jsonAnswer({ status: 'ok' })
+      : `${flags.text('text', variables.get('ECHO_TEXT') ?? 'hello-world')}\n`,
+})
+
+const echoserver = textServer({
+  port: 8080,
+  text: (visit) => {
+    const { hostname, variables, address, from, request } = visit
+    const info = (name: string) => variables.get(name) ?? ''
+    const pod = info('POD_NAME')
+      ? `Pod Information:\n\tnode name:\t${info('NODE_NAME')}\n\tpod name:\t${info('POD_NAME')}\n\tpod namespace:\t${info('POD_NAMESPACE')}\n\tpod IP:\t${info('POD_IP') || address}\n`
+      : 'Pod Information:\n\t-no pod information available-\n'
+    const lines = Object.entries(request.headers).map(([name, value]) => `\t${name}=${value}\n`)
+    return `\n\nHostname: ${hostname}\n\n${pod}\nServer values:\n\tserver_version=nginx: 1.14.2 - lua: 10015\n\nRequest Information:\n\tclient_address=${from}\n\tmethod=${request.method}\n\treal path=${request.path}\n\tquery=${request.path.split('?')[1] ?? ''}\n\trequest_version=1.1\n\trequest_scheme=http\n\trequest_uri=http://${request.headers.host ?? hostname}:8080${request.path}\n\nRequest Headers:\n${lines.join('')}\nRequest Body:\n${request.body || '\t-no body in request-'}\n\n`
+  },
+})
+
+const helloApp = (tag: Tag) =>
+  textServer({
+    ...{ port: 8080, portVariable: 'PORT' },
+    started: 'Server listening on port PORT',
+    access: ({ request }) => `Serving request: ${request.path}`,
+    text: ({ hostname }) =>
+      `Hello, world!\nVersion: ${tag.text === '2.0' ? '2.0.0' : '1.0.0'}\nHostname: ${hostname}\n`,
+  })
+
+const bootcamp = (tag: Tag) =>
+  textServer({
+    ...{ port: 8080, memoryMiB: 20, startMillis: 300 },
+    started: 'Kubernetes Bootcamp App Started',
+    access: ({ hostname }) =>
+      `Running On: ${hostname} | Total Requests: 1 | App Uptime: 10 seconds`,
+    text: ({ hostname }) =>
+      `Hello Kubernetes bootcamp! | Running on: ${hostname} | v=${tag.text.replace(/^v/, '') || '1'}\n`,
+  })
+
+const podinfo = (tag: Tag) =>
+  textServer({
+    ...{ port: 9898, portFlag: 'port', isGraceful: true, memoryMiB: 16 },
+    text: ({ hostname, request, variables }) => {
+      const path = pathOf(request)
+      if (/^\/(healthz|readyz)/.test(path)) return jsonAnswer({ status: 'OK' })
+      if (path === '/version') return jsonAnswer({ commit: 'unknown', version: tag.version })
+      if (path === '/env')
+        return jsonAnswer([...variables].map(([name, value]) => `${name}=${value}`))
+      if (path === '/echo') return textAnswer(request.body)
+      const status = /^\/status\/(\d{3})$/.exec(path)?.[1]
+      if (status) return jsonAnswer({ status: Number(status) }, Number(status))
+      const message =
+        variables.get('PODINFO_UI_MESSAGE') ?? `greetings from podinfo v${tag.version}`
+      return jsonAnswer({
+        hostname,
+        version: tag.version,
+        revision: 'unknown',
+        color: variables.get('PODINFO_UI_COLOR') ?? '#34577c',
+        message,
+        goos: 'linux',
+        goarch: 'amd64',
+      })
+    },
+  })
+
+const httpbin = textServer({
+  ...{ port: 80, startMillis: 900, memoryMiB: 50, isGraceful: true },
+  started: '[INFO] Listening at: http://0.0.0.0:PORT (1)',
+  text: ({ request, from }) => {
+    const path = pathOf(request)
+    const headers = Object.fromEntries(Object.entries(request.headers))
+    const status = /^\/status\/(\d{3})/.exec(path)?.[1]
+    if (status) return textAnswer('', Number(status))
+    if (path === '/ip') return jsonAnswer({ origin: from })
+    if (path === '/headers') return jsonAnswer({ headers })
+    if (path === '/user-agent')
+      return jsonAnswer({ 'user-agent': request.headers['user-agent'] ?? '' })
+    const isEcho = /^\/(get|post|put|delete|patch|anything)/.test(path)
+    if (!isEcho)
+      return path === '/'
+        ? textAnswer('<title>httpbin.org</title>\n')
+        : textAnswer('404 Not Found\n', 404)
+    return jsonAnswer({
+      args: Object.fromEntries(queryOf(request)),
+      data: request.body,
+      headers,
+      origin: from,
+      url: `http://${request.headers.host ?? ''}${request.path}`,
+    })
+  },
+})
+
+const node = (text: (visit: Visit) => string, port = 80, variable = 'PORT') =>
+  textServer({
+    port,
+    portVariable: variable,
+    memoryMiB: 30,
+    startMillis: 300,
+    text,
+    type: 'application/json; charset=utf-8',
+  })
+
+/** Pages of nginx that tell which pod has served them. */
+function demo(tag: Tag, page: string): Contents {
+  const files = nginxFiles()
+  return {
+    on: alpine(),
+    files: {
+      ...files,
+      'etc/nginx/conf.d/default.conf': `server {\n    listen 80;\n    listen [::]:80;\n    location / {\n        default_type text/plain;\n        return 200 "${page}";\n    }\n}\n`,
+    },
+    users: [nginxUser],
+    entrypoint: ['/docker-entrypoint.sh'],
+    cmd: ['nginx', '-g', 'daemon off;'],
+    ports: [80],
+    stopSignal: 'SIGQUIT',
+    programs: { nginx: nginxOf({ version: tag.version }), 'nginx-entrypoint': nginxEntrypoint },
+  }
+}
+
+const hello =
+  'Server address: $server_addr:$server_port\\nServer name: $hostname\\nDate: $time_local\\nURI: $request_uri\\nRequest ID: $request_id\\n'
+
+/** What the tutorial called its two kinds of Redis, then and now. */
+const guestbookRoles = ({ text }: Tag) =>
+  /^v[1-4]$/.test(text) ? (['master', 'slave'] as const) : (['leader', 'follower'] as const)
+
+const copyOf = (host: string) => ['redis-server', '--replicaof', host, '6379']
+
+const guestbookFiles = {
+  'var/www/html/index.html':
+    '<html ng-app="redis">\n  <head>\n    <title>Guestbook</title>\n  </head>\n</html>\n',
+  'var/www/html/guestbook.php': '<?php\n',
+}
+
+/** Small servers of documentation and courses. */
+export const sampleImages = [
+  ...images(
+    'traefik/whoami containous/whoami jwilder/whoami',
+    2.9,
+    one('/whoami', whoami, { ports: [80] }),
+  ),
+  image('hashicorp/http-echo', 4.5, one('/http-echo', httpEcho, { user: '65532', ports: [5678] }), {
+    tags: /^(latest|alpine|0\.\d(\.\d)?|1\.0(\.0)?)$/,
+  }),
+  ...images(
+    'registry.k8s.io/echoserver k8s.gcr.io/echoserver registry.k8s.io/e2e-test-images/echoserver gcr.io/google_containers/echoserver gcr.io/google-containers/echoserver kicbase/echo-server',
+    45,
+    (tag) =>
+      one('/usr/local/bin/run.sh', echoserver, {
+        on: debian(),
+        entrypoint: [],
+        cmd: ['/usr/local/bin/run.sh'],
+        ports: [8080],
+        ...(tag.text === '' ? {} : {}),
+      }),
+  ),
+  image(
+    'gcr.io/google-samples/hello-app',
+    11.5,
+    (tag) => one('/hello-app', helloApp(tag), { on: distroless, user: '65532' }),
+    { tags: /^(1\.0|2\.0|latest)$/ },
+  ),
+  ...images(
+    'us-docker.pkg.dev/google-samples/containers/gke/hello-app',
+    11.5,
+    (tag) => one('/hello-app', helloApp(tag), { on: distroless, user: '65532' }),
+    { tags: /^(1\.0|2\.0|latest)$/ },
+  ),
+  ...images(
+    'gcr.io/google-samples/kubernetes-bootcamp docker.io/jocatalin/kubernetes-bootcamp',
+    84,
+    (tag) => one('/bin/server.js', bootcamp(tag), { on: debian('stretch'), ports: [8080] }),
+    { tags: /^(v?[123]|latest)$/ },
+  ),
+  image(
+    'gcr.io/google-samples/node-hello',
+    260,
+    one('/server.js', textServer({ port: 8080, memoryMiB: 25, text: () => 'Hello Kubernetes!' }), {
+      on: debian('stretch'),
+      ports: [8080],
+    }),
+  ),
+  ...images(
+    'gcr.io/google-samples/gb-frontend gcr.io/google_samples/gb-frontend us-docker.pkg.dev/google-samples/containers/gke/gb-frontend',
+    170,
+    (tag) => php(tag, guestbookFiles, { '/guestbook.php': guestbookOf(guestbookRoles(tag)) }),
+    { version: '8.4.14' },
+  ),
+  ...images(
+    'gcr.io/google-samples/gb-redis-follower us-docker.pkg.dev/google-samples/containers/gke/gb-redis-follower',
+    41,
+    (tag) => ({ ...redisContents(tag), cmd: copyOf('redis-leader') }),
+    { version: '6.2.16' },
+  ),
+  ...images(
+    'gcr.io/google-samples/gb-redisslave gcr.io/google_samples/gb-redisslave',
+    41,
+    (tag) => ({ ...redisContents(tag), cmd: copyOf('redis-master') }),
+    { version: '6.0.5' },
+  ),
+  image('gcr.io/google-samples/hello-frontend', 70, (tag) =>
+    demo(tag, '{\\"message\\":\\"Hello\\"}\\n'),
+  ),
+  image(
+    'gcr.io/google-samples/hello-go-gke',
+    4,
+    one('/hello', textServer({ port: 80, text: () => jsonAnswer({ message: 'Hello' }) })),
+  ),
+  ...images('nginxdemos/hello nginxdemos/nginx-hello', 21.3, (tag) => demo(tag, hello), {
+    version: '1.29.4',
+  }),
+  ...images(
+    'kennethreitz/httpbin docker.io/kong/httpbin mccutchen/go-httpbin ghcr.io/mccutchen/go-httpbin',
+    187,
+    one('/bin/gunicorn', httpbin, { on: debian(), ports: [80] }),
+  ),
+  image(
+    'ealen/echo-server',
+    38,
+    one(
+      '/bin/node',
+      node(({ hostname, request, from }) =>
+        JSON.stringify({
+          host: { hostname, ip: from },
+          http: { method: request.method, originalUrl: request.path },
+          request: { headers: request.headers },
+        }),
+      ),
+      { on: alpine(), ports: [80] },
+    ),
+  ),
+  image(
+    'mendhak/http-https-echo',
+    46,
+    one(
+      '/bin/node',
+      node(
+        ({ hostname, request, from }) =>
+          JSON.stringify(
+            {
+              path: request.path,
+              headers: request.headers,
+              method: request.method,
+              body: request.body,
+              ip: from,
+              os: { hostname },
+            },
+            null,
+            2,
+          ),
+        8080,
+        'HTTP_PORT',
+      ),
+      { on: alpine(), ports: [8080] },
+    ),
+  ),
+  image(
+    'jmalloc/echo-server',
+    3.2,
+    one(
+      '/bin/echo-server',
+      textServer({
+        port: 8080,
+        portVariable: 'PORT',
+        started: 'Echo server listening on port PORT.',
+        text: (visit) =>
+          `Request served by ${visit.hostname}\n\n${method(visit)}\n\nHost: ${visit.request.headers.host ?? ''}\n${headersOf(visit)}`,
+      }),
+      { ports: [8080] },
+    ),
+  ),
+  ...images(
+    'ghcr.io/stefanprodan/podinfo stefanprodan/podinfo',
+    21.6,
+    (tag) =>
+      one('/home/app/podinfo', podinfo(tag), {
+        on: alpine(),
+        entrypoint: [],
+        cmd: ['./podinfo'],
+        folder: '/home/app',
+        user: 'app',
+        users: ['app:x:100:101::/home/app:/sbin/nologin'],
+        ports: [9898],
+      }),
+    { version: '6.9.2' },
+  ),
+  image(
+    'paulbouwer/hello-kubernetes',
+    45,
+    one(
+      '/bin/node',
+      textServer({
+        port: 8080,
+        portVariable: 'PORT',
+        memoryMiB: 30,
+        type: 'text/html; charset=utf-8',
+        text: ({ hostname, variables }) =>
+          `<!DOCTYPE html>\n<html>\n<head>\n<title>Hello Kubernetes!</title>\n</head>\n<body>\n<h1>${variables.get('MESSAGE') ?? 'Hello world!'}</h1>\n<table><tr><th>pod:</th><td>${hostname}</td></tr></table>\n</body>\n</html>\n`,
+      }),
+      { on: alpine(), ports: [8080] },
+    ),
+  ),
+  image('luksa/kubia', 250, (tag) =>
+    one(
+      '/app.js',
+      textServer({
+        port: 8080,
+        memoryMiB: 20,
+        started: 'Kubia server starting...',
+        access: ({ from }) => `Received request from ::ffff:${from}`,
+        text: ({ hostname }) =>
+          `${tag.text === 'v1' || tag.text === 'v2' ? `This is ${tag.text} running in pod ${hostname}` : `You've hit ${hostname}`}\n`,
+      }),
+      { on: debian('stretch') },
+    ),
+  ),
+  image('docker/getting-started', 18, (tag) => demo(tag, '<title>Getting Started</title>\\n')),
+  image('docker.io/tutum/hello-world', 7, (tag) =>
+    demo(tag, '<h1>Hello world!</h1>\\n<h3>My hostname is $hostname</h3>\\n'),
+  ),
+  image('dockercloud/hello-world', 7, (tag) =>
+    demo(tag, '<h1>Hello world!</h1>\\n<h3>My hostname is $hostname</h3>\\n'),
+  ),
+  ...images(
+    'registry.k8s.io/test-webserver k8s.gcr.io/test-webserver',
+    1.4,
+    one('/test-webserver', textServer({ port: 80, text: () => 'test' })),
+  ),
+  ...images(
+    'polinux/stress progrium/stress',
+    4,
+    one('/usr/local/bin/stress', stress, {
+      on: alpine(),
+      entrypoint: [],
+      cmd: ['stress', '--help'],
+    }),
+  ),
+  image('vish/stress', 1.6, one('/stress', stress)),
+]

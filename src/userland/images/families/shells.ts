@@ -1,0 +1,78 @@
+import { newProgram } from '../../files/node'
+import { oldNslookup } from '../../shell/programs/network/nslookup'
+import { alpine } from '../bases/alpine'
+import { programsIn } from '../bases/base'
+import { busybox, busyboxMusl } from '../bases/busybox'
+import { debian, debianCodenames, ubuntu } from '../bases/debian'
+import { image, images, type Tag } from '../define'
+import { goOnAs } from '../servers/execute'
+
+const ubuntuNames: { readonly [codename: string]: string } = {
+  bionic: '18.04',
+  focal: '20.04',
+  jammy: '22.04',
+  noble: '24.04',
+  questing: '25.10',
+}
+
+const busyboxContents = (tag: Tag) => ({
+  on: tag.has('musl') ? busyboxMusl : busybox,
+  ...(tag.has('musl') ? { megabytes: 0.9 } : {}),
+  cmd: ['sh'],
+  // Courses keep to 1.28 for what its nslookup says.
+  ...(isOld(tag.version) ? { programs: { nslookup: oldNslookup } } : {}),
+})
+
+function isOld(version: string): boolean {
+  const [major = 1, minor = 0] = version.split('.').map(Number)
+  return major === 1 && minor > 0 && minor < 29
+}
+
+/** Systems with a shell, and nothing that runs by itself. */
+export const shellImages = [
+  image('busybox', 2.2, busyboxContents),
+  ...images(
+    'registry.k8s.io/e2e-test-images/busybox registry.k8s.io/busybox k8s.gcr.io/busybox gcr.io/google-containers/busybox gcr.io/google_containers/busybox public.ecr.aws/docker/library/busybox quay.io/prometheus/busybox mirror.gcr.io/library/busybox',
+    1.2,
+    busyboxContents,
+  ),
+  image('alpine', 3.8, ({ version }) => ({
+    on: alpine(version.split('.').slice(0, 2).join('.')),
+    cmd: ['/bin/sh'],
+  })),
+  image('debian', 48.5, (tag) => {
+    const numbers: { readonly [major: string]: string } = {
+      10: 'buster',
+      11: 'bullseye',
+      12: 'bookworm',
+    }
+    const named = debianCodenames.find((name) => tag.text.includes(name))
+    const codename = named ?? numbers[/^\d+/.exec(tag.text)?.[0] ?? '']
+    return { on: debian(codename), cmd: ['bash'], ...(tag.has('slim') ? { megabytes: 29.8 } : {}) }
+  }),
+  image('ubuntu', 29.7, ({ text }) => ({
+    on: ubuntu(ubuntuNames[text.split('-')[0] ?? ''] ?? /^\d+\.\d+/.exec(text)?.[0]),
+    cmd: ['/bin/bash'],
+  })),
+  image('bash', 6.4, {
+    on: alpine(),
+    files: {
+      'usr/local/bin/bash': newProgram('bash'),
+      'usr/local/bin/docker-entrypoint.sh': newProgram('bash-entrypoint'),
+    },
+    entrypoint: ['docker-entrypoint.sh'],
+    cmd: ['bash'],
+    programs: {
+      // Flags alone are bash's own.
+      'bash-entrypoint': (process) => {
+        const command = process.args.slice(1)
+        return goOnAs(process, command[0]?.startsWith('-') ? ['bash', ...command] : command)
+      },
+    },
+  }),
+  image('buildpack-deps', 320, {
+    on: debian(),
+    files: programsIn('usr/bin', 'curl wget git', 'gnu/'),
+    cmd: ['bash'],
+  }),
+]

@@ -1,0 +1,296 @@
+import { newFolder, newProgram } from '../../files/node'
+import type { Program } from '../../shell/process'
+import { foldersOf, programsIn } from '../bases/base'
+import { debian, ubuntu } from '../bases/debian'
+import { distroless } from '../bases/distroless'
+import { baseOf, type Contents, image, images } from '../define'
+import { mongod, mongosh } from '../mongo/programs'
+import { entrypointOf } from '../servers/entrypoint'
+import { etcd, etcdctl } from '../servers/etcd'
+import { routed } from '../servers/go'
+import { jsonAnswer, textAnswer } from '../servers/http'
+import { memcached } from '../servers/memcached'
+import { type PlainServer, plainServer } from '../servers/plain'
+import { printer } from '../servers/printer'
+import { searchIndex } from '../servers/search'
+
+interface Store extends PlainServer {
+  readonly tools?: { readonly [name: string]: Program }
+  readonly contents?: Partial<Contents>
+}
+
+/** An image that runs one server by a script, with tools beside it. */
+function store(about: Store): Contents {
+  const { name, tools = {}, contents = {}, ports } = about
+  const { files, programs, ...rest } = contents
+  return {
+    on: debian(),
+    files: {
+      'usr/local/bin/docker-entrypoint.sh': newProgram('entrypoint'),
+      ...programsIn('usr/local/bin', [name, ...Object.keys(tools)].join(' ')),
+      ...files,
+    },
+    entrypoint: ['docker-entrypoint.sh'],
+    cmd: [name],
+    ports,
+    programs: { entrypoint: entrypointOf(name), [name]: plainServer(about), ...tools, ...programs },
+    ...rest,
+  }
+}
+
+/** Answers when its server has the port. */
+function pinger(port: number, up: string, down: string, code = 1): Program {
+  return function* (process) {
+    const isUp = process.computer.network.sockets.some((socket) => socket.port === port)
+    if (isUp) yield* process.print(up)
+    else yield* process.errors.write(down)
+    return isUp ? 0 : code
+  }
+}
+
+const kafka = store({
+  ...{ name: 'kafka-server-start.sh', ports: [9092], startMillis: 3_000, memoryMiB: 350 },
+  started: 'INFO [KafkaRaftServer nodeId=1] Kafka Server started (kafka.server.KafkaRaftServer)\n',
+  contents: { files: foldersOf('opt/kafka/bin opt/kafka/config') },
+})
+
+/** Queues, caches and stores beyond the large databases. */
+export const storeImages = [
+  image('memcached', 31, (tag) => ({
+    on: baseOf(tag),
+    files: {
+      'usr/local/bin/docker-entrypoint.sh': newProgram('entrypoint'),
+      ...programsIn('usr/local/bin', 'memcached'),
+    },
+    entrypoint: ['docker-entrypoint.sh'],
+    cmd: ['memcached'],
+    user: 'memcache',
+    users: ['memcache:x:11211:11211::/home/memcache:/bin/sh'],
+    ports: [11_211],
+    programs: { entrypoint: entrypointOf('memcached'), memcached },
+  })),
+  ...images('mongo docker.io/mongodb/mongodb-community-server', 272, {
+    on: ubuntu(),
+    files: {
+      'usr/local/bin/docker-entrypoint.sh': newProgram('entrypoint'),
+      ...programsIn('usr/bin', 'mongod mongosh mongo mongodump mongorestore'),
+      'data/db': newFolder({ mode: 0o1777 }),
+      'docker-entrypoint-initdb.d': newFolder(),
+    },
+    users: ['mongodb:x:999:999::/data/db:/bin/false'],
+    entrypoint: ['docker-entrypoint.sh'],
+    cmd: ['mongod'],
+    ports: [27_017],
+    volumes: ['/data/db', '/data/configdb'],
+    programs: { entrypoint: entrypointOf('mongod'), mongod, mongosh, mongo: mongosh },
+  }),
+  image(
+    'rabbitmq',
+    111,
+    store({
+      ...{ name: 'rabbitmq-server', ports: [5672, 15_692], startMillis: 6_000, memoryMiB: 100 },
+      started: ' completed with 4 plugins.\nServer startup complete; 4 plugins started.\n',
+      tools: {
+        'rabbitmq-diagnostics': pinger(
+          5672,
+          'Will ping rabbit@localhost. This only checks if the OS process is running and registered with epmd. Timeout: 60000 ms.\nPing succeeded\n',
+          'Error:\nFailed to connect and authenticate to rabbit@localhost in 60000 ms\n',
+          69,
+        ),
+        rabbitmqctl: pinger(
+          5672,
+          'Status of node rabbit@localhost ...\n',
+          'Error: unable to perform an operation on node rabbit@localhost.\n',
+          69,
+        ),
+      },
+      contents: { on: ubuntu() },
+    }),
+  ),
+  ...images(
+    'apache/kafka confluentinc/cp-kafka docker.io/wurstmeister/kafka strimzi/kafka',
+    380,
+    kafka,
+  ),
+  ...images(
+    'zookeeper confluentinc/cp-zookeeper registry.k8s.io/kubernetes-zookeeper',
+    130,
+    store({
+      ...{ name: 'zkServer.sh', ports: [2181], startMillis: 900, memoryMiB: 90 },
+      started: 'INFO  [main:o.a.z.s.NIOServerCnxnFactory] - binding to port 0.0.0.0/0.0.0.0:2181\n',
+      service: () => ({
+        talk: ({ text }) =>
+          text.trim() === 'ruok' ? 'imok' : text.trim() === 'stat' ? 'Mode: standalone\n' : '',
+      }),
+    }),
+  ),
+  image(
+    'nats',
+    7.5,
+    store({
+      ...{ name: 'nats-server', ports: [4222, 8222], startMillis: 20, memoryMiB: 12 },
+      started: '[1] [INF] Server is ready\n',
+      service: () => ({
+        http: routed({
+          '/healthz': () => jsonAnswer({ status: 'ok' }),
+          '/varz': () => jsonAnswer({ server_id: 'nats', port: 4222 }),
+        }),
+        talk: ({ text }) => (/^PING/i.test(text) ? 'PONG\r\n' : ''),
+      }),
+    }),
+  ),
+  ...images('quay.io/coreos/etcd gcr.io/etcd-development/etcd', 22.9, {
+    on: distroless,
+    files: programsIn('usr/local/bin', 'etcd etcdctl etcdutl'),
+    cmd: ['/usr/local/bin/etcd'],
+    ports: [2379, 2380],
+    programs: { etcd, etcdctl },
+  }),
+  ...images(
+    'elasticsearch docker.elastic.co/elasticsearch/elasticsearch opensearchproject/opensearch',
+    640,
+    ({ version }) =>
+      store({
+        ...{ name: 'elasticsearch', ports: [9200, 9300], startMillis: 9_000, memoryMiB: 900 },
+        started: '{"log.level":"INFO","message":"started","service.name":"ES_ECS"}\n',
+        service: ({ computer, variables }) => ({
+          http: searchIndex(
+            version,
+            computer.hostname,
+            variables.get('cluster.name') ?? 'docker-cluster',
+          ),
+        }),
+      }),
+    { version: '9.2.1' },
+  ),
+  ...images(
+    'kibana docker.elastic.co/kibana/kibana',
+    400,
+    store({
+      name: 'kibana',
+      ports: [5601],
+      startMillis: 8_000,
+      memoryMiB: 400,
+      service: () => ({ http: () => textAnswer('', 302, { Location: '/app/home' }) }),
+    }),
+  ),
+  ...images(
+    'logstash docker.elastic.co/logstash/logstash',
+    450,
+    store({ name: 'logstash', ports: [9600], startMillis: 8_000, memoryMiB: 500 }),
+  ),
+  ...images(
+    'minio/minio quay.io/minio/minio',
+    57,
+    store({
+      ...{ name: 'minio', ports: [9000, 9001], startMillis: 200, memoryMiB: 90 },
+      started:
+        'MinIO Object Storage Server\nAPI: http://0.0.0.0:9000\nWebUI: http://0.0.0.0:9001\n',
+      service: () => ({
+        http: routed({
+          '/': () => textAnswer('<Error><Code>AccessDenied</Code></Error>', 403),
+          '/minio/health/live': () => textAnswer(''),
+          '/minio/health/ready': () => textAnswer(''),
+        }),
+      }),
+      contents: { cmd: ['minio'], files: foldersOf('data') },
+    }),
+  ),
+  image(
+    'cassandra',
+    190,
+    store({
+      ...{ name: 'cassandra', ports: [9042, 7000], startMillis: 15_000, memoryMiB: 900 },
+      started: 'INFO  [main] CassandraDaemon.java:780 - Startup complete\n',
+      tools: {
+        nodetool: pinger(
+          9042,
+          'UN  127.0.0.1  100 KiB  16  100.0%\n',
+          "nodetool: Failed to connect to '127.0.0.1:7199'\n",
+        ),
+        cqlsh: printer('cqlsh 6.2.0\n'),
+      },
+    }),
+  ),
+  ...images(
+    'gcr.io/google-samples/cassandra',
+    250,
+    store({ name: 'cassandra', ports: [9042, 7000], startMillis: 15_000, memoryMiB: 500 }),
+  ),
+  image(
+    'influxdb',
+    150,
+    store({
+      name: 'influxd',
+      ports: [8086],
+      memoryMiB: 60,
+      service: () => ({
+        http: routed({
+          '/health': () => jsonAnswer({ name: 'influxdb', status: 'pass' }),
+          '/ping': () => textAnswer('', 204),
+        }),
+      }),
+    }),
+  ),
+  image(
+    'couchdb',
+    90,
+    store({
+      name: 'couchdb',
+      ports: [5984],
+      memoryMiB: 60,
+      service: () => ({ http: () => jsonAnswer({ couchdb: 'Welcome', version: '3.5.1' }) }),
+      wants: [
+        [
+          'COUCHDB_USER',
+          '*************************************************************\nERROR: CouchDB 3.0+ will no longer run in "Admin Party"\n       mode. You *MUST* specify an admin user and password.\n*************************************************************\n',
+        ],
+      ],
+    }),
+  ),
+  image(
+    'neo4j',
+    260,
+    store({
+      name: 'neo4j',
+      ports: [7474, 7687],
+      startMillis: 5_000,
+      memoryMiB: 500,
+      started: 'INFO  Started.\n',
+    }),
+  ),
+  image(
+    'cockroachdb/cockroach',
+    150,
+    store({ name: 'cockroach', ports: [26_257, 8080], startMillis: 1_500, memoryMiB: 200 }),
+  ),
+  ...images(
+    'hashicorp/vault vault',
+    165,
+    store({
+      name: 'vault',
+      ports: [8200],
+      memoryMiB: 60,
+      started: '==> Vault server started! Log data will stream in below:\n',
+      service: () => ({
+        http: routed({
+          '/v1/sys/health': () =>
+            jsonAnswer({ initialized: true, sealed: false, standby: false, version: '1.21.1' }),
+        }),
+      }),
+    }),
+  ),
+  ...images(
+    'hashicorp/consul consul',
+    60,
+    store({
+      name: 'consul',
+      ports: [8500, 8600],
+      memoryMiB: 40,
+      started: '==> Consul agent running!\n',
+      service: () => ({
+        http: routed({ '/v1/status/leader': () => jsonAnswer('127.0.0.1:8300') }),
+      }),
+    }),
+  ),
+]

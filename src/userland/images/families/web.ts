@@ -1,0 +1,258 @@
+import type { FileList } from '../../files/build'
+import { newFolder, newProgram } from '../../files/node'
+import { httpdOf } from '../apache/httpd'
+import type { PhpScript } from '../apache/script'
+import { wordpressScripts } from '../apache/wordpress'
+import { alpine } from '../bases/alpine'
+import { foldersOf, programsIn, scratch } from '../bases/base'
+import { debian } from '../bases/debian'
+import { caddyOf } from '../caddy/caddy'
+import { baseOf, type Contents, image, images, type Tag } from '../define'
+import { interpreter } from '../languages/interpreter'
+import { entrypointOf } from '../servers/entrypoint'
+import { goOnAs } from '../servers/execute'
+import { plainServer } from '../servers/plain'
+import { textServer } from '../servers/small'
+
+const apacheRoot = 'usr/local/apache2'
+
+function httpd(tag: Tag): Contents {
+  const about = {
+    ...{
+      version: tag.version,
+      system: 'Unix',
+      root: `/${apacheRoot}/htdocs`,
+      logs: `/${apacheRoot}/logs`,
+    },
+    configuration: `/${apacheRoot}/conf/httpd.conf`,
+  }
+  return {
+    on: baseOf(tag),
+    files: {
+      [`${apacheRoot}/conf/httpd.conf`]: `ServerRoot "/${apacheRoot}"\nListen 80\nUser www-data\nGroup www-data\nServerAdmin you@example.com\nDocumentRoot "/${apacheRoot}/htdocs"\n<Directory "/${apacheRoot}/htdocs">\n    Options Indexes FollowSymLinks\n    AllowOverride None\n    Require all granted\n</Directory>\nErrorLog /proc/self/fd/2\nLogLevel warn\nCustomLog /proc/self/fd/1 common\n`,
+      [`${apacheRoot}/htdocs/index.html`]: '<html><body><h1>It works!</h1></body></html>\n',
+      ...foldersOf(`${apacheRoot}/logs ${apacheRoot}/cgi-bin`),
+      ...programsIn(`${apacheRoot}/bin`, 'httpd apachectl htpasswd ab'),
+      'usr/local/bin/httpd-foreground': newProgram('httpd-foreground'),
+    },
+    cmd: ['httpd-foreground'],
+    folder: `/${apacheRoot}`,
+    ports: [80],
+    stopSignal: 'SIGWINCH',
+    variables: {
+      HTTPD_PREFIX: `/${apacheRoot}`,
+      HTTPD_VERSION: tag.version,
+      PATH: `/${apacheRoot}/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin`,
+    },
+    programs: {
+      httpd: httpdOf(about),
+      'httpd-foreground': (process) =>
+        goOnAs(process, ['httpd', '-DFOREGROUND', ...process.args.slice(1)]),
+    },
+  }
+}
+
+/** PHP with Apache in front of it, or alone. */
+export function php(
+  tag: Tag,
+  files: FileList = {},
+  scripts: { readonly [path: string]: PhpScript } = {},
+): Contents {
+  const isServer = tag.has('apache') || Object.keys(files).length > 0
+  const about = {
+    ...{
+      version: '2.4.65',
+      system: 'Debian',
+      root: '/var/www/html',
+      logs: '/run/apache2',
+      php: tag.version,
+    },
+    configuration: '/etc/apache2/ports.conf',
+    scripts,
+  }
+  const program = interpreter({
+    language: 'php',
+    version: `PHP ${tag.version} (cli) (built: Nov 18 2025 00:00:00) (NTS)`,
+    codeFlag: '-r',
+    banner: 'Interactive shell\n\n',
+    prompt: 'php > ',
+    missing: (path) => [`Could not open input file: ${path}\n`, 1],
+  })
+  return {
+    on: baseOf(tag),
+    files: {
+      ...programsIn(
+        'usr/local/bin',
+        'php docker-php-ext-install docker-php-entrypoint apache2-foreground',
+      ),
+      ...programsIn('usr/sbin', 'apache2 apache2ctl a2enmod'),
+      ...programsIn('usr/bin', 'curl', 'gnu/'),
+      'etc/apache2/ports.conf': 'Listen 80\n',
+      'run/apache2': newFolder({ mode: 0o1777 }),
+      'var/www/html': newFolder({ uid: 33, gid: 33, mode: 0o1777 }),
+      ...files,
+    },
+    entrypoint: ['docker-php-entrypoint'],
+    cmd: isServer ? ['apache2-foreground'] : ['php', '-a'],
+    folder: isServer ? '/var/www/html' : '/',
+    ...(isServer ? { ports: [80], stopSignal: 'SIGWINCH' } : {}),
+    variables: { PHP_VERSION: tag.version, APACHE_CONFDIR: '/etc/apache2' },
+    programs: {
+      php: program,
+      apache2: httpdOf(about),
+      'apache2-foreground': (process) => goOnAs(process, ['apache2', '-DFOREGROUND']),
+      'docker-php-entrypoint': entrypointOf('php'),
+    },
+  }
+}
+
+/** Without a configuration they do not start. */
+function needsFile(name: string, path: string, text: string, ports: readonly number[]) {
+  return plainServer({ name, ports, needs: [[path, text]], memoryMiB: 20 })
+}
+
+export const webImages = [
+  image('httpd', 58.7, httpd),
+  ...images(
+    'registry.k8s.io/e2e-test-images/httpd public.ecr.aws/docker/library/httpd',
+    57.2,
+    httpd,
+    { version: '2.4.65' },
+  ),
+  image('php', 170, (tag) => php(tag)),
+  ...images(
+    'registry.k8s.io/hpa-example k8s.gcr.io/hpa-example gcr.io/google_containers/hpa-example',
+    180,
+    (tag) =>
+      php(tag, {
+        'var/www/html/index.php':
+          '<?php\n  $x = 0.0001;\n  for ($i = 0; $i <= 1000000; $i++) {\n    $x += sqrt($x);\n  }\n  echo "OK!";\n?>\n',
+      }),
+    { version: '5.6.40' },
+  ),
+  image('wordpress', 255, (tag) => {
+    const scripts = Object.keys(wordpressScripts).map((path) => [`var/www/html${path}`, '<?php\n'])
+    const sample = { 'var/www/html/wp-config-sample.php': '<?php\n' }
+    return php(tag, { ...Object.fromEntries(scripts), ...sample }, wordpressScripts)
+  }),
+  image('caddy', 20.5, (tag) => ({
+    on: alpine(),
+    files: {
+      'etc/caddy/Caddyfile':
+        ":80 {\n\t# Set this path to your site's directory.\n\troot * /usr/share/caddy\n\n\t# Enable the static file server.\n\tfile_server\n}\n",
+      'usr/bin/caddy': newProgram('caddy'),
+      'usr/share/caddy/index.html':
+        '<!DOCTYPE html>\n<html>\n<head>\n<title>Caddy works!</title>\n</head>\n<body>\n<h1>Congratulations!</h1>\n<p>Your web server is working.</p>\n</body>\n</html>\n',
+      ...foldersOf('config data srv'),
+    },
+    cmd: ['caddy', 'run', '--config', '/etc/caddy/Caddyfile', '--adapter', 'caddyfile'],
+    folder: '/srv',
+    ports: [80, 443, 2019],
+    programs: { caddy: caddyOf(tag.version) },
+  })),
+  image('traefik', 48, (tag) => ({
+    on: alpine(),
+    files: { ...programsIn('usr/local/bin', 'traefik'), 'entrypoint.sh': newProgram('entrypoint') },
+    entrypoint: ['/entrypoint.sh'],
+    cmd: ['traefik'],
+    ports: [80],
+    programs: {
+      entrypoint: entrypointOf('traefik'),
+      traefik: textServer({
+        ...{ port: 80, isGraceful: true, memoryMiB: 30, startMillis: 100 },
+        text: () => ({
+          status: 404,
+          headers: { 'Content-Type': 'text/plain; charset=utf-8' },
+          body: '404 page not found\n',
+        }),
+        started: `INF Traefik version ${tag.version} built`,
+      }),
+    },
+  })),
+  image('haproxy', 45, {
+    on: debian(),
+    files: {
+      ...programsIn('usr/local/sbin', 'haproxy'),
+      'usr/local/bin/docker-entrypoint.sh': newProgram('entrypoint'),
+      ...foldersOf('usr/local/etc/haproxy'),
+    },
+    entrypoint: ['docker-entrypoint.sh'],
+    cmd: ['haproxy', '-f', '/usr/local/etc/haproxy/haproxy.cfg'],
+    user: 'haproxy',
+    users: ['haproxy:x:99:99::/var/lib/haproxy:/bin/false'],
+    stopSignal: 'SIGUSR1',
+    programs: {
+      entrypoint: entrypointOf('haproxy'),
+      haproxy: needsFile(
+        'haproxy',
+        '/usr/local/etc/haproxy/haproxy.cfg',
+        '[ALERT]    (1) : config : Cannot open configuration file/directory /usr/local/etc/haproxy/haproxy.cfg : No such file or directory\n',
+        [80],
+      ),
+    },
+  }),
+  ...images('envoyproxy/envoy docker.io/envoyproxy/envoy-alpine', 65, {
+    on: debian('bookworm'),
+    files: {
+      ...programsIn('usr/local/bin', 'envoy'),
+      'docker-entrypoint.sh': newProgram('entrypoint'),
+      'etc/envoy/envoy.yaml':
+        'admin:\n  address:\n    socket_address: { address: 0.0.0.0, port_value: 9901 }\n',
+    },
+    entrypoint: ['/docker-entrypoint.sh'],
+    cmd: ['envoy', '-c', '/etc/envoy/envoy.yaml'],
+    ports: [10_000],
+    programs: {
+      entrypoint: entrypointOf('envoy'),
+      envoy: plainServer({
+        name: 'envoy',
+        ports: [10_000, 9901],
+        memoryMiB: 30,
+        started: '[info][main] [source/server/server.cc:1033] starting main dispatch loop\n',
+      }),
+    },
+  }),
+  image('tomcat', 130, (tag) => ({
+    on: debian(),
+    files: {
+      ...programsIn('usr/local/tomcat/bin', 'catalina.sh startup.sh'),
+      ...programsIn('opt/java/openjdk/bin', 'java'),
+      ...foldersOf(
+        'usr/local/tomcat/webapps usr/local/tomcat/webapps.dist/ROOT usr/local/tomcat/conf usr/local/tomcat/logs',
+      ),
+    },
+    cmd: ['catalina.sh', 'run'],
+    folder: '/usr/local/tomcat',
+    ports: [8080],
+    variables: {
+      CATALINA_HOME: '/usr/local/tomcat',
+      TOMCAT_VERSION: tag.version,
+      PATH: '/usr/local/tomcat/bin:/opt/java/openjdk/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
+    },
+    programs: {
+      'catalina.sh': textServer({
+        ...{ port: 8080, startMillis: 1_800, memoryMiB: 110 },
+        text: () => ({
+          status: 404,
+          headers: { 'Content-Type': 'text/html;charset=utf-8' },
+          body: `<!doctype html><html lang="en"><head><title>HTTP Status 404 \xe2\x80\x93 Not Found</title></head><body><h1>HTTP Status 404 \xe2\x80\x93 Not Found</h1><hr class="line" /><h3>Apache Tomcat/${tag.version}</h3></body></html>`,
+        }),
+        started:
+          'INFO [main] org.apache.catalina.startup.Catalina.start Server startup in [1800] milliseconds',
+      }),
+    },
+  })),
+  image('hello-world', 0.0102, {
+    on: scratch,
+    files: { hello: newProgram('hello') },
+    cmd: ['/hello'],
+    programs: {
+      *hello(process) {
+        yield* process.print(
+          '\nHello from Docker!\nThis message shows that your installation appears to be working correctly.\n\n',
+        )
+        return 0
+      },
+    },
+  }),
+]

@@ -1,0 +1,20 @@
+import { newProgram } from '../files/node'
+import { imageTree, once } from './bases/base'
+import { debian } from './bases/debian'
+import type { Image } from './image'
+import { guess } from './servers/guess'
+
+const base = debian()
+const files = once(() => imageTree({ 'app/server': newProgram('guess') }, base.files()))
+
+/** The stand-in for an image that the catalogue does not have. */
+export function guessedImage(repository: string, sizeBytes: number): Image {
+  return {
+    ...{ repository, sizeBytes, files },
+    base: base.name,
+    entrypoint: ['/app/server'],
+    cmd: [],
+    programs: { guess },
+    guess: true,
+  }
+}

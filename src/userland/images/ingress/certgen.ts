@@ -1,0 +1,180 @@
+import { type Task, wait } from '../../../sim/task'
+import { textOf } from '../../files/bytes'
+import type { Process } from '../../shell/process'
+import { newCertificate } from '../../shell/programs/network/openssl/certificate'
+import { newKey, publicKey, type RsaKey, readKey } from '../../shell/programs/network/openssl/rsa'
+import { base64, pem } from '../../shell/programs/network/pem'
+import type { Attribute } from '../../shell/programs/network/x509'
+import { askApi } from '../agnhost/in-cluster'
+import { GoFlags } from '../servers/go'
+import { isoTime } from '../servers/times'
+
+const century = 36_500
+const authority: readonly Attribute[] = [['O', 'nil1']]
+const holder: readonly Attribute[] = [['O', 'nil2']]
+
+type Level = 'info' | 'fatal'
+
+interface Asked {
+  readonly status: number
+  readonly value: { readonly [field: string]: unknown }
+}
+
+/**
+ * `kube-webhook-certgen`: `create` makes an authority and a certificate for a webhook and keeps both in
+ * a Secret; `patch` writes the authority into the webhook's configuration.
+ */
+export function* certgen(process: Process): Task<number> {
+  const [, command, ...args] = process.args
+  const flags = new GoFlags(args)
+  const run = { create, patch }[command ?? '']
+  if (!run) {
+    yield* process.print(usage)
+    return command === undefined ? 0 : 1
+  }
+  const missing = ['secret-name', 'namespace', ...(command === 'create' ? ['host'] : [])].filter(
+    (name) => flags.text(name) === '',
+  )
+  if (missing.length > 0) {
+    const names = missing.map((name) => `"${name}"`).join(', ')
+    yield* process.errors.write(`Error: required flag(s) ${names} not set\n`)
+    return 1
+  }
+  return yield* run(process, flags)
+}
+
+const usage = `Use this to create a ca and signed certificates and patch admission webhooks to allow for quick
+installation and configuration of validating and admission webhooks.
+
+Usage:
+  kube-webhook-certgen [command]
+
+Available Commands:
+  create      Generate a ca and server cert+key and store the results in a secret 'secret-name' in 'namespace'
+  patch       Patch a ValidatingWebhookConfiguration, MutatingWebhookConfiguration or APIService 'object-name' by using the ca from 'secret-name' in 'namespace'
+  version     Prints the CLI version information
+`
+
+function* say(process: Process, level: Level, source: string, msg: string, err?: string) {
+  const time = isoTime(process.computer.now(), 0).replace('.Z', 'Z')
+  const line = { ...(err === undefined ? {} : { err }), level, msg, source, time }
+  yield* process.errors.write(`${JSON.stringify(line)}\n`)
+}
+
+function* ask(
+  process: Process,
+  path: string,
+  write?: Parameters<typeof askApi>[2],
+): Task<Asked | string> {
+  const outcome = yield* wait(askApi(process, path, write))
+  if (!outcome.ok) return `Get "https://kubernetes.default.svc${path}": dial tcp: ${outcome.fault}`
+  const { status, body } = outcome.value
+  const text = textOf(body)
+  if (status < 300) return { status, value: JSON.parse(text) as Asked['value'] }
+  const isJson = text.startsWith('{')
+  const message = isJson ? (JSON.parse(text) as { readonly message?: string }).message : text
+  return message ?? `the server answered ${status}`
+}
+
+function* readAuthority(process: Process, flags: GoFlags): Task<string | undefined | number> {
+  const [namespace, name] = [flags.text('namespace'), flags.text('secret-name')]
+  const found = yield* ask(process, `/api/v1/namespaces/${namespace}/secrets/${name}`)
+  if (typeof found === 'string') {
+    if (found.includes('not found')) {
+      yield* say(process, 'info', 'k8s/k8s.go:229', 'no secret found', found)
+      return undefined
+    }
+    yield* say(process, 'fatal', 'k8s/k8s.go:232', 'error getting secret', found)
+    return 1
+  }
+  const { ca } = (found.value.data ?? {}) as { readonly ca?: string }
+  if (ca !== undefined) return ca
+  yield* say(process, 'fatal', 'k8s/k8s.go:237', "got secret, but it did not contain a 'ca' key")
+  return 1
+}
+
+function* create(process: Process, flags: GoFlags): Task<number> {
+  const present = yield* readAuthority(process, flags)
+  if (typeof present === 'number') return present
+  if (present !== undefined) {
+    yield* say(process, 'info', 'cmd/create.go:34', 'secret already exists')
+    return 0
+  }
+  yield* say(process, 'info', 'cmd/create.go:28', 'creating new secret')
+  const { computer } = process
+  const draw = (bound: number) => computer.random(bound)
+  const ownKey = pem('PRIVATE KEY', newKey(draw))
+  const key = pem('PRIVATE KEY', newKey(draw))
+  const signer = readKey(ownKey) as RsaKey
+  const hosts = flags.text('host').split(',')
+  const names = hosts.map((host) => `${/^[\d.]+$/.test(host) ? 'IP' : 'DNS'}:${host}`)
+  const common = { issuer: authority, signer, from: computer.now(), days: century }
+  const ca = newCertificate({
+    ...{ ...common, subject: authority, key: publicKey(signer), serial: '\x01' },
+    ...{ isAuthority: true, names: undefined },
+  })
+  const cert = newCertificate({
+    ...{ ...common, subject: holder, key: publicKey(readKey(key) as RsaKey), serial: '\x02' },
+    ...{ isAuthority: false, names: names.join(',') },
+  })
+  const [namespace, name] = [flags.text('namespace'), flags.text('secret-name')]
+  const data = {
+    ca: base64(pem('CERTIFICATE', ca)),
+    [flags.text('cert-name', 'cert')]: base64(pem('CERTIFICATE', cert)),
+    [flags.text('key-name', 'key')]: base64(key),
+  }
+  const saved = yield* ask(process, `/api/v1/namespaces/${namespace}/secrets`, {
+    method: 'POST',
+    object: { apiVersion: 'v1', kind: 'Secret', metadata: { name, namespace }, data },
+  })
+  if (typeof saved !== 'string') return 0
+  yield* say(process, 'fatal', 'k8s/k8s.go:256', 'failed creating secret', saved)
+  return 1
+}
+
+interface Hook {
+  readonly clientConfig: object
+  readonly failurePolicy?: string
+}
+
+function* patch(process: Process, flags: GoFlags): Task<number> {
+  const [namespace, secret] = [flags.text('namespace'), flags.text('secret-name')]
+  const caBundle = yield* readAuthority(process, flags)
+  if (typeof caBundle === 'number') return caBundle
+  if (caBundle === undefined) {
+    yield* say(process, 'fatal', 'cmd/patch.go:105', `no secret with '${secret}' in '${namespace}'`)
+    return 1
+  }
+  const [validating, mutating] = ['patch-validating', 'patch-mutating'].map((flag) =>
+    flags.is(flag, true),
+  )
+  const name = flags.text('webhook-name')
+  const failurePolicy = flags.text('patch-failure-policy')
+  const what = `mutating=${mutating}, validating=${validating}, failurePolicy=${failurePolicy}`
+  const about = `patching webhook configurations '${name}' ${what}`
+  yield* say(process, 'info', 'k8s/k8s.go:118', about)
+  const kinds = [...(validating ? ['validating'] : []), ...(mutating ? ['mutating'] : [])]
+  for (const kind of kinds) {
+    const path = `/apis/admissionregistration.k8s.io/v1/${kind}webhookconfigurations/${name}`
+    const found = yield* ask(process, path)
+    if (typeof found === 'string') {
+      const source = 'cmd/patch.go:103'
+      yield* say(process, 'fatal', source, `failed getting ${kind} webhook`, found)
+      return 1
+    }
+    const webhooks = ((found.value.webhooks ?? []) as readonly Hook[]).map((hook) => ({
+      ...hook,
+      clientConfig: { ...hook.clientConfig, caBundle },
+      ...(failurePolicy === '' ? {} : { failurePolicy }),
+    }))
+    const object = { ...found.value, webhooks }
+    const written = yield* ask(process, path, { method: 'PUT', object })
+    if (typeof written === 'string') {
+      const source = 'cmd/patch.go:103'
+      yield* say(process, 'fatal', source, `failed patching ${kind} webhook`, written)
+      return 1
+    }
+  }
+  yield* say(process, 'info', 'k8s/k8s.go:138', 'Patched hook(s)')
+  return 0
+}

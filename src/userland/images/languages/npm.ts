@@ -1,0 +1,80 @@
+import { type Task, wait } from '../../../sim/task'
+import { seconds } from '../../../sim/time'
+import { textOf } from '../../files/bytes'
+import type { Process, Program } from '../../shell/process'
+import { goOnAs } from '../servers/execute'
+import { guess, toldName } from '../servers/guess'
+
+interface Package {
+  readonly name?: string
+  readonly version?: string
+  readonly scripts?: { readonly [name: string]: string }
+  readonly dependencies?: object
+  readonly devDependencies?: object
+}
+
+const installs = /^(i|install|ci|add|update)$/
+
+/** `npm` and `yarn`: they run the scripts of `package.json`, and take it that packages are there. */
+export function packageManager(name: 'npm' | 'yarn', version: string): Program {
+  return function* (process) {
+    const words = process.args.slice(1).filter((arg) => !arg.startsWith('-'))
+    if (/^(-v|--version)$/.test(process.args[1] ?? '')) {
+      yield* process.print(`${version}\n`)
+      return 0
+    }
+    const [verb = name === 'yarn' ? 'install' : '', ...rest] = words
+    const about = readPackage(process)
+    if (typeof about === 'string') return yield* fail(process, name, about)
+    if (installs.test(verb)) return yield* install(process, about)
+    const isRun = /^(run|run-script)$/.test(verb)
+    const script = isRun ? (rest[0] ?? '') : verb
+    const command = about.scripts?.[script] ?? usualScript(process, script)
+    if (command !== undefined) return yield* runScript(process, about, script, command)
+    if (isRun || /^(start|test|stop|restart)$/.test(script)) {
+      return yield* fail(process, name, `Missing script: "${script}"`)
+    }
+    return yield* guess(process)
+  }
+}
+
+/** Without a script of its own, `npm start` runs `server.js`. */
+function usualScript({ files }: Process, script: string): string | undefined {
+  return script === 'start' && files.exists('server.js') ? 'node server.js' : undefined
+}
+
+function readPackage({ files }: Process): Package | string {
+  const read = files.read('package.json')
+  if (!read.ok) return `Could not read package.json: Error: ENOENT: no such file or directory`
+  try {
+    const value: unknown = JSON.parse(textOf(read.value))
+    return typeof value === 'object' && value !== null ? value : {}
+  } catch {
+    return 'Failed to parse package.json: it is no JSON'
+  }
+}
+
+function* fail(process: Process, name: string, why: string): Task<number> {
+  yield* process.errors.write(name === 'npm' ? `npm error ${why}\n` : `error ${why}\n`)
+  return 1
+}
+
+function* install(process: Process, about: Package): Task<number> {
+  const packages = { ...about.dependencies, ...about.devDependencies }
+  const count = Object.keys(packages).length
+  yield* wait(process.computer.sleep(seconds(2)))
+  yield* process.print(`\nadded ${count} packages in 2s\n`)
+  return 0
+}
+
+/** The shell takes the place of the package manager: signals reach what it runs. */
+function* runScript(
+  process: Process,
+  { name = 'app', version = '1.0.0' }: Package,
+  script: string,
+  command: string,
+): Task<number> {
+  if (process.computer.program(toldName)) return yield* guess(process)
+  yield* process.print(`\n> ${name}@${version} ${script}\n> ${command}\n\n`)
+  return yield* goOnAs(process, ['/bin/sh', '-c', command])
+}

@@ -1,0 +1,90 @@
+import { type Task, wait } from '../../../sim/task'
+import { seconds } from '../../../sim/time'
+import { textOf } from '../../files/bytes'
+import { newProgram } from '../../files/node'
+import type { Process } from '../../shell/process'
+import { versionOf } from '../packages/contents'
+import { install } from '../packages/install'
+import { serveScript } from './script-server'
+
+const folder = '/usr/local/bin'
+/** Where a server of Python's listens that is told nothing. */
+const serverPorts: { readonly [program: string]: number } = {
+  ...{ fastapi: 8000, flask: 5000, gunicorn: 8000, hypercorn: 8000, uvicorn: 8000 },
+  'waitress-serve': 8080,
+}
+/** Packages whose programs have another name, or of whose program nothing is known. */
+const programs: { readonly [name: string]: string } = {
+  ...{ alembic: 'alembic', black: 'black', celery: 'celery', daphne: 'daphne', mypy: 'mypy' },
+  ...{ django: 'django-admin', 'fastapi-cli': 'fastapi', jupyter: 'jupyter', mlflow: 'mlflow' },
+  ...{ pipenv: 'pipenv', poetry: 'poetry', pytest: 'pytest', ruff: 'ruff', uv: 'uv' },
+  ...{ streamlit: 'streamlit', supervisor: 'supervisord', waitress: 'waitress-serve' },
+}
+
+/** Takes it that packages are there, and puts their programs beside `python`. */
+export function* pip(process: Process): Task<number> {
+  const [verb, ...rest] = process.args.slice(1)
+  if (verb === undefined || /^(-V|--version)$/.test(verb)) {
+    yield* process.print('pip 25.3 from /usr/local/lib/python3/site-packages/pip (python 3)\n')
+    return 0
+  }
+  if (verb !== 'install') return 0
+  const names: string[] = []
+  for (let i = 0; i < rest.length; i++) {
+    const word = rest[i] as string
+    if (/^(-r|--requirement)$/.test(word)) {
+      const path = rest[++i] ?? ''
+      const read = process.files.read(path)
+      if (!read.ok) {
+        const why = `[Errno 2] No such file or directory: '${path}'`
+        yield* process.errors.write(`ERROR: Could not open requirements file: ${why}\n`)
+        return 1
+      }
+      names.push(...requirementsIn(textOf(read.value)))
+    } else if (!word.startsWith('-') && !/[/\\]|^\.$/.test(word)) names.push(nameOf(word))
+  }
+  yield* wait(process.computer.sleep(seconds(2)))
+  for (const name of names) {
+    const program = programs[name] ?? (Object.hasOwn(serverPorts, name) ? name : undefined)
+    if (program !== undefined) addProgram(process, program)
+  }
+  const all = names.map((name) => `${name}-${versionOf(name)}`).join(' ')
+  if (names.length > 0) yield* process.print(`Successfully installed ${all}\n`)
+  return 0
+}
+
+function requirementsIn(text: string): string[] {
+  const lines = text.split('\n').map((line) => line.replace(/#.*/, '').trim())
+  return lines.filter((line) => line !== '' && !line.startsWith('-')).map(nameOf)
+}
+
+/** `uvicorn[standard]>=0.30` → `uvicorn`. */
+function nameOf(requirement: string): string {
+  return (/^[\w.-]+/.exec(requirement)?.[0] ?? requirement).toLowerCase().replaceAll('_', '-')
+}
+
+function addProgram(process: Process, program: string): void {
+  if (Object.hasOwn(serverPorts, program)) install(process, [program], folder, '')
+  else process.files.write(`${folder}/${program}`, newProgram('guess').content, 0o755)
+}
+
+/** `gunicorn -b 0.0.0.0:5000 app:app`: serves what the module's text says. */
+function* pythonServer(process: Process): Task<number> {
+  const name = process.args[0]?.split('/').at(-1) ?? ''
+  const words = process.args.slice(1)
+  const { files, variables } = process
+  const flag = /(?:^|\s)(?:-b|--bind|--listen|--port|-p)[\s=]*(?:\S*:)?(\d+)(?=\s|$)/
+  const port = Number(flag.exec(words.join(' '))?.[1] ?? variables.get('PORT') ?? 0)
+  const target = words.find((word) => /^[A-Za-z_][\w.]*:\w+(\(\))?$/.test(word))
+  const named = target ?? words.findLast((word) => /^[A-Za-z_][\w./]*$/.test(word)) ?? ''
+  const module = named.replace(/(\.py)?(:.*)?$/, '').replaceAll('.', '/')
+  const app = (variables.get('FLASK_APP') ?? '').replace(/(\.py)?(:\w+)?$/, '')
+  const paths = [module, app, 'app', 'main', 'wsgi'].map((one) => `${one}.py`)
+  const found = paths.map((path) => files.read(path)).find((read) => read.ok)
+  const code = found?.ok ? textOf(found.value) : ''
+  return yield* serveScript(process, code, port || (serverPorts[name] ?? 0))
+}
+
+export const pythonPrograms = Object.fromEntries(
+  Object.keys(serverPorts).map((name) => [name, pythonServer]),
+)

@@ -1,0 +1,69 @@
+import type { Task } from '../../../sim/task'
+import type { Process } from '../../shell/process'
+import { guess, toldName } from '../servers/guess'
+import { textAnswer } from '../servers/http'
+import { begin, Server } from '../servers/server'
+
+const ports = [
+  /\.listen\(\s*(\d+)/,
+  /\blisten\(\s*(?:PORT|port)/,
+  /\bport\s*[=:]\s*(?:\w+(?:\.\w+)*\s*\|\|\s*)?(\d{2,5})/i,
+  /HTTPServer\(\(['"][^'"]*['"],\s*(\d+)/,
+  /ListenAndServe\(\s*["'`][^"'`]*:(\d+)/,
+]
+const answers = [
+  /\bres(?:ponse)?\.(?:end|send|write)\(\s*(['"`])([\s\S]*?)\1/,
+  /wfile\.write\(\s*b(['"])([\s\S]*?)\1/,
+  /\breturn\s+f?(['"])([\s\S]*?)\1/,
+  /Fprint(?:f|ln)?\(\w+,\s*(["`])([\s\S]*?)\1/,
+]
+/** An object that is answered as JSON. */
+const objects =
+  /(?:\breturn\s+(?:jsonify\(\s*)?|\bres(?:ponse)?\.(?:json|send)\(\s*)(\{[^{}]*\}|\w+=[^()]*\))/
+
+/**
+ * A script that nobody can run here. When it looks like a small web server, its port and its first
+ * answer are taken from its text; else it is guessed like any unknown program.
+ */
+export function* serveScript(process: Process, code: string, given = 0): Task<number> {
+  if (process.computer.program(toldName)) return yield* guess(process)
+  const told = ports.map((pattern) => pattern.exec(code)?.[1]).find((found) => found)
+  const port = given || Number(told ?? 0)
+  const text = answerIn(code)
+  if (!(port > 0) || text === undefined) return yield* guess(process)
+  const { hostname } = process.computer
+  const shown = text
+    .replace(/\\n/g, '\n')
+    .replace(/\$\{[^}]*hostname[^}]*\}|\{[^}]*hostname[^}]*\}/gi, hostname)
+  yield* begin(process, 20, 300)
+  const server = new Server(process)
+  if (!server.listen(port, { name: 'script', http: () => textAnswer(shown) })) {
+    yield* process.errors.write(`Error: listen EADDRINUSE: address already in use :::${port}\n`)
+    return 1
+  }
+  yield* process.print(`simulated from its text: a server on port ${port}\n`)
+  server.endBy(['INT'], 130)
+  return yield* server.run()
+}
+
+/** The first thing that a script answers. */
+function answerIn(code: string): string | undefined {
+  const object = objects.exec(code)
+  const found = answers.map((pattern) => pattern.exec(code)).filter((one) => one !== null)
+  const [first] = found.sort((a, b) => a.index - b.index)
+  if (object && (!first || object.index < first.index)) return jsonOf(object[1] as string)
+  return answers.map((pattern) => pattern.exec(code)?.[2]).find((one) => one !== undefined)
+}
+
+/** `{'hello': 'world'}`, `{ hello: "world" }` and `hello='world')` as JSON, as far as they are. */
+function jsonOf(text: string): string {
+  const inner = text.replace(/^\{|[})]$/g, '').replace(/,\s*$/, '')
+  const quoted = inner
+    .replace(/'([^']*)'/g, (_, value: string) => JSON.stringify(value))
+    .replace(/(^|,)\s*(\w+)\s*[:=]/g, '$1"$2":')
+  try {
+    return JSON.stringify(JSON.parse(`{${quoted}}`))
+  } catch {
+    return text
+  }
+}

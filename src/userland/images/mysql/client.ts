@@ -1,0 +1,244 @@
+import { type Task, wait } from '../../../sim/task'
+import { seconds } from '../../../sim/time'
+import type { Process } from '../../shell/process'
+import { readAll } from '../../shell/streams'
+import { lines } from '../servers/lines'
+import type { Cause } from '../sql/fault'
+import type { SqlAnswer, SqlQuestion } from '../sql/server'
+import { mysqlTable } from '../sql/table-text'
+import type { Result } from '../sql/tables'
+import type { Value } from '../sql/values'
+
+interface Settings {
+  host: string
+  port: number
+  user: string
+  password: string | undefined
+  database: string
+  sql: string | undefined
+  isBare: boolean
+  isTable: boolean
+}
+
+function readSettings({
+  args,
+  variables,
+}: Process): Settings & { readonly rest: readonly string[] } {
+  const settings: Settings = {
+    ...{ host: '', port: 3306, user: 'root', password: variables.get('MYSQL_PWD'), database: '' },
+    ...{ sql: undefined, isBare: false, isTable: false },
+  }
+  const words: string[] = []
+  const rest = args.slice(1).toReversed()
+  for (let word = rest.pop(); word !== undefined; word = rest.pop()) {
+    const [, long, value] = /^--([\w-]+)(?:=([\s\S]*))?$/.exec(word) ?? []
+    const letter = long
+      ? {
+          host: 'h',
+          port: 'P',
+          user: 'u',
+          password: 'p',
+          database: 'D',
+          execute: 'e',
+          table: 't',
+          silent: 's',
+          'skip-column-names': 'N',
+        }[long]
+      : word.startsWith('-')
+        ? word[1]
+        : undefined
+    if (letter === undefined) {
+      if (!long) words.push(word)
+      continue
+    }
+    const attached = long ? value : word.slice(2) || undefined
+    if (letter === 'p') settings.password = attached ?? settings.password ?? ''
+    else if (letter === 't') settings.isTable = true
+    else if (letter === 'N' || letter === 's') settings.isBare = true
+    else if ('hPuDe'.includes(letter)) {
+      const given = attached ?? rest.pop() ?? ''
+      if (letter === 'h') settings.host = given
+      if (letter === 'P') settings.port = Number(given)
+      if (letter === 'u') settings.user = given
+      if (letter === 'D') settings.database = given
+      if (letter === 'e') settings.sql = given
+    }
+  }
+  return { ...settings, rest: words }
+}
+
+const warning = (name: string) =>
+  `${name}: [Warning] Using a password on the command line interface can be insecure.\n`
+
+/** The client of MySQL, which MariaDB has under a name of its own. */
+export function* mysqlClient(process: Process): Task<number> {
+  const name = process.args[0]?.split('/').at(-1) ?? 'mysql'
+  if (/^(-V|--version)$/.test(process.args[1] ?? '')) {
+    yield* process.print(`${name}  Ver 8.4.3 for Linux on x86_64 (MySQL Community Server - GPL)\n`)
+    return 0
+  }
+  const settings = readSettings(process)
+  const database = settings.database || settings.rest[0] || ''
+  const isTyped = process.args.some((arg) => /^(-p.|--password=)/.test(arg))
+  if (isTyped && name === 'mysql') yield* process.errors.write(warning(name))
+  const client = new Client(process, { ...settings, database })
+  if (settings.sql !== undefined) return yield* client.do(settings.sql)
+  if (!process.terminal) return yield* client.do(yield* readAll(process.input))
+  return yield* client.converse()
+}
+
+class Client {
+  readonly #process: Process
+  readonly #settings: Settings
+
+  constructor(process: Process, settings: Settings) {
+    this.#process = process
+    this.#settings = settings
+  }
+
+  *#ask(sql: string): Task<SqlAnswer | undefined> {
+    const { host, port, user, password, database } = this.#settings
+    const question: SqlQuestion = { user, password, database, sql }
+    const talk = { protocol: 'mysql', session: '', text: JSON.stringify(question) }
+    const isLocal = host === '' || host === 'localhost'
+    const { network } = this.#process.computer
+    const outcome = yield* wait(
+      network.talk(isLocal ? '127.0.0.1' : host, port, talk, seconds(130)),
+    )
+    const answer =
+      outcome.ok && outcome.value !== '' ? (JSON.parse(outcome.value) as SqlAnswer) : undefined
+    if (answer && answer.refused === undefined) {
+      this.#settings.database = answer.database
+      return answer
+    }
+    const number = !outcome.ok && outcome.fault === 'timeout' ? 110 : 111
+    const why = answer?.refused
+      ? answer.refused
+      : isLocal
+        ? "2002 (HY000): Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (2)"
+        : !outcome.ok && /name|again/.test(outcome.fault)
+          ? `2005 (HY000): Unknown MySQL server host '${host}' (${outcome.fault === 'name' ? -2 : -3})`
+          : `2003 (HY000): Can't connect to MySQL server on '${host}:${port}' (${number})`
+    yield* this.#process.errors.write(`ERROR ${why}\n`)
+    return undefined
+  }
+
+  *do(sql: string): Task<number> {
+    const answer = yield* this.#ask(sql.replace(/\\G/g, ';'))
+    if (!answer) return 1
+    for (const result of answer.results) yield* this.#tell(result)
+    if (!answer.fault) return 0
+    const text = faultText(answer.fault, this.#settings.database, answer.line ?? 1)
+    const place = this.#process.terminal ? '' : ` at line ${answer.line}`
+    yield* this.#process.errors.write(`ERROR ${text.replace(': ', `${place}: `)}\n`)
+    return 1
+  }
+
+  *converse(): Task<number> {
+    if (!(yield* this.#ask(''))) return 1
+    yield* this.#process.print(
+      "Welcome to the MySQL monitor.  Commands end with ; or \\g.\nYour MySQL connection id is 8\nServer version: 8.4.3 MySQL Community Server - GPL\n\nType 'help;' or '\\h' for help. Type '\\c' to clear the current input statement.\n\n",
+    )
+    const next = lines(this.#process.input)
+    for (let begun = ''; ; ) {
+      yield* this.#process.print(begun === '' ? 'mysql> ' : '    -> ')
+      const line = yield* next()
+      if (line === undefined || /^\s*(exit|quit|\\q)\s*;?\s*$/i.test(line)) {
+        yield* this.#process.print('Bye\n')
+        return 0
+      }
+      begun += `${line}\n`
+      if (!/(;|\\G|\\g)\s*$/.test(begun) && !/^\s*use\s+\w+\s*$/i.test(begun)) continue
+      yield* this.do(begun)
+      begun = ''
+    }
+  }
+
+  *#tell({ tag, changed, columns, rows = [] }: Result): Task<void> {
+    const { terminal } = this.#process
+    const { isBare, isTable } = this.#settings
+    const time = terminal ? ' (0.00 sec)\n\n' : ''
+    if (!columns) {
+      const count = `Query OK, ${changed} row${changed === 1 ? '' : 's'} affected`
+      if (terminal)
+        yield* this.#process.print(tag === 'Database changed' ? `${tag}\n` : count + time)
+      return
+    }
+    // A column without a name is called as it was written.
+    const names = columns.map((name) => name.split('\0').at(-1) as string)
+    if (terminal || isTable) {
+      if (rows.length > 0) yield* this.#process.print(mysqlTable({ columns: names, rows }, cell))
+      if (terminal) {
+        const count =
+          rows.length === 0
+            ? 'Empty set'
+            : `${rows.length} row${rows.length === 1 ? '' : 's'} in set`
+        yield* this.#process.print(count + time)
+      }
+      return
+    }
+    const all = isBare ? rows : [names, ...rows]
+    if (rows.length > 0)
+      yield* this.#process.print(all.map((row) => `${row.map(cell).join('\t')}\n`).join(''))
+  }
+}
+
+function cell(value: Value): string {
+  if (typeof value === 'boolean') return value ? '1' : '0'
+  return value === null ? 'NULL' : String(value)
+}
+
+function faultText(reason: Cause, database: string, line: number): string {
+  switch (reason.kind) {
+    case 'syntax':
+      return `1064 (42000): You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near '${reason.rest}' at line ${line}`
+    case 'no table':
+      return `1146 (42S02): Table '${reason.name.includes('.') ? '' : `${database}.`}${reason.name}' doesn't exist`
+    case 'no column':
+      return `1054 (42S22): Unknown column '${reason.name}' in 'field list'`
+    case 'no table to drop':
+      return `1051 (42S02): Unknown table '${database}.${reason.name}'`
+    case 'table exists':
+      return `1050 (42S01): Table '${reason.name}' already exists`
+    case 'no database':
+      return `1049 (42000): Unknown database '${reason.name}'`
+    case 'database exists':
+      return `1007 (HY000): Can't create database '${reason.name}'; database exists`
+    case 'no database chosen':
+      return '1046 (3D000): No database selected'
+    case 'null':
+      return `1048 (23000): Column '${reason.name}' cannot be null`
+    case 'duplicate':
+      return `1062 (23000): Duplicate entry '${reason.value}' for key '${reason.table}.PRIMARY'`
+    case 'other':
+      return `1105 (HY000): ${reason.text}`
+  }
+}
+
+/** `mysqladmin ping`, as probes ask it. */
+export function* mysqlAdmin(process: Process): Task<number> {
+  const { host, port, rest } = readSettings(process)
+  const name = process.args[0]?.split('/').at(-1)
+  const isLocal = host === '' || host === 'localhost'
+  const outcome = yield* wait(
+    process.computer.network.connect(isLocal ? '127.0.0.1' : host, port, seconds(5)),
+  )
+  if (!outcome.ok) {
+    const why = isLocal
+      ? "Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (2)"
+      : `Can't connect to MySQL server on '${host}:${port}' (111)`
+    yield* process.errors.write(
+      `${name}: connect to server at '${host || 'localhost'}' failed\nerror: '${why}'\n`,
+    )
+    return 1
+  }
+  if (rest[0] === 'ping' || rest.length === 0) yield* process.print('mysqld is alive\n')
+  else yield* process.print('Uptime: 60  Threads: 2  Questions: 8  Slow queries: 0\n')
+  return 0
+}
+
+/** MariaDB's own check for probes. */
+export function* healthcheck(process: Process): Task<number> {
+  const outcome = yield* wait(process.computer.network.connect('127.0.0.1', 3306, seconds(5)))
+  return outcome.ok ? 0 : 1
+}

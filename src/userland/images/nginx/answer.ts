@@ -1,0 +1,311 @@
+import { Future } from '../../../sim/task'
+import { bytesOf, textOf } from '../../files/bytes'
+import type { HttpAnswer } from '../../shell/network'
+import { isPassword } from '../../shell/programs/network/openssl/apr1'
+import { fromBase64 } from '../../shell/programs/network/pem'
+import { httpTime } from '../servers/times'
+import type { Answering, Exchange } from './exchange'
+import { statusPage } from './pages'
+import { MatchLimitError, Pcre } from './pcre'
+import { passOn } from './proxy'
+import { absolute } from './site'
+import { filePath, origin, staticAnswer, typeOf } from './static'
+import type { Directive } from './syntax'
+
+/** Rewriting may begin again so often. */
+const roundsMax = 10
+
+/** Goes through server and location as nginx does, and gives the answer with its headers. */
+export function answer(exchange: Exchange): Answering {
+  const routed = catchMatchLimit(exchange, () => route(exchange, 0))
+  return afterwards(routed, (given) => {
+    const page = catchMatchLimit(exchange, () => errorPage(exchange, given))
+    return afterwards(page, (shown) => withHeaders(exchange, shown))
+  })
+}
+
+function catchMatchLimit(exchange: Exchange, respond: () => Answering): Answering {
+  try {
+    return respond()
+  } catch (error) {
+    if (!(error instanceof MatchLimitError)) throw error
+    return matchLimitPage(exchange, error)
+  }
+}
+
+export function matchLimitPage(exchange: Exchange, error: MatchLimitError): HttpAnswer {
+  exchange.complain(error.message, 'alert')
+  return statusPage(exchange, 500)
+}
+
+export function afterwards(
+  answering: Answering,
+  next: (answer: HttpAnswer) => Answering,
+): Answering {
+  if (!(answering instanceof Future)) return next(answering)
+  const last = new Future<HttpAnswer>()
+  answering.onDone((value) => {
+    const following = next(value)
+    if (following instanceof Future) following.onDone((end) => last.resolve(end))
+    else last.resolve(following)
+  })
+  return last
+}
+
+function route(exchange: Exchange, round: number): Answering {
+  if (round > roundsMax) {
+    exchange.complain('rewrite or internal redirection cycle')
+    return statusPage(exchange, 500)
+  }
+  const { site, server } = exchange
+  exchange.scopes = [site.http, server.directives]
+  if (round === 0) {
+    const early = rewrite(exchange, server.directives)
+    if (early && early !== 'again') return early
+  }
+  for (let within = server.directives; ; ) {
+    const found = locationFor(exchange, within)
+    if (!found) break
+    exchange.scopes = [...exchange.scopes, found.block ?? []]
+    exchange.location = found.args.length === 1 ? (found.args[0] as string) : ''
+    within = found.block ?? []
+  }
+  const own = exchange.scopes.length > 2 ? (exchange.scopes.at(-1) as readonly Directive[]) : []
+  const rewritten = rewrite(exchange, own)
+  if (rewritten === 'again') return route(exchange, round + 1)
+  if (rewritten) return rewritten
+  return refusal(exchange) ?? content(exchange, own, round)
+}
+
+/** An exact path first, then patterns in their order, unless the longest prefix forbids them. */
+function locationFor({ uri }: Exchange, within: readonly Directive[]): Directive | undefined {
+  const locations = within.filter(({ name }) => name === 'location')
+  const exact = locations.find(({ args }) => args[0] === '=' && args[1] === uri)
+  if (exact) return exact
+  const prefixes = locations.filter(({ args: [sign = '', path = sign] }) => {
+    return (sign === '^~' || path === sign) && !sign.startsWith('@') && uri.startsWith(path)
+  })
+  const longest = prefixes.sort(
+    (a, b) => (b.args.at(-1) as string).length - (a.args.at(-1) as string).length,
+  )[0]
+  if (longest?.args[0] === '^~') return longest
+  const pattern = locations.find(({ args: [sign, text = ''] }) => {
+    return (sign === '~' || sign === '~*') && new Pcre(text, sign === '~*').exec(uri)
+  })
+  return pattern ?? longest
+}
+
+/** `set`, `if`, `rewrite` and `return`, in their order. */
+function rewrite(
+  exchange: Exchange,
+  directives: readonly Directive[],
+): Answering | 'again' | undefined {
+  for (const { name, args, block } of directives) {
+    if (name === 'set') exchange.set.set((args[0] ?? '').slice(1), exchange.expand(args[1] ?? ''))
+    else if (name === 'return') return returned(exchange, args)
+    else if (name === 'break') return undefined
+    else if (name === 'if' && holds(exchange, args)) {
+      exchange.scopes = [...exchange.scopes, block ?? []]
+      const answered = rewrite(exchange, block ?? [])
+      if (answered) return answered
+    } else if (name === 'rewrite') {
+      const [text = '', replacement = '', flag] = args
+      const match = new Pcre(text, false).exec(exchange.uri)?.groups
+      if (!match) continue
+      const filled = replacement.replace(/\$(\d)/g, (_, n: string) => match[Number(n)] ?? '')
+      const target = exchange.expand(filled)
+      if (/^https?:/.test(target) || flag === 'redirect' || flag === 'permanent') {
+        return returned(exchange, [flag === 'permanent' ? '301' : '302', target])
+      }
+      const [path = '/', ...query] = target.split('?')
+      exchange.uri = path
+      if (query.length > 0)
+        exchange.args = [query.join('?'), exchange.args].filter(Boolean).join('&')
+      if (flag === 'last') return 'again'
+      if (flag === 'break') return undefined
+    }
+  }
+  return undefined
+}
+
+/** `($request_method = POST)`, `($http_user_agent ~* curl)`, `(-f $request_filename)`. */
+function holds(exchange: Exchange, args: readonly string[]): boolean {
+  const text = args.join(' ').replace(/^\(\s*|\s*\)$/g, '')
+  const [, left = '', sign, right = ''] = /^(\S+)(?:\s+(!?=|!?~\*?)\s*(.*))?$/.exec(text) ?? []
+  const file = /^(!?)-([fde])\s+(.*)$/.exec(text)
+  if (file)
+    return exchange.worker.files.exists(exchange.expand(file[3] ?? '')) !== (file[1] === '!')
+  const value = exchange.expand(left)
+  if (!sign) return value !== '' && value !== '0'
+  const isSame = sign.includes('=')
+    ? value === exchange.expand(right)
+    : new Pcre(right, sign.endsWith('*')).exec(value) !== undefined
+  return isSame !== sign.startsWith('!')
+}
+
+/** `return 200 "text"`, `return 301 https://…`, `return 404`. */
+function returned(exchange: Exchange, [first = '', text]: readonly string[]): HttpAnswer {
+  const status = /^\d{3}$/.test(first) ? Number(first) : 302
+  const value = exchange.expand(status === 302 && text === undefined ? first : (text ?? ''))
+  if ([301, 302, 303, 307, 308].includes(status)) {
+    const target = value.startsWith('/') ? origin(exchange) + value : value
+    return statusPage(exchange, status, { Location: target })
+  }
+  if (text === undefined) return statusPage(exchange, status)
+  const type = typeOf(exchange, exchange.uri)
+  return { status, headers: { 'Content-Type': type }, body: bytesOf(value) }
+}
+
+/** `allow`, `deny` and `auth_basic`. */
+function refusal(exchange: Exchange): HttpAnswer | undefined {
+  const rules = exchange.scopes.findLast((scope) => scope.some(isRule))?.filter(isRule) ?? []
+  const rule = rules.find(({ args }) => args[0] === 'all' || covers(args[0] ?? '', exchange.from))
+  if (rule?.name === 'deny') {
+    exchange.complain('access forbidden by rule')
+    return statusPage(exchange, 403)
+  }
+  const realm = exchange.setting('auth_basic')?.[0]
+  if (realm === undefined || realm === 'off' || isKnown(exchange)) return undefined
+  return statusPage(exchange, 401, { 'WWW-Authenticate': `Basic realm="${realm}"` })
+}
+
+/** By the file that `auth_basic_user_file` names. */
+function isKnown(exchange: Exchange): boolean {
+  const given = /^Basic (.*)$/.exec(exchange.request.headers.authorization ?? '')?.[1]
+  const path = absolute(exchange.setting('auth_basic_user_file')?.[0] ?? '')
+  const read = exchange.worker.files.read(path)
+  if (given === undefined || !read.ok) return false
+  const [, user = '', password = ''] = /^([^:]*):([\s\S]*)$/.exec(textOf(fromBase64(given))) ?? []
+  const line = read.value.split('\n').find((one) => one.startsWith(`${user}:`))
+  if (line === undefined) exchange.complain(`user "${user}" was not found in "${path}"`)
+  else if (isPassword(password, line.slice(user.length + 1).trim())) return true
+  else exchange.complain(`user "${user}": password mismatch`)
+  return false
+}
+
+function isRule({ name }: Directive): boolean {
+  return name === 'allow' || name === 'deny'
+}
+
+function covers(range: string, address: string): boolean {
+  const [base = '', bits = '32'] = range.split('/')
+  const shift = 32 - Number(bits)
+  const [a, b] = [numberOf(base), numberOf(address)]
+  return Math.floor(a / 2 ** shift) === Math.floor(b / 2 ** shift)
+}
+
+function numberOf(address: string): number {
+  return address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0)
+}
+
+function content(exchange: Exchange, own: readonly Directive[], round: number): Answering {
+  const tried =
+    own.find(({ name }) => name === 'try_files') ??
+    (own.length === 0 ? exchange.settings('try_files')[0] : undefined)
+  if (tried) {
+    const answered = tryFiles(exchange, tried, round)
+    if (answered) return answered
+  }
+  const pass = own.find(({ name }) => name === 'proxy_pass')
+  if (pass) return passOn(exchange, pass.args[0] as string)
+  const script = own.find(({ name }) => name === 'fastcgi_pass')
+  if (script) return passOn(exchange, `http://${script.args[0]}`)
+  if (own.some(({ name }) => name === 'stub_status')) return stubStatus(exchange)
+  return staticAnswer(exchange)
+}
+
+/** The first that exists is served; the last one is where it ends. */
+function tryFiles(exchange: Exchange, { args }: Directive, round: number): Answering | undefined {
+  for (const candidate of args.slice(0, -1)) {
+    const uri = exchange.expand(candidate)
+    const found = exchange.worker.files.stat(filePath(exchange, uri))
+    if (found.ok && (found.value.type === 'folder') === uri.endsWith('/')) {
+      exchange.uri = uri
+      return undefined
+    }
+  }
+  const last = args.at(-1) ?? ''
+  if (last.startsWith('=')) return statusPage(exchange, Number(last.slice(1)))
+  if (last.startsWith('@')) return named(exchange, last, round + 1)
+  const [path = '/', query] = exchange.expand(last).split('?')
+  exchange.uri = path
+  if (query !== undefined) exchange.args = query
+  return route(exchange, round + 1)
+}
+
+function named(exchange: Exchange, name: string, round: number): Answering {
+  if (round > roundsMax) {
+    exchange.complain(
+      `rewrite or internal redirection cycle while redirect to named location "${name}"`,
+    )
+    return statusPage(exchange, 500)
+  }
+  const { site, server } = exchange
+  const found = server.directives.find((at) => at.name === 'location' && at.args[0] === name)
+  if (!found?.block) {
+    exchange.complain(`could not find named location "${name}"`)
+    return statusPage(exchange, 500)
+  }
+  exchange.scopes = [site.http, server.directives, found.block]
+  const rewritten = rewrite(exchange, found.block)
+  if (rewritten && rewritten !== 'again') return rewritten
+  return content(exchange, found.block, round)
+}
+
+function stubStatus({ worker }: Exchange): HttpAnswer {
+  const { served } = worker
+  const body = `Active connections: 1 \nserver accepts handled requests\n ${served} ${served} ${served} \nReading: 0 Writing: 1 Waiting: 0 \n`
+  return { status: 200, headers: { 'Content-Type': 'text/plain' }, body }
+}
+
+/** `error_page 404 /404.html;`. */
+function errorPage(exchange: Exchange, given: HttpAnswer): Answering {
+  const { status } = given
+  if (status < 400) return given
+  const rule = exchange.settings('error_page').find(({ args }) => args.includes(String(status)))
+  const target = rule?.args.at(-1)
+  if (!rule || !target) return given
+  const changed = rule.args.find((arg) => arg.startsWith('='))
+  if (/^https?:/.test(target)) return returned(exchange, ['302', target])
+  const shown = target.startsWith('@') ? named(exchange, target, 1) : pageAt(exchange, target)
+  return afterwards(shown, (page) => {
+    // The page is missing as well: what nginx says by itself is left.
+    if (page.status >= 400) return given
+    const meant = changed === '=' ? page.status : changed ? Number(changed.slice(1)) : status
+    return { ...page, status: meant }
+  })
+}
+
+function pageAt(exchange: Exchange, target: string): Answering {
+  exchange.uri = exchange.expand(target)
+  const { request } = exchange
+  const asked = request.method === 'HEAD' ? request : { ...request, method: 'GET' }
+  Object.assign(exchange, { request: asked })
+  return route(exchange, 1)
+}
+
+const usualStatuses = new Set([200, 201, 204, 206, 301, 302, 303, 304, 307, 308])
+
+function withHeaders(exchange: Exchange, given: HttpAnswer): HttpAnswer {
+  const { worker, request } = exchange
+  const added = exchange
+    .settings('add_header')
+    .flatMap(({ args: [name = '', value = '', always] }) => {
+      return usualStatuses.has(given.status) || always
+        ? [[name, exchange.expand(value)] as const]
+        : []
+    })
+  const hides = exchange.setting('server_tokens')?.[0] === 'off'
+  const { 'Content-Type': type, 'Last-Modified': modified, ...others } = given.headers ?? {}
+  const headers: { [name: string]: string } = {
+    Server: hides ? 'nginx' : `nginx/${worker.version}`,
+    Date: httpTime(worker.now()),
+  }
+  if (type) headers['Content-Type'] = type
+  if (given.status !== 204 && given.status !== 304)
+    headers['Content-Length'] = String(given.body.length)
+  if (modified) headers['Last-Modified'] = modified
+  const rest = { Connection: 'keep-alive', ...others, ...Object.fromEntries(added) }
+  const body = request.method === 'HEAD' ? '' : given.body
+  return { status: given.status, headers: { ...headers, ...rest }, body }
+}

@@ -1,0 +1,228 @@
+import type { Future } from '../../../sim/task'
+import type { Micros } from '../../../sim/time'
+import type { UserFiles } from '../../files/file-system'
+import type { HttpAnswer, HttpRequest, Network } from '../../shell/network'
+import { queryOf } from '../servers/http'
+import { accessTime, isoTime } from '../servers/times'
+import { MatchLimitError, prefixedPattern } from './pcre'
+import type { Site, SiteServer } from './site'
+import type { Directive } from './syntax'
+
+type LogLevel = 'error' | 'alert'
+
+/** A running nginx, as its answers need it. */
+export interface Worker {
+  readonly version: string
+  readonly hostname: string
+  readonly pid: number
+  readonly files: UserFiles
+  readonly network: Network
+  now(): Micros
+  complain(text: string, level: LogLevel): void
+  /** Which server of an upstream was asked last. */
+  readonly turns: Map<string, number>
+  /** Requests so far. */
+  served: number
+}
+
+export type Answering = HttpAnswer | Future<HttpAnswer>
+
+/** One request on its way through the configuration. */
+export class Exchange {
+  readonly worker: Worker
+  readonly site: Site
+  readonly server: SiteServer
+  readonly request: HttpRequest
+  readonly from: string
+  readonly port: number
+  readonly number: number
+  /** The path as it is now: rewriting changes it. */
+  uri: string
+  args: string
+  /** From the outermost block to the one that answers. */
+  scopes: readonly (readonly Directive[])[]
+  /** The location that answers, as it is written. */
+  location = ''
+  readonly set = new Map<string, string>()
+  /** The variables whose `map` is being evaluated. */
+  readonly #evaluating = new Set<string>()
+
+  constructor(
+    worker: Worker,
+    site: Site,
+    server: SiteServer,
+    asked: { request: HttpRequest; from: string; port: number },
+  ) {
+    this.worker = worker
+    this.site = site
+    this.server = server
+    this.request = asked.request
+    this.from = asked.from
+    this.port = asked.port
+    this.number = ++worker.served
+    const [path = '/', ...query] = asked.request.path.split('?')
+    this.uri = decoded(path)
+    this.args = query.join('?')
+    this.scopes = [site.http, server.directives]
+  }
+
+  /** The innermost block that has the directive decides. */
+  setting(name: string): readonly string[] | undefined {
+    for (let i = this.scopes.length - 1; i >= 0; i--) {
+      const scope = this.scopes[i] as readonly Directive[]
+      for (let j = scope.length - 1; j >= 0; j--) {
+        const directive = scope[j] as Directive
+        if (directive.name === name) return directive.args
+      }
+    }
+    return undefined
+  }
+
+  settings(name: string): readonly Directive[] {
+    for (let i = this.scopes.length - 1; i >= 0; i--) {
+      const found = (this.scopes[i] as readonly Directive[]).filter((at) => at.name === name)
+      if (found.length > 0) return found
+    }
+    return []
+  }
+
+  /** Puts in what `$name` and `${name}` stand for. */
+  expand(text: string): string {
+    if (!text.includes('$')) return text
+    return text.replace(/\$(?:\{(\w+)\}|(\w+))/g, (_, a: string, b: string) =>
+      this.variable(a ?? b),
+    )
+  }
+
+  variable(name: string): string {
+    const own = this.set.get(name) ?? this.#mapped(name)
+    if (own !== undefined) return own
+    const { request, worker } = this
+    if (name.startsWith('http_')) return request.headers[name.slice(5).replaceAll('_', '-')] ?? ''
+    if (name.startsWith('arg_'))
+      return queryOf({ ...request, path: `?${this.args}` }).get(name.slice(4)) ?? ''
+    const host = request.headers.host ?? ''
+    switch (name) {
+      case 'args':
+      case 'query_string':
+        return this.args
+      case 'is_args':
+        return this.args === '' ? '' : '?'
+      case 'uri':
+      case 'document_uri':
+        return this.uri
+      case 'request_uri':
+        return request.path
+      case 'request':
+        return `${request.method} ${request.path} HTTP/1.1`
+      case 'request_method':
+        return request.method
+      case 'request_body':
+        return request.body
+      case 'host':
+        return host.replace(/:\d+$/, '').toLowerCase() || (this.server.names[0] ?? '')
+      case 'hostname':
+        return worker.hostname
+      case 'server_name':
+        return this.server.names[0] ?? ''
+      case 'server_port':
+        return String(this.port)
+      case 'server_addr':
+        return worker.network.address
+      case 'server_protocol':
+        return 'HTTP/1.1'
+      case 'scheme':
+        return request.tls === undefined ? 'http' : 'https'
+      case 'remote_addr':
+        return this.from
+      case 'remote_port':
+        return String(32_768 + ((this.number * 2) % 28_232))
+      case 'remote_user':
+        return ''
+      case 'proxy_add_x_forwarded_for': {
+        const before = request.headers['x-forwarded-for']
+        return before ? `${before}, ${this.from}` : this.from
+      }
+      case 'document_root':
+        return this.setting('root')?.[0] ?? ''
+      case 'request_filename':
+        return `${this.setting('root')?.[0] ?? ''}${this.uri}`
+      case 'nginx_version':
+        return worker.version
+      case 'pid':
+        return String(worker.pid)
+      case 'time_local':
+        return accessTime(worker.now())
+      case 'time_iso8601':
+        return isoTime(worker.now(), 0).replace('.Z', '+00:00')
+      case 'msec':
+        return (worker.now() / 1_000_000).toFixed(3)
+      case 'request_time':
+        return '0.000'
+      case 'request_id':
+        return this.number.toString(16).padStart(32, '0')
+      case 'connection':
+        return String(this.number)
+      default:
+        return ''
+    }
+  }
+
+  /** `map $http_host $backend { … }`. */
+  #mapped(name: string): string | undefined {
+    const map = this.site.http.find((at) => at.name === 'map' && at.args[1] === `$${name}`)
+    if (!map) return undefined
+    if (this.#evaluating.has(name)) {
+      this.complain(`cycle while evaluating variable "${name}"`)
+      return ''
+    }
+    this.#evaluating.add(name)
+    const value = this.expand(map.args[0] ?? '')
+    const rows = map.block ?? []
+    const row =
+      rows.find((at) => at.name === value) ??
+      rows.find((at) => this.#matchesRow(at, value)) ??
+      rows.find((at) => at.name === 'default')
+    const result = this.expand(row?.args[0] ?? '')
+    this.#evaluating.delete(name)
+    // nginx evaluates a map once for each request.
+    if (!rows.some((at) => at.name === 'volatile')) this.set.set(name, result)
+    return result
+  }
+
+  /** nginx's `map` logs a match that hits the limit, and goes on as if it had not matched. */
+  #matchesRow({ name }: Directive, value: string): boolean {
+    try {
+      return prefixedPattern(name)?.exec(value) !== undefined
+    } catch (error) {
+      if (!(error instanceof MatchLimitError)) throw error
+      this.complain(error.message, 'alert')
+      return false
+    }
+  }
+
+  complain(text: string, level: LogLevel = 'error'): void {
+    const { request, server } = this
+    const about = [
+      `client: ${this.from}`,
+      `server: ${server.names[0] ?? ''}`,
+      `request: "${request.method} ${request.path} HTTP/1.1"`,
+    ]
+    this.worker.complain(
+      `*${this.number} ${text}, ${about.join(', ')}, host: "${request.headers.host ?? ''}"`,
+      level,
+    )
+  }
+}
+
+function decoded(path: string): string {
+  if (!path.includes('%')) return path
+  return (
+    queryOf({
+      method: 'GET',
+      path: `?path=${path.replaceAll('+', '%2B').replaceAll('&', '%26')}`,
+      headers: {},
+      body: '',
+    }).get('path') ?? path
+  )
+}

@@ -1,0 +1,396 @@
+import { type Task, wait } from '../../../sim/task'
+import { millis, seconds } from '../../../sim/time'
+import { textOf } from '../../files/bytes'
+import { writes } from '../../files/user'
+import type { HttpRequest } from '../../shell/network'
+import type { Process, Program } from '../../shell/process'
+import { certificateIn } from '../servers/certificate'
+import { begin, Server } from '../servers/server'
+import { slashTime } from '../servers/times'
+import { writeLog } from '../servers/write-log'
+import { afterwards, answer, matchLimitPage } from './answer'
+import { type Answering, Exchange, type Worker } from './exchange'
+import { MatchLimitError, prefixedPattern } from './pcre'
+import { loadSite, type Site, type SiteServer } from './site'
+import { ConfigurationFault, type Directive } from './syntax'
+
+const usualFile = '/etc/nginx/nginx.conf'
+const pidFile = '/run/nginx.pid'
+const temporaryFolder = '/var/cache/nginx'
+/** Whom its workers run as. */
+const nginxUser = { uid: 101, gid: 101 }
+const tries = 5
+
+/** What differs between images that are built on nginx. */
+export interface NginxVariant {
+  readonly version: string
+  /** Where it keeps what is too large for its memory. */
+  readonly temporary?: string
+  readonly pid?: string
+  /** How its C library says that a port is taken. */
+  readonly taken?: string
+  /** Its configuration says that it stays, whatever its flags are. */
+  readonly isForeground?: boolean
+}
+
+export function nginxOf(variant: NginxVariant): Program {
+  return function* nginx(process) {
+    const { version } = variant
+    const flags = readFlags(process.args.slice(1))
+    if (typeof flags === 'string') {
+      yield* process.errors.write(`nginx: ${flags}\n`)
+      return 1
+    }
+    if (flags.has('h') || flags.has('?')) yield* process.errors.write(usage(version))
+    else if (flags.has('V'))
+      yield* process.errors.write(
+        `nginx version: nginx/${version}\nbuilt with OpenSSL 3.5.1 1 Jul 2025\nTLS SNI support enabled\n`,
+      )
+    else if (flags.has('v')) yield* process.errors.write(`nginx version: nginx/${version}\n`)
+    else if (flags.has('s')) return yield* signalMaster(process, flags.get('s') as string, variant)
+    else return yield* start(process, flags, variant)
+    return 0
+  }
+}
+
+function usage(version: string): string {
+  return `nginx version: nginx/${version}
+Usage: nginx [-?hvVtTq] [-s signal] [-p prefix]
+             [-e filename] [-c filename] [-g directives]
+
+Options:
+  -?,-h         : this help
+  -v            : show version and exit
+  -V            : show version and configure options then exit
+  -t            : test configuration and exit
+  -T            : test configuration, dump it and exit
+  -q            : suppress non-error messages during configuration testing
+  -s signal     : send signal to a master process: stop, quit, reopen, reload
+  -p prefix     : set prefix path (default: /etc/nginx/)
+  -e filename   : set error log file (default: /var/log/nginx/error.log)
+  -c filename   : set configuration file (default: /etc/nginx/nginx.conf)
+  -g directives : set global directives out of configuration file
+
+`
+}
+
+function readFlags(args: readonly string[]): Map<string, string> | string {
+  const flags = new Map<string, string>()
+  for (let i = 0; i < args.length; i++) {
+    const arg = args[i] as string
+    if (!arg.startsWith('-') || arg === '-') return `invalid option: "${arg}"`
+    for (let at = 1; at < arg.length; at++) {
+      const letter = arg[at] as string
+      if ('?hvVtTq'.includes(letter)) {
+        flags.set(letter, '')
+        continue
+      }
+      if (!'specg'.includes(letter) || letter === ' ') return `invalid option: "${letter}"`
+      const value = arg.slice(at + 1) || args[++i]
+      if (value === undefined) return `option "-${letter}" requires ${needs[letter]}`
+      flags.set(letter, value)
+      break
+    }
+  }
+  return flags
+}
+
+const needs: { readonly [letter: string]: string } = {
+  s: 'parameter',
+  p: 'directory name',
+  e: 'file name',
+  c: 'file name',
+  g: 'parameter',
+}
+
+const signals = { stop: 'TERM', quit: 'QUIT', reload: 'HUP', reopen: 'USR1' } as const
+
+function* signalMaster(process: Process, name: string, variant: NginxVariant): Task<number> {
+  const signal = signals[name as keyof typeof signals]
+  if (!signal) {
+    yield* process.errors.write(`nginx: invalid option: "-s ${name}"\n`)
+    return 1
+  }
+  const masters = process.computer.processes.all.filter(
+    (other) => other.pid !== process.pid && /(^|\/)nginx$/.test(other.args[0] ?? ''),
+  )
+  if (!masters[0]) {
+    const path = variant.pid ?? pidFile
+    yield* tell(process, 'error', `open() "${path}" failed (2: No such file or directory)`, true)
+    return 1
+  }
+  yield* tell(process, 'notice', 'signal process started')
+  masters[0].signal(signal)
+  return 0
+}
+
+/** A line of the error log, which goes to `stderr`; grave ones are said twice. */
+function* tell(process: Process, level: string, text: string, twice = false): Task<void> {
+  const { pid, computer } = process
+  const line = `${slashTime(computer.now())} [${level}] ${pid}#${pid}: ${text}\n`
+  yield* process.errors.write(line + (twice ? `nginx: [${level}] ${text}\n` : ''))
+}
+
+function* start(
+  process: Process,
+  flags: ReadonlyMap<string, string>,
+  variant: NginxVariant,
+): Task<number> {
+  const path = flags.get('c') ?? usualFile
+  const isTest = flags.has('t') || flags.has('T')
+  const site = yield* load(process, path, flags.get('g') ?? '')
+  if (!site) {
+    if (isTest) yield* process.errors.write(`nginx: configuration file ${path} test failed\n`)
+    return 1
+  }
+  if (isTest) {
+    if (!flags.has('q')) {
+      yield* process.errors.write(
+        `nginx: the configuration file ${path} syntax is ok\nnginx: configuration file ${path} test is successful\n`,
+      )
+    }
+    if (flags.has('T')) {
+      for (const source of site.sources) {
+        yield* process.print(`# configuration file ${source.path}:\n${source.text}\n`)
+      }
+    }
+    return 0
+  }
+  const isForeground =
+    variant.isForeground ||
+    site.main.some(({ name, args }) => name === 'daemon' && args[0] === 'off')
+  if (isForeground) return yield* serve(process, site, path, flags.get('g') ?? '', variant)
+  const { args, variables, files, input, output, errors } = process
+  const program: Program = (child) => serve(child, site, path, flags.get('g') ?? '', variant)
+  process.computer.processes.start({
+    ...{ program, args, variables, files: files.copy(), input, output, errors, parent: 1 },
+  })
+  yield* wait(process.computer.sleep(millis(20)))
+  return 0
+}
+
+/** Undefined when the configuration does not hold, which has then been said. */
+function* load(process: Process, path: string, globals: string): Task<Site | undefined> {
+  let site: Site
+  try {
+    site = loadSite(process.files, path, globals)
+  } catch (fault) {
+    if (!(fault instanceof ConfigurationFault)) throw fault
+    yield* tell(process, 'emerg', fault.message, true)
+    return undefined
+  }
+  const user = site.main.find(({ name }) => name === 'user')
+  if (user && process.files.user.uid !== 0) {
+    const text = `the "user" directive makes sense only if the master process runs with super-user privileges, ignored in ${user.file}:${user.line}`
+    yield* tell(process, 'warn', text, true)
+  }
+  for (const { host, at } of site.hosts) {
+    const found = yield* wait(process.computer.network.resolve(host, seconds(5)))
+    if (found.ok && found.value.length > 0) continue
+    const text = `host not found in upstream "${host}" in ${at.file}:${at.line}`
+    yield* tell(process, 'emerg', text, true)
+    return undefined
+  }
+  for (const { args } of certificates(site)) {
+    const file = args[0] as string
+    if (process.files.exists(file)) continue
+    const text = `cannot load certificate "${file}": BIO_new_file() failed (SSL: error:80000002:system library::No such file or directory:calling fopen(${file}, r) error:10000080:BIO routines::no such file)`
+    yield* tell(process, 'emerg', text, true)
+    return undefined
+  }
+  return site
+}
+
+function certificates({ http, servers }: Site): readonly Directive[] {
+  const all = [http, ...servers.map(({ directives }) => directives)].flat()
+  return all.filter(({ name }) => name === 'ssl_certificate')
+}
+
+function* serve(
+  process: Process,
+  first: Site,
+  path: string,
+  globals: string,
+  variant: NginxVariant,
+): Task<number> {
+  const { computer, files, pid } = process
+  yield* begin(process, 4, 40)
+  const obstacle = missingRight(process, variant)
+  if (obstacle) {
+    yield* tell(process, 'emerg', obstacle, true)
+    return 1
+  }
+  const server = new Server(process)
+  let site = first
+  const worker: Worker = {
+    version: variant.version,
+    get hostname() {
+      return computer.hostname
+    },
+    pid,
+    files: files.user.uid === 0 ? files.copy(nginxUser) : files.copy(),
+    network: computer.network,
+    now: () => computer.now(),
+    complain: (text, level) => {
+      const about = `${slashTime(computer.now())} [${level}] ${pid + 28}#${pid + 28}: ${text}\n`
+      writeLog(server, '/var/log/nginx/error.log', about)
+    },
+    turns: new Map(),
+    served: 0,
+  }
+  const open = () =>
+    site.ports.find(
+      ({ port }) =>
+        !server.listen(port, {
+          name: 'nginx',
+          http: (request, from) => respond({ server, worker, site, port }, request, from),
+        }),
+    )
+  for (let count = 1; ; count++) {
+    const taken = open()
+    if (!taken) break
+    server.close()
+    const why = variant.taken ?? 'Address already in use'
+    yield* tell(process, 'emerg', `bind() to 0.0.0.0:${taken.port} failed (98: ${why})`, true)
+    if (count === tries) {
+      yield* tell(process, 'emerg', 'still could not bind()', true)
+      return 1
+    }
+    yield* tell(process, 'notice', 'try again to bind() after 500ms')
+    yield* wait(computer.sleep(millis(500)))
+  }
+  if (pid !== 1) files.write(variant.pid ?? pidFile, `${pid}\n`)
+  for (const text of startLines(variant.version, pid)) yield* tell(process, 'notice', text)
+  const note = (text: string) => server.do(() => tell(process, 'notice', text))
+  server.endBy(['TERM', 'INT'], 0, 30, () => note('signal 15 (SIGTERM) received, exiting'))
+  server.endBy(['QUIT'], 0, 60, () => note('signal 3 (SIGQUIT) received, shutting down'))
+  process.handle('USR1', () => note('signal 10 (SIGUSR1) received, reopening logs'))
+  process.handle('HUP', () => {
+    server.do(function* () {
+      yield* tell(process, 'notice', 'signal 1 (SIGHUP) received, reconfiguring')
+      yield* tell(process, 'notice', 'reconfiguring')
+      const next = yield* load(process, path, globals)
+      if (!next) return
+      server.close()
+      site = next
+      open()
+    })
+  })
+  return yield* server.run()
+}
+
+function startLines(version: string, pid: number): readonly string[] {
+  return [
+    'using the "epoll" event method',
+    `nginx/${version}`,
+    'OS: Linux 6.12.0',
+    'getrlimit(RLIMIT_NOFILE): 1048576:1048576',
+    'start worker processes',
+    `start worker process ${pid + 28}`,
+  ]
+}
+
+/** Why it may not write what it must write before it serves. */
+function missingRight({ files }: Process, variant: NginxVariant): string | undefined {
+  const { temporary = temporaryFolder, pid = pidFile } = variant
+  const whyNot = (path: string) => {
+    if (files.may(path, writes)) return undefined
+    const found = files.find(path)
+    return found.ok && found.value.mount.readOnly
+      ? '30: Read-only file system'
+      : '13: Permission denied'
+  }
+  const noCache = whyNot(temporary)
+  if (noCache) return `mkdir() "${temporary}/client_temp" failed (${noCache})`
+  const noPid = whyNot(pid.slice(0, pid.lastIndexOf('/')))
+  return noPid && `open() "${pid}" failed (${noPid})`
+}
+
+interface Door {
+  readonly server: Server
+  readonly worker: Worker
+  readonly site: Site
+  readonly port: number
+}
+
+function respond({ server, worker, site, port }: Door, request: HttpRequest, from: string) {
+  const asked = { request, from, port }
+  let exchange: Exchange
+  let response: Answering
+  try {
+    exchange = new Exchange(worker, site, serverFor(site, port, request.headers.host ?? ''), asked)
+    response = answer(exchange)
+  } catch (error) {
+    if (!(error instanceof MatchLimitError)) throw error
+    exchange = new Exchange(worker, site, defaultServer(site, port), asked)
+    response = matchLimitPage(exchange, error)
+  }
+  const listen = exchange.server.listens.find((other) => other.port === port)
+  return afterwards(response, (given) => {
+    logAccess(server, exchange, given.status, given.body.length)
+    if (!listen?.tls) return given
+    const file = exchange.setting('ssl_certificate')?.[0] ?? ''
+    const read = server.process.files.read(file)
+    return {
+      ...given,
+      certificate: certificateIn(read.ok ? textOf(read.value) : '', worker.hostname),
+    }
+  })
+}
+
+/** By the name that was asked for: the same, a pattern, or the first server of the port. */
+function serverFor(site: Site, port: number, host: string): SiteServer {
+  const name = host.replace(/:\d+$/, '').toLowerCase()
+  const here = site.servers.filter(({ listens }) => listens.some((at) => at.port === port))
+  const matches = (pattern: string) =>
+    pattern.startsWith('*.')
+      ? name.endsWith(pattern.slice(1))
+      : prefixedPattern(pattern)?.exec(name)
+  return (
+    here.find(({ names }) => names.includes(name)) ??
+    here.find(({ names }) => names.some(matches)) ??
+    defaultServer(site, port)
+  )
+}
+
+function defaultServer({ servers }: Site, port: number): SiteServer {
+  const here = servers.filter(({ listens }) => listens.some((at) => at.port === port))
+  const marked = here.find(({ listens }) => listens.some((at) => at.port === port && at.isDefault))
+  return (marked ?? here[0]) as SiteServer
+}
+
+const combined =
+  '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent"'
+
+function logAccess(server: Server, exchange: Exchange, status: number, bytes: number): void {
+  const [path = '/var/log/nginx/access.log', name = 'combined'] =
+    exchange.setting('access_log') ?? []
+  if (path === 'off') return
+  const format = exchange.site.http.find((at) => at.name === 'log_format' && at.args[0] === name)
+  const parts = format ? partsOf(format) : combinedParts
+  let line = ''
+  for (let i = 0; i < parts.length; i++) {
+    const part = parts[i] as string
+    if (i % 2 === 0) line += part
+    else if (part === 'status') line += status
+    else if (part === 'body_bytes_sent' || part === 'bytes_sent') line += bytes
+    else line += exchange.variable(part) || '-'
+  }
+  writeLog(server, path, `${line}\n`)
+}
+
+/** Texts and names of variables in turn. */
+const splitFormat = (text: string): readonly string[] => text.split(/\$\{?(\w+)\}?/)
+
+const combinedParts = splitFormat(combined)
+const formats = new WeakMap<Directive, readonly string[]>()
+
+/** Of a `log_format`, which many requests are written by. */
+function partsOf(format: Directive): readonly string[] {
+  const known = formats.get(format)
+  if (known) return known
+  const texts = format.args.slice(1).filter((arg) => !arg.startsWith('escape='))
+  const parts = splitFormat(texts.join(''))
+  formats.set(format, parts)
+  return parts
+}

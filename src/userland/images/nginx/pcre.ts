@@ -1,0 +1,41 @@
+import { type Captures, Expression } from '../../regex/expression'
+
+/** PCRE2's `PCRE2_ERROR_MATCHLIMIT`. */
+const matchLimitCode = -47
+
+/** A match ran into PCRE's match limit. nginx logs the message as an alert and responds with 500. */
+export class MatchLimitError extends Error {}
+
+/** A regular expression of nginx's configuration: nginx's `ngx_http_regex_t`. */
+export class Pcre {
+  readonly #source: string
+  readonly #expression: Expression | undefined
+  /** nginx's message for an invalid pattern, which matches nothing. Undefined if it is valid. */
+  readonly error: string | undefined
+
+  constructor(source: string, ignoreCase: boolean) {
+    this.#source = source
+    const compiled = Expression.compile(source, { kind: 'perl', ignoreCase })
+    if (compiled instanceof Expression) this.#expression = compiled
+    else {
+      const rest = [...source].slice(compiled.offset ?? source.length).join('')
+      const at = rest === '' ? '' : ` at "${rest}"`
+      this.error = `pcre2_compile() failed: ${compiled.message} in "${source}"${at}`
+    }
+  }
+
+  /** Undefined if the text doesn't match. Throws `MatchLimitError`. */
+  exec(text: string): Captures | undefined {
+    const result = this.#expression?.execWithMatchLimit(text)
+    if (result !== 'match limit') return result
+    throw new MatchLimitError(
+      `pcre2_match() failed: ${matchLimitCode} on "${text}" using "${this.#source}"`,
+    )
+  }
+}
+
+/** The pattern of `~regex` or `~*regex`, in a `map` or a `server_name`. Undefined for other words. */
+export function prefixedPattern(word: string): Pcre | undefined {
+  const ignoreCase = word.startsWith('~*')
+  return word.startsWith('~') ? new Pcre(word.slice(ignoreCase ? 2 : 1), ignoreCase) : undefined
+}

@@ -1,0 +1,211 @@
+import { textOf } from '../../files/bytes'
+import { errorText } from '../../files/errno'
+import type { UserFiles } from '../../files/file-system'
+import { globMatcher } from '../../regex/glob'
+import { checkBlock } from './known'
+import {
+  ConfigurationFault,
+  type Directive,
+  faultAt,
+  nestingMax,
+  readConfiguration,
+} from './syntax'
+
+/** A `server` block, with the addresses where it listens. */
+export interface SiteServer {
+  readonly directives: readonly Directive[]
+  readonly listens: readonly Listen[]
+  readonly names: readonly string[]
+}
+
+export interface Listen {
+  readonly port: number
+  readonly tls: boolean
+  readonly isDefault: boolean
+}
+
+/** A whole configuration that holds: shared by all containers that have the same one. */
+export interface Site {
+  readonly main: readonly Directive[]
+  readonly http: readonly Directive[]
+  readonly servers: readonly SiteServer[]
+  readonly ports: readonly { readonly port: number; readonly tls: boolean }[]
+  /** What must be found at the start, with the directive that names it. */
+  readonly hosts: readonly { readonly host: string; readonly at: Directive }[]
+  /** All files that were read, as `nginx -T` shows them. */
+  readonly sources: readonly { readonly path: string; readonly text: string }[]
+}
+
+const sitesMax = 64
+const sites = new Map<string, Site>()
+const folder = '/etc/nginx/'
+
+/** Reads the files and what they include; throws what is wrong with them. */
+export function loadSite(files: UserFiles, path: string, globals: string): Site {
+  const sources: { path: string; text: string }[] = []
+  const main = [
+    ...readConfiguration(globals, 'command line').map((directive) => ({ ...directive, line: 0 })),
+    ...readFile(files, path, undefined, { sources, depth: 0 }),
+  ]
+  const key = [globals, ...sources.flatMap((source) => [source.path, source.text])].join('\0')
+  const known = sites.get(key)
+  if (known) return known
+  const site = siteOf(main, sources)
+  if (sites.size >= sitesMax) sites.clear()
+  sites.set(key, site)
+  return site
+}
+
+type Sources = { path: string; text: string }[]
+
+interface Reading {
+  readonly sources: Sources
+  /** How many blocks and includes enclose the directives. */
+  readonly depth: number
+}
+
+function readFile(
+  files: UserFiles,
+  path: string,
+  at: Directive | undefined,
+  { sources, depth }: Reading,
+): readonly Directive[] {
+  // nginx keeps every enclosing file open, so a file that includes itself runs out of descriptors.
+  if (at && depth > nestingMax) faultAt(`open() "${path}" failed (24: Too many open files)`, at)
+  const read = files.read(path)
+  if (!read.ok) {
+    const number = { ENOENT: 2, EACCES: 13, EISDIR: 21 }[read.error as 'ENOENT'] ?? 2
+    const text = `open() "${path}" failed (${number}: ${errorText(read.error)})`
+    if (at) faultAt(text, at)
+    throw new ConfigurationFault(text)
+  }
+  const text = textOf(read.value)
+  if (!sources.some((source) => source.path === path)) sources.push({ path, text })
+  return included(files, readConfiguration(text, path), { sources, depth })
+}
+
+function included(
+  files: UserFiles,
+  directives: readonly Directive[],
+  { sources, depth }: Reading,
+): readonly Directive[] {
+  const inner = { sources, depth: depth + 1 }
+  return directives.flatMap((directive) => {
+    const { name, args, block } = directive
+    if (name === 'include' && args.length === 1) {
+      const paths = matching(files, absolute(args[0] as string))
+      return paths.flatMap((path) => readFile(files, path, directive, inner))
+    }
+    return block ? { ...directive, block: included(files, block, inner) } : directive
+  })
+}
+
+export function absolute(path: string): string {
+  return path.startsWith('/') ? path : folder + path
+}
+
+/** Files that a pattern such as `conf.d/*.conf` names; a path without one is itself. */
+function matching(files: UserFiles, path: string): readonly string[] {
+  if (!/[*?[]/.test(path)) return [path]
+  const slash = path.lastIndexOf('/')
+  const listed = files.list(path.slice(0, slash) || '/')
+  if (!listed.ok) return []
+  const matches = globMatcher(path.slice(slash + 1))
+  return listed.value
+    .filter((name) => matches(name) && !name.startsWith('.'))
+    .map((name) => `${path.slice(0, slash)}/${name}`)
+}
+
+function siteOf(main: readonly Directive[], sources: Sources): Site {
+  checkBlock(main, 'main')
+  const http = main.find(({ name }) => name === 'http')?.block ?? []
+  const upstreams = http.filter(({ name }) => name === 'upstream')
+  for (const upstream of upstreams) {
+    if (!upstream.block?.some(({ name }) => name === 'server')) {
+      faultAt('no servers are inside upstream', upstream)
+    }
+  }
+  const servers = http.filter(({ name }) => name === 'server').map(serverOf)
+  if (!main.some(({ name }) => name === 'events')) {
+    throw new ConfigurationFault('no "events" section in configuration')
+  }
+  const ports = new Map<number, boolean>()
+  for (const { listens } of servers) {
+    for (const { port, tls } of listens) ports.set(port, tls || (ports.get(port) ?? false))
+  }
+  const named = new Set(upstreams.map(({ args }) => args[0]))
+  const hosts = [
+    ...upstreams.flatMap(({ block = [] }) =>
+      block.flatMap((at) => (at.name === 'server' ? hostOf(at, `http://${at.args[0]}`) : [])),
+    ),
+    ...http.flatMap(passesIn).flatMap((at) => hostOf(at, at.args[0] as string)),
+  ].filter(({ host }) => !named.has(host))
+  return {
+    main,
+    http,
+    servers,
+    ports: [...ports].map(([port, tls]) => ({ port, tls })),
+    hosts,
+    sources,
+  }
+}
+
+function passesIn(directive: Directive): readonly Directive[] {
+  const { name, block = [] } = directive
+  return name === 'proxy_pass' || name === 'fastcgi_pass' ? [directive] : block.flatMap(passesIn)
+}
+
+function hostOf(at: Directive, url: string) {
+  if (url.includes('$') || url.includes('unix:')) return []
+  const isWeb = /^https?:\/\//.test(url)
+  if (at.name === 'proxy_pass' && !isWeb) faultAt('invalid URL prefix', at)
+  const host = url.replace(/^\w+:\/\//, '').split(/[:/]/)[0] ?? ''
+  return /^[\d.]+$/.test(host) || host === '' ? [] : [{ host, at }]
+}
+
+function serverOf({ block = [] }: Directive): SiteServer {
+  const given = block.filter(({ name }) => name === 'listen').map(listenOf)
+  const ports = new Set<number>()
+  for (const [at, listen] of given) {
+    // The same port once more, for IPv6, is no second one.
+    if (ports.has(listen.port) && !at.args[0]?.startsWith('[')) {
+      faultAt(`a duplicate listen 0.0.0.0:${listen.port}`, at)
+    }
+    if (!at.args[0]?.startsWith('[')) ports.add(listen.port)
+    const hasCertificate = block.some(({ name }) => name === 'ssl_certificate')
+    if (listen.tls && !hasCertificate) {
+      faultAt('no "ssl_certificate" is defined for the "listen ... ssl" directive', at)
+    }
+  }
+  const locations = new Set<string>()
+  for (const at of block) {
+    if (at.name !== 'location') continue
+    const key = at.args.join(' ')
+    if (at.args.length === 2 && !/^(=|~|~\*|\^~)$/.test(at.args[0] as string)) {
+      faultAt(`invalid location modifier "${at.args[0]}"`, at)
+    }
+    if (locations.has(key)) faultAt(`duplicate location "${at.args.at(-1)}"`, at)
+    locations.add(key)
+  }
+  return {
+    directives: block,
+    listens: given.length > 0 ? given.map(([, listen]) => listen) : [usualListen],
+    names: block.filter(({ name }) => name === 'server_name').flatMap(({ args }) => args),
+  }
+}
+
+const usualListen: Listen = { port: 80, tls: false, isDefault: false }
+
+function listenOf(at: Directive): readonly [Directive, Listen] {
+  const [address = '', ...options] = at.args
+  const text = /^\d+$/.test(address) ? address : (/:(\d+)$/.exec(address)?.[1] ?? '80')
+  const isHost = /^(\d+|\[[\da-f:]*\](:\d+)?|[\d.*]+(:\d+)?|localhost(:\d+)?|unix:.*)$/.test(
+    address,
+  )
+  if (!isHost) faultAt(`host not found in "${address}" of the "listen" directive`, at)
+  const port = Number(text)
+  if (port < 1 || port > 65_535)
+    faultAt(`invalid port in "${address}" of the "listen" directive`, at)
+  const isDefault = options.includes('default_server') || options.includes('default')
+  return [at, { port, tls: options.includes('ssl'), isDefault }]
+}

@@ -1,0 +1,119 @@
+import { bytesOf } from '../../files/bytes'
+import type { FileResult } from '../../files/errno'
+import type { FileNode } from '../../files/node'
+import type { HttpAnswer } from '../../shell/network'
+import { mimeType } from '../servers/mime'
+import { accessTime, httpTime } from '../servers/times'
+import type { Exchange } from './exchange'
+import { statusPage } from './pages'
+import { absolute } from './site'
+
+/** Where the path leads on the disk: below `root`, or `alias` in the place of the location. */
+export function filePath(exchange: Exchange, uri = exchange.uri): string {
+  const own = exchange.scopes.at(-1) ?? []
+  const alias = own.find((at) => at.name === 'alias')?.args[0]
+  if (alias !== undefined)
+    return absolute(exchange.expand(alias)) + uri.slice(exchange.location.length)
+  const root = exchange.setting('root')?.[0] ?? 'html'
+  return absolute(exchange.expand(root)) + uri
+}
+
+/** Answers with the file that lies there. */
+export function staticAnswer(exchange: Exchange): HttpAnswer {
+  if (exchange.uri.endsWith('/')) return folderAnswer(exchange)
+  const path = filePath(exchange)
+  return fileAnswer(exchange, path, exchange.worker.files.stat(path))
+}
+
+function fileAnswer(exchange: Exchange, path: string, found: FileResult<FileNode>): HttpAnswer {
+  const { request, worker, uri } = exchange
+  if (request.method !== 'GET' && request.method !== 'HEAD') return statusPage(exchange, 405)
+  if (found.ok && found.value.type === 'folder') {
+    return statusPage(exchange, 301, { Location: `${origin(exchange)}${uri}/` })
+  }
+  const read = worker.files.read(path)
+  if (!found.ok || !read.ok) {
+    const isSecret = (found.ok ? undefined : found.error) === 'EACCES' || found.ok
+    const why = isSecret ? '13: Permission denied' : '2: No such file or directory'
+    exchange.complain(`open() "${path}" failed (${why})`)
+    return statusPage(exchange, isSecret ? 403 : 404)
+  }
+  const { modified } = found.value
+  const seconds = Math.floor(modified / 1_000_000)
+  return {
+    status: 200,
+    headers: {
+      'Content-Type': typeOf(exchange, uri),
+      'Last-Modified': httpTime(modified),
+      ETag: `"${seconds.toString(16)}-${read.value.length.toString(16)}"`,
+      'Accept-Ranges': 'bytes',
+    },
+    body: read.value,
+  }
+}
+
+/** `http://host:port`, for redirects. */
+export function origin(exchange: Exchange): string {
+  const isUsual = exchange.port === (exchange.request.tls === undefined ? 80 : 443)
+  const port =
+    isUsual || exchange.setting('port_in_redirect')?.[0] === 'off' ? '' : `:${exchange.port}`
+  return `${exchange.variable('scheme')}://${exchange.variable('host')}${port}`
+}
+
+export function typeOf(exchange: Exchange, uri: string): string {
+  const charset = exchange.setting('charset')?.[0]
+  const type = mimeType(uri) ?? exchange.setting('default_type')?.[0] ?? 'text/plain'
+  return charset && type.startsWith('text/') ? `${type}; charset=${charset}` : type
+}
+
+function folderAnswer(exchange: Exchange): HttpAnswer {
+  const { worker, uri } = exchange
+  const path = filePath(exchange)
+  for (const name of exchange.setting('index') ?? ['index.html']) {
+    const file = exchange.expand(name)
+    const target = file.startsWith('/') ? file : uri + file
+    const place = filePath(exchange, target)
+    const found = worker.files.stat(place)
+    if (!found.ok) continue
+    if (target === uri) {
+      exchange.complain('rewrite or internal redirection cycle')
+      return statusPage(exchange, 500)
+    }
+    exchange.uri = target
+    return target.endsWith('/') ? folderAnswer(exchange) : fileAnswer(exchange, place, found)
+  }
+  const listed = worker.files.list(path)
+  if (!listed.ok) {
+    exchange.complain(`"${path}index.html" is not found (2: No such file or directory)`)
+    return statusPage(exchange, 404)
+  }
+  if (exchange.setting('autoindex')?.[0] !== 'on') {
+    exchange.complain(`directory index of "${path}" is forbidden`)
+    return statusPage(exchange, 403)
+  }
+  return {
+    status: 200,
+    headers: { 'Content-Type': 'text/html' },
+    body: bytesOf(listing(exchange, path, listed.value)),
+  }
+}
+
+function listing(exchange: Exchange, path: string, names: readonly string[]): string {
+  const rows = names.map((name) => {
+    const found = exchange.worker.files.stat(`${path}${name}`)
+    const node = found.ok ? found.value : undefined
+    const isFolder = node?.type === 'folder'
+    const shown = name + (isFolder ? '/' : '')
+    const [day = '', clock = ''] = accessTime(node?.modified ?? 0).split(/:(.*)/)
+    const time = `${day.replaceAll('/', '-')} ${clock.slice(0, 5)}`
+    const size = node?.type === 'file' ? String(node.content.length) : '-'
+    return `<a href="${shown}">${shown}</a>${' '.repeat(Math.max(1, 51 - shown.length))}${time}${size.padStart(20)}`
+  })
+  const title = `Index of ${exchange.uri}`
+  return [
+    `<html>\r\n<head><title>${title}</title></head>\r\n<body>`,
+    `<h1>${title}</h1><hr><pre><a href="../">../</a>`,
+    ...rows,
+    '</pre><hr></body>\r\n</html>\r\n',
+  ].join('\r\n')
+}

@@ -1,0 +1,78 @@
+import { type Task, wait } from '../../../sim/task'
+import { seconds } from '../../../sim/time'
+import { textOf } from '../../files/bytes'
+import type { Process } from '../../shell/process'
+import { programsOf, versionOf } from './contents'
+import { install } from './install'
+
+const busyboxHas =
+  /^(vi|less|nc|ip|ps|top|free|kill|pgrep|pkill|uptime|watch|w|arp|ifconfig|route|netstat|traceroute|tree|unzip)$/
+
+/** Alpine's packages: they add the programs that people install them for. */
+export function* apk(process: Process): Task<number> {
+  const { args, files, computer } = process
+  const [verb, ...names] = args.slice(1).filter((arg) => !arg.startsWith('-'))
+  const release = textOf(
+    (() => {
+      const read = files.read('/etc/alpine-release')
+      return read.ok ? read.value : '3.22.0'
+    })(),
+  )
+    .split('.')
+    .slice(0, 2)
+    .join('.')
+  const fetched = ['main', 'community']
+    .map(
+      (part) =>
+        `fetch https://dl-cdn.alpinelinux.org/alpine/v${release}/${part}/x86_64/APKINDEX.tar.gz\n`,
+    )
+    .join('')
+  if (verb === undefined) {
+    yield* process.print(
+      'apk-tools 2.14.9, compiled for x86_64.\n\nusage: apk [<OPTIONS>...] COMMAND [<ARGUMENTS>...]\n',
+    )
+    return 1
+  }
+  if (files.user.uid !== 0 && /^(add|del|update|upgrade)$/.test(verb)) {
+    yield* process.errors.write(
+      'ERROR: Unable to lock database: Permission denied\nERROR: Failed to open apk database: Permission denied\n',
+    )
+    return 99
+  }
+  if (verb === 'update' || verb === 'upgrade') {
+    yield* wait(computer.sleep(seconds(1)))
+    yield* process.print(
+      `${fetched}${verb === 'update' ? `v${release}.0\nOK: 25000 distinct packages available\n` : 'OK: 8 MiB in 16 packages\n'}`,
+    )
+    return 0
+  }
+  if (verb === 'info') {
+    yield* process.print('musl\nbusybox\nalpine-baselayout\nalpine-keys\napk-tools\n')
+    return 0
+  }
+  if (verb !== 'add') {
+    yield* process.print('OK: 8 MiB in 16 packages\n')
+    return 0
+  }
+  yield* wait(computer.sleep(seconds(1)))
+  yield* process.print(fetched)
+  const missing = names.filter((name) => programsOf(name) === undefined)
+  if (missing.length > 0) {
+    const text = missing
+      .map((name) => `  ${name} (no such package):\n    required by: world[${name}]\n`)
+      .join('')
+    yield* process.errors.write(`ERROR: unable to select packages:\n${text}`)
+    return missing.length
+  }
+  for (const [i, name] of names.entries()) {
+    yield* process.print(`(${i + 1}/${names.length}) Installing ${name} (${versionOf(name)}-r0)\n`)
+    const programs = (programsOf(name) ?? []).filter((one) => !busyboxHas.test(one))
+    if (install(process, programs, '/usr/bin', 'gnu/')) continue
+    yield* process.errors.write('ERROR: Unable to write to the database: Read-only file system\n')
+    return 1
+  }
+  yield* process.print(
+    `Executing busybox-1.37.0-r19.trigger\nOK: ${8 + names.length * 4} MiB in ${16 + names.length} packages\n`,
+  )
+  return 0
+}

@@ -1,0 +1,84 @@
+import { type Task, wait } from '../../../sim/task'
+import { seconds } from '../../../sim/time'
+import type { Process } from '../../shell/process'
+import { lines } from '../servers/lines'
+import { programsOf, versionOf } from './contents'
+import { install } from './install'
+
+const lists = '/var/lib/apt/lists/deb.debian.org_debian_dists_stable_main_binary-amd64_Packages'
+const reading =
+  'Reading package lists...\nBuilding dependency tree...\nReading state information...\n'
+
+/** `apt-get` and `apt`: packages add the programs that people install them for. */
+export function* aptGet(process: Process): Task<number> {
+  const { args, files, computer } = process
+  const [verb, ...names] = args.slice(1).filter((arg) => !arg.startsWith('-'))
+  const isSure = args.some((arg) => /^(-\w*y\w*|--yes|--assume-yes)$/.test(arg))
+  const isQuiet = args.some((arg) => /^-q+$/.test(arg))
+  const say = (text: string) => process.print(isQuiet ? '' : text)
+  if (
+    verb === undefined ||
+    !/^(update|upgrade|install|remove|purge|clean|autoremove|dist-upgrade|show|list|search)$/.test(
+      verb,
+    )
+  ) {
+    if (verb === undefined) {
+      yield* process.print('apt 3.0.3 (amd64)\nUsage: apt-get [options] command\n')
+      return 1
+    }
+    yield* process.errors.write(`E: Invalid operation ${verb}\n`)
+    return 100
+  }
+  if (files.user.uid !== 0) {
+    yield* process.errors.write(
+      verb === 'update'
+        ? 'Reading package lists...\nE: List directory /var/lib/apt/lists/partial is missing. - Acquire (13: Permission denied)\n'
+        : 'E: Could not open lock file /var/lib/dpkg/lock-frontend - open (13: Permission denied)\nE: Unable to acquire the dpkg frontend lock (/var/lib/dpkg/lock-frontend), are you root?\n',
+    )
+    return 100
+  }
+  if (verb === 'update') {
+    yield* wait(computer.sleep(seconds(2)))
+    if (!files.write(lists, '').ok) {
+      yield* process.errors.write(
+        'E: List directory /var/lib/apt/lists/partial is missing. - Acquire (30: Read-only file system)\n',
+      )
+      return 100
+    }
+    yield* say(
+      'Get:1 http://deb.debian.org/debian stable InRelease [140 kB]\nGet:2 http://deb.debian.org/debian stable/main amd64 Packages [9670 kB]\nFetched 9810 kB in 2s (4905 kB/s)\nReading package lists...\n',
+    )
+    return 0
+  }
+  if (verb !== 'install') {
+    yield* say(`${reading}0 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.\n`)
+    return 0
+  }
+  yield* say(reading)
+  const missing = names.filter((name) => !files.exists(lists) || programsOf(name) === undefined)
+  if (missing.length > 0) {
+    yield* process.errors.write(
+      missing.map((name) => `E: Unable to locate package ${name}\n`).join(''),
+    )
+    return 100
+  }
+  const count = `0 upgraded, ${names.length} newly installed, 0 to remove and 0 not upgraded.\n`
+  yield* say(`The following NEW packages will be installed:\n  ${names.join(' ')}\n${count}`)
+  if (!isSure) {
+    yield* process.print('Do you want to continue? [Y/n] ')
+    const answer = process.terminal ? yield* lines(process.input)() : undefined
+    if (answer === undefined || /^n/i.test(answer)) {
+      yield* process.print('Abort.\n')
+      return 1
+    }
+  }
+  yield* wait(computer.sleep(seconds(2 + names.length)))
+  for (const name of names) {
+    if (!install(process, programsOf(name) ?? [], '/usr/bin', 'gnu/')) {
+      yield* process.errors.write('E: Unable to write to /var/cache/apt/\n')
+      return 100
+    }
+    yield* say(`Setting up ${name} (${versionOf(name)}) ...\n`)
+  }
+  return 0
+}

@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest'
+import { ImageComputer } from '../../../testing/image-computer'
+import { networkPrograms } from '../../shell/programs/network'
+import { findImage } from '../catalogue'
+
+function newComputer(name: string, tag: string) {
+  const found = findImage(`docker.io/library/${name}`, tag)
+  if (!found.ok) throw new Error(found.missing)
+  return new ImageComputer(found.image, networkPrograms)
+}
+
+it('apt-get installs what it has a list of', () => {
+  const c = newComputer('debian', '12-slim')
+  expect(c.run(['curl', '--version']).code).toBe(127)
+  expect(c.run(['apt-get', 'install', '-y', 'curl'])).toMatchObject({
+    code: 100,
+    stderr: 'E: Unable to locate package curl\n',
+  })
+  expect(c.run(['apt-get', 'update']).code).toBe(0)
+  expect(c.run(['apt-get', 'install', '-y', 'curl', 'iputils-ping']).stdout).toContain(
+    'Setting up curl (',
+  )
+  expect(c.run(['curl', '--version']).code).toBe(0)
+  expect(newComputer('debian', '12-slim').run(['curl', '--version']).code).toBe(127)
+  expect(c.run(['apt-get', 'update'], { user: { uid: 5, gid: 5 } }).code).toBe(100)
+})
+
+it('apk adds programs', () => {
+  const c = newComputer('alpine', '3.20')
+  expect(c.run(['apk', 'add', '--no-cache', 'curl']).stdout).toContain('(1/1) Installing curl (')
+  expect(c.run(['curl', '--version']).code).toBe(0)
+  expect(c.run(['apk', 'add', 'nope'])).toMatchObject({
+    code: 1,
+    stderr:
+      'ERROR: unable to select packages:\n  nope (no such package):\n    required by: world[nope]\n',
+  })
+})

@@ -1,0 +1,328 @@
+import { Future, type Task } from '../../../sim/task'
+import { seconds } from '../../../sim/time'
+import { textOf } from '../../files/bytes'
+import { globMatcher } from '../../regex/glob'
+import type { Process } from '../../shell/process'
+import { goOnAs } from '../servers/execute'
+import { begin, Server } from '../servers/server'
+import { dayFirstTime } from '../servers/times'
+import { commandIn, encode, type Reply, wordsOf } from './resp'
+import { isWriting, Store } from './store'
+
+/** A client that sends a longer command is told off. */
+const commandMax = 1_048_576
+
+const head = 'REDIS0012'
+const usual: { readonly [name: string]: string } = {
+  appendonly: 'no',
+  bind: '* -::*',
+  databases: '16',
+  dbfilename: 'dump.rdb',
+  dir: '/data',
+  maxmemory: '0',
+  'maxmemory-policy': 'noeviction',
+  port: '6379',
+  requirepass: '',
+  save: '3600 1 300 100 60 10000',
+  timeout: '0',
+}
+
+/** Flags take the place of what the configuration's file says; `2mb` is a number. */
+function settingsOf(process: Process): Map<string, string> | string {
+  const settings = new Map(Object.entries(usual))
+  const put = ([name = '', ...values]: readonly string[]) => {
+    const value = values.join(' ')
+    const [, number, unit] = /^(\d+)(k|m|g)b?$/i.exec(value) ?? []
+    const factor = { k: 1_024, m: 1_048_576, g: 1_073_741_824 }[unit?.toLowerCase() ?? ''] ?? 1
+    const key = { slaveof: 'replicaof' }[name] ?? name
+    settings.set(key, number ? String(Number(number) * factor) : value)
+  }
+  const args = process.args.slice(1)
+  if (args[0] !== undefined && !args[0].startsWith('--')) {
+    const path = args.shift() as string
+    const read = process.files.read(path)
+    if (!read.ok) return `Fatal error, can't open config file '${path}': No such file or directory`
+    for (const line of textOf(read.value).split('\n')) {
+      if (/^\s*[\w-]+\s/.test(line)) put(wordsOf(line))
+    }
+  }
+  for (let at = 0; at < args.length; ) {
+    const words = [(args[at++] as string).replace(/^--/, '')]
+    while (at < args.length && !args[at]?.startsWith('--')) words.push(args[at++] as string)
+    put(words.flatMap((word) => word.split(' ')))
+  }
+  return settings
+}
+
+export function redisServer(version: string) {
+  return function* (process: Process): Task<number> {
+    if (/^(-v|--version)$/.test(process.args[1] ?? '')) {
+      yield* process.print(
+        `Redis server v=${version} sha=00000000:0 malloc=jemalloc-5.3.0 bits=64 build=0\n`,
+      )
+      return 0
+    }
+    const settings = settingsOf(process)
+    const { computer, pid } = process
+    const line = (sign: string, text: string, role = 'M') =>
+      `${pid}:${role} ${dayFirstTime(computer.now())} ${sign} ${text}\n`
+    yield* process.print(line('*', 'oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo', 'C'))
+    yield* process.print(
+      line(
+        '*',
+        `Redis version=${version}, bits=64, commit=00000000, modified=0, pid=${pid}, just started`,
+        'C',
+      ),
+    )
+    if (typeof settings === 'string') {
+      yield* process.print(line('#', settings, 'C'))
+      return 1
+    }
+    yield* process.print(line('*', 'Configuration loaded', 'C'))
+    yield* begin(process, 8, 100)
+    const server = new Server(process)
+    const redis = new Redis(server, settings, version)
+    const port = Number(settings.get('port'))
+    /** Commands that come line by line, by their clients. */
+    const begun = new Map<string, string>()
+    const isFree = server.listen(port, {
+      name: 'redis',
+      talk: ({ protocol, session, text }) => {
+        if (protocol === 'redis') return redis.answer(session, JSON.parse(text) as string[])
+        const whole = (begun.get(session) ?? '') + text
+        begun.delete(session)
+        if (!whole.startsWith('*')) return redis.answer(session, wordsOf(text))
+        const words = commandIn(whole)
+        if (words) return redis.answer(session, words)
+        if (whole.length > commandMax) return '-ERR Protocol error: invalid bulk length\r\n'
+        begun.set(session, whole)
+        return ''
+      },
+    })
+    if (!isFree) {
+      yield* process.print(
+        line(
+          '#',
+          `Warning: Could not create server TCP listening socket *:${port}: bind: Address already in use`,
+        ),
+      )
+      yield* process.print(line('#', `Failed listening on port ${port} (tcp), aborting.`))
+      return 1
+    }
+    yield* process.print(line('*', `Running mode=standalone, port=${port}.`))
+    yield* process.print(line('*', 'Server initialized'))
+    redis.load()
+    yield* process.print(line('*', 'Ready to accept connections tcp'))
+    const stop = () => {
+      server.print(line('*', 'User requested shutdown...'))
+      if (settings.get('save') !== '""' && settings.get('save') !== '') {
+        server.print(line('*', 'Saving the final RDB snapshot before exiting.'))
+        if (redis.save()) server.print(line('*', 'DB saved on disk'))
+      }
+      server.print(line('#', 'Redis is now ready to exit, bye bye...'))
+    }
+    redis.onShutdown = () => {
+      stop()
+      server.end(0)
+    }
+    server.endBy(['TERM', 'INT'], 0, 10, () => {
+      server.print(
+        `${pid}:signal-handler (${Math.floor(computer.now() / 1_000_000)}) Received SIGTERM scheduling shutdown...\n`,
+      )
+      stop()
+    })
+    return yield* server.run()
+  }
+}
+
+/** A server with its data, and what each of its clients has said of itself. */
+class Redis {
+  readonly #server: Server
+  readonly #settings: Map<string, string>
+  readonly #version: string
+  readonly #store: Store
+  readonly #began: number
+  /** By session: its database, and whether it has told the password. */
+  readonly #clients = new Map<string, { database: number; isKnown: boolean }>()
+  readonly #replicas = new Set<string>()
+  onShutdown = () => {}
+
+  constructor(server: Server, settings: Map<string, string>, version: string) {
+    const { computer } = server.process
+    this.#server = server
+    this.#settings = settings
+    this.#version = version
+    this.#began = computer.now()
+    this.#store = new Store(() => computer.now())
+  }
+
+  get #file(): string {
+    return `${this.#settings.get('dir')}/${this.#settings.get('dbfilename')}`
+  }
+
+  load(): void {
+    const read = this.#server.process.files.read(this.#file)
+    if (read.ok && read.value.startsWith(head))
+      this.#store.restore(textOf(read.value.slice(head.length)))
+  }
+
+  save(): boolean {
+    return this.#server.process.files.write(this.#file, head + this.#store.dump()).ok
+  }
+
+  answer(session: string, words: readonly string[]): string | Future<string> {
+    const [name = '', ...args] = words
+    if (name === '') return ''
+    const client = this.#clients.get(session) ?? { database: 0, isKnown: false }
+    if (session !== '') this.#clients.set(session, client)
+    if (this.#clients.size > clientsMax) this.#clients.clear()
+    const own = this.#own(name.toLowerCase(), args, client)
+    if (own !== 'none') return encode(own)
+    const primary = this.#settings.get('replicaof')
+    if (primary && primary !== 'no one') {
+      if (isWriting(name))
+        return encode({ error: "READONLY You can't write against a read only replica." })
+      return this.#fromPrimary(primary, words)
+    }
+    const { changes } = this.#store
+    this.#store.database = client.database
+    const reply = this.#store.run(name, args)
+    client.database = this.#store.database
+    if (this.#store.changes !== changes && this.#settings.get('appendonly') === 'yes') this.save()
+    return encode(reply)
+  }
+
+  /** What a replica has is what its primary has: it is asked for it. */
+  #fromPrimary(primary: string, words: readonly string[]): Future<string> {
+    const [host = '', port] = primary.split(' ')
+    const reply = new Future<string>()
+    const talk = { protocol: 'redis', session: '', text: JSON.stringify(words) }
+    const { network } = this.#server.process.computer
+    network.talk(host, Number(port) || 6379, talk, seconds(5)).onDone((outcome) => {
+      const down =
+        "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'."
+      reply.resolve(outcome.ok ? outcome.value : encode({ error: down }))
+    })
+    return reply
+  }
+
+  /** What is about the server and not its data; `none` for all else. */
+  #own(name: string, args: readonly string[], client: { isKnown: boolean }): Reply | 'none' {
+    const password = this.#settings.get('requirepass')
+    if (name === 'auth') {
+      if (!password) {
+        return {
+          error:
+            'ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?',
+        }
+      }
+      client.isKnown = args.at(-1) === password
+      return client.isKnown
+        ? { ok: 'OK' }
+        : { error: 'WRONGPASS invalid username-password pair or user is disabled.' }
+    }
+    if (password && !client.isKnown) return { error: 'NOAUTH Authentication required.' }
+    switch (name) {
+      case 'ping':
+        return args[0] ?? { ok: 'PONG' }
+      case 'quit':
+        return { ok: 'OK' }
+      case 'save':
+      case 'bgsave':
+        if (!this.save()) return { error: 'ERR' }
+        return { ok: name === 'save' ? 'OK' : 'Background saving started' }
+      case 'time':
+        return [String(Math.floor(this.#store.now() / 1_000_000)), '0']
+      case 'shutdown':
+        this.onShutdown()
+        return { ok: '' }
+      case 'info':
+        return this.#info(args[0]?.toLowerCase())
+      case 'role':
+        return this.#settings.get('replicaof') ? ['slave'] : ['master', 0, []]
+      case 'replconf':
+        this.#replicas.add(args.join(' '))
+        return { ok: 'OK' }
+      case 'replicaof':
+      case 'slaveof':
+        this.#settings.set(
+          'replicaof',
+          args.join(' ').toLowerCase() === 'no one' ? '' : args.join(' '),
+        )
+        return { ok: 'OK' }
+      case 'config':
+        return this.#config(args)
+      default:
+        return 'none'
+    }
+  }
+
+  #config([verb = '', name = '', value = '']: readonly string[]): Reply {
+    if (verb.toLowerCase() === 'set') {
+      this.#settings.set(name, value)
+      return { ok: 'OK' }
+    }
+    const matches = globMatcher(name)
+    return [...this.#settings].filter(([key]) => matches(key)).flat()
+  }
+
+  #info(section: string | undefined): string {
+    const primary = this.#settings.get('replicaof')?.split(' ')
+    const uptime = Math.floor((this.#store.now() - this.#began) / 1_000_000)
+    const replication = primary?.[0]
+      ? [
+          'role:slave',
+          `master_host:${primary[0]}`,
+          `master_port:${primary[1]}`,
+          'master_link_status:up',
+        ]
+      : [
+          'role:master',
+          `connected_slaves:${this.#replicas.size}`,
+          'master_failover_state:no-failover',
+          'master_repl_offset:0',
+        ]
+    const sections: { readonly [name: string]: readonly string[] } = {
+      Server: [
+        `redis_version:${this.#version}`,
+        'redis_mode:standalone',
+        'os:Linux 6.12.0 x86_64',
+        `process_id:${this.#server.process.pid}`,
+        `tcp_port:${this.#settings.get('port')}`,
+        `uptime_in_seconds:${uptime}`,
+      ],
+      Clients: ['connected_clients:1'],
+      Memory: [
+        'used_memory:1024000',
+        'used_memory_human:1000.00K',
+        `maxmemory:${this.#settings.get('maxmemory')}`,
+      ],
+      Replication: replication,
+      Keyspace:
+        this.#store.keys.length > 0
+          ? [`db0:keys=${this.#store.keys.length},expires=0,avg_ttl=0`]
+          : [],
+    }
+    return Object.entries(sections)
+      .filter(
+        ([name]) => section === undefined || section === name.toLowerCase() || section === 'all',
+      )
+      .map(([name, lines]) => [`# ${name}`, ...lines, ''].join('\r\n'))
+      .join('\r\n')
+  }
+}
+
+const clientsMax = 1_000
+
+const redisUser = { uid: 999, gid: 999 }
+
+/** Flags alone are the server's; it does not run as root. */
+export function* redisEntrypoint(process: Process): Task<number> {
+  const { args, files } = process
+  const given = args.slice(1)
+  const isOwn = given[0]?.startsWith('-') || given[0]?.endsWith('.conf') || given.length === 0
+  const command = isOwn ? ['redis-server', ...given] : given
+  if (command[0] !== 'redis-server' || files.user.uid !== 0) return yield* goOnAs(process, command)
+  files.changeOwner('.', redisUser.uid, redisUser.gid)
+  return yield* goOnAs(process, command, redisUser)
+}

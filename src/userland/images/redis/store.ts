@@ -1,0 +1,471 @@
+import type { Micros } from '../../../sim/time'
+import { globMatcher } from '../../regex/glob'
+import type { Reply } from './resp'
+
+type Value = string | string[] | Map<string, string> | Set<string> | SortedSet
+
+/** Members with their scores. */
+class SortedSet extends Map<string, number> {}
+
+interface Entry {
+  value: Value
+  /** By the wall clock. */
+  until?: Micros | undefined
+}
+
+const databasesMax = 16
+const ok: Reply = { ok: 'OK' }
+const wrongType: Reply = {
+  error: 'WRONGTYPE Operation against a key holding the wrong kind of value',
+}
+const noInteger: Reply = { error: 'ERR value is not an integer or out of range' }
+const noSyntax: Reply = { error: 'ERR syntax error' }
+
+class WrongType extends Error {}
+
+type Command = (store: Store, args: readonly string[]) => Reply
+
+/** The data of one server. */
+export class Store {
+  readonly #databases: Map<string, Entry>[] = []
+  readonly now: () => Micros
+  database = 0
+  /** Counts what was written. */
+  changes = 0
+
+  constructor(now: () => Micros) {
+    this.now = now
+  }
+
+  get entries(): Map<string, Entry> {
+    let entries = this.#databases[this.database]
+    if (!entries) {
+      entries = new Map()
+      this.#databases[this.database] = entries
+    }
+    return entries
+  }
+
+  /** What is there and has not expired. */
+  find(key: string): Entry | undefined {
+    const entry = this.entries.get(key)
+    if (entry?.until === undefined || entry.until > this.now()) return entry
+    this.entries.delete(key)
+    return undefined
+  }
+
+  get keys(): string[] {
+    return [...this.entries.keys()].filter((key) => this.find(key))
+  }
+
+  /** The value if it is of the kind; a new one when there is none. */
+  of<T extends Value>(key: string, kind: new () => T): T {
+    const entry = this.find(key)
+    if (entry && !(entry.value instanceof kind)) throw new WrongType()
+    if (entry) return entry.value as T
+    const value = new kind()
+    this.entries.set(key, { value })
+    return value
+  }
+
+  text(key: string): string | undefined {
+    const value = this.find(key)?.value
+    if (value !== undefined && typeof value !== 'string') throw new WrongType()
+    return value
+  }
+
+  put(key: string, value: Value, until?: Micros): void {
+    this.entries.set(key, { value, until })
+  }
+
+  /** Empty lists and sets are no keys. */
+  tidy(key: string): void {
+    const value = this.entries.get(key)?.value
+    const size = Array.isArray(value) ? value.length : typeof value === 'object' ? value.size : 1
+    if (size === 0) this.entries.delete(key)
+  }
+
+  clear(isAll: boolean): void {
+    if (isAll) this.#databases.length = 0
+    else this.entries.clear()
+  }
+
+  run(name: string, args: readonly string[]): Reply {
+    const known = commands[name.toLowerCase()]
+    if (!known) {
+      const shown = args.map((arg) => `'${arg}' `).join('')
+      return { error: `ERR unknown command '${name}', with args beginning with: ${shown}` }
+    }
+    const [least, most, command, writes] = known
+    if (args.length < least || args.length > most) {
+      return { error: `ERR wrong number of arguments for '${name.toLowerCase()}' command` }
+    }
+    try {
+      const reply = command(this, args)
+      if (writes) {
+        this.changes++
+        this.tidy(args[0] ?? '')
+      }
+      return reply
+    } catch (fault) {
+      if (fault instanceof WrongType) return wrongType
+      throw fault
+    }
+  }
+
+  /** As it is kept in a file. */
+  dump(): string {
+    return JSON.stringify(
+      this.#databases.map((entries) =>
+        [...(entries ?? [])].map(([key, { value, until }]) => {
+          const kind = kindOf(value)
+          return [key, kind, typeof value === 'string' ? value : [...value], until ?? 0]
+        }),
+      ),
+    )
+  }
+
+  restore(text: string): void {
+    const databases = JSON.parse(text) as (readonly [string, string, unknown, number])[][]
+    databases.forEach((entries, i) => {
+      this.#databases[i] = new Map(
+        (entries ?? []).map(([key, kind, value, until]) => {
+          return [key, { value: restored(kind, value), ...(until ? { until } : {}) }]
+        }),
+      )
+    })
+  }
+}
+
+function kindOf(value: Value): string {
+  if (typeof value === 'string') return 'string'
+  if (Array.isArray(value)) return 'list'
+  if (value instanceof SortedSet) return 'zset'
+  return value instanceof Set ? 'set' : 'hash'
+}
+
+function restored(kind: string, value: unknown): Value {
+  if (kind === 'hash') return new Map(value as [string, string][])
+  if (kind === 'set') return new Set(value as string[])
+  if (kind === 'zset') return new SortedSet(value as [string, number][])
+  return value as string | string[]
+}
+
+class List extends Array<string> {}
+
+function listOf(store: Store, key: string): string[] {
+  const value = store.find(key)?.value
+  if (value !== undefined && !Array.isArray(value)) throw new WrongType()
+  if (value) return value
+  const made: string[] = new List()
+  store.put(key, made)
+  return made
+}
+
+function add(store: Store, key: string, by: number): Reply {
+  const before = store.text(key) ?? '0'
+  if (!/^-?\d+$/.test(before) || Number.isNaN(by)) return noInteger
+  const sum = Number(before) + by
+  store.put(key, String(sum), store.find(key)?.until)
+  return sum
+}
+
+/** From `first` to `last`, both included; negative ones count from the end. */
+function part<T>(list: readonly T[], first: string, last: string): T[] {
+  const at = (text: string) => (Number(text) < 0 ? list.length + Number(text) : Number(text))
+  return list.slice(Math.max(0, at(first)), at(last) + 1)
+}
+
+const set: Command = (store, [key = '', value = '', ...options]) => {
+  const words = options.map((word) => word.toLowerCase())
+  const exists = store.find(key) !== undefined
+  const before = words.includes('get') ? store.text(key) : undefined
+  if ((words.includes('nx') && exists) || (words.includes('xx') && !exists)) return undefined
+  const at = words.findIndex((word) => word === 'ex' || word === 'px')
+  const time = at < 0 ? undefined : Number(words[at + 1]) * (words[at] === 'ex' ? 1_000_000 : 1_000)
+  if (time !== undefined && !(time > 0)) return noSyntax
+  store.put(key, value, time === undefined ? undefined : store.now() + time)
+  return words.includes('get') ? before : ok
+}
+
+const pairs = (args: readonly string[]) =>
+  Array.from(
+    { length: Math.floor(args.length / 2) },
+    (_, i) => [args[i * 2], args[i * 2 + 1]] as [string, string],
+  )
+
+const many = Number.POSITIVE_INFINITY
+
+/** How many words each takes, what it does, and whether it writes. */
+const commands: {
+  readonly [name: string]: readonly [least: number, most: number, run: Command, writes?: true]
+} = {
+  append: [
+    2,
+    2,
+    (s, [k = '', v = '']) => {
+      const text = (s.text(k) ?? '') + v
+      s.put(k, text)
+      return text.length
+    },
+    true,
+  ],
+  dbsize: [0, 0, (s) => s.keys.length],
+  decr: [1, 1, (s, [k = '']) => add(s, k, -1), true],
+  decrby: [2, 2, (s, [k = '', n]) => add(s, k, -Number(n)), true],
+  del: [1, many, (s, keys) => keys.filter((k) => s.find(k) && s.entries.delete(k)).length, true],
+  echo: [1, 1, (_, [text]) => text],
+  exists: [1, many, (s, keys) => keys.filter((k) => s.find(k)).length],
+  expire: [
+    2,
+    3,
+    (s, [k = '', n]) => {
+      const e = s.find(k)
+      if (!e) return 0
+      e.until = s.now() + Number(n) * 1_000_000
+      return 1
+    },
+    true,
+  ],
+  flushall: [
+    0,
+    1,
+    (s) => {
+      s.clear(true)
+      return ok
+    },
+    true,
+  ],
+  flushdb: [
+    0,
+    1,
+    (s) => {
+      s.clear(false)
+      return ok
+    },
+    true,
+  ],
+  get: [1, 1, (s, [k = '']) => s.text(k)],
+  getset: [
+    2,
+    2,
+    (s, [k = '', v = '']) => {
+      const before = s.text(k)
+      s.put(k, v)
+      return before
+    },
+    true,
+  ],
+  hdel: [
+    2,
+    many,
+    (s, [k = '', ...fields]) => {
+      const h = s.of<Map<string, string>>(k, Map)
+      return fields.filter((f) => h.delete(f)).length
+    },
+    true,
+  ],
+  hexists: [2, 2, (s, [k = '', f = '']) => (hash(s, k).has(f) ? 1 : 0)],
+  hget: [2, 2, (s, [k = '', f = '']) => hash(s, k).get(f)],
+  hgetall: [1, 1, (s, [k = '']) => [...hash(s, k)].flat()],
+  hincrby: [
+    3,
+    3,
+    (s, [k = '', f = '', n]) => {
+      const h = s.of<Map<string, string>>(k, Map)
+      const sum = Number(h.get(f) ?? 0) + Number(n)
+      h.set(f, String(sum))
+      return sum
+    },
+    true,
+  ],
+  hkeys: [1, 1, (s, [k = '']) => [...hash(s, k).keys()]],
+  hlen: [1, 1, (s, [k = '']) => hash(s, k).size],
+  hmset: [
+    3,
+    many,
+    (s, [k = '', ...rest]) => {
+      const h = s.of<Map<string, string>>(k, Map)
+      for (const [f, v] of pairs(rest)) h.set(f, v)
+      return ok
+    },
+    true,
+  ],
+  hset: [
+    3,
+    many,
+    (s, [k = '', ...rest]) => {
+      const h = s.of<Map<string, string>>(k, Map)
+      const before = h.size
+      for (const [f, v] of pairs(rest)) h.set(f, v)
+      return h.size - before
+    },
+    true,
+  ],
+  hvals: [1, 1, (s, [k = '']) => [...hash(s, k).values()]],
+  incr: [1, 1, (s, [k = '']) => add(s, k, 1), true],
+  incrby: [2, 2, (s, [k = '', n]) => add(s, k, Number(n)), true],
+  keys: [1, 1, (s, [text = '*']) => s.keys.filter(globMatcher(text))],
+  lindex: [2, 2, (s, [k = '', n]) => (s.find(k) ? listOf(s, k).at(Number(n)) : undefined)],
+  llen: [1, 1, (s, [k = '']) => (s.find(k) ? listOf(s, k).length : 0)],
+  lpop: [1, 2, (s, [k = '']) => listOf(s, k).shift(), true],
+  lpush: [
+    2,
+    many,
+    (s, [k = '', ...values]) => {
+      const l = listOf(s, k)
+      l.unshift(...values.toReversed())
+      return l.length
+    },
+    true,
+  ],
+  lrange: [3, 3, (s, [k = '', a = '0', b = '-1']) => (s.find(k) ? part(listOf(s, k), a, b) : [])],
+  mget: [1, many, (s, keys) => keys.map((k) => s.text(k))],
+  mset: [
+    2,
+    many,
+    (s, args) => {
+      for (const [k, v] of pairs(args)) s.put(k, v)
+      return ok
+    },
+    true,
+  ],
+  persist: [
+    1,
+    1,
+    (s, [k = '']) => {
+      const e = s.find(k)
+      if (e?.until === undefined) return 0
+      e.until = undefined
+      return 1
+    },
+    true,
+  ],
+  publish: [2, 2, () => 0],
+  rename: [
+    2,
+    2,
+    (s, [a = '', b = '']) => {
+      const e = s.find(a)
+      if (!e) return { error: 'ERR no such key' }
+      s.entries.delete(a)
+      s.entries.set(b, e)
+      return ok
+    },
+    true,
+  ],
+  rpop: [1, 2, (s, [k = '']) => listOf(s, k).pop(), true],
+  rpush: [2, many, (s, [k = '', ...values]) => listOf(s, k).push(...values), true],
+  sadd: [
+    2,
+    many,
+    (s, [k = '', ...members]) => {
+      const all = s.of<Set<string>>(k, Set)
+      const before = all.size
+      for (const m of members) all.add(m)
+      return all.size - before
+    },
+    true,
+  ],
+  scan: [1, many, (s) => ['0', s.keys]],
+  scard: [1, 1, (s, [k = '']) => (s.find(k) ? s.of<Set<string>>(k, Set).size : 0)],
+  select: [
+    1,
+    1,
+    (s, [n]) => {
+      if (!(Number(n) >= 0 && Number(n) < databasesMax))
+        return { error: 'ERR DB index is out of range' }
+      s.database = Number(n)
+      return ok
+    },
+  ],
+  set: [2, many, set, true],
+  setex: [3, 3, (s, [k = '', n = '', v = '']) => set(s, [k, v, 'ex', n]), true],
+  setnx: [2, 2, (s, [k = '', v = '']) => (set(s, [k, v, 'nx']) === undefined ? 0 : 1), true],
+  sismember: [
+    2,
+    2,
+    (s, [k = '', m = '']) => (s.find(k) && s.of<Set<string>>(k, Set).has(m) ? 1 : 0),
+  ],
+  smembers: [1, 1, (s, [k = '']) => (s.find(k) ? [...s.of<Set<string>>(k, Set)] : [])],
+  srem: [
+    2,
+    many,
+    (s, [k = '', ...members]) => members.filter((m) => s.of<Set<string>>(k, Set).delete(m)).length,
+    true,
+  ],
+  strlen: [1, 1, (s, [k = '']) => (s.text(k) ?? '').length],
+  ttl: [
+    1,
+    1,
+    (s, [k = '']) => {
+      const e = s.find(k)
+      return !e ? -2 : e.until === undefined ? -1 : Math.round((e.until - s.now()) / 1_000_000)
+    },
+  ],
+  type: [
+    1,
+    1,
+    (s, [k = '']) => {
+      const e = s.find(k)
+      return { ok: e ? kindOf(e.value) : 'none' }
+    },
+  ],
+  zadd: [
+    3,
+    many,
+    (s, [k = '', ...rest]) => {
+      const z = s.of(k, SortedSet)
+      const before = z.size
+      for (const [score, m] of pairs(rest)) z.set(m, Number(score))
+      return z.size - before
+    },
+    true,
+  ],
+  zcard: [1, 1, (s, [k = '']) => (s.find(k) ? s.of(k, SortedSet).size : 0)],
+  zincrby: [
+    3,
+    3,
+    (s, [k = '', n, m = '']) => {
+      const z = s.of(k, SortedSet)
+      const sum = (z.get(m) ?? 0) + Number(n)
+      z.set(m, sum)
+      return String(sum)
+    },
+    true,
+  ],
+  zrange: [3, 4, (s, args) => ranked(s, args, false)],
+  zrevrange: [3, 4, (s, args) => ranked(s, args, true)],
+  zscore: [
+    2,
+    2,
+    (s, [k = '', m = '']) => {
+      const score = s.find(k) && s.of(k, SortedSet).get(m)
+      return score === undefined ? undefined : String(score)
+    },
+  ],
+}
+
+const none: ReadonlyMap<string, string> = new Map()
+
+function hash(store: Store, key: string): ReadonlyMap<string, string> {
+  const value = store.find(key)?.value
+  if (value === undefined) return none
+  if (!(value instanceof Map) || value instanceof SortedSet) throw new WrongType()
+  return value
+}
+
+function ranked(
+  store: Store,
+  [key = '', first = '0', last = '-1', scores]: readonly string[],
+  isDown: boolean,
+): Reply {
+  if (!store.find(key)) return []
+  const members = [...store.of(key, SortedSet)].sort(([a, x], [b, y]) => x - y || (a < b ? -1 : 1))
+  const shown = part(isDown ? members.reverse() : members, first, last)
+  return shown.flatMap(([member, score]) => (scores ? [member, String(score)] : [member]))
+}
+
+export function isWriting(name: string): boolean {
+  return commands[name.toLowerCase()]?.[3] === true
+}

@@ -1,0 +1,18 @@
+import type { Certificate } from '../../shell/network'
+import { nameText, readCertificate } from '../../shell/programs/network/x509'
+
+/** What a server shows over TLS: the certificate of its file, or one that it made for itself. */
+export function certificateIn(pem: string, hostname: string): Certificate {
+  const read = readCertificate(pem)
+  if (!read) {
+    const name = `CN = ${hostname}`
+    return { subject: name, issuer: name, names: [hostname], authority: pem }
+  }
+  const common = read.subject.findLast(([key]) => key === 'CN')?.[1]
+  return {
+    subject: nameText(read.subject),
+    issuer: nameText(read.issuer),
+    names: read.names.length > 0 ? read.names : common ? [common] : [],
+    authority: nameText(read.issuer),
+  }
+}

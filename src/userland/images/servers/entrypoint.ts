@@ -1,0 +1,17 @@
+import { findExecutable } from '../../shell/execute'
+import type { Program } from '../../shell/process'
+import { goOnAs } from './execute'
+
+/**
+ * The usual script before a program: what is a command is run, and all else are words for the image's
+ * own program.
+ */
+export function entrypointOf(name: string, ...first: readonly string[]): Program {
+  return (process) => {
+    const { computer, files, variables, args } = process
+    const given = args.slice(1)
+    const isFlag = given.length === 0 || given[0]?.startsWith('-')
+    const isCommand = !isFlag && findExecutable(computer, files, variables, given).ok
+    return goOnAs(process, isCommand ? given : [name, ...first, ...given])
+  }
+}

@@ -1,0 +1,58 @@
+import { Future, type Task } from '../../../sim/task'
+import { textOf } from '../../files/bytes'
+import type { User } from '../../files/user'
+import { findExecutable } from '../../shell/execute'
+import type { Process, ProcessImage } from '../../shell/process'
+import { noInput, outputTo } from '../../shell/streams'
+
+/** Goes on as the command, as `exec "$@"` at the end of an entrypoint does, perhaps as somebody else. */
+export function* goOnAs(process: Process, args: readonly string[], user?: User): Task<number> {
+  const { computer, variables, input, output, errors } = process
+  const files = user ? process.files.copy(user) : process.files
+  const found = findExecutable(computer, files, variables, args)
+  if (found.ok) {
+    const image: ProcessImage = { variables, files, input, output, errors, ...found.value }
+    return yield* process.become(image)
+  }
+  const script = process.args[0]?.split('/').at(-1)
+  yield* errors.write(`${script}: exec: ${args[0]}: ${found.why}\n`)
+  return found.code
+}
+
+/** Runs a command as a child, with this process's own streams, and waits for its end. */
+export function* runChild(process: Process, args: readonly string[]): Task<number> {
+  const { computer, files, variables, input, output, errors, pid } = process
+  const found = findExecutable(computer, files, variables, args)
+  if (!found.ok) return found.code
+  const child = computer.processes.start({
+    ...found.value,
+    ...{ variables, files: files.copy(), input, output, errors, parent: pid },
+  })
+  if (!child) return 126
+  if (!child.exited.done) yield child.exited
+  return child.exited.value as number
+}
+
+/** Runs a command apart from this process, and gives all that it printed. */
+export function captured(
+  process: Process,
+  args: readonly string[],
+): Future<{ readonly output: string; readonly code: number }> {
+  const { computer, variables, pid } = process
+  const result = new Future<{ readonly output: string; readonly code: number }>()
+  const files = process.files.copy()
+  const found = findExecutable(computer, files, variables, args)
+  let bytes = ''
+  const output = outputTo((part) => {
+    bytes += part
+  })
+  const child = found.ok
+    ? computer.processes.start({
+        ...found.value,
+        ...{ variables, files, input: noInput, output, errors: output, parent: pid },
+      })
+    : undefined
+  if (!child) result.resolve({ output: '', code: 127 })
+  else child.exited.onDone((code) => result.resolve({ output: textOf(bytes), code }))
+  return result
+}

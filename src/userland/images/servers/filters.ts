@@ -1,0 +1,51 @@
+import type { Task } from '../../../sim/task'
+import { bytesOf } from '../../files/bytes'
+import type { Process } from '../../shell/process'
+import { hashedPassword } from '../../shell/programs/network/openssl/apr1'
+import { base64 } from '../../shell/programs/network/pem'
+import { readAll } from '../../shell/streams'
+
+/** Puts variables of the environment into what it reads; with a list, only those. */
+export function* envsubst(process: Process): Task<number> {
+  const { args, variables, input } = process
+  const wanted = args[1] === undefined ? undefined : new Set(args[1].match(/\w+/g))
+  const text = yield* readAll(input)
+  yield* process.write(
+    text.replace(/\$(?:\{(\w+)\}|(\w+))/g, (whole, a: string | undefined, b: string) => {
+      const name = a ?? b
+      return wanted && !wanted.has(name) ? whole : bytesOf(variables.get(name) ?? '')
+    }),
+  )
+  return 0
+}
+
+/** `htpasswd -nb user password`, or `-bc file user password`. */
+export function* htpasswd(process: Process): Task<number> {
+  const { args, files, computer } = process
+  const flags = args.filter((arg) => /^-\w+$/.test(arg)).join('')
+  const words = args.slice(1).filter((arg) => !/^-\w+$/.test(arg))
+  const path = flags.includes('n') ? undefined : words.shift()
+  const [user, password] = words
+  if (user === undefined || password === undefined) {
+    yield* process.errors.write(
+      'Usage:\n\thtpasswd [-cimB25dpsDv] [-C cost] [-r rounds] passwordfile username\n\thtpasswd -n[imB25dps] [-C cost] [-r rounds] username\n',
+    )
+    return 2
+  }
+  const bytes = Array.from({ length: 6 }, () => String.fromCharCode(computer.random(256))).join('')
+  const line = `${user}:${hashedPassword(password, base64(bytes).replaceAll('+', '.'))}\n`
+  if (path === undefined) {
+    yield* process.print(`${line}\n`)
+    return 0
+  }
+  const before = flags.includes('c') ? undefined : files.read(path)
+  const others = (before?.ok ? before.value : '')
+    .split('\n')
+    .filter((one) => one !== '' && !one.startsWith(`${user}:`))
+  if (!files.write(path, [...others, line].join('\n')).ok) {
+    yield* process.errors.write(`htpasswd: cannot create file ${path}\n`)
+    return 1
+  }
+  yield* process.errors.write(`Adding password for user ${user}\n`)
+  return 0
+}

@@ -1,0 +1,85 @@
+import type { Future, Task } from '../../../sim/task'
+import type { HttpAnswer, HttpRequest, NetworkFault } from '../../shell/network'
+import type { Process } from '../../shell/process'
+import { goNotFound, pathOf } from './http'
+import type { Server } from './server'
+import { slashTime } from './times'
+
+/** Flags as programs in Go take them: `-name=value`, `--name value`, and `--name` for what is true. */
+export class GoFlags {
+  readonly #given = new Map<string, string>()
+  readonly rest: string[] = []
+
+  constructor(args: readonly string[], switches = '') {
+    const isSwitch = new Set(switches.split(' '))
+    for (let i = 0; i < args.length; i++) {
+      const arg = args[i] as string
+      const [, name, value] = /^--?([\w.-]+)(?:=([\s\S]*))?$/.exec(arg) ?? []
+      if (name === undefined) this.rest.push(arg)
+      else if (value !== undefined) this.#given.set(name, value)
+      else if (isSwitch.has(name)) this.#given.set(name, 'true')
+      else this.#given.set(name, args[++i] ?? '')
+    }
+  }
+
+  text(name: string, usual = ''): string {
+    return this.#given.get(name) ?? usual
+  }
+
+  number(name: string, usual: number): number {
+    const value = Number(/\d+$/.exec(this.text(name))?.[0])
+    return Number.isNaN(value) || !this.#given.has(name) ? usual : value
+  }
+
+  is(name: string, usual = false): boolean {
+    return this.#given.has(name) ? this.text(name) === 'true' : usual
+  }
+}
+
+export interface Asked {
+  readonly request: HttpRequest
+  /** The address that asks. */
+  readonly from: string
+  readonly path: string
+}
+
+/** Answers by path; one that ends with a slash takes all below it, as Go's own server has it. */
+export type Routes = {
+  readonly [path: string]: (asked: Asked) => HttpAnswer | Future<HttpAnswer>
+}
+
+export function routed(routes: Routes) {
+  const folders = Object.keys(routes)
+    .filter((path) => path.endsWith('/'))
+    .sort((a, b) => b.length - a.length)
+  return (request: HttpRequest, from: string) => {
+    const path = pathOf(request)
+    const route = routes[path] ?? routes[folders.find((folder) => path.startsWith(folder)) ?? '']
+    return route ? route({ request, from, path }) : goNotFound
+  }
+}
+
+/** A line of Go's `log`. */
+export function goLog(server: Server, text: string): void {
+  server.complain(`${slashTime(server.process.computer.now())} ${text}\n`)
+}
+
+/** What Go says of a port that another has. */
+export function* bindFault(process: Process, port: number): Task<number> {
+  const time = slashTime(process.computer.now())
+  yield* process.errors.write(`${time} listen tcp :${port}: bind: address already in use\n`)
+  return 1
+}
+
+export function dialFault(fault: NetworkFault, host: string, port: number, address = host): string {
+  const place = `dial tcp ${address}:${port}`
+  if (fault === 'name') return `dial tcp: lookup ${host}: no such host`
+  if (fault === 'again') return `dial tcp: lookup ${host}: i/o timeout`
+  const why = {
+    refused: 'connect: connection refused',
+    reset: 'read: connection reset by peer',
+    unreachable: 'connect: no route to host',
+    timeout: 'i/o timeout',
+  }
+  return `${place}: ${why[fault]}`
+}

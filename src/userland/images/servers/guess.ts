@@ -1,0 +1,52 @@
+import { type Task, wait } from '../../../sim/task'
+import { seconds } from '../../../sim/time'
+import type { Process } from '../../shell/process'
+import { textAnswer } from './http'
+import { begin, Server } from './server'
+import { slashTime } from './times'
+
+const taskSeconds = 5
+/** Where programs listen that do not say it: those that are free are taken. */
+const usualPorts = [80, 3000, 4000, 5000, 8000, 8080, 9000]
+
+/** The program that the user told of, among those of an image. */
+export const toldName = 'told'
+
+/**
+ * Runs in the place of a program that nobody described: a server on the ports that the pod declares,
+ * or work that comes to its end. It says of itself that it is a guess.
+ */
+export function* guess(process: Process): Task<number> {
+  const { computer } = process
+  const told = computer.program(toldName)
+  if (told) return yield* told(process)
+  computer.noteGuess?.()
+  const { image = 'a program', ports = [], isTask = false } = computer.declared ?? {}
+  yield* begin(process, 4, 200)
+  if (isTask && ports.length === 0) {
+    yield* process.print(`simulated as work of ${taskSeconds} s for ${image}\n`)
+    yield* wait(computer.sleep(seconds(taskSeconds)))
+    return 0
+  }
+  const server = new Server(process)
+  const own = Number(process.variables.get('PORT')) || 0
+  for (const port of ports.length > 0 ? ports : own > 0 ? [own] : usualPorts) {
+    const isFree = server.listen(port, {
+      name: process.args[0] ?? 'server',
+      http: ({ method, path }, from) => {
+        const body = `${image}\n${computer.hostname}, port ${port}\nsimulated as a generic server\n`
+        const time = slashTime(computer.now())
+        server.print(`${time} ${from} "${method} ${path}" 200 ${body.length}\n`)
+        return textAnswer(body)
+      },
+      talk: () => '',
+    })
+    if (isFree || ports.length === 0) continue
+    yield* process.errors.write(`listen tcp :${port}: bind: address already in use\n`)
+    server.close()
+    return 1
+  }
+  yield* process.print(`simulated as a generic server for ${image}\n`)
+  server.endBy(['TERM', 'INT'], 0, 50)
+  return yield* server.run()
+}

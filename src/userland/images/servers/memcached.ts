@@ -1,0 +1,113 @@
+import type { Task } from '../../../sim/task'
+import type { Process } from '../../shell/process'
+import { begin, Server } from './server'
+
+const version = '1.6.39'
+const secondsMax = 2_592_000
+
+interface Item {
+  readonly flags: string
+  readonly value: string
+  /** By the wall clock; missing: for ever. */
+  readonly until: number | undefined
+}
+
+/** Speaks memcached's text protocol, as `nc` and `telnet` send it line by line. */
+export function* memcached(process: Process): Task<number> {
+  const { args, computer } = process
+  if (/^(-V|--version)$/.test(args[1] ?? '')) {
+    yield* process.print(`memcached ${version}\n`)
+    return 0
+  }
+  const port = Number(args[args.indexOf('-p') + 1]) || 11_211
+  yield* begin(process, 8, 20)
+  const items = new Map<string, Item>()
+  /** A line that announces a value, by session: the value is the next one. */
+  const awaited = new Map<string, readonly string[]>()
+  const find = (key: string) => {
+    const item = items.get(key)
+    if (item?.until !== undefined && item.until <= computer.now()) items.delete(key)
+    return items.get(key)
+  }
+  const server = new Server(process)
+  const isFree = server.listen(port, {
+    name: 'memcached',
+    talk: ({ session, text }) => {
+      const line = text.replace(/\r?\n$/, '')
+      const begun = awaited.get(session)
+      if (begun) {
+        awaited.delete(session)
+        const [verb, key = '', flags = '0', time = '0'] = begun
+        const isThere = find(key) !== undefined
+        if ((verb === 'add' && isThere) || (verb === 'replace' && !isThere)) return 'NOT_STORED\r\n'
+        const left = Math.min(Number(time), secondsMax)
+        items.set(key, {
+          flags,
+          value: line,
+          until: left > 0 ? computer.now() + left * 1_000_000 : undefined,
+        })
+        return 'STORED\r\n'
+      }
+      return answer(line, { items, find, expect: (words) => void awaited.set(session, words) })
+    },
+  })
+  if (!isFree) {
+    yield* process.errors.write(
+      'bind(): Address already in use\nfailed to listen on TCP port 11211: Address already in use\n',
+    )
+    return 71
+  }
+  server.endBy(['TERM', 'INT'], 0, 10, () => server.complain('Signal handled: Terminated.\n'))
+  return yield* server.run()
+}
+
+interface Cache {
+  readonly items: Map<string, Item>
+  readonly find: (key: string) => Item | undefined
+  readonly expect: (words: readonly string[]) => void
+}
+
+function answer(line: string, { items, find, expect }: Cache): string {
+  const words = line.split(/\s+/)
+  const [verb, key = '', by] = words
+  switch (verb) {
+    case 'get':
+    case 'gets': {
+      const found = words.slice(1).flatMap((name) => {
+        const item = find(name)
+        return item ? `VALUE ${name} ${item.flags} ${item.value.length}\r\n${item.value}\r\n` : []
+      })
+      return `${found.join('')}END\r\n`
+    }
+    case 'set':
+    case 'add':
+    case 'replace':
+      if (words.length < 5) return 'ERROR\r\n'
+      expect(words)
+      return ''
+    case 'delete':
+      return items.delete(key) ? 'DELETED\r\n' : 'NOT_FOUND\r\n'
+    case 'incr':
+    case 'decr': {
+      const item = find(key)
+      if (!item) return 'NOT_FOUND\r\n'
+      const value = String(
+        Math.max(0, Number(item.value) + Number(by) * (verb === 'incr' ? 1 : -1)),
+      )
+      items.set(key, { ...item, value })
+      return `${value}\r\n`
+    }
+    case 'flush_all':
+      items.clear()
+      return 'OK\r\n'
+    case 'version':
+      return `VERSION ${version}\r\n`
+    case 'stats':
+      return `STAT pid 1\r\nSTAT version ${version}\r\nSTAT curr_connections 1\r\nSTAT curr_items ${items.size}\r\nSTAT limit_maxbytes 67108864\r\nSTAT threads 4\r\nEND\r\n`
+    case 'quit':
+    case '':
+      return ''
+    default:
+      return 'ERROR\r\n'
+  }
+}

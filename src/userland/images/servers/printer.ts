@@ -1,0 +1,21 @@
+import type { Program } from '../../shell/process'
+import { guess, toldName } from './guess'
+
+/**
+ * A tool of which only the version is known. With `runs`, it runs programs, and one that it is given is
+ * guessed; else it says that what it does is not simulated.
+ */
+export function printer(version: string, runs = false): Program {
+  return function* (process) {
+    const [, first] = process.args
+    if (first === undefined && !process.terminal) return 0
+    if (first === undefined || /^(-v|-V|--?version|version|-version)$/.test(first)) {
+      yield* process.print(version)
+      return 0
+    }
+    if (runs || process.computer.program(toldName)) return yield* guess(process)
+    const name = process.args[0]?.split('/').at(-1)
+    yield* process.errors.write(`${name}: simulated: what this tool does is not known here\n`)
+    return 0
+  }
+}

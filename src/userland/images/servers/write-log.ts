@@ -1,0 +1,19 @@
+import { bytesOf } from '../../files/bytes'
+import type { Server } from './server'
+
+/**
+ * Adds lines to a log file. Images make it a link to what the container prints; a volume in its place
+ * makes it a file that others can read.
+ */
+export function writeLog(server: Server, path: string, text: string): void {
+  const { files } = server.process
+  const found = files.find(path, false)
+  const node = found.ok ? found.value.node : undefined
+  const target = node?.type === 'link' ? node.target : path
+  if (/^\/(dev\/stdout|proc\/(self|1)\/fd\/1)$/.test(target)) server.print(text)
+  else if (/^\/(dev\/stderr|proc\/(self|1)\/fd\/2)$/.test(target)) server.complain(text)
+  else {
+    const opened = files.open(path, 'append')
+    if (opened.ok) opened.value.write(bytesOf(text))
+  }
+}

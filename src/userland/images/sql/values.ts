@@ -1,0 +1,279 @@
+import { likeMatcher } from '../../regex/glob'
+import { refuse } from './fault'
+import type { Parser } from './parser'
+
+export type Value = string | number | boolean | null
+
+/** Values by the names that a statement may use for them: `id`, and `t.id`. */
+export type Row = ReadonlyMap<string, Value>
+
+/** What an expression gives for a row; for a group, functions such as `count` see all its rows. */
+export type Expression = (row: Row, group: readonly Row[]) => Value
+
+export interface Surroundings {
+  readonly version: string
+  readonly user: string
+  readonly database: string
+  /** `2026-01-01 00:00:00`. */
+  readonly now: () => string
+  readonly isMysql: boolean
+}
+
+type Call = (values: readonly Value[], about: Surroundings) => Value
+
+const text = (value: Value | undefined) =>
+  value === null || value === undefined ? '' : String(value)
+
+const functions: { readonly [name: string]: Call } = {
+  abs: ([a]) => Math.abs(Number(a)),
+  char_length: ([a]) => text(a).length,
+  coalesce: (values) => values.find((value) => value !== null) ?? null,
+  concat: (values) => values.map(text).join(''),
+  connection_id: () => 8,
+  current_database: (_, { database }) => database,
+  database: (_, { database }) => database || null,
+  ifnull: ([a = null, b = null]) => a ?? b,
+  length: ([a]) => text(a).length,
+  lower: ([a]) => text(a).toLowerCase(),
+  now: (_, { now }) => now(),
+  pg_is_in_recovery: () => false,
+  pg_sleep: () => '',
+  round: ([a, b]) => Number(Number(a).toFixed(Number(b ?? 0))),
+  sleep: () => 0,
+  upper: ([a]) => text(a).toUpperCase(),
+  user: (_, { user }) => `${user}@localhost`,
+  version: (_, { version }) => version,
+}
+
+const constants: { readonly [name: string]: string } = {
+  current_date: 'now',
+  current_timestamp: 'now',
+  current_user: 'user',
+}
+
+function aggregate(name: string, inner: Expression | undefined): Expression | undefined {
+  const valuesOf = (group: readonly Row[]) =>
+    group.map((row) => (inner ? inner(row, group) : 1)).filter((value) => value !== null)
+  const sum = (values: readonly Value[]) =>
+    values.reduce<number>((total, value) => total + Number(value), 0)
+  const kinds: { readonly [name: string]: (values: readonly Value[]) => Value } = {
+    avg: (values) => (values.length === 0 ? null : sum(values) / values.length),
+    count: (values) => values.length,
+    max: (values) =>
+      values.reduce<Value>((a, b) => (a === null || compare(b, a) > 0 ? b : a), null),
+    min: (values) =>
+      values.reduce<Value>((a, b) => (a === null || compare(b, a) < 0 ? b : a), null),
+    sum: (values) => (values.length === 0 ? null : sum(values)),
+  }
+  const kind = Object.hasOwn(kinds, name) ? kinds[name] : undefined
+  return kind && ((_, group) => kind(valuesOf(group)))
+}
+
+export function compare(a: Value, b: Value): number {
+  if (a === b) return 0
+  const [x, y] = [Number(a), Number(b)]
+  if (a !== '' && b !== '' && !Number.isNaN(x) && !Number.isNaN(y)) return x - y
+  return String(a) < String(b) ? -1 : String(a) > String(b) ? 1 : 0
+}
+
+function like(value: Value, shape: Value, isLoose: boolean): boolean {
+  return likeMatcher(text(shape), isLoose)(text(value))
+}
+
+const comparisons: { readonly [sign: string]: (order: number) => boolean } = {
+  '=': (order) => order === 0,
+  '<>': (order) => order !== 0,
+  '!=': (order) => order !== 0,
+  '<': (order) => order < 0,
+  '>': (order) => order > 0,
+  '<=': (order) => order <= 0,
+  '>=': (order) => order >= 0,
+}
+
+/** Reads an expression; what binds least is read first. */
+export class Expressions {
+  readonly #parser: Parser
+  readonly #about: Surroundings
+  /** A function over a group was read. */
+  hasAggregate = false
+
+  constructor(parser: Parser, about: Surroundings) {
+    this.#parser = parser
+    this.#about = about
+  }
+
+  read(): Expression {
+    let left = this.#and()
+    while (this.#parser.take('or')) {
+      const [a, b] = [left, this.#and()]
+      left = (row, group) => Boolean(a(row, group)) || Boolean(b(row, group))
+    }
+    return left
+  }
+
+  #and(): Expression {
+    let left = this.#not()
+    while (this.#parser.take('and')) {
+      const [a, b] = [left, this.#not()]
+      left = (row, group) => Boolean(a(row, group)) && Boolean(b(row, group))
+    }
+    return left
+  }
+
+  #not(): Expression {
+    if (!this.#parser.take('not')) return this.#comparison()
+    const inner = this.#not()
+    return (row, group) => !inner(row, group)
+  }
+
+  #comparison(): Expression {
+    const parser = this.#parser
+    const left = this.#sum()
+    if (parser.take('is')) {
+      const isNot = parser.take('not')
+      parser.expect('null')
+      return (row, group) => (left(row, group) === null) !== isNot
+    }
+    const isNot = parser.take('not')
+    const negated = (test: Expression): Expression =>
+      isNot ? (row, group) => !test(row, group) : test
+    const isLoose = parser.peek.text === 'ilike' || this.#about.isMysql
+    if (parser.take('like') || parser.take('ilike')) {
+      const shape = this.#sum()
+      return negated((row, group) => like(left(row, group), shape(row, group), isLoose))
+    }
+    if (parser.take('in')) {
+      parser.expect('(')
+      const list = parser.list(() => this.read())
+      parser.expect(')')
+      return negated((row, group) =>
+        list.some((one) => compare(left(row, group), one(row, group)) === 0),
+      )
+    }
+    if (parser.take('between')) {
+      const low = this.#sum()
+      parser.expect('and')
+      const high = this.#sum()
+      return negated((row, group) => {
+        const value = left(row, group)
+        return compare(value, low(row, group)) >= 0 && compare(value, high(row, group)) <= 0
+      })
+    }
+    const test = comparisons[parser.peek.text]
+    if (!test || parser.peek.kind !== 'sign') return left
+    parser.next()
+    const right = this.#sum()
+    return (row, group) => {
+      const [a, b] = [left(row, group), right(row, group)]
+      return a === null || b === null ? null : test(compare(a, b))
+    }
+  }
+
+  #sum(): Expression {
+    let left = this.#product()
+    for (;;) {
+      const sign = this.#parser.peek.text
+      if (!/^(\+|-|\|\|)$/.test(sign)) return left
+      this.#parser.next()
+      const [a, b] = [left, this.#product()]
+      left = (row, group) => {
+        const [x, y] = [a(row, group), b(row, group)]
+        if (x === null || y === null) return null
+        return sign === '||'
+          ? text(x) + text(y)
+          : Number(x) + (sign === '+' ? Number(y) : -Number(y))
+      }
+    }
+  }
+
+  #product(): Expression {
+    let left = this.#atom()
+    for (;;) {
+      const sign = this.#parser.peek.text
+      if (!/^[*/%]$/.test(sign)) return left
+      this.#parser.next()
+      const [a, b] = [left, this.#atom()]
+      left = (row, group) => {
+        const [x, y] = [Number(a(row, group)), Number(b(row, group))]
+        if (sign === '*') return x * y
+        if (y === 0)
+          return this.#about.isMysql ? null : refuse({ kind: 'other', text: 'division by zero' })
+        if (sign === '%') return x % y
+        const isWhole = Number.isInteger(x) && Number.isInteger(y) && !this.#about.isMysql
+        return isWhole ? Math.trunc(x / y) : x / y
+      }
+    }
+  }
+
+  #atom(): Expression {
+    const parser = this.#parser
+    const token = parser.next()
+    let value = this.#plain(token)
+    while (parser.take('::')) {
+      const type = parser.name()
+      const inner = value
+      if (/^(int|numeric|float|real|double)/.test(type))
+        value = (row, group) => Number(inner(row, group))
+      else if (type === 'text') value = (row, group) => text(inner(row, group))
+    }
+    return value
+  }
+
+  #plain(token: Parser['peek']): Expression {
+    const parser = this.#parser
+    const { kind, text: name, at } = token
+    if (kind === 'text') return () => name
+    if (kind === 'number') return () => Number(name)
+    if (name === '-') {
+      const inner = this.#atom()
+      return (row, group) => -Number(inner(row, group))
+    }
+    if (name === '(') {
+      const inner = this.read()
+      parser.expect(')')
+      return inner
+    }
+    if (name === '@' && parser.take('@')) {
+      const variable = parser.name()
+      return () =>
+        variable === 'version' ? this.#about.version : variable === 'hostname' ? 'localhost' : ''
+    }
+    if (kind !== 'word') return parser.fault(token)
+    if (name === 'null' || name === 'default') return () => null
+    if (name === 'true' || name === 'false') return () => name === 'true'
+    const constant = Object.hasOwn(constants, name) ? constants[name] : undefined
+    if (constant && parser.peek.text !== '(') {
+      return constant === 'user' ? () => this.#about.user : () => this.#about.now()
+    }
+    if (parser.take('(')) return this.#call(name, token)
+    return (row) => {
+      const value = row.get(name) ?? row.get(name.split('.').at(-1) as string)
+      return value === undefined ? refuse({ kind: 'no column', name, at }) : value
+    }
+  }
+
+  #call(name: string, token: Parser['peek']): Expression {
+    const parser = this.#parser
+    const isAll = parser.take('*')
+    parser.take('distinct')
+    const args = isAll || parser.peek.text === ')' ? [] : parser.list(() => this.read())
+    parser.expect(')')
+    const over = aggregate(name, args[0])
+    if (over) {
+      this.hasAggregate = true
+      return over
+    }
+    const known = Object.hasOwn(functions, name) ? functions[name] : undefined
+    if (!known) {
+      const text = this.#about.isMysql
+        ? `FUNCTION ${name} does not exist`
+        : `function ${name}() does not exist`
+      return refuse({ kind: 'other', text: token ? text : text })
+    }
+    return (row, group) =>
+      known(
+        args.map((arg) => arg(row, group)),
+        this.#about,
+      )
+  }
+}

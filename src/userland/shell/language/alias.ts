@@ -1,0 +1,34 @@
+import type { Command } from 'unbash'
+import type { Task } from '../../../sim/task'
+import type { Shell } from './shell'
+import { Source } from './source'
+
+/** The command again, with what an alias puts in the place of its name. */
+export function aliasOf(shell: Shell, node: Command): Task<number> | undefined {
+  const { name } = node
+  if (!name || name.parts || name.text !== name.value || shell.aliases.size === 0) return undefined
+  if (shell.dialect === 'bash' && !shell.isInteractive && !shell.options.has('expand_aliases')) {
+    return undefined
+  }
+  const alias = shell.aliases.get(name.value)
+  if (!alias || shell.expanding.has(name.value)) return undefined
+  if (alias.source === shell.source && alias.line >= shell.line) return undefined
+  const { text } = shell.source
+  // After a blank at its end the next word may be an alias as well.
+  const next = /\s$/.test(alias.text) ? node.args[0] : undefined
+  const second = next?.type === 'Word' ? shell.aliases.get(next.text) : undefined
+  const after =
+    next && second
+      ? text.slice(name.end, next.pos) + second.text + text.slice(next.end, node.end)
+      : text.slice(name.end, node.end)
+  const written = text.slice(node.pos, name.pos) + alias.text + after
+  const source = new Source(written, shell.line - 1)
+  return (function* () {
+    shell.expanding.add(name.value)
+    try {
+      return yield* shell.within(source, () => shell.runText(source))
+    } finally {
+      shell.expanding.delete(name.value)
+    }
+  })()
+}

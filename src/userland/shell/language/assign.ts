@@ -1,0 +1,42 @@
+import type { ArrayValue, Assignment } from 'unbash'
+import type { Task } from '../../../sim/task'
+import type { Shell } from './shell'
+import { lastPlace } from './variables'
+
+/** `x=1`, `x+=1`, `x[2]=1`, `x=(1 2)`. Gives what `set -x` prints of it. */
+export function* assign(shell: Shell, { name, value, append, index }: Assignment): Task<string> {
+  if (value.type === 'ArrayValue') {
+    yield* assignArray(shell, name, value, append ?? false)
+    return `${name}=(${value.elements.map(({ text }) => text).join(' ')})`
+  }
+  const text = yield* shell.expandText(value, true)
+  const variable = shell.variables.find(name)
+  const key = yield* shell.keyOf(name, index)
+  if (key === undefined && variable?.value instanceof Map) shell.assign(name, '0', text, append)
+  else shell.assign(name, key, text, append)
+  return `${name}${append ? '+' : ''}=${text}`
+}
+
+function* assignArray(shell: Shell, name: string, given: ArrayValue, isAdded: boolean): Task<void> {
+  const variable = shell.variables.own(name)
+  if (variable.isReadOnly) throw shell.fault('readOnly', name, 1)
+  const old = variable.value
+  const cells = new Map(isAdded && old instanceof Map ? old : [])
+  if (isAdded && typeof old === 'string') cells.set('0', old)
+  let next = variable.isAssociative ? 0 : lastPlace(cells) + 1
+  const set = (key: string, text: string) => cells.set(key, text)
+  for (const element of given.elements) {
+    const [whole, key] = /^\[((?:[^\][]|\[[^\]]*\])*)\]\+?=/.exec(element.text) ?? []
+    if (whole === undefined || key === undefined) {
+      for (const text of yield* shell.expandWords([element])) set(String(next++), text)
+      continue
+    }
+    const [pair = ''] = yield* shell.expandQuoted(element.text.slice(whole.length))
+    const place = variable.isAssociative
+      ? ((yield* shell.expandQuoted(key))[0] ?? '')
+      : String(yield* shell.calculate(key))
+    set(place, pair)
+    if (!variable.isAssociative) next = Number(place) + 1
+  }
+  variable.value = cells
+}

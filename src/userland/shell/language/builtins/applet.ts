@@ -1,0 +1,99 @@
+import { Future, type Task, wait } from '../../../../sim/task'
+import { type Bytes, bytesOf } from '../../../files/bytes'
+import { errorText } from '../../../files/errno'
+import type { UserFiles } from '../../../files/file-system'
+import type { Computer, OpenFiles, Process, ProcessImage, Style, Terminal } from '../../process'
+import type { Signal } from '../../signals'
+import type { Input, Output } from '../../streams'
+import { Failed } from '../control'
+import type { Shell } from '../shell'
+
+/** A program that runs inside the shell, as a process of its own would. */
+export class Applet implements Process {
+  readonly args: readonly string[]
+  readonly input: Input
+  readonly output: Output
+  readonly errors: Output
+  readonly others: OpenFiles
+  readonly #shell: Shell
+
+  constructor(shell: Shell, args: readonly string[]) {
+    this.#shell = shell
+    this.args = args
+    const { input, output, errors, others = new Map() } = shell.descriptors.standard()
+    this.input = input
+    this.output = output
+    this.errors = errors
+    this.others = others
+  }
+
+  get pid(): number {
+    return this.#shell.process.pid
+  }
+
+  get variables(): Map<string, string> {
+    return this.#shell.variables.exported()
+  }
+
+  get files(): UserFiles {
+    return this.#shell.files
+  }
+
+  get terminal(): Terminal | undefined {
+    return this.#shell.process.terminal
+  }
+
+  /** Bash and dash are no part of coreutils, but nearer to them than to busybox. */
+  get style(): Style {
+    return this.#shell.dialect === 'ash' ? 'busybox' : 'gnu'
+  }
+
+  get computer(): Computer {
+    return this.#shell.process.computer
+  }
+
+  print(text: string): Task<void> {
+    return this.write(bytesOf(text))
+  }
+
+  *write(bytes: Bytes): Task<void> {
+    const rest = this.busy(1 + (bytes.length >> 7))
+    if (rest) yield* wait(rest)
+    if (yield* this.output.write(bytes)) return
+    const { computer, pid } = this
+    const { fault } = this.output
+    if (fault) {
+      yield* this.complain(`write error: ${errorText(fault)}`)
+      throw new Failed(1)
+    }
+    const own = computer.processes.find(pid)
+    own?.signal('PIPE')
+    if (own?.endedBy) yield* wait(new Future<void>())
+    yield* this.complain('write error: Broken pipe')
+    throw new Failed(1)
+  }
+
+  /** As the shell complains: with its own name, and mostly with the builtin's. */
+  *complain(text: string): Task<void> {
+    const shell = this.#shell
+    // To busybox they are parts of the one program that runs.
+    if (shell.dialect !== 'ash') yield* shell.complain(text, this.args[0])
+    else yield* shell.printError(`${shell.process.args[0]?.split('/').at(-1)}: ${text}\n`)
+  }
+
+  busy(steps?: number): Future<void> | undefined {
+    return this.#shell.process.busy(steps)
+  }
+
+  handle(signal: Signal, handler: 'ignore' | (() => void) | undefined): void {
+    this.#shell.process.handle(signal, handler)
+  }
+
+  exit(code: number): void {
+    this.#shell.process.exit(code)
+  }
+
+  become(image: ProcessImage): Task<number> {
+    return this.#shell.process.become(image)
+  }
+}

@@ -1,0 +1,33 @@
+import type { Task } from '../../../../sim/task'
+import type { Shell } from '../shell'
+import type { Message } from '../words'
+import type { Applet } from './applet'
+
+/** A command that the shell itself knows. */
+export type Builtin = (shell: Shell, process: Applet) => Task<number>
+
+/** Complains with the builtin's name, and gives the code. */
+export function* refuse(
+  shell: Shell,
+  process: Applet,
+  [message, subject, code]: readonly [message: Message, subject: string, code: number],
+): Task<number> {
+  yield* shell.complain(shell.fault(message, subject, code).text, process.args[0])
+  return code
+}
+
+/** The letters before the first operand, and the operands. */
+export function lettersOf(words: readonly string[]) {
+  const letters = new Set<string>()
+  let at = 0
+  for (; at < words.length; at++) {
+    const word = words[at] as string
+    if (word === '--') {
+      at++
+      break
+    }
+    if (!/^-[A-Za-z]/.test(word)) break
+    for (const letter of word.slice(1)) letters.add(letter)
+  }
+  return { letters, operands: words.slice(at) }
+}

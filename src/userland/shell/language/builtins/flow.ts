@@ -1,0 +1,132 @@
+import { wait } from '../../../../sim/task'
+import { textOf } from '../../../files/bytes'
+import { readAll } from '../../streams'
+import { Fault, Leave, LeaveFunction, LeaveLoop } from '../control'
+import { pathOf } from '../lookup'
+import { openedAs } from '../redirect'
+import { Source } from '../source'
+import { type Builtin, refuse } from './builtin'
+
+function* leaveLoop(...[shell, process]: Parameters<Builtin>) {
+  const [kind = '', count = '1'] = process.args
+  if (shell.loops === 0) {
+    if (shell.dialect === 'bash') {
+      yield* shell.complain("only meaningful in a `for', `while', or `until' loop", kind)
+    }
+    return 0
+  }
+  if (!/^[1-9]\d*$/.test(count)) return yield* refuse(shell, process, ['badNumber', count, 2])
+  throw new LeaveLoop(kind as 'break' | 'continue', Math.min(Number(count), shell.loops))
+}
+
+export const flow: { readonly [name: string]: Builtin } = {
+  break: leaveLoop,
+  continue: leaveLoop,
+
+  *exit(shell, process) {
+    const [, given] = process.args
+    if (shell.isInteractive && !shell.onPrompt && shell.dialect === 'bash') {
+      yield* shell.printError('exit\n')
+    }
+    if (given === undefined) throw new Leave(shell.status)
+    if (process.args.length > 2 && shell.dialect === 'bash') {
+      yield* shell.complain('too many arguments', 'exit')
+      throw new Leave(1)
+    }
+    if (!/^-?\d+$/.test(given)) {
+      throw new Leave(yield* refuse(shell, process, ['badNumber', given, 2]))
+    }
+    throw new Leave(Number(given) & 255)
+  },
+
+  *return(shell, process) {
+    const [, given] = process.args
+    if (shell.callers.length === 0 && !shell.isSourced && shell.dialect === 'bash') {
+      yield* shell.complain("can only `return' from a function or sourced script", 'return')
+      return 1
+    }
+    if (given !== undefined && !/^-?\d+$/.test(given)) {
+      return yield* refuse(shell, process, ['badNumber', given, 2])
+    }
+    throw new LeaveFunction(given === undefined ? shell.status : Number(given) & 255)
+  },
+
+  *eval(shell, process) {
+    const words = process.args[1] === '--' ? process.args.slice(2) : process.args.slice(1)
+    const before = shell.running
+    shell.running = 'eval'
+    try {
+      const first = shell.dialect === 'bash' ? shell.line - 1 : 0
+      return yield* shell.runText(new Source(words.join(' '), first))
+    } finally {
+      shell.running = before
+    }
+  },
+
+  *shift(shell, process) {
+    const count = Number(process.args[1] ?? 1)
+    if (Number.isNaN(count)) {
+      return yield* refuse(shell, process, ['badNumber', process.args[1] ?? '', 2])
+    }
+    if (count > shell.parameters.length) {
+      if (shell.dialect === 'dash') throw new Fault("can't shift that many", 2, false, 'shift')
+      return 1
+    }
+    shell.parameters = shell.parameters.slice(count)
+    return 0
+  },
+
+  '.': source,
+  source,
+}
+
+function* source(...[shell, process]: Parameters<Builtin>) {
+  const [name = '', path, ...given] = process.args
+  const { dialect } = shell
+  if (path === undefined) {
+    if (dialect !== 'bash') return 0
+    yield* shell.complain('filename argument required', name)
+    yield* shell.printError(`${name}: usage: ${name} filename [arguments]\n`)
+    return 2
+  }
+  const found = path.includes('/') ? path : (inPath(shell, path) ?? path)
+  const opened = openedAs(shell, found)?.input
+  const content = opened
+    ? ({ ok: true, value: yield* readAll(opened) } as const)
+    : shell.files.read(found)
+  if (!content.ok) {
+    if (dialect === 'bash') {
+      yield* shell.complain(`${path}: No such file or directory`)
+      return 1
+    }
+    const isNamed = path.includes('/') || dialect === 'ash'
+    const words =
+      dialect === 'ash'
+        ? `can't open '${path}': No such file or directory`
+        : isNamed
+          ? `cannot open ${path}: No such file`
+          : `${path}: not found`
+    throw new Fault(words, 2, false, name)
+  }
+  const { parameters, isSourced, running } = shell
+  if (shell.dialect !== 'bash') shell.running = path
+  if (given.length > 0) shell.parameters = given
+  shell.isSourced = true
+  const rest = shell.process.busy(content.value.length >> 6)
+  if (rest) yield* wait(rest)
+  try {
+    return yield* shell.runText(new Source(textOf(content.value), 0, path))
+  } catch (thrown) {
+    if (thrown instanceof LeaveFunction) return thrown.code
+    throw thrown
+  } finally {
+    shell.isSourced = isSourced
+    shell.running = running
+    if (given.length > 0) shell.parameters = parameters
+  }
+}
+
+/** Without a slash a file is looked for in PATH, then (not by dash) here. */
+function inPath(shell: Parameters<Builtin>[0], name: string): string | undefined {
+  return pathOf(shell, name) ?? (shell.dialect === 'dash' ? undefined : name)
+}

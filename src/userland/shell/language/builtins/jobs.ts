@@ -1,0 +1,156 @@
+import { type Future, firstOf, type Task, wait } from '../../../../sim/task'
+import { signalNumbers } from '../../signals'
+import { inForeground } from '../fork'
+import { isDone, type Job, lastOf } from '../jobs'
+import type { Shell } from '../shell'
+import type { Applet } from './applet'
+import { type Builtin, lettersOf, refuse } from './builtin'
+
+/** `[1]+  Running                 sleep 10 &` */
+export function jobLine(shell: Shell, job: Job): string {
+  const sign = job === shell.jobs.current ? '+' : job === shell.jobs.all.at(-2) ? '-' : ' '
+  const code = lastOf(job).exited.value
+  const { endedBy } = lastOf(job)
+  const state = !isDone(job)
+    ? 'Running'
+    : endedBy
+      ? (states[endedBy] ?? endedBy)
+      : code === 0
+        ? 'Done'
+        : shell.dialect === 'bash'
+          ? `Exit ${code}`
+          : `Done(${code})`
+  const number = shell.dialect === 'dash' ? `[${job.number}] ${sign} ` : `[${job.number}]${sign}  `
+  const isKnown = shell.dialect === 'bash' || shell.options.has('monitor')
+  const text = isKnown ? job.text : ''
+  const end = shell.dialect === 'bash' && !isDone(job) ? ' &' : ''
+  return `${number}${state.padEnd(shell.dialect === 'bash' ? 24 : 27)}${text}${end}\n`
+}
+
+const states: { readonly [signal: string]: string } = {
+  TERM: 'Terminated',
+  KILL: 'Killed',
+  INT: 'Interrupt',
+  HUP: 'Hangup',
+  SEGV: 'Segmentation fault',
+}
+
+/** Waits for a job, or until a signal comes that the shell has a trap for. */
+function* waitFor(shell: Shell, done: Future<unknown>): Task<number | undefined> {
+  if (done.done) return undefined
+  const signal = shell.traps.nextSignal()
+  if (!shell.traps.isPending) yield* wait(firstOf(done, signal))
+  if (done.done) return undefined
+  yield* shell.traps.runPending()
+  return 128 + signalNumbers[signal.value ?? 'INT']
+}
+
+function* waitForJob(shell: Shell, job: Job): Task<number> {
+  for (const process of job.processes) {
+    const interrupted = yield* waitFor(shell, process.exited)
+    if (interrupted !== undefined) return interrupted
+  }
+  shell.jobs.remove(job)
+  const { endedBy } = lastOf(job)
+  if (endedBy && shell.dialect !== 'bash')
+    yield* shell.printError(`${states[endedBy] ?? endedBy}\n`)
+  return lastOf(job).exited.value ?? 0
+}
+
+export const jobs: { readonly [name: string]: Builtin } = {
+  *wait(shell, process) {
+    const { letters, operands } = lettersOf(process.args.slice(1))
+    if (letters.size > 0 && shell.dialect === 'dash') {
+      return yield* refuse(shell, process, ['badOption', `-${[...letters][0]}`, 2])
+    }
+    if (letters.has('n')) {
+      const all = shell.jobs.all
+      if (all.length === 0) return 127
+      const ends = all.map((job) => lastOf(job).exited)
+      const interrupted = yield* waitFor(shell, firstOf(...ends))
+      if (interrupted !== undefined) return interrupted
+      const job = all.find((one) => lastOf(one).exited.done) as Job
+      return yield* waitForJob(shell, job)
+    }
+    let code = 0
+    for (const operand of operands) {
+      const job = shell.jobs.find(operand)
+      const known = shell.jobs.codeOf(operand)
+      if (job) code = yield* waitForJob(shell, job)
+      else if (known !== undefined) code = known
+      else if (operand.startsWith('%')) {
+        code = yield* refuse(shell, process, ['noJob', operand, shell.dialect === 'bash' ? 127 : 2])
+      } else {
+        if (shell.dialect === 'bash') {
+          yield* shell.complain(`pid ${operand} is not a child of this shell`, 'wait')
+        }
+        code = 127
+      }
+    }
+    for (const job of operands.length > 0 ? [] : shell.jobs.all) {
+      for (const { exited } of job.processes) {
+        const interrupted = yield* waitFor(shell, exited)
+        if (interrupted !== undefined) return interrupted
+      }
+      shell.jobs.remove(job)
+    }
+    return code
+  },
+
+  *jobs(shell, process) {
+    const { letters } = lettersOf(process.args.slice(1))
+    for (const job of shell.jobs.all) {
+      if (letters.has('p')) yield* process.print(`${job.processes[0]?.pid}\n`)
+      else if (letters.has('l')) {
+        yield* process.print(jobLine(shell, job).replace(/^(\[\d+\]..?)/, `$1${lastOf(job).pid} `))
+      } else yield* process.print(jobLine(shell, job))
+      if (isDone(job)) shell.jobs.remove(job)
+    }
+    return 0
+  },
+
+  *fg(shell, process) {
+    const job = yield* asked(shell, process)
+    if (typeof job === 'number') return job
+    yield* process.print(`${job.text}\n`)
+    for (const one of job.processes) one.signal('CONT')
+    return yield* inForeground(shell, lastOf(job).group, () => waitForJob(shell, job))
+  },
+
+  *bg(shell, process) {
+    const job = yield* asked(shell, process)
+    if (typeof job === 'number') return job
+    yield* process.print(`[${job.number}] ${job.text}\n`)
+    for (const one of job.processes) one.signal('CONT')
+    return 0
+  },
+
+  *disown(shell, process) {
+    const [, name = '%+'] = process.args
+    const job = shell.jobs.find(name)
+    if (!job) {
+      yield* shell.complain(`${name === '%+' ? 'current' : name}: no such job`, 'disown')
+      return 1
+    }
+    shell.jobs.remove(job)
+    return 0
+  },
+}
+
+function* asked(shell: Shell, process: Applet): Task<Job | number> {
+  const [command, name] = process.args
+  if (shell.dialect === 'bash' && !shell.options.has('monitor')) {
+    yield* shell.complain('no job control', command)
+    return 1
+  }
+  const job =
+    name === undefined ? shell.jobs.current : shell.jobs.find(/^\d/.test(name) ? `%${name}` : name)
+  if (job) return job
+  const code = shell.dialect === 'bash' ? 1 : 2
+  if (name === undefined) {
+    const text = shell.dialect === 'bash' ? 'current: no such job' : 'No current job'
+    yield* shell.complain(text, command)
+    return code
+  }
+  return yield* refuse(shell, process, ['noJob', name, code])
+}

@@ -1,0 +1,118 @@
+import type { Task } from '../../../../sim/task'
+import { kill as killProgram } from '../../programs/system/kill'
+import { type Signal, signalNamed, signalNumbers } from '../../signals'
+import type { Shell } from '../shell'
+import { Applet } from './applet'
+import { type Builtin, refuse } from './builtin'
+
+/** The numbers of what the words name: `%1` is a job's processes. A text: there is no such job. */
+function pidsOf(shell: Shell, words: readonly string[]): readonly string[] | string {
+  const pids: string[] = []
+  for (const word of words) {
+    const job = word.startsWith('%') ? shell.jobs.find(word) : undefined
+    if (job) pids.push(...job.processes.map(({ pid }) => String(pid)))
+    else if (word.startsWith('%')) return word
+    else pids.push(word)
+  }
+  return pids
+}
+
+export const kill: { readonly [name: string]: Builtin } = {
+  *kill(shell, process) {
+    const words = pidsOf(shell, process.args)
+    if (typeof words === 'string') {
+      return yield* refuse(shell, process, ['noJob', words, shell.dialect === 'bash' ? 1 : 2])
+    }
+    // Busybox's is the program of that name.
+    const code =
+      shell.dialect === 'ash'
+        ? yield* killProgram(new Applet(shell, words))
+        : yield* killAs(shell, process, words.slice(1))
+    yield* shell.survive()
+    return code
+  },
+}
+
+function* killAs(shell: Shell, process: Applet, given: readonly string[]): Task<number> {
+  const words = [...given]
+  const [first = ''] = words
+  if (first === '-l' || first === '-L') return yield* list(shell, process, words[1])
+  let signal: Signal | '0' | undefined = 'TERM'
+  if (/^-./.test(first) && first !== '--') {
+    words.shift()
+    const isNamed = first === '-s' || first === '-n'
+    const name = isNamed ? (words.shift() ?? '') : first.slice(1)
+    signal = name === '0' ? '0' : signalNamed(name)
+    if (!signal) return yield* wrongSignal(shell, name)
+  }
+  if (words[0] === '--') words.shift()
+  if (words.length === 0) return yield* usage(shell)
+  let code = 0
+  for (const word of words) {
+    const failed = yield* send(shell, process, word, signal)
+    if (failed > 0) code = failed
+  }
+  return code
+}
+
+function* wrongSignal(shell: Shell, name: string): Task<number> {
+  const isBash = shell.dialect === 'bash'
+  const text = isBash ? `${name}: invalid signal specification` : `Illegal option -${name[0]}`
+  yield* shell.complain(text, 'kill')
+  return isBash ? 1 : 2
+}
+
+function* usage(shell: Shell): Task<number> {
+  if (shell.dialect === 'bash') {
+    const words = '[-s sigspec | -n signum | -sigspec] pid | jobspec ... or kill -l [sigspec]'
+    yield* shell.printError(`kill: usage: kill ${words}\n`)
+  } else {
+    const words = 'Usage: kill [-s sigspec | -signum | -sigspec] [pid | job]... or'
+    yield* shell.complain(`${words}\nkill -l [exitstatus]`, 'kill')
+  }
+  return 2
+}
+
+function* send(shell: Shell, process: Applet, word: string, signal: Signal | '0'): Task<number> {
+  const isBash = shell.dialect === 'bash'
+  if (!/^-?\d+$/.test(word)) {
+    const text = isBash
+      ? `${word}: arguments must be process or job IDs`
+      : `Illegal number: ${word}`
+    yield* shell.complain(text, 'kill')
+    return isBash ? 1 : 2
+  }
+  const { processes } = process.computer
+  const pid = Number(word)
+  const group = pid === 0 ? processes.find(process.pid)?.group : -pid
+  const targets =
+    pid > 0
+      ? processes.all.filter((one) => one.pid === pid)
+      : processes.all.filter((one) => (pid === -1 ? one.pid !== 1 : one.group === group))
+  const { uid } = process.files.user
+  const may = targets.filter((one) => uid === 0 || one.files.user.uid === uid)
+  for (const one of may) if (signal !== '0') one.signal(signal)
+  if (may.length > 0) return 0
+  const why = targets.length > 0 ? 'Operation not permitted' : 'No such process'
+  yield* shell.complain(isBash ? `(${word}) - ${why}` : `${why}\n`, 'kill')
+  return 1
+}
+
+function* list(shell: Shell, process: Applet, asked: string | undefined): Task<number> {
+  if (asked !== undefined) {
+    const signal = signalNamed(Number(asked) > 128 ? String(Number(asked) - 128) : asked)
+    if (!signal) return yield* wrongSignal(shell, asked)
+    yield* process.print(`${/^\d/.test(asked) ? signal : signalNumbers[signal]}\n`)
+    return 0
+  }
+  const all = Object.entries(signalNumbers)
+  if (shell.dialect === 'dash') {
+    yield* process.print(`0\n${all.map(([name]) => `${name}\n`).join('')}`)
+    return 0
+  }
+  const cells = all.map(([name, number]) => `${String(number).padStart(2)}) SIG${name}`)
+  for (let at = 0; at < cells.length; at += 5) {
+    yield* process.print(`${cells.slice(at, at + 5).join('\t')}\n`)
+  }
+  return 0
+}

@@ -1,0 +1,147 @@
+import type { Task } from '../../../../sim/task'
+import { keywords, pathOf } from '../lookup'
+import { quotedFor } from '../quoting'
+import type { Shell } from '../shell'
+import type { Applet } from './applet'
+import { type Builtin, lettersOf } from './builtin'
+
+/** What a name would run, from the first that it finds. */
+function kindOf(shell: Shell, name: string) {
+  const alias = shell.aliases.get(name)
+  if (alias) return { kind: 'alias', text: alias.text } as const
+  if (keywords.has(name)) return { kind: 'keyword', text: name } as const
+  if (shell.functions.has(name)) return { kind: 'function', text: name } as const
+  if (shell.hasBuiltin(name)) return { kind: 'builtin', text: name } as const
+  const path = pathOf(shell, name)
+  return path === undefined ? undefined : ({ kind: 'file', text: path } as const)
+}
+
+function* explain(shell: Shell, process: Applet, name: string): Task<boolean> {
+  const found = kindOf(shell, name)
+  const { dialect } = shell
+  if (!found) {
+    if (dialect === 'bash') yield* shell.complain(`${name}: not found`, process.args[0])
+    else yield* process.print(`${name}: not found\n`)
+    return false
+  }
+  const { kind, text } = found
+  if (kind === 'alias') {
+    const words = dialect === 'bash' ? `is aliased to \`${text}'` : `is an alias for ${text}`
+    yield* process.print(`${name} ${words}\n`)
+  } else if (kind === 'function') {
+    yield* process.print(`${name} is a ${dialect === 'dash' ? 'shell ' : ''}function\n`)
+    if (dialect === 'bash') {
+      yield* process.print(`${name} () \n${shell.functions.get(name)?.text}\n`)
+    }
+  } else if (kind === 'file') yield* process.print(`${name} is ${text}\n`)
+  else yield* process.print(`${name} is a shell ${kind}\n`)
+  return true
+}
+
+export const names: { readonly [name: string]: Builtin } = {
+  *type(shell, process) {
+    const isDash = shell.dialect === 'dash'
+    const { letters, operands } = lettersOf(process.args.slice(1))
+    let code = 0
+    for (const name of isDash ? process.args.slice(1) : operands) {
+      const found = kindOf(shell, name)
+      if (!isDash && (letters.has('t') || letters.has('p') || letters.has('P'))) {
+        if (!found) code = 1
+        else if (shell.dialect === 'ash') yield* process.print(`${found.text}\n`)
+        else if (letters.has('t')) yield* process.print(`${found.kind}\n`)
+        else if (found.kind === 'file') yield* process.print(`${found.text}\n`)
+      } else if (!(yield* explain(shell, process, name))) code = shell.dialect === 'bash' ? 1 : 127
+    }
+    return code
+  },
+
+  *command(shell, process) {
+    const { letters, operands } = optionsOf(process.args.slice(1))
+    const [first] = operands
+    if (first === undefined) return 0
+    if (!letters.has('v') && !letters.has('V')) return yield* shell.runWords(operands)
+    // One that is found is enough.
+    let code = shell.dialect === 'bash' ? 1 : 127
+    for (const name of shell.dialect === 'bash' ? operands : [first]) {
+      const found = kindOf(shell, name)
+      if (found) code = 0
+      if (letters.has('V')) {
+        yield* explain(shell, process, name)
+      } else if (!found) continue
+      else if (found.kind === 'alias') {
+        yield* process.print(`alias ${name}=${quotedFor(shell.dialect, found.text, true)}\n`)
+      } else yield* process.print(`${found.kind === 'file' ? found.text : name}\n`)
+    }
+    return code
+  },
+
+  *builtin(shell, process) {
+    const [, name = ''] = process.args
+    if (name === '') return 0
+    if (shell.hasBuiltin(name)) return yield* shell.runWords(process.args.slice(1))
+    yield* shell.complain(`${name}: not a shell builtin`, 'builtin')
+    return 1
+  },
+
+  *hash(shell, process) {
+    const { operands } = lettersOf(process.args.slice(1))
+    let code = 0
+    if (operands.length === 0 && shell.dialect === 'bash') {
+      yield* process.print('hash: hash table empty\n')
+    }
+    for (const name of operands) {
+      if (pathOf(shell, name) !== undefined || shell.hasBuiltin(name)) continue
+      yield* shell.complain(`${name}: not found`, 'hash')
+      code = 1
+    }
+    return code
+  },
+
+  *alias(shell, process) {
+    const isBash = shell.dialect === 'bash'
+    const words = process.args.slice(1)
+    const show = (name: string, text: string) =>
+      process.print(`${isBash ? 'alias ' : ''}${name}=${quotedFor(shell.dialect, text, true)}\n`)
+    if (words.length === 0) {
+      for (const [name, { text }] of [...shell.aliases].sort()) yield* show(name, text)
+    }
+    let code = 0
+    for (const word of words) {
+      const [, name, text] = /^([^=]+)=([\s\S]*)$/.exec(word) ?? []
+      if (name !== undefined && text !== undefined) {
+        shell.aliases.set(name, { text, source: shell.source, line: shell.line })
+        continue
+      }
+      const known = shell.aliases.get(word)
+      if (known) yield* show(word, known.text)
+      else code = yield* missing(shell, 'alias', word)
+    }
+    return code
+  },
+
+  *unalias(shell, process) {
+    let code = 0
+    for (const name of process.args.slice(1)) {
+      if (name === '-a') shell.aliases.clear()
+      else if (!shell.aliases.delete(name)) code = yield* missing(shell, 'unalias', name)
+    }
+    return code
+  },
+}
+
+function* missing(shell: Shell, command: string, name: string): Task<number> {
+  if (shell.dialect === 'bash') yield* shell.complain(`${name}: not found`, command)
+  else yield* shell.printError(`${command}: ${name} not found\n`)
+  return 1
+}
+
+/** Only its own: what follows the first operand is for the command. */
+function optionsOf(words: readonly string[]) {
+  const letters = new Set<string>()
+  let at = 0
+  while (/^-[pvV]+$/.test(words[at] ?? '')) {
+    for (const letter of (words[at++] as string).slice(1)) letters.add(letter)
+  }
+  if (words[at] === '--') at++
+  return { letters, operands: words.slice(at) }
+}

@@ -1,0 +1,125 @@
+import type { Task } from '../../../../sim/task'
+import { Fault } from '../control'
+import { quotedFor } from '../quoting'
+import type { Shell } from '../shell'
+import { optionLetters } from '../special'
+import type { Applet } from './applet'
+import type { Builtin } from './builtin'
+
+/** What `set -o` lists, in the order of each shell. */
+const names = {
+  ash: 'errexit noglob ignoreeof monitor noexec xtrace verbose noclobber allexport notify nounset errtrace vi pipefail',
+  dash: 'errexit noglob ignoreeof interactive monitor noexec stdin xtrace verbose vi emacs noclobber allexport notify nounset privileged nolog debug',
+  bash: 'allexport braceexpand emacs errexit errtrace functrace hashall histexpand history ignoreeof interactive-comments keyword monitor noclobber noexec noglob nolog notify nounset onecmd physical pipefail posix privileged verbose vi xtrace',
+} as const
+
+const alwaysOn = ['braceexpand', 'hashall', 'interactive-comments']
+
+function isKnown(shell: Shell, name: string): boolean {
+  return names[shell.dialect].split(' ').includes(name)
+}
+
+/**
+ * Reads `-eu -o pipefail` off the words, and gives the rest. A text: the option that there is none of.
+ */
+export function setOptions(shell: Shell, words: readonly string[]): readonly string[] | string {
+  const rest = [...words]
+  while (/^[-+]./.test(rest[0] ?? '')) {
+    const word = rest.shift() as string
+    if (word === '--') return rest
+    const isOn = word.startsWith('-')
+    for (const letter of word.slice(1)) {
+      const name =
+        letter === 'o' ? rest.shift() : letter === 'E' ? 'errtrace' : optionLetters[letter]
+      if (letter === 'o' && name === undefined) return rest
+      if (name === undefined) return `${word[0]}${letter}`
+      if (letter === 'o' && !isKnown(shell, name)) return `${word[0]}o ${name}`
+      if (isOn) shell.options.add(name)
+      else shell.options.delete(name)
+    }
+  }
+  return rest
+}
+
+function* list(shell: Shell, process: Applet, isForInput: boolean): Task<number> {
+  const width = shell.dialect === 'bash' ? 15 : 16
+  if (shell.dialect === 'dash' && !isForInput) yield* process.print('Current option settings\n')
+  for (const name of names[shell.dialect].split(' ')) {
+    const isOn = shell.options.has(name) || alwaysOn.includes(name)
+    const gap = shell.dialect === 'bash' ? '\t' : ''
+    const line = isForInput
+      ? `set ${isOn ? '-' : '+'}o ${name}`
+      : `${name.padEnd(width)}${gap}${isOn ? 'on' : 'off'}`
+    yield* process.print(`${line}\n`)
+  }
+  return 0
+}
+
+const shellOptions = [
+  'dotglob',
+  'expand_aliases',
+  'extglob',
+  'globstar',
+  'lastpipe',
+  'nocaseglob',
+  'nocasematch',
+  'nullglob',
+]
+
+export const options: { readonly [name: string]: Builtin } = {
+  *set(shell, process) {
+    const words = process.args.slice(1)
+    const { dialect } = shell
+    if (words.length === 0) {
+      for (const name of shell.variables.names()) {
+        const text = shell.variables.text(name)
+        if (text === undefined) continue
+        yield* process.print(`${name}=${quotedFor(dialect, text, dialect !== 'bash')}\n`)
+      }
+      return 0
+    }
+    if (words.length === 1 && /^[-+]o$/.test(words[0] as string)) {
+      return yield* list(shell, process, words[0] === '+o')
+    }
+    const rest = setOptions(shell, words)
+    if (typeof rest === 'string') {
+      const name = / (.*)/.exec(rest)?.[1]
+      if (dialect === 'bash') {
+        yield* shell.complain(
+          name ? `${name}: invalid option name` : `${rest}: invalid option`,
+          'set',
+        )
+        if (!name) yield* shell.printError(setUsage)
+        return name ? 1 : 2
+      }
+      const text = `${dialect === 'ash' ? 'illegal' : 'Illegal'} option ${rest}`
+      if (dialect === 'dash' || !name) throw new Fault(text, 2, false, 'set')
+      yield* shell.complain(text, 'set')
+      return 1
+    }
+    if (rest.length > 0 || words.includes('--')) shell.parameters = rest
+    return 0
+  },
+
+  *shopt(shell, process) {
+    const [first = '', ...others] = process.args.slice(1)
+    const isSetting = first === '-s' || first === '-u'
+    const asked = isSetting || first === '-q' ? others : process.args.slice(1)
+    let code = 0
+    for (const name of asked.length > 0 ? asked : shellOptions) {
+      if (!shellOptions.includes(name)) {
+        yield* shell.complain(`${name}: invalid shell option name`, 'shopt')
+        code = 1
+      } else if (first === '-s') shell.options.add(name)
+      else if (first === '-u') shell.options.delete(name)
+      else {
+        const isOn = shell.options.has(name)
+        if (first !== '-q') yield* process.print(`${name.padEnd(15)}\t${isOn ? 'on' : 'off'}\n`)
+        if (!isOn && asked.length > 0) code = 1
+      }
+    }
+    return code
+  },
+}
+
+const setUsage = 'set: usage: set [-abefhkmnptuvxBCEHPT] [-o option-name] [--] [-] [arg ...]\n'

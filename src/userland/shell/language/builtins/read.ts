@@ -1,0 +1,218 @@
+import { type Future, firstOf, type Task } from '../../../../sim/task'
+import { seconds } from '../../../../sim/time'
+import { type Bytes, bytesOf, textOf } from '../../../files/bytes'
+import type { SharedInput } from '../descriptors'
+import type { Shell } from '../shell'
+import type { Applet } from './applet'
+import { type Builtin, refuse } from './builtin'
+
+interface Reading {
+  readonly isRaw: boolean
+  readonly end: Bytes
+  readonly count: number
+  readonly timeout?: Future<unknown> | undefined
+}
+
+interface Read {
+  /** A character after a backslash is two: it never separates. */
+  readonly text: string
+  readonly isWhole: boolean
+  readonly isLate: boolean
+}
+
+const usage =
+  'read: usage: read [-ers] [-a array] [-d delim] [-i text] [-n nchars] [-N nchars] [-p prompt] [-t timeout] [-u fd] [name ...]\n'
+
+const known = { ash: 'rspntdu', dash: 'rp', bash: 'rsepntdauiN' }
+
+interface Options {
+  readonly values: ReadonlyMap<string, string>
+  readonly names: readonly string[]
+  readonly wrong: string | undefined
+}
+
+function optionsOf(shell: Shell, words: readonly string[]): Options {
+  const values = new Map<string, string>()
+  const rest = [...words]
+  while (/^-./.test(rest[0] ?? '')) {
+    const word = rest.shift() as string
+    if (word === '--') break
+    for (let at = 1; at < word.length; at++) {
+      const letter = word[at] as string
+      if (!known[shell.dialect].includes(letter)) return { values, names: rest, wrong: letter }
+      const isFlag = 'rse'.includes(letter)
+      values.set(letter, isFlag ? '' : word.slice(at + 1) || (rest.shift() ?? ''))
+      if (!isFlag) break
+    }
+  }
+  return { values, names: rest, wrong: undefined }
+}
+
+export const read: { readonly [name: string]: Builtin } = {
+  *read(shell, process) {
+    const { values, names, wrong } = optionsOf(shell, process.args.slice(1))
+    if (wrong !== undefined) {
+      const code = yield* refuse(shell, process, ['badOption', `-${wrong}`, 2])
+      if (shell.dialect === 'bash') yield* shell.printError(usage)
+      return code
+    }
+    if (names.length === 0 && shell.dialect === 'dash') {
+      yield* shell.complain('arg count', 'read')
+      return 2
+    }
+    const bad = names.find((name) => !/^[A-Za-z_]\w*(\[.*\])?$/.test(name))
+    if (bad !== undefined) {
+      if (shell.dialect === 'ash') {
+        yield* shell.complain(`read: '${bad}': bad variable name`)
+        return 1
+      }
+      return yield* refuse(shell, process, ['badName', bad, shell.dialect === 'dash' ? 2 : 1])
+    }
+    const prompt = values.get('p')
+    if (prompt !== undefined && process.terminal) yield* shell.printError(prompt)
+    const input = shell.descriptors.get(Number(values.get('u') ?? 0))?.input
+    if (!input) return 1
+    const timeout = values.get('t')
+    const count = values.get('n') ?? values.get('N')
+    const got = yield* readLine(shell, input, {
+      isRaw: values.has('r'),
+      end: values.has('d') ? bytesOf(values.get('d') as string).slice(0, 1) || '\0' : '\n',
+      count: count === undefined ? Number.POSITIVE_INFINITY : Number(count),
+      timeout: timeout === undefined ? undefined : process.computer.sleep(seconds(Number(timeout))),
+    })
+    yield* give(shell, process, { names, array: values.get('a'), text: got.text })
+    if (got.isLate) return shell.dialect === 'bash' ? 142 : 1
+    return got.isWhole ? 0 : 1
+  },
+
+  *mapfile(shell, process) {
+    const words = process.args.slice(1)
+    const strips = words.includes('-t')
+    const name = words.findLast((word) => !word.startsWith('-')) ?? 'MAPFILE'
+    const input = shell.descriptors.get(0)?.input
+    const cells = new Map<string, string>()
+    const how: Reading = { isRaw: true, end: '\n', count: Number.POSITIVE_INFINITY }
+    while (input) {
+      const { text, isWhole } = yield* readLine(shell, input, how)
+      if (!isWhole && text === '') break
+      cells.set(String(cells.size), unmarked(text) + (strips || !isWhole ? '' : '\n'))
+      if (!isWhole) break
+    }
+    shell.variables.own(name).value = cells
+    return 0
+  },
+}
+
+/** Marks a character that a backslash took the meaning of. */
+const mark = '\x01'
+
+function unmarked(text: string): string {
+  return text.replaceAll(mark, '')
+}
+
+function* readLine(shell: Shell, input: SharedInput, how: Reading): Task<Read> {
+  let bytes = ''
+  let taken = 0
+  let isEscaped = false
+  for (;;) {
+    const { timeout } = how
+    const part = yield* input.readUnless(() => {
+      const signal = shell.traps.nextSignal()
+      return timeout ? firstOf(timeout, signal) : signal
+    })
+    if (part === undefined) {
+      if (timeout?.done) return { text: textOf(bytes), isWhole: false, isLate: true }
+      yield* shell.traps.runPending()
+      continue
+    }
+    if (part === '') return { text: textOf(bytes), isWhole: false, isLate: false }
+    for (let at = 0; at < part.length; at++) {
+      const byte = part[at] as string
+      if (isEscaped) {
+        if (byte !== '\n') bytes += mark + byte
+        isEscaped = false
+      } else if (byte === '\\' && !how.isRaw) {
+        isEscaped = true
+        continue
+      } else if (byte === how.end) {
+        input.giveBack(part.slice(at + 1))
+        yield* shell.rest(1 + (at >> 5))
+        return { text: textOf(bytes), isWhole: true, isLate: false }
+      } else if (byte !== '\0') bytes += byte
+      if (++taken >= how.count) {
+        input.giveBack(part.slice(at + 1))
+        return { text: textOf(bytes), isWhole: true, isLate: false }
+      }
+    }
+    yield* shell.rest(1 + (part.length >> 5))
+  }
+}
+
+interface Given {
+  readonly names: readonly string[]
+  readonly array: string | undefined
+  readonly text: string
+}
+
+function* give(shell: Shell, process: Applet, { names, array, text }: Given): Task<void> {
+  const { separators } = shell
+  const isBlank = (character: string) =>
+    ' \t\n'.includes(character) && separators.includes(character)
+  if (array !== undefined) {
+    const cells = splitWords(text, separators, Number.POSITIVE_INFINITY)
+    shell.variables.own(array).value = new Map(cells.map((cell, i) => [String(i), cell]))
+    return
+  }
+  if (names.length === 0) {
+    shell.assign('REPLY', undefined, unmarked(text))
+    return
+  }
+  const words = splitWords(text, separators, names.length, isBlank)
+  yield* shell.rest(1 + process.args.length)
+  for (const [position, name] of names.entries()) {
+    const [, variable = name, key] = /^(\w+)\[(.*)\]$/.exec(name) ?? []
+    shell.assign(variable, key, words[position] ?? '')
+  }
+}
+
+/** Up to so many words: the last one gets all that is left. */
+function splitWords(
+  text: string,
+  separators: string,
+  count: number,
+  isBlank = (character: string) => ' \t\n'.includes(character) && separators.includes(character),
+): string[] {
+  const words: string[] = []
+  let at = 0
+  const skip = () => {
+    while (at < text.length && isBlank(text[at] as string)) at++
+  }
+  skip()
+  while (at < text.length) {
+    let end = at
+    while (end < text.length && !separators.includes(text[end] as string)) {
+      end += text[end] === mark ? 2 : 1
+    }
+    if (words.length === count - 1) {
+      let last = text.slice(at)
+      while (last !== '' && isBlank(last.at(-1) as string) && last.at(-2) !== mark)
+        last = last.slice(0, -1)
+      // One separator at the very end ends the word, and is no part of it.
+      const isOnlyEnd = end === text.length - 1 && !isBlank(text[end] as string)
+      words.push(unmarked(isOnlyEnd ? text.slice(at, end) : last))
+      return words
+    }
+    words.push(unmarked(text.slice(at, end)))
+    at = end
+    skip()
+    if (
+      at < text.length &&
+      separators.includes(text[at] as string) &&
+      !isBlank(text[at] as string)
+    ) {
+      at++
+      skip()
+    }
+  }
+  return words
+}

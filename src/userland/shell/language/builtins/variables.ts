@@ -1,0 +1,195 @@
+import type { Task } from '../../../../sim/task'
+import { evaluate } from '../arithmetic'
+import { Fault } from '../control'
+import { quotedFor } from '../quoting'
+import type { Shell } from '../shell'
+import { cellsOf, type Variable } from '../variables'
+import type { Applet } from './applet'
+import { type Builtin, lettersOf, refuse } from './builtin'
+
+const nameOnly = /^[A-Za-z_]\w*$/
+
+/** `name=value`, `name+=value` or `name`. */
+function partsOf(word: string) {
+  const [, name = word, sign, value] = /^([^=+]*)(\+?=)([\s\S]*)$/.exec(word) ?? []
+  return { name, value: sign === undefined ? undefined : value, isAdded: sign === '+=' }
+}
+
+/** What is wrong with a name: to dash and ash that is the end of a script. */
+function* badName(shell: Shell, process: Applet, word: string): Task<number> {
+  const command = process.args[0] as string
+  if (shell.dialect === 'bash') return yield* refuse(shell, process, ['badName', word, 1])
+  throw new Fault(`${partsOf(word).name}: bad variable name`, 2, false, command)
+}
+
+function marker(mark: 'isExported' | 'isReadOnly', letter: string): Builtin {
+  return function* (shell, process) {
+    const { letters, operands } = lettersOf(process.args.slice(1))
+    const odd = shell.dialect === 'dash' && [...letters].find((letter) => letter !== 'p')
+    if (odd) throw new Fault(`Illegal option -${odd}`, 2, false, process.args[0])
+    if (operands.length === 0 && !letters.has('f')) {
+      const command = shell.dialect === 'bash' ? `declare -${letter}` : (process.args[0] as string)
+      for (const name of shell.variables.names()) {
+        const variable = shell.variables.find(name) as Variable
+        if (variable[mark]) yield* process.print(`${command} ${declared(shell, name, variable)}\n`)
+      }
+      return 0
+    }
+    let code = 0
+    for (const word of letters.has('f') ? [] : operands) {
+      const { name, value, isAdded } = partsOf(word)
+      if (!nameOnly.test(name)) code = yield* badName(shell, process, word)
+      else {
+        if (value !== undefined) shell.assign(name, undefined, value, isAdded)
+        shell.variables.own(name)[mark] = !letters.has('n')
+      }
+    }
+    return code
+  }
+}
+
+/** A variable as a command that would make it. */
+function declared(shell: Shell, name: string, variable: Variable): string {
+  const { value } = variable
+  const quoted = (text: string) =>
+    shell.dialect === 'bash' ? doubleQuoted(text) : quotedFor(shell.dialect, text, true)
+  if (value === undefined) return name
+  if (typeof value === 'string') return `${name}=${quoted(value)}`
+  const cells = cellsOf(variable).map(([key, cell]) => `[${key}]=${quoted(cell)}`)
+  return `${name}=(${cells.join(' ')}${variable.isAssociative ? ' ' : ''})`
+}
+
+function doubleQuoted(text: string): string {
+  const quoted = quotedFor('bash', text, true)
+  return quoted.startsWith('$') ? quoted : `"${text.replace(/["\\$`]/g, '\\$&')}"`
+}
+
+const marks: readonly (readonly [letter: string, has: (variable: Variable) => unknown])[] = [
+  ['a', ({ value, isAssociative }) => value instanceof Map && !isAssociative],
+  ['A', ({ isAssociative }) => isAssociative],
+  ['i', ({ isInteger }) => isInteger],
+  ['l', ({ letters }) => letters === 'lower'],
+  ['r', ({ isReadOnly }) => isReadOnly],
+  ['u', ({ letters }) => letters === 'upper'],
+  ['x', ({ isExported }) => isExported],
+]
+
+function* print(shell: Shell, process: Applet, names: readonly string[]): Task<number> {
+  let code = 0
+  for (const name of names) {
+    const variable = shell.variables.find(name)
+    if (!variable) {
+      yield* shell.complain(`${name}: not found`, process.args[0])
+      code = 1
+      continue
+    }
+    const flags = marks.filter(([, has]) => has(variable)).map(([letter]) => letter)
+    const shown = declared(shell, name, variable)
+    yield* process.print(`declare -${flags.join('') || '-'} ${shown}\n`)
+  }
+  return code
+}
+
+/** `declare`, `typeset` and `local`. */
+function* declare(...[shell, process]: Parameters<Builtin>): Task<number> {
+  const words = process.args.slice(1)
+  const isUnset = words[0]?.startsWith('+') ?? false
+  const { letters, operands } = lettersOf(
+    isUnset ? [`-${words[0]?.slice(1)}`, ...words.slice(1)] : words,
+  )
+  const { variables } = shell
+  if (letters.has('f') || letters.has('F')) {
+    for (const name of operands.length > 0 ? operands : [...shell.functions.keys()].sort()) {
+      const known = shell.functions.get(name)
+      if (!known) return 1
+      const text = letters.has('F') ? `declare -f ${name}` : `${name} () \n${known.text}`
+      yield* process.print(`${text}\n`)
+    }
+    return 0
+  }
+  if (letters.has('p') || operands.length === 0) {
+    return yield* print(shell, process, operands.length > 0 ? operands : variables.names())
+  }
+  let code = 0
+  for (const word of operands) {
+    const { name, value, isAdded } = partsOf(word)
+    if (!nameOnly.test(name)) {
+      code = yield* badName(shell, process, word)
+      continue
+    }
+    if (variables.isInFunction && !letters.has('g')) {
+      // Dash lets a local variable begin with the value of the one that it hides.
+      variables.hide(name, shell.dialect === 'dash')
+    }
+    const variable = variables.own(name)
+    if (letters.has('A')) variable.isAssociative = true
+    if ((letters.has('A') || letters.has('a')) && !(variable.value instanceof Map)) {
+      variable.value = new Map(variable.value === undefined ? [] : [['0', variable.value]])
+    }
+    if (letters.has('i')) variable.isInteger = !isUnset
+    if (letters.has('l')) variable.letters = 'lower'
+    if (letters.has('u')) variable.letters = 'upper'
+    if (value !== undefined) shell.assign(name, undefined, value, isAdded)
+    if (letters.has('x')) variable.isExported = !isUnset
+    if (letters.has('r')) variable.isReadOnly = true
+  }
+  return code
+}
+
+export const variables: { readonly [name: string]: Builtin } = {
+  export: marker('isExported', 'x'),
+  readonly: marker('isReadOnly', 'r'),
+  declare,
+  typeset: declare,
+
+  *local(shell, process) {
+    if (shell.variables.isInFunction) return yield* declare(shell, process)
+    const fault = shell.fault('notInFunction', '', 2)
+    if (shell.dialect !== 'bash') throw new Fault(fault.text, 2, false, 'local')
+    yield* shell.complain(fault.text, 'local')
+    return 1
+  },
+
+  *unset(shell, process) {
+    const { letters, operands } = lettersOf(process.args.slice(1))
+    let code = 0
+    for (const word of operands) {
+      const [, array, key] = /^([A-Za-z_]\w*)\[(.+)\]$/.exec(word) ?? []
+      const name = shell.dialect === 'bash' ? (array ?? word) : word
+      if (letters.has('f')) {
+        shell.functions.delete(name)
+        continue
+      }
+      if (!nameOnly.test(name) && shell.dialect !== 'bash') {
+        code = yield* badName(shell, process, word)
+        continue
+      }
+      const variable = shell.variables.find(name)
+      if (variable?.isReadOnly) {
+        const text =
+          shell.dialect === 'bash'
+            ? `${name}: cannot unset: readonly variable`
+            : `${name}: is read only`
+        if (shell.dialect !== 'bash') throw new Fault(text, 2, false, 'unset')
+        yield* shell.complain(text, 'unset')
+        code = 1
+      } else if (key !== undefined && variable?.value instanceof Map) {
+        variable.value.delete(variable.isAssociative ? key : String(evaluate(shell, key)))
+      } else if (!variable && shell.dialect === 'bash' && !letters.has('v'))
+        shell.functions.delete(name)
+      else shell.variables.remove(name)
+    }
+    return code
+  },
+
+  *let(shell, process) {
+    const words = process.args.slice(1)
+    if (words.length === 0) {
+      yield* shell.complain('expression expected', 'let')
+      return shell.dialect === 'bash' ? 1 : 2
+    }
+    let value = 0n
+    for (const word of words) value = yield* shell.calculate(word)
+    return value === 0n ? 1 : 0
+  },
+}

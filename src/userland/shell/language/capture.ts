@@ -1,0 +1,63 @@
+import type { CommandExpansionPart, Script, Word } from 'unbash'
+import { type Task, wait } from '../../../sim/task'
+import { textOf } from '../../files/bytes'
+import { errorText } from '../../files/errno'
+import { pipeStreams } from './descriptors'
+import { fork } from './fork'
+import type { Shell } from './shell'
+import { Source } from './source'
+
+/** What a command may print into another. */
+const bytesMax = 16 << 20
+
+/** What a command prints, without the line ends after it. */
+export function* capture(shell: Shell, { script }: CommandExpansionPart): Task<string> {
+  if (!script || script.commands.length === 0) return ''
+  const named = shell.dialect === 'bash' ? fileIn(script) : undefined
+  if (named) return yield* contentOf(shell, named)
+  const [from, to] = pipeStreams()
+  from.hold()
+  to.hold()
+  const source = script.source === undefined ? shell.source : new Source(script.source)
+  const child = fork(shell, (own) => own.within(source, () => own.run(script.commands)), {
+    streams: [[1, to]],
+  })
+  to.release()
+  let bytes = ''
+  for (;;) {
+    const more = yield* from.read()
+    if (more === '') break
+    bytes += more
+    if (bytes.length > bytesMax) {
+      child.kill()
+      throw shell.fault('tooLarge', '', 2)
+    }
+  }
+  from.release()
+  return ended(shell, yield* wait(child.exited), bytes.replaceAll('\0', ''))
+}
+
+function ended(shell: Shell, code: number, bytes: string): string {
+  shell.captured = code
+  shell.status = code
+  return textOf(bytes).replace(/\n+$/, '')
+}
+
+/** `$(< file)`. */
+function* contentOf(shell: Shell, target: Word): Task<string> {
+  const path = yield* shell.expandText(target)
+  const content = shell.files.read(path)
+  if (content.ok) return ended(shell, 0, content.value)
+  yield* shell.complain(`${path}: ${errorText(content.error)}`)
+  return ended(shell, 1, '')
+}
+
+/** The file of a script that is nothing but `< file`. */
+function fileIn({ commands }: Script): Word | undefined {
+  const [only, second] = commands
+  if (second || only?.command.type !== 'Command' || only.command.name) return undefined
+  const { prefix, redirects } = only.command
+  const [redirect] = redirects
+  const isPlain = prefix.length === 1 && redirect?.type === 'Redirect' && redirect.operator === '<'
+  return isPlain ? redirect.target : undefined
+}

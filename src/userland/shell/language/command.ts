@@ -1,0 +1,215 @@
+import type { Assignment, Command, Redirection } from 'unbash'
+import type { Task } from '../../../sim/task'
+import { aliasOf } from './alias'
+import { assign } from './assign'
+import { builtinNamed, isSpecial } from './builtins'
+import { Applet } from './builtins/applet'
+import { Failed, Fault, Leave, LeaveFunction } from './control'
+import { fork } from './fork'
+import { closeProcesses } from './process-substitution'
+import { become, type HowToRun, imageOf, runProgram } from './program'
+import { withRedirects } from './redirect'
+import type { Shell, ShellFunction } from './shell'
+import type { Variable } from './variables'
+
+/** Runs a command of words: a function, a builtin or a program. */
+export function* runSimple(shell: Shell, node: Command): Task<number> {
+  shell.position = node.pos
+  const { isLast } = shell
+  shell.isLast = false
+  const aliased = aliasOf(shell, node)
+  if (aliased !== undefined) return yield* aliased
+  const stray = yield* strayOf(shell, node)
+  if (stray !== undefined) {
+    yield* shell.complain(shell.fault('notFound', stray, 127).text)
+    return 127
+  }
+  if (shell.dialect === 'dash' && node.redirects.some(isBoth)) return yield* runAside(shell, node)
+  shell.captured = undefined
+  const words = yield* wordsOf(shell, node)
+  const assignments = node.prefix.filter((part) => part.type === 'Assignment')
+  const [name] = words
+  if (name === undefined) {
+    return yield* withRedirects(shell, node.redirects, () => assignAll(shell, assignments))
+  }
+  if (name === 'exec') return yield* execute(shell, node, words.slice(1), assignments)
+  const text = shell.source.text.slice(node.pos, node.end)
+  const how = { declared: declaredIn(node), isLast, text }
+  const run = () => runWords(shell, words, how)
+  try {
+    return yield* withRedirects(shell, node.redirects, () =>
+      withAssignments(shell, assignments, name, run),
+    )
+  } finally {
+    if (shell.substituted.length > 0) closeProcesses(shell)
+  }
+}
+
+/** `x+=1` and `x[1]=2` are names of commands to others than bash. */
+function* strayOf(shell: Shell, node: Command): Task<string | undefined> {
+  if (shell.dialect === 'bash') return undefined
+  for (const part of node.prefix) {
+    if (part.type !== 'Assignment' || !(part.append || part.index) || part.value.type !== 'Word')
+      continue
+    const start = shell.source.text.slice(part.pos, part.value.pos)
+    return start + (yield* shell.expandText(part.value))
+  }
+  return undefined
+}
+
+function isBoth(redirect: Redirection): boolean {
+  return redirect.type === 'Redirect' && redirect.operator === '&>'
+}
+
+/** Dash reads `command &>file` as a command beside the shell, and then an empty one into the file. */
+function* runAside(shell: Shell, node: Command): Task<number> {
+  const others = node.redirects.filter((redirect) => !isBoth(redirect))
+  const process = fork(shell, (child) => runSimple(child, { ...partsOf(node), redirects: others }))
+  const text = shell.source.text.slice(node.pos, node.end)
+  shell.jobs.add([process], text.replace(/\s*&>[\s\S]*/, ''))
+  shell.lastBackground = process.pid
+  const files = node.redirects.flatMap((redirect) =>
+    redirect.type === 'Redirect' && isBoth(redirect) ? { ...redirect, operator: '>' as const } : [],
+  )
+  return yield* withRedirects(shell, files, () => assignAll(shell, []))
+}
+
+function partsOf({ type, pos, end, name, prefix, suffix, args, redirects }: Command): Command {
+  return { type, pos, end, name, prefix, suffix, args, redirects }
+}
+
+function* wordsOf(shell: Shell, node: Command): Task<string[]> {
+  const words: string[] = []
+  for (const part of node.name ? [node.name, ...node.args] : []) {
+    if (part.type === 'Word') {
+      for (const word of yield* shell.expandWords([part])) words.push(word)
+    } else if (part.value.type === 'ArrayValue') words.push(part.name)
+    else {
+      const name = part.text.slice(0, part.value.pos - part.pos)
+      words.push(name + (yield* shell.expandText(part.value, true)))
+    }
+  }
+  return words
+}
+
+/** `declare -a x=(1 2)`: the array is for after the declaration. */
+function declaredIn(node: Command): readonly Assignment[] {
+  return node.args.filter(
+    (part): part is Assignment => part.type === 'Assignment' && part.value.type === 'ArrayValue',
+  )
+}
+
+function* assignAll(shell: Shell, assignments: readonly Assignment[]): Task<number> {
+  for (const assignment of assignments) {
+    const text = yield* assign(shell, assignment)
+    yield* shell.trace([text], false)
+  }
+  return shell.captured ?? 0
+}
+
+/** Variables that only this command sees. */
+function* withAssignments(
+  shell: Shell,
+  assignments: readonly Assignment[],
+  name: string,
+  run: () => Task<number>,
+): Task<number> {
+  if (assignments.length === 0) return yield* run()
+  const { variables } = shell
+  const before = new Map<string, Variable | undefined>()
+  for (const { name } of assignments) {
+    const old = variables.find(name)
+    if (!before.has(name)) before.set(name, old && { ...old })
+  }
+  try {
+    yield* assignAll(shell, assignments)
+    for (const { name } of assignments) variables.own(name).isExported = true
+    return yield* run()
+  } finally {
+    const stays = shell.dialect !== 'bash' && isSpecial(name)
+    for (const [name, old] of stays ? [] : before) {
+      variables.remove(name)
+      if (old) Object.assign(variables.own(name), old)
+    }
+  }
+}
+
+interface How extends HowToRun {
+  /** Arrays for after the command that declares them. */
+  readonly declared?: readonly Assignment[]
+  /** As `command` asks. */
+  readonly skipsFunctions?: boolean
+}
+
+/** Runs a command by its expanded words. */
+export function* runWords(shell: Shell, words: readonly string[], how: How): Task<number> {
+  const { declared = [], skipsFunctions } = how
+  const [name = ''] = words
+  if (!skipsFunctions) yield* shell.trace(words)
+  const called = skipsFunctions ? undefined : shell.functions.get(name)
+  if (called) return yield* callFunction(shell, called, words)
+  const builtin = builtinNamed(shell, name)
+  if (!builtin) return yield* runProgram(shell, words, how)
+  let code: number
+  try {
+    code = yield* builtin(shell, new Applet(shell, words))
+  } catch (thrown) {
+    if (!(thrown instanceof Failed)) throw thrown
+    return thrown.code
+  }
+  for (const assignment of declared) yield* assign(shell, assignment)
+  return code
+}
+
+function* callFunction(
+  shell: Shell,
+  called: ShellFunction,
+  words: readonly string[],
+): Task<number> {
+  const { parameters, loops, callers } = shell
+  const [name = '', ...given] = words
+  shell.variables.enter()
+  shell.parameters = given
+  shell.loops = 0
+  shell.callers = [name, ...callers]
+  try {
+    return yield* shell.within(called.source, () => shell.runNode(called.body))
+  } catch (thrown) {
+    if (thrown instanceof LeaveFunction) return thrown.code
+    throw thrown
+  } finally {
+    shell.variables.leave()
+    shell.parameters = parameters
+    shell.loops = loops
+    shell.callers = callers
+  }
+}
+
+/** `exec`: another program in the place of the shell, or redirections that stay. */
+function* execute(
+  shell: Shell,
+  node: Command,
+  words: readonly string[],
+  assignments: readonly Assignment[],
+): Task<number> {
+  if (words.length === 0) {
+    yield* shell.trace(['exec'])
+    return yield* withRedirects(shell, node.redirects, () => assignAll(shell, assignments), true)
+  }
+  const name = words[0] === '-a' ? words[1] : undefined
+  const given = words[0] === '-a' ? words.slice(2) : words[0] === '--' ? words.slice(1) : words
+  return yield* withRedirects(shell, node.redirects, () =>
+    withAssignments(shell, assignments, 'exec', function* () {
+      yield* shell.trace(['exec', ...words])
+      const image = imageOf(shell, given)
+      if (image instanceof Fault) {
+        const isMissing = image.code === 127
+        yield* shell.complain(isMissing ? `${given[0]}: not found` : image.text, 'exec')
+        if (shell.isInteractive) return image.code
+        throw new Leave(image.code)
+      }
+      const args = name === undefined ? image.args : [name, ...image.args.slice(1)]
+      return yield* become(shell, { ...image, args })
+    }),
+  )
+}

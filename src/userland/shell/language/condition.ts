@@ -1,0 +1,67 @@
+import type { TestExpression, Word } from 'unbash'
+import type { Task } from '../../../sim/task'
+import { bytesOf, textOf } from '../../files/bytes'
+import { BadExpression, Expression, type Match } from '../../regex/expression'
+import { binaryHolds, numeric, unaryHolds } from '../programs/shell/conditions'
+import { Failed } from './control'
+import { expandExpression } from './expression'
+import { ends, patternOf } from './pattern'
+import type { Shell } from './shell'
+
+/** Whether `[[ … ]]` does. */
+export function* holds(shell: Shell, node: TestExpression): Task<boolean> {
+  switch (node.type) {
+    case 'TestGroup':
+      return yield* holds(shell, node.expression)
+    case 'TestNot': {
+      const isOdd = node.negations.length % 2 === 1
+      return (yield* holds(shell, node.operand)) !== isOdd
+    }
+    case 'TestLogical': {
+      const stop = node.operator === '||'
+      for (const operand of node.operands) {
+        if ((yield* holds(shell, operand)) === stop) return stop
+      }
+      return !stop
+    }
+    case 'TestUnary': {
+      const operand = yield* shell.expandText(node.operand)
+      if (node.operator === '-v') return shell.isSet(operand)
+      if (node.operator === '-o') return shell.options.has(operand)
+      return unaryHolds(shell.process, node.operator, operand) ?? false
+    }
+    case 'TestBinary': {
+      const left = yield* shell.expandText(node.left)
+      const { operator } = node
+      if (operator === '=~') return yield* fits(shell, left, node.right)
+      if (operator === '=' || operator === '==' || operator === '!=') {
+        const pattern = patternOf(yield* shell.expandPattern(node.right))
+        return (ends(pattern, left).at(-1) === left.length) === (operator !== '!=')
+      }
+      const right = yield* shell.expandText(node.right)
+      const compare = numeric[operator]
+      if (compare) return compare(yield* shell.calculate(left), yield* shell.calculate(right))
+      return binaryHolds(shell.process, operator, left, right) ?? false
+    }
+  }
+}
+
+/** `=~`: what was quoted means itself; the groups are left in BASH_REMATCH. */
+function* fits(shell: Shell, text: string, word: Word): Task<boolean> {
+  const source = yield* expandExpression(shell, word)
+  const bytes = bytesOf(text)
+  let found: Match | undefined
+  try {
+    found = new Expression(source, { kind: 'extended' }).search(bytes, 0)
+  } catch (thrown) {
+    if (!(thrown instanceof BadExpression)) throw thrown
+    // Nothing is said of it, but the code is another one.
+    throw new Failed(2)
+  }
+  const cells = new Map<string, string>()
+  for (let i = 0; found && i < found.length; i += 2) {
+    cells.set(String(i / 2), textOf(bytes.slice(found[i], found[i + 1])))
+  }
+  shell.variables.own('BASH_REMATCH').value = cells
+  return found !== undefined
+}

@@ -1,0 +1,102 @@
+import type { Task } from '../../../sim/task'
+import type { Process, ProcessImage } from '../process'
+import type { Start } from '../process-table'
+import type { RunningProcess } from '../running-process'
+import { codeOf } from './complaint'
+import type { Descriptors, Stream } from './descriptors'
+import type { Shell } from './shell'
+
+export type Body = (shell: Shell) => Task<number>
+
+interface Fork {
+  /** Open files that it has instead of the shell's. */
+  readonly streams?: readonly (readonly [number, Stream])[]
+  /** The job it belongs to; missing: that of the shell. */
+  readonly group?: number | 'own' | undefined
+}
+
+/** A process that goes on with a copy of all that the shell knows. */
+export function fork(shell: Shell, body: Body, { streams = [], group }: Fork = {}): RunningProcess {
+  const child = shell.copy()
+  for (const [number, stream] of streams) child.descriptors.set(number, stream)
+  const { args, variables, style } = shell.process
+  const program = (process: Process) => live(child, process, body)
+  const own = group ?? groupOf(shell)
+  return begin(shell, child.descriptors, {
+    ...{ program, args, variables, style },
+    ...(own === 'own' ? {} : { group: own }),
+  })
+}
+
+/** Starts a program with what the shell has. */
+export function start(
+  shell: Shell,
+  image: Pick<ProcessImage, 'program' | 'args' | 'style'>,
+): RunningProcess {
+  const isJob = shell.options.has('monitor')
+  return begin(shell, shell.descriptors.copy(), {
+    ...image,
+    variables: shell.variables.exported(),
+    ...(isJob ? {} : { group: groupOf(shell) }),
+  })
+}
+
+function groupOf({ process }: Shell): number | undefined {
+  return process.computer.processes.find(process.pid)?.group
+}
+
+type Image = Pick<Start, 'program' | 'args' | 'variables' | 'style' | 'group'>
+
+function begin(shell: Shell, descriptors: Descriptors, image: Image): RunningProcess {
+  const { computer, pid, files, terminal } = shell.process
+  const { processes } = computer
+  const { group } = image
+  const isBlocked = !shell.isInteractive && group !== undefined && processes.isForkBlocked(group)
+  const child: Start = {
+    ...image,
+    ...descriptors.standard(),
+    files: files.copy(),
+    parent: pid,
+    ignored: processes.find(pid)?.ignored,
+    terminal,
+  }
+  const started = isBlocked ? undefined : processes.start(child)
+  if (!started) {
+    descriptors.releaseAll()
+    throw shell.fault('noFork', '', 2)
+  }
+  started.exited.onDone(() => descriptors.releaseAll())
+  return started
+}
+
+/** What is typed goes to the group, until the task is done. */
+export function* inForeground(
+  { process: { terminal }, options }: Shell,
+  group: number,
+  task: () => Task<number>,
+): Task<number> {
+  if (!terminal || !options.has('monitor')) return yield* task()
+  const before = terminal.foreground
+  terminal.foreground = group
+  try {
+    return yield* task()
+  } finally {
+    terminal.foreground = before
+  }
+}
+
+/** Runs the body to the end of the shell, whatever leads there. */
+export function* live(shell: Shell, process: Process, body: Body): Task<number> {
+  shell.process = process
+  let code: number
+  try {
+    code = yield* body(shell)
+  } catch (thrown) {
+    code = yield* codeOf(shell, thrown)
+  }
+  try {
+    return yield* shell.traps.runLast(code)
+  } catch (thrown) {
+    return yield* codeOf(shell, thrown)
+  }
+}

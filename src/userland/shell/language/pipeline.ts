@@ -1,0 +1,132 @@
+import type { CommandNode, Coproc, PipeOperator, Statement } from 'unbash'
+import { type Task, wait } from '../../../sim/task'
+import type { RunningProcess } from '../running-process'
+import { noInput } from '../streams'
+import { Interrupted } from './control'
+import { pipeStreams, Stream } from './descriptors'
+import { fork, inForeground } from './fork'
+import type { Shell } from './shell'
+
+interface Stages {
+  readonly nodes: readonly Statement['command'][]
+  readonly operators: readonly PipeOperator[]
+  readonly isBackground: boolean
+}
+
+/** Runs commands side by side, each reading what the one before it prints. */
+export function* runPipeline(
+  shell: Shell,
+  nodes: readonly CommandNode[],
+  operators: readonly PipeOperator[],
+): Task<number> {
+  const processes = startStages(shell, { nodes, operators, isBackground: false })
+  const last = processes.at(-1) as RunningProcess
+  yield* inForeground(shell, last.group, function* () {
+    for (const process of processes) yield* wait(process.exited)
+    return 0
+  })
+  const codes = processes.map((process) => process.exited.value ?? 0)
+  shell.pipeStatus = codes.map(String)
+  yield* reportEnd(shell, last, '')
+  const failed = codes.findLast((code) => code !== 0)
+  return shell.options.has('pipefail') ? (failed ?? 0) : (codes.at(-1) ?? 0)
+}
+
+/** `command &`. */
+export function* startBackground(shell: Shell, statement: Statement): Task<number> {
+  const { command } = statement
+  const isPiped = command.type === 'Pipeline' && command.prefixes.length === 0
+  const nodes = isPiped ? command.commands : [command]
+  const operators = isPiped ? command.operators : []
+  const processes = startStages(shell, { nodes, operators, isBackground: true })
+  const text = shell.source.text.slice(statement.pos, command.end)
+  const job = shell.jobs.add(processes, text)
+  shell.lastBackground = processes.at(-1)?.pid
+  if (shell.isInteractive && !shell.onPrompt && shell.dialect === 'bash')
+    yield* shell.printError(`[${job.number}] ${shell.lastBackground}\n`)
+  return 0
+}
+
+/** Bash's `coproc`: a command beside the shell, with a pipe to it and one from it. */
+export function startCoprocess(shell: Shell, node: Coproc): number {
+  const name = node.name?.value ?? 'COPROC'
+  const [fromIt, itsOutput] = pipeStreams()
+  const [itsInput, toIt] = pipeStreams()
+  const process = fork(shell, (child) => child.runNode(node.body), {
+    streams: [
+      [0, itsInput],
+      [1, itsOutput],
+    ],
+  })
+  shell.descriptors.set(63, fromIt)
+  shell.descriptors.set(60, toIt)
+  shell.variables.own(name).value = new Map([
+    ['0', '63'],
+    ['1', '60'],
+  ])
+  shell.variables.own(`${name}_PID`).value = String(process.pid)
+  shell.jobs.add([process], shell.source.text.slice(node.pos, node.end))
+  shell.lastBackground = process.pid
+  return 0
+}
+
+function startStages(shell: Shell, { nodes, operators, isBackground }: Stages): RunningProcess[] {
+  const processes: RunningProcess[] = []
+  let previous: Stream | undefined
+  let group: number | 'own' | undefined = shell.options.has('monitor') ? 'own' : undefined
+  if (isBackground && !shell.options.has('monitor'))
+    previous = new Stream({ input: noInput }).hold()
+  try {
+    for (const [position, node] of nodes.entries()) {
+      const isLast = position === nodes.length - 1
+      const [from, to] = isLast ? [] : pipeStreams()
+      from?.hold()
+      const streams: [number, Stream][] = []
+      if (previous) streams.push([0, previous])
+      if (to) streams.push([1, to])
+      if (to && operators[position] === '|&') streams.push([2, to])
+      const body = (child: Shell) => runStage(child, node)
+      const process = fork(shell, body, { streams, group })
+      processes.push(process)
+      if (group === 'own') group = process.group
+      previous?.release()
+      previous = from
+    }
+  } finally {
+    previous?.release()
+  }
+  return processes
+}
+
+function runStage(shell: Shell, node: Statement['command']): Task<number> {
+  if (node.type === 'Subshell') return shell.run(node.body.commands)
+  // What would run in a child of this one can take its place.
+  shell.isLast = node.type === 'Command'
+  return shell.runNode(node)
+}
+
+const deaths: { readonly [signal: string]: string } = {
+  HUP: 'Hangup',
+  QUIT: 'Quit',
+  ILL: 'Illegal instruction',
+  ABRT: 'Aborted',
+  BUS: 'Bus error',
+  FPE: 'Floating point exception',
+  KILL: 'Killed',
+  USR1: 'User defined signal 1',
+  SEGV: 'Segmentation fault',
+  USR2: 'User defined signal 2',
+  ALRM: 'Alarm clock',
+  TERM: 'Terminated',
+}
+
+/** Tells of a command that a signal has ended. */
+export function* reportEnd(shell: Shell, process: RunningProcess, text: string): Task<void> {
+  const { endedBy, pid } = process
+  if (endedBy === 'INT' && shell.isInteractive) throw new Interrupted()
+  const words = endedBy && deaths[endedBy]
+  if (!words) return
+  const isShort = shell.dialect !== 'bash' || shell.isInteractive || endedBy === 'TERM'
+  if (isShort) yield* shell.printError(`${words}\n`)
+  else yield* shell.complain(`${String(pid).padStart(5)} ${words.padEnd(23)} ${text}`)
+}

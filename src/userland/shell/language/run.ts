@@ -1,0 +1,283 @@
+import type {
+  AndOr,
+  ArithmeticFor,
+  Case,
+  CommandNode,
+  CompoundList,
+  For,
+  If,
+  Pipeline,
+  Select,
+  Statement,
+  TestExpression,
+  While,
+} from 'unbash'
+import { type Task, wait } from '../../../sim/task'
+import { runSimple } from './command'
+import { holds } from './condition'
+import { Failed, LeaveLoop } from './control'
+import { apart } from './deep'
+import { fork } from './fork'
+import { pathOf } from './lookup'
+import { ends, patternOf } from './pattern'
+import { runPipeline, startBackground, startCoprocess } from './pipeline'
+import { withRedirects } from './redirect'
+import { runSelect } from './select'
+import type { Shell } from './shell'
+import { Source } from './source'
+
+type Node = Statement['command'] | CommandNode | CompoundList
+
+export function* runStatements(shell: Shell, statements: readonly Statement[]): Task<number> {
+  shell.status = statements.length === 0 ? 0 : shell.status
+  for (const statement of statements) {
+    shell.position = statement.pos
+    yield* shell.pause()
+    if (statement.background) shell.status = yield* startBackground(shell, statement)
+    else yield* runNode(shell, statement.command)
+  }
+  return shell.status
+}
+
+/** Runs one command of whatever kind, and leaves its code in the shell. */
+export function* runNode(shell: Shell, node: Node): Task<number> {
+  const isFar = ++shell.nesting % levelsOfStack === 0
+  try {
+    const task = codeOf(shell, node)
+    shell.status = yield* isFar ? apart(shell.process, task) : task
+    return shell.status
+  } finally {
+    shell.nesting--
+  }
+}
+
+/** So many commands inside each other share a stack. */
+const levelsOfStack = 50
+
+function* codeOf(shell: Shell, node: Node): Task<number> {
+  switch (node.type) {
+    case 'Command':
+      return yield* checked(shell, yield* runSimple(shell, node))
+    case 'Pipeline':
+      return yield* runPiped(shell, node)
+    case 'AndOr':
+      return yield* runAndOr(shell, node)
+    case 'CompoundList':
+      return yield* shell.run(node.commands)
+    case 'BraceGroup':
+      return yield* shell.run(node.body.commands)
+    case 'Subshell':
+      return yield* checked(shell, yield* runPipeline(shell, [node], []))
+    case 'If':
+      return yield* runIf(shell, node)
+    case 'While':
+      return yield* runWhile(shell, node)
+    case 'For':
+      return yield* runFor(shell, node)
+    case 'ArithmeticFor':
+      return yield* runCounting(shell, node)
+    case 'Select':
+      return yield* runSelecting(shell, node)
+    case 'Case':
+      return yield* runCase(shell, node)
+    case 'Redirected':
+      return yield* withRedirects(shell, node.redirects, () => runNode(shell, node.command))
+    case 'Function': {
+      const { source } = shell
+      const text = source.text.slice(node.body.pos, node.body.end)
+      const body = node.body as Statement['command']
+      shell.functions.set(node.name.value, { body, source, text })
+      return 0
+    }
+    case 'TestCommand':
+      if (shell.dialect === 'dash') return yield* checked(shell, yield* shell.runWords(['[[']))
+      return yield* checked(shell, yield* runCondition(shell, node.expression))
+    case 'ArithmeticCommand':
+      if (shell.dialect !== 'bash') {
+        // To others these are two subshells.
+        const child = fork(shell, (forked) => forked.runText(new Source(node.body)))
+        return yield* checked(shell, yield* wait(child.exited))
+      }
+      return yield* checked(shell, (yield* shell.calculate(node.body)) === 0n ? 1 : 0)
+    case 'Coproc':
+      if (shell.dialect !== 'bash') return yield* checked(shell, yield* shell.runWords(['coproc']))
+      return startCoprocess(shell, node)
+  }
+}
+
+function* runCondition(shell: Shell, expression: TestExpression): Task<number> {
+  try {
+    return (yield* holds(shell, expression)) ? 0 : 1
+  } catch (thrown) {
+    if (thrown instanceof Failed) return thrown.code
+    throw thrown
+  }
+}
+
+/** `set -e` and the trap for ERR, unless somebody asks whether the command succeeds. */
+function* checked(shell: Shell, code: number): Task<number> {
+  shell.status = code
+  if (code !== 0 && shell.tested === 0) yield* shell.failed(code)
+  return code
+}
+
+/** A command whose failure is no fault. */
+function* tested(shell: Shell, node: Node): Task<number> {
+  shell.tested++
+  try {
+    return yield* runNode(shell, node)
+  } finally {
+    shell.tested--
+  }
+}
+
+function* runPiped(shell: Shell, node: Pipeline): Task<number> {
+  const isNegated = node.prefixes.filter(({ type }) => type === 'Negation').length % 2 === 1
+  const time = node.prefixes.find((prefix) => prefix.type === 'Time')
+  if (time && shell.dialect === 'dash' && !pathOf(shell, 'time')) {
+    return yield* checked(shell, yield* shell.runWords(['time']))
+  }
+  const began = shell.process.computer.now()
+  const [only] = node.commands
+  let code = 0
+  if (node.commands.length > 1) {
+    if (isNegated) shell.tested++
+    try {
+      code = yield* checked(shell, yield* runPipeline(shell, node.commands, node.operators))
+    } finally {
+      if (isNegated) shell.tested--
+    }
+  } else if (only) code = yield* isNegated ? tested(shell, only) : runNode(shell, only)
+  if (time) yield* shell.printError(timesSince(shell, began, time.posix !== undefined))
+  return isNegated ? (code === 0 ? 1 : 0) : code
+}
+
+/** As `time` prints it: a word of bash, a program to the others. */
+function timesSince(shell: Shell, began: number, isPosix: boolean): string {
+  const took = (shell.process.computer.now() - began) / 1_000_000
+  if (isPosix) return `real ${took.toFixed(2)}\nuser 0.00\nsys 0.00\n`
+  const minutes = Math.floor(took / 60)
+  const rest = took - minutes * 60
+  if (shell.dialect !== 'bash') {
+    return `real\t${minutes}m ${rest.toFixed(2)}s\nuser\t0m 0.00s\nsys\t0m 0.00s\n`
+  }
+  return `\nreal\t${minutes}m${rest.toFixed(3)}s\nuser\t0m0.000s\nsys\t0m0.000s\n`
+}
+
+function* runAndOr(shell: Shell, node: AndOr): Task<number> {
+  let code = 0
+  for (const [position, command] of node.commands.entries()) {
+    const operator = node.operators[position - 1]
+    if (operator && (operator === '&&') !== (code === 0)) continue
+    const isLast = position === node.commands.length - 1
+    code = yield* isLast ? runNode(shell, command) : tested(shell, command)
+  }
+  return code
+}
+
+function* runIf(shell: Shell, node: If): Task<number> {
+  if ((yield* tested(shell, node.clause)) === 0) return yield* runNode(shell, node.then)
+  for (const { clause, then } of node.elif) {
+    if ((yield* tested(shell, clause)) === 0) return yield* runNode(shell, then)
+  }
+  return node.else ? yield* runNode(shell, node.else) : 0
+}
+
+/** Runs a loop's body once; false: the loop ends. */
+function* again(shell: Shell, body: () => Task<unknown>): Task<boolean> {
+  shell.loops++
+  try {
+    yield* body()
+    return true
+  } catch (thrown) {
+    if (!(thrown instanceof LeaveLoop)) throw thrown
+    if (thrown.levels > 1 && shell.loops > 1) {
+      thrown.levels--
+      throw thrown
+    }
+    shell.status = 0
+    return thrown.kind === 'continue'
+  } finally {
+    shell.loops--
+  }
+}
+
+function* runWhile(shell: Shell, node: While): Task<number> {
+  let code = 0
+  let goesOn = true
+  while (goesOn) {
+    let isOver = false
+    goesOn = yield* again(shell, function* () {
+      const test = yield* tested(shell, node.clause)
+      isOver = (test === 0) === (node.kind === 'until')
+      if (!isOver) code = yield* runNode(shell, node.body)
+    })
+    if (isOver) return code
+  }
+  return 0
+}
+
+function* runFor(shell: Shell, node: For): Task<number> {
+  const words = node.wordlist ? yield* shell.expandWords(node.wordlist) : shell.parameters
+  const name = node.name.value
+  if (!/^[A-Za-z_]\w*$/.test(name)) {
+    throw shell.fault('badLoopName', name, shell.dialect === 'bash' ? 1 : 2)
+  }
+  let code = 0
+  for (const word of words) {
+    const goesOn = yield* again(shell, function* () {
+      if (shell.dialect === 'bash' && shell.options.has('xtrace')) {
+        yield* shell.trace(['for', node.name.value, 'in', ...words])
+      }
+      shell.assign(node.name.value, undefined, word)
+      code = yield* runNode(shell, node.body)
+    })
+    if (!goesOn) return 0
+  }
+  return code
+}
+
+function* runCounting(shell: Shell, node: ArithmeticFor): Task<number> {
+  const textOf = (part: ArithmeticFor['test']) =>
+    part ? shell.source.text.slice(part.pos, part.end) : undefined
+  yield* shell.calculate(textOf(node.initialize) ?? '')
+  const test = textOf(node.test) ?? '1'
+  let code = 0
+  while ((yield* shell.calculate(test)) !== 0n) {
+    const goesOn = yield* again(shell, function* () {
+      code = yield* runNode(shell, node.body)
+    })
+    if (!goesOn) return 0
+    yield* shell.calculate(textOf(node.update) ?? '')
+  }
+  return code
+}
+
+function* runSelecting(shell: Shell, node: Select): Task<number> {
+  const words = node.wordlist ? yield* shell.expandWords(node.wordlist) : shell.parameters
+  return yield* runSelect(shell, { name: node.name.value, words }, () =>
+    again(shell, () => runNode(shell, node.body)),
+  )
+}
+
+function* runCase(shell: Shell, node: Case): Task<number> {
+  const text = yield* shell.expandText(node.word)
+  let code = 0
+  let fallsThrough = false
+  for (const { pattern, body, terminator } of node.items) {
+    let isMatch = fallsThrough
+    for (const word of isMatch ? [] : pattern) {
+      const wanted = patternOf(yield* shell.expandPattern(word))
+      if (ends(wanted, text).at(-1) === text.length) {
+        isMatch = true
+        break
+      }
+    }
+    if (!isMatch) continue
+    code = yield* runNode(shell, body)
+    if (terminator === ';&') fallsThrough = true
+    else if (terminator === ';;&') fallsThrough = false
+    else return code
+  }
+  return code
+}

@@ -1,0 +1,42 @@
+import type { Task } from '../../../sim/task'
+import { textOf } from '../../files/bytes'
+import type { Shell } from './shell'
+
+interface Choices {
+  readonly name: string
+  readonly words: readonly string[]
+}
+
+/** `select`: a menu, a question, and the body with the answer. `again` is false when a loop ends. */
+export function* runSelect(
+  shell: Shell,
+  { name, words }: Choices,
+  again: () => Task<boolean>,
+): Task<number> {
+  const menu = words.map((word, i) => `${i + 1}) ${word}\n`).join('')
+  let isShown = false
+  for (;;) {
+    if (!isShown) yield* shell.printError(menu)
+    isShown = true
+    yield* shell.printError(shell.variables.text('PS3') ?? '#? ')
+    const input = shell.descriptors.get(0)?.input
+    let line = ''
+    while (input && !line.includes('\n')) {
+      const part = yield* input.read(1)
+      if (part === '') break
+      line += part
+    }
+    if (line === '') {
+      yield* shell.descriptors.standard().output.write('\n')
+      return 1
+    }
+    const answer = textOf(line).trim()
+    if (answer === '') {
+      isShown = false
+      continue
+    }
+    shell.assign('REPLY', undefined, answer)
+    shell.assign(name, undefined, words[Number(answer) - 1] ?? '')
+    if (!(yield* again())) return shell.status
+  }
+}

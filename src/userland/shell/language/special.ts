@@ -1,0 +1,73 @@
+import { seconds } from '../../../sim/time'
+import type { Shell } from './shell'
+
+/** Parameters that the shell itself keeps: `$?`, `$1`, `$RANDOM`. */
+export function specialText(shell: Shell, name: string): string | undefined {
+  if (/^\d+$/.test(name)) {
+    return name === '0' ? shell.name : shell.parameters[Number(name) - 1]
+  }
+  const value = always[name]?.(shell)
+  if (value !== undefined || shell.dialect === 'dash') return value
+  const variable = shell.variables.find(name)
+  return variable ? undefined : usual[name]?.(shell)
+}
+
+type Read = (shell: Shell) => string | undefined
+
+const always: { readonly [name: string]: Read } = {
+  '#': (shell) => String(shell.parameters.length),
+  '?': (shell) => String(shell.status),
+  $: (shell) => String(shell.mainPid),
+  '!': (shell) => (shell.lastBackground === undefined ? undefined : String(shell.lastBackground)),
+  '-': flags,
+}
+
+/** Until somebody gives them another meaning. */
+const usual: { readonly [name: string]: Read } = {
+  LINENO: (shell) => String(shell.line),
+  RANDOM: (shell) => String(shell.process.computer.random(32_768)),
+  SECONDS: (shell) =>
+    String(Math.floor((shell.process.computer.now() - shell.startedAt) / seconds(1))),
+  BASHPID: ofBash((shell) => String(shell.process.pid)),
+  EPOCHSECONDS: ofBash((shell) => String(Math.floor(shell.process.computer.now() / seconds(1)))),
+  FUNCNAME: ofBash((shell) => shell.callers[0]),
+  BASH_SUBSHELL: ofBash((shell) => (shell.isSubshell ? '1' : '0')),
+}
+
+function ofBash(read: Read): Read {
+  return (shell) => (shell.dialect === 'bash' ? read(shell) : undefined)
+}
+
+/** The arrays of that kind. */
+export function specialList(shell: Shell, name: string): readonly string[] | undefined {
+  if (shell.dialect !== 'bash') return undefined
+  if (name === 'PIPESTATUS') return shell.pipeStatus
+  if (name === 'FUNCNAME') return shell.callers
+  return undefined
+}
+
+/** The options with a letter, by their names. */
+export const optionLetters: { readonly [letter: string]: string } = {
+  a: 'allexport',
+  b: 'notify',
+  C: 'noclobber',
+  e: 'errexit',
+  f: 'noglob',
+  m: 'monitor',
+  n: 'noexec',
+  u: 'nounset',
+  v: 'verbose',
+  x: 'xtrace',
+}
+
+/** In what order each shell shows them. */
+const flagOrder = { ash: 'ubaCvxsnmifec', dash: 'ubaCvxsnmife', bash: 'abefhimnuvxBCsc' }
+
+function flags(shell: Shell): string {
+  return [...flagOrder[shell.dialect]]
+    .filter((letter) => {
+      if (letter === 'h' || letter === 'B') return true
+      return shell.options.has(optionLetters[letter] ?? `-${letter}`)
+    })
+    .join('')
+}

@@ -1,0 +1,181 @@
+import type { Task } from '../../../sim/task'
+import { textOf } from '../../files/bytes'
+import type { Process } from '../process'
+import { setOptions } from './builtins/options'
+import { Stream } from './descriptors'
+import { live } from './fork'
+import { runInput, runSource } from './session'
+import { Shell } from './shell'
+import { Source } from './source'
+import { noteInteractive } from './typing/interactive'
+import type { Dialect } from './words'
+
+/** `sh`, with all that its command line may say. */
+export function* runShell(process: Process, dialect: Dialect): Task<number> {
+  const shell = newShell(process, dialect)
+  const asked = readArguments(shell, process.args.slice(1))
+  if (typeof asked === 'string') {
+    yield* shell.printError(
+      `${shell.name}: ${dialect === 'dash' ? '0: Illegal option ' : ''}${asked}\n`,
+    )
+    return 2
+  }
+  const [first, ...rest] = asked.operands
+  if (shell.options.has('-c')) {
+    if (first === undefined) {
+      yield* shell.printError(
+        `${shell.name}: ${dialect === 'dash' ? '0: ' : ''}${missing[dialect]}\n`,
+      )
+      return 2
+    }
+    shell.mode = 'text'
+    const [name, ...parameters] = rest
+    if (name !== undefined) shell.name = name
+    shell.parameters = parameters
+    const source = new Source(first)
+    return yield* live(shell, process, () => runSource(shell, source, true))
+  }
+  if (first !== undefined && !shell.options.has('-s')) {
+    shell.parameters = rest
+    return yield* runFile(shell, process, first)
+  }
+  shell.parameters = asked.operands
+  shell.mode = 'input'
+  shell.options.add('-s')
+  if (shell.options.has('-i') || process.terminal) {
+    becomeInteractive(shell)
+    shell.options.add('-i')
+    if (process.terminal) shell.options.add('monitor')
+  }
+  return yield* live(shell, process, function* () {
+    if (asked.isLogin || shell.isInteractive) yield* readProfiles(shell, asked.isLogin)
+    return yield* runInput(shell)
+  })
+}
+
+/** Its subshells are not; they know its aliases all the same. */
+function becomeInteractive(shell: Shell): void {
+  shell.isInteractive = true
+  noteInteractive(shell)
+  if (shell.dialect === 'bash') shell.options.add('expand_aliases')
+  shell.traps.becomeInteractive()
+}
+
+const missing = {
+  ash: "option requires an argument -- 'c'",
+  dash: '-c requires an argument',
+  bash: '-c: option requires an argument',
+}
+
+/** Bash for somebody who types without a terminal: it shows no prompt, but calls `onPrompt`. */
+export function* runTyped(process: Process, onPrompt: (status: number) => void): Task<number> {
+  const shell = newShell(process, 'bash')
+  shell.mode = 'input'
+  becomeInteractive(shell)
+  shell.onPrompt = onPrompt
+  return yield* live(shell, process, function* () {
+    yield* readProfiles(shell, false)
+    return yield* runInput(shell)
+  })
+}
+
+function* runFile(shell: Shell, process: Process, path: string): Task<number> {
+  const { dialect, name } = shell
+  const content = shell.files.read(path)
+  if (!content.ok) {
+    const isFolder = content.error === 'EISDIR'
+    const why = content.error === 'EACCES' ? 'Permission denied' : 'No such file or directory'
+    if (dialect === 'bash') {
+      const words = isFolder ? `${path}: Is a directory` : `${path}: ${why}`
+      yield* shell.printError(isFolder ? `${path}: ${words}\n` : `${name}: ${words}\n`)
+      return isFolder || why === 'Permission denied' ? 126 : 127
+    }
+    const words =
+      dialect === 'ash' ? `can't open '${path}': ${why}` : `0: cannot open ${path}: No such file`
+    yield* shell.printError(`${name}: ${words}\n`)
+    return 2
+  }
+  shell.name = path
+  shell.mode = 'file'
+  const source = new Source(textOf(content.value))
+  return yield* live(shell, process, () => runSource(shell, source))
+}
+
+function newShell(process: Process, dialect: Dialect): Shell {
+  const shell = new Shell(process, dialect)
+  const { variables, files, descriptors } = shell
+  descriptors.set(0, new Stream({ input: process.input }))
+  descriptors.set(1, new Stream({ output: process.output }))
+  descriptors.set(2, new Stream({ output: process.errors }))
+  for (const [number, ends] of process.others) descriptors.set(number, new Stream(ends))
+  for (const [name, value] of process.variables) {
+    if (/^[A-Za-z_]\w*$/.test(name)) Object.assign(variables.own(name), { value, isExported: true })
+  }
+  variables.own('IFS').value = ' \t\n'
+  const here = variables.text('PWD')
+  const real = here?.startsWith('/') ? files.realPath(here) : undefined
+  const known = real?.ok && real.value === files.folder ? here : files.folder
+  Object.assign(variables.own('PWD'), { value: known, isExported: true })
+  variables.own('OPTIND').value = '1'
+  variables.own('PATH').value ??= usualPath
+  variables.own('PPID').value = String(process.computer.processes.find(process.pid)?.parent ?? 0)
+  // A script may do something else on every host: whoever shares what was done must know of it.
+  const { hostname } = process.computer
+  if (dialect !== 'dash') variables.own('HOSTNAME').value ??= hostname
+  if (dialect === 'bash') {
+    const level = String(Number(variables.text('SHLVL') ?? 0) + 1)
+    Object.assign(variables.own('SHLVL'), { value: level, isExported: true })
+    variables.own('BASH_VERSION').value = '5.2.15(1)-release'
+    variables.own('UID').value = String(files.user.uid)
+    variables.own('EUID').value = String(files.user.uid)
+  }
+  return shell
+}
+
+const usualPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
+
+interface Asked {
+  readonly operands: readonly string[]
+  readonly isLogin: boolean
+}
+
+/** A text: the option that there is none of. */
+function readArguments(shell: Shell, words: readonly string[]): Asked | string {
+  const rest = [...words]
+  let isLogin = shell.name.startsWith('-')
+  while (/^[-+]./.test(rest[0] ?? '')) {
+    const word = rest.shift() as string
+    if (word === '--') break
+    if (word.startsWith('--') && shell.dialect === 'bash') {
+      if (word === '--login') isLogin = true
+      if (word === '--rcfile' || word === '--init-file') rest.shift()
+      continue
+    }
+    const own = word.slice(1).replace(/[cisl]/g, (letter) => {
+      if (letter === 'l') isLogin = true
+      else shell.options.add(`-${letter}`)
+      return ''
+    })
+    if (own === '') continue
+    const others = own.endsWith('o') ? [rest.shift() ?? ''] : []
+    const unknown = setOptions(shell, [word.slice(0, 1) + own, ...others])
+    if (typeof unknown === 'string') {
+      return shell.dialect === 'bash' ? `${unknown}: invalid option` : unknown
+    }
+  }
+  return { operands: rest, isLogin }
+}
+
+/** `/etc/profile` and the like, where there are any. */
+function* readProfiles(shell: Shell, isLogin: boolean): Task<void> {
+  const home = shell.variables.text('HOME') ?? ''
+  const paths = isLogin
+    ? ['/etc/profile', `${home}/.profile`]
+    : shell.dialect === 'bash'
+      ? ['/etc/bash.bashrc', `${home}/.bashrc`]
+      : [shell.variables.text('ENV') ?? '']
+  for (const path of paths) {
+    const content = path === '' ? undefined : shell.files.read(path)
+    if (content?.ok) yield* runSource(shell, new Source(textOf(content.value)))
+  }
+}

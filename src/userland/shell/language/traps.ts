@@ -1,0 +1,122 @@
+import { Future, type Task } from '../../../sim/task'
+import { type Signal, signalNumbers } from '../signals'
+import { Interrupted } from './control'
+import type { Shell } from './shell'
+import { Source } from './source'
+
+/** What a shell does when it ends, when a command fails, and when it gets a signal. */
+export class Traps {
+  readonly #shell: Shell
+  readonly #actions = new Map<string, string>()
+  #pending: Signal[] = []
+  #isInterrupted = false
+  #isRunning = false
+  #next = new Future<Signal>()
+
+  constructor(shell: Shell) {
+    this.#shell = shell
+  }
+
+  /** A child forgets all but what is ignored. */
+  copyFor(shell: Shell): Traps {
+    const copy = new Traps(shell)
+    for (const [name, action] of this.#actions) if (action === '') copy.#actions.set(name, '')
+    return copy
+  }
+
+  get all(): readonly (readonly [name: string, action: string])[] {
+    const order = (name: string) => signalNumbers[name as Signal] ?? (name === 'EXIT' ? 0 : 99)
+    return [...this.#actions].sort(([a], [b]) => order(a) - order(b))
+  }
+
+  /** Undefined takes the trap away; `''` ignores the signal. */
+  set(name: string, action: string | undefined): void {
+    if (action === undefined) this.#actions.delete(name)
+    else this.#actions.set(name, action)
+    if (!(name in signalNumbers)) return
+    const signal = name as Signal
+    if (action === undefined) this.#withoutTrap(signal)
+    else this.#shell.process.handle(signal, action === '' ? 'ignore' : () => this.#catch(signal))
+  }
+
+  /** Those who type into a shell stop its commands, not the shell. */
+  becomeInteractive(): void {
+    for (const signal of ['INT', 'TERM', 'QUIT', 'TSTP'] as const) this.#withoutTrap(signal)
+  }
+
+  #withoutTrap(signal: Signal): void {
+    const { process, isInteractive } = this.#shell
+    if (!isInteractive || !['INT', 'TERM', 'QUIT', 'TSTP'].includes(signal)) {
+      process.handle(signal, undefined)
+    } else if (signal !== 'INT') {
+      // Not ignored: its commands would inherit that.
+      process.handle(signal, () => {})
+    } else {
+      process.handle(signal, () => {
+        this.#isInterrupted = true
+        this.#wake(signal)
+      })
+    }
+  }
+
+  #catch(signal: Signal): void {
+    this.#pending.push(signal)
+    this.#wake(signal)
+  }
+
+  #wake(signal: Signal): void {
+    this.#next.resolve(signal)
+  }
+
+  /** Done with the next signal that the shell has a trap for. One at a time waits for it. */
+  nextSignal(): Future<Signal> {
+    this.#next = new Future()
+    return this.#next
+  }
+
+  get isPending(): boolean {
+    return this.#pending.length > 0 || this.#isInterrupted
+  }
+
+  *runPending(): Task<void> {
+    if (this.#isInterrupted) {
+      this.#isInterrupted = false
+      throw new Interrupted()
+    }
+    while (this.#pending.length > 0 && !this.#isRunning) {
+      const signal = this.#pending.shift() as Signal
+      yield* this.#run(signal)
+    }
+  }
+
+  /** After a command that failed. */
+  *runOnFailure(): Task<void> {
+    if (this.#actions.has('ERR') && !this.#isRunning) yield* this.#run('ERR')
+  }
+
+  /** The last thing that a shell does; gives the code that it ends with. */
+  *runLast(code: number): Task<number> {
+    const action = this.#actions.get('EXIT')
+    if (!action) return code
+    this.#actions.delete('EXIT')
+    this.#shell.status = code
+    this.#shell.tested = 0
+    this.#shell.depth = 0
+    yield* this.#shell.runText(new Source(action))
+    return code
+  }
+
+  *#run(name: string): Task<void> {
+    const action = this.#actions.get(name)
+    if (!action) return
+    const shell = this.#shell
+    const { status } = shell
+    this.#isRunning = name === 'ERR'
+    try {
+      yield* shell.runText(new Source(action))
+    } finally {
+      this.#isRunning = false
+    }
+    shell.status = status
+  }
+}

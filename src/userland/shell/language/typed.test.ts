@@ -1,0 +1,126 @@
+import { expect, it } from 'vitest'
+import { wait } from '../../../sim/task'
+import { millis, seconds } from '../../../sim/time'
+import { TestComputer } from '../../../testing/computer'
+import { textOf } from '../../files/bytes'
+import { newFolder, newProgram } from '../../files/node'
+import { root } from '../../files/user'
+import type { Program, Terminal } from '../process'
+import { filePrograms } from '../programs/files'
+import { bash, sh } from '../programs/shell/sh'
+import { textPrograms } from '../programs/text'
+import { outputTo, Pipe } from '../streams'
+
+const programs: { readonly [name: string]: Program } = {
+  ...{ bash, sh, cat: textPrograms.cat, ls: filePrograms.ls },
+  *sleep(process) {
+    yield* wait(process.computer.sleep(seconds(Number(process.args[1]))))
+    return 0
+  },
+}
+const interrupt = '^C'
+const end = '^D'
+
+interface Typing {
+  readonly program: Program
+  /** Missing: through a pipe, as `kubectl exec -i` does. */
+  readonly hasTerminal?: boolean
+  readonly isBound?: boolean
+}
+
+/** Types a line each second, and gives all that is seen. */
+function typed({ program, hasTerminal, isBound }: Typing, lines: readonly string[]) {
+  const files = Object.keys(programs).map((name) => [`bin/${name}`, newProgram(name)])
+  const made = new TestComputer({ ...Object.fromEntries(files), tmp: newFolder() }, programs)
+  const { computer } = made
+  const keys = new Pipe()
+  const terminal: Terminal = { columns: 80, rows: 24, foreground: 1, isRaw: false }
+  let screen = ''
+  const output = outputTo((bytes) => {
+    screen += bytes
+  })
+  const shell = computer.processes.start({
+    ...{ program, args: [program === bash ? 'bash' : 'sh'], output, errors: output, input: keys },
+    variables: new Map([['HOME', '/root']]),
+    files: computer.files.for(isBound ? { uid: 1000, gid: 1000 } : root),
+    ...(hasTerminal ? { terminal } : {}),
+  })
+  lines.forEach((line, second) => {
+    computer.sleep(seconds(second) + millis(500)).onDone(() => {
+      if (line === interrupt) computer.processes.signalGroup(terminal.foreground, 'INT')
+      else if (line === end) keys.close()
+      else keys.write(`${line}\n`).next()
+    })
+  })
+  made.run(['sleep', String(lines.length + 1)])
+  return { screen: textOf(screen), code: shell?.exited.value }
+}
+
+it('shows prompts, goes on after Ctrl+C and ends at Ctrl+D', () => {
+  const lines = ['if true; then', 'echo in; fi', 'sleep 50', interrupt, 'echo $?', 'cd /tmp', end]
+  expect(typed({ program: sh, hasTerminal: true }, lines)).toEqual({
+    screen: '/ # > in\n/ # \n/ # 130\n/ # /tmp # \n',
+    code: 0,
+  })
+  expect(typed({ program: sh, hasTerminal: true, isBound: true }, [end]).screen).toBe('/ $ \n')
+})
+
+it('asks as bash does, and as PS1 says', () => {
+  const lines = ['nosuch', "PS1='\\w> '", 'while :; do :; done', interrupt, 'fi', 'exit 4']
+  expect(typed({ program: bash, hasTerminal: true }, lines)).toEqual({
+    screen:
+      'root@test:/# bash: nosuch: command not found\nroot@test:/# /> \n/> ' +
+      "bash: syntax error near unexpected token `fi'\n/> exit\n",
+    code: 4,
+  })
+})
+
+it('lists files in columns for people, and one in each line for a pipe', () => {
+  const lines = ["PS1=''", 'ls --color=never /bin', 'ls /bin | cat', end]
+  expect(typed({ program: sh, hasTerminal: true }, lines).screen).toMatch(
+    /bash +cat +ls +sh +sleep\nbash\ncat\nls\nsh\nsleep\n\n$/,
+  )
+})
+
+it('keeps jobs beside what is typed', () => {
+  const lines = ['sleep 2 &', 'jobs', 'fg', 'cat', interrupt, 'kill %1', end]
+  expect(typed({ program: sh, hasTerminal: true }, lines).screen).toBe(
+    '/ # / # [1]+  Running                    sleep 2\n/ # sleep 2\n/ # \n/ # ' +
+      'sh: kill: %1: no such job\n/ # \n',
+  )
+})
+
+it('runs each line as it comes through a pipe, without prompts', () => {
+  const lines = ['echo one', 'for i in 1 2; do', 'echo $i', 'done', 'nosuch', 'exit 3']
+  expect(typed({ program: sh }, lines)).toEqual({
+    screen: 'one\n1\n2\nsh: nosuch: not found\n',
+    code: 3,
+  })
+})
+
+const signalled: readonly [script: string, stdout: string, code: number | undefined][] = [
+  ["trap 'exit 0' TERM; sleep 900 & wait", '', 0],
+  ["trap 'echo bye; exit 3' TERM; while true; do sleep 2; done", 'bye\n', 3],
+  [
+    "trap 'kill $child' TERM; sleep 900 & child=$!; wait $child; echo $?; wait $child; echo $?",
+    '143\n143\n',
+    0,
+  ],
+  // The first process gets only the signals that it has asked for.
+  ['sleep 900', '', undefined],
+]
+
+it.each(signalled)('%s: ends as it should by SIGTERM', (script, stdout, code) => {
+  const files = Object.keys(programs).map((name) => [`bin/${name}`, newProgram(name)])
+  const made = new TestComputer(Object.fromEntries(files), programs)
+  const { processes, sleep } = made.computer
+  sleep(seconds(3)).onDone(() => processes.find(1)?.signal('TERM'))
+  const ran = made.run(['sh', '-c', script], { patience: seconds(20) })
+  expect([ran.stdout, ran.code]).toEqual([stdout, code])
+})
+
+it('an alias is known in every part of a pipe', () => {
+  const lines = ["alias say='echo said'", 'say one | cat; echo two | (say three)']
+  const { screen } = typed({ program: bash, hasTerminal: true }, lines)
+  expect(screen).toMatch(/said one\r?\nsaid three/)
+})

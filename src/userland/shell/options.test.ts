@@ -1,0 +1,64 @@
+import { expect, it } from 'vitest'
+import { TestComputer } from '../../testing/computer'
+import { newProgram } from '../files/node'
+import { misuse, type OptionRules, readOptions } from './options'
+import type { Process } from './process'
+
+const rules: OptionRules = {
+  short: 'ab:c::',
+  long: { all: 'a', bytes: 'b', also: 'a', exclude: ':', color: '::', colour: '::', plain: '' },
+  usage: '[-ac] [FILE]...',
+  gnu: { short: 'Z' },
+  misuse: { gnu: 2 },
+}
+
+/** Prints what it was told. */
+function* told(process: Process) {
+  const options = yield* readOptions(process, rules)
+  if (typeof options === 'number') return options
+  if (options.operands.length === 0) return yield* misuse(process, rules, 'missing operand')
+  const given = options.given.map(({ name, value }) => `${name}=${value ?? ''}`)
+  yield* process.print([...given, '|', ...options.operands].join(' '))
+  return 0
+}
+
+const computer = new TestComputer(
+  { 'bin/ls': newProgram('told'), 'gnu/ls': newProgram('gnu/told') },
+  { told },
+)
+
+const answer = (line: string) => {
+  const ran = computer.run(line.split(' '), { variables: { PATH: '/bin' } })
+  return `${ran.code} ${ran.stdout || ran.stderr.replace(/^BusyBox.*\n\n/m, '# ')}`.trimEnd()
+}
+
+const usage = '# Usage: ls [-ac] [FILE]...'
+const hint = "Try '/gnu/ls --help' for more information."
+
+it.each([
+  ['ls x -a y', '0 a= | x y'],
+  ['ls -ab5 -b 6 -ac7 -c x', '0 a= b=5 b=6 a= c=7 c= | x'],
+  ['ls --bytes 5 --bytes=a=b --b= x', '0 b=5 b=a=b b= | x'],
+  ['ls --al --exclude -z --color --colour=red - -- -a', '0 a= exclude=-z color= colour=red | - -a'],
+  ['ls -z', `1 ls: unrecognized option: z\n${usage}`],
+  ['ls --zoo=1', `1 ls: unrecognized option: zoo=1\n${usage}`],
+  ['ls -ab', `1 ls: option requires an argument: b\n${usage}`],
+  ['ls --col', `1 ls: option is ambiguous: col\n${usage}`],
+  ['ls --all=x', `1 ls: option does not take an argument: all\n${usage}`],
+  ['ls', `1 ${usage}`],
+  ['ls --help', `0 ${usage}`],
+  ['/gnu/ls -az', `2 /gnu/ls: invalid option -- 'z'\n${hint}`],
+  ['/gnu/ls --zoo=1', `2 /gnu/ls: unrecognized option '--zoo=1'\n${hint}`],
+  ['/gnu/ls -b', `2 /gnu/ls: option requires an argument -- 'b'\n${hint}`],
+  ['/gnu/ls --byt', `2 /gnu/ls: option '--bytes' requires an argument\n${hint}`],
+  ['/gnu/ls --all=x', `2 /gnu/ls: option '--all' doesn't allow an argument\n${hint}`],
+  [
+    '/gnu/ls --col',
+    `2 /gnu/ls: option '--col' is ambiguous; possibilities: '--color' '--colour'\n${hint}`,
+  ],
+  ['/gnu/ls', `2 /gnu/ls: missing operand\n${hint}`],
+  ['/gnu/ls -Z x', '0 Z= | x'],
+  ['/gnu/ls x --help', '0 Usage: /gnu/ls [-ac] [FILE]...'],
+])('%s', (line, expected) => {
+  expect(answer(line)).toBe(expected)
+})

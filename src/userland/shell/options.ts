@@ -1,0 +1,50 @@
+import type { Task } from '../../sim/task'
+import { type OptionNames, Options, readInto } from './getopt'
+import type { Process, Style } from './process'
+
+export interface OptionRules extends OptionNames {
+  /** What `--help` shows after the program's name; further lines may tell of the options. */
+  readonly usage: string
+  /** What GNU's program knows beside that. */
+  readonly gnu?: Partial<OptionNames>
+  /** Exit codes of misuse, where they are not 1. */
+  readonly misuse?: { readonly [style in Style]?: number }
+}
+
+/** A number is the exit code: help was asked for, or misuse has been told. */
+export function* readOptions(
+  process: Process,
+  rules: OptionRules,
+  args: readonly string[] = process.args.slice(1),
+): Task<Options | number> {
+  const isGnu = process.style === 'gnu'
+  const options = new Options()
+  const { short, long, gnu = {} } = rules
+  const extra = isGnu ? gnu : {}
+  const names = { short: short + (extra.short ?? ''), long: { ...long, ...extra.long } }
+  const fault = readInto(options, args, names)
+  if (isGnu ? options.has('help') : args.length === 1 && args[0] === '--help') {
+    yield* (isGnu ? process.output : process.errors).write(usageText(process, rules))
+    return 0
+  }
+  if (!fault) return options
+  yield* process.complain(isGnu ? fault.gnu : fault.busybox)
+  return yield* misuse(process, rules)
+}
+
+/** For what is called wrongly: GNU says what is missing, busybox shows its usage. Gives the exit code. */
+export function* misuse(process: Process, rules: OptionRules, text?: string): Task<number> {
+  const isGnu = process.style === 'gnu'
+  if (isGnu && text) yield* process.complain(text)
+  const hint = `Try '${process.args[0]} --help' for more information.\n`
+  yield* process.errors.write(isGnu ? hint : usageText(process, rules))
+  return rules.misuse?.[process.style] ?? 1
+}
+
+const busyboxBanner = 'BusyBox v1.37.0 (2025-08-05 16:40:33 UTC) multi-call binary.\n'
+
+function usageText({ args, style }: Process, { usage }: OptionRules): string {
+  const [name = ''] = args
+  if (style === 'gnu') return `Usage: ${name} ${usage}\n`
+  return `${busyboxBanner}\nUsage: ${`${name.split('/').at(-1)} ${usage}`.trimEnd()}\n`
+}

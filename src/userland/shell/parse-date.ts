@@ -1,0 +1,176 @@
+import { dateOf, daysOf, weekdayOf } from '../../api/machinery/time'
+import { type Micros, seconds } from '../../sim/time'
+
+const day = seconds(86_400)
+const units: { readonly [name: string]: Micros } = {
+  ...{ sec: seconds(1), second: seconds(1), min: seconds(60), minute: seconds(60) },
+  ...{ hour: seconds(3_600), day, week: 7 * day, fortnight: 14 * day },
+}
+const monthNames = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ')
+const dayNames = 'sun mon tue wed thu fri sat'.split(' ')
+
+/** What `date -d` and `touch -d` understand, in UTC. Only GNU knows `yesterday` or `2 days ago`. */
+export function parseDate(text: string, now: Micros, isGnu: boolean): Micros | undefined {
+  const since = /^\s*@(-?\d+)(?:\.\d+)?\s*$/.exec(text)
+  if (since) return seconds(Number(since[1]))
+  return isGnu ? parseWords(text, now) : parseFixed(text, now)
+}
+
+/** Busybox wants one of a few forms; what a date lacks is as it is now. */
+function parseFixed(text: string, now: Micros): Micros | undefined {
+  const clock = /^(\d\d?):(\d\d)(?::(\d\d))?$/.exec(text)
+  const today = Math.floor(now / day) * day
+  if (clock) return today + clockOf(clock)
+  const full = /^(\d{4})-(\d\d?)-(\d\d?)(?: (\d\d?):(\d\d)(?::(\d\d))?)?$/.exec(text)
+  if (full) {
+    const date = daysOf(Number(full[1]), Number(full[2]), Number(full[3])) * day
+    if (Number(full[2]) > 12 || Number(full[3]) > 31) return undefined
+    return date + (full[4] === undefined ? now - today : clockOf([text, ...full.slice(4)]))
+  }
+  return parseStamp(text, now)
+}
+
+/** `[[CC]YY]MMDDhhmm[.ss]`, as `touch -t` and `date` take it. */
+export function parseStamp(text: string, now: Micros): Micros | undefined {
+  const stamp = /^(\d\d)?(\d\d)?(\d\d)(\d\d)(\d\d)(\d\d)(?:\.(\d\d))?$/.exec(text)
+  if (!stamp) return undefined
+  const [, first, second, month, date, hour, minute, after = '0'] = stamp
+  const short = Number(first)
+  const year = second
+    ? Number(`${first}${second}`)
+    : first === undefined
+      ? dateOf(Math.floor(now / day)).year
+      : short + (short < 69 ? 2000 : 1900)
+  const at = dayOf(year, Number(month), Number(date))
+  return at === undefined ? undefined : at + clockOf([text, hour, minute, after])
+}
+
+/** What the words have told so far. */
+interface Told {
+  readonly now: Micros
+  date?: Micros | undefined
+  clock?: Micros
+  shift: Micros
+  months: number
+}
+
+type Phrase = readonly [pattern: RegExp, tell: (told: Told, match: readonly string[]) => void]
+
+const span =
+  /^([+-]?\s*\d+|next|last|an?)?\s*(sec|second|min|minute|hour|day|week|fortnight|month|year)s?\b(\s+ago\b)?/
+
+const phrases: readonly Phrase[] = [
+  [
+    /^(\d{4})-(\d\d?)-(\d\d?)(?:t(?=\d)|(?!\d))/,
+    (told, [, year, month, date]) => {
+      told.date = dayOf(Number(year), Number(month), Number(date)) ?? Number.NaN
+    },
+  ],
+  [
+    /^(\d\d?)\/(\d\d?)\/(\d{4})/,
+    (told, [, month, date, year]) => {
+      told.date = dayOf(Number(year), Number(month), Number(date)) ?? Number.NaN
+    },
+  ],
+  // A number with a sign behind a clock is its zone: `10:00 +2`.
+  [
+    /^(\d\d?):(\d\d)(?::(\d\d)(?:[.,]\d+)?)?(?:\s*([+-])(\d\d?):?(\d\d)?(?!\d))?/,
+    (told, match) => {
+      const [, , , , sign, hours, minutes = '0'] = match
+      told.clock = clockOf(match)
+      if (sign) told.shift -= Number(`${sign}1`) * clockOf(['', hours, minutes])
+    },
+  ],
+  [/^(z|utc|gmt|now|today)\b/, () => {}],
+  [
+    /^(yesterday|tomorrow)\b/,
+    (told, [, name]) => {
+      told.shift += name === 'tomorrow' ? day : -day
+    },
+  ],
+  [span, tellSpan],
+  [
+    /^(\d\d?)\s+([a-z]{3})[a-z]*(?:\s+(\d{4}))?/,
+    (told, [, date, month, year]) => {
+      told.date = namedDay(month, date, year, told.now)
+    },
+  ],
+  [
+    /^(?:next\s+)?(sun|mon|tue|wed|thu|fri|sat)[a-z]*\b/,
+    (told, [, name = '']) => {
+      const today = Math.floor(told.now / day)
+      const ahead = (dayNames.indexOf(name) - weekdayOf(today) + 7) % 7
+      told.date ??= (today + ahead) * day
+    },
+  ],
+  [
+    /^([a-z]{3})[a-z]*\s+(\d\d?)(?!:)(?:\s+(\d{4})\b)?/,
+    (told, [, month, date, year]) => {
+      told.date = namedDay(month, date, year, told.now)
+    },
+  ],
+  // The year at the end of what `date` prints.
+  [
+    /^(\d{4})$/,
+    (told, [, year = '']) => {
+      if (told.date !== undefined) told.date = inYear(told.date, Number(year))
+    },
+  ],
+]
+
+function tellSpan(told: Told, [, count = '', unit = '', ago]: readonly string[]): void {
+  const digits = /\d+/.exec(count)?.[0]
+  const sign = count.startsWith('-') || count === 'last' ? -1 : 1
+  const amount = (ago ? -sign : sign) * Number(digits ?? 1)
+  if (unit === 'month') told.months += amount
+  else if (unit === 'year') told.months += 12 * amount
+  else told.shift += amount * (units[unit] as Micros)
+}
+
+function parseWords(text: string, now: Micros): Micros | undefined {
+  const told: Told = { now, shift: 0, months: 0 }
+  let rest = text.trim().toLowerCase()
+  while (rest !== '') {
+    const phrase = phrases.find(([pattern]) => pattern.test(rest))
+    const match = phrase?.[0].exec(rest)
+    if (!match) return undefined
+    phrase?.[1](told, match)
+    rest = rest.slice(match[0].length).replace(/^[\s,]+/, '')
+  }
+  const { date, clock, shift, months } = told
+  if (Number.isNaN(date)) return undefined
+  const today = Math.floor(now / day) * day
+  const isFixed = date !== undefined || clock !== undefined
+  return addMonths(isFixed ? (date ?? today) + (clock ?? 0) : now, months) + shift
+}
+
+function inYear(date: Micros, year: number): Micros {
+  const { month, day: dayOfMonth } = dateOf(date / day)
+  return daysOf(year, month, dayOfMonth) * day
+}
+
+function namedDay(month = '', date = '', year: string | undefined, now: Micros): number {
+  const number = monthNames.indexOf(month) + 1
+  return (
+    dayOf(Number(year ?? dateOf(Math.floor(now / day)).year), number, Number(date)) ?? Number.NaN
+  )
+}
+
+function addMonths(time: Micros, count: number): Micros {
+  if (count === 0) return time
+  const today = Math.floor(time / day)
+  const { year, month, day: date } = dateOf(today)
+  const total = year * 12 + month - 1 + count
+  const first = daysOf(Math.floor(total / 12), (((total % 12) + 12) % 12) + 1, 1)
+  return time + (first + date - 1 - today) * day
+}
+
+function dayOf(year: number, month: number, date: number): Micros | undefined {
+  if (month < 1 || month > 12) return undefined
+  const days = daysOf(year, month, date)
+  return date >= 1 && dateOf(days).month === month ? days * day : undefined
+}
+
+function clockOf([, hour, minute, second]: readonly (string | undefined)[]): Micros {
+  return seconds(Number(hour) * 3_600 + Number(minute) * 60 + Number(second ?? 0))
+}

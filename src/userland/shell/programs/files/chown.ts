@@ -1,0 +1,134 @@
+import { type Task, wait } from '../../../../sim/task'
+import { Accounts } from '../../accounts'
+import type { Options } from '../../getopt'
+import { misuse, type OptionRules, readOptions } from '../../options'
+import type { Process } from '../../process'
+import { failed } from './faults'
+import { joined } from './paths'
+
+const rules: OptionRules = {
+  short: 'RhLHPcvf',
+  gnu: {
+    long: {
+      recursive: 'R',
+      'no-dereference': 'h',
+      changes: 'c',
+      verbose: 'v',
+      silent: 'f',
+      quiet: 'f',
+      from: ':',
+      reference: ':',
+    },
+  },
+  usage: '[-RhLHPcvf]... USER[:[GRP]] FILE...',
+}
+
+interface Owner {
+  readonly uid: number | undefined
+  readonly gid: number | undefined
+}
+
+export function* chown(process: Process): Task<number> {
+  const options = yield* readOptions(process, rules)
+  if (typeof options === 'number') return options
+  const [text, ...paths] = options.operands
+  if (text === undefined) return yield* misuse(process, rules, 'missing operand')
+  if (paths.length === 0) return yield* misuse(process, rules, `missing operand after '${text}'`)
+  const owner = ownerOf(new Accounts(process.files), text)
+  if (typeof owner === 'object') return yield* change(process, options, owner, paths)
+  const isGnu = process.style === 'gnu'
+  const what = text.includes(':') ? 'user/group' : 'user'
+  yield* process.complain(isGnu ? `invalid ${owner}: '${text}'` : `unknown ${what} ${text}`)
+  return 1
+}
+
+export function* chgrp(process: Process): Task<number> {
+  const groupRules = { ...rules, usage: '[-RhLHPcvf]... GROUP FILE...' }
+  const options = yield* readOptions(process, groupRules)
+  if (typeof options === 'number') return options
+  const [text, ...paths] = options.operands
+  if (text === undefined) return yield* misuse(process, groupRules, 'missing operand')
+  if (paths.length === 0) {
+    return yield* misuse(process, groupRules, `missing operand after '${text}'`)
+  }
+  const gid = numberOf(text, new Accounts(process.files).groupNamed(text)?.gid)
+  if (gid !== undefined) return yield* change(process, options, { uid: undefined, gid }, paths)
+  const isGnu = process.style === 'gnu'
+  yield* process.complain(isGnu ? `invalid group: '${text}'` : `unknown group ${text}`)
+  return 1
+}
+
+/** `USER`, `USER:GROUP`, `:GROUP`, `USER:`. A text says what of it nobody knows. */
+function ownerOf(accounts: Accounts, text: string): Owner | 'user' | 'group' {
+  const [user = '', group] = text.split(text.includes(':') ? ':' : '.')
+  const account = accounts.userNamed(user)
+  const uid = user === '' ? undefined : numberOf(user, account?.uid)
+  if (user !== '' && uid === undefined) return 'user'
+  if (group === undefined) return { uid, gid: undefined }
+  if (group === '') return { uid, gid: account?.gid }
+  const gid = numberOf(group, accounts.groupNamed(group)?.gid)
+  return gid === undefined ? 'group' : { uid, gid }
+}
+
+function numberOf(text: string, known: number | undefined): number | undefined {
+  return known ?? (/^\d+$/.test(text) ? Number(text) : undefined)
+}
+
+function* change(
+  process: Process,
+  options: Options,
+  owner: Owner,
+  paths: readonly string[],
+): Task<number> {
+  let code = 0
+  const { files, style } = process
+  const { uid, gid } = owner
+  const apply = function* (path: string, isTop: boolean): Task<void> {
+    const rest = process.busy()
+    if (rest) yield* wait(rest)
+    const follow = isTop && !options.has('h')
+    const found = files.stat(path, follow)
+    if (!found.ok) {
+      code = 1
+      if (!options.has('f')) yield* failed(process, 'cannot access', path, found.error)
+      return
+    }
+    const before = { uid: found.value.uid, gid: found.value.gid }
+    const changed = files.changeOwner(path, uid, gid, follow)
+    if (!changed.ok) code = yield* failed(process, 'changing ownership of', path, changed.error)
+    else {
+      const isChanged = (uid ?? before.uid) !== before.uid || (gid ?? before.gid) !== before.gid
+      if (options.has('v') || (options.has('c') && isChanged)) {
+        yield* process.print(`${told(process, path, before, owner)}\n`)
+      }
+    }
+    if (found.value.type !== 'folder' || !options.has('R')) return
+    const names = files.list(path)
+    for (const name of names.ok ? names.value : []) yield* apply(joined(path, name), false)
+  }
+  void style
+  for (const path of paths) yield* apply(path, true)
+  return code
+}
+
+function told(
+  { files, style }: Process,
+  path: string,
+  before: { readonly uid: number; readonly gid: number },
+  { uid, gid }: Owner,
+): string {
+  if (style !== 'gnu')
+    return `changed ownership of '${path}' to ${uid ?? before.uid}:${gid ?? before.gid}`
+  const accounts = new Accounts(files)
+  const name = (user: number, group: number) =>
+    [
+      ...(uid === undefined ? [] : [accounts.userName(user)]),
+      ...(gid === undefined ? [] : [accounts.groupName(group)]),
+    ].join(':')
+  const old = name(before.uid, before.gid)
+  const now = name(uid ?? before.uid, gid ?? before.gid)
+  const what = uid === undefined ? 'group' : 'ownership'
+  return old === now
+    ? `${what} of '${path}' retained as ${now}`
+    : `changed ${what} of '${path}' from ${old} to ${now}`
+}

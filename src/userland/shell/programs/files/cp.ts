@@ -1,0 +1,41 @@
+import type { Task } from '../../../../sim/task'
+import { misuse, type OptionRules, readOptions } from '../../options'
+import type { Process } from '../../process'
+import { Copying } from './copy'
+import { targetsOf } from './targets'
+
+const rules: OptionRules = {
+  short: 'arRPLHpfinlsTuvdt:',
+  long: {
+    ...{ archive: 'a', force: 'f', interactive: 'i', link: 'l', 'no-target-directory': 'T' },
+    ...{ recursive: 'r', 'symbolic-link': 's', update: 'u', verbose: 'v', 'no-clobber': 'n' },
+    ...{ 'no-dereference': 'P', dereference: 'L', 'target-directory': 't', parents: '' },
+    ...{ preserve: '::', 'remove-destination': '', 'no-preserve': ':', reflink: '::' },
+  },
+  usage: '[-arPLHpfinlsTu] SOURCE DEST',
+}
+
+export function* cp(process: Process): Task<number> {
+  const options = yield* readOptions(process, rules)
+  if (typeof options === 'number') return options
+  const targets = yield* targetsOf(process, options)
+  if (typeof targets === 'string') return yield* misuse(process, rules, targets)
+  if (typeof targets === 'number') return targets
+  const isRecursive = options.has('r') || options.has('R') || options.has('a')
+  const copying = new Copying(process, {
+    isRecursive,
+    keepsLinks:
+      options.last('P', 'L', 'd', 'a') !== 'L' &&
+      (options.has('P') || options.has('d') || isRecursive),
+    isExact: options.has('p') || options.has('a') || options.has('preserve'),
+    isForced: options.has('f'),
+    isNew: options.last('n', 'i', 'f') === 'n',
+    isNewer: options.has('u'),
+    asks: options.last('n', 'i', 'f') === 'i',
+    isVerbose: options.has('v'),
+    as: options.has('s') ? 'link' : options.has('l') ? 'hard link' : undefined,
+  })
+  let code = 0
+  for (const { from, to } of targets) if (!(yield* copying.copy(from, to))) code = 1
+  return code
+}

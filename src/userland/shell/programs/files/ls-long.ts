@@ -1,0 +1,141 @@
+import { type Micros, seconds } from '../../../../sim/time'
+import type { FileNode } from '../../../files/node'
+import { Accounts } from '../../accounts'
+import { formatDate } from '../../dates'
+import type { Options } from '../../getopt'
+import type { Process } from '../../process'
+import { busyboxSize, gnuSize } from './human-size'
+import { diskKb, linksOf, modeText, sizeOf } from './node-facts'
+
+/** One line to be: a name as it is shown, and what it names. */
+export interface Entry {
+  readonly name: string
+  readonly path: string
+  readonly node: FileNode
+}
+
+type ShowName = (name: string, node: FileNode) => string
+
+/** Lines of `ls -l`. GNU makes columns as wide as they must be, busybox knows their width before. */
+export class LongFormat {
+  readonly #process: Process
+  readonly #options: Options
+  readonly #isGnu: boolean
+
+  constructor(process: Process, options: Options) {
+    this.#process = process
+    this.#options = options
+    this.#isGnu = process.style === 'gnu'
+  }
+
+  total(kb: number): string {
+    if (!this.#options.has('h')) return String(kb)
+    if (this.#isGnu) return kb === 0 ? '0' : gnuSize(kb * 1_024)
+    return busyboxSize(kb * 1_024)
+      .replace(/\.\d/, '')
+      .padEnd(7)
+  }
+
+  /** What -i and -s put before a name. */
+  prefixes(entries: readonly Entry[]): string[] {
+    const options = this.#options
+    const column = (values: readonly string[], width: number) => {
+      const widest = this.#isGnu ? Math.max(...values.map(({ length }) => length)) : width
+      return values.map((value) => `${value.padStart(widest)} `)
+    }
+    const inodes = options.has('i') ? column(entries.map(this.#inode), 7) : []
+    const sizes = entries.map(({ node }) =>
+      options.has('h') && this.#isGnu ? gnuSize(diskKb(node) * 1_024) : String(diskKb(node)),
+    )
+    const blocks = options.has('s') ? column(sizes, 6) : []
+    return entries.map((_, i) => (inodes[i] ?? '') + (blocks[i] ?? ''))
+  }
+
+  lines(entries: readonly Entry[], show: ShowName): string {
+    const before = this.prefixes(entries)
+    const rows = this.#isGnu ? this.#gnuRows(entries) : this.#busyboxRows(entries)
+    return entries
+      .map(({ name, node }, i) => {
+        const target = node.type === 'link' ? ` -> ${node.target}` : ''
+        return `${before[i]}${rows[i]} ${this.#dateOf(node.modified)} ${show(name, node)}${target}\n`
+      })
+      .join('')
+  }
+
+  #inode = ({ path }: Entry): string => {
+    const found = this.#process.files.find(path, this.#options.has('L'))
+    if (!found.ok || !found.value.node) return '?'
+    return String(found.value.mount.tree.numberOf(found.value.node))
+  }
+
+  #busyboxRows(entries: readonly Entry[]): readonly string[] {
+    const accounts = new Accounts(this.#process.files)
+    const cell = (name: string) => name.slice(0, 8).padEnd(8)
+    return entries.map(({ node }) => {
+      const { uid, gid } = node
+      const isNumeric = this.#options.has('n')
+      const user = cell(isNumeric ? String(uid) : accounts.userName(uid))
+      const group = cell(isNumeric ? String(gid) : accounts.groupName(gid))
+      const isHuman = this.#options.has('h')
+      const size = isHuman
+        ? busyboxSize(sizeOf(node)).padStart(7)
+        : String(sizeOf(node)).padStart(9)
+      const numbers = node.type === 'device' && node.device.numbers
+      const last = numbers ? numbers.map((part) => String(part).padStart(4)).join(',') : size
+      return `${modeText(node)} ${String(linksOf(node)).padStart(4)} ${user} ${group} ${last}`
+    })
+  }
+
+  #gnuRows(entries: readonly Entry[]): readonly string[] {
+    const accounts = new Accounts(this.#process.files)
+    const options = this.#options
+    const isNumeric = options.has('n')
+    const devices = entries.flatMap(({ node }) =>
+      node.type === 'device' ? (node.device.numbers ?? []) : [],
+    )
+    const minor = Math.max(0, ...devices.map((part) => String(part).length))
+    const cells = entries.map(({ node }) => {
+      const { uid, gid } = node
+      const numbers = node.type === 'device' && node.device.numbers
+      const size = options.has('h') ? gnuSize(sizeOf(node)) : String(sizeOf(node))
+      return [
+        modeText(node),
+        String(linksOf(node)).padStart(0),
+        ...(options.has('g') ? [] : [isNumeric ? String(uid) : accounts.userName(uid)]),
+        ...(options.has('G') || options.has('o')
+          ? []
+          : [isNumeric ? String(gid) : accounts.groupName(gid)]),
+        numbers ? `${numbers[0]}, ${String(numbers[1]).padStart(minor)}` : size,
+      ]
+    })
+    const widths = (cells[0] ?? []).map((_, column) =>
+      Math.max(...cells.map((row) => row[column]?.length ?? 0)),
+    )
+    return cells.map((row) =>
+      row
+        .map((cell, column) => {
+          const width = widths[column] ?? 0
+          const isNumber = column === 1 || column === row.length - 1
+          return isNumber ? cell.padStart(width) : cell.padEnd(width)
+        })
+        .join(' '),
+    )
+  }
+
+  #dateOf(modified: Micros): string {
+    const style = this.#options.value('time-style')
+    if (this.#options.has('full-time') || style === 'full-iso') {
+      return formatDate(modified, this.#isGnu ? '%F %T.%N %z' : '%F %T %z')
+    }
+    if (style === 'long-iso') return formatDate(modified, '%F %R')
+    if (style?.startsWith('+')) return formatDate(modified, style.slice(1))
+    return shortDate(modified, this.#process.computer.now())
+  }
+}
+
+/** With its hour, or with its year when that is half a year away. */
+export function shortDate(time: Micros, now: Micros): string {
+  const age = now - time
+  const isRecent = age > -seconds(900) && age < seconds(15_778_476)
+  return formatDate(time, isRecent ? '%b %e %H:%M' : '%b %e  %Y')
+}

@@ -1,0 +1,188 @@
+import { type Task, wait } from '../../../../sim/task'
+import type { FileNode } from '../../../files/node'
+import type { Options } from '../../getopt'
+import { type OptionRules, readOptions } from '../../options'
+import type { Process } from '../../process'
+import { keyboardOf } from '../text/terminal-streams'
+import { failed } from './faults'
+import { inColumns } from './ls-columns'
+import { type Entry, LongFormat } from './ls-long'
+import { colored, marked } from './ls-names'
+import { diskKb, sizeOf } from './node-facts'
+import { joined } from './paths'
+
+const rules: OptionRules = {
+  short: '1AaCxdLHRFplinshrSXvctufgkw:T:',
+  long: {
+    ...{ color: '::', 'full-time': '', 'group-directories-first': '' },
+  },
+  usage: '[-1AaCxdLHRFplinshrSXvctu] [-w WIDTH] [FILE]...',
+  gnu: {
+    short: 'BbDGmNoqQUZI:',
+    long: {
+      ...{ all: 'a', 'almost-all': 'A', directory: 'd', recursive: 'R', 'human-readable': 'h' },
+      ...{ size: 's', reverse: 'r', inode: 'i', 'numeric-uid-gid': 'n', dereference: 'L' },
+      ...{ width: 'w', classify: '::', 'no-group': 'G', 'time-style': ':', sort: ':', si: '' },
+      ...{ 'show-control-chars': '', 'file-type': '', format: ':', ignore: 'I', hide: ':' },
+    },
+  },
+  misuse: { gnu: 2 },
+}
+
+export function* ls(process: Process): Task<number> {
+  const options = yield* readOptions(process, rules)
+  if (typeof options === 'number') return options
+  const listing = new Listing(process, options)
+  const operands = options.operands.length > 0 ? [...options.operands].sort() : ['.']
+  const entries: Entry[] = []
+  for (const name of operands) {
+    const node = yield* listing.look(name, !options.has('l') && !options.has('F'))
+    if (node) entries.push({ name, path: name, node })
+  }
+  const isFolder = ({ node }: Entry) => node.type === 'folder' && !options.has('d')
+  const folders = listing.sorted(entries.filter(isFolder))
+  const others = entries.filter((entry) => !isFolder(entry))
+  if (others.length > 0) yield* listing.print(listing.sorted(others))
+  listing.isNamed = options.operands.length > 1 || options.has('R')
+  for (const folder of folders) yield* listing.printFolder(folder.path)
+  return listing.code
+}
+
+class Listing {
+  readonly #process: Process
+  readonly #options: Options
+  readonly #isGnu: boolean
+  #hasPrinted = false
+  /** Whether a line tells which folder is shown. */
+  isNamed = false
+  code = 0
+
+  constructor(process: Process, options: Options) {
+    this.#process = process
+    this.#options = options
+    this.#isGnu = process.style === 'gnu'
+  }
+
+  /** Undefined after a complaint. Links are followed with -L, and those that are operands unless -l. */
+  *look(path: string, isShort: boolean): Task<FileNode | undefined> {
+    const { files } = this.#process
+    const follows = this.#options.has('L') || this.#options.has('H')
+    const isTarget = follows || (isShort && !this.#options.has('d'))
+    const found = files.stat(path, isTarget)
+    // What leads nowhere is shown as a link.
+    const shown =
+      !found.ok && !follows && found.error === 'ENOENT' ? files.stat(path, false) : found
+    if (shown.ok) return shown.value
+    yield* failed(this.#process, 'cannot access', path, shown.error)
+    this.code = this.#isGnu ? 2 : 1
+    return undefined
+  }
+
+  *printFolder(path: string): Task<void> {
+    const rest = this.#process.busy(10)
+    if (rest) yield* wait(rest)
+    const { files } = this.#process
+    const names = files.list(path)
+    if (!names.ok) {
+      const what = this.#isGnu ? 'cannot open directory' : "can't open"
+      yield* this.#process.complain(`${what} '${path}': Permission denied`)
+      this.code = this.#isGnu ? 2 : 1
+      return
+    }
+    if (this.isNamed) {
+      yield* this.#process.print(`${this.#hasPrinted ? '\n' : ''}${path}:\n`)
+      this.#hasPrinted = true
+    }
+    const all = this.#options.has('a') ? ['.', '..', ...names.value] : names.value
+    const isHidden = (name: string) => name.startsWith('.')
+    const shown = this.#options.has('a') || this.#options.has('A') || this.#options.has('f')
+    const entries: Entry[] = []
+    for (const name of all.filter((one) => shown || !isHidden(one))) {
+      const full = joined(path, name)
+      const found = files.stat(full, this.#options.has('L'))
+      const node = found.ok ? found : files.stat(full, false)
+      if (node.ok) entries.push({ name, path: full, node: node.value })
+    }
+    const sorted = this.sorted(entries)
+    if (this.#options.has('s') || this.#isLong) {
+      const total = entries.reduce((sum, { node }) => sum + diskKb(node), 0)
+      yield* this.#process.print(`total ${this.#long.total(total)}\n`)
+    }
+    yield* this.print(sorted)
+    if (!this.#options.has('R')) return
+    for (const { name, path: child, node } of sorted) {
+      if (node.type === 'folder' && name !== '.' && name !== '..') yield* this.printFolder(child)
+    }
+  }
+
+  *print(entries: readonly Entry[]): Task<void> {
+    this.#hasPrinted = true
+    const { style } = this.#process
+    // Into a pipe, names are for a program.
+    const terminal = keyboardOf(this.#process)?.terminal
+    const options = this.#options
+    const when = options.has('color') ? options.value('color') : this.#isGnu ? 'never' : 'auto'
+    const hasColor = when === 'auto' ? terminal !== undefined : when !== 'never'
+    const write = (name: string, node: FileNode) => {
+      const text = marked(name, node, options, style)
+      const seen = hasColor ? colored(name, node, style) + text.slice(name.length) : text
+      return { text, seen }
+    }
+    if (this.#isLong) {
+      yield* this.#process.print(this.#long.lines(entries, (name, node) => write(name, node).seen))
+      return
+    }
+    const prefix = this.#long.prefixes(entries)
+    const cells = entries.map(({ name, node }, i) => {
+      const { text, seen } = write(name, node)
+      return { width: (prefix[i] + text).length, text: prefix[i] + seen }
+    })
+    const layout = options.last('1', 'C', 'x', 'm') ?? (terminal ? 'C' : '1')
+    if (layout === '1') {
+      yield* this.#process.print(cells.map(({ text }) => `${text}\n`).join(''))
+      return
+    }
+    if (layout === 'm') {
+      yield* this.#process.print(`${cells.map(({ text }) => text).join(', ')}\n`)
+      return
+    }
+    const width = Number(options.value('w') ?? terminal?.columns ?? 80) || 80
+    yield* this.#process.print(inColumns(cells, { width, style, isAcross: layout === 'x' }))
+  }
+
+  sorted(entries: readonly Entry[]): readonly Entry[] {
+    const options = this.#options
+    const by = options.last('S', 't', 'X', 'U', 'f', 'sort')
+    const kind = by === 'sort' ? options.value('sort') : by
+    const extension = (name: string) => /\.[^.]*$/.exec(name)?.[0] ?? ''
+    const byName = (a: Entry, b: Entry) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0)
+    const orders: { readonly [kind: string]: (a: Entry, b: Entry) => number } = {
+      S: (a, b) => sizeOf(b.node) - sizeOf(a.node),
+      t: (a, b) => b.node.modified - a.node.modified,
+      X: (a, b) =>
+        (extension(a.name) < extension(b.name) ? -1 : 1) *
+        Number(extension(a.name) !== extension(b.name)),
+    }
+    const order =
+      orders[{ size: 'S', time: 't', extension: 'X' }[kind ?? ''] ?? kind ?? ''] ?? (() => 0)
+    const sorted = [...entries].sort((a, b) => order(a, b) || byName(a, b))
+    if (options.has('r')) sorted.reverse()
+    if (!options.has('group-directories-first')) return sorted
+    const { files } = this.#process
+    const isFirst = ({ path, node }: Entry) => {
+      const found = this.#isGnu ? files.stat(path) : undefined
+      return (found?.ok ? found.value : node).type === 'folder'
+    }
+    return [...sorted.filter(isFirst), ...sorted.filter((entry) => !isFirst(entry))]
+  }
+
+  get #isLong(): boolean {
+    const { style } = this.#process
+    const kinds = style === 'gnu' ? ['l', 'n', 'g', 'o', 'full-time'] : ['l', 'n', 'full-time']
+    return kinds.some((kind) => this.#options.has(kind))
+  }
+
+  get #long(): LongFormat {
+    return new LongFormat(this.#process, this.#options)
+  }
+}

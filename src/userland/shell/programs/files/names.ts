@@ -1,0 +1,131 @@
+import type { Task } from '../../../../sim/task'
+import { errorText, type FileResult } from '../../../files/errno'
+import { misuse, type OptionRules, readOptions } from '../../options'
+import type { Process } from '../../process'
+import { baseName, folderName, joined } from './paths'
+
+const basenameRules: OptionRules = {
+  short: '+as:',
+  gnu: { short: 'z', long: { multiple: 'a', suffix: 's', zero: 'z' } },
+  usage: 'FILE [SUFFIX] | -a FILE... | -s SUFFIX FILE...',
+}
+
+export function* basename(process: Process): Task<number> {
+  const options = yield* readOptions(process, basenameRules)
+  if (typeof options === 'number') return options
+  const { operands } = options
+  const isMany = options.has('a') || options.has('s')
+  if (operands.length === 0) return yield* misuse(process, basenameRules, 'missing operand')
+  if (!isMany && operands.length > 2) {
+    return yield* misuse(process, basenameRules, `extra operand '${operands[2]}'`)
+  }
+  const suffix = options.value('s') ?? (isMany ? '' : (operands[1] ?? ''))
+  const names = (isMany ? operands : operands.slice(0, 1)).map((path) => {
+    const name = baseName(path)
+    const isCut = suffix !== '' && name !== suffix && name.endsWith(suffix)
+    return isCut ? name.slice(0, -suffix.length) : name
+  })
+  const end = options.has('z') ? '\0' : '\n'
+  yield* process.print(names.map((name) => name + end).join(''))
+  return 0
+}
+
+const dirnameRules: OptionRules = {
+  short: '',
+  gnu: { short: 'z', long: { zero: 'z' } },
+  usage: 'FILENAME',
+}
+
+export function* dirname(process: Process): Task<number> {
+  const isGnu = process.style === 'gnu'
+  // Busybox counts its words before it looks at them.
+  if (!isGnu && process.args.length > 2) return yield* misuse(process, dirnameRules)
+  const options = yield* readOptions(process, dirnameRules)
+  if (typeof options === 'number') return options
+  const { operands } = options
+  if (operands.length === 0) return yield* misuse(process, dirnameRules, 'missing operand')
+  const end = options.has('z') ? '\0' : '\n'
+  yield* process.print(operands.map((path) => folderName(path) + end).join(''))
+  return 0
+}
+
+const readlinkRules: OptionRules = {
+  short: 'fnv',
+  gnu: {
+    short: 'emqsz',
+    long: {
+      canonicalize: 'f',
+      'canonicalize-existing': 'e',
+      'canonicalize-missing': 'm',
+      'no-newline': 'n',
+      verbose: 'v',
+    },
+  },
+  usage: '[-fnv] FILE',
+}
+
+export function* readlink(process: Process): Task<number> {
+  const options = yield* readOptions(process, readlinkRules)
+  if (typeof options === 'number') return options
+  const { operands } = options
+  if (operands.length === 0) return yield* misuse(process, readlinkRules, 'missing operand')
+  let code = 0
+  for (const path of operands) {
+    const isReal = options.last('f', 'e', 'm')
+    const found = process.files.stat(path, false)
+    let target: FileResult<string> = { ok: false, error: found.ok ? 'EINVAL' : found.error }
+    if (isReal) target = realPathOf(process, path, isReal)
+    else if (found.ok && found.value.type === 'link')
+      target = { ok: true, value: found.value.target }
+    if (target.ok) yield* process.print(target.value + (options.has('n') ? '' : '\n'))
+    else {
+      if (options.has('v')) yield* process.complain(`${path}: ${errorText(target.error)}`)
+      code = 1
+    }
+  }
+  return code
+}
+
+const realpathRules: OptionRules = {
+  short: '',
+  gnu: {
+    short: 'emsqLPz',
+    long: {
+      'canonicalize-existing': 'e',
+      'canonicalize-missing': 'm',
+      'no-symlinks': 's',
+      quiet: 'q',
+      'relative-to': ':',
+    },
+  },
+  usage: 'FILE...',
+}
+
+export function* realpath(process: Process): Task<number> {
+  const options = yield* readOptions(process, realpathRules)
+  if (typeof options === 'number') return options
+  const { operands } = options
+  if (operands.length === 0) return yield* misuse(process, realpathRules, 'missing operand')
+  let code = 0
+  for (const path of operands) {
+    const real = realPathOf(process, path, options.last('e', 'm') ?? 'f')
+    if (real.ok) yield* process.print(`${real.value}\n`)
+    else {
+      if (!options.has('q')) yield* process.complain(`${path}: ${errorText(real.error)}`)
+      code = 1
+    }
+  }
+  return code
+}
+
+/** `f`: the last name may be missing; `e`: nothing may; `m`: all may. */
+function realPathOf({ files }: Process, path: string, how: string): FileResult<string> {
+  const found = files.find(path)
+  if (how === 'm' && !found.ok) {
+    const parent = realPathOf({ files } as Process, folderName(path), how)
+    return parent.ok ? { ok: true, value: joined(parent.value, baseName(path)) } : parent
+  }
+  if (!found.ok) return found
+  if (how === 'e' && !found.value.node) return { ok: false, error: 'ENOENT' }
+  return { ok: true, value: found.value.path || '/' }
+}

@@ -1,0 +1,69 @@
+import type { Task } from '../../../../sim/task'
+import { misuse, type OptionRules, readOptions } from '../../options'
+import type { Process } from '../../process'
+import { baseName } from './paths'
+import { removeAll } from './remove'
+
+const rules: OptionRules = {
+  short: 'irRfv',
+  gnu: {
+    short: 'dI',
+    long: {
+      recursive: 'r',
+      force: 'f',
+      verbose: 'v',
+      dir: 'd',
+      interactive: '::',
+      'preserve-root': '::',
+      'no-preserve-root': '',
+    },
+  },
+  usage: '[-irf] FILE...',
+}
+
+export function* rm(process: Process): Task<number> {
+  const options = yield* readOptions(process, rules)
+  if (typeof options === 'number') return options
+  const isForced = options.last('f', 'i') === 'f'
+  if (options.operands.length === 0) {
+    return isForced ? 0 : yield* misuse(process, rules, 'missing operand')
+  }
+  const isGnu = process.style === 'gnu'
+  const isRecursive = options.has('r') || options.has('R')
+  let code = 0
+  for (const path of options.operands) {
+    const name = baseName(path)
+    const isRoot = isRecursive && isGnu && name === '/' && !options.has('no-preserve-root')
+    if (isRoot) {
+      yield* process.complain("it is dangerous to operate recursively on '/'")
+      yield* process.complain('use --no-preserve-root to override this failsafe')
+      code = 1
+    } else if ((name === '.' || name === '..') && (isRecursive || !isGnu)) {
+      const text = isGnu
+        ? `refusing to remove '.' or '..' directory: skipping '${path}'`
+        : "can't remove '.' or '..'"
+      yield* process.complain(text)
+      code = 1
+    } else {
+      const isFine = yield* removeAll(process, path, {
+        isRecursive,
+        isForced,
+        asks: options.last('f', 'i') === 'i',
+        isVerbose: options.has('v'),
+        takesFolders: options.has('d'),
+      })
+      if (!isFine) code = 1
+    }
+  }
+  return code
+}
+
+/** Removes one name. */
+export function* unlink(process: Process): Task<number> {
+  const options = yield* readOptions(process, { short: '', usage: 'FILE' })
+  if (typeof options === 'number') return options
+  const [path] = options.operands
+  if (path === undefined)
+    return yield* misuse(process, { short: '', usage: 'FILE' }, 'missing operand')
+  return (yield* removeAll(process, path, {})) ? 0 : 1
+}

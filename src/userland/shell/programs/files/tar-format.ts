@@ -1,0 +1,158 @@
+import { type Micros, seconds } from '../../../../sim/time'
+import { type Bytes, bytesOf, textOf } from '../../../files/bytes'
+
+/** One entry of an archive. */
+export interface Member {
+  /** A folder's ends with a slash. */
+  readonly path: string
+  readonly type: 'file' | 'folder' | 'link' | 'hard link' | 'other'
+  readonly mode: number
+  readonly uid: number
+  readonly gid: number
+  readonly user: string
+  readonly group: string
+  readonly modified: Micros
+  /** Where a link leads. */
+  readonly target: string
+  readonly content: Bytes
+}
+
+export const blockBytes = 512
+const nameMax = 100
+const flags = { file: '0', 'hard link': '1', link: '2', folder: '5', other: '3' }
+
+/** What is too long for a header stands in a member before it, which busybox leaves to nobody. */
+export function writeMember(member: Member, isGnu: boolean): Bytes {
+  const path = bytesOf(member.path)
+  const target = bytesOf(member.target)
+  const before =
+    (target.length > nameMax ? longText('K', target, isGnu) : '') +
+    (path.length > nameMax ? longText('L', path, isGnu) : '')
+  const header = headerOf({ ...member, path, target }, member.content.length, flags[member.type])
+  return before + header + padded(member.content)
+}
+
+type Head = Omit<Member, 'content' | 'type'>
+
+function longText(flag: string, text: Bytes, isGnu: boolean): Bytes {
+  const owner = isGnu ? 'root' : ''
+  const nobody = { uid: 0, gid: 0, user: owner, group: owner, modified: 0, target: '' }
+  const head = { ...nobody, mode: isGnu ? 0o644 : 0, path: '././@LongLink' }
+  const content = `${text}\0`
+  return headerOf(head, content.length, flag) + padded(content)
+}
+
+function padded(content: Bytes): Bytes {
+  return content + '\0'.repeat((blockBytes - (content.length % blockBytes)) % blockBytes)
+}
+
+function headerOf(head: Head, size: number, flag: string): Bytes {
+  const text = (value: string, width: number) => value.slice(0, width).padEnd(width, '\0')
+  const octal = (value: number, width: number) => `${value.toString(8).padStart(width - 1, '0')}\0`
+  const { path, mode, uid, gid, user, group, modified, target } = head
+  const start = [
+    ...[text(path, nameMax), octal(mode, 8), octal(uid, 8), octal(gid, 8), octal(size, 12)],
+    octal(Math.max(0, Math.floor(modified / seconds(1))), 12),
+  ].join('')
+  const names = text(user, 32) + text(group, 32)
+  const end = text(`${flag}${text(target, nameMax)}ustar  \0${names}`, 356)
+  let sum = 8 * 32
+  for (const part of [start, end]) {
+    for (let i = 0; i < part.length; i++) sum += part.charCodeAt(i)
+  }
+  return `${start}${sum.toString(8).padStart(6, '0')}\0 ${end}`
+}
+
+/** What is wrong with an archive. */
+export type TarFault = 'no archive' | 'cut off'
+
+/** All members, and what ends the archive before its time. Reads old, GNU's and POSIX's headers. */
+export function readMembers(archive: Bytes): { members: readonly Member[]; fault?: TarFault } {
+  const members: Member[] = []
+  let longer: { path?: string; target?: string; size?: number; modified?: Micros } = {}
+  for (let at = 0; at < archive.length; ) {
+    const header = archive.slice(at, at + blockBytes)
+    if (/^\0*$/.test(header)) return { members }
+    if (header.length < blockBytes) return { members, fault: at === 0 ? 'no archive' : 'cut off' }
+    if (!isWhole(header)) return { members, fault: 'no archive' }
+    const size = longer.size ?? numberAt(header, 124, 12)
+    const flag = header[156] as string
+    const from = at + blockBytes
+    const content = archive.slice(from, from + size)
+    if (content.length < size) return { members, fault: 'cut off' }
+    at = from + Math.ceil(size / blockBytes) * blockBytes
+    if (flag === 'L') longer = { ...longer, path: untilZero(content) }
+    else if (flag === 'K') longer = { ...longer, target: untilZero(content) }
+    else if (flag === 'x') longer = { ...longer, ...recordsOf(content) }
+    else if (flag !== 'g') {
+      members.push(memberOf(header, content, longer))
+      longer = {}
+    }
+  }
+  return { members }
+}
+
+function memberOf(
+  header: Bytes,
+  content: Bytes,
+  longer: { path?: string; target?: string; modified?: Micros },
+): Member {
+  const textAt = (at: number, width: number) => untilZero(header.slice(at, at + width))
+  const prefix = header.slice(257, 263) === 'ustar\0' ? textAt(345, 155) : ''
+  const path = longer.path ?? (prefix ? `${prefix}/` : '') + textAt(0, nameMax)
+  const flag = header[156] as string
+  const type = types[flag] ?? (path.endsWith('/') ? 'folder' : 'file')
+  return {
+    path: type === 'folder' && !path.endsWith('/') ? `${path}/` : path,
+    type,
+    mode: numberAt(header, 100, 8) & 0o7777,
+    uid: numberAt(header, 108, 8),
+    gid: numberAt(header, 116, 8),
+    user: textAt(265, 32),
+    group: textAt(297, 32),
+    modified: longer.modified ?? seconds(numberAt(header, 136, 12)),
+    target: longer.target ?? textAt(157, nameMax),
+    content: type === 'file' ? content : '',
+  }
+}
+
+const types: { readonly [flag: string]: Member['type'] } = {
+  ...{ 1: 'hard link', 2: 'link', 3: 'other', 4: 'other', 5: 'folder', 6: 'other' },
+}
+
+/** `27 path=a/very/long/name\n`, one after the other. */
+function recordsOf(content: Bytes) {
+  const longer: { path?: string; target?: string; size?: number; modified?: Micros } = {}
+  for (let at = 0; at < content.length; ) {
+    const length = Number.parseInt(content.slice(at), 10)
+    if (!(length > 0)) break
+    const [, key, value = ''] =
+      /^\d+ ([^=]+)=([\s\S]*)\n$/.exec(content.slice(at, at + length)) ?? []
+    if (key === 'path') longer.path = textOf(value)
+    if (key === 'linkpath') longer.target = textOf(value)
+    if (key === 'size') longer.size = Number(value)
+    if (key === 'mtime') longer.modified = Math.floor(seconds(Number(value)))
+    at += length
+  }
+  return longer
+}
+
+function isWhole(header: Bytes): boolean {
+  let sum = 8 * 32
+  for (let i = 0; i < blockBytes; i++) if (i < 148 || i > 155) sum += header.charCodeAt(i)
+  return sum === numberAt(header, 148, 8)
+}
+
+function untilZero(bytes: Bytes): string {
+  const end = bytes.indexOf('\0')
+  return textOf(end < 0 ? bytes : bytes.slice(0, end))
+}
+
+/** In octal digits, or for large ones as a binary number behind a byte with its highest bit set. */
+function numberAt(header: Bytes, at: number, width: number): number {
+  const field = header.slice(at, at + width)
+  if (field.charCodeAt(0) < 128) return Number.parseInt(field.replace(/\0/g, ' ').trim() || '0', 8)
+  let value = 0
+  for (let i = 1; i < width; i++) value = value * 256 + field.charCodeAt(i)
+  return value
+}

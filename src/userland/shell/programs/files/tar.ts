@@ -1,0 +1,84 @@
+import type { Task } from '../../../../sim/task'
+import { type OptionRules, readOptions } from '../../options'
+import type { Process } from '../../process'
+import { createArchive } from './tar-create'
+import { extractArchive } from './tar-extract'
+
+const rules: OptionRules = {
+  short: 'cxtruzjJaf:vC:X:T:mpokOhPSkw',
+  long: {
+    ...{ exclude: ':', 'strip-components': ':', 'numeric-owner': '', overwrite: '', totals: '' },
+    ...{ 'no-recursion': '', 'to-command': ':', 'exclude-from': 'X', 'files-from': 'T', file: 'f' },
+    ...{
+      create: 'c',
+      extract: 'x',
+      list: 't',
+      gzip: 'z',
+      verbose: 'v',
+      directory: 'C',
+      touch: 'm',
+    },
+    ...{ 'same-permissions': 'p', 'preserve-permissions': 'p', dereference: 'h', 'to-stdout': 'O' },
+    ...{ 'no-same-owner': 'o', 'same-owner': '', 'absolute-names': 'P', 'keep-old-files': 'k' },
+  },
+  gnu: {
+    long: {
+      ...{ get: 'x', append: 'r', 'no-same-permissions': '', owner: ':', group: ':', mtime: ':' },
+      ...{
+        warning: ':',
+        wildcards: '',
+        anchored: '',
+        'no-overwrite-dir': '',
+        transform: ':',
+        sort: ':',
+      },
+      ...{ format: ':', 'exclude-vcs': '', 'one-file-system': '', 'auto-compress': 'a' },
+    },
+  },
+  usage: 'c|x|t [-ZzJjahmvokO] [-f TARFILE] [-C DIR] [FILE]...',
+  misuse: { gnu: 2 },
+}
+
+export function* tar(process: Process): Task<number> {
+  const options = yield* readOptions(process, rules, withDashes(process.args.slice(1)))
+  if (typeof options === 'number') return options
+  const deed = options.last('c', 'x', 't', 'r', 'u')
+  if (deed === 'c') {
+    if (options.operands.length > 0 || options.has('T'))
+      return yield* createArchive(process, options)
+    const isGnu = process.style === 'gnu'
+    return yield* refuse(
+      process,
+      isGnu ? 'Cowardly refusing to create an empty archive' : undefined,
+    )
+  }
+  if (deed === 'x' || deed === 't') return yield* extractArchive(process, options, deed === 't')
+  const text = "You must specify one of the '-Acdtrux', '--delete' or '--test-label' options"
+  return yield* refuse(process, text)
+}
+
+/** GNU's tar names another way to learn more than the rest of GNU. */
+function* refuse(process: Process, text: string | undefined): Task<number> {
+  if (process.style === 'gnu') {
+    yield* process.complain(text ?? '')
+    const name = process.args[0]
+    yield* process.errors.write(`Try '${name} --help' or '${name} --usage' for more information.\n`)
+    return 2
+  }
+  if (text === undefined) {
+    yield* process.complain('empty archive')
+    return 1
+  }
+  const options = yield* readOptions(process, rules, ['--help'])
+  return typeof options === 'number' ? 1 : 1
+}
+
+/** `tar xvf all.tar -C to`: letters without a dash take their values from the words behind them. */
+function withDashes(args: readonly string[]): readonly string[] {
+  const [letters = '', ...rest] = args
+  if (letters === '' || letters.startsWith('-')) return args
+  const words = [...letters].flatMap((letter) =>
+    'fCXTbI'.includes(letter) ? [`-${letter}`, rest.shift() ?? ''] : [`-${letter}`],
+  )
+  return [...words, ...rest]
+}

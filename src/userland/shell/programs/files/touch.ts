@@ -1,0 +1,50 @@
+import type { Task } from '../../../../sim/task'
+import type { Micros } from '../../../../sim/time'
+import type { Options } from '../../getopt'
+import { misuse, type OptionRules, readOptions } from '../../options'
+import { parseDate, parseStamp } from '../../parse-date'
+import type { Process } from '../../process'
+import { failed } from './faults'
+
+const rules: OptionRules = {
+  short: 'chamd:t:r:f',
+  long: { 'no-create': 'c', date: 'd', reference: 'r', 'no-dereference': 'h' },
+  gnu: { long: { time: ':' } },
+  usage: '[-cham] [-d DATE] [-t DATE] [-r FILE] FILE...',
+}
+
+export function* touch(process: Process): Task<number> {
+  const options = yield* readOptions(process, rules)
+  if (typeof options === 'number') return options
+  if (options.operands.length === 0) return yield* misuse(process, rules, 'missing file operand')
+  const { files, computer } = process
+  const time = yield* timeOf(process, options)
+  if (time === undefined) return 1
+  let code = 0
+  for (const path of options.operands) {
+    const follow = !options.has('h')
+    if (options.has('c') && !files.stat(path, follow).ok) continue
+    const touched = files.touch(path, time ?? computer.now(), follow)
+    if (!touched.ok) code = yield* failed(process, 'cannot touch', path, touched.error)
+  }
+  return code
+}
+
+/** Undefined after a complaint. */
+function* timeOf(process: Process, options: Options): Task<Micros | undefined> {
+  const now = process.computer.now()
+  const isGnu = process.style === 'gnu'
+  const [date, stamp, reference] = [options.value('d'), options.value('t'), options.value('r')]
+  if (reference !== undefined) {
+    const found = process.files.stat(reference)
+    if (found.ok) return found.value.modified
+    yield* failed(process, 'failed to get attributes of', reference, found.error)
+    return undefined
+  }
+  const text = date ?? stamp
+  if (text === undefined) return now
+  const time = date === undefined ? parseStamp(text, now) : parseDate(text, now, isGnu)
+  if (time !== undefined) return time
+  yield* process.complain(`invalid date ${isGnu ? 'format ' : ''}'${text}'`)
+  return undefined
+}

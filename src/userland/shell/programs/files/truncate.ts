@@ -1,0 +1,53 @@
+import type { Task } from '../../../../sim/task'
+import { errorText } from '../../../files/errno'
+import { misuse, type OptionRules, readOptions } from '../../options'
+import type { Process } from '../../process'
+import { parseSize } from './parse-size'
+
+const rules: OptionRules = {
+  short: 'cs:',
+  gnu: { short: 'r:o', long: { size: 's', 'no-create': 'c', reference: 'r' } },
+  usage: '[-c] -s SIZE FILE...',
+}
+
+export function* truncate(process: Process): Task<number> {
+  const options = yield* readOptions(process, rules)
+  if (typeof options === 'number') return options
+  const { files, style } = process
+  const isGnu = style === 'gnu'
+  const reference = options.value('r')
+  const like = reference === undefined ? undefined : files.read(reference)
+  const text = options.value('s') ?? (like?.ok ? String(like.value.length) : undefined)
+  if (text === undefined) {
+    return yield* misuse(process, rules, "you must specify either '--size' or '--reference'")
+  }
+  if (options.operands.length === 0) return yield* misuse(process, rules, 'missing file operand')
+  const [, sign = '', digits = ''] = /^([-+<>/%]?)(.*)$/.exec(text) ?? []
+  const amount = isGnu || sign === '' ? parseSize(digits) : undefined
+  if (amount === undefined) {
+    yield* process.complain(isGnu ? `Invalid number: '${text}'` : `invalid number '${text}'`)
+    return 1
+  }
+  let code = 0
+  for (const path of options.operands) {
+    if (options.has('c') && !files.exists(path)) continue
+    const opened = files.open(path, 'append')
+    const resized = opened.ok
+      ? opened.value.truncate(sizeFrom(opened.value.size, sign, amount))
+      : opened
+    if (resized.ok) continue
+    const what = isGnu ? `cannot open '${path}' for writing` : path
+    yield* process.complain(`${what}: ${errorText(resized.error)}`)
+    code = 1
+  }
+  return code
+}
+
+function sizeFrom(old: number, sign: string, amount: number): number {
+  if (sign === '+') return old + amount
+  if (sign === '-') return Math.max(0, old - amount)
+  if (sign === '<') return Math.min(old, amount)
+  if (sign === '>') return Math.max(old, amount)
+  if (sign === '/') return old - (old % amount)
+  return sign === '%' ? Math.ceil(old / amount) * amount : amount
+}

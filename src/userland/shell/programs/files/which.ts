@@ -1,0 +1,33 @@
+import type { Task } from '../../../../sim/task'
+import { executes } from '../../../files/user'
+import { misuse, type OptionRules, readOptions } from '../../options'
+import type { Process } from '../../process'
+import { joined } from './paths'
+
+const rules: OptionRules = { short: 'as', usage: '[-a] COMMAND...' }
+
+export function* which(process: Process): Task<number> {
+  const options = yield* readOptions(process, rules)
+  if (typeof options === 'number') return options
+  const { files, variables, style } = process
+  if (options.operands.length === 0) return style === 'gnu' ? 1 : yield* misuse(process, rules)
+  const folders = (variables.get('PATH') ?? '/sbin:/usr/sbin:/bin:/usr/bin').split(':')
+  let code = 0
+  for (const name of options.operands) {
+    const paths = name.includes('/') ? [name] : folders.map((folder) => joined(folder || '.', name))
+    const found = paths.filter((path) => {
+      const there = files.stat(path)
+      return there.ok && there.value.type === 'file' && files.may(path, executes)
+    })
+    if (found.length === 0) code = 1
+    const shown = options.has('a') ? found : found.slice(0, 1)
+    yield* process.print(shown.map((path) => `${path}\n`).join(''))
+  }
+  return code
+}
+
+/** All that is written is on the disk already. */
+// biome-ignore lint/correctness/useYield: it never has to wait
+export function* sync(): Task<number> {
+  return 0
+}

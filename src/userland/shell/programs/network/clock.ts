@@ -1,0 +1,53 @@
+import type { Micros } from '../../../../sim/time'
+
+const days = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed']
+const months = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ')
+const secondsPerDay = 86_400
+
+/** A moment taken apart, in UTC. */
+export interface Moment {
+  readonly year: number
+  /** From 1. */
+  readonly month: number
+  readonly day: number
+  readonly weekday: string
+  /** `00:00:00`. */
+  readonly time: string
+}
+
+export function momentOf(wall: Micros): Moment {
+  const all = Math.floor(wall / 1_000_000)
+  const since = Math.floor(all / secondsPerDay)
+  const rest = all - since * secondsPerDay
+  let year = 1970
+  let left = since
+  const lengthOf = (y: number) => (isLeap(y) ? 366 : 365)
+  for (; left >= lengthOf(year); year++) left -= lengthOf(year)
+  let month = 1
+  const daysIn = (m: number) =>
+    m === 2 ? (isLeap(year) ? 29 : 28) : [4, 6, 9, 11].includes(m) ? 30 : 31
+  for (; left >= daysIn(month); month++) left -= daysIn(month)
+  const parts = [Math.floor(rest / 3_600), Math.floor(rest / 60) % 60, rest % 60]
+  const time = parts.map((part) => String(part).padStart(2, '0')).join(':')
+  return { year, month, day: left + 1, weekday: days[since % 7] as string, time }
+}
+
+function isLeap(year: number): boolean {
+  return year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0)
+}
+
+/** `Thu Jan  1 00:00:00 UTC 2026`. */
+export function clock(wall: Micros): string {
+  const { year, month, day, weekday, time } = momentOf(wall)
+  return `${weekday} ${months[month - 1]} ${String(day).padStart(2)} ${time} UTC ${year}`
+}
+
+/** `2026-01-01 00:00:00`. */
+export function plainClock(wall: Micros): string {
+  const { year, month, day, time } = momentOf(wall)
+  return `${year}-${String(month).padStart(2, '0')}-${String(day).padStart(2, '0')} ${time}`
+}
+
+export function monthName(month: number): string {
+  return months[month - 1] as string
+}

@@ -1,0 +1,45 @@
+import { type Task, wait } from '../../../../sim/task'
+import { seconds } from '../../../../sim/time'
+import type { Process } from '../../process'
+import { answerText, parseRequest } from './raw-http'
+
+const patience = seconds(30)
+
+/**
+ * Sends what is read, and prints what comes back: a request of HTTP when it is whole, anything else
+ * line by line.
+ */
+export function* converse(
+  process: Process,
+  address: string,
+  port: number,
+  protocol: 'text' | 'udp',
+): Task<void> {
+  const { network } = process.computer
+  const session = `${process.pid}-${process.computer.random(1 << 30)}`
+  let text = ''
+  for (;;) {
+    const part = yield* process.input.read()
+    text += part
+    const request = /^[A-Z]+ \S+ HTTP\//.test(text) ? parseRequest(text) : undefined
+    if (request) {
+      const outcome = yield* wait(network.http(address, port, request, patience))
+      if (outcome.ok) yield* process.write(answerText(outcome.value))
+      return
+    }
+    const isRequest = /^[A-Z]+ \S+ HTTP\//.test(text)
+    const lines: string[] = isRequest ? [] : (text.match(/[^\n]*\n/g) ?? [])
+    if (!isRequest) text = text.slice(lines.join('').length)
+    if (part === '' && text !== '') lines.push(text)
+    for (const line of lines) {
+      const outcome = yield* wait(
+        network.talk(address, port, { protocol, session, text: line }, patience),
+      )
+      if (!outcome.ok) return
+      yield* process.write(outcome.value)
+      // The server has hung up.
+      if (/^HTTP\/1.1 400 .*\r\nConnection: close\r\n/s.test(outcome.value)) return
+    }
+    if (part === '') return
+  }
+}

@@ -1,0 +1,185 @@
+import { formatIpv6, parseIpv6 } from '../../../../api/machinery/ipv6'
+import type { Task } from '../../../../sim/task'
+import { hardwareOf as hardwareFacts } from '../../hardware'
+import type { Network } from '../../network'
+import type { Process } from '../../process'
+
+/** A pod's interface has its address in the hardware's: `0a:58:0a:f4:01:05`. */
+function hardwareOf(address: string): string {
+  const parts = address.split('.').map((part) => Number(part).toString(16).padStart(2, '0'))
+  return ['0a', '58', ...parts].join(':')
+}
+
+function subnetOf(address: string): {
+  readonly gateway: string
+  readonly net: string
+  readonly last: string
+} {
+  const three = address.split('.').slice(0, 3).join('.')
+  return { gateway: `${three}.1`, net: `${three}.0`, last: `${three}.255` }
+}
+
+const netAdmin = 2 ** 12
+
+/** Whether the process may change interfaces and routes. */
+function mayChange({ files, computer }: Process): boolean {
+  const { capabilities = 0 } = hardwareFacts(computer)
+  return files.user.uid === 0 && Math.floor(capabilities / netAdmin) % 2 === 1
+}
+
+/** The address that an interface gives itself, by the hardware's. */
+function linkLocalOf(address: string): string {
+  const [a = 0, b = 0, c = 0, d = 0] = address.split('.').map(Number)
+  return formatIpv6([0xfe80, 0, 0, 0, 0x0858, (a << 8) + 0xff, 0xfe00 + b, (c << 8) + d])
+}
+
+/** `fd00:10:244:1::3` lies in `fd00:10:244:1::/64`. */
+function subnetOf6(address: string): { readonly net: string; readonly gateway: string } {
+  const groups = [...(parseIpv6(address) ?? []).slice(0, 4), 0, 0, 0]
+  return { net: formatIpv6([...groups, 0]), gateway: formatIpv6([...groups, 1]) }
+}
+
+const forever = '       valid_lft forever preferred_lft forever\n'
+
+/** What `ip addr` says of the addresses of IPv6, where the interface has some. */
+function inet6Of({ address, address6 }: Network): string {
+  if (address6 === undefined) return ''
+  const lines = [`${address6}/64 scope global`, `${linkLocalOf(address)}/64 scope link`]
+  return lines.map((line) => `    inet6 ${line} \n${forever}`).join('')
+}
+
+function* routes6(process: Process, to?: string): Task<void> {
+  const { address6 } = process.computer.network
+  if (address6 === undefined) return
+  const { gateway, net } = subnetOf6(address6)
+  const end = 'metric 256 pref medium'
+  yield* process.print(
+    to
+      ? `${to} from :: via ${gateway} dev eth0 src ${address6} metric 1024 pref medium\n`
+      : `${net}/64 dev eth0 proto kernel ${end}\nfe80::/64 dev eth0 proto kernel ${end}\ndefault via ${gateway} dev eth0 metric 1024 pref medium\n`,
+  )
+}
+
+export function* ip(process: Process): Task<number> {
+  const { network } = process.computer
+  const { address, address6 } = network
+  const { gateway, net, last } = subnetOf(address)
+  const args = process.args.slice(1)
+  const isBrief = args.some((arg) => /^-br(ief)?$/.test(arg))
+  const [object = '', ...rest] = args.filter((arg) => !arg.startsWith('-'))
+  if (/^(add|del|delete|set|change|replace|flush)$/.test(rest[0] ?? '')) {
+    // What is changed is not kept: nobody here looks at it.
+    if (mayChange(process)) return 0
+    const text = 'RTNETLINK answers: Operation not permitted'
+    yield* process.errors.write(process.style === 'gnu' ? `${text}\n` : `ip: ${text}\n`)
+    return 2
+  }
+  const state = process.style === 'gnu' ? ' state UNKNOWN group default' : ''
+  const up = process.style === 'gnu' ? ' state UP group default' : ''
+  const device = rest.find((word) => /^(lo|eth0)$/.test(word))
+  const family = args.findLast((arg) => /^-[46]$/.test(arg))
+  const brief6 = address6 ? `${address6}/64 ${linkLocalOf(address)}/64 ` : ''
+  const links = [
+    {
+      name: 'lo',
+      brief: 'lo               UNKNOWN        127.0.0.1/8 ::1/128 \n',
+      link: `1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue${state} qlen 1000\n    link/loopback 00:00:00:00:00:00 brd 00:00:00:00:00:00\n`,
+      inet: `    inet 127.0.0.1/8 scope host lo\n${forever}`,
+      inet6: `    inet6 ::1/128 scope host \n${forever}`,
+    },
+    {
+      name: 'eth0',
+      brief: `eth0@if12        UP             ${address}/24 ${brief6}\n`,
+      link: `2: eth0@if12: <BROADCAST,MULTICAST,UP,LOWER_UP,M-DOWN> mtu 1500 qdisc noqueue${up} qlen 1000\n    link/ether ${hardwareOf(address)} brd ff:ff:ff:ff:ff:ff\n`,
+      inet: `    inet ${address}/24 brd ${last} scope global eth0\n${forever}`,
+      inet6: inet6Of(network),
+    },
+  ].filter(({ name }) => device === undefined || name === device)
+  if (/^a(d(d(r(e(s(s)?)?)?)?)?)?$/.test(object)) {
+    const told = links.map(({ brief, link, inet, inet6 }) => {
+      if (isBrief) return brief
+      const addresses = (family === '-6' ? '' : inet) + (family === '-4' ? '' : inet6)
+      return addresses === '' ? '' : link + addresses
+    })
+    yield* process.print(told.join(''))
+  } else if (/^l(i(n(k)?)?)?$/.test(object)) {
+    yield* process.print(links.map(({ link }) => link).join(''))
+  } else if (/^r(o(u(t(e)?)?)?)?$/.test(object)) {
+    const get = rest[0] === 'get' ? rest[1] : undefined
+    if (family === '-6' || get?.includes(':')) {
+      yield* routes6(process, get)
+      return 0
+    }
+    yield* process.print(
+      get
+        ? `${get} via ${gateway} dev eth0  src ${address} \n`
+        : `default via ${gateway} dev eth0 \n${net}/24 dev eth0 scope link  src ${address} \n`,
+    )
+  } else if (/^n(e(i(g(h)?)?)?)?$/.test(object)) {
+    yield* process.print(`${gateway} dev eth0 lladdr ${hardwareOf(gateway)} REACHABLE \n`)
+  } else {
+    yield* process.errors.write(
+      object === ''
+        ? 'Usage: ip [ OPTIONS ] OBJECT { COMMAND | help }\n'
+        : `Object "${object}" is unknown, try "ip help".\n`,
+    )
+    return object === '' ? 255 : 1
+  }
+  return 0
+}
+
+export function* ifconfig(process: Process): Task<number> {
+  const { address, address6 } = process.computer.network
+  const six = address6
+    ? [
+        `          inet6 addr: ${address6}/64 Scope:Global\n`,
+        `          inet6 addr: ${linkLocalOf(address)}/64 Scope:Link\n`,
+      ].join('')
+    : ''
+  const device = process.args.slice(1).find((arg) => !arg.startsWith('-'))
+  const counters = `          RX packets:98 errors:0 dropped:0 overruns:0 frame:0
+          TX packets:71 errors:0 dropped:0 overruns:0 carrier:0
+          collisions:0 txqueuelen:1000 
+          RX bytes:12068 (11.7 KiB)  TX bytes:6120 (5.9 KiB)
+
+`
+  const links: { readonly [name: string]: string } = {
+    eth0: `eth0      Link encap:Ethernet  HWaddr ${hardwareOf(address).toUpperCase()}  
+          inet addr:${address}  Bcast:${subnetOf(address).last}  Mask:255.255.255.0
+${six}          UP BROADCAST RUNNING MULTICAST  MTU:1500  Metric:1
+${counters}`,
+    lo: `lo        Link encap:Local Loopback  
+          inet addr:127.0.0.1  Mask:255.0.0.0
+          inet6 addr: ::1/128 Scope:Host
+          UP LOOPBACK RUNNING  MTU:65536  Metric:1
+${counters}`,
+  }
+  if (device !== undefined && !links[device]) {
+    yield* process.errors.write(
+      `ifconfig: ${device}: error fetching interface information: Device not found\n`,
+    )
+    return 1
+  }
+  yield* process.print(
+    device === undefined ? Object.values(links).join('') : (links[device] as string),
+  )
+  return 0
+}
+
+export function* route(process: Process): Task<number> {
+  const { gateway, net } = subnetOf(process.computer.network.address)
+  const row = (to: string, by: string, mask: string, flags: string) =>
+    `${to.padEnd(16)}${by.padEnd(16)}${mask.padEnd(16)}${flags.padEnd(6)}0      0        0 eth0\n`
+  yield* process.print(
+    'Kernel IP routing table\nDestination     Gateway         Genmask         Flags Metric Ref    Use Iface\n' +
+      row('0.0.0.0', gateway, '0.0.0.0', 'UG') +
+      row(net, '0.0.0.0', '255.255.255.0', 'U'),
+  )
+  return 0
+}
+
+export function* arp(process: Process): Task<number> {
+  const { gateway } = subnetOf(process.computer.network.address)
+  yield* process.print(`? (${gateway}) at ${hardwareOf(gateway)} [ether]  on eth0\n`)
+  return 0
+}

@@ -1,0 +1,166 @@
+import { Channel, Future, type Task, wait } from '../../../../sim/task'
+import { millis, seconds } from '../../../../sim/time'
+import type { Bytes } from '../../../files/bytes'
+import type { Options } from '../../getopt'
+import type { HttpAnswer, NetworkFault } from '../../network'
+import { misuse, readOptions } from '../../options'
+import type { Process } from '../../process'
+import { readAll } from '../../streams'
+import { findAddress, isAddress } from './addresses'
+import { outputOf } from './child'
+import { converse } from './converse'
+import { parseAnswer, requestText } from './raw-http'
+
+const rules = {
+  short: 'lkp:w:i:s:uvnzo:e:',
+  gnu: { short: '46CDdFhNrStUZI:M:m:O:P:q:T:V:W:X:x:' },
+  usage: `[OPTIONS] HOST PORT  - connect
+nc [OPTIONS] -l -p PORT [HOST] [PORT]  - listen
+
+	-e PROG	Run PROG after connect (must be last)
+	-l	Listen mode, for inbound connects
+	-lk	With -e, provides persistent server
+	-p PORT	Local port
+	-s ADDR	Local address
+	-w SEC	Timeout for connects and final net reads
+	-i SEC	Delay interval for lines sent
+	-n	Don't do DNS resolution
+	-u	UDP mode
+	-b	Allow broadcasts
+	-v	Verbose
+	-o FILE	Hex dump traffic
+	-z	Zero-I/O mode (scanning)`,
+}
+
+const faults: { readonly [fault in NetworkFault]: string } = {
+  refused: 'Connection refused',
+  reset: 'Connection reset by peer',
+  unreachable: 'Host is unreachable',
+  timeout: 'Operation timed out',
+  name: 'bad address',
+  again: 'bad address',
+}
+
+const kernelPatience = seconds(130)
+const scannedMax = 65_535
+
+export function* nc(process: Process): Task<number> {
+  const options = yield* readOptions(process, rules)
+  if (typeof options === 'number') return options
+  if (options.has('l')) return yield* listen(process, options)
+  const [host, ports] = options.operands
+  if (host === undefined || ports === undefined) {
+    if (process.style !== 'gnu') return yield* misuse(process, rules)
+    yield* process.errors.write(
+      'usage: nc [-46CDdFhklNnrStUuvZz] [-I length] [-i interval] [-M ttl]\n\t  [destination] [port]\n',
+    )
+    return 1
+  }
+  const [first = 0, last = first] = ports.split('-').map(Number)
+  let code = 1
+  for (let port = first; port <= Math.min(last, scannedMax); port++) {
+    code = Math.min(code, yield* connect(process, options, host, port))
+  }
+  return code
+}
+
+function* connect(process: Process, options: Options, host: string, port: number): Task<number> {
+  const { network } = process.computer
+  const isGnu = process.style === 'gnu'
+  const patience = options.value('w') ? seconds(Number(options.value('w'))) : kernelPatience
+  const { address, why: unknown } = yield* findAddress(
+    process,
+    host,
+    patience,
+    options.has('6') ? 6 : options.has('4') ? 4 : undefined,
+  )
+  if (address === undefined) {
+    yield* process.complain(
+      isGnu ? `getaddrinfo for host "${host}" port ${port}: ${unknown}` : `bad address '${host}'`,
+    )
+    return 1
+  }
+  // Nobody hears whether a packet has arrived.
+  const outcome = options.has('u')
+    ? { ok: true as const }
+    : yield* wait(network.connect(address, port, patience))
+  const isTold = options.has('v') || !isGnu
+  if (!outcome.ok) {
+    const why = faults[outcome.fault]
+    const kind = `port ${port} (tcp)`
+    const text = isGnu
+      ? outcome.fault === 'timeout'
+        ? `connect to ${host} ${kind} timed out: Operation now in progress`
+        : `connect to ${host} ${kind} failed: ${why}`
+      : options.has('v') || options.has('z')
+        ? `${host} (${address}:${port}): ${why}`
+        : `can't connect to remote host (${address}): ${why}`
+    if (isTold) yield* process.complain(text)
+    return 1
+  }
+  if (options.has('v')) {
+    const place = isAddress(host) ? host : `${host} (${address})`
+    yield* process.errors.write(
+      isGnu
+        ? `Connection to ${place} ${port} port [${options.has('u') ? 'udp' : 'tcp'}/*] succeeded!\n`
+        : `${host} (${address}:${port}) open\n`,
+    )
+  }
+  if (options.has('z')) return 0
+  yield* converse(process, address, port, options.has('u') ? 'udp' : 'text')
+  return 0
+}
+
+/** Prints what comes, and answers with what it reads. */
+function* listen(process: Process, options: Options): Task<number> {
+  const { network } = process.computer
+  const port = Number(options.value('p') ?? options.operands.at(-1))
+  if (!(port > 0)) return yield* misuse(process, rules)
+  const arrived = new Channel<{ readonly bytes: Bytes; readonly reply: Future<Bytes> }>()
+  const take = (bytes: Bytes): Future<Bytes> => {
+    const reply = new Future<Bytes>()
+    arrived.send({ bytes, reply })
+    return reply
+  }
+  const isUdp = options.has('u')
+  const isFree = network.listen(port, process.pid, {
+    name: 'nc',
+    protocol: isUdp ? 'udp' : 'tcp',
+    http: (request) => {
+      const answer = new Future<HttpAnswer>()
+      take(requestText(request)).onDone((text) => answer.resolve(parseAnswer(text)))
+      return answer
+    },
+    talk: ({ text }) => take(text),
+  })
+  if (!isFree) {
+    yield* process.complain(
+      process.style === 'gnu' ? 'Address already in use' : 'bind: Address in use',
+    )
+    return 1
+  }
+  if (options.has('v')) {
+    yield* process.errors.write(
+      process.style === 'gnu'
+        ? `Listening on 0.0.0.0 ${port}\n`
+        : `listening on [::]:${port} ...\n`,
+    )
+  }
+  try {
+    const program = options.value('e')
+    let input: Bytes | undefined
+    do {
+      const { bytes, reply } = yield* wait(arrived.receive())
+      if (program === undefined) {
+        yield* process.write(bytes)
+        input ??= process.terminal ? '' : yield* readAll(process.input)
+        reply.resolve(input)
+      } else reply.resolve(yield* outputOf(process, [program, ...options.operands], bytes))
+    } while (options.has('k'))
+    // What was answered must leave before the port closes.
+    yield* wait(process.computer.sleep(millis(1)))
+    return 0
+  } finally {
+    network.close(port, isUdp ? 'udp' : 'tcp')
+  }
+}

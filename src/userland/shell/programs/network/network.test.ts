@@ -1,0 +1,213 @@
+import { describe, expect, it } from 'vitest'
+import { seconds } from '../../../../sim/time'
+import { TestComputer } from '../../../../testing/computer'
+import { LocalNetwork } from '../../../../testing/local-network'
+import { nameServer } from '../../../../testing/name-server'
+import { newProgram } from '../../../files/node'
+import { networkPrograms } from '.'
+
+const names = Object.keys(networkPrograms)
+
+function newComputer(owner = '') {
+  const web = new LocalNetwork('10.96.1.2')
+  web.listen(80, 1, {
+    name: 'web',
+    http: ({ method, path, body }) => ({
+      status: path === '/old' ? 302 : path === '/none' ? 404 : 200,
+      headers: { 'Content-Type': 'text/plain', ...(path === '/old' ? { Location: '/new' } : {}) },
+      body: path === '/none' ? 'nothing\n' : `${method} ${path} ${body}\n`,
+    }),
+    talk: ({ text }) => `said ${text}`,
+  })
+  const full = 'web.default.svc.cluster.local'
+  const dns = new LocalNetwork('10.96.0.10')
+  dns.listen(53, 1, nameServer({ [full]: web.address }))
+  const network = new LocalNetwork('10.0.0.1', { web, [full]: web, gone: 'timeout', dns })
+  const files = {
+    'dev/null': '',
+    'etc/resolv.conf':
+      'search default.svc.cluster.local svc.cluster.local cluster.local\nnameserver 10.96.0.10\noptions ndots:5\n',
+    ...Object.fromEntries(names.map((name) => [`bin/${name}`, newProgram(owner + name)])),
+  }
+  return new TestComputer(files, networkPrograms, network)
+}
+
+/** What is said, first to the output and then to the errors, and the exit code. */
+function answerTo(line: string, owner = '', input = '') {
+  const ran = newComputer(owner).run(line.split(' '), { input, patience: seconds(200) })
+  return [ran.stdout, ran.stderr, ran.code]
+}
+
+describe('curl', () => {
+  it.each([
+    ['curl -s web/a', 'GET /a \n', '', 0],
+    ['curl -s -d x=1 web', 'POST / x=1\n', '', 0],
+    ['curl -s -X PUT --data-raw @a web', 'PUT / @a\n', '', 0],
+    ['curl -sG -d x=1 web/q', 'GET /q?x=1 \n', '', 0],
+    ['curl -sL web/old', 'GET /new \n', '', 0],
+    ['curl -sf web/none', '', '', 22],
+    ['curl -sSf web/none', '', 'curl: (22) The requested URL returned error: 404\n', 22],
+    ['curl -so /dev/null -w %{http_code} web/none', '404', '', 0],
+    ['curl -s nosuch', '', '', 6],
+    ['curl -sS nosuch', '', 'curl: (6) Could not resolve host: nosuch\n', 6],
+    [
+      'curl -sS web:81',
+      '',
+      'curl: (7) Failed to connect to web port 81 after 0 ms: Could not connect to server\n',
+      7,
+    ],
+    ['curl -s --resolve other:80:10.96.1.2 other/b', 'GET /b \n', '', 0],
+    ['curl -s web/1 web/2', 'GET /1 \nGET /2 \n', '', 0],
+    ['curl -s web/[1-2]', 'GET /1 \nGET /2 \n', '', 0],
+    [
+      'curl --foo',
+      '',
+      "curl: option --foo: is unknown\ncurl: try 'curl --help' or 'curl --manual' for more information\n",
+      2,
+    ],
+    [
+      'curl -sSk https://web',
+      '',
+      'curl: (7) Failed to connect to web port 443 after 0 ms: Could not connect to server\n',
+      7,
+    ],
+  ])('%s', (line, stdout, stderr, code) => {
+    expect(answerTo(line)).toEqual([stdout, stderr, code])
+  })
+
+  it('shows its meter where there is no terminal', () => {
+    expect(answerTo('curl web')[1]).toMatch(/^ {2}% Total {4}% Received/)
+  })
+})
+
+describe('wget of busybox', () => {
+  it.each([
+    ['wget -qO- web/a', 'GET /a \n', '', 0],
+    ['wget -qO- web/none', '', 'wget: server returned error: HTTP/1.1 404 Not Found\n', 1],
+    [
+      'wget -O- web:81',
+      '',
+      "Connecting to web:81 (10.96.1.2:81)\nwget: can't connect to remote host (10.96.1.2): Connection refused\n",
+      1,
+    ],
+    ['wget -qO- nosuch', '', "wget: bad address 'nosuch'\n", 1],
+    ['wget -T 2 -qO- gone', '', 'wget: download timed out\n', 1],
+    ['wget --spider web', '', 'Connecting to web (10.96.1.2:80)\nremote file exists\n', 0],
+    ['wget -q --post-data=a -O- web', 'POST / a\n', '', 0],
+  ])('%s', (line, stdout, stderr, code) => {
+    expect(answerTo(line)).toEqual([stdout, stderr, code])
+  })
+})
+
+describe('wget of GNU', () => {
+  it.each([
+    ['wget -qO- web/a', 'GET /a \n', '', 0],
+    ['wget -qO- web/none', '', '', 8],
+    [
+      'wget -t1 web:81',
+      '',
+      /Connecting to web \(web\)\|10.96.1.2\|:81... failed: Connection refused.\n$/,
+      4,
+    ],
+    ['wget nosuch', '', /wget: unable to resolve host address ‘nosuch’\n$/, 4],
+    ['wget web/a', '', /‘a’ saved \[8\/8\]\n\n$/, 0],
+  ])('%s', (line, stdout, stderr, code) => {
+    const [out, err, ended] = answerTo(line, 'gnu/')
+    expect([out, ended]).toEqual([stdout, code])
+    expect(err).toMatch(stderr)
+  })
+})
+
+describe('names', () => {
+  const head = 'Server:\t\t10.96.0.10\nAddress:\t10.96.0.10:53\n\n'
+  it.each([
+    [
+      'nslookup web.default.svc.cluster.local',
+      `${head}Name:\tweb.default.svc.cluster.local\nAddress: 10.96.1.2\n\n\n`,
+      0,
+    ],
+    [
+      'nslookup web.default',
+      `${head}** server can't find web.default: NXDOMAIN\n\n** server can't find web.default: NXDOMAIN\n\n`,
+      1,
+    ],
+    ['dig +short web.default.svc.cluster.local', '10.96.1.2\n', 0],
+    ['host web', 'web.default.svc.cluster.local has address 10.96.1.2\n', 0],
+    ['host nosuch', 'Host nosuch not found: 3(NXDOMAIN)\n', 1],
+  ])('%s', (line, stdout, code) => {
+    expect(answerTo(line)).toEqual([stdout, '', code])
+  })
+
+  it('are tried with the search list, and the misses told', () => {
+    const [stdout, , code] = answerTo('nslookup web')
+    expect(stdout).toContain('Name:\tweb.default.svc.cluster.local\nAddress: 10.96.1.2\n')
+    expect(stdout).toContain("** server can't find web.svc.cluster.local: NXDOMAIN\n")
+    expect(code).toBe(1)
+    expect(answerTo('nslookup web', 'gnu/')).toEqual([
+      'Server:\t\t10.96.0.10\nAddress:\t10.96.0.10#53\n\nName:\tweb.default.svc.cluster.local\nAddress: 10.96.1.2\n\n',
+      '',
+      0,
+    ])
+  })
+})
+
+describe('connections', () => {
+  it.each([
+    ['nc -zv web 80', '', '', 'web (10.96.1.2:80) open\n', 0],
+    ['nc -zv web 81', '', '', 'nc: web (10.96.1.2:81): Connection refused\n', 1],
+    ['nc -w 2 web 80', 'hello\n', 'said hello\n', '', 0],
+    [
+      'nc web 80',
+      'GET /x HTTP/1.1\r\nHost: web\r\n\r\n',
+      'HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\n\r\nGET /x \n',
+      '',
+      0,
+    ],
+    ['nc -zv nosuch 80', '', '', "nc: bad address 'nosuch'\n", 1],
+    [
+      'telnet web 81',
+      '',
+      '',
+      "telnet: can't connect to remote host (10.96.1.2): Connection refused\n",
+      1,
+    ],
+    ['ping -c 1 nosuch', '', '', "ping: bad address 'nosuch'\n", 1],
+  ])('%s', (line, input, stdout, stderr, code) => {
+    expect(answerTo(line, '', input)).toEqual([stdout, stderr, code])
+  })
+
+  it('nc waits for one, prints it and answers with what it reads', () => {
+    const c = newComputer()
+    const nc = c.start(['nc', '-l', '-p', '99'], { input: 'HTTP/1.1 201 Created\r\n\r\nmade\n' })
+    c.advance(seconds(1))
+    expect(c.run(['curl', '-sw', '%{http_code}', 'localhost:99']).stdout).toBe('made\n201')
+    c.advance(seconds(1))
+    expect(nc.stdout).toMatch(/^GET \/ HTTP\/1.1\r\nHost: localhost:99\r\n/)
+    expect(nc.code).toBe(0)
+  })
+
+  it('ping counts', () => {
+    const [stdout, , code] = answerTo('ping -c 2 web')
+    expect(stdout).toMatch(
+      /^PING web \(10.96.1.2\): 56 data bytes\n64 bytes from 10.96.1.2: seq=0 ttl=64 time=0\.\d+ ms\n/,
+    )
+    expect(stdout).toContain(
+      '\n--- web ping statistics ---\n2 packets transmitted, 2 packets received, 0% packet loss\n',
+    )
+    expect(code).toBe(0)
+    expect(answerTo('ping -c 1 -W 1 gone', 'gnu/')[0]).toMatch(
+      /1 packets transmitted, 0 received, 100% packet loss, time \d+ms\n\n$/,
+    )
+  })
+
+  it('are listed', () => {
+    const c = newComputer()
+    c.start(['nc', '-l', '-p', '99'])
+    c.advance(seconds(1))
+    expect(c.run(['netstat', '-tlnp']).stdout).toMatch(
+      /tcp {8}0 {6}0 0.0.0.0:99 {14}0.0.0.0:\* {15}LISTEN {6}1\/nc/,
+    )
+    expect(c.run(['ss', '-tln']).stdout).toMatch(/LISTEN 0 {6}511 {9}0.0.0.0:99/)
+    expect(c.run(['ip', 'a']).stdout).toContain('inet 10.0.0.1/24 brd 10.0.0.255 scope global eth0')
+  })
+})

@@ -1,0 +1,401 @@
+import { md5, sha1 } from '@noble/hashes/legacy.js'
+import { sha256, sha512 } from '@noble/hashes/sha2.js'
+import { type Task, wait } from '../../../../../sim/task'
+import { seconds } from '../../../../../sim/time'
+import { type Bytes, textOf } from '../../../../files/bytes'
+import type { Process } from '../../../process'
+import { readAll } from '../../../streams'
+import { base64, fromBase64, pem } from '../pem'
+import { certificateFault } from '../trust'
+import { nameText, readCertificate, type X509 } from '../x509'
+import { hashedPassword } from './apr1'
+import { isIssuedBy, newCertificate, newRequest, readRequest } from './certificate'
+import { OpensslFlags } from './flags'
+import { readSubject } from './names'
+import { modulusOf, newKey, publicKey, readKey } from './rsa'
+import { certificateText, colons, dateText, namesText, requestText } from './text'
+
+const version = 'OpenSSL 3.5.4 30 Sep 2025 (Library: OpenSSL 3.5.4 30 Sep 2025)\n'
+const usualDays = 30
+const randomMax = 1_048_576
+
+/** Keys, requests and certificates, as far as clusters ask for them. */
+export function* openssl(process: Process): Task<number> {
+  const [name = '', ...args] = process.args.slice(1)
+  const command = Object.hasOwn(commands, name) ? commands[name] : undefined
+  if (command) return yield* command(new OpensslTool(process, name, new OpensslFlags(args)))
+  if (name === '' || name === 'help') {
+    yield* process.errors.write(`help:\n\nStandard commands\n${Object.keys(commands).join('  ')}\n`)
+    return 0
+  }
+  yield* process.errors.write(`Invalid command '${name}'; type "help" for a list.\n`)
+  return 1
+}
+
+class OpensslTool {
+  readonly process: Process
+  readonly name: string
+  readonly flags: OpensslFlags
+
+  constructor(process: Process, name: string, flags: OpensslFlags) {
+    this.process = process
+    this.name = name
+    this.flags = flags
+  }
+
+  random(count: number): Bytes {
+    const { computer } = this.process
+    return Array.from({ length: count }, () => String.fromCharCode(computer.random(256))).join('')
+  }
+
+  *complain(text: string): Task<number> {
+    yield* this.process.errors.write(`${text}\n`)
+    return 1
+  }
+
+  /** The text of a file, or what it reads when none is named. Undefined when there is none. */
+  *read(path: string | undefined, what: string): Task<string | undefined> {
+    if (path === undefined) return yield* readAll(this.process.input)
+    const read = this.process.files.read(path)
+    if (read.ok) return read.value
+    yield* this.process.errors.write(
+      `Could not open file or uri for loading ${what} from ${path}\n`,
+    )
+    return undefined
+  }
+
+  /** To the file that `-out` names. */
+  *write(text: Bytes, path = this.flags.text('out'), mode = 0o644): Task<number> {
+    if (path === undefined) {
+      yield* this.process.write(text)
+      return 0
+    }
+    if (this.process.files.write(path, text, mode).ok) return 0
+    return yield* this.complain(`Can't open "${path}" for writing, Permission denied`)
+  }
+}
+
+type Command = (tool: OpensslTool) => Task<number>
+
+const genrsa: Command = function* (tool) {
+  const key = newKey((bound) => tool.process.computer.random(bound))
+  return yield* tool.write(pem('PRIVATE KEY', key), tool.flags.text('out'), 0o600)
+}
+
+const req: Command = function* (tool) {
+  const { flags, process } = tool
+  if (flags.has('in')) return yield* showRequest(tool)
+  const subject = readSubject(
+    flags.text('subj') ?? subjectIn(tool) ?? '/C=AU/ST=Some-State/O=Internet Widgits Pty Ltd',
+  )
+  if (typeof subject === 'string') return yield* tool.complain(`req: ${subject}`)
+  let keyText: string | undefined
+  if (flags.has('key')) keyText = yield* tool.read(flags.text('key'), 'private key')
+  else {
+    keyText = pem(
+      'PRIVATE KEY',
+      newKey((bound) => process.computer.random(bound)),
+    )
+    yield* process.errors.write('-----\n')
+    yield* tool.write(keyText, flags.text('keyout') ?? 'privkey.pem', 0o600)
+  }
+  const key = readKey(keyText ?? '')
+  if (!key)
+    return keyText === undefined
+      ? 1
+      : yield* tool.complain(`Could not read private key from ${flags.text('key')}`)
+  const names =
+    /subjectAltName\s*=\s*([^\n]*)/.exec(flags.text('addext') ?? '')?.[1] ??
+    namesIn(tool, flags.text('config'))
+  if (!flags.has('x509')) {
+    return yield* tool.write(
+      pem('CERTIFICATE REQUEST', newRequest(subject, publicKey(key), key, names)),
+    )
+  }
+  const certificate = newCertificate({
+    ...{ subject, issuer: subject, key: publicKey(key), signer: key, names, isAuthority: true },
+    ...{
+      from: process.computer.now(),
+      days: Number(flags.text('days') ?? usualDays),
+      serial: `\x11${tool.random(19)}`,
+    },
+  })
+  return yield* tool.write(pem('CERTIFICATE', certificate))
+}
+
+function fileText({ process }: OpensslTool, path: string | undefined): string {
+  const read = path === undefined ? undefined : process.files.read(path)
+  return read?.ok ? textOf(read.value) : ''
+}
+
+/** The subject that a configuration gives under `[dn]`. */
+function subjectIn(tool: OpensslTool): string | undefined {
+  const text = fileText(tool, tool.flags.text('config'))
+  const pairs = [...text.matchAll(/^\s*(C|ST|L|O|OU|CN)\s*=\s*(.+?)\s*$/gm)]
+  return pairs.length > 0 ? pairs.map(([, key, value]) => `/${key}=${value}`).join('') : undefined
+}
+
+/** `subjectAltName = DNS:a`, or `@alt_names` with `DNS.1 = a`. */
+function namesIn(tool: OpensslTool, path: string | undefined): string | undefined {
+  const text = fileText(tool, path)
+  const direct = /^\s*subjectAltName\s*=\s*(.+?)\s*$/m.exec(text)?.[1]
+  if (direct === undefined || !direct.startsWith('@')) return direct
+  return [...text.matchAll(/^\s*(DNS|IP)\.\d+\s*=\s*(\S+)/gm)]
+    .map(([, kind, value]) => `${kind}:${value}`)
+    .join(',')
+}
+
+function* showRequest(tool: OpensslTool): Task<number> {
+  const { flags } = tool
+  const text = yield* tool.read(flags.text('in'), 'PKCS10 certificate request')
+  if (text === undefined) return 1
+  const request = readRequest(text)
+  if (!request) return yield* tool.complain('Unable to load X509 request')
+  if (flags.has('verify'))
+    yield* tool.process.errors.write(
+      `Certificate request self-signature ${request.isSigned ? 'verify OK' : 'verify failure'}\n`,
+    )
+  const lines = [
+    flags.has('text') ? requestText(request.subject, modulusOf(request.key)) : '',
+    flags.has('subject') ? `subject=${nameText(request.subject)}\n` : '',
+    flags.has('noout') ? '' : text,
+  ]
+  return yield* tool.write(lines.join(''))
+}
+
+const x509: Command = function* (tool) {
+  const { flags } = tool
+  if (flags.has('req')) return yield* issue(tool)
+  const path = flags.text('in')
+  const text = yield* tool.read(path, 'certificate')
+  const certificate = text === undefined ? undefined : readCertificate(text)
+  if (!certificate || text === undefined) {
+    if (text !== undefined)
+      yield* tool.process.errors.write(`Could not read certificate from ${path ?? '<stdin>'}\n`)
+    return yield* tool.complain('Unable to load certificate')
+  }
+  yield* tool.write(factsOf(tool, certificate, text).join('') + (flags.has('noout') ? '' : text))
+  const left = flags.text('checkend')
+  if (left === undefined) return 0
+  const isEnding =
+    secondsOf(certificate.to) < tool.process.computer.now() / 1_000_000 + Number(left)
+  yield* tool.process.print(`Certificate will ${isEnding ? '' : 'not '}expire\n`)
+  return isEnding ? 1 : 0
+}
+
+function factsOf({ flags }: OpensslTool, certificate: X509, text: string): readonly string[] {
+  const { subject, issuer, serial, from, to, names, key } = certificate
+  const hash = flags.has('sha256') ? sha256 : sha1
+  const raw = Uint8Array.from(fromBase64(text.replace(/-----[^-]+-----/g, '')), (char) =>
+    char.charCodeAt(0),
+  )
+  const facts: readonly (readonly [flag: string, text: () => string])[] = [
+    ['text', () => certificateText(certificate)],
+    ['serial', () => `serial=${colons(serial, '')}\n`],
+    ['subject', () => `subject=${nameText(subject)}\n`],
+    ['issuer', () => `issuer=${nameText(issuer)}\n`],
+    ['dates', () => `notBefore=${dateText(from)}\nnotAfter=${dateText(to)}\n`],
+    ['startdate', () => `notBefore=${dateText(from)}\n`],
+    ['enddate', () => `notAfter=${dateText(to)}\n`],
+    [
+      'fingerprint',
+      () =>
+        `${flags.has('sha256') ? 'sha256' : 'SHA1'} Fingerprint=${colons(String.fromCharCode(...hash(raw)))}\n`,
+    ],
+    ['ext', () => `X509v3 Subject Alternative Name: \n    ${namesText(names)}\n`],
+    ['modulus', () => `Modulus=${modulusOf(key).toString(16).toUpperCase()}\n`],
+    ['pubkey', () => pem('PUBLIC KEY', key)],
+  ]
+  return facts.flatMap(([flag, fact]) => (flags.has(flag) ? fact() : []))
+}
+
+function secondsOf(digits: string): number {
+  const [, year, month, day, hour, minute, second] = (
+    /^(\d{4})(..)(..)(..)(..)(..)/.exec(digits) ?? []
+  ).map(Number)
+  const y = (year ?? 1970) - ((month ?? 1) <= 2 ? 1 : 0)
+  const days =
+    365 * y +
+    Math.floor(y / 4) -
+    Math.floor(y / 100) +
+    Math.floor(y / 400) +
+    Math.floor((153 * (((month ?? 1) + 9) % 12) + 2) / 5) +
+    (day ?? 1) -
+    1 -
+    719_468
+  return days * 86_400 + (hour ?? 0) * 3_600 + (minute ?? 0) * 60 + (second ?? 0)
+}
+
+/** Signs a request: by an authority, or by the request's own key. */
+function* issue(tool: OpensslTool): Task<number> {
+  const { flags, process } = tool
+  const text = yield* tool.read(flags.text('in'), 'certificate request')
+  const request = text === undefined ? undefined : readRequest(text)
+  if (!request) return yield* tool.complain('Unable to load certificate request')
+  yield* process.errors.write(
+    `Certificate request self-signature ${request.isSigned ? 'ok' : 'did not match the contents'}\nsubject=${nameText(request.subject)}\n`,
+  )
+  const own = flags.text('signkey') ?? flags.text('key')
+  const keyPath = flags.text('CAkey') ?? own ?? flags.text('CA')
+  const keyText = yield* tool.read(keyPath, 'CA private key')
+  const signer = readKey(keyText ?? '')
+  const caText = own ? '' : yield* tool.read(flags.text('CA'), 'CA certificate')
+  const authority = readCertificate(caText ?? '')
+  if (!signer || (!own && !authority))
+    return yield* tool.complain('Unable to load CA certificate or key')
+  const certificate = newCertificate({
+    ...{
+      subject: request.subject,
+      issuer: authority?.subject ?? request.subject,
+      key: request.key,
+      signer,
+    },
+    ...{
+      from: process.computer.now(),
+      days: Number(flags.text('days') ?? usualDays),
+      serial: `\x11${tool.random(19)}`,
+    },
+    ...{
+      names: namesIn(tool, flags.text('extfile')),
+      isAuthority: /CA:TRUE/i.test(fileText(tool, flags.text('extfile'))),
+    },
+  })
+  return yield* tool.write(pem('CERTIFICATE', certificate))
+}
+
+const verify: Command = function* (tool) {
+  const { flags, process } = tool
+  const authority = readCertificate(fileText(tool, flags.text('CAfile')))
+  let code = 0
+  for (const path of flags.rest) {
+    const text = yield* tool.read(path, 'certificate file')
+    const certificate = text === undefined ? undefined : readCertificate(text)
+    if (!certificate || text === undefined)
+      return yield* tool.complain('Unable to load certificate file')
+    const isOld = secondsOf(certificate.to) < process.computer.now() / 1_000_000
+    if (authority && isIssuedBy(text, authority) && !isOld) {
+      yield* process.print(`${path}: OK\n`)
+      continue
+    }
+    const isOwn = JSON.stringify(certificate.subject) === JSON.stringify(certificate.issuer)
+    const why = isOld
+      ? [10, 'certificate has expired']
+      : isOwn
+        ? [18, 'self-signed certificate']
+        : [20, 'unable to get local issuer certificate']
+    yield* process.errors.write(
+      `${nameText(certificate.subject)}\nerror ${why[0]} at 0 depth lookup: ${why[1]}\nerror ${path}: verification failed\n`,
+    )
+    code = 2
+  }
+  return code
+}
+
+const rsa: Command = function* (tool) {
+  const { flags, process } = tool
+  const text = yield* tool.read(flags.text('in'), 'private key')
+  const key = readKey(text ?? '')
+  if (!key || text === undefined)
+    return yield* tool.complain(`Could not read private key from ${flags.text('in') ?? '<stdin>'}`)
+  if (flags.has('check')) yield* process.print('RSA key ok\n')
+  if (flags.has('modulus'))
+    yield* process.print(`Modulus=${key.modulus.toString(16).toUpperCase()}\n`)
+  if (flags.has('noout')) return 0
+  yield* process.errors.write('writing RSA key\n')
+  return yield* tool.write(flags.has('pubout') ? pem('PUBLIC KEY', publicKey(key)) : text)
+}
+
+const rand: Command = function* (tool) {
+  const bytes = tool.random(Math.min(randomMax, Number(tool.flags.rest[0] ?? 0)))
+  if (tool.flags.has('hex')) return yield* tool.write(`${colons(bytes, '').toLowerCase()}\n`)
+  return yield* tool.write(
+    tool.flags.has('base64') ? `${(base64(bytes).match(/.{1,64}/g) ?? []).join('\n')}\n` : bytes,
+  )
+}
+
+const encode: Command = function* (tool) {
+  const text = yield* tool.read(tool.flags.text('in') ?? tool.flags.rest[0], 'input')
+  if (text === undefined) return 1
+  if (tool.flags.has('d')) return yield* tool.write(fromBase64(text))
+  const encoded = base64(text)
+  return yield* tool.write(
+    tool.flags.has('A') ? encoded : `${(encoded.match(/.{1,64}/g) ?? []).join('\n')}\n`,
+  )
+}
+
+const passwd: Command = function* (tool) {
+  const { flags } = tool
+  const salt = flags.text('salt') ?? base64(tool.random(6)).replaceAll('+', '.')
+  const given =
+    flags.rest.length > 0 ? flags.rest : [(yield* readAll(tool.process.input)).replace(/\n$/, '')]
+  const magic = flags.has('1') ? '1' : 'apr1'
+  return yield* tool.write(given.map((text) => `${hashedPassword(text, salt, magic)}\n`).join(''))
+}
+
+const hashes = { md5, sha1, sha256, sha512 } as const
+
+const dgst: Command = function* (tool) {
+  const { flags, name } = tool
+  const kind =
+    (Object.keys(hashes) as (keyof typeof hashes)[]).find(
+      (one) => flags.has(one) || one === name,
+    ) ?? 'sha256'
+  const label = { md5: 'MD5', sha1: 'SHA1', sha256: 'SHA2-256', sha512: 'SHA2-512' }[kind]
+  for (const path of flags.rest.length > 0 ? flags.rest : [undefined]) {
+    const text = yield* tool.read(path, 'input')
+    if (text === undefined) return 1
+    const hash = hashes[kind](Uint8Array.from(text, (char) => char.charCodeAt(0)))
+    const digits = colons(String.fromCharCode(...hash), '').toLowerCase()
+    yield* tool.process.print(
+      flags.has('r')
+        ? `${digits} *${path ?? 'stdin'}\n`
+        : `${label}(${path ?? 'stdin'})= ${digits}\n`,
+    )
+  }
+  return 0
+}
+
+const client: Command = function* (tool) {
+  const { process, flags } = tool
+  const [host = 'localhost', port = '4433'] = (flags.text('connect') ?? flags.rest[0] ?? '').split(
+    ':',
+  )
+  const name = flags.text('servername') ?? host
+  const request = { method: 'HEAD', path: '/', headers: { host: name }, body: '', tls: name }
+  const outcome = yield* wait(
+    process.computer.network.http(host, Number(port), request, seconds(10)),
+  )
+  if (!outcome.ok)
+    return yield* tool.complain(`connect:errno=${outcome.fault === 'timeout' ? 110 : 111}`)
+  const { certificate } = outcome.value
+  yield* process.print('CONNECTED(00000003)\n')
+  if (!certificate)
+    return yield* tool.complain('error:0A00010B:SSL routines:ssl3_get_record:wrong version number')
+  const fault = certificateFault(process, certificate, name, flags.text('CAfile'))
+  yield* process.print(
+    `---\nCertificate chain\n 0 s:${certificate.subject}\n   i:${certificate.issuer}\n---\nServer certificate\nsubject=${certificate.subject}\nissuer=${certificate.issuer}\n---\nNew, TLSv1.3, Cipher is TLS_AES_256_GCM_SHA384\nVerify return code: ${fault ? `18 (${fault})` : '0 (ok)'}\n---\n`,
+  )
+  return 0
+}
+
+const commands: { readonly [name: string]: Command } = {
+  base64: encode,
+  dgst,
+  enc: encode,
+  genpkey: genrsa,
+  genrsa,
+  md5: dgst,
+  passwd,
+  rand,
+  req,
+  rsa,
+  s_client: client,
+  sha1: dgst,
+  sha256: dgst,
+  sha512: dgst,
+  verify,
+  *version(tool) {
+    return yield* tool.write(version)
+  },
+  x509,
+}

@@ -1,0 +1,78 @@
+import type { Task } from '../../../../sim/task'
+import type { Socket } from '../../network'
+import { readOptions } from '../../options'
+import type { Process } from '../../process'
+
+function programOf({ computer }: Process, { pid, daemon }: Socket): string {
+  if (daemon !== undefined) return daemon
+  return computer.processes.find(pid)?.args[0]?.split('/').at(-1) ?? ''
+}
+
+/** Those that listen, as the options choose them: all, unless one protocol is asked for. */
+function chosen(process: Process, wantsTcp: boolean, wantsUdp: boolean): readonly Socket[] {
+  const isAll = wantsTcp === wantsUdp
+  const sockets = process.computer.network.sockets
+  return sockets.filter(({ protocol }) => isAll || (protocol === 'tcp') === wantsTcp)
+}
+
+export function* netstat(process: Process): Task<number> {
+  const options = yield* readOptions(process, {
+    short: 'ralntuwxepW',
+    gnu: {
+      short: 'sicgoMFCN',
+      long: { listening: 'l', all: 'a', numeric: 'n', tcp: 't', udp: 'u', programs: 'p' },
+    },
+    usage: '[-ral] [-tuwx] [-enWp]\n\nDisplay networking information',
+  })
+  if (typeof options === 'number') return options
+  const showsAll = options.has('a')
+  const isOnly = options.has('l')
+  const withPrograms = options.has('p')
+  const state = isOnly ? 'only servers' : showsAll ? 'servers and established' : 'w/o servers'
+  const pidHead = withPrograms ? 'PID/Program name    ' : ''
+  const rows = isOnly || showsAll ? chosen(process, options.has('t'), options.has('u')) : []
+  const lines = rows.map((socket) => {
+    const { protocol, address, port, pid } = socket
+    const program = withPrograms ? `${pid || '-'}/${programOf(process, socket)}`.padEnd(20) : ''
+    const local = `${address}:${port}`.padEnd(23)
+    const shown = (protocol === 'tcp' ? 'LISTEN' : '').padEnd(12)
+    return `${protocol.padEnd(5)}      0      0 ${local} 0.0.0.0:*               ${shown}${program}\n`
+  })
+  yield* process.print(
+    `Active Internet connections (${state})\nProto Recv-Q Send-Q Local Address           Foreign Address         State       ${pidHead}\n${lines.join('')}`,
+  )
+  return 0
+}
+
+export function* ss(process: Process): Task<number> {
+  const options = yield* readOptions(process, {
+    short: 'hVnralmoepstudwx46Hiz',
+    long: {
+      listening: 'l',
+      all: 'a',
+      numeric: 'n',
+      tcp: 't',
+      udp: 'u',
+      processes: 'p',
+      'no-header': 'H',
+    },
+    usage: '[ OPTIONS ] [ FILTER ]',
+  })
+  if (typeof options === 'number') return options
+  const [tcp, udp] = [options.has('t'), options.has('u')]
+  const rows = options.has('l') || options.has('a') ? chosen(process, tcp, udp) : []
+  const kind = tcp === udp ? 'Netid ' : ''
+  const width = Math.max(13, ...rows.map(({ address }) => address.length + 5))
+  const lines = rows.map((socket) => {
+    const { protocol, address, port, pid } = socket
+    const isTcp = protocol === 'tcp'
+    const users = options.has('p')
+      ? `users:(("${programOf(process, socket)}"${pid === 0 ? '' : `,pid=${pid}`},fd=6))`
+      : ''
+    const state = isTcp ? 'LISTEN 0      511   ' : 'UNCONN 0      0     '
+    return `${kind && protocol.padEnd(6)}${state}${address.padStart(width)}:${String(port).padEnd(5)}      0.0.0.0:*    ${users}\n`
+  })
+  const head = `${kind}State  Recv-Q Send-Q${'Local Address'.padStart(width)}:Port Peer Address:PortProcess\n`
+  yield* process.print((options.has('H') ? '' : head) + lines.join(''))
+  return 0
+}

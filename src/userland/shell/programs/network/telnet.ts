@@ -1,0 +1,87 @@
+import { type Task, wait } from '../../../../sim/task'
+import { seconds } from '../../../../sim/time'
+import type { NetworkFault } from '../../network'
+import type { Process } from '../../process'
+import { addressOf, findAddress } from './addresses'
+import { converse } from './converse'
+
+const faults: { readonly [fault in NetworkFault]: string } = {
+  refused: 'Connection refused',
+  reset: 'Connection reset by peer',
+  unreachable: 'No route to host',
+  timeout: 'Connection timed out',
+  name: 'Name or service not known',
+  again: 'Temporary failure in name resolution',
+}
+
+const kernelPatience = seconds(130)
+
+export function* telnet(process: Process): Task<number> {
+  const [host, service = '23'] = process.args.slice(1).filter((arg) => !arg.startsWith('-'))
+  const isGnu = process.style === 'gnu'
+  if (host === undefined) {
+    yield* process.errors.write(
+      'Usage: telnet [-a] [-l USER] HOST [PORT]\n\nConnect to telnet server\n',
+    )
+    return 1
+  }
+  const port = Number(service)
+  const { address, why: unknown } = yield* findAddress(process, host)
+  if (address === undefined) {
+    yield* process.complain(
+      isGnu ? `could not resolve ${host}/${service}: ${unknown}` : `bad address '${host}'`,
+    )
+    return 1
+  }
+  if (isGnu) yield* process.print(`Trying ${address}...\n`)
+  const outcome = yield* wait(process.computer.network.connect(address, port, kernelPatience))
+  if (!outcome.ok) {
+    const why = faults[outcome.fault]
+    yield* process.complain(
+      isGnu
+        ? `Unable to connect to remote host: ${why}`
+        : `can't connect to remote host (${address}): ${why}`,
+    )
+    return 1
+  }
+  yield* process.print(
+    isGnu ? `Connected to ${host}.\nEscape character is '^]'.\n` : `Connected to ${host}\n`,
+  )
+  yield* converse(process, address, port, 'text')
+  if (!isGnu) return 0
+  yield* process.print('Connection closed by foreign host.\n')
+  return 1
+}
+
+export function* traceroute(process: Process): Task<number> {
+  const host = process.args.slice(1).find((arg) => !arg.startsWith('-'))
+  const size = process.style === 'gnu' ? 60 : 46
+  if (host === undefined) {
+    yield* process.errors.write('Usage: traceroute [OPTIONS] HOST [BYTES]\n')
+    return 1
+  }
+  const address = yield* addressOf(process, host)
+  if (address === undefined) {
+    yield* process.complain(`bad address '${host}'`)
+    return 1
+  }
+  yield* process.print(`traceroute to ${host} (${address}), 30 hops max, ${size} byte packets\n`)
+  const { network } = process.computer
+  const gateway = network.address.replace(/\d+$/, '1')
+  const isNear = address.replace(/\d+$/, '') === network.address.replace(/\d+$/, '')
+  const reached = yield* wait(network.connect(address, 1, seconds(5)))
+  const isThere = reached.ok || reached.fault === 'refused'
+  const hops = [...(isNear ? [] : [gateway]), ...(isThere ? [address] : [])]
+  for (const [i, hop] of hops.entries()) {
+    yield* process.print(
+      ` ${i + 1}  ${hop} (${hop})  0.0${i + 1}2 ms  0.0${i + 1}1 ms  0.0${i + 1}0 ms\n`,
+    )
+  }
+  if (!isThere) {
+    for (let hop = hops.length + 1; hop <= 30; hop++) {
+      yield* wait(process.computer.sleep(seconds(15)))
+      yield* process.print(`${String(hop).padStart(2)}  *  *  *\n`)
+    }
+  }
+  return 0
+}

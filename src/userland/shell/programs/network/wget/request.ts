@@ -1,0 +1,59 @@
+import { type Task, wait } from '../../../../../sim/task'
+import type { Micros } from '../../../../../sim/time'
+import { type Bytes, bytesOf } from '../../../../files/bytes'
+import type { Options } from '../../../getopt'
+import type { HttpAnswer, NetworkFault } from '../../../network'
+import type { Process } from '../../../process'
+import { base64 } from '../pem'
+import { reasons } from '../statuses'
+import { hostHeader, type WebAddress } from '../url'
+
+/** What both kinds of wget send. */
+export function* ask(
+  { computer, files }: Process,
+  to: WebAddress,
+  options: Options,
+  about: { readonly agent: string; readonly patience: Micros; readonly method?: string },
+): Task<HttpAnswer | NetworkFault> {
+  const file = options.value('post-file') ?? options.value('body-file')
+  const read = file === undefined ? undefined : files.read(file)
+  const text = options.value('post-data') ?? options.value('body-data')
+  const body: Bytes | undefined = read?.ok
+    ? read.value
+    : text === undefined
+      ? undefined
+      : bytesOf(text)
+  const headers: { [name: string]: string } = {
+    host: hostHeader(to),
+    'user-agent': options.value('U') ?? about.agent,
+    accept: '*/*',
+    connection: 'close',
+  }
+  if (to.user !== undefined) headers.authorization = `Basic ${base64(bytesOf(to.user))}`
+  if (body !== undefined) {
+    headers['content-type'] = 'application/x-www-form-urlencoded'
+    headers['content-length'] = String(body.length)
+  }
+  for (const line of options.values('header')) {
+    const [, name = '', value = ''] = /^([^:]*):\s*(.*)$/.exec(line) ?? []
+    headers[name.toLowerCase()] = value
+  }
+  const method = about.method ?? (body === undefined ? 'GET' : 'POST')
+  const request = { method, path: to.path, headers, body: body ?? '' }
+  const asked = to.scheme === 'https' ? { ...request, tls: to.host } : request
+  const outcome = yield* wait(computer.network.http(to.host, to.port, asked, about.patience))
+  return outcome.ok ? outcome.value : outcome.fault
+}
+
+export function headerOf({ headers = {} }: HttpAnswer, name: string): string | undefined {
+  return Object.entries(headers).find(([other]) => other.toLowerCase() === name)?.[1]
+}
+
+export function statusLine({ status }: HttpAnswer): string {
+  return `HTTP/1.1 ${status} ${reasons[status] ?? ''}`
+}
+
+/** What a file is called when nobody says it. */
+export function fileName(to: WebAddress): string {
+  return (to.path.split('?')[0] ?? '').split('/').at(-1) || 'index.html'
+}

@@ -1,0 +1,35 @@
+import type { Task } from '../../../../sim/task'
+import { errorText } from '../../../files/errno'
+import { become } from '../../child'
+import { misuse, type OptionRules, readOptions } from '../../options'
+import type { Process } from '../../process'
+import { cannotRun } from './cannot-run'
+
+const rules: OptionRules = {
+  short: '+',
+  usage: 'NEWROOT [PROG ARGS]',
+  misuse: { gnu: 125 },
+}
+
+/** Runs a program, or a shell, that takes a folder for the root of all: `chroot /host`. */
+export function* chroot(process: Process): Task<number> {
+  const options = yield* readOptions(process, rules)
+  if (typeof options === 'number') return options
+  const [folder, ...given] = options.operands
+  if (folder === undefined) return yield* misuse(process, rules, 'missing operand')
+  const isGnu = process.style === 'gnu'
+  const { files, variables, computer } = process
+  const found = files.find(folder)
+  const isThere = found.ok && found.value.node !== undefined
+  if (!found.ok || !isThere || files.user.uid !== 0) {
+    const why = found.ok ? (isThere ? 'EPERM' : 'ENOENT') : found.error
+    const what = isGnu ? 'cannot' : "can't"
+    yield* process.complain(`${what} change root directory to '${folder}': ${errorText(why)}`)
+    return isGnu ? 125 : 1
+  }
+  const command = given.length > 0 ? given : [variables.get('SHELL') ?? '/bin/sh', '-i']
+  const inside = computer.files.below(found.value).for(files.user)
+  const ended = yield* become(process, command, { files: inside })
+  if (typeof ended === 'number') return ended
+  return yield* cannotRun(process, command[0] as string, ended, true)
+}

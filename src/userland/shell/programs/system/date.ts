@@ -1,0 +1,79 @@
+import type { Task } from '../../../../sim/task'
+import type { Micros } from '../../../../sim/time'
+import { formatDate } from '../../dates'
+import type { Options } from '../../getopt'
+import { misuse, type OptionRules, readOptions } from '../../options'
+import { parseDate } from '../../parse-date'
+import type { Process } from '../../process'
+
+const rules: OptionRules = {
+  short: 'uRI::d:s:r:D:',
+  long: { date: 'd', utc: 'u', universal: 'u', set: 's', reference: 'r' },
+  gnu: {
+    short: 'f:',
+    long: { 'iso-8601': 'I', 'rfc-3339': ':', 'rfc-email': 'R', 'rfc-2822': 'R', file: 'f' },
+  },
+  usage: '[OPTIONS] [+FMT] [[-s] TIME]',
+}
+
+const isoFormats: { readonly [precision: string]: string } = {
+  ...{ date: '%F', hours: '%FT%H+00:00', minutes: '%FT%R+00:00', seconds: '%FT%T+00:00' },
+  ns: '%FT%T,%N+00:00',
+}
+
+export function* date(process: Process): Task<number> {
+  const options = yield* readOptions(process, rules)
+  if (typeof options === 'number') return options
+  const isGnu = process.style === 'gnu'
+  const [first, ...extra] = options.operands
+  if (isGnu && extra.length > 0) return yield* misuse(process, rules, `extra operand '${extra[0]}'`)
+  const formats = options.operands.filter((word) => word.startsWith('+'))
+  const given = formats.length > 1 ? formats[1] : first?.startsWith('+') ? undefined : first
+  if (given !== undefined && !(isGnu ? /^\d{8}/ : /^[\d.: -]+$/).test(given)) {
+    yield* process.complain(`invalid date '${given}'`)
+    return 1
+  }
+  if (given !== undefined || options.has('s')) {
+    const what = isGnu ? 'cannot set date' : "can't set date"
+    yield* process.complain(`${what}: Operation not permitted`)
+    return 1
+  }
+  const time = yield* timeOf(process, options)
+  if (time === undefined) return 1
+  const format = formatOf(options, formats[0])
+  // Busybox's C library knows fewer marks.
+  const known = isGnu ? format : format.replace(/%(\d*N|:z|q)/g, '%%$1')
+  yield* process.print(`${formatDate(time, known)}\n`)
+  return 0
+}
+
+/** Undefined after a complaint. */
+function* timeOf(process: Process, options: Options): Task<Micros | undefined> {
+  const now = process.computer.now()
+  const reference = options.value('r')
+  if (reference !== undefined) {
+    const found = process.files.stat(reference)
+    if (found.ok) return found.value.modified
+    const name = process.style === 'gnu' ? `'${reference}'` : reference
+    yield* process.complain(`${name}: No such file or directory`)
+    return undefined
+  }
+  const text = options.value('d')
+  if (text === undefined) return now
+  const time = parseDate(text, now, process.style === 'gnu')
+  if (time === undefined) yield* process.complain(`invalid date '${text}'`)
+  return time
+}
+
+function formatOf(options: Options, format: string | undefined): string {
+  if (format !== undefined) return format.slice(1)
+  if (options.has('R')) return '%a, %d %b %Y %H:%M:%S +0000'
+  if (options.has('rfc-3339')) {
+    const precision = options.value('rfc-3339')
+    return precision === 'date' ? '%F' : `%F %T${precision === 'ns' ? '.%N' : ''}+00:00`
+  }
+  if (!options.has('I')) return '%a %b %e %H:%M:%S UTC %Y'
+  const precision = options.value('I') || 'date'
+  const full = Object.keys(isoFormats).find((name) => name.startsWith(precision))
+  return isoFormats[full ?? 'date'] ?? '%F'
+}

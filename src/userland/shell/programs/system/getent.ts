@@ -1,0 +1,91 @@
+import { type Task, wait } from '../../../../sim/task'
+import { seconds } from '../../../../sim/time'
+import { questionOf } from '../../../dns/message'
+import { namesToAsk } from '../../../dns/resolver'
+import type { Process } from '../../process'
+import { askServer, familyOf, isAddress, resolverOf } from '../network/addresses'
+
+/** Lines of the system's databases: users, groups and hosts. */
+export function* getent(process: Process): Task<number> {
+  const [database, ...keys] = process.args.slice(1).filter((word) => !word.startsWith('-'))
+  const hint = `Try \`${process.args[0]} --help' or \`${process.args[0]} --usage' for more information.\n`
+  if (database === undefined) {
+    yield* process.complain('wrong number of arguments')
+    yield* process.print(hint)
+    return 1
+  }
+  if (/^(a?hosts|ahostsv[46])$/.test(database) && keys.length > 0)
+    return yield* hosts(process, keys, database)
+  const paths: { readonly [name: string]: string } = {
+    ...{
+      passwd: '/etc/passwd',
+      group: '/etc/group',
+      hosts: '/etc/hosts',
+      services: '/etc/services',
+    },
+    ...{ shadow: '/etc/shadow', protocols: '/etc/protocols', networks: '/etc/networks' },
+  }
+  const path = paths[database]
+  if (path === undefined) {
+    yield* process.errors.write(`Unknown database: ${database}\n`)
+    yield* process.print(hint)
+    return 1
+  }
+  const content = process.files.read(path)
+  const lines = (content.ok ? content.value : '').split('\n').filter((line) => /^[^#]/.test(line))
+  let code = 0
+  const found = keys.flatMap((key) => {
+    const line = lines.find((one) => {
+      const fields = one.split(/:|\s+/)
+      return fields[0] === key || fields[2] === key
+    })
+    if (line === undefined) code = 2
+    return line ?? []
+  })
+  yield* process.print((keys.length > 0 ? found : lines).map((line) => `${line}\n`).join(''))
+  return code
+}
+
+/** `ahosts` and those of one family tell each address once for every kind of socket. */
+function* hosts(process: Process, keys: readonly string[], database: string): Task<number> {
+  const { network } = process.computer
+  const perSocket = database !== 'hosts'
+  for (const key of keys) {
+    const found = yield* wait(network.resolve(key, seconds(30)))
+    if (!found.ok) return 2
+    const name = perSocket ? key : yield* wholeName(process, key)
+    const lines = told(found.value, database).map((address, at) => {
+      const start = address.padEnd(15)
+      if (!perSocket) return `${start} ${name}\n`
+      return `${start} STREAM ${at === 0 ? key : ''}\n${start} DGRAM  \n${start} RAW    \n`
+    })
+    yield* process.print(lines.join(''))
+  }
+  return 0
+}
+
+/** `hosts` tells of IPv4 only where there is nothing else; `ahostsv6` writes it as IPv6. */
+function told(addresses: readonly string[], database: string): readonly string[] {
+  if (database === 'ahosts') return addresses
+  const four = addresses.filter((address) => familyOf(address) === 4)
+  const six = addresses.filter((address) => familyOf(address) === 6)
+  if (database === 'ahostsv4') return four
+  if (six.length > 0) return six
+  return database === 'hosts' ? four : four.map((address) => `::ffff:${address}`)
+}
+
+/** What a name server calls what was found with the search list. */
+function* wholeName(process: Process, key: string): Task<string> {
+  const hosts = process.files.read('/etc/hosts')
+  const isNear = isAddress(key) || (hosts.ok && hosts.value.split(/\s+/).includes(key))
+  const settings = resolverOf(process.files)
+  for (const name of isNear ? [] : namesToAsk(key, settings)) {
+    const message = questionOf(name, 'A', process.computer.random(65_536))
+    const server = settings.servers[0] as string
+    const answer = yield* askServer(process, { server, patience: seconds(5), message })
+    if (typeof answer === 'string') break
+    const [last] = answer.answers.filter(({ type }) => type === 'A')
+    if (last) return last.name.replace(/\.$/, '')
+  }
+  return key
+}

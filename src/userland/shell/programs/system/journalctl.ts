@@ -1,0 +1,65 @@
+import { type Task, wait } from '../../../../sim/task'
+import { seconds } from '../../../../sim/time'
+import { textOf } from '../../../files/bytes'
+import { type OptionRules, readOptions } from '../../options'
+import type { Process } from '../../process'
+
+const rules: OptionRules = {
+  short: 'u:n:frexqao:S:U:b',
+  long: {
+    unit: 'u',
+    lines: 'n',
+    follow: 'f',
+    reverse: 'r',
+    'pager-end': 'e',
+    catalog: 'x',
+    quiet: 'q',
+    all: 'a',
+    boot: 'b',
+    output: 'o',
+    since: 'S',
+    until: 'U',
+    'no-pager': '',
+  },
+  usage: '[OPTIONS...] [MATCHES...]',
+}
+
+/** The journal of a machine, as a text: there is one for whoever sees the machine's disk. */
+export const journalPath = '/var/log/journal/system.journal'
+/** What `-f` begins with. */
+const followedLines = 10
+const noEntries = '-- No entries --\n'
+
+/** Tells what the services of a machine said: all, or those of `-u`. */
+export function* journalctl(process: Process): Task<number> {
+  const options = yield* readOptions(process, rules)
+  if (typeof options === 'number') return options
+  const unit = options.value('u')?.replace(/\.service$/, '')
+  const isFollowing = options.has('f')
+  const count = options.value('n') ?? (isFollowing ? String(followedLines) : 'all')
+  if (count !== 'all' && !/^\+?\d+$/.test(count)) {
+    yield* process.errors.write(`Failed to parse lines '${count}'\n`)
+    return 1
+  }
+  const read = () => linesOf(process, unit)
+  let all = read()
+  const shown = count === 'all' ? all : all.slice(Math.max(0, all.length - Number(count)))
+  if (options.has('r')) shown.reverse()
+  yield* process.print(shown.length > 0 || isFollowing ? shown.join('') : noEntries)
+  while (isFollowing) {
+    yield* wait(process.computer.sleep(seconds(1)))
+    const last = all.at(-1)
+    all = read()
+    const known = last === undefined ? -1 : all.lastIndexOf(last)
+    yield* process.print(all.slice(known + 1).join(''))
+  }
+  return 0
+}
+
+function linesOf(process: Process, unit: string | undefined): string[] {
+  const read = process.files.read(journalPath)
+  const lines = read.ok ? textOf(read.value).match(/.*\n/g) : null
+  const isWanted = (line: string) =>
+    unit === undefined || line.includes(` ${unit}[`) || line.includes(` ${unit}.service`)
+  return (lines ?? []).filter(isWanted)
+}

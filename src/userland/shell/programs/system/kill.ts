@@ -1,0 +1,123 @@
+import type { Task } from '../../../../sim/task'
+import { misuse, type OptionRules, readOptions } from '../../options'
+import type { Process } from '../../process'
+import { type Signal, signalNamed, signalNumbers } from '../../signals'
+import { isNamed, othersThan } from './process-list'
+
+const rules: OptionRules = { short: '', usage: '[-l] [-SIG] PID...' }
+
+/** What the words before the operands say: `-9`, `-s TERM`, `-TERM`. */
+function signalIn(args: string[]): { signal: Signal | 'none'; wrong?: string } {
+  const [first = ''] = args
+  if (first === '--') args.shift()
+  if (!/^-./.test(first) || first === '--') return { signal: 'TERM' }
+  args.shift()
+  const name = /^(-s|--signal)$/.test(first)
+    ? (args.shift() ?? '')
+    : first.replace(/^-(s(?=[A-Z]))?/, '')
+  if (args[0] === '--') args.shift()
+  if (name === '0') return { signal: 'none' }
+  const signal = signalNamed(name)
+  return signal ? { signal } : { signal: 'none', wrong: name }
+}
+
+export function* kill(process: Process): Task<number> {
+  const args = process.args.slice(1)
+  const isGnu = process.style === 'gnu'
+  if (args[0] === '-l' || args[0] === '-L') return yield* listSignals(process, args[1])
+  const { signal, wrong } = signalIn(args)
+  if (wrong !== undefined) {
+    yield* process.complain(isGnu ? `unknown signal ${wrong}` : `bad signal name '${wrong}'`)
+    return 1
+  }
+  if (args.length === 0) {
+    if (isGnu) return yield* misuse(process, { short: '', usage: '[options] <pid> [...]' })
+    yield* process.complain('you need to specify whom to kill')
+    return 1
+  }
+  let code = 0
+  for (const word of args) {
+    if (!/^-?\d+$/.test(word)) {
+      const text = isGnu ? `failed to parse argument: '${word}'` : `invalid number '${word}'`
+      yield* process.complain(text)
+      return 1
+    }
+    const pid = Number(word)
+    const { processes } = process.computer
+    const found =
+      pid > 0
+        ? [processes.find(pid)]
+        : processes.all.filter(({ group }) => pid === -1 || group === -pid)
+    const { user } = process.files
+    const meant = found.flatMap((one) => one ?? [])
+    const mine = meant.filter(({ files }) => user.uid === 0 || files.user.uid === user.uid)
+    if (mine.length === 0) {
+      const why = meant.length > 0 ? 'Operation not permitted' : 'No such process'
+      yield* process.complain(isGnu ? `(${pid}): ${why}` : `can't kill pid ${pid}: ${why}`)
+      code = 1
+    }
+    if (signal !== 'none') for (const one of mine) one.signal(signal)
+  }
+  return code
+}
+
+function* listSignals(process: Process, asked: string | undefined): Task<number> {
+  const names = Object.entries(signalNumbers)
+  if (asked === undefined) {
+    const isGnu = process.style === 'gnu'
+    const lines = isGnu
+      ? `${names.map(([name]) => name).join(' ')}\n`
+      : names.map(([name, number]) => `${String(number).padStart(2)}) ${name}\n`).join('')
+    yield* process.print(lines)
+    return 0
+  }
+  const signal = signalNamed(String(Number(asked) > 128 ? Number(asked) - 128 : asked))
+  if (!signal) {
+    yield* process.complain(`unknown signal '${asked}'`)
+    return 1
+  }
+  yield* process.print(`${/^\d/.test(asked) ? signal : signalNumbers[signal]}\n`)
+  return 0
+}
+
+export function* killall(process: Process): Task<number> {
+  const isGnu = process.style === 'gnu'
+  const args = process.args.slice(1)
+  const isQuiet = args[0] === '-q'
+  if (isQuiet) args.shift()
+  if (args[0] === '-l') return yield* listSignals(process, args[1])
+  const { signal, wrong } = signalIn(args)
+  if (wrong !== undefined) {
+    yield* process.complain(isGnu ? `${wrong}: unknown signal` : `bad signal name '${wrong}'`)
+    return 1
+  }
+  if (args.length === 0) {
+    if (isGnu) return yield* misuse(process, { ...rules, usage: '[OPTION]... [--] NAME...' })
+    yield* process.complain('you need to specify whom to kill')
+    return 1
+  }
+  let code = 0
+  for (const name of args) {
+    const found = othersThan(process.computer, process.pid).filter((one) => isNamed(one, name))
+    if (signal !== 'none') for (const one of found) one.signal(signal)
+    if (found.length > 0) continue
+    code = 1
+    if (isQuiet) continue
+    if (isGnu) yield* process.errors.write(`${name}: no process found\n`)
+    else yield* process.complain(`${name}: no process killed`)
+  }
+  return code
+}
+
+/** GNU's is that of sysvinit or procps. */
+export function* pidof(process: Process): Task<number> {
+  const options = yield* readOptions(process, { short: 'so:x', usage: '[NAME]...' })
+  if (typeof options === 'number') return options
+  const found = othersThan(process.computer, process.pid)
+    .filter((one) => options.operands.some((name) => isNamed(one, name)))
+    .map(({ pid }) => pid)
+    .reverse()
+  const shown = options.has('s') ? found.slice(0, 1) : found
+  if (shown.length > 0) yield* process.print(`${shown.join(' ')}\n`)
+  return shown.length > 0 ? 0 : 1
+}

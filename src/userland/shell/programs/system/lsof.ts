@@ -1,0 +1,64 @@
+import type { Task } from '../../../../sim/task'
+import { Accounts } from '../../accounts'
+import { type OptionRules, readOptions } from '../../options'
+import type { Process } from '../../process'
+import { commandOf } from '../../process-files'
+import type { RunningProcess } from '../../running-process'
+
+const rules: OptionRules = { short: '', gnu: { short: 'i::p:nPtu:c:a' }, usage: '' }
+
+export function* lsof(process: Process): Task<number> {
+  const options = yield* readOptions(process, rules)
+  if (typeof options === 'number') return options
+  const { computer, files } = process
+  const pids = options.value('p')?.split(',').map(Number)
+  const found = computer.processes.all.filter(({ pid }) => !pids || pids.includes(pid))
+  const target = (one: RunningProcess, name: string) => {
+    const link = files.stat(`/proc/${one.pid}/${name}`, false)
+    return link.ok && link.value.type === 'link' ? link.value.target : ''
+  }
+  if (process.style !== 'gnu') {
+    const lines = found.flatMap((one) =>
+      [0, 1, 2].map((fd) => `${one.pid}\t${target(one, 'exe')}\t${target(one, `fd/${fd}`)}\n`),
+    )
+    yield* process.print(lines.join(''))
+    return 0
+  }
+  const accounts = new Accounts(files)
+  const row = (one: RunningProcess, fd: string, type: string, name: string) =>
+    [
+      ...[commandOf(one).slice(0, 9).padEnd(9), String(one.pid).padStart(5)],
+      ...[
+        accounts.userName(one.files.user.uid).padStart(8),
+        fd.padStart(4),
+        type.padStart(7),
+        name,
+      ],
+    ].join(' ')
+  const port = /:(\d+)$/.exec(options.value('i') ?? '')?.[1]
+  const sockets = computer.network.sockets
+    .filter((socket) => port === undefined || socket.port === Number(port))
+    .flatMap((socket) => {
+      const owner = found.find(({ pid }) => pid === socket.pid)
+      const address = socket.address === '0.0.0.0' ? '*' : socket.address
+      const name = `${socket.protocol.toUpperCase()} ${address}:${socket.port}`
+      return owner
+        ? row(owner, '6u', 'IPv4', `${name}${socket.protocol === 'tcp' ? ' (LISTEN)' : ''}`)
+        : []
+    })
+  const opened = found.flatMap((one) => [
+    row(one, 'cwd', 'DIR', target(one, 'cwd')),
+    row(one, 'txt', 'REG', target(one, 'exe')),
+    ...[0, 1, 2].map((fd) =>
+      row(one, `${fd}u`, one.terminal ? 'CHR' : 'FIFO', target(one, `fd/${fd}`)),
+    ),
+  ])
+  const lines = options.has('i') ? sockets : [...opened, ...sockets]
+  if (lines.length === 0) return 1
+  if (options.has('t')) {
+    yield* process.print(
+      `${[...new Set(lines.map((line) => line.slice(9, 15).trim()))].join('\n')}\n`,
+    )
+  } else yield* process.print(`COMMAND     PID     USER   FD    TYPE NAME\n${lines.join('\n')}\n`)
+  return 0
+}

@@ -1,0 +1,210 @@
+import { type Task, wait } from '../../../../sim/task'
+import { seconds } from '../../../../sim/time'
+import { formatDate } from '../../dates'
+import { hardwareOf, kernelBuild } from '../../hardware'
+import { memoryOf } from '../../kernel-files'
+import { misuse, type OptionRules, readOptions } from '../../options'
+import type { Computer, Process } from '../../process'
+
+const unameRules: OptionRules = {
+  short: 'amnrspvio',
+  long: {
+    ...{ all: 'a', 'kernel-name': 's', nodename: 'n', 'kernel-release': 'r', machine: 'm' },
+    ...{ 'kernel-version': 'v', processor: 'p', 'hardware-platform': 'i', 'operating-system': 'o' },
+  },
+  usage: '[-amnrspvio]',
+}
+
+export function* uname(process: Process): Task<number> {
+  const options = yield* readOptions(process, unameRules)
+  if (typeof options === 'number') return options
+  const [extra] = options.operands
+  if (extra !== undefined) return yield* misuse(process, unameRules, `extra operand '${extra}'`)
+  const { computer, files } = process
+  const { kernel, architecture } = hardwareOf(computer)
+  const isAlpine = files.exists('/etc/alpine-release')
+  const parts: { readonly [letter: string]: string } = {
+    ...{ s: 'Linux', n: computer.hostname, r: kernel, v: kernelBuild, m: architecture },
+    ...{ p: 'unknown', i: 'unknown', o: isAlpine ? 'Linux' : 'GNU/Linux' },
+  }
+  const asked = options.has('a') ? 'snrvmo' : [...'snrvmpio'].filter((one) => options.has(one))
+  yield* process.print(
+    `${[...(asked.length > 0 ? asked : 's')].map((one) => parts[one]).join(' ')}\n`,
+  )
+  return 0
+}
+
+export function* arch(process: Process): Task<number> {
+  yield* process.print(`${hardwareOf(process.computer).architecture}\n`)
+  return 0
+}
+
+const nprocRules: OptionRules = {
+  short: '',
+  long: { all: '', ignore: ':' },
+  usage: '[--all] [--ignore=N]',
+}
+
+export function* nproc(process: Process): Task<number> {
+  const options = yield* readOptions(process, nprocRules)
+  if (typeof options === 'number') return options
+  const [extra] = options.operands
+  if (extra !== undefined && process.style === 'gnu') {
+    return yield* misuse(process, nprocRules, `extra operand '${extra}'`)
+  }
+  const { cpus } = hardwareOf(process.computer)
+  yield* process.print(`${Math.max(1, cpus - Number(options.value('ignore') ?? 0))}\n`)
+  return 0
+}
+
+const hostnameRules: OptionRules = {
+  short: 'sidfF:',
+  gnu: {
+    short: 'IAayb',
+    long: {
+      short: 's',
+      fqdn: 'f',
+      long: 'f',
+      'ip-address': 'i',
+      'all-ip-addresses': 'I',
+      domain: 'd',
+    },
+  },
+  usage: '[-sidf] [HOSTNAME | -F FILE]',
+}
+
+export function* hostname(process: Process): Task<number> {
+  const options = yield* readOptions(process, hostnameRules)
+  if (typeof options === 'number') return options
+  const { computer, style } = process
+  if (options.operands.length > 0 || options.has('F')) {
+    const gnu = 'you must be root to change the host name'
+    yield* process.complain(style === 'gnu' ? gnu : 'sethostname: Operation not permitted')
+    return 1
+  }
+  const whole = wholeName(process)
+  const kind = options.last('s', 'i', 'd', 'f', 'I')
+  const { address } = computer.network
+  const answers: { readonly [letter: string]: string | undefined } = {
+    s: computer.hostname.split('.')[0],
+    d: whole.split('.').slice(1).join('.'),
+    ...{ f: whole, i: address, I: `${address} ` },
+  }
+  yield* process.print(`${answers[kind ?? ''] ?? computer.hostname}\n`)
+  return 0
+}
+
+/** The first name that `/etc/hosts` has beside the machine's own. */
+function wholeName({ computer, files }: Process): string {
+  const read = files.read('/etc/hosts')
+  const lines = (read.ok ? read.value : '').split('\n').map((line) => line.trim().split(/\s+/))
+  const own = lines.find(([address = '#', ...names]) => {
+    return !address.startsWith('#') && names.includes(computer.hostname)
+  })
+  return own?.[1] ?? computer.hostname
+}
+
+/** ` 16:17:08 up 46 min,  0 users,  load average: 0.10, 0.10, 0.10` */
+export function uptimeLine(computer: Computer): string {
+  const { bootedAt, load } = hardwareOf(computer)
+  const minutes = Math.floor((computer.now() - bootedAt) / seconds(60))
+  const days = Math.floor(minutes / 1_440)
+  const hours = Math.floor(minutes / 60) % 24
+  const clock = `${String(hours).padStart(2)}:${String(minutes % 60).padStart(2, '0')}`
+  const age = hours === 0 ? `${minutes % 60} min` : clock
+  const dayText = days === 0 ? '' : `${days} day${days === 1 ? '' : 's'}, `
+  const loads = Array(3).fill(load.toFixed(2)).join(', ')
+  return `${formatDate(computer.now(), '%H:%M:%S')} up ${dayText}${age},  0 users,  load average: ${loads}`
+}
+
+export function* uptime(process: Process): Task<number> {
+  const options = yield* readOptions(process, {
+    short: '',
+    gnu: { short: 'ps', long: { pretty: 'p', since: 's' } },
+    usage: '',
+  })
+  if (typeof options === 'number') return options
+  const { computer } = process
+  const { bootedAt } = hardwareOf(computer)
+  const minutes = Math.floor((computer.now() - bootedAt) / seconds(60))
+  const spans = [Math.floor(minutes / 1_440), Math.floor(minutes / 60) % 24, minutes % 60]
+  const names = ['day', 'hour', 'minute']
+  const pretty = spans.flatMap((count, i) =>
+    count > 0 ? `${count} ${names[i]}${count === 1 ? '' : 's'}` : [],
+  )
+  const line = options.has('p')
+    ? `up ${pretty.join(', ')}`
+    : options.has('s')
+      ? formatDate(bootedAt, '%F %T')
+      : ` ${uptimeLine(computer)}`
+  yield* process.print(`${line}\n`)
+  return 0
+}
+
+const freeRules: OptionRules = {
+  short: 'bkmgh',
+  gnu: {
+    short: 'wts:c:l',
+    long: { human: 'h', mebi: 'm', gibi: 'g', kibi: 'k', bytes: 'b', total: 't', wide: 'w' },
+  },
+  usage: '[-bkmgh]',
+}
+
+export function* free(process: Process): Task<number> {
+  const options = yield* readOptions(process, freeRules)
+  if (typeof options === 'number') return options
+  const { total, used, free: left, cached, available } = memoryOf(hardwareOf(process.computer))
+  const unit = options.last('b', 'k', 'm', 'g', 'h') ?? 'k'
+  const isGnu = process.style === 'gnu'
+  const factor = { b: 1 / 1_024, k: 1, m: 1_024, g: 1 << 20 }[unit] ?? 1
+  const write = (kb: number) =>
+    unit === 'h' ? humanMemory(kb, isGnu) : String(Math.floor(kb / factor))
+  const widths = isGnu ? [15, 12, 12, 12, 12, 12] : [14, 12, 12, 12, 12, 12]
+  const row = (name: string, values: readonly string[]) => {
+    const [first = '', ...others] = values
+    const start = name + first.padStart((widths[0] ?? 0) + 5 - name.length)
+    return `${[start, ...others.map((value, i) => value.padStart((widths[i + 1] ?? 0) - 1))].join(' ')}\n`
+  }
+  const head = ['total', 'used', 'free', 'shared', 'buff/cache', 'available']
+  const memory = [total, used, left, 0, cached, available].map(write)
+  yield* process.print(row('', head) + row('Mem:', memory) + row('Swap:', [0, 0, 0].map(write)))
+  return 0
+}
+
+function humanMemory(kb: number, isGnu: boolean): string {
+  const units = isGnu ? ['Ki', 'Mi', 'Gi', 'Ti'] : ['K', 'M', 'G', 'T']
+  let value = kb
+  let unit = 0
+  while (value >= 1_024 && unit < 3) {
+    value /= 1_024
+    unit++
+  }
+  if (kb === 0) return isGnu ? '0B' : '0'
+  // Just a half is rounded down: 2.25 is 2.2.
+  const tenths = (Math.ceil(value * 10 - 0.5) / 10).toFixed(1)
+  const digits = isGnu && value >= 10 ? String(Math.floor(value)) : tenths
+  return `${digits}${units[unit]}`
+}
+
+/** The averages since the start, then one line for each moment that was asked for. */
+export function* vmstat(process: Process): Task<number> {
+  const options = yield* readOptions(process, {
+    short: 'wansdt',
+    usage: '[options] [delay [count]]',
+  })
+  if (typeof options === 'number') return options
+  const [delay, count = delay === undefined ? 1 : Number.POSITIVE_INFINITY] =
+    options.operands.map(Number)
+  yield* process.print(
+    'procs -----------memory---------- ---swap-- -----io---- -system-- ------cpu-----\n' +
+      ' r  b   swpd   free   buff  cache   si   so    bi    bo   in   cs us sy id wa st\n',
+  )
+  const { computer } = process
+  for (let i = 0; i < count; i++) {
+    if (i > 0) yield* wait(computer.sleep(seconds(delay ?? 1)))
+    const { free: left, cached } = memoryOf(hardwareOf(computer))
+    const memory = [0, left, 0, cached].map((kb) => String(kb).padStart(6)).join(' ')
+    yield* process.print(` 0  0 ${memory}    0    0     0     0    0    0  0  0 100  0  0\n`)
+  }
+  return 0
+}

@@ -1,0 +1,105 @@
+import type { Task } from '../../../../sim/task'
+import { Expression } from '../../../regex/expression'
+import { Accounts } from '../../accounts'
+import type { Options } from '../../getopt'
+import { misuse, type OptionRules, readOptions } from '../../options'
+import type { Process } from '../../process'
+import { commandOf } from '../../process-files'
+import type { RunningProcess } from '../../running-process'
+import { signalNamed } from '../../signals'
+import { commandLine, othersThan } from './process-list'
+
+const rules: OptionRules = {
+  short: 'flanovxs:P:u:U:t:g:ciA',
+  long: {
+    ...{ full: 'f', 'list-name': 'l', 'list-full': 'a', newest: 'n', oldest: 'o', inverse: 'v' },
+    ...{
+      exact: 'x',
+      parent: 'P',
+      euid: 'u',
+      uid: 'U',
+      count: 'c',
+      'ignore-case': 'i',
+      signal: ':',
+    },
+  },
+  usage: '[-flanovx] [-s SID|-P PPID|PATTERN]',
+  misuse: { gnu: 2 },
+}
+
+export function* pgrep(process: Process): Task<number> {
+  const options = yield* readOptions(process, rules)
+  if (typeof options === 'number') return options
+  const found = yield* select(process, options)
+  if (typeof found === 'number') return found
+  if (options.has('c')) yield* process.print(`${found.length}\n`)
+  else {
+    const lines = found.map((one) => {
+      const name = options.has('a')
+        ? ` ${commandLine(one)}`
+        : options.has('l')
+          ? ` ${commandOf(one)}`
+          : ''
+      return `${one.pid}${name}\n`
+    })
+    yield* process.print(lines.join(''))
+  }
+  return found.length > 0 ? 0 : 1
+}
+
+export function* pkill(process: Process): Task<number> {
+  const args = process.args.slice(1)
+  const at = args.findIndex((word) => /^-(\d+|(SIG)?[A-Z][A-Z\d]+)$/.test(word))
+  const name = at < 0 ? 'TERM' : (args.splice(at, 1)[0] as string).slice(1)
+  const options = yield* readOptions(
+    process,
+    { ...rules, usage: '[-l|-SIGNAL] [-xfvnoe] [-s SID|-P PPID|PATTERN]' },
+    args,
+  )
+  if (typeof options === 'number') return options
+  const signal = signalNamed(options.value('signal') ?? name)
+  if (!signal && name !== '0') {
+    yield* process.complain(`bad signal name '${name}'`)
+    return 1
+  }
+  const found = yield* select(process, options)
+  if (typeof found === 'number') return found
+  if (signal) for (const one of found) one.signal(signal)
+  return found.length > 0 ? 0 : 1
+}
+
+function* select(process: Process, options: Options): Task<readonly RunningProcess[] | number> {
+  const [pattern] = options.operands
+  const isGnu = process.style === 'gnu'
+  const hasOther = ['P', 'u', 'U', 's', 'g', 't'].some((name) => options.has(name))
+  if (pattern === undefined && !hasOther) {
+    if (!isGnu) return yield* misuse(process, rules)
+    yield* process.complain('no matching criteria specified')
+    yield* process.errors.write(`Try \`${process.args[0]} --help' for more information.\n`)
+    return 2
+  }
+  const source = pattern ?? ''
+  const regex = Expression.compile(source, {
+    kind: 'extended',
+    ignoreCase: options.has('i'),
+    whole: options.has('x') ? 'line' : undefined,
+  })
+  if (!(regex instanceof Expression)) {
+    yield* process.complain(`bad regex '${source}'`)
+    return 2
+  }
+  const accounts = new Accounts(process.files)
+  const users = (options.value('u') ?? options.value('U'))?.split(',')
+  const uids = users?.map((name) => accounts.userNamed(name)?.uid ?? Number(name))
+  const parents = options.value('P')?.split(',').map(Number)
+  const found = othersThan(process.computer, process.pid).filter((one) => {
+    const text = options.has('f') ? commandLine(one) : commandOf(one)
+    const isMeant =
+      regex.exec(text) !== undefined &&
+      (!uids || uids.includes(one.files.user.uid)) &&
+      (!parents || parents.includes(one.parent))
+    return isMeant !== options.has('v')
+  })
+  if (options.has('n')) return found.slice(-1)
+  return options.has('o') ? found.slice(0, 1) : found
+}

@@ -1,0 +1,139 @@
+import type { Task } from '../../../../sim/task'
+import { Accounts } from '../../accounts'
+import { type OptionRules, readOptions } from '../../options'
+import type { Process } from '../../process'
+import { commandOf } from '../../process-files'
+import type { RunningProcess } from '../../running-process'
+import { type Column, columnsOf, table } from './ps-columns'
+
+const busyboxRules: OptionRules = { short: 'o:Tlwefa', usage: '[-o COL1,COL2=HEADER] [-T]' }
+
+export function* ps(process: Process): Task<number> {
+  return process.style === 'gnu' ? yield* procps(process) : yield* busyboxPs(process)
+}
+
+/** It shows all processes, whatever else it is asked: `ps aux` works too. */
+function* busyboxPs(process: Process): Task<number> {
+  const options = yield* readOptions(process, busyboxRules)
+  if (typeof options === 'number') return options
+  const asked = options.values('o').join(',') || 'pid,user,time,args'
+  const columns = columnsOf(asked, 'busybox')
+  if (typeof columns === 'string') {
+    const known =
+      'user,group,comm,args,pid,ppid,pgid,etime,nice,rgroup,ruser,time,tty,vsz,sid,stat,rss'
+    yield* process.complain(`bad -o argument '${columns}', supported arguments: ${known}`)
+    return 1
+  }
+  yield* show(process, columns, process.computer.processes.all)
+  return 0
+}
+
+/** What BSD's letters without a dash ask for, and Unix' letters with one. */
+const rules: OptionRules = {
+  short: 'eAfFlo:O:p:u:U:C:t:g:awwxHjLTdrNk:hcmyZM',
+  long: {
+    ...{ 'no-headers': 'h', 'no-heading': 'h', sort: 'k', forest: 'H', pid: 'p', ppid: ':' },
+    ...{ user: 'u', format: 'o', cols: ':', width: ':', columns: ':', headers: '' },
+  },
+  usage: '[options]',
+}
+
+const usual = {
+  plain: 'pid,tty,longtime,ucmd',
+  full: 'uid,pid,ppid,c,stime,tty,longtime,cmd',
+  user: 'user,pid,%cpu,%mem,vsz,rss,tty,stat,start,time,args',
+  state: 'pid,tty,stat,time,args',
+}
+
+function* procps(process: Process): Task<number> {
+  const args = process.args.slice(1)
+  const [first = ''] = args
+  const isBsd = /^[a-z]+$/i.test(first)
+  const letters = isBsd ? (args.shift() as string) : ''
+  const isKnown = /^[auxfwelocrhnjsTv]*$/.test(letters)
+  const takes = letters.includes('o') ? ['-o', args.shift() ?? ''] : []
+  const options = isKnown ? yield* readOptions(process, rules, [...takes, ...args]) : 1
+  if (typeof options === 'number') {
+    if (isBsd && !isKnown)
+      yield* process.errors.write(`error: unsupported option (BSD syntax)${help}`)
+    return options
+  }
+  const format = options.values('o').join(',')
+  const isFull = options.has('f') || options.has('F')
+  const kind = letters.includes('u') ? 'user' : isBsd ? 'state' : isFull ? 'full' : 'plain'
+  const columns = columnsOf(format || usual[kind], 'gnu')
+  if (typeof columns === 'string') {
+    yield* process.errors.write(`error: unknown user-defined format specifier "${columns}"${help}`)
+    return 1
+  }
+  const { computer, pid } = process
+  const accounts = new Accounts(process.files)
+  const pids = options.values('p').flatMap((text) => text.split(',').map(Number))
+  const uids = [...options.values('u'), ...options.values('U')].flatMap((text) =>
+    text.split(',').map((name) => accounts.userNamed(name)?.uid ?? Number(name)),
+  )
+  const names = options.values('C').flatMap((text) => text.split(','))
+  const parents = options.values('ppid').flatMap((text) => text.split(',').map(Number))
+  const isChosen = pids.length + uids.length + names.length + parents.length > 0
+  const isAll = options.has('e') || options.has('A') || /x/.test(letters) || options.has('x')
+  const self = computer.processes.find(pid)
+  const found = computer.processes.all.filter((one) => {
+    if (isChosen) {
+      return (
+        pids.includes(one.pid) ||
+        uids.includes(one.files.user.uid) ||
+        names.includes(commandOf(one)) ||
+        parents.includes(one.parent)
+      )
+    }
+    if (isAll) return true
+    if (letters.includes('a') || options.has('a')) return one.terminal !== undefined
+    return one.terminal === self?.terminal && one.files.user.uid === self?.files.user.uid
+  })
+  const order = options.value('k')
+  yield* show(process, columns, order ? sorted(found, order) : found, options.has('h'))
+  return found.length > 0 ? 0 : 1
+}
+
+const help = `
+
+Usage:
+ ps [options]
+
+ Try 'ps --help <simple|list|output|threads|misc|all>'
+  or 'ps --help <s|l|o|t|m|a>'
+ for additional help text.
+
+For more details see ps(1).
+`
+
+/** `--sort=-pid,user` */
+function sorted(found: readonly RunningProcess[], order: string): readonly RunningProcess[] {
+  const keys = order.split(',').flatMap((text) => {
+    const columns = columnsOf(text.replace(/^[-+]/, ''), 'gnu')
+    const [column] = typeof columns === 'string' ? [] : columns
+    return column ? { column, sign: text.startsWith('-') ? -1 : 1 } : []
+  })
+  const accounts = undefined
+  return [...found].sort((a, b) => {
+    for (const { column, sign } of keys) {
+      const [one, other] = [column.value(a, accounts), column.value(b, accounts)]
+      const difference = Number(one) - Number(other)
+      const order = Number.isNaN(difference) ? (one < other ? -1 : one > other ? 1 : 0) : difference
+      if (order !== 0) return sign * order
+    }
+    return 0
+  })
+}
+
+function* show(
+  process: Process,
+  columns: readonly Column[],
+  found: readonly RunningProcess[],
+  isBare = false,
+): Task<void> {
+  const lines = table(columns, found, new Accounts(process.files), process.style)
+  const width = process.terminal?.columns ?? Number.POSITIVE_INFINITY
+  const shown = isBare || columns.every(({ header }) => header === '') ? lines.slice(1) : lines
+  yield* process.print(shown.map((line) => `${line.slice(0, width)}\n`).join(''))
+}

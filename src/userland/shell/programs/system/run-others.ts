@@ -1,0 +1,204 @@
+import { type Future, firstOf, type Task, wait } from '../../../../sim/task'
+import { type Micros, seconds } from '../../../../sim/time'
+import { become, startChild } from '../../child'
+import { formatDate } from '../../dates'
+import { misuse, type OptionRules, readOptions } from '../../options'
+import type { Process } from '../../process'
+import { signalNamed } from '../../signals'
+import { fileStream } from '../../streams'
+import { cannotRun } from './cannot-run'
+import { parseDuration } from './sleep'
+
+const nohupRules: OptionRules = {
+  short: '+',
+  usage: 'PROG ARGS',
+  misuse: { busybox: 127, gnu: 125 },
+}
+
+/** What would go to a terminal that may go away goes to `nohup.out`. */
+export function* nohup(process: Process): Task<number> {
+  const options = yield* readOptions(process, nohupRules)
+  if (typeof options === 'number') return options
+  const [name] = options.operands
+  if (name === undefined) return yield* misuse(process, nohupRules, 'missing operand')
+  let { output, errors } = process
+  if (process.terminal) {
+    const opened = process.files.open('nohup.out', 'append', 0o600)
+    if (!opened.ok) {
+      yield* process.complain("can't open 'nohup.out': Permission denied")
+      return process.style === 'gnu' ? 125 : 127
+    }
+    const isGnu = process.style === 'gnu'
+    yield* process.complain(
+      `${isGnu ? 'ignoring input and ' : ''}appending output to ${isGnu ? "'nohup.out'" : 'nohup.out'}`,
+    )
+    output = fileStream(opened.value, (bytes) => process.busy(bytes >> 6))
+    errors = output
+  }
+  process.handle('HUP', 'ignore')
+  const ended = yield* become(process, options.operands, { output, errors })
+  return typeof ended === 'number' ? ended : yield* cannotRun(process, name, ended, true)
+}
+
+const niceRules: OptionRules = {
+  short: '+n:',
+  gnu: { long: { adjustment: 'n' } },
+  usage: '[-n ADJUST] [PROG ARGS]',
+  misuse: { gnu: 125 },
+}
+
+/** All processes work at the same pace here. */
+export function* nice(process: Process): Task<number> {
+  const args = process.args.slice(1)
+  if (/^-\d+$/.test(args[0] ?? '')) args.splice(0, 1, '-n', (args[0] as string).slice(1))
+  const options = yield* readOptions(process, niceRules, args)
+  if (typeof options === 'number') return options
+  const adjustment = options.value('n')
+  const isGnu = process.style === 'gnu'
+  if (adjustment !== undefined && !/^[-+]?\d+$/.test(adjustment)) {
+    const text = isGnu ? `invalid adjustment '${adjustment}'` : `invalid number '${adjustment}'`
+    yield* process.complain(text)
+    return isGnu ? 125 : 1
+  }
+  const [name] = options.operands
+  if (name === undefined) {
+    if (adjustment === undefined) {
+      yield* process.print('0\n')
+      return 0
+    }
+    return yield* misuse(process, niceRules, 'a command must be given with an adjustment')
+  }
+  const ended = yield* become(process, options.operands)
+  return typeof ended === 'number' ? ended : yield* cannotRun(process, name, ended)
+}
+
+/** Runs a program as the first of a job of its own. */
+export function* setsid(process: Process): Task<number> {
+  const rules: OptionRules = { short: '+cfw', usage: '[-c] PROG ARGS' }
+  const options = yield* readOptions(process, rules)
+  if (typeof options === 'number') return options
+  const [name] = options.operands
+  if (name === undefined) return yield* misuse(process, rules, 'no command specified')
+  const child = startChild(process, options.operands, { isApart: true })
+  if (!('exited' in child)) return yield* cannotRun(process, name, child)
+  return options.has('w') ? yield* wait(child.exited) : 0
+}
+
+const timeoutRules: OptionRules = {
+  short: '+s:k:',
+  gnu: {
+    short: 'v',
+    long: { signal: 's', 'kill-after': 'k', 'preserve-status': '', foreground: '', verbose: 'v' },
+  },
+  usage: '[-s SIG] [-k KILL_SECS] SECS PROG ARGS',
+  misuse: { gnu: 125 },
+}
+
+export function* timeout(process: Process): Task<number> {
+  const options = yield* readOptions(process, timeoutRules)
+  if (typeof options === 'number') return options
+  const [limit = '', ...command] = options.operands
+  const isGnu = process.style === 'gnu'
+  if (command.length === 0) return yield* misuse(process, timeoutRules)
+  const after = parseDuration(limit)
+  const killAfter = parseDuration(options.value('k') ?? '0')
+  if (after === undefined || killAfter === undefined) {
+    const text = after === undefined ? limit : options.value('k')
+    if (isGnu) return yield* misuse(process, timeoutRules, `invalid time interval '${text}'`)
+    yield* process.complain(`invalid number '${text}'`)
+    return 1
+  }
+  const name = options.value('s') ?? 'TERM'
+  const signal = signalNamed(name)
+  if (!signal) {
+    if (isGnu) return yield* misuse(process, timeoutRules, `'${name}': invalid signal`)
+    yield* process.complain(`unknown signal '${name}'`)
+    return 1
+  }
+  const child = startChild(process, command)
+  if (!('exited' in child)) return yield* cannotRun(process, command[0] as string, child, true)
+  for (const passed of ['TERM', 'INT', 'HUP', 'QUIT'] as const) {
+    process.handle(passed, () => child.signal(passed))
+  }
+  const endsInTime = yield* isDone(process, child.exited, after)
+  if (endsInTime) return yield* wait(child.exited)
+  child.signal(signal)
+  if (options.has('k') && !(yield* isDone(process, child.exited, killAfter))) child.kill()
+  const code = yield* wait(child.exited)
+  const isOwn = isGnu && !options.has('preserve-status') && code !== 137
+  return isOwn ? 124 : code
+}
+
+/** Whether something happens within a time; none at all is for ever. */
+function* isDone(process: Process, event: Future<number>, within: Micros): Task<boolean> {
+  if (within === 0 || within === Number.POSITIVE_INFINITY) {
+    yield* wait(event)
+    return true
+  }
+  return (yield* wait(firstOf(event, process.computer.sleep(within)))) === 0
+}
+
+const watchRules: OptionRules = {
+  short: '+n:t',
+  gnu: {
+    short: 'dgex',
+    long: {
+      interval: 'n',
+      'no-title': 't',
+      differences: '::',
+      chgexit: 'g',
+      errexit: 'e',
+      exec: 'x',
+    },
+  },
+  usage: '[-n SEC] [-t] PROG ARGS',
+}
+
+/** Runs a command again and again, until somebody ends it. */
+export function* watch(process: Process): Task<number> {
+  const options = yield* readOptions(process, watchRules)
+  if (typeof options === 'number') return options
+  if (options.operands.length === 0) return yield* misuse(process, watchRules)
+  const { computer, terminal, style } = process
+  const isGnu = style === 'gnu'
+  const every = Math.max(0.1, Number(options.value('n') ?? 2) || 2)
+  const command = options.operands.join(' ')
+  for (;;) {
+    const date = formatDate(computer.now(), isGnu ? '%a %b %e %H:%M:%S %Y' : '%F %T')
+    const left = `Every ${every.toFixed(1)}s: ${command}`
+    const right = isGnu ? `${computer.hostname}: ${date}` : date
+    const gap = Math.max(1, (terminal?.columns ?? 80) - left.length - right.length)
+    const title = options.has('t') ? '' : `${left}${' '.repeat(gap)}${right}\n\n`
+    yield* process.print(`\x1b[H\x1b[J${title}`)
+    const child = startChild(process, ['sh', '-c', command])
+    if (!('exited' in child)) return yield* cannotRun(process, 'sh', child)
+    const code = yield* wait(child.exited)
+    if (code !== 0 && options.has('e')) return code
+    yield* wait(computer.sleep(seconds(every)))
+  }
+}
+
+/** How long a command takes. */
+export function* time(process: Process): Task<number> {
+  const rules: OptionRules = { short: '+vpao:f:', usage: '[-vpa] [-o FILE] PROG ARGS' }
+  const options = yield* readOptions(process, rules)
+  if (typeof options === 'number') return options
+  const [name] = options.operands
+  if (name === undefined) return yield* misuse(process, rules)
+  const began = process.computer.now()
+  const child = startChild(process, options.operands)
+  if (!('exited' in child)) return yield* cannotRun(process, name, child)
+  const code = yield* wait(child.exited)
+  const took = process.computer.now() - began
+  const row = options.has('p')
+    ? (micros: Micros) => (micros / seconds(1)).toFixed(2)
+    : (micros: Micros) => {
+        const minutes = Math.floor(micros / seconds(60))
+        return `${minutes}m ${((micros - seconds(60) * minutes) / seconds(1)).toFixed(2)}s`
+      }
+  const gap = options.has('p') ? ' ' : '\t'
+  yield* process.errors.write(
+    `real${gap}${row(took)}\nuser${gap}${row(child.worked)}\nsys${gap}${row(0)}\n`,
+  )
+  return code
+}

@@ -1,0 +1,47 @@
+import { Future, type Task, wait } from '../../../../sim/task'
+import { type Micros, seconds } from '../../../../sim/time'
+import { misuse, type OptionRules, readOptions } from '../../options'
+import type { Process } from '../../process'
+
+const rules: OptionRules = { short: '', usage: '[N]...' }
+const factors: { readonly [unit: string]: number } = { '': 1, s: 1, m: 60, h: 3_600, d: 86_400 }
+
+/** `1.5`, `2m`, `infinity`; undefined for what is no time. */
+export function parseDuration(text: string): Micros | undefined {
+  if (/^inf(inity)?[smhd]?$/i.test(text)) return Number.POSITIVE_INFINITY
+  const [, number, unit = ''] = /^(\d+\.?\d*|\.\d+)([smhd]?)$/.exec(text) ?? []
+  return number === undefined
+    ? undefined
+    : Math.round(seconds(Number(number) * (factors[unit] ?? 1)))
+}
+
+export function* sleep(process: Process): Task<number> {
+  const isGnu = process.style === 'gnu'
+  // Busybox takes even `-1` for a time.
+  const args = process.args.slice(1)
+  const options =
+    isGnu || args[0] === '--help' ? yield* readOptions(process, rules) : { operands: args }
+  if (typeof options === 'number') return options
+  if (options.operands.length === 0) return yield* misuse(process, rules, 'missing operand')
+  let total = 0
+  for (const text of options.operands) {
+    const duration = parseDuration(text)
+    if (duration === undefined) {
+      if (isGnu) return yield* misuse(process, rules, `invalid time interval '${text}'`)
+      yield* process.complain(`invalid number '${text}'`)
+      return 1
+    }
+    total += duration
+  }
+  const isEndless = total === Number.POSITIVE_INFINITY
+  yield* wait(isEndless ? new Future<void>() : process.computer.sleep(total))
+  return 0
+}
+
+/** The same in millionths of a second. */
+export function* usleep(process: Process): Task<number> {
+  const micros = Number(process.args[1] ?? Number.NaN)
+  if (!(micros >= 0)) return yield* misuse(process, { short: '', usage: 'N' }, 'missing operand')
+  yield* wait(process.computer.sleep(Math.round(micros)))
+  return 0
+}

@@ -1,0 +1,92 @@
+import { expect, it } from 'vitest'
+import { TestComputer } from '../../../../testing/computer'
+import { newFolder, newProgram } from '../../../files/node'
+import { root } from '../../../files/user'
+import { outputTo, Pipe } from '../../streams'
+import { filePrograms } from '../files'
+import { systemPrograms } from '.'
+
+const programs = { ...filePrograms, ...systemPrograms }
+
+/** A program on a terminal of 8 rows, with keys and pauses in between. */
+function onTerminal(args: readonly [keyof typeof programs, ...string[]], ...keys: string[]) {
+  const test = new TestComputer(
+    { 'bin/sleep': newProgram('sleep'), hello: 'one\ntwo\n', box: newFolder(), x: '' },
+    programs,
+  )
+  const { processes, files } = test.computer
+  const typed = new Pipe()
+  let shown = ''
+  const process = processes.start({
+    program: programs[args[0]],
+    args,
+    variables: new Map(),
+    files: files.for(root),
+    input: typed,
+    output: outputTo((bytes) => {
+      shown += bytes
+    }),
+    errors: outputTo(() => {}),
+    terminal: { columns: 40, rows: 8, foreground: 1, isRaw: false },
+  })
+  const screens = [...keys, ''].map((key) => {
+    test.run(['sleep', '1'])
+    for (const _ of key === '' ? [] : typed.write(key)) expect.fail('it has room')
+    const last = shown.replaceAll('\x1b[K', '')
+    shown = ''
+    return last
+  })
+  return {
+    screens,
+    code: process?.exited.value,
+    files: files.for(root),
+    terminal: process?.terminal,
+  }
+}
+
+it('edits a file with vi', () => {
+  const { screens, code, files, terminal } = onTerminal(['vi', '/hello'], 'Ohi', '\x1b', ':wq\r')
+  expect(screens[0]).toContain('one\r\ntwo\r\n~\r\n')
+  expect(screens[0]).toContain('- /hello 1/2 50%')
+  expect(screens[1]).toContain('hi\r\none\r\n')
+  expect(screens[1]).toContain('I /hello [modified] 1/3 33%')
+  expect(code).toBe(0)
+  expect(files.read('/hello')).toMatchObject({ value: 'hi\none\ntwo\n' })
+  expect(terminal?.isRaw).toBe(false)
+})
+
+it('leaves vi without a change only if told so', () => {
+  const left = onTerminal(['vi', '/hello'], 'x:q\r', ':q!\r')
+  expect(left.screens[1]).toContain('No write since last change')
+  expect(left.code).toBe(0)
+  expect(left.files.read('/hello')).toMatchObject({ value: 'one\ntwo\n' })
+  expect(onTerminal(['vi'], 'ia\x1b:w\r', ':w /new\r', ':q\r').files.read('/new')).toMatchObject({
+    value: 'a\n',
+  })
+})
+
+it('shows top until q is pressed', () => {
+  const watched = onTerminal(['top', '-d', '0.1'], '', 'q')
+  expect(watched.screens[0]?.match(/Load average/g)?.length).toBeGreaterThan(5)
+  expect(watched.code).toBe(0)
+})
+
+it('lists in columns and colours', () => {
+  const [shown] = onTerminal(['ls', '/']).screens
+  expect(shown).toBe(
+    '\x1b[1;34mbin\x1b[m    \x1b[1;34mbox\x1b[m    \x1b[0;0mhello\x1b[m  \x1b[0;0mx\x1b[m\n',
+  )
+  expect(onTerminal(['tty']).screens[0]).toBe('/dev/pts/0\n')
+  expect(onTerminal(['stty', 'size']).screens[0]).toBe('8 40\n')
+})
+
+it('substitutes in vi with a basic regular expression that cannot hang', () => {
+  const keys = [
+    `O${'a'.repeat(40)}b\x1b`,
+    ':s/^\\(a*\\)*$/x/\r',
+    ':%s/\\(.\\)o/[&\\1]/g\r',
+    ':wq\r',
+  ]
+  const { files } = onTerminal(['vi', '/hello'], ...keys)
+  expect(files.read('/hello')).toMatchObject({ value: `${'a'.repeat(40)}b\none\nt[wow]\n` })
+})

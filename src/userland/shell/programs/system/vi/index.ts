@@ -1,0 +1,64 @@
+import { type Task, wait } from '../../../../../sim/task'
+import { textOf } from '../../../../files/bytes'
+import { errorText } from '../../../../files/errno'
+import { readOptions } from '../../../options'
+import type { Process } from '../../../process'
+import { keyboardOf } from '../../text/terminal-streams'
+import { Editor } from './editor'
+import { runLine, type Session } from './ex'
+import { screenOf } from './screen'
+import { EditedText } from './text'
+
+/** An editor on a terminal: the commands that everybody knows of vi. */
+export function* vi(process: Process): Task<number> {
+  const options = yield* readOptions(process, {
+    short: 'c:RHu:',
+    usage: '[-c CMD] [-R] [-H] [FILE]...',
+  })
+  if (typeof options === 'number') return options
+  const keyboard = keyboardOf(process)
+  if (!keyboard) {
+    yield* process.complain('standard input is not a terminal')
+    return 1
+  }
+  const { terminal, keys } = keyboard
+  const { files } = process
+  const [path] = options.operands
+  const content = path === undefined ? undefined : files.read(path)
+  if (content && !content.ok && content.error !== 'ENOENT') {
+    yield* process.complain(`'${path}' ${errorText(content.error)}`)
+    return 1
+  }
+  const text = new EditedText(content?.ok ? textOf(content.value) : '')
+  const session: Session = { files, text, path, message: '', isOver: false }
+  if (path !== undefined && !content?.ok) session.message = `'${path}' [New file]`
+  const editor = new Editor(text, (line) => runLine(session, line))
+  const first = options.value('c')
+  if (first !== undefined) runLine(session, first)
+  const wasRaw = terminal.isRaw
+  terminal.isRaw = true
+  let top = 0
+  try {
+    while (!session.isOver) {
+      const screen = screenOf(editor, session, { ...terminal, top })
+      top = screen.top
+      yield* process.print(screen.text)
+      const typed = textOf(yield* keys.read())
+      if (typed === '') return 1
+      session.message = ''
+      for (const [key] of typed.matchAll(keyPattern)) {
+        const rest = process.busy()
+        if (rest) yield* wait(rest)
+        if (!session.isOver) editor.press(key)
+      }
+    }
+  } finally {
+    terminal.isRaw = wasRaw
+  }
+  yield* process.print(`\x1b[${terminal.rows};1H\x1b[K`)
+  return 0
+}
+
+/** One key: an arrow sends several characters. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: keys are such characters
+const keyPattern = /\x1b[[O](?:\d*~|[A-Z])|[\s\S]/gu

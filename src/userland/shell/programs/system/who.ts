@@ -1,0 +1,110 @@
+import type { Task } from '../../../../sim/task'
+import type { User } from '../../../files/user'
+import { type Account, Accounts } from '../../accounts'
+import { misuse, type OptionRules, readOptions } from '../../options'
+import type { Process } from '../../process'
+
+const rules: OptionRules = {
+  short: 'ugGnr',
+  gnu: { short: 'az', long: { user: 'u', group: 'g', groups: 'G', name: 'n', real: 'r' } },
+  usage: '[-ugGnr] [USER]',
+}
+
+export function* id(process: Process): Task<number> {
+  const options = yield* readOptions(process, rules)
+  if (typeof options === 'number') return options
+  const accounts = new Accounts(process.files)
+  const [name] = options.operands
+  const isGnu = process.style === 'gnu'
+  const account = name === undefined ? undefined : accountOf(accounts, name)
+  if (name !== undefined && !account) {
+    yield* process.complain(isGnu ? `'${name}': no such user` : `unknown user ${name}`)
+    return 1
+  }
+  const who = account ? accounts.login(account) : process.files.user
+  const asked = ['u', 'g', 'G'].filter((letter) => options.has(letter))
+  const isBare = asked.length === 0 && (options.has('n') || options.has('r'))
+  if (asked.length > 1 || isBare) {
+    if (!isGnu) return yield* misuse(process, rules)
+    const text = isBare
+      ? 'cannot print only names or real IDs in default format'
+      : 'cannot print "only" of more than one choice'
+    yield* process.complain(text)
+    return 1
+  }
+  // Of itself, Busybox tells what the kernel does: groups in order, the first one among them.
+  const isOwn = account === undefined && !isGnu
+  const groups = isOwn ? groupsOf(who).toSorted((a, b) => a - b) : groupsOf(who)
+  const user = (uid: number) => (options.has('n') ? accounts.userName(uid) : String(uid))
+  const group = (gid: number) => (options.has('n') ? accounts.groupName(gid) : String(gid))
+  const told = new Map([
+    ['u', user(who.uid)],
+    ['g', group(who.gid)],
+    ['G', groups.map(group).join(' ')],
+  ])
+  // Busybox leaves out groups that are just the first one, unless it was asked for a user.
+  const hasGroups = isGnu || account !== undefined || groups.length > 1
+  yield* process.print(
+    `${told.get(asked[0] ?? '') ?? fullLine(accounts, who, hasGroups ? groups : [])}\n`,
+  )
+  return 0
+}
+
+function fullLine(accounts: Accounts, who: User, groups: readonly number[]): string {
+  const named = (number: number, name: string | undefined) =>
+    name ? `${number}(${name})` : `${number}`
+  const group = (gid: number) => named(gid, accounts.group(gid)?.name)
+  const parts = [`uid=${named(who.uid, accounts.user(who.uid)?.name)}`, `gid=${group(who.gid)}`]
+  if (groups.length > 0) parts.push(`groups=${groups.map(group).join(',')}`)
+  return parts.join(' ')
+}
+
+function groupsOf({ gid, groups = [] }: User): readonly number[] {
+  return [...new Set([gid, ...groups])]
+}
+
+function accountOf(accounts: Accounts, name: string): Account | undefined {
+  return accounts.userNamed(name) ?? (/^\d+$/.test(name) ? accounts.user(Number(name)) : undefined)
+}
+
+export function* whoami(process: Process): Task<number> {
+  const whoamiRules: OptionRules = { short: '', usage: '' }
+  const options = yield* readOptions(process, whoamiRules)
+  if (typeof options === 'number') return options
+  const [extra] = options.operands
+  if (extra !== undefined) return yield* misuse(process, whoamiRules, `extra operand '${extra}'`)
+  const { uid } = process.files.user
+  const account = new Accounts(process.files).user(uid)
+  if (account) yield* process.print(`${account.name}\n`)
+  else {
+    const isGnu = process.style === 'gnu'
+    yield* process.complain(isGnu ? `cannot find name for user ID ${uid}` : `unknown uid ${uid}`)
+  }
+  return account ? 0 : 1
+}
+
+export function* groups(process: Process): Task<number> {
+  const options = yield* readOptions(process, { short: '', usage: '[USER]' })
+  if (typeof options === 'number') return options
+  const accounts = new Accounts(process.files)
+  const isGnu = process.style === 'gnu'
+  const write = (who: User) =>
+    groupsOf(who)
+      .map((gid) => accounts.groupName(gid))
+      .join(' ')
+  if (options.operands.length === 0) {
+    yield* process.print(`${write(process.files.user)}\n`)
+    return 0
+  }
+  let code = 0
+  for (const name of options.operands) {
+    const account = accounts.userNamed(name)
+    if (account)
+      yield* process.print(`${isGnu ? `${name} : ` : ''}${write(accounts.login(account))}\n`)
+    else {
+      yield* process.complain(isGnu ? `'${name}': no such user` : `unknown user ${name}`)
+      code = 1
+    }
+  }
+  return code
+}

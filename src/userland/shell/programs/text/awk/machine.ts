@@ -1,0 +1,535 @@
+import { type Task, wait } from '../../../../../sim/task'
+import { seconds } from '../../../../../sim/time'
+import { type Bytes, bytesOf, textOf } from '../../../../files/bytes'
+import { Expression } from '../../../../regex/expression'
+import { formatDate } from '../../../dates'
+import type { Process } from '../../../process'
+import { runInShell } from '../children'
+import type { Memory } from '../memory'
+import { AwkRandom, calculate, partOf, patternOf, replaceIn } from './builtins'
+import type { Code, CompiledRoutine, Instruction, Slot } from './code'
+import { AwkFault } from './fault'
+import { splitBy } from './fields'
+import { MainInput } from './main-input'
+import { printed } from './printf'
+import { AwkStreams } from './streams'
+import type { Binary } from './syntax'
+import { type AwkArray, compare, Given, isTrue, numberOf, type Scalar, textOfValue } from './value'
+import type { Variables } from './variables'
+
+/** The keys that a loop goes over. */
+interface Walk {
+  readonly keys: readonly string[]
+  at: number
+}
+
+type Held = Scalar | AwkArray | Expression | Walk
+
+interface Frame {
+  readonly locals: Held[]
+  readonly back: number
+}
+
+const depthMax = 10_000
+const textMax = 1 << 28
+/** So many instructions take the time of one step. */
+const instructionsOfStep = 2
+const instructionsMax = 4_096
+
+/** Runs a compiled script. */
+export class Machine {
+  readonly #process: Process
+  readonly #memory: Memory
+  readonly #code: Code
+  readonly #variables: Variables
+  readonly #input: MainInput
+  readonly #streams: AwkStreams
+  readonly #random = new AwkRandom()
+  readonly #openRanges = new Set<number>()
+  #stack: Held[] = []
+  #frames: Frame[] = []
+  /** What `getline`, `sub` and `gsub` have made, and what they answer. */
+  #made: Scalar
+  #status = 0
+  #grown = 0
+  /** Instructions since the last rest; long texts count as many. */
+  #worked = 0
+  /** Undefined until `exit`. */
+  exitCode: number | undefined
+
+  constructor(process: Process, code: Code, on: { variables: Variables; memory: Memory }) {
+    this.#process = process
+    this.#code = code
+    this.#memory = on.memory
+    this.#variables = on.variables
+    this.#input = new MainInput(process, on.variables)
+    this.#streams = new AwkStreams(process)
+  }
+
+  get hasFailed(): boolean {
+    return this.#input.hasFailed
+  }
+
+  *run(): Task<void> {
+    const { begin, main, end, readsRecords } = this.#code
+    yield* this.#part(begin)
+    while (readsRecords && this.exitCode === undefined) {
+      const record = yield* this.#input.next()
+      if (record === undefined) break
+      this.#variables.fields.set(record)
+      yield* this.#part(main)
+    }
+    yield* this.#part(end)
+    yield* this.#streams.closeAll()
+  }
+
+  #pop(): Held {
+    return this.#stack.pop()
+  }
+
+  #popText(): Bytes {
+    return this.#textOf(this.#stack.pop())
+  }
+
+  #textOf(value: Held): Bytes {
+    // An array where a text should be is as good as nothing.
+    if (value instanceof Map) return ''
+    return typeof value === 'string'
+      ? value
+      : textOfValue(value as Scalar, this.#variables.text('CONVFMT'))
+  }
+
+  #popNumber(): number {
+    return numberOf(this.#stack.pop() as Scalar)
+  }
+
+  #load({ scope, number }: Slot): Held {
+    if (scope === 'local') return this.#frames.at(-1)?.locals[number]
+    return this.#variables.load(number)
+  }
+
+  #set({ scope, number }: Slot, value: Scalar | AwkArray): void {
+    const frame = scope === 'local' ? this.#frames.at(-1) : undefined
+    if (frame) frame.locals[number] = value
+    else this.#variables.store(number, value)
+  }
+
+  #array(slot: Slot): AwkArray {
+    const held = this.#load(slot)
+    if (held instanceof Map) return held
+    const array: AwkArray = new Map()
+    this.#set(slot, array)
+    return array
+  }
+
+  /** Runs the instructions from a place on until their end, `next` or `exit`. */
+  *#part(begin: number): Task<void> {
+    this.#stack = []
+    this.#frames = []
+    const { instructions } = this.#code
+    let at = begin
+    for (;;) {
+      if (++this.#worked >= instructionsMax) {
+        const rest = this.#process.busy(this.#worked / instructionsOfStep)
+        this.#worked = 0
+        if (rest) yield* wait(rest)
+      }
+      if (this.#grown > grownMax || this.#grown < -grownMax) yield* this.#tellMemory()
+      const instruction = instructions[at++] as Instruction
+      switch (instruction.do) {
+        case 'go':
+          at = instruction.to
+          break
+        case 'go if':
+          if (isTrue(this.#pop() as Scalar)) at = instruction.to
+          break
+        case 'go unless':
+          if (!isTrue(this.#pop() as Scalar)) at = instruction.to
+          break
+        case 'go unless read':
+          if (this.#status <= 0) at = instruction.to
+          break
+        case 'each': {
+          const walk = this.#stack.at(-1) as Walk
+          if (walk.at >= walk.keys.length) at = instruction.to
+          else this.#stack.push(new Given(walk.keys[walk.at++] as string))
+          break
+        }
+        case 'call':
+          this.#call(instruction.routine, instruction.count, at)
+          at = instruction.routine.at
+          break
+        case 'return':
+          at = this.#frames.pop()?.back ?? at
+          break
+        case 'getline':
+          yield* this.#getline(instruction)
+          break
+        case 'print':
+          yield* this.#print(instruction)
+          break
+        case 'builtin':
+          yield* this.#builtin(instruction.name, instruction.count)
+          break
+        case 'exit': {
+          const code = this.#pop() as Scalar
+          if (code !== undefined || this.exitCode === undefined)
+            this.exitCode = numberOf(code) & 255
+          return
+        }
+        case 'nextfile':
+          this.#input.skipFile()
+          return
+        case 'next':
+        case 'end':
+          return
+        default:
+          this.#step(instruction)
+      }
+    }
+  }
+
+  *#tellMemory(): Task<void> {
+    const grown = this.#grown
+    this.#grown = 0
+    yield* this.#memory.hold(grown)
+  }
+
+  #call({ name, parameters }: CompiledRoutine, count: number, back: number): void {
+    if (this.#frames.length >= depthMax) {
+      throw new AwkFault(`function call nesting too deep for ${name}`, 'out of memory')
+    }
+    const given = count > 0 ? this.#stack.splice(-count) : []
+    const locals = parameters.map((_, i) => given[i])
+    this.#frames.push({ locals, back })
+  }
+
+  /** What neither waits nor jumps. */
+  #step(instruction: Instruction): void {
+    const stack = this.#stack
+    switch (instruction.do) {
+      case 'push':
+        stack.push(instruction.value)
+        break
+      case 'load':
+        stack.push(this.#load(instruction.slot))
+        break
+      case 'array':
+        stack.push(this.#array(instruction.slot))
+        break
+      case 'load field': {
+        const index = this.#popNumber()
+        if (index < 0)
+          throw new AwkFault(`negative field index $${index}`, 'Access to negative field')
+        stack.push(this.#variables.fields.get(Math.trunc(index)))
+        break
+      }
+      case 'load element': {
+        const key = this.#popText()
+        const array = this.#pop() as AwkArray
+        // To ask for an element makes it.
+        if (!array.has(key)) this.#put(array, key, undefined)
+        stack.push(array.get(key))
+        break
+      }
+      case 'keys': {
+        const keys = stack.splice(-instruction.count).map((key) => this.#textOf(key))
+        stack.push(keys.length === 1 ? keys[0] : keys.join(this.#variables.text('SUBSEP')))
+        break
+      }
+      case 'store':
+      case 'step':
+        this.#store(instruction)
+        break
+      case 'binary': {
+        const right = this.#pop() as Scalar
+        stack.push(this.#binary(instruction.operator, this.#pop() as Scalar, right))
+        break
+      }
+      case 'join': {
+        const right = this.#popText()
+        const text = this.#popText() + right
+        if (text.length > textMax) throw new AwkFault('out of memory')
+        // A text that doubles again and again is seen before it is stored.
+        if (text.length > grownMax) this.#grown += text.length / 64
+        stack.push(text)
+        break
+      }
+      case 'match': {
+        const pattern = patternOf(this.#popPattern())
+        const text = this.#popText()
+        this.#worked += text.length >> bytesOfInstruction
+        stack.push(pattern.test(text) === instruction.isNegated ? 0 : 1)
+        break
+      }
+      case 'truth':
+        stack.push(isTrue(this.#pop() as Scalar) ? 1 : 0)
+        break
+      case 'not':
+        stack.push(isTrue(this.#pop() as Scalar) ? 0 : 1)
+        break
+      case 'minus':
+        stack.push(-this.#popNumber())
+        break
+      case 'plus':
+        stack.push(this.#popNumber())
+        break
+      case 'in': {
+        const key = this.#popText()
+        stack.push((this.#pop() as AwkArray).has(key) ? 1 : 0)
+        break
+      }
+      case 'walk':
+        stack.push({ keys: [...(this.#pop() as AwkArray).keys()], at: 0 })
+        break
+      case 'delete': {
+        const key = instruction.isWhole ? undefined : this.#popText()
+        const array = this.#pop() as AwkArray
+        if (key === undefined) array.clear()
+        else array.delete(key)
+        break
+      }
+      case 'drop':
+        stack.pop()
+        break
+      case 'twin':
+        stack.push(stack.at(-1))
+        break
+      case 'read':
+        stack.push(this.#made)
+        break
+      case 'status':
+        stack.push(this.#status)
+        break
+      case 'in range':
+        stack.push(this.#openRanges.has(instruction.number) ? 1 : 0)
+        break
+      case 'open range':
+        this.#openRanges.add(instruction.number)
+        break
+      case 'close range':
+        this.#openRanges.delete(instruction.number)
+    }
+  }
+
+  #popPattern(): Expression | Bytes {
+    const pattern = this.#pop()
+    return pattern instanceof Expression ? pattern : this.#textOf(pattern)
+  }
+
+  #put(array: AwkArray, key: string, value: Scalar): void {
+    this.#grown += key.length + elementBytes + (typeof value === 'string' ? value.length : 0)
+    array.set(key, value)
+  }
+
+  #store(instruction: Extract<Instruction, { do: 'store' | 'step' }>): void {
+    const { target, slot } = instruction
+    const given = instruction.do === 'store' ? (this.#pop() as Scalar) : undefined
+    const key = target === 'variable' ? undefined : this.#pop()
+    const element = target === 'element' ? this.#textOf(key) : ''
+    const array = target === 'element' ? (this.#pop() as AwkArray) : undefined
+    const index = target === 'field' ? numberOf(key as Scalar) : 0
+    const old = () => {
+      if (slot) return this.#load(slot) as Scalar
+      return array ? array.get(element) : this.#variables.fields.get(index)
+    }
+    let value = given
+    let result = given
+    if (instruction.do === 'step') {
+      const before = numberOf(old())
+      value = before + instruction.by
+      result = instruction.isAfter ? before : value
+    } else if (instruction.operator) {
+      value = this.#binary(instruction.operator, old(), given)
+      result = value
+    }
+    if (slot) this.#set(slot, value)
+    else if (array) this.#put(array, element, value)
+    else this.#variables.fields.put(index, value)
+    this.#stack.push(result)
+  }
+
+  #binary(operator: Binary, left: Scalar, right: Scalar): number {
+    const order = () => compare(left, right, this.#variables.text('CONVFMT'))
+    switch (operator) {
+      case '+':
+        return numberOf(left) + numberOf(right)
+      case '-':
+        return numberOf(left) - numberOf(right)
+      case '*':
+        return numberOf(left) * numberOf(right)
+      case '^':
+        return numberOf(left) ** numberOf(right)
+      case '/':
+      case '%': {
+        const divisor = numberOf(right)
+        if (divisor === 0 && this.#process.style === 'busybox') {
+          throw new AwkFault('Division by zero')
+        }
+        return operator === '/' ? numberOf(left) / divisor : numberOf(left) % divisor
+      }
+      case '<':
+        return order() < 0 ? 1 : 0
+      case '<=':
+        return order() <= 0 ? 1 : 0
+      case '==':
+        return order() === 0 ? 1 : 0
+      case '!=':
+        return order() !== 0 ? 1 : 0
+      case '>':
+        return order() > 0 ? 1 : 0
+      case '>=':
+        return order() >= 0 ? 1 : 0
+    }
+  }
+
+  *#print({ isFormatted, count, to }: Extract<Instruction, { do: 'print' }>): Task<void> {
+    const target = to ? this.#popText() : ''
+    const values = (
+      count > 0 ? this.#stack.splice(-count) : [this.#variables.fields.get(0)]
+    ) as Scalar[]
+    let text: Bytes
+    if (isFormatted) {
+      const [format, ...rest] = values
+      text = this.#printed(this.#textOf(format), rest)
+    } else {
+      const format = this.#variables.text('OFMT')
+      const shown = values.map((value) => textOfValue(value, format))
+      text = shown.join(this.#variables.text('OFS')) + this.#variables.text('ORS')
+    }
+    if (to) yield* this.#streams.write(to, target, text)
+    else yield* this.#process.write(text)
+  }
+
+  #printed(format: Bytes, values: readonly Scalar[]): Bytes {
+    const isStrict = this.#process.style === 'gnu'
+    return printed(format, values, { numbers: this.#variables.text('CONVFMT'), isStrict })
+  }
+
+  *#getline({ from, isKept }: Extract<Instruction, { do: 'getline' }>): Task<void> {
+    let line: Bytes | undefined
+    if (from === 'main') line = yield* this.#input.next()
+    else {
+      const reader = this.#streams.reader(from, this.#popText())
+      if (!reader) {
+        this.#status = -1
+        return
+      }
+      line = yield* reader.next(this.#variables.text('RS'))
+      if (line !== undefined && from === 'command') {
+        this.#variables.count('NR')
+      }
+    }
+    this.#status = line === undefined ? 0 : 1
+    if (line === undefined) return
+    this.#made = new Given(line)
+    if (!isKept) this.#variables.fields.set(line)
+  }
+
+  *#builtin(name: string, count: number): Task<void> {
+    const args = count > 0 ? this.#stack.splice(-count) : []
+    for (const arg of args) {
+      if (typeof arg === 'string') this.#worked += arg.length >> bytesOfInstruction
+    }
+    const text = (i: number) => this.#textOf(args[i])
+    const push = (value: Scalar) => void this.#stack.push(value)
+    switch (name) {
+      case 'close':
+        return push(yield* this.#streams.close(text(0)))
+      case 'system':
+        return push(yield* runInShell(this.#process, textOf(text(0))))
+      case 'fflush':
+        return push(0)
+      case 'sub':
+      case 'gsub': {
+        const which = name === 'sub' ? 'first' : 'all'
+        const changed = replaceIn(text(2), this.#pattern(args[0]), text(1), which)
+        this.#made = changed.text
+        this.#status = changed.count
+        return
+      }
+      case 'gensub': {
+        const which = /^[gG]/.test(text(2)) ? 'all' : numberOf(args[2] as Scalar) || 1
+        const target = count > 3 ? text(3) : this.#textOf(this.#variables.fields.get(0))
+        return push(replaceIn(target, this.#pattern(args[0]), text(1), which, true).text)
+      }
+      case 'match': {
+        const [begin = -1, end = -2] = this.#pattern(args[1]).search(text(0), 0) ?? []
+        this.#variables.put('RSTART', begin + 1)
+        this.#variables.put('RLENGTH', end - begin)
+        return push(begin + 1)
+      }
+      case 'split':
+        return push(this.#split(text(0), args[1] as AwkArray, args[2]))
+      case 'length': {
+        const [value] = args
+        if (value instanceof Map) return push(value.size)
+        const measured = count > 0 ? text(0) : this.#textOf(this.#variables.fields.get(0))
+        return push(measured.replace(/[\x80-\xbf]/g, '').length)
+      }
+      default:
+        return push(this.#answer(name, args as Scalar[]))
+    }
+  }
+
+  #pattern(value: Held): Expression {
+    return value instanceof Expression ? value : patternOf(this.#textOf(value))
+  }
+
+  #split(text: Bytes, array: AwkArray, separator: Held): number {
+    const by =
+      separator instanceof Expression
+        ? separator
+        : separator === undefined
+          ? this.#variables.text('FS')
+          : this.#textOf(separator)
+    const parts = splitBy(text, by)
+    array.clear()
+    for (const [i, part] of parts.entries()) this.#put(array, String(i + 1), new Given(part))
+    return parts.length
+  }
+
+  #answer(name: string, args: readonly Scalar[]): Scalar {
+    const { computer } = this.#process
+    const text = (i: number) => this.#textOf(args[i])
+    switch (name) {
+      case 'index':
+        return text(0).indexOf(text(1)) + 1
+      case 'substr':
+        return partOf(
+          text(0),
+          numberOf(args[1]),
+          args.length > 2 ? numberOf(args[2]) : Number.POSITIVE_INFINITY,
+        )
+      case 'sprintf':
+        return this.#printed(text(0), args.slice(1))
+      case 'tolower':
+        return text(0).replace(/[A-Z]+/g, (letters) => letters.toLowerCase())
+      case 'toupper':
+        return text(0).replace(/[a-z]+/g, (letters) => letters.toUpperCase())
+      case 'rand':
+        return this.#random.next()
+      case 'srand': {
+        const { seed } = this.#random
+        this.#random.begin(
+          args.length > 0 ? numberOf(args[0]) : Math.floor(computer.now() / seconds(1)),
+        )
+        return seed
+      }
+      case 'systime':
+        return Math.floor(computer.now() / seconds(1))
+      case 'strftime': {
+        const time = args.length > 1 ? seconds(numberOf(args[1])) : computer.now()
+        return bytesOf(formatDate(time, args.length > 0 ? textOf(text(0)) : '%c'))
+      }
+      default:
+        return calculate(name, args.map(numberOf))
+    }
+  }
+}
+
+/** After so many bytes more or less the computer is told. */
+const grownMax = 1 << 16
+const elementBytes = 64
+/** So many bytes (2 to this power) are looked through in the time of one instruction. */
+const bytesOfInstruction = 2

@@ -1,0 +1,61 @@
+import type { Task } from '../../../../sim/task'
+import type { Bytes } from '../../../files/bytes'
+import type { Process } from '../../process'
+import { readFlags } from './flags'
+import { Lines, Sources } from './sources'
+
+const rules = {
+  short: 'nbvteAu',
+  gnu: {
+    short: 'sET',
+    long: {
+      number: 'n',
+      'number-nonblank': 'b',
+      'show-nonprinting': 'v',
+      'show-all': 'A',
+      'show-ends': 'E',
+      'show-tabs': 'T',
+      'squeeze-blank': 's',
+    },
+  },
+  usage: '[-nbvteA] [FILE]...',
+}
+
+export function* cat(process: Process): Task<number> {
+  const options = yield* readFlags(process, rules)
+  if (typeof options === 'number') return options
+  const sources = new Sources(process, options.operands, { busybox: "can't open '%'" })
+  const has = (names: string) => [...names].some((name) => options.has(name))
+  if (options.given.every(({ name }) => name === 'u')) {
+    for (let part = yield* sources.read(); part !== ''; part = yield* sources.read()) {
+      yield* process.write(part)
+    }
+    return sources.hasFailed ? 1 : 0
+  }
+  const lines = new Lines(process, sources)
+  let number = 0
+  let wasEmpty = false
+  for (let line = yield* lines.next(); line !== undefined; line = yield* lines.next()) {
+    const isEmpty = line === ''
+    if (isEmpty && wasEmpty && options.has('s')) continue
+    wasEmpty = isEmpty
+    let shown = has('vteA') ? visible(line) : line
+    if (has('tTA')) shown = shown.replaceAll('\t', '^I')
+    if (options.has('b') ? !isEmpty : options.has('n')) {
+      shown = `${String(++number).padStart(6)}\t${shown}`
+    }
+    const end = has('eEA') ? '$\n' : '\n'
+    yield* process.write(shown + (lines.isWhole ? end : ''))
+  }
+  return sources.hasFailed ? 1 : 0
+}
+
+/** `^X` and `M-x` for what is not printed; tabs stay. */
+function visible(line: Bytes): Bytes {
+  return line.replace(/[^\t\x20-\x7e]/g, (byte) => {
+    const code = byte.charCodeAt(0)
+    const low = code & 127
+    const shown = low < 32 ? `^${String.fromCharCode(low + 64)}` : low === 127 ? '^?' : undefined
+    return (code > 127 ? 'M-' : '') + (shown ?? String.fromCharCode(low))
+  })
+}

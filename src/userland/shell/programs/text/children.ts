@@ -1,0 +1,59 @@
+import type { Task } from '../../../../sim/task'
+import { wait } from '../../../../sim/task'
+import { type Refusal, startChild } from '../../child'
+import type { Process } from '../../process'
+import { type Input, type Output, Pipe } from '../../streams'
+
+const shell = (command: string) => ['sh', '-c', command]
+
+/** A command of the shell whose output is read; `end` gives up reading and waits for its exit code. */
+export function readFromShell(
+  process: Process,
+  command: string,
+): { input: Input; end: () => Task<number> } {
+  const pipe = new Pipe()
+  const child = startChild(process, shell(command), { output: pipe })
+  if (!('exited' in child)) {
+    pipe.close()
+    return { input: pipe, end: () => tell(process, child) }
+  }
+  child.exited.onDone(() => pipe.close())
+  return {
+    input: pipe,
+    *end() {
+      pipe.abandon()
+      return yield* wait(child.exited)
+    },
+  }
+}
+
+/** A command of the shell that reads what is written, until `end`. */
+export function writeToShell(
+  process: Process,
+  command: string,
+): { output: Output; end: () => Task<number> } {
+  const pipe = new Pipe()
+  const child = startChild(process, shell(command), { input: pipe })
+  if (!('exited' in child)) {
+    pipe.abandon()
+    return { output: pipe, end: () => tell(process, child) }
+  }
+  child.exited.onDone(() => pipe.abandon())
+  return {
+    output: pipe,
+    *end() {
+      pipe.close()
+      return yield* wait(child.exited)
+    },
+  }
+}
+
+export function* runInShell(process: Process, command: string): Task<number> {
+  const child = startChild(process, shell(command))
+  return 'exited' in child ? yield* wait(child.exited) : yield* tell(process, child)
+}
+
+function* tell(process: Process, { code, why }: Refusal): Task<number> {
+  yield* process.errors.write(`sh: ${why}\n`)
+  return code
+}

@@ -1,0 +1,112 @@
+import type { Task } from '../../../../sim/task'
+import { type Bytes, textOf } from '../../../files/bytes'
+import type { Process } from '../../process'
+import { readFlags } from './flags'
+import { remembering } from './memory'
+import { notNumber, sizeOf } from './numbers'
+import { eachLine } from './sources'
+
+const rules = {
+  short: 'tc:s:o:xN:R:l:nLJd',
+  long: {
+    table: 't',
+    'output-width': 'c',
+    separator: 's',
+    'output-separator': 'o',
+    fillrows: 'x',
+    'table-columns': 'N',
+    'table-right': 'R',
+    'table-columns-limit': 'l',
+    'table-noheadings': 'd',
+    'keep-empty-lines': 'L',
+  },
+  usage: '[options] [<file>...]',
+}
+const tab = 8
+
+/** Lines side by side, or (`-t`) their fields one below the other. */
+export const column = remembering(function* column(process, memory) {
+  const options = yield* readFlags(process, rules)
+  if (typeof options === 'number') return options
+  const width = sizeOf(options.value('c') ?? String(process.terminal?.columns ?? 80))
+  if (width === undefined) {
+    return yield* notNumber(process, options.value('c') as string, 'columns argument')
+  }
+  const lines: Bytes[] = []
+  const isFine = yield* eachLine(process, options.operands, function* keep(line) {
+    if (line.trim() !== '' || options.has('L')) lines.push(line)
+    yield* memory.hold(line.length)
+  })
+  if (!options.has('t')) yield* sideBySide(process, lines, { width, byRows: options.has('x') })
+  else {
+    const separator = options.value('s')
+    const most = Number(options.value('l') ?? 0) || Number.POSITIVE_INFINITY
+    const rows = lines.map((line) => fieldsOf(line, separator, most))
+    const names = options.value('N')?.split(',')
+    if (names && !options.has('d')) rows.unshift(names)
+    const right = new Set(
+      (options.value('R') ?? '').split(',').map((one) => {
+        return /^\d+$/.test(one) ? Number(one) - 1 : (names?.indexOf(one) ?? -1)
+      }),
+    )
+    yield* table(process, rows, { joint: options.value('o') ?? '  ', right })
+  }
+  return isFine ? 0 : 1
+})
+
+function fieldsOf(line: Bytes, separator: string | undefined, most: number): Bytes[] {
+  const fields: Bytes[] = []
+  let rest = separator === undefined ? line.trim() : line
+  while (fields.length < most - 1) {
+    let end = 0
+    while (end < rest.length && !(separator ?? ' \t').includes(rest.charAt(end))) end++
+    if (end === rest.length) break
+    fields.push(rest.slice(0, end))
+    rest = separator === undefined ? rest.slice(end).replace(/^[ \t]+/, '') : rest.slice(end + 1)
+  }
+  return [...fields, rest]
+}
+
+const widthOf = (text: Bytes) => [...textOf(text)].length
+
+function* table(
+  process: Process,
+  rows: readonly (readonly Bytes[])[],
+  { joint, right }: { joint: string; right: ReadonlySet<number> },
+): Task<void> {
+  const widths: number[] = []
+  for (const row of rows) {
+    for (const [i, cell] of row.entries()) widths[i] = Math.max(widths[i] ?? 0, widthOf(cell))
+  }
+  for (const row of rows) {
+    const cells = widths.map((width, i) => {
+      const cell = row[i] ?? ''
+      const gap = ' '.repeat(width - widthOf(cell))
+      if (right.has(i)) return gap + cell
+      return i === widths.length - 1 ? cell : cell + gap
+    })
+    yield* process.write(`${cells.join(joint)}\n`)
+  }
+}
+
+function* sideBySide(
+  process: Process,
+  lines: readonly Bytes[],
+  { width, byRows }: { width: number; byRows: boolean },
+): Task<void> {
+  const widest = lines.reduce((most, line) => Math.max(most, widthOf(line)), 0)
+  const step = widest + tab - (widest % tab)
+  const columns = Math.max(1, Math.floor(width / step))
+  const height = Math.ceil(lines.length / columns)
+  for (let row = 0; row < height; row++) {
+    const indexes = byRows
+      ? Array.from({ length: columns }, (_, i) => row * columns + i)
+      : Array.from({ length: columns }, (_, i) => row + i * height)
+    const cells = indexes.filter((i) => i < lines.length).map((i) => lines[i] as Bytes)
+    const padded = cells.map((cell, i) => {
+      if (i === cells.length - 1) return cell
+      return cell + '\t'.repeat(Math.ceil((step - widthOf(cell)) / tab))
+    })
+    yield* process.write(`${padded.join('')}\n`)
+  }
+}

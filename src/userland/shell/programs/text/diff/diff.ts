@@ -1,0 +1,203 @@
+import { type Task, wait } from '../../../../../sim/task'
+import { type Bytes, bytesOf } from '../../../../files/bytes'
+import { errorText } from '../../../../files/errno'
+import type { FileNode } from '../../../../files/node'
+import { formatDate } from '../../../dates'
+import type { Options } from '../../../getopt'
+import { misuse } from '../../../options'
+import type { Process } from '../../../process'
+import { readAll } from '../../../streams'
+import { type Flags, readFlags } from '../flags'
+import { notNumber, sizeOf } from '../numbers'
+import { openQuietly } from '../sources'
+import { changesBetween } from './changes'
+import { plain, sideBySide, unified } from './formats'
+
+const flags: Flags = {
+  short: 'abBdiL:NqrsS:tTU:wu',
+  long: {
+    unified: '::',
+    brief: 'q',
+    recursive: 'r',
+    label: 'L',
+    'new-file': 'N',
+    'report-identical-files': 's',
+    'ignore-case': 'i',
+    'ignore-all-space': 'w',
+    'ignore-space-change': 'b',
+    'ignore-blank-lines': 'B',
+    text: 'a',
+  },
+  gnu: { short: 'yW:', long: { color: '::', 'side-by-side': 'y', width: 'W' } },
+  usage: '[-abBdiNqrTstw] [-L LABEL] [-S FILE] [-U LINES] FILE1 FILE2',
+  misuse: { gnu: 2 },
+}
+
+export function* diff(process: Process): Task<number> {
+  const options = yield* readFlags(process, flags)
+  if (typeof options === 'number') return options
+  const [first, second, extra] = options.operands
+  if (first === undefined || second === undefined || extra !== undefined) {
+    if (process.style === 'gnu') {
+      const missing = `missing operand after '${first ?? 'diff'}'`
+      yield* process.complain(extra === undefined ? missing : `extra operand '${extra}'`)
+      yield* process.complain("Try 'diff --help' for more information.")
+      return 2
+    }
+    return yield* misuse(process, flags)
+  }
+  const text = options.value('U') ?? options.value('unified')
+  if (text !== undefined && sizeOf(text) === undefined) {
+    return (yield* notNumber(process, text, 'context length')) + 1
+  }
+  const comparison = new Comparison(process, options, text === undefined ? 3 : Number(text))
+  return yield* comparison.compare(first, second)
+}
+
+/** Two files or folders, as they were asked for. */
+class Comparison {
+  readonly #process: Process
+  readonly #options: Options
+  readonly #around: number
+
+  constructor(process: Process, options: Options, around: number) {
+    this.#process = process
+    this.#options = options
+    this.#around = around
+  }
+
+  *compare(first: string, second: string): Task<number> {
+    const names = [first, second]
+    const nodes: (FileNode | undefined)[] = []
+    let hasFailed = false
+    for (const name of names) {
+      const found = name === '-' ? undefined : this.#process.files.stat(name)
+      nodes.push(found?.ok ? found.value : undefined)
+      if (!found || found.ok || this.#options.has('N')) continue
+      yield* this.#missing(name, errorText(found.error))
+      hasFailed = true
+    }
+    if (hasFailed) return 2
+    // Busybox does not even look at a file that is compared with itself.
+    if (first === second && this.#process.style === 'busybox') return 0
+    const folders = nodes.map((node) => node?.type === 'folder')
+    if (folders[0] && folders[1]) return yield* this.#folders(first, second)
+    // Of a folder the file of the same name is meant.
+    const base = (name: string) => name.split('/').at(-1)
+    const [left, right] = [
+      folders[0] ? `${first}/${base(second)}` : first,
+      folders[1] ? `${second}/${base(first)}` : second,
+    ]
+    return folders[0] || folders[1]
+      ? yield* this.compare(left, right)
+      : yield* this.#files(left, right, false)
+  }
+
+  *#missing(name: string, why: string): Task<void> {
+    const isGnu = this.#process.style === 'gnu'
+    yield* this.#process.complain(isGnu ? `${name}: ${why}` : `can't stat '${name}': ${why}`)
+  }
+
+  *#folders(first: string, second: string): Task<number> {
+    const { files } = this.#process
+    const [left, right] = [first, second].map((name) => {
+      const listed = files.list(name)
+      return new Set(listed.ok ? listed.value : [])
+    }) as [Set<string>, Set<string>]
+    let code = 0
+    for (const name of [...new Set([...left, ...right])].sort()) {
+      const isInBoth = left.has(name) && right.has(name)
+      if (!isInBoth && !this.#options.has('N')) {
+        yield* this.#process.print(`Only in ${left.has(name) ? first : second}: ${name}\n`)
+        code = Math.max(code, 1)
+        continue
+      }
+      const paths = [`${first}/${name}`, `${second}/${name}`] as const
+      const areFolders = paths.map((path) => {
+        const found = files.stat(path)
+        return found.ok && found.value.type === 'folder'
+      })
+      let one = 0
+      if (areFolders[0] && areFolders[1]) {
+        if (this.#options.has('r')) one = yield* this.#folders(...paths)
+        else yield* this.#process.print(`Common subdirectories: ${paths.join(' and ')}\n`)
+      } else one = yield* this.#files(...paths, true)
+      code = Math.max(code, one)
+    }
+    return code
+  }
+
+  *#files(first: string, second: string, isInFolder: boolean): Task<number> {
+    const process = this.#process
+    const options = this.#options
+    const texts: Bytes[] = []
+    for (const name of [first, second]) {
+      const input = openQuietly(process, name)
+      if (typeof input !== 'string') texts.push(yield* readAll(input))
+      else if (options.has('N') && input === 'ENOENT') texts.push('')
+      else {
+        yield* process.complain(`${name}: ${errorText(input)}`)
+        return 2
+      }
+    }
+    const [a, b] = texts.map((text): Bytes[] => text.match(/[^\n]*\n|[^\n]+$/g) ?? []) as [
+      Bytes[],
+      Bytes[],
+    ]
+    const rest = process.busy(a.length + b.length)
+    if (rest) yield* wait(rest)
+    const changes = changesBetween(a.map(this.#key), b.map(this.#key)).filter(
+      ({ first, second }) => {
+        const lines = [...a.slice(...first), ...b.slice(...second)]
+        return !options.has('B') || lines.some((line) => line.trim() !== '')
+      },
+    )
+    if (changes.length === 0) {
+      const isTold = options.has('s')
+      if (isTold) yield* process.print(`Files ${first} and ${second} are identical\n`)
+      return 0
+    }
+    const isBinary = texts.some((text) => text.slice(0, binaryPart).includes('\0'))
+    if (options.has('q') || (isBinary && !options.has('a'))) {
+      const kind = options.has('q') ? 'Files' : 'Binary files'
+      yield* process.print(`${kind} ${first} and ${second} differ\n`)
+      return 1
+    }
+    const isGnu = process.style === 'gnu'
+    if (isInFolder && isGnu) {
+      const words = process.args.slice(1).filter((word) => !options.operands.includes(word))
+      yield* process.print(`${['diff', ...words, first, second].join(' ')}\n`)
+    }
+    const isUnified = !isGnu || options.has('u') || options.has('U') || options.has('unified')
+    if (options.has('y')) {
+      yield* process.write(sideBySide(a, b, changes, Number(options.value('W') ?? 130)))
+    } else if (isUnified) {
+      yield* process.write(this.#titles(first, second) + unified(a, b, changes, this.#around))
+    } else yield* process.write(plain(a, b, changes))
+    return 1
+  }
+
+  #titles(first: string, second: string): Bytes {
+    const labels = this.#options.values('L')
+    const title = (name: string, label: string | undefined) => {
+      if (label !== undefined || this.#process.style !== 'gnu') return label ?? name
+      const found = this.#process.files.stat(name)
+      const now = this.#process.computer.now()
+      const time = name === '-' ? now : found.ok ? found.value.modified : 0
+      return `${name}\t${formatDate(time, '%Y-%m-%d %H:%M:%S.%N %z')}`
+    }
+    return bytesOf(`--- ${title(first, labels[0])}\n+++ ${title(second, labels[1])}\n`)
+  }
+
+  /** What of a line counts. */
+  readonly #key = (line: Bytes): Bytes => {
+    const options = this.#options
+    let key = options.has('i') ? line.toLowerCase() : line
+    if (options.has('w')) key = key.replace(/\s+/g, '')
+    else if (options.has('b')) key = key.replace(/[ \t]+/g, ' ').replace(/\s+$/, '')
+    return key
+  }
+}
+
+/** A zero byte within so many makes a file a binary one. */
+const binaryPart = 32_768

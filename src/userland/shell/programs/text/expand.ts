@@ -1,0 +1,83 @@
+import type { Task } from '../../../../sim/task'
+import type { Bytes } from '../../../files/bytes'
+import type { Process } from '../../process'
+import { readFlags } from './flags'
+import { eachLine } from './sources'
+
+const usage = '[-i] [-t N] [FILE]...'
+
+export function* expand(process: Process): Task<number> {
+  const rules = { short: 'it:', long: { initial: 'i', tabs: 't' }, usage }
+  const options = yield* readFlags(process, rules)
+  if (typeof options === 'number') return options
+  const stops = yield* stopsOf(process, options.value('t'))
+  if (!stops) return 1
+  const isFine = yield* eachLine(process, options.operands, function* write(line, isWhole) {
+    let wide = ''
+    for (const byte of line) {
+      const isKept = options.has('i') && /[^ ]/.test(wide)
+      wide +=
+        byte === '\t' && !isKept ? ' '.repeat(nextStop(stops, wide.length) - wide.length) : byte
+    }
+    yield* process.write(wide + (isWhole ? '\n' : ''))
+  })
+  return isFine ? 0 : 1
+}
+
+export function* unexpand(process: Process): Task<number> {
+  const rules = { short: 'aft:', long: { all: 'a', 'first-only': 'f', tabs: 't' }, usage }
+  const options = yield* readFlags(process, rules)
+  if (typeof options === 'number') return options
+  const stops = yield* stopsOf(process, options.value('t'))
+  if (!stops) return 1
+  const isAll = !options.has('f') && (options.has('a') || options.has('t'))
+  const isFine = yield* eachLine(process, options.operands, function* write(line, isWhole) {
+    yield* process.write(withTabs(line, stops, isAll) + (isWhole ? '\n' : ''))
+  })
+  return isFine ? 0 : 1
+}
+
+function withTabs(line: Bytes, stops: readonly number[], isAll: boolean): Bytes {
+  let narrow = ''
+  let column = 0
+  for (const [run] of line.matchAll(/[ \t]+|[^ \t]+/g)) {
+    const isBlank = /^[ \t]/.test(run)
+    if (!isBlank || (!isAll && column > 0)) {
+      narrow += run
+      column += run.length
+      continue
+    }
+    let end = column
+    for (const byte of run) end = byte === '\t' ? nextStop(stops, end) : end + 1
+    // A single blank before a stop stays one.
+    const isSingle = run === ' '
+    for (
+      let stop = nextStop(stops, column);
+      stop <= end && !isSingle;
+      stop = nextStop(stops, column)
+    ) {
+      narrow += '\t'
+      column = stop
+    }
+    narrow += ' '.repeat(end - column)
+    column = end
+  }
+  return narrow
+}
+
+function* stopsOf(process: Process, text = '8'): Task<readonly number[] | undefined> {
+  const stops = text.split(/[, ]/).map(Number)
+  if (stops.every((stop) => Number.isInteger(stop) && stop > 0)) return stops
+  const isGnu = process.style === 'gnu'
+  const zero = isGnu && stops.includes(0) ? 'tab size cannot be 0' : undefined
+  const what = isGnu ? 'tab size contains invalid character(s):' : 'invalid number'
+  yield* process.complain(zero ?? `${what} '${text}'`)
+  return undefined
+}
+
+/** One number: stops at its multiples; several: just there, and then every blank. */
+function nextStop(stops: readonly number[], column: number): number {
+  const [first = 8] = stops
+  if (stops.length === 1) return column + first - (column % first)
+  return stops.find((stop) => stop > column) ?? column + 1
+}

@@ -1,0 +1,113 @@
+import type { Task } from '../../../../sim/task'
+import type { Bytes } from '../../../files/bytes'
+import type { Process } from '../../process'
+import { readFlags } from './flags'
+import { notNumber, sizeOf } from './numbers'
+import { eachLine } from './sources'
+
+const rules = {
+  short: 'w:g:sut:c',
+  long: { width: 'w', goal: 'g', 'split-only': 's', 'uniform-spacing': 'u' },
+  usage: '[-WIDTH] [OPTION]... [FILE]...',
+}
+
+/** Fills paragraphs anew: lines that follow each other with the same indentation. */
+export function* fmt(process: Process): Task<number> {
+  const given = process.args.slice(1)
+  const [, old] = /^-(\d+)$/.exec(given[0] ?? '') ?? []
+  const args = old ? [`-w${old}`, ...given.slice(1)] : given
+  const options = yield* readFlags(process, rules, args)
+  if (typeof options === 'number') return options
+  const text = options.value('w') ?? '75'
+  const width = sizeOf(text)
+  if (width === undefined) return yield* notNumber(process, text, 'width')
+  const goal = Number(options.value('g') ?? Math.floor((width * 93) / 100))
+  let indent = ''
+  let words: Bytes[] = []
+  const flush = function* (): Task<void> {
+    if (words.length === 0) return
+    for (const line of filled(words, width - indent.length, goal - indent.length)) {
+      yield* process.write(`${indent}${line}\n`)
+    }
+    words = []
+  }
+  const isFine = yield* eachLine(process, options.operands, function* take(line) {
+    const [before = ''] = /^[ \t]*/.exec(line) ?? []
+    const more = wordsOf(line.trim(), options.has('u'))
+    if (more.length === 0 || before !== indent || options.has('s')) yield* flush()
+    indent = before
+    if (more.length === 0) yield* process.write('\n')
+    words.push(...more)
+  })
+  yield* flush()
+  return isFine ? 0 : 1
+}
+
+/** Words with the blanks behind them; the last of a line that ends a sentence gets two. */
+function wordsOf(line: Bytes, isUniform: boolean): Bytes[] {
+  const words = line.match(/[^ \t]+[ \t]*/g) ?? []
+  return words.map((word, i) => {
+    const bare = word.trimEnd()
+    const ends = /[.?!]["')\]]*$/.test(bare)
+    if (i === words.length - 1 || isUniform)
+      return bare + (ends && word !== `${bare} ` ? '  ' : ' ')
+    return word
+  })
+}
+
+const square = (value: number) => value * value
+
+/**
+ * Breaks where the sum of the lines' costs is least, as GNU weighs it: far from the goal, unlike the
+ * next line, after a short last word or within a sentence is dear.
+ */
+function filled(words: readonly Bytes[], width: number, goal: number): string[] {
+  const costs: number[] = new Array(words.length + 1).fill(0)
+  const ends: number[] = new Array(words.length + 1).fill(words.length)
+  const lengths: number[] = new Array(words.length + 1).fill(0)
+  for (let start = words.length - 1; start >= 0; start--) {
+    let best = Number.POSITIVE_INFINITY
+    let length = 0
+    for (let end = start + 1; end <= words.length; end++) {
+      const last = words[end - 1] as Bytes
+      length += last.trimEnd().length
+      if (length >= width && end > start + 1) break
+      let cost = costs[end] as number
+      if (end < words.length) {
+        cost += square((goal - length) * 10)
+        if (ends[end] !== words.length) cost += square((length - (lengths[end] ?? 0)) * 10) / 2
+      }
+      if (cost < best) {
+        best = cost
+        ends[start] = end
+        lengths[start] = length
+      }
+      length += last.length - last.trimEnd().length
+    }
+    costs[start] = best + breakCost(words, start)
+  }
+  const lines: string[] = []
+  for (let at = 0; at < words.length; at = ends[at] as number) {
+    lines.push(words.slice(at, ends[at]).join('').trimEnd())
+  }
+  return lines
+}
+
+/** What it costs to begin a line with a word. */
+function breakCost(words: readonly Bytes[], at: number): number {
+  let cost = square(70)
+  if (at === 0) return cost
+  const before = words[at - 1] as Bytes
+  const bare = before.trimEnd()
+  if (/[.?!]["')\]]*$/.test(bare)) {
+    cost += before.endsWith('  ') ? -square(50) : square(600)
+  } else if (/[!-/:-@[-`{-~]$/.test(bare)) cost -= square(40)
+  else if (at > 1 && /[.?!]["')\]]* {2}$/.test(words[at - 2] as Bytes)) {
+    cost += square(200) / (bare.length + 2)
+  }
+  const word = (words[at] as Bytes).trimEnd()
+  if (word.startsWith('(')) cost -= square(40)
+  else if (at === words.length - 1 || /[.?!]["')\]]*$/.test(word))
+    cost += square(150) / (word.length + 2)
+  return cost
+}

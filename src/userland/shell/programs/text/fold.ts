@@ -1,0 +1,48 @@
+import type { Task } from '../../../../sim/task'
+import type { Bytes } from '../../../files/bytes'
+import type { Process } from '../../process'
+import { readFlags } from './flags'
+import { oldCount } from './head'
+import { notNumber, sizeOf } from './numbers'
+import { eachLine } from './sources'
+
+const rules = {
+  short: 'bsw:',
+  gnu: { long: { bytes: 'b', spaces: 's', width: 'w' } },
+  usage: '[-bs] [-w WIDTH] [FILE]...',
+}
+
+export function* fold(process: Process): Task<number> {
+  const options = yield* readFlags(process, rules, oldCount(process.args.slice(1)))
+  if (typeof options === 'number') return options
+  const text = options.value('w') ?? options.value('n') ?? '80'
+  const width = sizeOf(text)
+  if (!width) return yield* notNumber(process, text, 'number of columns')
+  const isFine = yield* eachLine(process, options.operands, function* cutUp(line, isWhole) {
+    let rest: Bytes = line
+    for (;;) {
+      const fitting = options.has('b') ? width : fits(rest, width)
+      if (fitting >= rest.length) break
+      const blank = options.has('s') ? rest.slice(0, fitting).search(/[ \t][^ \t]*$/) : -1
+      const end = blank < 0 ? Math.max(1, fitting) : blank + 1
+      yield* process.write(`${rest.slice(0, end)}\n`)
+      rest = rest.slice(end)
+    }
+    yield* process.write(rest + (isWhole ? '\n' : ''))
+  })
+  return isFine ? 0 : 1
+}
+
+/** How much of a line takes so many columns: a tab goes on to the next multiple of eight. */
+function fits(line: Bytes, width: number): number {
+  let column = 0
+  for (let i = 0; i < line.length; i++) {
+    const byte = line[i]
+    if (byte === '\t') column += 8 - (column % 8)
+    else if (byte === '\b') column = Math.max(0, column - 1)
+    else if (byte === '\r') column = 0
+    else column++
+    if (column > width) return i
+  }
+  return line.length
+}

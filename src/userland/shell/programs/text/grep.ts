@@ -1,0 +1,200 @@
+import type { Task } from '../../../../sim/task'
+import { textOf } from '../../../files/bytes'
+import { errorText } from '../../../files/errno'
+import { BadExpression, Expression } from '../../../regex/expression'
+import type { Options } from '../../getopt'
+import { misuse } from '../../options'
+import type { Process } from '../../process'
+import { type Flags, readFlags } from './flags'
+import { filesBelow, globs } from './grep-files'
+import { grepLines, type Look } from './grep-lines'
+import { sizeOf } from './numbers'
+import { Lines, openQuietly } from './sources'
+
+const flags: Flags = {
+  short: 'HhnlLoqvsrRiwxFEzA:B:C:m:e:f:c',
+  long: { color: '::', colour: '::' },
+  gnu: {
+    short: 'GPabyTZU',
+    long: {
+      'extended-regexp': 'E',
+      'fixed-strings': 'F',
+      'basic-regexp': 'G',
+      'perl-regexp': 'P',
+      regexp: 'e',
+      file: 'f',
+      'ignore-case': 'i',
+      'no-ignore-case': '',
+      'word-regexp': 'w',
+      'line-regexp': 'x',
+      'null-data': 'z',
+      'no-messages': 's',
+      'invert-match': 'v',
+      'max-count': 'm',
+      'byte-offset': 'b',
+      'line-number': 'n',
+      'line-buffered': '',
+      'with-filename': 'H',
+      'no-filename': 'h',
+      label: ':',
+      'only-matching': 'o',
+      quiet: 'q',
+      silent: 'q',
+      text: 'a',
+      recursive: 'r',
+      'dereference-recursive': 'R',
+      include: ':',
+      exclude: ':',
+      'exclude-dir': ':',
+      'files-without-match': 'L',
+      'files-with-matches': 'l',
+      count: 'c',
+      'after-context': 'A',
+      'before-context': 'B',
+      context: 'C',
+      null: 'Z',
+    },
+  },
+  usage: '[-HhnlLoqvsrRiwFEz] [-m N] [-A|B|C N] { PATTERN | -e PATTERN... | -f FILE... } [FILE]...',
+  misuse: { gnu: 2, busybox: 2 },
+}
+
+export const grep = (process: Process) => search(process, '')
+export const egrep = (process: Process) => search(process, 'E')
+export const fgrep = (process: Process) => search(process, 'F')
+
+function* search(process: Process, kind: string): Task<number> {
+  // `-3` is an old way to say `-C3`.
+  const args = process.args
+    .slice(1)
+    .map((word) => (/^-\d+$/.test(word) ? `-C${word.slice(1)}` : word))
+  const options = yield* readFlags(process, flags, args)
+  if (typeof options === 'number') return options
+  const names = [...options.operands]
+  const patterns = yield* patternsOf(process, options, names)
+  if (!patterns) return 2
+  if (patterns === 'missing') {
+    const usage = 'Usage: grep [OPTION]... PATTERNS [FILE]...\n'
+    if (process.style === 'gnu') yield* process.errors.write(usage)
+    return yield* misuse(process, flags)
+  }
+  const expressions = yield* expressionsOf(process, patterns, options, kind)
+  const look = yield* lookOf(process, options)
+  if (!expressions || !look) return 2
+  const isDeep = options.has('r') || options.has('R')
+  const isGnu = process.style === 'gnu'
+  const hasNames = options.has('H') || ((names.length > 1 || isDeep) && !options.has('h'))
+  const isTitled = hasNames && options.last('H', 'h') !== 'h'
+  let isFound = false
+  let hasFailed = false
+  const complain = function* (text: string): Task<void> {
+    hasFailed = true
+    if (!options.has('s')) yield* process.complain(text)
+  }
+  const begun = names.length > 0 ? names : [isDeep ? '.' : '-']
+  const chosen = {
+    follows: options.has('R'),
+    include: globs(options.values('include')),
+    exclude: globs(options.values('exclude')),
+    excludedFolders: globs(options.values('exclude-dir')),
+  }
+  for (const name of isDeep ? filesBelow(process.files, begun, chosen) : begun) {
+    // Without a folder to begin in, GNU leaves out that it is this one.
+    const shown = names.length === 0 && isGnu ? name.replace(/^\.\//, '') : name
+    const input = openQuietly(process, name)
+    if (typeof input === 'string') {
+      if (input !== 'EISDIR' || isGnu) yield* complain(`${shown}: ${errorText(input)}`)
+      continue
+    }
+    const title = name === '-' ? (options.value('label') ?? '(standard input)') : shown
+    const lines = new Lines(process, input, options.has('z') ? '\0' : '\n')
+    const matches = yield* grepLines(process, lines, { ...look, title, isTitled, expressions })
+    if (matches) isFound = true
+    if (matches && options.has('q')) return 0
+  }
+  return hasFailed ? 2 : isFound ? 0 : 1
+}
+
+function* lookOf(
+  process: Process,
+  options: Options,
+): Task<Omit<Look, 'title' | 'isTitled' | 'expressions'> | undefined> {
+  const numbers: { [name: string]: number } = {}
+  for (const name of ['A', 'B', 'C', 'm']) {
+    const text = options.value(name)
+    const number = text === undefined ? undefined : sizeOf(text)
+    if (text !== undefined && number === undefined) {
+      const what = name === 'm' ? 'invalid max count' : `${text}: invalid context length argument`
+      yield* process.complain(process.style === 'gnu' ? what : `invalid number '${text}'`)
+      return undefined
+    }
+    if (number !== undefined) numbers[name] = number
+  }
+  return {
+    isInverted: options.has('v'),
+    isCounted: options.has('c'),
+    isQuiet: options.has('q'),
+    named: options.last('l', 'L') as 'l' | 'L' | undefined,
+    isOnly: options.has('o'),
+    hasNumbers: options.has('n'),
+    hasPlaces: options.has('b'),
+    isText: options.has('a') || process.style !== 'gnu' || options.has('z'),
+    isColoured: (options.value('color') ?? options.value('colour')) === 'always',
+    most: numbers.m ?? Number.POSITIVE_INFINITY,
+    before: numbers.B ?? numbers.C ?? 0,
+    after: numbers.A ?? numbers.C ?? 0,
+    mark: options.has('z') ? '\0' : '\n',
+    nameEnd: options.has('Z') ? '\0' : undefined,
+  }
+}
+
+/** The patterns, one a line; the first operand is taken where no option gives any. */
+function* patternsOf(
+  process: Process,
+  options: Options,
+  names: string[],
+): Task<readonly string[] | 'missing' | undefined> {
+  const patterns = options.values('e').flatMap((text) => text.split('\n'))
+  for (const name of options.values('f')) {
+    const input = openQuietly(process, name)
+    if (typeof input === 'string') {
+      const isGnu = process.style === 'gnu'
+      yield* process.complain(`${isGnu ? name : `can't open '${name}'`}: ${errorText(input)}`)
+      return undefined
+    }
+    const lines = new Lines(process, input)
+    for (let line = yield* lines.next(); line !== undefined; line = yield* lines.next()) {
+      patterns.push(textOf(line))
+    }
+  }
+  if (options.has('e') || options.has('f')) return patterns
+  return names.shift()?.split('\n') ?? 'missing'
+}
+
+function* expressionsOf(
+  process: Process,
+  patterns: readonly string[],
+  options: Options,
+  usual: string,
+): Task<Expression[] | undefined> {
+  const letter = options.last('E', 'F', 'G', 'P') ?? usual
+  const kind = ({ E: 'extended', F: 'fixed', P: 'perl' } as const)[letter] ?? 'basic'
+  const whole = options.has('x') ? 'line' : options.has('w') ? 'word' : undefined
+  const expressions: Expression[] = []
+  for (const pattern of patterns) {
+    if (process.style === 'gnu' && /^\[:.*:\]$/.test(pattern) && kind !== 'fixed') {
+      yield* process.complain('character class syntax is [[:space:]], not [:space:]')
+      return undefined
+    }
+    try {
+      const ignoreCase = options.has('i') || options.has('y')
+      expressions.push(new Expression(pattern, { kind, ignoreCase, whole }))
+    } catch (error) {
+      if (!(error instanceof BadExpression)) throw error
+      const isGnu = process.style === 'gnu'
+      yield* process.complain(isGnu ? error.message : `bad regex '${pattern}': ${error.message}`)
+      return undefined
+    }
+  }
+  return expressions
+}

@@ -1,0 +1,85 @@
+import type { Task } from '../../../../sim/task'
+import type { Bytes } from '../../../files/bytes'
+import type { Process } from '../../process'
+import { characterOf, eachRow, numberAt, visibleByte } from './dump'
+import { readFlags } from './flags'
+import { BadFormat, rowFormat } from './hexdump-format'
+import { notNumber, sizeOf } from './numbers'
+import { Sources } from './sources'
+
+const rules = {
+  short: 'bcdoxCve:n:s:',
+  long: { canonical: 'C', 'no-squeezing': 'v', format: 'e', length: 'n', skip: 's' },
+  usage: '[-bcdoxCv] [-e FMT] [-n LEN] [-s OFS] [FILE]...',
+}
+
+type Shown = (row: Bytes, at: number) => string
+
+/** Two bytes at a time: radix, digits, room. */
+const pairs: { readonly [letter: string]: readonly [number, number, number] } = {
+  '': [16, 4, 5],
+  x: [16, 4, 8],
+  d: [10, 5, 8],
+  o: [8, 6, 8],
+}
+
+export function* hexdump(process: Process): Task<number> {
+  const options = yield* readFlags(process, rules)
+  if (typeof options === 'number') return options
+  const numbers: number[] = []
+  for (const name of ['s', 'n']) {
+    const text = options.value(name)
+    const number = text === undefined ? undefined : /^0x/.test(text) ? Number(text) : sizeOf(text)
+    if (text !== undefined && number === undefined) return yield* notNumber(process, text, 'length')
+    numbers.push(number ?? (name === 's' ? 0 : Number.POSITIVE_INFINITY))
+  }
+  const [skip = 0, length = 0] = numbers
+  const formats = options.values('e')
+  let shown: Shown
+  let width = 16
+  try {
+    const own = formats.length > 0 ? rowFormat(formats) : undefined
+    width = own?.width ?? 16
+    shown = own?.print ?? usual(options.last('b', 'c', 'd', 'o', 'x', 'C') ?? '')
+  } catch (error) {
+    if (!(error instanceof BadFormat)) throw error
+    yield* process.complain(`bad format {${error.message}}`)
+    return 1
+  }
+  const sources = new Sources(process, options.operands)
+  const rows = { width, skip, length, showsAll: options.has('v') }
+  const end = yield* eachRow(process, sources, rows, shown)
+  if (formats.length === 0 && end > skip) {
+    yield* process.print(`${end.toString(16).padStart(options.has('C') ? 8 : 7, '0')}\n`)
+  }
+  return sources.hasFailed ? 1 : 0
+}
+
+function usual(letter: string): Shown {
+  if (letter === 'C') return canonical
+  const address = (at: number) => at.toString(16).padStart(7, '0')
+  if (letter === 'b' || letter === 'c') {
+    const cell = (byte: string) =>
+      letter === 'c' ? characterOf(byte) : byte.charCodeAt(0).toString(8).padStart(3, '0')
+    return (row, at) => {
+      const cells = [...row].map((byte) => ` ${cell(byte).padStart(3)}`).join('')
+      return `${address(at)}${cells.padEnd(64)}\n`
+    }
+  }
+  const [radix, digits, room] = pairs[letter] ?? [16, 4, 5]
+  return (row, at) => {
+    let text = ''
+    for (let i = 0; i < row.length; i += 2) {
+      text += numberAt(row, i, 2).toString(radix).padStart(digits, '0').padStart(room)
+    }
+    return `${address(at)}${text.padEnd(room * 8)}\n`
+  }
+}
+
+function canonical(row: Bytes, at: number): string {
+  const cells = [...row].map((byte, i) => {
+    return (i === 8 ? '  ' : ' ') + byte.charCodeAt(0).toString(16).padStart(2, '0')
+  })
+  const text = [...row].map(visibleByte).join('')
+  return `${at.toString(16).padStart(8, '0')} ${cells.join('').padEnd(51)}|${text}|\n`
+}

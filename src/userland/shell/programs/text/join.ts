@@ -1,0 +1,144 @@
+import type { Task } from '../../../../sim/task'
+import type { Bytes } from '../../../files/bytes'
+import { misuse } from '../../options'
+import type { Process } from '../../process'
+import { readFlags } from './flags'
+import { Lines, openInput } from './sources'
+
+const rules = {
+  short: 'a:e:ij:o:t:v:1:2:z',
+  long: { 'ignore-case': 'i', header: '', 'check-order': '', 'nocheck-order': '' },
+  usage: '[OPTION]... FILE1 FILE2',
+}
+
+type Row = readonly Bytes[]
+
+/** Lines of two sorted files that have a field in common. */
+export function* join(process: Process): Task<number> {
+  const options = yield* readFlags(process, rules)
+  if (typeof options === 'number') return options
+  const [first, second, third] = options.operands
+  if (second === undefined) {
+    const after = first === undefined ? '' : ` after '${first}'`
+    return yield* misuse(process, rules, `missing operand${after}`)
+  }
+  if (third !== undefined) return yield* misuse(process, rules, `extra operand '${third}'`)
+  const fields = [options.value('1'), options.value('2')].map(
+    (one) => one ?? options.value('j') ?? '1',
+  )
+  const unpaired = [...options.values('a'), ...options.values('v')]
+  const bad =
+    fields.find((field) => !/^[1-9]\d*$/.test(field)) ?? unpaired.find((n) => !/^[12]$/.test(n))
+  if (bad !== undefined) {
+    yield* process.complain(`invalid field number: '${bad}'`)
+    return 1
+  }
+  const layout = options.value('o')?.split(/[, ]/)
+  const wrong = layout?.find((part) => !/^(0|[12]\.[1-9]\d*|auto)$/.test(part))
+  if (wrong !== undefined) {
+    const what = /^\d+\./.test(wrong) ? 'file number in field spec' : 'field specifier'
+    yield* process.complain(`invalid ${what}: '${wrong}'`)
+    return 1
+  }
+  const mark = options.value('t')
+  const empty = options.value('e') ?? ''
+  const keys = fields.map((field) => Number(field) - 1) as [number, number]
+  const keyOf = (row: Row, side: 0 | 1) => {
+    const key = row[keys[side]] ?? ''
+    return options.has('i') ? key.toLowerCase() : key
+  }
+  const print = function* (left: Row | undefined, right: Row | undefined): Task<void> {
+    const rows = [left, right]
+    const key = left ? left[keys[0]] : right?.[keys[1]]
+    const picked =
+      layout && layout[0] !== 'auto'
+        ? layout.map((part) => {
+            if (part === '0') return key || empty
+            const [side, field] = part.split('.').map(Number) as [number, number]
+            return rows[side - 1]?.[field - 1] || empty
+          })
+        : [key ?? '', ...rows.flatMap((row, side) => row?.filter((_, i) => i !== keys[side]) ?? [])]
+    yield* process.write(`${picked.join(mark ?? ' ')}\n`)
+  }
+  const sides: Side[] = []
+  for (const [i, name] of [first as string, second].entries()) {
+    const input = yield* openInput(process, name)
+    if (!input) return 1
+    const split = (line: Bytes) =>
+      mark ? line.split(mark) : line.replace(/^[ \t]+/, '').split(/[ \t]+/)
+    sides.push(new Side(new Lines(process, input), split, (row) => keyOf(row, i as 0 | 1)))
+  }
+  const [left, right] = sides as [Side, Side]
+  const isShown = (side: string) => unpaired.includes(side)
+  yield* left.next()
+  yield* right.next()
+  if (options.has('header')) {
+    yield* print(left.group[0], right.group[0])
+    yield* left.next()
+    yield* right.next()
+  }
+  while (left.group.length > 0 || right.group.length > 0) {
+    const isLeft = right.group.length === 0 || (left.group.length > 0 && left.key < right.key)
+    if (left.group.length > 0 && left.key === right.key && right.group.length > 0) {
+      if (!options.has('v')) {
+        for (const one of left.group) for (const other of right.group) yield* print(one, other)
+      }
+      yield* left.next()
+      yield* right.next()
+    } else if (isLeft) {
+      if (isShown('1')) for (const row of left.group) yield* print(row, undefined)
+      yield* left.next()
+    } else {
+      if (isShown('2')) for (const row of right.group) yield* print(undefined, row)
+      yield* right.next()
+    }
+  }
+  if (options.has('nocheck-order')) return 0
+  const names = [first, second]
+  let code = 0
+  for (const [i, { unsorted }] of sides.entries()) {
+    if (!unsorted) continue
+    yield* process.complain(`${names[i]}:${unsorted.at}: is not sorted: ${unsorted.line}`)
+    code = 1
+  }
+  if (code) yield* process.complain('input is not in sorted order')
+  return code
+}
+
+/** One of the files: the rows that have the same key, group after group. */
+class Side {
+  readonly #lines: Lines
+  readonly #split: (line: Bytes) => Row
+  readonly #keyOf: (row: Row) => string
+  #ahead: Row | undefined
+  #count = 0
+  group: Row[] = []
+  key = ''
+  unsorted: { readonly at: number; readonly line: Bytes } | undefined
+
+  constructor(lines: Lines, split: (line: Bytes) => Row, keyOf: (row: Row) => string) {
+    this.#lines = lines
+    this.#split = split
+    this.#keyOf = keyOf
+  }
+
+  *next(): Task<void> {
+    this.group = this.#ahead ? [this.#ahead] : []
+    this.#ahead = undefined
+    if (this.group[0]) this.key = this.#keyOf(this.group[0])
+    for (;;) {
+      const line = yield* this.#lines.next()
+      if (line === undefined) return
+      this.#count++
+      const row = this.#split(line)
+      const key = this.#keyOf(row)
+      if (this.group.length === 0) this.key = key
+      else if (key !== this.key) {
+        if (key < this.key) this.unsorted ??= { at: this.#count, line }
+        this.#ahead = row
+        return
+      }
+      this.group.push(row)
+    }
+  }
+}

@@ -1,0 +1,83 @@
+import type { Task } from '../../../../sim/task'
+import type { Bytes } from '../../../files/bytes'
+import { BadExpression, Expression } from '../../../regex/expression'
+import type { Process } from '../../process'
+import { readFlags } from './flags'
+import { notNumber, sizeOf } from './numbers'
+import { eachLine } from './sources'
+
+const rules = {
+  short: 'b:i:s:v:w:p',
+  gnu: {
+    short: 'n:l:h:f:d:',
+    long: {
+      'body-numbering': 'b',
+      'line-increment': 'i',
+      'number-separator': 's',
+      'starting-line-number': 'v',
+      'number-width': 'w',
+      'number-format': 'n',
+    },
+  },
+  usage: '[OPTIONS] [FILE]...',
+}
+
+export function* nl(process: Process): Task<number> {
+  const options = yield* readFlags(process, rules)
+  if (typeof options === 'number') return options
+  const numbers = { i: 1, v: 1, w: 6 }
+  const what = {
+    i: 'line number increment',
+    v: 'starting line number',
+    w: 'line number field width',
+  }
+  for (const name of ['i', 'v', 'w'] as const) {
+    const text = options.value(name)
+    if (text === undefined) continue
+    const number = sizeOf(text.replace(/^-/, ''))
+    if (number === undefined) return yield* notNumber(process, text, what[name])
+    numbers[name] = text.startsWith('-') ? -number : number
+  }
+  let number = numbers.v
+  const style = options.value('b') ?? 't'
+  const format = options.value('n') ?? 'rn'
+  const separator = options.value('s') ?? '\t'
+  const counts = countsBy(style)
+  if (!counts) {
+    yield* process.complain(`invalid body numbering style: '${style}'`)
+    return 1
+  }
+  const isFine = yield* eachLine(process, options.operands, function* write(line) {
+    if (!counts(line)) {
+      yield* process.write(`${' '.repeat(numbers.w + separator.length)}${line}\n`)
+      return
+    }
+    const text = String(number)
+    const zeros = text.replace('-', '').padStart(numbers.w - (number < 0 ? 1 : 0), '0')
+    const shown =
+      format === 'ln'
+        ? text.padEnd(numbers.w)
+        : format === 'rz'
+          ? (number < 0 ? '-' : '') + zeros
+          : text.padStart(numbers.w)
+    yield* process.print(shown + separator)
+    yield* process.write(`${line}\n`)
+    number += numbers.i
+  })
+  return isFine ? 0 : 1
+}
+
+/** Which lines have a number: all, those with text, none, or those that match `pEXPRESSION`. */
+function countsBy(style: string): ((line: Bytes) => boolean) | undefined {
+  if (style === 'a') return () => true
+  if (style === 't') return (line) => line !== ''
+  if (style === 'n') return () => false
+  if (!style.startsWith('p')) return undefined
+  try {
+    const expression = new Expression(style.slice(1), { kind: 'basic' })
+    return (line) => expression.test(line)
+  } catch (error) {
+    if (error instanceof BadExpression) return undefined
+    throw error
+  }
+}

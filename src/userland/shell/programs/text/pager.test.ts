@@ -1,0 +1,76 @@
+import { expect, it } from 'vitest'
+import { wait } from '../../../../sim/task'
+import { seconds } from '../../../../sim/time'
+import { TestComputer } from '../../../../testing/computer'
+import { newProgram } from '../../../files/node'
+import { root } from '../../../files/user'
+import { outputTo, Pipe } from '../../streams'
+import { less, more } from './pager'
+
+const text = Array.from({ length: 9 }, (_, i) => `line ${i + 1}\n`).join('')
+
+/** What a terminal with five rows shows after each key. */
+function screens(program: typeof less, keys: readonly string[]): string[] {
+  const test = new TestComputer(
+    { 'bin/pause': newProgram('pause'), text },
+    {
+      *pause(process) {
+        yield* wait(process.computer.sleep(seconds(1)))
+        return 0
+      },
+    },
+  )
+  const { processes, files } = test.computer
+  const typed = new Pipe()
+  let shown = ''
+  const process = processes.start({
+    program,
+    args: ['pager', '/text'],
+    variables: new Map(),
+    files: files.for(root),
+    input: typed,
+    output: outputTo((bytes) => {
+      shown += bytes
+    }),
+    errors: outputTo(() => {}),
+    terminal: { columns: 80, rows: 5, foreground: 1, isRaw: false },
+  })
+  const screen = () => {
+    test.run(['pause'])
+    const last = shown.split('\x1b[J').at(-1) as string
+    shown = ''
+    return process?.exited.done ? 'end' : last
+  }
+  const first = screen()
+  return [
+    first,
+    ...keys.map((key) => {
+      for (const _ of typed.write(key)) expect.fail('it has room')
+      return screen()
+    }),
+  ]
+}
+
+it('turns pages by keys', () => {
+  const shown = screens(less, [' ', 'G', 'k', '/', '2', '\n', 'g', 'q'])
+  expect(
+    shown.map((screen) => screen.match(/\/text|line \d|\(END\)|:$|end|found/g)?.join(' ')),
+  ).toEqual([
+    'line 1 line 2 line 3 line 4 /text',
+    'line 5 line 6 line 7 line 8 :',
+    'line 6 line 7 line 8 line 9 (END)',
+    'line 5 line 6 line 7 line 8 :',
+    undefined,
+    undefined,
+    'line 5 line 6 line 7 line 8 found',
+    'line 1 line 2 line 3 line 4 :',
+    'end',
+  ])
+})
+
+it('waits for a key after each screen', () => {
+  const shown = screens(more, ['\n', ' '])
+  expect(shown[0]).toBe('line 1\nline 2\nline 3\nline 4\n--More--')
+  expect(shown[1]).toContain('line 5\n--More--')
+  expect(shown[2]).toBe('end')
+})

@@ -1,0 +1,202 @@
+import type { Task } from '../../../../sim/task'
+import type { Bytes } from '../../../files/bytes'
+import { textOf } from '../../../files/bytes'
+import { BadExpression, Expression } from '../../../regex/expression'
+import type { Process } from '../../process'
+import { type Flags, readFlags } from './flags'
+import { remembering } from './memory'
+import { cannotOpen, Lines, Sources } from './sources'
+import { type Keyboard, keyboardOf } from './terminal-streams'
+
+const lessFlags: Flags = {
+  short: 'EFIMmNSRXh~',
+  gnu: { short: 'efgiJKnqQrsuwx:p:P:' },
+  usage: '[-EFIMmNSRh~] [FILE]...',
+}
+
+/** Text page by page; without a terminal it is copied. */
+export const less = remembering(function* less(process, memory) {
+  const options = yield* readFlags(process, lessFlags)
+  if (typeof options === 'number') return options
+  const sources = new Sources(process, options.operands, cannotOpen)
+  const keyboard = keyboardOf(process)
+  if (!keyboard) return yield* copy(process, sources)
+  const reader = new Lines(process, sources)
+  const lines: Bytes[] = []
+  for (let line = yield* reader.next(); line !== undefined; line = yield* reader.next()) {
+    const number = options.has('N') ? `${String(lines.length + 1).padStart(7)} ` : ''
+    lines.push(number + line)
+    yield* memory.hold(line.length)
+  }
+  if (sources.hasFailed && lines.length === 0) return 1
+  const isShort = lines.length < keyboard.terminal.rows
+  if (options.has('F') && isShort) {
+    yield* process.write(lines.map((line) => `${line}\n`).join(''))
+    return 0
+  }
+  const [name = ''] = options.operands
+  yield* new Pager(process, keyboard, lines).turn(name === '-' ? '' : name)
+  return 0
+})
+
+/** Text screen by screen, each after a key; it ends with the text. */
+export function* more(process: Process): Task<number> {
+  const options = yield* readFlags(process, { short: 'dflpcsu', usage: '[FILE]...' })
+  if (typeof options === 'number') return options
+  const sources = new Sources(process, options.operands, cannotOpen)
+  const keyboard = keyboardOf(process)
+  if (!keyboard) return yield* copy(process, sources)
+  const { terminal } = keyboard
+  const lines = new Lines(process, sources)
+  let room = terminal.rows - 1
+  for (let line = yield* lines.next(); line !== undefined; line = yield* lines.next()) {
+    if (room === 0) {
+      yield* process.print('--More--')
+      const key = yield* pressed(keyboard)
+      yield* process.print('\r\x1b[K')
+      if (isLeaving(key)) return 0
+      room = key === '\r' || key === '\n' ? 1 : terminal.rows - 1
+    }
+    yield* process.write(`${line}\n`)
+    room--
+  }
+  return sources.hasFailed ? 1 : 0
+}
+
+function* copy(process: Process, sources: Sources): Task<number> {
+  for (let part = yield* sources.read(); part !== ''; part = yield* sources.read()) {
+    yield* process.write(part)
+  }
+  return sources.hasFailed ? 1 : 0
+}
+
+/** One key, or the bytes that an arrow sends. */
+function* pressed({ terminal, keys }: Keyboard): Task<Bytes> {
+  const wasRaw = terminal.isRaw
+  terminal.isRaw = true
+  try {
+    return yield* keys.read(keyMax)
+  } finally {
+    terminal.isRaw = wasRaw
+  }
+}
+
+const keyMax = 8
+
+/** `q`, Ctrl+C, or nobody at the keys any more. */
+const isLeaving = (key: Bytes) => ['q', 'Q', '\x03', ''].includes(key)
+
+/** How far a key goes: in lines, in pages, or to an end. */
+const ways: { readonly [key: string]: readonly [by: 'line' | 'page' | 'half' | 'all', number] } = {
+  ' ': ['page', 1],
+  f: ['page', 1],
+  '\x06': ['page', 1],
+  '\x1b[6~': ['page', 1],
+  b: ['page', -1],
+  '\x02': ['page', -1],
+  '\x1b[5~': ['page', -1],
+  d: ['half', 1],
+  u: ['half', -1],
+  j: ['line', 1],
+  e: ['line', 1],
+  '\r': ['line', 1],
+  '\n': ['line', 1],
+  '\x1b[B': ['line', 1],
+  k: ['line', -1],
+  y: ['line', -1],
+  '\x1b[A': ['line', -1],
+  g: ['all', -1],
+  '<': ['all', -1],
+  '\x1b[H': ['all', -1],
+  G: ['all', 1],
+  '>': ['all', 1],
+  '\x1b[F': ['all', 1],
+}
+
+/** A text on the screen, and the keys that move it. */
+class Pager {
+  readonly #process: Process
+  readonly #keyboard: Keyboard
+  readonly #lines: readonly Bytes[]
+  #top = 0
+  #sought: Expression | undefined
+
+  constructor(process: Process, keyboard: Keyboard, lines: readonly Bytes[]) {
+    this.#process = process
+    this.#keyboard = keyboard
+    this.#lines = lines
+  }
+
+  get #height(): number {
+    return Math.max(1, this.#keyboard.terminal.rows - 1)
+  }
+
+  get #last(): number {
+    return Math.max(0, this.#lines.length - this.#height)
+  }
+
+  *turn(name: string): Task<void> {
+    let prompt = name
+    for (;;) {
+      yield* this.#draw(prompt)
+      const key = yield* pressed(this.#keyboard)
+      prompt = ''
+      if (isLeaving(key)) break
+      if (key === '/' || key === '?') prompt = yield* this.#seek(key)
+      else if (key === 'n' || key === 'N') prompt = this.#find(key === 'n' ? 1 : -1)
+      else this.#move(key)
+    }
+    yield* this.#process.print('\r\x1b[K')
+  }
+
+  *#draw(prompt: string): Task<void> {
+    const page = this.#lines.slice(this.#top, this.#top + this.#height)
+    const empty = '~\n'.repeat(this.#height - page.length)
+    const usual = this.#top >= this.#last ? '(END)' : ':'
+    yield* this.#process.print('\x1b[H\x1b[J')
+    yield* this.#process.write(page.map((line) => `${line}\n`).join(''))
+    yield* this.#process.print(`${empty}${prompt === '' ? usual : `\x1b[7m${prompt}\x1b[m`}`)
+  }
+
+  #move(key: string): void {
+    const [by, way] = ways[key] ?? ['line', 0]
+    const steps = {
+      line: 1,
+      page: this.#height,
+      half: Math.ceil(this.#height / 2),
+      all: this.#lines.length,
+    }
+    this.#top = Math.min(this.#last, Math.max(0, this.#top + way * steps[by]))
+  }
+
+  /** Reads what to look for. Gives the next prompt. */
+  *#seek(mark: string): Task<string> {
+    let source = ''
+    yield* this.#process.print(`\r\x1b[K${mark}`)
+    for (;;) {
+      const key = textOf(yield* pressed(this.#keyboard))
+      if (key === '' || key === '\x1b') return ''
+      if (/[\r\n]/.test(key)) break
+      source = key === '\x7f' || key === '\b' ? source.slice(0, -1) : source + key
+      yield* this.#process.print(`\r\x1b[K${mark}${source}`)
+    }
+    try {
+      if (source !== '') this.#sought = new Expression(source, { kind: 'extended' })
+    } catch (error) {
+      if (!(error instanceof BadExpression)) throw error
+      return 'Invalid pattern'
+    }
+    return this.#find(mark === '/' ? 1 : -1)
+  }
+
+  #find(way: 1 | -1): string {
+    const sought = this.#sought
+    if (!sought) return 'No previous regular expression'
+    for (let at = this.#top + way; at >= 0 && at < this.#lines.length; at += way) {
+      if (!sought.test(this.#lines[at] as Bytes)) continue
+      this.#top = at
+      return ''
+    }
+    return 'Pattern not found'
+  }
+}

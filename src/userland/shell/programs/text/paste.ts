@@ -1,0 +1,51 @@
+import type { Task } from '../../../../sim/task'
+import { bytesOf } from '../../../files/bytes'
+import type { Process } from '../../process'
+import { readFlags } from './flags'
+import { Lines, openInput } from './sources'
+
+const rules = {
+  short: 'd:s',
+  gnu: { short: 'z', long: { delimiters: 'd', serial: 's', 'zero-terminated': 'z' } },
+  usage: '[-d LIST] [-s] [FILE]...',
+}
+const escapes: { readonly [letter: string]: string } = { n: '\n', t: '\t', '\\': '\\', '0': '' }
+
+export function* paste(process: Process): Task<number> {
+  const options = yield* readFlags(process, rules)
+  if (typeof options === 'number') return options
+  const marks = [...(options.value('d') ?? '\t').matchAll(/\\(.)|./gsu)].map(([one, letter]) =>
+    letter === undefined ? bytesOf(one) : (escapes[letter] ?? letter),
+  )
+  const markAt = (i: number) => (marks.length > 0 ? (marks[i % marks.length] as string) : '')
+  const files: Lines[] = []
+  const input = new Lines(process, process.input)
+  for (const name of options.operands.length > 0 ? options.operands : ['-']) {
+    // Several times the standard input: its lines are dealt out.
+    const opened = name === '-' ? process.input : yield* openInput(process, name)
+    if (!opened) return 1
+    files.push(name === '-' ? input : new Lines(process, opened))
+  }
+  if (options.has('s')) {
+    for (const lines of files) {
+      let count = 0
+      for (let line = yield* lines.next(); line !== undefined; line = yield* lines.next()) {
+        yield* process.write((count > 0 ? markAt(count - 1) : '') + line)
+        count++
+      }
+      yield* process.write('\n')
+    }
+    return 0
+  }
+  for (;;) {
+    let row = ''
+    let isEnd = true
+    for (const [i, lines] of files.entries()) {
+      const line = yield* lines.next()
+      if (line !== undefined) isEnd = false
+      row += (i > 0 ? markAt(i - 1) : '') + (line ?? '')
+    }
+    if (isEnd) return 0
+    yield* process.write(`${row}\n`)
+  }
+}

@@ -1,0 +1,15 @@
+import type { Task } from '../../../../sim/task'
+import { bytesOf, textOf } from '../../../files/bytes'
+import type { Process } from '../../process'
+import { readFlags } from './flags'
+import { eachLine } from './sources'
+
+export function* rev(process: Process): Task<number> {
+  const options = yield* readFlags(process, { short: '', usage: '[FILE]...' })
+  if (typeof options === 'number') return options
+  const isFine = yield* eachLine(process, options.operands, function* turn(line, isWhole) {
+    const turned = bytesOf([...textOf(line)].reverse().join(''))
+    yield* process.write(turned + (isWhole ? '\n' : ''))
+  })
+  return isFine ? 0 : 1
+}

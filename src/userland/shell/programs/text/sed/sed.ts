@@ -1,0 +1,140 @@
+import type { Task } from '../../../../../sim/task'
+import { type Bytes, textOf } from '../../../../files/bytes'
+import { errorText } from '../../../../files/errno'
+import { misuse } from '../../../options'
+import type { Process } from '../../../process'
+import { readAll } from '../../../streams'
+import { type Flags, readFlags } from '../flags'
+import { remembering } from '../memory'
+import { openQuietly } from '../sources'
+import type { Command } from './command'
+import { Editor } from './editor'
+import { replaceFile } from './in-place'
+import { SedInput } from './input'
+import { SedOutput, WrittenFiles } from './output'
+import { BadScript, ScriptReader } from './script'
+
+const flags: Flags = {
+  short: 'ne:f:rEi::',
+  long: {
+    quiet: 'n',
+    silent: 'n',
+    expression: 'e',
+    file: 'f',
+    'regexp-extended': 'E',
+    'in-place': 'i',
+  },
+  gnu: { short: 'sul:z', long: { separate: 's', unbuffered: 'u', 'null-data': 'z', posix: '' } },
+  usage: '[-i[SFX]] [-nrE] [-f FILE]... [-e CMD]... [FILE]...',
+}
+const lineWidth = 70
+
+export const sed = remembering(function* sed(process, memory) {
+  const options = yield* readFlags(process, flags)
+  if (typeof options === 'number') return options
+  const names = [...options.operands]
+  const scripts: Script[] = []
+  for (const { name, value = '' } of options.given) {
+    if (name === 'e') scripts.push({ text: value })
+    if (name !== 'f') continue
+    const text = yield* scriptIn(process, value)
+    if (text === undefined) return process.style === 'gnu' ? 4 : 1
+    scripts.push({ text: text.replace(/\n$/, ''), file: value })
+  }
+  if (scripts.length === 0) {
+    const text = names.shift()
+    if (text === undefined) {
+      const usage = 'sed [OPTION]... {script-only-if-no-other-script} [input-file]...'
+      if (process.style === 'gnu') yield* process.errors.write(`Usage: ${usage}\n`)
+      return yield* misuse(process, flags)
+    }
+    scripts.push({ text })
+  }
+  const commands = yield* commandsOf(process, scripts, options.has('r') || options.has('E'))
+  if (typeof commands === 'number') return commands
+  const mark = options.has('z') ? '\0' : '\n'
+  const files = new WrittenFiles(process)
+  for (const { name, text, substitution } of commands) {
+    const file = name === 'w' || name === 'W' ? text : substitution?.file
+    if (file !== undefined && !(yield* files.open(file, mark))) return 4
+  }
+  const isQuiet = options.has('n') || (scripts[0]?.text ?? '').startsWith('#n\n')
+  const width = Number(options.value('l') ?? lineWidth)
+  const setting = { isQuiet, mark, lineWidth: width }
+  const editor = new Editor(process, commands, { setting, files, memory })
+  const isInPlace = options.has('i')
+  const input = new SedInput(process, names.length > 0 ? names : ['-'], {
+    mark,
+    isSeparate: isInPlace || options.has('s'),
+  })
+  if (!isInPlace && !options.has('s')) {
+    yield* editor.edit(input, new SedOutput((bytes) => process.write(bytes), mark))
+    return editor.exitCode ?? input.code
+  }
+  let code = 0
+  const all = new SedOutput((bytes) => process.write(bytes), mark)
+  for (let name = yield* input.nextFile(); name !== undefined; name = yield* input.nextFile()) {
+    if (!isInPlace) yield* editor.edit(input, all)
+    else {
+      let text = ''
+      // biome-ignore lint/correctness/useYield: memory never has to wait
+      const keep = function* (bytes: Bytes): Task<void> {
+        text += bytes
+      }
+      yield* editor.edit(input, new SedOutput(keep, mark))
+      code ||= yield* replaceFile(process, name, text, options.value('i') ?? '')
+    }
+    if (editor.exitCode !== undefined) break
+  }
+  return code || (editor.exitCode ?? input.code)
+})
+
+interface Script {
+  readonly text: string
+  /** Missing: it was given as `-e`. */
+  readonly file?: string
+}
+
+function* scriptIn(process: Process, name: string): Task<string | undefined> {
+  const input = openQuietly(process, name)
+  if (typeof input !== 'string') return textOf(yield* readAll(input))
+  const isGnu = process.style === 'gnu'
+  const what = isGnu ? `couldn't open file ${name}` : name
+  yield* process.complain(`${what}: ${errorText(input)}`)
+  return undefined
+}
+
+/** A number is the exit code: the script makes no sense. */
+function* commandsOf(
+  process: Process,
+  scripts: readonly Script[],
+  isExtended: boolean,
+): Task<readonly Command[] | number> {
+  const isGnu = process.style === 'gnu'
+  const source = scripts.map(({ text }) => text).join('\n')
+  try {
+    return new ScriptReader(source, { isExtended, isGnu }).read()
+  } catch (error) {
+    if (!(error instanceof BadScript)) throw error
+    const where = isGnu && error.at >= 0 ? placeIn(scripts, error.at) : ''
+    yield* process.complain(isGnu ? where + error.message : error.busybox)
+    // GNU finds a missing label when it has read all.
+    return isGnu && error.at < 0 ? 4 : 1
+  }
+}
+
+/** Which script a character of them all belongs to, and where it is there. */
+function placeIn(scripts: readonly Script[], at: number): string {
+  let rest = at
+  let number = 0
+  for (const { text, file } of scripts) {
+    if (file === undefined) number++
+    if (rest <= text.length || file !== undefined) {
+      if (file === undefined) return `-e expression #${number}, char ${rest}: `
+      if (rest <= text.length)
+        return `file ${file} line ${text.slice(0, rest).split('\n').length}: `
+    }
+    rest -= text.length + 1
+  }
+  return ''
+}

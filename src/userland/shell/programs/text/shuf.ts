@@ -1,0 +1,84 @@
+import type { Task } from '../../../../sim/task'
+import { bytesOf } from '../../../files/bytes'
+import { misuse } from '../../options'
+import type { Process } from '../../process'
+import { readFlags } from './flags'
+import { type Memory, remembering } from './memory'
+import { notNumber, sizeOf } from './numbers'
+import { Lines, openInput } from './sources'
+
+const rules = {
+  short: 'ei:n:o:z',
+  gnu: {
+    short: 'r',
+    long: {
+      echo: 'e',
+      'input-range': 'i',
+      'head-count': 'n',
+      output: 'o',
+      repeat: 'r',
+      'zero-terminated': 'z',
+    },
+  },
+  usage: '[-n NUM] [-o FILE] [-z] [FILE | -e [ARG...] | -i L-H]',
+}
+
+export const shuf = remembering(function* shuf(process, memory) {
+  const options = yield* readFlags(process, rules)
+  if (typeof options === 'number') return options
+  const text = options.value('n')
+  const count = text === undefined ? Number.POSITIVE_INFINITY : sizeOf(text)
+  if (count === undefined) return yield* notNumber(process, text as string, 'line count')
+  const range = options.value('i')
+  const [, first, last] = /^(\d+)-(\d+)$/.exec(range ?? '') ?? []
+  if (range !== undefined && (first === undefined || Number(last) < Number(first) - 1)) {
+    return yield* notNumber(process, range, 'input range')
+  }
+  const [name = '-', second] = options.operands
+  const extra = range === undefined ? second : options.operands[0]
+  const isGiven = options.has('e')
+  if (extra !== undefined && !isGiven) {
+    return yield* misuse(process, rules, `extra operand '${extra}'`)
+  }
+  const mark = options.has('z') ? '\0' : '\n'
+  let lines: string[] | undefined
+  if (isGiven) lines = options.operands.map(bytesOf)
+  else if (range === undefined) lines = yield* linesOf(process, memory, { name, mark })
+  if (!lines && range === undefined) return 1
+  const from = Number(first)
+  const length = lines?.length ?? Number(last) - from + 1
+  /** Which position holds another line than its own. */
+  const moved = new Map<number, number>()
+  const target = options.value('o')
+  const output = target === undefined ? undefined : process.files.open(target, 'write')
+  for (let i = 0; i < count && (i < length || options.has('r')) && length > 0; i++) {
+    const other = options.has('r') ? random(process, length) : i + random(process, length - i)
+    const picked = moved.get(other) ?? other
+    if (!options.has('r')) {
+      moved.set(other, moved.get(i) ?? i)
+      yield* memory.hold(1)
+    }
+    const line = (lines ? lines[picked] : String(from + picked)) + mark
+    if (output?.ok) output.value.write(line)
+    else yield* process.write(line)
+  }
+  return 0
+})
+
+const random = (process: Process, bound: number) => process.computer.random(bound)
+
+function* linesOf(
+  process: Process,
+  memory: Memory,
+  { name, mark }: { name: string; mark: string },
+): Task<string[] | undefined> {
+  const input = yield* openInput(process, name)
+  if (!input) return undefined
+  const reader = new Lines(process, input, mark)
+  const lines: string[] = []
+  for (let line = yield* reader.next(); line !== undefined; line = yield* reader.next()) {
+    lines.push(line)
+    yield* memory.hold(line.length)
+  }
+  return lines
+}

@@ -1,0 +1,128 @@
+import type { Task } from '../../../../sim/task'
+import type { Bytes } from '../../../files/bytes'
+import { errorText } from '../../../files/errno'
+import type { OpenFile } from '../../../files/open-file'
+import type { Process } from '../../process'
+import { readAll } from '../../streams'
+import { readFlags } from './flags'
+import { notNumber, sizeOf } from './numbers'
+import { Lines, openInput } from './sources'
+
+const rules = {
+  short: 'a:b:C:dl:n:x',
+  long: {
+    'suffix-length': 'a',
+    bytes: 'b',
+    'line-bytes': 'C',
+    'numeric-suffixes': 'd',
+    lines: 'l',
+    number: 'n',
+    'additional-suffix': ':',
+    verbose: '',
+  },
+  usage: '[OPTION]... [FILE [PREFIX]]',
+}
+
+export function* split(process: Process): Task<number> {
+  const options = yield* readFlags(process, rules, oldLines(process.args.slice(1)))
+  if (typeof options === 'number') return options
+  const [name = '-', prefix = 'x'] = options.operands
+  const unit = options.last('b', 'C', 'l', 'n') ?? 'l'
+  const text = options.value(unit) ?? '1000'
+  const isByLines = unit === 'n' && text.startsWith('l/')
+  const size = sizeOf(isByLines ? text.slice(2) : text)
+  if (!size) {
+    const what = { l: 'lines', n: 'chunks' }[unit] ?? 'bytes'
+    return yield* notNumber(process, text, `number of ${what}`)
+  }
+  const input = yield* openInput(process, name, { gnu: "cannot open '%' for reading" })
+  if (!input) return 1
+  const parts = new Parts(process, {
+    prefix,
+    letters: options.has('d') ? '0123456789' : options.has('x') ? '0123456789abcdef' : alphabet,
+    length: Number(options.value('a') ?? 2),
+    suffix: options.value('additional-suffix') ?? '',
+    isVerbose: options.has('verbose'),
+  })
+  if (unit === 'n' || unit === 'b') {
+    const all = yield* readAll(input)
+    const step = unit === 'b' ? size : Math.max(1, Math.floor(all.length / size))
+    let at = 0
+    for (let part = 1; unit === 'n' ? part <= size : at < all.length; part++) {
+      let end = unit === 'n' && part === size ? all.length : Math.min(all.length, part * step)
+      if (isByLines && end < all.length) end = Math.max(at, all.indexOf('\n', end - 1) + 1)
+      if (!(yield* parts.begin())) return 1
+      parts.write(all.slice(at, end))
+      at = end
+    }
+    return 0
+  }
+  const lines = new Lines(process, input)
+  let filled = size
+  for (let line = yield* lines.next(); line !== undefined; line = yield* lines.next()) {
+    const whole = line + (lines.isWhole ? '\n' : '')
+    const weight = unit === 'l' ? 1 : whole.length
+    if (filled + weight > size) {
+      if (!(yield* parts.begin())) return 1
+      filled = 0
+    }
+    parts.write(whole)
+    filled += weight
+  }
+  return 0
+}
+
+const alphabet = 'abcdefghijklmnopqrstuvwxyz'
+
+/** `-100` is an old way to say `-l 100`. */
+function oldLines(args: readonly string[]): readonly string[] {
+  return args.map((word) => (/^-\d+$/.test(word) ? `-l${word.slice(1)}` : word))
+}
+
+interface Naming {
+  readonly prefix: string
+  readonly letters: string
+  readonly length: number
+  readonly suffix: string
+  readonly isVerbose: boolean
+}
+
+/** The files that are written, one after the other. */
+class Parts {
+  readonly #process: Process
+  readonly #naming: Naming
+  #count = 0
+  #file: OpenFile | undefined
+
+  constructor(process: Process, naming: Naming) {
+    this.#process = process
+    this.#naming = naming
+  }
+
+  *begin(): Task<boolean> {
+    const { prefix, letters, length, suffix, isVerbose } = this.#naming
+    let rest = this.#count++
+    let mark = ''
+    for (let i = 0; i < length; i++) {
+      mark = letters[rest % letters.length] + mark
+      rest = Math.floor(rest / letters.length)
+    }
+    if (rest > 0) {
+      yield* this.#process.complain('output file suffixes exhausted')
+      return false
+    }
+    const name = prefix + mark + suffix
+    const opened = this.#process.files.open(name, 'write')
+    if (!opened.ok) {
+      yield* this.#process.complain(`${name}: ${errorText(opened.error)}`)
+      return false
+    }
+    if (isVerbose) yield* this.#process.print(`creating file '${name}'\n`)
+    this.#file = opened.value
+    return true
+  }
+
+  write(bytes: Bytes): void {
+    this.#file?.write(bytes)
+  }
+}

@@ -1,0 +1,143 @@
+import { md5, sha1 } from '@noble/hashes/legacy.js'
+import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js'
+import { type Task, wait } from '../../../../sim/task'
+import { type Bytes, textOf } from '../../../files/bytes'
+import type { Options } from '../../getopt'
+import type { Process, Program } from '../../process'
+import type { Input } from '../../streams'
+import { type Flags, readFlags } from './flags'
+import { Lines, openInput } from './sources'
+
+const flags: Flags = {
+  short: 'csw',
+  gnu: {
+    short: 'btz',
+    long: {
+      binary: 'b',
+      text: 't',
+      check: 'c',
+      tag: '',
+      warn: 'w',
+      zero: 'z',
+      quiet: '',
+      status: 's',
+      strict: '',
+      'ignore-missing': '',
+    },
+  },
+  usage: '[-c[sw]] [FILE]...',
+}
+
+const digests = {
+  MD5: md5,
+  SHA1: sha1,
+  SHA224: sha224,
+  SHA256: sha256,
+  SHA384: sha384,
+  SHA512: sha512,
+}
+type Kind = keyof typeof digests
+
+const cannotOpen = { busybox: "can't open '%'" }
+
+function sums(kind: Kind): Program {
+  return function* sum(process) {
+    const options = yield* readFlags(process, flags)
+    if (typeof options === 'number') return options
+    const names = options.operands.length > 0 ? options.operands : ['-']
+    let code = 0
+    for (const name of names) {
+      const input = yield* openInput(process, name, options.has('c') ? {} : cannotOpen)
+      if (!input) code = 1
+      else if (options.has('c')) {
+        code = Math.max(
+          code,
+          yield* check(process, new Lines(process, input), { kind, name, options }),
+        )
+      } else {
+        const sum = yield* sumOf(process, kind, input)
+        const line = `${sum} ${options.has('b') ? '*' : ' '}${name}`
+        yield* process.print(`${options.has('tag') ? `${kind} (${name}) = ${sum}` : line}\n`)
+      }
+    }
+    return code
+  }
+}
+
+export const md5sum = sums('MD5')
+export const sha1sum = sums('SHA1')
+export const sha224sum = sums('SHA224')
+export const sha256sum = sums('SHA256')
+export const sha384sum = sums('SHA384')
+export const sha512sum = sums('SHA512')
+
+function* sumOf(process: Process, kind: Kind, input: Input): Task<string> {
+  const digest = digests[kind].create()
+  for (let part = yield* input.read(); part !== ''; part = yield* input.read()) {
+    digest.update(arrayOf(part))
+    const rest = process.busy(1 + (part.length >> 4))
+    if (rest) yield* wait(rest)
+  }
+  return Array.from(digest.digest(), (byte) => byte.toString(16).padStart(2, '0')).join('')
+}
+
+function arrayOf(bytes: Bytes): Uint8Array {
+  return Uint8Array.from(bytes, (byte) => byte.charCodeAt(0))
+}
+
+interface Checked {
+  readonly kind: Kind
+  readonly name: string
+  readonly options: Options
+}
+
+/** Computes again what a list of sums says, and tells where they differ. */
+function* check(process: Process, lines: Lines, { kind, name, options }: Checked): Task<number> {
+  const isGnu = process.style === 'gnu'
+  const isSilent = options.has('s')
+  const counts = { all: 0, bad: 0, unread: 0, wrong: 0 }
+  for (let line = yield* lines.next(); line !== undefined; line = yield* lines.next()) {
+    counts.all++
+    const listed = listedIn(line, kind)
+    if (!listed) {
+      counts.bad++
+      const told = `${name}: ${counts.all}: improperly formatted ${kind} checksum line`
+      if (options.has('w')) yield* process.complain(isGnu ? told : 'invalid format')
+      continue
+    }
+    const input = yield* openInput(process, listed.name, cannotOpen)
+    const isSame = input !== undefined && (yield* sumOf(process, kind, input)) === listed.sum
+    if (!input) counts.unread++
+    else if (!isSame) counts.wrong++
+    const verdict = isSame ? 'OK' : input || !isGnu ? 'FAILED' : 'FAILED open or read'
+    const isShown = !isSilent && !(isSame && options.has('quiet'))
+    if (isShown) yield* process.print(`${listed.name}: ${verdict}\n`)
+  }
+  const { all, bad, unread, wrong } = counts
+  if (all === bad && (isGnu || all === 0)) {
+    const of = name === '-' ? "'standard input'" : name
+    const gnu = `${of}: no properly formatted checksum lines found`
+    yield* process.complain(isGnu ? gnu : `${name}: no checksum lines found`)
+    return 1
+  }
+  const failed = bad + unread + wrong
+  if (!isSilent && isGnu) {
+    const warn = function* (count: number, one: string, more: string): Task<void> {
+      if (count > 0) yield* process.complain(`WARNING: ${count} ${count === 1 ? one : more}`)
+    }
+    yield* warn(bad, 'line is improperly formatted', 'lines are improperly formatted')
+    yield* warn(unread, 'listed file could not be read', 'listed files could not be read')
+    yield* warn(wrong, 'computed checksum did NOT match', 'computed checksums did NOT match')
+  } else if (!isSilent && failed > 0) {
+    yield* process.complain(`WARNING: ${failed} of ${all} computed checksums did NOT match`)
+  }
+  return unread + wrong > 0 || (failed > 0 && !isGnu) ? 1 : 0
+}
+
+function listedIn(line: Bytes, kind: Kind): { sum: string; name: string } | undefined {
+  const digits = digests[kind].outputLen * 2
+  const [, sum = '', name = ''] = /^([\da-fA-F]+) [ *](.+)$/.exec(line) ?? []
+  if (sum.length === digits) return { sum: sum.toLowerCase(), name: textOf(name) }
+  const [, of, tagged = '', other = ''] = /^(\w+) \((.+)\) = ([\da-f]+)$/.exec(line) ?? []
+  return of === kind ? { sum: other, name: textOf(tagged) } : undefined
+}

@@ -1,0 +1,84 @@
+import { type Task, wait } from '../../../../sim/task'
+import { misuse } from '../../options'
+import type { Process } from '../../process'
+import { readFlags } from './flags'
+import { BadSet, bytesIn } from './tr-sets'
+
+const rules = {
+  short: '+cCds',
+  gnu: {
+    short: 't',
+    long: { complement: 'c', delete: 'd', 'squeeze-repeats': 's', 'truncate-set1': 't' },
+  },
+  usage: '[-cds] STRING1 [STRING2]',
+}
+
+export function* tr(process: Process): Task<number> {
+  const options = yield* readFlags(process, rules)
+  if (typeof options === 'number') return options
+  const { operands } = options
+  const [first, second] = operands
+  const [isDeleting, isSqueezing] = [options.has('d'), options.has('s')]
+  const wanted = isDeleting === isSqueezing ? 2 : 1
+  if (first === undefined) return yield* misuse(process, rules, 'missing operand')
+  if (process.style === 'gnu') {
+    if (second === undefined && wanted === 2) {
+      const why = isDeleting ? 'both deleting and squeezing repeats' : 'translating'
+      yield* process.complain(`missing operand after '${first}'`)
+      yield* process.errors.write(`Two strings must be given when ${why}.\n`)
+      return yield* misuse(process, rules)
+    }
+    const most = isDeleting && !isSqueezing ? 1 : 2
+    if (operands.length > most) {
+      yield* process.complain(`extra operand '${operands[most]}'`)
+      if (most === 1 && operands.length === 2) {
+        yield* process.errors.write(
+          'Only one string may be given when deleting without squeezing repeats.\n',
+        )
+      }
+      return yield* misuse(process, rules)
+    }
+  }
+  let from: string[]
+  let to: string[]
+  try {
+    const isNegated = options.has('c') || options.has('C')
+    const named = bytesIn(first, 0)
+    from = isNegated ? allBytes.filter((byte) => !named.includes(byte)) : named
+    to = second === undefined ? [] : bytesIn(second, from.length)
+  } catch (error) {
+    if (!(error instanceof BadSet)) throw error
+    yield* process.complain(error.message)
+    return 1
+  }
+  const isTranslating = !isDeleting && second !== undefined
+  if (isTranslating && to.length === 0 && process.style === 'gnu' && from.length > 0) {
+    yield* process.complain('when not truncating set1, string2 must be non-empty')
+    return 1
+  }
+  const map = new Map<string, string>()
+  if (isTranslating) {
+    from.forEach((byte, i) => {
+      if (i < to.length || !options.has('t')) map.set(byte, to[i] ?? to.at(-1) ?? byte)
+    })
+  }
+  const deleted = new Set(isDeleting ? from : [])
+  const squeezed = new Set(isSqueezing ? (second === undefined ? from : to) : [])
+  let last = ''
+  for (let part = yield* process.input.read(); part !== ''; part = yield* process.input.read()) {
+    let changed = ''
+    for (const byte of part) {
+      if (deleted.has(byte)) continue
+      const next = map.get(byte) ?? byte
+      if (next === last && squeezed.has(next)) continue
+      changed += next
+      last = next
+    }
+    yield* process.write(changed)
+    const rest = process.busy(1 + (part.length >> 6))
+    if (rest) yield* wait(rest)
+  }
+  return 0
+}
+
+const allBytes = Array.from({ length: 256 }, (_, code) => String.fromCharCode(code))

@@ -1,0 +1,189 @@
+import type { Task } from '../../../../sim/task'
+import { firstOf, wait } from '../../../../sim/task'
+import { startChild } from '../../child'
+import type { Options } from '../../getopt'
+import { misuse } from '../../options'
+import type { Process } from '../../process'
+import type { RunningProcess } from '../../running-process'
+import { noInput } from '../../streams'
+import { type Flags, readFlags } from './flags'
+import { sizeOf } from './numbers'
+import { cannotOpen, openInput } from './sources'
+import { UnmatchedQuote, XargsWords } from './xargs-words'
+
+const flags: Flags = {
+  short: '+a:e::i::n:prs:tx0E:I:P:',
+  long: { 'no-run-if-empty': 'r' },
+  gnu: {
+    short: 'd:L:l::',
+    long: {
+      null: '0',
+      'arg-file': 'a',
+      delimiter: 'd',
+      'max-args': 'n',
+      'max-lines': 'L',
+      'max-procs': 'P',
+      'max-chars': 's',
+      replace: 'i',
+      verbose: 't',
+      exit: 'x',
+    },
+  },
+  usage: '[OPTIONS] [PROG ARGS]',
+}
+
+/** As long as a command may be. */
+const charactersMax = 131_072
+
+export function* xargs(process: Process): Task<number> {
+  const options = yield* readFlags(process, flags)
+  if (typeof options === 'number') return options
+  const limits = yield* limitsOf(process, options)
+  if (typeof limits === 'number') return limits
+  const name = options.value('a') ?? '-'
+  const input = yield* openInput(process, name, cannotOpen)
+  if (!input) return 1
+  const isByLine = options.has('I') || options.has('i')
+  const mark = options.has('0') || options.value('d') === '' ? '\0' : options.value('d')
+  const words = new XargsWords(process, input, {
+    mark: mark?.replace(
+      /^\\([nt0])$/,
+      (_, letter: string) => ({ n: '\n', t: '\t' })[letter] ?? '\0',
+    ),
+    isByLine,
+    end: options.value('E') ?? (options.value('e') || undefined),
+  })
+  const place = options.value('I') ?? (options.value('i') || '{}')
+  const command = options.operands.length > 0 ? options.operands : ['echo']
+  const runner = new Runner(process, limits.processes, options.has('t') || options.has('p'))
+  try {
+    let isFirst = true
+    while (runner.isGoingOn) {
+      const taken = yield* take(words, isByLine ? { ...limits, words: 1 } : limits, command)
+      const isEmpty = taken.length === 0
+      // Without any words the command runs once, but for `-r` and `-I`.
+      if (isEmpty && (!isFirst || options.has('r') || isByLine)) break
+      const own = isByLine
+        ? command.map((word) => word.replaceAll(place, () => taken[0] as string))
+        : [...command, ...taken]
+      yield* runner.run(own)
+      if (isEmpty) break
+      isFirst = false
+    }
+  } catch (error) {
+    if (!(error instanceof UnmatchedQuote)) throw error
+    const rest = '; by default quotes are special to xargs unless you use the -0 option'
+    const isGnu = process.style === 'gnu'
+    yield* process.complain(`unmatched ${error.message} quote${isGnu ? rest : ''}`)
+    yield* runner.end()
+    return 1
+  }
+  return yield* runner.end()
+}
+
+interface Limits {
+  readonly words: number
+  readonly lines: number
+  readonly characters: number
+  readonly processes: number
+}
+
+function* limitsOf(process: Process, options: Options): Task<Limits | number> {
+  const found: { [name: string]: number } = {}
+  for (const name of ['n', 'L', 's', 'P']) {
+    const text = options.value(name)
+    if (text === undefined) continue
+    const number = sizeOf(text)
+    if (number === undefined || (number === 0 && name !== 'P')) {
+      const isGnu = process.style === 'gnu'
+      const small = isGnu
+        ? `value 0 for -${name} option should be >= 1`
+        : 'number 0 is not in 1..2147483647 range'
+      const invalid = isGnu
+        ? `invalid number "${text}" for -${name} option`
+        : `invalid number '${text}'`
+      const told = number === 0 ? small : invalid
+      if (isGnu) return yield* misuse(process, flags, told)
+      yield* process.complain(told)
+      return 1
+    }
+    found[name] = number
+  }
+  return {
+    words: found.n ?? Number.POSITIVE_INFINITY,
+    lines: found.L ?? Number.POSITIVE_INFINITY,
+    characters: Math.min(found.s ?? charactersMax, charactersMax),
+    processes: found.P === 0 ? Number.POSITIVE_INFINITY : (found.P ?? 1),
+  }
+}
+
+/** The words of the next command. */
+function* take(words: XargsWords, limits: Limits, command: readonly string[]): Task<string[]> {
+  const taken: string[] = []
+  let room = limits.characters - command.join(' ').length - 1
+  let lines = 0
+  while (taken.length < limits.words && lines < limits.lines) {
+    const word = yield* words.peek()
+    if (!word || (word.text.length + 1 > room && taken.length > 0)) break
+    words.advance()
+    taken.push(word.text)
+    room -= word.text.length + 1
+    if (word.isLast) lines++
+  }
+  return taken
+}
+
+/** Runs one command after the other, or several at once. */
+class Runner {
+  readonly #process: Process
+  readonly #most: number
+  readonly #isLoud: boolean
+  #running: { readonly child: RunningProcess; readonly name: string }[] = []
+  #code = 0
+  isGoingOn = true
+
+  constructor(process: Process, most: number, isLoud: boolean) {
+    this.#process = process
+    this.#most = most
+    this.#isLoud = isLoud
+  }
+
+  *run(command: readonly string[]): Task<void> {
+    if (this.#isLoud) yield* this.#process.errors.write(`${command.join(' ')}\n`)
+    const child = startChild(this.#process, command, { input: noInput })
+    const name = command[0] as string
+    if (!('exited' in child)) {
+      yield* this.#process.complain(`${name}: ${child.why}`)
+      this.#code = child.code
+      this.isGoingOn = false
+      return
+    }
+    this.#running.push({ child, name })
+    while (this.#running.length >= this.#most) yield* this.#await()
+  }
+
+  *end(): Task<number> {
+    while (this.#running.length > 0) yield* this.#await()
+    return this.#code
+  }
+
+  *#await(): Task<void> {
+    yield* wait(firstOf(...this.#running.map(({ child }) => child.exited)))
+    const ended = this.#running.filter(({ child }) => child.exited.done)
+    this.#running = this.#running.filter(({ child }) => !child.exited.done)
+    for (const { child, name } of ended) yield* this.#note(child.exited.value as number, name)
+  }
+
+  *#note(code: number, name: string): Task<void> {
+    const isGnu = this.#process.style === 'gnu'
+    if (code === 255) {
+      yield* this.#process.complain(`${name}: exited with status 255; aborting`)
+    } else if (code > 128) {
+      const signal = `terminated by signal ${code - 128}`
+      yield* this.#process.complain(isGnu ? `${name}: ${signal}` : `'${name}' ${signal}`)
+    }
+    if (code === 0 || !this.isGoingOn) return
+    this.#code = code === 255 ? 124 : code > 128 ? 125 : 123
+    if (code > 128) this.isGoingOn = false
+  }
+}

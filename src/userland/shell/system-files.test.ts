@@ -1,0 +1,80 @@
+import { expect, it } from 'vitest'
+import { TestComputer } from '../../testing/computer'
+import { newProgram } from '../files/node'
+import { runChild } from './child'
+import type { Program } from './process'
+import { fileStream, readAll } from './streams'
+import { systemMounts } from './system-files'
+
+/** Prints a file, and what it cannot do with it. */
+const show: Program = function* show(process) {
+  const [, path = '', text] = process.args
+  const opened = process.files.open(path, text === undefined ? 'read' : 'append')
+  if (!opened.ok) {
+    yield* process.print(opened.error)
+    return 1
+  }
+  const stream = fileStream(opened.value, () => undefined)
+  if (text === undefined) yield* process.write(yield* readAll(stream, 2_000))
+  else yield* process.print((yield* stream.write(text)) ? '' : ' full')
+  return 0
+}
+
+const programs: { readonly [name: string]: Program } = {
+  show,
+  *run(process) {
+    const code = yield* runChild(process, process.args.slice(1))
+    if (typeof code === 'number') return code
+    yield* process.complain(code.why)
+    return code.code
+  },
+}
+
+const computer = new TestComputer(
+  { 'bin/show': newProgram('show'), 'bin/run': newProgram('run'), 'bin/plain': '' },
+  programs,
+)
+for (const mount of systemMounts(computer.computer)) computer.computer.files.mount(mount)
+
+const variables = { PATH: '/bin' }
+const shown = (...words: string[]) => computer.run(words, { input: 'typed', variables }).stdout
+
+it('tells of processes as they are', () => {
+  expect(shown('show', '/proc/self/cmdline')).toBe('show\0/proc/self/cmdline\0')
+  expect(shown('run', 'show', '/proc/self/stat')).toMatch(/^\d+ \(show\) R \d+ /)
+  expect(shown('show', '/proc/self/environ')).toBe('PATH=/bin\0')
+  expect(shown('show', '/proc/self/status')).toContain('\nUid:\t0\t0\t0\t0\n')
+  expect(shown('show', '/proc/99/status')).toBe('ENOENT')
+  const files = computer.computer.files.for({ uid: 0, gid: 0 })
+  expect(files.realPath('/proc/1')).toMatchObject({ error: 'ENOENT' })
+  expect(files.remove('/proc/meminfo')).toMatchObject({ error: 'EPERM' })
+  expect(files.makeFolder('/proc/new')).toMatchObject({ error: 'ENOENT' })
+})
+
+it('tells of the machine', () => {
+  expect(shown('show', '/proc/meminfo')).toMatch(/^MemTotal: +4194304 kB\n/)
+  expect(shown('show', '/proc/cpuinfo').match(/^processor/gm)).toHaveLength(2)
+  expect(shown('show', '/proc/mounts')).toContain('\nproc /proc proc rw,nosuid,nodev,noexec,')
+  expect(shown('show', '/proc/sys/kernel/hostname')).toBe('test\n')
+  expect(shown('show', '/sys/fs/cgroup/memory.max')).toBe('max\n')
+  expect(shown('show', '/proc/sys/vm/swappiness', '1')).toBe('EROFS')
+})
+
+it('has devices that lead to what the process has', () => {
+  expect(shown('show', '/dev/stdin')).toBe('typed')
+  expect(shown('show', '/dev/fd/0')).toBe('typed')
+  expect(shown('show', '/dev/stdout', 'out')).toBe('out')
+  expect(shown('show', '/dev/null')).toBe('')
+  expect(shown('show', '/dev/zero')).toBe('\0'.repeat(2_000))
+  expect(new Set(shown('show', '/dev/urandom')).size).toBeGreaterThan(60)
+  expect(shown('show', '/dev/full', 'x')).toBe(' full')
+  expect(shown('show', '/dev/tty')).toBe('ENXIO')
+})
+
+it('says why another program does not run', () => {
+  expect(computer.run(['run', 'none'])).toMatchObject({
+    code: 127,
+    stderr: 'run: No such file or directory\n',
+  })
+  expect(computer.run(['run', 'plain'])).toMatchObject({ code: 126 })
+})

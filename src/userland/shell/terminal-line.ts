@@ -1,0 +1,162 @@
+import { Future, type Task, wait } from '../../sim/task'
+import type { Bytes } from '../files/bytes'
+import type { Terminal } from './process'
+import type { Signal } from './signals'
+import type { Input, Output } from './streams'
+
+const interrupts: { readonly [key: string]: Signal } = {
+  '\x03': 'INT',
+  '\x1c': 'QUIT',
+  '\x1a': 'TSTP',
+}
+const endOfInput = '\x04'
+const erases = new Set(['\x7f', '\b'])
+const erasesLine = '\x15'
+const controls = /[^\t\n\x20-\x7e\x80-\xff]/g
+
+interface TerminalOptions {
+  /** What is typed is shown here, and not already where it is typed. */
+  readonly hasEcho: boolean
+  readonly onMode?: (isRaw: boolean) => void
+  /** Returns what a process must wait for after it wrote the bytes. Undefined if nothing. */
+  readonly throttle: (bytes: Bytes) => Future<void> | undefined
+}
+
+/**
+ * A terminal's line as the kernel keeps it: what is typed is echoed, can be taken back, and is read
+ * a line at a time, unless a program wants every key.
+ */
+export class TerminalLine implements Terminal, Input, Output {
+  columns = 80
+  rows = 24
+  foreground = 0
+  #isRaw = false
+  readonly #options: TerminalOptions
+  #readers = 0
+  readonly #show: (bytes: Bytes) => void
+  readonly #signal: (group: number, signal: Signal) => void
+  #line = ''
+  /** Lines, or in raw mode keys, that nobody has read yet. */
+  #typed = ''
+  #ends = 0
+  #isClosed = false
+  #filled = new Future<void>()
+
+  constructor(
+    show: (bytes: Bytes) => void,
+    signal: (group: number, signal: Signal) => void,
+    options: TerminalOptions,
+  ) {
+    this.#show = show
+    this.#signal = signal
+    this.#options = options
+  }
+
+  get isRaw(): boolean {
+    return this.#isRaw
+  }
+
+  set isRaw(isRaw: boolean) {
+    if (isRaw === this.#isRaw) return
+    this.#isRaw = isRaw
+    this.#options.onMode?.(isRaw)
+  }
+
+  /** Somebody reads, and nothing has been typed for them. */
+  get isWaiting(): boolean {
+    return this.#readers > 0 && this.#typed === ''
+  }
+
+  type(bytes: Bytes): void {
+    if (this.isRaw) this.#give(bytes)
+    else for (const key of bytes) this.#key(key)
+  }
+
+  resize(columns: number, rows: number): void {
+    this.columns = columns
+    this.rows = rows
+    this.#signal(this.foreground, 'WINCH')
+  }
+
+  /** Nobody types any more. */
+  close(): void {
+    this.#isClosed = true
+    this.#filled.resolve()
+  }
+
+  *read(max = Number.POSITIVE_INFINITY): Task<Bytes> {
+    while (this.#typed === '' && this.#ends === 0 && !this.#isClosed) {
+      if (this.#filled.done) this.#filled = new Future()
+      this.#readers++
+      try {
+        yield* wait(this.#filled)
+      } finally {
+        this.#readers--
+      }
+    }
+    if (this.#typed === '') {
+      this.#ends = Math.max(0, this.#ends - 1)
+      return ''
+    }
+    const end = this.isRaw ? max : Math.min(max, this.#typed.indexOf('\n') + 1 || max)
+    const part = this.#typed.slice(0, end)
+    this.#typed = this.#typed.slice(end)
+    return part
+  }
+
+  *write(bytes: Bytes): Task<boolean> {
+    this.#show(this.isRaw ? bytes : bytes.replaceAll('\n', '\r\n'))
+    const throttled = this.#options.throttle(bytes)
+    if (throttled) yield* wait(throttled)
+    return true
+  }
+
+  #key(typed: string): void {
+    const key = typed === '\r' ? '\n' : typed
+    const signal = interrupts[key]
+    if (signal) {
+      this.#line = ''
+      this.#echo(key)
+      this.#signal(this.foreground, signal)
+    } else if (key === endOfInput) this.#end()
+    else if (erases.has(key)) this.#erase(1)
+    else if (key === erasesLine) this.#erase(this.#line.length)
+    else {
+      this.#line += key
+      this.#echo(key)
+      if (key === '\n') this.#flush()
+    }
+  }
+
+  #end(): void {
+    if (this.#line !== '') this.#flush()
+    else {
+      this.#ends++
+      this.#filled.resolve()
+    }
+  }
+
+  #flush(): void {
+    const line = this.#line
+    this.#line = ''
+    this.#give(line)
+  }
+
+  #give(bytes: Bytes): void {
+    this.#typed += bytes
+    this.#filled.resolve()
+  }
+
+  #erase(count: number): void {
+    const gone = Math.min(count, this.#line.length)
+    this.#line = this.#line.slice(0, this.#line.length - gone)
+    if (this.#options.hasEcho) this.#show('\b \b'.repeat(gone))
+  }
+
+  /** Keys without a sign of their own are shown as `^C`. */
+  #echo(key: string): void {
+    if (!this.#options.hasEcho) return
+    const shown = key.replace(controls, (one) => `^${String.fromCharCode(one.charCodeAt(0) ^ 64)}`)
+    this.#show(shown === '\n' ? '\r\n' : shown)
+  }
+}
