@@ -110,6 +110,46 @@ describe('the kernel', () => {
     expect(log.slice(0, 2)).toEqual(['reset', 'refused'])
   })
 
+  it('K3 a random stream depends only on the seed and its name', () => {
+    const draw = (sim: Simulation, name: string) => {
+      const random = sim.random(name)
+      return [random.next32(), random.next32()]
+    }
+    const expected = draw(pair().sim, 'server/disk')
+    const { sim } = pair()
+    sim.runUntil(seconds(5))
+    expect(draw(sim, 'client/disk')).not.toEqual(expected)
+    expect(draw(sim, 'server/disk')).toEqual(expected)
+    expect(draw(pair(8).sim, 'server/disk')).not.toEqual(expected)
+  })
+
+  it.each([
+    ['keeps running', ['timer', 'task']],
+    ['is killed', []],
+    ['loses power', []],
+  ])('K5 the timers and tasks of a process that %s: %j run', (fate, expected) => {
+    const sim = new Simulation({ seed: 1, epochMs: 0, latencyMicros: 500 })
+    const ran: string[] = []
+    const program: ProcessFactory = (env) => ({
+      start() {
+        function* task(): Task<void> {
+          yield* wait(env.clock.sleep(seconds(3)))
+          ran.push('task')
+        }
+        env.clock.after(seconds(2), () => ran.push('timer'))
+        env.spawn(task())
+      },
+    })
+    const boot = (host: MachineHost) => void host.start('sleeper', program)
+    const machine = sim.addMachine({ id: 'm', ip: '10.0.0.1', bootMicros: 0, boot })
+    machine.powerOn()
+    sim.runUntil(seconds(1))
+    if (fate === 'is killed') machine.process('sleeper')?.kill()
+    if (fate === 'loses power') machine.powerOff('abrupt')
+    sim.runUntil(seconds(10))
+    expect(ran).toEqual(expected)
+  })
+
   it('K11 K12 K13 a power cut loses what was not synced, and nothing that was', () => {
     const { sim, server } = pair()
     sim.runUntil(seconds(1))
@@ -159,7 +199,7 @@ describe('the kernel', () => {
     )
   })
 
-  it.each([true, false])('K23 a process receives its own exceptions (caught: %s)', (isCaught) => {
+  it.each([true, false])('K24 a process receives its own exceptions (caught: %s)', (isCaught) => {
     const options = { seed: 1, epochMs: 0, latencyMicros: 500, catchesProgramErrors: isCaught }
     const sim = new Simulation(options)
     const messages: string[] = []

@@ -482,7 +482,7 @@ describe('services', () => {
 })
 
 describe('a server that is told to end', () => {
-  it('P11 leaves the endpoints, ends its watches, refuses what comes after', () => {
+  it('P17 leaves the endpoints, ends its watches, refuses what comes after', () => {
     const api = apiFixture({ masters: 3 })
     let end: ApiResponse | undefined
     const onClose = (response: ApiResponse) => {

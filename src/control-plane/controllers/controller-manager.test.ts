@@ -102,7 +102,7 @@ const shape = (messages: readonly string[]) =>
   messages.map((message) => message.replace(/replica set web-\S+/, 'rs'))
 
 describe('kube-controller-manager', () => {
-  it('rolls a Deployment out, on and back, with endpoints (C1, C3, C9)', () => {
+  it('rolls a Deployment out, on and back, with endpoints (CM1, CM3, CM9)', () => {
     const c = lab()
     c.create(SERVICES, {
       metadata: { name: 'web', namespace: 'default' },
@@ -146,7 +146,7 @@ describe('kube-controller-manager', () => {
     expect(c.list(PODS, 'default')).toHaveLength(4)
   })
 
-  it('writes nothing at rest (C15)', () => {
+  it('writes nothing at rest (CM14)', () => {
     const c = lab()
     c.create(DEPLOYMENTS, deployment('web', 3, 'nginx:1'))
     c.until(() => rolledOut(c, 'web'))
@@ -160,7 +160,7 @@ describe('kube-controller-manager', () => {
     expect(versions()).toEqual(before)
   })
 
-  it('replaces pods of a silent node and lets go of the old ones (C11)', () => {
+  it('replaces pods of a silent node and lets go of the old ones (CM11)', () => {
     const c = lab(3)
     c.create(DEPLOYMENTS, deployment('web', 3, 'nginx:1'))
     c.until(() => rolledOut(c, 'web'))
@@ -188,7 +188,7 @@ describe('kube-controller-manager', () => {
     expect(c.get(NODES, 'node-2')?.spec.taints ?? []).toEqual([])
   })
 
-  it('empties a namespace and lets it go (C13)', () => {
+  it('empties a namespace and lets it go (CM13)', () => {
     const c = lab()
     c.create(NAMESPACES, { metadata: { name: 'shop' } })
     c.until(() => c.get(SERVICEACCOUNTS, 'default', 'shop') !== undefined)
@@ -205,7 +205,7 @@ describe('kube-controller-manager', () => {
     ['Background', 0],
     ['Foreground', 0],
     ['Orphan', 2],
-  ] as const)('deletes a Deployment with policy %s (C8)', (propagationPolicy, left) => {
+  ] as const)('deletes a Deployment with policy %s (CM8)', (propagationPolicy, left) => {
     const c = lab()
     c.create(DEPLOYMENTS, deployment('web', 2, 'nginx:1'))
     c.until(() => rolledOut(c, 'web'))

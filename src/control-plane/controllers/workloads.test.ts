@@ -23,7 +23,7 @@ const template = (image: string, more: object = {}) => ({
 const names = (objects: readonly KubeObject[]) =>
   objects.map(({ metadata }) => metadata.name).sort()
 
-describe('StatefulSet (C4)', () => {
+describe('StatefulSet (CM4)', () => {
   it('starts and updates in order, keeps names and claims', () => {
     const c = lab()
     c.create(STATEFULSETS, 's', {
@@ -68,7 +68,7 @@ describe('StatefulSet (C4)', () => {
   })
 })
 
-describe('DaemonSet (C5)', () => {
+describe('DaemonSet (CM5)', () => {
   it('runs one pod per node, rolls, and survives a silent node', () => {
     const c = lab(3)
     c.create(DAEMONSETS, 'd', { selector: { matchLabels: labels }, template: template('a:1') })
@@ -87,7 +87,7 @@ describe('DaemonSet (C5)', () => {
   })
 })
 
-describe('Job (C6)', () => {
+describe('Job (CM6)', () => {
   const condition = (job: Job, type: string) => job.status.conditions?.find((x) => x.type === type)
   const run = (spec: object) => {
     const c = lab()
@@ -151,7 +151,7 @@ describe('Job (C6)', () => {
   })
 })
 
-describe('PodDisruptionBudget (C10)', () => {
+describe('PodDisruptionBudget (CM10)', () => {
   it('allows evictions down to its minimum', () => {
     const c = lab()
     c.create(PODDISRUPTIONBUDGETS, 'b', {
@@ -170,7 +170,7 @@ describe('PodDisruptionBudget (C10)', () => {
   })
 })
 
-describe('CronJob (C7)', () => {
+describe('CronJob (CM7)', () => {
   it('starts one Job a minute and keeps three', () => {
     const c = lab()
     const pod = template('true', { restartPolicy: 'Never' })

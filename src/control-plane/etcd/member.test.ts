@@ -86,7 +86,7 @@ describe.each([1, 3, 5, 7])('a cluster of %i', (members) => {
 })
 
 describe('a cluster of three', () => {
-  it('M7 C3 goes on when its leader loses power, and the old one catches up', () => {
+  it('M7 EC3 goes on when its leader loses power, and the old one catches up', () => {
     const { c, leader } = started()
     put(c, leader, 'a')
     leader.machine.powerOff('abrupt')
@@ -99,7 +99,7 @@ describe('a cluster of three', () => {
     expect(new Set(hashes(c)).size).toBe(1)
   })
 
-  it('C3 M14 without a quorum refuses writes and reads, but serves its own state', () => {
+  it('EC3 M14 without a quorum refuses writes and reads, but serves its own state', () => {
     const { c, leader } = started()
     put(c, leader, 'a')
     for (const seat of followersOf(c, leader)) seat.machine.powerOff('abrupt')
@@ -251,7 +251,7 @@ describe('a cluster of three', () => {
     })
   })
 
-  it('C1 a client goes on to the next endpoint, and writes only what was surely not written', () => {
+  it('EC1 a client goes on to the next endpoint, and writes only what was surely not written', () => {
     const { c, leader } = started()
     const [dead, alive] = followersOf(c, leader)
     dead.machine.process('etcd')?.kill()
@@ -271,7 +271,7 @@ describe('a cluster of three', () => {
     })
   })
 
-  it('C4 hands its leadership over when told to stop', () => {
+  it('EC4 hands its leadership over when told to stop', () => {
     const { c, leader } = started()
     const before = c.sim.now
     leader.machine.powerOff('graceful')
@@ -281,7 +281,7 @@ describe('a cluster of three', () => {
     expect(put(c, c.leader as EtcdSeat, 'a')).toBe(2)
   })
 
-  it('C1 C2 D6 batches: many writes share syncs, many barriers share rounds', () => {
+  it('EC1 EC2 D6 batches: many writes share syncs, many barriers share rounds', () => {
     const { c, leader } = started()
     const before = c.sim.eventsHandled
     const revisions = c.run(leader, function* (client) {

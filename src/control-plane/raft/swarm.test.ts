@@ -567,7 +567,7 @@ function runSeed(seed: number, steps: number): Swarm {
 describe('a group with loss, reordering, duplicates, cuts, crashes and membership changes', () => {
   const seeds = Number(process.env.RAFT_SEEDS ?? 250)
 
-  it(`keeps R1–R17 and R20 over ${seeds} seeds`, { timeout: 600_000 }, () => {
+  it(`R1–R17 R20 hold over ${seeds} seeds`, { timeout: 600_000 }, () => {
     let [committed, reads, terms, changes] = [0, 0, 0, 0]
     for (let seed = 1; seed <= seeds; seed++) {
       try {

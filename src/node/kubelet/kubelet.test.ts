@@ -227,7 +227,7 @@ describe('a kubelet', () => {
     expect(ended?.map((c) => c.state?.terminated?.exitCode)).toEqual([0, 0, 0])
   })
 
-  it('K5 keeps the object until the containers are dead', () => {
+  it('KL4 keeps the object until the containers are dead', () => {
     const { api, runtime } = cluster()
     run(api, 'deaf', { terminationGracePeriodSeconds: 10, ...shell('sleep 1000') })
     api.until(() => isReady(pod(api, 'deaf')))
@@ -240,7 +240,7 @@ describe('a kubelet', () => {
     expect(runtime().podUids()).toEqual([])
   })
 
-  it('K8 leaves containers alone when only the kubelet restarts', () => {
+  it('KL5 leaves containers alone when only the kubelet restarts', () => {
     const { api, machine, runtime } = cluster()
     run(api, 'web', { containers: [{ name: 'c', image: 'nginx' }] })
     run(api, 'gone', { containers: [{ name: 'c', image: 'nginx' }] })

@@ -121,7 +121,7 @@ function ask(api: ApiFixture, machine: Machine, from: 'node' | { ip: string }, u
 }
 
 describe('traffic between pods', () => {
-  it('N1 reaches ready endpoints by name, cluster IP and node port', () => {
+  it('NW1 reaches ready endpoints by name, cluster IP and node port', () => {
     const { api, workers, outside } = cluster()
     const [one, two] = workers as [Machine, Machine]
     const pods = [runWeb(api, 'a', 'worker-1'), runWeb(api, 'b', 'worker-2')]

@@ -56,7 +56,7 @@ describe('service rules', () => {
     ['10.1.0.1@n1 10.1.0.2@n2', { internalTrafficPolicy: 'Local' }, '10.1.0.1:8080'],
     ['10.1.0.1@n1~ 10.1.0.2@n2', { internalTrafficPolicy: 'Local' }, '10.1.0.1:8080'],
     ['10.1.0.2@n2', { internalTrafficPolicy: 'Local' }, ''],
-  ])('N1 [%s] %j: [%s]', (endpoints, spec, backends) => {
+  ])('NW1 [%s] %j: [%s]', (endpoints, spec, backends) => {
     expect(found([slice(endpoints)], spec)).toBe(backends)
   })
 

@@ -30,14 +30,14 @@ function requestOf(pod: Pod, resource: string): number {
 }
 
 /**
- * S2: at the revision that binds a pod, its node has room for all pods bound to it, its selector
+ * SC2: at the revision that binds a pod, its node has room for all pods bound to it, its selector
  * matches, and the node's taints are tolerated.
  */
 export function checkBinding(ledger: Ledger, history: EtcdHistory, pod: Pod): void {
   const name = pod.spec.nodeName ?? ''
   const node = history.state.get(`/registry/nodes/${name}`)?.value as Node | undefined
   const who = `${pod.metadata.namespace}/${pod.metadata.name}`
-  ledger.demand(node !== undefined, 'S2', () => `${who} was bound to ${name}, which is no node`)
+  ledger.demand(node !== undefined, 'SC2', () => `${who} was bound to ${name}, which is no node`)
   if (!node) return
   const there = podsOn(history, name, pod)
   for (const resource of ['cpu', 'memory']) {
@@ -45,18 +45,18 @@ export function checkBinding(ledger: Ledger, history: EtcdHistory, pod: Pod): vo
     const room = amountOf((node.status.allocatable as { [r: string]: string })?.[resource])
     const what = () =>
       `${who}: ${name} would have ${used / 1000} of ${room / 1000} ${resource} in use`
-    ledger.demand(used <= room, 'S2', what)
+    ledger.demand(used <= room, 'SC2', what)
   }
   const room = amountOf((node.status.allocatable as { [r: string]: string })?.pods)
-  ledger.demand(there.length <= room, 'S2', () => `${who}: ${name} has ${there.length} pods`)
+  ledger.demand(there.length <= room, 'SC2', () => `${who}: ${name} has ${there.length} pods`)
   for (const [label, value] of Object.entries(pod.spec.nodeSelector ?? {})) {
     const has = node.metadata.labels?.[label]
-    ledger.demand(has === value, 'S2', () => `${who} wants ${label}=${value}, ${name} has ${has}`)
+    ledger.demand(has === value, 'SC2', () => `${who} wants ${label}=${value}, ${name} has ${has}`)
   }
   const controlPlane = node.spec?.taints?.find(({ key }) => key.endsWith('/control-plane'))
   const tolerated = pod.spec.tolerations?.some(({ key }) => !key || key === controlPlane?.key)
   const allowed = controlPlane === undefined || tolerated === true
-  ledger.demand(allowed, 'S2', () => `${who} does not tolerate the control plane's taint`)
+  ledger.demand(allowed, 'SC2', () => `${who} does not tolerate the control plane's taint`)
 }
 
 function podsOn(history: EtcdHistory, node: string, newcomer: Pod): readonly Pod[] {

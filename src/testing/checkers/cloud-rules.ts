@@ -20,21 +20,21 @@ export function cloudDisagreements(
     .map((service) => `${nameOf(service)} ${service.status?.loadBalancer?.ingress?.[0]?.ip}`)
   const present = balancers.map(({ service, ip }) => `${service} ${ip}`)
   if (!same(wanted, present)) {
-    findings.push(`P1: balancers are [${present}], Services want [${wanted}]`)
+    findings.push(`CP1: balancers are [${present}], Services want [${wanted}]`)
   }
   const rented = instances.map(({ machine }) => machine)
-  if (!same(nodes, rented)) findings.push(`P2: instances are [${rented}], Nodes are [${nodes}]`)
+  if (!same(nodes, rented)) findings.push(`CP2: instances are [${rented}], Nodes are [${nodes}]`)
   // kubeadm keeps masters out.
   const excluded = 'node.kubernetes.io/exclude-from-external-load-balancers'
   const open = objects.nodes.filter(({ metadata }) => metadata.labels?.[excluded] === undefined)
   const due = open.map(nameOf)
   for (const { service, targets } of balancers) {
     const names = targets.map(({ machine }) => machine)
-    if (!same(names, due)) findings.push(`P3: ${service} is balanced to [${names}], not [${due}]`)
+    if (!same(names, due)) findings.push(`CP3: ${service} is balanced to [${names}], not [${due}]`)
   }
   for (const node of objects.nodes) {
     const left = node.spec.taints?.find(({ key }) => /cloudprovider|ClusterAutoscaler/.test(key))
-    if (left) findings.push(`P4: node ${nameOf(node)} still has the taint ${left.key}`)
+    if (left) findings.push(`CP4: node ${nameOf(node)} still has the taint ${left.key}`)
   }
   return findings
 }

@@ -3,7 +3,7 @@ import type { Ledger } from './ledger'
 
 const elected = ['kube-controller-manager', 'kube-scheduler', 'cloud-controller-manager'] as const
 
-/** A17: of a component that elects a leader, at most one process acts as one. */
+/** LE1: of a component that elects a leader, at most one process acts as one. */
 export function checkHolders(ledger: Ledger, sim: Simulation): void {
   for (const component of elected) {
     const leading = sim.machines.filter((machine) => {
@@ -12,6 +12,6 @@ export function checkHolders(ledger: Ledger, sim: Simulation): void {
       return (process.program.inspect?.() as { readonly leading: boolean } | undefined)?.leading
     })
     const what = () => `${component} leads on ${leading.map(({ id }) => id)}`
-    ledger.demand(leading.length <= 1, 'A17', what)
+    ledger.demand(leading.length <= 1, 'LE1', what)
   }
 }

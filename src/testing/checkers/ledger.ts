@@ -1,6 +1,6 @@
 import type { Micros } from '../../sim/time'
 
-/** A rule of the catalogue did not hold. */
+/** A rule of a SPEC.md was broken. */
 export class Violation extends Error {
   override readonly name = 'Violation'
   readonly rule: string
@@ -24,7 +24,7 @@ export class Ledger {
     return this.#run.now
   }
 
-  /** `rule` is an id of the catalogue (`R1`, `A9`). Throws a Violation when it does not hold. */
+  /** `rule` is a number from a SPEC.md (`R1`, `A9`). Throws a Violation when it does not hold. */
   demand(holds: boolean, rule: string, what: string | (() => string)): void {
     if (!holds) throw new Violation(rule, typeof what === 'string' ? what : what(), this.#run)
   }
@@ -38,7 +38,7 @@ export class Ledger {
   }
 }
 
-/** What a swarm should meet now and then; a run that never does has not tried hard enough (X8). */
+/** What a swarm should meet now and then; a run that never does has not tried hard enough. */
 export const rarities = [
   'etcd elected another leader',
   'an etcd term had no leader',

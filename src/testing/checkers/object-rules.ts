@@ -124,12 +124,12 @@ export class ObjectRules {
   #pod(key: string, before: Pod | undefined, after: Pod): void {
     const demand = this.#demander(key)
     const [from, to] = [before?.spec.nodeName, after.spec.nodeName]
-    demand(!from || from === to, 'S1', () => `moved from ${from} to ${to}`)
+    demand(!from || from === to, 'SC1', () => `moved from ${from} to ${to}`)
     if (before && !from && to) checkBinding(this.#ledger, this.#history, after)
     if (!before) this.#created(key, after)
     const [old, now] = [before?.status.phase ?? 'Pending', after.status.phase ?? 'Pending']
     const legal = phases[old]?.includes(now) ?? false
-    demand(legal, 'K3', () => `went from ${old} to ${now}`)
+    demand(legal, 'KL3', () => `went from ${old} to ${now}`)
     for (const container of after.status.containerStatuses ?? []) {
       const { name, restartCount, state } = container
       const previous = before?.status.containerStatuses?.find((c) => c.name === name)
@@ -151,7 +151,7 @@ export class ObjectRules {
   }
 
   /**
-   * C2: a ReplicaSet's controller never makes more pods than were wanted lately; twice as many where
+   * CM2: a ReplicaSet's controller never makes more pods than were wanted lately; twice as many where
    * the answers to a whole batch were lost, for it cannot know and makes them again.
    */
   #created(key: string, pod: Pod): void {
@@ -166,7 +166,11 @@ export class ObjectRules {
       if (active && controllerOf(kv.value as Pod)?.uid === owner.uid) total++
     }
     const bound = this.#boundOf(bounds) * (this.#answersLost() ? 2 : 1)
-    this.#ledger.demand(total <= bound, 'C2', () => `${owner.name} makes ${total} pods of ${bound}`)
+    this.#ledger.demand(
+      total <= bound,
+      'CM2',
+      () => `${owner.name} makes ${total} pods of ${bound}`,
+    )
   }
 
   #remember(uid: string, total: number): void {
@@ -207,7 +211,7 @@ export class ObjectRules {
     }
   }
 
-  /** C3: a Deployment's controller never makes its ReplicaSets want more than the bound. */
+  /** CM3: a Deployment's controller never makes its ReplicaSets want more than the bound. */
   #replicaSet(key: string, before: ReplicaSet | undefined, object: KubeObject): void {
     const after = object as ReplicaSet
     this.#remember(after.metadata.uid ?? '', after.spec.replicas ?? 1)
@@ -228,7 +232,7 @@ export class ObjectRules {
     )
     const bound = Math.max(...bounds.slice(from).map((b) => b.total))
     const what = () => `${key}: ReplicaSets of ${owner?.name} want ${total} pods, bound ${bound}`
-    this.#ledger.demand(total <= bound, 'C3', what)
+    this.#ledger.demand(total <= bound, 'CM3', what)
   }
 
   #node(before: Node | undefined, after: Node): void {

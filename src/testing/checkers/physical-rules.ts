@@ -25,7 +25,7 @@ export function* runtimePods(sim: Simulation): Generator<[Machine, string, PodRu
 const isRunning = ({ state }: { readonly state: string }): boolean => state === 'running'
 
 /**
- * K1 pods run on their own node only; K2 once at most: one sandbox, one container of a name, and its
+ * KL1 pods run on their own node only; KL2 once at most: one sandbox, one container of a name, and its
  * restarts are counted up. (In the API the count may go back for a moment: a status that an API
  * server held while etcd had no leader is written late, and the kubelet then corrects it.)
  */
@@ -50,17 +50,21 @@ export class RunningRules {
       if (running.length === 0) continue
       const other = places.get(uid)
       const what = () => `${name} runs on ${other} and ${machine.id}`
-      this.#ledger.demand(other === undefined, 'K1', what)
+      this.#ledger.demand(other === undefined, 'KL1', what)
       places.set(uid, machine.id)
     }
   }
 
   #once(name: string, { sandboxes, containers }: PodRuntimeStatus): void {
     const ready = sandboxes.filter((sandbox) => sandbox.ready)
-    this.#ledger.demand(ready.length <= 1, 'K2', () => `${name} has ${ready.length} sandboxes`)
+    this.#ledger.demand(ready.length <= 1, 'KL2', () => `${name} has ${ready.length} sandboxes`)
     const running = containers.filter(isRunning).map(({ config }) => config.name)
     const twice = running.find((container, at) => running.indexOf(container) !== at)
-    this.#ledger.demand(twice === undefined, 'K2', () => `container ${twice} of ${name} runs twice`)
+    this.#ledger.demand(
+      twice === undefined,
+      'KL2',
+      () => `container ${twice} of ${name} runs twice`,
+    )
   }
 
   #count(container: string, attempt: number, name: string): void {
@@ -68,12 +72,12 @@ export class RunningRules {
     const what = () => `${name}: attempt ${attempt} of ${container} runs after ${known}`
     // A power cut may take the record of a static pod's last run; its kubelet has no other.
     const isStatic = !container.includes('-')
-    this.#ledger.demand(attempt >= known || isStatic, 'K2', what)
+    this.#ledger.demand(attempt >= known || isStatic, 'KL2', what)
     this.#attempts.set(container, Math.max(known, attempt))
   }
 }
 
-/** K5: a pod object goes only after its containers, as long as its node's kubelet could tell. */
+/** KL4: a pod object goes only after its containers, as long as its node's kubelet could tell. */
 export function watchRemovals(ledger: Ledger, sim: Simulation, history: EtcdHistory): void {
   history.onRevision((_, events) => {
     for (const { type, kv, prevKv } of events) {
@@ -84,7 +88,7 @@ export function watchRemovals(ledger: Ledger, sim: Simulation, history: EtcdHist
       const left = machine && runtimeOf(machine)?.pod(pod.metadata.uid ?? '').containers
       const alive = left?.filter(isRunning).map(({ config }) => config.name) ?? []
       const what = () => `${kv.key} was removed while ${alive} ran on ${machine?.id}`
-      ledger.demand(alive.length === 0, 'K5', what)
+      ledger.demand(alive.length === 0, 'KL4', what)
     }
   })
 }

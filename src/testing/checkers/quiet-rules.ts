@@ -23,38 +23,38 @@ export function disagreements(objects: QuietObjects, sim: Simulation): readonly 
   ].filter((finding) => finding !== undefined)
 }
 
-/** C11: all nodes are up, so all are Ready and none is tainted as lost. */
+/** CM11: all nodes are up, so all are Ready and none is tainted as lost. */
 function nodeFinding(node: QuietObjects['nodes'][number]): Finding {
-  if (!isReady(node)) return `C11: node ${nameOf(node)} is not Ready`
+  if (!isReady(node)) return `CM11: node ${nameOf(node)} is not Ready`
   const lost = node.spec?.taints?.find(({ key }) => key.startsWith('node.kubernetes.io/'))
-  return lost && `C11: node ${nameOf(node)} still has the taint ${lost.key}`
+  return lost && `CM11: node ${nameOf(node)} still has the taint ${lost.key}`
 }
 
-/** S4 and K5: every pod has a place and runs; none is on its way out for ever. */
+/** SC3 and KL4: every pod has a place and runs; none is on its way out for ever. */
 function podFinding(pod: Pod): Finding {
-  if (pod.metadata.deletionTimestamp) return `K5: pod ${nameOf(pod)} is still being deleted`
-  if (!pod.spec.nodeName) return `S4: pod ${nameOf(pod)} has no node`
+  if (pod.metadata.deletionTimestamp) return `KL4: pod ${nameOf(pod)} is still being deleted`
+  if (!pod.spec.nodeName) return `SC3: pod ${nameOf(pod)} has no node`
   if (pod.status.phase === 'Succeeded') return undefined
-  return isReady(pod) ? undefined : `K3: pod ${nameOf(pod)} is ${pod.status.phase}, not Ready`
+  return isReady(pod) ? undefined : `KL3: pod ${nameOf(pod)} is ${pod.status.phase}, not Ready`
 }
 
-/** C1, C2. */
+/** CM1, CM2. */
 function replicaSetFinding(objects: QuietObjects, rs: ReplicaSet): Finding {
   const wanted = rs.spec.replicas ?? 1
   const pods = objects.owned(objects.pods, rs).filter((pod) => !pod.metadata.deletionTimestamp)
   const name = nameOf(rs)
-  if (pods.length !== wanted) return `C1: ${name} has ${pods.length} pods of ${wanted}`
+  if (pods.length !== wanted) return `CM1: ${name} has ${pods.length} pods of ${wanted}`
   const ready = pods.filter(isReady).length
   const { replicas = 0, readyReplicas = 0, availableReplicas = 0, observedGeneration } = rs.status
   if (replicas !== wanted || readyReplicas !== ready || availableReplicas !== ready) {
-    return `C1: status of ${name} says ${replicas}/${readyReplicas}/${availableReplicas}`
+    return `CM1: status of ${name} says ${replicas}/${readyReplicas}/${availableReplicas}`
   }
   const { generation } = rs.metadata
   if (observedGeneration === generation) return undefined
-  return `C1: status of ${name} is of generation ${observedGeneration}, not ${generation}`
+  return `CM1: status of ${name} is of generation ${observedGeneration}, not ${generation}`
 }
 
-/** C3: the newest ReplicaSet has all, the others none, and the status agrees. */
+/** CM3: the newest ReplicaSet has all, the others none, and the status agrees. */
 function deploymentFinding(objects: QuietObjects, deployment: Deployment): Finding {
   const name = nameOf(deployment)
   const { spec, status, metadata } = deployment
@@ -63,20 +63,20 @@ function deploymentFinding(objects: QuietObjects, deployment: Deployment): Findi
   const active = owned.filter((rs) => (rs.spec.replicas ?? 0) > 0)
   const total = active.reduce((sum, rs) => sum + (rs.spec.replicas ?? 0), 0)
   if (active.length > 1 || total !== wanted) {
-    return `C3: ${name} has ${active.length} active ReplicaSets of ${total} pods, wants ${wanted}`
+    return `CM3: ${name} has ${active.length} active ReplicaSets of ${total} pods, wants ${wanted}`
   }
   const image = spec.template.spec?.containers[0]?.image
   const runs = active[0]?.spec.template?.spec?.containers[0]?.image
-  if (active[0] && runs !== image) return `C3: ${name} runs ${runs} instead of ${image}`
+  if (active[0] && runs !== image) return `CM3: ${name} runs ${runs} instead of ${image}`
   const { replicas = 0, updatedReplicas = 0, availableReplicas = 0, observedGeneration } = status
   if ([replicas, updatedReplicas, availableReplicas].some((count) => count !== wanted)) {
-    return `C3: status of ${name} says ${replicas}/${updatedReplicas}/${availableReplicas}`
+    return `CM3: status of ${name} says ${replicas}/${updatedReplicas}/${availableReplicas}`
   }
   if (observedGeneration === metadata.generation) return undefined
-  return `C3: status of ${name} is of generation ${observedGeneration}`
+  return `CM3: status of ${name} is of generation ${observedGeneration}`
 }
 
-/** C9: slices and Endpoints hold exactly the ready pods. */
+/** CM9: slices and Endpoints hold exactly the ready pods. */
 function serviceFindings(objects: QuietObjects, service: Service): Finding[] {
   if (!service.spec.selector) return []
   const due = objects.behind(service).map(({ status }) => status.podIP ?? '')
@@ -96,22 +96,24 @@ function serviceFindings(objects: QuietObjects, service: Service): Finding[] {
     .map(({ ip }) => ip)
   const who = nameOf(service)
   return [
-    same(inSlices, due) ? undefined : `C9: slices of ${who} have ${inSlices}, due are ${due}`,
-    same(inEndpoints, due) ? undefined : `C9: Endpoints ${who} have ${inEndpoints}, due are ${due}`,
+    same(inSlices, due) ? undefined : `CM9: slices of ${who} have ${inSlices}, due are ${due}`,
+    same(inEndpoints, due)
+      ? undefined
+      : `CM9: Endpoints ${who} have ${inEndpoints}, due are ${due}`,
   ]
 }
 
-/** C8: nothing survives all of its owners. */
+/** CM8: nothing survives all of its owners. */
 function ownerFindings(objects: QuietObjects): Finding[] {
   const uids = new Set([...objects.all.values()].map(({ metadata }) => metadata.uid))
   return [...objects.all].map(([key, { metadata }]) => {
     const owners = metadata.ownerReferences ?? []
     if (owners.length === 0 || owners.some(({ uid }) => uids.has(uid))) return undefined
-    return `C8: ${key} outlived its owner ${owners[0]?.kind} ${owners[0]?.name}`
+    return `CM8: ${key} outlived its owner ${owners[0]?.kind} ${owners[0]?.name}`
   })
 }
 
-/** A10, C13: removed namespaces are gone with all that was in them, living ones have their basics. */
+/** A10, CM13: removed namespaces are gone with all that was in them, living ones have their basics. */
 function namespaceFindings(objects: QuietObjects): Finding[] {
   const prefix = '/registry/namespaces/'
   const names = new Set<string>()
@@ -119,15 +121,15 @@ function namespaceFindings(objects: QuietObjects): Finding[] {
   for (const [key, { metadata }] of objects.all) {
     if (!key.startsWith(prefix)) continue
     names.add(metadata.name ?? '')
-    if (metadata.deletionTimestamp) findings.push(`C13: namespace ${metadata.name} does not end`)
+    if (metadata.deletionTimestamp) findings.push(`CM13: namespace ${metadata.name} does not end`)
   }
   for (const name of names) {
     const has = (place: string) => objects.all.has(`/registry/${place}`)
     if (!has(`serviceaccounts/${name}/default`)) {
-      findings.push(`C13: namespace ${name} has no default ServiceAccount`)
+      findings.push(`CM13: namespace ${name} has no default ServiceAccount`)
     }
     if (!has(`configmaps/${name}/kube-root-ca.crt`)) {
-      findings.push(`C13: namespace ${name} has no kube-root-ca.crt`)
+      findings.push(`CM13: namespace ${name} has no kube-root-ca.crt`)
     }
   }
   for (const [key, { metadata }] of objects.all) {
@@ -137,7 +139,7 @@ function namespaceFindings(objects: QuietObjects): Finding[] {
   return findings
 }
 
-/** A15: pod addresses are unique, and the allocator's records are those in use. */
+/** NW2: pod addresses are unique. A15: the allocator's records are those in use. */
 function addressFindings(objects: QuietObjects): Finding[] {
   const findings: Finding[] = []
   const holders = new Map<string, string>()
@@ -145,7 +147,7 @@ function addressFindings(objects: QuietObjects): Finding[] {
     const { podIP } = pod.status
     if (!podIP || pod.spec.hostNetwork) continue
     const other = holders.get(podIP)
-    if (other) findings.push(`A15: ${nameOf(pod)} and ${other} have ${podIP}`)
+    if (other) findings.push(`NW2: ${nameOf(pod)} and ${other} have ${podIP}`)
     holders.set(podIP, nameOf(pod))
   }
   const used = objects.services.flatMap(({ spec }) => spec.clusterIPs ?? [])
@@ -160,7 +162,7 @@ function addressFindings(objects: QuietObjects): Finding[] {
   return findings
 }
 
-/** K8: what runs is what the API says, pod by pod, and nothing else. */
+/** KL5: what runs is what the API says, pod by pod, and nothing else. */
 function runtimeFindings(objects: QuietObjects, sim: Simulation): Finding[] {
   const findings: Finding[] = []
   const wanted = new Map<string, Pod>()
@@ -173,12 +175,12 @@ function runtimeFindings(objects: QuietObjects, sim: Simulation): Finding[] {
     if (running.length === 0) continue
     const pod = wanted.get(`${machine.id} ${uid}`)
     const name = sandboxes[0]?.config.name ?? uid
-    if (!pod) findings.push(`K8: ${name} runs on ${machine.id} without an object`)
+    if (!pod) findings.push(`KL5: ${name} runs on ${machine.id} without an object`)
     else if (running.length !== pod.spec.containers.length) {
-      findings.push(`K8: ${name} has ${running.length} running containers`)
+      findings.push(`KL5: ${name} has ${running.length} running containers`)
     }
     wanted.delete(`${machine.id} ${uid}`)
   }
-  for (const [place, pod] of wanted) findings.push(`K8: ${nameOf(pod)} does not run: ${place}`)
+  for (const [place, pod] of wanted) findings.push(`KL5: ${nameOf(pod)} does not run: ${place}`)
   return findings
 }

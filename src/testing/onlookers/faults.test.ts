@@ -75,7 +75,7 @@ describe('who looks', () => {
     ['nothing but what its server knows', pods],
     ['what its server knows', cached],
     ['no dry run', dryRun],
-  ])('P11 gets, without a quorum: %s', (_what, request) => {
+  ])('P11 EC5 gets, without a quorum: %s', (_what, request) => {
     const c = scenario({ seed: 6, workers: 1 })
     c.boot()
     c.machine('master-2').powerOff()

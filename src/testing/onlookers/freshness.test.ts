@@ -8,7 +8,7 @@ import { scenario } from '../scenario/scenario'
 const path = '/api/v1/namespaces/default/configmaps'
 
 describe('who looks', () => {
-  it.each([1, 2, 3, 4])('A7 sees every write acknowledged before, at once, seed %i', (seed) => {
+  it.each([1, 2, 3, 4])('A7 EC5 sees every write acknowledged before, at once, seed %i', (seed) => {
     const random = randomStream(seed, 'freshness')
     const c = scenario({ seed, workers: 1 })
     c.boot()

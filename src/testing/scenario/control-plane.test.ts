@@ -131,7 +131,7 @@ describe('the leader of etcd cut off from its peers but not from clients', () =>
 })
 
 describe('the master whose controllers lead, cut off from the other masters', () => {
-  it('A17: stops acting before another starts, and stands by once healed', () => {
+  it('LE1: stops acting before another starts, and stands by once healed', () => {
     const c = withWeb(7)
     const lease = 'kube-controller-manager'
     c.until('somebody leads', () => c.leaseHolder(lease) !== undefined)

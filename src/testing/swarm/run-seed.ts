@@ -268,7 +268,7 @@ class SwarmRun {
     this.#ledger.demand(new Set(texts).size === 1 && texts[0] !== 'none', 'M5', what)
   }
 
-  /** N1: a Service with ready pods is answered, and by them only. */
+  /** NW1: a Service with ready pods is answered, and by them only. */
   #servicesAnswer(): void {
     const objects = new QuietObjects(this.#history.state)
     for (const service of objects.services) {
@@ -294,17 +294,17 @@ class SwarmRun {
       const way = hops.map(hopText).join(' ')
       return `${from} asked ${url}: ${status} ${error ?? ''} by ${pod}. ${way}`
     }
-    this.#ledger.demand(status === 200 && pods.includes(pod), 'N1', what)
+    this.#ledger.demand(status === 200 && pods.includes(pod), 'NW1', what)
   }
 
-  /** C15: at rest nothing is written but heartbeats. */
+  /** CM14: at rest nothing is written but heartbeats. */
   #staysQuiet(): void {
     const from = this.#history.revision + 1
     this.#advance(idleTime)
     for (let revision = from; revision <= this.#history.revision; revision++) {
       for (const { type, kv } of this.#history.at(revision)) {
         const expected = heartbeats.some((prefix) => kv.key.startsWith(prefix))
-        this.#ledger.demand(expected, 'C15', () => `${type} of ${kv.key} in a cluster at rest`)
+        this.#ledger.demand(expected, 'CM14', () => `${type} of ${kv.key} in a cluster at rest`)
       }
     }
   }

@@ -28,7 +28,7 @@ describe('a whole cluster, disturbed and left alone', () => {
     },
   )
 
-  it('X5: runs the same twice', () => {
+  it('K2: runs the same twice', () => {
     expect(runSeed(4).traceHash).toBe(runSeed(4).traceHash)
   })
 })

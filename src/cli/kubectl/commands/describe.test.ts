@@ -36,7 +36,7 @@ spec: {containers: [{name: a, image: 'nginx:no-such-tag'}]}
 /** Each line of the text, as it stands there. */
 const linesOf = (words: string) => type(`kubectl describe ${words}`).stdout.split('\n')
 
-it('K3 tells of a Deployment what it has and what became of it', () => {
+it('tells of a Deployment what it has and what became of it', () => {
   const lines = linesOf('deploy web')
   expect(lines).toEqual(
     expect.arrayContaining([
@@ -52,7 +52,7 @@ it('K3 tells of a Deployment what it has and what became of it', () => {
   )
 })
 
-it('K3 lists the endpoints of a Service that are ready', () => {
+it('lists the endpoints of a Service that are ready', () => {
   const lines = linesOf('svc/web')
   expect(lines).toContain('TargetPort:               http/TCP')
   expect(lines.find((line) => line.startsWith('Endpoints:'))).toMatch(
@@ -60,7 +60,7 @@ it('K3 lists the endpoints of a Service that are ready', () => {
   )
 })
 
-it('K3 says why a pod does not run', () => {
+it('says why a pod does not run', () => {
   const lines = linesOf('pod wrong')
   expect(lines.join('\n')).toMatch(/Reason: +(ErrImagePull|ImagePullBackOff)/)
   expect(lines.some((line) => line.includes('spec.containers{a}: Failed to pull image'))).toBe(true)

@@ -15,7 +15,7 @@ function advanceToTen(c: Lab, more: number): void {
   c.advance(rest + seconds(more))
 }
 
-describe('CronJob (C7)', () => {
+describe('CronJob (CM7)', () => {
   it('does not make up for times of a schedule that came later', () => {
     const c = lab()
     advanceToTen(c, -120)

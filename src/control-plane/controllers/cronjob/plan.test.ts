@@ -6,7 +6,7 @@ import { dueStart, jobFor } from './plan'
 
 const at = (text: string): number => parseTime(text) as number
 
-describe('dueStart (C7)', () => {
+describe('dueStart (CM7)', () => {
   const every = parseSchedule('*/5 * * * *') as Schedule
   const cron = (spec: object, lastScheduleTime?: string) =>
     ({

@@ -53,7 +53,7 @@ export interface Due {
   readonly isImpossible: boolean
 }
 
-/** The start that is due now; starts beyond the deadline do not count (C7). */
+/** The start that is due now; starts beyond the deadline do not count (CM7). */
 export function dueStart(cron: CronJob, schedule: Schedule, wall: Micros): Due {
   const { startingDeadlineSeconds: deadline } = cron.spec
   const from = deadline === undefined ? undefined : wall - seconds(deadline)

@@ -177,7 +177,7 @@ export interface DaemonPlan {
 }
 
 /**
- * One pod on every node that is eligible, none elsewhere; ended pods are replaced (C5). With `surge` an
+ * One pod on every node that is eligible, none elsewhere; ended pods are replaced (CM5). With `surge` an
  * old pod may stay beside a new one.
  */
 export function planPlacement(view: DaemonView, surge: boolean): DaemonPlan {

@@ -38,7 +38,7 @@ function view(rollingUpdate: object, ...nodes: string[]): DaemonView {
   }
 }
 
-describe('planRollingUpdate (C5)', () => {
+describe('planRollingUpdate (CM5)', () => {
   it.each([
     [{ maxUnavailable: 1 }, ['o', 'o', 'o'], ['o0']],
     [{ maxUnavailable: 2 }, ['o', 'o', 'o'], ['o0', 'o1']],

@@ -56,7 +56,7 @@ describe('fenceposts', () => {
   })
 })
 
-describe('planRollingUpdate (C3)', () => {
+describe('planRollingUpdate (CM3)', () => {
   const cases: [string, Deployment, Set, Set[], { name: string; to: number }[]][] = [
     [
       'up first',

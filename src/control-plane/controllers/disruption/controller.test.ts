@@ -6,7 +6,7 @@ import { lab } from '../../../testing/controller-lab'
 const containers = [{ name: 'c', image: 'sleep' }]
 const selector = { matchLabels: { app: 'x' } }
 
-it('tells of pods that nobody controls, and lets none of them go (C10)', () => {
+it('tells of pods that nobody controls, and lets none of them go (CM10)', () => {
   const c = lab()
   const metadata = { name: 'p', namespace: 'default', labels: { app: 'x' } }
   c.runTask(c.client.create(PODS, { metadata, spec: { containers } }))

@@ -36,7 +36,7 @@ export interface BudgetView {
   readonly now: string
 }
 
-/** The budget's status (C10), and when an allowed eviction that did not happen lapses. */
+/** The budget's status (CM10), and when an allowed eviction that did not happen lapses. */
 export function budgetStatus(
   pdb: PodDisruptionBudget,
   { pods, expected, healthy, wall, now }: BudgetView,

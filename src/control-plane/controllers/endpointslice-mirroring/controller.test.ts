@@ -3,7 +3,7 @@ import { ENDPOINTS, ENDPOINTSLICES, SERVICES } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
 import { lab } from '../../../testing/controller-lab'
 
-it('mirrors Endpoints written by hand, and forgets them with the Service (C9)', () => {
+it('mirrors Endpoints written by hand, and forgets them with the Service (CM9)', () => {
   const c = lab()
   c.create(SERVICES, 'db', { ports: [{ port: 5432 }] })
   const metadata = { name: 'db', namespace: 'default', labels: { made: 'by-hand' } }

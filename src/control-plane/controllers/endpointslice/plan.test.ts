@@ -65,7 +65,7 @@ function apply(pods: readonly Pod[], before: readonly EndpointSlice[] = []): End
 const sizes = (slices: readonly EndpointSlice[]) =>
   slices.map(({ endpoints }) => endpoints?.length ?? 0).sort((a, b) => a - b)
 
-describe('planSlices (C9)', () => {
+describe('planSlices (CM9)', () => {
   it('tells ready, serving and terminating apart', () => {
     const pods = [pod(1), pod(2, { ready: false }), pod(3, { deleting: true })]
     const [slice] = apply(pods)

@@ -24,7 +24,7 @@ function object(
   }
 }
 
-describe('judge (C8)', () => {
+describe('judge (CM8)', () => {
   it.each<[OwnerState[], boolean, object]>([
     [['solid'], false, { type: 'keep' }],
     [['absent'], false, { type: 'delete', policy: 'Background' }],

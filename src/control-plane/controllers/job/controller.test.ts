@@ -16,7 +16,7 @@ function ended(c: Lab, spec: object): Job {
   return c.get(JOBS, 'j')
 }
 
-describe('Job (C6)', () => {
+describe('Job (CM6)', () => {
   it('says what is decided before it says that it is over', () => {
     const c = lab()
     expect(typesOf(ended(c, { template: template('true') }))).toEqual([

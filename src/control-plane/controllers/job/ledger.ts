@@ -8,7 +8,7 @@ import { type Ending, hasFailed, isTracked, type Progress } from './plan'
 const uncountedMax = 500
 
 /**
- * Every ended pod is counted once (C6): first its uid is written down as uncounted, then its
+ * Every ended pod is counted once (CM6): first its uid is written down as uncounted, then its
  * finalizer is removed, then the counter grows and the uid goes. An index that succeeded needs no
  * uid: it is in `completedIndexes` once however often it is added.
  */

@@ -20,7 +20,7 @@ function node(status: string | undefined, heartbeat = 't1', spec: Node['spec'] =
   }
 }
 
-describe('observeHealth (C11)', () => {
+describe('observeHealth (CM11)', () => {
   const at = (n: number) => ({ now: seconds(n), wall: seconds(n) })
   it('counts changes of heartbeat and lease as life, by its own clock', () => {
     const first = observeHealth(undefined, node('True'), '1', at(100))

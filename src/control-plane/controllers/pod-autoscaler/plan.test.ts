@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
 import { metricFailure, planSize } from './plan'
 
-describe('planSize (C12)', () => {
+describe('planSize (CM12)', () => {
   const hpa = { spec: { minReplicas: 2, maxReplicas: 5 } } as HorizontalPodAutoscaler
   it.each([
     [1, 'resize', 2],

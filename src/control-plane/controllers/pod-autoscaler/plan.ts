@@ -13,7 +13,7 @@ export type SizePlan =
   /** Somebody scaled the target to nothing: hands off. */
   | { readonly type: 'disabled' }
 
-/** What the bounds alone demand (C12). */
+/** What the bounds alone demand (CM12). */
 export function planSize(hpa: HorizontalPodAutoscaler, current: number): SizePlan {
   const { minReplicas = 1, maxReplicas } = hpa.spec
   if (current === 0 && minReplicas !== 0) return { type: 'disabled' }

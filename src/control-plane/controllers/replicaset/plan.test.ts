@@ -45,7 +45,7 @@ function pod(shape: Shape): Pod {
   }
 }
 
-describe('planReplicas (C2)', () => {
+describe('planReplicas (CM2)', () => {
   it.each([
     [0, 3, { type: 'create', count: 3 }],
     [0, 900, { type: 'create', count: 500 }],
@@ -108,7 +108,7 @@ describe('podsToDelete', () => {
   })
 })
 
-describe('replicaSetStatus (C1)', () => {
+describe('replicaSetStatus (CM1)', () => {
   const spec = { replicas: 3, minReadySeconds: 10, templateLabels: { app: 'web' }, generation: 2 }
   const pods = [
     pod({ name: 'a', ready: '2026-01-01T00:00:00Z' }),

@@ -28,7 +28,7 @@ const remove = (c: Lab) => {
   c.runTask(c.client.delete(STATEFULSETS, { namespace: 'default', name: 's' }, options))
 }
 
-it('keeps claims or lets them go with the set or with a pod, as its policy says (C4)', () => {
+it('keeps claims or lets them go with the set or with a pod, as its policy says (CM4)', () => {
   const kept = lab()
   create(kept, { whenScaled: 'Retain', whenDeleted: 'Retain' })
   remove(kept)

@@ -48,7 +48,7 @@ const hasEnded = (pod: Pod): boolean =>
 const revisionOf = (pod: Pod): string => pod.metadata.labels?.[revisionLabel] ?? ''
 
 /**
- * The next steps (C4). OrderedReady: the lowest ordinal that is missing or not available first, and
+ * The next steps (CM4). OrderedReady: the lowest ordinal that is missing or not available first, and
  * nothing else meanwhile; surplus pods from the highest, one at a time. Parallel: all at once. Then
  * a rolling update, from the highest ordinal down to the partition, one at a time.
  */

@@ -174,7 +174,7 @@ export const mutants: readonly Mutant[] = [
     replace: "const room = wanted + scaled(maxSurge, wanted, 'up') - totalReplicas(all)",
     by: "const room = wanted + scaled(maxSurge, wanted, 'up') - 0 * all.length",
     suite: swarm,
-    caught: /C3/,
+    caught: /CM3/,
   },
   {
     name: 'the collector overlooks what a removed owner leaves behind',
@@ -183,7 +183,7 @@ export const mutants: readonly Mutant[] = [
       'for (const dependent of node.dependents) this.#sink.attemptToDelete(dependent)\n    for',
     by: 'for',
     suite: swarm,
-    caught: /C8/,
+    caught: /CM8/,
   },
   {
     name: 'kube-proxy does not follow the endpoints',
@@ -191,6 +191,6 @@ export const mutants: readonly Mutant[] = [
     replace: 'onAdd: slice, onUpdate: slice, onDelete: slice',
     by: 'onAdd: slice, onDelete: slice',
     suite: swarm,
-    caught: /N1/,
+    caught: /NW1/,
   },
 ]
