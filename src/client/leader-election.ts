@@ -200,7 +200,10 @@ export function componentElection(
   { name, recorder, lead }: Pick<ElectionOptions, 'name' | 'recorder'> & { lead: () => void },
 ): LeaderElection {
   return new LeaderElection(env, client, {
-    ...{ namespace: 'kube-system', name, identity: candidateIdentity(env), recorder },
+    namespace: 'kube-system',
+    name,
+    identity: candidateIdentity(env),
+    recorder,
     onStartedLeading: lead,
     onStoppedLeading: () => env.exit(1),
   })

@@ -24,7 +24,9 @@ export function autoscaler(server: string): Configured {
     if (!isExpander(expander)) return commandFailed(`Expander ${expander} not supported`)
     const settings = settingsOf(flags, Object.fromEntries(bounds))
     return clusterAutoscaler({
-      ...{ server, trials: whatIfs, settings: { ...settings, expander } },
+      server,
+      trials: whatIfs,
+      settings: { ...settings, expander },
     })
   }
 }

@@ -30,7 +30,10 @@ function toldProgram(command: Extract<LabCommand, { type: 'describeImage' }>): T
   const ending = exitCode === undefined ? undefined : 0
   const runMicros = runsFor === undefined ? ending : parseDuration(runsFor)
   return {
-    ...{ ports, answers, logs, exitCode: exitCode ?? 0 },
+    ports,
+    answers,
+    logs,
+    exitCode: exitCode ?? 0,
     startMicros: startsIn === undefined ? usualStart : (parseDuration(startsIn) ?? usualStart),
     memoryBytes: bytes?.ok ? quantityValue(bytes.quantity) : usualMemoryBytes,
     ...(runMicros === undefined ? {} : { runMicros }),

@@ -115,7 +115,9 @@ describe('a pod', () => {
     const containers = [{ name: 'c', image: 'busybox:1.36', command: ['sh', '-c', command] }]
     const metadata = { name }
     c.apply({
-      ...{ apiVersion: 'v1', kind: 'Pod', metadata },
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata,
       spec: { containers, restartPolicy: 'Never', ...spec },
     } as never)
     c.until(`${name} is over`, () =>

@@ -40,7 +40,9 @@ describe('a dual-stack cluster', () => {
       ])
       expect(spec.podCIDR).toBe(spec.podCIDRs?.[0])
       expect(status.addresses?.map((one) => one.type)).toEqual([
-        ...['InternalIP', 'InternalIP', 'Hostname'],
+        'InternalIP',
+        'InternalIP',
+        'Hostname',
       ])
     }
     expect(new Set(nodes.map(({ spec }) => spec.podCIDRs?.[1])).size).toBe(3)
@@ -141,11 +143,15 @@ describe('a dual-stack cluster', () => {
 
   it('tells a container both addresses of its pod', () => {
     apply({
-      ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'told' } },
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { name: 'told' },
       spec: {
         containers: [
           {
-            ...{ name: 'c', image: 'busybox', command: ['sleep', '99999'] },
+            name: 'c',
+            image: 'busybox',
+            command: ['sleep', '99999'],
             env: [{ name: 'IPS', valueFrom: { fieldRef: { fieldPath: 'status.podIPs' } } }],
           },
         ],
@@ -172,7 +178,9 @@ describe('a dual-stack cluster', () => {
   it('lets in by a policy whom its ranges name', () => {
     const ingress = [{ from: [{ ipBlock: { cidr: 'fd00:10:244::/56' } }] }]
     apply({
-      ...{ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'six' } },
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'NetworkPolicy',
+      metadata: { name: 'six' },
       spec: { podSelector: { matchLabels: { app: 'web' } }, ingress },
     })
     c.advance(seconds(5))

@@ -39,7 +39,11 @@ it('a node that joins is told Ready, and nothing worse', () => {
     })
     .map(({ reason }) => reason)
   expect(told.sort()).toEqual([
-    ...['NodeAllocatableEnforced', 'NodeHasNoDiskPressure', 'NodeHasSufficientMemory'],
-    ...['NodeHasSufficientPID', 'NodeReady', 'Starting'],
+    'NodeAllocatableEnforced',
+    'NodeHasNoDiskPressure',
+    'NodeHasSufficientMemory',
+    'NodeHasSufficientPID',
+    'NodeReady',
+    'Starting',
   ])
 })

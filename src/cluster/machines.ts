@@ -148,7 +148,9 @@ const ownPlace = 'on-prem'
 type Place = Pick<NodeSpec, 'cpu' | 'memory' | 'zone'>
 
 const placeOf = (role: MachineRole, { cpu, memory, zone }: Place): Partial<MachineSpec> => ({
-  ...{ role, zone, size: { cpu, memory } },
+  role,
+  zone,
+  size: { cpu, memory },
 })
 
 const nameServer: PodProgram = {
@@ -205,7 +207,8 @@ function nodeUnits(blueprint: Blueprint, node: NodeSpec): Unit[] {
     const networks = serviceNetworksOf(spec).split(',').map(parseRange)
     const serviceRanges = networks.filter((range) => range !== undefined)
     return kubeProxy({
-      ...{ server: apiServer, nodeName: node.name },
+      server: apiServer,
+      nodeName: node.name,
       settings: { ...settings, serviceRanges },
     })
   }
@@ -327,13 +330,17 @@ export function workerMachine(
   const remoteMicros = spec.edgeLatencyMicros
   return {
     ...machine(sim, node.name, node.ip, units, disk),
-    ...{ ...placeOf('worker', node), remoteMicros, isOwn },
+    ...placeOf('worker', node),
+    remoteMicros,
+    isOwn,
     onRemoved: () => blueprint.routes.leave(node.name),
   }
 }
 
 const onDisk = (spec: ClusterSpec, node: NodeSpec) => ({
-  ...{ ...node, provider: node.isOwn ? 'none' : spec.provider, installedAt: installedAt(spec) },
+  ...node,
+  provider: node.isOwn ? 'none' : spec.provider,
+  installedAt: installedAt(spec),
 })
 
 function masterMachine(sim: Simulation, blueprint: Blueprint, number: number): MachineSpec {
@@ -414,7 +421,8 @@ export function addMachines(sim: Simulation, blueprint: Blueprint): void {
     ...machine(sim, balancerName, balancerIp, () => [
       { name: 'load-balancer', factory: loadBalancer({ backends }) },
     ]),
-    ...{ role: 'load-balancer', bootMicros: seconds(1) },
+    role: 'load-balancer',
+    bootMicros: seconds(1),
   })
   for (let n = 1; n <= spec.etcdMachines; n++) sim.addMachine(etcdMachine(sim, blueprint, n))
   for (let n = 1; n <= spec.masters; n++) sim.addMachine(masterMachine(sim, blueprint, n))

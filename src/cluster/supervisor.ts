@@ -51,7 +51,11 @@ class Supervisor implements Process, Systemd {
   constructor(env: ProcessEnv, units: readonly Unit[]) {
     this.#env = env
     this.#running = units.map((unit) => ({
-      ...{ unit, process: undefined, since: 0, pid: 0, isStopped: false },
+      unit,
+      process: undefined,
+      since: 0,
+      pid: 0,
+      isStopped: false,
     }))
   }
 

@@ -148,11 +148,15 @@ class RequestStream implements Process {
   state(): TrafficState {
     this.#state ??= {
       ...this.#wanted,
-      ...{ sent: this.#sent, answered: this.#answered, failed: this.#failed },
+      sent: this.#sent,
+      answered: this.#answered,
+      failed: this.#failed,
       pods: Object.fromEntries(this.#pods),
       seconds: this.#seconds.map(
         ({ at, answered, failed, latencyMicros }): TrafficSecond => ({
-          ...{ at, answered, failed },
+          at,
+          answered,
+          failed,
           latencyMicros: answered === 0 ? 0 : Math.round(latencyMicros / answered),
         }),
       ),

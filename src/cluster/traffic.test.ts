@@ -21,7 +21,8 @@ class Lab {
     while (!this.cluster.ready()) this.advance(seconds(1))
     const containers = [{ name: 'c', image: 'nginx:1.27' }]
     this.create('pods', {
-      ...{ metadata: { name: 'web', labels }, spec: { nodeName: 'worker-1', containers } },
+      metadata: { name: 'web', labels },
+      spec: { nodeName: 'worker-1', containers },
     })
     const ports = [{ port: 80, nodePort: 30_080 }]
     const externalIPs = ['192.0.2.80']

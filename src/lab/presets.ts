@@ -105,7 +105,8 @@ export const presetGroups: readonly PresetGroup[] = [
         title: 'Several node groups',
         about: 'The autoscaler picks the size of each new worker.',
         spec: {
-          ...{ provider: 'cloud', workers: 2 },
+          provider: 'cloud',
+          workers: 2,
           nodeGroups: [
             { name: 'small', cpu: '2', memory: '4Gi', max: 5 },
             { name: 'big', cpu: '16', memory: '64Gi', max: 3 },

@@ -6,7 +6,8 @@ export interface Region {
 }
 
 const zonesOf = (name: string, ends: string): Region => ({
-  ...{ name, zones: ends.split(' ').map((end) => `${name}${end}`) },
+  name,
+  zones: ends.split(' ').map((end) => `${name}${end}`),
 })
 
 /** Where each provider has data centers; any other name will do, too. */

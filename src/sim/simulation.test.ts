@@ -327,11 +327,7 @@ describe('the kernel', () => {
     for (const each of [alone, seen]) each.server.powerOff('abrupt')
     ask()
     for (const each of [alone, seen]) each.sim.runUntil(seconds(90))
-    expect(heard.slice(1)).toEqual([
-      ...['s0', 's1', 's2', 'reset'],
-      '6 s: refused',
-      '11 s: timeout',
-    ])
+    expect(heard.slice(1)).toEqual(['s0', 's1', 's2', 'reset', '6 s: refused', '11 s: timeout'])
     expect(network.reach('server:80')).toBeUndefined()
     expect(sim.traceHash()).toBe(alone.sim.traceHash())
     expect(sim.eventsHandled).toBe(alone.sim.eventsHandled)

@@ -116,7 +116,11 @@ export class TestComputer {
     let stderr = ''
     let endedAt: Micros | undefined
     const process = computer.processes.start({
-      ...{ program, args: words, style, variables, files },
+      program,
+      args: words,
+      style,
+      variables,
+      files,
       input: inputOf(options.input ?? ''),
       output: outputTo((bytes) => {
         stdout += bytes

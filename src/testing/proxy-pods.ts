@@ -58,7 +58,9 @@ export class ProxyPods {
     this.#env = world.run(node, 'proxies')
     const place = { env: this.#env, print: () => {} }
     const told = {
-      ...{ machine: node.name, pod: 'default/ingress', className: 'nginx' },
+      machine: node.name,
+      pod: 'default/ingress',
+      className: 'nginx',
       passedOver: () => undefined,
     }
     this.#nginx = new Nginx(
@@ -73,7 +75,10 @@ export class ProxyPods {
     const backends = this.#backends(backing)
     this.#nginx.site = siteOf({ ...backends, ingresses: [ingress], options: {} })
     const world = {
-      ...{ ...backends, gateways: [gateway], routes: [routeOf(route)], grants: [] },
+      ...backends,
+      gateways: [gateway],
+      routes: [routeOf(route)],
+      grants: [],
       labelsOf: () => ({}),
     }
     const served = planOf(world).gateways.get(gateKey)
@@ -101,7 +106,9 @@ export class ProxyPods {
 
   #pod(name: string, answer: (request: HttpRequest, from: string) => Future<HttpAnswer>): PodPort {
     return {
-      ...{ namespace: 'proxies', name, labels: {} },
+      namespace: 'proxies',
+      name,
+      labels: {},
       listens: (port, protocol) => port === podPort && protocol === 'tcp',
       answer: (_, { http }, from) => http && answer(http, from),
     }

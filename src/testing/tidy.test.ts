@@ -1,5 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
+import ts from 'typescript'
 import { describe, expect, it } from 'vitest'
 
 const src = path.resolve(import.meta.dirname, '..')
@@ -54,6 +55,32 @@ function findings(files: readonly string[], look: (line: string) => boolean): st
   )
 }
 
+/** Whether `node` is like `...{ a, b }` or `...['a']`, which equals the same list without the spread. */
+function isLiteralSpread(node: ts.Node): boolean {
+  if (!ts.isSpreadElement(node) && !ts.isSpreadAssignment(node) && !ts.isJsxSpreadAttribute(node)) {
+    return false
+  }
+  let operand = node.expression
+  while (ts.isParenthesizedExpression(operand) || ts.isAsExpression(operand)) {
+    operand = operand.expression
+  }
+  return ts.isArrayLiteralExpression(operand) || ts.isObjectLiteralExpression(operand)
+}
+
+/** The numbers of the lines on which a literal is spread. */
+function literalSpreadLines(name: string, text: string): number[] {
+  if (!/\.\.\.\(*[[{]/.test(text)) return []
+  const file = ts.createSourceFile(name, text, ts.ScriptTarget.Latest)
+  const lines: number[] = []
+  const visit = (node: ts.Node): void => {
+    if (isLiteralSpread(node))
+      lines.push(file.getLineAndCharacterOfPosition(node.getStart(file)).line + 1)
+    ts.forEachChild(node, visit)
+  }
+  visit(file)
+  return lines
+}
+
 const all = sourceFiles(src)
 const withoutTests = all.filter((file) => !/\.test\.tsx?$/.test(file))
 const engine = withoutTests.filter((file) =>
@@ -73,6 +100,15 @@ describe('the source', () => {
     expect(findings(others, (line) => unfinished.test(line))).toEqual([])
   })
 
+  it('spreads no literal', () => {
+    const spreads = [...all, ...sourceFiles(path.join(src, '../e2e'))].flatMap((file) =>
+      literalSpreadLines(file, fs.readFileSync(file, 'utf8')).map(
+        (line) => `${path.relative(src, file)}:${line}`,
+      ),
+    )
+    expect(spreads).toEqual([])
+  })
+
   it(`keeps files to ${linesMax} lines and comments to ${columnsMax} columns`, () => {
     const long = withoutTests.filter(
       (file) => fs.readFileSync(file, 'utf8').split('\n').length > linesMax,
@@ -82,4 +118,13 @@ describe('the source', () => {
     const wide = (line: string) => line.length > columnsMax && isComment(line) && !isTableRow(line)
     expect(findings(withoutTests, wide)).toEqual([])
   })
+})
+
+it.each([
+  ['x = { ...{ a, b } }', [1]],
+  ["f(\n...(['a'] as const))", [2]],
+  ['x = <A {...{ a }} />', [1]],
+  ['x = [...[a].sort(), ...(b ? [b] : [])]', []],
+])('finds the literal spreads of %j', (text, lines) => {
+  expect(literalSpreadLines('sample.tsx', text)).toEqual(lines)
 })

@@ -57,7 +57,10 @@ function server(text: string) {
     return reply instanceof Future ? (reply.value as Reply) : reply
   }
   return {
-    ...{ said, asked, starts, ask },
+    said,
+    asked,
+    starts,
+    ask,
     /** The answers' data, or the code where there are none. */
     told: (name: string, type?: string) => {
       const { answers, code } = ask(name, type)

@@ -60,7 +60,8 @@ export function configure(
     return line && within(name, () => read(line))
   }
   return {
-    ...{ servers, starts },
+    servers,
+    starts,
     health: find('health', healthOf),
     ready: find('ready', ({ args }) => portOf(args, 8181)),
     metrics: find('prometheus', ({ args }) => portOf(args, 9153)),

@@ -330,7 +330,8 @@ function meaningOf(blocks: readonly ServerBlock[]): string {
   const words = blocks.map(({ keys, directives }) => [
     keys,
     directives.map(({ name, args, block }) => [
-      ...[name, args],
+      name,
+      args,
       block.map((line) => [line.name, ...line.args]),
     ]),
   ])

@@ -5,7 +5,9 @@ import { knownDirectives } from './directives'
 function parse(text: string) {
   const files: { readonly [path: string]: string } = { '/etc/coredns/more': 'log\n' }
   return parseCorefile({
-    ...{ file: '/etc/coredns/Corefile', text, known: knownDirectives },
+    file: '/etc/coredns/Corefile',
+    text,
+    known: knownDirectives,
     variables: { ZONE: 'example.org' },
     read: (path) => files[path],
   })

@@ -15,7 +15,14 @@ export function packetOf({ message, protocol }: Query, reply: Reply): Packet {
   const { code, answers, authority, additional } = reply
   const bits = headerBits.qr | reply.bits | (message.bits & (headerBits.rd | headerBits.cd))
   const whole: DnsMessage = {
-    ...{ id, bits, code, name, type, answers, authority, additional },
+    id,
+    bits,
+    code,
+    name,
+    type,
+    answers,
+    authority,
+    additional,
     ...(udpSize === undefined ? {} : { udpSize }),
     ...(cookie === undefined ? {} : { cookie }),
   }

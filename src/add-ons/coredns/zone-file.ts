@@ -3,11 +3,20 @@ import { recordTypes } from '../../userland/dns/record-data'
 
 /** Where the data of a record has names: at which of its words. */
 const namesAt: { readonly [type: string]: readonly number[] } = {
-  ...{ CNAME: [0], NS: [0], PTR: [0], MX: [1], SRV: [3], SOA: [0, 1] },
+  CNAME: [0],
+  NS: [0],
+  PTR: [0],
+  MX: [1],
+  SRV: [3],
+  SOA: [0, 1],
 }
 const usualTtl = 3_600
 const unitSeconds: { readonly [unit: string]: number } = {
-  ...{ s: 1, m: 60, h: 3_600, d: 86_400, w: 604_800 },
+  s: 1,
+  m: 60,
+  h: 3_600,
+  d: 86_400,
+  w: 604_800,
 }
 
 /** `3600`, `1h`, `2w3d`; undefined when it is no time. */

@@ -56,7 +56,12 @@ export class Teller {
   try({ service, port, endpoints }: Backend, endpoint?: Endpoint): Witness {
     const { machine, pod } = this.#place
     const hop: ServiceHop = {
-      ...{ type: 'service', machine, reach: 'proxy', by: pod, service, address: port },
+      type: 'service',
+      machine,
+      reach: 'proxy',
+      by: pod,
+      service,
+      address: port,
       endpoints: endpoints.map(endpointName),
       ...(endpoint
         ? { chosen: endpointName(endpoint), to: withPort(endpoint.host, endpoint.port) }

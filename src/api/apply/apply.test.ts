@@ -7,7 +7,10 @@ import { afterUpdate, applied, type Managers, type Writer } from './managers'
 
 const type = structOfKind('apps', 'v1', 'Deployment') as StructType
 const writer = (manager: string, second = 0): Writer => ({
-  ...{ manager, apiVersion: 'apps/v1', subresource: '', foreign: 'status' },
+  manager,
+  apiVersion: 'apps/v1',
+  subresource: '',
+  foreign: 'status',
   now: `2026-01-01T00:00:0${second}Z`,
 })
 

@@ -16,7 +16,9 @@ export function applyConflictStatus(conflicts: readonly Conflict[]): Status {
     pathsOf(fields).map((path) => ({ manager: managerText(entry), path })),
   )
   const causes = found.map(({ manager, path }) => ({
-    ...{ reason: 'FieldManagerConflict', message: `conflict with ${manager}`, field: path },
+    reason: 'FieldManagerConflict',
+    message: `conflict with ${manager}`,
+    field: path,
   }))
   return failure(409, 'Conflict', conflictText(found), { causes })
 }

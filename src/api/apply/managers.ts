@@ -43,7 +43,9 @@ export function afterUpdate(
   const own = managers.find((entry) => isOf(entry, writer, 'Update'))
   const fields = union(difference(own ? fieldsIn(own) : {}, removed), written)
   return withEntry(without(managers, own, union(written, removed)), own, {
-    ...{ writer, operation: 'Update', fields },
+    writer,
+    operation: 'Update',
+    fields,
   })
 }
 
@@ -120,7 +122,12 @@ function withEntry(
   if (own && isSame(fieldsIn(own), fields)) return [...others, own].sort(byAge)
   const { manager, apiVersion, subresource, now } = writer
   const entry: ManagedFieldsEntry = {
-    ...{ manager, operation, apiVersion, time: now, fieldsType: 'FieldsV1', fieldsV1: fields },
+    manager,
+    operation,
+    apiVersion,
+    time: now,
+    fieldsType: 'FieldsV1',
+    fieldsV1: fields,
     ...(subresource !== '' && { subresource }),
   }
   return [...others, entry].sort(byAge)

@@ -98,8 +98,13 @@ it('lists the images of its release in its order', () => {
     '',
   )
   expect(names.trim().split('\n')).toEqual([
-    ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'],
-    ...['coredns/coredns', 'pause', 'etcd'],
+    'kube-apiserver',
+    'kube-controller-manager',
+    'kube-scheduler',
+    'kube-proxy',
+    'coredns/coredns',
+    'pause',
+    'etcd',
   ])
 })
 

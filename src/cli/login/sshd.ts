@@ -50,7 +50,11 @@ class Sshd implements Process {
         ['SHELL', '/bin/bash'],
       ]),
       files: computer.files.for(root, '/root'),
-      ...{ input, output, errors, terminal: own, parent: 1 },
+      input,
+      output,
+      errors,
+      terminal: own,
+      parent: 1,
     })
     if (!process) {
       send({ type: 'exit', code: 255 })

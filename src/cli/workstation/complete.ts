@@ -44,7 +44,10 @@ function* askKubectl(shell: Shell, args: readonly string[], aside: Aside): Task<
   const { computer, pid } = shell.process
   yield* runKubectl(
     {
-      ...{ ...aside, pid, input: noInput, terminal: undefined },
+      ...aside,
+      pid,
+      input: noInput,
+      terminal: undefined,
       variables: shell.variables.exported(),
       files: shell.files.copy(),
       output: outputTo((bytes) => {

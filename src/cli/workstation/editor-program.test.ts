@@ -37,8 +37,11 @@ it('goes on when a file is saved', () => {
   typed('vi +3 notes.yaml; cat notes.yaml\r')
   const { id, ...edit } = opened()
   expect(edit).toEqual({
-    ...{ path: 'notes.yaml', text: '', command: 'vi +3 notes.yaml' },
-    ...{ shared: 'notes.yaml', line: 3 },
+    path: 'notes.yaml',
+    text: '',
+    command: 'vi +3 notes.yaml',
+    shared: 'notes.yaml',
+    line: 3,
   })
   expect(shown()).toContain('notes.yaml is open in the editor.')
   save(id, 'tea: gr\u00fcn')

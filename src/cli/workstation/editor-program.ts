@@ -86,7 +86,9 @@ function* editFile(
   let problem: string | undefined
   for (;;) {
     const edited = yield* edit(process, place, {
-      ...{ path, text, command: commandOf(process) },
+      path,
+      text,
+      command: commandOf(process),
       ...(shared === undefined ? {} : { shared }),
       ...(line === undefined ? {} : { line }),
       ...(problem === undefined ? {} : { problem }),

@@ -45,7 +45,13 @@ export function kubectlProgram({ dial, listeners, onExit }: KubectlHost): Progra
 function environmentOf(process: Process, dial: Dial): Environment {
   const { pid, variables, files, input, output, errors, terminal, computer } = process
   return {
-    ...{ pid, variables, files, input, output, errors, terminal },
+    pid,
+    variables,
+    files,
+    input,
+    output,
+    errors,
+    terminal,
     now: () => computer.now(),
     sleep: (delay) => computer.sleep(delay),
     random: (bound) => computer.random(bound),

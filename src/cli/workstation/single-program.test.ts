@@ -63,12 +63,14 @@ test('kubectl tells of each object of a file as data, through a pipe too', () =>
   expect(outcomes('sed -n 1,99p tea.yaml | kubectl apply -f -', black)).toMatchObject([
     { index: 2, failure: { message: expect.stringContaining('apiVersion not set') } },
     {
-      ...{ ...known, operation: 'configured' },
+      ...known,
+      operation: 'configured',
       before: { data: { leaf: 'green' } },
       after: { data: { leaf: 'black' } },
     },
     {
-      ...{ index: 1, name: 'configmap/milk' },
+      index: 1,
+      name: 'configmap/milk',
       failure: { message: expect.stringContaining('json: cannot unmarshal number into') },
     },
   ])

@@ -29,7 +29,13 @@ export function startProgram(
   const process =
     program &&
     computer.processes.start({
-      ...{ program, files, variables, args: words, parent: 1, input: noInput, errors },
+      program,
+      files,
+      variables,
+      args: words,
+      parent: 1,
+      input: noInput,
+      errors,
       output: outputTo((bytes) => write(1, bytes)),
     })
   if (process) process.exited.onDone(onEnd)

@@ -54,8 +54,15 @@ export function openTerminalShell(place: Place, screen: TerminalScreen): Termina
   const process =
     program &&
     processes.start({
-      ...{ program, files, variables, args: ['-bash'], parent: 1 },
-      ...{ input: terminal, output: terminal, errors: terminal, terminal },
+      program,
+      files,
+      variables,
+      args: ['-bash'],
+      parent: 1,
+      input: terminal,
+      output: terminal,
+      errors: terminal,
+      terminal,
     })
   if (process) terminal.foreground = process.group
   process?.exited.onDone((code) => screen.onEnd(code))

@@ -128,7 +128,10 @@ export class TypedShell implements Input {
       program: (process) => runTyped(process, onPrompt),
       args: ['bash'],
       // The next one begins in the home folder, wherever this one goes.
-      ...{ files: files.copy(), variables, input: this, parent: 1 },
+      files: files.copy(),
+      variables,
+      input: this,
+      parent: 1,
       output: outputTo((bytes) => {
         this.#stdout = this.#append(this.#stdout, bytes)
       }),

@@ -40,7 +40,11 @@ export const gatewayDefinitions = kinds.map(([kind, plural, short]) => {
       group: gatewayGroup,
       scope: kind === 'GatewayClass' ? 'Cluster' : 'Namespaced',
       names: {
-        ...{ kind, plural, singular, listKind: `${kind}List`, categories: ['gateway-api'] },
+        kind,
+        plural,
+        singular,
+        listKind: `${kind}List`,
+        categories: ['gateway-api'],
         ...(short ? { shortNames: [short] } : {}),
       },
       versions: [{ name: 'v1', storage: true, ...served }],

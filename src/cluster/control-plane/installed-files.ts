@@ -10,7 +10,10 @@ import { rootCa } from './root-ca'
 /** Those of /etc/kubernetes/pki, each with a key beside it. */
 const authorities = ['ca', 'front-proxy-ca', 'etcd/ca']
 const certificates = [
-  ...['apiserver', 'apiserver-etcd-client', 'apiserver-kubelet-client', 'front-proxy-client'],
+  'apiserver',
+  'apiserver-etcd-client',
+  'apiserver-kubelet-client',
+  'front-proxy-client',
 ]
 const memberCertificates = ['etcd/healthcheck-client', 'etcd/peer', 'etcd/server']
 const accounts = [

@@ -25,7 +25,10 @@ function read(...changes: readonly (readonly [from: string, to: string])[]) {
 describe('what a kube-proxy is told', () => {
   it('does as usual where kubeadm says nothing', () => {
     expect(read()).toEqual({
-      ...{ mode: 'iptables', scheduler: 'rr', syncPeriodMin: seconds(1), hasLocalNodePorts: true },
+      mode: 'iptables',
+      scheduler: 'rr',
+      syncPeriodMin: seconds(1),
+      hasLocalNodePorts: true,
     })
   })
 
@@ -45,7 +48,10 @@ describe('what a kube-proxy is told', () => {
       ['localhostNodePorts: null', 'localhostNodePorts: false'],
     )
     expect(found).toEqual({
-      ...{ mode: 'ipvs', scheduler: 'lc', syncPeriodMin: seconds(5), hasLocalNodePorts: false },
+      mode: 'ipvs',
+      scheduler: 'lc',
+      syncPeriodMin: seconds(5),
+      hasLocalNodePorts: false,
       nodePortAddresses: ['10.0.0.0/8'],
     })
   })
@@ -53,7 +59,10 @@ describe('what a kube-proxy is told', () => {
   it('reads flags where there is no file', () => {
     const given = flags('--proxy-mode=ipvs', '--ipvs-scheduler=sh', '--nodeport-addresses=primary')
     expect(proxySettings(given, () => undefined)).toMatchObject({
-      ...{ mode: 'ipvs', scheduler: 'sh', nodePortAddresses: ['primary'], hasLocalNodePorts: true },
+      mode: 'ipvs',
+      scheduler: 'sh',
+      nodePortAddresses: ['primary'],
+      hasLocalNodePorts: true,
     })
   })
 

@@ -92,7 +92,9 @@ function settingsOf(fields: Fields): ProxySettings | Refusal {
   const nodePortAddresses =
     addresses.length > 0 ? addresses : mode === 'nftables' ? [primaryAddress] : undefined
   return {
-    ...{ mode: mode as ProxyMode, scheduler, syncPeriodMin: period || usual },
+    mode: mode as ProxyMode,
+    scheduler,
+    syncPeriodMin: period || usual,
     ...(nodePortAddresses ? { nodePortAddresses } : {}),
     hasLocalNodePorts: fieldsOf(fields.iptables).localhostNodePorts !== false,
   }

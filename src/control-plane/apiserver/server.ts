@@ -170,7 +170,8 @@ class ApiServer implements Process {
     const health = new Health(backend, this.#phase)
     const { advertiseAddress, gitVersion } = this.#options
     return new RequestServer(backend, health, {
-      ...{ address: `${advertiseAddress}:${this.#port}`, gitVersion },
+      address: `${advertiseAddress}:${this.#port}`,
+      gitVersion,
     })
   }
 

@@ -50,7 +50,9 @@ describe('a typed line', () => {
 
   it('presses Ctrl+C once the program is silent', async () => {
     expect(await type('for i in 1 2; do echo $i; done; sleep 1000\n\x03')).toEqual({
-      ...{ stdout: '1\n2\n', stderr: '', exitCode: 130 },
+      stdout: '1\n2\n',
+      stderr: '',
+      exitCode: 130,
     })
     expect(await type('echo quick\n\x03')).toMatchObject({ stdout: 'quick\n', exitCode: 0 })
     expect(await type('echo still here')).toMatchObject({ stdout: 'still here\n' })
@@ -78,7 +80,11 @@ describe('a typed line', () => {
     expect(frames).toContainEqual({
       type: 'edit',
       edit: {
-        ...{ id: 1, path: 'tea.yaml', text: '', command: 'vi tea.yaml', shared: 'tea.yaml' },
+        id: 1,
+        path: 'tea.yaml',
+        text: '',
+        command: 'vi tea.yaml',
+        shared: 'tea.yaml',
       },
     })
     terminal.send({ type: 'edited', id: 1, text: 'tea: green\n' })

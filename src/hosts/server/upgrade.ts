@@ -19,7 +19,10 @@ const spdyPorts = 'portforward.k8s.io'
 const spdyProgram = 'v4.channel.k8s.io'
 const protocols = [
   ...['v5', 'v4', 'v3', 'v2'].map((version) => `${version}.channel.k8s.io`),
-  ...['channel.k8s.io', 'base64.channel.k8s.io', 'binary.k8s.io', 'base64.binary.k8s.io'],
+  'channel.k8s.io',
+  'base64.channel.k8s.io',
+  'binary.k8s.io',
+  'base64.binary.k8s.io',
 ]
 
 type Hear = (frame: ConnectionFrame) => void

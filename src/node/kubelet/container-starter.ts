@@ -161,8 +161,11 @@ export class ContainerStarter {
     if (!container.env && !container.envFrom) return { ok: true, env: services }
     const refs = configRefs(container)
     const place = {
-      ...{ podIps: addressesOf(sandbox), hostIps: nodeAddresses(options) },
-      ...{ nodeName: options.nodeName, services, allocatable: allocatable() },
+      podIps: addressesOf(sandbox),
+      hostIps: nodeAddresses(options),
+      nodeName: options.nodeName,
+      services,
+      allocatable: allocatable(),
     }
     const configMaps = yield* this.#fetch<ConfigMap>(CONFIGMAPS, pod, refs.configMaps)
     const secrets = yield* this.#fetch<Secret>(SECRETS, pod, refs.secrets)

@@ -69,7 +69,8 @@ function hostPortsOf(pod: Pod): readonly HostPort[] {
       const isOne = hostIP && hostIP !== '0.0.0.0'
       hostPorts ??= []
       hostPorts.push({
-        ...{ hostPort, containerPort },
+        hostPort,
+        containerPort,
         ...(isOne ? { hostIp: hostIP } : {}),
         ...(protocol === 'UDP' ? { protocol: 'udp' } : {}),
         ...(protocol === 'SCTP' ? { protocol: 'sctp' } : {}),

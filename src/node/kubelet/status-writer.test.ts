@@ -34,7 +34,9 @@ it('asks what became of a status whose answer was lost', () => {
   let writer: StatusWriter | undefined
   sim
     .addMachine({
-      ...{ id: 'worker-1', ip: '192.168.1.1', bootMicros: 1 },
+      id: 'worker-1',
+      ip: '192.168.1.1',
+      bootMicros: 1,
       boot: (host) =>
         void host.start('kubelet', (env) => {
           writer = new StatusWriter(env, client, () => cached)

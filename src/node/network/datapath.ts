@@ -231,7 +231,12 @@ export class Datapath implements Process, MachineHttp {
       return soon(failed('Network is unreachable'))
     }
     return this.#forward({
-      ...{ source: sender, ip: ip as string, port, question, patience, translated: false },
+      source: sender,
+      ip: ip as string,
+      port,
+      question,
+      patience,
+      translated: false,
       ...(pod ? { sender: this.#kernel.policies.identity(pod) } : {}),
       ...(from === 'guest' ? { isGuest: true } : {}),
       ...(isLoopback && pod ? { loopback: host === loopback6 ? loopback6 : loopback } : {}),
@@ -286,7 +291,11 @@ export class Datapath implements Process, MachineHttp {
     const source = ip.includes(':') ? internetIp6 : internetIp
     const packet: Packet = {
       ...sending,
-      ...{ source, ip, port, translated: false, foreign: 'routed' },
+      source,
+      ip,
+      port,
+      translated: false,
+      foreign: 'routed',
     }
     const route = publicAddresses?.routeOf(ip)
     if (route) return this.#send(route.machine, { ...packet, ip: route.inside ?? ip })
@@ -459,7 +468,8 @@ export class Datapath implements Process, MachineHttp {
     return this.#send(choice.via ?? machineIpOf(choice.ip), {
       ...inside,
       source: choice.keepsSource ? source : this.#ownAddressFor(choice.ip),
-      ...{ ip: choice.ip, port: choice.port },
+      ip: choice.ip,
+      port: choice.port,
       // A pod is asked as it is; a node has rules for what comes in.
       translated: choice.via !== undefined,
     })

@@ -22,7 +22,10 @@ const addressOf = (place: TestPod | TestNode, family: Family) =>
 
 /** Whole networks, and those of the nodes' pods. */
 const blocks = [
-  ...['0.0.0.0/0', '::/0', 'fd00::/8', '10.0.0.0/8'],
+  '0.0.0.0/0',
+  '::/0',
+  'fd00::/8',
+  '10.0.0.0/8',
   ...[1, 2, 3].flatMap((i) => [`10.244.${i}.0/24`, `fd00:10:244:${i}::/64`]),
 ]
 
@@ -43,7 +46,10 @@ function randomCase(): Case {
   world.removePods()
   const addPod = (name: string, role: string) =>
     world.addPod({
-      ...{ namespace: 'default', name, labels: { role }, protocol: 'tcp' },
+      namespace: 'default',
+      name,
+      labels: { role },
+      protocol: 'tcp',
       node: pick(world.nodes),
     })
   const client = addPod('client', 'client')
@@ -52,7 +58,8 @@ function randomCase(): Case {
   const isGuarded = kind === 'pod IP' && random.below(2) === 0
   return {
     from: isGuarded ? client : pick([client, ...world.nodes]),
-    ...{ kind, family: pick(['IPv4', 'IPv6']) },
+    kind,
+    family: pick(['IPv4', 'IPv6']),
     families: pick([['IPv4'], ['IPv6'], ['IPv4', 'IPv6'], ['IPv6', 'IPv4']] as const),
     isLocal: random.below(3) === 0,
     pods: Array.from({ length: count }, (_, i) => {
@@ -68,18 +75,23 @@ function install({ families, isLocal, pods, block }: Case): void {
   const web: Service = {
     metadata: { name: 'web', namespace: 'default' },
     spec: {
-      ...{ clusterIP: ips[0] as string, clusterIPs: ips, ipFamilies: families },
-      ...{ ports: [{ port: 80, nodePort }], type: 'NodePort' },
+      clusterIP: ips[0] as string,
+      clusterIPs: ips,
+      ipFamilies: families,
+      ports: [{ port: 80, nodePort }],
+      type: 'NodePort',
       internalTrafficPolicy: isLocal ? 'Local' : 'Cluster',
     },
     status: {},
   }
   const slices = families.map(
     (addressType): EndpointSlice => ({
-      ...{ metadata: { name: `web-${addressType}` }, addressType },
+      metadata: { name: `web-${addressType}` },
+      addressType,
       ports: [{ name: '', port: podPort, protocol: 'TCP' }],
       endpoints: pods.map(({ pod, isReady }) => ({
-        ...{ addresses: [addressOf(pod, addressType)], nodeName: pod.node.name },
+        addresses: [addressOf(pod, addressType)],
+        nodeName: pod.node.name,
         conditions: { ready: isReady },
       })),
     }),
@@ -87,7 +99,8 @@ function install({ families, isLocal, pods, block }: Case): void {
   const policy = {
     metadata: { name: 'guard', namespace: 'default' },
     spec: {
-      ...{ podSelector: { matchLabels: { role: 'web' } }, policyTypes: ['Ingress'] },
+      podSelector: { matchLabels: { role: 'web' } },
+      policyTypes: ['Ingress'],
       ingress: [{ from: [{ ipBlock: { cidr: block ?? '' } }] }],
     },
   }
@@ -140,7 +153,14 @@ it(
       const { pod, error = '', body } = world.ask(from, host, port)
       const expected = reference(given)
       const told = JSON.stringify({
-        ...{ kind, host, port, families, isLocal, block, from: from.name, at: node.name },
+        kind,
+        host,
+        port,
+        families,
+        isLocal,
+        block,
+        from: from.name,
+        at: node.name,
         pods: pods.map((each) => `${each.pod.name}@${each.pod.node.name} ${each.isReady}`),
       })
       if (typeof expected === 'string') expect(`${error} ${pod}`, told).toMatch(expected)

@@ -52,7 +52,10 @@ export class Gatekeeper {
     const hop = {
       type: 'policy',
       machine: this.#env.self.machine,
-      ...{ direction, pod: keyOf(subject), policies: isolatedBy, port },
+      direction,
+      pod: keyOf(subject),
+      policies: isolatedBy,
+      port,
       peer: peer.pod ? keyOf(peer.pod) : peer.ip,
       ...(allowedBy === undefined ? { fault: 'dropped' as const } : { allowedBy }),
     } as const

@@ -41,8 +41,16 @@ type Kind =
   | 'ingress'
   | 'gateway'
 const kinds: readonly Kind[] = [
-  ...(['pod IP', 'cluster IP', 'node port', 'balancer', 'external IP'] as const),
-  ...(['headless', 'external name', 'host port', 'ingress', 'gateway'] as const),
+  'pod IP',
+  'cluster IP',
+  'node port',
+  'balancer',
+  'external IP',
+  'headless',
+  'external name',
+  'host port',
+  'ingress',
+  'gateway',
 ]
 
 interface Case {
@@ -66,7 +74,10 @@ function randomCase(): Case {
   const protocol = pick(['tcp', 'udp', 'sctp'] as const)
   const pods = Array.from({ length: 1 + random.below(4) }, (_, i) => ({
     pod: world.addPod({
-      ...{ namespace: 'default', name: `web-${i}`, labels: {}, protocol },
+      namespace: 'default',
+      name: `web-${i}`,
+      labels: {},
+      protocol,
       node: pick(world.nodes),
     }),
     state: pick(['ready', 'ready', 'not ready', 'terminating'] as const),
@@ -77,7 +88,8 @@ function randomCase(): Case {
   return {
     from: pick([client, pick(world.nodes), 'internet'] as const),
     kind: pick(kinds),
-    ...{ protocol, pods },
+    protocol,
+    pods,
     internal: chance(70) ? 'Cluster' : 'Local',
     external: chance(50) ? 'Cluster' : 'Local',
     isHinted: chance(50),
@@ -94,8 +106,11 @@ function install(given: Case): void {
   const web: Service = {
     metadata: { name: 'web', namespace: 'default' },
     spec: {
-      ...{ clusterIP: clusterIp, ports, externalIPs: [externalIp] },
-      ...{ internalTrafficPolicy: internal, externalTrafficPolicy: external },
+      clusterIP: clusterIp,
+      ports,
+      externalIPs: [externalIp],
+      internalTrafficPolicy: internal,
+      externalTrafficPolicy: external,
     },
     status: { loadBalancer: { ingress: [{ ip: balancerIp }] } },
   }
@@ -238,7 +253,11 @@ it.each(['iptables', 'ipvs', 'nftables'] as const)(
       const expected = reference(given, mode)
       const { kind, from, protocol, internal, external, isHinted } = given
       const told = {
-        ...{ kind, protocol, internal, external, isHinted },
+        kind,
+        protocol,
+        internal,
+        external,
+        isHinted,
         from: typeof from === 'string' ? from : from.name,
         pods: given.pods.map((each) => `${each.pod.name}@${each.pod.node.name} ${each.state}`),
         at: `${given.node.name}, speaker ${machine}`,

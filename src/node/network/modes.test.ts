@@ -20,7 +20,10 @@ describe('what differs by the mode of kube-proxy', () => {
     world = new World()
     pods = world.nodes.map((node, i) =>
       world.addPod({
-        ...{ namespace: 'default', name: `web-${i}`, labels: {}, node },
+        namespace: 'default',
+        name: `web-${i}`,
+        labels: {},
+        node,
         protocol: 'tcp',
       }),
     )
@@ -139,7 +142,9 @@ describe('what differs by the mode of kube-proxy', () => {
     const server = `${pods[1]?.ip}:${podPort}`
     const virtual = `${clusterIp}:80`
     expect(servers.totals({ protocol: 'tcp', virtual, server })).toMatchObject({
-      ...{ connections: 2, answers: 2, bytesOut: 2 * client().ip.length },
+      connections: 2,
+      answers: 2,
+      bytesOut: 2 * client().ip.length,
     })
     expect(servers.connections(0)).toHaveLength(2)
     expect(servers.connections(Number.MAX_SAFE_INTEGER)).toEqual([])

@@ -12,7 +12,9 @@ export const siteServer = '192.168.0.1'
 const ttl = 300
 /** Who says that a name does not exist anywhere. */
 const rootZone: DnsRecord = {
-  ...{ name: '.', type: 'SOA', ttl: 86_400 },
+  name: '.',
+  type: 'SOA',
+  ttl: 86_400,
   data: 'a.root-servers.net. nstld.verisign-grs.com. 2026042200 1800 900 604800 86400',
 }
 

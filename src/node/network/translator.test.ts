@@ -14,7 +14,10 @@ describe('what the rules of a Service do with a connection', () => {
     world = new World()
     pods = world.nodes.map((node, i) =>
       world.addPod({
-        ...{ namespace: 'default', name: `web-${i}`, labels: {}, node },
+        namespace: 'default',
+        name: `web-${i}`,
+        labels: {},
+        node,
         protocol: 'tcp',
       }),
     )

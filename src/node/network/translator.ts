@@ -50,7 +50,9 @@ export class Translator {
     packet.way?.add({
       type: 'service',
       machine: this.#env.self.machine,
-      ...{ service: destination.service, reach: destination.reach, address: withPort(ip, port) },
+      service: destination.service,
+      reach: destination.reach,
+      address: withPort(ip, port),
       endpoints: backends.map(nameOf),
       ...(fault || !backend
         ? { fault: fault ?? 'no endpoints' }
@@ -69,7 +71,9 @@ export class Translator {
       backend.ip === packet.source || (destination.reach !== 'clusterIP' && !destination.isLocal)
     return {
       ...inside,
-      ...{ ip: backend.ip, port: backend.port, translated: true },
+      ip: backend.ip,
+      port: backend.port,
+      translated: true,
       ...(isMasked ? { masquerade: 'due' as const } : {}),
     }
   }

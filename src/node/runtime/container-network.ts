@@ -87,7 +87,8 @@ export class ContainerNetwork implements Network {
     timeout: Micros,
   ): Future<Outcome<HttpAnswer>> {
     const read = ({ status, headers, certificate, body }: HttpOutcome): HttpAnswer => ({
-      ...{ status, body },
+      status,
+      body,
       ...(headers ? { headers } : {}),
       ...(certificate ? { certificate } : {}),
     })

@@ -79,12 +79,14 @@ function accountsOf(image: Image): Accounts {
   }
   const made: Accounts = {
     accounts: fieldsOf('/etc/passwd').map(([name = '', , uid, gid, , home = '/']) => ({
-      ...{ name, home },
+      name,
+      home,
       uid: Number(uid),
       gid: Number(gid),
     })),
     groups: fieldsOf('/etc/group').map(([name = '', , gid, members = '']) => ({
-      ...{ name, gid: Number(gid) },
+      name,
+      gid: Number(gid),
       members: members.split(','),
     })),
   }

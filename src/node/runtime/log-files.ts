@@ -62,11 +62,9 @@ function placeOf(env: ProcessEnv, { sandboxId, config }: ContainerStatus) {
   if (!pod) return undefined
   const { namespace, name, uid } = pod
   return {
-    ...{
-      pod: `${namespace}_${name}_${uid}`,
-      container: config.name,
-      file: `${config.attempt}.log`,
-    },
+    pod: `${namespace}_${name}_${uid}`,
+    container: config.name,
+    file: `${config.attempt}.log`,
   }
 }
 

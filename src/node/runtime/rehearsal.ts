@@ -22,8 +22,13 @@ const nobody: ReadonlySet<string> = new Set()
 const sandbox: SandboxStatus = {
   id: '',
   config: {
-    ...{ uid: '', name: '', namespace: '', hostname: '', attempt: 0 },
-    ...{ hostNetwork: false, hostPorts: [] },
+    uid: '',
+    name: '',
+    namespace: '',
+    hostname: '',
+    attempt: 0,
+    hostNetwork: false,
+    hostPorts: [],
   },
   ready: true,
   ip: '',
@@ -52,8 +57,15 @@ export function rehearsedStart(image: Image, config: ContainerConfig): QuietStar
 function rehearse(image: Image, config: ContainerConfig): Rehearsal {
   const stage = new Stage()
   const container = new RunningContainer({
-    ...{ host: stage, id: '', config, image, sandbox, sockets: new Sockets() },
-    ...{ imageFiles: () => undefined, real: undefined, numbers: undefined },
+    host: stage,
+    id: '',
+    config,
+    image,
+    sandbox,
+    sockets: new Sockets(),
+    imageFiles: () => undefined,
+    real: undefined,
+    numbers: undefined,
   })
   const hasBegun = container.start() === undefined
   const start = hasBegun && stage.play() ? container.quietStart : undefined

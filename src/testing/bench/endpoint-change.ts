@@ -33,7 +33,9 @@ export function endpointChange(): Measurement[] {
   const [usual = 0, crowded = 0] = costs
   const rounded = (value: number) => Math.round(value * 100) / 100
   const figure = (services: number, value: number): Measurement => ({
-    ...{ name: `endpoint-change-${services}-services`, value: rounded(value), unit: 'ms' },
+    name: `endpoint-change-${services}-services`,
+    value: rounded(value),
+    unit: 'ms',
   })
   return [
     figure(few, usual),

@@ -12,7 +12,9 @@ const send = (method: string, path: string, object?: object) =>
 
 const container = { name: 'c', image: 'busybox', command: ['sleep', '9999'] }
 const pod = (name: string, more: object = {}) => ({
-  ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name } },
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name },
   spec: { containers: [{ ...container, resources: { requests: { cpu: '10m' } } }], ...more },
 })
 

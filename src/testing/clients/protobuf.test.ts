@@ -42,8 +42,12 @@ it('has a sample of every kind that can be created and kept', () => {
 
 /** What the server makes up anew each time, and when. */
 const madeUp = new Set([
-  ...['uid', 'creationTimestamp', 'lastPhaseTransitionTime', 'lastTransitionTime'],
-  ...['clusterIP', 'clusterIPs'],
+  'uid',
+  'creationTimestamp',
+  'lastPhaseTransitionTime',
+  'lastTransitionTime',
+  'clusterIP',
+  'clusterIPs',
 ])
 
 function masked(value: unknown): unknown {
@@ -66,11 +70,15 @@ function typed(object: Sample): Plain {
 /** One request, once with its body and answer in JSON and once in protobuf: the same comes back. */
 async function sameBothWays(method: string, path: string, object?: Plain): Promise<Answer> {
   const text = await client.send({
-    ...{ method, path, type: json, accept: json },
+    method,
+    path,
+    type: json,
+    accept: json,
     ...(object && { body: JSON.stringify(object) }),
   })
   const binary = await client.send({
-    ...{ method, path },
+    method,
+    path,
     ...(object && { body: protobuf(typed(object as Sample)) }),
   })
   expect({ ...binary, object: masked(binary.object) }).toEqual({

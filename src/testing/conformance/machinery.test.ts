@@ -18,14 +18,19 @@ const containers = [{ name: 'c', image: 'registry.k8s.io/pause:3.10.1' }]
 
 describe('[sig-api-machinery] ResourceQuota', () => {
   const hard = {
-    ...{ pods: '5', services: '10', 'services.nodeports': '1', 'services.loadbalancers': '1' },
-    ...{ replicationcontrollers: '10', resourcequotas: '1', configmaps: '10', secrets: '10' },
-    ...{
-      cpu: '1',
-      memory: '500Mi',
-      'count/replicasets.apps': '5',
-      'requests.ephemeral-storage': '50Gi',
-    },
+    pods: '5',
+    services: '10',
+    'services.nodeports': '1',
+    'services.loadbalancers': '1',
+    replicationcontrollers: '10',
+    resourcequotas: '1',
+    configmaps: '10',
+    secrets: '10',
+
+    cpu: '1',
+    memory: '500Mi',
+    'count/replicasets.apps': '5',
+    'requests.ephemeral-storage': '50Gi',
   }
   const quota = (name = 'it') =>
     s.c.view(RESOURCEQUOTAS).get(`${s.namespace}/${name}`) as ResourceQuota
@@ -73,7 +78,7 @@ describe('[sig-api-machinery] ResourceQuota', () => {
   }
 
   const asking = (requests: object, more: object = {}) => ({
-    ...{ containers: [{ ...containers[0], resources: { requests } }] },
+    containers: [{ ...containers[0], resources: { requests } }],
     ...more,
   })
 
@@ -149,8 +154,11 @@ it('[sig-scheduling] LimitRange should create a LimitRange with defaults and ens
   const amounts = (cpu: string, memory: string) => ({ cpu, memory, 'ephemeral-storage': '200Gi' })
   const limits = [
     {
-      ...{ type: 'Container', min: amounts('50m', '100Mi'), max: amounts('500m', '500Mi') },
-      ...{ default: amounts('500m', '500Mi'), defaultRequest: amounts('100m', '200Mi') },
+      type: 'Container',
+      min: amounts('50m', '100Mi'),
+      max: amounts('500m', '500Mi'),
+      default: amounts('500m', '500Mi'),
+      defaultRequest: amounts('100m', '200Mi'),
     },
   ]
   post(s.path('limitranges'), { metadata: { name: 'it' }, spec: { limits } })
@@ -248,7 +256,8 @@ it('[sig-instrumentation] Events API should ensure that an event can be fetched,
   expect(event.metadata.generation).toBeUndefined()
   const body = { ...event, series: { ...series, count: 100 } }
   expect(s.send({ method: 'PUT', path: `${path}/it`, body })).toMatchObject({
-    ...{ status: 200, body: { series: { count: 100 } } },
+    status: 200,
+    body: { series: { count: 100 } },
   })
 })
 

@@ -104,7 +104,10 @@ describe('[sig-network] Services', () => {
 
   it('should serve endpoints on same port and different protocols [Conformance]', () => {
     const ports = ['TCP', 'UDP'].map((protocol) => ({
-      ...{ name: protocol.toLowerCase(), port: 80, targetPort: 80, protocol },
+      name: protocol.toLowerCase(),
+      port: 80,
+      targetPort: 80,
+      protocol,
     }))
     service('it', { selector: labels, ports })
     const args = ['netexec', '--http-port=80', '--udp-port=80']
@@ -194,7 +197,8 @@ describe('[sig-network] Services', () => {
 describe('[sig-network] EndpointSlice', () => {
   const slice = (name: string, fields: object) => {
     const metadata = {
-      ...{ name, namespace: s.namespace },
+      name,
+      namespace: s.namespace,
       labels: { 'kubernetes.io/service-name': 'it' },
     }
     const head = { apiVersion: 'discovery.k8s.io/v1', kind: 'EndpointSlice', metadata }
@@ -352,7 +356,9 @@ describe('[sig-network] DNS', () => {
     s.start(
       'it',
       {
-        ...{ hostname: 'dns-querier-1', subdomain: 'dns-test-service', ...more },
+        hostname: 'dns-querier-1',
+        subdomain: 'dns-test-service',
+        ...more,
         volumes: [{ name: 'results', emptyDir: {} }],
         containers: [
           { args: ['test-webserver'], ports: [{ containerPort: 80 }], ...mounts },
@@ -426,7 +432,8 @@ describe('[sig-network] DNS', () => {
   const servers = (suffix: () => string, first: readonly string[]) => {
     headless('dns-test-service')
     const { clusterIP = '' } = service('test-service-2', {
-      ...{ selector: labels, ports: [{ name: 'http', port: 80 }] },
+      selector: labels,
+      ports: [{ name: 'http', port: 80 }],
     }).spec
     const reverse = `${clusterIP.split('.').reverse().join('.')}.in-addr.arpa.`
     const own = ['dns-test-service', 'test-service-2'].map(

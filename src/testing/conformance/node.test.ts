@@ -15,7 +15,8 @@ const linux = '[LinuxOnly] [NodeConformance] [Conformance]'
 const everywhere = '[NodeConformance] [Conformance]'
 
 const script = (text: string, more: Partial<Container> = {}): Partial<Container> => ({
-  ...{ image: busybox, command: ['/bin/sh', '-c', text] },
+  image: busybox,
+  command: ['/bin/sh', '-c', text],
   ...more,
 })
 

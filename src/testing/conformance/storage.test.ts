@@ -72,7 +72,9 @@ describe('[sig-storage] EmptyDir volumes', () => {
 
   it('pod should support shared volumes between containers [Conformance]', () => {
     const script = (text: string, mountPath: string) => ({
-      ...{ image: busybox, command: ['/bin/sh'], args: ['-c', text] },
+      image: busybox,
+      command: ['/bin/sh'],
+      args: ['-c', text],
       volumeMounts: [{ name: 'v', mountPath }],
     })
     s.create('it', {
@@ -185,7 +187,8 @@ for (const [title, kind, source] of sources) {
       s.start('it', {
         volumes: names.map((name) => ({ name, ...source(name, { optional: true }) })),
         containers: names.map((name, i) => ({
-          ...{ name, volumeMounts: [{ name, mountPath: `/etc/${name}`, readOnly: true }] },
+          name,
+          volumeMounts: [{ name, mountPath: `/etc/${name}`, readOnly: true }],
           args: [
             'mounttest',
             '--break_on_expected_content=false',

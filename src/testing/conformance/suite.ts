@@ -60,7 +60,8 @@ export class Suite {
   /** Makes a pod whose containers are agnhost's unless they say otherwise. */
   create(name: string, { containers, ...spec }: Spec, metadata: Meta = {}): void {
     const named = (container: Partial<Container>, i: number) => ({
-      ...{ name: i === 0 ? 'c' : `c${i}`, image: agnhost },
+      name: i === 0 ? 'c' : `c${i}`,
+      image: agnhost,
       ...container,
     })
     this.apply('Pod', name, { spec: { ...spec, containers: containers.map(named) } }, metadata)

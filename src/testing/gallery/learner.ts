@@ -41,7 +41,9 @@ export class Learner {
     if (faults.length > 0) return faults.map(({ message }) => message)
     const files = { 'example.yaml': yaml }
     const { errors } = this.#run({
-      ...{ method: 'POST', path: shellPath, body: { files } },
+      method: 'POST',
+      path: shellPath,
+      body: { files },
       command: ['kubectl', 'apply', '-f', 'example.yaml'],
     })
     return errors.split('\n').filter((line) => line !== '' && !line.startsWith('Warning: '))

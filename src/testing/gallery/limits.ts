@@ -35,7 +35,9 @@ export const limits: Promises = {
     )
     me.wait(minutes(5))
     expect(me.row(HORIZONTALPODAUTOSCALERS, 'elastic')).toMatchObject({
-      ...{ MINPODS: '3', MAXPODS: '10', REPLICAS: '3' },
+      MINPODS: '3',
+      MAXPODS: '10',
+      REPLICAS: '3',
     })
     const [pod] = me.pods('elastic')
     expect(me.page(`http://${pod?.status.podIP}/`)).toBe('OK!')

@@ -25,7 +25,8 @@ export const scheduling: Promises = {
     for (const worker of workers) {
       const here = me.pods('filler').filter((pod) => nodeOf(pod) === worker)
       expect(capacityOf(me.node(worker), here)).toMatchObject({
-        ...{ cpuMilli: 2_000, cpuMilliTotal: 4_000 },
+        cpuMilli: 2_000,
+        cpuMilliTotal: 4_000,
       })
     }
   },

@@ -133,11 +133,28 @@ function settle(c: Scenario, namespace: string): void {
 }
 
 const counts = [
-  ...['replicas', 'readyReplicas', 'updatedReplicas', 'availableReplicas', 'unavailableReplicas'],
-  ...['currentReplicas', 'fullyLabeledReplicas', 'numberReady', 'desiredNumberScheduled'],
-  ...['updatedNumberScheduled', 'active', 'ready', 'terminating', 'succeeded', 'failed'],
-  ...['currentHealthy', 'desiredHealthy', 'disruptionsAllowed', 'expectedPods'],
-  ...['observedGeneration', 'hard', 'used'],
+  'replicas',
+  'readyReplicas',
+  'updatedReplicas',
+  'availableReplicas',
+  'unavailableReplicas',
+  'currentReplicas',
+  'fullyLabeledReplicas',
+  'numberReady',
+  'desiredNumberScheduled',
+  'updatedNumberScheduled',
+  'active',
+  'ready',
+  'terminating',
+  'succeeded',
+  'failed',
+  'currentHealthy',
+  'desiredHealthy',
+  'disruptionsAllowed',
+  'expectedPods',
+  'observedGeneration',
+  'hard',
+  'used',
 ]
 
 interface Condition {

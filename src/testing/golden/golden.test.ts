@@ -9,7 +9,11 @@ describe('recorded answers (A16)', () => {
     expect(score.failures).toEqual([])
     const figures = Object.keys(score.percents).map((figure) => figure.split(' ')[0])
     expect([...new Set(figures)]).toEqual([
-      ...['create', 'sequences', 'scheduling', 'behaviours', 'discovery'],
+      'create',
+      'sequences',
+      'scheduling',
+      'behaviours',
+      'discovery',
     ])
   })
 })

@@ -66,7 +66,9 @@ export function replayScheduling(directory: string, score: Score): void {
 function addNode(c: Scenario, node: RecordedNode): void {
   const { name, labels, taints, unschedulable, allocatable, images } = node
   create(c, '/api/v1/nodes', {
-    ...{ apiVersion: 'v1', kind: 'Node', metadata: { name, labels } },
+    apiVersion: 'v1',
+    kind: 'Node',
+    metadata: { name, labels },
     spec: { taints, unschedulable },
   })
   const ready = { type: 'Ready', status: node.notReady ? 'False' : 'True', reason: 'Recorded' }

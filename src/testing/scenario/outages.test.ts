@@ -147,7 +147,8 @@ describe('without name servers', () => {
     c.until('no server is ready', () => !serversOf(c).some(isReady))
     pass(seconds(5))
     expect(pass(seconds(10))).toMatchObject({
-      ...{ answered: 0, last: 'Could not resolve host: web' },
+      answered: 0,
+      last: 'Could not resolve host: web',
     })
     const ip = c.get(SERVICES, 'default/web')?.spec?.clusterIP
     expect(c.request('pod/default/client', `http://${ip}`).status).toBe(200)

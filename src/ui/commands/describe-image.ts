@@ -29,8 +29,17 @@ type Describe = Extract<LabCommand, { type: 'describeImage' }>
 export type ImageField = keyof ImageForm
 
 export const emptyForm: ImageForm = {
-  ...{ image: '', does: 'serves', ports: '8080', status: 200, text: '', others: {} },
-  ...{ exitCode: 0, runsFor: '5s', startsIn: '1s', memory: '64Mi', logs: '' },
+  image: '',
+  does: 'serves',
+  ports: '8080',
+  status: 200,
+  text: '',
+  others: {},
+  exitCode: 0,
+  runsFor: '5s',
+  startsIn: '1s',
+  memory: '64Mi',
+  logs: '',
 }
 
 /** Asks what an image does, with what the pod tells of it and what was said before. */
@@ -68,9 +77,16 @@ function formOf(command: Describe): Partial<ImageForm> {
   const { startsIn = emptyForm.startsIn, memory = emptyForm.memory, logs = '' } = command
   const ends = runsFor !== undefined || exitCode !== undefined
   return {
-    ...{ startsIn, memory, logs, others, does: ends ? 'ends' : 'serves', ports: ports.join(', ') },
-    ...{ status: answer.status ?? 200, text: answer.text ?? '' },
-    ...{ runsFor: runsFor ?? '0s', exitCode: exitCode ?? 0 },
+    startsIn,
+    memory,
+    logs,
+    others,
+    does: ends ? 'ends' : 'serves',
+    ports: ports.join(', '),
+    status: answer.status ?? 200,
+    text: answer.text ?? '',
+    runsFor: runsFor ?? '0s',
+    exitCode: exitCode ?? 0,
   }
 }
 

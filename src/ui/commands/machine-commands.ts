@@ -88,7 +88,9 @@ export function setZonePower(session: Session, zone: string, power: 'on' | 'off'
     text: text(isOn),
     subject,
     undo: back(session, `${isOn ? 'cut' : 'restore'} power in zone ${zone}`, {
-      ...{ commands: commands(!isOn), text: text(!isOn), subject },
+      commands: commands(!isOn),
+      text: text(!isOn),
+      subject,
     }),
   })
 }

@@ -28,25 +28,43 @@ export function providerActions(session: Session): readonly ObjectAction[] {
   if (api === undefined) return []
   const section = 'network'
   const restore: ObjectAction = {
-    ...{ id: 'api-ok', label: 'Restore API', icon: CloudCheck, section, primary: true },
+    id: 'api-ok',
+    label: 'Restore API',
+    icon: CloudCheck,
+    section,
+    primary: true,
     run: () => void setCloudApi(session, 'ok'),
   }
   const fail: ObjectAction = {
-    ...{ id: 'api-failing', label: 'Fail API', icon: CloudOff, section, primary: true },
+    id: 'api-failing',
+    label: 'Fail API',
+    icon: CloudOff,
+    section,
+    primary: true,
     danger: true,
     run: () => void setCloudApi(session, 'failing'),
   }
   const throttle: ObjectAction = {
-    ...{ id: 'api-throttled', label: 'Throttle API', icon: Hourglass, section, primary: true },
+    id: 'api-throttled',
+    label: 'Throttle API',
+    icon: Hourglass,
+    section,
+    primary: true,
     danger: true,
     run: () => void setCloudApi(session, 'throttled'),
   }
   const add: ObjectAction = {
-    ...{ id: 'add-worker', label: 'Add worker…', icon: SquarePlus, section: 'object' },
+    id: 'add-worker',
+    label: 'Add worker…',
+    icon: SquarePlus,
+    section: 'object',
     run: () => useActionDialog.getState().ask({ kind: 'add-worker' }),
   }
   const upgrade: ObjectAction = {
-    ...{ id: 'upgrade-masters', label: 'Upgrade masters', icon: CircleArrowUp, section: 'object' },
+    id: 'upgrade-masters',
+    label: 'Upgrade masters',
+    icon: CircleArrowUp,
+    section: 'object',
     run: () => void upgradeMasters(session),
   }
   return [
@@ -66,16 +84,26 @@ export function instanceActions(
   if (!isRented(session, id)) return []
   const section = 'provider'
   const start: ObjectAction = {
-    ...{ id: 'start-instance', label: 'Start instance', icon: Power, section },
+    id: 'start-instance',
+    label: 'Start instance',
+    icon: Power,
+    section,
     run: () => void startInstance(session, id),
   }
   const stop: ObjectAction = {
-    ...{ id: 'stop-instance', label: 'Stop instance', icon: ArrowDownToLine, section },
+    id: 'stop-instance',
+    label: 'Stop instance',
+    icon: ArrowDownToLine,
+    section,
     disabled: power === 'shutting-down' ? 'Shutting down' : undefined,
     run: () => void stopInstance(session, id),
   }
   const remove: ObjectAction = {
-    ...{ id: 'delete-instance', label: 'Delete instance…', icon: Trash2, section, danger: true },
+    id: 'delete-instance',
+    label: 'Delete instance…',
+    icon: Trash2,
+    section,
+    danger: true,
     run: () =>
       useActionDialog.getState().ask({
         kind: 'confirm',

@@ -19,8 +19,14 @@ interface Props {
 }
 
 const KINDS = [
-  ...['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet'],
-  ...['Job', 'CronJob', 'Pod', 'Service'],
+  'Deployment',
+  'ReplicaSet',
+  'StatefulSet',
+  'DaemonSet',
+  'Job',
+  'CronJob',
+  'Pod',
+  'Service',
 ]
 
 /** What the stage is asked for. Everything counts at once, and all of it must hold. */

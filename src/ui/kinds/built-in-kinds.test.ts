@@ -8,7 +8,11 @@ import type { RelatedObjects } from './kind'
 
 const epochMs = Date.parse('2026-01-01T00:00:00Z')
 const alone: RelatedObjects = {
-  ...{ now: 100_000_000, epochMs, pods: [], owned: [], endpoints: [] },
+  now: 100_000_000,
+  epochMs,
+  pods: [],
+  owned: [],
+  endpoints: [],
   nodeReady: { w: 'True' },
 }
 
@@ -432,8 +436,12 @@ describe('a StatefulSet with a partition, at rest', () => {
       'StatefulSet',
       { replicas: 3, updateStrategy },
       {
-        ...{ replicas: 3, readyReplicas: 3, availableReplicas: 3, updatedReplicas },
-        ...{ currentRevision: 'db-1', updateRevision: 'db-2' },
+        replicas: 3,
+        readyReplicas: 3,
+        availableReplicas: 3,
+        updatedReplicas,
+        currentRevision: 'db-1',
+        updateRevision: 'db-2',
       },
       { metadata: { name: 'db' } },
     )
@@ -497,9 +505,20 @@ const required: { readonly [kind: string]: object } = {
 }
 
 const FIGURES = [
-  ...['replicas', 'readyReplicas', 'updatedReplicas', 'availableReplicas', 'observedGeneration'],
-  ...['desiredNumberScheduled', 'currentNumberScheduled', 'numberReady', 'numberMisscheduled'],
-  ...['succeeded', 'failed', 'currentReplicas', 'desiredReplicas', 'expectedPods'],
+  'replicas',
+  'readyReplicas',
+  'updatedReplicas',
+  'availableReplicas',
+  'observedGeneration',
+  'desiredNumberScheduled',
+  'currentNumberScheduled',
+  'numberReady',
+  'numberMisscheduled',
+  'succeeded',
+  'failed',
+  'currentReplicas',
+  'desiredReplicas',
+  'expectedPods',
 ]
 
 const CONDITIONS = Object.values(builtInKinds).flatMap(({ conditions = {} }) =>

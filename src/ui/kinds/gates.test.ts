@@ -10,7 +10,9 @@ describe('gatesOf', () => {
   it('leads from an Ingress by all its rules, open once it has an address', () => {
     const backend = (name: string) => ({ service: { name, port: { number: 80 } } })
     const paths = ['web', 'api', 'web'].map((name) => ({
-      ...{ path: `/${name}`, pathType: 'Prefix', backend: backend(name) },
+      path: `/${name}`,
+      pathType: 'Prefix',
+      backend: backend(name),
     }))
     const spec = { rules: [{ http: { paths } }], defaultBackend: backend('rest') }
     const ingress = (status: object) => ({ metadata, spec, status }) as unknown as Ingress

@@ -15,7 +15,8 @@ function pod(changes: object = {}): Pod {
       ownerReferences: [{ ...owner, controller: true }],
       ...changes,
     },
-    ...{ spec: { containers: [] }, status: {} },
+    spec: { containers: [] },
+    status: {},
   }
 }
 

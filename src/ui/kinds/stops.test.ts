@@ -5,13 +5,24 @@ import { stopsOf } from './stops'
 const hops: readonly Hop[] = [
   { type: 'name', machine: 'worker-1', name: 'web', addresses: ['10.96.0.9'] },
   {
-    ...{ type: 'service', machine: 'worker-1', service: 'default/web', reach: 'clusterIP' },
-    ...{ address: '10.96.0.9:80', endpoints: ['default/web-1'], chosen: 'default/web-1' },
+    type: 'service',
+    machine: 'worker-1',
+    service: 'default/web',
+    reach: 'clusterIP',
+    address: '10.96.0.9:80',
+    endpoints: ['default/web-1'],
+    chosen: 'default/web-1',
   },
   { type: 'wire', machine: 'worker-1', to: 'worker-2' },
   {
-    ...{ type: 'policy', machine: 'worker-2', direction: 'ingress', pod: 'default/web-1' },
-    ...{ policies: ['default/closed'], peer: 'default/client', port: 80, fault: 'dropped' },
+    type: 'policy',
+    machine: 'worker-2',
+    direction: 'ingress',
+    pod: 'default/web-1',
+    policies: ['default/closed'],
+    peer: 'default/client',
+    port: 80,
+    fault: 'dropped',
   },
 ]
 
@@ -31,14 +42,23 @@ it('lights each thing once, with the steps that were taken there', () => {
 it('lights the proxy, the Ingress with the rule, and the Service that it leads to', () => {
   const way: readonly Hop[] = [
     {
-      ...{ type: 'name', machine: 'internet', name: 'shop.example.com' },
-      ...{ addresses: ['203.0.113.2'], gate: 'Ingress default/shop' },
+      type: 'name',
+      machine: 'internet',
+      name: 'shop.example.com',
+      addresses: ['203.0.113.2'],
+      gate: 'Ingress default/shop',
     },
     { type: 'balancer', machine: 'cloud', address: '203.0.113.2:80', to: '192.168.0.21:31080' },
     {
-      ...{ type: 'rule', machine: 'worker-1', pod: 'ingress-nginx/controller', path: '/' },
-      ...{ host: 'shop.example.com', among: 'class nginx', object: 'Ingress default/shop' },
-      ...{ rule: 'shop.example.com/', service: 'default/web' },
+      type: 'rule',
+      machine: 'worker-1',
+      pod: 'ingress-nginx/controller',
+      path: '/',
+      host: 'shop.example.com',
+      among: 'class nginx',
+      object: 'Ingress default/shop',
+      rule: 'shop.example.com/',
+      service: 'default/web',
     },
   ]
   const [start, ...stops] = stopsOf('internet', way)

@@ -1,7 +1,10 @@
 const SYSTEM_NAMESPACES = [
-  ...['kube-system', 'kube-public', 'kube-node-lease'],
+  'kube-system',
+  'kube-public',
+  'kube-node-lease',
   // What a new cluster lets requests in with.
-  ...['ingress-nginx', 'gateway-system'],
+  'ingress-nginx',
+  'gateway-system',
 ]
 
 /** Namespaces that the cluster needs for itself. */

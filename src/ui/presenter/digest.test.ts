@@ -3,8 +3,16 @@ import type { ActivityItem } from '../kinds/activity/item'
 import { digest } from './digest'
 
 const say = (id: string, text: string, changes: Partial<ActivityItem> = {}): ActivityItem => ({
-  ...{ id, text, time: 0, order: 0, source: 'story', tone: 'plain', reason: '', about: '' },
-  ...{ count: 1, subjects: [] },
+  id,
+  text,
+  time: 0,
+  order: 0,
+  source: 'story',
+  tone: 'plain',
+  reason: '',
+  about: '',
+  count: 1,
+  subjects: [],
   ...changes,
 })
 

@@ -4,8 +4,16 @@ import type { LabState, MachineState } from '../../lab/state'
 import { openLabStore } from './lab-store'
 
 const machine = (id: string, changes: Partial<MachineState> = {}): MachineState => ({
-  ...{ id, role: 'worker', power: 'on', ip: '', cpu: '4', memory: '8Gi', since: 0 },
-  ...{ processes: [], links: [], ...changes },
+  id,
+  role: 'worker',
+  power: 'on',
+  ip: '',
+  cpu: '4',
+  memory: '8Gi',
+  since: 0,
+  processes: [],
+  links: [],
+  ...changes,
 })
 const lab = (machines: readonly MachineState[], time = 0) =>
   ({ time, machines, etcd: [], leases: [] }) as unknown as LabState

@@ -6,10 +6,23 @@ import { ObjectTable } from './table'
 type Tables = Omit<ClusterStore, 'close'>
 
 const KINDS: { readonly [kind in keyof Tables]: true } = {
-  ...{ nodes: true, pods: true, services: true, endpointSlices: true, deployments: true },
-  ...{ replicaSets: true, statefulSets: true, daemonSets: true, jobs: true, cronJobs: true },
-  ...{ events: true, namespaces: true, leases: true, ingresses: true, gateways: true },
-  ...{ httpRoutes: true, grpcRoutes: true },
+  nodes: true,
+  pods: true,
+  services: true,
+  endpointSlices: true,
+  deployments: true,
+  replicaSets: true,
+  statefulSets: true,
+  daemonSets: true,
+  jobs: true,
+  cronJobs: true,
+  events: true,
+  namespaces: true,
+  leases: true,
+  ingresses: true,
+  gateways: true,
+  httpRoutes: true,
+  grpcRoutes: true,
 }
 
 /** Tables of a cluster that has nothing yet; for tests. */

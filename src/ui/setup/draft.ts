@@ -24,7 +24,10 @@ export interface Form {
 }
 
 const quantities: readonly QuantityField[] = [
-  ...(['workerCpu', 'workerMemory', 'masterCpu', 'masterMemory'] as const),
+  'workerCpu',
+  'workerMemory',
+  'masterCpu',
+  'masterMemory',
 ]
 
 const typedOf = ({ zones, nodeGroups }: ClusterSpec): Typed => ({

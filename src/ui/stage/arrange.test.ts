@@ -291,8 +291,15 @@ describe('layOutOwnership', () => {
 function machine(id: string, changes: Partial<MachineState> = {}): MachineState {
   const role = id.startsWith('master') ? 'master' : 'worker'
   return {
-    ...{ id, role, power: 'on', ip: '', cpu: '4', memory: '8Gi' },
-    ...{ processes: [], links: [], since: 0 },
+    id,
+    role,
+    power: 'on',
+    ip: '',
+    cpu: '4',
+    memory: '8Gi',
+    processes: [],
+    links: [],
+    since: 0,
     ...changes,
   } as MachineState
 }
@@ -317,8 +324,12 @@ function traffic(changes: Partial<TrafficInput>) {
 }
 
 const endpoint = (pod: string, changes: object = {}) => ({
-  ...{ pod: `default/${pod}`, address: '10.244.1.2', node: 'worker-1' },
-  ...{ ready: true, serving: true, terminating: false },
+  pod: `default/${pod}`,
+  address: '10.244.1.2',
+  node: 'worker-1',
+  ready: true,
+  serving: true,
+  terminating: false,
   ...changes,
 })
 
@@ -401,7 +412,8 @@ describe('layOutTraffic', () => {
     const masters = ['master-1', 'master-2', 'master-3']
     const gate = { kind: 'Ingress', namespace: 'default', name: 'site', address: '' } as const
     const gates = ['a', 'b', 'c'].map((path) => ({
-      ...{ ...gate, path },
+      ...gate,
+      path,
       leads: [{ service: 'default/web', open: false }],
       urls: [],
     }))

@@ -104,7 +104,9 @@ function Machines({ room }: { readonly room: Room }) {
   const { width, height, scale } = layout
   const surface = useMemo(
     () => ({
-      ...{ width, height, scale },
+      width,
+      height,
+      scale,
       rects: () => stageRects(places),
       rectOf: stageRectOf.bind(undefined, places),
     }),

@@ -17,8 +17,12 @@ export interface Workload {
 export function workloadsOf({ cluster, lab }: Session): readonly Workload[] {
   const { deployments, replicaSets, statefulSets, daemonSets, jobs, cronJobs } = cluster
   const all: readonly KubeObject[] = [
-    ...[...deployments.all(), ...statefulSets.all(), ...replicaSets.all()],
-    ...[...daemonSets.all(), ...jobs.all(), ...cronJobs.all()],
+    ...deployments.all(),
+    ...statefulSets.all(),
+    ...replicaSets.all(),
+    ...daemonSets.all(),
+    ...jobs.all(),
+    ...cronJobs.all(),
   ]
   const epochMs = lab.get()?.epochMs ?? 0
   return all

@@ -2,12 +2,16 @@ import type { IFunctionIdentifier, Terminal } from '@xterm/xterm'
 
 /** Commands that would make the terminal type an answer: whoever prints them must not type. */
 const questions: readonly IFunctionIdentifier[] = [
-  ...[{ final: 'c' }, { prefix: '>', final: 'c' }, { prefix: '=', final: 'c' }, { final: 'n' }],
-  ...[{ prefix: '?', final: 'n' }, { final: 't' }, { intermediates: '$', final: 'p' }],
-  ...[
-    { prefix: '?', intermediates: '$', final: 'p' },
-    { prefix: '>', final: 'q' },
-  ],
+  { final: 'c' },
+  { prefix: '>', final: 'c' },
+  { prefix: '=', final: 'c' },
+  { final: 'n' },
+  { prefix: '?', final: 'n' },
+  { final: 't' },
+  { intermediates: '$', final: 'p' },
+
+  { prefix: '?', intermediates: '$', final: 'p' },
+  { prefix: '>', final: 'q' },
 ]
 /** Title, colors, links and clipboard: none of them is for what runs in a cluster. */
 const pageCommands = [0, 1, 2, 4, 8, 10, 11, 12, 52, 104, 110, 111, 112]

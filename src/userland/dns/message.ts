@@ -41,7 +41,12 @@ export interface DnsMessage {
 }
 
 const responseCodes: readonly ResponseCode[] = [
-  ...(['NOERROR', 'FORMERR', 'SERVFAIL', 'NXDOMAIN', 'NOTIMP', 'REFUSED'] as const),
+  'NOERROR',
+  'FORMERR',
+  'SERVFAIL',
+  'NXDOMAIN',
+  'NOTIMP',
+  'REFUSED',
 ]
 const classIn = 1
 const typeOpt = 41

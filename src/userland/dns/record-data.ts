@@ -2,28 +2,24 @@ import { formatIpv6, parseIpv6 } from '../../api/machinery/ipv6'
 
 /** What record types are called, and their numbers. */
 export const recordTypes: ReadonlyMap<string, number> = new Map([
-  ...([
-    ['A', 1],
-    ['NS', 2],
-    ['CNAME', 5],
-    ['SOA', 6],
-    ['PTR', 12],
-    ['HINFO', 13],
-  ] as const),
-  ...([
-    ['MX', 15],
-    ['TXT', 16],
-    ['AAAA', 28],
-    ['SRV', 33],
-    ['NAPTR', 35],
-    ['DS', 43],
-  ] as const),
-  ...([
-    ['HTTPS', 65],
-    ['AXFR', 252],
-    ['ANY', 255],
-    ['CAA', 257],
-  ] as const),
+  ['A', 1],
+  ['NS', 2],
+  ['CNAME', 5],
+  ['SOA', 6],
+  ['PTR', 12],
+  ['HINFO', 13],
+
+  ['MX', 15],
+  ['TXT', 16],
+  ['AAAA', 28],
+  ['SRV', 33],
+  ['NAPTR', 35],
+  ['DS', 43],
+
+  ['HTTPS', 65],
+  ['AXFR', 252],
+  ['ANY', 255],
+  ['CAA', 257],
 ])
 
 /** Where the bytes of a record's data come from. */
@@ -91,10 +87,9 @@ export function readRecordData(type: string, reader: RecordData, length: number)
     case 'SRV':
       return `${reader.short()} ${reader.short()} ${reader.short()} ${reader.name()}`
     case 'SOA':
-      return [
-        ...[reader.name(), reader.name()],
-        ...Array.from({ length: 5 }, () => reader.long()),
-      ].join(' ')
+      return [reader.name(), reader.name(), ...Array.from({ length: 5 }, () => reader.long())].join(
+        ' ',
+      )
     default: {
       const texts: string[] = []
       for (let left = length; left > 0; ) {

@@ -10,7 +10,9 @@ const files = once(() => imageTree({ 'app/server': newProgram('guess') }, base.f
 /** The stand-in for an image that the catalogue does not have. */
 export function guessedImage(repository: string, sizeBytes: number): Image {
   return {
-    ...{ repository, sizeBytes, files },
+    repository,
+    sizeBytes,
+    files,
     base: base.name,
     entrypoint: ['/app/server'],
     cmd: [],

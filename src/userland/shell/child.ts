@@ -46,7 +46,13 @@ export function startChild(
   if (!('program' in found)) return found
   const self = computer.processes.find(process.pid)
   const child = computer.processes.start({
-    ...{ input, output, errors, terminal, ...changes, ...found, parent: process.pid },
+    input,
+    output,
+    errors,
+    terminal,
+    ...changes,
+    ...found,
+    parent: process.pid,
     ...(self && !changes.isApart ? { group: self.group } : {}),
     ignored: self?.ignored ?? [],
   })

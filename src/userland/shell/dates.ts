@@ -3,8 +3,18 @@ import { type Micros, seconds } from '../../sim/time'
 
 const days = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday']
 const months = [
-  ...['January', 'February', 'March', 'April', 'May', 'June', 'July', 'August'],
-  ...['September', 'October', 'November', 'December'],
+  'January',
+  'February',
+  'March',
+  'April',
+  'May',
+  'June',
+  'July',
+  'August',
+  'September',
+  'October',
+  'November',
+  'December',
 ]
 
 interface Moment {
@@ -27,8 +37,14 @@ function momentOf(time: Micros): Moment {
   const second = Math.floor(rest / seconds(1))
   const { year, month, day } = dateOf(dayCount)
   return {
-    ...{ year, month, day, hour: Math.floor(second / 3600), minute: Math.floor(second / 60) % 60 },
-    ...{ second: second % 60, micro: rest % seconds(1), weekday: weekdayOf(dayCount) },
+    year,
+    month,
+    day,
+    hour: Math.floor(second / 3600),
+    minute: Math.floor(second / 60) % 60,
+    second: second % 60,
+    micro: rest % seconds(1),
+    weekday: weekdayOf(dayCount),
     yearDay: dayCount - daysOf(year, 1, 1),
   }
 }
@@ -73,18 +89,43 @@ function partOf(at: Moment, time: Micros, kind: string): Part | undefined {
   const monthName = months[month - 1] as string
   const week = isoWeek(at)
   const parts: { readonly [kind: string]: Part } = {
-    ...{ '%': ['%'], n: ['\n'], t: ['\t'] },
-    ...{ a: [dayName.slice(0, 3)], A: [dayName], w: [weekday], u: [weekday || 7] },
-    ...{ b: [monthName.slice(0, 3)], h: [monthName.slice(0, 3)], B: [monthName], m: [month, 2] },
-    ...{ d: [day, 2], e: [day, 2, ' '], j: [yearDay + 1, 3], q: [Math.ceil(month / 3)] },
-    ...{ Y: [year, 4], y: [year % 100, 2], C: [Math.floor(year / 100), 2] },
-    ...{ G: [week.year, 4], g: [week.year % 100, 2], V: [week.number, 2] },
+    '%': ['%'],
+    n: ['\n'],
+    t: ['\t'],
+    a: [dayName.slice(0, 3)],
+    A: [dayName],
+    w: [weekday],
+    u: [weekday || 7],
+    b: [monthName.slice(0, 3)],
+    h: [monthName.slice(0, 3)],
+    B: [monthName],
+    m: [month, 2],
+    d: [day, 2],
+    e: [day, 2, ' '],
+    j: [yearDay + 1, 3],
+    q: [Math.ceil(month / 3)],
+    Y: [year, 4],
+    y: [year % 100, 2],
+    C: [Math.floor(year / 100), 2],
+    G: [week.year, 4],
+    g: [week.year % 100, 2],
+    V: [week.number, 2],
     U: [Math.floor((yearDay + 7 - weekday) / 7), 2],
     W: [Math.floor((yearDay + 7 - ((weekday + 6) % 7)) / 7), 2],
-    ...{ H: [hour, 2], k: [hour, 2, ' '], I: [hour % 12 || 12, 2], l: [hour % 12 || 12, 2, ' '] },
-    ...{ p: [hour < 12 ? 'AM' : 'PM'], P: [hour < 12 ? 'am' : 'pm'], M: [minute, 2] },
-    ...{ S: [second, 2], N: [micro * 1_000, 9], s: [Math.floor(time / seconds(1))] },
-    ...{ z: ['+0000'], ':z': ['+00:00'], '::z': ['+00:00:00'], Z: ['UTC'] },
+    H: [hour, 2],
+    k: [hour, 2, ' '],
+    I: [hour % 12 || 12, 2],
+    l: [hour % 12 || 12, 2, ' '],
+    p: [hour < 12 ? 'AM' : 'PM'],
+    P: [hour < 12 ? 'am' : 'pm'],
+    M: [minute, 2],
+    S: [second, 2],
+    N: [micro * 1_000, 9],
+    s: [Math.floor(time / seconds(1))],
+    z: ['+0000'],
+    ':z': ['+00:00'],
+    '::z': ['+00:00:00'],
+    Z: ['UTC'],
   }
   return parts[kind]
 }

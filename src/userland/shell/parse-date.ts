@@ -3,8 +3,14 @@ import { type Micros, seconds } from '../../sim/time'
 
 const day = seconds(86_400)
 const units: { readonly [name: string]: Micros } = {
-  ...{ sec: seconds(1), second: seconds(1), min: seconds(60), minute: seconds(60) },
-  ...{ hour: seconds(3_600), day, week: 7 * day, fortnight: 14 * day },
+  sec: seconds(1),
+  second: seconds(1),
+  min: seconds(60),
+  minute: seconds(60),
+  hour: seconds(3_600),
+  day,
+  week: 7 * day,
+  fortnight: 14 * day,
 }
 const monthNames = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ')
 const dayNames = 'sun mon tue wed thu fri sat'.split(' ')

@@ -82,7 +82,11 @@ class ClusterAutoscaler implements Process {
     this.#newTrial = trials(this.#informers)
     this.#status = new StatusMap(env, client)
     this.#removal = new NodeRemoval({
-      ...{ env, client, provider: this.#provider, recorder: this.#recorder, pods: this.#pods },
+      env,
+      client,
+      provider: this.#provider,
+      recorder: this.#recorder,
+      pods: this.#pods,
     })
     const lead = () => void env.spawn(this.#lead())
     const candidate = client.as(identity, 'leader-election')

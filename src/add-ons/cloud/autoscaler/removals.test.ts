@@ -4,7 +4,9 @@ import { nextRemovals } from './removals'
 
 const [a, b] = [{ name: 'a' }, { name: 'b' }] as unknown as readonly [InstanceGroup, InstanceGroup]
 const node = (name: string, group: InstanceGroup, ...pods: readonly string[]) => ({
-  ...{ name, group, pods },
+  name,
+  group,
+  pods,
 })
 
 it.each([

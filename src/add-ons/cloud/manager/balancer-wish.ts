@@ -48,7 +48,9 @@ export function balancerWish(service: Service, targets: readonly string[]): Bala
     ...(spec.loadBalancerIP ? { ip: spec.loadBalancerIP } : {}),
     families: familiesOf(service),
     ports: (spec.ports ?? []).map(({ protocol = 'TCP', port, nodePort = 0 }) => ({
-      ...{ protocol, port, nodePort },
+      protocol,
+      port,
+      nodePort,
     })),
     sourceRanges: spec.loadBalancerSourceRanges ?? [],
     keepsClients: spec.sessionAffinity === 'ClientIP',

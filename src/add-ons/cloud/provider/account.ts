@@ -137,7 +137,9 @@ export class CloudAccount {
     this.#manner = manner
     this.#region = region
     this.#groups = groups.map((group) => ({
-      ...{ ...group, members: new Set(group.members), size: group.members.length },
+      ...group,
+      members: new Set(group.members),
+      size: group.members.length,
     }))
     const instances = groups.reduce((sum, { max }) => sum + max, quotaBeside)
     const cpus = instances * coresPerInstance
@@ -329,7 +331,9 @@ export class CloudAccount {
     const rent = instances.reduce((sum, { millsPerHour }) => sum + millsPerHour, 0)
     const masters = this.#isHosted ? millsPerControlPlane : 0
     const quotas = quotaNames.map((name) => ({
-      ...{ name, used: this.#used(name), max: this.#quotas[name] },
+      name,
+      used: this.#used(name),
+      max: this.#quotas[name],
     }))
     return {
       region: this.#region,
@@ -338,7 +342,11 @@ export class CloudAccount {
       instances,
       balancers,
       groups: this.groups().map(({ name, type, min, max, size }) => ({
-        ...{ name, type, min, max, size },
+        name,
+        type,
+        min,
+        max,
+        size,
       })),
       millsPerHour: rent + masters + balancers.length * millsPerBalancer,
     }

@@ -63,8 +63,10 @@ function settingsOf({ args, block }: Directive, keys: readonly ZoneKey[]) {
       if (most !== undefined) checkTime(most)
       const own = limits[name]
       limits[name] = {
-        ...{ capacity: capacity ?? own.capacity, most: most ?? own.most },
-        ...{ least: least ?? own.least, off: own.off },
+        capacity: capacity ?? own.capacity,
+        most: most ?? own.most,
+        least: least ?? own.least,
+        off: own.off,
       }
     } else if (name === 'disable') {
       const [kind, ...zones] = words

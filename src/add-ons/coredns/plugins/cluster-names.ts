@@ -71,7 +71,8 @@ export class Names {
     const bare = (label: string) => label.replace(/^_/, '')
     return this.#service(
       {
-        ...{ namespace, service },
+        namespace,
+        service,
         ...(labels.length === 1 ? { host: first } : {}),
         ...(labels.length === 2 ? { port: bare(first), protocol: bare(second) } : {}),
       },

@@ -22,9 +22,24 @@ const upstreamsMax = 15
 const usualConcurrent = 1_000
 const patience = seconds(5)
 const options = new Set([
-  ...['except', 'force_tcp', 'prefer_udp', 'expire', 'max_idle_conns', 'read_timeout', 'max_fails'],
-  ...['max_connect_attempts', 'tls', 'tls_servername', 'policy', 'health_check', 'max_concurrent'],
-  ...['next', 'failfast_all_unhealthy_upstreams', 'failover', 'max_age', 'source_address'],
+  'except',
+  'force_tcp',
+  'prefer_udp',
+  'expire',
+  'max_idle_conns',
+  'read_timeout',
+  'max_fails',
+  'max_connect_attempts',
+  'tls',
+  'tls_servername',
+  'policy',
+  'health_check',
+  'max_concurrent',
+  'next',
+  'failfast_all_unhealthy_upstreams',
+  'failover',
+  'max_age',
+  'source_address',
 ])
 
 interface Settings {
@@ -49,7 +64,10 @@ function settingsOf(line: Directive, { read }: Surroundings): Settings {
   const [from, ...to] = args
   if (from === undefined || to.length === 0) wrongCount(line)
   let [except, policy, limit, isTcp]: [readonly string[], string, string, boolean] = [
-    ...([[], 'random', '', false] as const),
+    [],
+    'random',
+    '',
+    false,
   ]
   for (const option of block) {
     const [first = ''] = option.args
@@ -75,7 +93,11 @@ function settingsOf(line: Directive, { read }: Surroundings): Settings {
   }
   const concurrentMax = Number(limit) || usualConcurrent
   return {
-    ...{ from: readKey(from as string).zone, except, upstreams, policy, concurrentMax },
+    from: readKey(from as string).zone,
+    except,
+    upstreams,
+    policy,
+    concurrentMax,
     limit: `concurrent queries exceeded maximum ${concurrentMax}`,
   }
 }

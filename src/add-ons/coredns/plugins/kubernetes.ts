@@ -93,7 +93,13 @@ function settingsOf(line: Directive, keys: readonly ZoneKey[]): Settings {
   }
   const { labels, namespaces: namespaceLabels } = selectors
   return {
-    ...{ zones, primary, ttl, pods: pods as Naming['pods'], passesOn, ignoresEmpty, usesPodNames },
+    zones,
+    primary,
+    ttl,
+    pods: pods as Naming['pods'],
+    passesOn,
+    ignoresEmpty,
+    usesPodNames,
     selects: (service) => !labels || matchesLabels(labels, service.metadata.labels),
     exposes: (namespace, cluster) => {
       if (namespaces && !namespaces.has(namespace)) return false
@@ -137,7 +143,10 @@ class Backend {
     const { name, type } = query
     const { ttl } = this.#settings
     const record = (kind: string, data: string, owner = name): DnsRecord => ({
-      ...{ name: owner, type: kind, ttl, data },
+      name: owner,
+      type: kind,
+      ttl,
+      data,
     })
     if (type === 'TXT') {
       const texts = found.flatMap(({ text }) => text ?? [])

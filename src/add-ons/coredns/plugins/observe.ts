@@ -76,10 +76,20 @@ function lineOf(format: string, query: Query, reply: Reply, took: number): strin
     hasBit(answer.message, bit),
   )
   const values: { readonly [label: string]: string | number } = {
-    ...{ remote: query.client, port: query.port, '>id': message.id, type: query.type },
-    ...{ class: 'IN', name: query.name, proto: protocol, size: query.size, '>do': 'false' },
-    ...{ '>bufsize': protocol === 'tcp' ? 65_535 : (message.udpSize ?? 512), rcode: reply.code },
-    ...{ '>rflags': flags.join(','), rsize: answer.text.length, '>opcode': 0 },
+    remote: query.client,
+    port: query.port,
+    '>id': message.id,
+    type: query.type,
+    class: 'IN',
+    name: query.name,
+    proto: protocol,
+    size: query.size,
+    '>do': 'false',
+    '>bufsize': protocol === 'tcp' ? 65_535 : (message.udpSize ?? 512),
+    rcode: reply.code,
+    '>rflags': flags.join(','),
+    rsize: answer.text.length,
+    '>opcode': 0,
     duration: `${took / 1_000_000}s`,
   }
   return format.replace(/\{([^{}]+)\}/g, (_, label: string) => `${values[label] ?? '-'}`)

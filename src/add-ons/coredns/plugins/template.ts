@@ -85,7 +85,9 @@ function answerOf(template: Template, query: Query): Answer | undefined {
     return replyOf('SERVFAIL')
   const known = (records: readonly (DnsRecord | undefined)[]) => records as readonly DnsRecord[]
   return authoritative(known(all.answers), {
-    ...{ code, authority: known(all.authority), additional: known(additional) },
+    code,
+    authority: known(all.authority),
+    additional: known(additional),
   })
 }
 
@@ -109,7 +111,11 @@ function textAt(path: string, { query, zone, match }: Values): string {
   const [, name = '', key = ''] = /^\.(\w+)(?:\.(\w+))?$/.exec(path) ?? []
   if (name === 'Group') return match?.named.get(key) ?? ''
   const known: { readonly [name: string]: string } = {
-    ...{ Name: query.name, Zone: zone, Class: 'IN', Type: query.type, Remote: query.client },
+    Name: query.name,
+    Zone: zone,
+    Class: 'IN',
+    Type: query.type,
+    Remote: query.client,
     Question: query.name,
   }
   return Object.hasOwn(known, name) ? (known[name] as string) : ''

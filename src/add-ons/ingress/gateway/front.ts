@@ -20,7 +20,8 @@ function metadataOf(gateway: Gateway) {
   const { gatewayClassName, infrastructure } = gateway.spec
   const owner = { apiVersion: `${gatewayGroup}/v1`, kind: 'Gateway', name, uid, controller: true }
   return {
-    ...{ name: `${name}-${gatewayClassName}`, namespace },
+    name: `${name}-${gatewayClassName}`,
+    namespace,
     labels: {
       ...infrastructure?.labels,
       [gatewayLabel]: name,
@@ -72,7 +73,9 @@ export function frontSlice(
       },
     ],
     ports: portsOf(gateway).map((port) => ({
-      ...{ name: `port-${port}`, port: targets.get(port) ?? port, protocol: 'TCP' },
+      name: `port-${port}`,
+      port: targets.get(port) ?? port,
+      protocol: 'TCP',
     })),
   } as EndpointSlice
 }

@@ -47,7 +47,9 @@ const connectPatience: Micros = seconds(5)
 const usualPatience: Micros = seconds(15)
 
 const plain = (status: number, text: string): HttpAnswer => ({
-  ...{ status, headers: { 'Content-Type': 'text/plain' }, body: `${text}\n` },
+  status,
+  headers: { 'Content-Type': 'text/plain' },
+  body: `${text}\n`,
 })
 
 /** Answers by the routes that are attached to a Gateway. */

@@ -38,7 +38,10 @@ function candidatesOf({ route, hostnames }: Attachment): Candidate[] {
   return hosts.flatMap((hostname) =>
     route.rules.flatMap((rule) =>
       (rule.matches?.length ? rule.matches : [anything]).map((match) => ({
-        ...{ route, rule, match, hostname },
+        route,
+        rule,
+        match,
+        hostname,
       })),
     ),
   )

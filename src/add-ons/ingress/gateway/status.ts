@@ -102,7 +102,8 @@ export function routeWithStatus(
     )
     const { generation } = object.metadata
     return {
-      ...{ parentRef, controllerName },
+      parentRef,
+      controllerName,
       conditions: conditionsOf(verdicts, old?.conditions, generation, moment),
     }
   })

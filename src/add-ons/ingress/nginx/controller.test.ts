@@ -50,10 +50,12 @@ describe('ingress-nginx', () => {
     expect(address).toBe(node?.status?.hostIP)
     c.advance(seconds(5))
     expect(c.request('outside', `http://${address}/tea`)).toMatchObject({
-      ...{ status: 200, body: 'a cup of tea\n' },
+      status: 200,
+      body: 'a cup of tea\n',
     })
     expect(c.request('internet', `http://${address}/tea/green?x=1`)).toMatchObject({
-      ...{ status: 200, body: 'a cup of tea\n' },
+      status: 200,
+      body: 'a cup of tea\n',
     })
     expect(c.request('outside', `http://${address}/coffee`).body).toBe('a cup of coffee\n')
     const missing = c.request('outside', `http://${address}/teapot`)
@@ -62,7 +64,8 @@ describe('ingress-nginx', () => {
 
     const events = c.list(EVENTS, 'default').filter(({ reason }) => reason === 'Sync')
     expect(events[0]).toMatchObject({
-      ...{ message: 'Scheduled for sync', source: { component: 'nginx-ingress-controller' } },
+      message: 'Scheduled for sync',
+      source: { component: 'nginx-ingress-controller' },
     })
     const log = typed(c, 'kubectl logs -n ingress-nginx deploy/ingress-nginx-controller')
     expect(log).toMatch(

@@ -49,7 +49,8 @@ NGINX Ingress controller
 `
 
 const noSite: Site = siteOf({
-  ...{ ingresses: [], options: {} },
+  ingresses: [],
+  options: {},
   service: () => undefined,
   slices: () => [],
   certificate: () => undefined,
@@ -292,8 +293,12 @@ class IngressNginx implements Process {
     const given = parseGoDuration(this.#flags.text('election-ttl', '30s'))
     const ttl = typeof given === 'string' ? seconds(30) : given
     this.#election = new LeaderElection(this.#env, this.#client, {
-      ...{ namespace: pod.namespace, name, identity: pod.name },
-      ...{ leaseDuration: ttl, renewDeadline: ttl / 2, retryPeriod: ttl / 4 },
+      namespace: pod.namespace,
+      name,
+      identity: pod.name,
+      leaseDuration: ttl,
+      renewDeadline: ttl / 2,
+      retryPeriod: ttl / 4,
       onStartedLeading: () => {
         this.#info('leaderelection.go:272', `successfully acquired lease ${lock}`)
         this.#info('status.go:85', `"New leader elected" identity="${pod.name}"`)

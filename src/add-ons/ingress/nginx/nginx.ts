@@ -91,7 +91,13 @@ export class Nginx {
     const teller = way && new NginxTeller(this.#place.told, request, way)
     if (isSecure) teller?.shown(server)
     const about = {
-      ...{ visit, server, location, number, id: id.join(''), tried, host: server.host },
+      visit,
+      server,
+      location,
+      number,
+      id: id.join(''),
+      tried,
+      host: server.host,
       ...(teller ? { teller } : {}),
     }
     let given: HttpAnswer

@@ -30,7 +30,9 @@ function ingressOf(wish: Wish, age: number): Ingress {
   ])
   return {
     metadata: {
-      ...{ name, namespace: 'shop', creationTimestamp: `2026-01-01T00:00:${10 + age}Z` },
+      name,
+      namespace: 'shop',
+      creationTimestamp: `2026-01-01T00:00:${10 + age}Z`,
       annotations: Object.fromEntries(prefixed),
     },
     spec: {

@@ -114,8 +114,12 @@ function inOrder(ingresses: readonly Ingress[]): readonly Ingress[] {
 
 function draftsOf(all: readonly Rules[], world: World): Map<string, Draft> {
   const root: Location = {
-    ...{ path: '/', rulePath: '/', isExact: false, isDefault: true },
-    ...{ upstream: undefined, settings: noSettings },
+    path: '/',
+    rulePath: '/',
+    isExact: false,
+    isDefault: true,
+    upstream: undefined,
+    settings: noSettings,
   }
   const drafts = new Map<string, Draft>([
     [
@@ -180,7 +184,11 @@ function placePaths(
       if (!draft || !upstream || upstream.canary) continue
       const isExact = pathType === 'Exact'
       const location = {
-        ...{ path, rulePath: path, isExact, upstream: upstream.name, settings },
+        path,
+        rulePath: path,
+        isExact,
+        upstream: upstream.name,
+        settings,
         ingress: keyOf(ingress),
       }
       const at = draft.locations.findIndex((one) => one.path === path && one.isExact === isExact)

@@ -48,7 +48,11 @@ export function upstreamsOf(all: readonly Rules[], backends: Backends): Upstream
       const missing =
         endpoints.length > 0 ? undefined : missingPart(key, backends.service(key), port)
       upstreams.set(name, {
-        ...{ name, service: key, port, endpoints, canary: settings.canary },
+        name,
+        service: key,
+        port,
+        endpoints,
+        canary: settings.canary,
         ...(missing === undefined ? {} : { missing }),
       })
     }

@@ -82,12 +82,16 @@ describe('a new Service', () => {
 
 describe('a change of a Service', () => {
   const both = {
-    ...{ ipFamilyPolicy: 'PreferDualStack', ipFamilies: dual },
-    ...{ clusterIP: v4, clusterIPs: [v4, v6] },
+    ipFamilyPolicy: 'PreferDualStack',
+    ipFamilies: dual,
+    clusterIP: v4,
+    clusterIPs: [v4, v6],
   }
   const one = {
-    ...{ ipFamilyPolicy: 'SingleStack', ipFamilies: single },
-    ...{ clusterIP: v4, clusterIPs: [v4] },
+    ipFamilyPolicy: 'SingleStack',
+    ipFamilies: single,
+    clusterIP: v4,
+    clusterIPs: [v4],
   }
 
   it('to one family keeps the first', () => {

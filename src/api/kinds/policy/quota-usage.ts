@@ -15,8 +15,13 @@ import { qosClass } from '../pod/qos'
 
 /** Kinds whose number has a name of its own beside `count/…`. */
 const shortNames = new Set([
-  ...['pods', 'services', 'persistentvolumeclaims', 'configmaps', 'secrets'],
-  ...['resourcequotas', 'replicationcontrollers'],
+  'pods',
+  'services',
+  'persistentvolumeclaims',
+  'configmaps',
+  'secrets',
+  'resourcequotas',
+  'replicationcontrollers',
 ])
 const ofStorageClass = '.storageclass.storage.k8s.io/'
 const one = quantityOf(1)

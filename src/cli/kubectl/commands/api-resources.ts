@@ -63,13 +63,11 @@ function inOrder(found: readonly ApiResource[], order: string): readonly ApiReso
 function cellsOf(resource: ApiResource, isWide: boolean): string[] {
   const { shortNames, namespaced, kind, verbs, categories } = resource
   return [
-    ...[
-      resource.resource,
-      shortNames.join(','),
-      groupVersionOf(resource),
-      String(namespaced),
-      kind,
-    ],
+    resource.resource,
+    shortNames.join(','),
+    groupVersionOf(resource),
+    String(namespaced),
+    kind,
     ...(isWide ? [verbs.join(','), categories.join(',')] : []),
   ]
 }

@@ -123,7 +123,13 @@ function archiveOf(call: Call, path: string, name: string): Bytes {
 function memberOf(node: FileNode, name: string): Member {
   const { mode, uid, gid, modified } = node
   return {
-    ...{ mode, uid, gid, modified, user: '', group: '', content: '' },
+    mode,
+    uid,
+    gid,
+    modified,
+    user: '',
+    group: '',
+    content: '',
     path: node.type === 'folder' ? `${name}/` : name,
     type: node.type === 'device' ? 'other' : node.type,
     target: node.type === 'link' ? node.target : '',

@@ -71,7 +71,8 @@ it('takes the beginning of a name, and many objects without their events', () =>
   expect(text.match(/^Name: +web-/gm)).toHaveLength(2)
   expect(text).not.toContain('Events:')
   expect(type('kubectl describe pod nobody')).toEqual({
-    ...{ stdout: '', stderr: 'Error from server (NotFound): pods "nobody" not found\n' },
+    stdout: '',
+    stderr: 'Error from server (NotFound): pods "nobody" not found\n',
     exitCode: 1,
   })
 })

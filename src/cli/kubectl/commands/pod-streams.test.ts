@@ -58,7 +58,8 @@ it.each([
 
 it('hands the input of exec on, to its end', () => {
   expect(type('echo "echo given; exit 4" | kubectl exec -i two -c web -- sh')).toMatchObject({
-    ...{ stdout: 'given\n', exitCode: 4 },
+    stdout: 'given\n',
+    exitCode: 4,
   })
   expect(type('kubectl exec -i two -c side -- sh\nhostname\nexit 0')).toMatchObject({
     stdout: 'two\n',

@@ -92,13 +92,18 @@ test('preferences give commands other names and other flags', () => {
 
 test('waits for a condition where conditions are null', () => {
   const definition = {
-    ...{ apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition' },
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
     metadata: { name: 'cups.tea.example' },
     spec: {
-      ...{ group: 'tea.example', scope: 'Namespaced', names: { plural: 'cups', kind: 'Cup' } },
+      group: 'tea.example',
+      scope: 'Namespaced',
+      names: { plural: 'cups', kind: 'Cup' },
       versions: [
         {
-          ...{ name: 'v1', served: true, storage: true },
+          name: 'v1',
+          served: true,
+          storage: true,
           schema: { openAPIV3Schema: { type: 'object' } },
         },
       ],

@@ -77,8 +77,15 @@ const describers: { readonly [kind: string]: Describer } = {
 
 /** What is told of these has no events. */
 const withoutEvents = new Set([
-  ...['Namespace', 'ResourceQuota', 'LimitRange', 'Secret', 'NetworkPolicy'],
-  ...['Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding'],
+  'Namespace',
+  'ResourceQuota',
+  'LimitRange',
+  'Secret',
+  'NetworkPolicy',
+  'Role',
+  'ClusterRole',
+  'RoleBinding',
+  'ClusterRoleBinding',
 ])
 
 /** The whole text of one object. */

@@ -8,7 +8,11 @@ import type { Description } from './description'
 import { sortedKeys, stamp } from './values'
 
 const LIMITRANGES: ResourceRef<LimitRange> = {
-  ...{ group: '', version: 'v1', resource: 'limitranges', kind: 'LimitRange', namespaced: true },
+  group: '',
+  version: 'v1',
+  resource: 'limitranges',
+  kind: 'LimitRange',
+  namespaced: true,
 }
 
 /** What a scope selects. */
@@ -24,7 +28,12 @@ const scopeTexts: { readonly [scope: string]: string } = {
 }
 
 const limitTitles = [
-  ...['Type', 'Resource', 'Min', 'Max', 'Default Request', 'Default Limit'],
+  'Type',
+  'Resource',
+  'Min',
+  'Max',
+  'Default Request',
+  'Default Limit',
   'Max Limit/Request Ratio',
 ]
 const rule = (title: string) => '-'.repeat(title.length)

@@ -53,7 +53,9 @@ export function kernelTables(around: Around): readonly Table[] {
     const to = `${ip}:${port}`
     nat.add('CNI-HOSTPORT-DNAT', {
       ...(hostIp === '' ? {} : { destination: hostIp }),
-      ...{ protocol, matches: [toPort(protocol, Number(hostPort))], target: 'DNAT' },
+      protocol,
+      matches: [toPort(protocol, Number(hostPort))],
+      target: 'DNAT',
       options: { saved: `--to-destination ${to}`, listed: `to:${to}` },
     })
   }
@@ -72,7 +74,9 @@ function addKubeletRules(filter: Chains, isSix: boolean): void {
   }
   const foreign = inState('RELATED,ESTABLISHED,DNAT', '! ')
   filter.add('KUBE-FIREWALL', {
-    ...{ source: '! 127.0.0.0/8', destination: '127.0.0.0/8', target: 'DROP' },
+    source: '! 127.0.0.0/8',
+    destination: '127.0.0.0/8',
+    target: 'DROP',
     matches: [comment('block incoming localnet connections'), foreign],
   })
 }

@@ -53,7 +53,8 @@ export function writeServices(ports: readonly ServicePortView[], to: Written): v
 /** What leads packets that go to nobody, or come from where they may not, to their chains. */
 function addFrame(filter: Chains): void {
   const jump = (text: string, target: string, ...first: readonly Match[]): Rule => ({
-    ...{ matches: [...first, comment(text)], target },
+    matches: [...first, comment(text)],
+    target,
   })
   const isNew = inState('NEW')
   const guard = jump('kubernetes load balancer firewall', 'KUBE-PROXY-FIREWALL', isNew)
@@ -94,8 +95,9 @@ export function addMasquerade(nat: Chains): void {
     { matches: [marked('0x4000/0x4000', '! ')], target: 'RETURN' },
     { target: 'MARK', options: clear },
     {
-      ...{ matches: [comment('kubernetes service traffic requiring SNAT')] },
-      ...{ target: 'MASQUERADE', options: randomly },
+      matches: [comment('kubernetes service traffic requiring SNAT')],
+      target: 'MASQUERADE',
+      options: randomly,
     },
   )
 }
@@ -103,8 +105,10 @@ export function addMasquerade(nat: Chains): void {
 const chainsOf = ({ name, protocol }: ServicePortView) => {
   const hash = hashOf(`${name}${protocol}`, 16)
   return {
-    ...{ cluster: `KUBE-SVC-${hash}`, local: `KUBE-SVL-${hash}` },
-    ...{ outside: `KUBE-EXT-${hash}`, firewall: `KUBE-FW-${hash}` },
+    cluster: `KUBE-SVC-${hash}`,
+    local: `KUBE-SVL-${hash}`,
+    outside: `KUBE-EXT-${hash}`,
+    firewall: `KUBE-FW-${hash}`,
   }
 }
 
@@ -116,7 +120,10 @@ function addEntries(view: ServicePortView, { nat, filter }: Written): void {
   const { name, protocol, port, nodePort, hasEndpoints, cluster, local } = view
   const chains = chainsOf(view)
   const to = (destination: string, text: string, target: string): Rule => ({
-    ...{ destination, protocol, matches: [comment(text), toPort(protocol, port)], target },
+    destination,
+    protocol,
+    matches: [comment(text), toPort(protocol, port)],
+    target,
   })
   const drop = hasEndpoints
     ? { text: `${name} has no local endpoints`, target: 'DROP' }
@@ -152,7 +159,9 @@ function addEntries(view: ServicePortView, { nat, filter }: Written): void {
   }
   if (outside.length > 0) return
   filter.add('KUBE-EXTERNAL-SERVICES', {
-    ...{ protocol, matches: [comment(drop.text), ofType('dst'), atNode], target: drop.target },
+    protocol,
+    matches: [comment(drop.text), ofType('dst'), atNode],
+    target: drop.target,
     ...(drop.options ? { options: drop.options } : {}),
   })
 }
@@ -165,14 +174,18 @@ function addChains(view: ServicePortView, { nat, podRange }: Written): void {
   const inside = view.isInsideLocal ? local : cluster
   if (inside.length > 0) {
     nat.add(view.isInsideLocal ? chains.local : chains.cluster, {
-      ...{ source: `! ${podRange}`, destination: clusterIp, protocol, target: mark },
+      source: `! ${podRange}`,
+      destination: clusterIp,
+      protocol,
+      target: mark,
       matches: [comment(`${name} cluster IP`), toPort(protocol, port)],
     })
   }
   if (view.isExposed && hasEndpoints) {
     const end = `${name} external destinations`
     const said = (text: string, rule: Rule): Rule => ({
-      ...{ ...rule, matches: [comment(`${text} ${end}`), ...(rule.matches ?? [])] },
+      ...rule,
+      matches: [comment(`${text} ${end}`), ...(rule.matches ?? [])],
     })
     const fromNode = { matches: [ofType('src')] }
     if (!view.isOutsideLocal) {
@@ -255,7 +268,8 @@ function addEndpoint(view: ServicePortView, nat: Chains, backend: Backend): void
         ...(affinitySeconds > 0 ? [remember] : []),
         { saved: `-m ${protocol}`, listed: protocol },
       ],
-      ...{ target: 'DNAT', options: { saved: `--to-destination ${to}`, listed: `to:${to}` } },
+      target: 'DNAT',
+      options: { saved: `--to-destination ${to}`, listed: `to:${to}` },
     },
   )
 }

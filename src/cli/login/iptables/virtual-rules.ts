@@ -75,8 +75,9 @@ export function writeVirtual(sets: readonly IpSet[], { nat, filter, podRange }: 
     ...served.map((name) => ({ matches: [inSet(`KUBE-${name}`, both)], ...back })),
     { matches: [inSet(health, 'dst')], ...back },
     {
-      ...{ matches: [inState('NEW'), inSet('KUBE-IPVS-IPS', 'dst')] },
-      ...{ target: 'REJECT', options: refused },
+      matches: [inState('NEW'), inSet('KUBE-IPVS-IPS', 'dst')],
+      target: 'REJECT',
+      options: refused,
     },
   )
 }

@@ -58,8 +58,11 @@ const headerOf = ({ type }: IpSet): string =>
   type === 'bitmap:port' ? `range 0-${portsMax}` : 'family inet hashsize 1024 maxelem 65536'
 
 const revisions: { readonly [type in IpSet['type']]: number } = {
-  ...{ 'hash:ip,port': 7, 'hash:ip,port,ip': 7, 'hash:ip,port,net': 9 },
-  ...{ 'bitmap:port': 3, 'hash:ip': 6 },
+  'hash:ip,port': 7,
+  'hash:ip,port,ip': 7,
+  'hash:ip,port,net': 9,
+  'bitmap:port': 3,
+  'hash:ip': 6,
 }
 
 function listedText(set: IpSet, references: number, isTerse: boolean): string {

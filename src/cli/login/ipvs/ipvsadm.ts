@@ -50,7 +50,9 @@ export function ipvsadm(env: ProcessEnv, nodeIps: readonly string[]): Program {
       const totals = (service: VirtualService, server: string) => {
         const { ip, port, protocol } = service
         return kernel.servers.totals({
-          ...{ protocol: protocol as Connection['protocol'], virtual: withPort(ip, port), server },
+          protocol: protocol as Connection['protocol'],
+          virtual: withPort(ip, port),
+          server,
         })
       }
       yield* process.print(statisticsText(services, totals))

@@ -17,11 +17,15 @@ interface Certificate {
 }
 
 const signed = (name: string, authority: string, purpose: string): Certificate => ({
-  ...{ name, authority, purpose: `certificate ${purpose}` },
+  name,
+  authority,
+  purpose: `certificate ${purpose}`,
   file: `pki/${name.replace(/^etcd-/, 'etcd/')}.crt`,
 })
 const embedded = (name: string, user: string): Certificate => ({
-  ...{ name, authority: 'ca', file: name },
+  name,
+  authority: 'ca',
+  file: name,
   purpose: `certificate embedded in the kubeconfig file for ${user}`,
 })
 

@@ -28,7 +28,9 @@ export function proxyTable(kernel: KernelNetwork, around: Around): NftTable | un
   if (proxy.mode !== 'nftables') return undefined
   const ports = servicePortsOf(rules, place, around.nodeIp)
   const chain = (name: string, ...lines: readonly string[]): NftObject => ({
-    ...{ kind: 'chain', name, lines },
+    kind: 'chain',
+    name,
+    lines,
   })
   const isSix = around.nodeIp.includes(':')
   const range = proxy.serviceRanges?.find(({ size }) => (typeof size === 'bigint') === isSix)
@@ -40,10 +42,13 @@ export function proxyTable(kernel: KernelNetwork, around: Around): NftTable | un
     ? [`ip daddr ${rangeText(range)} drop comment "Drop traffic to unallocated ClusterIPs"`]
     : []
   return {
-    ...{ family: 'ip', name: 'kube-proxy', comment: 'rules for kube-proxy' },
+    family: 'ip',
+    name: 'kube-proxy',
+    comment: 'rules for kube-proxy',
     objects: [
       {
-        ...{ kind: 'counter', name: counter },
+        kind: 'counter',
+        name: counter,
         lines: [
           'comment "track packets sent to invalid ports of cluster ips"',
           'packets 0 bytes 0',
@@ -57,22 +62,26 @@ export function proxyTable(kernel: KernelNetwork, around: Around): NftTable | un
         `${isNew} firewall-check`,
       ),
       chain(
-        ...(['filter-input', hook('filter', 'input', '-110')] as const),
+        'filter-input',
+        hook('filter', 'input', '-110'),
         `${isNew} nodeport-endpoints-check`,
         `${isNew} service-endpoints-check`,
       ),
       chain(
-        ...(['filter-forward', hook('filter', 'forward', '-110')] as const),
+        'filter-forward',
+        hook('filter', 'forward', '-110'),
         `${isNew} service-endpoints-check`,
         `${isNew} cluster-ips-check`,
       ),
       chain(
-        ...(['filter-output', hook('filter', 'output', '-110')] as const),
+        'filter-output',
+        hook('filter', 'output', '-110'),
         `${isNew} service-endpoints-check`,
         `${isNew} firewall-check`,
       ),
       chain(
-        ...(['filter-output-post-dnat', hook('filter', 'output', '-90')] as const),
+        'filter-output-post-dnat',
+        hook('filter', 'output', '-90'),
         `${isNew} cluster-ips-check`,
       ),
       chain('nat-prerouting', hook('nat', 'prerouting', 'dstnat'), 'jump services'),
@@ -111,7 +120,8 @@ function setsOf(
 ): readonly NftObject[] {
   const clusterIps = [...new Set(ports.map(({ clusterIp }) => clusterIp))]
   const set = (name: string, comment: string, elements: readonly string[]): NftObject => ({
-    ...{ kind: 'set', name },
+    kind: 'set',
+    name,
     lines: [addressType, `comment "${comment}"`, ...elementsLine(elements, 2)],
   })
   const affinities = ports.flatMap((view) => {
@@ -127,9 +137,12 @@ function setsOf(
           return `${key.slice(start.length)} expires ${timeText(left)}`
         })
       return {
-        ...{ kind: 'set', name: `affinity-${endpointChain(view, backend)}` },
+        kind: 'set',
+        name: `affinity-${endpointChain(view, backend)}`,
         lines: [
-          ...[addressType, 'size 65535', 'flags dynamic,timeout'],
+          addressType,
+          'size 65535',
+          'flags dynamic,timeout',
           `timeout ${timeText(affinitySeconds)}`,
           ...elementsLine(clients),
         ],
@@ -166,7 +179,8 @@ const hasFirewall = ({ balancerIps, sourceRanges }: ServicePortView): boolean =>
 
 function mapsOf(ports: readonly ServicePortView[]): readonly NftObject[] {
   const map = (name: string, type: string, comment: string, elements: readonly string[]) => ({
-    ...({ kind: 'map', name } as const),
+    kind: 'map' as const,
+    name,
     lines: [type, `comment "${comment}"`, ...elementsLine(elements)],
   })
   const at = ({ protocol, port }: ServicePortView, ip: string) => `${ip} . ${protocol} . ${port}`
@@ -191,19 +205,22 @@ function mapsOf(ports: readonly ServicePortView[]): readonly NftObject[] {
   const atNodes = ports.filter(({ nodePort }) => nodePort > 0)
   return [
     map(
-      ...(['no-endpoint-services', serviceType] as const),
+      'no-endpoint-services',
+      serviceType,
       'vmap to drop or reject packets to services with no endpoints',
       unserved,
     ),
     map(
-      ...(['no-endpoint-nodeports', portType] as const),
+      'no-endpoint-nodeports',
+      portType,
       'vmap to drop or reject packets to service nodeports with no endpoints',
       atNodes
         .filter((view) => outsideOf(view).length === 0)
         .map((view) => atNode(view) + said(view)),
     ),
     map(
-      ...(['firewall-ips', serviceType] as const),
+      'firewall-ips',
+      serviceType,
       'destinations that are subject to LoadBalancerSourceRanges',
       ports
         .filter(hasFirewall)
@@ -211,13 +228,11 @@ function mapsOf(ports: readonly ServicePortView[]): readonly NftObject[] {
           view.balancerIps.map((ip) => `${at(view, ip)} : goto firewall-${portChain(view)}`),
         ),
     ),
+    map('service-ips', serviceType, 'ClusterIP, ExternalIP and LoadBalancer IP traffic', services),
     map(
-      ...(['service-ips', serviceType] as const),
-      'ClusterIP, ExternalIP and LoadBalancer IP traffic',
-      services,
-    ),
-    map(
-      ...(['service-nodeports', portType, 'NodePort traffic'] as const),
+      'service-nodeports',
+      portType,
+      'NodePort traffic',
       atNodes
         .filter(({ hasEndpoints }) => hasEndpoints)
         .map((view) => `${atNode(view)} : goto external-${portChain(view)}`),

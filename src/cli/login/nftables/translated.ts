@@ -2,8 +2,11 @@ import type { Match, Rule, Table } from '../iptables/table'
 import type { NftObject, NftTable } from './table'
 
 const hooks: { readonly [chain: string]: string } = {
-  ...{ PREROUTING: 'prerouting', INPUT: 'input', FORWARD: 'forward' },
-  ...{ OUTPUT: 'output', POSTROUTING: 'postrouting' },
+  PREROUTING: 'prerouting',
+  INPUT: 'input',
+  FORWARD: 'forward',
+  OUTPUT: 'output',
+  POSTROUTING: 'postrouting',
 }
 
 /** Where a chain of the kernel's own stands among others at its hook. */
@@ -19,7 +22,8 @@ export function translated({ name, chains }: Table): NftTable {
     const type = name === 'nat' ? 'nat' : 'filter'
     const head = `type ${type} hook ${at} priority ${priorityOf(name, chain.name)}; policy accept;`
     return {
-      ...{ kind: 'chain', name: chain.name },
+      kind: 'chain',
+      name: chain.name,
       lines: [...(at ? [head] : []), ...chain.rules.map(ruleText)],
     }
   })

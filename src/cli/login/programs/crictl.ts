@@ -200,13 +200,17 @@ const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
       createdAt: formatMicroTime(createdAt),
       startedAt: formatMicroTime(startedAt),
       finishedAt: formatMicroTime(finishedAt),
-      ...{ exitCode, reason, message: found.message },
+      exitCode,
+      reason,
+      message: found.message,
       image: { image: found.imageName },
       imageRef: found.imageId,
       labels: labelsOf(call.cri, found),
       annotations: config.annotations,
       mounts: (config.mounts ?? []).map(({ path, hostPath, readOnly }) => ({
-        ...{ containerPath: path, hostPath, readonly: readOnly },
+        containerPath: path,
+        hostPath,
+        readonly: readOnly,
       })),
     }
     yield* call.process.write(bytesOf(`${JSON.stringify({ status }, null, 2)}\n`))

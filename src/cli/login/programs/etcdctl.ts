@@ -182,9 +182,16 @@ const commands: { readonly [name: string]: (call: Call) => Task<number> } = {
     if (!status) return 1
     const { header, version, leader, raftIndex, raftAppliedIndex, isLearner } = status
     const cells = [
-      ...[call.endpoints[0] ?? '', header.memberId.toString(16), version, `${status.keys} keys`],
-      ...[String(leader === header.memberId), String(isLearner), String(header.raftTerm)],
-      ...[String(raftIndex), String(raftAppliedIndex), ''],
+      call.endpoints[0] ?? '',
+      header.memberId.toString(16),
+      version,
+      `${status.keys} keys`,
+      String(leader === header.memberId),
+      String(isLearner),
+      String(header.raftTerm),
+      String(raftIndex),
+      String(raftAppliedIndex),
+      '',
     ]
     const titles = ['ENDPOINT', 'ID', 'VERSION', 'DB SIZE', 'IS LEADER', 'IS LEARNER', 'RAFT TERM']
     const all = [...titles, 'RAFT INDEX', 'RAFT APPLIED INDEX', 'ERRORS']

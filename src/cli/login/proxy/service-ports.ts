@@ -72,17 +72,24 @@ function viewOf(all: readonly Addressed[], place: Place, nodeIp: string): Servic
   const cluster = !isInsideLocal || isExposed ? endpoints.near(place) : none
   const local = isInsideLocal || isOutsideLocal ? endpoints.on(place.node) : none
   return {
-    ...{ name: port.name ? `${service}:${port.name}` : service, service },
-    ...{ portName: port.name ?? '', protocol: (port.protocol ?? 'TCP').toLowerCase() },
-    ...{
-      port: port.port,
-      nodePort: port.nodePort ?? 0,
-      clusterIp: addresses('clusterIP')[0] ?? '',
-    },
-    ...{ externalIps: addresses('externalIP'), balancerIps: addresses('balancer') },
+    name: port.name ? `${service}:${port.name}` : service,
+    service,
+    portName: port.name ?? '',
+    protocol: (port.protocol ?? 'TCP').toLowerCase(),
+
+    port: port.port,
+    nodePort: port.nodePort ?? 0,
+    clusterIp: addresses('clusterIP')[0] ?? '',
+    externalIps: addresses('externalIP'),
+    balancerIps: addresses('balancer'),
     sourceRanges: [...ranges.keys()],
     allowsNode: [...ranges.values()].some((range) => isInRange(range, nodeIp)),
-    ...{ affinitySeconds, isInsideLocal, isOutsideLocal, isExposed, cluster, local },
+    affinitySeconds,
+    isInsideLocal,
+    isOutsideLocal,
+    isExposed,
+    cluster,
+    local,
     hasEndpoints: endpoints.hasSome,
     reachable: [...new Set([...cluster, ...local])],
   }

@@ -23,7 +23,9 @@ function client(api: ApiFixture) {
 }
 
 const configuration = (spec: object) => ({
-  ...{ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web' } },
+  apiVersion: 'apps/v1',
+  kind: 'Deployment',
+  metadata: { name: 'web' },
   spec: { selector, template, ...spec },
 })
 const managersOf = ({ metadata }: Deployment) =>

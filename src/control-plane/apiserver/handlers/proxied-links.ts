@@ -1,10 +1,26 @@
 /** Attributes with links, by the elements that have them. */
 const linked: { readonly [element: string]: string } = {
-  ...{ a: 'href', area: 'href', audio: 'src', base: 'href', blockquote: 'cite' },
-  ...{ body: 'background', button: 'formaction', embed: 'src', form: 'action' },
-  ...{ frame: 'longdesc src', iframe: 'longdesc src', img: 'longdesc src usemap' },
-  ...{ input: 'formaction src usemap', ins: 'cite', link: 'href', object: 'codebase data usemap' },
-  ...{ q: 'cite', script: 'src', source: 'src', track: 'src', video: 'poster src' },
+  a: 'href',
+  area: 'href',
+  audio: 'src',
+  base: 'href',
+  blockquote: 'cite',
+  body: 'background',
+  button: 'formaction',
+  embed: 'src',
+  form: 'action',
+  frame: 'longdesc src',
+  iframe: 'longdesc src',
+  img: 'longdesc src usemap',
+  input: 'formaction src usemap',
+  ins: 'cite',
+  link: 'href',
+  object: 'codebase data usemap',
+  q: 'cite',
+  script: 'src',
+  source: 'src',
+  track: 'src',
+  video: 'poster src',
 }
 
 const element = /<([a-z]+)(\s[^>]*)>/gi

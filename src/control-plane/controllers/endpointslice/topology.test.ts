@@ -10,7 +10,8 @@ import { TopologyHints } from './topology'
 
 const service = (mode?: string): Service => ({
   metadata: {
-    ...{ name: 'web', namespace: 'default' },
+    name: 'web',
+    namespace: 'default',
     ...(mode ? { annotations: { 'service.kubernetes.io/topology-mode': mode } } : {}),
   },
   spec: { clusterIP: '10.96.0.10' },
@@ -37,10 +38,12 @@ const nodesOf = (text: string): Node[] =>
 const podsIn = (zones: string): PodEndpoint[] =>
   [...zones].map((zone, i) => ({
     endpoint: {
-      ...{ addresses: [`10.244.0.${i}`], conditions: { ready: true } },
+      addresses: [`10.244.0.${i}`],
+      conditions: { ready: true },
       ...(zone === '?' ? {} : { zone }),
     },
-    ...{ ports: [], portsKey: '' },
+    ports: [],
+    portsKey: '',
   }))
 
 const zonesOf = (pods: readonly PodEndpoint[]) =>
@@ -100,7 +103,8 @@ it('keeps hints that are still fair, and tells when they go', () => {
   expect(give('Auto', slices)).toEqual({ pods: first.pods, events: [] })
   expect(give(undefined, slices).events).toEqual([
     {
-      ...{ type: 'Warning', reason: 'TopologyAwareHintsDisabled' },
+      type: 'Warning',
+      reason: 'TopologyAwareHintsDisabled',
       message: 'Topology Aware Hints has been disabled, addressType: IPv4',
     },
   ])

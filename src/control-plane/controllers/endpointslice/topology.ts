@@ -120,7 +120,9 @@ export class TopologyHints {
 }
 
 const warning = (text: string, family: Family): TopologyEvent => ({
-  ...{ type: 'Warning', reason: disabled, message: `${text}, addressType: ${family}` },
+  type: 'Warning',
+  reason: disabled,
+  message: `${text}, addressType: ${family}`,
 })
 
 const isReady = ({ status }: Node): boolean =>

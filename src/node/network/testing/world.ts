@@ -74,7 +74,9 @@ export class World {
     const ip6 = `fd00:10:244:${range}::${place.toString(16)}`
     node.kernel.otherFamily.set(ip, ip6)
     const port: PodPort = {
-      ...{ name, namespace, labels },
+      name,
+      namespace,
+      labels,
       listens: (port, asked) => port === podPort && asked === protocol,
       answer: (_port, _question, from) => ({ status: 200, headers: { pod: name }, body: from }),
     }

@@ -16,7 +16,12 @@ import { programOf } from '../launch'
 
 /** A container that nobody configured. */
 export const plainConfig: ContainerConfig = {
-  ...{ name: 'build', image: '', attempt: 0, env: {}, ports: [], annotations: {} },
+  name: 'build',
+  image: '',
+  attempt: 0,
+  env: {},
+  ports: [],
+  annotations: {},
 }
 
 /** Where the RUN lines of a Dockerfile run: on the user's own computer, without a network. */
@@ -34,7 +39,11 @@ export class BuildComputer implements Computer {
     this.#env = env
     this.#image = image
     this.files = containerFiles({
-      ...{ computer: this, image: image.files, config: plainConfig, folder: '/', resolver: '' },
+      computer: this,
+      image: image.files,
+      config: plainConfig,
+      folder: '/',
+      resolver: '',
       machine: () => new FileSystem([], () => 0),
       imageFiles: () => undefined,
       onLook: () => {},

@@ -36,7 +36,11 @@ export type BuildResult =
   | { readonly ok: false; readonly fault: DockerfileFault }
 
 const emptyImage: Image = {
-  ...{ repository: 'scratch', sizeBytes: 0, entrypoint: [], cmd: [], files: scratch.files },
+  repository: 'scratch',
+  sizeBytes: 0,
+  entrypoint: [],
+  cmd: [],
+  files: scratch.files,
   base: scratch.name,
 }
 
@@ -135,7 +139,10 @@ class Build {
     if (Number.isNaN(mode)) return `${name} --chmod needs an octal mode, like --chmod=755.`
     const { missing, assumed } = copyInto(stage, source, {
       sources: words.map((word) => word.replace(/^<<-?["']?([\w.]+)["']?$/, '$1')),
-      ...{ target, owner: owner?.user, mode, now: this.#env.clock.wall() },
+      target,
+      owner: owner?.user,
+      mode,
+      now: this.#env.clock.wall(),
     })
     if (assumed.length > 0 && 'unknownTools' in source) {
       const tools = [...(source.unknownTools ?? [])].join(', ')

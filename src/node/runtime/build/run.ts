@@ -84,7 +84,11 @@ function* runCommand(
   })
   const process = computer.processes.start({
     ...found.value,
-    ...{ variables, files, input: noInput, output: outputTo(() => {}), errors },
+    variables,
+    files,
+    input: noInput,
+    output: outputTo(() => {}),
+    errors,
   })
   if (!process) return { code: 126, complaints: 'too many processes' }
   const late = new Future<void>()

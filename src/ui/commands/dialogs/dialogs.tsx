@@ -170,7 +170,9 @@ function AddWorkerDialog() {
       disabled={faults.cpu !== undefined || faults.memory !== undefined}
       onDone={() =>
         void addWorker(session, {
-          ...{ cpu, memory, runtime },
+          cpu,
+          memory,
+          runtime,
           ...(zone ? { zone } : {}),
           ...(own ? { own } : {}),
         })

@@ -53,9 +53,12 @@ it('says what an image does by a lab command', async () => {
   await act(async () => button().click())
   expect(sent).toEqual([
     {
-      ...{ type: 'describeImage', image: 'my-app:1.0', ports: [80, 9090] },
+      type: 'describeImage',
+      image: 'my-app:1.0',
+      ports: [80, 9090],
       answers: { '/': { status: 200, text: 'Hello' } },
-      ...{ startsIn: '1s', memory: '64Mi' },
+      startsIn: '1s',
+      memory: '64Mi',
     },
   ])
 })

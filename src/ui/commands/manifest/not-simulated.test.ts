@@ -59,19 +59,42 @@ const otherUses: { readonly [field: string]: RegExp } = {
 
 /** What the API server acts on alone, or what means nothing to a real cluster either. */
 const settledElsewhere = new Set([
-  ...['immutable', 'stringData', 'manualSelector', 'automountServiceAccountToken'],
-  ...['allocateLoadBalancerNodePorts', 'clusterIPs', 'ipFamilyPolicy', 'globalDefault'],
+  'immutable',
+  'stringData',
+  'manualSelector',
+  'automountServiceAccountToken',
+  'allocateLoadBalancerNodePorts',
+  'clusterIPs',
+  'ipFamilyPolicy',
+  'globalDefault',
   'unhealthyPodEvictionPolicy',
-  ...['kubeletConfigKey', 'configSource', 'externalID', 'serviceAccount'],
+  'kubeletConfigKey',
+  'configSource',
+  'externalID',
+  'serviceAccount',
   // Read by the rule for restarts that the API server and the kubelet share.
   'exitCodes',
 ])
 
 /** Kinds that people write and that something acts on. */
 const simulated = [
-  ...['Pod', 'Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job', 'CronJob', 'Service'],
-  ...['ConfigMap', 'Secret', 'Namespace', 'Node', 'ServiceAccount', 'PriorityClass'],
-  ...['PodDisruptionBudget', 'HorizontalPodAutoscaler', 'ReplicationController'],
+  'Pod',
+  'Deployment',
+  'ReplicaSet',
+  'StatefulSet',
+  'DaemonSet',
+  'Job',
+  'CronJob',
+  'Service',
+  'ConfigMap',
+  'Secret',
+  'Namespace',
+  'Node',
+  'ServiceAccount',
+  'PriorityClass',
+  'PodDisruptionBudget',
+  'HorizontalPodAutoscaler',
+  'ReplicationController',
   'NetworkPolicy',
 ]
 

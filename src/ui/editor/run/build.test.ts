@@ -5,7 +5,11 @@ import { START, type Tab } from '../tabs/tab-storage'
 import { buildImage } from './build'
 
 const tab = (name: string, text: string): Tab => ({
-  ...{ id: name, name, text, origin: '', cursor: START },
+  id: name,
+  name,
+  text,
+  origin: '',
+  cursor: START,
 })
 
 async function build(dockerfile: string, result: CommandResult) {
@@ -34,7 +38,9 @@ it.each([
   ['FROM alpine\nCOPY . .', { 'app.py': 'print(1)', 'web.yaml': 'kind: Pod' }],
 ])('%j gets the tabs that it copies', async (dockerfile, files) => {
   expect((await build(dockerfile, done)).sent).toEqual({
-    ...{ type: 'buildImage', image: 'my-app:1.0', dockerfile },
+    type: 'buildImage',
+    image: 'my-app:1.0',
+    dockerfile,
     ...(files ? { files } : {}),
   })
 })

@@ -27,7 +27,9 @@ export async function buildImage(
   )
   const texts = Object.fromEntries(files.map(({ name, text }) => [name, text]))
   const command = {
-    ...({ type: 'buildImage', image, dockerfile: tab.text } as const),
+    type: 'buildImage' as const,
+    image,
+    dockerfile: tab.text,
     ...(files.length > 0 ? { files: texts } : {}),
   }
   const [result] = await session.engine.lab.command([command]).catch(() => [])
@@ -58,7 +60,9 @@ function messagesOf(result: CommandResult, image: string, text: string): readonl
     return [{ tone: 'bad', text: message, range, word: 'not built' }]
   }
   const note = ({ line, text: said }: LineNote): Message => ({
-    ...{ tone: 'note', text: said, range: rangeOf(text, line) },
+    tone: 'note',
+    text: said,
+    range: rangeOf(text, line),
   })
   const done = `Built ${image}. Every machine has it now.`
   return [{ tone: 'good', text: done, word: 'built' }, ...(result.notes ?? []).map(note)]

@@ -21,6 +21,8 @@ it('takes selected lines out of the file as a person would', () => {
   const lines = { first: 3, last: 9 }
   const line = "sed -n 3,9p 'my web.yaml' | kubectl apply -f - --dry-run=server"
   expect(commandFor('dry-run', { name: 'my web.yaml', text, lines })).toEqual({
-    ...{ line, command: ['bash', '-c', line], files: { 'my web.yaml': text } },
+    line,
+    command: ['bash', '-c', line],
+    files: { 'my web.yaml': text },
   })
 })

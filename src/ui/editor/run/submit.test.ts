@@ -49,8 +49,12 @@ async function run(action: ManifestAction, text: string, { span, ...more }: Doin
   if (!reading.ok) expect.fail(JSON.stringify(reading.messages))
   const { objects, lines } = reading
   return submit(session, client, {
-    ...{ action, objects, manifest: { name: 'web.yaml', text, lines } },
-    ...{ signal: new AbortController().signal, onProgress: () => {}, ...more },
+    action,
+    objects,
+    manifest: { name: 'web.yaml', text, lines },
+    signal: new AbortController().signal,
+    onProgress: () => {},
+    ...more,
   })
 }
 
@@ -93,7 +97,8 @@ describe('the editor', () => {
     const { messages, previews } = await run('dry-run', config('dry', 'z'))
     expect(lastLine()).toBe('kubectl apply -f web.yaml --dry-run=server')
     expect(messages[0]).toMatchObject({
-      ...{ text: 'configmap/dry configured (server dry run)', word: 'to be configured' },
+      text: 'configmap/dry configured (server dry run)',
+      word: 'to be configured',
     })
     expect(previews).toMatchObject([{ live: { data: { a: 'x' } }, result: { data: { a: 'z' } } }])
     expect(await stored('dry')).toEqual({ a: 'x' })

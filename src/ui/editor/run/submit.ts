@@ -93,7 +93,9 @@ const cancelled = (done: number, all: number): Message => ({
 })
 
 const missing = ({ name = '' }: ObjectOutcome): Message => ({
-  ...{ tone: 'plain', text: `${name} not found`, word: 'not found' },
+  tone: 'plain',
+  text: `${name} not found`,
+  word: 'not found',
 })
 
 function previewOf(outcome: ObjectOutcome, objects: readonly ObjectAt[]): readonly Preview[] {
@@ -162,7 +164,9 @@ function noteChanges(
     since,
     undoes: action === 'apply' ? 'undo the last Apply' : 'create them again',
     changes: changed.map(({ name = '', path = '', before, after }) => ({
-      ...{ name, before: before ?? deleted?.get(path), after },
+      name,
+      before: before ?? deleted?.get(path),
+      after,
     })),
   })
 }

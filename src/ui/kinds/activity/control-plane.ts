@@ -69,7 +69,10 @@ export class ControlPlaneTeller implements Teller {
     return [
       {
         topic: `quorum ${outage.since}`,
-        ...{ time: lab.time, tone: 'good', reason: 'Quorum', mark: 'recovery' },
+        time: lab.time,
+        tone: 'good',
+        reason: 'Quorum',
+        mark: 'recovery',
         text,
         subjects: [machineSubject(leader.machine)],
       },
@@ -134,7 +137,9 @@ function takeOverTelling({ from, since, why, roles, time }: TakeOver): Telling {
   return {
     topic: `lead ${since}`,
     time,
-    ...{ tone: 'leader', reason: 'New leader', mark: 'election' },
+    tone: 'leader',
+    reason: 'New leader',
+    mark: 'election',
     text,
     subjects: [...byMachine.keys(), ...(from ? [from] : [])].map(machineSubject),
   }
@@ -159,7 +164,9 @@ function outageOf(lab: LabState, known: Outage | undefined): Outage {
   const telling: Telling = {
     topic: `no quorum ${since}`,
     time: since,
-    ...{ tone: 'bad', reason: 'Quorum lost', mark: 'fault' },
+    tone: 'bad',
+    reason: 'Quorum lost',
+    mark: 'fault',
     text: `${why}, so etcd has no quorum. Nothing in the cluster can be changed, but apps keep running.`,
     subjects: [...off, ...cut].map(({ id }) => machineSubject(id)),
   }
@@ -195,7 +202,10 @@ function crashes(
     const deposed = crashed.filter((program) => holders.get(program) === id)
     const others = crashed.filter((program) => !deposed.includes(program))
     const told: Telling[] = others.map((program) => ({
-      ...{ ...base, topic: `crash ${id} ${program} ${time}`, tone: 'bad', reason: 'Crashed' },
+      ...base,
+      topic: `crash ${id} ${program} ${time}`,
+      tone: 'bad',
+      reason: 'Crashed',
       text: `${program} on ${id} crashed and is being restarted.`,
     }))
     if (deposed.length === 0) return told

@@ -7,8 +7,18 @@ import type { Change } from '../../session/table'
 
 /** The collections that stories are told from. */
 export const FOLLOWED = [
-  ...(['nodes', 'replicaSets', 'deployments', 'statefulSets', 'daemonSets'] as const),
-  ...(['cronJobs', 'jobs', 'pods', 'events', 'leases', 'namespaces', 'services'] as const),
+  'nodes',
+  'replicaSets',
+  'deployments',
+  'statefulSets',
+  'daemonSets',
+  'cronJobs',
+  'jobs',
+  'pods',
+  'events',
+  'leases',
+  'namespaces',
+  'services',
 ] as const
 
 export type Followed = (typeof FOLLOWED)[number]

@@ -121,7 +121,10 @@ function goneTelling(pod: Pod, facts: Facts): Telling {
   return {
     topic: `gone ${uid}`,
     time: facts.now,
-    ...{ tone: 'plain', reason: 'Deleted', namespace, subjects: [] },
+    tone: 'plain',
+    reason: 'Deleted',
+    namespace,
+    subjects: [],
     text: `${why}od ${name} was deleted. It has no controller, so nothing replaces it.`,
   }
 }

@@ -215,14 +215,20 @@ function nodeTellings({ key, before, now }: Change<Node>, facts: Facts): Telling
     ? [
         {
           ...base,
-          ...{ topic, tone: 'warn', reason: 'Cordoned', mark: 'fault' },
+          topic,
+          tone: 'warn',
+          reason: 'Cordoned',
+          mark: 'fault',
           text: `${key} was cordoned, so no new pods start there.`,
         },
       ]
     : [
         {
           ...base,
-          ...{ topic, tone: 'good', reason: 'Uncordoned', mark: 'recovery' },
+          topic,
+          tone: 'good',
+          reason: 'Uncordoned',
+          mark: 'recovery',
           text: `${key} was uncordoned, so new pods can start there again.`,
         },
       ]

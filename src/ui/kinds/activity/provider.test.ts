@@ -4,7 +4,11 @@ import type { Changes, Facts } from './facts'
 import { ProviderTeller } from './provider'
 
 const provider = (changes: Partial<ProviderState> = {}): ProviderState => ({
-  ...{ region: 'lab', api: 'ok', instances: [], balancers: [], millsPerHour: 0 },
+  region: 'lab',
+  api: 'ok',
+  instances: [],
+  balancers: [],
+  millsPerHour: 0,
   quotas: [],
   groups: [{ name: 'workers', type: 'standard-4', size: 3, min: 3, max: 13 }],
   ...changes,

@@ -12,15 +12,21 @@ const API: {
   readonly [state in ProviderApiState]: Pick<Telling, 'tone' | 'reason' | 'text' | 'mark'>
 } = {
   ok: {
-    ...{ tone: 'good', reason: 'Cloud works', mark: 'recovery' },
+    tone: 'good',
+    reason: 'Cloud works',
+    mark: 'recovery',
     text: "The cloud provider's API works again, so controllers catch up.",
   },
   throttled: {
-    ...{ tone: 'warn', reason: 'Cloud throttled', mark: 'fault' },
+    tone: 'warn',
+    reason: 'Cloud throttled',
+    mark: 'fault',
     text: "The cloud provider's API is throttled, so new load balancers and nodes take longer.",
   },
   failing: {
-    ...{ tone: 'bad', reason: 'Cloud failing', mark: 'fault' },
+    tone: 'bad',
+    reason: 'Cloud failing',
+    mark: 'fault',
     text: "The cloud provider's API is failing, so there are no new load balancers or nodes.",
   },
 }

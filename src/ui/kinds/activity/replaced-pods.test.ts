@@ -26,8 +26,12 @@ function pod(name: string, nodeName: string, { made, deleted }: PodTimes, kind =
   return {
     kind: 'Pod',
     metadata: {
-      ...{ name, uid: `${name} ${made}`, namespace: 'default', creationTimestamp: stamp(made) },
-      ...{ ...gone, ownerReferences: [owner] },
+      name,
+      uid: `${name} ${made}`,
+      namespace: 'default',
+      creationTimestamp: stamp(made),
+      ...gone,
+      ownerReferences: [owner],
     },
     spec: { nodeName, containers: [] },
     status: { phase: 'Running', conditions: deleted === undefined ? [ready] : [lost] },

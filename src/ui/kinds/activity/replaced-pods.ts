@@ -77,9 +77,14 @@ export class ReplacedPodsTeller implements Teller {
         Math.abs(since - loss.since) < apart,
     )
     const loss = found ?? {
-      ...{ topic: `${reason} ${node} ${keyOf(pod)} ${facts.now}`, reason, system, isOrdered },
+      topic: `${reason} ${node} ${keyOf(pod)} ${facts.now}`,
+      reason,
+      system,
+      isOrdered,
       nodes: new Set<string>(),
-      ...{ since, lost: new Map(), isDone: false },
+      since,
+      lost: new Map(),
+      isDone: false,
       quiet: quietOf(node, pod, facts),
     }
     if (!found) this.#losses = [...this.#losses, loss]

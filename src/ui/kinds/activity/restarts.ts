@@ -29,7 +29,12 @@ export class RestartTeller implements Teller {
       count === 1 ? containerText(now, restarted) : `Containers of ${counted(count, 'pod')}`
     const which = count === 1 ? 'it' : 'them'
     return {
-      ...{ topic, time, tone: 'warn', reason: 'Restarted', namespace, mark: 'failure' },
+      topic,
+      time,
+      tone: 'warn',
+      reason: 'Restarted',
+      namespace,
+      mark: 'failure',
       subjects: names.map((key) => ({ kind: 'pod', key })),
       text: `${who} ${CAUSES[cause](restarted)}, so the kubelet restarted ${which}.`,
     }

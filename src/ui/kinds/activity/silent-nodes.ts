@@ -117,7 +117,12 @@ function silenceTelling(silence: Silence, facts: Facts): Telling {
       ? `${who} ${worded(count, 'has')} sent no heartbeat for ${durationText(quiet)}, ${then}`
       : `${who} ${count === 1 ? 'reports' : 'report'} “${message}”, ${then}`
   return {
-    ...{ topic, time, tone: 'bad', reason: 'NotReady', text, mark: 'failure' },
+    topic,
+    time,
+    tone: 'bad',
+    reason: 'NotReady',
+    text,
+    mark: 'failure',
     ahead: replacementOf([...open], facts),
     subjects: nodes.map(machineSubject),
   }

@@ -225,7 +225,10 @@ function deletedTelling(workload: Workload, facts: Facts): Telling {
   return {
     topic: `deleted ${workload.metadata.uid}`,
     time: facts.now,
-    ...{ tone: 'plain', reason: 'Deleted', namespace, subjects: [] },
+    tone: 'plain',
+    reason: 'Deleted',
+    namespace,
+    subjects: [],
     text: isWhole
       ? `Namespace ${namespace} was deleted, so ${kind} ${name} was deleted with it.`
       : `${kind} ${name} was deleted${pods}.`,

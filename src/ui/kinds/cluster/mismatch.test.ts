@@ -89,8 +89,12 @@ describe('what differs from the API', () => {
 
   it('of a Service whose endpoint is on a dead machine', () => {
     const endpoint = (node: string) => ({
-      ...{ pod: 'a/b', address: '1', node },
-      ...{ ready: true, serving: true, terminating: false },
+      pod: 'a/b',
+      address: '1',
+      node,
+      ready: true,
+      serving: true,
+      terminating: false,
     })
     const machines = [machine('off'), machine('on', 'v')]
     expect(serviceMismatch([endpoint('w'), endpoint('v')], machines)).toEqual({

@@ -12,8 +12,14 @@ import { timersOf } from './timers'
 const SHOWN_MAX = 5
 /** Kinds that have to do with pods and not with what happens to them. */
 const NOT_ITS_PODS = [
-  ...['Pod', 'Namespace', 'ConfigMap', 'Secret', 'EndpointSlice'],
-  ...['NetworkPolicy', 'PodDisruptionBudget', 'HorizontalPodAutoscaler'],
+  'Pod',
+  'Namespace',
+  'ConfigMap',
+  'Secret',
+  'EndpointSlice',
+  'NetworkPolicy',
+  'PodDisruptionBudget',
+  'HorizontalPodAutoscaler',
 ]
 const AS_DESIRED = 'Nothing. It matches the desired state.'
 

@@ -4,7 +4,12 @@ type Fields = { readonly [field: string]: unknown }
 
 /** What the server gives each object anew, and nobody writes. */
 const GIVEN = [
-  ...['managedFields', 'resourceVersion', 'uid', 'creationTimestamp', 'selfLink', 'generation'],
+  'managedFields',
+  'resourceVersion',
+  'uid',
+  'creationTimestamp',
+  'selfLink',
+  'generation',
 ]
 
 function isFields(value: unknown): value is Fields {

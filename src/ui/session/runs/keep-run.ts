@@ -93,7 +93,13 @@ class RunKeeper {
     const isSame = before && inputs.length === 0 && before.time === time
     if (isSame && before.selection === selection && before.note === note) return
     const run: KeptRun = {
-      ...{ id, engine, spec, time, selection, note, savedAtMs: Date.now() },
+      id,
+      engine,
+      spec,
+      time,
+      selection,
+      note,
+      savedAtMs: Date.now(),
       pieces: (before?.pieces ?? 0) + (inputs.length > 0 ? 1 : 0),
       inputs: (before?.inputs ?? 0) + inputs.length,
     }

@@ -30,7 +30,7 @@ export function OverviewMinimap() {
   }, [scene, zoom, width, height, palette])
   useEffect(() => () => clearTimeout(pending.current), [])
   return (
-    <Minimap {...{ width, height, zoom }}>
+    <Minimap width={width} height={height} zoom={zoom}>
       <canvas ref={canvas} width={width} height={height} />
     </Minimap>
   )

@@ -8,8 +8,15 @@ const workers = Array.from({ length: 30 }, (_, index) => `worker-${index + 1}`)
 
 function layoutOf(width: number, height: number) {
   return layOut({
-    ...{ width, height, clients: ['client'], balancers: ['lb-1'], masters: ['master-1'], workers },
-    ...{ zones: new Map(), services: ['default/web'], masterLines: 0 },
+    width,
+    height,
+    clients: ['client'],
+    balancers: ['lb-1'],
+    masters: ['master-1'],
+    workers,
+    zones: new Map(),
+    services: ['default/web'],
+    masterLines: 0,
   })
 }
 

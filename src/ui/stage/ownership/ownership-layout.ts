@@ -111,7 +111,10 @@ export class OwnershipBook {
       if (!known.has(id)) this.#pages.delete(id)
     }
     const column = (x: number, columnWidth: number): Rect => ({
-      ...{ x, y: 0, width: columnWidth, height: HEAD },
+      x,
+      y: 0,
+      width: columnWidth,
+      height: HEAD,
     })
     const columns = [
       column(MARGIN, cardWidth),

@@ -18,12 +18,19 @@ export function ownershipTiles(trees: readonly OwnerTree[]): readonly Tile[] {
     const well = pods.filter(({ state }) => state === 'ready' || state === 'succeeded')
     const ready = well.reduce((sum, { count }) => sum + count, 0)
     return {
-      ...{ id, subject, kind, name, namespace, tone },
+      id,
+      subject,
+      kind,
+      name,
+      namespace,
+      tone,
       icon: <KindIcon name={icon} size={14} />,
       count: `${ready}/${total}`,
       word: doing,
       parts: pods.map(({ state, count }) => ({
-        ...{ state: stateWords[state], tone: podTone(state), count },
+        state: stateWords[state],
+        tone: podTone(state),
+        count,
       })),
     }
   })

@@ -42,8 +42,15 @@ export function ownershipTrees(
     all: readonly T[],
   ) => (showSystem ? all : all.filter((object) => !isSystemNamespace(object.metadata.namespace)))
   const sources = [
-    ...[cluster.pods, cluster.replicaSets, cluster.deployments, cluster.statefulSets],
-    ...[cluster.daemonSets, cluster.jobs, cluster.cronJobs, cluster.services, views.nodeReady],
+    cluster.pods,
+    cluster.replicaSets,
+    cluster.deployments,
+    cluster.statefulSets,
+    cluster.daemonSets,
+    cluster.jobs,
+    cluster.cronJobs,
+    cluster.services,
+    views.nodeReady,
   ]
   return derive(sources, () =>
     ownerTrees({

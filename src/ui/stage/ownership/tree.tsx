@@ -61,7 +61,7 @@ export const Tree = memo(function Tree({ tree, layout, isNear }: TreeProps) {
       {layout.older && <OlderButton tree={tree} rect={layout.older} />}
       {tree.services.map(({ service, pods }) => {
         const rect = layout.services.get(service)
-        return rect && <Selector key={service} {...{ service, pods, rect }} />
+        return rect && <Selector key={service} service={service} pods={pods} rect={rect} />
       })}
     </>
   )
@@ -146,7 +146,7 @@ function Group({ group, layout, isNear }: GroupProps) {
       })}
       {group.stacks.map(({ state, count }) => {
         const rect = cell(state)
-        return rect && <Stack key={state} {...{ group, state, count, rect }} />
+        return rect && <Stack key={state} group={group} state={state} count={count} rect={rect} />
       })}
       {toggle && <ToggleGroup group={group} rect={toggle} />}
       {hidden && (

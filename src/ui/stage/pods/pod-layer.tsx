@@ -23,9 +23,9 @@ export function PodLayer({ shown }: { readonly shown: Shown }) {
   return (
     <div className="pod-layer">
       {cells.board.count <= MOVING_PODS_MAX ? (
-        <MovingPods {...{ cells, visible, timers }} />
+        <MovingPods cells={cells} visible={visible} timers={timers} />
       ) : (
-        <ManyPods {...{ visible, timers }} />
+        <ManyPods visible={visible} timers={timers} />
       )}
     </div>
   )
@@ -39,9 +39,11 @@ function ManyPods({ visible, timers }: Omit<MovingProps, 'cells'>) {
     <AsPicture value={hasSheet}>
       {places.map(({ place, cells, detail }) =>
         cells.grid.scale === 1 ? (
-          <StillPods key={place} {...{ cells, detail, timers }} />
+          <StillPods key={place} cells={cells} detail={detail} timers={timers} />
         ) : (
-          cells.cells.map((cell) => <Moving key={cell.id} {...{ cell, detail, timers }} />)
+          cells.cells.map((cell) => (
+            <Moving key={cell.id} cell={cell} detail={detail} timers={timers} />
+          ))
         ),
       )}
     </AsPicture>
@@ -82,7 +84,7 @@ function MovingPods({ cells, visible, timers }: MovingProps) {
         />
       ))}
       {all.map(({ cell, detail }) => (
-        <Moving key={cell.id} {...{ cell, detail, timers }} />
+        <Moving key={cell.id} cell={cell} detail={detail} timers={timers} />
       ))}
     </>
   )

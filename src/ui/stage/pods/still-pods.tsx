@@ -35,9 +35,10 @@ export const StillPods = memo(function StillPods({
     >
       {cells.map((cell) => {
         const area = `${Math.floor(cell.slot / columns) + 1} / ${(cell.slot % columns) + 1}`
-        if (cell.name !== undefined) return <StackCell key={cell.id} {...{ cell, detail, area }} />
+        if (cell.name !== undefined)
+          return <StackCell key={cell.id} cell={cell} detail={detail} area={area} />
         const timer = timers.get(`pod:${cell.id}`)
-        return <PodCell key={cell.id} {...{ cell, detail, area, timer }} />
+        return <PodCell key={cell.id} cell={cell} detail={detail} area={area} timer={timer} />
       })}
     </div>
   )

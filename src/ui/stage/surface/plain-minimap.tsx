@@ -32,7 +32,7 @@ export function PlainMinimap({ places }: { readonly places: SurfacePlaces }) {
   }, [places, palette, width, height, zoom])
   const ratio = Math.min(2, devicePixelRatio || 1)
   return (
-    <Minimap {...{ width, height, zoom }}>
+    <Minimap width={width} height={height} zoom={zoom}>
       <canvas
         ref={canvas}
         width={width * ratio}

@@ -57,14 +57,29 @@ export const Band = memo(function Band({ service, layout, isNear }: BandProps) {
         const rect = row(endpoint.id)
         const { chipWidth } = layout
         return (
-          rect && <EndpointRow key={endpoint.id} {...{ endpoint, service: key, rect, chipWidth }} />
+          rect && (
+            <EndpointRow
+              key={endpoint.id}
+              endpoint={endpoint}
+              service={key}
+              rect={rect}
+              chipWidth={chipWidth}
+            />
+          )
         )
       })}
       {service.stacks.map(({ state, count }) => {
         const rect = row(`*${state}`)
         return (
           rect && (
-            <EndpointStack key={state} {...{ state, count, service: key, rect, onOpen: open }} />
+            <EndpointStack
+              key={state}
+              state={state}
+              count={count}
+              service={key}
+              rect={rect}
+              onOpen={open}
+            />
           )
         )
       })}

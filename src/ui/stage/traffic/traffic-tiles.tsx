@@ -31,7 +31,12 @@ export function trafficTiles(
 
 function gateTile({ path, kind, namespace, name, address, leads }: Gate): Tile {
   return {
-    ...{ id: path, kind, namespace, name, icon: icons[kind], parts: [] },
+    id: path,
+    kind,
+    namespace,
+    name,
+    icon: icons[kind],
+    parts: [],
     subject: { kind: 'object', key: path },
     count: counted(leads.length, 'Service'),
     tone: address ? 'green' : 'amber',
@@ -47,7 +52,11 @@ function serviceTile(service: TrafficService): Tile {
   const parts = partsOf(service)
   const isCut = parts.some(({ state }) => state === 'unreachable')
   const base = {
-    ...{ id: key, kind: 'Service', ...splitKey(key), icon: icons.Service, parts },
+    id: key,
+    kind: 'Service',
+    ...splitKey(key),
+    icon: icons.Service,
+    parts,
     subject: { kind: 'service', key } as const,
   }
   if (isAlias(service)) return { ...base, count: '', tone: 'grey', word: clusterIp }

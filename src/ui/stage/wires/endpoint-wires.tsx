@@ -30,7 +30,10 @@ export function EndpointWires({ shown }: { readonly shown: Shown }) {
       {[...layout.services.keys()].map((service, lane) => (
         <ServiceWires
           key={service}
-          {...{ service, lane, cells, shown }}
+          service={service}
+          lane={lane}
+          cells={cells}
+          shown={shown}
           endpoints={endpoints.get(service) ?? NONE}
         />
       ))}
@@ -89,7 +92,14 @@ function ServiceWires({ service, endpoints, lane, cells, shown }: ServiceProps) 
   return (
     <>
       {together && (
-        <Bundles {...{ service, lane, cells, pill, inView }} dim={chosen !== undefined} />
+        <Bundles
+          service={service}
+          lane={lane}
+          cells={cells}
+          pill={pill}
+          inView={inView}
+          dim={chosen !== undefined}
+        />
       )}
       {wires}
     </>
@@ -117,7 +127,12 @@ function Bundles({ service, lane, cells, pill, inView, dim }: BundlesProps) {
   return bundles(inView, cells).map(({ node, ready, count, lit, from }) => (
     <BundleWire
       key={node}
-      {...{ service, lane, pill, node, ready, count }}
+      service={service}
+      lane={lane}
+      pill={pill}
+      node={node}
+      ready={ready}
+      count={count}
       dim={dim || !lit}
       from={from?.rect}
     />

@@ -61,7 +61,10 @@ const EntranceWire = memo(function EntranceWire({ source, target }: WireProps) {
     : { x: mark.x + 6, y: end.y - 2 * layout.magnified }
   return (
     <MachineWire
-      {...{ source, target, points, label }}
+      source={source}
+      target={target}
+      points={points}
+      label={label}
       kind="entrance"
       link={to?.machine.links.find((one) => one.to === source)}
       isOpen={to?.view.physical === 'on' && takesRequests(to.machine)}
@@ -80,7 +83,8 @@ const EtcdWire = memo(function EtcdWire({ source, target }: WireProps) {
   const slow = from.view.slowMicros ?? to.view.slowMicros
   return (
     <MachineWire
-      {...{ source, target }}
+      source={source}
+      target={target}
       points={etcdWire(layout, start, end)}
       label={{ x: end.x + end.width / 2 + 6, y: end.y - 2 * layout.magnified }}
       kind="link"

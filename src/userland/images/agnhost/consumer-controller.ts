@@ -23,15 +23,20 @@ const parts = (unit: string) => (count: number, portion: number, rest: number) =
 
 const consumptions: { readonly [path: string]: Consumption } = {
   '/ConsumeCPU': {
-    ...{ amount: 'millicores', portion: 'requestSizeMillicores', plan: parts('millicores') },
+    amount: 'millicores',
+    portion: 'requestSizeMillicores',
+    plan: parts('millicores'),
     done: (amount) => `Consumed ${amount} millicores`,
   },
   '/ConsumeMem': {
-    ...{ amount: 'megabytes', portion: 'requestSizeMegabytes', plan: parts('MB') },
+    amount: 'megabytes',
+    portion: 'requestSizeMegabytes',
+    plan: parts('MB'),
     done: (amount) => `Consumed ${amount} megabytes`,
   },
   '/BumpMetric': {
-    ...{ amount: 'delta', portion: 'requestSizeMetrics' },
+    amount: 'delta',
+    portion: 'requestSizeMetrics',
     plan: (count, portion, rest) =>
       `sending ${count} requests to bump custom metric by ${portion} each and 1 request to bump by ${rest}`,
     done: (amount, metric) => `Bumped metric ${metric} by ${amount}`,

@@ -41,7 +41,8 @@ export function* netexec(process: Process, args: readonly string[]): Task<number
   ] as const) {
     if (number <= 0) continue
     server.listen(number, {
-      ...{ name: 'netexec', protocol },
+      name: 'netexec',
+      protocol,
       talk: ({ text }, from) => {
         const [, word = '', rest = ''] = /^(\S*)\s*([\s\S]*?)\s*$/.exec(text) ?? []
         if (/^hostname$/i.test(word)) return computer.hostname

@@ -36,8 +36,12 @@ export function* nettest(process: Process, args: readonly string[]): Task<number
   const service = `${flags.text('namespace', 'default')}/${flags.text('service', 'nettest')}`
   const server = new Server(process)
   const state: State = {
-    ...{ Hostname: process.computer.hostname, Sent: null, Received: null },
-    ...{ Errors: null, Log: null, StillContactingPeers: true },
+    Hostname: process.computer.hostname,
+    Sent: null,
+    Received: null,
+    Errors: null,
+    Log: null,
+    StillContactingPeers: true,
   }
   const met = (counts: Counts | null) => Object.keys(counts ?? {}).length >= peers
   const http = routed({
@@ -158,7 +162,9 @@ function placesIn(body: string): readonly Place[] {
 function* call(process: Process, source: string, place: Place): Task<string | undefined> {
   const host = `${place.ip}:${place.port}`
   const request = {
-    ...{ method: 'POST', path: '/write', headers: { host, 'content-type': 'application/json' } },
+    method: 'POST',
+    path: '/write',
+    headers: { host, 'content-type': 'application/json' },
     body: JSON.stringify({ Source: source, Dest: urlOf(place) }),
   }
   const { network } = process.computer

@@ -135,7 +135,8 @@ function reviewed(request: HttpRequest, judge: (review: Review) => Verdict | und
   const { patch, ...rest } = verdict
   const change = patch ? { patch: base64(JSON.stringify(patch)), patchType: 'JSONPatch' } : {}
   return jsonAnswer({
-    ...{ kind: 'AdmissionReview', apiVersion: review.apiVersion },
+    kind: 'AdmissionReview',
+    apiVersion: review.apiVersion,
     response: { uid: review.request.uid, ...rest, ...change },
   })
 }

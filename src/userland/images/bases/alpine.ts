@@ -67,7 +67,9 @@ export function alpine(release = '3.22'): Base {
   const base: Base = {
     name: `alpine-${release}`,
     files: once(() => imageTree(filesOf(release))),
-    ...{ passwd, group, system: 'alpine' },
+    passwd,
+    group,
+    system: 'alpine',
   }
   releases.set(release, base)
   return base

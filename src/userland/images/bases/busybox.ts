@@ -77,7 +77,9 @@ const glibc: FileList = {
 export const busybox: Base = {
   name: 'busybox',
   files: once(() => imageTree({ ...files, ...glibc })),
-  ...{ passwd, group, system: 'busybox' },
+  passwd,
+  group,
+  system: 'busybox',
 }
 
 /** `busybox:musl`: one program, and no libraries beside it. */

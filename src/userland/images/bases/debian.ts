@@ -105,7 +105,9 @@ BUG_REPORT_URL="https://bugs.debian.org/"
     return {
       name: `debian-${codename}`,
       files: once(() => imageTree({ ...files, ...release })),
-      ...{ passwd, group, system: 'debian' },
+      passwd,
+      group,
+      system: 'debian',
     }
   })
 }
@@ -137,7 +139,9 @@ UBUNTU_CODENAME=${codename}
       files: once(() =>
         imageTree({ ...files, ...programsIn('usr/bin', procps, 'gnu/'), ...release }),
       ),
-      ...{ passwd, group, system: 'debian' },
+      passwd,
+      group,
+      system: 'debian',
     }
   })
 }

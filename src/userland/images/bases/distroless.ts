@@ -28,5 +28,6 @@ export const distroless: Base = {
       tmp: temporary,
     }),
   ),
-  ...{ passwd, group },
+  passwd,
+  group,
 }

@@ -101,12 +101,11 @@ function mysqlContents(name: MysqlProduct['name'], tag: Tag): Contents {
     programs: {
       entrypoint: mysqlEntrypoint(product),
       [product.daemon]: mysqlServer(product),
-      ...{
-        mysql: mysqlClient,
-        mariadb: mysqlClient,
-        mysqladmin: mysqlAdmin,
-        'mariadb-admin': mysqlAdmin,
-      },
+
+      mysql: mysqlClient,
+      mariadb: mysqlClient,
+      mysqladmin: mysqlAdmin,
+      'mariadb-admin': mysqlAdmin,
       'healthcheck.sh': healthcheck,
     },
   }

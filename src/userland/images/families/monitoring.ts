@@ -53,7 +53,10 @@ export const monitoringImages = [
     'prom/prometheus quay.io/prometheus/prometheus',
     110,
     monitor({
-      ...{ path: '/bin/prometheus', ports: [9090], memoryMiB: 40, startMillis: 300 },
+      path: '/bin/prometheus',
+      ports: [9090],
+      memoryMiB: 40,
+      startMillis: 300,
       started: 'level=INFO source=main.go:1213 msg="Server is ready to receive web requests."\n',
       routes: {
         '/': redirect('/query'),
@@ -145,7 +148,10 @@ export const monitoringImages = [
     'grafana/grafana grafana/grafana-oss',
     140,
     monitor({
-      ...{ path: '/run.sh', ports: [3000], memoryMiB: 90, startMillis: 1_500 },
+      path: '/run.sh',
+      ports: [3000],
+      memoryMiB: 90,
+      startMillis: 1_500,
       started:
         'logger=http.server level=info msg="HTTP Server Listen" address=[::]:3000 protocol=http subUrl= socket=\n',
       routes: {

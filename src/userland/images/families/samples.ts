@@ -37,7 +37,9 @@ const headersOf = ({ request }: Visit, sign = ': ') =>
     .join('')
 
 const whoami = textServer({
-  ...{ port: 80, portFlag: 'port', portVariable: 'WHOAMI_PORT_NUMBER' },
+  port: 80,
+  portFlag: 'port',
+  portVariable: 'WHOAMI_PORT_NUMBER',
   started: 'Starting up on port PORT',
   text: (visit) => {
     const { hostname, address, variables, request } = visit
@@ -57,7 +59,9 @@ const whoami = textServer({
 })
 
 const httpEcho = textServer({
-  ...{ port: 5678, portFlag: 'listen', isGraceful: true },
+  port: 5678,
+  portFlag: 'listen',
+  isGraceful: true,
   started: '[INFO] server is listening on :PORT',
   access: ({ request, from, port }) =>
     `[INFO] ${request.headers.host ?? `:${port}`} ${from}:40000 "${request.method} ${request.path} HTTP/1.1" 200 12 "${request.headers['user-agent'] ?? ''}" 20µs`,
@@ -82,7 +86,8 @@ const echoserver = textServer({
 
 const helloApp = (tag: Tag) =>
   textServer({
-    ...{ port: 8080, portVariable: 'PORT' },
+    port: 8080,
+    portVariable: 'PORT',
     started: 'Server listening on port PORT',
     access: ({ request }) => `Serving request: ${request.path}`,
     text: ({ hostname }) =>
@@ -91,7 +96,9 @@ const helloApp = (tag: Tag) =>
 
 const bootcamp = (tag: Tag) =>
   textServer({
-    ...{ port: 8080, memoryMiB: 20, startMillis: 300 },
+    port: 8080,
+    memoryMiB: 20,
+    startMillis: 300,
     started: 'Kubernetes Bootcamp App Started',
     access: ({ hostname }) =>
       `Running On: ${hostname} | Total Requests: 1 | App Uptime: 10 seconds`,
@@ -101,7 +108,10 @@ const bootcamp = (tag: Tag) =>
 
 const podinfo = (tag: Tag) =>
   textServer({
-    ...{ port: 9898, portFlag: 'port', isGraceful: true, memoryMiB: 16 },
+    port: 9898,
+    portFlag: 'port',
+    isGraceful: true,
+    memoryMiB: 16,
     text: ({ hostname, request, variables }) => {
       const path = pathOf(request)
       if (/^\/(healthz|readyz)/.test(path)) return jsonAnswer({ status: 'OK' })
@@ -126,7 +136,10 @@ const podinfo = (tag: Tag) =>
   })
 
 const httpbin = textServer({
-  ...{ port: 80, startMillis: 900, memoryMiB: 50, isGraceful: true },
+  port: 80,
+  startMillis: 900,
+  memoryMiB: 50,
+  isGraceful: true,
   started: '[INFO] Listening at: http://0.0.0.0:PORT (1)',
   text: ({ request, from }) => {
     const path = pathOf(request)

@@ -49,7 +49,10 @@ function pinger(port: number, up: string, down: string, code = 1): Program {
 }
 
 const kafka = store({
-  ...{ name: 'kafka-server-start.sh', ports: [9092], startMillis: 3_000, memoryMiB: 350 },
+  name: 'kafka-server-start.sh',
+  ports: [9092],
+  startMillis: 3_000,
+  memoryMiB: 350,
   started: 'INFO [KafkaRaftServer nodeId=1] Kafka Server started (kafka.server.KafkaRaftServer)\n',
   contents: { files: foldersOf('opt/kafka/bin opt/kafka/config') },
 })
@@ -88,7 +91,10 @@ export const storeImages = [
     'rabbitmq',
     111,
     store({
-      ...{ name: 'rabbitmq-server', ports: [5672, 15_692], startMillis: 6_000, memoryMiB: 100 },
+      name: 'rabbitmq-server',
+      ports: [5672, 15_692],
+      startMillis: 6_000,
+      memoryMiB: 100,
       started: ' completed with 4 plugins.\nServer startup complete; 4 plugins started.\n',
       tools: {
         'rabbitmq-diagnostics': pinger(
@@ -116,7 +122,10 @@ export const storeImages = [
     'zookeeper confluentinc/cp-zookeeper registry.k8s.io/kubernetes-zookeeper',
     130,
     store({
-      ...{ name: 'zkServer.sh', ports: [2181], startMillis: 900, memoryMiB: 90 },
+      name: 'zkServer.sh',
+      ports: [2181],
+      startMillis: 900,
+      memoryMiB: 90,
       started: 'INFO  [main:o.a.z.s.NIOServerCnxnFactory] - binding to port 0.0.0.0/0.0.0.0:2181\n',
       service: () => ({
         talk: ({ text }) =>
@@ -128,7 +137,10 @@ export const storeImages = [
     'nats',
     7.5,
     store({
-      ...{ name: 'nats-server', ports: [4222, 8222], startMillis: 20, memoryMiB: 12 },
+      name: 'nats-server',
+      ports: [4222, 8222],
+      startMillis: 20,
+      memoryMiB: 12,
       started: '[1] [INF] Server is ready\n',
       service: () => ({
         http: routed({
@@ -151,7 +163,10 @@ export const storeImages = [
     640,
     ({ version }) =>
       store({
-        ...{ name: 'elasticsearch', ports: [9200, 9300], startMillis: 9_000, memoryMiB: 900 },
+        name: 'elasticsearch',
+        ports: [9200, 9300],
+        startMillis: 9_000,
+        memoryMiB: 900,
         started: '{"log.level":"INFO","message":"started","service.name":"ES_ECS"}\n',
         service: ({ computer, variables }) => ({
           http: searchIndex(
@@ -183,7 +198,10 @@ export const storeImages = [
     'minio/minio quay.io/minio/minio',
     57,
     store({
-      ...{ name: 'minio', ports: [9000, 9001], startMillis: 200, memoryMiB: 90 },
+      name: 'minio',
+      ports: [9000, 9001],
+      startMillis: 200,
+      memoryMiB: 90,
       started:
         'MinIO Object Storage Server\nAPI: http://0.0.0.0:9000\nWebUI: http://0.0.0.0:9001\n',
       service: () => ({
@@ -200,7 +218,10 @@ export const storeImages = [
     'cassandra',
     190,
     store({
-      ...{ name: 'cassandra', ports: [9042, 7000], startMillis: 15_000, memoryMiB: 900 },
+      name: 'cassandra',
+      ports: [9042, 7000],
+      startMillis: 15_000,
+      memoryMiB: 900,
       started: 'INFO  [main] CassandraDaemon.java:780 - Startup complete\n',
       tools: {
         nodetool: pinger(

@@ -18,12 +18,10 @@ const apacheRoot = 'usr/local/apache2'
 
 function httpd(tag: Tag): Contents {
   const about = {
-    ...{
-      version: tag.version,
-      system: 'Unix',
-      root: `/${apacheRoot}/htdocs`,
-      logs: `/${apacheRoot}/logs`,
-    },
+    version: tag.version,
+    system: 'Unix',
+    root: `/${apacheRoot}/htdocs`,
+    logs: `/${apacheRoot}/logs`,
     configuration: `/${apacheRoot}/conf/httpd.conf`,
   }
   return {
@@ -60,13 +58,11 @@ export function php(
 ): Contents {
   const isServer = tag.has('apache') || Object.keys(files).length > 0
   const about = {
-    ...{
-      version: '2.4.65',
-      system: 'Debian',
-      root: '/var/www/html',
-      logs: '/run/apache2',
-      php: tag.version,
-    },
+    version: '2.4.65',
+    system: 'Debian',
+    root: '/var/www/html',
+    logs: '/run/apache2',
+    php: tag.version,
     configuration: '/etc/apache2/ports.conf',
     scripts,
   }
@@ -159,7 +155,10 @@ export const webImages = [
     programs: {
       entrypoint: entrypointOf('traefik'),
       traefik: textServer({
-        ...{ port: 80, isGraceful: true, memoryMiB: 30, startMillis: 100 },
+        port: 80,
+        isGraceful: true,
+        memoryMiB: 30,
+        startMillis: 100,
         text: () => ({
           status: 404,
           headers: { 'Content-Type': 'text/plain; charset=utf-8' },
@@ -231,7 +230,9 @@ export const webImages = [
     },
     programs: {
       'catalina.sh': textServer({
-        ...{ port: 8080, startMillis: 1_800, memoryMiB: 110 },
+        port: 8080,
+        startMillis: 1_800,
+        memoryMiB: 110,
         text: () => ({
           status: 404,
           headers: { 'Content-Type': 'text/html;charset=utf-8' },

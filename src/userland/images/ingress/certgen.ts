@@ -110,12 +110,20 @@ function* create(process: Process, flags: GoFlags): Task<number> {
   const names = hosts.map((host) => `${/^[\d.]+$/.test(host) ? 'IP' : 'DNS'}:${host}`)
   const common = { issuer: authority, signer, from: computer.now(), days: century }
   const ca = newCertificate({
-    ...{ ...common, subject: authority, key: publicKey(signer), serial: '\x01' },
-    ...{ isAuthority: true, names: undefined },
+    ...common,
+    subject: authority,
+    key: publicKey(signer),
+    serial: '\x01',
+    isAuthority: true,
+    names: undefined,
   })
   const cert = newCertificate({
-    ...{ ...common, subject: holder, key: publicKey(readKey(key) as RsaKey), serial: '\x02' },
-    ...{ isAuthority: false, names: names.join(',') },
+    ...common,
+    subject: holder,
+    key: publicKey(readKey(key) as RsaKey),
+    serial: '\x02',
+    isAuthority: false,
+    names: names.join(','),
   })
   const [namespace, name] = [flags.text('namespace'), flags.text('secret-name')]
   const data = {

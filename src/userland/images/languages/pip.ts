@@ -10,15 +10,32 @@ import { serveScript } from './script-server'
 const folder = '/usr/local/bin'
 /** Where a server of Python's listens that is told nothing. */
 const serverPorts: { readonly [program: string]: number } = {
-  ...{ fastapi: 8000, flask: 5000, gunicorn: 8000, hypercorn: 8000, uvicorn: 8000 },
+  fastapi: 8000,
+  flask: 5000,
+  gunicorn: 8000,
+  hypercorn: 8000,
+  uvicorn: 8000,
   'waitress-serve': 8080,
 }
 /** Packages whose programs have another name, or of whose program nothing is known. */
 const programs: { readonly [name: string]: string } = {
-  ...{ alembic: 'alembic', black: 'black', celery: 'celery', daphne: 'daphne', mypy: 'mypy' },
-  ...{ django: 'django-admin', 'fastapi-cli': 'fastapi', jupyter: 'jupyter', mlflow: 'mlflow' },
-  ...{ pipenv: 'pipenv', poetry: 'poetry', pytest: 'pytest', ruff: 'ruff', uv: 'uv' },
-  ...{ streamlit: 'streamlit', supervisor: 'supervisord', waitress: 'waitress-serve' },
+  alembic: 'alembic',
+  black: 'black',
+  celery: 'celery',
+  daphne: 'daphne',
+  mypy: 'mypy',
+  django: 'django-admin',
+  'fastapi-cli': 'fastapi',
+  jupyter: 'jupyter',
+  mlflow: 'mlflow',
+  pipenv: 'pipenv',
+  poetry: 'poetry',
+  pytest: 'pytest',
+  ruff: 'ruff',
+  uv: 'uv',
+  streamlit: 'streamlit',
+  supervisor: 'supervisord',
+  waitress: 'waitress-serve',
 }
 
 /** Takes it that packages are there, and puts their programs beside `python`. */

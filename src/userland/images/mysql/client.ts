@@ -25,8 +25,14 @@ function readSettings({
   variables,
 }: Process): Settings & { readonly rest: readonly string[] } {
   const settings: Settings = {
-    ...{ host: '', port: 3306, user: 'root', password: variables.get('MYSQL_PWD'), database: '' },
-    ...{ sql: undefined, isBare: false, isTable: false },
+    host: '',
+    port: 3306,
+    user: 'root',
+    password: variables.get('MYSQL_PWD'),
+    database: '',
+    sql: undefined,
+    isBare: false,
+    isTable: false,
   }
   const words: string[] = []
   const rest = args.slice(1).toReversed()

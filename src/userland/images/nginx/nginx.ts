@@ -163,7 +163,14 @@ function* start(
   const { args, variables, files, input, output, errors } = process
   const program: Program = (child) => serve(child, site, path, flags.get('g') ?? '', variant)
   process.computer.processes.start({
-    ...{ program, args, variables, files: files.copy(), input, output, errors, parent: 1 },
+    program,
+    args,
+    variables,
+    files: files.copy(),
+    input,
+    output,
+    errors,
+    parent: 1,
   })
   yield* wait(process.computer.sleep(millis(20)))
   return 0

@@ -7,7 +7,13 @@ import { stress } from '../servers/stress'
 
 /** What a package may add to an image that has none of it. */
 export const clients = {
-  ...{ envsubst, htpasswd },
-  ...{ mongosh, mysql: mysqlClient, mysqladmin: mysqlAdmin, pg_isready: pgIsReady, psql },
-  ...{ 'redis-cli': redisCli, stress },
+  envsubst,
+  htpasswd,
+  mongosh,
+  mysql: mysqlClient,
+  mysqladmin: mysqlAdmin,
+  pg_isready: pgIsReady,
+  psql,
+  'redis-cli': redisCli,
+  stress,
 }

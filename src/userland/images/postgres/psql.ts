@@ -30,8 +30,14 @@ function* readSettings(process: Process): Task<Settings | undefined> {
   const settings: Settings = {
     host: variables.get('PGHOST') ?? '',
     port: Number(variables.get('PGPORT') ?? 5432),
-    ...{ user, database: variables.get('PGDATABASE') ?? '', password: variables.get('PGPASSWORD') },
-    ...{ isBare: false, isPlain: false, isExpanded: false, isQuiet: false, commands: [] },
+    user,
+    database: variables.get('PGDATABASE') ?? '',
+    password: variables.get('PGPASSWORD'),
+    isBare: false,
+    isPlain: false,
+    isExpanded: false,
+    isQuiet: false,
+    commands: [],
   }
   const long: { readonly [name: string]: string } = {
     host: 'h',

@@ -26,7 +26,12 @@ export function* runChild(process: Process, args: readonly string[]): Task<numbe
   if (!found.ok) return found.code
   const child = computer.processes.start({
     ...found.value,
-    ...{ variables, files: files.copy(), input, output, errors, parent: pid },
+    variables,
+    files: files.copy(),
+    input,
+    output,
+    errors,
+    parent: pid,
   })
   if (!child) return 126
   if (!child.exited.done) yield child.exited
@@ -49,7 +54,12 @@ export function captured(
   const child = found.ok
     ? computer.processes.start({
         ...found.value,
-        ...{ variables, files, input: noInput, output, errors: output, parent: pid },
+        variables,
+        files,
+        input: noInput,
+        output,
+        errors: output,
+        parent: pid,
       })
     : undefined
   if (!child) result.resolve({ output: '', code: 127 })

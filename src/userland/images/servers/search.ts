@@ -9,13 +9,14 @@ export function searchIndex(version: string, hostname: string, cluster: string) 
   const indices = new Map<string, Map<string, Fields>>()
   let count = 0
   const health = () => ({
-    ...{ cluster_name: cluster, status: indices.size > 0 ? 'yellow' : 'green', timed_out: false },
-    ...{
-      number_of_nodes: 1,
-      number_of_data_nodes: 1,
-      active_primary_shards: indices.size,
-      active_shards: indices.size,
-    },
+    cluster_name: cluster,
+    status: indices.size > 0 ? 'yellow' : 'green',
+    timed_out: false,
+
+    number_of_nodes: 1,
+    number_of_data_nodes: 1,
+    active_primary_shards: indices.size,
+    active_shards: indices.size,
   })
   const missing = (index: string): HttpAnswer =>
     jsonAnswer(

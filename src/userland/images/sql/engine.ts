@@ -295,14 +295,16 @@ function checkKeys(table: Table, row: readonly Value[]): void {
 function describe(session: Session, parser: Parser): Result {
   const table = tableOf(session, parser)
   return {
-    ...{
-      tag: 'DESCRIBE',
-      changed: 0,
-      columns: ['Field', 'Type', 'Null', 'Key', 'Default', 'Extra'],
-    },
+    tag: 'DESCRIBE',
+    changed: 0,
+    columns: ['Field', 'Type', 'Null', 'Key', 'Default', 'Extra'],
     rows: table.columns.map(({ name, type, isNeeded, isKey, counts, initial }) => [
-      ...[name, type, isNeeded ? 'NO' : 'YES', isKey ? 'PRI' : ''],
-      ...[initial?.() ?? null, counts ? 'auto_increment' : ''],
+      name,
+      type,
+      isNeeded ? 'NO' : 'YES',
+      isKey ? 'PRI' : '',
+      initial?.() ?? null,
+      counts ? 'auto_increment' : '',
     ]),
   }
 }

@@ -57,13 +57,11 @@ export class SqlData {
   run({ user, database, sql }: Omit<SqlQuestion, 'password'>): SqlAnswer {
     const { computer } = this.#process
     const session: Session = {
-      ...{
-        user,
-        database,
-        databases: this.databases,
-        isMysql: this.#isMysql,
-        version: this.#version,
-      },
+      user,
+      database,
+      databases: this.databases,
+      isMysql: this.#isMysql,
+      version: this.#version,
       now: () => plainTime(computer.now()),
     }
     const results: Result[] = []

@@ -23,7 +23,10 @@ export function fork(shell: Shell, body: Body, { streams = [], group }: Fork = {
   const program = (process: Process) => live(child, process, body)
   const own = group ?? groupOf(shell)
   return begin(shell, child.descriptors, {
-    ...{ program, args, variables, style },
+    program,
+    args,
+    variables,
+    style,
     ...(own === 'own' ? {} : { group: own }),
   })
 }

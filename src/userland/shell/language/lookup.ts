@@ -15,6 +15,25 @@ export function pathOf(shell: Shell, name: string): string | undefined {
 }
 
 export const keywords: ReadonlySet<string> = new Set([
-  ...['if', 'then', 'else', 'elif', 'fi', 'case', 'esac', 'for', 'while', 'until', 'do', 'done'],
-  ...['in', '{', '}', '!', '[[', ']]', 'function', 'select', 'time'],
+  'if',
+  'then',
+  'else',
+  'elif',
+  'fi',
+  'case',
+  'esac',
+  'for',
+  'while',
+  'until',
+  'do',
+  'done',
+  'in',
+  '{',
+  '}',
+  '!',
+  '[[',
+  ']]',
+  'function',
+  'select',
+  'time',
 ])

@@ -53,8 +53,12 @@ function computerOf(): TestComputer {
     {
       ...Object.fromEntries(files),
       'etc/passwd': 'root:x:0:0:root:/root:/bin/sh\n',
-      ...{ root: newFolder(), tmp: newFolder(), work: newFolder() },
-      ...{ dev: newFolder(), proc: newFolder(), sys: newFolder() },
+      root: newFolder(),
+      tmp: newFolder(),
+      work: newFolder(),
+      dev: newFolder(),
+      proc: newFolder(),
+      sys: newFolder(),
     },
     programs,
   )

@@ -12,7 +12,10 @@ import { textPrograms } from '../programs/text'
 import { outputTo, Pipe } from '../streams'
 
 const programs: { readonly [name: string]: Program } = {
-  ...{ bash, sh, cat: textPrograms.cat, ls: filePrograms.ls },
+  bash,
+  sh,
+  cat: textPrograms.cat,
+  ls: filePrograms.ls,
   *sleep(process) {
     yield* wait(process.computer.sleep(seconds(Number(process.args[1]))))
     return 0
@@ -40,7 +43,11 @@ function typed({ program, hasTerminal, isBound }: Typing, lines: readonly string
     screen += bytes
   })
   const shell = computer.processes.start({
-    ...{ program, args: [program === bash ? 'bash' : 'sh'], output, errors: output, input: keys },
+    program,
+    args: [program === bash ? 'bash' : 'sh'],
+    output,
+    errors: output,
+    input: keys,
     variables: new Map([['HOME', '/root']]),
     files: computer.files.for(isBound ? { uid: 1000, gid: 1000 } : root),
     ...(hasTerminal ? { terminal } : {}),

@@ -49,7 +49,9 @@ it.each<[Partial<PodSpec>, string]>([
   [
     {
       containers: ['a', 'b'].map((name) => ({
-        ...{ name, image: 'x', securityContext: { capabilities: { add: ['SYS_ADMIN'] } } },
+        name,
+        image: 'x',
+        securityContext: { capabilities: { add: ['SYS_ADMIN'] } },
       })),
     },
     'non-default capabilities (containers "a", "b" must not include "SYS_ADMIN" in securityContext.capabilities.add)',

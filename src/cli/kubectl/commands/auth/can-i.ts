@@ -12,8 +12,22 @@ import { interfaceOf } from '../../interface/interface'
 import { TabWriter } from '../../printers/tab-writer'
 
 const verbs = [
-  ...['get', 'list', 'watch', 'create', 'update', 'patch', 'delete', 'deletecollection', '*'],
-  ...['use', 'bind', 'impersonate', 'escalate', 'approve', 'sign', 'attest'],
+  'get',
+  'list',
+  'watch',
+  'create',
+  'update',
+  'patch',
+  'delete',
+  'deletecollection',
+  '*',
+  'use',
+  'bind',
+  'impersonate',
+  'escalate',
+  'approve',
+  'sign',
+  'attest',
 ]
 const urlVerbs = ['get', 'put', 'post', 'head', 'options', 'delete', 'patch', '*']
 const api = '/apis/authorization.k8s.io/v1'
@@ -105,12 +119,17 @@ function* listRules(call: Call): Task<void> {
       apiGroups.flatMap((group) =>
         resources.map((resource) => [
           group === '' ? resource : `${resource}.${group}`,
-          ...[list(), list(resourceNames), list(allowed)],
+          list(),
+          list(resourceNames),
+          list(allowed),
         ]),
       ),
   )
   const urls = status.nonResourceRules.map(({ nonResourceURLs, verbs: allowed }) => [
-    ...['', list(nonResourceURLs), list(), list(allowed)],
+    '',
+    list(nonResourceURLs),
+    list(),
+    list(allowed),
   ])
   const heading = ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs']
   const rows = [...named.sort(([a = ''], [b = '']) => (a < b ? -1 : 1)), ...urls]

@@ -14,7 +14,12 @@ const systemNamespace = 'kube-system'
 
 /** What is dumped of each namespace, in this order. */
 const dumped = [
-  ...['events', 'replicationcontrollers', 'services', 'daemonsets', 'deployments', 'replicasets'],
+  'events',
+  'replicationcontrollers',
+  'services',
+  'daemonsets',
+  'deployments',
+  'replicasets',
   'pods',
 ]
 

@@ -19,11 +19,31 @@ const needed: { readonly [section in Section]: Fields } = {
 
 /** In the order of the Go types: JSON keeps it. */
 const order = [
-  ...['server', 'tls-server-name', 'insecure-skip-tls-verify', 'certificate-authority'],
-  ...['certificate-authority-data', 'proxy-url', 'disable-compression'],
-  ...['client-certificate', 'client-certificate-data', 'client-key', 'client-key-data', 'token'],
-  ...['tokenFile', 'as', 'as-uid', 'as-groups', 'as-user-extra', 'username', 'password'],
-  ...['cluster', 'user', 'namespace', 'auth-provider', 'exec', 'extensions'],
+  'server',
+  'tls-server-name',
+  'insecure-skip-tls-verify',
+  'certificate-authority',
+  'certificate-authority-data',
+  'proxy-url',
+  'disable-compression',
+  'client-certificate',
+  'client-certificate-data',
+  'client-key',
+  'client-key-data',
+  'token',
+  'tokenFile',
+  'as',
+  'as-uid',
+  'as-groups',
+  'as-user-extra',
+  'username',
+  'password',
+  'cluster',
+  'user',
+  'namespace',
+  'auth-provider',
+  'exec',
+  'extensions',
 ]
 
 type Entries = ReadonlyMap<string, Fields>

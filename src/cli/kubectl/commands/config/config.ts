@@ -22,8 +22,20 @@ import { view } from './view'
 export const config: Command = {
   ...interfaceOf('config'),
   commands: [
-    ...[currentContext, deleteCluster, deleteContext, deleteUser, getClusters, getContexts],
-    ...[getUsers, renameContext, setProperty, setCluster, setContext, setCredentials],
-    ...[unsetProperty, useContext, view],
+    currentContext,
+    deleteCluster,
+    deleteContext,
+    deleteUser,
+    getClusters,
+    getContexts,
+    getUsers,
+    renameContext,
+    setProperty,
+    setCluster,
+    setContext,
+    setCredentials,
+    unsetProperty,
+    useContext,
+    view,
   ],
 }

@@ -17,13 +17,26 @@ const types = { clusters: 'Cluster', contexts: 'Context', users: 'AuthInfo' } as
 
 const fields: { readonly [section in Section]: readonly string[] } = {
   clusters: [
-    ...['server', 'tls-server-name', 'insecure-skip-tls-verify', 'certificate-authority'],
-    ...['certificate-authority-data', 'proxy-url', 'disable-compression'],
+    'server',
+    'tls-server-name',
+    'insecure-skip-tls-verify',
+    'certificate-authority',
+    'certificate-authority-data',
+    'proxy-url',
+    'disable-compression',
   ],
   contexts: ['cluster', 'user', 'namespace'],
   users: [
-    ...['client-certificate', 'client-certificate-data', 'client-key', 'client-key-data'],
-    ...['token', 'tokenFile', 'as', 'as-uid', 'username', 'password'],
+    'client-certificate',
+    'client-certificate-data',
+    'client-key',
+    'client-key-data',
+    'token',
+    'tokenFile',
+    'as',
+    'as-uid',
+    'username',
+    'password',
   ],
 }
 

@@ -52,7 +52,8 @@ export function* copyPod(call: Call, pod: Pod, custom: Custom): Task<Debugged> {
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: {
-      ...{ name: flags.text('copy-to'), namespace },
+      name: flags.text('copy-to'),
+      namespace,
       ...(annotations ? { annotations } : {}),
       ...(labels ? { labels } : {}),
     },

@@ -47,7 +47,8 @@ const profiles: { readonly [name: string]: Profile } = {
   restricted: { rights: () => restricted },
   netadmin: { joinsNode: true, rights: withCapabilities('NET_ADMIN', 'NET_RAW') },
   sysadmin: {
-    ...{ mountsNode: true, joinsNode: true },
+    mountsNode: true,
+    joinsNode: true,
     rights: (before) => ({ ...before, privileged: true }),
   },
 }

@@ -11,7 +11,9 @@ export function eventCells(event: Event, now: Micros, withNamespace: boolean): s
   const { involvedObject, type = '', reason = '', message = '', metadata } = event
   return [
     ...(withNamespace ? [metadata.namespace ?? ''] : []),
-    ...[lastSeen(event, now), type, reason],
+    lastSeen(event, now),
+    type,
+    reason,
     `${involvedObject.kind}/${involvedObject.name}`,
     message.trim(),
   ]

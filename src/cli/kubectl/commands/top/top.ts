@@ -66,8 +66,11 @@ const node: Command = {
       const cpu = quantityMilliValue(mustQuantity(String(all.cpu ?? '0')))
       const memory = quantityValue(mustQuantity(String(all.memory ?? '0')))
       return [
-        ...[key, cpuText(amounts), share(quantityMilliValue(amounts.cpu), cpu)],
-        ...[memoryText(amounts), share(quantityValue(amounts.memory), memory)],
+        key,
+        cpuText(amounts),
+        share(quantityMilliValue(amounts.cpu), cpu),
+        memoryText(amounts),
+        share(quantityValue(amounts.memory), memory),
       ]
     })
     const heading = ['NAME', 'CPU(cores)', 'CPU(%)', 'MEMORY(bytes)', 'MEMORY(%)']
@@ -84,7 +87,10 @@ const pod: Command = {
     const perContainer = flags.is('containers')
     const metrics = yield* metricsOf<PodMetrics>(call, 'pods')
     const lines = metrics.map(({ metadata: { namespace = '', name }, containers }) => ({
-      ...{ key: `${namespace}/${name}`, namespace, name, containers },
+      key: `${namespace}/${name}`,
+      namespace,
+      name,
+      containers,
       amounts: sumOf(containers.map(({ usage }) => amountsOf(usage))),
     }))
     const rows = inOrder(call, lines).flatMap(({ namespace, name, containers, amounts }) => {
@@ -104,7 +110,8 @@ const pod: Command = {
     const heading = [
       ...(withNamespace ? ['NAMESPACE'] : []),
       ...(perContainer ? ['POD', 'NAME'] : ['NAME']),
-      ...['CPU(cores)', 'MEMORY(bytes)'],
+      'CPU(cores)',
+      'MEMORY(bytes)',
     ]
     const table = flags.is('no-headers') ? rows : [heading, ...rows]
     if (flags.is('sum')) {

@@ -70,8 +70,17 @@ const builtins: { readonly [name: string]: Builtin } = {
 }
 
 const ofBash = new Set([
-  ...['builtin', 'complete', 'declare', 'dirs', 'disown', 'mapfile', 'popd', 'pushd', 'readarray'],
-  ...['shopt', 'typeset'],
+  'builtin',
+  'complete',
+  'declare',
+  'dirs',
+  'disown',
+  'mapfile',
+  'popd',
+  'pushd',
+  'readarray',
+  'shopt',
+  'typeset',
 ])
 const notOfDash = new Set(['let', 'source'])
 
@@ -92,6 +101,19 @@ export function isSpecial(name: string): boolean {
 }
 
 const special = new Set([
-  ...['break', ':', '.', 'continue', 'eval', 'exec', 'exit', 'export', 'readonly', 'return', 'set'],
-  ...['shift', 'times', 'trap', 'unset'],
+  'break',
+  ':',
+  '.',
+  'continue',
+  'eval',
+  'exec',
+  'exit',
+  'export',
+  'readonly',
+  'return',
+  'set',
+  'shift',
+  'times',
+  'trap',
+  'unset',
 ])

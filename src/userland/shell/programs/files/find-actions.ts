@@ -103,10 +103,15 @@ function listed({ files, computer }: Process, { path, node }: Found): string {
   const place = files.find(path, false)
   const inode = place.ok ? place.value.mount.tree.numberOf(node) : 0
   const parts = [
-    ...[String(inode).padStart(9), String(diskKb(node)).padStart(6), modeText(node)],
-    ...[String(linksOf(node)).padStart(3), accounts.userName(node.uid).padEnd(8)],
-    ...[accounts.groupName(node.gid).padEnd(8), String(sizeOf(node)).padStart(8)],
-    ...[shortDate(node.modified, computer.now()), path],
+    String(inode).padStart(9),
+    String(diskKb(node)).padStart(6),
+    modeText(node),
+    String(linksOf(node)).padStart(3),
+    accounts.userName(node.uid).padEnd(8),
+    accounts.groupName(node.gid).padEnd(8),
+    String(sizeOf(node)).padStart(8),
+    shortDate(node.modified, computer.now()),
+    path,
   ]
   return `${parts.join(' ')}${node.type === 'link' ? ` -> ${node.target}` : ''}\n`
 }
@@ -117,22 +122,24 @@ const escapes: { readonly [letter: string]: string } = { n: '\n', t: '\t', 0: '\
 function written({ files }: Process, { path, name, node, depth }: Found, format: string): string {
   const accounts = new Accounts(files)
   const values: { readonly [letter: string]: string | number } = {
-    ...{
-      p: path,
-      f: name,
-      h: folderName(path),
-      d: depth,
-      y: typeLetters[node.type],
-      s: sizeOf(node),
-    },
-    ...{
-      u: accounts.userName(node.uid),
-      g: accounts.groupName(node.gid),
-      U: node.uid,
-      G: node.gid,
-    },
-    ...{ m: node.mode.toString(8), M: modeText(node), n: linksOf(node), k: diskKb(node), '%': '%' },
-    ...{ l: node.type === 'link' ? node.target : '', P: path.split('/').slice(1).join('/') },
+    p: path,
+    f: name,
+    h: folderName(path),
+    d: depth,
+    y: typeLetters[node.type],
+    s: sizeOf(node),
+
+    u: accounts.userName(node.uid),
+    g: accounts.groupName(node.gid),
+    U: node.uid,
+    G: node.gid,
+    m: node.mode.toString(8),
+    M: modeText(node),
+    n: linksOf(node),
+    k: diskKb(node),
+    '%': '%',
+    l: node.type === 'link' ? node.target : '',
+    P: path.split('/').slice(1).join('/'),
     t: formatDate(node.modified, '%a %b %e %H:%M:%S.%N0 %Y'),
   }
   return format.replace(

@@ -124,7 +124,13 @@ function byRegex(ignoreCase: boolean) {
 }
 
 const types: { readonly [letter: string]: string } = {
-  ...{ f: 'file', d: 'folder', l: 'link', c: 'device', b: '', p: '', s: '' },
+  f: 'file',
+  d: 'folder',
+  l: 'link',
+  c: 'device',
+  b: '',
+  p: '',
+  s: '',
 }
 
 function ofType(words: Words, word: string): Check {
@@ -150,7 +156,13 @@ function counted(text: string, count: (found: Found) => number): Check {
 }
 
 const units: { readonly [letter: string]: number } = {
-  ...{ '': 512, b: 512, c: 1, w: 2, k: 1 << 10, M: 1 << 20, G: 1 << 30 },
+  '': 512,
+  b: 512,
+  c: 1,
+  w: 2,
+  k: 1 << 10,
+  M: 1 << 20,
+  G: 1 << 30,
 }
 
 function ofSize(words: Words, word: string): Check {

@@ -39,7 +39,11 @@ function bitsOf(rights: string, mode: number, isFolder: boolean): number {
   const shift = { u: 6, g: 3, o: 0 }[rights]
   if (shift !== undefined) return ((mode >> shift) & 7) * 0o111
   const bits: { readonly [right: string]: number } = {
-    ...{ r: 0o444, w: 0o222, x: 0o111, s: 0o6000, t: 0o1000 },
+    r: 0o444,
+    w: 0o222,
+    x: 0o111,
+    s: 0o6000,
+    t: 0o1000,
     X: isFolder || (mode & 0o111) !== 0 ? 0o111 : 0,
   }
   return [...rights].reduce((sum, right) => sum | (bits[right] ?? 0), 0)

@@ -11,8 +11,13 @@ import { targetsOf } from './targets'
 const rules: OptionRules = {
   short: 'finTt:vu',
   long: {
-    ...{ force: 'f', interactive: 'i', 'no-clobber': 'n', verbose: 'v', update: 'u' },
-    ...{ 'target-directory': 't', 'no-target-directory': 'T' },
+    force: 'f',
+    interactive: 'i',
+    'no-clobber': 'n',
+    verbose: 'v',
+    update: 'u',
+    'target-directory': 't',
+    'no-target-directory': 'T',
   },
   usage: '[-finT] SOURCE DEST',
 }

@@ -53,7 +53,11 @@ export function* stat(process: Process): Task<number> {
 }
 
 const systemNames: { readonly [kind: string]: string } = {
-  ...{ overlay: 'overlayfs', ext4: 'ext2/ext3', tmpfs: 'tmpfs', proc: 'proc', sysfs: 'sysfs' },
+  overlay: 'overlayfs',
+  ext4: 'ext2/ext3',
+  tmpfs: 'tmpfs',
+  proc: 'proc',
+  sysfs: 'sysfs',
   cgroup2: 'cgroup2fs',
 }
 
@@ -95,25 +99,38 @@ export class Facts {
     const quoted = isGnu || node.type === 'link' ? `'${path}'` : path
     const target = node.type === 'link' ? node.target : ''
     this.#values = {
-      ...{
-        a: node.mode.toString(8),
-        A: modeText(node),
-        b: diskKb(node) * 2,
-        B: 512,
-        d: 48,
-        D: '30',
-      },
-      ...{ f: (typeBits[node.type] | node.mode).toString(16), F: kindOf(node), h: linksOf(node) },
-      ...{
-        g: node.gid,
-        G: accounts.groupName(node.gid),
-        u: node.uid,
-        U: accounts.userName(node.uid),
-      },
-      ...{ i: mount.tree.numberOf(node), l: target, m: mount.at || '/', n: path, o: 4_096 },
-      ...{ N: target ? `${quoted} -> '${target}'` : quoted, s: sizeOf(node) },
-      ...{ t: major.toString(16), T: minor.toString(16), w: time, W: stamp, x: time, X: stamp },
-      ...{ y: time, Y: stamp, z: time, Z: stamp, '%': '%' },
+      a: node.mode.toString(8),
+      A: modeText(node),
+      b: diskKb(node) * 2,
+      B: 512,
+      d: 48,
+      D: '30',
+      f: (typeBits[node.type] | node.mode).toString(16),
+      F: kindOf(node),
+      h: linksOf(node),
+
+      g: node.gid,
+      G: accounts.groupName(node.gid),
+      u: node.uid,
+      U: accounts.userName(node.uid),
+      i: mount.tree.numberOf(node),
+      l: target,
+      m: mount.at || '/',
+      n: path,
+      o: 4_096,
+      N: target ? `${quoted} -> '${target}'` : quoted,
+      s: sizeOf(node),
+      t: major.toString(16),
+      T: minor.toString(16),
+      w: time,
+      W: stamp,
+      x: time,
+      X: stamp,
+      y: time,
+      Y: stamp,
+      z: time,
+      Z: stamp,
+      '%': '%',
     }
   }
 

@@ -146,7 +146,12 @@ class NewArchive {
     const first = this.#names.get(node)
     if (node.type === 'file' && (node.links ?? 1) > 1) this.#names.set(node, first ?? path)
     return {
-      ...{ path, mode, uid, gid, modified, content: first === undefined ? content : '' },
+      path,
+      mode,
+      uid,
+      gid,
+      modified,
+      content: first === undefined ? content : '',
       type: first !== undefined ? 'hard link' : node.type === 'device' ? 'other' : node.type,
       user: this.#accounts.user(uid)?.name ?? '',
       group: this.#accounts.group(gid)?.name ?? '',

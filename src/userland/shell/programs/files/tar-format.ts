@@ -51,7 +51,11 @@ function headerOf(head: Head, size: number, flag: string): Bytes {
   const octal = (value: number, width: number) => `${value.toString(8).padStart(width - 1, '0')}\0`
   const { path, mode, uid, gid, user, group, modified, target } = head
   const start = [
-    ...[text(path, nameMax), octal(mode, 8), octal(uid, 8), octal(gid, 8), octal(size, 12)],
+    text(path, nameMax),
+    octal(mode, 8),
+    octal(uid, 8),
+    octal(gid, 8),
+    octal(size, 12),
     octal(Math.max(0, Math.floor(modified / seconds(1))), 12),
   ].join('')
   const names = text(user, 32) + text(group, 32)
@@ -117,7 +121,12 @@ function memberOf(
 }
 
 const types: { readonly [flag: string]: Member['type'] } = {
-  ...{ 1: 'hard link', 2: 'link', 3: 'other', 4: 'other', 5: 'folder', 6: 'other' },
+  1: 'hard link',
+  2: 'link',
+  3: 'other',
+  4: 'other',
+  5: 'folder',
+  6: 'other',
 }
 
 /** `27 path=a/very/long/name\n`, one after the other. */

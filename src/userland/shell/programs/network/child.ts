@@ -16,7 +16,10 @@ export function* outputOf(process: Process, args: readonly string[], input: Byte
   let output = ''
   const child = computer.processes.start({
     ...found.value,
-    ...{ variables, files, errors, parent: pid },
+    variables,
+    files,
+    errors,
+    parent: pid,
     input: inputOf(input),
     output: outputTo((bytes) => {
       output += bytes

@@ -29,7 +29,10 @@ interface Question {
 
 function readQuestion(process: Process): Question {
   const question: Question = {
-    ...{ name: '', type: '', port: 53, flags: new Map() },
+    name: '',
+    type: '',
+    port: 53,
+    flags: new Map(),
     server: resolverOf(process.files).servers[0] as string,
   }
   const args = process.args.slice(1)
@@ -114,13 +117,11 @@ function columns(parts: readonly (readonly [text: string, to: number])[]): strin
 
 const recordLine = ({ name, ttl, type, data }: DnsRecord) =>
   columns([
-    ...([
-      [name, 0],
-      [String(ttl), 24],
-      ['IN', 32],
-      [type, 40],
-      [data, 48],
-    ] as const),
+    [name, 0],
+    [String(ttl), 24],
+    ['IN', 32],
+    [type, 40],
+    [data, 48],
   ])
 
 export function* dig(process: Process): Task<number> {
@@ -237,12 +238,10 @@ export function* host(process: Process): Task<number> {
   const settings = resolverOf(process.files)
   const isReverse = isAddress(name)
   const question: Question = {
-    ...{
-      name,
-      type: type ?? (isReverse ? 'PTR' : 'A'),
-      port: 53,
-      flags: new Map([['retry', '1']]),
-    },
+    name,
+    type: type ?? (isReverse ? 'PTR' : 'A'),
+    port: 53,
+    flags: new Map([['retry', '1']]),
     server: server ?? (settings.servers[0] as string),
   }
   const names = isReverse ? [`${reverseName(name)}.`] : namesToAsk(name, settings)

@@ -32,7 +32,9 @@ export function* nslookup(process: Process): Task<number> {
   }
   const type = args.flatMap((arg) => /^-(?:q|query|type)=(\w+)$/i.exec(arg)?.[1] ?? []).at(-1)
   const lookup: Lookup = {
-    ...{ name, server, type: type?.toUpperCase() },
+    name,
+    server,
+    type: type?.toUpperCase(),
     head: `Server:\t\t${asked}\nAddress:\t${server}${isGnu ? '#' : ':'}53\n\n`,
   }
   if (isAddress(name)) return yield* reverse(process, lookup)
@@ -81,8 +83,12 @@ const bare = (name: string) => name.replace(/\.$/, '')
 function shown({ name, type, data }: DnsRecord, isGnu: boolean): string {
   const value = isGnu ? data : bare(data)
   const texts: { readonly [type: string]: string } = {
-    ...{ CNAME: `canonical name = ${value}`, PTR: `name = ${value}`, SRV: `service = ${value}` },
-    ...{ NS: `nameserver = ${value}`, MX: `mail exchanger = ${value}`, TXT: `text = ${data}` },
+    CNAME: `canonical name = ${value}`,
+    PTR: `name = ${value}`,
+    SRV: `service = ${value}`,
+    NS: `nameserver = ${value}`,
+    MX: `mail exchanger = ${value}`,
+    TXT: `text = ${data}`,
   }
   const text = texts[type]
   if (text !== undefined) return `${bare(name)}\t${text}\n`

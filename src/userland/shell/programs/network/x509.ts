@@ -58,7 +58,8 @@ export function readCertificate(text: string): X509 | undefined {
     subject: nameOf(subject),
     issuer: nameOf(issuer),
     serial: serial.content,
-    ...{ from, to },
+    from,
+    to,
     names: partsOf(alternatives).map(({ tag, content }) =>
       tag === 0x87 ? [...content].map((char) => char.charCodeAt(0)).join('.') : content,
     ),

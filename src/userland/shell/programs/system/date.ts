@@ -17,7 +17,10 @@ const rules: OptionRules = {
 }
 
 const isoFormats: { readonly [precision: string]: string } = {
-  ...{ date: '%F', hours: '%FT%H+00:00', minutes: '%FT%R+00:00', seconds: '%FT%T+00:00' },
+  date: '%F',
+  hours: '%FT%H+00:00',
+  minutes: '%FT%R+00:00',
+  seconds: '%FT%T+00:00',
   ns: '%FT%T,%N+00:00',
 }
 

@@ -17,13 +17,13 @@ export function* getent(process: Process): Task<number> {
   if (/^(a?hosts|ahostsv[46])$/.test(database) && keys.length > 0)
     return yield* hosts(process, keys, database)
   const paths: { readonly [name: string]: string } = {
-    ...{
-      passwd: '/etc/passwd',
-      group: '/etc/group',
-      hosts: '/etc/hosts',
-      services: '/etc/services',
-    },
-    ...{ shadow: '/etc/shadow', protocols: '/etc/protocols', networks: '/etc/networks' },
+    passwd: '/etc/passwd',
+    group: '/etc/group',
+    hosts: '/etc/hosts',
+    services: '/etc/services',
+    shadow: '/etc/shadow',
+    protocols: '/etc/protocols',
+    networks: '/etc/networks',
   }
   const path = paths[database]
   if (path === undefined) {

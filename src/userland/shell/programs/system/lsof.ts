@@ -27,13 +27,13 @@ export function* lsof(process: Process): Task<number> {
   const accounts = new Accounts(files)
   const row = (one: RunningProcess, fd: string, type: string, name: string) =>
     [
-      ...[commandOf(one).slice(0, 9).padEnd(9), String(one.pid).padStart(5)],
-      ...[
-        accounts.userName(one.files.user.uid).padStart(8),
-        fd.padStart(4),
-        type.padStart(7),
-        name,
-      ],
+      commandOf(one).slice(0, 9).padEnd(9),
+      String(one.pid).padStart(5),
+
+      accounts.userName(one.files.user.uid).padStart(8),
+      fd.padStart(4),
+      type.padStart(7),
+      name,
     ].join(' ')
   const port = /:(\d+)$/.exec(options.value('i') ?? '')?.[1]
   const sockets = computer.network.sockets

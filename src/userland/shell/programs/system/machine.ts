@@ -9,8 +9,15 @@ import type { Computer, Process } from '../../process'
 const unameRules: OptionRules = {
   short: 'amnrspvio',
   long: {
-    ...{ all: 'a', 'kernel-name': 's', nodename: 'n', 'kernel-release': 'r', machine: 'm' },
-    ...{ 'kernel-version': 'v', processor: 'p', 'hardware-platform': 'i', 'operating-system': 'o' },
+    all: 'a',
+    'kernel-name': 's',
+    nodename: 'n',
+    'kernel-release': 'r',
+    machine: 'm',
+    'kernel-version': 'v',
+    processor: 'p',
+    'hardware-platform': 'i',
+    'operating-system': 'o',
   },
   usage: '[-amnrspvio]',
 }
@@ -24,8 +31,14 @@ export function* uname(process: Process): Task<number> {
   const { kernel, architecture } = hardwareOf(computer)
   const isAlpine = files.exists('/etc/alpine-release')
   const parts: { readonly [letter: string]: string } = {
-    ...{ s: 'Linux', n: computer.hostname, r: kernel, v: kernelBuild, m: architecture },
-    ...{ p: 'unknown', i: 'unknown', o: isAlpine ? 'Linux' : 'GNU/Linux' },
+    s: 'Linux',
+    n: computer.hostname,
+    r: kernel,
+    v: kernelBuild,
+    m: architecture,
+    p: 'unknown',
+    i: 'unknown',
+    o: isAlpine ? 'Linux' : 'GNU/Linux',
   }
   const asked = options.has('a') ? 'snrvmo' : [...'snrvmpio'].filter((one) => options.has(one))
   yield* process.print(
@@ -88,7 +101,9 @@ export function* hostname(process: Process): Task<number> {
   const answers: { readonly [letter: string]: string | undefined } = {
     s: computer.hostname.split('.')[0],
     d: whole.split('.').slice(1).join('.'),
-    ...{ f: whole, i: address, I: `${address} ` },
+    f: whole,
+    i: address,
+    I: `${address} `,
   }
   yield* process.print(`${answers[kind ?? ''] ?? computer.hostname}\n`)
   return 0

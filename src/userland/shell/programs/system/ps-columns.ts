@@ -71,32 +71,28 @@ const gnuColumns: { readonly [name: string]: Row } = {
 }
 
 const gnuNames: { readonly [name: string]: string } = {
-  ...{
-    cmd: 'args',
-    command: 'args',
-    ucmd: 'comm',
-    pcpu: '%cpu',
-    pmem: '%mem',
-    rssize: 'rss',
-    rsz: 'rss',
-  },
-  ...{
-    tt: 'tty',
-    tname: 'tty',
-    euser: 'user',
-    ruser: 'user',
-    state: 'stat',
-    s: 'stat',
-    nice: 'ni',
-  },
-  ...{
-    vsize: 'vsz',
-    cputime: 'longtime',
-    start_time: 'stime',
-    pgrp: 'pgid',
-    egroup: 'group',
-    sess: 'sid',
-  },
+  cmd: 'args',
+  command: 'args',
+  ucmd: 'comm',
+  pcpu: '%cpu',
+  pmem: '%mem',
+  rssize: 'rss',
+  rsz: 'rss',
+
+  tt: 'tty',
+  tname: 'tty',
+  euser: 'user',
+  ruser: 'user',
+  state: 'stat',
+  s: 'stat',
+  nice: 'ni',
+
+  vsize: 'vsz',
+  cputime: 'longtime',
+  start_time: 'stime',
+  pgrp: 'pgid',
+  egroup: 'group',
+  sess: 'sid',
 }
 
 const busyboxColumns: { readonly [name: string]: Row } = {

@@ -32,8 +32,18 @@ function* busyboxPs(process: Process): Task<number> {
 const rules: OptionRules = {
   short: 'eAfFlo:O:p:u:U:C:t:g:awwxHjLTdrNk:hcmyZM',
   long: {
-    ...{ 'no-headers': 'h', 'no-heading': 'h', sort: 'k', forest: 'H', pid: 'p', ppid: ':' },
-    ...{ user: 'u', format: 'o', cols: ':', width: ':', columns: ':', headers: '' },
+    'no-headers': 'h',
+    'no-heading': 'h',
+    sort: 'k',
+    forest: 'H',
+    pid: 'p',
+    ppid: ':',
+    user: 'u',
+    format: 'o',
+    cols: ':',
+    width: ':',
+    columns: ':',
+    headers: '',
   },
   usage: '[options]',
 }

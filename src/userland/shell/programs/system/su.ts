@@ -71,12 +71,10 @@ function* enter(process: Process, account: Account, entry: Entry): Task<number> 
   const kept = entry.isLogin ? new Map(term ? [['TERM', term]] : []) : new Map(process.variables)
   if (!entry.keepsVariables) {
     for (const [name, value] of [
-      ...[
-        ['HOME', account.home],
-        ['SHELL', shell],
-        ['USER', account.name],
-        ['LOGNAME', account.name],
-      ],
+      ['HOME', account.home],
+      ['SHELL', shell],
+      ['USER', account.name],
+      ['LOGNAME', account.name],
     ]) {
       kept.set(name as string, value as string)
     }

@@ -96,10 +96,18 @@ function gnuScreen(process: Process): readonly string[] {
     const ticks = Math.floor(one.worked / 10_000)
     const clock = `${Math.floor(ticks / 6_000)}:${((ticks % 6_000) / 100).toFixed(2).padStart(5, '0')}`
     return [
-      ...[String(one.pid).padStart(7), accounts.userName(one.files.user.uid).slice(0, 8).padEnd(8)],
-      ...[' 20', '  0', String(virtualKb).padStart(7), String(residentKb).padStart(6)],
-      ...[String(residentKb - 200).padStart(6), stateOf(one), shareOf(one).toFixed(1).padStart(5)],
-      ...[((residentKb / total) * 100).toFixed(1).padStart(5), clock.padStart(9), commandOf(one)],
+      String(one.pid).padStart(7),
+      accounts.userName(one.files.user.uid).slice(0, 8).padEnd(8),
+      ' 20',
+      '  0',
+      String(virtualKb).padStart(7),
+      String(residentKb).padStart(6),
+      String(residentKb - 200).padStart(6),
+      stateOf(one),
+      shareOf(one).toFixed(1).padStart(5),
+      ((residentKb / total) * 100).toFixed(1).padStart(5),
+      clock.padStart(9),
+      commandOf(one),
     ].join(' ')
   })
   return [

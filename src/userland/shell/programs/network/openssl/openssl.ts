@@ -113,12 +113,16 @@ const req: Command = function* (tool) {
     )
   }
   const certificate = newCertificate({
-    ...{ subject, issuer: subject, key: publicKey(key), signer: key, names, isAuthority: true },
-    ...{
-      from: process.computer.now(),
-      days: Number(flags.text('days') ?? usualDays),
-      serial: `\x11${tool.random(19)}`,
-    },
+    subject,
+    issuer: subject,
+    key: publicKey(key),
+    signer: key,
+    names,
+    isAuthority: true,
+
+    from: process.computer.now(),
+    days: Number(flags.text('days') ?? usualDays),
+    serial: `\x11${tool.random(19)}`,
   })
   return yield* tool.write(pem('CERTIFICATE', certificate))
 }
@@ -244,21 +248,17 @@ function* issue(tool: OpensslTool): Task<number> {
   if (!signer || (!own && !authority))
     return yield* tool.complain('Unable to load CA certificate or key')
   const certificate = newCertificate({
-    ...{
-      subject: request.subject,
-      issuer: authority?.subject ?? request.subject,
-      key: request.key,
-      signer,
-    },
-    ...{
-      from: process.computer.now(),
-      days: Number(flags.text('days') ?? usualDays),
-      serial: `\x11${tool.random(19)}`,
-    },
-    ...{
-      names: namesIn(tool, flags.text('extfile')),
-      isAuthority: /CA:TRUE/i.test(fileText(tool, flags.text('extfile'))),
-    },
+    subject: request.subject,
+    issuer: authority?.subject ?? request.subject,
+    key: request.key,
+    signer,
+
+    from: process.computer.now(),
+    days: Number(flags.text('days') ?? usualDays),
+    serial: `\x11${tool.random(19)}`,
+
+    names: namesIn(tool, flags.text('extfile')),
+    isAuthority: /CA:TRUE/i.test(fileText(tool, flags.text('extfile'))),
   })
   return yield* tool.write(pem('CERTIFICATE', certificate))
 }

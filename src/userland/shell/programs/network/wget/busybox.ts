@@ -115,7 +115,9 @@ export function* busyboxWget(process: Process): Task<number> {
         process,
         options.value('O') ?? inFolder(options.value('P'), fileName(to)),
         {
-          ...{ bytes: answer.body, isForced: options.has('O') || options.has('c'), say },
+          bytes: answer.body,
+          isForced: options.has('O') || options.has('c'),
+          say,
         },
       )
       if (!kept) return 1

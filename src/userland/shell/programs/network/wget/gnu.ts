@@ -112,7 +112,8 @@ function* fetchOne(process: Process, options: Options, url: string): Task<number
     yield* say(`Connecting to ${place}... `)
     const method = options.value('method') ?? (options.has('spider') ? 'HEAD' : undefined)
     const answer = yield* ask(process, to, options, {
-      ...{ agent: 'Wget/1.25.0', patience },
+      agent: 'Wget/1.25.0',
+      patience,
       ...(method === undefined ? {} : { method }),
     })
     if (typeof answer === 'string') {

@@ -201,15 +201,30 @@ const page = 20
 
 /** What short keys stand for. */
 const shorthands: { readonly [key: string]: readonly [operator: string, motion: string] } = {
-  ...{ x: ['d', 'l'], X: ['d', 'h'], D: ['d', '$'], C: ['c', '$'], s: ['c', 'l'] },
-  ...{ S: ['c', 'c'], Y: ['y', 'y'] },
+  x: ['d', 'l'],
+  X: ['d', 'h'],
+  D: ['d', '$'],
+  C: ['c', '$'],
+  s: ['c', 'l'],
+  S: ['c', 'c'],
+  Y: ['y', 'y'],
 }
 
 /** What a terminal sends for keys without a letter. */
 export const arrows: { readonly [key: string]: string } = {
-  ...{ '\x1b[A': 'k', '\x1b[B': 'j', '\x1b[C': 'l', '\x1b[D': 'h', '\x1b[H': '0', '\x1b[F': '$' },
-  ...{ '\x1bOA': 'k', '\x1bOB': 'j', '\x1bOC': 'l', '\x1bOD': 'h', '\x1b[3~': 'x' },
-  ...{ '\x1b[5~': '\x02', '\x1b[6~': '\x06' },
+  '\x1b[A': 'k',
+  '\x1b[B': 'j',
+  '\x1b[C': 'l',
+  '\x1b[D': 'h',
+  '\x1b[H': '0',
+  '\x1b[F': '$',
+  '\x1bOA': 'k',
+  '\x1bOB': 'j',
+  '\x1bOC': 'l',
+  '\x1bOD': 'h',
+  '\x1b[3~': 'x',
+  '\x1b[5~': '\x02',
+  '\x1b[6~': '\x06',
 }
 
 function isArrow(key: string): boolean {
