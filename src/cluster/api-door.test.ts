@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { ProcessEnv } from '../sim/process'
 import { Future } from '../sim/task'
-import type { HttpRequest } from '../userland/shell/network'
+import type { HttpRequest } from '../userland/net/network'
 import { apiDoor } from './api-door'
 
 /** An API server that shows what it was asked. */

@@ -3,7 +3,7 @@ import { apiServerPort, type WireRequest } from '../client/wire'
 import type { ProcessEnv } from '../sim/process'
 import { Future } from '../sim/task'
 import { seconds } from '../sim/time'
-import type { HttpAnswer, HttpRequest } from '../userland/shell/network'
+import type { HttpAnswer, HttpRequest } from '../userland/net/network'
 import { rootCa } from './control-plane/root-ca'
 
 const patience = seconds(60)

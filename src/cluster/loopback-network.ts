@@ -4,7 +4,7 @@ import { answerOf, ContainerNetwork, type NetworkPlace } from '../node/runtime/c
 import type { ProcessEnv } from '../sim/process'
 import { Future } from '../sim/task'
 import type { Micros } from '../sim/time'
-import type { HttpAnswer, HttpRequest, Outcome, Socket } from '../userland/shell/network'
+import type { HttpAnswer, HttpRequest, Outcome, Socket } from '../userland/net/network'
 
 const loopback = /^(localhost|127\.\d+\.\d+\.\d+|\[?::1\]?)$/
 

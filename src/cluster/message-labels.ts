@@ -8,7 +8,7 @@ import type { EtcdRequest, EtcdResult, WatchMessage, WatchRequest } from '../con
 import type { Message } from '../control-plane/raft'
 import type { MessageKind } from '../lab/inspection'
 import type { CallResult } from '../sim/network'
-import type { Question } from '../userland/shell/network'
+import type { Question } from '../userland/net/network'
 
 /** What a conversation began with: its kind, and its label for the answers. */
 export interface Topic {

@@ -9,8 +9,8 @@ import {
   type Talk,
   type Transport,
   transportOf,
-} from '../userland/shell/network'
-import { RequestChain } from '../userland/shell/request-chain'
+} from '../userland/net/network'
+import { RequestChain } from '../userland/net/request-chain'
 
 type Protocol = Transport
 

@@ -1,5 +1,5 @@
 import { decodeMessages, encodeMessage, headerBits } from '../userland/dns/message'
-import type { PortService } from '../userland/shell/network'
+import type { PortService } from '../userland/net/network'
 
 /** A name server for tests, which knows these names and their addresses. */
 export function nameServer(names: { readonly [name: string]: string }): PortService {

@@ -13,7 +13,7 @@ import { podPort, type TestNode, type World } from '../node/network/testing/worl
 import type { ProcessEnv } from '../sim/process'
 import { Future } from '../sim/task'
 import type { Micros } from '../sim/time'
-import type { HttpAnswer, HttpRequest, Network, Outcome, Question } from '../userland/shell/network'
+import type { HttpAnswer, HttpRequest, Network, Outcome, Question } from '../userland/net/network'
 
 /** What both of them know of the cluster. */
 interface Backing {

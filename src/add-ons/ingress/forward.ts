@@ -1,7 +1,7 @@
 import type { Clock } from '../../sim/process'
 import { Future, firstOf, type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
-import type { HttpAnswer, HttpRequest, Network, Outcome } from '../../userland/shell/network'
+import type { HttpAnswer, HttpRequest, Network, Outcome } from '../../userland/net/network'
 import type { Endpoint } from './endpoints'
 
 export interface Patience {

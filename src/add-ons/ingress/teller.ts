@@ -1,7 +1,7 @@
 import { withPort } from '../../api/machinery/address-range'
 import type { RuleHop, ServiceHop, Witness } from '../../lab/hops'
 import { pathOf } from '../../userland/images/servers/http'
-import type { HttpAnswer, HttpRequest } from '../../userland/shell/network'
+import type { HttpAnswer, HttpRequest } from '../../userland/net/network'
 import { type Endpoint, endpointName } from './endpoints'
 import { hostOf } from './host-names'
 

@@ -4,7 +4,7 @@ import type { WatchHandle, WatchSink } from '../../client/transport'
 import type { Future, Task } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { UserFiles } from '../../userland/files/file-system'
-import type { PortService } from '../../userland/shell/network'
+import type { PortService } from '../../userland/net/network'
 import type { Terminal } from '../../userland/shell/process'
 import type { Input, Output } from '../../userland/shell/streams'
 

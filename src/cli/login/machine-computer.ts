@@ -1,7 +1,7 @@
 import type { ProcessEnv } from '../../sim/process'
 import { newProgram } from '../../userland/files/node'
 import { root } from '../../userland/files/user'
-import type { Network } from '../../userland/shell/network'
+import type { Network } from '../../userland/net/network'
 import type { Program } from '../../userland/shell/process'
 import { HostComputer } from './host-computer'
 import { administrationPrograms } from './programs'

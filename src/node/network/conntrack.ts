@@ -1,5 +1,5 @@
 import { type Micros, minutes, seconds } from '../../sim/time'
-import { type Question, transportOf } from '../../userland/shell/network'
+import { type Question, transportOf } from '../../userland/net/network'
 import type { Backend } from './endpoints'
 import type { Packet } from './packet'
 import type { Connection } from './virtual-servers'

@@ -1,4 +1,4 @@
-import type { HttpAnswer } from '../../userland/shell/network'
+import type { HttpAnswer } from '../../userland/net/network'
 
 /** What kube-proxy tells balancers at a service's `healthCheckNodePort`. */
 export function healthAnswer(service: string, localEndpoints: number): HttpAnswer {

@@ -1,7 +1,7 @@
 import type { Labels } from '../../api/machinery/selectors'
 import type { MachineHost } from '../../sim/process'
 import type { Future } from '../../sim/task'
-import type { HttpAnswer, Question, Transport } from '../../userland/shell/network'
+import type { HttpAnswer, Question, Transport } from '../../userland/net/network'
 import type { Place } from './endpoints'
 import { PolicyTable } from './policy-table'
 import { type ProxyMode, type ProxySettings, usualSettings } from './proxy-settings'

@@ -1,5 +1,5 @@
 import type { Micros } from '../../sim/time'
-import { type HttpAnswer, type Question, transportOf } from '../../userland/shell/network'
+import { type HttpAnswer, type Question, transportOf } from '../../userland/net/network'
 import type { PodIdentity } from './policies'
 import type { Way } from './way'
 

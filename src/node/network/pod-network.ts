@@ -2,7 +2,7 @@ import { type AddressRange, addressAt, parseRange } from '../../api/machinery/ad
 import type { ProcessEnv } from '../../sim/process'
 import { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
-import type { Question } from '../../userland/shell/network'
+import type { Question } from '../../userland/net/network'
 import { type Datapath, datapathServiceName, type HttpOutcome, type Target } from './datapath'
 import {
   type HostPort,

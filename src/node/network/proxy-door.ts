@@ -1,6 +1,6 @@
 import { formatMicroTime } from '../../api/machinery/time'
 import type { ProcessEnv } from '../../sim/process'
-import type { HttpAnswer, HttpRequest } from '../../userland/shell/network'
+import type { HttpAnswer, HttpRequest } from '../../userland/net/network'
 import { kernelNetwork } from './kernel'
 
 const plain = { 'Content-Type': 'text/plain; charset=utf-8' }

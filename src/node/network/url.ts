@@ -1,4 +1,4 @@
-import type { HttpRequest } from '../../userland/shell/network'
+import type { HttpRequest } from '../../userland/net/network'
 
 export interface ParsedUrl {
   readonly host: string

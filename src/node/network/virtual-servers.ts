@@ -1,6 +1,6 @@
 import { withPort } from '../../api/machinery/address-range'
 import { type Micros, minutes } from '../../sim/time'
-import type { Transport } from '../../userland/shell/network'
+import type { Transport } from '../../userland/net/network'
 import type { Backend } from './endpoints'
 
 /** What IPVS noted of a connection that it led to a server. Addresses have their ports. */

@@ -12,8 +12,8 @@ import type {
   Question,
   Socket,
   Talk,
-} from '../../userland/shell/network'
-import { RequestChain } from '../../userland/shell/request-chain'
+} from '../../userland/net/network'
+import { RequestChain } from '../../userland/net/request-chain'
 import { NameClient, type NamePlace } from './name-client'
 import type { HttpOutcome, PodNetworkPlugin } from './pod-network'
 import type { PortOwner, Protocol, Sockets } from './sockets'

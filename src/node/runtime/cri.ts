@@ -1,7 +1,7 @@
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { Bytes } from '../../userland/files/bytes'
-import type { PortService } from '../../userland/shell/network'
+import type { PortService } from '../../userland/net/network'
 
 /** The name under which a runtime, whichever it is, publishes its socket on a machine. */
 export const criServiceName = 'cri'

@@ -3,7 +3,7 @@ import { parseIpv4 } from '../../api/machinery/ipv4'
 import { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import { lookUp, type ResolverSettings, readResolver } from '../../userland/dns/resolver'
-import type { Outcome } from '../../userland/shell/network'
+import type { Outcome } from '../../userland/net/network'
 import type { PodNetworkPlugin } from './pod-network'
 
 export interface NamePlace {

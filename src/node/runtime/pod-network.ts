@@ -1,7 +1,7 @@
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { Bytes } from '../../userland/files/bytes'
-import type { HttpAnswer, Question, Transport } from '../../userland/shell/network'
+import type { HttpAnswer, Question, Transport } from '../../userland/net/network'
 import type { HostPort } from './cri'
 
 /** How a question asked inside a pod ended; status 0 with a reason when no answer came. */

@@ -1,7 +1,7 @@
 import type { ProcessEnv, ProcessFactory, ProcessHandle } from '../../sim/process'
 import type { Future } from '../../sim/task'
 import type { UserFiles } from '../../userland/files/file-system'
-import type { Network } from '../../userland/shell/network'
+import type { Network } from '../../userland/net/network'
 import type { LineText } from './container-logs'
 import type { ContainerConfig, SandboxConfig } from './cri'
 

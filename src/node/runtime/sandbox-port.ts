@@ -1,4 +1,4 @@
-import type { Question } from '../../userland/shell/network'
+import type { Question } from '../../userland/net/network'
 import type { SandboxConfig } from './cri'
 import type { PodPort } from './pod-network'
 import type { Shim } from './shim'

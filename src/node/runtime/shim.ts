@@ -7,7 +7,7 @@ import {
   type PortService,
   type Question,
   transportOf,
-} from '../../userland/shell/network'
+} from '../../userland/net/network'
 import type { Component } from './component'
 import { type ContainerHost, type ContainerPlace, RunningContainer } from './container'
 import { ContainerLogs } from './container-logs'

@@ -5,7 +5,7 @@ import type {
   HTTPRequestRedirectFilter,
   HTTPRouteFilter,
 } from '../../../api/generated/gateway-v1'
-import type { HttpAnswer, HttpRequest } from '../../../userland/shell/network'
+import type { HttpAnswer, HttpRequest } from '../../../userland/net/network'
 import { hostOf } from '../host-names'
 import type { Candidate } from './match'
 

@@ -1,6 +1,6 @@
 import { gatewayGroup } from '../../../api/gateway-group'
 import type { Gateway, Listener, RouteGroupKind } from '../../../api/generated/gateway-v1'
-import type { Certificate } from '../../../userland/shell/network'
+import type { Certificate } from '../../../userland/net/network'
 import { isGranted, type Verdict, verdict, type World } from './world'
 
 /** A listener as the controller sees it. */

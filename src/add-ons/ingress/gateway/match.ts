@@ -1,7 +1,7 @@
 import type { HTTPRouteMatch, HTTPRouteRule } from '../../../api/generated/gateway-v1'
 import { pathOf, queryOf } from '../../../userland/images/servers/http'
+import type { HttpRequest } from '../../../userland/net/network'
 import { Expression } from '../../../userland/regex/expression'
-import type { HttpRequest } from '../../../userland/shell/network'
 import { hostOf } from '../host-names'
 import { type Attachment, covers, type ServedGateway } from './attach'
 import type { Judged } from './listeners'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Service } from '../../../api/generated/core-v1'
 import type { Gateway, HTTPRoute, ReferenceGrant } from '../../../api/generated/gateway-v1'
-import type { HttpRequest } from '../../../userland/shell/network'
+import type { HttpRequest } from '../../../userland/net/network'
 import { planOf } from './attach'
 import { filtered, redirected } from './filters'
 import { doorFor, doorsOf, findMatch } from './match'

@@ -1,5 +1,5 @@
 import type { Witness } from '../../../lab/hops'
-import type { HttpAnswer, HttpRequest } from '../../../userland/shell/network'
+import type { HttpAnswer, HttpRequest } from '../../../userland/net/network'
 import { ownAnswer, type ProxyPlace, Teller } from '../teller'
 import { covers, planOf } from './attach'
 import type { Candidate } from './match'

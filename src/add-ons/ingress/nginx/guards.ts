@@ -1,9 +1,9 @@
 import { type Cidr, parseIpv4 } from '../../../api/machinery/ipv4'
+import { isPassword } from '../../../userland/codecs/apr1'
+import { fromBase64 } from '../../../userland/codecs/pem'
 import { textOf } from '../../../userland/files/bytes'
 import { nginxPage } from '../../../userland/images/nginx/pages'
-import type { HttpAnswer, HttpRequest } from '../../../userland/shell/network'
-import { isPassword } from '../../../userland/shell/programs/network/openssl/apr1'
-import { fromBase64 } from '../../../userland/shell/programs/network/pem'
+import type { HttpAnswer, HttpRequest } from '../../../userland/net/network'
 import { hostOf } from '../host-names'
 import type { BasicAuth, Cors, Settings } from './settings'
 

@@ -10,7 +10,7 @@ import type {
   Network,
   NetworkFault,
   Outcome,
-} from '../../../userland/shell/network'
+} from '../../../userland/net/network'
 import type { Endpoint } from '../endpoints'
 import { forward, handedOn } from '../forward'
 import { byHost, hostOf } from '../host-names'

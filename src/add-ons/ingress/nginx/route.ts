@@ -1,6 +1,6 @@
 import { MatchLimitError, Pcre } from '../../../userland/images/nginx/pcre'
 import { pathOf } from '../../../userland/images/servers/http'
-import type { HttpRequest } from '../../../userland/shell/network'
+import type { HttpRequest } from '../../../userland/net/network'
 import { byHost, hostOf } from '../host-names'
 import { everybody, type Location, type Server, type Site } from './site'
 

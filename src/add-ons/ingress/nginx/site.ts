@@ -1,7 +1,7 @@
 import type { Ingress } from '../../../api/generated/networking-v1'
 import { keyOf } from '../../../api/object'
 import { Pcre } from '../../../userland/images/nginx/pcre'
-import type { Certificate } from '../../../userland/shell/network'
+import type { Certificate } from '../../../userland/net/network'
 import { type Backends, readyEndpoints } from '../endpoints'
 import { isNameFor } from '../host-names'
 import { type Settings, settingsOf } from './settings'

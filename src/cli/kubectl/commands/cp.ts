@@ -2,13 +2,9 @@ import type { Pod } from '../../../api/generated/core-v1'
 import { resourcePath } from '../../../api/object'
 import { PODS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
+import { type Member, readMembers, writeMember } from '../../../userland/codecs/tar-format'
 import type { Bytes } from '../../../userland/files/bytes'
 import type { FileNode } from '../../../userland/files/node'
-import {
-  type Member,
-  readMembers,
-  writeMember,
-} from '../../../userland/shell/programs/files/tar-format'
 import { inputOf, type Output, outputTo } from '../../../userland/shell/streams'
 import type { Call } from '../call'
 import type { Command } from '../command'

@@ -1,7 +1,7 @@
 import type { ApiRequest } from '../../../client/request'
 import { Future, wait } from '../../../sim/task'
 import { bytesOf, textOf } from '../../../userland/files/bytes'
-import type { HttpAnswer, HttpRequest } from '../../../userland/shell/network'
+import type { HttpAnswer, HttpRequest } from '../../../userland/net/network'
 import type { Command } from '../command'
 import type { Server } from '../environment'
 import { Failure } from '../failure'

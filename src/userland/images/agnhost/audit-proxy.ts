@@ -1,6 +1,6 @@
 import type { Task } from '../../../sim/task'
 import { textOf } from '../../files/bytes'
-import type { HttpRequest } from '../../shell/network'
+import type { HttpRequest } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { bindFault, goLog } from '../servers/go'
 import { textAnswer } from '../servers/http'

@@ -1,6 +1,6 @@
 import { Future, type Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import type { HttpAnswer, HttpRequest } from '../../shell/network'
+import type { HttpAnswer, HttpRequest } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { bindFault, dialFault, GoFlags, goLog, routed } from '../servers/go'
 import { jsonAnswer, queryOf, textAnswer } from '../servers/http'

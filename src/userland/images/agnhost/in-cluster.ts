@@ -1,7 +1,7 @@
 import type { Future } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { bytesOf } from '../../files/bytes'
-import type { HttpAnswer, Outcome } from '../../shell/network'
+import type { HttpAnswer, Outcome } from '../../net/network'
 import type { Process } from '../../shell/process'
 
 const patience = seconds(10)

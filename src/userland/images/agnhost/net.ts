@@ -1,7 +1,7 @@
 import { Future, type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { textOf } from '../../files/bytes'
-import type { HttpAnswer } from '../../shell/network'
+import type { HttpAnswer } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { bindFault, dialFault, GoFlags, goLog } from '../servers/go'
 import { goNotFound, pathOf, textAnswer } from '../servers/http'

@@ -1,6 +1,6 @@
 import { Future, type Task } from '../../../sim/task'
 import { millis, seconds } from '../../../sim/time'
-import type { HttpAnswer, Network, Outcome } from '../../shell/network'
+import type { HttpAnswer, Network, Outcome } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { certificateIn } from '../servers/certificate'
 import { captured } from '../servers/execute'

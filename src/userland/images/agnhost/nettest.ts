@@ -1,7 +1,7 @@
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, minutes, seconds } from '../../../sim/time'
 import { textOf } from '../../files/bytes'
-import type { HttpAnswer } from '../../shell/network'
+import type { HttpAnswer } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { bindFault, GoFlags, goLog, routed } from '../servers/go'
 import { textAnswer } from '../servers/http'

@@ -1,6 +1,6 @@
 import { Future } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import type { HttpAnswer } from '../../shell/network'
+import type { HttpAnswer } from '../../net/network'
 import { decode } from '../redis/resp'
 import { queryOf } from '../servers/http'
 import { type PhpScript, phpPage, socketFault } from './script'

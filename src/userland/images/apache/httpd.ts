@@ -1,7 +1,7 @@
 import { Future } from '../../../sim/task'
 import { textOf } from '../../files/bytes'
 import { writes } from '../../files/user'
-import type { HttpAnswer, HttpRequest } from '../../shell/network'
+import type { HttpAnswer, HttpRequest } from '../../net/network'
 import type { Process, Program } from '../../shell/process'
 import { pathOf } from '../servers/http'
 import { mimeType } from '../servers/mime'

@@ -1,5 +1,5 @@
 import { bytesOf } from '../../files/bytes'
-import type { HttpAnswer } from '../../shell/network'
+import type { HttpAnswer } from '../../net/network'
 import type { Process } from '../../shell/process'
 
 const turnsAStep = 20

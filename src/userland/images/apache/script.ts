@@ -1,5 +1,5 @@
 import type { Future } from '../../../sim/task'
-import type { HttpAnswer, HttpRequest, NetworkFault } from '../../shell/network'
+import type { HttpAnswer, HttpRequest, NetworkFault } from '../../net/network'
 import type { Process } from '../../shell/process'
 
 /** What a script of PHP does that is written anew: too much for a page with a few words of code. */

@@ -1,6 +1,6 @@
 import { Future } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import type { HttpAnswer } from '../../shell/network'
+import type { HttpAnswer } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { secretOf } from '../servers/secret'
 import type { SqlAnswer, SqlQuestion } from '../sql/server'

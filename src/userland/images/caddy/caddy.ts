@@ -1,7 +1,7 @@
 import { Future } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { textOf } from '../../files/bytes'
-import type { HttpAnswer } from '../../shell/network'
+import type { HttpAnswer } from '../../net/network'
 import type { Program } from '../../shell/process'
 import { fileServer } from '../servers/file-server'
 import { begin, Server } from '../servers/server'

@@ -1,6 +1,6 @@
 import type { Task } from '../../../sim/task'
 import { bytesOf } from '../../files/bytes'
-import type { HttpAnswer } from '../../shell/network'
+import type { HttpAnswer } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { pathOf } from '../servers/http'
 import { mimeType } from '../servers/mime'

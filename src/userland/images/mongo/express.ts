@@ -1,6 +1,6 @@
 import { Future, type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import type { HttpAnswer } from '../../shell/network'
+import type { HttpAnswer } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { encodedBase64 } from '../../shell/programs/text/base64-text'
 import { jsonAnswer, pathOf, textAnswer } from '../servers/http'

@@ -1,7 +1,7 @@
 import type { Future } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import type { UserFiles } from '../../files/file-system'
-import type { HttpAnswer, HttpRequest, Network } from '../../shell/network'
+import type { HttpAnswer, HttpRequest, Network } from '../../net/network'
 import { queryOf } from '../servers/http'
 import { accessTime, isoTime } from '../servers/times'
 import { MatchLimitError, prefixedPattern } from './pcre'

@@ -1,5 +1,5 @@
-import type { HttpAnswer } from '../../shell/network'
-import { reasons } from '../../shell/programs/network/statuses'
+import type { HttpAnswer } from '../../net/network'
+import { reasons } from '../../net/statuses'
 import type { Exchange } from './exchange'
 
 /** Its own words where they are not the usual ones. */

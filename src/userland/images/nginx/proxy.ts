@@ -1,6 +1,6 @@
 import { Future } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import type { HttpAnswer, HttpRequest } from '../../shell/network'
+import type { HttpAnswer, HttpRequest } from '../../net/network'
 import type { Exchange } from './exchange'
 import { statusPage } from './pages'
 

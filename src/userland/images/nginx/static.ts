@@ -1,7 +1,7 @@
 import { bytesOf } from '../../files/bytes'
 import type { FileResult } from '../../files/errno'
 import type { FileNode } from '../../files/node'
-import type { HttpAnswer } from '../../shell/network'
+import type { HttpAnswer } from '../../net/network'
 import { mimeType } from '../servers/mime'
 import { accessTime, httpTime } from '../servers/times'
 import type { Exchange } from './exchange'

@@ -1,5 +1,5 @@
-import type { Certificate } from '../../shell/network'
-import { nameText, readCertificate } from '../../shell/programs/network/x509'
+import { nameText, readCertificate } from '../../codecs/x509'
+import type { Certificate } from '../../net/network'
 
 /** What a server shows over TLS: the certificate of its file, or one that it made for itself. */
 export function certificateIn(pem: string, hostname: string): Certificate {

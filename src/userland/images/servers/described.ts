@@ -1,6 +1,6 @@
 import type { Task } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
-import type { HttpAnswer, HttpRequest } from '../../shell/network'
+import type { HttpAnswer, HttpRequest } from '../../net/network'
 import type { Process, Program } from '../../shell/process'
 import { pathOf, textAnswer } from './http'
 import { begin, Server } from './server'

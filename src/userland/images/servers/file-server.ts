@@ -1,6 +1,6 @@
 import { bytesOf } from '../../files/bytes'
 import type { UserFiles } from '../../files/file-system'
-import type { HttpAnswer, HttpRequest } from '../../shell/network'
+import type { HttpAnswer, HttpRequest } from '../../net/network'
 import { goNotFound, pathOf, textAnswer } from './http'
 import { mimeType } from './mime'
 import { httpTime } from './times'

@@ -1,8 +1,8 @@
 import type { Task } from '../../../sim/task'
+import { hashedPassword } from '../../codecs/apr1'
+import { base64 } from '../../codecs/pem'
 import { bytesOf } from '../../files/bytes'
 import type { Process } from '../../shell/process'
-import { hashedPassword } from '../../shell/programs/network/openssl/apr1'
-import { base64 } from '../../shell/programs/network/pem'
 import { readAll } from '../../shell/streams'
 
 /** Puts variables of the environment into what it reads; with a list, only those. */

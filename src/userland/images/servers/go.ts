@@ -1,5 +1,5 @@
 import type { Future, Task } from '../../../sim/task'
-import type { HttpAnswer, HttpRequest, NetworkFault } from '../../shell/network'
+import type { HttpAnswer, HttpRequest, NetworkFault } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { goNotFound, pathOf } from './http'
 import type { Server } from './server'

@@ -1,5 +1,5 @@
 import { bytesOf, textOf } from '../../files/bytes'
-import type { HttpAnswer, HttpRequest } from '../../shell/network'
+import type { HttpAnswer, HttpRequest } from '../../net/network'
 
 type Headers = { readonly [name: string]: string }
 

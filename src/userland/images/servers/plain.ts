@@ -1,4 +1,4 @@
-import type { PortService } from '../../shell/network'
+import type { PortService } from '../../net/network'
 import type { Process, Program } from '../../shell/process'
 import { bindFault } from './go'
 import { textAnswer } from './http'

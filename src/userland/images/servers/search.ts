@@ -1,5 +1,5 @@
 import { textOf } from '../../files/bytes'
-import type { HttpAnswer, HttpRequest } from '../../shell/network'
+import type { HttpAnswer, HttpRequest } from '../../net/network'
 import { jsonAnswer, pathOf, textAnswer } from './http'
 
 type Fields = { readonly [name: string]: unknown }

@@ -1,7 +1,7 @@
 import { Channel, type Task, wait } from '../../../sim/task'
 import { millis } from '../../../sim/time'
 import { type Bytes, bytesOf } from '../../files/bytes'
-import type { PortService, Transport } from '../../shell/network'
+import type { PortService, Transport } from '../../net/network'
 import type { Process } from '../../shell/process'
 import type { Signal } from '../../shell/signals'
 

@@ -1,5 +1,5 @@
 import type { Task } from '../../../sim/task'
-import type { HttpAnswer, HttpRequest } from '../../shell/network'
+import type { HttpAnswer, HttpRequest } from '../../net/network'
 import type { Process, Program } from '../../shell/process'
 import { bindFault, GoFlags } from './go'
 import { clientPort, textAnswer } from './http'

@@ -1,4 +1,5 @@
 import { type Task, wait } from '../../../../sim/task'
+import { blockBytes, type Member, writeMember } from '../../../codecs/tar-format'
 import { errorText } from '../../../files/errno'
 import type { FileNode } from '../../../files/node'
 import { Accounts } from '../../accounts'
@@ -7,7 +8,6 @@ import { zipped } from '../../gzip'
 import type { Process } from '../../process'
 import { fileStream, type Output } from '../../streams'
 import { joined } from './paths'
-import { blockBytes, type Member, writeMember } from './tar-format'
 import { isExcluded, memberLine } from './tar-members'
 
 /** GNU's archives are whole multiples of 20 blocks. */

@@ -1,5 +1,6 @@
 import { type Task, wait } from '../../../../sim/task'
 import type { Micros } from '../../../../sim/time'
+import { type Member, readMembers } from '../../../codecs/tar-format'
 import { type Errno, errorText, type FileResult } from '../../../files/errno'
 import { Accounts } from '../../accounts'
 import type { Options } from '../../getopt'
@@ -7,7 +8,6 @@ import { isZipped, unzipped } from '../../gzip'
 import type { Process } from '../../process'
 import { fileStream, readAll } from '../../streams'
 import { folderName, joined } from './paths'
-import { type Member, readMembers } from './tar-format'
 import { isExcluded, memberLine } from './tar-members'
 
 /** `tar x` and, where nothing is written, `tar t`. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import { readMembers } from '../../../codecs/tar-format'
 import { unzipped } from '../../gzip'
-import { readMembers } from './tar-format'
 
 /** By Python's tarfile, as kubectl writes them too: long names stand in records, or are parted. */
 const archives = {

@@ -1,7 +1,7 @@
+import type { Member } from '../../../codecs/tar-format'
 import { formatDate } from '../../dates'
 import { matches } from '../../language/pattern'
 import { rightsText } from './node-facts'
-import type { Member } from './tar-format'
 
 /** A pattern keeps out what it names, at any depth, and all that is in it. */
 export function isExcluded(path: string, patterns: readonly string[]): boolean {

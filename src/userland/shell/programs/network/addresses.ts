@@ -5,7 +5,7 @@ import { type DnsMessage, decodeMessages, encodeMessage, hasBit } from '../../..
 import { type ResolverSettings, readResolver } from '../../../dns/resolver'
 import { textOf } from '../../../files/bytes'
 import type { UserFiles } from '../../../files/file-system'
-import type { NetworkFault } from '../../network'
+import type { NetworkFault } from '../../../net/network'
 import type { Process } from '../../process'
 
 const usualPatience = seconds(30)

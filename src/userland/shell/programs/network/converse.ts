@@ -1,7 +1,7 @@
 import { type Task, wait } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
+import { answerText, parseRequest } from '../../../net/raw-http'
 import type { Process } from '../../process'
-import { answerText, parseRequest } from './raw-http'
 
 const patience = seconds(30)
 

@@ -10,7 +10,7 @@ import {
 } from '../../../dns/message'
 import { recordTypes } from '../../../dns/record-data'
 import { namesToAsk } from '../../../dns/resolver'
-import type { NetworkFault } from '../../network'
+import type { NetworkFault } from '../../../net/network'
 import type { Process } from '../../process'
 import { askServer, findAddress, isAddress, resolverOf, reverseName } from './addresses'
 import { clock } from './clock'

@@ -1,5 +1,5 @@
 import { Future, type Task, wait } from '../../../../sim/task'
-import type { HttpAnswer } from '../../network'
+import type { HttpAnswer } from '../../../net/network'
 import { readOptions } from '../../options'
 import type { Process } from '../../process'
 

@@ -1,7 +1,7 @@
 import { formatIpv6, parseIpv6 } from '../../../../api/machinery/ipv6'
 import type { Task } from '../../../../sim/task'
+import type { Network } from '../../../net/network'
 import { hardwareOf as hardwareFacts } from '../../hardware'
-import type { Network } from '../../network'
 import type { Process } from '../../process'
 
 /** A pod's interface has its address in the hardware's: `0a:58:0a:f4:01:05`. */

@@ -1,15 +1,15 @@
 import { Channel, Future, type Task, wait } from '../../../../sim/task'
 import { millis, seconds } from '../../../../sim/time'
 import type { Bytes } from '../../../files/bytes'
+import type { HttpAnswer, NetworkFault } from '../../../net/network'
+import { parseAnswer, requestText } from '../../../net/raw-http'
 import type { Options } from '../../getopt'
-import type { HttpAnswer, NetworkFault } from '../../network'
 import { misuse, readOptions } from '../../options'
 import type { Process } from '../../process'
 import { readAll } from '../../streams'
 import { findAddress, isAddress } from './addresses'
 import { outputOf } from './child'
 import { converse } from './converse'
-import { parseAnswer, requestText } from './raw-http'
 
 const rules = {
   short: 'lkp:w:i:s:uvnzo:e:',

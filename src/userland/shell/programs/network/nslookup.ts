@@ -2,7 +2,7 @@ import type { Task } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import { type DnsMessage, type DnsRecord, questionOf } from '../../../dns/message'
 import { namesToAsk } from '../../../dns/resolver'
-import type { NetworkFault } from '../../network'
+import type { NetworkFault } from '../../../net/network'
 import type { Process, Program } from '../../process'
 import { addressOf, askServer, findAddress, isAddress, resolverOf, reverseName } from './addresses'
 

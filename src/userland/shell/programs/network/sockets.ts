@@ -1,5 +1,5 @@
 import type { Task } from '../../../../sim/task'
-import type { Socket } from '../../network'
+import type { Socket } from '../../../net/network'
 import { readOptions } from '../../options'
 import type { Process } from '../../process'
 

@@ -1,6 +1,6 @@
 import { type Task, wait } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
-import type { NetworkFault } from '../../network'
+import type { NetworkFault } from '../../../net/network'
 import type { Process } from '../../process'
 import { addressOf, findAddress } from './addresses'
 import { converse } from './converse'

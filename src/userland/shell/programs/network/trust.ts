@@ -1,7 +1,7 @@
+import { nameText, readCertificate } from '../../../codecs/x509'
 import { textOf } from '../../../files/bytes'
-import type { Certificate } from '../../network'
+import type { Certificate } from '../../../net/network'
 import type { Process } from '../../process'
-import { nameText, readCertificate } from './x509'
 
 /**
  * What openssl finds wrong with a server's certificate, undefined if nothing. `file` holds the

@@ -1,6 +1,6 @@
 import { type Task, wait } from '../../../../../sim/task'
 import { type Micros, seconds } from '../../../../../sim/time'
-import type { HttpAnswer, HttpRequest, Network, NetworkFault } from '../../../network'
+import type { HttpAnswer, HttpRequest, Network, NetworkFault } from '../../../../net/network'
 import type { Process } from '../../../process'
 import { familyOf } from '../addresses'
 import { certificateFault } from '../trust'

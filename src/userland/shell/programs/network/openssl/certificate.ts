@@ -1,9 +1,9 @@
 import type { Micros } from '../../../../../sim/time'
+import { der, derOid, partsOf, readDer } from '../../../../codecs/der'
+import { fromPem } from '../../../../codecs/pem'
+import { type Attribute, nameOf, readCertificate, type X509 } from '../../../../codecs/x509'
 import type { Bytes } from '../../../../files/bytes'
 import { momentOf } from '../clock'
-import { der, derOid, partsOf, readDer } from '../der'
-import { fromPem } from '../pem'
-import { type Attribute, nameOf, readCertificate, type X509 } from '../x509'
 import { derName, derNames } from './names'
 import { derInteger, isSignedBy, numberOf, type RsaKey, sha256WithRsa, sign } from './rsa'
 

@@ -1,6 +1,6 @@
+import { der, derOid } from '../../../../codecs/der'
+import { type Attribute, attributeOids } from '../../../../codecs/x509'
 import { type Bytes, bytesOf } from '../../../../files/bytes'
-import { der, derOid } from '../der'
-import { type Attribute, attributeOids } from '../x509'
 
 /** `/C=DE/O=dev/CN=jane`; a text is what is wrong with it. */
 export function readSubject(text: string): readonly Attribute[] | string {

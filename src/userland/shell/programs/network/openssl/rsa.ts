@@ -1,7 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js'
+import { der, derOid, partsOf, readDer } from '../../../../codecs/der'
+import { fromPem } from '../../../../codecs/pem'
 import type { Bytes } from '../../../../files/bytes'
-import { der, derOid, partsOf, readDer } from '../der'
-import { fromPem } from '../pem'
 import { primes } from './primes'
 
 const exponent = 65_537n

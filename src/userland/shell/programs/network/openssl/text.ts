@@ -1,6 +1,6 @@
+import { type Attribute, nameText, type X509 } from '../../../../codecs/x509'
 import type { Bytes } from '../../../../files/bytes'
 import { monthName } from '../clock'
-import { type Attribute, nameText, type X509 } from '../x509'
 import { bytesOfNumber, modulusOf } from './rsa'
 
 /** `0A:1B`. */

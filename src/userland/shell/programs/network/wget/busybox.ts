@@ -1,7 +1,7 @@
 import type { Task } from '../../../../../sim/task'
 import { type Micros, seconds } from '../../../../../sim/time'
 import { errorText } from '../../../../files/errno'
-import type { NetworkFault } from '../../../network'
+import type { NetworkFault } from '../../../../net/network'
 import { misuse, readOptions } from '../../../options'
 import type { Process } from '../../../process'
 import { addressOf } from '../addresses'

@@ -1,11 +1,11 @@
 import { type Task, wait } from '../../../../../sim/task'
 import type { Micros } from '../../../../../sim/time'
+import { base64 } from '../../../../codecs/pem'
 import { type Bytes, bytesOf } from '../../../../files/bytes'
+import type { HttpAnswer, NetworkFault } from '../../../../net/network'
+import { reasons } from '../../../../net/statuses'
 import type { Options } from '../../../getopt'
-import type { HttpAnswer, NetworkFault } from '../../../network'
 import type { Process } from '../../../process'
-import { base64 } from '../pem'
-import { reasons } from '../statuses'
 import { hostHeader, type WebAddress } from '../url'
 
 /** What both kinds of wget send. */

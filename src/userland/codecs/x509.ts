@@ -1,4 +1,4 @@
-import { type Bytes, textOf } from '../../../files/bytes'
+import { type Bytes, textOf } from '../files/bytes'
 import { type Der, oidOf, partsOf, readDer } from './der'
 import { fromPem } from './pem'
 

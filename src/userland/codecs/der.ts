@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../files/bytes'
+import type { Bytes } from '../files/bytes'
 
 /** One value of DER: its tag, and what is in it. */
 export interface Der {

@@ -1,5 +1,5 @@
-import { type Micros, seconds } from '../../../../sim/time'
-import { type Bytes, bytesOf, textOf } from '../../../files/bytes'
+import { type Micros, seconds } from '../../sim/time'
+import { type Bytes, bytesOf, textOf } from '../files/bytes'
 
 /** One entry of an archive. */
 export interface Member {

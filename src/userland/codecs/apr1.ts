@@ -1,5 +1,5 @@
 import { md5 } from '@noble/hashes/legacy.js'
-import { type Bytes, bytesOf } from '../../../../files/bytes'
+import { type Bytes, bytesOf } from '../files/bytes'
 
 const digits = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
 const rounds = 1_000

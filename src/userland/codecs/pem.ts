@@ -1,4 +1,4 @@
-import type { Bytes } from '../../../files/bytes'
+import type { Bytes } from '../files/bytes'
 
 const digits = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
 

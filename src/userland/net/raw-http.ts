@@ -1,5 +1,5 @@
-import type { Bytes } from '../../../files/bytes'
-import type { HttpAnswer, HttpRequest } from '../../network'
+import type { Bytes } from '../files/bytes'
+import type { HttpAnswer, HttpRequest } from './network'
 import { reasons } from './statuses'
 
 /** A request as somebody typed it; undefined when the text is none, or not all of it. */
