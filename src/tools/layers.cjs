@@ -1,95 +1,133 @@
-// The import table: who may import whom. A folder without a row is an error.
+// The import rules, as a dependency-cruiser configuration: `npm test -- layers`.
+const fs = require('node:fs')
+const path = require('node:path')
+
+/**
+ * The import table: each component's directory below `src`, and what it may import, types included.
+ * An entry is the name of a component, optionally followed by a pattern for some of its modules.
+ * A row may name only rows below it, so components can't form a cycle.
+ */
 const table = {
-  sim: [],
-  raft: [],
-  files: ['sim'],
-  regex: ['files/bytes'],
-  dns: ['sim', 'api/machinery/ipv6'],
-  shell: ['dns', 'files', 'regex', 'sim', 'api/machinery/(time|ipv6)', 'lab/hops'],
-  api: [],
-  etcd: ['raft', 'sim'],
-  client: ['api', 'sim'],
-  kubectl: [
-    'api',
-    'client',
-    'files',
-    'regex',
-    'shell/(process|streams|network|programs/(files/tar-format|network/raw-http))',
-    'sim/(task|time)',
-  ],
-  lab: ['api', 'sim', 'client/(request|connection)'],
-  apiserver: ['api', 'client', 'sim', 'etcd/(client|rpc)'],
-  controllers: ['api', 'client', 'sim'],
-  scheduler: ['api', 'client', 'sim'],
-  cloud: ['api', 'client', 'sim', 'lab/(spec|state)'],
-  kubelet: ['api', 'client', 'files', 'sim', 'runtime/cri'],
-  images: ['api', 'files', 'regex', 'shell', 'sim'],
-  runtime: ['api', 'dns', 'files', 'images', 'regex', 'shell', 'sim', 'lab/dockerfile'],
-  coredns: ['api', 'client', 'dns', 'regex', 'sim', 'runtime/pod-program', 'shell/network'],
-  login: [
-    'api',
-    'client',
-    'etcd/(client|rpc)',
-    'files',
-    'network/(endpoints|kernel|proxy-settings|rules|rule-table|virtual-servers)',
-    'runtime',
-    'shell',
-    'sim',
-  ],
-  workstation: [
-    'api',
-    'client',
-    'lab/commands',
-    'files',
-    'images',
-    'kubectl',
-    'login',
-    'runtime',
-    'shell',
-    'sim',
-  ],
-  network: ['api', 'client', 'dns', 'sim', 'shell/network', 'lab/hops'],
-  ingress: ['api', 'client', 'files', 'images', 'regex', 'runtime', 'shell', 'sim', 'lab/hops'],
+  ui: ['engine/(client|guest|protocol)', 'lab', 'client', 'api'],
+
+  'hosts/server': ['engine', 'cluster', 'lab', 'client', 'api', 'sim'],
+  'hosts/engine': ['cluster', 'lab', 'client', 'api', 'sim'],
+
   cluster: [
-    'sim',
-    'raft',
-    'api',
-    'etcd',
-    'client',
-    'apiserver',
-    'controllers',
-    'scheduler',
-    'files',
-    'images',
+    'workstation',
+    'login',
+    'kubectl/environment',
+    'coredns',
+    'ingress',
+    'cloud',
     'kubelet',
     'runtime',
     'network',
+    'images',
+    'net',
+    'files',
+    'apiserver',
+    'controllers',
+    'scheduler',
+    'etcd',
+    'raft',
     'lab',
-    'shell/network',
-    'cloud',
-    'coredns',
-    'ingress',
-    'login',
-    'workstation',
-    'kubectl/environment',
+    'client',
+    'api',
+    'sim',
   ],
-  engine: ['cluster', 'lab', 'api', 'sim', 'client'],
-  server: ['engine', 'cluster', 'lab', 'api', 'client', 'sim'],
-  ui: ['api', 'client', 'lab', 'engine/(client|guest|protocol)'],
-  testing: ['.*'],
+
+  'cli/workstation': [
+    'login',
+    'kubectl',
+    'runtime',
+    'images',
+    'shell',
+    'net',
+    'files',
+    'lab/commands',
+    'client',
+    'api',
+    'sim',
+  ],
+  'cli/login': [
+    'runtime',
+    'network/(endpoints|kernel|proxy-settings|rules|rule-table|virtual-servers)',
+    'shell',
+    'net',
+    'files',
+    'etcd/(client|rpc)',
+    'client',
+    'api',
+    'sim',
+  ],
+  'cli/kubectl': [
+    'shell/(process|streams)',
+    'net',
+    'codecs',
+    'regex',
+    'files',
+    'client',
+    'api',
+    'sim/(task|time)',
+  ],
+
+  'add-ons/coredns': ['runtime/pod-program', 'net', 'dns', 'regex', 'client', 'api', 'sim'],
+  'add-ons/ingress': [
+    'runtime',
+    'images',
+    'net',
+    'codecs',
+    'regex',
+    'files',
+    'lab/hops',
+    'client',
+    'api',
+    'sim',
+  ],
+  'add-ons/cloud': ['lab/(spec|state)', 'client', 'api', 'sim'],
+
+  'node/kubelet': ['runtime/cri', 'files', 'client', 'api', 'sim'],
+  'node/runtime': [
+    'images',
+    'shell',
+    'net',
+    'dns',
+    'regex',
+    'files',
+    'lab/dockerfile',
+    'api',
+    'sim',
+  ],
+  'node/network': ['net', 'dns', 'lab/hops', 'client', 'api', 'sim'],
+
+  'userland/images': ['shell', 'net', 'codecs', 'regex', 'files', 'api', 'sim'],
+  'userland/shell': ['net', 'dns', 'codecs', 'regex', 'files', 'api/machinery/(time|ipv6)', 'sim'],
+  'userland/net': ['files/bytes', 'lab/hops', 'sim'],
+  'userland/dns': ['api/machinery/ipv6', 'sim'],
+  'userland/codecs': ['files/bytes', 'sim/time'],
+  'userland/regex': ['files/bytes'],
+  'userland/files': ['sim'],
+
+  'control-plane/apiserver': ['etcd/(client|rpc)', 'client', 'api', 'sim'],
+  'control-plane/controllers': ['client', 'api', 'sim'],
+  'control-plane/scheduler': ['client', 'api', 'sim'],
+  'control-plane/etcd': ['raft', 'sim'],
+  'control-plane/raft': [],
+
+  lab: ['client/(request|connection)', 'api', 'sim'],
+  client: ['api', 'sim'],
+  api: [],
+  sim: [],
   tools: [],
 }
 
 /**
- * The page's house: a floor knows only the floors below it, and the rooms on one floor do not know
- * each other. The first file of the page, `main.ts`, opens the roof.
+ * The layers of `src/ui`, highest first: the app shell, the features, and what the features share.
+ * A directory may import only the layers below its own, so features can't import each other.
  */
-const uiFloors = [
-  ['base'],
-  ['session'],
-  ['kinds'],
-  ['commands'],
-  ['marks'],
+const uiLayers = [
+  ['app'],
   [
     'stage',
     'editor',
@@ -105,117 +143,117 @@ const uiFloors = [
     'runs',
     'terminal',
   ],
-  ['app'],
+  ['marks'],
+  ['commands'],
+  ['kinds'],
+  ['session'],
+  ['base'],
 ]
 
-const ui = uiFloors.flatMap((rooms, floor) =>
-  rooms.map((room) => {
-    const below = uiFloors.slice(0, floor).flat()
-    return {
-      name: `ui-${room}-imports`,
-      comment: `src/ui/${room} may import of the page: ${below.join(', ') || 'nothing'}`,
-      severity: 'error',
-      from: { path: `^src/ui/${room}/`, pathNot: '\\.test\\.tsx?$' },
-      to: {
-        path: '^src/ui/',
-        pathNot: [room, ...below].map((to) => `^src/ui/${to}/`),
-      },
-    }
-  }),
-)
+const components = Object.keys(table)
+const testFile = '\\.test\\.tsx?$'
 
-const groups = {
-  hosts: ['engine', 'server'],
-  cli: ['kubectl', 'login', 'workstation'],
-  'add-ons': ['coredns', 'ingress', 'cloud'],
-  node: ['kubelet', 'runtime', 'network'],
-  userland: ['shell', 'files', 'dns', 'regex', 'images'],
-  'control-plane': ['apiserver', 'etcd', 'raft', 'scheduler', 'controllers'],
+/** Expands an entry in the row of `component` to a path below `src`. Throws if it points up. */
+function resolveEntry(component, entry) {
+  const [name, ...modules] = entry.split('/')
+  const below = components.slice(components.indexOf(component) + 1)
+  const target = below.find((directory) => path.basename(directory) === name)
+  if (target) return [target, ...modules].join('/')
+  throw new Error(`The import table lets ${component} import ${name}, which is not a row below it.`)
 }
 
-/** The path below `src` of a component, or of a part of one. */
-function pathOf(name) {
-  const group = Object.keys(groups).find((one) => groups[one].includes(name.split('/')[0]))
-  return group ? `${group}/${name}` : name
+/** Throws unless the rows of each top directory are adjacent, which orders the top directories too. */
+function assertRowsAreGrouped() {
+  const tops = components.map((directory) => directory.split('/')[0])
+  const stray = components.find((_, i) => tops.indexOf(tops[i]) < i && tops[i - 1] !== tops[i])
+  if (stray) throw new Error(`In the import table, move ${stray} next to the rows of its siblings.`)
 }
 
-const folders = Object.keys(table)
-const layers = folders
-  .filter((folder) => folder !== 'testing')
-  .map((folder) => ({
-    name: `${folder}-imports`,
-    comment: `src/${folder} may import: ${table[folder].join(', ') || 'nothing of ours'}`,
-    severity: 'error',
-    from: { path: `^src/${pathOf(folder)}/`, pathNot: '\\.test\\.tsx?$' },
-    to: {
-      path: '^src/',
-      pathNot: [folder, ...table[folder]].map((to) => `^src/${pathOf(to)}(/|\\.ts$|$)`),
-    },
+/** Throws if a source file is in a directory that no rule covers. */
+function assertEveryDirectoryIsListed() {
+  const listed = [
+    ...components.filter((directory) => directory !== 'ui').map((directory) => `${directory}/`),
+    ...uiLayers.flat().map((directory) => `ui/${directory}/`),
+    'ui/main.ts',
+    // The test harness may import anything, and only tests may import it.
+    'testing/',
+  ]
+  const stray = fs
+    .readdirSync(path.join(__dirname, '..'), { recursive: true })
+    .map((file) => file.replaceAll(path.sep, '/'))
+    .find((file) => /\.[mc]?[jt]sx?$/.test(file) && !listed.some((start) => file.startsWith(start)))
+  if (stray) throw new Error(`src/${stray}: add its directory to the import table or to uiLayers.`)
+}
+
+assertRowsAreGrouped()
+assertEveryDirectoryIsListed()
+
+const componentRules = Object.entries(table).map(([component, entries]) => {
+  const allowed = [component, ...entries.map((entry) => resolveEntry(component, entry))]
+  return {
+    name: `${path.basename(component)}-imports`,
+    comment: `src/${component} may import: ${entries.join(', ') || 'nothing of ours'}`,
+    from: { path: `^src/${component}/`, pathNot: testFile },
+    to: { path: '^src/', pathNot: allowed.map((to) => `^src/${to}(/|\\.ts$)`) },
+  }
+})
+
+const uiRules = uiLayers.flatMap((directories, layer) => {
+  const below = uiLayers.slice(layer + 1).flat()
+  return directories.map((directory) => ({
+    name: `ui-${directory}-imports`,
+    comment: `src/ui/${directory} may import of the page: ${below.join(', ') || 'nothing'}`,
+    from: { path: `^src/ui/${directory}/`, pathNot: testFile },
+    to: { path: '^src/ui/', pathNot: [directory, ...below].map((to) => `^src/ui/${to}/`) },
   }))
+})
+
+const otherRules = [
+  {
+    name: 'no-runtime-cycles',
+    comment: 'Modules may not import each other in a cycle, except for types within a component.',
+    from: { pathNot: testFile },
+    to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only', 'type-import'] } },
+  },
+  {
+    name: 'sibling-controllers',
+    comment: 'A controller may not import another controller.',
+    from: { path: '^src/control-plane/controllers/([^/]+)/', pathNot: testFile },
+    to: {
+      path: '^src/control-plane/controllers/[^/]+/',
+      pathNot: '^src/control-plane/controllers/$1/',
+    },
+  },
+  {
+    name: 'node-only-in-server',
+    comment: "Only hosts/server, testing and tools may import Node's built-in modules.",
+    from: { path: '^src/', pathNot: ['^src/(hosts/server|testing|tools)/', testFile] },
+    to: { dependencyTypes: ['core'] },
+  },
+  {
+    name: 'protobuf-outside-the-page',
+    comment: 'Only the HTTP front end needs the protobuf descriptors; keep them out of the page.',
+    from: { path: '^src/', pathNot: '^src/(api/protobuf|hosts/server|testing)/' },
+    to: { path: '^src/api/(protobuf/|data/protobuf)' },
+  },
+  {
+    name: 'not-resolvable',
+    comment: 'The imported module does not exist.',
+    from: {},
+    to: { couldNotResolve: true, pathNot: ['^virtual:', '\\?(worker|url|raw)'] },
+  },
+]
 
 module.exports = {
-  forbidden: [
-    ...layers,
-    ...ui,
-    {
-      name: 'room-without-a-floor',
-      comment: 'Every folder of src/ui stands on a floor.',
-      severity: 'error',
-      from: { path: '^src/ui/[^/]+/', pathNot: `^src/ui/(${uiFloors.flat().join('|')})/` },
-      to: {},
-    },
-    {
-      name: 'folder-without-a-row',
-      comment: 'Every folder of src has a row in the import table.',
-      severity: 'error',
-      from: { path: '^src/', pathNot: `^src/(${folders.map(pathOf).join('|')})/` },
-      to: {},
-    },
-    {
-      name: 'no-cycles',
-      severity: 'error',
-      from: { pathNot: '\\.test\\.tsx?$' },
-      to: {
-        circular: true,
-        preCompilationOnly: false,
-        viaOnly: { dependencyTypesNot: ['type-only'] },
-      },
-    },
-    {
-      name: 'sibling-controllers',
-      comment: 'A controller knows no other controller.',
-      severity: 'error',
-      from: { path: '^src/control-plane/controllers/([^/]+)/', pathNot: '\\.test\\.ts$' },
-      to: {
-        path: '^src/control-plane/controllers/[^/]+/',
-        pathNot: '^src/control-plane/controllers/$1/',
-      },
-    },
-    {
-      name: 'node-only-in-server',
-      comment: 'Only server, testing and tools may ask Node.',
-      severity: 'error',
-      from: { path: '^src/', pathNot: ['^src/(hosts/server|testing|tools)/', '\\.test\\.tsx?$'] },
-      to: { dependencyTypes: ['core'] },
-    },
-    {
-      name: 'protobuf-outside-the-page',
-      comment:
-        'The data of every protobuf message is for the HTTP front end: the page never needs it.',
-      severity: 'error',
-      from: { path: '^src/', pathNot: '^src/(api/protobuf|hosts/server|testing)/' },
-      to: { path: '^src/api/(protobuf/|data/protobuf)' },
-    },
-    {
-      name: 'not-resolvable',
-      severity: 'error',
-      from: {},
-      to: { couldNotResolve: true, pathNot: ['^virtual:', '\\?(worker|url|raw)'] },
-    },
-  ],
+  forbidden: [...componentRules, ...uiRules, ...otherRules].map((rule) => ({
+    severity: 'error',
+    ...rule,
+  })),
   options: {
     doNotFollow: { path: 'node_modules' },
-    tsPreCompilationDeps: 'specify',
+    // Includes type-only imports. 'specify' would also compile every file, at four times the cost.
+    tsPreCompilationDeps: true,
+    skipAnalysisNotInRules: true,
     enhancedResolveOptions: {
       exportsFields: ['exports'],
       conditionNames: ['import', 'default', 'types'],
