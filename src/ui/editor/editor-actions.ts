@@ -4,7 +4,10 @@ import { askEditor, openExampleTab, openGallery } from './editor-commands'
 import { activeTab, useTabs } from './tabs/tabs'
 import { textKind } from './text/text-kind'
 
-/** What can be done with the manifest. The editor listens for its own keys. */
+/**
+ * Returns the editor's page actions. Their `keys` are only for display, because the editor binds
+ * its own shortcuts.
+ */
 export function editorActions(): readonly PageAction[] {
   const { active, closed, tabs, open, reopen } = useTabs.getState()
   const notAwaited = awaitedIn(active) ? undefined : 'No command in the terminal waits for this tab'
@@ -79,7 +82,9 @@ export function editorActions(): readonly PageAction[] {
   ])
 }
 
-/** One action for each example; their texts are loaded with the first call. */
+/**
+ * Returns one "Open example" action per example. The examples are loaded lazily on the first call.
+ */
 export async function exampleActions(): Promise<readonly PageAction[]> {
   const { examples } = await import('./examples')
   return examples.map((example) => ({

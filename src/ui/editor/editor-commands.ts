@@ -5,20 +5,20 @@ import type { Example } from './examples/example'
 import { type EditorAction, useRequests } from './requests'
 import { TABS_MAX, useTabs } from './tabs/tabs'
 
-/** A presenter has the stage alone: who asks for the manifest leaves that. */
+/** Opens the editor panel and leaves presenter mode, which shows only the stage. */
 function showPanel(): void {
   useView.getState().set({ editorOpen: true })
   const presenter = usePresenter.getState()
   if (presenter.on) presenter.toggle()
 }
 
-/** Shows the editor panel and asks it for something; it acts as soon as it is loaded. */
+/** Opens the editor panel and queues an action, which runs as soon as the editor has loaded. */
 export function askEditor(action: EditorAction): void {
   showPanel()
   useRequests.getState().ask(action)
 }
 
-/** Opens a text in a tab of its own and shows it. Answers whether there was room for it. */
+/** Opens a manifest in a new tab and activates it. Returns false if the tab limit is reached. */
 export function openInEditor(name: string, yaml: string, watch?: string): boolean {
   showPanel()
   const opened = useTabs.getState().open(name, yaml, watch)

@@ -10,14 +10,16 @@ const APPLY_KEYS = /Mac|iPhone|iPad/.test(navigator.platform) ? '⌘⏎' : 'Ctrl
 
 interface Props {
   readonly busy?: Busy
-  /** `2 of 5 documents`, when the actions mean these alone. */
+  /** A label such as `2 of 5 documents`. Undefined if the buttons act on the whole tab. */
   readonly selected?: string
   readonly kind: TextKind
   onStart(action: RunAction): void
   onCancel(): void
 }
 
-/** What can be done with the shown text, and how far it is. */
+/**
+ * The editor's footer: the action buttons for the active tab, and the progress of a running action.
+ */
 export function EditorFooter({ busy, selected, kind, onStart, onCancel }: Props) {
   return (
     <div className="shrink-0 border-t border-line">
@@ -96,7 +98,7 @@ function ManifestButtons({ busy, onStart }: ButtonsProps) {
   )
 }
 
-/** A quick answer needs no progress. */
+/** Progress appears only after this delay, so that fast actions don't make it flicker. */
 const SHOW_AFTER_MS = 400
 
 function Progress({ busy, onCancel }: { readonly busy: Busy; onCancel(): void }) {

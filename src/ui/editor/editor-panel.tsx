@@ -29,7 +29,10 @@ const Differences = lazyPart(() => import('./diff/differences'))
 
 const LOOK_AFTER_MS = 150
 
-/** The manifests: write, try, apply, delete; what came of it stands below, with its lines. */
+/**
+ * The manifest editor panel, where the user edits, dry-runs, applies and deletes manifests. Results
+ * are listed below the text and link to their lines.
+ */
 export default function EditorPanel() {
   const editor = useRef<TextEditor>(undefined)
   const [previews, setPreviews] = useState<readonly Preview[]>()
@@ -59,7 +62,7 @@ export default function EditorPanel() {
       event.stopPropagation()
       apply()
     }
-    // Before the element in focus: a button would take the key for a press.
+    // Listen in the capture phase, or a focused button would treat Enter as a click.
     return tinykeys(window, { '$mod+Enter': onKey }, { capture: true })
   }, [apply])
 
@@ -150,13 +153,19 @@ function focusLine(editor: TextEditor, line: number | undefined): void {
   else editor.focus()
 }
 
-/** Who presses Apply before the editor is loaded sees that it is on its way. */
+/**
+ * Reports a queued action as busy, so that pressing Apply before the editor has loaded gives
+ * feedback.
+ */
 function waitingFor(request: EditorAction | undefined): Busy | undefined {
   if (!request || request === 'focus' || request === 'format') return undefined
   return { action: request, done: 0, total: 0 }
 }
 
-/** `2 of 5 documents`, while the selection means some of them and not all. */
+/**
+ * Tracks a label such as `2 of 5 documents`, which is undefined unless the selection covers some
+ * YAML documents but not all.
+ */
 function useSelection(editor: React.RefObject<TextEditor | undefined>) {
   const [selected, setSelected] = useState<string>()
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
@@ -178,7 +187,10 @@ function useSelection(editor: React.RefObject<TextEditor | undefined>) {
   return { selected, look }
 }
 
-/** What to watch, and whether the text is checked and kept. */
+/**
+ * Banners above the text: the example's hint, and warnings if the tab is not validated or not
+ * persisted.
+ */
 function TabNotes({ id, checked }: { readonly id: string; readonly checked: boolean }) {
   const watch = useTabs((state) => {
     const tab = state.tabs.find((candidate) => candidate.id === id)
@@ -234,7 +246,10 @@ function TabNotes({ id, checked }: { readonly id: string; readonly checked: bool
   )
 }
 
-/** A text elsewhere on the page that takes the key for itself, as the inspector's does. */
+/**
+ * Whether the target is a text area outside the editor that handles Ctrl/Cmd+Enter itself, like the
+ * inspector's YAML editor.
+ */
 function isOtherText(target: EventTarget | null): boolean {
   return target instanceof HTMLTextAreaElement && !target.closest('.monaco-editor, .plain-editor')
 }

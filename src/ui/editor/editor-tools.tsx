@@ -3,7 +3,7 @@ import { useRef } from 'react'
 import { openFiles } from './files/open-files'
 import { useRequests } from './requests'
 
-/** Ways to get a text, and to tidy it. */
+/** The editor's toolbar, with the Examples, Open and Format buttons. */
 export function EditorTools({ onFormat }: { onFormat(): void }) {
   const picker = useRef<HTMLInputElement>(null)
   const { setGallery } = useRequests.getState()

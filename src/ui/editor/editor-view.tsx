@@ -13,9 +13,9 @@ interface Props {
   onApply(): void
   onFormat(): void
   onSelect(): void
-  /** The editor can be asked for things now. */
+  /** Called once the text editor has been created and can handle queued actions. */
   onReady(): void
-  /** Whether the shown text is checked against the schema while somebody types. */
+  /** Reports whether the active tab is validated against the schema as the user types. */
   onChecked(checked: boolean): void
 }
 
@@ -34,8 +34,8 @@ const plainModule: EditorModule = {
 }
 
 /**
- * The text of the active tab: Monaco, loaded when the panel is first shown, or a plain field when it
- * cannot be. What is written goes to the tabs at once and to this browser's storage soon after.
+ * Hosts the text editor for the active tab: Monaco, loaded lazily, or a plain textarea if Monaco
+ * fails to load. Edits reach the tab store immediately and browser storage shortly after.
  */
 export function EditorView({ editor, ...given }: Props) {
   const container = useRef<HTMLDivElement>(null)
@@ -132,13 +132,18 @@ export function EditorView({ editor, ...given }: Props) {
   )
 }
 
-/** Keeps the shown tab with its cursor, now or a little after the latest change. */
+/**
+ * Returns functions that persist the active tab to browser storage, either immediately (with its
+ * cursor) or shortly after an edit.
+ */
 function keeper(editor: RefObject<TextEditor | undefined>) {
   let timer: ReturnType<typeof setTimeout> | undefined
   let changed = ''
   return {
     cancel: () => clearTimeout(timer),
-    /** Never waits for a rest: who types on and on is kept up with too. */
+    /**
+     * Throttled rather than debounced, so that the tab is also persisted during continuous typing.
+     */
     keepSoon(tab: string) {
       changed = tab
       timer ??= setTimeout(() => {
@@ -157,7 +162,10 @@ function keeper(editor: RefObject<TextEditor | undefined>) {
 
 const BOOT_MAX_MS = 3000
 
-/** The cluster's boot has the processor first: the editor's code is large and can come after it. */
+/**
+ * Resolves when the cluster has booted or after `BOOT_MAX_MS`, so that loading Monaco's large
+ * bundle doesn't compete with the boot for CPU.
+ */
 function afterBoot(lab: LabStore): Promise<void> {
   return new Promise((resolve) => {
     const timer = setTimeout(done, BOOT_MAX_MS)

@@ -6,7 +6,10 @@ import { type AwaitedTab, discardAwaited, saveAwaited } from './awaited'
 
 const SAVE_KEYS = /Mac|iPhone|iPad/.test(navigator.platform) ? '⌘S' : 'Ctrl S'
 
-/** Says what waits for the shown text, and how it goes on. */
+/**
+ * A banner that names the terminal command waiting for the active tab. Also binds Ctrl/Cmd+S to
+ * save the tab.
+ */
 export function AwaitedNote({ awaited }: { readonly awaited: AwaitedTab }) {
   const { command, problem, tab } = awaited
   useEffect(() => {
@@ -36,7 +39,10 @@ export function AwaitedNote({ awaited }: { readonly awaited: AwaitedTab }) {
   )
 }
 
-/** Stands where a manifest has Apply: this text is for the program that waits. */
+/**
+ * Save and Discard buttons, which replace the Apply footer while a terminal command waits for the
+ * tab.
+ */
 export function AwaitedFooter({ tab }: AwaitedTab) {
   return (
     <div className="flex h-12 shrink-0 items-center gap-1.5 border-t border-line px-2">

@@ -20,7 +20,7 @@ beforeEach(() => {
   }
 })
 
-it('hands back what was saved, and closes a tab that was there for it alone', () => {
+it('returns the saved text to the command and closes its temporary tab', () => {
   open('kubectl-edit-1.yaml', 'a: 1', false)
   expect(shown().name).toBe('kubectl-edit-1.yaml')
   type('a: 2')
@@ -29,24 +29,24 @@ it('hands back what was saved, and closes a tab that was there for it alone', ()
   expect(names()).toEqual(['web.yaml'])
 })
 
-it('keeps the tab of a file, which goes back to its text when it is discarded', () => {
+it('keeps the tab of a file open and restores its text on discard', () => {
   useTabs.getState().open('tea.yaml', 'a: 1')
   open('tea.yaml', 'a: 1', true)
   type('a: 2')
-  // What is not saved is in no file.
+  // A tab with unsaved edits is left out of the workstation's files.
   expect(fileTexts.all().map(({ name }) => name)).toEqual(['web.yaml'])
   discardAwaited(shown().id)
   expect(onEnd.mock.calls).toEqual([[undefined]])
   expect(fileTexts.all().at(-1)).toMatchObject({ name: 'tea.yaml', text: 'a: 1' })
 })
 
-it('takes a closed tab for discarded', () => {
+it('treats closing the tab as a discard', () => {
   open('new.yaml', '', true)
   useTabs.getState().close(shown().id)
   expect(onEnd.mock.calls).toEqual([[undefined]])
 })
 
-it('puts the text away when the program has ended', () => {
+it('closes the tab without calling onEnd when the command has exited', () => {
   const takeBack = open('kubectl-edit-2.yaml', 'a: 1', false)
   takeBack()
   takeBack()

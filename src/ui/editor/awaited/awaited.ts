@@ -1,3 +1,4 @@
+// Lets the page's editor act as `$EDITOR` for terminal commands such as `vi` and `kubectl edit`.
 import { isEmbedded } from '../../base/embedded'
 import { pageStore } from '../../base/stores'
 import type { AwaitedText } from '../../commands/open-text'
@@ -6,12 +7,12 @@ import { askEditor } from '../editor-commands'
 import { forgetTab, START, type Tab } from '../tabs/tab-storage'
 import { activeTab, isOwn, TABS_MAX, useTabs } from '../tabs/tabs'
 
-/** A tab that a program in a terminal waits for. */
+/** An editor tab that a terminal command is waiting for the user to save or discard. */
 export interface AwaitedTab extends AwaitedText {
   readonly tab: string
-  /** What a file's tab goes back to when it is given up; missing: there was no tab. */
+  /** The text to restore on discard. Undefined if the tab was opened only for the command. */
   readonly before?: string
-  /** The tab that was shown until then. */
+  /** The id of the tab that was active before the command opened its file. */
   readonly back: string
 }
 
@@ -22,7 +23,10 @@ export const useAwaited = pageStore<{ readonly awaited: readonly AwaitedTab[] }>
 export const awaitedIn = (tab: string): AwaitedTab | undefined =>
   useAwaited.getState().awaited.find((one) => one.tab === tab)
 
-/** Shows a text that a program waits for. Call the answer when it waits no longer. */
+/**
+ * Opens a terminal command's file in a tab. Returns a function to call if the command stops
+ * waiting.
+ */
 export function showAwaited(text: AwaitedText): () => void {
   const tabs = useTabs.getState()
   const old = text.isFile ? tabs.tabs.find(({ name }) => name === text.name) : undefined
@@ -36,11 +40,13 @@ export function showAwaited(text: AwaitedText): () => void {
   else tabs.open(text.name, text.text)
   const tab = old ? tabNamed(text.name) : activeTab(useTabs.getState())
   const { line, ...rest } = text
-  // The editor looks there when it comes to the tab; where it is there already, it is told to go.
+  // The editor reads the stored cursor only when it switches tabs. If the tab is already active,
+  // pass the line with the focus request instead.
   if (line) tabs.edit(tab.id, { cursor: { ...START, line } })
   const goTo = line && tabs.active === tab.id ? { line } : {}
   tabs.show(tab.id)
-  // Untouched, it is gone with the program that waits for it.
+  // Remove a temporary file from browser storage, so that it doesn't outlive its command unless the
+  // user edits it.
   if (!text.isFile) forgetTab(tab.id)
   const before = old ? { before: text.text } : {}
   const added = { ...rest, ...goTo, ...before, tab: tab.id, back: tabs.active }
@@ -54,7 +60,7 @@ export function showAwaited(text: AwaitedText): () => void {
 const tabNamed = (name: string): Tab =>
   useTabs.getState().tabs.find((tab) => tab.name === name) as Tab
 
-/** Hands the text back as it is now: the program goes on. */
+/** Returns the tab's current text to the waiting command, which then resumes. */
 export function saveAwaited(id: string): void {
   const awaited = awaitedIn(id)
   if (!awaited) return
@@ -64,7 +70,7 @@ export function saveAwaited(id: string): void {
   awaited.onEnd(text)
 }
 
-/** Closes it without saving: the program goes on with what it had. */
+/** Discards the tab's edits. The waiting command resumes with its file unchanged. */
 export function discardAwaited(id: string): void {
   const awaited = awaitedIn(id)
   if (!awaited) return
@@ -88,7 +94,7 @@ function leave({ tab, back }: AwaitedTab): void {
   if (active === tab && useTabs.getState().tabs.some(({ id }) => id === back)) show(back)
 }
 
-// Who closes the tab has given it up.
+// Closing a tab that a command is waiting for counts as a discard.
 useTabs.subscribe(({ tabs }) => {
   for (const awaited of useAwaited.getState().awaited) {
     if (tabs.some(({ id }) => id === awaited.tab)) continue
@@ -97,7 +103,10 @@ useTabs.subscribe(({ tabs }) => {
   }
 })
 
-/** The tabs that are files of the user's computer: what is being edited for a program is not saved. */
+/**
+ * The tabs that appear as files on the user's workstation. A tab that a command is waiting for is
+ * left out, because its edits are not saved yet.
+ */
 export const fileTexts = {
   all: (): readonly Tab[] => useTabs.getState().tabs.filter(({ id }) => !awaitedIn(id)),
   own: (): readonly Tab[] => fileTexts.all().filter(isOwn),

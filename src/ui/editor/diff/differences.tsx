@@ -21,7 +21,10 @@ const TONES = { created: 'text-green', configured: 'text-amber', unchanged: 'tex
 
 type Verb = keyof typeof ICONS
 
-/** What a dry run on the server found: for each object what Apply would make of it. */
+/**
+ * A dialog with the result of a server-side dry run: one diff per object, similar to `kubectl
+ * diff`.
+ */
 export default function Differences({ previews, client, onApply, onDone }: Props) {
   const firstChange = previews.findIndex(({ verb }) => verb !== 'unchanged')
   const [at, setAt] = useState(Math.max(0, firstChange))
@@ -103,7 +106,7 @@ function VerbSign({ verb }: { readonly verb: string }) {
   return <Icon size={15} aria-hidden className={`shrink-0 ${TONES[known]}`} />
 }
 
-/** What is compared with what. */
+/** Returns the caption above an object's diff, which explains what is being compared. */
 function explained({ verb }: Preview, lines: readonly DiffLine[] | undefined): string {
   if (verb === 'created') return 'would be created. The server adds the lines marked +.'
   if (verb === 'unchanged') return 'already matches the manifest.'

@@ -13,12 +13,15 @@ export const topics = [
 
 export type Topic = (typeof topics)[number]
 
-/** A manifest to start from, and what to look at when it is applied. */
+/** An example manifest in the gallery, with a hint on what to watch after applying it. */
 export interface Example {
   readonly id: string
   readonly topic: Topic
   readonly title: string
-  /** One sentence: what happens, and only what the engine really does. */
+  /**
+   * A short hint on what happens after Apply. It must describe only behavior that the engine really
+   * simulates.
+   */
   readonly watch: string
   readonly yaml: string
 }

@@ -5,7 +5,7 @@ import { plainText, snippets } from '../monaco/snippets'
 import { examples } from './'
 import { topics } from './example'
 
-it('the examples are of every topic, and none is there twice', () => {
+it('every topic has examples, and example ids are unique', () => {
   expect(new Set(examples.map(({ topic }) => topic))).toEqual(new Set(topics))
   expect(new Set(examples.map(({ id }) => id)).size).toBe(examples.length)
 })
@@ -14,7 +14,7 @@ it.each(examples)('$id is formatted', ({ yaml }) => {
   expect(formatManifest(yaml)).toEqual({ ok: true, text: yaml })
 })
 
-it('the snippets of an empty document apply as they are inserted', async () => {
+it('every snippet applies without errors with its default values', async () => {
   const me = new Learner({ seed: 12 })
   for (const { kind, body } of snippets) {
     expect(await me.apply(plainText(body)), kind).toEqual([])

@@ -1,6 +1,6 @@
 import type { Example } from './example'
 
-/** What the editor holds when nobody has written anything yet. */
+/** The example that the editor shows on the user's first visit. */
 export const firstExample: Example = {
   id: 'web',
   topic: 'First steps',

@@ -10,13 +10,13 @@ import { YamlText } from './yaml-text'
 
 interface Props {
   onDone(): void
-  /** An example is in a tab now. */
+  /** Called after an example has been opened in a tab. */
   onOpened(): void
 }
 
 /**
- * Every example by topic. One types to narrow them down, moves with the arrows and opens with Enter;
- * with Ctrl or Cmd it is applied at once.
+ * A dialog that lists the examples by topic. Typing filters them, arrow keys select, Enter opens,
+ * and Ctrl/Cmd+Enter also applies.
  */
 export default function Gallery({ onDone, onOpened }: Props) {
   const [text, setText] = useState('')
@@ -36,7 +36,7 @@ export default function Gallery({ onDone, onOpened }: Props) {
     onDone()
     if (!openExampleTab(example)) return
     onOpened()
-    // The editor shows the tab before it is asked.
+    // Wait one frame, so that the editor has switched to the new tab before it applies.
     if (applies) requestAnimationFrame(() => askEditor('apply'))
   }
   const onKeyDown = (event: KeyboardEvent) => {
@@ -206,7 +206,10 @@ const wordsOf = (text: string): readonly string[] =>
     .split(/\s+/)
     .filter((word) => word !== '')
 
-/** Those that speak of every word; when none does, those whose manifest has them. */
+/**
+ * Returns the examples whose id, title, topic or hint contain every search word. If none do,
+ * searches their YAML instead.
+ */
 function search(text: string): readonly Example[] {
   const words = wordsOf(text)
   const ordered = topics.flatMap((topic) => examples.filter((example) => example.topic === topic))
@@ -219,7 +222,10 @@ function search(text: string): readonly Example[] {
   return about.length > 0 ? about : having(({ yaml }) => yaml)
 }
 
-/** The first that has a word in its name or title, else the first. */
+/**
+ * Returns the example to preselect: the first with a search word in its id or title, otherwise the
+ * first result.
+ */
 function bestOf(found: readonly Example[], text: string): Example | undefined {
   const words = wordsOf(text)
   const named = found.find(({ id, title }) => {

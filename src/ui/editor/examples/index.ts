@@ -12,7 +12,10 @@ import { workloads } from './workloads'
 
 export type { Example }
 
-/** Every example, by topic. `src/testing/gallery` runs each and looks for what its text promises. */
+/**
+ * All examples, ordered by topic. `src/testing/gallery` runs each example and checks that it does
+ * what its hint promises.
+ */
 export const examples: readonly Example[] = [
   ...firstSteps,
   ...healing,

@@ -1,13 +1,17 @@
+// Builders for the YAML of the example manifests.
+
 interface DeploymentText {
   readonly name: string
   readonly replicas: number
-  /** YAML of the container list, from its first `- `, without indentation. */
+  /** The pod's container list as unindented YAML, starting with the first `- `. */
   readonly containers: string
-  /** Fields of the pod's spec beside the containers, without indentation. */
+  /** Pod spec fields other than `containers`, as unindented YAML. */
   readonly pod?: string
-  /** Fields of the Deployment's spec beside those that all have, without indentation. */
+  /**
+   * Deployment spec fields other than `replicas`, `selector` and `template`, as unindented YAML.
+   */
   readonly spec?: string
-  /** More labels of the pods. */
+  /** Extra labels for both the selector and the pod template, as unindented YAML. */
   readonly labels?: string
   readonly namespace?: string
 }
@@ -23,7 +27,7 @@ export function indent(text: string, spaces: number): string {
 const block = (text: string | undefined, spaces: number): string =>
   text === undefined ? '' : `${indent(text, spaces)}\n`
 
-/** A Deployment whose pods are labelled with its name. */
+/** Returns the YAML of a Deployment whose pods have the label `app: <name>`. */
 export function deployment(parts: DeploymentText): string {
   const { name, replicas, containers, pod, spec, labels, namespace } = parts
   return `apiVersion: apps/v1
@@ -44,7 +48,7 @@ ${block(pod, 6)}      containers:
 ${block(containers, 8)}`
 }
 
-/** A Service at port 80 before the pods with this label. */
+/** Returns the YAML of a Service on port 80 that selects `app: <name>`. */
 export function service(name: string, spec = ''): string {
   return `apiVersion: v1
 kind: Service
@@ -58,12 +62,12 @@ ${block(spec === '' ? undefined : spec, 2)}  selector:
 `
 }
 
-/** Several documents in one text. */
+/** Joins YAML documents into one manifest, separated by `---`. */
 export function documents(...parts: readonly string[]): string {
   return parts.map((part) => `${part.trim()}\n`).join('---\n')
 }
 
-/** A web server that says when it is ready. */
+/** The YAML of an nginx container with a readiness probe. */
 export const NGINX = `
 - name: nginx
   image: nginx:1.27
