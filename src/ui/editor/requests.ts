@@ -1,10 +1,12 @@
 import { pageStore } from '../base/stores'
 
-/** What the editor can be asked for from anywhere in the page. */
+/** An action that any part of the page can request from the editor. */
 export type EditorAction = 'apply' | 'dry-run' | 'delete' | 'format' | 'focus'
 
 interface Requests {
-  /** Waits here until the editor is loaded and takes it. */
+  /**
+   * The queued action, held until the editor has loaded and takes it. Undefined if none is queued.
+   */
   readonly request?: EditorAction
   readonly galleryOpen: boolean
   ask(action: EditorAction): void

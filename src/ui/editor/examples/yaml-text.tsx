@@ -1,9 +1,9 @@
 const ENTRY = /^([ -]*)([^\s:"#[{][^:]*)(:(?= |$))(.*)$/
 
-/** YAML in the editor's colours, for reading. */
+/** Read-only YAML, highlighted in the editor's colors. */
 export function YamlText({ text }: { readonly text: string }) {
   return text.split('\n').map((line, index) => (
-    // biome-ignore lint/suspicious/noArrayIndexKey: the lines never change places
+    // biome-ignore lint/suspicious/noArrayIndexKey: the lines are never reordered
     <div key={index} className="min-h-[18px]">
       <Line line={line} />
     </div>

@@ -12,31 +12,31 @@ const read = (bytes: readonly number[]) => decodeText(new Uint8Array(bytes).buff
 describe('decodeText', () => {
   it.each([
     ['UTF-8', utf8(TEXT), undefined],
-    ['UTF-8 with a mark', [0xef, 0xbb, 0xbf, ...utf8(TEXT)], undefined],
+    ['UTF-8 with a BOM', [0xef, 0xbb, 0xbf, ...utf8(TEXT)], undefined],
     ['UTF-16 as Notepad writes it', [0xff, 0xfe, ...little(TEXT)], 'UTF-16'],
-    ['UTF-16 the other way round', [0xfe, 0xff, ...big(TEXT)], 'UTF-16'],
-    ['UTF-16 without a mark', little(TEXT), 'UTF-16'],
-    ['UTF-16 the other way round, without a mark', big(TEXT), 'UTF-16'],
+    ['UTF-16BE with a BOM', [0xfe, 0xff, ...big(TEXT)], 'UTF-16'],
+    ['UTF-16LE without a BOM', little(TEXT), 'UTF-16'],
+    ['UTF-16BE without a BOM', big(TEXT), 'UTF-16'],
     ['Windows-1252', codeUnits(TEXT), 'Windows-1252'],
-  ])('reads %s', (_, bytes, encoding) => {
+  ])('decodes %s', (_, bytes, encoding) => {
     expect(read(bytes)).toEqual({ text: TEXT, encoding })
   })
 
-  it('has a line where an old Mac ends one, and leaves those of Windows', () => {
+  it('converts lone CR line endings to LF and leaves CRLF unchanged', () => {
     expect(read(utf8('a: 1\rb: 2\r'))).toMatchObject({ text: 'a: 1\nb: 2\n' })
     expect(read(utf8('a: 1\r\nb: 2\r\n'))).toMatchObject({ text: 'a: 1\r\nb: 2\r\n' })
   })
 
   it.each([
-    ['a picture', [0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a, 0, 0, 0, 0x0d, 0x49, 0x48]],
-    ['a text with a zero in it', utf8('a: 1\0b: 2 and so on')],
-    ['Cyrillic letters of another code page', [...utf8('a: '), 0xcf, 0xe8, 0xf0, 0xee]],
+    ['a PNG image', [0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a, 0, 0, 0, 0x0d, 0x49, 0x48]],
+    ['text with a NUL byte', utf8('a: 1\0b: 2 and so on')],
+    ['Cyrillic text in Windows-1251', [...utf8('a: '), 0xcf, 0xe8, 0xf0, 0xee]],
     ['UTF-8 with a damaged byte', [...utf8('a: größer '), 0xe4]],
-  ])('does not guess at %s', (_, bytes) => {
+  ])('rejects %s', (_, bytes) => {
     expect(read(bytes)).toEqual({ why: expect.any(String) })
   })
 
-  it('reads an empty file', () => {
+  it('decodes an empty file', () => {
     expect(read([])).toEqual({ text: '', encoding: undefined })
   })
 })

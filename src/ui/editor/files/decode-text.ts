@@ -1,10 +1,10 @@
-/** The text of a file, and how its bytes were read where that is not plain UTF-8. */
+/** A file's decoded text. `encoding` is undefined for UTF-8. */
 export interface DecodedText {
   readonly text: string
   readonly encoding?: 'UTF-16' | 'Windows-1252'
 }
 
-/** Why a file has no text that can be relied on. */
+/** The reason why a file can't be decoded reliably as text. */
 export interface NotText {
   readonly why: string
 }
@@ -12,7 +12,10 @@ export interface NotText {
 const NO_TEXT: NotText = { why: "it isn't a text file" }
 const UNCLEAR: NotText = { why: 'its encoding is unclear. Save it as UTF-8 and try again' }
 
-/** What the bytes at the beginning say, then what they look like. */
+/**
+ * Decodes a file as UTF-16, UTF-8 or Windows-1252, going by its byte order mark or else by
+ * heuristics.
+ */
 export function decodeText(buffer: ArrayBuffer): DecodedText | NotText {
   const bytes = new Uint8Array(buffer)
   const wide = wideEncoding(bytes)
@@ -24,8 +27,9 @@ export function decodeText(buffer: ArrayBuffer): DecodedText | NotText {
 }
 
 /**
- * Other code pages, and UTF-8 with a damaged byte, can be read as Windows-1252 too, as garbage: whole
- * words of accented letters, or letters that are right in UTF-8.
+ * Whether invalid UTF-8 is plausibly Windows-1252. Other code pages and corrupted UTF-8 also decode
+ * as Windows-1252, but to garbage, so runs of accented letters and valid multi-byte UTF-8
+ * characters rule it out.
  */
 function looksWestern(asUtf8: string, latin: string): boolean {
   const hasOtherLetters = /[\u0080-\ufffc]/.test(asUtf8)
@@ -33,7 +37,10 @@ function looksWestern(asUtf8: string, latin: string): boolean {
 }
 
 const SAMPLE_BYTES = 4096
-/** Of the Latin letters in UTF-16 every other byte is zero; of signs and other scripts not. */
+/**
+ * The share of 16-bit units with a zero byte above which a file without a BOM counts as UTF-16.
+ * Latin letters have a zero byte; symbols and other scripts don't.
+ */
 const ZEROS_MIN = 0.3
 
 function wideEncoding(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
@@ -50,6 +57,6 @@ function wideEncoding(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
 
 function decoded(text: string, encoding?: DecodedText['encoding']): DecodedText | NotText {
   if (text.includes('\0')) return NO_TEXT
-  // Old Macs end lines with this sign alone, which YAML's tools do not take for an end.
+  // Classic Mac OS ends lines with a lone CR, which the YAML tools don't treat as a line break.
   return { text: text.replace(/\r(?!\n)/g, '\n'), encoding }
 }

@@ -6,8 +6,8 @@ import { openFiles } from './open-files'
 import { filesOfDrop } from './read-drop'
 
 /**
- * Takes files and folders that are dropped anywhere on the page: one let fall beside the editor would
- * otherwise take the place of the page.
+ * Opens files and directories that are dropped anywhere on the page. Otherwise a drop that misses
+ * the editor would make the browser navigate to the file.
  */
 export function DropZone() {
   const [over, setOver] = useState(false)

@@ -1,12 +1,15 @@
 import { isDockerfile } from '../../../lab/dockerfile'
 
-/** What is read from dropped or chosen files. */
+/** The file extensions that count as manifests when the user drops or opens files. */
 export const FILE_ENDINGS: readonly string[] = ['.yaml', '.yml', '.json']
-/** What lies beside a Dockerfile and is text. */
+/** Matches the extensions of text files that may be part of a Dockerfile's build context. */
 const CONTEXT_ENDINGS =
   /\.(c|cfg|conf|cs|css|env|go|html?|ini|java|js|jsx|lock|md|mjs|mod|php|properties|py|rb|rs|sh|sql|sum|toml|ts|tsx|txt|xml)$/i
 
-/** Manifests; with a Dockerfile among the files, or no manifest, every other text too. */
+/**
+ * Selects the files to open: only the manifests, or all text files if there is a Dockerfile or no
+ * manifest among them.
+ */
 export function readableFiles<T extends { readonly name: string }>(
   files: readonly T[],
 ): readonly T[] {
@@ -19,8 +22,8 @@ export function readableFiles<T extends { readonly name: string }>(
   )
 }
 export const FILES_MAX = 20
-/** As much as Apply sends at once. */
+/** The size limit for an opened file, equal to the most that Apply sends at once. */
 export const FILE_BYTES_MAX = 2 * 1024 * 1024
-/** Entries of folders that are looked at, and how deep. */
+/** The maximum number of directory entries to visit in one drop. */
 export const ENTRIES_MAX = 2000
 export const FOLDER_DEPTH_MAX = 8

@@ -5,7 +5,10 @@ import { TABS_MAX, useTabs } from '../tabs/tabs'
 import { decodeText } from './decode-text'
 import { FILE_BYTES_MAX, FILE_ENDINGS, FILES_MAX, readableFiles } from './limits'
 
-/** A file as the browser gives it, and where it was in a dropped folder. */
+/**
+ * The part of the browser's `File` that the editor needs. For a file in a dropped directory, `name`
+ * is its relative path.
+ */
 export interface NamedFile {
   readonly name: string
   readonly size: number
@@ -13,15 +16,18 @@ export interface NamedFile {
   slice(start: number, end: number): Pick<Blob, 'text'>
 }
 
-/** A file that was opened, or why it was not. */
+/** The result of opening one file. `why` is the reason for a failure, and undefined on success. */
 interface Opening {
   readonly name: string
-  /** Named where it is not the usual one. */
+  /** The detected encoding. Undefined for UTF-8. */
   readonly encoding?: string
   readonly why?: string
 }
 
-/** Opens each file in a tab, and says which could not be. Answers the names of those that were. */
+/**
+ * Opens each file in a tab and notifies the user of failures. Returns the names of the opened
+ * files.
+ */
 export async function openFiles(files: readonly NamedFile[]): Promise<readonly string[]> {
   const readable = readableFiles(files)
   const others = files.length - readable.length
@@ -41,7 +47,7 @@ export async function openFiles(files: readonly NamedFile[]): Promise<readonly s
 }
 
 async function open(file: NamedFile): Promise<Omit<Opening, 'name'>> {
-  // A saved run doesn't go into a tab, so the limit of tabs doesn't apply.
+  // A saved run isn't opened in a tab, so the size limit for tabs doesn't apply to it.
   if (file.size > FILE_BYTES_MAX && !(await isRunFile(file))) {
     return { why: `it's ${megabytes(file.size)}, and the limit is ${megabytes(FILE_BYTES_MAX)}` }
   }

@@ -1,9 +1,13 @@
 import { ENTRIES_MAX, FOLDER_DEPTH_MAX } from './limits'
 import type { NamedFile } from './open-files'
 
-/** The files of a drop, with those of its folders, in order of name. Folders above the limits are cut. */
+/**
+ * Returns the dropped files, walking directories in name order. Hidden entries and anything beyond
+ * the entry and depth limits are skipped.
+ */
 export async function filesOfDrop(data: DataTransfer): Promise<readonly NamedFile[]> {
-  // The list is emptied as soon as the event is over: take all entries before the first wait.
+  // The browser clears `data.items` when the drop event ends, so collect all entries before the
+  // first `await`.
   const entries = [...data.items].flatMap((item) => item.webkitGetAsEntry?.() ?? [])
   if (entries.length === 0) return [...data.files]
   const found: NamedFile[] = []
@@ -44,7 +48,7 @@ function named(file: File, path: string): NamedFile {
   }
 }
 
-/** A folder gives its entries in portions, an empty one last. */
+/** Lists a directory. `readEntries` returns the entries in batches and ends with an empty batch. */
 async function childrenOf(folder: FileSystemDirectoryEntry): Promise<FileSystemEntry[]> {
   const reader = folder.createReader()
   const all: FileSystemEntry[] = []

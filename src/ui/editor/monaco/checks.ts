@@ -1,9 +1,12 @@
 import { pageStore } from '../../base/stores'
 
-/** Whether the worker behind suggestions and marks could not begin. */
+/** Whether the YAML worker, which provides completion and validation, failed to start. */
 export const useChecks = pageStore<{ readonly failed: boolean }>(() => ({ failed: false }))
 
-/** A fault before its first word means that a worker never will say any; a later one costs an answer. */
+/**
+ * Records whether the worker fails to start. An error before its first message is fatal; a later
+ * error loses only one response.
+ */
 export function watchStart(worker: Worker): void {
   const fail = () => useChecks.setState({ failed: true })
   worker.addEventListener('error', fail, { once: true })

@@ -7,7 +7,9 @@ type HoverProvider = monaco.languages.HoverProvider
 
 const SCHEMA_NAME = SCHEMA_URI.slice(SCHEMA_URI.lastIndexOf('/') + 1)
 
-/** Whether nothing is written yet in the document that the cursor is in, but a word at its start. */
+/**
+ * Whether the YAML document at the cursor is empty, apart from comments and the word being typed.
+ */
 function isAtStart(model: monaco.editor.ITextModel, position: monaco.Position): boolean {
   const isSeparator = (line: number) => /^---(\s|$)/.test(model.getLineContent(line))
   if (!/^\w*$/.test(model.getLineContent(position.lineNumber))) return false
@@ -20,7 +22,7 @@ function isAtStart(model: monaco.editor.ITextModel, position: monaco.Position): 
   return true
 }
 
-/** Whole objects for an empty document. */
+/** Suggests snippets for complete objects in an empty YAML document. */
 export const kindSnippets: CompletionProvider = {
   provideCompletionItems(model, position) {
     if (!isAtStart(model, position)) return { suggestions: [] }
@@ -46,14 +48,17 @@ interface HeadLine {
   readonly value: string
 }
 
-/** A line that says `apiVersion: …` or `kind: …`. */
+/** Parses a top-level `apiVersion: …` or `kind: …` line. Undefined for any other line. */
 function headLine(model: monaco.editor.ITextModel, line: number): HeadLine | undefined {
   if (line < 1 || line > model.getLineCount()) return undefined
   const found = /^(apiVersion|kind):\s*([^\s#]*)/.exec(model.getLineContent(line))
   return found ? { field: found[1]!, value: found[2]! } : undefined
 }
 
-/** What the line beside it says, of the two that name a kind: they stand in either order. */
+/**
+ * For an `apiVersion` line, returns the adjacent `kind` line, and vice versa. The two can be in
+ * either order.
+ */
 function partnerOf(model: monaco.editor.ITextModel, line: number): HeadLine | undefined {
   const own = headLine(model, line)
   return [line - 1, line + 1]
@@ -61,7 +66,10 @@ function partnerOf(model: monaco.editor.ITextModel, line: number): HeadLine | un
     .find((other) => own && other && other.value !== '' && other.field !== own.field)
 }
 
-/** What the schema offers, without what it repeats for every kind; what goes together comes first. */
+/**
+ * Wraps monaco-yaml's completions to drop duplicates and skeletons, and to list first the kinds
+ * that match the document's `apiVersion`, and vice versa.
+ */
 export function fittingFirst(
   provider: CompletionProvider,
   kinds: readonly Kind[],
@@ -83,7 +91,7 @@ export function fittingFirst(
         )
       const suggestions = list.suggestions.filter(({ label, kind }) => {
         const name = nameOf(label)
-        // Skeletons of every kind there is, all under one name.
+        // monaco-yaml suggests a skeleton object for every kind, all with the same label.
         const isSkeleton = kind === Class || kind === Module
         if (seen.has(name) || name === SCHEMA_NAME || isSkeleton) return false
         seen.add(name)
@@ -105,9 +113,9 @@ function nameOf(label: string | monaco.languages.CompletionItemLabel): string {
 const CHOICE = /\$\{\d+\|.*?\|\}/g
 
 /**
- * What is offered as Monaco inserts it best. A choice within a snippet would hold on to Enter: the
- * same values are offered as ever. A text without places to fill in is no snippet, so that Enter
- * passes over it where it stands already.
+ * Simplifies a completion's insert text. Snippet choices capture Enter, so they are replaced by the
+ * normal suggestion list. Text without placeholders is not inserted as a snippet, so that Enter
+ * starts a new line if the text is already typed.
  */
 function plainItem(item: monaco.languages.CompletionItem): monaco.languages.CompletionItem {
   const insertText = item.insertText.replace(CHOICE, '')
@@ -124,12 +132,18 @@ function plainItem(item: monaco.languages.CompletionItem): monaco.languages.Comp
   }
 }
 
-/** Letters of a description beside what is offered; hovering over the field tells it whole. */
+/**
+ * The maximum length of the description next to a suggestion. Hovering over the field shows the
+ * full text.
+ */
 const DESCRIPTION_MAX = 320
 
 type Documentation = monaco.languages.CompletionItem['documentation']
 
-/** The first sentences: a longer description would cover the stage while somebody types. */
+/**
+ * Truncates a field's description to its first sentences, so that it doesn't cover the stage while
+ * the user types.
+ */
 function shortly(documentation: Documentation): Documentation {
   const text = typeof documentation === 'string' ? documentation : documentation?.value
   if (!text || text.length <= DESCRIPTION_MAX) return documentation
@@ -139,7 +153,10 @@ function shortly(documentation: Documentation): Documentation {
   return typeof documentation === 'string' ? value : { ...documentation, value }
 }
 
-/** Hover without the link to the schema, which is nowhere on the web. */
+/**
+ * Wraps a hover provider to remove the "Source" link, because the schema's URI doesn't exist on the
+ * web.
+ */
 export function withoutSource(provider: HoverProvider): HoverProvider {
   return {
     ...provider,

@@ -20,20 +20,20 @@ async function offered(word: string, titles: readonly string[]): Promise<readonl
   return list?.actions.map(({ title }) => title) ?? []
 }
 
-describe('corrections', () => {
+describe('quick fixes', () => {
   const fields = ['args', 'command', 'env', 'image', 'name', 'ports', 'stdin', 'tty']
-  it('are the fields that look like what was written', async () => {
+  it('offer only the fields that resemble the misspelled word', async () => {
     expect(await offered('portz', fields)).toEqual(['ports'])
     expect(await offered('img', fields)).toEqual([])
   })
 
-  it('are all values where there are few', async () => {
+  it('offer every value, closest first, when there are only a few', async () => {
     const values = ['IfNotPresent', 'Always', 'Never']
     expect(await offered('allways', values)).toEqual(['Always', 'Never', 'IfNotPresent'])
   })
 })
 
-it('a marker says what has no such field', () => {
+it('an unknown-field marker names the type that lacks the field', () => {
   const marker = { message: 'Property portz is not allowed.', source: 'yaml-schema: Container' }
   expect(plainMarker({ ...marker, code: '513' } as monaco.editor.IMarkerData)).toMatchObject({
     message: 'Container has no field "portz".',

@@ -6,8 +6,8 @@ type CodeActionProvider = monaco.languages.CodeActionProvider
 const OFFERED_MAX = 6
 
 /**
- * What a marked word may have been meant to be, the likeliest first. The schema worker offers every
- * field that there is, and ways to rewrite what is right.
+ * Wraps monaco-yaml's quick fixes to keep only spelling corrections, closest first. Unfiltered, it
+ * offers every field of the type, and style rewrites of valid YAML.
  */
 export function likeliest(provider: CodeActionProvider): CodeActionProvider {
   return {
@@ -21,7 +21,8 @@ export function likeliest(provider: CodeActionProvider): CodeActionProvider {
         .filter(({ title, edit }) => edit?.edits.some((one) => textOf(one) === title))
         .map((action) => ({ action, distance: editDistance(word, action.title) }))
         .sort((a, b) => a.distance - b.distance)
-      // A few are all the values there are; of many fields only those that look like it help.
+      // A short list is probably an enum, so offer all of it. From a long list of fields, offer
+      // only the close matches.
       const few = words.length <= OFFERED_MAX
       const actions = words
         .filter(({ distance }) => few || distance <= word.length / 2)
@@ -36,7 +37,10 @@ function textOf(edit: object): unknown {
   return 'textEdit' in edit ? (edit.textEdit as monaco.languages.TextEdit).text : undefined
 }
 
-/** A fault against the schema in plain words, without the worker's own numbers. */
+/**
+ * Rewords a schema validation marker in plain language and drops the YAML worker's source and error
+ * code.
+ */
 export function plainMarker(marker: monaco.editor.IMarkerData): monaco.editor.IMarkerData {
   const { message, source = '' } = marker
   const type = source.replace(/^yaml-schema: /, '')

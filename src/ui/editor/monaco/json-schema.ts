@@ -3,7 +3,10 @@ import type { SchemaData, SchemaNode } from '../../commands/manifest/kubernetes-
 
 type JsonSchema = { [keyword: string]: unknown }
 
-/** Lower case, because monaco-yaml compares addresses so. Nothing is ever fetched from it. */
+/**
+ * The schema's identifier, which is never fetched. It is lowercase because monaco-yaml compares
+ * URIs in lowercase.
+ */
 export const SCHEMA_URI = 'https://kubarium.invalid/kubernetes.json'
 
 const INT_OR_STRING = 'io.k8s.apimachinery.pkg.util.intstr.IntOrString'
@@ -16,7 +19,10 @@ export interface Kind {
 
 const UNWRITTEN = /(List|Options|Review|Status|StatusResult|Binding|Eviction|Scale|TokenRequest)$/
 
-/** Kinds that people write, with the definition of each; lists, options and reviews are left out. */
+/**
+ * Returns the kinds that users write in manifests, each with its definition name. Lists, options,
+ * reviews and subresources are left out.
+ */
 export function writtenKinds(data: SchemaData): readonly (Kind & { readonly name: string })[] {
   return Object.entries(data.definitions).flatMap(([name, node]) =>
     (node['x-kubernetes-group-version-kind'] ?? [])
@@ -28,8 +34,8 @@ export function writtenKinds(data: SchemaData): readonly (Kind & { readonly name
 }
 
 /**
- * The JSON schema of any Kubernetes object: apiVersion and kind choose the definition, and fields
- * that a definition does not have are marked.
+ * Converts the OpenAPI definitions to one JSON Schema for any Kubernetes object. `apiVersion` and
+ * `kind` select the definition, and unknown fields are errors.
  */
 export function kubernetesJsonSchema(
   data: SchemaData,
@@ -53,14 +59,17 @@ export function kubernetesJsonSchema(
         properties: { apiVersion: { const: apiVersion }, kind: { const: kind } },
         required: ['apiVersion', 'kind'],
       },
-      // biome-ignore lint/suspicious/noThenProperty: the keyword of JSON schema
+      // biome-ignore lint/suspicious/noThenProperty: `then` is a JSON Schema keyword
       then: { $ref: `#/definitions/${name}` },
     })),
     definitions,
   }
 }
 
-/** Of a field that nothing is said of, its type tells. */
+/**
+ * Adds descriptions to a definition and its fields. A field without a description inherits that of
+ * its type.
+ */
 function described(schema: JsonSchema, name: string, descriptions: Descriptions): JsonSchema {
   const { [name]: texts = {} } = descriptions
   const describe = ([field, property]: [string, JsonSchema]) => {
@@ -89,7 +98,7 @@ function convert(name: string, node: SchemaNode): JsonSchema {
   return closed ? { ...schema, additionalProperties: false } : schema
 }
 
-/** Drops Kubernetes' own keywords and formats that only Go knows. */
+/** Recursively removes `x-` extensions and `format`, whose values are specific to Go. */
 function strip(node: unknown): unknown {
   if (Array.isArray(node)) return node.map(strip)
   if (typeof node !== 'object' || node === null) return node

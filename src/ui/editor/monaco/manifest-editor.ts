@@ -24,7 +24,7 @@ const APPEARANCE: monaco.editor.IStandaloneEditorConstructionOptions = {
   fixedOverflowWidgets: true,
   quickSuggestions: { other: true, comments: false, strings: true },
   suggest: { showWords: false },
-  // What is written already needs no accepting: Enter goes on to the next line.
+  // If the suggestion is already fully typed, Enter starts a new line instead of accepting it.
   acceptSuggestionOnEnter: 'smart',
   hover: { above: false },
   ariaLabel: 'Manifest in YAML. Press Escape, then Tab, to leave the editor.',
@@ -38,7 +38,8 @@ type Editor = monaco.editor.IStandaloneCodeEditor
 
 export function createManifestEditor(options: TextEditorOptions): TextEditor {
   const { container, tab, onChange, onSelect, onApply, onFormat } = options
-  // Monaco gives its colours to elements of this class: its menu stands beside the editor.
+  // Monaco scopes its theme colors to this class, and renders its context menu outside the editor
+  // element.
   container.classList.add('monaco-component')
   const editor = monaco.editor.create(container, { ...APPEARANCE, model: null })
   const { KeyMod, KeyCode } = monaco
@@ -90,8 +91,8 @@ export function createManifestEditor(options: TextEditorOptions): TextEditor {
 }
 
 /**
- * Tab indents once somebody has clicked into the text or typed; for who came by Tab, or has pressed
- * Escape, it goes on to the next control.
+ * Avoids a keyboard trap. Tab indents once the user has clicked or typed in the editor, but moves
+ * focus if the user arrived by keyboard or pressed Escape.
  */
 function letTabLeave(editor: Editor): void {
   const set = (tabFocusMode: boolean) => editor.updateOptions({ tabFocusMode })
@@ -107,7 +108,10 @@ function makeRoomForNumbers(editor: Editor): void {
   editor.updateOptions({ lineNumbersMinChars: Math.max(4, digits + 1) })
 }
 
-/** Which tab's text the editor has. Cursor, scrolling and folds stay with each text. */
+/**
+ * Tracks which tab Monaco is showing. Saves and restores each tab's cursor, scroll position and
+ * folds.
+ */
 class ShownTab {
   readonly #editor: Editor
   #tab: Tab
@@ -149,7 +153,7 @@ class ShownTab {
   }
 }
 
-/** Where the cursor and the selection are, and going somewhere else. */
+/** Implements the `TextEditor` methods that read or move the cursor and the selection. */
 function placesIn(editor: Editor): Pick<TextEditor, 'cursor' | 'selection' | 'goTo'> {
   return {
     cursor() {

@@ -15,7 +15,10 @@ const marksOf = new WeakMap<Model, TabMarks>()
 
 const noMarks: TabMarks = { errors: [], notes: [] }
 
-/** Shows errors in a text. Each is followed as the text changes, for the problem list and for `find`. */
+/**
+ * Replaces a model's error markers. Each error also gets a decoration that tracks its range through
+ * edits, for the markers and for `currentRange`.
+ */
 export function markErrors(model: Model, errors: readonly TextMark[]): void {
   const before = marksOf.get(model) ?? noMarks
   const ids = model.deltaDecorations(
@@ -32,7 +35,7 @@ export function markErrors(model: Model, errors: readonly TextMark[]): void {
   showErrors(model)
 }
 
-/** After a change: errors on the lines that were changed are gone, for they may be mended. */
+/** Removes the errors on edited lines, since the edit may have fixed them. */
 export function dropErrors(model: Model, changed: readonly monaco.IRange[]): void {
   const marks = marksOf.get(model)
   if (!marks || marks.errors.length === 0) return
@@ -60,7 +63,10 @@ function showErrors(model: Model): void {
   monaco.editor.setModelMarkers(model, OWNER, markers)
 }
 
-/** Underlines what is stored and not simulated; the sentence comes on hover. */
+/**
+ * Underlines fields that have a note, such as those that are stored but not simulated. The note
+ * appears on hover.
+ */
 export function markNotes(model: Model, notes: readonly TextMark[]): void {
   const before = marksOf.get(model) ?? noMarks
   const ids = model.deltaDecorations(
@@ -78,7 +84,7 @@ export function markNotes(model: Model, notes: readonly TextMark[]): void {
   marksOf.set(model, { ...before, notes: ids })
 }
 
-/** Where a range that was marked as an error is by now. */
+/** Returns where an error's range is after the edits made since it was marked. */
 export function find(model: Model, range: TextRange): monaco.IRange {
   const known = marksOf.get(model)?.errors.find(({ mark }) => mark.range === range)
   return (known && model.getDecorationRange(known.id)) ?? model.validateRange(monacoRange(range))

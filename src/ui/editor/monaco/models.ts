@@ -10,11 +10,14 @@ interface TabModel {
 
 const models = new Map<string, TabModel>()
 
-/** The model of a tab. It outlives the editor, and with it what can be undone. */
+/**
+ * Returns a tab's Monaco model, creating it on first use. Models outlive the editor, which
+ * preserves the undo history.
+ */
 export function modelOf(tab: Tab): TabModel {
   const known = models.get(tab.id)
   if (known) {
-    // It may have another name by now.
+    // The tab may have been renamed, which can change its language.
     monaco.editor.setModelLanguage(known.model, languageFor(tab))
     return known
   }
@@ -40,8 +43,8 @@ export function disposeModelsBut(ids: readonly string[]): void {
 }
 
 /**
- * Makes one text into another by one edit between their common start and end, so that cursor, folds
- * and marks elsewhere stay where they are.
+ * Replaces a model's text with one edit between the common prefix and suffix, so that the cursor,
+ * folds and markers outside the change stay in place.
  */
 export function replaceText(editor: monaco.editor.ICodeEditor, model: Model, text: string): void {
   const before = model.getValue()

@@ -42,16 +42,22 @@ import { defineThemes } from './themes'
 
 export { monaco }
 
-/** Coloured like YAML and read by no language server: for texts that would keep one busy for long. */
+/**
+ * A language id with YAML highlighting but no language server, for manifests that are too expensive
+ * to validate.
+ */
 export const PLAIN_YAML = 'yaml-plain'
 
-/** What the editor does not hand to the schema worker. */
+/** Manifests that exceed any of these limits are not sent to the YAML worker for validation. */
 const CHECKED_LENGTH_MAX = 300_000
 const CHECKED_DOCUMENTS_MAX = 200
 const CHECKED_ALIASES_MAX = 50
 const CHECKED_DEPTH_MAX = 50
 
-/** Which language a text gets: large, many-part, deep and alias-heavy ones are not checked while typing. */
+/**
+ * Chooses a tab's Monaco language. Manifests that are large, deeply nested, or have many documents
+ * or aliases get `PLAIN_YAML` and aren't validated while typing.
+ */
 export function languageFor(tab: Pick<Tab, 'name' | 'text'>): string {
   const kind = textKind(tab)
   if (kind !== 'manifest') return kind === 'dockerfile' ? 'dockerfile' : 'plaintext'
@@ -84,8 +90,9 @@ function startWorker(label: string): Worker {
 }
 
 /**
- * monaco-yaml was written for an older `createWebWorker`, which made the worker itself: this copy
- * makes it, hands over the data, and calls the present one. It also tidies what monaco-yaml offers.
+ * Returns a patched Monaco API for monaco-yaml, which expects the older `createWebWorker` that
+ * started the worker itself. The patch also filters monaco-yaml's completions, hovers, quick fixes
+ * and markers.
  */
 function forMonacoYaml(kinds: readonly Kind[]): typeof monaco {
   const createWebWorker = ({ label, createData, host }: WebWorkerOptions) => {
@@ -100,12 +107,13 @@ function forMonacoYaml(kinds: readonly Kind[]): typeof monaco {
       monaco.languages.registerCompletionItemProvider(selector, fittingFirst(provider, kinds)),
     registerHoverProvider: (selector, provider) =>
       monaco.languages.registerHoverProvider(selector, withoutSource(provider)),
-    // A menu would offer to go to definitions, and a manifest has none.
+    // Ignore the definition provider. It would add "Go to Definition" to the context menu, and
+    // manifests have no definitions.
     registerDefinitionProvider: () => ({ dispose() {} }),
     registerCodeActionProvider: (selector, provider) =>
       monaco.languages.registerCodeActionProvider(selector, likeliest(provider)),
   }
-  // In an empty text nothing is missing yet.
+  // Don't report missing required fields in an empty tab.
   const setModelMarkers: typeof monaco.editor.setModelMarkers = (model, owner, markers) =>
     monaco.editor.setModelMarkers(
       model,
@@ -117,8 +125,8 @@ function forMonacoYaml(kinds: readonly Kind[]): typeof monaco {
 }
 
 /**
- * Opens the descriptions beside what is offered, and keeps both slim: Monaco leaves that to a key
- * and to the pointer, and remembers it where this writes it.
+ * Expands the descriptions next to suggestions and keeps the widget narrow. Monaco has no options
+ * for this, so write to the storage where it saves the user's choices.
  */
 function showDescriptions(): void {
   const memory = StandaloneServices.get(IStorageService)
@@ -127,7 +135,10 @@ function showDescriptions(): void {
   memory.store('suggestWidget.size/vs.editor.ICodeEditor/false', size, 0, 0)
 }
 
-/** The texts that `kubectl explain` prints, too. Without them the editor only says less. */
+/**
+ * Fetches the field descriptions that `kubectl explain` also prints. If the fetch fails, the editor
+ * works without them.
+ */
 async function loadDescriptions(): Promise<Descriptions> {
   try {
     return await (await fetch(descriptionsAddress)).json()
@@ -138,7 +149,7 @@ async function loadDescriptions(): Promise<Descriptions> {
 
 let prepared: Promise<void> | undefined
 
-/** Sets the editor up, once per page: workers, schema, themes. */
+/** Configures Monaco's workers, schema and themes, once per page. */
 export function prepareMonaco(): Promise<void> {
   prepared ??= prepare()
   return prepared
@@ -146,7 +157,8 @@ export function prepareMonaco(): Promise<void> {
 
 async function prepare(): Promise<void> {
   self.MonacoEnvironment = { getWorker: (_module: string, label: string) => startWorker(label) }
-  // Monaco registers this very object for YAML when the first text is shown.
+  // Mutate Monaco's own YAML configuration, which it registers lazily when the first YAML model is
+  // shown.
   conf.onEnterRules = onEnterRules
   monaco.languages.register({ id: PLAIN_YAML })
   monaco.languages.setMonarchTokensProvider(PLAIN_YAML, language)

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { onEnterRules } from './on-enter'
 
-/** Where the cursor stands in the line after this one. */
+/** Returns the indentation of the new line when the user presses Enter at the end of `line`. */
 function columnAfter(line: string): number {
   const indent = line.length - line.trimStart().length
   const rule = onEnterRules.find(({ beforeText }) => beforeText.test(line))
@@ -18,6 +18,6 @@ it.each([
   ['    - "quoted"', 4],
   ['    - plain', 4],
   ['  page.html: |', 4],
-])('after %j the next line begins at %d', (line, column) => {
+])('Enter after %j indents the next line by %d', (line, column) => {
   expect(columnAfter(line)).toBe(column)
 })

@@ -1,10 +1,15 @@
 import type { languages } from 'monaco-editor/editor'
 
-/** Monaco's `IndentAction`, whose values come with the whole editor. */
+/**
+ * Values of Monaco's `IndentAction` enum, copied because importing it would load the whole editor.
+ */
 const NONE = 0
 const INDENT = 1
 
-/** Where the next line begins: under the first key of a list's item, and deeper behind a bare key. */
+/**
+ * YAML auto-indent rules: align a new line with the first key of a list item, and indent it after a
+ * key without a value.
+ */
 export const onEnterRules: languages.OnEnterRule[] = [
   {
     beforeText: /^\s*- (.*\S)?:\s*([|>][-+]?)?\s*$/,

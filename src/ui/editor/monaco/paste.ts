@@ -14,7 +14,7 @@ export function textAround(editor: Editor): PastePlace | undefined {
   }
 }
 
-/** Two steps for undo: the text as it was pasted, and what was made of it. */
+/** Inserts the pasted text and then replaces it with the repaired text, as two undo steps. */
 export function pasteRepaired(editor: Editor, pasted: string, repaired: string): void {
   const model = editor.getModel()!
   const start = model.getOffsetAt(editor.getSelection()!.getStartPosition())

@@ -1,4 +1,4 @@
-/** A whole object to begin with; `${1:…}` are the places to fill in. */
+/** A Monaco snippet for a complete Kubernetes object. `${1:…}` marks a placeholder. */
 export interface Snippet {
   readonly kind: string
   readonly detail: string
@@ -32,7 +32,7 @@ ${indent}  spec:
 ${indent}    restartPolicy: Never
 ${pod(`${indent}    `, true)}`
 
-/** What an empty document is offered. */
+/** The snippets that are suggested in an empty YAML document. */
 export const snippets: readonly Snippet[] = [
   {
     kind: 'Deployment',
@@ -103,7 +103,7 @@ export const snippets: readonly Snippet[] = [
   },
 ]
 
-/** What a snippet inserts when nobody fills anything in. */
+/** Expands a snippet with the default value of every placeholder. */
 export function plainText(body: string): string {
   const values = new Map(
     [...body.matchAll(/\$\{(\d+):([^}]*)\}/g)].map(([, id, text]) => [id, text]),

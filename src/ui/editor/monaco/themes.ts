@@ -4,7 +4,7 @@ import type { Theme } from '../../base/theme/theme'
 
 const THEMES: readonly Theme[] = ['light', 'dark']
 
-/** Tells the editor the page's colours, for both themes. */
+/** Registers light and dark Monaco themes that use the page's palette. */
 export function defineThemes(monaco: typeof monacoApi): void {
   for (const theme of THEMES) monaco.editor.defineTheme(nameOf(theme), themeOf(theme))
 }
@@ -21,7 +21,8 @@ function themeOf(theme: Theme): monacoApi.editor.IStandaloneThemeData {
     inherit: true,
     rules: [
       { token: 'type', foreground: written('blue') },
-      // By its full name: the base theme has a colour for it that is too near to that of the keys.
+      // Use the full token name to override the base theme, whose string color is too close to the
+      // color of keys.
       { token: 'string.yaml', foreground: written('green') },
       { token: 'number', foreground: written('amber') },
       { token: 'keyword', foreground: written('amber') },
@@ -61,7 +62,7 @@ function colorsOf(palette: Palette): monacoApi.editor.IColors {
   ])
 }
 
-/** `rgb(59, 84, 212)` as `#3b54d4`, which is all that the editor reads. */
+/** Converts `rgb(59, 84, 212)` to `#3b54d4`, because Monaco accepts only hex colors. */
 function hex(color: string): string {
   const parts = color.match(/\d+/g) ?? []
   return `#${parts.map((part) => Number(part).toString(16).padStart(2, '0')).join('')}`

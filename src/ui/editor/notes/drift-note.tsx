@@ -11,7 +11,10 @@ import { type Session, useSession } from '../../session/session'
 import { kubectlNamespace } from '../run/kubectl-namespace'
 import { type Drift, driftOf } from './drift'
 
-/** Warns that Apply would take back what was changed in the cluster: by a menu, or by an autoscaler. */
+/**
+ * Warns that Apply would revert a change made in the cluster, for example from a menu or by an
+ * autoscaler.
+ */
 export function DriftNote({ objects }: { readonly objects: ReadText['objects'] }) {
   const session = useSession()
   const drifts = useValue(useMemo(() => driftsOf(session, objects), [session, objects]))
@@ -41,7 +44,10 @@ interface NamedDrift extends Drift {
   readonly name: string
 }
 
-/** Only kinds that the page follows anyway are looked at. */
+/**
+ * Derives the drift between the manifest's objects and their live versions. Only kinds that the
+ * page already watches are compared.
+ */
 function driftsOf(session: Session, objects: ReadText['objects']) {
   const followed = objects.flatMap((value) => {
     const { apiVersion, kind, metadata } = value as unknown as Partial<KubeObject>

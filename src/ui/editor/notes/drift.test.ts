@@ -20,7 +20,7 @@ function live(now: object, applied: object | undefined): KubeObject {
   return { ...now, metadata: { name: 'web', annotations } } as KubeObject
 }
 
-it('finds what has changed in the cluster since the text was applied', () => {
+it('finds the fields that changed in the cluster since the manifest was applied', () => {
   const text = web(3, 'nginx:1.27', '1000m')
   expect(driftOf(text, live(web(6, 'nginx:1.28', '1'), text))).toEqual([
     { field: 'replicas', written: 3, live: 6 },
@@ -28,7 +28,7 @@ it('finds what has changed in the cluster since the text was applied', () => {
   ])
 })
 
-it('says nothing of what was changed in the text, nor of an object that was never applied', () => {
+it('ignores fields edited in the manifest, and objects that were never applied', () => {
   const cluster = web(3, 'nginx:1.27', '1')
   expect(driftOf(web(5, 'nginx:1.27', '1'), live(cluster, cluster))).toEqual([])
   expect(driftOf(web(5, 'nginx:1.27', '1'), live(cluster, undefined))).toEqual([])

@@ -4,14 +4,19 @@ import { lastApplied } from '../../commands/last-applied'
 
 type Scalar = string | number | boolean
 
-/** A field that has changed in the cluster since the text was applied: Apply takes that back. */
+/**
+ * A field that changed in the cluster after the manifest was applied, and that Apply would revert.
+ */
 export interface Drift {
   readonly field: string
   readonly written: Scalar
   readonly live: Scalar
 }
 
-/** What is in the text as it was applied, and different in the cluster. */
+/**
+ * Returns the fields whose manifest value equals the last-applied value but differs from the live
+ * value.
+ */
 export function driftOf(written: object, live: KubeObject): readonly Drift[] {
   const found: Drift[] = []
   const compare = (field: string, text: unknown, applied: unknown, now: unknown) => {
@@ -46,7 +51,10 @@ function fieldOf(value: unknown, name: string): unknown {
   return isFields(value) && Object.hasOwn(value, name) ? value[name] : undefined
 }
 
-/** Items of lists belong together by their name, else by their place. */
+/**
+ * Finds the counterpart of a list item in another list: by `name` if the item has one, otherwise by
+ * index.
+ */
 function partOf(list: unknown, item: unknown, index: number): unknown {
   if (!Array.isArray(list)) return undefined
   const name = fieldOf(item, 'name')
@@ -55,7 +63,10 @@ function partOf(list: unknown, item: unknown, index: number): unknown {
     : list.find((other: unknown) => fieldOf(other, 'name') === name)
 }
 
-/** The server writes quantities in their shortest form: `1000m` is `1`. */
+/**
+ * Compares two scalars. Quantities are compared in canonical form, because the API server stores
+ * `1000m` as `1`.
+ */
 function isSame(a: Scalar, b: Scalar): boolean {
   if (a === b || String(a) === String(b)) return true
   if (typeof a === 'boolean' || typeof b === 'boolean') return false

@@ -7,8 +7,8 @@ import type { TextEditor } from '../text/text-editor'
 const AFTER_MS = 500
 
 /**
- * Reads the shown text a little after each change, marks the fields that there is something to say of,
- * and answers its objects.
+ * Parses the active tab shortly after each edit, underlines the fields that have notes, and returns
+ * the manifest's objects.
  */
 export function useNotes(
   editor: RefObject<TextEditor | undefined>,
@@ -25,7 +25,7 @@ export function useNotes(
         lookSoon()
         return
       }
-      // What is too large to be checked while typing is not looked through either.
+      // Skip notes for a tab that isn't validated while typing, such as a very large manifest.
       if (!current.isChecked()) {
         setObjects([])
         return

@@ -36,7 +36,7 @@ it.each([
   ['FROM alpine\nCOPY src/app.py /', { 'app.py': 'print(1)' }],
   ['FROM alpine\nCOPY --from=alpine / /x', undefined],
   ['FROM alpine\nCOPY . .', { 'app.py': 'print(1)', 'web.yaml': 'kind: Pod' }],
-])('%j gets the tabs that it copies', async (dockerfile, files) => {
+])('the build context of %j contains the tabs that it copies', async (dockerfile, files) => {
   expect((await build(dockerfile, done)).sent).toEqual({
     type: 'buildImage',
     image: 'my-app:1.0',
@@ -45,7 +45,7 @@ it.each([
   })
 })
 
-it('says what came of it, with the lines', async () => {
+it('reports build results, notes and errors with their Dockerfile lines', async () => {
   const dockerfile = 'FROM alpine\nLABEL a=b'
   const range = { startLine: 2, startColumn: 1, endLine: 2, endColumn: 10 }
   expect((await build(dockerfile, done)).messages).toEqual([

@@ -6,7 +6,9 @@ import type { Session } from '../../session/session'
 import type { Tab } from '../tabs/tab-storage'
 import type { Message } from './message'
 
-/** The image that a pod waits for, or an example of a name. */
+/**
+ * Suggests a name for the image to build: an image that a pod can't pull, or else a placeholder.
+ */
 export function wantedImage({ cluster }: Session): string {
   for (const pod of cluster.pods.all()) {
     const [first] = unpulledContainers(pod)
@@ -15,7 +17,7 @@ export function wantedImage({ cluster }: Session): string {
   return 'my-app:1.0'
 }
 
-/** Builds an image from a tab's Dockerfile and the tabs that it copies. */
+/** Builds an image from a tab's Dockerfile, with the tabs that it copies as the build context. */
 export async function buildImage(
   session: Session,
   image: string,
@@ -36,7 +38,10 @@ export async function buildImage(
   return result ? messagesOf(result, image, tab.text) : []
 }
 
-/** Those that COPY names; all of them where it takes a folder or a pattern. */
+/**
+ * Returns the tabs that COPY or ADD instructions name, or all tabs if a source is a directory or a
+ * pattern.
+ */
 function copiedTabs(dockerfile: string, tabs: readonly Tab[]): readonly Tab[] {
   const read = readDockerfile(dockerfile)
   const lines = read.ok ? read.instructions : []

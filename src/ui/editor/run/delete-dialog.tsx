@@ -11,7 +11,7 @@ interface Props {
 
 const NAMED_MAX = 40
 
-/** What Delete would take away, before it does. */
+/** A confirmation dialog that lists the objects that Delete would remove, with their dependents. */
 export function DeleteDialog({ doomed, onConfirm, onDone }: Props) {
   const there = doomed.filter((one) => one.there)
   const gone = doomed.length - there.length
