@@ -5,7 +5,7 @@ import { isFiltering, useFilter } from '../session/filter-state'
 
 const FilterPanel = lazyPart(() => import('./filter-panel'))
 
-/** Opens what can be asked for: namespaces, labels, kinds, states. */
+/** The button that opens the filter panel for namespaces, labels, kinds and pod states. */
 export function FilterButton() {
   const [open, setOpen] = useState(false)
   const button = useRef<HTMLButtonElement>(null)

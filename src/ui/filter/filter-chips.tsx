@@ -17,6 +17,7 @@ interface Chip {
   readonly id: string
   readonly text: string
   readonly wrong?: boolean
+  /** The change to the filter that removes this chip. */
   readonly without: Partial<FilterValues>
 }
 
@@ -43,7 +44,7 @@ function chipsOf(filter: FilterValues): readonly Chip[] {
   return chips
 }
 
-/** What is asked for, each with a way to take it back, and how many pods that leaves. */
+/** Shows each active filter as a removable chip, with the number of pods that match. */
 export function FilterChips() {
   const filter = useFilter()
   if (!isFiltering(filter)) return null

@@ -2,15 +2,18 @@ import type { KubeObject } from '../../../api/object'
 import type { ObjectOutcome } from '../../../client/connection'
 import type { Session } from '../../session/session'
 
-/** What would go with one object of the manifest. */
+/**
+ * One object of the manifest in a delete preview, with the objects that would be deleted along with
+ * it.
+ */
 export interface Doomed {
   readonly name: string
   readonly there: boolean
-  /** What it owns, by kind and number; in a Namespace all that is in it. */
+  /** The object's dependents, counted by kind. For a Namespace, the objects in it. */
   readonly along: readonly { readonly kind: string; readonly count: number }[]
 }
 
-/** The objects that a dry run of the delete has found, by their paths. */
+/** Fetches the live objects that a dry-run delete found, keyed by API path. */
 export async function foundObjects(
   { engine }: Session,
   outcomes: readonly ObjectOutcome[],
@@ -26,7 +29,10 @@ export async function foundObjects(
   )
 }
 
-/** What goes with each of them, as far as the page's tables know. */
+/**
+ * Counts what a cascading delete of each object would remove. Only workloads, pods, Services and
+ * EndpointSlices that the page watches are counted.
+ */
 export function whatGoes(
   session: Session,
   outcomes: readonly ObjectOutcome[],

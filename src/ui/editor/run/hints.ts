@@ -9,13 +9,16 @@ import {
 } from '../../commands/manifest/kubernetes-schema'
 import { likelyWord } from '../../commands/manifest/likely-word'
 
-/** A refusal in the server's words, and behind it what is to be done where that is known. */
+/** Appends a suggested fix to the API server's error message, if one is known. */
 export function withHint(problem: FieldProblem, object: unknown, schema: SchemaData): FieldProblem {
   if (problem.message.startsWith('no matches for kind')) return kindHint(problem, object, schema)
   return { ...problem, message: hinted(problem.message, hintFor(problem, object, schema)) }
 }
 
-/** Of a kind that the server does not have in that version: another version, or another word. */
+/**
+ * Adds a hint to "no matches for kind": the API versions that serve the kind, or a kind with a
+ * similar name.
+ */
 function kindHint(problem: FieldProblem, object: unknown, schema: SchemaData): FieldProblem {
   const { message } = problem
   const kind = String((object as { readonly kind?: unknown }).kind)
@@ -51,7 +54,7 @@ function hintFor(
   return isQuoted && /^(-?[\d.]+|true|false)$/.test(value) ? 'Remove the quotes.' : undefined
 }
 
-/** The names that the schema has where a field stands. */
+/** Returns the field names that the schema allows next to the field at `path`. */
 function fieldsBeside(path: FieldPath, object: unknown, schema: SchemaData): readonly string[] {
   const { apiVersion, kind } = object as { readonly apiVersion?: string; readonly kind?: string }
   const root = definitionOf(schema, apiVersion ?? '', kind ?? '')
@@ -71,7 +74,7 @@ function partOf(value: unknown, step: string | number): unknown {
   return (value as { readonly [field: string]: unknown })[step]
 }
 
-/** Every kind of the schema, once. */
+/** Returns the names of all kinds in the schema. */
 function kindsOf(schema: SchemaData): ReadonlySet<string> {
   return new Set(
     Object.values(schema.definitions)

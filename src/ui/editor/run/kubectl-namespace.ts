@@ -7,10 +7,15 @@ import type { ObjectAt } from './objects'
 
 const latest = perSession(() => ({ namespace: 'default' }))
 
-/** Where kubectl puts objects that name no namespace, as far as its latest run with a text told. */
+/**
+ * Returns kubectl's default namespace, as inferred from the editor's most recent kubectl command.
+ */
 export const kubectlNamespace = (session: Session): string => latest(session).namespace
 
-/** A context of the kubeconfig may have a namespace of its own: the answers tell. */
+/**
+ * Infers the namespace of the current kubeconfig context from the API paths of objects that don't
+ * specify a namespace.
+ */
 export function noteNamespace(
   session: Session,
   objects: readonly ObjectAt[],

@@ -9,15 +9,18 @@ it.each([
   ['-', '/tmp/tab--', '/tmp/tab--'],
   ['.kube', '/tmp/tab-.kube', '/tmp/tab-.kube'],
   ['http://a.b/c.yaml', '/tmp/tab-http:--a.b-c.yaml', '/tmp/tab-http:--a.b-c.yaml'],
-])('a tab called %s is a file that a shell and kubectl take for one', (name, typed, file) => {
-  expect(commandFor('apply', { name, text })).toEqual({
-    line: `kubectl apply -f ${typed}`,
-    command: ['kubectl', 'apply', '-f', file],
-    files: { [file]: text },
-  })
-})
+])(
+  'a tab named %s maps to a path that the shell and kubectl treat as a file',
+  (name, typed, file) => {
+    expect(commandFor('apply', { name, text })).toEqual({
+      line: `kubectl apply -f ${typed}`,
+      command: ['kubectl', 'apply', '-f', file],
+      files: { [file]: text },
+    })
+  },
+)
 
-it('takes selected lines out of the file as a person would', () => {
+it('pipes the selected lines to kubectl with sed', () => {
   const lines = { first: 3, last: 9 }
   const line = "sed -n 3,9p 'my web.yaml' | kubectl apply -f - --dry-run=server"
   expect(commandFor('dry-run', { name: 'my web.yaml', text, lines })).toEqual({

@@ -5,7 +5,7 @@ import { useTypedLines } from '../../commands/typed-lines'
 import type { Session } from '../../session/session'
 import type { LineSpan } from '../text/text-editor'
 
-/** The text of a tab, or the lines of it that are meant. */
+/** A tab's name and text, with the lines to act on. `lines` is undefined for the whole tab. */
 export interface ManifestText {
   readonly name: string
   readonly text: string
@@ -16,18 +16,21 @@ const commands = {
   apply: { verb: 'apply', flags: [] },
   'dry-run': { verb: 'apply', flags: ['--dry-run=server'] },
   'delete-preview': { verb: 'delete', flags: ['--dry-run=server'] },
-  // What ends is seen on the stage.
+  // Don't wait for the deletion, because the stage shows the objects terminating.
   delete: { verb: 'delete', flags: ['--wait=false'] },
 } as const
 
 export type ManifestAction = keyof typeof commands
 
 interface Typed extends Required<StartedProgram> {
-  /** As it stands in the terminal's history. */
+  /** The command line as it appears in the terminal's history. */
   readonly line: string
 }
 
-/** The command that does it, as a person types it: a tab is a file of the same name. */
+/**
+ * Builds the kubectl command for an editor action, as a user would type it. The tab becomes a file
+ * of the same name.
+ */
 export function commandFor(action: ManifestAction, { name, text, lines }: ManifestText): Typed {
   const file = fileOf(name)
   const files = { [file]: text }
@@ -39,15 +42,18 @@ export function commandFor(action: ManifestAction, { name, text, lines }: Manife
   return { command: ['bash', '-c', line], line, files }
 }
 
-/** Names that mean something else to a shell or to kubectl are no names in the home folder. */
+/**
+ * Maps a tab name to a file path. Names that the shell or kubectl would misread, such as `-`,
+ * dotfiles and URLs, go to `/tmp` instead of the home directory.
+ */
 const fileOf = (name: string) =>
   /^[^./-][^/]*$/.test(name) ? name : `/tmp/tab-${name.replaceAll('/', '-')}`
 
-/** What came of a command, object by object. */
+/** The result of a kubectl command, with one outcome per object. */
 export interface Ran {
   readonly outcomes: readonly ObjectOutcome[]
   readonly warnings: readonly string[]
-  /** What kubectl says when it failed and no object is to blame. */
+  /** kubectl's error output. Undefined unless it failed without an error for a specific object. */
   readonly fault?: string
 }
 
@@ -56,7 +62,10 @@ interface Watching {
   onOutcome(count: number): void
 }
 
-/** Runs it on the user's computer, and stops it when it is called off. */
+/**
+ * Runs an editor action as kubectl on the user's workstation, and stops it if the signal is
+ * aborted.
+ */
 export async function runManifest(
   session: Session,
   action: ManifestAction,

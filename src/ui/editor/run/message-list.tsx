@@ -8,7 +8,7 @@ interface Props {
   readonly messages: readonly Message[]
   onGo(range: TextRange): void
   onDismiss(): void
-  /** Shows what a dry run found; absent when it found nothing to show. */
+  /** Opens the dry run's diff. Undefined if there are no differences to show. */
   onDifferences?(): void
 }
 
@@ -16,7 +16,10 @@ const SHOWN_MAX = 100
 const SIGNS = { good: CircleCheck, plain: Minus, bad: CircleX, note: Info }
 const TONES = { good: 'text-green', plain: 'text-muted', bad: 'text-red', note: 'text-muted' }
 
-/** What came of an action, object by object; a fault leads to its line. */
+/**
+ * Lists the results of an editor action, object by object. Errors link to their line in the
+ * manifest.
+ */
 export function MessageList({ messages, onGo, onDismiss, onDifferences }: Props) {
   const [open, setOpen] = useState(true)
   if (messages.length === 0) return null
@@ -65,7 +68,7 @@ export function MessageList({ messages, onGo, onDismiss, onDifferences }: Props)
         aria-label="Outcome"
       >
         {messages.slice(0, SHOWN_MAX).map((message, index) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: the list is replaced whole
+          // biome-ignore lint/suspicious/noArrayIndexKey: the list is always replaced as a whole
           <MessageItem key={index} message={message} onGo={onGo} />
         ))}
         {messages.length > SHOWN_MAX && (
@@ -113,7 +116,7 @@ function MessageItem({ message, onGo }: { readonly message: Message; onGo: Props
   )
 }
 
-/** How many of what: `2 created, 1 refused`. */
+/** Counts messages by outcome, for example `2 created, 1 refused`. */
 export function summary(messages: readonly Message[]): string {
   const counts = new Map<string, number>()
   for (const { word } of messages) if (word) counts.set(word, (counts.get(word) ?? 0) + 1)

@@ -1,13 +1,21 @@
 import type { TextRange } from '../../commands/manifest/parse-manifest'
 import type { Subject } from '../../session/ui-state'
 
-/** One line of what came of an action. `note`: stored, and not simulated. */
+/**
+ * One line in the results of an editor action. The `note` tone is for warnings, such as a field
+ * that is stored but not simulated.
+ */
 export interface Message {
   readonly tone: 'good' | 'plain' | 'bad' | 'note'
   readonly text: string
   readonly range?: TextRange
-  /** The object that it speaks of, where there is one to look at. */
+  /**
+   * The object to open in the inspector when the message is clicked. Undefined if there is none.
+   */
   readonly subject?: Subject
-  /** The word that a summary counts it under: `created`, `refused`. */
+  /**
+   * The label that the summary counts this message under, such as `created` or `refused`. Undefined
+   * if it isn't counted.
+   */
   readonly word?: string
 }

@@ -3,10 +3,10 @@ import type { ManifestDocument, TextRange } from '../../commands/manifest/parse-
 import type { LineSpan } from '../text/text-editor'
 import type { Message } from './message'
 
-/** One object of a manifest, and where it stands. */
+/** One object of a manifest, with its position in the text. */
 export interface ObjectAt {
   readonly document: number
-  /** Path of the object inside its document: empty, or the item of a List. */
+  /** The object's path inside its YAML document: empty, or the path to an item of a List. */
   readonly at: readonly (string | number)[]
   readonly value: { readonly [field: string]: unknown }
   readonly range: TextRange
@@ -15,16 +15,16 @@ export interface ObjectAt {
 export type Reading =
   | {
       readonly ok: true
-      /** In kubectl's order. */
+      /** The manifest's objects, in the order in which kubectl processes them. */
       readonly objects: readonly ObjectAt[]
-      /** All lines of the documents that are meant; missing: the whole text. */
+      /** The full line span of the selected documents. Undefined if the whole manifest is used. */
       readonly lines?: LineSpan
     }
   | { readonly ok: false; readonly messages: readonly Message[] }
 
 /**
- * The objects of a text, or of those of its documents that the selected lines touch. A text with any
- * fault in it has none.
+ * Parses a manifest and returns its objects, or only those in the documents that `span` overlaps. A
+ * parse error anywhere fails the whole manifest.
  */
 export async function readObjects(
   client: ManifestClient,
@@ -54,7 +54,7 @@ export async function readObjects(
   return { ok: true, objects, lines: { first: first.lines.first, last } }
 }
 
-/** Lists come apart, as kubectl takes them. */
+/** Flattens a List into its items, as kubectl does. */
 function objectsIn(value: unknown, place: Omit<ObjectAt, 'value'>): readonly ObjectAt[] {
   const fields = (value ?? {}) as ManifestDocument['value']
   const { kind, items } = fields

@@ -7,13 +7,18 @@ import type { ObjectAt } from './objects'
 
 interface Problem {
   readonly text: string
-  /** Missing: no line of the manifest is to blame. */
+  /** The field that caused the error. `NO_LOCATION` if no line of the manifest is at fault. */
   readonly place: Place
-  /** Of several problems of one object the first counts it. */
+  /**
+   * The label to count in the summary. Only an object's first problem has it, so that each object
+   * counts once.
+   */
   readonly word?: string
 }
 
-/** Why objects were refused, field by field, and what is to be done where that is known. */
+/**
+ * Converts failed outcomes to one problem per invalid field, with a suggested fix if one is known.
+ */
 export async function problemsOf(
   refused: readonly ObjectOutcome[],
   objects: readonly ObjectAt[],

@@ -18,7 +18,7 @@ import { submit, type Work } from './submit'
 
 let engine: Session
 let session: PageSession
-/** The editor's worker, without the worker. */
+/** The last parsed manifest, for a fake `ManifestClient` that runs without a Web Worker. */
 let manifest: Manifest
 const client = {
   parse: async (text: string) => {
@@ -70,7 +70,7 @@ const stored = async (name: string) => {
   const { status, body } = await engine.transport.send<{ data?: object }>({ method: 'GET', path })
   return status === 200 ? (body as { data?: object }).data : status
 }
-/** Undo sends requests, which need the clock. */
+/** Advances virtual time so that Undo's requests can complete, then reads the ConfigMap. */
 const later = async (name: string) => {
   await engine.command([{ type: 'advance', by: '1s' }])
   return stored(name)
@@ -78,7 +78,7 @@ const later = async (name: string) => {
 const lastLine = () => useTypedLines.getState().lines.at(-1)
 
 describe('the editor', () => {
-  it('runs kubectl with the file of the tab, and tells what came of each object', async () => {
+  it("runs kubectl on the tab's file and reports the outcome of each object", async () => {
     expect(await told('apply', config('tea', 'x'))).toEqual(['configmap/tea created'])
     expect(lastLine()).toBe('kubectl apply -f web.yaml')
     const text = `${config('tea', 'x')}---\n${config('milk', 'x')}`
@@ -92,7 +92,7 @@ describe('the editor', () => {
     expect(seen).toEqual([1, 2])
   })
 
-  it('lets the server try it without storing anything', async () => {
+  it('runs a server-side dry run without storing anything', async () => {
     await run('apply', config('dry', 'x'))
     const { messages, previews } = await run('dry-run', config('dry', 'z'))
     expect(lastLine()).toBe('kubectl apply -f web.yaml --dry-run=server')
@@ -104,7 +104,7 @@ describe('the editor', () => {
     expect(await stored('dry')).toEqual({ a: 'x' })
   })
 
-  it('applies the selected documents alone', async () => {
+  it('applies only the selected documents', async () => {
     const text = ['one', 'two', 'three'].map((name) => config(name, 'x')).join('---\n')
     expect(await told('apply', text, { span: { first: 10, last: 16 } })).toEqual([
       'configmap/two created',
@@ -128,7 +128,7 @@ describe('the editor', () => {
     expect(await stored('new')).toBe(404)
   })
 
-  it('shows what a delete takes, deletes it, and makes it again', async () => {
+  it('previews a delete, deletes the objects, and recreates them on undo', async () => {
     await run('apply', config('gone', 'x'))
     const text = `${config('gone', 'x')}---\n${config('never', 'x')}`
     const { outcomes, messages } = await run('delete-preview', text)
@@ -148,7 +148,7 @@ describe('the editor', () => {
     await expect.poll(() => later('gone')).toEqual({ a: 'x' })
   })
 
-  it('stops when it is called off', async () => {
+  it('stops applying when canceled', async () => {
     const calling = new AbortController()
     const text = Array.from({ length: 30 }, (_, at) => config(`many-${at}`, 'x')).join('---\n')
     const onProgress = (done: number) => done === 3 && calling.abort()
@@ -169,7 +169,7 @@ const pods = `  template:
           image: nginx
 `
 
-describe('a refusal stands at its line and says what to do', () => {
+describe('a rejected object is reported at its line, with a suggested fix', () => {
   it.each([
     [
       web(`  replica: 2\n${pods}`),
@@ -210,7 +210,7 @@ describe('a refusal stands at its line and says what to do', () => {
   })
 })
 
-it('learns where kubectl puts objects that name no namespace', async () => {
+it("infers kubectl's default namespace from the outcomes", async () => {
   const use = async (namespace: string) => {
     const line = `kubectl config set-context --current --namespace=${namespace}`
     const [result] = await engine.command([{ type: 'typeLine', session: 'a', line }])
@@ -225,7 +225,7 @@ it('learns where kubectl puts objects that name no namespace', async () => {
   await use('default')
 })
 
-it('says so when no API server answers', async () => {
+it('reports an error when no API server responds', async () => {
   await engine.command([
     { type: 'powerOff', machine: 'master-1' },
     { type: 'advance', by: '15s' },

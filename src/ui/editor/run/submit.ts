@@ -16,19 +16,21 @@ export interface Work {
   readonly action: ManifestAction
   readonly manifest: ManifestText
   readonly objects: readonly ObjectAt[]
-  /** What a delete takes away, by API path: Undo creates it again. */
+  /** The live objects that a delete will remove, by API path, so that Undo can recreate them. */
   readonly deleted?: ReadonlyMap<string, KubeObject>
   readonly signal: AbortSignal
-  /** So many objects have been answered. */
+  /** Called after each object with the number of objects processed so far. */
   onProgress(done: number): void
 }
 
-/** What the server would make of one object, and what it has now. */
+/**
+ * The dry-run preview of one object: its live state and the result that the API server would store.
+ */
 export interface Preview {
   readonly name: string
   readonly verb: string
   readonly range: TextRange
-  /** As it stands in the manifest. */
+  /** The object as written in the manifest. */
   readonly manifest: object
   readonly live?: object
   readonly result?: object
@@ -37,14 +39,14 @@ export interface Preview {
 export interface Submission {
   readonly messages: readonly Message[]
   readonly previews: readonly Preview[]
-  /** Those that the server took. */
+  /** The objects that the API server accepted. */
   readonly taken: readonly ObjectAt[]
   readonly outcomes: readonly ObjectOutcome[]
 }
 
 /**
- * Runs kubectl with the text on the user's computer, and tells what came of each object. What was
- * refused stands first. After a cancel the rest is left as it was.
+ * Runs kubectl on the manifest and returns messages for each object, errors first. After a cancel,
+ * the remaining objects are left unchanged.
  */
 export async function submit(
   session: Session,
@@ -61,7 +63,7 @@ export async function submit(
   const done = outcomes.filter(({ operation }) => operation !== undefined)
   const refused = outcomes.filter(({ failure }) => failure)
   if (action === 'apply' || action === 'delete') noteChanges(session, work, done, since)
-  // Who wants something gone has not failed when it is.
+  // NotFound is not an error for a delete, since the object is already gone.
   const isGone = ({ failure }: ObjectOutcome) =>
     failure?.reason === 'NotFound' && action.startsWith('delete')
   const problems = await problemsOf(
@@ -106,7 +108,9 @@ function previewOf(outcome: ObjectOutcome, objects: readonly ObjectAt[]): readon
 
 const NOTES_MAX = 5
 
-/** What surprises in objects that were taken, said once for each field. */
+/**
+ * Converts the notes on accepted objects to messages, one per field and fact, up to `NOTES_MAX`.
+ */
 export function noteMessages(
   notes: readonly Note[],
   objects: readonly ObjectAt[],
@@ -148,7 +152,7 @@ function messageOf(
 
 const NOTED_MAX = 3
 
-/** Tells what the person changed, with the way back. */
+/** Notifies the user of the objects that changed, and offers Undo. */
 function noteChanges(
   session: Session,
   { action, deleted }: Work,

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useRef, useState } from 'react'
 
 export type RunAction = 'apply' | 'dry-run' | 'delete'
 
-/** Work that the server is busy with. */
+/** The editor action in progress, with the number of objects done and in total. */
 export interface Busy {
   readonly action: RunAction | 'build'
   readonly done: number
@@ -12,12 +12,12 @@ export interface Busy {
 interface ExclusiveRun {
   readonly busy?: Busy
   setBusy(busy: Busy): void
-  /** Runs one piece of work alone; a second one meanwhile does nothing. */
+  /** Runs `work` unless another action is in progress, in which case it does nothing. */
   alone(action: Busy['action'], work: (signal: AbortSignal) => Promise<void>): Promise<void>
   cancel(): void
 }
 
-/** One piece of work at a time, which ends with the panel. */
+/** Runs at most one editor action at a time, and aborts it when the panel unmounts. */
 export function useExclusiveRun(): ExclusiveRun {
   const controller = useRef<AbortController>(undefined)
   const [busy, setBusy] = useState<Busy>()

@@ -5,7 +5,7 @@ import type { Message } from './message'
 import { summary } from './message-list'
 import type { Preview } from './submit'
 
-/** What came of the latest work in each tab. */
+/** The results of the latest editor action in each tab, by tab id. */
 export interface Outcomes {
   readonly [tab: string]: {
     readonly messages: readonly Message[]
@@ -19,7 +19,10 @@ export type Settle = (
   previews?: readonly Preview[],
 ) => void
 
-/** Keeps what came of the work, marks the lines that caused errors, and says it aloud. */
+/**
+ * Stores each tab's latest results, marks the lines with errors, and announces the results to
+ * screen readers.
+ */
 export function useOutcomes(editor: RefObject<TextEditor | undefined>): [Outcomes, Settle] {
   const [outcomes, setOutcomes] = useState<Outcomes>({})
   const settle = useCallback<Settle>(
@@ -36,7 +39,10 @@ export function useOutcomes(editor: RefObject<TextEditor | undefined>): [Outcome
   return [outcomes, settle]
 }
 
-/** What came of it, and of what went wrong the first, for a screen reader. */
+/**
+ * Formats results for a screen reader: the only message, or the summary followed by the first
+ * error.
+ */
 function spoken(messages: readonly Message[]): string {
   const [first] = messages
   if (messages.length === 1 && first) return first.text

@@ -25,9 +25,12 @@ export interface Runs {
   readonly client: ManifestClient
   readonly busy?: Busy
   readonly outcomes: Outcomes
-  /** Waits for a yes. */
+  /** A delete that is waiting for the user's confirmation. Undefined if there is none. */
   readonly deletion?: Deletion
-  /** Of a Dockerfile, every action asks for the image's name and builds it. */
+  /**
+   * Starts an action on the active tab. For a Dockerfile, every action prompts for an image name
+   * and builds the image.
+   */
   start(action: RunAction): void
   format(): void
   confirmDeletion(): void
@@ -36,7 +39,10 @@ export interface Runs {
   dismiss(tab: string): void
 }
 
-/** Apply, dry run, delete and format of the shown text, one at a time, and what came of them. */
+/**
+ * Provides the editor's actions on the active tab (apply, dry run, delete, format) and their
+ * results. Only one kubectl command or build runs at a time.
+ */
 export function useRuns(
   editor: RefObject<TextEditor | undefined>,
   onPreview: (previews: readonly Preview[]) => void,
@@ -64,7 +70,7 @@ export function useRuns(
     (done: number) =>
       setBusy({ action, done, total: objects.length })
 
-  /** Asks before it deletes what is there. */
+  /** Dry-runs the delete and, if any of the objects exist, opens the confirmation dialog. */
   const preview = async (task: Task, signal: AbortSignal) => {
     const onProgress = progressOf('delete', task)
     const run = { ...task, action: 'delete-preview', signal, onProgress } as const

@@ -9,7 +9,7 @@ interface Props {
   onDone(): void
 }
 
-/** Asks before a tab goes whose text was written here. */
+/** A confirmation dialog for closing a tab that the user has edited. */
 export function CloseDialog({ tab, onClose, onDone }: Props) {
   return (
     <ModalOverlay isOpen isDismissable onOpenChange={(open) => !open && onDone()} className="veil">

@@ -7,7 +7,7 @@ import { Modal, ModalOverlay } from 'react-aria-components/Modal'
 import { TextField } from 'react-aria-components/TextField'
 import { useTabs } from './tabs'
 
-/** Asks for a tab's new name; Enter takes it, Esc leaves the old one. */
+/** A dialog for renaming a tab. Enter confirms and Esc cancels. */
 export function RenameDialog({ id, onDone }: { readonly id: string; onDone(): void }) {
   const { tabs, rename } = useTabs.getState()
   const [name, setName] = useState(tabs.find((tab) => tab.id === id)?.name ?? '')
@@ -49,7 +49,7 @@ export function RenameDialog({ id, onDone }: { readonly id: string; onDone(): vo
   )
 }
 
-/** The name without its ending, as file managers do. */
+/** Selects the file name without its extension, as file managers do. */
 function selectStem(input: HTMLInputElement): void {
   const dot = input.value.lastIndexOf('.')
   input.setSelectionRange(0, dot > 0 ? dot : input.value.length)

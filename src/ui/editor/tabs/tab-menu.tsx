@@ -11,7 +11,7 @@ interface Props {
   onClose(): void
 }
 
-/** What can be done with tabs, for who does not know the keys, and all of them by name. */
+/** A menu with the tab actions and their shortcuts, followed by a list of all open tabs. */
 export function TabMenu({ onRename, onClose }: Props) {
   return (
     <MenuTrigger>

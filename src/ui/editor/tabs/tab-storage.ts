@@ -1,22 +1,27 @@
 import { browserStorage } from '../../base/browser-storage'
 
-/** Where the cursor is and what is seen of the text. Lines and columns count from 1. */
+/** A tab's cursor and scroll position. Lines and columns are 1-based. */
 export interface Cursor {
   readonly line: number
   readonly column: number
-  /** Pixels. */
+  /** The vertical scroll offset, in pixels. */
   readonly scrollTop: number
 }
 
-/** One text of the editor. */
+/** One editor tab, as stored in browser storage. */
 export interface Tab {
   readonly id: string
   readonly name: string
   readonly text: string
-  /** Digest of the text as it was opened: what differs from it would be lost on closing. */
+  /**
+   * The digest of the text when the tab was opened, used to detect edits that closing would lose.
+   */
   readonly origin: string
   readonly cursor: Cursor
-  /** What to look at when it is applied, as long as the text begins with `head`; of examples. */
+  /**
+   * An example's hint on what to watch after Apply. It is shown only while the text starts with
+   * `head`.
+   */
   readonly watch?: string
   readonly head?: string
 }
@@ -31,7 +36,10 @@ const TAB = 'kubarium.editor.tab.'
 
 export const START: Cursor = { line: 1, column: 1, scrollTop: 0 }
 
-/** Tells texts apart (FNV-1a and the length), at the cost of a few characters instead of a copy. */
+/**
+ * Returns a short fingerprint of a string (its length and FNV-1a hash), to detect changes without
+ * storing a copy.
+ */
 export function digestOf(text: string): string {
   let hash = 0x811c9dc5
   for (let at = 0; at < text.length; at += 1) {
@@ -40,7 +48,7 @@ export function digestOf(text: string): string {
   return `${text.length} ${hash >>> 0}`
 }
 
-/** Answers whether the browser keeps it: its storage may be full (about 5 MB) or closed to the page. */
+/** Writes JSON to browser storage. Returns false if the storage is full (about 5 MB) or blocked. */
 function write(key: string, value: unknown): boolean {
   try {
     browserStorage().setItem(key, JSON.stringify(value))
@@ -58,20 +66,32 @@ function read(key: string): unknown {
   }
 }
 
-/** The texts as this window read or wrote them last: other windows have the same tabs. */
+/**
+ * The text that this window last read or wrote, by storage id. Used to detect writes by other
+ * windows, which share the same tabs.
+ */
 const known = new Map<string, string>()
-/** Where a tab is kept whose own place has another window's text now. */
+/**
+ * Maps a tab id to a new storage id after another window has written different text under the
+ * original id.
+ */
 const places = new Map<string, string>()
 
 const placeOf = (id: string) => places.get(id) ?? id
 
-/** What another window wrote there since, or undefined. */
+/**
+ * Returns the stored text if another window has changed it since this window's last access,
+ * otherwise undefined.
+ */
 function othersText(place: string): string | undefined {
   const text = tabOf(read(TAB + place))[0]?.text
   return text === known.get(place) ? undefined : text
 }
 
-/** Overwrites nothing of another window: where both have changed a text, both are kept. */
+/**
+ * Persists a tab without overwriting another window's edits: on a conflict, both versions are
+ * stored. Returns false if the write fails.
+ */
 export function keepTab(tab: Tab): boolean {
   const place = placeOf(tab.id)
   const theirs = othersText(place)
@@ -98,13 +118,13 @@ export function forgetTab(id: string): void {
   try {
     browserStorage().removeItem(TAB + place)
   } catch {
-    // Storage is closed to the page: there is nothing in it.
+    // Browser storage is blocked, so there is nothing to remove.
   }
 }
 
 /**
- * What was open when the page was last here. Each text has its own place, so that one too large
- * costs no other; a text that the index does not know, written by another window, is shown too.
+ * Loads the tabs from browser storage. Each tab has its own key, so that one oversized tab can't
+ * lose the others. Tabs that another window wrote are included even if the index lacks them.
  */
 export function readTabs(): { readonly tabs: readonly Tab[]; readonly active: string } {
   const index = (read(INDEX) ?? {}) as Partial<StoredIndex>

@@ -7,12 +7,15 @@ import { TabMenu } from './tab-menu'
 import type { Tab } from './tab-storage'
 import { isWritten, useTabs } from './tabs'
 
-/** Id of the panel that the tabs choose the content of. */
+/** The DOM id of the tab panel that shows the active tab's text. */
 export const TAB_PANEL = 'manifest-text'
 
 export const tabElementId = (id: string): string => `manifest-tab-${id}`
 
-/** The open texts. Arrows move along and show; F2 renames, Delete closes, Enter goes to the text. */
+/**
+ * The editor's tab bar. Arrow keys switch tabs, F2 renames, Delete closes, and Enter focuses the
+ * text.
+ */
 export function TabStrip({ onEnter }: { onEnter(): void }) {
   const ids = useTabs(useShallow((state) => state.tabs.map(({ id }) => id)))
   const active = useTabs((state) => state.active)
@@ -148,7 +151,7 @@ function TabHandle({ id, selected, onShow, onRename, onClose }: HandleProps) {
           <span className="sr-only">won't survive a reload</span>
         </span>
       )}
-      {/* For the pointer only: by key, Delete closes, and the menu does. */}
+      {/* The close icon is for the pointer only. Keyboard users close a tab with Delete or the tab menu. */}
       <span
         aria-hidden
         className={`grid size-5 shrink-0 place-items-center rounded hover:bg-hover ${selected ? '' : 'opacity-0 group-hover:opacity-100'}`}

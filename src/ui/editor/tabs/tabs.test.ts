@@ -1,6 +1,6 @@
 import { beforeEach, expect, it, vi } from 'vitest'
 
-/** A browser's storage with room for so many characters. */
+/** A fake `localStorage` with a quota in characters. */
 function storage(room: number): Storage {
   const kept = new Map<string, string>()
   const base = {
@@ -18,7 +18,7 @@ function storage(room: number): Storage {
   }) as unknown as Storage
 }
 
-/** The tabs as a page finds them that has just been opened. */
+/** Imports a fresh copy of the tab store, as after a page reload or in a second window. */
 async function freshPage() {
   vi.resetModules()
   return await import('./tabs')
@@ -30,7 +30,7 @@ beforeEach(() => {
 
 const names = (tabs: readonly { readonly name: string }[]) => tabs.map(({ name }) => name)
 
-it('begins with the first example and keeps texts, order, cursor and the shown one', async () => {
+it('starts with the first example and persists text, order, cursor and the active tab', async () => {
   const first = (await freshPage()).useTabs
   expect(names(first.getState().tabs)).toEqual(['web.yaml'])
   first.getState().open('a.yaml', 'a: 1')
@@ -44,7 +44,7 @@ it('begins with the first example and keeps texts, order, cursor and the shown o
   expect(second.tabs[1]).toMatchObject({ text: 'a: 2', cursor: { line: 3, column: 4 } })
 })
 
-it('says which text is not kept, and loses no other for it', async () => {
+it("flags a tab that doesn't fit in storage, without losing other tabs", async () => {
   const { useTabs } = await freshPage()
   useTabs.getState().open('large.yaml', 'x'.repeat(20_000))
   const { active, unkept } = useTabs.getState()
@@ -55,7 +55,7 @@ it('says which text is not kept, and loses no other for it', async () => {
   expect(names((await freshPage()).useTabs.getState().tabs)).toEqual(['web.yaml', 'large.yaml'])
 })
 
-it('gives each a name of its own, and shows the same text again', async () => {
+it('gives tabs unique names, reuses an identical tab, and enforces the tab limit', async () => {
   const { useTabs, TABS_MAX } = await freshPage()
   const { open } = useTabs.getState()
   open('web.yaml', 'other')
@@ -68,7 +68,7 @@ it('gives each a name of its own, and shows the same text again', async () => {
   expect(open('one-more.yaml', 'x')).toBe(false)
 })
 
-it('says what to watch while the text is about the same object', async () => {
+it("shows an example's hint only while the first object keeps its name", async () => {
   const { useTabs, watchOf } = await freshPage()
   const text = 'kind: Pod\nmetadata:\n  name: web\nspec: {}\n'
   useTabs.getState().open('web.yaml', text, 'Look.')
@@ -77,7 +77,7 @@ it('says what to watch while the text is about the same object', async () => {
   expect(watchOf({ ...tab, text: text.replace('web', 'web-0') })).toBeUndefined()
 })
 
-it('asks for what was written, and gives back what was closed', async () => {
+it('detects edited tabs and reopens closed ones', async () => {
   const { useTabs, isWritten } = await freshPage()
   const { open, edit, close, reopen } = useTabs.getState()
   open('a.yaml', 'a: 1')
@@ -98,7 +98,7 @@ it('asks for what was written, and gives back what was closed', async () => {
   ).toBe('a: 2')
 })
 
-it('keeps both texts where two windows have changed one, and no copy of what one only has open', async () => {
+it("keeps both versions when two windows edit a tab, but doesn't duplicate an unedited tab", async () => {
   const here = (await freshPage()).useTabs
   const { active } = here.getState()
   const there = (await freshPage()).useTabs

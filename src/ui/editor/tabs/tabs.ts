@@ -3,41 +3,46 @@ import { pageStore } from '../../base/stores'
 import { firstExample } from '../examples/first'
 import { digestOf, forgetTab, keepIndex, keepTab, readTabs, START, type Tab } from './tab-storage'
 
-/** More than this many texts make the page slow to start and the strip useless. */
+/** The limit on open tabs. More would slow down page load and make the tab bar unusable. */
 export const TABS_MAX = 40
 const CLOSED_MAX = 20
 const NAME_LENGTH_MAX = 80
 
 interface TabsState {
   readonly tabs: readonly Tab[]
-  /** Id of the tab that is shown. There is always one. */
+  /** The id of the active tab. At least one tab is always open. */
   readonly active: string
-  /** Closed since the page was opened, the latest last. */
+  /** The tabs closed since the page loaded, most recent last. */
   readonly closed: readonly Tab[]
-  /** Tabs that this browser found no room for: gone after a reload. */
+  /** The ids of tabs that couldn't be written to browser storage and will be lost on reload. */
   readonly unkept: readonly string[]
   /**
-   * Opens a text and shows it; the same text under the same name is shown again instead. Answers
-   * false when `TABS_MAX` are open.
+   * Opens and activates a new tab, or activates an existing tab with the same name and text.
+   * Returns false if `TABS_MAX` tabs are open.
    */
   open(name: string, text: string, watch?: string): boolean
-  /** A file of that name was written elsewhere: its tab has that text now, or there is a new one. */
+  /**
+   * Reflects a file written outside the editor: replaces the tab of that name, or opens a new tab.
+   */
   write(name: string, text: string): void
   show(id: string): void
   rename(id: string, name: string): void
-  /** The tab as the editor has it now. */
+  /** Updates a tab's text or cursor in memory, without persisting it. */
   edit(id: string, changes: Partial<Pick<Tab, 'text' | 'cursor'>>): void
   close(id: string): void
   reopen(): void
-  /** Writes a tab to the browser's storage. */
+  /** Writes a tab to browser storage. */
   keep(id: string): void
-  /** Puts the sentence on what to watch away. */
+  /** Removes the example's hint from a tab. */
   unwatch(id: string): void
 }
 
 let lastNumber = 0
 
-/** A manifest up to the name of its first object: with another one it is another thing. */
+/**
+ * Returns a manifest's text up to the name of its first object. If this prefix changes, the tab no
+ * longer counts as the original example.
+ */
 function headOf(text: string): string {
   return /^[\s\S]*?\n +name: .*(\n|$)/.exec(text)?.[0] ?? ''
 }
@@ -49,7 +54,7 @@ function newTab(name: string, text: string, watch?: string): Tab {
   return { id, name, text, origin: digestOf(text), cursor: START, watch, head }
 }
 
-/** The name, with a number where another tab has it already: `web.yaml`, `web-2.yaml`. */
+/** Makes a tab name unique by adding a number if it is taken: `web.yaml`, `web-2.yaml`. */
 function freeName(wanted: string, taken: readonly Tab[]): string {
   const name = wanted.trim().slice(0, NAME_LENGTH_MAX) || 'untitled.yaml'
   const isTaken = (candidate: string) => taken.some((tab) => tab.name === candidate)
@@ -66,7 +71,7 @@ function firstTabs(): Pick<TabsState, 'tabs' | 'active'> {
   const { yaml, watch } = firstExample
   const written = readSetting<string | undefined>('manifest', undefined)
   const first = () => newTab('web.yaml', written ?? yaml, written === undefined ? watch : undefined)
-  // Two windows may have made two texts of one.
+  // A conflict between two windows may have stored two tabs with the same name.
   const tabs: Tab[] = []
   for (const tab of stored.tabs) tabs.push({ ...tab, name: freeName(tab.name, tabs) })
   if (tabs.length === 0) tabs.push(first())
@@ -75,7 +80,10 @@ function firstTabs(): Pick<TabsState, 'tabs' | 'active'> {
   return { tabs, active: known ? stored.active : tabs[0]!.id }
 }
 
-/** The editor's texts. They live beside the components, so that no restart can take them along. */
+/**
+ * The store of editor tabs. It lives outside React, so that the tabs survive remounts and cluster
+ * restarts.
+ */
 export const useTabs = pageStore<TabsState>((set, get) => {
   const change = (changes: Partial<TabsState>) => {
     set(changes)
@@ -161,17 +169,23 @@ export const useTabs = pageStore<TabsState>((set, get) => {
   }
 })
 
-/** What to watch when the tab is applied, unless it has become something else. */
+/**
+ * Returns the tab's example hint. Undefined if it has none, or if the user has changed the
+ * example's first object.
+ */
 export function watchOf({ text, watch, head = '' }: Tab): string | undefined {
   return text.startsWith(head) ? watch : undefined
 }
 
-/** Whether closing the tab would lose something that was written here. */
+/** Whether the user has edited the tab, so that closing it would lose work. */
 export function isWritten(tab: Tab): boolean {
   return tab.text.trim() !== '' && digestOf(tab.text) !== tab.origin
 }
 
-/** Whether the user typed or opened the tab's text. Only examples have a `head`. */
+/**
+ * Whether the user typed or opened the tab's text, as opposed to an empty tab or an unedited
+ * example. Only examples have a `head`.
+ */
 export function isOwn(tab: Tab): boolean {
   return isWritten(tab) || (tab.head === undefined && tab.text.trim() !== '')
 }

@@ -10,11 +10,11 @@ it.each([
   [8, 9, 1],
   [3, 3, 0],
   [1, 9, 3],
-])('lines %d to %d touch %d of three', (first, last, touched) => {
+])('lines %d to %d overlap %d of three documents', (first, last, touched) => {
   expect(documentsTouched(text, { first, last })).toEqual({ touched, total: 3 })
 })
 
-it('means the whole text unless some documents and not all are selected', () => {
+it('returns a span only if some but not all documents are selected', () => {
   expect(selectedSpan(text, undefined)).toBeUndefined()
   expect(selectedSpan(text, { first: 1, last: 9 })).toBeUndefined()
   expect(selectedSpan(text, { first: 3, last: 3 })).toBeUndefined()

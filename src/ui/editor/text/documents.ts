@@ -1,8 +1,8 @@
 import type { LineSpan } from './text-editor'
 
 /**
- * How many documents a text has, and how many of them these lines touch. A quick look at the
- * separators, without reading YAML; parts that are empty or comments only do not count.
+ * Counts a manifest's YAML documents, and those that `span` overlaps. Scans for `---` without
+ * parsing, and skips documents that are empty or contain only comments.
  */
 export function documentsTouched(
   text: string,
@@ -29,7 +29,10 @@ export function documentsTouched(
   return { touched, total }
 }
 
-/** The selected lines, when they mean some of the documents and not all. */
+/**
+ * Returns the selected lines if they overlap some YAML documents but not all. Undefined means the
+ * whole manifest.
+ */
 export function selectedSpan(text: string, span: LineSpan | undefined): LineSpan | undefined {
   if (!span) return undefined
   const { touched, total } = documentsTouched(text, span)

@@ -3,8 +3,8 @@ import type { Tab } from '../tabs/tab-storage'
 import type { TextEditor, TextEditorOptions } from './text-editor'
 
 /**
- * A plain text field, for when Monaco could not be loaded: writing, applying and every other action
- * work as before. The browser's own undo reaches back to the last change of tab.
+ * Creates the textarea fallback for when Monaco fails to load. Editing and all actions still work,
+ * but the browser's undo history is lost on a tab switch.
  */
 export function createPlainEditor({
   container,
@@ -55,7 +55,7 @@ export function createPlainEditor({
     paste(text, repaired) {
       area.focus()
       const start = area.selectionStart
-      // The only way into the field that its own undo knows.
+      // `execCommand` is the only way to insert text that the textarea's native undo records.
       document.execCommand('insertText', false, text)
       area.setSelectionRange(start, start + text.length)
       document.execCommand('insertText', false, repaired)
@@ -73,7 +73,7 @@ export function createPlainEditor({
   }
 }
 
-/** Offset of a line and column that count from 1. */
+/** Converts a 1-based line and column to a string offset. */
 function offsetOf(text: string, line: number, column: number): number {
   let start = 0
   for (let at = 1; at < line; at += 1) {

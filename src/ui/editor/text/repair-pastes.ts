@@ -2,7 +2,10 @@ import { repairPasted } from '../../commands/manifest/pasted'
 import { useUi } from '../../session/ui-state'
 import type { TextEditor } from './text-editor'
 
-/** Takes the wrapping off manifests that are pasted into the editor, and says so. */
+/**
+ * Cleans up manifests that are pasted into the editor and notifies the user. Returns a function
+ * that removes the paste listener.
+ */
 export function repairPastes(container: HTMLElement, editor: TextEditor): () => void {
   const onPaste = (event: ClipboardEvent) => {
     const pasted = event.clipboardData?.getData('text/plain').replace(/\r\n?/g, '\n')
@@ -18,7 +21,7 @@ export function repairPastes(container: HTMLElement, editor: TextEditor): () => 
       .getState()
       .notify(`Cleaned up what you pasted: ${list(repairs)}. ${undo} restores the original.`)
   }
-  // Ahead of the editor's own handler.
+  // Listen in the capture phase, to run before the editor's own paste handler.
   container.addEventListener('paste', onPaste, true)
   return () => container.removeEventListener('paste', onPaste, true)
 }

@@ -2,44 +2,52 @@ import type { TextRange } from '../../commands/manifest/parse-manifest'
 import type { PastePlace } from '../../commands/manifest/pasted'
 import type { Cursor, Tab } from '../tabs/tab-storage'
 
-/** Something said about a place of the text. */
+/** A message attached to a range of the editor's text. */
 export interface TextMark {
   readonly range: TextRange
   readonly message: string
 }
 
-/** Lines from the first to the last, both counted. */
+/** A 1-based, inclusive range of lines. */
 export interface LineSpan {
   readonly first: number
   readonly last: number
 }
 
 /**
- * The text editor as the panel uses it, Monaco or a plain text field. It shows one tab at a time and
- * keeps each one's undo history for as long as the page is open.
+ * The panel's interface to Monaco or to the textarea fallback. It shows one tab at a time; Monaco
+ * keeps each tab's undo history until the page closes.
  */
 export interface TextEditor {
-  /** Whether it is the plain field, which has no colours, no completion and no marks. */
+  /** Whether this is the textarea fallback, which has no highlighting, completion or markers. */
   readonly plain: boolean
   show(tab: Tab): void
   text(): string
   cursor(): Cursor
-  /** The lines that are selected, when more than one is. */
+  /** Returns the selected lines. Undefined unless the selection spans several lines. */
   selection(): LineSpan | undefined
-  /** Replaces the text; what is the same stays in place, and one undo brings the old one back. */
+  /**
+   * Replaces the editor's text. In Monaco, unchanged text stays in place and one undo restores the
+   * old text.
+   */
   replace(text: string): void
-  /** What stands before and after the selection; undefined where there are several. */
+  /**
+   * Returns the text before and after the selection. Undefined if there are multiple selections.
+   */
   around(): PastePlace | undefined
-  /** Puts a text in place of the selection, then its repaired form: one undo brings the first back. */
+  /**
+   * Replaces the selection with the pasted text and then with its repaired form, so that one undo
+   * restores the original paste.
+   */
   paste(text: string, repaired: string): void
-  /** The server's and the parser's errors in a tab. Those of a line go when the line is changed. */
+  /** Marks API server and parser errors in a tab. Editing a line clears its errors. */
   markErrors(tab: string, marks: readonly TextMark[]): void
-  /** Fields that are stored and not simulated. */
+  /** Underlines fields that have a note, such as those that are stored but not simulated. */
   markNotes(tab: string, marks: readonly TextMark[]): void
-  /** Goes to where this range is now, after what was written since it was marked. */
+  /** Moves the cursor to a marked range, adjusted for the edits made since it was marked. */
   goTo(range: TextRange): void
   focus(): void
-  /** Whether the schema is checked while typing. */
+  /** Whether the active tab is validated against the schema as the user types. */
   isChecked(): boolean
   dispose(): void
 }

@@ -1,7 +1,10 @@
 import { isDockerfile } from '../../../lab/dockerfile'
 import type { Tab } from '../tabs/tab-storage'
 
-/** What a tab's text is: a manifest can be applied, a Dockerfile built, and a file copied by one. */
+/**
+ * The type of a tab's content: a manifest to apply, a Dockerfile to build, or another file that a
+ * Dockerfile can copy.
+ */
 export type TextKind = 'manifest' | 'dockerfile' | 'file'
 
 const HEAD_MAX = 4000
