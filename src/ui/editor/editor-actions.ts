@@ -1,6 +1,6 @@
 import { inGroup, type PageAction } from '../commands/action'
 import { awaitedIn, discardAwaited, saveAwaited } from './awaited/awaited'
-import { askEditor, openExampleTab, openGallery } from './editor-commands'
+import { openExampleTab, openGallery, requestEditorAction } from './editor-commands'
 import { activeTab, useTabs } from './tabs/tabs'
 import { textKind } from './text/text-kind'
 
@@ -18,29 +18,29 @@ export function editorActions(): readonly PageAction[] {
       id: 'apply',
       label: 'Apply the manifest',
       keys: 'Ctrl/Cmd + Enter',
-      run: () => askEditor('apply'),
+      run: () => requestEditorAction('apply'),
     },
     {
       id: 'build-image',
       label: 'Build an image from the Dockerfile…',
       disabled: isDockerfile ? undefined : 'Show a tab with a Dockerfile first',
-      run: () => askEditor('apply'),
+      run: () => requestEditorAction('apply'),
     },
     {
       id: 'dry-run',
       label: 'Dry run: preview what Apply would change',
-      run: () => askEditor('dry-run'),
+      run: () => requestEditorAction('dry-run'),
     },
     {
       id: 'delete-manifest',
       label: 'Delete the objects in the manifest',
-      run: () => askEditor('delete'),
+      run: () => requestEditorAction('delete'),
     },
     {
       id: 'format',
       label: 'Format the manifest',
       keys: 'Shift + Alt + F',
-      run: () => askEditor('format'),
+      run: () => requestEditorAction('format'),
     },
     {
       id: 'save-awaited',
@@ -62,7 +62,7 @@ export function editorActions(): readonly PageAction[] {
       label: 'New manifest',
       run: () => {
         open('untitled.yaml', '')
-        askEditor('focus')
+        requestEditorAction('focus')
       },
     },
     {
@@ -76,7 +76,7 @@ export function editorActions(): readonly PageAction[] {
       label: `Manifest: ${name}`,
       run: () => {
         useTabs.getState().show(id)
-        askEditor('focus')
+        requestEditorAction('focus')
       },
     })),
   ])

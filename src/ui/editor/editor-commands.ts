@@ -13,15 +13,15 @@ function showPanel(): void {
 }
 
 /** Opens the editor panel and queues an action, which runs as soon as the editor has loaded. */
-export function askEditor(action: EditorAction): void {
+export function requestEditorAction(action: EditorAction): void {
   showPanel()
   useRequests.getState().ask(action)
 }
 
 /** Opens a manifest in a new tab and activates it. Returns false if the tab limit is reached. */
-export function openInEditor(name: string, yaml: string, watch?: string): boolean {
+export function openInEditor(name: string, yaml: string, hint?: string): boolean {
   showPanel()
-  const opened = useTabs.getState().open(name, yaml, watch)
+  const opened = useTabs.getState().open(name, yaml, hint)
   if (!opened) {
     const text = `${TABS_MAX} tabs are open. Close one of them, then open ${name}.`
     useUi.getState().notify(text, 'bad')

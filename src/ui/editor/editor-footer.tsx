@@ -104,9 +104,9 @@ const SHOW_AFTER_MS = 400
 function Progress({ busy, onCancel }: { readonly busy: Busy; onCancel(): void }) {
   const { lab } = useSession()
   const paused = clockModeOf(useValue(lab)) === 'paused'
-  const [late, setLate] = useState(false)
+  const [isSlow, setIsSlow] = useState(false)
   useEffect(() => {
-    const timer = setTimeout(() => setLate(true), SHOW_AFTER_MS)
+    const timer = setTimeout(() => setIsSlow(true), SHOW_AFTER_MS)
     return () => clearTimeout(timer)
   }, [])
   const { action, done, total } = busy
@@ -120,9 +120,9 @@ function Progress({ busy, onCancel }: { readonly busy: Busy; onCancel(): void })
       data-testid="progress"
     >
       <span role="status" className="min-w-0 flex-1">
-        {late && text}
+        {isSlow && text}
       </span>
-      {late && total > 1 && (
+      {isSlow && total > 1 && (
         <progress
           className="h-2 w-16 shrink-0 accent-accent"
           value={done}
@@ -130,7 +130,7 @@ function Progress({ busy, onCancel }: { readonly busy: Busy; onCancel(): void })
           aria-label="Objects done"
         />
       )}
-      {late && action !== 'build' && (
+      {isSlow && action !== 'build' && (
         <button
           type="button"
           className="btn h-6 px-2 text-xs"

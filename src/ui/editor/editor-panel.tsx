@@ -27,7 +27,7 @@ import { textKind } from './text/text-kind'
 const Gallery = lazyPart(() => import('./examples/gallery'))
 const Differences = lazyPart(() => import('./diff/differences'))
 
-const LOOK_AFTER_MS = 150
+const SELECTION_DEBOUNCE_MS = 150
 
 /**
  * The manifest editor panel, where the user edits, dry-runs, applies and deletes manifests. Results
@@ -46,18 +46,18 @@ export default function EditorPanel() {
   const objects = useNotes(editor, runs.client)
 
   const apply = useCallback(() => ask('apply'), [ask])
-  const serve = () => {
+  const handleRequest = () => {
     if (!editor.current) return
-    const taken = take()
-    if (taken === 'format') runs.format()
-    else if (taken === 'focus') focusLine(editor.current, awaitedIn(active)?.line)
-    else if (taken === 'apply' && awaited) saveAwaited(awaited.tab)
-    else if (taken) runs.start(taken)
+    const action = take()
+    if (action === 'format') runs.format()
+    else if (action === 'focus') focusLine(editor.current, awaitedIn(active)?.line)
+    else if (action === 'apply' && awaited) saveAwaited(awaited.tab)
+    else if (action) runs.start(action)
   }
-  useEffect(() => useRequests.subscribe(serve))
+  useEffect(() => useRequests.subscribe(handleRequest))
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
-      if (isInLayer(event.target) || isOtherText(event.target)) return
+      if (isInLayer(event.target) || isOtherTextArea(event.target)) return
       event.preventDefault()
       event.stopPropagation()
       apply()
@@ -99,7 +99,7 @@ export default function EditorPanel() {
           onApply={apply}
           onFormat={() => ask('format')}
           onSelect={look}
-          onReady={serve}
+          onReady={handleRequest}
           onChecked={setChecked}
         />
       </div>
@@ -113,7 +113,7 @@ export default function EditorPanel() {
         <AwaitedFooter {...awaited} />
       ) : (
         <EditorFooter
-          busy={runs.busy ?? waitingFor(request)}
+          busy={runs.busy ?? queuedAsBusy(request)}
           selected={selected}
           kind={kind}
           onStart={ask}
@@ -157,7 +157,7 @@ function focusLine(editor: TextEditor, line: number | undefined): void {
  * Reports a queued action as busy, so that pressing Apply before the editor has loaded gives
  * feedback.
  */
-function waitingFor(request: EditorAction | undefined): Busy | undefined {
+function queuedAsBusy(request: EditorAction | undefined): Busy | undefined {
   if (!request || request === 'focus' || request === 'format') return undefined
   return { action: request, done: 0, total: 0 }
 }
@@ -170,21 +170,21 @@ function useSelection(editor: React.RefObject<TextEditor | undefined>) {
   const [selected, setSelected] = useState<string>()
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
   useEffect(() => () => clearTimeout(timer.current), [])
-  const look = useCallback(() => {
+  const updateSelection = useCallback(() => {
     clearTimeout(timer.current)
     timer.current = setTimeout(() => {
       const span = editor.current?.selection()
       const text = span ? (editor.current?.text() ?? '') : ''
-      const some = selectedSpan(text, span)
-      if (!some) {
+      const partialSpan = selectedSpan(text, span)
+      if (!partialSpan) {
         setSelected(undefined)
         return
       }
-      const { touched, total } = documentsTouched(text, some)
+      const { touched, total } = documentsTouched(text, partialSpan)
       setSelected(`${touched} of ${total} documents`)
-    }, LOOK_AFTER_MS)
+    }, SELECTION_DEBOUNCE_MS)
   }, [editor])
-  return { selected, look }
+  return { selected, look: updateSelection }
 }
 
 /**
@@ -192,7 +192,7 @@ function useSelection(editor: React.RefObject<TextEditor | undefined>) {
  * persisted.
  */
 function TabNotes({ id, checked }: { readonly id: string; readonly checked: boolean }) {
-  const watch = useTabs((state) => {
+  const hint = useTabs((state) => {
     const tab = state.tabs.find((candidate) => candidate.id === id)
     return tab && watchOf(tab)
   })
@@ -201,13 +201,13 @@ function TabNotes({ id, checked }: { readonly id: string; readonly checked: bool
   const { unwatch } = useTabs.getState()
   return (
     <>
-      {watch && (
+      {hint && (
         <p
           className="flex shrink-0 items-start gap-2 border-b border-line py-1.5 pr-1 pl-3 text-xs text-muted [@media(max-height:480px)]:hidden"
           data-testid="example-hint"
         >
           <Eye size={14} aria-hidden className="mt-0.5 shrink-0" />
-          <span className="min-w-0 flex-1">{watch}</span>
+          <span className="min-w-0 flex-1">{hint}</span>
           <button
             type="button"
             className="icon-btn size-5 shrink-0"
@@ -250,6 +250,6 @@ function TabNotes({ id, checked }: { readonly id: string; readonly checked: bool
  * Whether the target is a text area outside the editor that handles Ctrl/Cmd+Enter itself, like the
  * inspector's YAML editor.
  */
-function isOtherText(target: EventTarget | null): boolean {
+function isOtherTextArea(target: EventTarget | null): boolean {
   return target instanceof HTMLTextAreaElement && !target.closest('.monaco-editor, .plain-editor')
 }

@@ -19,7 +19,7 @@ interface Props {
   onChecked(checked: boolean): void
 }
 
-const KEEP_AFTER_MS = 400
+const PERSIST_DELAY_MS = 400
 
 interface EditorModule {
   create(options: TextEditorOptions): TextEditor
@@ -37,42 +37,42 @@ const plainModule: EditorModule = {
  * Hosts the text editor for the active tab: Monaco, loaded lazily, or a plain textarea if Monaco
  * fails to load. Edits reach the tab store immediately and browser storage shortly after.
  */
-export function EditorView({ editor, ...given }: Props) {
+export function EditorView({ editor, ...callbacks }: Props) {
   const container = useRef<HTMLDivElement>(null)
-  const handlers = useRef(given)
+  const handlers = useRef(callbacks)
   useEffect(() => {
-    handlers.current = given
+    handlers.current = callbacks
   })
   const { lab } = useSession()
   const [loaded, setLoaded] = useState<EditorModule>()
   const [failure, setFailure] = useState<string>()
   const active = useTabs((state) => state.active)
-  const shown = useRef(active)
+  const shownTabId = useRef(active)
   const order = useTabs((state) => state.tabs.map(({ id }) => id).join(' '))
   const theme = useTheme()
 
   useEffect(() => {
-    let wanted = true
+    let isCurrent = true
     afterBoot(lab)
       .then(loadEditor)
       .then(
-        (module) => wanted && setLoaded(module),
+        (module) => isCurrent && setLoaded(module),
         (error: unknown) => {
-          if (!wanted) return
+          if (!isCurrent) return
           setFailure(error instanceof Error ? error.message : String(error))
           setLoaded(plainModule)
         },
       )
     return () => {
-      wanted = false
+      isCurrent = false
     }
   }, [lab])
   useEffect(() => {
     const element = container.current
     if (!loaded || !element) return
-    const { keep, keepSoon, cancel } = keeper(editor)
+    const { keep, keepSoon, cancel } = createPersister(editor)
     const tab = activeTab(useTabs.getState())
-    shown.current = tab.id
+    shownTabId.current = tab.id
     const created = loaded.create({
       container: element,
       tab,
@@ -101,11 +101,11 @@ export function EditorView({ editor, ...given }: Props) {
   }, [loaded, editor])
   useEffect(() => {
     const current = editor.current
-    if (!current || shown.current === active) return
+    if (!current || shownTabId.current === active) return
     const { edit, keep } = useTabs.getState()
-    edit(shown.current, { cursor: current.cursor() })
-    keep(shown.current)
-    shown.current = active
+    edit(shownTabId.current, { cursor: current.cursor() })
+    keep(shownTabId.current)
+    shownTabId.current = active
     current.show(activeTab(useTabs.getState()))
     handlers.current.onChecked(current.isChecked())
     handlers.current.onSelect()
@@ -136,20 +136,20 @@ export function EditorView({ editor, ...given }: Props) {
  * Returns functions that persist the active tab to browser storage, either immediately (with its
  * cursor) or shortly after an edit.
  */
-function keeper(editor: RefObject<TextEditor | undefined>) {
+function createPersister(editor: RefObject<TextEditor | undefined>) {
   let timer: ReturnType<typeof setTimeout> | undefined
-  let changed = ''
+  let changedTabId = ''
   return {
     cancel: () => clearTimeout(timer),
     /**
      * Throttled rather than debounced, so that the tab is also persisted during continuous typing.
      */
     keepSoon(tab: string) {
-      changed = tab
+      changedTabId = tab
       timer ??= setTimeout(() => {
         timer = undefined
-        useTabs.getState().keep(changed)
-      }, KEEP_AFTER_MS)
+        useTabs.getState().keep(changedTabId)
+      }, PERSIST_DELAY_MS)
     },
     keep() {
       const { active, edit, keep } = useTabs.getState()
@@ -169,17 +169,17 @@ const BOOT_MAX_MS = 3000
 function afterBoot(lab: LabStore): Promise<void> {
   return new Promise((resolve) => {
     const timer = setTimeout(done, BOOT_MAX_MS)
-    const unsubscribe = lab.subscribe(look)
+    const unsubscribe = lab.subscribe(check)
     function done() {
       clearTimeout(timer)
       unsubscribe()
       resolve()
     }
-    function look() {
+    function check() {
       const state = lab.get()
       if (isUp(state)) done()
     }
-    look()
+    check()
   })
 }
 

@@ -5,11 +5,11 @@ import { discardAwaited, fileTexts, saveAwaited, showAwaited } from './awaited'
 
 const onEnd = vi.fn()
 const names = () => useTabs.getState().tabs.map(({ name }) => name)
-const shown = () => {
+const currentTab = () => {
   const { tabs, active } = useTabs.getState()
   return tabs.find(({ id }) => id === active)!
 }
-const type = (text: string) => useTabs.getState().edit(shown().id, { text })
+const type = (text: string) => useTabs.getState().edit(currentTab().id, { text })
 const open = (name: string, text: string, isFile: boolean) =>
   showAwaited({ name, text, isFile, command: `vi ${name}`, onEnd })
 
@@ -22,9 +22,9 @@ beforeEach(() => {
 
 it('returns the saved text to the command and closes its temporary tab', () => {
   open('kubectl-edit-1.yaml', 'a: 1', false)
-  expect(shown().name).toBe('kubectl-edit-1.yaml')
+  expect(currentTab().name).toBe('kubectl-edit-1.yaml')
   type('a: 2')
-  saveAwaited(shown().id)
+  saveAwaited(currentTab().id)
   expect(onEnd.mock.calls).toEqual([['a: 2']])
   expect(names()).toEqual(['web.yaml'])
 })
@@ -35,21 +35,21 @@ it('keeps the tab of a file open and restores its text on discard', () => {
   type('a: 2')
   // A tab with unsaved edits is left out of the workstation's files.
   expect(fileTexts.all().map(({ name }) => name)).toEqual(['web.yaml'])
-  discardAwaited(shown().id)
+  discardAwaited(currentTab().id)
   expect(onEnd.mock.calls).toEqual([[undefined]])
   expect(fileTexts.all().at(-1)).toMatchObject({ name: 'tea.yaml', text: 'a: 1' })
 })
 
 it('treats closing the tab as a discard', () => {
   open('new.yaml', '', true)
-  useTabs.getState().close(shown().id)
+  useTabs.getState().close(currentTab().id)
   expect(onEnd.mock.calls).toEqual([[undefined]])
 })
 
 it('closes the tab without calling onEnd when the command has exited', () => {
-  const takeBack = open('kubectl-edit-2.yaml', 'a: 1', false)
-  takeBack()
-  takeBack()
+  const cancel = open('kubectl-edit-2.yaml', 'a: 1', false)
+  cancel()
+  cancel()
   expect(onEnd).not.toHaveBeenCalled()
   expect(names()).toEqual(['web.yaml'])
 })

@@ -3,7 +3,7 @@ import { isEmbedded } from '../../base/embedded'
 import { pageStore } from '../../base/stores'
 import type { AwaitedText } from '../../commands/open-text'
 import { useUi } from '../../session/ui-state'
-import { askEditor } from '../editor-commands'
+import { requestEditorAction } from '../editor-commands'
 import { forgetTab, START, type Tab } from '../tabs/tab-storage'
 import { activeTab, isOwn, TABS_MAX, useTabs } from '../tabs/tabs'
 
@@ -29,16 +29,16 @@ export const awaitedIn = (tab: string): AwaitedTab | undefined =>
  */
 export function showAwaited(text: AwaitedText): () => void {
   const tabs = useTabs.getState()
-  const old = text.isFile ? tabs.tabs.find(({ name }) => name === text.name) : undefined
-  if (isEmbedded || (!old && tabs.tabs.length >= TABS_MAX)) {
-    const why = isEmbedded ? 'There is no editor here.' : `Close a tab to open ${text.name}.`
-    useUi.getState().notify(why, 'bad')
+  const existing = text.isFile ? tabs.tabs.find(({ name }) => name === text.name) : undefined
+  if (isEmbedded || (!existing && tabs.tabs.length >= TABS_MAX)) {
+    const reason = isEmbedded ? 'There is no editor here.' : `Close a tab to open ${text.name}.`
+    useUi.getState().notify(reason, 'bad')
     text.onEnd(undefined)
     return () => {}
   }
-  if (old) tabs.write(text.name, text.text)
+  if (existing) tabs.write(text.name, text.text)
   else tabs.open(text.name, text.text)
-  const tab = old ? tabNamed(text.name) : activeTab(useTabs.getState())
+  const tab = existing ? tabNamed(text.name) : activeTab(useTabs.getState())
   const { line, ...rest } = text
   // The editor reads the stored cursor only when it switches tabs. If the tab is already active,
   // pass the line with the focus request instead.
@@ -48,12 +48,12 @@ export function showAwaited(text: AwaitedText): () => void {
   // Remove a temporary file from browser storage, so that it doesn't outlive its command unless the
   // user edits it.
   if (!text.isFile) forgetTab(tab.id)
-  const before = old ? { before: text.text } : {}
+  const before = existing ? { before: text.text } : {}
   const added = { ...rest, ...goTo, ...before, tab: tab.id, back: tabs.active }
   useAwaited.setState(({ awaited }) => ({ awaited: [...awaited, added] }))
-  askEditor('focus')
+  requestEditorAction('focus')
   return () => {
-    if (awaitedIn(tab.id)) putAway(added)
+    if (awaitedIn(tab.id)) revertTab(added)
   }
 }
 
@@ -65,8 +65,8 @@ export function saveAwaited(id: string): void {
   const awaited = awaitedIn(id)
   if (!awaited) return
   const { text } = useTabs.getState().tabs.find((tab) => tab.id === id) as Tab
-  forget(awaited)
-  if (!awaited.isFile) leave(awaited)
+  stopAwaiting(awaited)
+  if (!awaited.isFile) closeAndGoBack(awaited)
   awaited.onEnd(text)
 }
 
@@ -74,21 +74,21 @@ export function saveAwaited(id: string): void {
 export function discardAwaited(id: string): void {
   const awaited = awaitedIn(id)
   if (!awaited) return
-  putAway(awaited)
+  revertTab(awaited)
   awaited.onEnd(undefined)
 }
 
-function putAway(awaited: AwaitedTab): void {
-  forget(awaited)
-  if (awaited.before === undefined) leave(awaited)
+function revertTab(awaited: AwaitedTab): void {
+  stopAwaiting(awaited)
+  if (awaited.before === undefined) closeAndGoBack(awaited)
   else useTabs.getState().write(awaited.name, awaited.before)
 }
 
-function forget({ tab }: AwaitedTab): void {
+function stopAwaiting({ tab }: AwaitedTab): void {
   useAwaited.setState(({ awaited }) => ({ awaited: awaited.filter((one) => one.tab !== tab) }))
 }
 
-function leave({ tab, back }: AwaitedTab): void {
+function closeAndGoBack({ tab, back }: AwaitedTab): void {
   const { active, close, show } = useTabs.getState()
   close(tab)
   if (active === tab && useTabs.getState().tabs.some(({ id }) => id === back)) show(back)
@@ -98,7 +98,7 @@ function leave({ tab, back }: AwaitedTab): void {
 useTabs.subscribe(({ tabs }) => {
   for (const awaited of useAwaited.getState().awaited) {
     if (tabs.some(({ id }) => id === awaited.tab)) continue
-    forget(awaited)
+    stopAwaiting(awaited)
     awaited.onEnd(undefined)
   }
 })

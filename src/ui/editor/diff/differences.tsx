@@ -27,9 +27,9 @@ type Verb = keyof typeof ICONS
  */
 export default function Differences({ previews, client, onApply, onDone }: Props) {
   const firstChange = previews.findIndex(({ verb }) => verb !== 'unchanged')
-  const [at, setAt] = useState(Math.max(0, firstChange))
-  const preview = previews[at]!
-  const lines = useLines(preview, client)
+  const [selectedIndex, setSelectedIndex] = useState(Math.max(0, firstChange))
+  const preview = previews[selectedIndex]!
+  const lines = useDiffLines(preview, client)
   const changes = previews.filter(({ verb }) => verb !== 'unchanged').length
   return (
     <ModalOverlay isOpen isDismissable onOpenChange={(open) => !open && onDone()} className="veil">
@@ -55,11 +55,11 @@ export default function Differences({ previews, client, onApply, onDone }: Props
                   <li key={index}>
                     <button
                       type="button"
-                      className={`flex w-full items-center gap-2 rounded-lg px-2 py-1.5 text-left text-[13px] ${index === at ? 'bg-accent-soft' : 'hover:bg-hover'}`}
-                      aria-current={index === at}
-                      onClick={() => setAt(index)}
+                      className={`flex w-full items-center gap-2 rounded-lg px-2 py-1.5 text-left text-[13px] ${index === selectedIndex ? 'bg-accent-soft' : 'hover:bg-hover'}`}
+                      aria-current={index === selectedIndex}
+                      onClick={() => setSelectedIndex(index)}
                     >
-                      <VerbSign verb={verb} />
+                      <VerbIcon verb={verb} />
                       <span className="min-w-0 flex-1">
                         <span className="block truncate font-medium">{name}</span>
                         <span className="block text-xs text-muted">{verb}</span>
@@ -72,10 +72,10 @@ export default function Differences({ previews, client, onApply, onDone }: Props
             <div className="flex min-w-0 flex-1 flex-col">
               <p className="mb-2 text-[13px]">
                 <span className="font-medium">{preview.name}</span>{' '}
-                <span className="text-muted">{explained(preview, lines)}</span>
+                <span className="text-muted">{diffCaption(preview, lines)}</span>
               </p>
               {lines ? (
-                <DiffView key={at} lines={lines} label={`Changes to ${preview.name}`} />
+                <DiffView key={selectedIndex} lines={lines} label={`Changes to ${preview.name}`} />
               ) : (
                 <div className="flex-1" />
               )}
@@ -100,14 +100,14 @@ export default function Differences({ previews, client, onApply, onDone }: Props
   )
 }
 
-function VerbSign({ verb }: { readonly verb: string }) {
-  const known = verb in ICONS ? (verb as Verb) : 'unchanged'
-  const Icon = ICONS[known]
-  return <Icon size={15} aria-hidden className={`shrink-0 ${TONES[known]}`} />
+function VerbIcon({ verb }: { readonly verb: string }) {
+  const iconKey = verb in ICONS ? (verb as Verb) : 'unchanged'
+  const Icon = ICONS[iconKey]
+  return <Icon size={15} aria-hidden className={`shrink-0 ${TONES[iconKey]}`} />
 }
 
 /** Returns the caption above an object's diff, which explains what is being compared. */
-function explained({ verb }: Preview, lines: readonly DiffLine[] | undefined): string {
+function diffCaption({ verb }: Preview, lines: readonly DiffLine[] | undefined): string {
   if (verb === 'created') return 'would be created. The server adds the lines marked +.'
   if (verb === 'unchanged') return 'already matches the manifest.'
   if (lines?.every(({ kind }) => kind === 'same')) {
@@ -116,18 +116,18 @@ function explained({ verb }: Preview, lines: readonly DiffLine[] | undefined): s
   return 'would change. − is now, + is after Apply.'
 }
 
-function useLines(preview: Preview, client: ManifestClient): readonly DiffLine[] | undefined {
-  const [shown, setShown] = useState<{ of: Preview; lines: readonly DiffLine[] }>()
+function useDiffLines(preview: Preview, client: ManifestClient): readonly DiffLine[] | undefined {
+  const [diff, setDiff] = useState<{ of: Preview; lines: readonly DiffLine[] }>()
   useEffect(() => {
-    let wanted = true
+    let isCurrent = true
     const before = withoutServerFields(preview.live ?? preview.manifest)
     const after = alignedWith(before, withoutServerFields(preview.result ?? preview.manifest))
     client.toYaml([before, after]).then(([from = '', to = '']) => {
-      if (wanted) setShown({ of: preview, lines: lineDiff(from, to) })
+      if (isCurrent) setDiff({ of: preview, lines: lineDiff(from, to) })
     })
     return () => {
-      wanted = false
+      isCurrent = false
     }
   }, [preview, client])
-  return shown?.of === preview ? shown.lines : undefined
+  return diff?.of === preview ? diff.lines : undefined
 }

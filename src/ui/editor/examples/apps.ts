@@ -3,7 +3,7 @@ import { deployment, documents, NGINX, service } from './manifest-text'
 
 const topic = 'Complete apps'
 
-const port = (name: string, number: number, selector = name) => `apiVersion: v1
+const serviceOnPort = (name: string, number: number, selector = name) => `apiVersion: v1
 kind: Service
 metadata:
   name: ${name}
@@ -63,7 +63,7 @@ stringData:
     - containerPort: 3306
 `,
       }),
-      port('mysql', 3306),
+      serviceOnPort('mysql', 3306),
       deployment({
         name: 'wordpress',
         replicas: 2,
@@ -95,13 +95,13 @@ stringData:
       "Open a shell in a frontend pod. Write with curl 'localhost/guestbook.php?cmd=set&value=hi', and read with cmd=get.",
     yaml: documents(
       redis('redis-leader', 1, 'redis:7'),
-      port('redis-leader', 6379),
+      serviceOnPort('redis-leader', 6379),
       redis(
         'redis-follower',
         2,
         'us-docker.pkg.dev/google-samples/containers/gke/gb-redis-follower:v2',
       ),
-      port('redis-follower', 6379),
+      serviceOnPort('redis-follower', 6379),
       deployment({
         name: 'frontend',
         replicas: 3,
@@ -154,7 +154,7 @@ stringData:
     - containerPort: 27017
 `,
       }),
-      port('mongodb', 27017),
+      serviceOnPort('mongodb', 27017),
       deployment({
         name: 'mongo-express',
         replicas: 1,
@@ -180,7 +180,7 @@ stringData:
     - containerPort: 8081
 `,
       }),
-      port('mongo-express', 8081),
+      serviceOnPort('mongo-express', 8081),
     ),
   },
   {

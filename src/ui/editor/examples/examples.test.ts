@@ -15,8 +15,8 @@ it.each(examples)('$id is formatted', ({ yaml }) => {
 })
 
 it('every snippet applies without errors with its default values', async () => {
-  const me = new Learner({ seed: 12 })
+  const learner = new Learner({ seed: 12 })
   for (const { kind, body } of snippets) {
-    expect(await me.apply(plainText(body)), kind).toEqual([])
+    expect(await learner.apply(plainText(body)), kind).toEqual([])
   }
 })

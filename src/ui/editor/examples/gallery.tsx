@@ -3,7 +3,7 @@ import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 
 import { Dialog } from 'react-aria-components/Dialog'
 import { Heading } from 'react-aria-components/Heading'
 import { Modal, ModalOverlay } from 'react-aria-components/Modal'
-import { askEditor, openExampleTab } from '../editor-commands'
+import { openExampleTab, requestEditorAction } from '../editor-commands'
 import { type Example, examples } from './'
 import { topics } from './example'
 import { YamlText } from './yaml-text'
@@ -21,34 +21,34 @@ interface Props {
 export default function Gallery({ onDone, onOpened }: Props) {
   const [text, setText] = useState('')
   const found = useMemo(() => search(text), [text])
-  const [wanted, setWanted] = useState<string>()
-  const chosen = found.find(({ id }) => id === wanted) ?? bestOf(found, text)
-  const list = useId()
-  const optionId = (id: string) => `${list}-${id}`
-  const box = useRef<HTMLDivElement>(null)
+  const [selectedId, setSelectedId] = useState<string>()
+  const selected = found.find(({ id }) => id === selectedId) ?? bestMatch(found, text)
+  const listId = useId()
+  const optionId = (id: string) => `${listId}-${id}`
+  const listRef = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    if (!chosen) return
-    const option = box.current?.querySelector(`[data-example="${chosen.id}"]`)
+    if (!selected) return
+    const option = listRef.current?.querySelector(`[data-example="${selected.id}"]`)
     option?.scrollIntoView({ block: 'nearest' })
-  }, [chosen])
+  }, [selected])
 
-  const open = (example: Example, applies: boolean) => {
+  const open = (example: Example, shouldApply: boolean) => {
     onDone()
     if (!openExampleTab(example)) return
     onOpened()
     // Wait one frame, so that the editor has switched to the new tab before it applies.
-    if (applies) requestAnimationFrame(() => askEditor('apply'))
+    if (shouldApply) requestAnimationFrame(() => requestEditorAction('apply'))
   }
   const onKeyDown = (event: KeyboardEvent) => {
-    const at = chosen ? found.indexOf(chosen) : -1
+    const at = selected ? found.indexOf(selected) : -1
     const to = {
       ArrowDown: Math.min(found.length - 1, at + 1),
       ArrowUp: Math.max(0, at - 1),
       PageDown: Math.min(found.length - 1, at + 6),
       PageUp: Math.max(0, at - 6),
     }[event.key]
-    if (to !== undefined && found[to]) setWanted(found[to].id)
-    else if (event.key === 'Enter' && chosen) open(chosen, event.ctrlKey || event.metaKey)
+    if (to !== undefined && found[to]) setSelectedId(found[to].id)
+    else if (event.key === 'Enter' && selected) open(selected, event.ctrlKey || event.metaKey)
     else return
     event.preventDefault()
     event.stopPropagation()
@@ -75,13 +75,13 @@ export default function Gallery({ onDone, onOpened }: Props) {
                 placeholder="Search"
                 role="combobox"
                 aria-expanded
-                aria-controls={list}
-                aria-activedescendant={chosen ? optionId(chosen.id) : undefined}
+                aria-controls={listId}
+                aria-activedescendant={selected ? optionId(selected.id) : undefined}
                 aria-autocomplete="list"
                 value={text}
                 onChange={(event) => {
                   setText(event.target.value)
-                  setWanted(undefined)
+                  setSelectedId(undefined)
                 }}
                 onKeyDown={onKeyDown}
                 data-testid="gallery-search"
@@ -93,9 +93,9 @@ export default function Gallery({ onDone, onOpened }: Props) {
           </div>
           <div className="flex min-h-0 flex-1 border-t border-line">
             <div
-              ref={box}
+              ref={listRef}
               role="listbox"
-              id={list}
+              id={listId}
               aria-label="Examples"
               className="w-80 shrink-0 overflow-auto border-r border-line p-2 max-[640px]:w-full"
             >
@@ -107,11 +107,11 @@ export default function Gallery({ onDone, onOpened }: Props) {
                   <div
                     key={topic}
                     role="group"
-                    aria-labelledby={`${list} ${topic}`}
+                    aria-labelledby={`${listId} ${topic}`}
                     className="mb-2"
                   >
                     <div
-                      id={`${list} ${topic}`}
+                      id={`${listId} ${topic}`}
                       role="presentation"
                       className="sticky -top-2 bg-surface px-3 pt-2 pb-1 text-xs font-semibold text-muted"
                     >
@@ -122,10 +122,10 @@ export default function Gallery({ onDone, onOpened }: Props) {
                         key={example.id}
                         id={optionId(example.id)}
                         role="option"
-                        aria-selected={example === chosen}
+                        aria-selected={example === selected}
                         tabIndex={-1}
-                        className={`scroll-mt-7 rounded-lg px-3 py-1.5 text-[13px] ${example === chosen ? 'bg-accent-soft font-medium text-accent' : 'hover:bg-hover'}`}
-                        onClick={() => setWanted(example.id)}
+                        className={`scroll-mt-7 rounded-lg px-3 py-1.5 text-[13px] ${example === selected ? 'bg-accent-soft font-medium text-accent' : 'hover:bg-hover'}`}
+                        onClick={() => setSelectedId(example.id)}
                         onDoubleClick={() => open(example, false)}
                         onKeyDown={onKeyDown}
                         data-testid="example"
@@ -143,7 +143,12 @@ export default function Gallery({ onDone, onOpened }: Props) {
                 </p>
               )}
             </div>
-            {chosen && <PreviewPane example={chosen} onOpen={(applies) => open(chosen, applies)} />}
+            {selected && (
+              <PreviewPane
+                example={selected}
+                onOpen={(shouldApply) => open(selected, shouldApply)}
+              />
+            )}
           </div>
         </Dialog>
       </Modal>
@@ -153,7 +158,7 @@ export default function Gallery({ onDone, onOpened }: Props) {
 
 interface PaneProps {
   readonly example: Example
-  onOpen(applies: boolean): void
+  onOpen(shouldApply: boolean): void
 }
 
 function PreviewPane({ example, onOpen }: PaneProps) {
@@ -213,20 +218,22 @@ const wordsOf = (text: string): readonly string[] =>
 function search(text: string): readonly Example[] {
   const words = wordsOf(text)
   const ordered = topics.flatMap((topic) => examples.filter((example) => example.topic === topic))
-  const having = (read: (example: Example) => string) =>
+  const matching = (read: (example: Example) => string) =>
     ordered.filter((example) => {
       const all = read(example).toLowerCase()
       return words.every((word) => all.includes(word))
     })
-  const about = having(({ id, title, topic, watch }) => `${id} ${title} ${topic} ${watch}`)
-  return about.length > 0 ? about : having(({ yaml }) => yaml)
+  const byDescription = matching(
+    ({ id, title, topic, watch }) => `${id} ${title} ${topic} ${watch}`,
+  )
+  return byDescription.length > 0 ? byDescription : matching(({ yaml }) => yaml)
 }
 
 /**
  * Returns the example to preselect: the first with a search word in its id or title, otherwise the
  * first result.
  */
-function bestOf(found: readonly Example[], text: string): Example | undefined {
+function bestMatch(found: readonly Example[], text: string): Example | undefined {
   const words = wordsOf(text)
   const named = found.find(({ id, title }) => {
     const all = `${id} ${title}`.toLowerCase()

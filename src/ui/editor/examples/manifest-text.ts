@@ -1,6 +1,6 @@
 // Builders for the YAML of the example manifests.
 
-interface DeploymentText {
+interface DeploymentOptions {
   readonly name: string
   readonly replicas: number
   /** The pod's container list as unindented YAML, starting with the first `- `. */
@@ -28,7 +28,7 @@ const block = (text: string | undefined, spaces: number): string =>
   text === undefined ? '' : `${indent(text, spaces)}\n`
 
 /** Returns the YAML of a Deployment whose pods have the label `app: <name>`. */
-export function deployment(parts: DeploymentText): string {
+export function deployment(parts: DeploymentOptions): string {
   const { name, replicas, containers, pod, spec, labels, namespace } = parts
   return `apiVersion: apps/v1
 kind: Deployment

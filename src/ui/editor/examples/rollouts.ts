@@ -3,22 +3,22 @@ import { deployment, documents, NGINX, service } from './manifest-text'
 
 const topic = 'Rollouts'
 
-function version(name: string, replicas: number, colour: string, image: string): string {
+function trackDeployment(name: string, replicas: number, track: string, image: string): string {
   return `apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: ${name}-${colour}
+  name: ${name}-${track}
 spec:
   replicas: ${replicas}
   selector:
     matchLabels:
       app: ${name}
-      track: ${colour}
+      track: ${track}
   template:
     metadata:
       labels:
         app: ${name}
-        track: ${colour}
+        track: ${track}
     spec:
       containers:
         - name: nginx
@@ -110,8 +110,8 @@ strategy:
     watch:
       'The Service selects blue. Change its selector to green and apply. All requests switch at once.',
     yaml: documents(
-      version('stage', 3, 'blue', 'nginx:1.27'),
-      version('stage', 3, 'green', 'nginx:1.28'),
+      trackDeployment('stage', 3, 'blue', 'nginx:1.27'),
+      trackDeployment('stage', 3, 'green', 'nginx:1.28'),
       `apiVersion: v1
 kind: Service
 metadata:
@@ -131,8 +131,8 @@ spec:
     title: 'Canary deployment',
     watch: 'Click the Service and send requests. About one in five goes to the canary.',
     yaml: documents(
-      version('mine', 4, 'stable', 'nginx:1.27'),
-      version('mine', 1, 'canary', 'nginx:1.28'),
+      trackDeployment('mine', 4, 'stable', 'nginx:1.27'),
+      trackDeployment('mine', 1, 'canary', 'nginx:1.28'),
       service('mine'),
     ),
   },
