@@ -2,7 +2,7 @@ import { usePresenter } from '../base/presenter-mode'
 import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
 import type { Example } from './examples/example'
-import { type EditorAction, useRequests } from './requests'
+import { type EditorAction, useEditorRequests } from './requests'
 import { TABS_MAX, useTabs } from './tabs/tabs'
 
 /** Opens the editor panel and leaves presenter mode, which shows only the stage. */
@@ -15,7 +15,7 @@ function showPanel(): void {
 /** Opens the editor panel and queues an action, which runs as soon as the editor has loaded. */
 export function requestEditorAction(action: EditorAction): void {
   showPanel()
-  useRequests.getState().ask(action)
+  useEditorRequests.getState().enqueue(action)
 }
 
 /** Opens a manifest in a new tab and activates it. Returns false if the tab limit is reached. */
@@ -35,5 +35,5 @@ export function openExampleTab({ id, yaml, watch }: Example): boolean {
 
 export function openGallery(): void {
   showPanel()
-  useRequests.getState().setGallery(true)
+  useEditorRequests.getState().setGallery(true)
 }

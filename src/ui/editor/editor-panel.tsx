@@ -9,10 +9,10 @@ import './editor.css'
 import { EditorFooter } from './editor-footer'
 import { EditorTools } from './editor-tools'
 import { EditorView } from './editor-view'
-import { useChecks } from './monaco/checks'
+import { useYamlWorkerStatus } from './monaco/checks'
 import { DriftNote } from './notes/drift-note'
 import { useNotes } from './notes/use-notes'
-import { type EditorAction, useRequests } from './requests'
+import { type EditorAction, useEditorRequests } from './requests'
 import { DeleteDialog } from './run/delete-dialog'
 import { MessageList } from './run/message-list'
 import type { Preview } from './run/submit'
@@ -41,11 +41,11 @@ export default function EditorPanel() {
   const active = useTabs((state) => state.active)
   const awaited = useAwaited((state) => state.awaited.find(({ tab }) => tab === active))
   const kind = useTabs((state) => textKind(activeTab(state)))
-  const { galleryOpen, setGallery, request, ask, take } = useRequests()
+  const { galleryOpen, setGallery, request, enqueue, take } = useEditorRequests()
   const { selected, look } = useSelection(editor)
   const objects = useNotes(editor, runs.client)
 
-  const apply = useCallback(() => ask('apply'), [ask])
+  const apply = useCallback(() => enqueue('apply'), [enqueue])
   const handleRequest = () => {
     if (!editor.current) return
     const action = take()
@@ -54,7 +54,7 @@ export default function EditorPanel() {
     else if (action === 'apply' && awaited) saveAwaited(awaited.tab)
     else if (action) runs.start(action)
   }
-  useEffect(() => useRequests.subscribe(handleRequest))
+  useEffect(() => useEditorRequests.subscribe(handleRequest))
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       if (isInLayer(event.target) || isOtherTextArea(event.target)) return
@@ -77,7 +77,7 @@ export default function EditorPanel() {
       aria-label="Manifest"
       data-testid="manifest"
     >
-      <EditorTools onFormat={() => ask('format')} />
+      <EditorTools onFormat={() => enqueue('format')} />
       <TabStrip onEnter={focusText} />
       <div
         role="tabpanel"
@@ -97,7 +97,7 @@ export default function EditorPanel() {
         <EditorView
           editor={editor}
           onApply={apply}
-          onFormat={() => ask('format')}
+          onFormat={() => enqueue('format')}
           onSelect={look}
           onReady={handleRequest}
           onChecked={setChecked}
@@ -116,7 +116,7 @@ export default function EditorPanel() {
           busy={runs.busy ?? queuedAsBusy(request)}
           selected={selected}
           kind={kind}
-          onStart={ask}
+          onStart={enqueue}
           onCancel={() => {
             take()
             runs.cancel()
@@ -125,7 +125,7 @@ export default function EditorPanel() {
       )}
       {runs.deletion && (
         <DeleteDialog
-          doomed={runs.deletion.doomed}
+          targets={runs.deletion.doomed}
           onConfirm={runs.confirmDeletion}
           onDone={runs.dropDeletion}
         />
@@ -197,7 +197,7 @@ function TabNotes({ id, checked }: { readonly id: string; readonly checked: bool
     return tab && watchOf(tab)
   })
   const unkept = useTabs((state) => state.unkept.includes(id))
-  const failed = useChecks((state) => state.failed)
+  const failed = useYamlWorkerStatus((state) => state.failed)
   const { unwatch } = useTabs.getState()
   return (
     <>

@@ -1,12 +1,12 @@
 import { BookOpen, FolderOpen, WrapText } from 'lucide-react'
 import { useRef } from 'react'
 import { openFiles } from './files/open-files'
-import { useRequests } from './requests'
+import { useEditorRequests } from './requests'
 
 /** The editor's toolbar, with the Examples, Open and Format buttons. */
 export function EditorTools({ onFormat }: { onFormat(): void }) {
   const picker = useRef<HTMLInputElement>(null)
-  const { setGallery } = useRequests.getState()
+  const { setGallery } = useEditorRequests.getState()
   return (
     <div className="flex h-10 shrink-0 items-center gap-1.5 border-b border-line px-2">
       <h2 className="sr-only">Manifest</h2>

@@ -24,13 +24,13 @@ const PERSIST_DELAY_MS = 400
 interface EditorModule {
   create(options: TextEditorOptions): TextEditor
   setTheme(theme: Theme): void
-  disposeModelsBut(ids: readonly string[]): void
+  disposeModelsExcept(ids: readonly string[]): void
 }
 
 const plainModule: EditorModule = {
   create: createPlainEditor,
   setTheme: () => {},
-  disposeModelsBut: () => {},
+  disposeModelsExcept: () => {},
 }
 
 /**
@@ -110,7 +110,7 @@ export function EditorView({ editor, ...callbacks }: Props) {
     handlers.current.onChecked(current.isChecked())
     handlers.current.onSelect()
   }, [active, editor])
-  useEffect(() => loaded?.disposeModelsBut(order.split(' ')), [loaded, order])
+  useEffect(() => loaded?.disposeModelsExcept(order.split(' ')), [loaded, order])
   useEffect(() => loaded?.setTheme(theme), [loaded, theme])
   return (
     <div
@@ -184,12 +184,12 @@ function afterBoot(lab: LabStore): Promise<void> {
 }
 
 async function loadEditor(): Promise<EditorModule> {
-  const [{ createManifestEditor, setEditorTheme }, { disposeModelsBut }, { prepareMonaco }] =
+  const [{ createManifestEditor, setEditorTheme }, { disposeModelsExcept }, { prepareMonaco }] =
     await Promise.all([
       import('./monaco/manifest-editor'),
       import('./monaco/models'),
       import('./monaco/monaco'),
     ])
   await prepareMonaco()
-  return { create: createManifestEditor, setTheme: setEditorTheme, disposeModelsBut }
+  return { create: createManifestEditor, setTheme: setEditorTheme, disposeModelsExcept }
 }

@@ -3,20 +3,20 @@ import { pageStore } from '../base/stores'
 /** An action that any part of the page can request from the editor. */
 export type EditorAction = 'apply' | 'dry-run' | 'delete' | 'format' | 'focus'
 
-interface Requests {
+interface EditorRequests {
   /**
    * The queued action, held until the editor has loaded and takes it. Undefined if none is queued.
    */
   readonly request?: EditorAction
   readonly galleryOpen: boolean
-  ask(action: EditorAction): void
+  enqueue(action: EditorAction): void
   take(): EditorAction | undefined
   setGallery(open: boolean): void
 }
 
-export const useRequests = pageStore<Requests>((set, get) => ({
+export const useEditorRequests = pageStore<EditorRequests>((set, get) => ({
   galleryOpen: false,
-  ask: (request) => set({ request }),
+  enqueue: (request) => set({ request }),
   take() {
     const { request } = get()
     if (request) set({ request: undefined })

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { Learner } from '../../../testing/gallery/learner'
 import { formatManifest } from '../../commands/manifest/format-manifest'
-import { plainText, snippets } from '../monaco/snippets'
+import { expandSnippet, snippets } from '../monaco/snippets'
 import { examples } from './'
 import { topics } from './example'
 
@@ -17,6 +17,6 @@ it.each(examples)('$id is formatted', ({ yaml }) => {
 it('every snippet applies without errors with its default values', async () => {
   const learner = new Learner({ seed: 12 })
   for (const { kind, body } of snippets) {
-    expect(await learner.apply(plainText(body)), kind).toEqual([])
+    expect(await learner.apply(expandSnippet(body)), kind).toEqual([])
   }
 })

@@ -4,27 +4,27 @@ import { decodeText } from './decode-text'
 const TEXT = 'kind: ConfigMap\ndata:\n  greeting: grüß dich\n'
 
 const utf8 = (text: string) => [...new TextEncoder().encode(text)]
-const codeUnits = (text: string) => [...text].map((sign) => sign.charCodeAt(0))
-const little = (text: string) => codeUnits(text).flatMap((unit) => [unit & 0xff, unit >> 8])
-const big = (text: string) => codeUnits(text).flatMap((unit) => [unit >> 8, unit & 0xff])
-const read = (bytes: readonly number[]) => decodeText(new Uint8Array(bytes).buffer)
+const codeUnits = (text: string) => [...text].map((char) => char.charCodeAt(0))
+const utf16le = (text: string) => codeUnits(text).flatMap((unit) => [unit & 0xff, unit >> 8])
+const utf16be = (text: string) => codeUnits(text).flatMap((unit) => [unit >> 8, unit & 0xff])
+const decode = (bytes: readonly number[]) => decodeText(new Uint8Array(bytes).buffer)
 
 describe('decodeText', () => {
   it.each([
     ['UTF-8', utf8(TEXT), undefined],
     ['UTF-8 with a BOM', [0xef, 0xbb, 0xbf, ...utf8(TEXT)], undefined],
-    ['UTF-16 as Notepad writes it', [0xff, 0xfe, ...little(TEXT)], 'UTF-16'],
-    ['UTF-16BE with a BOM', [0xfe, 0xff, ...big(TEXT)], 'UTF-16'],
-    ['UTF-16LE without a BOM', little(TEXT), 'UTF-16'],
-    ['UTF-16BE without a BOM', big(TEXT), 'UTF-16'],
+    ['UTF-16 as Notepad writes it', [0xff, 0xfe, ...utf16le(TEXT)], 'UTF-16'],
+    ['UTF-16BE with a BOM', [0xfe, 0xff, ...utf16be(TEXT)], 'UTF-16'],
+    ['UTF-16LE without a BOM', utf16le(TEXT), 'UTF-16'],
+    ['UTF-16BE without a BOM', utf16be(TEXT), 'UTF-16'],
     ['Windows-1252', codeUnits(TEXT), 'Windows-1252'],
   ])('decodes %s', (_, bytes, encoding) => {
-    expect(read(bytes)).toEqual({ text: TEXT, encoding })
+    expect(decode(bytes)).toEqual({ text: TEXT, encoding })
   })
 
   it('converts lone CR line endings to LF and leaves CRLF unchanged', () => {
-    expect(read(utf8('a: 1\rb: 2\r'))).toMatchObject({ text: 'a: 1\nb: 2\n' })
-    expect(read(utf8('a: 1\r\nb: 2\r\n'))).toMatchObject({ text: 'a: 1\r\nb: 2\r\n' })
+    expect(decode(utf8('a: 1\rb: 2\r'))).toMatchObject({ text: 'a: 1\nb: 2\n' })
+    expect(decode(utf8('a: 1\r\nb: 2\r\n'))).toMatchObject({ text: 'a: 1\r\nb: 2\r\n' })
   })
 
   it.each([
@@ -33,10 +33,10 @@ describe('decodeText', () => {
     ['Cyrillic text in Windows-1251', [...utf8('a: '), 0xcf, 0xe8, 0xf0, 0xee]],
     ['UTF-8 with a damaged byte', [...utf8('a: größer '), 0xe4]],
   ])('rejects %s', (_, bytes) => {
-    expect(read(bytes)).toEqual({ why: expect.any(String) })
+    expect(decode(bytes)).toEqual({ why: expect.any(String) })
   })
 
   it('decodes an empty file', () => {
-    expect(read([])).toEqual({ text: '', encoding: undefined })
+    expect(decode([])).toEqual({ text: '', encoding: undefined })
   })
 })

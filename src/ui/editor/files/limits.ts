@@ -1,9 +1,9 @@
 import { isDockerfile } from '../../../lab/dockerfile'
 
 /** The file extensions that count as manifests when the user drops or opens files. */
-export const FILE_ENDINGS: readonly string[] = ['.yaml', '.yml', '.json']
+export const MANIFEST_EXTENSIONS: readonly string[] = ['.yaml', '.yml', '.json']
 /** Matches the extensions of text files that may be part of a Dockerfile's build context. */
-const CONTEXT_ENDINGS =
+const BUILD_CONTEXT_EXTENSIONS =
   /\.(c|cfg|conf|cs|css|env|go|html?|ini|java|js|jsx|lock|md|mjs|mod|php|properties|py|rb|rs|sh|sql|sum|toml|ts|tsx|txt|xml)$/i
 
 /**
@@ -13,12 +13,13 @@ const CONTEXT_ENDINGS =
 export function readableFiles<T extends { readonly name: string }>(
   files: readonly T[],
 ): readonly T[] {
-  const isManifest = ({ name }: T) => FILE_ENDINGS.some((end) => name.toLowerCase().endsWith(end))
+  const isManifest = ({ name }: T) =>
+    MANIFEST_EXTENSIONS.some((end) => name.toLowerCase().endsWith(end))
   const isBuild = ({ name }: T) => isDockerfile(name, '')
   const manifests = files.filter(isManifest)
   if (manifests.length > 0 && !files.some(isBuild)) return manifests
   return files.filter(
-    (file) => isManifest(file) || isBuild(file) || CONTEXT_ENDINGS.test(file.name),
+    (file) => isManifest(file) || isBuild(file) || BUILD_CONTEXT_EXTENSIONS.test(file.name),
   )
 }
 export const FILES_MAX = 20
@@ -26,4 +27,4 @@ export const FILES_MAX = 20
 export const FILE_BYTES_MAX = 2 * 1024 * 1024
 /** The maximum number of directory entries to visit in one drop. */
 export const ENTRIES_MAX = 2000
-export const FOLDER_DEPTH_MAX = 8
+export const DIRECTORY_DEPTH_MAX = 8

@@ -3,7 +3,7 @@ import { isRunText, openIfRun } from '../../commands/open-text'
 import { useUi } from '../../session/ui-state'
 import { TABS_MAX, useTabs } from '../tabs/tabs'
 import { decodeText } from './decode-text'
-import { FILE_BYTES_MAX, FILE_ENDINGS, FILES_MAX, readableFiles } from './limits'
+import { FILE_BYTES_MAX, FILES_MAX, MANIFEST_EXTENSIONS, readableFiles } from './limits'
 
 /**
  * The part of the browser's `File` that the editor needs. For a file in a dropped directory, `name`
@@ -17,7 +17,7 @@ export interface NamedFile {
 }
 
 /** The result of opening one file. `why` is the reason for a failure, and undefined on success. */
-interface Opening {
+interface OpenResult {
   readonly name: string
   /** The detected encoding. Undefined for UTF-8. */
   readonly encoding?: string
@@ -30,23 +30,23 @@ interface Opening {
  */
 export async function openFiles(files: readonly NamedFile[]): Promise<readonly string[]> {
   const readable = readableFiles(files)
-  const others = files.length - readable.length
-  const openings: Opening[] = []
+  const skipped = files.length - readable.length
+  const results: OpenResult[] = []
   for (const [index, file] of readable.entries()) {
-    const opening =
+    const result =
       index < FILES_MAX ? await open(file) : { why: `only ${FILES_MAX} files open at once` }
-    openings.push({ name: file.name, ...opening })
+    results.push({ name: file.name, ...result })
   }
-  const opened = openings.filter(({ why }) => why === undefined)
-  const text = sentence(openings, others)
-  const tone = opened.length < openings.length || opened.length === 0 ? 'bad' : 'plain'
-  const surprises = others > 0 || opened.some(({ encoding }) => encoding)
-  if (files.length > 0 && (tone === 'bad' || surprises)) useUi.getState().notify(text, tone)
+  const opened = results.filter(({ why }) => why === undefined)
+  const text = describeResults(results, skipped)
+  const tone = opened.length < results.length || opened.length === 0 ? 'bad' : 'plain'
+  const needsNotice = skipped > 0 || opened.some(({ encoding }) => encoding)
+  if (files.length > 0 && (tone === 'bad' || needsNotice)) useUi.getState().notify(text, tone)
   else announce(text)
   return opened.map(({ name }) => name)
 }
 
-async function open(file: NamedFile): Promise<Omit<Opening, 'name'>> {
+async function open(file: NamedFile): Promise<Omit<OpenResult, 'name'>> {
   // A saved run isn't opened in a tab, so the size limit for tabs doesn't apply to it.
   if (file.size > FILE_BYTES_MAX && !(await isRunFile(file))) {
     return { why: `it's ${megabytes(file.size)}, and the limit is ${megabytes(FILE_BYTES_MAX)}` }
@@ -79,19 +79,19 @@ function megabytes(bytes: number): string {
   return `${(bytes / 1024 / 1024).toFixed(1)} MB`
 }
 
-function sentence(openings: readonly Opening[], others: number): string {
-  const opened = openings.filter(({ why }) => why === undefined)
-  const refused = openings.filter(({ why }) => why !== undefined)
+function describeResults(results: readonly OpenResult[], skipped: number): string {
+  const opened = results.filter(({ why }) => why === undefined)
+  const failed = results.filter(({ why }) => why !== undefined)
   const parts = [
-    opened.length > 0 ? `Opened ${list(opened)}.` : '',
-    ...refused.slice(0, 2).map(({ name, why }) => `Couldn't open ${name} because ${why}.`),
-    refused.length > 2 ? `Couldn't open ${refused.length - 2} more.` : '',
-    others > 0 ? `Skipped ${others} without the ending ${FILE_ENDINGS.join(', ')}.` : '',
+    opened.length > 0 ? `Opened ${formatNames(opened)}.` : '',
+    ...failed.slice(0, 2).map(({ name, why }) => `Couldn't open ${name} because ${why}.`),
+    failed.length > 2 ? `Couldn't open ${failed.length - 2} more.` : '',
+    skipped > 0 ? `Skipped ${skipped} without the ending ${MANIFEST_EXTENSIONS.join(', ')}.` : '',
   ]
   return parts.filter((part) => part !== '').join(' ') || 'There was no file to open.'
 }
 
-function list(files: readonly Opening[]): string {
+function formatNames(files: readonly OpenResult[]): string {
   if (files.length > 3) return `${files.length} files`
   return files
     .map(({ name, encoding }) => (encoding ? `${name} (read as ${encoding})` : name))

@@ -1,4 +1,4 @@
-import { ENTRIES_MAX, FOLDER_DEPTH_MAX } from './limits'
+import { DIRECTORY_DEPTH_MAX, ENTRIES_MAX } from './limits'
 import type { NamedFile } from './open-files'
 
 /**
@@ -15,8 +15,8 @@ export async function filesOfDrop(data: DataTransfer): Promise<readonly NamedFil
   const walk = async (entry: FileSystemEntry, depth: number): Promise<void> => {
     seen += 1
     if (seen > ENTRIES_MAX || entry.name.startsWith('.')) return
-    if (isFile(entry)) found.push(named(await fileOf(entry), entry.fullPath))
-    else if (isFolder(entry) && depth < FOLDER_DEPTH_MAX) {
+    if (isFile(entry)) found.push(toNamedFile(await fileOf(entry), entry.fullPath))
+    else if (isDirectory(entry) && depth < DIRECTORY_DEPTH_MAX) {
       const children = await childrenOf(entry)
       for (const child of children.sort((a, b) => (a.name < b.name ? -1 : 1))) {
         await walk(child, depth + 1)
@@ -31,7 +31,7 @@ function isFile(entry: FileSystemEntry): entry is FileSystemFileEntry {
   return entry.isFile
 }
 
-function isFolder(entry: FileSystemEntry): entry is FileSystemDirectoryEntry {
+function isDirectory(entry: FileSystemEntry): entry is FileSystemDirectoryEntry {
   return entry.isDirectory
 }
 
@@ -39,7 +39,7 @@ function fileOf(entry: FileSystemFileEntry): Promise<File> {
   return new Promise((resolve, reject) => entry.file(resolve, reject))
 }
 
-function named(file: File, path: string): NamedFile {
+function toNamedFile(file: File, path: string): NamedFile {
   return {
     name: path.replace(/^\//, ''),
     size: file.size,
@@ -49,14 +49,14 @@ function named(file: File, path: string): NamedFile {
 }
 
 /** Lists a directory. `readEntries` returns the entries in batches and ends with an empty batch. */
-async function childrenOf(folder: FileSystemDirectoryEntry): Promise<FileSystemEntry[]> {
-  const reader = folder.createReader()
+async function childrenOf(directory: FileSystemDirectoryEntry): Promise<FileSystemEntry[]> {
+  const reader = directory.createReader()
   const all: FileSystemEntry[] = []
   for (;;) {
-    const portion = await new Promise<FileSystemEntry[]>((resolve, reject) => {
+    const batch = await new Promise<FileSystemEntry[]>((resolve, reject) => {
       reader.readEntries(resolve, reject)
     })
-    if (portion.length === 0 || all.length > ENTRIES_MAX) return all
-    all.push(...portion)
+    if (batch.length === 0 || all.length > ENTRIES_MAX) return all
+    all.push(...batch)
   }
 }

@@ -1,14 +1,16 @@
 import { pageStore } from '../../base/stores'
 
 /** Whether the YAML worker, which provides completion and validation, failed to start. */
-export const useChecks = pageStore<{ readonly failed: boolean }>(() => ({ failed: false }))
+export const useYamlWorkerStatus = pageStore<{ readonly failed: boolean }>(() => ({
+  failed: false,
+}))
 
 /**
  * Records whether the worker fails to start. An error before its first message is fatal; a later
  * error loses only one response.
  */
-export function watchStart(worker: Worker): void {
-  const fail = () => useChecks.setState({ failed: true })
+export function watchWorkerStart(worker: Worker): void {
+  const fail = () => useYamlWorkerStatus.setState({ failed: true })
   worker.addEventListener('error', fail, { once: true })
   worker.addEventListener('message', () => worker.removeEventListener('error', fail), {
     once: true,

@@ -1,6 +1,6 @@
 import * as monaco from 'monaco-editor/editor'
 import { type Kind, SCHEMA_URI } from './json-schema'
-import { plainText, snippets } from './snippets'
+import { expandSnippet, snippets } from './snippets'
 
 type CompletionProvider = monaco.languages.CompletionItemProvider
 type HoverProvider = monaco.languages.HoverProvider
@@ -10,7 +10,7 @@ const SCHEMA_NAME = SCHEMA_URI.slice(SCHEMA_URI.lastIndexOf('/') + 1)
 /**
  * Whether the YAML document at the cursor is empty, apart from comments and the word being typed.
  */
-function isAtStart(model: monaco.editor.ITextModel, position: monaco.Position): boolean {
+function isInEmptyDocument(model: monaco.editor.ITextModel, position: monaco.Position): boolean {
   const isSeparator = (line: number) => /^---(\s|$)/.test(model.getLineContent(line))
   if (!/^\w*$/.test(model.getLineContent(position.lineNumber))) return false
   for (const step of [-1, 1]) {
@@ -25,7 +25,7 @@ function isAtStart(model: monaco.editor.ITextModel, position: monaco.Position): 
 /** Suggests snippets for complete objects in an empty YAML document. */
 export const kindSnippets: CompletionProvider = {
   provideCompletionItems(model, position) {
-    if (!isAtStart(model, position)) return { suggestions: [] }
+    if (!isInEmptyDocument(model, position)) return { suggestions: [] }
     const { startColumn, endColumn } = model.getWordUntilPosition(position)
     const { lineNumber } = position
     const range = new monaco.Range(lineNumber, startColumn, lineNumber, endColumn)
@@ -35,7 +35,7 @@ export const kindSnippets: CompletionProvider = {
       kind: monaco.languages.CompletionItemKind.Snippet,
       insertText: body,
       insertTextRules: monaco.languages.CompletionItemInsertTextRule.InsertAsSnippet,
-      documentation: { value: `\`\`\`yaml\n${plainText(body)}\n\`\`\`` },
+      documentation: { value: `\`\`\`yaml\n${expandSnippet(body)}\n\`\`\`` },
       sortText: `0${String(index).padStart(2, '0')}`,
       range,
     }))
@@ -43,13 +43,16 @@ export const kindSnippets: CompletionProvider = {
   },
 }
 
-interface HeadLine {
+interface TypeMetaLine {
   readonly field: string
   readonly value: string
 }
 
 /** Parses a top-level `apiVersion: …` or `kind: …` line. Undefined for any other line. */
-function headLine(model: monaco.editor.ITextModel, line: number): HeadLine | undefined {
+function parseTypeMetaLine(
+  model: monaco.editor.ITextModel,
+  line: number,
+): TypeMetaLine | undefined {
   if (line < 1 || line > model.getLineCount()) return undefined
   const found = /^(apiVersion|kind):\s*([^\s#]*)/.exec(model.getLineContent(line))
   return found ? { field: found[1]!, value: found[2]! } : undefined
@@ -59,18 +62,21 @@ function headLine(model: monaco.editor.ITextModel, line: number): HeadLine | und
  * For an `apiVersion` line, returns the adjacent `kind` line, and vice versa. The two can be in
  * either order.
  */
-function partnerOf(model: monaco.editor.ITextModel, line: number): HeadLine | undefined {
-  const own = headLine(model, line)
+function adjacentTypeMetaLine(
+  model: monaco.editor.ITextModel,
+  line: number,
+): TypeMetaLine | undefined {
+  const current = parseTypeMetaLine(model, line)
   return [line - 1, line + 1]
-    .map((beside) => headLine(model, beside))
-    .find((other) => own && other && other.value !== '' && other.field !== own.field)
+    .map((neighbor) => parseTypeMetaLine(model, neighbor))
+    .find((other) => current && other && other.value !== '' && other.field !== current.field)
 }
 
 /**
  * Wraps monaco-yaml's completions to drop duplicates and skeletons, and to list first the kinds
  * that match the document's `apiVersion`, and vice versa.
  */
-export function fittingFirst(
+export function withMatchingKindsFirst(
   provider: CompletionProvider,
   kinds: readonly Kind[],
 ): CompletionProvider {
@@ -81,8 +87,8 @@ export function fittingFirst(
       if (!list) return list
       const { Class, Module } = monaco.languages.CompletionItemKind
       const seen = new Set<string>()
-      const partner = partnerOf(model, position.lineNumber)
-      const fits = (name: string) =>
+      const partner = adjacentTypeMetaLine(model, position.lineNumber)
+      const matchesPartner = (name: string) =>
         !partner ||
         kinds.some(({ apiVersion, kind }) =>
           partner.field === 'kind'
@@ -98,8 +104,8 @@ export function fittingFirst(
         return true
       })
       const ordered = suggestions.map((item) => {
-        const place = fits(nameOf(item.label)) ? 0 : 1
-        return { ...plainItem(item), sortText: `${place}${item.sortText ?? ''}` }
+        const rank = matchesPartner(nameOf(item.label)) ? 0 : 1
+        return { ...simplifyItem(item), sortText: `${rank}${item.sortText ?? ''}` }
       })
       return { ...list, suggestions: ordered }
     },
@@ -117,14 +123,14 @@ const CHOICE = /\$\{\d+\|.*?\|\}/g
  * normal suggestion list. Text without placeholders is not inserted as a snippet, so that Enter
  * starts a new line if the text is already typed.
  */
-function plainItem(item: monaco.languages.CompletionItem): monaco.languages.CompletionItem {
+function simplifyItem(item: monaco.languages.CompletionItem): monaco.languages.CompletionItem {
   const insertText = item.insertText.replace(CHOICE, '')
-  const hasPlaces = /[$\\}]/.test(insertText)
+  const hasPlaceholders = /[$\\}]/.test(insertText)
   return {
     ...item,
-    documentation: shortly(item.documentation),
+    documentation: truncateDocumentation(item.documentation),
     insertText,
-    insertTextRules: hasPlaces ? item.insertTextRules : undefined,
+    insertTextRules: hasPlaceholders ? item.insertTextRules : undefined,
     command:
       insertText === item.insertText
         ? item.command
@@ -144,7 +150,7 @@ type Documentation = monaco.languages.CompletionItem['documentation']
  * Truncates a field's description to its first sentences, so that it doesn't cover the stage while
  * the user types.
  */
-function shortly(documentation: Documentation): Documentation {
+function truncateDocumentation(documentation: Documentation): Documentation {
   const text = typeof documentation === 'string' ? documentation : documentation?.value
   if (!text || text.length <= DESCRIPTION_MAX) return documentation
   const start = text.slice(0, DESCRIPTION_MAX)

@@ -3,13 +3,13 @@ import { editDistance } from '../../commands/manifest/likely-word'
 
 type CodeActionProvider = monaco.languages.CodeActionProvider
 
-const OFFERED_MAX = 6
+const CORRECTIONS_MAX = 6
 
 /**
  * Wraps monaco-yaml's quick fixes to keep only spelling corrections, closest first. Unfiltered, it
  * offers every field of the type, and style rewrites of valid YAML.
  */
-export function likeliest(provider: CodeActionProvider): CodeActionProvider {
+export function withClosestCorrections(provider: CodeActionProvider): CodeActionProvider {
   return {
     ...provider,
     async provideCodeActions(model, range, context, token) {
@@ -17,16 +17,16 @@ export function likeliest(provider: CodeActionProvider): CodeActionProvider {
       const list = await provider.provideCodeActions(model, range, context, token)
       if (!marker || !list) return undefined
       const word = model.getValueInRange(marker)
-      const words = list.actions
+      const candidates = list.actions
         .filter(({ title, edit }) => edit?.edits.some((one) => textOf(one) === title))
         .map((action) => ({ action, distance: editDistance(word, action.title) }))
         .sort((a, b) => a.distance - b.distance)
       // A short list is probably an enum, so offer all of it. From a long list of fields, offer
       // only the close matches.
-      const few = words.length <= OFFERED_MAX
-      const actions = words
+      const few = candidates.length <= CORRECTIONS_MAX
+      const actions = candidates
         .filter(({ distance }) => few || distance <= word.length / 2)
-        .slice(0, OFFERED_MAX)
+        .slice(0, CORRECTIONS_MAX)
         .map(({ action }) => action)
       return { actions, dispose: () => list.dispose() }
     },
@@ -41,7 +41,7 @@ function textOf(edit: object): unknown {
  * Rewords a schema validation marker in plain language and drops the YAML worker's source and error
  * code.
  */
-export function plainMarker(marker: monaco.editor.IMarkerData): monaco.editor.IMarkerData {
+export function simplifyMarker(marker: monaco.editor.IMarkerData): monaco.editor.IMarkerData {
   const { message, source = '' } = marker
   const type = source.replace(/^yaml-schema: /, '')
   const [, field] = /^Property (\S+) is not allowed/.exec(message) ?? []

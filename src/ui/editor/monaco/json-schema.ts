@@ -17,16 +17,17 @@ export interface Kind {
   readonly kind: string
 }
 
-const UNWRITTEN = /(List|Options|Review|Status|StatusResult|Binding|Eviction|Scale|TokenRequest)$/
+const NON_MANIFEST_KINDS =
+  /(List|Options|Review|Status|StatusResult|Binding|Eviction|Scale|TokenRequest)$/
 
 /**
  * Returns the kinds that users write in manifests, each with its definition name. Lists, options,
  * reviews and subresources are left out.
  */
-export function writtenKinds(data: SchemaData): readonly (Kind & { readonly name: string })[] {
+export function manifestKinds(data: SchemaData): readonly (Kind & { readonly name: string })[] {
   return Object.entries(data.definitions).flatMap(([name, node]) =>
     (node['x-kubernetes-group-version-kind'] ?? [])
-      .filter(({ kind }) => !UNWRITTEN.test(kind) && node.properties?.metadata)
+      .filter(({ kind }) => !NON_MANIFEST_KINDS.test(kind) && node.properties?.metadata)
       .map(({ group, version, kind }) => {
         return { apiVersion: group === '' ? version : `${group}/${version}`, kind, name }
       }),
@@ -42,9 +43,9 @@ export function kubernetesJsonSchema(
   descriptions: Descriptions = {},
 ): JsonSchema {
   const definitions: JsonSchema = {}
-  const kinds = writtenKinds(data)
+  const kinds = manifestKinds(data)
   for (const [name, node] of Object.entries(data.definitions)) {
-    definitions[name] = described(convert(name, node), name, descriptions)
+    definitions[name] = withDescriptions(convert(name, node), name, descriptions)
   }
   return {
     $id: SCHEMA_URI,
@@ -70,14 +71,18 @@ export function kubernetesJsonSchema(
  * Adds descriptions to a definition and its fields. A field without a description inherits that of
  * its type.
  */
-function described(schema: JsonSchema, name: string, descriptions: Descriptions): JsonSchema {
-  const { [name]: texts = {} } = descriptions
+function withDescriptions(
+  schema: JsonSchema,
+  name: string,
+  descriptions: Descriptions,
+): JsonSchema {
+  const { [name]: fieldDescriptions = {} } = descriptions
   const describe = ([field, property]: [string, JsonSchema]) => {
     const type = String(property.$ref ?? '').slice('#/definitions/'.length)
-    const description = texts[field] ?? descriptions[type]?.['']
+    const description = fieldDescriptions[field] ?? descriptions[type]?.['']
     return [field, description === undefined ? property : { ...property, description }]
   }
-  const { '': description } = texts
+  const { '': description } = fieldDescriptions
   const { properties } = schema as { properties?: { [field: string]: JsonSchema } }
   return {
     ...schema,
@@ -102,10 +107,10 @@ function convert(name: string, node: SchemaNode): JsonSchema {
 function strip(node: unknown): unknown {
   if (Array.isArray(node)) return node.map(strip)
   if (typeof node !== 'object' || node === null) return node
-  const kept: JsonSchema = {}
+  const stripped: JsonSchema = {}
   for (const [keyword, value] of Object.entries(node)) {
     if (keyword.startsWith('x-') || keyword === 'format') continue
-    kept[keyword] = keyword === 'default' || keyword === 'enum' ? value : strip(value)
+    stripped[keyword] = keyword === 'default' || keyword === 'enum' ? value : strip(value)
   }
-  return kept
+  return stripped
 }

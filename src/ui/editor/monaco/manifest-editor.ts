@@ -2,11 +2,11 @@ import { isFocusedByPointer } from '../../base/modality'
 import type { Theme } from '../../base/theme/theme'
 import type { Tab } from '../tabs/tab-storage'
 import type { TextEditor, TextEditorOptions } from '../text/text-editor'
-import { dropErrors, find, markErrors, markNotes } from './marks'
-import { knownModel, modelOf, replaceText } from './models'
+import { currentRange, dropErrors, markErrors, markNotes } from './marks'
+import { existingModel, modelOf, replaceText } from './models'
 import { languageFor, monaco } from './monaco'
 import { pasteRepaired, textAround } from './paste'
-import { nameOf } from './themes'
+import { monacoThemeName } from './themes'
 
 const APPEARANCE: monaco.editor.IStandaloneEditorConstructionOptions = {
   automaticLayout: true,
@@ -46,12 +46,12 @@ export function createManifestEditor(options: TextEditorOptions): TextEditor {
   editor.addCommand(KeyMod.CtrlCmd | KeyCode.Enter, onApply)
   editor.addCommand(KeyMod.Shift | KeyMod.Alt | KeyCode.KeyF, onFormat)
   editor.onDidChangeCursorSelection(onSelect)
-  letTabLeave(editor)
+  manageTabFocusMode(editor)
   const shown = new ShownTab(editor, tab)
   editor.onDidChangeModelContent(({ changes }) => {
     const model = editor.getModel()!
     const text = model.getValue()
-    makeRoomForNumbers(editor)
+    fitLineNumbers(editor)
     const language = languageFor({ name: shown.name, text })
     if (language !== model.getLanguageId()) monaco.editor.setModelLanguage(model, language)
     dropErrors(
@@ -62,8 +62,8 @@ export function createManifestEditor(options: TextEditorOptions): TextEditor {
   })
   return {
     plain: false,
-    show: (next) => shown.change(next),
-    ...placesIn(editor),
+    show: (next) => shown.switchTo(next),
+    ...cursorMethods(editor),
     text: () => editor.getModel()!.getValue(),
     replace(text) {
       const before = editor.getPosition()
@@ -73,17 +73,17 @@ export function createManifestEditor(options: TextEditorOptions): TextEditor {
     around: () => textAround(editor),
     paste: (pasted, repaired) => pasteRepaired(editor, pasted, repaired),
     markErrors(id, marks) {
-      const model = knownModel(id)
+      const model = existingModel(id)
       if (model) markErrors(model, marks)
     },
     markNotes(id, marks) {
-      const model = knownModel(id)
+      const model = existingModel(id)
       if (model) markNotes(model, marks)
     },
     focus: () => editor.focus(),
     isChecked: () => editor.getModel()!.getLanguageId() === 'yaml',
     dispose() {
-      shown.keepView()
+      shown.saveViewState()
       editor.setModel(null)
       editor.dispose()
     },
@@ -94,7 +94,7 @@ export function createManifestEditor(options: TextEditorOptions): TextEditor {
  * Avoids a keyboard trap. Tab indents once the user has clicked or typed in the editor, but moves
  * focus if the user arrived by keyboard or pressed Escape.
  */
-function letTabLeave(editor: Editor): void {
+function manageTabFocusMode(editor: Editor): void {
   const set = (tabFocusMode: boolean) => editor.updateOptions({ tabFocusMode })
   editor.onDidFocusEditorText(() => set(!isFocusedByPointer()))
   editor.onDidChangeModelContent(() => set(false))
@@ -103,7 +103,7 @@ function letTabLeave(editor: Editor): void {
   })
 }
 
-function makeRoomForNumbers(editor: Editor): void {
+function fitLineNumbers(editor: Editor): void {
   const digits = String(editor.getModel()!.getLineCount()).length
   editor.updateOptions({ lineNumbersMinChars: Math.max(4, digits + 1) })
 }
@@ -119,7 +119,7 @@ class ShownTab {
   constructor(editor: Editor, tab: Tab) {
     this.#editor = editor
     this.#tab = tab
-    this.change(tab)
+    this.switchTo(tab)
   }
 
   get id(): string {
@@ -130,13 +130,13 @@ class ShownTab {
     return this.#tab.name
   }
 
-  change(next: Tab): void {
+  switchTo(next: Tab): void {
     const editor = this.#editor
-    this.keepView()
+    this.saveViewState()
     this.#tab = next
     const { model, view } = modelOf(next)
     editor.setModel(model)
-    makeRoomForNumbers(editor)
+    fitLineNumbers(editor)
     if (view) editor.restoreViewState(view)
     else {
       const { line, column, scrollTop } = next.cursor
@@ -146,15 +146,15 @@ class ShownTab {
     }
   }
 
-  keepView(): void {
-    const model = knownModel(this.id)
+  saveViewState(): void {
+    const model = existingModel(this.id)
     if (model && this.#editor.getModel() === model)
       modelOf(this.#tab).view = this.#editor.saveViewState()
   }
 }
 
 /** Implements the `TextEditor` methods that read or move the cursor and the selection. */
-function placesIn(editor: Editor): Pick<TextEditor, 'cursor' | 'selection' | 'goTo'> {
+function cursorMethods(editor: Editor): Pick<TextEditor, 'cursor' | 'selection' | 'goTo'> {
   return {
     cursor() {
       const { lineNumber = 1, column = 1 } = editor.getPosition() ?? {}
@@ -166,7 +166,7 @@ function placesIn(editor: Editor): Pick<TextEditor, 'cursor' | 'selection' | 'go
       return last > startLineNumber ? { first: startLineNumber, last } : undefined
     },
     goTo(range) {
-      const { startLineNumber, startColumn } = find(editor.getModel()!, range)
+      const { startLineNumber, startColumn } = currentRange(editor.getModel()!, range)
       editor.setPosition({ lineNumber: startLineNumber, column: startColumn })
       editor.revealLineInCenter(startLineNumber)
       editor.focus()
@@ -175,5 +175,5 @@ function placesIn(editor: Editor): Pick<TextEditor, 'cursor' | 'selection' | 'go
 }
 
 export function setEditorTheme(theme: Theme): void {
-  monaco.editor.setTheme(nameOf(theme))
+  monaco.editor.setTheme(monacoThemeName(theme))
 }

@@ -39,12 +39,12 @@ export function markErrors(model: Model, errors: readonly TextMark[]): void {
 export function dropErrors(model: Model, changed: readonly monaco.IRange[]): void {
   const marks = marksOf.get(model)
   if (!marks || marks.errors.length === 0) return
-  const left = marks.errors.filter(({ id }) => {
-    const now = model.getDecorationRange(id)
-    return now && !changed.some((range) => touches(now.startLineNumber, range))
+  const remaining = marks.errors.filter(({ id }) => {
+    const current = model.getDecorationRange(id)
+    return current && !changed.some((range) => touches(current.startLineNumber, range))
   })
-  if (left.length === marks.errors.length) return
-  marksOf.set(model, { ...marks, errors: left })
+  if (remaining.length === marks.errors.length) return
+  marksOf.set(model, { ...marks, errors: remaining })
   showErrors(model)
 }
 
@@ -85,9 +85,11 @@ export function markNotes(model: Model, notes: readonly TextMark[]): void {
 }
 
 /** Returns where an error's range is after the edits made since it was marked. */
-export function find(model: Model, range: TextRange): monaco.IRange {
-  const known = marksOf.get(model)?.errors.find(({ mark }) => mark.range === range)
-  return (known && model.getDecorationRange(known.id)) ?? model.validateRange(monacoRange(range))
+export function currentRange(model: Model, range: TextRange): monaco.IRange {
+  const tracked = marksOf.get(model)?.errors.find(({ mark }) => mark.range === range)
+  return (
+    (tracked && model.getDecorationRange(tracked.id)) ?? model.validateRange(monacoRange(range))
+  )
 }
 
 const NEVER_GROWS = monaco.editor.TrackedRangeStickiness.NeverGrowsWhenTypingAtEdges

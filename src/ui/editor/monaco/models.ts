@@ -15,11 +15,11 @@ const models = new Map<string, TabModel>()
  * preserves the undo history.
  */
 export function modelOf(tab: Tab): TabModel {
-  const known = models.get(tab.id)
-  if (known) {
+  const existing = models.get(tab.id)
+  if (existing) {
     // The tab may have been renamed, which can change its language.
-    monaco.editor.setModelLanguage(known.model, languageFor(tab))
-    return known
+    monaco.editor.setModelLanguage(existing.model, languageFor(tab))
+    return existing
   }
   const uri = monaco.Uri.parse(`file:///${tab.id}/${encodeURIComponent(tab.name)}`)
   const model = monaco.editor.createModel(tab.text, languageFor(tab), uri)
@@ -30,11 +30,11 @@ export function modelOf(tab: Tab): TabModel {
   return created
 }
 
-export function knownModel(id: string): Model | undefined {
+export function existingModel(id: string): Model | undefined {
   return models.get(id)?.model
 }
 
-export function disposeModelsBut(ids: readonly string[]): void {
+export function disposeModelsExcept(ids: readonly string[]): void {
   for (const [id, { model }] of models) {
     if (ids.includes(id)) continue
     models.delete(id)

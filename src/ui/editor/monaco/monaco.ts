@@ -33,10 +33,10 @@ import { looksTooDeep } from '../../commands/manifest/depth'
 import { loadSchema } from '../../commands/manifest/kubernetes-schema'
 import type { Tab } from '../tabs/tab-storage'
 import { textKind } from '../text/text-kind'
-import { watchStart } from './checks'
-import { fittingFirst, kindSnippets, withoutSource } from './completion'
-import { likeliest, plainMarker } from './corrections'
-import { type Kind, kubernetesJsonSchema, SCHEMA_URI, writtenKinds } from './json-schema'
+import { watchWorkerStart } from './checks'
+import { kindSnippets, withMatchingKindsFirst, withoutSource } from './completion'
+import { simplifyMarker, withClosestCorrections } from './corrections'
+import { type Kind, kubernetesJsonSchema, manifestKinds, SCHEMA_URI } from './json-schema'
 import { onEnterRules } from './on-enter'
 import { defineThemes } from './themes'
 
@@ -85,7 +85,7 @@ function startWorker(label: string): Worker {
     type: 'module',
     name: 'yaml',
   })
-  watchStart(worker)
+  watchWorkerStart(worker)
   return worker
 }
 
@@ -104,21 +104,24 @@ function forMonacoYaml(kinds: readonly Kind[]): typeof monaco {
   const languages: typeof monaco.languages = {
     ...monaco.languages,
     registerCompletionItemProvider: (selector, provider) =>
-      monaco.languages.registerCompletionItemProvider(selector, fittingFirst(provider, kinds)),
+      monaco.languages.registerCompletionItemProvider(
+        selector,
+        withMatchingKindsFirst(provider, kinds),
+      ),
     registerHoverProvider: (selector, provider) =>
       monaco.languages.registerHoverProvider(selector, withoutSource(provider)),
     // Ignore the definition provider. It would add "Go to Definition" to the context menu, and
     // manifests have no definitions.
     registerDefinitionProvider: () => ({ dispose() {} }),
     registerCodeActionProvider: (selector, provider) =>
-      monaco.languages.registerCodeActionProvider(selector, likeliest(provider)),
+      monaco.languages.registerCodeActionProvider(selector, withClosestCorrections(provider)),
   }
   // Don't report missing required fields in an empty tab.
   const setModelMarkers: typeof monaco.editor.setModelMarkers = (model, owner, markers) =>
     monaco.editor.setModelMarkers(
       model,
       owner,
-      model.getValueLength() === 0 ? [] : markers.map(plainMarker),
+      model.getValueLength() === 0 ? [] : markers.map(simplifyMarker),
     )
   const editor = { ...monaco.editor, createWebWorker, setModelMarkers }
   return { ...monaco, languages, editor } as unknown as typeof monaco
@@ -129,10 +132,10 @@ function forMonacoYaml(kinds: readonly Kind[]): typeof monaco {
  * for this, so write to the storage where it saves the user's choices.
  */
 function showDescriptions(): void {
-  const memory = StandaloneServices.get(IStorageService)
-  memory.store('expandSuggestionDocs', true, 0, 0)
+  const storage = StandaloneServices.get(IStorageService)
+  storage.store('expandSuggestionDocs', true, 0, 0)
   const size = JSON.stringify({ width: 250, height: 240 })
-  memory.store('suggestWidget.size/vs.editor.ICodeEditor/false', size, 0, 0)
+  storage.store('suggestWidget.size/vs.editor.ICodeEditor/false', size, 0, 0)
 }
 
 /**
@@ -169,7 +172,7 @@ async function prepare(): Promise<void> {
   const [data, descriptions] = await Promise.all([loadSchema(), loadDescriptions()])
   const schema = kubernetesJsonSchema(data, descriptions)
   configureMonacoYaml(
-    forMonacoYaml(writtenKinds(data)) as unknown as Parameters<typeof configureMonacoYaml>[0],
+    forMonacoYaml(manifestKinds(data)) as unknown as Parameters<typeof configureMonacoYaml>[0],
     {
       enableSchemaRequest: false,
       hover: true,

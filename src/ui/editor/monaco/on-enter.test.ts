@@ -5,8 +5,8 @@ import { onEnterRules } from './on-enter'
 function columnAfter(line: string): number {
   const indent = line.length - line.trimStart().length
   const rule = onEnterRules.find(({ beforeText }) => beforeText.test(line))
-  const deeper = rule?.action.indentAction === 1 ? 2 : 0
-  return indent + deeper + (rule?.action.appendText?.length ?? 0)
+  const extraIndent = rule?.action.indentAction === 1 ? 2 : 0
+  return indent + extraIndent + (rule?.action.appendText?.length ?? 0)
 }
 
 it.each([

@@ -104,7 +104,7 @@ export const snippets: readonly Snippet[] = [
 ]
 
 /** Expands a snippet with the default value of every placeholder. */
-export function plainText(body: string): string {
+export function expandSnippet(body: string): string {
   const values = new Map(
     [...body.matchAll(/\$\{(\d+):([^}]*)\}/g)].map(([, id, text]) => [id, text]),
   )

@@ -6,27 +6,27 @@ const THEMES: readonly Theme[] = ['light', 'dark']
 
 /** Registers light and dark Monaco themes that use the page's palette. */
 export function defineThemes(monaco: typeof monacoApi): void {
-  for (const theme of THEMES) monaco.editor.defineTheme(nameOf(theme), themeOf(theme))
+  for (const theme of THEMES) monaco.editor.defineTheme(monacoThemeName(theme), themeOf(theme))
 }
 
-export function nameOf(theme: Theme): string {
+export function monacoThemeName(theme: Theme): string {
   return `kubarium-${theme}`
 }
 
 function themeOf(theme: Theme): monacoApi.editor.IStandaloneThemeData {
   const palette = paletteOf(theme)
-  const written = (color: keyof Palette) => hex(palette[color]).slice(1)
+  const hexDigits = (color: keyof Palette) => hex(palette[color]).slice(1)
   return {
     base: theme === 'light' ? 'vs' : 'vs-dark',
     inherit: true,
     rules: [
-      { token: 'type', foreground: written('blue') },
+      { token: 'type', foreground: hexDigits('blue') },
       // Use the full token name to override the base theme, whose string color is too close to the
       // color of keys.
-      { token: 'string.yaml', foreground: written('green') },
-      { token: 'number', foreground: written('amber') },
-      { token: 'keyword', foreground: written('amber') },
-      { token: 'comment', foreground: written('muted') },
+      { token: 'string.yaml', foreground: hexDigits('green') },
+      { token: 'number', foreground: hexDigits('amber') },
+      { token: 'keyword', foreground: hexDigits('amber') },
+      { token: 'comment', foreground: hexDigits('muted') },
     ],
     colors: colorsOf(palette),
   }

@@ -34,7 +34,7 @@ export function DriftNote({ objects }: { readonly objects: ReadText['objects'] }
       <History size={14} aria-hidden className="mt-0.5 shrink-0" />
       <span className="min-w-0 break-words">
         {first.name} now has {first.field}: {String(first.live)}. Apply changes it back to{' '}
-        {String(first.written)}.{more}
+        {String(first.desired)}.{more}
       </span>
     </p>
   )
@@ -49,7 +49,7 @@ interface NamedDrift extends Drift {
  * page already watches are compared.
  */
 function driftsOf(session: Session, objects: ReadText['objects']) {
-  const followed = objects.flatMap((value) => {
+  const watched = objects.flatMap((value) => {
     const { apiVersion, kind, metadata } = value as unknown as Partial<KubeObject>
     if (typeof kind !== 'string' || typeof metadata?.name !== 'string') return []
     const group = String(apiVersion).includes('/') ? String(apiVersion).split('/')[0]! : ''
@@ -57,9 +57,9 @@ function driftsOf(session: Session, objects: ReadText['objects']) {
     const { name, namespace } = metadata
     return table ? [{ value, table, name, namespace }] : []
   })
-  const tables = [...new Set(followed.map(({ table }) => table))]
+  const tables = [...new Set(watched.map(({ table }) => table))]
   return derive(tables, () =>
-    followed.flatMap(({ value, table, name, namespace }): readonly NamedDrift[] => {
+    watched.flatMap(({ value, table, name, namespace }): readonly NamedDrift[] => {
       const live = table.get(`${namespace ?? kubectlNamespace(session)}/${name}`) ?? table.get(name)
       return live ? driftOf(value, live).map((drift) => ({ ...drift, name })) : []
     }),

@@ -15,16 +15,16 @@ const web = (replicas: number, image: string, cpu: string) => ({
   },
 })
 
-function live(now: object, applied: object | undefined): KubeObject {
+function live(current: object, applied: object | undefined): KubeObject {
   const annotations = applied ? { [LAST_APPLIED]: JSON.stringify(applied) } : {}
-  return { ...now, metadata: { name: 'web', annotations } } as KubeObject
+  return { ...current, metadata: { name: 'web', annotations } } as KubeObject
 }
 
 it('finds the fields that changed in the cluster since the manifest was applied', () => {
-  const text = web(3, 'nginx:1.27', '1000m')
-  expect(driftOf(text, live(web(6, 'nginx:1.28', '1'), text))).toEqual([
-    { field: 'replicas', written: 3, live: 6 },
-    { field: 'image', written: 'nginx:1.27', live: 'nginx:1.28' },
+  const manifest = web(3, 'nginx:1.27', '1000m')
+  expect(driftOf(manifest, live(web(6, 'nginx:1.28', '1'), manifest))).toEqual([
+    { field: 'replicas', desired: 3, live: 6 },
+    { field: 'image', desired: 'nginx:1.27', live: 'nginx:1.28' },
   ])
 })
 

@@ -9,7 +9,7 @@ type Scalar = string | number | boolean
  */
 export interface Drift {
   readonly field: string
-  readonly written: Scalar
+  readonly desired: Scalar
   readonly live: Scalar
 }
 
@@ -17,23 +17,23 @@ export interface Drift {
  * Returns the fields whose manifest value equals the last-applied value but differs from the live
  * value.
  */
-export function driftOf(written: object, live: KubeObject): readonly Drift[] {
+export function driftOf(manifest: object, live: KubeObject): readonly Drift[] {
   const found: Drift[] = []
-  const compare = (field: string, text: unknown, applied: unknown, now: unknown) => {
-    if (isScalar(text)) {
-      const isAsApplied = text === applied && isScalar(now)
-      if (isAsApplied && !isSame(text, now)) found.push({ field, written: text, live: now })
-    } else if (Array.isArray(text)) {
-      for (const [index, item] of text.entries()) {
-        compare(field, item, partOf(applied, item, index), partOf(now, item, index))
+  const compare = (field: string, desired: unknown, applied: unknown, current: unknown) => {
+    if (isScalar(desired)) {
+      const isAsApplied = desired === applied && isScalar(current)
+      if (isAsApplied && !isSame(desired, current)) found.push({ field, desired, live: current })
+    } else if (Array.isArray(desired)) {
+      for (const [index, item] of desired.entries()) {
+        compare(field, item, matchingItem(applied, item, index), matchingItem(current, item, index))
       }
-    } else if (isFields(text)) {
-      for (const [name, value] of Object.entries(text)) {
-        compare(name, value, fieldOf(applied, name), fieldOf(now, name))
+    } else if (isFields(desired)) {
+      for (const [name, value] of Object.entries(desired)) {
+        compare(name, value, fieldOf(applied, name), fieldOf(current, name))
       }
     }
   }
-  compare('', written, lastApplied(live), live)
+  compare('', manifest, lastApplied(live), live)
   return found
 }
 
@@ -55,7 +55,7 @@ function fieldOf(value: unknown, name: string): unknown {
  * Finds the counterpart of a list item in another list: by `name` if the item has one, otherwise by
  * index.
  */
-function partOf(list: unknown, item: unknown, index: number): unknown {
+function matchingItem(list: unknown, item: unknown, index: number): unknown {
   if (!Array.isArray(list)) return undefined
   const name = fieldOf(item, 'name')
   return name === undefined

@@ -4,7 +4,7 @@ import { useSession } from '../../session/session'
 import { useTabs } from '../tabs/tabs'
 import type { TextEditor } from '../text/text-editor'
 
-const AFTER_MS = 500
+const DEBOUNCE_MS = 500
 
 /**
  * Parses the active tab shortly after each edit, underlines the fields that have notes, and returns
@@ -18,11 +18,11 @@ export function useNotes(
   const [objects, setObjects] = useState<ReadText['objects']>([])
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined
-    const look = async () => {
+    const refresh = async () => {
       const current = editor.current
       const tab = useTabs.getState().active
       if (!current) {
-        lookSoon()
+        scheduleRefresh()
         return
       }
       // Skip notes for a tab that isn't validated while typing, such as a very large manifest.
@@ -31,25 +31,25 @@ export function useNotes(
         return
       }
       const text = current.text()
-      const read = await client.notes(text, provider)
+      const parsed = await client.notes(text, provider)
       if (editor.current !== current || useTabs.getState().active !== tab) return
       if (current.text() !== text) return
-      const marks = read.notes.map(({ range, field, fact, sentence }) => ({
+      const marks = parsed.notes.map(({ range, field, fact, sentence }) => ({
         range,
         message: `\`${field}\` ${fact}. ${sentence}`,
       }))
       current.markNotes(tab, marks)
-      setObjects(read.objects)
+      setObjects(parsed.objects)
     }
-    const lookSoon = () => {
+    const scheduleRefresh = () => {
       clearTimeout(timer)
-      timer = setTimeout(() => void look(), AFTER_MS)
+      timer = setTimeout(() => void refresh(), DEBOUNCE_MS)
     }
-    lookSoon()
+    scheduleRefresh()
     const unsubscribe = useTabs.subscribe(({ tabs, active }, before) => {
       const textOf = (all: typeof tabs, id: string) => all.find((tab) => tab.id === id)?.text
       if (active !== before.active || textOf(tabs, active) !== textOf(before.tabs, active))
-        lookSoon()
+        scheduleRefresh()
     })
     return () => {
       clearTimeout(timer)

@@ -19,13 +19,13 @@ async function build(dockerfile: string, result: CommandResult) {
     return Promise.resolve([result])
   }
   const session = { engine: { lab: { command } } } as unknown as Session
-  const own = tab('Dockerfile', dockerfile)
-  const tabs = [own, tab('app.py', 'print(1)'), tab('web.yaml', 'kind: Pod')]
-  const messages = await buildImage(session, 'my-app:1.0', { tab: own, tabs })
+  const dockerfileTab = tab('Dockerfile', dockerfile)
+  const tabs = [dockerfileTab, tab('app.py', 'print(1)'), tab('web.yaml', 'kind: Pod')]
+  const messages = await buildImage(session, 'my-app:1.0', { tab: dockerfileTab, tabs })
   return { messages, sent: sent[0] }
 }
 
-const done: CommandResult = {
+const success: CommandResult = {
   ok: true,
   time: 0,
   notes: [{ line: 2, text: 'LABEL has no effect.' }],
@@ -37,7 +37,7 @@ it.each([
   ['FROM alpine\nCOPY --from=alpine / /x', undefined],
   ['FROM alpine\nCOPY . .', { 'app.py': 'print(1)', 'web.yaml': 'kind: Pod' }],
 ])('the build context of %j contains the tabs that it copies', async (dockerfile, files) => {
-  expect((await build(dockerfile, done)).sent).toEqual({
+  expect((await build(dockerfile, success)).sent).toEqual({
     type: 'buildImage',
     image: 'my-app:1.0',
     dockerfile,
@@ -48,7 +48,7 @@ it.each([
 it('reports build results, notes and errors with their Dockerfile lines', async () => {
   const dockerfile = 'FROM alpine\nLABEL a=b'
   const range = { startLine: 2, startColumn: 1, endLine: 2, endColumn: 10 }
-  expect((await build(dockerfile, done)).messages).toEqual([
+  expect((await build(dockerfile, success)).messages).toEqual([
     { tone: 'good', text: 'Built my-app:1.0. Every machine has it now.', word: 'built' },
     { tone: 'note', text: 'LABEL has no effect.', range },
   ])

@@ -9,7 +9,7 @@ import type { Message } from './message'
 /**
  * Suggests a name for the image to build: an image that a pod can't pull, or else a placeholder.
  */
-export function wantedImage({ cluster }: Session): string {
+export function suggestedImageName({ cluster }: Session): string {
   for (const pod of cluster.pods.all()) {
     const [first] = unpulledContainers(pod)
     if (first?.container.image) return first.container.image
@@ -27,12 +27,12 @@ export async function buildImage(
     tab.text,
     tabs.filter(({ id }) => id !== tab.id),
   )
-  const texts = Object.fromEntries(files.map(({ name, text }) => [name, text]))
+  const contents = Object.fromEntries(files.map(({ name, text }) => [name, text]))
   const command = {
     type: 'buildImage' as const,
     image,
     dockerfile: tab.text,
-    ...(files.length > 0 ? { files: texts } : {}),
+    ...(files.length > 0 ? { files: contents } : {}),
   }
   const [result] = await session.engine.lab.command([command]).catch(() => [])
   return result ? messagesOf(result, image, tab.text) : []
@@ -43,9 +43,9 @@ export async function buildImage(
  * pattern.
  */
 function copiedTabs(dockerfile: string, tabs: readonly Tab[]): readonly Tab[] {
-  const read = readDockerfile(dockerfile)
-  const lines = read.ok ? read.instructions : []
-  const sources = lines
+  const parsed = readDockerfile(dockerfile)
+  const instructions = parsed.ok ? parsed.instructions : []
+  const sources = instructions
     .filter(({ name, text }) => /^(COPY|ADD)$/.test(name) && !text.includes('--from='))
     .flatMap(({ text }) => text.split(/[\s,[\]"]+/).slice(0, -1))
   const isNamed = ({ name }: Tab) =>
@@ -54,8 +54,8 @@ function copiedTabs(dockerfile: string, tabs: readonly Tab[]): readonly Tab[] {
       return path === name || path.endsWith(`/${name}`)
     })
   const named = tabs.filter(isNamed)
-  const takesMore = sources.some((source) => /[*?$]|^\.?\/?$|\/$|^[^.-]+$/.test(source))
-  return takesMore ? tabs : named
+  const copiesAll = sources.some((source) => /[*?$]|^\.?\/?$|\/$|^[^.-]+$/.test(source))
+  return copiesAll ? tabs : named
 }
 
 function messagesOf(result: CommandResult, image: string, text: string): readonly Message[] {
@@ -64,9 +64,9 @@ function messagesOf(result: CommandResult, image: string, text: string): readonl
     const range = result.line === undefined ? undefined : rangeOf(text, result.line)
     return [{ tone: 'bad', text: message, range, word: 'not built' }]
   }
-  const note = ({ line, text: said }: LineNote): Message => ({
+  const note = ({ line, text: noteText }: LineNote): Message => ({
     tone: 'note',
-    text: said,
+    text: noteText,
     range: rangeOf(text, line),
   })
   const done = `Built ${image}. Every machine has it now.`

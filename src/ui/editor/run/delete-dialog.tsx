@@ -4,19 +4,21 @@ import { Modal, ModalOverlay } from 'react-aria-components/Modal'
 import type { Doomed } from './deletion'
 
 interface Props {
-  readonly doomed: readonly Doomed[]
+  readonly targets: readonly Doomed[]
   onConfirm(): void
   onDone(): void
 }
 
-const NAMED_MAX = 40
+const LISTED_MAX = 40
 
 /** A confirmation dialog that lists the objects that Delete would remove, with their dependents. */
-export function DeleteDialog({ doomed, onConfirm, onDone }: Props) {
-  const there = doomed.filter((one) => one.there)
-  const gone = doomed.length - there.length
-  const along = there.flatMap((one) => one.along).reduce((sum, { count }) => sum + count, 0)
-  const objects = there.length === 1 ? '1 object' : `${there.length} objects`
+export function DeleteDialog({ targets, onConfirm, onDone }: Props) {
+  const existing = targets.filter((one) => one.there)
+  const missingCount = targets.length - existing.length
+  const dependentCount = existing
+    .flatMap((one) => one.along)
+    .reduce((sum, { count }) => sum + count, 0)
+  const objects = existing.length === 1 ? '1 object' : `${existing.length} objects`
   return (
     <ModalOverlay isOpen isDismissable onOpenChange={(open) => !open && onDone()} className="veil">
       <Modal className="flex max-h-[86vh] w-[min(480px,94vw)] flex-col rounded-2xl border border-line bg-surface shadow-xl">
@@ -25,14 +27,14 @@ export function DeleteDialog({ doomed, onConfirm, onDone }: Props) {
             Delete {objects}?
           </Heading>
           <p className="text-[13px] text-muted">
-            {along > 0 &&
-              (there.length === 1
+            {dependentCount > 0 &&
+              (existing.length === 1
                 ? 'Objects it owns are deleted too. '
                 : 'Objects they own are deleted too. ')}
             The manifest stays, so you can apply it again.
           </p>
           <ul className="my-3 min-h-0 overflow-auto text-[13px]" data-testid="delete-preview">
-            {there.slice(0, NAMED_MAX).map(({ name, along: owned }) => (
+            {existing.slice(0, LISTED_MAX).map(({ name, along: owned }) => (
               <li key={name} className="border-t border-line py-1.5 first:border-t-0">
                 <span className="font-medium">{name}</span>
                 {owned.length > 0 && (
@@ -43,12 +45,13 @@ export function DeleteDialog({ doomed, onConfirm, onDone }: Props) {
                 )}
               </li>
             ))}
-            {there.length > NAMED_MAX && (
-              <li className="py-1.5 text-muted">{there.length - NAMED_MAX} more</li>
+            {existing.length > LISTED_MAX && (
+              <li className="py-1.5 text-muted">{existing.length - LISTED_MAX} more</li>
             )}
-            {gone > 0 && (
+            {missingCount > 0 && (
               <li className="border-t border-line py-1.5 text-muted">
-                {gone} {gone === 1 ? "object isn't" : "objects aren't"} in the cluster.
+                {missingCount} {missingCount === 1 ? "object isn't" : "objects aren't"} in the
+                cluster.
               </li>
             )}
           </ul>

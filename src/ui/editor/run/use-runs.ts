@@ -7,7 +7,7 @@ import { activeTab, useTabs } from '../tabs/tabs'
 import { selectedSpan } from '../text/documents'
 import type { TextEditor } from '../text/text-editor'
 import { textKind } from '../text/text-kind'
-import { buildImage, wantedImage } from './build'
+import { buildImage, suggestedImageName } from './build'
 import { type Doomed, foundObjects, whatGoes } from './deletion'
 import type { Message } from './message'
 import { readObjects } from './objects'
@@ -94,7 +94,7 @@ export function useRuns(
     if (!current) return
     const shown = activeTab(useTabs.getState())
     if (textKind(shown) === 'dockerfile') {
-      const ask = { kind: 'build-image', image: wantedImage(session), build } as const
+      const ask = { kind: 'build-image', image: suggestedImageName(session), build } as const
       useActionDialog.getState().ask(ask)
       return
     }
