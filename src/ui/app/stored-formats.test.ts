@@ -45,14 +45,14 @@ it('opens what the page of 9fb8431 left', async () => {
 
 it('opens the texts and the latest commands of 9fb8431', async () => {
   leftBy('9fb8431')
-  const { activeTab, isWritten, useTabs, watchOf } = await import('../editor/tabs/tabs')
+  const { activeTab, isEdited, useTabs, exampleHintOf } = await import('../editor/tabs/tabs')
   const { tabs } = useTabs.getState()
   expect(tabs.map(({ name }) => name)).toEqual(['web.yaml', 'tea.yaml'])
-  expect(watchOf(tabs[0]!)).toContain('Three pods')
+  expect(exampleHintOf(tabs[0]!)).toContain('Three pods')
   const tea = activeTab(useTabs.getState())
   expect(tea.text).toContain('leaf: black')
   expect(tea.cursor).toEqual({ line: 6, column: 14, scrollTop: 40 })
-  expect(tabs.map(isWritten)).toEqual([false, true])
+  expect(tabs.map(isEdited)).toEqual([false, true])
   const { recentIds } = await import('../palette/find')
   expect(recentIds()).toEqual(['tables', 'do machine worker-2 power-off', 'speed 60'])
 })

@@ -18,8 +18,8 @@ import { MessageList } from './run/message-list'
 import type { Preview } from './run/submit'
 import type { Busy } from './run/use-exclusive-run'
 import { useRuns } from './run/use-runs'
-import { TAB_PANEL, TabStrip, tabElementId } from './tabs/tab-strip'
-import { activeTab, useTabs, watchOf } from './tabs/tabs'
+import { TAB_PANEL_ID, TabStrip, tabElementId } from './tabs/tab-strip'
+import { activeTab, exampleHintOf, useTabs } from './tabs/tabs'
 import { documentsTouched, selectedSpan } from './text/documents'
 import type { TextEditor } from './text/text-editor'
 import { textKind } from './text/text-kind'
@@ -81,7 +81,7 @@ export default function EditorPanel() {
       <TabStrip onEnter={focusText} />
       <div
         role="tabpanel"
-        id={TAB_PANEL}
+        id={TAB_PANEL_ID}
         aria-labelledby={tabElementId(active)}
         className="flex min-h-0 flex-1 flex-col"
       >
@@ -105,7 +105,7 @@ export default function EditorPanel() {
       </div>
       <MessageList
         messages={outcome?.messages ?? []}
-        onGo={(range) => editor.current?.goTo(range)}
+        onGoTo={(range) => editor.current?.goTo(range)}
         onDismiss={() => runs.dismiss(active)}
         onDifferences={hasDifferences ? () => setPreviews(outcome?.previews) : undefined}
       />
@@ -125,9 +125,9 @@ export default function EditorPanel() {
       )}
       {runs.deletion && (
         <DeleteDialog
-          targets={runs.deletion.doomed}
+          targets={runs.deletion.targets}
           onConfirm={runs.confirmDeletion}
-          onDone={runs.dropDeletion}
+          onDone={runs.cancelDeletion}
         />
       )}
       <Suspense>
@@ -194,11 +194,11 @@ function useSelection(editor: React.RefObject<TextEditor | undefined>) {
 function TabNotes({ id, checked }: { readonly id: string; readonly checked: boolean }) {
   const hint = useTabs((state) => {
     const tab = state.tabs.find((candidate) => candidate.id === id)
-    return tab && watchOf(tab)
+    return tab && exampleHintOf(tab)
   })
-  const unkept = useTabs((state) => state.unkept.includes(id))
+  const unkept = useTabs((state) => state.unpersisted.includes(id))
   const failed = useYamlWorkerStatus((state) => state.failed)
-  const { unwatch } = useTabs.getState()
+  const { dismissHint } = useTabs.getState()
   return (
     <>
       {hint && (
@@ -213,7 +213,7 @@ function TabNotes({ id, checked }: { readonly id: string; readonly checked: bool
             className="icon-btn size-5 shrink-0"
             aria-label="Dismiss hint"
             title="Dismiss hint"
-            onClick={() => unwatch(id)}
+            onClick={() => dismissHint(id)}
           >
             <X size={13} aria-hidden />
           </button>

@@ -102,9 +102,9 @@ export function EditorView({ editor, ...callbacks }: Props) {
   useEffect(() => {
     const current = editor.current
     if (!current || shownTabId.current === active) return
-    const { edit, keep } = useTabs.getState()
+    const { edit, persist } = useTabs.getState()
     edit(shownTabId.current, { cursor: current.cursor() })
-    keep(shownTabId.current)
+    persist(shownTabId.current)
     shownTabId.current = active
     current.show(activeTab(useTabs.getState()))
     handlers.current.onChecked(current.isChecked())
@@ -148,14 +148,14 @@ function createPersister(editor: RefObject<TextEditor | undefined>) {
       changedTabId = tab
       timer ??= setTimeout(() => {
         timer = undefined
-        useTabs.getState().keep(changedTabId)
+        useTabs.getState().persist(changedTabId)
       }, PERSIST_DELAY_MS)
     },
     keep() {
-      const { active, edit, keep } = useTabs.getState()
+      const { active, edit, persist } = useTabs.getState()
       const cursor = editor.current?.cursor()
       if (cursor) edit(active, { cursor })
-      keep(active)
+      persist(active)
     },
   }
 }

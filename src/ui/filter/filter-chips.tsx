@@ -16,7 +16,7 @@ import { useView } from '../session/view-settings'
 interface Chip {
   readonly id: string
   readonly text: string
-  readonly wrong?: boolean
+  readonly isInvalid?: boolean
   /** The change to the filter that removes this chip. */
   readonly without: Partial<FilterValues>
 }
@@ -26,8 +26,8 @@ function chipsOf(filter: FilterValues): readonly Chip[] {
   const chips: Chip[] = []
   if (text.trim() !== '') chips.push({ id: 'text', text: `name: ${text}`, without: { text: '' } })
   if (label.trim() !== '') {
-    const wrong = labelError(label) !== undefined
-    chips.push({ id: 'label', text: `label: ${label}`, wrong, without: { label: '' } })
+    const isInvalid = labelError(label) !== undefined
+    chips.push({ id: 'label', text: `label: ${label}`, isInvalid, without: { label: '' } })
   }
   for (const one of namespaces) {
     const without = { namespaces: namespaces.filter((other) => other !== one) }
@@ -53,12 +53,12 @@ export function FilterChips() {
       <li>
         <PodCount filter={filter} />
       </li>
-      {chipsOf(filter).map(({ id, text, wrong, without }) => (
+      {chipsOf(filter).map(({ id, text, isInvalid, without }) => (
         <li key={id}>
           <button
             type="button"
-            className={`filter-chip ${wrong ? 'filter-chip-wrong' : ''}`}
-            title={wrong ? "Not a valid label selector. It's ignored." : `Remove ${text}`}
+            className={`filter-chip ${isInvalid ? 'filter-chip-wrong' : ''}`}
+            title={isInvalid ? "Not a valid label selector. It's ignored." : `Remove ${text}`}
             aria-label={`Remove filter ${text}`}
             data-chip={id}
             onClick={() => filter.set(without)}
@@ -87,24 +87,25 @@ function PodCount({ filter }: { readonly filter: FilterValues }) {
     return derive([cluster.pods, views.nodeReady], () => {
       const ready = views.nodeReady.get()
       let all = 0
-      let taken = 0
+      let matching = 0
       for (const pod of cluster.pods.all()) {
         if (componentOf(pod)) continue
         if (!showSystem && isSystemNamespace(pod.metadata.namespace)) continue
         all += 1
-        if (matches(pod, podView(pod, { nodeReady: ready[pod.spec?.nodeName ?? ''] }))) taken += 1
+        if (matches(pod, podView(pod, { nodeReady: ready[pod.spec?.nodeName ?? ''] })))
+          matching += 1
       }
-      return { all, taken }
+      return { all, taken: matching }
     })
   }, [filter, cluster, views, showSystem])
-  const { all, taken } = useValue(source)
+  const { all, taken: matching } = useValue(source)
   return (
     <span
       className="text-[12.5px] font-semibold whitespace-nowrap tabular-nums"
       role="status"
       data-testid="filter-count"
     >
-      {taken} of {all} {all === 1 ? 'pod' : 'pods'}
+      {matching} of {all} {all === 1 ? 'pod' : 'pods'}
     </span>
   )
 }

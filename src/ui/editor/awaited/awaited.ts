@@ -4,8 +4,8 @@ import { pageStore } from '../../base/stores'
 import type { AwaitedText } from '../../commands/open-text'
 import { useUi } from '../../session/ui-state'
 import { requestEditorAction } from '../editor-commands'
-import { forgetTab, START, type Tab } from '../tabs/tab-storage'
-import { activeTab, isOwn, TABS_MAX, useTabs } from '../tabs/tabs'
+import { removeStoredTab, START_CURSOR, type Tab } from '../tabs/tab-storage'
+import { activeTab, hasUserContent, TABS_MAX, useTabs } from '../tabs/tabs'
 
 /** An editor tab that a terminal command is waiting for the user to save or discard. */
 export interface AwaitedTab extends AwaitedText {
@@ -42,12 +42,12 @@ export function showAwaited(text: AwaitedText): () => void {
   const { line, ...rest } = text
   // The editor reads the stored cursor only when it switches tabs. If the tab is already active,
   // pass the line with the focus request instead.
-  if (line) tabs.edit(tab.id, { cursor: { ...START, line } })
+  if (line) tabs.edit(tab.id, { cursor: { ...START_CURSOR, line } })
   const goTo = line && tabs.active === tab.id ? { line } : {}
   tabs.show(tab.id)
   // Remove a temporary file from browser storage, so that it doesn't outlive its command unless the
   // user edits it.
-  if (!text.isFile) forgetTab(tab.id)
+  if (!text.isFile) removeStoredTab(tab.id)
   const before = existing ? { before: text.text } : {}
   const added = { ...rest, ...goTo, ...before, tab: tab.id, back: tabs.active }
   useAwaited.setState(({ awaited }) => ({ awaited: [...awaited, added] }))
@@ -109,7 +109,7 @@ useTabs.subscribe(({ tabs }) => {
  */
 export const fileTexts = {
   all: (): readonly Tab[] => useTabs.getState().tabs.filter(({ id }) => !awaitedIn(id)),
-  own: (): readonly Tab[] => fileTexts.all().filter(isOwn),
+  own: (): readonly Tab[] => fileTexts.all().filter(hasUserContent),
   write: (name: string, text: string): void => {
     const isOpen = useAwaited.getState().awaited.some((one) => one.isFile && one.name === name)
     if (!isOpen) useTabs.getState().write(name, text)

@@ -70,7 +70,7 @@ export function createManifestEditor(options: TextEditorOptions): TextEditor {
       replaceText(editor, editor.getModel()!, text)
       if (before) editor.setPosition(editor.getModel()!.validatePosition(before))
     },
-    around: () => textAround(editor),
+    textAroundSelection: () => textAround(editor),
     paste: (pasted, repaired) => pasteRepaired(editor, pasted, repaired),
     markErrors(id, marks) {
       const model = existingModel(id)

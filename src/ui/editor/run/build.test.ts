@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { CommandResult, LabCommand } from '../../../lab/commands'
 import type { Session } from '../../session/session'
-import { START, type Tab } from '../tabs/tab-storage'
+import { START_CURSOR, type Tab } from '../tabs/tab-storage'
 import { buildImage } from './build'
 
 const tab = (name: string, text: string): Tab => ({
@@ -9,7 +9,7 @@ const tab = (name: string, text: string): Tab => ({
   name,
   text,
   origin: '',
-  cursor: START,
+  cursor: START_CURSOR,
 })
 
 async function build(dockerfile: string, result: CommandResult) {

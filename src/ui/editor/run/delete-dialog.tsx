@@ -1,10 +1,10 @@
 import { Dialog } from 'react-aria-components/Dialog'
 import { Heading } from 'react-aria-components/Heading'
 import { Modal, ModalOverlay } from 'react-aria-components/Modal'
-import type { Doomed } from './deletion'
+import type { DeletionTarget } from './deletion'
 
 interface Props {
-  readonly targets: readonly Doomed[]
+  readonly targets: readonly DeletionTarget[]
   onConfirm(): void
   onDone(): void
 }

@@ -6,7 +6,7 @@ import type { Session } from '../../session/session'
  * One object of the manifest in a delete preview, with the objects that would be deleted along with
  * it.
  */
-export interface Doomed {
+export interface DeletionTarget {
   readonly name: string
   readonly there: boolean
   /** The object's dependents, counted by kind. For a Namespace, the objects in it. */
@@ -14,16 +14,16 @@ export interface Doomed {
 }
 
 /** Fetches the live objects that a dry-run delete found, keyed by API path. */
-export async function foundObjects(
+export async function fetchLiveObjects(
   { engine }: Session,
   outcomes: readonly ObjectOutcome[],
 ): Promise<ReadonlyMap<string, KubeObject>> {
   const paths = outcomes.flatMap(({ path, operation }) => (path && operation ? [path] : []))
-  const answers = await Promise.all(
+  const responses = await Promise.all(
     paths.map((path) => engine.transport.send<KubeObject>({ method: 'GET', path })),
   )
   return new Map(
-    answers.flatMap(({ status, body }, at) =>
+    responses.flatMap(({ status, body }, at) =>
       status === 200 ? [[paths[at] as string, body as KubeObject] as const] : [],
     ),
   )
@@ -33,21 +33,22 @@ export async function foundObjects(
  * Counts what a cascading delete of each object would remove. Only workloads, pods, Services and
  * EndpointSlices that the page watches are counted.
  */
-export function whatGoes(
+export function previewDeletion(
   session: Session,
   outcomes: readonly ObjectOutcome[],
   found: ReadonlyMap<string, KubeObject>,
-): readonly Doomed[] {
-  const everything = followed(session)
+): readonly DeletionTarget[] {
+  const watched = watchedObjects(session)
   return outcomes.map(({ name = '', path = '' }) => {
     const live = found.get(path)
     if (!live) return { name, there: false, along: [] }
-    const gone = live.kind === 'Namespace' ? inside(live, everything) : owned(live, everything)
-    return { name, there: true, along: counted(gone) }
+    const removed =
+      live.kind === 'Namespace' ? objectsInNamespace(live, watched) : dependentsOf(live, watched)
+    return { name, there: true, along: countByKind(removed) }
   })
 }
 
-function followed({
+function watchedObjects({
   cluster,
 }: Session): readonly { readonly kind: string; readonly object: KubeObject }[] {
   const tables = {
@@ -66,14 +67,14 @@ function followed({
   )
 }
 
-type Followed = ReturnType<typeof followed>
+type WatchedObjects = ReturnType<typeof watchedObjects>
 
-function owned(root: KubeObject, everything: Followed): Followed {
+function dependentsOf(root: KubeObject, watched: WatchedObjects): WatchedObjects {
   const uids = new Set([root.metadata.uid])
-  const found = new Set<Followed[number]>()
+  const found = new Set<WatchedObjects[number]>()
   for (let before = -1; before !== found.size; ) {
     before = found.size
-    for (const entry of everything) {
+    for (const entry of watched) {
       const owners = entry.object.metadata.ownerReferences ?? []
       if (found.has(entry) || !owners.some(({ uid }) => uids.has(uid))) continue
       found.add(entry)
@@ -83,11 +84,11 @@ function owned(root: KubeObject, everything: Followed): Followed {
   return [...found]
 }
 
-function inside(namespace: KubeObject, everything: Followed): Followed {
-  return everything.filter(({ object }) => object.metadata.namespace === namespace.metadata.name)
+function objectsInNamespace(namespace: KubeObject, watched: WatchedObjects): WatchedObjects {
+  return watched.filter(({ object }) => object.metadata.namespace === namespace.metadata.name)
 }
 
-function counted(entries: Followed): Doomed['along'] {
+function countByKind(entries: WatchedObjects): DeletionTarget['along'] {
   const counts = new Map<string, number>()
   for (const { kind } of entries) counts.set(kind, (counts.get(kind) ?? 0) + 1)
   return [...counts].map(([kind, count]) => ({ kind, count }))

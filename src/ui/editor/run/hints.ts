@@ -12,7 +12,7 @@ import { likelyWord } from '../../commands/manifest/likely-word'
 /** Appends a suggested fix to the API server's error message, if one is known. */
 export function withHint(problem: FieldProblem, object: unknown, schema: SchemaData): FieldProblem {
   if (problem.message.startsWith('no matches for kind')) return kindHint(problem, object, schema)
-  return { ...problem, message: hinted(problem.message, hintFor(problem, object, schema)) }
+  return { ...problem, message: appendHint(problem.message, hintFor(problem, object, schema)) }
 }
 
 /**
@@ -22,15 +22,18 @@ export function withHint(problem: FieldProblem, object: unknown, schema: SchemaD
 function kindHint(problem: FieldProblem, object: unknown, schema: SchemaData): FieldProblem {
   const { message } = problem
   const kind = String((object as { readonly kind?: unknown }).kind)
-  const elsewhere = versionsOf(schema, kind)
-  if (elsewhere.length > 0) {
-    return { path: ['apiVersion'], message: hinted(message, `Use ${elsewhere.join(' or ')}.`) }
+  const otherVersions = versionsOf(schema, kind)
+  if (otherVersions.length > 0) {
+    return {
+      path: ['apiVersion'],
+      message: appendHint(message, `Use ${otherVersions.join(' or ')}.`),
+    }
   }
-  const meant = likelyWord(kind, kindsOf(schema))
-  return { ...problem, message: hinted(message, meant && `Did you mean ${meant}?`) }
+  const suggestion = likelyWord(kind, kindsOf(schema))
+  return { ...problem, message: appendHint(message, suggestion && `Did you mean ${suggestion}?`) }
 }
 
-function hinted(message: string, hint: string | undefined): string {
+function appendHint(message: string, hint: string | undefined): string {
   if (!hint) return message
   return `${message}${/[.?!]$/.test(message) ? '' : '.'} ${hint}`
 }
@@ -41,13 +44,13 @@ function hintFor(
   schema: SchemaData,
 ): string | undefined {
   if (/unknown field/.test(message)) {
-    const meant = likelyWord(String(path.at(-1)), fieldsBeside(path, object, schema))
-    return meant && `Did you mean ${meant}?`
+    const suggestion = likelyWord(String(path.at(-1)), siblingFields(path, object, schema))
+    return suggestion && `Did you mean ${suggestion}?`
   }
   if (/cannot unmarshal (number|bool)\b.* of type string/.test(message)) {
     return 'Put the value in quotes.'
   }
-  const value = path.reduce<unknown>(partOf, object)
+  const value = path.reduce<unknown>(childAt, object)
   if (typeof value !== 'string') return undefined
   if (/[“”„‘’‚]/.test(value)) return `This text has curly quotes. ${CURLY_QUOTES}`
   const isQuoted = /cannot unmarshal string .* of type (u?int\d*|float\d*|bool)/.test(message)
@@ -55,7 +58,7 @@ function hintFor(
 }
 
 /** Returns the field names that the schema allows next to the field at `path`. */
-function fieldsBeside(path: FieldPath, object: unknown, schema: SchemaData): readonly string[] {
+function siblingFields(path: FieldPath, object: unknown, schema: SchemaData): readonly string[] {
   const { apiVersion, kind } = object as { readonly apiVersion?: string; readonly kind?: string }
   const root = definitionOf(schema, apiVersion ?? '', kind ?? '')
   const parent = path.slice(0, -1).reduce<SchemaNode | undefined>((node, step) => {
@@ -69,7 +72,7 @@ function fieldsBeside(path: FieldPath, object: unknown, schema: SchemaData): rea
   return Object.keys(resolveNode(schema, parent)?.properties ?? {})
 }
 
-function partOf(value: unknown, step: string | number): unknown {
+function childAt(value: unknown, step: string | number): unknown {
   if (typeof value !== 'object' || value === null || !Object.hasOwn(value, step)) return undefined
   return (value as { readonly [field: string]: unknown })[step]
 }

@@ -3,7 +3,7 @@ import type { ObjectOutcome } from '../../../client/connection'
 import { partsOfPath } from '../../session/object-path'
 import { perSession } from '../../session/per-session'
 import type { Session } from '../../session/session'
-import type { ObjectAt } from './objects'
+import type { LocatedObject } from './objects'
 
 const latest = perSession(() => ({ namespace: 'default' }))
 
@@ -16,9 +16,9 @@ export const kubectlNamespace = (session: Session): string => latest(session).na
  * Infers the namespace of the current kubeconfig context from the API paths of objects that don't
  * specify a namespace.
  */
-export function noteNamespace(
+export function recordDefaultNamespace(
   session: Session,
-  objects: readonly ObjectAt[],
+  objects: readonly LocatedObject[],
   outcomes: readonly ObjectOutcome[],
 ): void {
   for (const { index, path = '' } of outcomes) {

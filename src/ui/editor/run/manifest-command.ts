@@ -22,7 +22,7 @@ const commands = {
 
 export type ManifestAction = keyof typeof commands
 
-interface Typed extends Required<StartedProgram> {
+interface KubectlCommand extends Required<StartedProgram> {
   /** The command line as it appears in the terminal's history. */
   readonly line: string
 }
@@ -31,14 +31,17 @@ interface Typed extends Required<StartedProgram> {
  * Builds the kubectl command for an editor action, as a user would type it. The tab becomes a file
  * of the same name.
  */
-export function commandFor(action: ManifestAction, { name, text, lines }: ManifestText): Typed {
+export function commandFor(
+  action: ManifestAction,
+  { name, text, lines }: ManifestText,
+): KubectlCommand {
   const file = fileOf(name)
   const files = { [file]: text }
   const { verb, flags } = commands[action]
   const kubectl = (source: string) => ['kubectl', verb, '-f', source, ...flags]
   if (!lines) return { command: kubectl(file), line: lineOf(kubectl(file)), files }
-  const cut = lineOf(['sed', '-n', `${lines.first},${lines.last}p`, file])
-  const line = `${cut} | ${lineOf(kubectl('-'))}`
+  const sedCommand = lineOf(['sed', '-n', `${lines.first},${lines.last}p`, file])
+  const line = `${sedCommand} | ${lineOf(kubectl('-'))}`
   return { command: ['bash', '-c', line], line, files }
 }
 
@@ -50,14 +53,14 @@ const fileOf = (name: string) =>
   /^[^./-][^/]*$/.test(name) ? name : `/tmp/tab-${name.replaceAll('/', '-')}`
 
 /** The result of a kubectl command, with one outcome per object. */
-export interface Ran {
+export interface KubectlResult {
   readonly outcomes: readonly ObjectOutcome[]
   readonly warnings: readonly string[]
   /** kubectl's error output. Undefined unless it failed without an error for a specific object. */
   readonly fault?: string
 }
 
-interface Watching {
+interface RunManifestOptions {
   readonly signal: AbortSignal
   onOutcome(count: number): void
 }
@@ -70,8 +73,8 @@ export async function runManifest(
   session: Session,
   action: ManifestAction,
   manifest: ManifestText,
-  { signal, onOutcome }: Watching,
-): Promise<Ran> {
+  { signal, onOutcome }: RunManifestOptions,
+): Promise<KubectlResult> {
   const { line, ...program } = commandFor(action, manifest)
   useTypedLines.getState().add(line)
   for (const [file, text] of Object.entries(program.files)) sharedTexts(session).set(file, text)
@@ -87,11 +90,15 @@ export async function runManifest(
   const { code, errors } = await running.ended
   signal.removeEventListener('abort', running.stop)
   const lines = errors.split('\n')
-  const warnings = lines.filter((one) => one.startsWith(warning))
-  const isTold = code === 0 || signal.aborted || outcomes.some(({ failure }) => failure)
-  const rest = lines.filter((one) => !one.startsWith(warning)).join('\n')
-  const fault = isTold ? {} : { fault: withoutPrefix(rest) }
-  return { outcomes, warnings: warnings.map((one) => one.slice(warning.length)), ...fault }
+  const warnings = lines.filter((one) => one.startsWith(WARNING_PREFIX))
+  const isExplained = code === 0 || signal.aborted || outcomes.some(({ failure }) => failure)
+  const errorOutput = lines.filter((one) => !one.startsWith(WARNING_PREFIX)).join('\n')
+  const errorField = isExplained ? {} : { fault: withoutPrefix(errorOutput) }
+  return {
+    outcomes,
+    warnings: warnings.map((one) => one.slice(WARNING_PREFIX.length)),
+    ...errorField,
+  }
 }
 
-const warning = 'Warning: '
+const WARNING_PREFIX = 'Warning: '

@@ -6,28 +6,28 @@ import type { Message } from './message'
 
 interface Props {
   readonly messages: readonly Message[]
-  onGo(range: TextRange): void
+  onGoTo(range: TextRange): void
   onDismiss(): void
   /** Opens the dry run's diff. Undefined if there are no differences to show. */
   onDifferences?(): void
 }
 
 const SHOWN_MAX = 100
-const SIGNS = { good: CircleCheck, plain: Minus, bad: CircleX, note: Info }
+const ICONS = { good: CircleCheck, plain: Minus, bad: CircleX, note: Info }
 const TONES = { good: 'text-green', plain: 'text-muted', bad: 'text-red', note: 'text-muted' }
 
 /**
  * Lists the results of an editor action, object by object. Errors link to their line in the
  * manifest.
  */
-export function MessageList({ messages, onGo, onDismiss, onDifferences }: Props) {
+export function MessageList({ messages, onGoTo, onDismiss, onDifferences }: Props) {
   const [open, setOpen] = useState(true)
   if (messages.length === 0) return null
   return (
     <div className="flex max-h-[40%] shrink-0 flex-col border-t border-line">
       <div className="flex h-8 shrink-0 items-center gap-1 pr-1 pl-3 text-xs text-muted">
         <span className="truncate" data-testid="outcome">
-          {summary(messages)}
+          {summarizeMessages(messages)}
         </span>
         <span className="ml-auto flex shrink-0 items-center">
           {onDifferences && (
@@ -69,7 +69,7 @@ export function MessageList({ messages, onGo, onDismiss, onDifferences }: Props)
       >
         {messages.slice(0, SHOWN_MAX).map((message, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the list is always replaced as a whole
-          <MessageItem key={index} message={message} onGo={onGo} />
+          <MessageItem key={index} message={message} onGo={onGoTo} />
         ))}
         {messages.length > SHOWN_MAX && (
           <li className="text-muted">{messages.length - SHOWN_MAX} more</li>
@@ -79,13 +79,19 @@ export function MessageList({ messages, onGo, onDismiss, onDifferences }: Props)
   )
 }
 
-function MessageItem({ message, onGo }: { readonly message: Message; onGo: Props['onGo'] }) {
+function MessageItem({
+  message,
+  onGo: onGoTo,
+}: {
+  readonly message: Message
+  onGo: Props['onGoTo']
+}) {
   const { tone, text, range, subject } = message
   const select = useUi((state) => state.select)
-  const Sign = SIGNS[tone]
+  const Icon = ICONS[tone]
   return (
     <li className={`flex items-start gap-2 py-0.5 ${TONES[tone]}`} data-tone={tone}>
-      <Sign size={14} aria-hidden className="mt-1 shrink-0" />
+      <Icon size={14} aria-hidden className="mt-1 shrink-0" />
       <span className="min-w-0 break-words">
         {subject ? (
           <button
@@ -105,7 +111,7 @@ function MessageItem({ message, onGo }: { readonly message: Message; onGo: Props
             <button
               type="button"
               className="rounded font-medium whitespace-nowrap text-accent underline underline-offset-2"
-              onClick={() => onGo(range)}
+              onClick={() => onGoTo(range)}
             >
               line {range.startLine}
             </button>
@@ -117,7 +123,7 @@ function MessageItem({ message, onGo }: { readonly message: Message; onGo: Props
 }
 
 /** Counts messages by outcome, for example `2 created, 1 refused`. */
-export function summary(messages: readonly Message[]): string {
+export function summarizeMessages(messages: readonly Message[]): string {
   const counts = new Map<string, number>()
   for (const { word } of messages) if (word) counts.set(word, (counts.get(word) ?? 0) + 1)
   const text = [...counts].map(([word, count]) => `${count} ${word}`).join(', ')

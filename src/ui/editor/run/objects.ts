@@ -4,7 +4,7 @@ import type { LineSpan } from '../text/text-editor'
 import type { Message } from './message'
 
 /** One object of a manifest, with its position in the text. */
-export interface ObjectAt {
+export interface LocatedObject {
   readonly document: number
   /** The object's path inside its YAML document: empty, or the path to an item of a List. */
   readonly at: readonly (string | number)[]
@@ -12,11 +12,11 @@ export interface ObjectAt {
   readonly range: TextRange
 }
 
-export type Reading =
+export type ParseObjectsResult =
   | {
       readonly ok: true
       /** The manifest's objects, in the order in which kubectl processes them. */
-      readonly objects: readonly ObjectAt[]
+      readonly objects: readonly LocatedObject[]
       /** The full line span of the selected documents. Undefined if the whole manifest is used. */
       readonly lines?: LineSpan
     }
@@ -26,23 +26,23 @@ export type Reading =
  * Parses a manifest and returns its objects, or only those in the documents that `span` overlaps. A
  * parse error anywhere fails the whole manifest.
  */
-export async function readObjects(
+export async function parseManifestObjects(
   client: ManifestClient,
   text: string,
   span?: LineSpan,
-): Promise<Reading> {
+): Promise<ParseObjectsResult> {
   const parsed = await client.parse(text)
   if (parsed.faults.length > 0) {
-    const faults = parsed.faults.map(
+    const errors = parsed.faults.map(
       ({ message, range }): Message => ({ tone: 'bad', text: message, range }),
     )
-    return { ok: false, messages: [...faults, { tone: 'plain', text: 'Nothing was applied.' }] }
+    return { ok: false, messages: [...errors, { tone: 'plain', text: 'Nothing was applied.' }] }
   }
   const documents = parsed.documents.filter(
     ({ lines }) => !span || (lines.first <= span.last && lines.last >= span.first),
   )
   const objects = documents.flatMap(({ index, value, range }) =>
-    objectsIn(value, { document: index, at: [], range }),
+    flattenLists(value, { document: index, at: [], range }),
   )
   const [first] = documents
   if (!first || objects.length === 0) {
@@ -55,11 +55,15 @@ export async function readObjects(
 }
 
 /** Flattens a List into its items, as kubectl does. */
-function objectsIn(value: unknown, place: Omit<ObjectAt, 'value'>): readonly ObjectAt[] {
+function flattenLists(
+  value: unknown,
+  location: Omit<LocatedObject, 'value'>,
+): readonly LocatedObject[] {
   const fields = (value ?? {}) as ManifestDocument['value']
   const { kind, items } = fields
-  if (!String(kind).endsWith('List') || !Array.isArray(items)) return [{ ...place, value: fields }]
+  if (!String(kind).endsWith('List') || !Array.isArray(items))
+    return [{ ...location, value: fields }]
   return items.flatMap((item: unknown, number) =>
-    objectsIn(item, { ...place, at: [...place.at, 'items', number] }),
+    flattenLists(item, { ...location, at: [...location.at, 'items', number] }),
   )
 }

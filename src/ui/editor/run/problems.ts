@@ -3,7 +3,7 @@ import { type FieldProblem, fieldProblems } from '../../commands/manifest/field-
 import { loadSchema } from '../../commands/manifest/kubernetes-schema'
 import type { Place } from '../../commands/manifest/manifest-client'
 import { withHint } from './hints'
-import type { ObjectAt } from './objects'
+import type { LocatedObject } from './objects'
 
 interface Problem {
   readonly text: string
@@ -20,26 +20,28 @@ interface Problem {
  * Converts failed outcomes to one problem per invalid field, with a suggested fix if one is known.
  */
 export async function problemsOf(
-  refused: readonly ObjectOutcome[],
-  objects: readonly ObjectAt[],
+  failed: readonly ObjectOutcome[],
+  objects: readonly LocatedObject[],
 ): Promise<readonly Problem[]> {
-  if (refused.length === 0) return []
+  if (failed.length === 0) return []
   const schema = await loadSchema()
-  return refused.flatMap(({ index, name, failure = {} }): readonly Problem[] => {
+  return failed.flatMap(({ index, name, failure = {} }): readonly Problem[] => {
     const { document = -1, at = [], value = {} } = objects[index] ?? {}
     const label = name ?? (value.metadata as { readonly name?: unknown } | undefined)?.name
-    const say = (message: string) => (label ? `${label}: ${message}` : message)
+    const withLabel = (message: string) => (label ? `${label}: ${message}` : message)
     if (failure.code === 0) {
-      const why = failure.message ?? 'no connection'
-      const text = say(`The API server didn't respond: ${why}. The change may not be applied.`)
-      return [{ text, place: nowhere, word: 'unanswered' }]
+      const reason = failure.message ?? 'no connection'
+      const text = withLabel(
+        `The API server didn't respond: ${reason}. The change may not be applied.`,
+      )
+      return [{ text, place: NO_LOCATION, word: 'unanswered' }]
     }
     return fieldProblems(failure, value).map((problem: FieldProblem, position) => {
       const { path, message } = withHint(problem, value, schema)
       const word = position === 0 ? { word: 'refused' } : {}
-      return { text: say(message), place: { document, path: [...at, ...path] }, ...word }
+      return { text: withLabel(message), place: { document, path: [...at, ...path] }, ...word }
     })
   })
 }
 
-const nowhere: Place = { document: -1, path: [] }
+const NO_LOCATION: Place = { document: -1, path: [] }

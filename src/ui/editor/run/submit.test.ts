@@ -10,11 +10,11 @@ import { lab as labStore } from '../../kinds/machine/lab-fixture'
 import type { Session as PageSession } from '../../session/session'
 import { sessionFixture } from '../../session/session-fixture'
 import type { LineSpan } from '../text/text-editor'
-import { foundObjects, whatGoes } from './deletion'
+import { fetchLiveObjects, previewDeletion } from './deletion'
 import { kubectlNamespace } from './kubectl-namespace'
 import type { ManifestAction } from './manifest-command'
-import { readObjects } from './objects'
-import { submit, type Work } from './submit'
+import { parseManifestObjects } from './objects'
+import { type SubmitOptions, submit } from './submit'
 
 let engine: Session
 let session: PageSession
@@ -25,8 +25,8 @@ const client = {
     manifest = parseManifest(text)
     return manifest
   },
-  locate: async (places: readonly { document: number; path: readonly (string | number)[] }[]) =>
-    places.map(({ document, path }) => manifest.locate(document, path)),
+  locate: async (locations: readonly { document: number; path: readonly (string | number)[] }[]) =>
+    locations.map(({ document, path }) => manifest.locate(document, path)),
 } as unknown as ManifestClient
 
 beforeAll(async () => {
@@ -40,26 +40,26 @@ beforeAll(async () => {
 afterAll(() => engine.close())
 beforeEach(endSession)
 
-interface Doing extends Partial<Pick<Work, 'deleted' | 'signal' | 'onProgress'>> {
+interface RunOptions extends Partial<Pick<SubmitOptions, 'deleted' | 'signal' | 'onProgress'>> {
   readonly span?: LineSpan
 }
 
-async function run(action: ManifestAction, text: string, { span, ...more }: Doing = {}) {
-  const reading = await readObjects(client, text, span)
-  if (!reading.ok) expect.fail(JSON.stringify(reading.messages))
-  const { objects, lines } = reading
+async function run(action: ManifestAction, text: string, { span, ...overrides }: RunOptions = {}) {
+  const parsed = await parseManifestObjects(client, text, span)
+  if (!parsed.ok) expect.fail(JSON.stringify(parsed.messages))
+  const { objects, lines } = parsed
   return submit(session, client, {
     action,
     objects,
     manifest: { name: 'web.yaml', text, lines },
     signal: new AbortController().signal,
     onProgress: () => {},
-    ...more,
+    ...overrides,
   })
 }
 
-const told = async (...doing: Parameters<typeof run>) =>
-  (await run(...doing)).messages.map(({ text, range }) =>
+const runForMessages = async (...args: Parameters<typeof run>) =>
+  (await run(...args)).messages.map(({ text, range }) =>
     range ? `${range.startLine}: ${text}` : text,
   )
 
@@ -71,7 +71,7 @@ const stored = async (name: string) => {
   return status === 200 ? (body as { data?: object }).data : status
 }
 /** Advances virtual time so that Undo's requests can complete, then reads the ConfigMap. */
-const later = async (name: string) => {
+const storedAfterAdvance = async (name: string) => {
   await engine.command([{ type: 'advance', by: '1s' }])
   return stored(name)
 }
@@ -79,7 +79,7 @@ const lastLine = () => useTypedLines.getState().lines.at(-1)
 
 describe('the editor', () => {
   it("runs kubectl on the tab's file and reports the outcome of each object", async () => {
-    expect(await told('apply', config('tea', 'x'))).toEqual(['configmap/tea created'])
+    expect(await runForMessages('apply', config('tea', 'x'))).toEqual(['configmap/tea created'])
     expect(lastLine()).toBe('kubectl apply -f web.yaml')
     const text = `${config('tea', 'x')}---\n${config('milk', 'x')}`
     const seen: number[] = []
@@ -106,14 +106,14 @@ describe('the editor', () => {
 
   it('applies only the selected documents', async () => {
     const text = ['one', 'two', 'three'].map((name) => config(name, 'x')).join('---\n')
-    expect(await told('apply', text, { span: { first: 10, last: 16 } })).toEqual([
+    expect(await runForMessages('apply', text, { span: { first: 10, last: 16 } })).toEqual([
       'configmap/two created',
       'configmap/three created',
     ])
     expect(lastLine()).toBe('sed -n 8,20p web.yaml | kubectl apply -f -')
     expect(await stored('one')).toBe(404)
-    const wrong = text.replace('name: two\ndata:\n  a: x', 'name: two\ndata:\n  a: 5')
-    expect(await told('apply', wrong, { span: { first: 9, last: 10 } })).toEqual([
+    const invalid = text.replace('name: two\ndata:\n  a: x', 'name: two\ndata:\n  a: 5')
+    expect(await runForMessages('apply', invalid, { span: { first: 9, last: 10 } })).toEqual([
       expect.stringMatching(
         /^13: configmap\/two: .*cannot unmarshal number.* Put the value in quo/,
       ),
@@ -124,7 +124,7 @@ describe('the editor', () => {
     await run('apply', config('back', 'x'))
     await run('apply', `${config('back', 'z')}---\n${config('new', 'z')}`)
     undoLatest()
-    await expect.poll(() => later('back')).toEqual({ a: 'x' })
+    await expect.poll(() => storedAfterAdvance('back')).toEqual({ a: 'x' })
     expect(await stored('new')).toBe(404)
   })
 
@@ -133,26 +133,26 @@ describe('the editor', () => {
     const text = `${config('gone', 'x')}---\n${config('never', 'x')}`
     const { outcomes, messages } = await run('delete-preview', text)
     expect(messages.map(({ text: one }) => one)).toContain('configmap/never not found')
-    const deleted = await foundObjects(session, outcomes)
-    expect(whatGoes(session, outcomes, deleted)).toEqual([
+    const deleted = await fetchLiveObjects(session, outcomes)
+    expect(previewDeletion(session, outcomes, deleted)).toEqual([
       { name: 'configmap/gone', there: true, along: [] },
       { name: 'configmap/never', there: false, along: [] },
     ])
     expect(await stored('gone')).toEqual({ a: 'x' })
-    expect(await told('delete', text, { deleted })).toEqual([
+    expect(await runForMessages('delete', text, { deleted })).toEqual([
       'configmap/gone deleted',
       'configmap/never not found',
     ])
     expect(lastLine()).toBe('kubectl delete -f web.yaml --wait=false')
     undoLatest()
-    await expect.poll(() => later('gone')).toEqual({ a: 'x' })
+    await expect.poll(() => storedAfterAdvance('gone')).toEqual({ a: 'x' })
   })
 
   it('stops applying when canceled', async () => {
-    const calling = new AbortController()
+    const controller = new AbortController()
     const text = Array.from({ length: 30 }, (_, at) => config(`many-${at}`, 'x')).join('---\n')
-    const onProgress = (done: number) => done === 3 && calling.abort()
-    const [first] = await told('apply', text, { signal: calling.signal, onProgress })
+    const onProgress = (done: number) => done === 3 && controller.abort()
+    const [first] = await runForMessages('apply', text, { signal: controller.signal, onProgress })
     expect(first).toMatch(/^Canceled after \d+ of 30 objects\. The rest weren't applied\.$/)
     await engine.command([{ type: 'advance', by: '2s' }])
     expect(await stored('many-29')).toBe(404)
@@ -206,7 +206,7 @@ describe('a rejected object is reported at its line, with a suggested fix', () =
       /^5: configmap\/x: namespaces "far" not found$/,
     ],
   ])('%s', async (text, message) => {
-    expect(await told('apply', text)).toEqual([expect.stringMatching(message)])
+    expect(await runForMessages('apply', text)).toEqual([expect.stringMatching(message)])
   })
 })
 

@@ -6,16 +6,16 @@ import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import type { TextRange } from '../../commands/manifest/parse-manifest'
 import { subjectOfPath } from '../../session/object-path'
 import type { Session } from '../../session/session'
-import { noteNamespace } from './kubectl-namespace'
+import { recordDefaultNamespace } from './kubectl-namespace'
 import { type ManifestAction, type ManifestText, runManifest } from './manifest-command'
 import type { Message } from './message'
-import type { ObjectAt } from './objects'
+import type { LocatedObject } from './objects'
 import { problemsOf } from './problems'
 
-export interface Work {
+export interface SubmitOptions {
   readonly action: ManifestAction
   readonly manifest: ManifestText
-  readonly objects: readonly ObjectAt[]
+  readonly objects: readonly LocatedObject[]
   /** The live objects that a delete will remove, by API path, so that Undo can recreate them. */
   readonly deleted?: ReadonlyMap<string, KubeObject>
   readonly signal: AbortSignal
@@ -40,7 +40,7 @@ export interface Submission {
   readonly messages: readonly Message[]
   readonly previews: readonly Preview[]
   /** The objects that the API server accepted. */
-  readonly taken: readonly ObjectAt[]
+  readonly accepted: readonly LocatedObject[]
   readonly outcomes: readonly ObjectOutcome[]
 }
 
@@ -51,56 +51,56 @@ export interface Submission {
 export async function submit(
   session: Session,
   client: ManifestClient,
-  work: Work,
+  options: SubmitOptions,
 ): Promise<Submission> {
-  const { action, manifest, objects, signal } = work
+  const { action, manifest, objects, signal } = options
   const since = session.lab.get()?.time
   const { outcomes, warnings, fault } = await runManifest(session, action, manifest, {
     signal,
-    onOutcome: work.onProgress,
+    onOutcome: options.onProgress,
   })
-  noteNamespace(session, objects, outcomes)
-  const done = outcomes.filter(({ operation }) => operation !== undefined)
-  const refused = outcomes.filter(({ failure }) => failure)
-  if (action === 'apply' || action === 'delete') noteChanges(session, work, done, since)
+  recordDefaultNamespace(session, objects, outcomes)
+  const succeeded = outcomes.filter(({ operation }) => operation !== undefined)
+  const failed = outcomes.filter(({ failure }) => failure)
+  if (action === 'apply' || action === 'delete') notifyChanges(session, options, succeeded, since)
   // NotFound is not an error for a delete, since the object is already gone.
-  const isGone = ({ failure }: ObjectOutcome) =>
+  const isAlreadyDeleted = ({ failure }: ObjectOutcome) =>
     failure?.reason === 'NotFound' && action.startsWith('delete')
   const problems = await problemsOf(
-    refused.filter((outcome) => !isGone(outcome)),
+    failed.filter((outcome) => !isAlreadyDeleted(outcome)),
     objects,
   )
   const ranges = await client.locate(problems.map(({ place }) => place))
   const isCancelled = signal.aborted && outcomes.length < objects.length
   return {
     messages: [
-      ...(isCancelled ? [cancelled(outcomes.length, objects.length)] : []),
+      ...(isCancelled ? [canceledMessage(outcomes.length, objects.length)] : []),
       ...(fault === undefined ? [] : [{ tone: 'bad', text: fault } as const]),
       ...problems.map(
         ({ text, word }, at): Message => ({ tone: 'bad', text, word, range: ranges[at] }),
       ),
-      ...done.map((outcome) => messageOf(outcome, action)),
-      ...refused.filter(isGone).map(missing),
+      ...succeeded.map((outcome) => messageOf(outcome, action)),
+      ...failed.filter(isAlreadyDeleted).map(notFoundMessage),
       ...warnings.map((text): Message => ({ tone: 'note', text })),
     ],
-    previews: done.flatMap((outcome) => previewOf(outcome, objects)),
-    taken: done.flatMap(({ index }) => objects[index] ?? []),
+    previews: succeeded.flatMap((outcome) => previewOf(outcome, objects)),
+    accepted: succeeded.flatMap(({ index }) => objects[index] ?? []),
     outcomes,
   }
 }
 
-const cancelled = (done: number, all: number): Message => ({
+const canceledMessage = (done: number, all: number): Message => ({
   tone: 'plain',
   text: `Canceled after ${done} of ${all} objects. The rest weren't applied.`,
 })
 
-const missing = ({ name = '' }: ObjectOutcome): Message => ({
+const notFoundMessage = ({ name = '' }: ObjectOutcome): Message => ({
   tone: 'plain',
   text: `${name} not found`,
   word: 'not found',
 })
 
-function previewOf(outcome: ObjectOutcome, objects: readonly ObjectAt[]): readonly Preview[] {
+function previewOf(outcome: ObjectOutcome, objects: readonly LocatedObject[]): readonly Preview[] {
   const { index, name = '', operation: verb = '', before: live, after: result } = outcome
   const object = objects[index]
   return object ? [{ name, verb, live, result, manifest: object.value, range: object.range }] : []
@@ -113,7 +113,7 @@ const NOTES_MAX = 5
  */
 export function noteMessages(
   notes: readonly Note[],
-  objects: readonly ObjectAt[],
+  objects: readonly LocatedObject[],
 ): readonly Message[] {
   const sent = new Set(objects.map(({ document }) => document))
   const byField = new Map<string, Note[]>()
@@ -150,19 +150,22 @@ function messageOf(
   return { tone: changed ? 'good' : 'plain', text: `${name} ${verb}`, word: verb, subject }
 }
 
-const NOTED_MAX = 3
+const NAMED_CHANGES_MAX = 3
 
 /** Notifies the user of the objects that changed, and offers Undo. */
-function noteChanges(
+function notifyChanges(
   session: Session,
-  { action, deleted }: Work,
+  { action, deleted }: SubmitOptions,
   done: readonly ObjectOutcome[],
   since: number | undefined,
 ): void {
   const changed = done.filter(({ operation }) => operation !== 'unchanged')
   if (changed.length === 0) return
-  const named = changed.slice(0, NOTED_MAX).map(({ name, operation }) => `${name} ${operation}`)
-  const more = changed.length > NOTED_MAX ? ` and ${changed.length - NOTED_MAX} more` : ''
+  const named = changed
+    .slice(0, NAMED_CHANGES_MAX)
+    .map(({ name, operation }) => `${name} ${operation}`)
+  const more =
+    changed.length > NAMED_CHANGES_MAX ? ` and ${changed.length - NAMED_CHANGES_MAX} more` : ''
   notifyWritten(session, {
     text: `${named.join(', ')}${more}`,
     since,

@@ -13,7 +13,7 @@ interface ExclusiveRun {
   readonly busy?: Busy
   setBusy(busy: Busy): void
   /** Runs `work` unless another action is in progress, in which case it does nothing. */
-  alone(action: Busy['action'], work: (signal: AbortSignal) => Promise<void>): Promise<void>
+  runExclusive(action: Busy['action'], work: (signal: AbortSignal) => Promise<void>): Promise<void>
   cancel(): void
 }
 
@@ -23,17 +23,17 @@ export function useExclusiveRun(): ExclusiveRun {
   const [busy, setBusy] = useState<Busy>()
   const cancel = useCallback(() => controller.current?.abort(), [])
   useEffect(() => cancel, [cancel])
-  const alone = useCallback<ExclusiveRun['alone']>(async (action, work) => {
+  const runExclusive = useCallback<ExclusiveRun['runExclusive']>(async (action, work) => {
     if (controller.current) return
-    const own = new AbortController()
-    controller.current = own
+    const abortController = new AbortController()
+    controller.current = abortController
     setBusy({ action, done: 0, total: 0 })
     try {
-      await work(own.signal)
+      await work(abortController.signal)
     } finally {
       controller.current = undefined
       setBusy(undefined)
     }
   }, [])
-  return { busy, setBusy, alone, cancel }
+  return { busy, setBusy, runExclusive, cancel }
 }

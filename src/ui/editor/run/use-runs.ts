@@ -8,17 +8,19 @@ import { selectedSpan } from '../text/documents'
 import type { TextEditor } from '../text/text-editor'
 import { textKind } from '../text/text-kind'
 import { buildImage, suggestedImageName } from './build'
-import { type Doomed, foundObjects, whatGoes } from './deletion'
+import { type DeletionTarget, fetchLiveObjects, previewDeletion } from './deletion'
 import type { Message } from './message'
-import { readObjects } from './objects'
-import { noteMessages, type Preview, submit, type Work } from './submit'
+import { parseManifestObjects } from './objects'
+import { noteMessages, type Preview, type SubmitOptions, submit } from './submit'
 import { type Busy, type RunAction, useExclusiveRun } from './use-exclusive-run'
-import { type Outcomes, type Settle, useOutcomes } from './use-outcomes'
+import { type Outcomes, type SetOutcome, useOutcomes } from './use-outcomes'
 
-type Task = Pick<Work, 'manifest' | 'objects' | 'deleted'> & { readonly tab: string }
+type ActionInput = Pick<SubmitOptions, 'manifest' | 'objects' | 'deleted'> & {
+  readonly tab: string
+}
 
-interface Deletion extends Task {
-  readonly doomed: readonly Doomed[]
+interface PendingDeletion extends ActionInput {
+  readonly targets: readonly DeletionTarget[]
 }
 
 export interface Runs {
@@ -26,7 +28,7 @@ export interface Runs {
   readonly busy?: Busy
   readonly outcomes: Outcomes
   /** A delete that is waiting for the user's confirmation. Undefined if there is none. */
-  readonly deletion?: Deletion
+  readonly deletion?: PendingDeletion
   /**
    * Starts an action on the active tab. For a Dockerfile, every action prompts for an image name
    * and builds the image.
@@ -34,7 +36,7 @@ export interface Runs {
   start(action: RunAction): void
   format(): void
   confirmDeletion(): void
-  dropDeletion(): void
+  cancelDeletion(): void
   cancel(): void
   dismiss(tab: string): void
 }
@@ -49,71 +51,75 @@ export function useRuns(
 ): Runs {
   const session = useSession()
   const client = useManifestClient()
-  const { busy, setBusy, alone, cancel } = useExclusiveRun()
-  const [outcomes, settle] = useOutcomes(editor)
-  const [deletion, setDeletion] = useState<Deletion>()
+  const { busy, setBusy, runExclusive, cancel } = useExclusiveRun()
+  const [outcomes, setOutcome] = useOutcomes(editor)
+  const [deletion, setDeletion] = useState<PendingDeletion>()
 
-  const send = async (action: RunAction, { tab, ...work }: Task, signal: AbortSignal) => {
+  const send = async (action: RunAction, { tab, ...work }: ActionInput, signal: AbortSignal) => {
     const { text } = work.manifest
     const onProgress = progressOf(action, work)
     const run = { ...work, action, signal, onProgress }
-    const { messages, previews, taken } = await submit(session, client, run)
+    const { messages, previews, accepted } = await submit(session, client, run)
     const found = action === 'apply' ? await client.notes(text, session.spec.provider) : undefined
-    const notes = found ? noteMessages(found.notes, taken) : []
-    settle(tab, [...messages, ...notes], action === 'dry-run' ? previews : [])
+    const notes = found ? noteMessages(found.notes, accepted) : []
+    setOutcome(tab, [...messages, ...notes], action === 'dry-run' ? previews : [])
     const changes = previews.filter(({ verb }) => verb === 'created' || verb === 'configured')
     if (action === 'dry-run' && changes.length > 0) onPreview(previews)
   }
 
   const progressOf =
-    (action: RunAction, { objects }: Pick<Work, 'objects'>) =>
+    (action: RunAction, { objects }: Pick<SubmitOptions, 'objects'>) =>
     (done: number) =>
       setBusy({ action, done, total: objects.length })
 
   /** Dry-runs the delete and, if any of the objects exist, opens the confirmation dialog. */
-  const preview = async (task: Task, signal: AbortSignal) => {
-    const onProgress = progressOf('delete', task)
-    const run = { ...task, action: 'delete-preview', signal, onProgress } as const
+  const previewDelete = async (input: ActionInput, signal: AbortSignal) => {
+    const onProgress = progressOf('delete', input)
+    const run = { ...input, action: 'delete-preview', signal, onProgress } as const
     const { messages, outcomes } = await submit(session, client, run)
-    const deleted = await foundObjects(session, outcomes)
-    if (signal.aborted || deleted.size === 0) return settle(task.tab, messages)
-    setDeletion({ ...task, deleted, doomed: whatGoes(session, outcomes, deleted) })
+    const deleted = await fetchLiveObjects(session, outcomes)
+    if (signal.aborted || deleted.size === 0) return setOutcome(input.tab, messages)
+    setDeletion({ ...input, deleted, targets: previewDeletion(session, outcomes, deleted) })
   }
 
   const build = (image: string) => {
-    void alone('build', async () => {
+    void runExclusive('build', async () => {
       const { tabs } = useTabs.getState()
       const tab = activeTab(useTabs.getState())
-      settle(tab.id, [])
-      settle(tab.id, await buildImage(session, image, { tab, tabs }))
+      setOutcome(tab.id, [])
+      setOutcome(tab.id, await buildImage(session, image, { tab, tabs }))
     })
   }
 
   const start = (action: RunAction) => {
     const current = editor.current
     if (!current) return
-    const shown = activeTab(useTabs.getState())
-    if (textKind(shown) === 'dockerfile') {
-      const ask = { kind: 'build-image', image: suggestedImageName(session), build } as const
-      useActionDialog.getState().ask(ask)
+    const currentTab = activeTab(useTabs.getState())
+    if (textKind(currentTab) === 'dockerfile') {
+      const dialog = { kind: 'build-image', image: suggestedImageName(session), build } as const
+      useActionDialog.getState().ask(dialog)
       return
     }
-    void alone(action, async (signal) => {
-      const { id: tab, name } = shown
-      settle(tab, [])
+    void runExclusive(action, async (signal) => {
+      const { id: tab, name } = currentTab
+      setOutcome(tab, [])
       const text = current.text()
-      const reading = await readObjects(client, text, selectedSpan(text, current.selection()))
-      if (!reading.ok) return settle(tab, reading.messages)
-      const { objects, lines } = reading
-      const task = { tab, objects, manifest: { name, text, lines } }
-      await (action === 'delete' ? preview(task, signal) : send(action, task, signal))
+      const parsed = await parseManifestObjects(
+        client,
+        text,
+        selectedSpan(text, current.selection()),
+      )
+      if (!parsed.ok) return setOutcome(tab, parsed.messages)
+      const { objects, lines } = parsed
+      const input = { tab, objects, manifest: { name, text, lines } }
+      await (action === 'delete' ? previewDelete(input, signal) : send(action, input, signal))
     })
   }
 
   const confirmDeletion = () => {
     if (!deletion) return
     setDeletion(undefined)
-    void alone('delete', (signal) => send('delete', deletion, signal))
+    void runExclusive('delete', (signal) => send('delete', deletion, signal))
   }
 
   return {
@@ -122,11 +128,11 @@ export function useRuns(
     outcomes,
     deletion,
     start,
-    format: () => void format(editor.current, client, settle),
+    format: () => void format(editor.current, client, setOutcome),
     confirmDeletion,
-    dropDeletion: () => setDeletion(undefined),
+    cancelDeletion: () => setDeletion(undefined),
     cancel,
-    dismiss: (tab) => settle(tab, []),
+    dismiss: (tab) => setOutcome(tab, []),
   }
 }
 
@@ -139,21 +145,21 @@ function useManifestClient(): ManifestClient {
 async function format(
   editor: TextEditor | undefined,
   client: ManifestClient,
-  settle: Settle,
+  setOutcome: SetOutcome,
 ): Promise<void> {
   if (!editor) return
   const tab = useTabs.getState().active
   const before = editor.text()
   if (textKind(activeTab(useTabs.getState())) !== 'manifest') {
-    settle(tab, [{ tone: 'plain', text: 'Only manifests can be formatted.' }])
+    setOutcome(tab, [{ tone: 'plain', text: 'Only manifests can be formatted.' }])
     return
   }
   const formatted = await client.format(before)
   if (!formatted.ok) {
-    const faults = formatted.faults.map(
+    const errors = formatted.faults.map(
       ({ message, range }): Message => ({ tone: 'bad', text: message, range }),
     )
-    settle(tab, [...faults, { tone: 'plain', text: "The manifest wasn't formatted." }])
+    setOutcome(tab, [...errors, { tone: 'plain', text: "The manifest wasn't formatted." }])
   } else if (useTabs.getState().active === tab && editor.text() === before) {
     editor.replace(formatted.text)
     announce('Manifest formatted')

@@ -31,10 +31,10 @@ interface StoredIndex {
   readonly active: string
 }
 
-const INDEX = 'kubarium.editor.tabs'
-const TAB = 'kubarium.editor.tab.'
+const INDEX_KEY = 'kubarium.editor.tabs'
+const TAB_KEY_PREFIX = 'kubarium.editor.tab.'
 
-export const START: Cursor = { line: 1, column: 1, scrollTop: 0 }
+export const START_CURSOR: Cursor = { line: 1, column: 1, scrollTop: 0 }
 
 /**
  * Returns a short fingerprint of a string (its length and FNV-1a hash), to detect changes without
@@ -70,53 +70,53 @@ function read(key: string): unknown {
  * The text that this window last read or wrote, by storage id. Used to detect writes by other
  * windows, which share the same tabs.
  */
-const known = new Map<string, string>()
+const lastSyncedTexts = new Map<string, string>()
 /**
  * Maps a tab id to a new storage id after another window has written different text under the
  * original id.
  */
-const places = new Map<string, string>()
+const forkedStorageIds = new Map<string, string>()
 
-const placeOf = (id: string) => places.get(id) ?? id
+const storageIdOf = (id: string) => forkedStorageIds.get(id) ?? id
 
 /**
  * Returns the stored text if another window has changed it since this window's last access,
  * otherwise undefined.
  */
-function othersText(place: string): string | undefined {
-  const text = tabOf(read(TAB + place))[0]?.text
-  return text === known.get(place) ? undefined : text
+function textFromOtherWindow(storageId: string): string | undefined {
+  const text = parseStoredTab(read(TAB_KEY_PREFIX + storageId))[0]?.text
+  return text === lastSyncedTexts.get(storageId) ? undefined : text
 }
 
 /**
  * Persists a tab without overwriting another window's edits: on a conflict, both versions are
  * stored. Returns false if the write fails.
  */
-export function keepTab(tab: Tab): boolean {
-  const place = placeOf(tab.id)
-  const theirs = othersText(place)
+export function persistTab(tab: Tab): boolean {
+  const storageId = storageIdOf(tab.id)
+  const theirs = textFromOtherWindow(storageId)
   if (theirs !== undefined && theirs !== tab.text) {
-    if (tab.text === known.get(place)) return true
-    places.set(tab.id, `${tab.id}-${Date.now().toString(36)}`)
+    if (tab.text === lastSyncedTexts.get(storageId)) return true
+    forkedStorageIds.set(tab.id, `${tab.id}-${Date.now().toString(36)}`)
   }
-  const id = placeOf(tab.id)
-  const isKept = write(TAB + id, { ...tab, id })
-  if (isKept) known.set(id, tab.text)
-  return isKept
+  const id = storageIdOf(tab.id)
+  const isPersisted = write(TAB_KEY_PREFIX + id, { ...tab, id })
+  if (isPersisted) lastSyncedTexts.set(id, tab.text)
+  return isPersisted
 }
 
-export function keepIndex(order: readonly string[], active: string): boolean {
-  return write(INDEX, {
-    order: order.map(placeOf),
-    active: placeOf(active),
+export function persistTabOrder(order: readonly string[], active: string): boolean {
+  return write(INDEX_KEY, {
+    order: order.map(storageIdOf),
+    active: storageIdOf(active),
   } satisfies StoredIndex)
 }
 
-export function forgetTab(id: string): void {
-  const place = placeOf(id)
-  if (othersText(place) !== undefined) return
+export function removeStoredTab(id: string): void {
+  const storageId = storageIdOf(id)
+  if (textFromOtherWindow(storageId) !== undefined) return
   try {
-    browserStorage().removeItem(TAB + place)
+    browserStorage().removeItem(TAB_KEY_PREFIX + storageId)
   } catch {
     // Browser storage is blocked, so there is nothing to remove.
   }
@@ -127,29 +127,31 @@ export function forgetTab(id: string): void {
  * lose the others. Tabs that another window wrote are included even if the index lacks them.
  */
 export function readTabs(): { readonly tabs: readonly Tab[]; readonly active: string } {
-  const index = (read(INDEX) ?? {}) as Partial<StoredIndex>
+  const index = (read(INDEX_KEY) ?? {}) as Partial<StoredIndex>
   const order = Array.isArray(index.order) ? index.order : []
-  const rest = keptIds().filter((id) => !order.includes(id))
-  const tabs = [...order, ...rest].flatMap((id) => tabOf(read(TAB + String(id))))
-  for (const { id, text } of tabs) known.set(id, text)
+  const unindexed = storedIds().filter((id) => !order.includes(id))
+  const tabs = [...order, ...unindexed].flatMap((id) =>
+    parseStoredTab(read(TAB_KEY_PREFIX + String(id))),
+  )
+  for (const { id, text } of tabs) lastSyncedTexts.set(id, text)
   return { tabs, active: String(index.active ?? '') }
 }
 
-function keptIds(): readonly string[] {
+function storedIds(): readonly string[] {
   try {
     return Object.keys(browserStorage())
-      .filter((key) => key.startsWith(TAB))
-      .map((key) => key.slice(TAB.length))
+      .filter((key) => key.startsWith(TAB_KEY_PREFIX))
+      .map((key) => key.slice(TAB_KEY_PREFIX.length))
       .sort()
   } catch {
     return []
   }
 }
 
-function tabOf(value: unknown): readonly Tab[] {
+function parseStoredTab(value: unknown): readonly Tab[] {
   const { id, name, text, origin, cursor, watch, head } = (value ?? {}) as Partial<Tab>
   if (typeof id !== 'string' || typeof name !== 'string' || typeof text !== 'string') return []
-  const { line = 1, column = 1, scrollTop = 0 } = cursor ?? START
+  const { line = 1, column = 1, scrollTop = 0 } = cursor ?? START_CURSOR
   return [
     { id, name, text, origin: origin ?? '', cursor: { line, column, scrollTop }, watch, head },
   ]

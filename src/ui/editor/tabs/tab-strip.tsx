@@ -5,10 +5,10 @@ import { CloseDialog } from './close-dialog'
 import { RenameDialog } from './rename-dialog'
 import { TabMenu } from './tab-menu'
 import type { Tab } from './tab-storage'
-import { isWritten, useTabs } from './tabs'
+import { isEdited, useTabs } from './tabs'
 
 /** The DOM id of the tab panel that shows the active tab's text. */
-export const TAB_PANEL = 'manifest-text'
+export const TAB_PANEL_ID = 'manifest-text'
 
 export const tabElementId = (id: string): string => `manifest-tab-${id}`
 
@@ -35,9 +35,9 @@ export function TabStrip({ onEnter }: { onEnter(): void }) {
       document.getElementById(tabElementId(useTabs.getState().active))?.focus(),
     )
   }
-  const askClose = (id: string) => {
+  const requestClose = (id: string) => {
     const tab = useTabs.getState().tabs.find((candidate) => candidate.id === id)
-    if (tab && isWritten(tab)) setClosing(tab)
+    if (tab && isEdited(tab)) setClosing(tab)
     else close(id)
   }
   const onKeyDown = (event: KeyboardEvent) => {
@@ -48,7 +48,7 @@ export function TabStrip({ onEnter }: { onEnter(): void }) {
       focusActive()
     } else if (event.key === 'F2') setRenaming(active)
     else if (event.key === 'Delete') {
-      askClose(active)
+      requestClose(active)
       focusActive()
     } else if (event.key === 'Enter') onEnter()
     else return
@@ -66,13 +66,13 @@ export function TabStrip({ onEnter }: { onEnter(): void }) {
         data-testid="tabs"
       >
         {ids.map((id) => (
-          <TabHandle
+          <TabButton
             key={id}
             id={id}
             selected={id === active}
             onShow={() => show(id)}
             onRename={() => setRenaming(id)}
-            onClose={() => askClose(id)}
+            onClose={() => requestClose(id)}
           />
         ))}
       </div>
@@ -90,7 +90,7 @@ export function TabStrip({ onEnter }: { onEnter(): void }) {
         >
           <Plus size={15} aria-hidden />
         </button>
-        <TabMenu onRename={() => setRenaming(active)} onClose={() => askClose(active)} />
+        <TabMenu onRename={() => setRenaming(active)} onClose={() => requestClose(active)} />
       </div>
       {renaming !== undefined && (
         <RenameDialog
@@ -115,7 +115,7 @@ export function TabStrip({ onEnter }: { onEnter(): void }) {
   )
 }
 
-interface HandleProps {
+interface TabButtonProps {
   readonly id: string
   readonly selected: boolean
   onShow(): void
@@ -123,16 +123,16 @@ interface HandleProps {
   onClose(): void
 }
 
-function TabHandle({ id, selected, onShow, onRename, onClose }: HandleProps) {
+function TabButton({ id, selected, onShow, onRename, onClose }: TabButtonProps) {
   const name = useTabs((state) => state.tabs.find((tab) => tab.id === id)?.name ?? '')
-  const unkept = useTabs((state) => state.unkept.includes(id))
+  const unkept = useTabs((state) => state.unpersisted.includes(id))
   return (
     <button
       type="button"
       role="tab"
       id={tabElementId(id)}
       aria-selected={selected}
-      aria-controls={TAB_PANEL}
+      aria-controls={TAB_PANEL_ID}
       tabIndex={selected ? 0 : -1}
       title={unkept ? `${name} (won't survive a reload)` : name}
       className={`group flex max-w-44 shrink-0 items-center gap-1 border-r border-line pr-1 pl-3 text-[13px] outline-offset-[-3px] ${

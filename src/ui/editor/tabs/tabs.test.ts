@@ -1,19 +1,19 @@
 import { beforeEach, expect, it, vi } from 'vitest'
 
 /** A fake `localStorage` with a quota in characters. */
-function storage(room: number): Storage {
-  const kept = new Map<string, string>()
+function storage(quota: number): Storage {
+  const items = new Map<string, string>()
   const base = {
-    getItem: (key: string) => kept.get(key) ?? null,
-    removeItem: (key: string) => kept.delete(key),
+    getItem: (key: string) => items.get(key) ?? null,
+    removeItem: (key: string) => items.delete(key),
     setItem(key: string, value: string) {
-      const used = [...kept].reduce((sum, [k, v]) => (k === key ? sum : sum + v.length), 0)
-      if (used + value.length > room) throw new Error('QuotaExceededError')
-      kept.set(key, value)
+      const used = [...items].reduce((sum, [k, v]) => (k === key ? sum : sum + v.length), 0)
+      if (used + value.length > quota) throw new Error('QuotaExceededError')
+      items.set(key, value)
     },
   }
   return new Proxy(base, {
-    ownKeys: () => [...kept.keys()],
+    ownKeys: () => [...items.keys()],
     getOwnPropertyDescriptor: () => ({ enumerable: true, configurable: true }),
   }) as unknown as Storage
 }
@@ -34,9 +34,9 @@ it('starts with the first example and persists text, order, cursor and the activ
   const first = (await freshPage()).useTabs
   expect(names(first.getState().tabs)).toEqual(['web.yaml'])
   first.getState().open('a.yaml', 'a: 1')
-  const { active, edit, keep } = first.getState()
+  const { active, edit, persist } = first.getState()
   edit(active, { text: 'a: 2', cursor: { line: 3, column: 4, scrollTop: 5 } })
-  keep(active)
+  persist(active)
 
   const second = (await freshPage()).useTabs.getState()
   expect(names(second.tabs)).toEqual(['web.yaml', 'a.yaml'])
@@ -47,11 +47,11 @@ it('starts with the first example and persists text, order, cursor and the activ
 it("flags a tab that doesn't fit in storage, without losing other tabs", async () => {
   const { useTabs } = await freshPage()
   useTabs.getState().open('large.yaml', 'x'.repeat(20_000))
-  const { active, unkept } = useTabs.getState()
-  expect(unkept).toEqual([active])
+  const { active, unpersisted } = useTabs.getState()
+  expect(unpersisted).toEqual([active])
   useTabs.getState().edit(active, { text: 'small' })
-  useTabs.getState().keep(active)
-  expect(useTabs.getState().unkept).toEqual([])
+  useTabs.getState().persist(active)
+  expect(useTabs.getState().unpersisted).toEqual([])
   expect(names((await freshPage()).useTabs.getState().tabs)).toEqual(['web.yaml', 'large.yaml'])
 })
 
@@ -69,22 +69,22 @@ it('gives tabs unique names, reuses an identical tab, and enforces the tab limit
 })
 
 it("shows an example's hint only while the first object keeps its name", async () => {
-  const { useTabs, watchOf } = await freshPage()
+  const { useTabs, exampleHintOf } = await freshPage()
   const text = 'kind: Pod\nmetadata:\n  name: web\nspec: {}\n'
   useTabs.getState().open('web.yaml', text, 'Look.')
   const tab = useTabs.getState().tabs.at(-1)!
-  expect(watchOf({ ...tab, text: `${text}# more\n` })).toBe('Look.')
-  expect(watchOf({ ...tab, text: text.replace('web', 'web-0') })).toBeUndefined()
+  expect(exampleHintOf({ ...tab, text: `${text}# more\n` })).toBe('Look.')
+  expect(exampleHintOf({ ...tab, text: text.replace('web', 'web-0') })).toBeUndefined()
 })
 
 it('detects edited tabs and reopens closed ones', async () => {
-  const { useTabs, isWritten } = await freshPage()
+  const { useTabs, isEdited } = await freshPage()
   const { open, edit, close, reopen } = useTabs.getState()
   open('a.yaml', 'a: 1')
   const { active, tabs } = useTabs.getState()
-  expect(isWritten(tabs[1]!)).toBe(false)
+  expect(isEdited(tabs[1]!)).toBe(false)
   edit(active, { text: 'a: 2' })
-  expect(isWritten(useTabs.getState().tabs[1]!)).toBe(true)
+  expect(isEdited(useTabs.getState().tabs[1]!)).toBe(true)
   close(active)
   close(useTabs.getState().active)
   expect(names(useTabs.getState().tabs)).toEqual(['untitled.yaml'])
@@ -99,24 +99,24 @@ it('detects edited tabs and reopens closed ones', async () => {
 })
 
 it("keeps both versions when two windows edit a tab, but doesn't duplicate an unedited tab", async () => {
-  const here = (await freshPage()).useTabs
-  const { active } = here.getState()
-  const there = (await freshPage()).useTabs
-  const write = (window: typeof here, text: string) => {
+  const firstWindow = (await freshPage()).useTabs
+  const { active } = firstWindow.getState()
+  const secondWindow = (await freshPage()).useTabs
+  const write = (window: typeof firstWindow, text: string) => {
     window.getState().edit(active, { text })
-    window.getState().keep(active)
+    window.getState().persist(active)
   }
-  write(here, 'here')
-  there.getState().keep(active)
+  write(firstWindow, 'here')
+  secondWindow.getState().persist(active)
   expect((await freshPage()).useTabs.getState().tabs).toMatchObject([{ text: 'here' }])
-  write(there, 'there')
-  write(here, 'here too')
-  write(there, 'there too')
+  write(secondWindow, 'there')
+  write(firstWindow, 'here too')
+  write(secondWindow, 'there too')
   const kept = (await freshPage()).useTabs.getState().tabs
   expect(kept.map(({ name, text }) => [name, text])).toEqual([
     ['web.yaml', 'here too'],
     ['web-2.yaml', 'there too'],
   ])
-  there.getState().close(active)
+  secondWindow.getState().close(active)
   expect(names((await freshPage()).useTabs.getState().tabs)).toEqual(['web.yaml'])
 })

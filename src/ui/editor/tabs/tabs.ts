@@ -1,7 +1,15 @@
 import { readSetting } from '../../base/settings'
 import { pageStore } from '../../base/stores'
 import { firstExample } from '../examples/first'
-import { digestOf, forgetTab, keepIndex, keepTab, readTabs, START, type Tab } from './tab-storage'
+import {
+  digestOf,
+  persistTab,
+  persistTabOrder,
+  readTabs,
+  removeStoredTab,
+  START_CURSOR,
+  type Tab,
+} from './tab-storage'
 
 /** The limit on open tabs. More would slow down page load and make the tab bar unusable. */
 export const TABS_MAX = 40
@@ -15,7 +23,7 @@ interface TabsState {
   /** The tabs closed since the page loaded, most recent last. */
   readonly closed: readonly Tab[]
   /** The ids of tabs that couldn't be written to browser storage and will be lost on reload. */
-  readonly unkept: readonly string[]
+  readonly unpersisted: readonly string[]
   /**
    * Opens and activates a new tab, or activates an existing tab with the same name and text.
    * Returns false if `TABS_MAX` tabs are open.
@@ -32,9 +40,9 @@ interface TabsState {
   close(id: string): void
   reopen(): void
   /** Writes a tab to browser storage. */
-  keep(id: string): void
+  persist(id: string): void
   /** Removes the example's hint from a tab. */
-  unwatch(id: string): void
+  dismissHint(id: string): void
 }
 
 let lastNumber = 0
@@ -51,12 +59,12 @@ function newTab(name: string, text: string, watch?: string): Tab {
   lastNumber += 1
   const id = `${Date.now().toString(36)}-${lastNumber}`
   const head = watch === undefined ? undefined : headOf(text)
-  return { id, name, text, origin: digestOf(text), cursor: START, watch, head }
+  return { id, name, text, origin: digestOf(text), cursor: START_CURSOR, watch, head }
 }
 
 /** Makes a tab name unique by adding a number if it is taken: `web.yaml`, `web-2.yaml`. */
-function freeName(wanted: string, taken: readonly Tab[]): string {
-  const name = wanted.trim().slice(0, NAME_LENGTH_MAX) || 'untitled.yaml'
+function uniqueName(requested: string, taken: readonly Tab[]): string {
+  const name = requested.trim().slice(0, NAME_LENGTH_MAX) || 'untitled.yaml'
   const isTaken = (candidate: string) => taken.some((tab) => tab.name === candidate)
   if (!isTaken(name)) return name
   const dot = name.lastIndexOf('.')
@@ -66,18 +74,19 @@ function freeName(wanted: string, taken: readonly Tab[]): string {
   return `${stem}-${number}${end}`
 }
 
-function firstTabs(): Pick<TabsState, 'tabs' | 'active'> {
+function initialTabs(): Pick<TabsState, 'tabs' | 'active'> {
   const stored = readTabs()
   const { yaml, watch } = firstExample
-  const written = readSetting<string | undefined>('manifest', undefined)
-  const first = () => newTab('web.yaml', written ?? yaml, written === undefined ? watch : undefined)
+  const savedManifest = readSetting<string | undefined>('manifest', undefined)
+  const first = () =>
+    newTab('web.yaml', savedManifest ?? yaml, savedManifest === undefined ? watch : undefined)
   // A conflict between two windows may have stored two tabs with the same name.
   const tabs: Tab[] = []
-  for (const tab of stored.tabs) tabs.push({ ...tab, name: freeName(tab.name, tabs) })
+  for (const tab of stored.tabs) tabs.push({ ...tab, name: uniqueName(tab.name, tabs) })
   if (tabs.length === 0) tabs.push(first())
-  if (stored.tabs.length === 0) keepTab(tabs[0]!)
-  const known = tabs.some(({ id }) => id === stored.active)
-  return { tabs, active: known ? stored.active : tabs[0]!.id }
+  if (stored.tabs.length === 0) persistTab(tabs[0]!)
+  const hasActive = tabs.some(({ id }) => id === stored.active)
+  return { tabs, active: hasActive ? stored.active : tabs[0]!.id }
 }
 
 /**
@@ -88,51 +97,51 @@ export const useTabs = pageStore<TabsState>((set, get) => {
   const change = (changes: Partial<TabsState>) => {
     set(changes)
     const { tabs, active } = get()
-    keepIndex(
+    persistTabOrder(
       tabs.map(({ id }) => id),
       active,
     )
   }
   const add = (tab: Tab) => {
     change({ tabs: [...get().tabs, tab], active: tab.id })
-    get().keep(tab.id)
+    get().persist(tab.id)
   }
   return {
-    ...firstTabs(),
+    ...initialTabs(),
     closed: [],
-    unkept: [],
+    unpersisted: [],
     open(name, text, watch) {
       const { tabs } = get()
       const same = tabs.find((tab) => tab.name === name && tab.text === text)
       if (same) change({ active: same.id })
-      else if (tabs.length < TABS_MAX) add(newTab(freeName(name, tabs), text, watch))
+      else if (tabs.length < TABS_MAX) add(newTab(uniqueName(name, tabs), text, watch))
       else return false
       return true
     },
     write(name, text) {
       const { tabs, active } = get()
-      const old = tabs.find((tab) => tab.name === name)
-      if (!old) {
+      const existing = tabs.find((tab) => tab.name === name)
+      if (!existing) {
         get().open(name, text)
         return
       }
-      if (old.text === text) return
+      if (existing.text === text) return
       const fresh = newTab(name, text)
       change({
-        tabs: tabs.map((tab) => (tab === old ? fresh : tab)),
-        active: active === old.id ? fresh.id : active,
+        tabs: tabs.map((tab) => (tab === existing ? fresh : tab)),
+        active: active === existing.id ? fresh.id : active,
       })
-      forgetTab(old.id)
-      get().keep(fresh.id)
+      removeStoredTab(existing.id)
+      get().persist(fresh.id)
     },
     show: (active) => change({ active }),
-    rename(id, wanted) {
+    rename(id, requested) {
       const { tabs } = get()
       const others = tabs.filter((tab) => tab.id !== id)
-      if (wanted.trim() === '') return
-      const name = freeName(wanted, others)
+      if (requested.trim() === '') return
+      const name = uniqueName(requested, others)
       change({ tabs: tabs.map((tab) => (tab.id === id ? { ...tab, name } : tab)) })
-      get().keep(id)
+      get().persist(id)
     },
     edit(id, changes) {
       set({ tabs: get().tabs.map((tab) => (tab.id === id ? { ...tab, ...changes } : tab)) })
@@ -143,28 +152,29 @@ export const useTabs = pageStore<TabsState>((set, get) => {
       const tab = tabs[index]
       if (!tab) return
       const rest = tabs.filter((other) => other !== tab)
-      const left = rest.length > 0 ? rest : [newTab('untitled.yaml', '')]
-      const next = active === id ? left[Math.min(index, left.length - 1)]!.id : active
-      forgetTab(id)
-      change({ tabs: left, active: next, closed: [...closed, tab].slice(-CLOSED_MAX) })
+      const remaining = rest.length > 0 ? rest : [newTab('untitled.yaml', '')]
+      const next = active === id ? remaining[Math.min(index, remaining.length - 1)]!.id : active
+      removeStoredTab(id)
+      change({ tabs: remaining, active: next, closed: [...closed, tab].slice(-CLOSED_MAX) })
     },
     reopen() {
       const { tabs, closed } = get()
       const tab = closed.at(-1)
       if (!tab || tabs.length >= TABS_MAX) return
       set({ closed: closed.slice(0, -1) })
-      add({ ...tab, name: freeName(tab.name, tabs) })
+      add({ ...tab, name: uniqueName(tab.name, tabs) })
     },
-    unwatch(id) {
+    dismissHint(id) {
       set({ tabs: get().tabs.map((tab) => (tab.id === id ? { ...tab, watch: undefined } : tab)) })
-      get().keep(id)
+      get().persist(id)
     },
-    keep(id) {
-      const { tabs, unkept } = get()
+    persist(id) {
+      const { tabs, unpersisted } = get()
       const tab = tabs.find((candidate) => candidate.id === id)
-      const others = unkept.filter((other) => other !== id)
-      const kept = tab === undefined || keepTab(tab)
-      if (kept !== !unkept.includes(id)) set({ unkept: kept ? others : [...others, id] })
+      const others = unpersisted.filter((other) => other !== id)
+      const isPersisted = tab === undefined || persistTab(tab)
+      if (isPersisted !== !unpersisted.includes(id))
+        set({ unpersisted: isPersisted ? others : [...others, id] })
     },
   }
 })
@@ -173,12 +183,12 @@ export const useTabs = pageStore<TabsState>((set, get) => {
  * Returns the tab's example hint. Undefined if it has none, or if the user has changed the
  * example's first object.
  */
-export function watchOf({ text, watch, head = '' }: Tab): string | undefined {
+export function exampleHintOf({ text, watch, head = '' }: Tab): string | undefined {
   return text.startsWith(head) ? watch : undefined
 }
 
 /** Whether the user has edited the tab, so that closing it would lose work. */
-export function isWritten(tab: Tab): boolean {
+export function isEdited(tab: Tab): boolean {
   return tab.text.trim() !== '' && digestOf(tab.text) !== tab.origin
 }
 
@@ -186,8 +196,8 @@ export function isWritten(tab: Tab): boolean {
  * Whether the user typed or opened the tab's text, as opposed to an empty tab or an unedited
  * example. Only examples have a `head`.
  */
-export function isOwn(tab: Tab): boolean {
-  return isWritten(tab) || (tab.head === undefined && tab.text.trim() !== '')
+export function hasUserContent(tab: Tab): boolean {
+  return isEdited(tab) || (tab.head === undefined && tab.text.trim() !== '')
 }
 
 export function activeTab(state: Pick<TabsState, 'tabs' | 'active'>): Tab {

@@ -11,21 +11,21 @@ export function documentsTouched(
   let total = 0
   let touched = 0
   let start = 1
-  let filled = false
+  let hasContent = false
   const lines = text.split('\n')
-  const end = (last: number) => {
-    if (filled) {
+  const endDocument = (last: number) => {
+    if (hasContent) {
       total += 1
       if (start <= span.last && last >= span.first) touched += 1
     }
-    filled = false
+    hasContent = false
     start = last + 2
   }
   lines.forEach((line, index) => {
-    if (/^---(\s|$)/.test(line)) end(index)
-    else if (/^\s*[^\s#]/.test(line)) filled = true
+    if (/^---(\s|$)/.test(line)) endDocument(index)
+    else if (/^\s*[^\s#]/.test(line)) hasContent = true
   })
-  end(lines.length)
+  endDocument(lines.length)
   return { touched, total }
 }
 

@@ -48,7 +48,7 @@ export function createPlainEditor({
       area.value = text
       onChange(shown.id, text)
     },
-    around: () => ({
+    textAroundSelection: () => ({
       before: area.value.slice(0, area.selectionStart),
       after: area.value.slice(area.selectionEnd),
     }),

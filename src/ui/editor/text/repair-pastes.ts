@@ -9,9 +9,9 @@ import type { TextEditor } from './text-editor'
 export function repairPastes(container: HTMLElement, editor: TextEditor): () => void {
   const onPaste = (event: ClipboardEvent) => {
     const pasted = event.clipboardData?.getData('text/plain').replace(/\r\n?/g, '\n')
-    const place = editor.around()
-    if (!pasted || !place) return
-    const { text, repairs } = repairPasted(pasted, place)
+    const context = editor.textAroundSelection()
+    if (!pasted || !context) return
+    const { text, repairs } = repairPasted(pasted, context)
     if (repairs.length === 0) return
     event.preventDefault()
     event.stopPropagation()
@@ -19,14 +19,14 @@ export function repairPastes(container: HTMLElement, editor: TextEditor): () => 
     const undo = isApple() ? '⌘Z' : 'Ctrl+Z'
     useUi
       .getState()
-      .notify(`Cleaned up what you pasted: ${list(repairs)}. ${undo} restores the original.`)
+      .notify(`Cleaned up what you pasted: ${joinWithAnd(repairs)}. ${undo} restores the original.`)
   }
   // Listen in the capture phase, to run before the editor's own paste handler.
   container.addEventListener('paste', onPaste, true)
   return () => container.removeEventListener('paste', onPaste, true)
 }
 
-function list(repairs: readonly string[]): string {
+function joinWithAnd(repairs: readonly string[]): string {
   return repairs.length === 1
     ? repairs[0]!
     : `${repairs.slice(0, -1).join(', ')} and ${repairs.at(-1)}`

@@ -34,7 +34,7 @@ export interface TextEditor {
   /**
    * Returns the text before and after the selection. Undefined if there are multiple selections.
    */
-  around(): PastePlace | undefined
+  textAroundSelection(): PastePlace | undefined
   /**
    * Replaces the selection with the pasted text and then with its repaired form, so that one undo
    * restores the original paste.
