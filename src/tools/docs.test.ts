@@ -57,7 +57,7 @@ describe('the docs agree with the code', () => {
   it("on the page's floors", () => {
     const floors = rowsOf('docs/architecture.md', 'The page').map(([rooms = '']) => rooms)
     const told = floors.flatMap((rooms, floor) => {
-      const below = floors.slice(floor + 1).reverse()
+      const below = floors.slice(floor + 1)
       return rooms
         .split(', ')
         .map((room) => `src/ui/${room} may import of the page: ${below.join(', ') || 'nothing'}`)

@@ -16,7 +16,7 @@ const table = {
   cluster: [
     'workstation',
     'login',
-    'kubectl/environment',
+
     'coredns',
     'ingress',
     'cloud',
@@ -175,6 +175,7 @@ function assertEveryDirectoryIsListed() {
     ...components.filter((directory) => directory !== 'ui').map((directory) => `${directory}/`),
     ...uiLayers.flat().map((directory) => `ui/${directory}/`),
     'ui/main.ts',
+    'ui/testids.ts',
     // The test harness may import anything, and only tests may import it.
     'testing/',
   ]
