@@ -5,7 +5,6 @@ import { packages } from './src/tools/descriptions.mjs'
 import { descriptionsAddress } from './src/tools/descriptions-plugin.ts'
 import { engineVersion } from './src/tools/engine-version.mjs'
 import { isolatedPageTests } from './src/tools/isolated-tests.ts'
-import { lateModules } from './src/tools/late-modules.ts'
 import { licenses } from './src/tools/licenses.ts'
 import { offline } from './src/tools/offline.ts'
 import { pageChunks } from './src/tools/page-chunks.ts'
@@ -18,26 +17,14 @@ const isolatedTests = isolatedPageTests()
 export default defineConfig({
   // Relative URLs, so that the built page works at any path.
   base: './',
-  plugins: [
-    react(),
-    tailwindcss(),
-    descriptionsAddress(),
-    lateModules(),
-    pageChunks(),
-    notices,
-    offline(),
-  ],
+  plugins: [react(), tailwindcss(), descriptionsAddress(), pageChunks(), notices, offline()],
   define: { 'import.meta.env.KUBARIUM_ENGINE': JSON.stringify(engineVersion()) },
   resolve: {
     alias: [{ find: /^monaco-editor\/esm\/vs\/(.*)$/, replacement: 'monaco-editor/$1' }],
   },
   worker: {
     format: 'es',
-    plugins: () => [
-      descriptionsAddress(),
-      lateModules('src/hosts/engine/engine.worker.ts'),
-      ...notices.forWorkers(),
-    ],
+    plugins: () => [descriptionsAddress(), ...notices.forWorkers()],
   },
   // What only workers import: a cold start would find it late and reload the page.
   optimizeDeps: {
@@ -70,6 +57,8 @@ export default defineConfig({
     ].map((test) => ({ extends: true, test })),
     environment: 'node',
     testTimeout: 60_000,
+    // A hook that boots a Session also compiles the extras, unless they are cached.
+    hookTimeout: 60_000,
     maxWorkers: capWorkers(availableCpus()),
     // Nearly all of a short test's time is the compilation of files that have not changed.
     experimental: { fsModuleCache: true, fsModuleCachePath: '.cache/vitest' },

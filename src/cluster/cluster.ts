@@ -20,12 +20,14 @@ import { Simulation } from '../sim/simulation'
 import type { Future } from '../sim/task'
 import { type Micros, millis } from '../sim/time'
 import { outsideName } from './addresses'
-import { type BuildCommand, type BuildReport, buildOwnImage } from './build-image'
+import type { BuildCommand, BuildReport } from './build-image'
 import { Cloud } from './cloud'
 import { perform } from './commands'
+import type { Extras } from './extras'
 import { GateHosts } from './gate-hosts'
 import { inspect } from './inspection'
-import { type Laptop, laptopName } from './laptop'
+import type { Laptop } from './laptop'
+import { type LaptopProcess, laptopName } from './laptop-process'
 import { MachinePictures } from './machine-pictures'
 import { addMachines, type Blueprint, outsideBootMicros, podProgramsOf } from './machines'
 import { MessageTap } from './message-tap'
@@ -43,7 +45,7 @@ type CompletionRequest = Extract<InspectRequest, { readonly shell: string }>
 /** Workers join a control plane that is there, its Nodes too: before, their kubelets would ask in vain. */
 const joinMicros: Micros = millis(3_900)
 
-export interface ClusterOptions extends Partial<Pick<Blueprint, 'onAddOns' | 'podsMax'>> {
+export interface ClusterOptions extends Partial<Pick<Blueprint, 'podsMax'>> {
   /** Everything sent is frozen, so that a process that changes it is caught. */
   readonly freezes?: boolean
   /** An exception in a simulated program ends only that program, instead of the simulation. */
@@ -71,7 +73,8 @@ export class Cluster {
 
   constructor(
     spec: ClusterSpec,
-    { onAddOns = () => {}, podsMax, ...options }: ClusterOptions = {},
+    extras: () => Extras,
+    { podsMax, ...options }: ClusterOptions = {},
   ) {
     this.spec = spec
     const { seed, epochMs, latencyMicros } = spec
@@ -82,12 +85,12 @@ export class Cluster {
     this.#blueprint = {
       actions: this.actions,
       spec,
-      onAddOns,
+      extras,
       podsMax,
-      images: new OwnImages(),
+      images: new OwnImages(() => extras().userland),
       publicAddresses,
       routes: new RouteTable(),
-      podPrograms: podProgramsOf(publicAddresses),
+      podPrograms: podProgramsOf(publicAddresses, extras),
       upgraded: new Set(),
     }
     addMachines(this.sim, this.#blueprint)
@@ -153,7 +156,7 @@ export class Cluster {
   outcome(pending: FinalState['pending']): Outcome & { readonly state: FinalState } {
     const { objects, changes, deleted } = this.actions.writes.describe()
     const machines = this.#machineHistory.describe(this.#machineStates())
-    const files = this.#laptop.describeFiles()
+    const files = this.#laptopProcess.describeFiles()
     const failed = [...this.actions.failures.keys()]
     return { objects, state: { changes, deleted, machines, files, failed, pending } }
   }
@@ -172,8 +175,12 @@ export class Cluster {
     return this.#pictures.states(this.observation.pods === true)
   }
 
+  get #laptopProcess(): LaptopProcess {
+    return this.sim.machine(outsideName)?.process(laptopName)?.program as LaptopProcess
+  }
+
   get #laptop(): Laptop {
-    return this.sim.machine(outsideName)?.process(laptopName)?.program as Laptop
+    return this.#laptopProcess.laptop
   }
 
   /** Of the newest transaction that any etcd member has applied: each write of the API adds one. */
@@ -200,6 +207,15 @@ export class Cluster {
   /** Every machine is registered and Ready, and the control plane has its leaders. */
   ready(): boolean {
     return this.#readiness.ready()
+  }
+
+  /**
+   * Whether kubeadm has created its first Deployment, CoreDNS. Until then, and for the 118 ms or more
+   * that a pod's sandbox takes, a cluster that gets no input doesn't use its extras.
+   */
+  needsExtras(): boolean {
+    const deployments = newestMember(this.sim, this.spec)?.peek('/registry/apps/deployments/') ?? []
+    return deployments.length > 0
   }
 
   /** What it begins with has been made. */
@@ -235,7 +251,8 @@ export class Cluster {
   /** Builds an image on the user's own computer, from where every machine gets it. */
   build(command: BuildCommand): Future<BuildReport> {
     const { env } = this.outside
-    const report = env.spawn(buildOwnImage(env, this.#blueprint.images, command))
+    const { extras, images } = this.#blueprint
+    const report = env.spawn(extras().buildOwnImage(env, images, command))
     report.onDone(({ fault }) => this.actions.recordResult(labelOf(command), fault?.text))
     return this.actions.trackRunning(report)
   }

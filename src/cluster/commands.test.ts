@@ -3,11 +3,11 @@ import type { Pod } from '../api/generated/core-v1'
 import type { LabCommand, TrafficResponse } from '../lab/commands'
 import { type ClusterSpec, defaultSpec } from '../lab/spec'
 import { seconds } from '../sim/time'
-import { Cluster } from './cluster'
+import { createCluster } from './create-cluster'
 
 /** A cluster, and a way to do something to it from outside. */
 function lab(changes: Partial<ClusterSpec> = {}) {
-  const cluster = new Cluster({ ...defaultSpec, ...changes })
+  const cluster = createCluster({ ...defaultSpec, ...changes })
   const perform = (command: LabCommand): string | undefined => {
     let answer: string | undefined
     cluster.sim.inject('test', () => {

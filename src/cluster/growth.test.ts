@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { defaultSpec } from '../lab/spec'
 import { seconds } from '../sim/time'
-import { Cluster } from './cluster'
+import { createCluster } from './create-cluster'
 
 /** Events until so many workers are Ready and have had a minute together. */
 function eventsWith(workers: number): number {
-  const cluster = new Cluster({ ...defaultSpec, masters: 1, workers })
+  const cluster = createCluster({ ...defaultSpec, masters: 1, workers })
   const { sim } = cluster
   while (!cluster.ready()) sim.runUntil(sim.now + seconds(1))
   sim.runUntil(seconds(60))

@@ -200,27 +200,20 @@ function* once(env: ProcessEnv, work: (kubeadm: Kubeadm) => Task<void>): Task<vo
   yield* wait(env.disk.sync())
 }
 
-export interface Installation {
-  readonly spec: ClusterSpec
-  /** Called when a cluster has all that it needs to work, and is about to get what works in it. */
-  readonly onAddOns: () => void
-}
-
-function* installOthers(kubeadm: Kubeadm, { spec, onAddOns }: Installation): Task<void> {
+function* installOthers(kubeadm: Kubeadm, spec: ClusterSpec): Task<void> {
   yield* kubeadm.awaitNodes(spec)
-  onAddOns()
   yield* kubeadm.installDns(spec)
   yield* kubeadm.installForProvider(spec)
   yield* kubeadm.installIngress(spec)
 }
 
 /** `kubeadm init`, as far as it speaks to the API: marks the node, records, installs add-ons. */
-export function initialise(nodeName: string, installation: Installation): ProcessFactory {
+export function initialise(nodeName: string, spec: ClusterSpec): ProcessFactory {
   return job(function* (kubeadm) {
-    yield* kubeadm.installProxy(installation.spec)
+    yield* kubeadm.installProxy(spec)
     yield* kubeadm.uploadConfig()
     yield* kubeadm.markControlPlane(nodeName)
-    yield* installOthers(kubeadm, installation)
+    yield* installOthers(kubeadm, spec)
   })
 }
 
@@ -230,9 +223,9 @@ export function joinControlPlane(nodeName: string): ProcessFactory {
 }
 
 /** What a managed offering installs where its masters are no Nodes. */
-export function installAddOns(installation: Installation): ProcessFactory {
+export function installAddOns(spec: ClusterSpec): ProcessFactory {
   return job(function* (kubeadm) {
-    yield* kubeadm.installProxy(installation.spec)
-    yield* installOthers(kubeadm, installation)
+    yield* kubeadm.installProxy(spec)
+    yield* installOthers(kubeadm, spec)
   })
 }

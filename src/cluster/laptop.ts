@@ -10,7 +10,7 @@ import type { CompletionInspection, FilesInspection } from '../lab/inspection'
 import type { ProgramBody } from '../lab/lab'
 import type { HomeFile } from '../lab/outcome'
 import { OutputBatches } from '../node/kubelet/output-batches'
-import type { Process, ProcessEnv } from '../sim/process'
+import type { ProcessEnv } from '../sim/process'
 import type { Future } from '../sim/task'
 import { bytesOf, textOf } from '../userland/files/bytes'
 import { errorText } from '../userland/files/errno'
@@ -18,9 +18,6 @@ import { kubectlDial } from './kubectl-dial'
 import { machineNetwork } from './machine-network'
 import { listFiles } from './user-actions/home-files'
 import type { UserActions } from './user-actions/user-actions'
-
-/** Of its process. */
-export const laptopName = 'laptop'
 
 const variablesFor = (terminal: string) =>
   new Map([
@@ -37,7 +34,7 @@ function* asInspection(completed: ReturnType<TerminalShell['complete']>) {
 }
 
 /** The shells and programs of the user's own computer, made when somebody first types. */
-export class Laptop implements Process {
+export class Laptop {
   readonly #env: ProcessEnv
   readonly #server: string
   readonly #shells = new Map<string, TypedShell>()
@@ -53,8 +50,6 @@ export class Laptop implements Process {
     this.#env = env
     this.#server = server
   }
-
-  start(): void {}
 
   type(session: string, line: string): Future<TypedAnswer> {
     let shell = this.#shells.get(session)

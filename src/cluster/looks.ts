@@ -9,9 +9,6 @@ const questionGroups: ReadonlySet<string> = new Set([
   'authorization.k8s.io',
 ])
 
-/** Whether it asks for objects as they are: an engine that still lacks parts has the answer. */
-export const isPlain = ({ path, accept }: ApiRequest): boolean => !accept && /^\/apis?\//.test(path)
-
 /** Whether a request from outside changes nothing: reads, watches, questions and dry runs. */
 export function isLook({ method, path, query = {} }: ApiRequest): boolean {
   const { verb, group, subresource } = requestInfo(method, path, query)

@@ -1,9 +1,4 @@
-import { metallbController } from '../add-ons/cloud/metallb/controller'
-import { metallbSpeaker } from '../add-ons/cloud/metallb/speaker'
 import { mannerOf } from '../add-ons/cloud/provider/manners'
-import { coreDns } from '../add-ons/coredns/coredns'
-import { gatewayController } from '../add-ons/ingress/gateway/controller'
-import { ingressNginx } from '../add-ons/ingress/nginx/controller'
 import { parseRange } from '../api/machinery/address-range'
 import { journalText } from '../cli/login/journal-text'
 import { sshd } from '../cli/login/sshd'
@@ -29,7 +24,7 @@ import type { OwnImages } from '../node/runtime/own-images'
 import type { PodProgram } from '../node/runtime/pod-program'
 import { runtimeKinds } from '../node/runtime/runtime-kind'
 import type { MachineSpec } from '../sim/machine'
-import type { ProcessFactory } from '../sim/process'
+import type { ProcessEnv, ProcessFactory } from '../sim/process'
 import type { Simulation } from '../sim/simulation'
 import { type Micros, millis, seconds } from '../sim/time'
 import type { FileList } from '../userland/files/build'
@@ -67,9 +62,9 @@ import { installedAt, masterFiles } from './control-plane/installed-files'
 import { nodeFiles } from './control-plane/node-files'
 import { proxySettings } from './control-plane/proxy-configuration'
 import { rootCa } from './control-plane/root-ca'
-import { type Installation, initialise, installAddOns, joinControlPlane } from './kubeadm'
-import { Laptop, laptopName } from './laptop'
-import { loginOptions } from './login-options'
+import type { Extras } from './extras'
+import { initialise, installAddOns, joinControlPlane } from './kubeadm'
+import { LaptopProcess, laptopName } from './laptop-process'
 import { Outside } from './outside'
 import { supervisor, type Unit } from './supervisor'
 import type { UserActions } from './user-actions/user-actions'
@@ -114,7 +109,9 @@ export type WorkerWish = Omit<Extract<LabCommand, { type: 'addWorker' }>, 'type'
 }
 
 /** What the machines of a cluster are made from. */
-export interface Blueprint extends Installation, ControlPlaneOptions {
+export interface Blueprint extends ControlPlaneOptions {
+  /** Throws until the extras are loaded: see `Cluster.needsExtras`. */
+  readonly extras: () => Extras
   /** What the user has told of images. */
   readonly images: OwnImages
   /** What the internet reaches besides the nodes' own addresses. */
@@ -153,26 +150,29 @@ const placeOf = (role: MachineRole, { cpu, memory, zone }: Place): Partial<Machi
   size: { cpu, memory },
 })
 
-const nameServer: PodProgram = {
+const nameServer = (extras: () => Extras): PodProgram => ({
   path: '/coredns',
-  start: (place) => coreDns(apiServer, place),
-}
+  start: (place) => extras().coreDns(apiServer, place),
+})
 
 /** What runs in pods of these images, and works with the API. */
-export const podProgramsOf = (publicAddresses: PublicAddresses): Blueprint['podPrograms'] => ({
-  [componentImages.coredns]: nameServer,
-  'docker.io/coredns/coredns': nameServer,
+export const podProgramsOf = (
+  publicAddresses: PublicAddresses,
+  extras: () => Extras,
+): Blueprint['podPrograms'] => ({
+  [componentImages.coredns]: nameServer(extras),
+  'docker.io/coredns/coredns': nameServer(extras),
   'quay.io/metallb/controller': {
     path: '/controller',
-    start: () => metallbController(apiServer),
+    start: () => extras().metallbController(apiServer),
   },
   'quay.io/metallb/speaker': {
     path: '/speaker',
-    start: () => metallbSpeaker(apiServer, publicAddresses),
+    start: () => extras().metallbSpeaker(apiServer, publicAddresses),
   },
   'registry.k8s.io/ingress-nginx/controller': {
     path: '/nginx-ingress-controller',
-    start: (place) => ingressNginx(apiServer, place),
+    start: (place) => extras().ingressNginx(apiServer, place),
   },
   'docker.io/kubarium/gateway-controller': {
     path: '/gateway-controller',
@@ -180,7 +180,7 @@ export const podProgramsOf = (publicAddresses: PublicAddresses): Blueprint['podP
       const announce = (address: string, machine: string) =>
         publicAddresses.publish(address, { machine })
       const withdraw = (address: string) => publicAddresses.withdraw(address)
-      return gatewayController({ server: apiServer, announce, withdraw }, place)
+      return extras().gatewayController({ server: apiServer, announce, withdraw }, place)
     },
   },
 })
@@ -191,6 +191,14 @@ function rentedNode(spec: ClusterSpec, { ip, master, group }: NodeSpec): Partial
   const place = { number: 0, ip, group: group ?? firstGroup, region: spec.region }
   const labels = master === undefined ? nodeLabels(place) : {}
   return { cloudProvider: 'external', labels, ...system }
+}
+
+function sshdUnit(blueprint: Blueprint, machine: Parameters<Extras['loginOptions']>[1]): Unit {
+  const factory = sshd((env) => {
+    const { loginOptions, machineComputer } = blueprint.extras()
+    return machineComputer(env, loginOptions(blueprint, machine))
+  })
+  return { name: 'sshd', factory, description: 'OpenSSH server' }
 }
 
 /** The units of a machine that is a Node: runtime, kernel network and kubelet. */
@@ -223,6 +231,7 @@ function nodeUnits(blueprint: Blueprint, node: NodeSpec): Unit[] {
   const runtime = containerd({
     kind,
     network: (env) => new PodNetwork(env),
+    userland: () => blueprint.extras().userland,
     processPrograms,
     processServices: {
       [componentImages['kube-apiserver']]: apiDoor,
@@ -248,17 +257,12 @@ function nodeUnits(blueprint: Blueprint, node: NodeSpec): Unit[] {
   })
   const units: Unit[] = [
     { name: 'network', factory: datapath({ publicAddresses, routes, ...(ip6 ? { ip6 } : {}) }) },
-    {
-      name: 'sshd',
-      factory: sshd(() => loginOptions(blueprint, { isNode: true, master: node.master })),
-      description: 'OpenSSH server',
-    },
+    sshdUnit(blueprint, { isNode: true, master: node.master }),
     { name: kind.process, factory: runtime },
     { name: 'kubelet', factory: agent },
   ]
   if (node.master !== undefined) {
-    const factory =
-      node.master === 1 ? initialise(node.name, blueprint) : joinControlPlane(node.name)
+    const factory = node.master === 1 ? initialise(node.name, spec) : joinControlPlane(node.name)
     units.push({ name: 'kubeadm', factory, once: true })
   }
   return units
@@ -285,13 +289,9 @@ function hostedUnits(sim: Simulation, blueprint: Blueprint, master: number): Uni
   units.push({ name: 'network', factory: datapath({ gateways: () => entryIps(sim, spec) }) })
   // Nobody but the provider logs in where it runs the masters.
   if (managedOf(spec) === 'plain') {
-    units.push({
-      name: 'sshd',
-      factory: sshd(() => loginOptions(blueprint, { isNode: false })),
-      description: 'OpenSSH server',
-    })
+    units.push(sshdUnit(blueprint, { isNode: false }))
   }
-  if (master === 1) units.push({ name: 'kubeadm', factory: installAddOns(blueprint), once: true })
+  if (master === 1) units.push({ name: 'kubeadm', factory: installAddOns(spec), once: true })
   return units
 }
 
@@ -372,11 +372,7 @@ function etcdMachine(sim: Simulation, blueprint: Blueprint, member: number): Mac
   const factory = etcdComponent(spec, member)(new Flags(), () => undefined) as ProcessFactory
   const units: readonly Unit[] = [
     { name: 'network', factory: datapath() },
-    {
-      name: 'sshd',
-      factory: sshd(() => loginOptions(blueprint, { isNode: false })),
-      description: 'OpenSSH server',
-    },
+    sshdUnit(blueprint, { isNode: false }),
     { name: 'etcd', factory, description: 'etcd key-value store' },
   ]
   const disk = { files: () => ({}), isNeeded: false }
@@ -405,6 +401,10 @@ export function addMachines(sim: Simulation, blueprint: Blueprint): void {
     isMachine: (ip) => isNodeIp(sim, ip),
     publicAddresses,
   })
+  const createLaptop = (env: ProcessEnv) => {
+    const { Laptop } = blueprint.extras()
+    return new Laptop(env, apiServer, blueprint.actions)
+  }
   sim.addMachine({
     id: outsideName,
     ip: outsideIp,
@@ -412,7 +412,7 @@ export function addMachines(sim: Simulation, blueprint: Blueprint): void {
     bootMicros: outsideBootMicros,
     boot: (host) => {
       host.start(outsideName, (env) => new Outside(env, apiServer))
-      host.start(laptopName, (env) => new Laptop(env, apiServer, blueprint.actions))
+      host.start(laptopName, (env) => new LaptopProcess(() => createLaptop(env)))
       host.start('network', outsideNetwork)
     },
   })

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest'
 import type { WireMessage } from '../lab/inspection'
 import { defaultSpec } from '../lab/spec'
 import { seconds } from '../sim/time'
-import { Cluster } from './cluster'
+import { createCluster } from './create-cluster'
 
 describe('who listens in on the wires', () => {
   it('sees the heartbeats of idle masters, which are no events', () => {
-    const { sim, tap } = new Cluster({ ...defaultSpec, workers: 0 })
+    const { sim, tap } = createCluster({ ...defaultSpec, workers: 0 })
     sim.runUntil(seconds(60))
     tap.open = true
     const heard: WireMessage[] = []

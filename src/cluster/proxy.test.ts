@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest'
 import type { ApiResponse } from '../client/request'
 import { defaultSpec } from '../lab/spec'
 import { minutes, seconds } from '../sim/time'
-import { Cluster } from './cluster'
+import { createCluster } from './create-cluster'
 
 const pods = '/api/v1/namespaces/default/pods'
 const services = '/api/v1/namespaces/default/services'
 const labels = { app: 'web' }
 
 function started(hosted: boolean) {
-  const cluster = new Cluster({ ...defaultSpec, masters: 1, workers: 1, hosted })
+  const cluster = createCluster({ ...defaultSpec, masters: 1, workers: 1, hosted })
   const advance = (time: number) => cluster.sim.runUntil(cluster.sim.now + time)
   while (!cluster.ready()) advance(seconds(1))
   const send = (method: 'GET' | 'POST' | 'PUT', path: string, body?: object): ApiResponse => {

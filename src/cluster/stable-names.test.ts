@@ -2,11 +2,11 @@ import { expect, it } from 'vitest'
 import type { Pod, Service } from '../api/generated/core-v1'
 import { type ClusterSpec, defaultSpec } from '../lab/spec'
 import { millis, seconds } from '../sim/time'
-import { Cluster } from './cluster'
+import { createCluster } from './create-cluster'
 
 /** The names, nodes, address and port that a Deployment and its Service get. */
 function choicesOf(changes: Partial<ClusterSpec>, before = 'true') {
-  const cluster = new Cluster({ ...defaultSpec, masters: 1, ...changes })
+  const cluster = createCluster({ ...defaultSpec, masters: 1, ...changes })
   const { sim } = cluster
   while (!cluster.ready()) sim.runUntil(sim.now + millis(500))
   const line = `${before}; kubectl create deployment web --image=nginx --replicas=2

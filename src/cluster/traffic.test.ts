@@ -8,14 +8,14 @@ import { type Balancer, balancerServiceName } from '../node/network/public-addre
 import type { Process } from '../sim/process'
 import { minutes, seconds } from '../sim/time'
 import { scenario } from '../testing/scenario/scenario'
-import { Cluster } from './cluster'
+import { createCluster } from './create-cluster'
 
 const labels = { app: 'web' }
 const publicIp = '203.0.113.7'
 
 /** A cluster with a web server on worker-1 and a Service that exposes it in every way. */
 class Lab {
-  readonly cluster = new Cluster({ ...defaultSpec, masters: 1, workers: 2 })
+  readonly cluster = createCluster({ ...defaultSpec, masters: 1, workers: 2 })
 
   constructor() {
     while (!this.cluster.ready()) this.advance(seconds(1))

@@ -69,8 +69,6 @@ export class Simulation {
   readonly #queue = new EventQueue<SimEvent>()
   readonly #log = new TraceLog()
   readonly #ready: Resumable[] = []
-  /** No event is handled after the present one, until this is taken back. */
-  isHalted = false
   #clock: Micros = clockStart
   #executing = 0
   #world = new WorldClock()
@@ -221,10 +219,7 @@ export class Simulation {
     return true
   }
 
-  /**
-   * Handles every event up to and including `time`, at most `eventsMax`; true when all are done, and not
-   * while it is halted.
-   */
+  /** Handles every event up to and including `time`, at most `eventsMax`; true when all are done. */
   runUntil(time: Micros, eventsMax = Number.MAX_SAFE_INTEGER): boolean {
     const { mirror } = this
     const end = clockStart + time
@@ -239,7 +234,7 @@ export class Simulation {
         if (end > this.#clock) this.#clock = end
         return true
       }
-      if (handled >= eventsMax || this.isHalted) return false
+      if (handled >= eventsMax) return false
       this.#handle(next)
     }
   }

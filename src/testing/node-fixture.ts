@@ -5,6 +5,7 @@ import type { KubeletOptions } from '../node/kubelet/options'
 import { datapath } from '../node/network/datapath'
 import { PodNetwork } from '../node/network/pod-network'
 import { type Containerd, containerd } from '../node/runtime/containerd'
+import { userland } from '../node/runtime/userland'
 import type { MachineHost, Process } from '../sim/process'
 import { seconds } from '../sim/time'
 import type { FileList } from '../userland/files/build'
@@ -48,6 +49,7 @@ export function cluster(more: Partial<KubeletOptions> = {}, files?: FileList) {
         'containerd',
         containerd({
           network: (env) => new PodNetwork(env),
+          userland: () => userland,
           processPrograms: { 'registry.k8s.io/kube-scheduler': () => () => new Pulse() },
         }),
       )

@@ -4,10 +4,9 @@ import { packages as descriptionPackages } from './descriptions.mjs'
 import { descriptionsBeside } from './descriptions-plugin.ts'
 import { engineVersion } from './engine-version.mjs'
 import { licenses } from './licenses.ts'
-import { schemaByNeed } from './schema-by-need.ts'
 
 export default defineConfig({
-  plugins: [licenses(...descriptionPackages), descriptionsBeside(), schemaByNeed()],
+  plugins: [licenses(...descriptionPackages), descriptionsBeside()],
   publicDir: false,
   define: { 'process.env.KUBARIUM_ENGINE': JSON.stringify(engineVersion()) },
   ssr: { noExternal: true },

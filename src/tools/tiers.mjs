@@ -27,7 +27,6 @@ export const slowTestFiles = [
   'src/testing/status-readers.test.ts',
   'src/testing/swarm/mutants/mutants.test.ts',
   'src/testing/swarm/swarm.test.ts',
-  'src/tools/late-modules.test.ts',
   'src/ui/app/share/examples.test.ts',
   'src/ui/commands/manifest/not-simulated.test.ts',
   'src/ui/session/runs/two-tabs.test.ts',

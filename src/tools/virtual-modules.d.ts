@@ -3,8 +3,3 @@ declare module 'virtual:kubernetes-descriptions' {
   const address: string
   export default address
 }
-
-declare module 'virtual:late-modules' {
-  /** Loads the parts of the engine that it has begun without; undefined where it has all. */
-  export const loadLate: (() => Promise<unknown>) | undefined
-}

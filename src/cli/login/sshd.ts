@@ -4,22 +4,23 @@ import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { root } from '../../userland/files/user'
 import type { Program } from '../../userland/shell/process'
 import type { HostComputer } from './host-computer'
-import { type LoginOptions, machineComputer } from './machine-computer'
 import { type SshInput, type SshOutput, type SshRequest, sshPort } from './ssh-wire'
 
+type CreateComputer = (env: ProcessEnv) => HostComputer
+
 /** Lets people log in to a machine. What they would find is made when the first one comes. */
-export function sshd(options: () => LoginOptions): ProcessFactory {
-  return (env) => new Sshd(env, options)
+export function sshd(createComputer: CreateComputer): ProcessFactory {
+  return (env) => new Sshd(env, createComputer)
 }
 
 class Sshd implements Process {
   readonly #env: ProcessEnv
-  readonly #options: () => LoginOptions
+  readonly #createComputer: CreateComputer
   #computer: HostComputer | undefined
 
-  constructor(env: ProcessEnv, options: () => LoginOptions) {
+  constructor(env: ProcessEnv, createComputer: CreateComputer) {
     this.#env = env
-    this.#options = options
+    this.#createComputer = createComputer
   }
 
   start(): void {
@@ -29,7 +30,7 @@ class Sshd implements Process {
   }
 
   #login({ command, terminal }: SshRequest, client: StreamEnd): void {
-    this.#computer ??= machineComputer(this.#env, this.#options())
+    this.#computer ??= this.#createComputer(this.#env)
     const computer = this.#computer
     const send = (output: SshOutput) => {
       if (client.open) client.send(output)

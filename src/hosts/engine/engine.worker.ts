@@ -1,6 +1,5 @@
 /// <reference lib="webworker" />
 import descriptionsAddress from 'virtual:kubernetes-descriptions'
-import { loadLate } from 'virtual:late-modules'
 import { type Descriptions, readDescriptionsWith } from '../../api/machinery/descriptions'
 import { PageEnd } from './page-end'
 import type { FromEngine, ToEngine } from './protocol'
@@ -35,7 +34,7 @@ function welcome(start: Extract<ToEngine, { readonly type: 'start' }>, post: Pos
   if (session && past && session.continues(past)) session.wake()
   else {
     session?.close()
-    session = new Session({ spec, speed, past, loadLate, onFailure, catchesProgramErrors: true })
+    session = new Session({ spec, speed, past, onFailure, catchesProgramErrors: true })
   }
   page = new PageEnd(session, post)
 }

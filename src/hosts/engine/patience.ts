@@ -3,7 +3,7 @@
 import { millis, minutes, seconds } from '../../sim/time'
 
 export const bootMax = minutes(10)
-/** A page begins without code that the first pods after the start need: it has to stop before them. */
+/** Must be shorter than the time that `Cluster.needsExtras` allows for loading the extras. */
 export const bootCheckEvery = millis(100)
 export const settleDefault = minutes(10)
 /** With nothing written for so long, nothing will be. */

@@ -1,3 +1,4 @@
+import type { Extras } from '../../cluster/extras'
 import type { Past } from '../../lab/run'
 import type { ClusterSpec } from '../../lab/spec'
 import type { Speed } from './pacer'
@@ -9,8 +10,8 @@ export interface SessionOptions {
   readonly speed: Speed
   /** Lived through again first, as fast as the host can. */
   readonly past?: Past | undefined
-  /** Loads code that a plain start does without, where the host has not done so. */
-  readonly loadLate?: (() => Promise<unknown>) | undefined
+  /** Replaces the `import()` of the second script, so that tests can delay it or make it fail. */
+  readonly loadExtras?: () => Promise<{ readonly extras: Extras }>
   /** An exception in a simulated program ends only that program. On for users, off in tests. */
   readonly catchesProgramErrors?: boolean
   /** The simulation broke an invariant, or a handler threw: nothing runs any more. */

@@ -3,7 +3,8 @@ import type { Connection, ConnectionFrame } from '../../client/connection'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { Transport, WatchHandle, WatchSink } from '../../client/transport'
 import { Cluster } from '../../cluster/cluster'
-import { isLook, isPlain } from '../../cluster/looks'
+import type { Extras } from '../../cluster/extras'
+import { isLook } from '../../cluster/looks'
 import type { CommandResult, LabCommand } from '../../lab/commands'
 import { durationMax, parseDuration } from '../../lab/duration'
 import type { Inspection, InspectRequest, Observation, WireMessage } from '../../lab/inspection'
@@ -12,11 +13,11 @@ import type { RestoreReport } from '../../lab/outcome'
 import { parseCommand } from '../../lab/parse-command'
 import { type Action, hasBooted, isSpeed, type Past, type Run } from '../../lab/run'
 import type { LabState, TraceRecord } from '../../lab/state'
+import { assert } from '../../sim/assert'
 import { type Micros, minutes, seconds } from '../../sim/time'
 import { connectAfter, watchAfter } from './after'
 import { Connections } from './connections'
 import { Journal } from './journal'
-import { LateParts, startsPlain } from './late-parts'
 import { createTaskLoop } from './macrotasks'
 import { MessageFeed } from './message-feed'
 import { type Goal, Pacer, type Speed, type Towards } from './pacer'
@@ -71,7 +72,8 @@ export class Session implements LabChannel {
   #restoreReport: RestoreReport | undefined
   /** While the past is lived through again; who has something to ask waits for its end. */
   #replay: Promise<void> | undefined
-  readonly #parts: LateParts
+  #extras: Extras | undefined
+  #isLoading = false
   /** It has all that it begins with. */
   #isComplete = false
 
@@ -80,9 +82,12 @@ export class Session implements LabChannel {
 
   constructor(options: SessionOptions) {
     this.#options = options
-    this.#parts = new LateParts(options.loadLate, (message) => this.#fail(message))
     const { catchesProgramErrors } = options
-    this.cluster = new Cluster(options.spec, { onAddOns: () => this.#halt(), catchesProgramErrors })
+    const extras = () => {
+      assert(this.#extras, 'the extras were used before they were loaded')
+      return this.#extras
+    }
+    this.cluster = new Cluster(options.spec, extras, { catchesProgramErrors })
     this.#pacer = new Pacer(this.cluster.sim, () => performance.now())
     this.transport = {
       send: <T>(request: ApiRequest) => this.#send<T>(request),
@@ -99,12 +104,12 @@ export class Session implements LabChannel {
     this.#wake()
   }
 
-  async #begin({ spec, past, speed }: SessionOptions): Promise<boolean> {
+  async #begin({ past, speed }: SessionOptions): Promise<boolean> {
     if (past) {
       this.#replay = this.#relive(past)
       await this.#replay
       this.#replay = undefined
-    } else if (!startsPlain(spec)) await this.#parts.need()
+    }
     const inTime = hasBooted(this.#journal) || (await this.#boot(speed))
     this.#activity = 'steady'
     this.#setSpeed(speed)
@@ -118,30 +123,40 @@ export class Session implements LabChannel {
   async #boot(speed: Speed): Promise<boolean> {
     const every = bootCheckEvery
     this.#activity = 'booting'
-    const inTime = await this.#runTo(bootMax, { reached: () => this.cluster.ready(), every })
+    const { cluster } = this
+    const deadline = cluster.sim.now + bootMax
+    await this.#runTo(bootMax, { reached: () => cluster.ready() || cluster.needsExtras(), every })
+    if (!cluster.ready()) {
+      await this.#loadExtras()
+      await this.#runTo(deadline - cluster.sim.now, { reached: () => cluster.ready(), every })
+    }
+    const inTime = cluster.ready()
     this.#activity = 'steady'
     this.#pacer.speed = speed
     this.#feed.tell('anew')
-    await this.#parts.needSoon()
+    await this.#loadExtras()
     const reached = () => this.cluster.hasAddOns()
     if (!reached()) await this.#runTo(bootMax, { reached, every })
     return inTime
   }
 
-  /** Add-ons are made of what comes late. */
-  #halt(): void {
-    const loaded = this.#parts.need()
-    this.cluster.sim.isHalted = loaded !== undefined
-    void loaded?.then(() => {
-      this.cluster.sim.isHalted = false
-      this.#wake()
-    })
+  /** Virtual time stands still meanwhile, so a run doesn't depend on how long the download takes. */
+  async #loadExtras(): Promise<void> {
+    if (this.#extras) return
+    const { loadExtras = () => import('../../cluster/extras') } = this.#options
+    this.#isLoading = true
+    try {
+      this.#extras = (await loadExtras()).extras
+    } catch (error) {
+      this.#fail(`a part of the engine could not be loaded: ${error}`)
+    }
+    this.#isLoading = false
   }
 
   /** The same inputs at the same moments give the same run, unless another engine recorded them. */
   async #relive(past: Past): Promise<void> {
     this.#activity = 'replaying'
-    await this.#parts.need()
+    await this.#loadExtras()
     const { cluster } = this
     const journal = this.#journal
     const player: Player = {
@@ -221,7 +236,7 @@ export class Session implements LabChannel {
   async inspect(request: InspectRequest): Promise<Inspection | undefined> {
     if ('shell' in request) return this.#complete(request)
     // Files are compared with what somebody writes now.
-    await (request.kind === 'files' ? this.#whole() : this.#parts.need())
+    if (request.kind === 'files' || request.kind === 'completion') await this.#whole()
     return this.cluster.inspect(request)
   }
 
@@ -249,7 +264,6 @@ export class Session implements LabChannel {
   /** Nobody is there to see it: once it is up, time stands still. Who was connected is gone. */
   async rest(): Promise<void> {
     this.#isAlone = true
-    this.#parts.hold(true)
     this.cancel()
     this.#connections.forget()
     this.observe({})
@@ -268,7 +282,6 @@ export class Session implements LabChannel {
   /** Somebody is there again: it goes on as it was left. */
   async wake(): Promise<void> {
     this.#isAlone = false
-    this.#parts.hold(false)
     await this.booted
     const speed = this.#speedBefore ?? this.#pacer.speed
     this.#speedBefore = undefined
@@ -459,7 +472,7 @@ export class Session implements LabChannel {
 
   async #send<T>(request: ApiRequest): Promise<ApiResponse<T>> {
     const looksOnly = request.method === 'GET' && isLook(request)
-    await (looksOnly ? this.#seen(request) : this.#whole())
+    await (looksOnly ? this.#replay : this.#whole())
     return new Promise((resolve) => {
       const giveUp = () => resolve(stopped)
       const ask = () => {
@@ -478,21 +491,14 @@ export class Session implements LabChannel {
 
   /** When somebody may do more than look; undefined for now. */
   #whole(): Promise<unknown> | undefined {
-    if (this.#isComplete) return undefined
-    void this.#parts.need()
-    return this.booted
+    return this.#isComplete ? undefined : this.booted
   }
 
   /** Nobody wants to be told of each step of the past. */
   #watch<T>(request: ApiRequest, sink: WatchSink<T>): WatchHandle {
     const follow = () => this.#follow(request, sink)
-    const moment = this.#seen(request)
+    const moment = this.#replay
     return moment ? watchAfter(moment, follow) : follow()
-  }
-
-  /** When somebody may look; undefined for now. */
-  #seen(request: ApiRequest): Promise<void> | undefined {
-    return this.#replay ?? (isPlain(request) ? undefined : this.#parts.need())
   }
 
   /** What is new comes after the past. */
@@ -565,9 +571,7 @@ export class Session implements LabChannel {
 
   #work(): void {
     this.#asked = false
-    // Once it is up, what happens may need them.
-    const { isHalted } = this.cluster.sim
-    if (isHalted || (this.#activity === 'steady' && this.#parts.areMissing)) return
+    if (this.#isLoading) return
     if (this.#timer) clearTimeout(this.#timer)
     let waitMs = 0
     const isAwaited = this.#unanswered.size > 0 || performance.now() - this.#typedMs < attentiveMs

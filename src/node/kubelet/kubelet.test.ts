@@ -17,6 +17,7 @@ import {
 } from '../../testing/node-fixture'
 import { PodNetwork } from '../network/pod-network'
 import { containerd } from '../runtime/containerd'
+import { userland } from '../runtime/userland'
 
 describe('a kubelet', () => {
   it('finds a web server ready when it first looks, not a period later', () => {
@@ -413,7 +414,10 @@ describe('a kubelet', () => {
     api.until(() => !isReady(get<Node>(api, NODES, nodeName)), seconds(15))
     api.advance(seconds(20))
     api.sim.inject('test', () => {
-      const factory = containerd({ network: (env) => new PodNetwork(env) })
+      const factory = containerd({
+        network: (env) => new PodNetwork(env),
+        userland: () => userland,
+      })
       machine.host(machine.life).start('containerd', factory)
     })
     api.until(() => isReady(get<Node>(api, NODES, nodeName)))

@@ -7,6 +7,7 @@ import { seconds } from '../../sim/time'
 import { type ApiFixture, apiFixture, createServiceAccount } from '../../testing/api-fixture'
 import { kubelet } from '../kubelet/kubelet'
 import { containerd } from '../runtime/containerd'
+import { userland } from '../runtime/userland'
 import { type Datapath, datapath, datapathServiceName, type HttpOutcome } from './datapath'
 import { kubeProxy } from './kube-proxy'
 import { loadBalancer } from './load-balancer'
@@ -24,7 +25,10 @@ function addWorker(api: ApiFixture, routes: RouteTable, n: number): Machine {
     bootMicros: seconds(1),
     boot: (host) => {
       host.start('network', datapath({ routes }))
-      host.start('containerd', containerd({ network: (env) => new PodNetwork(env) }))
+      host.start(
+        'containerd',
+        containerd({ network: (env) => new PodNetwork(env), userland: () => userland }),
+      )
       const capacity = { cpu: '4', memory: '8Gi' }
       const podCidr = `10.244.${n}.0/24`
       host.start('kubelet', kubelet({ server, nodeName, ip, capacity, maxPods: 110, podCidr }))

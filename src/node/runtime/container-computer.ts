@@ -12,7 +12,6 @@ import type { ContainerPlace } from './container'
 import { containerFiles, renewGiven } from './container-files'
 import { ContainerNetwork, type NetworkOwner } from './container-network'
 import type { ContainerConfig, ContainerLimits, GivenFiles } from './cri'
-import { programOf } from './launch'
 import type { QuietStart } from './quiet-start'
 
 /** What a worker has. */
@@ -251,7 +250,7 @@ export class ContainerComputer implements Computer {
   }
 
   program(name: string): Program | undefined {
-    return programOf(this.#place.image, name)
+    return this.#place.host.userland().findProgram(this.#place.image, name)
   }
 
   noteGuess(): void {

@@ -6,8 +6,7 @@ import type { FileSystem } from '../../userland/files/file-system'
 import type { Folder } from '../../userland/files/node'
 import { root } from '../../userland/files/user'
 import type { Image } from '../../userland/images/image'
-import { latestShell } from '../../userland/shell/language/typing/interactive'
-import { type TypedPlace, typedPlace } from '../../userland/shell/language/typing/place'
+import type { TypedPlace } from '../../userland/shell/language/typing/place'
 import type { ProcessNumbers } from '../../userland/shell/process-table'
 import type { RunningProcess } from '../../userland/shell/running-process'
 import { signalNamed } from '../../userland/shell/signals'
@@ -31,6 +30,7 @@ import { argsFor, PodProcess, type PodProgram } from './pod-program'
 import type { Example, QuietStart, QuietStarts } from './quiet-start'
 import { OpenSession, OpenStreams, type Screen, type StreamName } from './session'
 import type { Sockets } from './sockets'
+import type { Userland } from './userland'
 
 export interface ContainerExit {
   readonly code: number
@@ -45,6 +45,7 @@ export interface ContainerHost {
   readonly machine: ProcessEnv | undefined
   readonly network: Pick<PodNetworkPlugin, 'ask' | 'otherFamily'>
   readonly machineFiles: () => FileSystem
+  readonly userland: () => Userland
   readonly logs: Pick<ContainerLogs, 'write' | 'batch' | 'isFollowed'>
   readonly starts: Pick<QuietStarts, 'find' | 'learnFrom'>
 }
@@ -404,8 +405,7 @@ export class RunningContainer implements ComputerOwner, Example {
 
   /** What may stand at the end of a line that is typed in its latest shell. */
   typedPlace(line: string): TypedPlace | undefined {
-    const shell = this.#own && latestShell(this.#own)
-    return shell && typedPlace(shell, line)
+    return this.#own && this.#place.host.userland().completeLine(this.#own, line)
   }
 
   /** The same for who only wants to know how it ends. */

@@ -41,10 +41,9 @@ import type { PodNetworkPlugin } from './pod-network'
 import type { PodProgram } from './pod-program'
 import { type RuntimeKind, runtimeKinds } from './runtime-kind'
 import { SandboxPort } from './sandbox-port'
-import { type Shim, shim, shimName } from './shim'
+import { type Shim, type ShimOptions, shim, shimName } from './shim'
 
-export interface ContainerdOptions {
-  readonly network: (env: ProcessEnv) => PodNetworkPlugin
+export interface ContainerdOptions extends ShimOptions {
   /** Real processes behind images, by repository: `registry.k8s.io/kube-apiserver`. */
   readonly processPrograms?: { readonly [repository: string]: ProcessProgramFactory }
   readonly processServices?: { readonly [repository: string]: ProcessService }
@@ -98,7 +97,7 @@ export class Containerd implements Process, Cri {
   constructor(env: ProcessEnv, options: ContainerdOptions) {
     this.#env = env
     this.#options = options
-    const { pullSpeed = defaultSpeed, ownImages = new OwnImages() } = options
+    const { pullSpeed = defaultSpeed, ownImages = new OwnImages(options.userland) } = options
     this.#kind = options.kind ?? runtimeKinds.containerd
     this.#images = new ImageStore(env, pullSpeed, ownImages, this.#kind)
     this.#records = new ContainerRecords(env)
@@ -127,8 +126,7 @@ export class Containerd implements Process, Cri {
   #findShim(): Shim {
     const { host } = this.#env
     const found = host.process(shimName)
-    const process =
-      found?.status === 'running' ? found : host.start(shimName, shim(this.#options.network))
+    const process = found?.status === 'running' ? found : host.start(shimName, shim(this.#options))
     this.#env.whenDone(process.exited, () => this.#shimEnded())
     return process.program as Shim
   }
@@ -288,7 +286,7 @@ export class Containerd implements Process, Cri {
         message: '',
         imageName: this.#kind.imageText(imageName),
         imageId: this.#kind.imageText(manifest.id),
-        generic: isGuessed(manifest.image, config),
+        generic: isGuessed(manifest.image, config, this.#options.userland),
       }
       this.#records.putContainer(status)
       return success(status)

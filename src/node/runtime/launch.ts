@@ -2,13 +2,12 @@ import { FileSystem, type UserFiles } from '../../userland/files/file-system'
 import { FileTree } from '../../userland/files/tree'
 import { root, type User } from '../../userland/files/user'
 import { absolute } from '../../userland/files/walk'
-import { basePrograms } from '../../userland/images/bases/programs'
 import type { Image } from '../../userland/images/image'
 import { type Executable, findExecutable } from '../../userland/shell/execute'
-import type { Computer, Program } from '../../userland/shell/process'
+import type { Computer } from '../../userland/shell/process'
 import { argvOf } from './command'
 import type { ContainerConfig } from './cri'
-import { programs } from './programs'
+import type { Userland } from './userland'
 
 export type Launch =
   | { readonly ok: true; readonly value: Executable; readonly isGuess: boolean }
@@ -86,25 +85,24 @@ function isWithin(path: string, folder: string): boolean {
 
 /** Why the first program of a container cannot begin, as far as its image tells. */
 export function startProblem(image: Image, config: ContainerConfig): string | undefined {
-  const launch = firstLaunch(image, config)
+  // Only the files matter here: an executable with an unknown program fails later, when it runs.
+  const launch = firstLaunch(image, config, (name) => image.programs?.[name])
   return launch.ok || launch.isBroken ? undefined : launch.why
 }
 
-function firstLaunch(image: Image, config: ContainerConfig): Launch {
-  const computer = { program: (name: string) => programOf(image, name), files: filesOf(image) }
+function firstLaunch(image: Image, config: ContainerConfig, program: Computer['program']): Launch {
+  const computer = { program, files: filesOf(image) }
   const place = { computer, image, config, user: root, folder: config.workingDir ?? '/' }
   return launchOf(place, argvOf(image, config))
 }
 
 /** Whether nobody knows the program that a container of this image begins with. */
-export function isGuessed(image: Image, config: ContainerConfig): boolean {
+export function isGuessed(
+  image: Image,
+  config: ContainerConfig,
+  userland: () => Userland,
+): boolean {
   if (!image.guess || image.told) return false
-  const launch = firstLaunch(image, config)
+  const launch = firstLaunch(image, config, (name) => userland().findProgram(image, name))
   return launch.ok && launch.isGuess
-}
-
-/** The program that a file names: the image's own, its base's, or one that many have. */
-export function programOf({ programs: own, system }: Image, name: string): Program | undefined {
-  const given = system && basePrograms[system]
-  return [own, given, programs].find((list) => list && Object.hasOwn(list, name))?.[name]
 }

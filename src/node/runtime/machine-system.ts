@@ -2,7 +2,7 @@ import { treeOf } from '../../userland/files/build'
 import { imageFolder, once, programsIn } from '../../userland/images/bases/base'
 import { debian, debianPrograms } from '../../userland/images/bases/debian'
 
-export { journalPath } from '../../userland/shell/programs/system/journalctl'
+export { journalPath } from '../../userland/shell/journal-path'
 
 /** What an image has no use for, and every server has. */
 const tools = `journalctl vi less curl wget free kill pgrep pidof pkill ps top uptime vmstat w watch

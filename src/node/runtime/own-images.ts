@@ -4,6 +4,7 @@ import { describedProgram, type ToldProgram } from '../../userland/images/server
 import { toldName } from '../../userland/images/servers/guess'
 import { digestOf, fullImageName, type ImageName, parseImageName, repositoryOf } from './image-name'
 import { type ImageManifest, manifestOf, type Resolution, resolveImage } from './registry'
+import type { Userland } from './userland'
 
 /** Of an image that exists because somebody told of it: small, as one's own are. */
 const toldBytes = 12_000_000
@@ -24,6 +25,11 @@ export class OwnImages {
   readonly #told = new Map<string, Told>()
   /** Counts what was built: each has a digest of its own. */
   #built = 0
+  readonly #userland: () => Userland
+
+  constructor(userland: () => Userland) {
+    this.#userland = userland
+  }
 
   /** Returns why it cannot be described, if so. */
   describe(names: readonly string[], program: ToldProgram): string | undefined {
@@ -62,7 +68,7 @@ export class OwnImages {
   /** What the registries answer. */
   resolve(name: ImageName): Resolution {
     const manifest = this.#images.get(fullImageName(name))
-    return manifest ? { ok: true, manifest } : resolveImage(name)
+    return manifest ? { ok: true, manifest } : resolveImage(name, this.#userland)
   }
 
   /** What a machine has under a name, after what it has pulled. */

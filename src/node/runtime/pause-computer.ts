@@ -1,4 +1,4 @@
-import { findImage } from '../../userland/images/catalogue'
+import { findReleaseImage } from '../../userland/images/families/release'
 import { pauseProgram } from '../../userland/images/servers/small'
 import { noInput, outputTo } from '../../userland/shell/streams'
 import type { ContainerPlace } from './container'
@@ -21,9 +21,9 @@ const nowhere = outputTo(() => {})
 /** The first process of a pod whose containers see each other's: it does nothing, and holds them. */
 export class PauseComputer extends ContainerComputer {
   constructor(place: ContainerPlace) {
-    const found = findImage('registry.k8s.io/pause', '3.10.1')
+    const image = findReleaseImage('registry.k8s.io/pause', '3.10.1') ?? place.image
     const crash = (error: unknown) => place.host.env.reportProgramError('pause', error)
-    super({ ...place, config, image: found.ok ? found.image : place.image }, { ...nobody, crash })
+    super({ ...place, config, image }, { ...nobody, crash })
     this.processes.start({
       program: pauseProgram,
       args: ['/pause'],

@@ -1,3 +1,5 @@
+import { basePrograms } from '../../userland/images/bases/programs'
+import type { Image } from '../../userland/images/image'
 import type { Program } from '../../userland/shell/process'
 import { filePrograms } from '../../userland/shell/programs/files'
 import { networkPrograms } from '../../userland/shell/programs/network'
@@ -12,4 +14,10 @@ export const programs: { readonly [name: string]: Program } = {
   ...shellPrograms,
   ...systemPrograms,
   ...textPrograms,
+}
+
+/** The program with this name in an image: its own, its base image's, or one of the common ones. */
+export function findProgram({ programs: own, system }: Image, name: string): Program | undefined {
+  const base = system && basePrograms[system]
+  return [own, base, programs].find((list) => list && Object.hasOwn(list, name))?.[name]
 }

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { fullImageName, parseImageName } from './image-name'
 import { resolveImage } from './registry'
 import { runtimeKinds } from './runtime-kind'
+import { userland } from './userland'
 
 describe('image names', () => {
   it.each([
@@ -18,7 +19,7 @@ describe('image names', () => {
 })
 
 describe('registries', () => {
-  const resolve = (image: string) => resolveImage(parseImageName(image))
+  const resolve = (image: string) => resolveImage(parseImageName(image), () => userland)
 
   it.each([
     ['nginx', false],

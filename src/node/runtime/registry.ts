@@ -1,7 +1,8 @@
 import { baseLayerBytes } from '../../userland/images/bases/layers'
-import { findImage } from '../../userland/images/catalogue'
+import { findReleaseImage } from '../../userland/images/families/release'
 import type { Image } from '../../userland/images/image'
 import { digestOf, fullImageName, type ImageName, repositoryOf } from './image-name'
+import type { Userland } from './userland'
 
 /** Registries that exist. Any other host name is unknown to DNS. */
 const knownHosts: readonly RegExp[] = [
@@ -53,16 +54,16 @@ const answers = new WeakMap<ImageName, Resolution>()
  * What the registries of the world answer. A host outside the list does not resolve; what the others
  * have is for the catalogue to say.
  */
-export function resolveImage(name: ImageName): Resolution {
+export function resolveImage(name: ImageName, userland: () => Userland): Resolution {
   let answer = answers.get(name)
   if (!answer) {
-    answer = lookUp(name)
+    answer = lookUp(name, userland)
     answers.set(name, answer)
   }
   return answer
 }
 
-function lookUp(name: ImageName): Resolution {
+function lookUp(name: ImageName, userland: () => Userland): Resolution {
   const full = fullImageName(name)
   const refuse = (why: string, kind: PullFault['kind'] = 'unreachable'): Resolution => ({
     ok: false,
@@ -81,7 +82,9 @@ function lookUp(name: ImageName): Resolution {
     return refuse(`failed to do request: Head "${url}": dial tcp: lookup ${bare}: no such host`)
   }
   const repository = repositoryOf(name)
-  const found = findImage(repository, name.tag)
+  const release = findReleaseImage(repository, name.tag)
+  if (release) return { ok: true, manifest: manifestOf(name, release) }
+  const found = userland().findImage(repository, name.tag)
   if (found.ok) return { ok: true, manifest: manifestOf(name, found.image) }
   // Docker Hub does not tell what is private from what does not exist.
   if (found.missing === 'repository' && host === 'docker.io') return refuse(denied, 'denied')

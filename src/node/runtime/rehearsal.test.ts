@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { findImage } from '../../userland/images/catalogue'
 import type { ContainerConfig } from './cri'
 import { rehearsedStart } from './rehearsal'
+import { userland } from './userland'
 
 const server: ContainerConfig = {
   name: 'server',
@@ -15,7 +16,11 @@ const server: ContainerConfig = {
 function startOf(repository: string, tag: string, more: Partial<ContainerConfig> = {}) {
   const found = findImage(`docker.io/library/${repository}`, tag)
   if (!found.ok) throw new Error(`No image ${repository}:${tag}`)
-  return rehearsedStart(found.image, { ...server, image: `${repository}:${tag}`, ...more })
+  return rehearsedStart(
+    found.image,
+    { ...server, image: `${repository}:${tag}`, ...more },
+    () => userland,
+  )
 }
 
 describe('a rehearsed start', () => {

@@ -6,6 +6,7 @@ import { type ContainerHost, RunningContainer } from './container'
 import type { ContainerConfig, SandboxStatus } from './cri'
 import { isLike, type QuietStart } from './quiet-start'
 import { Sockets } from './sockets'
+import type { Userland } from './userland'
 
 /** By then most servers have begun; who does more than this is no quiet one. */
 const timeMax: Micros = seconds(5)
@@ -43,19 +44,23 @@ const rehearsals = new WeakMap<Image, Rehearsal>()
  * tried out once, apart from every run, where time passes at once and nobody else is there. Undefined
  * for whatever does not come to rest by itself, or depends on its place.
  */
-export function rehearsedStart(image: Image, config: ContainerConfig): QuietStart | undefined {
+export function rehearsedStart(
+  image: Image,
+  config: ContainerConfig,
+  userland: () => Userland,
+): QuietStart | undefined {
   const isFromElsewhere = config.mounts?.some((mount) => mount.hostPath ?? mount.image)
   if (config.command || config.isTask || isFromElsewhere) return undefined
   let last = rehearsals.get(image)
   if (!last || !isLike(last.config, config, last.seen)) {
-    last = rehearse(image, config)
+    last = rehearse(image, config, userland)
     rehearsals.set(image, last)
   }
   return last.start
 }
 
-function rehearse(image: Image, config: ContainerConfig): Rehearsal {
-  const stage = new Stage()
+function rehearse(image: Image, config: ContainerConfig, userland: () => Userland): Rehearsal {
+  const stage = new Stage(userland)
   const container = new RunningContainer({
     host: stage,
     id: '',
@@ -82,6 +87,7 @@ class Stage implements ContainerHost {
   #now: Micros = 0
   #scenes: Scene[] = []
   readonly machine = undefined
+  readonly userland: () => Userland
   readonly logs = {
     write: () => {},
     batch: (_id: string, write: () => void) => write(),
@@ -107,6 +113,10 @@ class Stage implements ContainerHost {
     note: () => {},
     // The real start meets the same exception, and reports it.
     reportProgramError: () => '',
+  }
+
+  constructor(userland: () => Userland) {
+    this.userland = userland
   }
 
   /** True when nothing is left to do. */

@@ -20,6 +20,7 @@ import type { PodNetworkPlugin } from './pod-network'
 import { QuietStarts } from './quiet-start'
 import { rehearsedStart } from './rehearsal'
 import { type Protocol, Sockets } from './sockets'
+import type { Userland } from './userland'
 
 export const shimName = 'containerd-shim'
 
@@ -27,6 +28,12 @@ const shutdownGrace: Micros = seconds(10)
 
 /** What the runtime says of a container; the rest of its place is known here. */
 export type ContainerOrder = Pick<ContainerPlace, 'config' | 'image' | 'imageFiles' | 'real'>
+
+export interface ShimOptions {
+  readonly network: (env: ProcessEnv) => PodNetworkPlugin
+  /** Not called for the containers of the control plane and kube-proxy. */
+  readonly userland: () => Userland
+}
 
 interface Sandbox {
   containers: readonly RunningContainer[]
@@ -39,8 +46,8 @@ interface Sandbox {
  * The processes that hold a machine's containers, seen as one. They outlive the runtime, which finds
  * them again when it comes back, and end with the machine.
  */
-export function shim(network: (env: ProcessEnv) => PodNetworkPlugin): ProcessFactory {
-  return (env) => new Shim(env, network(env))
+export function shim({ network, userland }: ShimOptions): ProcessFactory {
+  return (env) => new Shim(env, network(env), userland)
 }
 
 export class Shim implements Process {
@@ -54,7 +61,7 @@ export class Shim implements Process {
   /** Ports of the machine itself. */
   readonly #ownSockets = new Sockets()
 
-  constructor(env: ProcessEnv, network: PodNetworkPlugin) {
+  constructor(env: ProcessEnv, network: PodNetworkPlugin, userland: () => Userland) {
     this.#env = env
     this.network = network
     this.logs = new ContainerLogs(env, (id) => this.#containers.get(id)?.tell())
@@ -70,8 +77,9 @@ export class Shim implements Process {
       machine: env,
       network,
       machineFiles: files,
+      userland,
       logs,
-      starts: new QuietStarts(rehearsedStart),
+      starts: new QuietStarts((image, config) => rehearsedStart(image, config, userland)),
     }
   }
 

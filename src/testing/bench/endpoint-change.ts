@@ -1,5 +1,5 @@
 import type { ApiRequest } from '../../client/request'
-import { Cluster } from '../../cluster/cluster'
+import { createCluster } from '../../cluster/create-cluster'
 import { defaultSpec } from '../../lab/spec'
 import { minutes, seconds } from '../../sim/time'
 import type { Measurement } from './measurement'
@@ -46,7 +46,7 @@ export function endpointChange(): Measurement[] {
 
 /** Nodes that know so many Services, a few of which have a pod whose readiness can be switched. */
 class CrowdedCluster {
-  readonly #cluster = new Cluster({ ...defaultSpec, masters: 1, workers: 0 })
+  readonly #cluster = createCluster({ ...defaultSpec, masters: 1, workers: 0 })
 
   constructor(services: number) {
     this.#untilReady()

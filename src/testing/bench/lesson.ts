@@ -1,4 +1,4 @@
-import { Cluster } from '../../cluster/cluster'
+import { createCluster } from '../../cluster/create-cluster'
 import type { LabCommand } from '../../lab/commands'
 import { defaultSpec } from '../../lab/spec'
 import { minutes, seconds } from '../../sim/time'
@@ -26,7 +26,7 @@ const faults: readonly (readonly LabCommand[])[] = [
 export function lessonReplay(): Promise<Measurement[]> {
   return repeated('lesson-hour-replay', () =>
     costOf(() => {
-      const cluster = new Cluster(defaultSpec)
+      const cluster = createCluster(defaultSpec)
       const { sim } = cluster
       sim.runUntil(seconds(30))
       for (const body of fleet(PODS)) {

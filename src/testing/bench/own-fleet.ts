@@ -2,7 +2,8 @@ import type { Pod } from '../../api/generated/core-v1'
 import { resourcePath } from '../../api/object'
 import { PODS } from '../../api/resources'
 import type { ApiResponse } from '../../client/request'
-import { Cluster } from '../../cluster/cluster'
+import type { Cluster } from '../../cluster/cluster'
+import { createCluster } from '../../cluster/create-cluster'
 import { defaultSpec } from '../../lab/spec'
 import { minutes, seconds } from '../../sim/time'
 import { fleet } from './fleet'
@@ -13,7 +14,7 @@ const step = seconds(1)
 const deploymentsPath = '/apis/apps/v1/namespaces/default/deployments'
 
 function bootedCluster(workers: number): Cluster {
-  const cluster = new Cluster({ ...defaultSpec, workers })
+  const cluster = createCluster({ ...defaultSpec, workers })
   runUntil(cluster, () => cluster.ready())
   return cluster
 }

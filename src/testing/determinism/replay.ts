@@ -1,4 +1,5 @@
-import { Cluster } from '../../cluster/cluster'
+import type { Cluster } from '../../cluster/cluster'
+import { createCluster } from '../../cluster/create-cluster'
 import type { LabCommand } from '../../lab/commands'
 import { defaultSpec } from '../../lab/spec'
 import { minutes, seconds } from '../../sim/time'
@@ -44,7 +45,7 @@ function look(cluster: Cluster): void {
  * somebody looks or not.
  */
 export function replay(seed: number, isObserved = false): string[] {
-  const cluster = new Cluster({ ...defaultSpec, seed })
+  const cluster = createCluster({ ...defaultSpec, seed })
   cluster.tap.open = isObserved
   cluster.observation = { pods: isObserved, messages: isObserved }
   const { sim } = cluster

@@ -15,6 +15,7 @@ import { PathFault } from '../../cli/kubectl/printers/json-path-syntax'
 import { buildImage } from '../../node/runtime/build/build-image'
 import { parseImageName } from '../../node/runtime/image-name'
 import { OwnImages } from '../../node/runtime/own-images'
+import { userland } from '../../node/runtime/userland'
 import { assert } from '../../sim/assert'
 import type { ProcessFactory } from '../../sim/process'
 import { Simulation } from '../../sim/simulation'
@@ -105,7 +106,7 @@ function serveHttp(configuration: string): boolean {
 }
 
 function build(dockerfile: string): boolean {
-  const images = new OwnImages()
+  const images = new OwnImages(() => userland)
   const resolve = (name: string) => images.resolve(parseImageName(name))
   let isBuilt: boolean | undefined
   const builder: ProcessFactory = (env) => ({

@@ -1,4 +1,5 @@
-import { Cluster } from '../../cluster/cluster'
+import type { Cluster } from '../../cluster/cluster'
+import { createCluster } from '../../cluster/create-cluster'
 import { newestMember } from '../../cluster/physical-state'
 import { defaultSpec } from '../../lab/spec'
 import { randomStream } from '../../sim/random'
@@ -23,7 +24,7 @@ export interface Told {
 /** A run with random work and harm, by seed; `onlookers`: the seed by which somebody looks on. */
 export function lesson(seed: number, onlookers?: number): Told {
   const masters = seed % 3 === 0 ? 3 : 1
-  const cluster = new Cluster({ ...defaultSpec, seed, masters, workers: 2 })
+  const cluster = createCluster({ ...defaultSpec, seed, masters, workers: 2 })
   const { sim } = cluster
   const random = randomStream(seed, 'lesson')
   const glances = randomStream(onlookers ?? 0, 'glances')

@@ -11,7 +11,8 @@ import { ApiClient, type ObjectList } from '../../client/api-client'
 import type { ApiRequest, ApiResponse, Result } from '../../client/request'
 import { resultOf } from '../../client/result'
 import { apiServerPort } from '../../client/wire'
-import { Cluster, type ClusterOptions } from '../../cluster/cluster'
+import type { Cluster, ClusterOptions } from '../../cluster/cluster'
+import { createCluster } from '../../cluster/create-cluster'
 import { isLook } from '../../cluster/looks'
 import { administrator } from '../../cluster/outside'
 import type { LabCommand, TrafficResponse } from '../../lab/commands'
@@ -51,7 +52,7 @@ export class Scenario {
 
   constructor(spec: Partial<ClusterSpec>, options: ClusterOptions = {}) {
     this.spec = { ...defaultSpec, ...spec }
-    this.cluster = new Cluster(this.spec, { freezes: true, ...options })
+    this.cluster = createCluster(this.spec, { freezes: true, ...options })
   }
 
   get sim(): Simulation {

@@ -1,5 +1,6 @@
 import { hasTag, isOfficialImage } from '../../api/machinery/image-tags'
 import { hash32 } from '../../sim/random'
+import { isNamedAbsent } from './absent-names'
 import { once } from './bases/base'
 import type { Description } from './define'
 import { describedImages } from './families/all'
@@ -19,11 +20,6 @@ export type Found =
 
 const official = /^docker\.io\/library\/(.+)$/
 
-/** Names that say of themselves that nobody published them. */
-const absentWords =
-  /(^|[^a-z])(does-?not-?exist|doesnt-?exist|no-?such(-[a-z]+)*|non-?existent|non-?existing|nope|not-?found|bogus|typo|missing|no-?image)([^a-z]|$)/
-
-const ofRelease = byRepository(releaseImages)
 const catalogue = once(() => [...releaseImages, ...describedImages])
 const exact = once(() => byRepository(catalogue()))
 const prefixes = once(() => catalogue().filter(({ repository }) => repository.endsWith('*')))
@@ -43,7 +39,6 @@ export function findImage(repository: string, tag: string): Found {
   const word = official.exec(repository)?.[1]
   if (word !== undefined && !isOfficialImage(word)) return { ok: false, missing: 'repository' }
   const known =
-    ofRelease.get(repository) ??
     exact().get(repository) ??
     prefixes().find((entry) => repository.startsWith(entry.repository.slice(0, -1)))
   if (!known && word === undefined && isAbsent(repository)) {
@@ -52,7 +47,7 @@ export function findImage(repository: string, tag: string): Found {
   const hasIt =
     tag === '' ||
     (word === undefined
-      ? !absentWords.test(tag.toLowerCase()) && (known?.tags?.test(tag) ?? true)
+      ? !isNamedAbsent(tag) && (known?.tags?.test(tag) ?? true)
       : hasTag(word, tag))
   if (!hasIt) return { ok: false, missing: 'tag' }
   return { ok: true, image: known?.image(tag) ?? guessed(repository) }
@@ -60,7 +55,7 @@ export function findImage(repository: string, tag: string): Found {
 
 function isAbsent(repository: string): boolean {
   const path = repository.slice(repository.indexOf('/') + 1)
-  if (absentWords.test(path.toLowerCase())) return true
+  if (isNamedAbsent(path)) return true
   return catalogue().some((entry) => isNearMiss(repository, entry.repository))
 }
 

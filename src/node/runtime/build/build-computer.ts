@@ -12,7 +12,7 @@ import type { Computer, Process, Program } from '../../../userland/shell/process
 import { ProcessTable } from '../../../userland/shell/process-table'
 import { containerFiles } from '../container-files'
 import type { ContainerConfig } from '../cri'
-import { programOf } from '../launch'
+import { findProgram } from '../programs'
 
 /** A container that nobody configured. */
 export const plainConfig: ContainerConfig = {
@@ -69,7 +69,7 @@ export class BuildComputer implements Computer {
   }
 
   program(name: string): Program {
-    const known = name === toldName ? undefined : programOf(this.#image, name)
+    const known = name === toldName ? undefined : findProgram(this.#image, name)
     return known ?? ((process) => this.#takenAsDone(process))
   }
 

@@ -9,7 +9,8 @@ import { FileTree } from '../../../userland/files/tree'
 import { scratch } from '../../../userland/images/bases/base'
 import type { Image } from '../../../userland/images/image'
 import { argvOf } from '../command'
-import { launchOf, programOf } from '../launch'
+import { launchOf } from '../launch'
+import { findProgram } from '../programs'
 import type { Resolution } from '../registry'
 import { plainConfig } from './build-computer'
 import { copyInto, type Source } from './copy'
@@ -196,7 +197,7 @@ function startFault(image: Image): string | undefined {
   const args = argvOf(image, plainConfig)
   if (args.length === 0) return 'it has neither CMD nor ENTRYPOINT.'
   const files = new FileSystem([{ at: '', tree: new FileTree(image.files() as Folder) }], () => 0)
-  const computer = { program: (name: string) => programOf(image, name), files }
+  const computer = { program: (name: string) => findProgram(image, name), files }
   const user = { uid: 0, gid: 0 }
   const place = { computer, image, config: plainConfig, user, folder: image.folder ?? '/' }
   const launch = launchOf(place, plainCommand(args))

@@ -1,9 +1,11 @@
 import type { Task } from '../../../sim/task'
 import { newProgram } from '../../files/node'
 import type { Process } from '../../shell/process'
+import { isNamedAbsent } from '../absent-names'
 import { programsIn, scratch } from '../bases/base'
 import { distroless } from '../bases/distroless'
 import { image, images } from '../define'
+import type { Image } from '../image'
 import { pauseProgram } from '../servers/small'
 
 const pause = {
@@ -62,3 +64,9 @@ export const releaseImages = [
   image('registry.k8s.io/coredns/coredns', 23.6, coreDns),
   image('coredns/coredns', 23.6, coreDns),
 ]
+
+/** Finds one of `releaseImages` without the rest of the catalogue. Undefined for any other image. */
+export function findReleaseImage(repository: string, tag: string): Image | undefined {
+  if (isNamedAbsent(tag)) return undefined
+  return releaseImages.find((entry) => entry.repository === repository)?.image(tag)
+}

@@ -1,6 +1,7 @@
 import { type Task, wait } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import { textOf } from '../../../files/bytes'
+import { journalPath } from '../../journal-path'
 import { type OptionRules, readOptions } from '../../options'
 import type { Process } from '../../process'
 
@@ -24,8 +25,6 @@ const rules: OptionRules = {
   usage: '[OPTIONS...] [MATCHES...]',
 }
 
-/** The journal of a machine, as a text: there is one for whoever sees the machine's disk. */
-export const journalPath = '/var/log/journal/system.journal'
 /** What `-f` begins with. */
 const followedLines = 10
 const noEntries = '-- No entries --\n'

@@ -1,0 +1,30 @@
+// The root of the engine's second script: all that a cluster doesn't need until its nodes are Ready.
+// The rest of the engine imports only the type, and `Session` loads the value with `import()`.
+import { metallbController } from '../add-ons/cloud/metallb/controller'
+import { metallbSpeaker } from '../add-ons/cloud/metallb/speaker'
+import { coreDns } from '../add-ons/coredns/coredns'
+import { gatewayController } from '../add-ons/ingress/gateway/controller'
+import { ingressNginx } from '../add-ons/ingress/nginx/controller'
+import { machineComputer } from '../cli/login/machine-computer'
+import { userland } from '../node/runtime/userland'
+import { buildOwnImage } from './build-image'
+import { Laptop } from './laptop'
+import { loginOptions } from './login-options'
+
+export const extras = {
+  // What runs in containers.
+  userland,
+  buildOwnImage,
+  // Add-ons.
+  coreDns,
+  gatewayController,
+  ingressNginx,
+  metallbController,
+  metallbSpeaker,
+  // Shells and kubectl, on the user's computer and over ssh.
+  Laptop,
+  loginOptions,
+  machineComputer,
+}
+
+export type Extras = typeof extras

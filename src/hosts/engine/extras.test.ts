@@ -1,0 +1,100 @@
+import { build } from 'esbuild'
+import { expect, it } from 'vitest'
+import { createCluster } from '../../cluster/create-cluster'
+import { extras } from '../../cluster/extras'
+import { type ClusterSpec, defaultSpec, newCluster } from '../../lab/spec'
+import { Session } from './session'
+
+const onFailure = (message: string) => expect.fail(message)
+const small = { ...defaultSpec, ...newCluster, masters: 1, workers: 2 }
+
+const specs: readonly (readonly [name: string, changes: Partial<ClusterSpec>])[] = [
+  ['three masters', { masters: 3 }],
+  ['add-ons that start before the last node is Ready', { edgeLatencyMicros: 400_000 }],
+  ['MetalLB and external etcd', { provider: 'metallb', etcdMachines: 3 }],
+  ['a cloud provider', { provider: 'cloud' }],
+  ['a managed control plane', { provider: 'cloud', hosted: true, managed: 'gke' }],
+  ['other runtimes and IPv6', { runtimes: ['docker', 'cri-o'], dualStack: true }],
+]
+
+it.each(specs)('extras that arrive late do not change a run with %s', async (_name, changes) => {
+  const spec = { ...small, ...changes }
+  const loadExtras = async () => {
+    const { now } = session.cluster.sim
+    await new Promise((resolve) => setTimeout(resolve, 50))
+    expect(session.cluster.sim.now).toBe(now)
+    return { extras }
+  }
+  const session: Session = new Session({ spec, speed: 'max', loadExtras, onFailure })
+  expect(await session.booted).toBe(true)
+  const { time, traceHash } = await session.run()
+  session.close()
+  const { sim } = createCluster(spec)
+  sim.runUntil(time)
+  expect(traceHash).toBe(sim.traceHash())
+})
+
+it('shows the cluster and serves reads, but holds writes, until the extras are loaded', async () => {
+  let arrive = (_module: { extras: typeof extras }) => {}
+  const module = new Promise<{ extras: typeof extras }>((resolve) => {
+    arrive = resolve
+  })
+  const session = new Session({ spec: small, speed: 1, loadExtras: () => module, onFailure })
+  await new Promise((isUp) =>
+    session.subscribe(({ activity }) => activity === 'playing' && isUp(0)),
+  )
+  const path = '/api/v1/namespaces'
+  const body = { metadata: { name: 'early' } }
+  const created = session.transport.send({ method: 'POST', path, body })
+  expect((await session.transport.send({ method: 'GET', path })).status).toBe(200)
+  expect((await session.run()).inputs).toEqual([])
+  arrive({ extras })
+  expect((await created).status).toBe(201)
+  session.close()
+})
+
+it('reports extras that fail to load, and fails the commands that waited for them', async () => {
+  const failures: string[] = []
+  const session = new Session({
+    spec: small,
+    speed: 1,
+    loadExtras: () => Promise.reject(new Error('no network')),
+    onFailure: (message) => failures.push(message),
+  })
+  const [result] = await session.command([{ type: 'advance', by: '1s' }])
+  expect(result).toMatchObject({ ok: false, error: 'the simulation has stopped' })
+  expect(failures).toEqual(['a part of the engine could not be loaded: Error: no network'])
+})
+
+it("keeps kubectl, shells, images and add-ons out of the worker's first script", async () => {
+  const entry = 'src/hosts/engine/engine.worker.ts'
+  const { metafile } = await build({
+    entryPoints: [entry],
+    bundle: true,
+    format: 'esm',
+    external: ['virtual:*'],
+    metafile: true,
+    write: false,
+  })
+  const firstScript = new Set([entry])
+  for (const file of firstScript) {
+    for (const { kind, path } of metafile.inputs[file]?.imports ?? []) {
+      if (kind === 'import-statement') firstScript.add(path)
+    }
+  }
+  const extraParts = [
+    'src/cluster/extras.ts',
+    'src/cli/kubectl/',
+    'src/cli/workstation/',
+    'src/userland/shell/language/',
+    'src/userland/shell/programs/',
+    'src/userland/images/catalogue.ts',
+    'src/add-ons/coredns/',
+    'src/add-ons/ingress/nginx/controller.ts',
+  ]
+  for (const part of extraParts) {
+    const isInPart = (file: string) => file.startsWith(part)
+    expect(Object.keys(metafile.inputs).some(isInPart), `${part} exists`).toBe(true)
+    expect([...firstScript].filter(isInPart)).toEqual([])
+  }
+})

@@ -1,0 +1,19 @@
+import { findImage } from '../../userland/images/catalogue'
+import { latestShell } from '../../userland/shell/language/typing/interactive'
+import { type TypedPlace, typedPlace } from '../../userland/shell/language/typing/place'
+import type { Computer } from '../../userland/shell/process'
+import { findProgram } from './programs'
+
+/** The completion context at the end of a line in the newest shell. Undefined if no shell is open. */
+function completeLine(computer: Computer, line: string): TypedPlace | undefined {
+  const shell = latestShell(computer)
+  return shell && typedPlace(shell, line)
+}
+
+/**
+ * The images, programs and shell that containers run. The runtime imports only the type and receives
+ * the value, because the control plane's containers start before this module is loaded.
+ */
+export const userland = { findImage, findProgram, completeLine }
+
+export type Userland = typeof userland
