@@ -102,12 +102,20 @@ const table = {
   'node/network': ['net', 'dns', 'lab/hops', 'client', 'api', 'sim'],
 
   'userland/images': ['shell', 'net', 'codecs', 'regex', 'files', 'api', 'sim'],
-  'userland/shell': ['net', 'dns', 'codecs', 'regex', 'files', 'api/machinery/(time|ipv6)', 'sim'],
+  'userland/shell': [
+    'net',
+    'dns',
+    'codecs',
+    'regex',
+    'files',
+    'api/machinery/(base64|time|ipv6)',
+    'sim',
+  ],
   'userland/net': ['files/bytes', 'lab/hops', 'sim'],
   'userland/dns': ['api/machinery/ipv6', 'sim'],
-  'userland/codecs': ['files/bytes', 'sim/time'],
+  'userland/codecs': ['files/bytes', 'sim/time', 'api/machinery/base64'],
   'userland/regex': ['files/bytes'],
-  'userland/files': ['sim'],
+  'userland/files': ['api/machinery/bytes', 'sim'],
 
   'control-plane/apiserver': ['etcd/(client|rpc)', 'client', 'api', 'sim'],
   'control-plane/controllers': ['client', 'api', 'sim'],

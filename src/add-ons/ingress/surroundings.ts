@@ -1,10 +1,10 @@
 import type { Secret, Service } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
+import { decodeBase64 } from '../../api/machinery/base64'
 import { type KubeObject, keyOf } from '../../api/object'
 import { ENDPOINTSLICES, SECRETS, SERVICES } from '../../api/resources'
 import type { InformerSet } from '../../client/informer'
 import type { Reflector } from '../../client/reflector'
-import { fromBase64 } from '../../userland/codecs/pem'
 import { readCertificate } from '../../userland/codecs/x509'
 import { certificateIn } from '../../userland/images/servers/certificate'
 import type { Certificate } from '../../userland/net/network'
@@ -63,7 +63,9 @@ export class Surroundings implements Backends {
     this.#used.add(`secret ${key}`)
     const data = this.#secrets.get(key)?.data
     if (!data) return undefined
-    return Object.fromEntries(Object.entries(data).map(([name, text]) => [name, fromBase64(text)]))
+    return Object.fromEntries(
+      Object.entries(data).map(([name, text]) => [name, decodeBase64(text)]),
+    )
   }
 
   /** Undefined when a Secret holds none that can be read. */

@@ -1,25 +1,90 @@
-const BASE64 = /^[A-Za-z0-9+/]$/
+// Base64 (RFC 4648) on binary strings: Go's `encoding/base64`.
+import { type Bytes, fromByteArray, toByteArray } from './bytes'
 
-/** The byte at which Go's decoder gives up, or -1 for good base64. Line breaks are skipped. */
-export function base64Fault(text: string): number {
+const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
+const standardDigits = toByteArray(alphabet)
+const urlDigits = toByteArray(alphabet.replace('+/', '-_'))
+/** Each digit's value, by character code; -1 for other characters. */
+const digitValues = Int8Array.from({ length: 128 }, (_, code) => standardDigits.indexOf(code))
+const paddingCode = '='.charCodeAt(0)
+
+/** Go's `StdEncoding`, with padding. */
+export function encodeBase64(bytes: Bytes): string {
+  return encode(bytes, standardDigits).padEnd(Math.ceil(bytes.length / 3) * 4, '=')
+}
+
+/** Go's `RawURLEncoding`: `-` and `_` instead of `+` and `/`, and no padding. */
+export function encodeBase64Url(bytes: Bytes): string {
+  return encode(bytes, urlDigits)
+}
+
+function encode(bytes: Bytes, digits: Uint8Array): string {
+  const codes = new Array<number>(Math.ceil((bytes.length * 4) / 3))
+  let length = 0
+  let buffer = 0
+  let bits = 0
+  for (let i = 0; i < bytes.length; i++) {
+    buffer = (buffer << 8) | (bytes.charCodeAt(i) & 255)
+    for (bits += 8; bits >= 6; bits -= 6) codes[length++] = digits[(buffer >> (bits - 6)) & 63]!
+  }
+  if (bits > 0) codes[length] = digits[(buffer << (6 - bits)) & 63]!
+  return fromByteArray(codes)
+}
+
+/**
+ * Never fails: characters outside the alphabet are skipped, and decoding continues after padding.
+ * To reject invalid input, call `invalidBase64Offset` first.
+ */
+export function decodeBase64(text: string): Bytes {
+  const bytes: number[] = []
+  let buffer = 0
+  let bits = 0
+  for (let i = 0; i < text.length; i++) {
+    const code = text.charCodeAt(i)
+    if (code === paddingCode) bits = 0
+    const value = digitValues[code] ?? -1
+    if (value < 0) continue
+    buffer = (buffer << 6) | value
+    bits += 6
+    if (bits < 8) continue
+    bits -= 8
+    bytes.push((buffer >> bits) & 255)
+  }
+  return fromByteArray(bytes)
+}
+
+/** Undefined if `text` has a character outside the URL alphabet. Padding is optional. */
+export function decodeBase64Url(text: string): Bytes | undefined {
+  if (!/^[\w-]*=*$/.test(text)) return undefined
+  return decodeBase64(text.replaceAll('-', '+').replaceAll('_', '/'))
+}
+
+/** The number of bytes that valid base64 without line breaks decodes to. */
+export function decodedLength(text: string): number {
+  const padding = text.endsWith('==') ? 2 : text.endsWith('=') ? 1 : 0
+  return Math.floor((text.length * 3) / 4) - padding
+}
+
+/** The offset in Go's `CorruptInputError`, or -1 if `text` is valid. Line breaks are skipped. */
+export function invalidBase64Offset(text: string): number {
   if (/^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/.test(text)) return -1
   let quantum = 0
   for (let i = 0; i < text.length; i++) {
     const char = text[i]!
     if (char === '\n' || char === '\r') continue
-    if (BASE64.test(char)) {
+    if (alphabet.includes(char)) {
       quantum = (quantum + 1) % 4
       continue
     }
     if (char !== '=' || quantum < 2) return i
-    return paddingFault(text, i, quantum)
+    return invalidPaddingOffset(text, i, quantum)
   }
   if (quantum === 0) return -1
   const breaks = text.length - text.replace(/[\r\n]/g, '').length
   return breaks > 0 ? text.length : text.length - quantum
 }
 
-function paddingFault(text: string, at: number, quantum: number): number {
+function invalidPaddingOffset(text: string, at: number, quantum: number): number {
   let i = at + 1
   const skip = (): void => {
     while (text[i] === '\n' || text[i] === '\r') i += 1
@@ -32,34 +97,4 @@ function paddingFault(text: string, at: number, quantum: number): number {
   }
   skip()
   return i < text.length ? i : -1
-}
-
-const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
-const values = new Uint8Array(128)
-for (let i = 0; i < alphabet.length; i++) values[alphabet.charCodeAt(i)] = i
-
-export function toBase64(bytes: Uint8Array): string {
-  let out = ''
-  for (let i = 0; i < bytes.length; i += 3) {
-    const [a, b, c] = [bytes[i]!, bytes[i + 1], bytes[i + 2]]
-    const bits = (a << 16) | ((b ?? 0) << 8) | (c ?? 0)
-    out += alphabet[bits >> 18]! + alphabet[(bits >> 12) & 63]!
-    out += b === undefined ? '=' : alphabet[(bits >> 6) & 63]!
-    out += c === undefined ? '=' : alphabet[bits & 63]!
-  }
-  return out
-}
-
-/** Of text that has been checked; line breaks in it are skipped. */
-export function fromBase64(text: string): Uint8Array {
-  const digits = text.replace(/[\r\n=]/g, '')
-  const bytes = new Uint8Array(Math.floor((digits.length * 3) / 4))
-  let bits = 0
-  let at = 0
-  for (let i = 0; i < digits.length; i++) {
-    bits = (bits << 6) | (values[digits.charCodeAt(i)] ?? 0)
-    const spare = (i % 4) * 2
-    if (i % 4 > 0) bytes[at++] = bits >> (6 - spare)
-  }
-  return bytes
 }

@@ -1,4 +1,4 @@
-import { base64Fault } from './base64'
+import { invalidBase64Offset } from './base64'
 import { goQuote } from './go-text'
 import { setOwn } from './json'
 import { canonicalQuantity, parseQuantity } from './quantity'
@@ -92,7 +92,7 @@ const isReadScalar: {
   int64: Number.isInteger,
   double: (value) => typeof value === 'number',
   bool: (value) => typeof value === 'boolean',
-  bytes: (value) => typeof value === 'string' && base64Fault(value) < 0,
+  bytes: (value) => typeof value === 'string' && invalidBase64Offset(value) < 0,
   quantity: (value) => typeof value === 'string' && canonicalQuantity(value) === value,
   intOrString: (value) => typeof value === 'string' || isInt32(value),
   time: (value) => typeof value === 'string' && isCanonicalTime(value),
@@ -230,7 +230,7 @@ class Decoder {
 
   #readBytes(value: unknown): unknown {
     if (typeof value !== 'string') return this.#mismatch(jsonType(value), BYTES)
-    const at = base64Fault(value)
+    const at = invalidBase64Offset(value)
     if (at >= 0) {
       this.error ??= `illegal base64 data at input byte ${at}`
       this.conversionError ??= `error decoding from json: illegal base64 data at input byte ${at}`

@@ -1,4 +1,5 @@
-import { fromBase64, toBase64 } from '../machinery/base64'
+import { decodeBase64, encodeBase64 } from '../machinery/base64'
+import { fromByteArray, toByteArray } from '../machinery/bytes'
 import { parseJson } from '../machinery/json'
 import { formatMicroTime, formatTime, parseTime } from '../machinery/time'
 import { type Codec, int32, int64, string, wrapped } from './codec'
@@ -29,8 +30,9 @@ function writePart(writer: WireWriter, field: number, codec: Codec, value: unkno
 
 export const bytes: Codec = {
   wireType: BYTES,
-  read: (reader) => toBase64(reader.bytes()),
-  write: (writer, value) => writer.bytes(fromBase64(typeof value === 'string' ? value : '')),
+  read: (reader) => encodeBase64(fromByteArray(reader.bytes())),
+  write: (writer, value) =>
+    writer.bytes(toByteArray(decodeBase64(typeof value === 'string' ? value : ''))),
   zero: undefined,
 }
 

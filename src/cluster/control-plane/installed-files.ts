@@ -1,4 +1,4 @@
-import { base64Of } from '../../api/kinds/core/base64'
+import { encodeBase64 } from '../../api/machinery/base64'
 import type { ClusterSpec } from '../../lab/spec'
 import { type Micros, millis } from '../../sim/time'
 import type { FileList } from '../../userland/files/build'
@@ -57,6 +57,5 @@ export const installedAt = ({ epochMs }: ClusterSpec): Micros => millis(epochMs)
 /** There is no TLS on simulated wires: the text only says what it stands for. */
 function pem(type: string, name: string): string {
   const text = `Simulated ${type.toLowerCase()} ${name} of Kubarium`
-  const codes = Array.from(text, (letter) => letter.charCodeAt(0))
-  return `-----BEGIN ${type}-----\n${base64Of(codes)}\n-----END ${type}-----\n`
+  return `-----BEGIN ${type}-----\n${encodeBase64(text)}\n-----END ${type}-----\n`
 }

@@ -1,4 +1,5 @@
-import { base64UrlOf, decodeBase64, utf8 } from '../../api/kinds/core/base64'
+import { decodeBase64Url, encodeBase64Url } from '../../api/machinery/base64'
+import { bytesOf, fromByteArray, textOf } from '../../api/machinery/bytes'
 import { hash32 } from '../../sim/random'
 
 /** 256 bits. */
@@ -27,11 +28,11 @@ interface Reference {
   readonly uid?: string
 }
 
-const header = base64UrlOf(utf8(JSON.stringify({ alg: 'HS256', typ: 'JWT' })))
+const header = encodeBase64Url(bytesOf(JSON.stringify({ alg: 'HS256', typ: 'JWT' })))
 
 /** Signed with a secret that all API servers share, where a real cluster has a pair of RSA keys. */
 export function signToken(claims: TokenClaims, secret: string): string {
-  const signed = `${header}.${base64UrlOf(utf8(JSON.stringify(claims)))}`
+  const signed = `${header}.${encodeBase64Url(bytesOf(JSON.stringify(claims)))}`
   return `${signed}.${signatureOf(signed, secret)}`
 }
 
@@ -40,8 +41,8 @@ export function readToken(token: string, secret: string): TokenClaims | undefine
   const end = token.lastIndexOf('.')
   const signed = token.slice(0, end)
   if (end < 0 || token.slice(end + 1) !== signatureOf(signed, secret)) return undefined
-  const payload = signed.slice(signed.indexOf('.') + 1)
-  return JSON.parse(decodeBase64(payload.replace(/-/g, '+').replace(/_/g, '/'))) as TokenClaims
+  const payload = decodeBase64Url(signed.slice(signed.indexOf('.') + 1))
+  return payload === undefined ? undefined : (JSON.parse(textOf(payload)) as TokenClaims)
 }
 
 /**
@@ -55,5 +56,5 @@ function signatureOf(text: string, secret: string): string {
     hash = hash32(secret, hash)
     bytes.push(hash >>> 24, (hash >>> 16) & 255, (hash >>> 8) & 255, hash & 255)
   }
-  return base64UrlOf(bytes)
+  return encodeBase64Url(fromByteArray(bytes))
 }

@@ -1,7 +1,8 @@
 import type { ConfigMap, Container, EnvVar, Pod, Secret } from '../../api/generated/core-v1'
 import { extended } from '../../api/kinds/sharing'
+import { decodeBase64 } from '../../api/machinery/base64'
+import { textOf } from '../../userland/files/bytes'
 import type { ContainerConfig } from '../runtime/cri'
-import { base64Text } from './base64'
 import { containerAmount, type PodPlace, podField } from './downward-api'
 import { ephemeralContainersOf, initContainersOf, isSidecar, restartPolicyOf } from './pod-view'
 import { limitsOf } from './resize'
@@ -193,6 +194,7 @@ function portsOf({
 function decoded(secret: Secret | undefined): { readonly [key: string]: string } | undefined {
   if (!secret) return undefined
   const values: { [key: string]: string } = Object.create(null)
-  for (const [key, value] of Object.entries(secret.data ?? {})) values[key] = base64Text(value)
+  for (const [key, value] of Object.entries(secret.data ?? {}))
+    values[key] = textOf(decodeBase64(value))
   return values
 }

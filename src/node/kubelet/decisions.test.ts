@@ -3,7 +3,6 @@ import type { Container, Pod } from '../../api/generated/core-v1'
 import { seconds } from '../../sim/time'
 import type { ContainerStatus, PodRuntimeStatus, SandboxStatus } from '../runtime/cri'
 import { Backoff, goMillis, goSeconds } from './backoff'
-import { base64Text } from './base64'
 import { containerEnv, expand } from './container-config'
 import { nextAttempt } from './lost-container'
 import { podActions } from './pod-actions'
@@ -221,6 +220,5 @@ describe('what a kubelet decides', () => {
       error: 'secret "s" not found',
     })
     expect(expand('$(A)', {})).toBe('$(A)')
-    expect(base64Text('aGk=')).toBe('hi')
   })
 })

@@ -6,12 +6,12 @@ import type {
   Volume,
   VolumeProjection,
 } from '../../api/generated/core-v1'
+import { decodeBase64 } from '../../api/machinery/base64'
 import { setOwn } from '../../api/machinery/json'
 import { CONFIGMAPS, SECRETS } from '../../api/resources'
 import type { Task } from '../../sim/task'
 import { type Bytes, bytesOf } from '../../userland/files/bytes'
 import type { GivenFiles } from '../runtime/cri'
-import { base64Bytes } from './base64'
 import type { ConfigWatch } from './config-watch'
 import { downwardFiles, type PodPlace } from './downward-api'
 import { rootCa } from './given-files'
@@ -132,7 +132,7 @@ function* configMapFiles(
   if (typeof found === 'string') return found
   if (!found) return optional ? { files: {} } : `configmap "${name}" not found`
   const { data = {}, binaryData = {} } = found
-  return pick({ ...inBytes(data, bytesOf), ...inBytes(binaryData, base64Bytes) }, source)
+  return pick({ ...inBytes(data, bytesOf), ...inBytes(binaryData, decodeBase64) }, source)
 }
 
 function* secretFiles(
@@ -144,7 +144,7 @@ function* secretFiles(
   const found = yield* configs.read<Secret>({ ref: SECRETS, namespace, name })
   if (typeof found === 'string') return found
   if (!found) return optional ? { files: {} } : `secret "${name}" not found`
-  return pick(inBytes(found.data ?? {}, base64Bytes), source)
+  return pick(inBytes(found.data ?? {}, decodeBase64), source)
 }
 
 function inBytes(given: { readonly [key: string]: string }, read: (text: string) => Bytes) {

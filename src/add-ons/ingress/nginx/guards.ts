@@ -1,6 +1,6 @@
+import { decodeBase64 } from '../../../api/machinery/base64'
 import { type Cidr, parseIpv4 } from '../../../api/machinery/ipv4'
 import { isPassword } from '../../../userland/codecs/apr1'
-import { fromBase64 } from '../../../userland/codecs/pem'
 import { textOf } from '../../../userland/files/bytes'
 import { nginxPage } from '../../../userland/images/nginx/pages'
 import type { HttpAnswer, HttpRequest } from '../../../userland/net/network'
@@ -78,7 +78,7 @@ function isAllowed({ allowed, denied }: Settings, from: string): boolean {
 
 function isKnown(auth: BasicAuth, { headers }: HttpRequest, place: Guarded): boolean {
   const [, given = ''] = /^Basic\s+(\S+)/i.exec(headers.authorization ?? '') ?? []
-  const [user = '', ...rest] = textOf(fromBase64(given)).split(':')
+  const [user = '', ...rest] = textOf(decodeBase64(given)).split(':')
   const line = place.users(auth)?.find((one) => one.startsWith(`${user}:`))
   return (
     user !== '' && line !== undefined && isPassword(rest.join(':'), line.slice(user.length + 1))

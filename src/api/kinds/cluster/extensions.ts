@@ -1,9 +1,9 @@
 import type { CertificateSigningRequest } from '../../generated/certificates-v1'
+import { decodedLength } from '../../machinery/base64'
 import { type FieldError, invalid, notSupported, Path, required } from '../../machinery/field'
 import { isDNS1035Label, isDNS1123Subdomain } from '../../machinery/names'
 import type { KubeObject } from '../../object'
 import { checkAll, type NameRule } from '../checks'
-import { base64Bytes } from '../core/base64'
 import { missing, put, within } from '../sharing'
 import { type KindStrategy, strategyOf } from '../strategy'
 
@@ -99,7 +99,7 @@ function validateServing(spec: NonNullable<ApiService['spec']>, errors: FieldErr
   const insecureAt = SPEC.child('insecureSkipTLSVerify')
   if (!service) {
     if (caBundle !== '') {
-      const bytes = `${base64Bytes(caBundle)} bytes`
+      const bytes = `${decodedLength(caBundle)} bytes`
       const detail = 'local APIServices may not have a caBundle'
       errors.push(invalid(SPEC.child('caBundle'), bytes, detail))
     }

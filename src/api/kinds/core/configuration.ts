@@ -1,4 +1,6 @@
 import type { ConfigMap, Secret, ServiceAccount } from '../../generated/core-v1'
+import { decodeBase64, decodedLength, encodeBase64 } from '../../machinery/base64'
+import { bytesOf, textOf } from '../../machinery/bytes'
 import {
   type FieldError,
   forbidden,
@@ -13,7 +15,6 @@ import { byteLength, isConfigMapKey } from '../../machinery/names'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { checkAll, FIELD_IMMUTABLE } from '../checks'
 import { type KindStrategy, strategyOf } from '../strategy'
-import { base64Bytes, decodeBase64, encodeBase64 } from './base64'
 
 const sizeBytesMax = 1024 * 1024
 const DATA = Path.of('data')
@@ -54,7 +55,7 @@ function validateConfigMap(map: ConfigMap, errors: FieldError[]): void {
     size += byteLength(map.data[key]!)
   }
   checkKeys(map.binaryData, BINARY_DATA, errors)
-  for (const key in map.binaryData) size += base64Bytes(map.binaryData[key]!)
+  for (const key in map.binaryData) size += decodedLength(map.binaryData[key]!)
   if (size > sizeBytesMax) errors.push(tooLong(wholeObject, sizeBytesMax))
 }
 
@@ -74,7 +75,7 @@ function secretDefaults(secret: Secret): Secret {
   if (next.stringData) {
     const { stringData, ...rest } = next
     const data: Record<string, string> = { ...next.data }
-    for (const key of Object.keys(stringData)) data[key] = encodeBase64(stringData[key]!)
+    for (const key of Object.keys(stringData)) data[key] = encodeBase64(bytesOf(stringData[key]!))
     next = { ...rest, data } as Secret
   }
   return next.type ? next : { ...next, type: 'Opaque' }
@@ -91,7 +92,7 @@ function validateSecret(secret: Secret, errors: FieldError[]): void {
   const data = secret.data ?? {}
   checkKeys(data, DATA, errors)
   let size = 0
-  for (const key in data) size += base64Bytes(data[key]!)
+  for (const key in data) size += decodedLength(data[key]!)
   if (size > sizeBytesMax) errors.push(tooLong(DATA, sizeBytesMax))
   const type = secret.type ?? ''
   for (const key of REQUIRED_KEYS[type] ?? []) {
@@ -115,7 +116,7 @@ function validateSecret(secret: Secret, errors: FieldError[]): void {
 }
 
 function checkJson(base64: string, path: Path, errors: FieldError[]): void {
-  const parsed = parseJson(decodeBase64(base64))
+  const parsed = parseJson(textOf(decodeBase64(base64)))
   const value = parsed.ok ? parsed.value : undefined
   if (!parsed.ok) errors.push(invalid(path, '<secret contents redacted>', parsed.error))
   else if (typeof value !== 'object' || Array.isArray(value)) {

@@ -1,9 +1,9 @@
+import { encodeBase64 } from '../../../api/machinery/base64'
 import { compareText } from '../../../api/machinery/go-text'
 import type { KubeObject } from '../../../api/object'
 import { type Bytes, bytesOf, textOf } from '../../../userland/files/bytes'
 import type { Call } from '../call'
 import { Failure } from '../failure'
-import { base64Of } from '../writing/base64'
 import type { Built } from './build'
 import type { GeneratorRule, Kustomization } from './kustomization'
 
@@ -89,8 +89,8 @@ function generatedBy(
         .filter(([, value]) => isWanted(value))
         .map(([key, value]) => [key, write(value)]),
     )
-  const data = isSecret ? pick(() => true, base64Of) : pick(isText, textOf)
-  const binaryData = isSecret ? {} : pick((value) => !isText(value), base64Of)
+  const data = isSecret ? pick(() => true, encodeBase64) : pick(isText, textOf)
+  const binaryData = isSecret ? {} : pick((value) => !isText(value), encodeBase64)
   const has = (pairs: object) => Object.keys(pairs).length > 0
   return {
     apiVersion: 'v1',

@@ -1,5 +1,6 @@
 import type { Secret } from '../../../api/generated/core-v1'
-import { fromBase64, toBase64 } from '../../../api/machinery/base64'
+import { decodeBase64, encodeBase64 } from '../../../api/machinery/base64'
+import { toByteArray } from '../../../api/machinery/bytes'
 import { parseGoDuration } from '../../../api/machinery/go-duration'
 import { sha256 } from '../../../api/machinery/sha256'
 import { formatTime, humanDuration, parseTime } from '../../../api/machinery/time'
@@ -12,8 +13,7 @@ const letters = 'abcdefghijklmnopqrstuvwxyz0123456789'
 const tokenForm = /^([a-z0-9]{6})\.([a-z0-9]{16})$/
 const caFile = '/etc/kubernetes/pki/ca.crt'
 
-const encoded = (text: string) => toBase64(Uint8Array.from(text, (one) => one.charCodeAt(0)))
-const decoded = (text = '') => String.fromCharCode(...fromBase64(text))
+const decoded = (text = '') => decodeBase64(text)
 
 function randomText({ process }: Call, length: number): string {
   return Array.from({ length }, () => letters[process.computer.random(letters.length)]).join('')
@@ -82,7 +82,9 @@ export function* create(call: Call): Task<number> {
       kind: 'Secret',
       type: tokenType,
       metadata: { name: `bootstrap-token-${id}`, namespace: 'kube-system' },
-      data: Object.fromEntries(Object.entries(values).map(([key, text]) => [key, encoded(text)])),
+      data: Object.fromEntries(
+        Object.entries(values).map(([key, text]) => [key, encodeBase64(text)]),
+      ),
     }),
   )
   if (!flags.has('print-join-command')) yield* process.print(`${token}\n`)
@@ -96,7 +98,9 @@ export function* create(call: Call): Task<number> {
 function caHash({ process }: Call): string {
   const text = worked(process.files.read(caFile), caFile)
   const body = text.replace(/-----.*?-----|\s/g, '')
-  return Array.from(sha256(fromBase64(body)), (byte) => byte.toString(16).padStart(2, '0')).join('')
+  return Array.from(sha256(toByteArray(decodeBase64(body))), (byte) =>
+    byte.toString(16).padStart(2, '0'),
+  ).join('')
 }
 
 export function* remove(call: Call): Task<number> {

@@ -1,3 +1,6 @@
+import { decodeBase64Url, encodeBase64Url } from '../../../api/machinery/base64'
+import { bytesOf, textOf } from '../../../api/machinery/bytes'
+
 /** Where the next chunk of a list begins. */
 export interface Continuation {
   /** The revision of the whole list; below 0: whatever is the present one. */
@@ -6,38 +9,17 @@ export interface Continuation {
   readonly start: string
 }
 
-const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
 const version = 'meta.k8s.io/v1'
 
 /** The opaque token of the real server: URL-safe base64 of a small JSON object. */
 export function encodeContinue(next: Continuation): string {
   const text = JSON.stringify({ v: version, rv: next.revision, start: `/${next.start}` })
-  let out = ''
-  for (let i = 0; i < text.length; i += 3) {
-    const bits =
-      (text.charCodeAt(i) << 16) |
-      ((text.charCodeAt(i + 1) || 0) << 8) |
-      (text.charCodeAt(i + 2) || 0)
-    const count = Math.min(text.length - i, 3) + 1
-    for (let j = 0; j < count; j++) out += alphabet[(bits >> (18 - 6 * j)) & 63]
-  }
-  return out
+  return encodeBase64Url(bytesOf(text))
 }
 
 /** Undefined when the token is not one of ours. */
 export function decodeContinue(token: string): Continuation | undefined {
-  let text = ''
-  let bits = 0
-  let held = 0
-  for (const char of token.replace(/=+$/, '')) {
-    const value = alphabet.indexOf(char)
-    if (value < 0) return undefined
-    bits = ((bits << 6) | value) & 0xffffff
-    held += 6
-    if (held < 8) continue
-    held -= 8
-    text += String.fromCharCode((bits >> held) & 0xff)
-  }
+  const text = textOf(decodeBase64Url(token) ?? '')
   const match = /^\{"v":"meta\.k8s\.io\/v1","rv":(-?\d+),"start":("\/(?:[^"\\]|\\.)*")\}$/.exec(
     text,
   )

@@ -1,4 +1,5 @@
-import { base64Of, bytesOfBase64 } from '../../../api/kinds/core/base64'
+import { decodeBase64, encodeBase64 } from '../../../api/machinery/base64'
+import { fromByteArray, toByteArray } from '../../../api/machinery/bytes'
 import { sha256 } from '../../../api/machinery/sha256'
 import { formatTime } from '../../../api/machinery/time'
 import type { Micros } from '../../../sim/time'
@@ -53,7 +54,7 @@ export function certificateFor(
   { from, to }: Validity,
   serial: Bytes,
 ): string | undefined {
-  const bytes = bytesOfBase64(request.replace(/-----[^-]+-----/g, ''))
+  const bytes = [...toByteArray(decodeBase64(request.replace(/-----[^-]+-----/g, '')))]
   const [whole] = piecesOf(bytes, 0, bytes.length) ?? []
   const [info] = (whole && piecesOf(bytes, whole.from, whole.to)) ?? []
   const [version, subject, key] = (info && piecesOf(bytes, info.from, info.to)) ?? []
@@ -73,7 +74,7 @@ export function certificateFor(
   const hash = [...sha256(Uint8Array.from(signed))]
   const signature = Array.from({ length: signatureBytes }, (_, i) => hash[i % hash.length] ?? 0)
   const certificate = der(sequence, signed, sha256WithRsa, der(0x03, [0], signature))
-  const lines = base64Of(certificate).match(/.{1,64}/g) ?? []
+  const lines = encodeBase64(fromByteArray(certificate)).match(/.{1,64}/g) ?? []
   return `-----BEGIN CERTIFICATE-----\n${lines.join('\n')}\n-----END CERTIFICATE-----\n`
 }
 

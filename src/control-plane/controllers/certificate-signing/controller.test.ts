@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto'
 import { expect, it } from 'vitest'
-import { decodeBase64, encodeBase64 } from '../../../api/kinds/core/base64'
+import { decodeBase64, encodeBase64 } from '../../../api/machinery/base64'
 import { CERTIFICATESIGNINGREQUESTS as REQUESTS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
 import { lab } from '../../../testing/controller-lab'

@@ -1,5 +1,5 @@
 import type { CertificateSigningRequest } from '../../../api/generated/certificates-v1'
-import { decodeBase64, encodeBase64 } from '../../../api/kinds/core/base64'
+import { decodeBase64, encodeBase64 } from '../../../api/machinery/base64'
 import { CERTIFICATESIGNINGREQUESTS } from '../../../api/resources'
 import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'

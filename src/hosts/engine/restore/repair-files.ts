@@ -1,4 +1,4 @@
-import { toBase64 } from '../../../api/machinery/base64'
+import { encodeBase64 } from '../../../api/machinery/base64'
 import type { HomeFile, RestoreProblem } from '../../../lab/outcome'
 import type { Player } from '../player'
 import { shellQuote, typeLine } from './play-and-wait'
@@ -15,7 +15,7 @@ export async function repairFiles(
       return live !== undefined && live === (content ?? live)
     }
     if (content !== undefined && !isThere()) {
-      const bytes = toBase64(Uint8Array.from(content, (byte) => byte.charCodeAt(0)))
+      const bytes = encodeBase64(content)
       const steps = [
         `file=~/${shellQuote(path)}`,
         'mkdir -p "$(dirname "$file")"',

@@ -1,6 +1,6 @@
+import { encodeBase64 } from '../../../api/machinery/base64'
 import { Future, type Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import { base64 } from '../../codecs/pem'
 import { textOf } from '../../files/bytes'
 import type { HttpAnswer, HttpRequest } from '../../net/network'
 import type { Process } from '../../shell/process'
@@ -133,7 +133,7 @@ function reviewed(request: HttpRequest, judge: (review: Review) => Verdict | und
   const verdict = judge(review.request)
   if (!verdict) return never
   const { patch, ...rest } = verdict
-  const change = patch ? { patch: base64(JSON.stringify(patch)), patchType: 'JSONPatch' } : {}
+  const change = patch ? { patch: encodeBase64(JSON.stringify(patch)), patchType: 'JSONPatch' } : {}
   return jsonAnswer({
     kind: 'AdmissionReview',
     apiVersion: review.apiVersion,

@@ -1,5 +1,6 @@
+import { encodeBase64 } from '../../../api/machinery/base64'
 import { type Task, wait } from '../../../sim/task'
-import { base64, pem } from '../../codecs/pem'
+import { pem } from '../../codecs/pem'
 import type { Attribute } from '../../codecs/x509'
 import { textOf } from '../../files/bytes'
 import type { Process } from '../../shell/process'
@@ -127,9 +128,9 @@ function* create(process: Process, flags: GoFlags): Task<number> {
   })
   const [namespace, name] = [flags.text('namespace'), flags.text('secret-name')]
   const data = {
-    ca: base64(pem('CERTIFICATE', ca)),
-    [flags.text('cert-name', 'cert')]: base64(pem('CERTIFICATE', cert)),
-    [flags.text('key-name', 'key')]: base64(key),
+    ca: encodeBase64(pem('CERTIFICATE', ca)),
+    [flags.text('cert-name', 'cert')]: encodeBase64(pem('CERTIFICATE', cert)),
+    [flags.text('key-name', 'key')]: encodeBase64(key),
   }
   const saved = yield* ask(process, `/api/v1/namespaces/${namespace}/secrets`, {
     method: 'POST',

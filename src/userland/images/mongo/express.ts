@@ -1,8 +1,8 @@
+import { encodeBase64 } from '../../../api/machinery/base64'
 import { Future, type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { HttpAnswer } from '../../net/network'
 import type { Process } from '../../shell/process'
-import { encodedBase64 } from '../../shell/programs/text/base64-text'
 import { jsonAnswer, pathOf, textAnswer } from '../servers/http'
 import { secretOf } from '../servers/secret'
 import { begin, Server } from '../servers/server'
@@ -89,7 +89,7 @@ function loginOf(process: Process): string | undefined {
     secretOf(process, 'ME_CONFIG_BASICAUTH_ENABLED') || secretOf(process, 'ME_CONFIG_BASICAUTH')
   if (isOn.toLowerCase() === 'false') return undefined
   const user = secretOf(process, 'ME_CONFIG_BASICAUTH_USERNAME') || 'admin'
-  return encodedBase64(`${user}:${secretOf(process, 'ME_CONFIG_BASICAUTH_PASSWORD') || 'pass'}`)
+  return encodeBase64(`${user}:${secretOf(process, 'ME_CONFIG_BASICAUTH_PASSWORD') || 'pass'}`)
 }
 
 function homePage(databases: string): HttpAnswer {

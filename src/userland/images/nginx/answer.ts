@@ -1,6 +1,6 @@
+import { decodeBase64 } from '../../../api/machinery/base64'
 import { Future } from '../../../sim/task'
 import { isPassword } from '../../codecs/apr1'
-import { fromBase64 } from '../../codecs/pem'
 import { bytesOf, textOf } from '../../files/bytes'
 import type { HttpAnswer } from '../../net/network'
 import { httpTime } from '../servers/times'
@@ -175,7 +175,7 @@ function isKnown(exchange: Exchange): boolean {
   const path = absolute(exchange.setting('auth_basic_user_file')?.[0] ?? '')
   const read = exchange.worker.files.read(path)
   if (given === undefined || !read.ok) return false
-  const [, user = '', password = ''] = /^([^:]*):([\s\S]*)$/.exec(textOf(fromBase64(given))) ?? []
+  const [, user = '', password = ''] = /^([^:]*):([\s\S]*)$/.exec(textOf(decodeBase64(given))) ?? []
   const line = read.value.split('\n').find((one) => one.startsWith(`${user}:`))
   if (line === undefined) exchange.complain(`user "${user}" was not found in "${path}"`)
   else if (isPassword(password, line.slice(user.length + 1).trim())) return true

@@ -1,4 +1,4 @@
-import { toBase64 } from '../../../../api/machinery/base64'
+import { encodeBase64 } from '../../../../api/machinery/base64'
 import type { Call } from '../../call'
 import type { Command } from '../../command'
 import { Failure } from '../../failure'
@@ -60,7 +60,7 @@ function changesOf(call: Call, names: readonly string[]): { [name: string]: unkn
 
 function embedded({ env }: Call, path: string): string {
   const read = env.files.read(path)
-  if (read.ok) return toBase64(Uint8Array.from(read.value, (byte) => byte.charCodeAt(0)))
+  if (read.ok) return encodeBase64(read.value)
   throw new Failure(`could not stat ${path}: stat ${path}: no such file or directory`)
 }
 

@@ -1,4 +1,4 @@
-import { toBase64 } from '../../../../api/machinery/base64'
+import { encodeBase64 } from '../../../../api/machinery/base64'
 import { bytesOf } from '../../../../userland/files/bytes'
 import type { Command } from '../../command'
 import { Failure } from '../../failure'
@@ -83,7 +83,7 @@ function typedValue(field: string, value: string, isRaw: boolean): unknown {
   if (/^(insecure-skip-tls-verify|disable-compression)$/.test(field))
     return /^(1|t|true)$/i.test(value)
   if (!field.endsWith('-data') || !isRaw) return value
-  return toBase64(Uint8Array.from(bytesOf(value), (byte) => byte.charCodeAt(0)))
+  return encodeBase64(bytesOf(value))
 }
 
 export const unsetProperty: Command = {

@@ -1,9 +1,9 @@
+import { encodeBase64 } from '../../../../api/machinery/base64'
 import { goQuote } from '../../../../api/machinery/go-text'
 import { isConfigMapKey } from '../../../../api/machinery/names'
 import { bytesOf, textOf } from '../../../../userland/files/bytes'
 import { Failure } from '../../failure'
 import { sortKeys } from '../../printers/json'
-import { base64Of } from '../../writing/base64'
 import { hashOf } from '../../writing/name-hash'
 import { creator, metadataOf } from './creator'
 import { readKeys } from './key-sources'
@@ -32,7 +32,7 @@ export const createConfigMap = creator('create configmap', {
       }
       const text = textOf(value)
       if (bytesOf(text) === value) data[key] = text
-      else binaryData[key] = base64Of(value)
+      else binaryData[key] = encodeBase64(value)
     }
     const content = {
       ...(Object.keys(data).length > 0 ? { data: sortKeys(data) } : {}),

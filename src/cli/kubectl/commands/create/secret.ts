@@ -1,3 +1,4 @@
+import { encodeBase64 } from '../../../../api/machinery/base64'
 import { goJson, goQuote } from '../../../../api/machinery/go-text'
 import { isConfigMapKey } from '../../../../api/machinery/names'
 import type { KubeObject } from '../../../../api/object'
@@ -7,7 +8,6 @@ import type { Command } from '../../command'
 import { Failure } from '../../failure'
 import { interfaceOf } from '../../interface/interface'
 import { sortKeys } from '../../printers/json'
-import { base64Of } from '../../writing/base64'
 import { hashOf } from '../../writing/name-hash'
 import { creator, metadataOf } from './creator'
 import { type KeyValue, readKeys } from './key-sources'
@@ -35,7 +35,7 @@ const createDocker = creator('create secret docker-registry', {
         'either --from-file or the combination of --docker-username, --docker-password and --docker-server is required',
       )
     }
-    const auth = base64Of(bytesOf(`${username}:${password}`))
+    const auth = encodeBase64(bytesOf(`${username}:${password}`))
     const login = [
       ['username', username],
       ['password', password],
@@ -89,7 +89,7 @@ function secretOf(call: Call, name: string, type: string, keys: readonly KeyValu
     if (Object.hasOwn(data, key)) {
       throw new Failure(`cannot add key ${key}, another key by that name already exists`)
     }
-    data[key] = base64Of(value)
+    data[key] = encodeBase64(value)
   }
   const hashed = { kind: 'Secret', type, name, data }
   const whole = call.flags.is('append-hash') ? `${name}-${hashOf(hashed)}` : name

@@ -1,5 +1,5 @@
 import type { ConfigMap, EnvVar, EnvVarSource, Secret } from '../../../../api/generated/core-v1'
-import { fromBase64 } from '../../../../api/machinery/base64'
+import { decodeBase64 } from '../../../../api/machinery/base64'
 import type { KubeObject } from '../../../../api/object'
 import { CONFIGMAPS, SECRETS } from '../../../../api/resources'
 import type { Task } from '../../../../sim/task'
@@ -46,5 +46,5 @@ function* resolved(
   const { name = '', key } = secretKeyRef
   const value = (yield* client.get<Secret>(SECRETS, { namespace, name })).data?.[key]
   if (value === undefined) return undefined
-  return textOf(Array.from(fromBase64(value), (byte) => String.fromCharCode(byte)).join(''))
+  return textOf(decodeBase64(value))
 }

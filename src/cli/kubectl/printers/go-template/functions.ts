@@ -1,4 +1,4 @@
-import { base64Fault, fromBase64 } from '../../../../api/machinery/base64'
+import { decodeBase64, invalidBase64Offset } from '../../../../api/machinery/base64'
 import { bytesOf, textOf } from '../../../../userland/files/bytes'
 import { compares, isEqualToAny } from './comparison'
 import { sprintf } from './printf'
@@ -134,9 +134,9 @@ function exists(value: Value, keys: readonly Value[]): boolean {
 }
 
 function decoded(text: string): string {
-  const fault = base64Fault(text)
+  const fault = invalidBase64Offset(text)
   if (fault >= 0) return fail(`base64 decode failed: illegal base64 data at input byte ${fault}`)
-  return textOf(Array.from(fromBase64(text), (byte) => String.fromCharCode(byte)).join(''))
+  return textOf(decodeBase64(text))
 }
 
 const entities: { readonly [char: string]: string } = {

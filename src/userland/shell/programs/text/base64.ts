@@ -1,8 +1,8 @@
+import { decodeBase64, encodeBase64 } from '../../../../api/machinery/base64'
 import type { Task } from '../../../../sim/task'
 import { misuse } from '../../options'
 import type { Process } from '../../process'
 import type { Input } from '../../streams'
-import { decodedBase64, encodedBase64 } from './base64-text'
 import { readFlags } from './flags'
 import { notNumber, sizeOf } from './numbers'
 import { openInput } from './sources'
@@ -30,10 +30,10 @@ export function* base64(process: Process): Task<number> {
   for (let part = yield* input.read(); part !== ''; part = yield* input.read()) {
     rest += part
     const whole = rest.length - (rest.length % 3)
-    column = yield* wrap(process, encodedBase64(rest.slice(0, whole)), { column, width })
+    column = yield* wrap(process, encodeBase64(rest.slice(0, whole)), { column, width })
     rest = rest.slice(whole)
   }
-  column = yield* wrap(process, encodedBase64(rest), { column, width })
+  column = yield* wrap(process, encodeBase64(rest), { column, width })
   if (column > 0 && width > 0) yield* process.write('\n')
   return 0
 }
@@ -70,17 +70,17 @@ function* decode(process: Process, input: Input, ignoresGarbage: boolean): Task<
     const whole = rest.length - (rest.length % 4)
     const [good = ''] =
       /^(?:[A-Za-z0-9+/]{4}|[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)*/.exec(rest.slice(0, whole)) ?? []
-    yield* process.write(decodedBase64(good))
+    yield* process.write(decodeBase64(good))
     if (good.length < whole) {
       const [begun = ''] = /^[A-Za-z0-9+/]*/.exec(rest.slice(good.length, whole)) ?? []
-      yield* process.write(decodedBase64(begun))
+      yield* process.write(decodeBase64(begun))
       yield* process.complain('invalid input')
       return 1
     }
     rest = rest.slice(whole)
   }
   if (rest === '') return 0
-  yield* process.write(decodedBase64(rest))
+  yield* process.write(decodeBase64(rest))
   yield* process.complain(process.style === 'gnu' ? 'invalid input' : 'truncated input')
   return 1
 }

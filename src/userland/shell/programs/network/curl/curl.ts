@@ -1,6 +1,6 @@
+import { encodeBase64 } from '../../../../../api/machinery/base64'
 import { type Task, wait } from '../../../../../sim/task'
 import { seconds } from '../../../../../sim/time'
-import { base64 } from '../../../../codecs/pem'
 import { type Bytes, bytesOf } from '../../../../files/bytes'
 import type { HttpAnswer } from '../../../../net/network'
 import { reasons } from '../../../../net/statuses'
@@ -190,7 +190,7 @@ class Download {
     const user = options.value('user') ?? address.user
     const token = options.value('oauth2-bearer')
     return {
-      ...(user === undefined ? {} : { authorization: `Basic ${base64(bytesOf(user))}` }),
+      ...(user === undefined ? {} : { authorization: `Basic ${encodeBase64(bytesOf(user))}` }),
       ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
       ...(options.value('cookie') ? { cookie: options.value('cookie') as string } : {}),
       ...(options.value('referer') ? { referer: options.value('referer') as string } : {}),

@@ -1,9 +1,10 @@
 import { md5, sha1 } from '@noble/hashes/legacy.js'
 import { sha256, sha512 } from '@noble/hashes/sha2.js'
+import { decodeBase64, encodeBase64 } from '../../../../../api/machinery/base64'
 import { type Task, wait } from '../../../../../sim/task'
 import { seconds } from '../../../../../sim/time'
 import { hashedPassword } from '../../../../codecs/apr1'
-import { base64, fromBase64, pem } from '../../../../codecs/pem'
+import { pem } from '../../../../codecs/pem'
 import { nameText, readCertificate, type X509 } from '../../../../codecs/x509'
 import { type Bytes, textOf } from '../../../../files/bytes'
 import type { Process } from '../../../process'
@@ -190,7 +191,7 @@ const x509: Command = function* (tool) {
 function factsOf({ flags }: OpensslTool, certificate: X509, text: string): readonly string[] {
   const { subject, issuer, serial, from, to, names, key } = certificate
   const hash = flags.has('sha256') ? sha256 : sha1
-  const raw = Uint8Array.from(fromBase64(text.replace(/-----[^-]+-----/g, '')), (char) =>
+  const raw = Uint8Array.from(decodeBase64(text.replace(/-----[^-]+-----/g, '')), (char) =>
     char.charCodeAt(0),
   )
   const facts: readonly (readonly [flag: string, text: () => string])[] = [
@@ -309,15 +310,17 @@ const rand: Command = function* (tool) {
   const bytes = tool.random(Math.min(randomMax, Number(tool.flags.rest[0] ?? 0)))
   if (tool.flags.has('hex')) return yield* tool.write(`${colons(bytes, '').toLowerCase()}\n`)
   return yield* tool.write(
-    tool.flags.has('base64') ? `${(base64(bytes).match(/.{1,64}/g) ?? []).join('\n')}\n` : bytes,
+    tool.flags.has('base64')
+      ? `${(encodeBase64(bytes).match(/.{1,64}/g) ?? []).join('\n')}\n`
+      : bytes,
   )
 }
 
 const encode: Command = function* (tool) {
   const text = yield* tool.read(tool.flags.text('in') ?? tool.flags.rest[0], 'input')
   if (text === undefined) return 1
-  if (tool.flags.has('d')) return yield* tool.write(fromBase64(text))
-  const encoded = base64(text)
+  if (tool.flags.has('d')) return yield* tool.write(decodeBase64(text))
+  const encoded = encodeBase64(text)
   return yield* tool.write(
     tool.flags.has('A') ? encoded : `${(encoded.match(/.{1,64}/g) ?? []).join('\n')}\n`,
   )
@@ -325,7 +328,7 @@ const encode: Command = function* (tool) {
 
 const passwd: Command = function* (tool) {
   const { flags } = tool
-  const salt = flags.text('salt') ?? base64(tool.random(6)).replaceAll('+', '.')
+  const salt = flags.text('salt') ?? encodeBase64(tool.random(6)).replaceAll('+', '.')
   const given =
     flags.rest.length > 0 ? flags.rest : [(yield* readAll(tool.process.input)).replace(/\n$/, '')]
   const magic = flags.has('1') ? '1' : 'apr1'

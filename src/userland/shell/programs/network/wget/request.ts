@@ -1,6 +1,6 @@
+import { encodeBase64 } from '../../../../../api/machinery/base64'
 import { type Task, wait } from '../../../../../sim/task'
 import type { Micros } from '../../../../../sim/time'
-import { base64 } from '../../../../codecs/pem'
 import { type Bytes, bytesOf } from '../../../../files/bytes'
 import type { HttpAnswer, NetworkFault } from '../../../../net/network'
 import { reasons } from '../../../../net/statuses'
@@ -29,7 +29,7 @@ export function* ask(
     accept: '*/*',
     connection: 'close',
   }
-  if (to.user !== undefined) headers.authorization = `Basic ${base64(bytesOf(to.user))}`
+  if (to.user !== undefined) headers.authorization = `Basic ${encodeBase64(bytesOf(to.user))}`
   if (body !== undefined) {
     headers['content-type'] = 'application/x-www-form-urlencoded'
     headers['content-length'] = String(body.length)

@@ -1,5 +1,5 @@
+import { decodeBase64, encodeBase64 } from '../../../../../api/machinery/base64'
 import { bytesOf, textOf } from '../../../../files/bytes'
-import { decodedBase64, encodedBase64 } from '../base64-text'
 import { isArray, isObject, JqError, type Json, numberText, shown, written } from './json'
 
 /** What `@sh`, `@csv` and their like make of a value. */
@@ -26,7 +26,7 @@ export function formatted(format: string, value: Json): string {
         one.replace(/[\\\t\n\r]/g, (mark) => tabEscapes[mark] as string),
       )
     case 'base64':
-      return encodedBase64(bytesOf(text()))
+      return encodeBase64(bytesOf(text()))
     case 'base64d':
       return decoded(text(), value)
     case 'base32':
@@ -77,7 +77,7 @@ function decoded(text: string, value: Json): string {
   if (/[^A-Za-z0-9+/]/.test(digits) || digits.length % 4 === 1) {
     throw new JqError(`${shown(value)} is not valid base64 data`)
   }
-  return textOf(decodedBase64(digits))
+  return textOf(decodeBase64(digits))
 }
 
 const digits32 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'

@@ -1,0 +1,57 @@
+/** A binary string: each character is one byte. Files and pipes hold these, with text as UTF-8. */
+export type Bytes = string
+
+const beyondAscii = /[^\0-\x7f]/
+const halfPairs = /\p{Surrogate}/gu
+
+/** Encodes a string as UTF-8. An ASCII string is returned as it is. */
+export function bytesOf(text: string): Bytes {
+  if (!beyondAscii.test(text)) return text
+  // Each escape is one byte, whatever else of it a URI would keep.
+  return encodeURIComponent(text.replace(halfPairs, '\ufffd')).replace(
+    /%([0-9A-F]{2})/g,
+    (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)),
+  )
+}
+
+/** Decodes UTF-8. Invalid sequences become U+FFFD. */
+export function textOf(bytes: Bytes): string {
+  if (!beyondAscii.test(bytes)) return bytes
+  return bytes.replace(sequences, (sequence) => {
+    const code = codeOf(sequence)
+    return code === undefined ? '\ufffd' : String.fromCodePoint(code)
+  })
+}
+
+/** A whole sequence, or one byte that begins none. */
+const sequences =
+  /[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3}|[\x80-\xff]/g
+
+/** Undefined for what UTF-8 forbids: more bytes than needed, halves of pairs, too large numbers. */
+function codeOf(sequence: Bytes): number | undefined {
+  const { length } = sequence
+  if (length === 1) return undefined
+  let code = sequence.charCodeAt(0) & (0x7f >> length)
+  for (let i = 1; i < length; i++) code = (code << 6) | (sequence.charCodeAt(i) & 63)
+  const least = length === 2 ? 0x80 : length === 3 ? 0x800 : 0x10000
+  const isHalf = code >= 0xd800 && code < 0xe000
+  return code < least || isHalf || code > 0x10ffff ? undefined : code
+}
+
+export function toByteArray(bytes: Bytes): Uint8Array {
+  const array = new Uint8Array(bytes.length)
+  for (let i = 0; i < bytes.length; i++) array[i] = bytes.charCodeAt(i)
+  return array
+}
+
+/** Bounds the arguments of one `String.fromCharCode` call, which are limited by the stack. */
+const chunkLength = 8_192
+
+export function fromByteArray(array: Uint8Array | readonly number[]): Bytes {
+  let bytes = ''
+  for (let at = 0; at < array.length; at += chunkLength) {
+    const chunk = array.length > chunkLength ? array.slice(at, at + chunkLength) : array
+    bytes += String.fromCharCode.apply(null, chunk as number[])
+  }
+  return bytes
+}
