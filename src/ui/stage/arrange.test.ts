@@ -83,7 +83,7 @@ function input(changes: Partial<OwnerInput>): OwnerInput {
 }
 
 describe('ownerTrees', () => {
-  it('puts the newest revision first and folds older empty ones away', () => {
+  it('puts the newest revision first and collapses older empty ReplicaSets', () => {
     const sets = [replicaSet('web', 1, 0), replicaSet('web', 2, 1), replicaSet('web', 3, 2)]
     const world = input({
       deployments: [deployment('web', 0)],
@@ -97,7 +97,7 @@ describe('ownerTrees', () => {
     expect(opened!.branches.map((branch) => branch.card?.name)).toContain('web-r1')
   })
 
-  it('orders roots by age, with bare pods and those of unknown owners after them', () => {
+  it('orders roots by age, followed by pods with an unknown owner and bare pods', () => {
     const stray = pods(replicaSet('gone', 1, 1), 1)
     const trees = ownerTrees(
       input({
@@ -108,7 +108,7 @@ describe('ownerTrees', () => {
     expect(trees.map(({ root }) => root.name)).toEqual(['b', 'a', 'gone-r1', 'Bare pods'])
   })
 
-  it('counts many pods by state until they are opened', () => {
+  it('stacks a large group of pods by state until the group is expanded', () => {
     const set = replicaSet('web', 1, 40)
     const all = pods(set, 40)
     const stateOf = (pod: Pod): PodState => (keyOf(pod).endsWith('-7') ? 'failed' : 'ready')
@@ -127,7 +127,7 @@ describe('ownerTrees', () => {
     const openedTrees = ownerTrees({ ...world, toggled: new Set([group.id]) })
     const opened = openedTrees[0]!.branches[0]!.group
     expect([opened.pods.length, opened.stacks.length]).toEqual([40, 0])
-    // From far a workload is one tile, opened or not.
+    // In the overview a workload is a single tile, whether or not its pods are expanded.
     const [tile] = ownershipTiles(openedTrees)
     expect(tile).toMatchObject({ kind: 'Deployment', name: 'web', count: '39/40' })
     expect(tile!.parts).toEqual([
@@ -136,7 +136,7 @@ describe('ownerTrees', () => {
     ])
   })
 
-  it('keeps a workload that is asked for by itself or by a pod of its own', () => {
+  it('keeps a workload if the filter matches the workload or one of its pods', () => {
     const set = replicaSet('web', 1, 3)
     const trees = (wanted: OwnerInput['wanted']) =>
       ownerTrees(
@@ -154,7 +154,7 @@ describe('ownerTrees', () => {
     expect(byName.map(({ root }) => root.name)).toEqual(['db'])
   })
 
-  it('tells how many of the pods a Service selects', () => {
+  it('counts the pods of a tree that a Service selects', () => {
     const set = replicaSet('web', 1, 2)
     const service = (name: string, selector: object) =>
       ({ metadata: { name, namespace: 'default' }, spec: { selector } }) as Service
@@ -174,7 +174,7 @@ describe('ownerCard', () => {
   const seen = { observedGeneration: 0 }
   it.each([
     [
-      'before its controller looked',
+      'not yet observed by its controller',
       { metadata: { name: 'w', generation: 2 }, status: { observedGeneration: 1 } },
       /not processed/,
     ],
@@ -205,7 +205,7 @@ describe('ownerCard', () => {
       },
       /no progress for 10 min/,
     ],
-  ])('says in few words how a Deployment stands: %s', (_, changes, says) => {
+  ])('summarizes the status of a Deployment: %s', (_, changes, says) => {
     expect(ownerCard(deployment('web', 0, changes), 0).doing).toMatch(says)
   })
 })
@@ -226,7 +226,7 @@ function world(workloads: number, podsEach: number): OwnerInput {
   })
 }
 
-/** Everything that a layout places, by name, where it is on the plane. */
+/** Returns the rectangle of every item in an ownership layout, in stage pixels, keyed by id. */
 function placesOf({ blocks }: OwnershipLayout): ReadonlyMap<string, Rect> {
   const places = new Map<string, Rect>()
   for (const { tree, top, layout } of blocks) {
@@ -255,12 +255,12 @@ describe('layOutOwnership', () => {
     [6, 10, 640],
     [60, 10, 1580],
     [3, 60, 300],
-  ])('%i workloads of %i pods in %i px overlap nowhere', (workloads, each, width) => {
+  ])('lays out %i workloads of %i pods in %i px without overlap', (workloads, each, width) => {
     const layout = new OwnershipBook().layOut(ownerTrees(world(workloads, each)), width)
     expectNoOverlap([...placesOf(layout).values()], layout.width)
   })
 
-  it('moves no pod and no card when a pod goes and another comes', () => {
+  it('moves no pod or card when one pod is deleted and another is created', () => {
     const set = replicaSet('web', 1, 6)
     const of = (all: Pod[]) =>
       input({ deployments: [deployment('web', 0)], replicaSets: [set], pods: all })
@@ -277,7 +277,7 @@ describe('layOutOwnership', () => {
     }
   })
 
-  it('lays out anew only what changed', () => {
+  it('recomputes the layout of changed trees only', () => {
     const book = new OwnershipBook()
     const trees = ownerTrees(world(5, 3))
     const before = book.layOut(trees, 940)
@@ -334,7 +334,7 @@ const endpoint = (pod: string, changes: object = {}) => ({
 })
 
 describe('trafficServices', () => {
-  it('tells ready, not ready and ending apart, and what is not reachable in truth', () => {
+  it('distinguishes ready, not ready, terminating and unreachable endpoints', () => {
     const [web] = traffic({
       endpoints: new Map([
         [
@@ -363,7 +363,7 @@ describe('trafficServices', () => {
     expect(web!.ports).toEqual(['80 → 8080'])
   })
 
-  it('calls a node that nobody hears cut off', () => {
+  it('marks an endpoint unreachable if its node is cut off from all other machines', () => {
     const cut = (to: string) => ({ to, state: 'cut' }) as const
     const [web] = traffic({
       endpoints: new Map([['default/web', [endpoint('a')]]]),
@@ -389,11 +389,11 @@ describe('trafficServices', () => {
     ],
     ['no selector', { services: [service('web', {})] }, /no selector/],
     [
-      'a name elsewhere',
+      'ExternalName',
       { services: [service('web', { externalName: 'example.com' })] },
       /an alias for example.com/,
     ],
-  ])('says why a Service is silent: %s', (_, changes, says) => {
+  ])('explains why a Service has no ready endpoints: %s', (_, changes, says) => {
     expect(traffic(changes)[0]!.reason).toMatch(says)
   })
 })
@@ -403,7 +403,7 @@ describe('layOutTraffic', () => {
     [3, 640],
     [14, 940],
     [200, 1580],
-  ])('%i endpoints in %i px overlap nowhere', (count, width) => {
+  ])('lays out %i endpoints in %i px without overlap', (count, width) => {
     const many = Array.from({ length: count }, (_, index) => endpoint(`p${index}`))
     const services = traffic({
       services: [service('a', { selector: {} }), service('web', { selector: { app: 'web' } })],

@@ -5,7 +5,7 @@ const MachinesStage = lazyPart(() => import('./machines-stage'))
 const OwnershipStage = lazyPart(() => import('./ownership/ownership-stage'))
 const TrafficStage = lazyPart(() => import('./traffic/traffic-stage'))
 
-/** The stage in the arrangement that was chosen. */
+/** Renders the stage in the selected arrangement: machines, ownership or traffic. */
 export function ArrangedStage() {
   const arrangement = useArrangement((state) => state.arrangement)
   switch (arrangement) {

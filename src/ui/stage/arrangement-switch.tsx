@@ -18,13 +18,16 @@ const LOOKS: {
   traffic: { icon: Route, label: 'Traffic', title: 'Where requests go: client → Service → Pod' },
 }
 
-/** By what the stage orders the cluster; last, all of it in words. */
+/**
+ * The segmented control that selects the stage's arrangement. Its last button shows the cluster as
+ * tables instead.
+ */
 export function ArrangementSwitch() {
   const { arrangement, set } = useArrangement()
   const twinOpen = useView(({ tablesOpen }) => tablesOpen)
   const setView = useView((state) => state.set)
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a fieldset would bring a frame and a legend
+    // biome-ignore lint/a11y/useSemanticElements: a fieldset would add a border and a legend
     <div role="group" aria-label="Arrangement" className="segments" data-testid="arrangement">
       {arrangements.map((name) => {
         const { icon: Icon, label, title } = LOOKS[name]

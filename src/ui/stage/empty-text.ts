@@ -6,7 +6,10 @@ import { useSession } from '../session/session'
 import { useView } from '../session/view-settings'
 import { useCells } from './stage-context'
 
-/** What the waiting area says while it is empty; in a new cluster what to do first. */
+/**
+ * Returns the text of the empty waiting area. In a cluster without pods, the text suggests the
+ * first step.
+ */
 export function useEmptyText(): string {
   const session = useSession()
   const { api, spec } = session

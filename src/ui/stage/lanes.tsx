@@ -1,6 +1,6 @@
 import { usePlaces } from './stage-context'
 
-/** The zones behind their workers, each with a quiet name. */
+/** Draws one labeled lane per zone, behind that zone's workers. */
 export function Lanes() {
   const { lanes } = usePlaces().layout
   return lanes.map(({ zone, rect }) => (

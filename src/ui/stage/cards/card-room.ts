@@ -1,13 +1,17 @@
 import { USUAL_TEXT } from '../layout/cell-grid'
 import { CARD_PADDING, type StageLayout } from '../layout/stage-layout'
 
-/** Pixels of what a machine's card holds, where its text is of the usual size. */
+/**
+ * Content widths, in pixels at the default text size, up to which a machine card counts as narrow
+ * or slim.
+ */
 const NARROW = 330
 const SLIM = 250
 
 /**
- * Whether a machine's card is too narrow for details, or even for some words. The layout knows it;
- * the browser would find it out with a container query, and so lay every card out twice.
+ * Classifies a machine card by width, so that CSS can hide details ('narrow') or some labels too
+ * ('slim'). The width comes from the stage layout, because a container query would make the browser
+ * lay out every card twice.
  */
 export function cardRoom(
   { machines, magnified, leastText = USUAL_TEXT }: StageLayout,

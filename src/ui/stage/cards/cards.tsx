@@ -15,7 +15,10 @@ import { WaitingNode } from './waiting-node'
 import { WorkerNode } from './worker-node'
 import { WorkloadsNode } from './workloads-node'
 
-/** Everything on the stage but pods and wires, each in its place. */
+/**
+ * Renders the mounted cards (everything on the stage except pods and wires) at their layout
+ * positions.
+ */
 export function Cards({ shown }: { readonly shown: Shown }) {
   const { model, layout } = usePlaces()
   const { machines, services } = layout
@@ -80,6 +83,7 @@ export function Cards({ shown }: { readonly shown: Shown }) {
   )
 }
 
+/** Renders the cards of the client and the load balancers. */
 function Entrance() {
   const { model, layout } = usePlaces()
   return (

@@ -9,7 +9,10 @@ import { usePlaces } from '../stage-context'
 import { StageButton } from '../stage-item'
 import { Magnified } from './magnified'
 
-/** Stands for the masters that a provider runs, and shows them on request. */
+/**
+ * The card that represents a provider-hosted control plane, with a button that shows or hides its
+ * masters.
+ */
 export const CurtainNode = memo(function CurtainNode() {
   const managed = managedOf(useSession().spec)
   const { layout } = usePlaces()

@@ -9,7 +9,7 @@ import { usePlaces } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { Magnified } from './magnified'
 
-/** The cluster's name servers: pods find Services by name through them. */
+/** The card of the cluster DNS Service, which pods use to resolve Service names. */
 export const DnsNode = memo(function DnsNode({ id: key }: { readonly id: string }) {
   const views = viewsOf(useSession())
   const rect = usePlaces().layout.services.get(key)

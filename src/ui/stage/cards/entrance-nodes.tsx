@@ -10,7 +10,7 @@ import { usePlaces } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { Magnified } from './magnified'
 
-/** The client: you, with kubectl or this page. */
+/** The card of the client, which represents the user's kubectl or this page. */
 export const ClientNode = memo(function ClientNode({ id }: { readonly id: string }) {
   return (
     <Magnified id={id}>
@@ -22,11 +22,14 @@ export const ClientNode = memo(function ClientNode({ id }: { readonly id: string
   )
 })
 
-/** Widths from which there is room for the API servers in words, and in numbers. */
+/**
+ * Minimum widths of the load balancer card for showing the API server count in full (`2 of 3 API
+ * servers`) and in short (`2/3`).
+ */
 const TEXT_ROOM = 262
 const SHORT_ROOM = 176
 
-/** The load balancer before the API servers. */
+/** The card of the load balancer in front of the API servers. */
 export const BalancerNode = memo(function BalancerNode({ id }: { readonly id: string }) {
   const facts = useMachine(id)
   const servers = useApiServers()

@@ -7,7 +7,7 @@ import { StageItem } from '../stage-item'
 import { Magnified } from './magnified'
 import { EtcdRole } from './master-node'
 
-/** A machine with an etcd member and nothing else: the API servers write to it. */
+/** The card of a dedicated etcd machine (external etcd topology). */
 export const EtcdNode = memo(function EtcdNode({ id }: { readonly id: string }) {
   const facts = useMachine(id)
   const etcd = useEtcd(id)

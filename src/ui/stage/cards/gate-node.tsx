@@ -13,7 +13,7 @@ import { Magnified } from './magnified'
 
 const ICONS = { Ingress: DoorOpen, Gateway: Waypoints } as const
 
-/** An Ingress or a Gateway: where it leads, or that it has no address yet. */
+/** The card of an Ingress or Gateway. Shows its backend Services, or that it has no address yet. */
 export const GateNode = memo(function GateNode({ path }: { readonly path: string }) {
   const views = viewsOf(useSession())
   const rect = usePlaces().layout.services.get(path)

@@ -3,13 +3,16 @@ import type { Rect } from '../../base/rect'
 import { usePlaces } from '../stage-context'
 
 interface Props {
-  /** A machine's; else `rect` says where this is. */
+  /** The id of the machine whose card is wrapped. Other cards pass `rect` instead. */
   readonly id?: string
   readonly rect?: Rect
   readonly children: ReactNode
 }
 
-/** Draws what is inside larger where the layout has made room for that. */
+/**
+ * Scales its children by the layout's magnification, to fill the enlarged rectangle that the layout
+ * reserved for them.
+ */
 export function Magnified({ id, rect, children }: Props) {
   const { layout } = usePlaces()
   const { magnified } = layout

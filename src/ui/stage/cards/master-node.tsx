@@ -17,7 +17,10 @@ import { StageItem } from '../stage-item'
 import { cardRoom } from './card-room'
 import { Magnified } from './magnified'
 
-/** A master: power, etcd's role and term, the four components, who of them acts. */
+/**
+ * The card of a master. Shows its power state, its etcd role and term, and the four control plane
+ * components, with leaders marked.
+ */
 export const MasterNode = memo(function MasterNode({ id }: { readonly id: string }) {
   const facts = useMachine(id)
   return (
@@ -81,7 +84,7 @@ function MasterCard({ facts }: { readonly facts: MachineFacts }) {
   )
 }
 
-/** What a member does in Raft, and in which term. */
+/** Shows an etcd member's Raft role and term. */
 export function EtcdRole({ etcd, on }: { readonly etcd?: EtcdState; readonly on: boolean }) {
   const deposed = useDeposed(etcd)
   if (!etcd || !on || etcd.role === 'down') return null

@@ -10,7 +10,10 @@ import { Magnified } from './magnified'
 
 const ICONS = { green: Cloud, amber: CloudAlert, red: CloudOff } as const
 
-/** The provider's console: whether its API works, and what all of it costs. */
+/**
+ * The card of the cloud provider. Shows the state of the provider's API and the total cost of all
+ * cloud resources.
+ */
 export const ProviderNode = memo(function ProviderNode() {
   const provider = useProvider()
   const { layout } = usePlaces()

@@ -19,7 +19,10 @@ import { Magnified } from './magnified'
 
 const NONE: readonly ServiceEndpoint[] = []
 
-/** A Service: its name, its ports, how many endpoints are ready; in detail also its selector. */
+/**
+ * The card of a Service. Shows its name, ports and ready endpoints, and at the detail zoom level
+ * also its selector.
+ */
 export const ServiceNode = memo(function ServiceNode({ id: key }: { readonly id: string }) {
   const session = useSession()
   const { cluster } = session
@@ -68,10 +71,13 @@ export const ServiceNode = memo(function ServiceNode({ id: key }: { readonly id:
   )
 })
 
-/** The padding of a pill, and the gaps between three texts. */
+/** The horizontal padding of a Service pill plus the gaps between its three labels, in pixels. */
 const BESIDE = 46
 
-/** What a pill needs for name, ports and endpoints; without room, the ports are left out. */
+/**
+ * Returns the width that a Service pill needs to show its name, ports and endpoint count. A
+ * narrower pill omits the ports.
+ */
 function pillWidth(
   [name, ports, endpoints]: readonly [name: string, ports: string, endpoints: string],
   { magnified, leastText = USUAL_TEXT }: StageLayout,
@@ -80,7 +86,7 @@ function pillWidth(
   return magnified * (BESIDE + widthOf(name, 600) * Math.max(14, leastText) + small * leastText)
 }
 
-/** Of a letter of the fixed-width font, as a part of its size. */
+/** The width of a monospace character, as a fraction of the font size. */
 const MONO = 0.6
 
 function ServiceDetail({ service, text }: { readonly service: Service; readonly text: string }) {

@@ -1,3 +1,5 @@
+// Mounts the cards of a large cluster incrementally, and only near the viewport, so that no frame
+// takes long.
 import { type ReactFlowState, useStoreApi } from '@xyflow/react'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Rect } from '../../base/rect'
@@ -7,57 +9,72 @@ import type { StageModel } from '../stage-model'
 import { detailOf, levelOf, useDetail } from '../surface/zoom-level'
 
 /**
- * Machines, their pods, and Services that are there in full, and how many times smaller their inside
- * is drawn; and which of the parts that are always there have come.
+ * The parts of the stage that are mounted as DOM elements: base parts, machines, each machine's
+ * pods, and Services. Maps a part's id to its detail factor (how many times smaller its content is
+ * drawn).
  */
 export type Shown = ReadonlyMap<string, number>
 
-/** A machine's pods come after its card, so that no frame has both to make. */
+/**
+ * Returns the part id of a machine's pods. They mount separately from the machine's card, so that
+ * no single frame has to create both.
+ */
 export function podsOf(machine: string): string {
   return `pods:${machine}`
 }
 
-/** What comes before any machine, one part a frame. */
+/** The parts that mount before any machine, one per frame. */
 const PARTS = ['entrance', 'workloads', 'waiting', 'wires'] as const
 const ALL_PARTS: Shown = new Map(PARTS.map((part) => [part, 1]))
 
+/** The progress of mounting cards, which decides whether the overview canvas is still needed. */
 interface Cover {
-  /** Whatever is always there has come. Until then the overview's picture stays as it is. */
+  /** True once all base parts are mounted. Until then the overview canvas stays on top. */
   readonly begun: boolean
-  /** Everything in view is there in full: nothing is seen of the picture under it. */
+  /** True if every card in the viewport is mounted, so that the canvas underneath is not needed. */
   readonly complete: boolean
-  /** In the overview nothing needs to be there any more. */
+  /**
+   * True if the card layer can be removed at once at the overview zoom level, because no cards are
+   * waiting to be unmounted gradually.
+   */
   readonly gone: boolean
 }
 
 const ALL: Cover = { begun: true, complete: true, gone: true }
 
-/** How much of the picture from far is covered by what is shown from near. */
+/** The store that publishes how much of the overview canvas is covered by mounted cards. */
 export const useCover = sessionStore<Cover>(() => ALL)
 
 interface ShownState extends Cover {
   readonly shown: Shown
 }
 
-/** With no more machines than this all are there in full, always. */
+/**
+ * With at most this many machines, and at most this many Services, Ingresses and Gateways, all
+ * cards stay mounted.
+ */
 const ALL_MAX = 12
-/** Things that are added in one frame, so that no frame takes long. */
+/** The number of parts mounted per frame, kept low so that no frame takes long. */
 const BATCH = 1
-/** Things that go in one frame once the view is an overview. */
+/** The number of parts unmounted per frame after zooming out to the overview. */
 const BATCH_GONE = 6
 const STILL_MS = 140
 const SERVICE = 'service:'
 
-/** What stands in the row of Services. */
+/**
+ * Returns the keys of all cards in the Service row: cluster DNS, Services, Ingresses and Gateways.
+ */
 const doorsOf = ({ dns, services, gates }: StageModel) => [dns, ...services, ...gates]
 
-/** Cards so far beyond the window, as a part of it, are there before they are needed. */
+/**
+ * Cards within this distance of the viewport, as a fraction of its size, are mounted in advance.
+ */
 const MARGIN = 0.15
-/** And go when they are further away than this. */
+/** Cards beyond this distance from the viewport, as a fraction of its size, are unmounted. */
 const KEEP = 0.35
 const NOTHING: ShownState = { shown: new Map(), begun: false, complete: false, gone: true }
 
-/** Whether cards are so few that all are always there in full. */
+/** Returns whether the cluster is small enough to keep all cards mounted. */
 export function areAllThere({
   clients,
   balancers,
@@ -73,8 +90,9 @@ export function areAllThere({
 }
 
 /**
- * Which machines and Services are there in full. While the view moves nothing comes or goes; at rest
- * what is in view is added card by card, from the middle. Until then the overview's picture shows it.
+ * Returns the parts of the stage that should be mounted. The set does not change while the viewport
+ * moves. Once the viewport is idle, visible cards are added one by one from the center outward, and
+ * the overview canvas stands in for the rest.
  */
 export function useShown(): Shown {
   const { model } = usePlaces()
@@ -163,7 +181,7 @@ function useShownSlowly(enabled: boolean): ShownState {
   return state
 }
 
-/** What is there after one more frame's work; undefined when nothing is left to do. */
+/** Returns the mounted parts after one more frame of work. Undefined if no work is left. */
 function step(
   shown: Shown,
   rects: ReadonlyMap<string, Rect>,
@@ -179,7 +197,8 @@ function step(
   const few = servicesOf(rects) <= ALL_MAX
   let dropped = false
   for (const [id, rect] of rects) {
-    // Wires lead to Services from everywhere; a few of them cost little.
+    // Wires lead to Services from all over the stage, so a small number of Services always stay
+    // mounted.
     const away = few && id.startsWith(SERVICE) ? 0 : awayFrom(view, rect)
     const before = shown.get(id)
     const wished = masters.has(id) ? 1 : detail
@@ -207,19 +226,22 @@ function servicesOf(rects: ReadonlyMap<string, Rect>): number {
 
 type Window = Pick<ReactFlowState, 'transform' | 'width' | 'height'>
 
-/** What is seen, in the stage's pixels. */
+/** Returns the visible part of the stage, in stage pixels. */
 function viewOf({ transform: [x, y, zoom], width, height }: Window): Rect {
   return { x: -x / zoom, y: -y / zoom, width: width / zoom, height: height / zoom }
 }
 
-/** Whether all that is in view is there. */
+/** Returns whether every part that intersects the viewport is mounted. */
 function covers(shown: Shown, rects: ReadonlyMap<string, Rect>, window: Window): boolean {
   const view = viewOf(window)
   for (const [id, rect] of rects) if (!shown.has(id) && awayFrom(view, rect) === 0) return false
   return true
 }
 
-/** How far outside the view something is, as a part of the view's size; 0 when it is seen. */
+/**
+ * Returns how far `rect` lies outside `view`, as a fraction of the view's size. 0 if `rect` is
+ * visible.
+ */
 function awayFrom(view: Rect, rect: Rect): number {
   const dx = Math.max(view.x - rect.x - rect.width, rect.x - view.x - view.width, 0) / view.width
   const dy = Math.max(view.y - rect.y - rect.height, rect.y - view.y - view.height, 0) / view.height

@@ -12,7 +12,10 @@ import { WAITING } from '../pods/pod-board'
 import { useCells, usePlaces } from '../stage-context'
 import { Magnified } from './magnified'
 
-/** Where pods wait for a decision; says why one still waits, and that others have other reasons. */
+/**
+ * The waiting area, which holds unscheduled pods. Shows why one of them is pending, and whether
+ * others are pending for different reasons.
+ */
 export const WaitingNode = memo(function WaitingNode() {
   const { views, layout } = usePlaces()
   const waiting = useValue(views.waiting)

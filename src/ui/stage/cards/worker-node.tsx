@@ -22,7 +22,10 @@ import { usePlaces } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { cardRoom } from './card-room'
 
-/** A worker: what its Node says, what the machine does, what is requested of it. */
+/**
+ * The card of a worker. Shows the Node's status, the machine's actual state, and the CPU and memory
+ * that its pods request.
+ */
 export const WorkerNode = memo(function WorkerNode({ id, detail }: Props) {
   const facts = useMachine(id)
   return facts ? <WorkerCard facts={facts} detail={detail} /> : null
@@ -30,11 +33,17 @@ export const WorkerNode = memo(function WorkerNode({ id, detail }: Props) {
 
 interface Props {
   readonly id: string
-  /** How many times smaller what is inside is drawn, so that more has room; 1 unless in detail. */
+  /**
+   * The detail factor: how many times smaller the content is drawn, so that more fits. 1 below the
+   * detail zoom level.
+   */
   readonly detail: number
 }
 
-/** What a worker's own lines need: name and bars, and each line of facts in detail. */
+/**
+ * The size of a worker card's header (name and resource bars), and the height of each extra line at
+ * the detail zoom level.
+ */
 const HEAD = { width: 320, height: 52 }
 const FACT_LINE = 16
 const FACTS_MAX = 2
@@ -114,17 +123,23 @@ function WorkerCard({ facts, detail }: CardProps) {
   )
 }
 
-/** All machines of a provider may share a long domain: `ip-10-0-0-11.eu-central-1.compute.internal`. */
+/**
+ * Strips the domain from a machine name. A provider's machines may all share a long one, as in
+ * `ip-10-0-0-11.eu-central-1.compute.internal`.
+ */
 const withoutDomain = (name: string) => name.replace(/\..*/, '')
 
 interface FactsProps {
   readonly machine: MachineState
   readonly capacity: Capacity
-  /** How many there is room for. */
+  /** The number of lines that fit in the card's header. */
   readonly lines: number
 }
 
-/** What is free comes first. */
+/**
+ * The extra lines of a worker card at the detail zoom level: unrequested resources first, then IP
+ * address, zone and process count.
+ */
 function Facts({ machine, capacity, lines }: FactsProps) {
   const { cpuMilli, cpuMilliTotal, memoryBytes, memoryBytesTotal } = capacity
   const free = {

@@ -15,7 +15,7 @@ import { StageItem } from '../stage-item'
 import { byAge } from '../stage-model'
 import { Magnified } from './magnified'
 
-/** What is wanted: the Deployments, the newest first, each with how many replicas are ready. */
+/** The row of Deployment chips, newest first, each with its ready and desired replica counts. */
 export const WorkloadsNode = memo(function WorkloadsNode() {
   const { cluster } = useSession()
   const showSystem = useView(({ showSystem }) => showSystem)
@@ -75,7 +75,10 @@ function labelOf({ name, ...rest }: WorkloadProps): string {
   return `${name} ${countText(rest)}`
 }
 
-/** `2/3`; all may be ready, and yet the pods of an update fail. */
+/**
+ * Formats ready and desired replicas as `2/3`. Appends "update stuck" if enough replicas are ready
+ * but some pods are in trouble, as in a failing rollout.
+ */
 function countText({ ready, wanted, trouble }: Omit<WorkloadProps, 'at' | 'name'>): string {
   return `${ready}/${wanted}${trouble && ready >= wanted ? ', update stuck' : ''}`
 }
@@ -86,7 +89,10 @@ const CHIP_LETTERS_MAX = 14
 const MORE_WIDTH = 44
 const ONE_WIDTH_MIN = 130
 
-/** How many chips stand side by side in this width, with room for a count of the others; the first may shrink. */
+/**
+ * Returns how many Deployment chips fit in `width`, leaving space for the "+N" button. The first
+ * chip may shrink to fit.
+ */
 function fitting(all: readonly WorkloadProps[], width: number): number {
   let left = width - MORE_WIDTH
   let count = 0
@@ -100,11 +106,12 @@ function fitting(all: readonly WorkloadProps[], width: number): number {
 }
 
 interface WorkloadProps {
+  /** The Deployment, as `namespace/name`. */
   readonly at: string
   readonly name: string
   readonly wanted: number
   readonly ready: number
-  /** What troubles the worst of its pods. */
+  /** The most severe problem among the Deployment's pods. Undefined if they have none. */
   readonly trouble?: Trouble
 }
 

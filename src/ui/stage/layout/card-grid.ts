@@ -1,4 +1,4 @@
-/** The least that a card needs. */
+/** The minimum size of a card, in stage pixels. */
 export interface Card {
   readonly width: number
   readonly height: number
@@ -10,10 +10,13 @@ export interface Shape {
 }
 
 const COLUMNS_MAX = 64
-/** A shape must be better by this to be preferred to one with more columns. */
+/** A grid shape must improve the scale by more than this to replace a shape with more columns. */
 const BETTER = 0.001
 
-/** The plan with the largest scale over all useful numbers of columns of masters and workers. */
+/**
+ * Tries all useful column counts for masters and workers, and returns the plan with the largest
+ * scale.
+ */
 export function chooseShape<P extends { readonly scale: number }>(
   masters: number,
   workers: number,
@@ -30,7 +33,10 @@ export function chooseShape<P extends { readonly scale: number }>(
   return best!
 }
 
-/** Numbers of columns, largest first, without those that leave a row emptier than it need be. */
+/**
+ * Returns the useful column counts for `count` cards, largest first. Skips a count if fewer columns
+ * would need the same number of rows.
+ */
 function evenColumns(count: number): readonly number[] {
   const columns: number[] = []
   for (let c = Math.min(count, COLUMNS_MAX); c >= 1; c -= 1) {

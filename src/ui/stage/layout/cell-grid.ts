@@ -10,7 +10,7 @@ import {
   WORKER_HEAD,
 } from './stage-layout'
 
-/** Cells of one size in rows, filling an area from its upper left corner. */
+/** A grid of equally sized pod cells, filled row by row from the top left corner. */
 export interface CellGrid {
   readonly x: number
   readonly y: number
@@ -20,9 +20,12 @@ export interface CellGrid {
   readonly height: number
   readonly gapX: number
   readonly gapY: number
-  /** How much larger than usual what is inside a cell is drawn. */
+  /** The factor by which the content of each cell is enlarged. */
   readonly scale: number
-  /** Inside a tall cell: a square for each pod behind its count, of one size on all cards. */
+  /**
+   * The grid inside a tall cell, with one square per stacked pod. Squares have the same size on all
+   * cards. Undefined for other cell sizes.
+   */
   readonly squares?: FineGrid
 }
 
@@ -40,15 +43,18 @@ const RULES: { readonly [size in RowSize]: SizeRule } = {
   small: { height: 26, widthMin: 86 },
 }
 export const CELL_SIZES: readonly RowSize[] = ['large', 'medium', 'slim', 'small']
-/** Room for a line of text and a row of signs. */
+/** The minimum size of a tall cell: one line of text and one row of pod icons. */
 const TALL: SizeRule = { height: 62, widthMin: 124 }
 
-/** Pixels of the least text, when nobody presents. */
+/** The size of the smallest text outside presenter mode, in pixels. */
 export const USUAL_TEXT = 12
 export const CELL_GAP = 10
 const CELL_ROW_GAP = 6
 const WAITING_CELL_WIDTH = 116
-/** The part of the waiting area that cells may have; the rest is for the reason. */
+/**
+ * The fraction of the waiting area's width that pod cells may use. The rest shows why the pods are
+ * pending.
+ */
 const WAITING_CELLS_PART = 0.5
 
 export function capacityOf(grid: CellGrid): number {
@@ -65,22 +71,27 @@ export function cellRect(grid: CellGrid, slot: number): Rect {
   }
 }
 
-/** The cells of a worker's card, of a size; wider where the least text is larger than usual. */
+/**
+ * Returns the cell grid of a worker card for a cell size. Cells get wider if `textSize` is above
+ * the default.
+ */
 export function workerGrid(card: Rect, size: RowSize, text = USUAL_TEXT): CellGrid {
   const { height } = RULES[size]
   const { columns, rows } = mostCells(card, RULES[size], text)
   return { ...cardGrid(card, columns), rows, height }
 }
 
-/** The space around what is inside a tall cell, and its line of text, in pixels. */
+/** The padding of a tall cell and the height of its header line, in pixels. */
 export const TALL_SIDE = 10
 export const TALL_HEAD = 30
-/** Few pods have squares of this size, not larger ones. */
+/**
+ * The maximum size of a pod's square in a tall cell, in pixels. Applies to stacks with few pods.
+ */
 const SQUARE_MAX = 44
 
 /**
- * So many cells, in few columns, that fill a worker's card, with squares for so many pods in each;
- * undefined without room for them.
+ * Returns a grid of `cells` tall cells that fills a worker card in as few columns as possible, each
+ * with squares for `pods` pods. Undefined if the cells don't fit.
  */
 export function tallGrid(
   card: Rect,
@@ -128,7 +139,9 @@ function bodyHeight(card: Rect): number {
   return card.height - WORKER_HEAD - CARD_PADDING
 }
 
-/** The row of cells under a master's components; none unless there is room. */
+/**
+ * Returns the grid of pod cells below a master's components. The grid has no cells if `lines` is 0.
+ */
 export function masterGrid(card: Rect, lines: number, magnified: number): CellGrid {
   const inner = card.width / magnified - 2 * CARD_PADDING
   const columns = Math.max(1, Math.floor((inner + CELL_GAP) / (RULES.small.widthMin + CELL_GAP)))
@@ -145,7 +158,7 @@ export function masterGrid(card: Rect, lines: number, magnified: number): CellGr
   }
 }
 
-/** The cells of the waiting area, between its label and the reason. */
+/** Returns the grid of pod cells in the waiting area, between its label and the reason text. */
 export function waitingGrid({ waiting, magnified, leastText }: StageLayout): CellGrid {
   const inner = waiting.width / magnified - WAITING_LABEL
   const larger = Math.max(1, (leastText ?? USUAL_TEXT) / USUAL_TEXT / magnified)
@@ -164,10 +177,16 @@ export function waitingGrid({ waiting, magnified, leastText }: StageLayout): Cel
   }
 }
 
-/** One more pod would need the smaller cells again: larger ones return only with room to spare. */
+/**
+ * Hysteresis for the cell size: a card returns to larger cells only if this many would stay free,
+ * so that one more pod doesn't switch it back.
+ */
 const SPARE = 2
 
-/** The largest cells with which a card holds so many pods, or the smallest. */
+/**
+ * Returns the largest cell size at which `pods` pods fit on the card, or the smallest size if they
+ * fit at none.
+ */
 export function chooseSize(
   card: Rect,
   pods: number,

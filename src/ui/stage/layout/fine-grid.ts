@@ -1,22 +1,25 @@
 import type { Rect } from '../../base/rect'
 
-/** Squares side by side and in rows, each for one pod among many. */
+/** A grid of small squares, one per pod, used where pods are too many for labeled cells. */
 export interface FineGrid {
   readonly columns: number
-  /** Pixels from one square to the next. */
+  /** The distance from one square to the next, in pixels. */
   readonly pitch: number
 }
 
-/** Grids grow in steps of this part, so that few pods more or less change nothing. */
+/**
+ * The capacity of a fine grid grows by this factor, so that a small change in the pod count doesn't
+ * resize the squares.
+ */
 const GROWTH = 1.25
 const GAP_PART = 0.14
 
-/** The next number of squares for which there is a grid of its own. */
+/** Rounds a pod count up to the next capacity step of a fine grid. */
 export function inSteps(count: number): number {
   return Math.ceil(GROWTH ** Math.ceil(Math.log(count) / Math.log(GROWTH)))
 }
 
-/** The fewest columns with which so many squares fit. */
+/** Returns the grid with the fewest columns that fits `count` squares in the given area. */
 export function fineGrid(width: number, height: number, count: number): FineGrid {
   const tall = Math.max(1, height)
   let columns = Math.max(1, Math.floor(Math.sqrt((count * width) / tall)))
@@ -25,7 +28,7 @@ export function fineGrid(width: number, height: number, count: number): FineGrid
   return { columns, pitch: width / columns }
 }
 
-/** Where a square is, from the grid's upper left corner. */
+/** Returns the rectangle of a slot's square, relative to the grid's top left corner. */
 export function squareAt({ columns, pitch }: FineGrid, slot: number): Rect {
   const side = pitch * (1 - GAP_PART)
   const row = Math.floor(slot / columns)

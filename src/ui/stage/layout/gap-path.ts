@@ -2,13 +2,16 @@ import { centre, type Point } from '../../base/rect'
 import { GAP, MARGIN } from './sizes'
 import type { StageLayout } from './stage-layout'
 
-/** Wires side by side in one gap. */
+/**
+ * The number of parallel wires that fit in one gap between cards, and the distance between them.
+ */
 const LANES = 3
 const LANE = 3
 
 /**
- * The way between two machines that have no wire on the stage: in the gaps between cards and along
- * the stage's edge, so that it runs over no text. `index` tells ways in the same gap apart.
+ * Returns a path between two machines that have no permanent wire on the stage. The path follows
+ * the gaps between cards and the stage's edge, so that it crosses no text. `index` offsets paths
+ * that share a gap. Undefined if either machine is not on the stage.
  */
 export function gapPath(
   { machines, width, waiting }: StageLayout,
@@ -19,7 +22,8 @@ export function gapPath(
   const b = machines.get(to)
   if (!a || !b) return undefined
   const shift = ((index % LANES) - (LANES - 1) / 2) * LANE
-  // Masters are reached from the gap under them, workers from the one above: endpoints have the rest.
+  // Connect masters at their bottom edge and workers at their top edge. Endpoint wires use the
+  // other sides.
   const end = (rect: typeof a): readonly [port: Point, level: number] => {
     const isAbove = rect.y < waiting.y
     const y = isAbove ? rect.y + rect.height : rect.y

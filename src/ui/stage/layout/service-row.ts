@@ -2,11 +2,11 @@ import type { Rect } from '../../base/rect'
 import { GAP, MARGIN, type Row } from './sizes'
 
 interface Input {
-  /** The Service by which pods find names: it needs less room, and comes first. */
+  /** The key of the cluster DNS Service. Its card is narrower than the others and comes first. */
   readonly dns?: string
-  /** Service keys in the order shown. */
+  /** The keys of the Services, in display order. */
   readonly services: readonly string[]
-  /** API paths of Ingresses and Gateways. */
+  /** The API paths of the Ingresses and Gateways. */
   readonly gates?: readonly string[]
 }
 
@@ -16,7 +16,7 @@ const WIDTH_MAX = 300
 const DNS_WIDTH = 84
 const ROW_GAP = 8
 
-/** Where the cards begin that are not the name servers'. */
+/** Returns the x coordinate at which the Service row continues after the DNS card. */
 function startOf({ dns }: Input, m: number): number {
   return MARGIN + (!dns ? 0 : DNS_WIDTH * m + GAP)
 }
@@ -32,7 +32,10 @@ export function serviceRowHeight(input: Input, width: number, m: number): number
   return rows * (HEIGHT * m + ROW_GAP) - ROW_GAP
 }
 
-/** By Service key, or by the path of an Ingress or a Gateway. */
+/**
+ * Lays out the Service row. The result is keyed by Service key, or by the API path of an Ingress or
+ * Gateway.
+ */
 export function placeServices(input: Input, { width, y, m }: Row): ReadonlyMap<string, Rect> {
   const { dns, services, gates = [] } = input
   const keys = [...services, ...gates]

@@ -1,14 +1,17 @@
-/** Stage pixels that all rows share. */
+/** The stage's outer margin and the gap between cards, in stage pixels. */
 export const MARGIN = 14
 export const GAP = 12
-/** Height of a card with one line of text. */
+/** The height of a card with one line of text. */
 export const LINE_CARD = 36
 
 export function rowWidth(columns: number, cardWidth: number): number {
   return columns * (cardWidth + GAP) - GAP
 }
 
-/** A row of the stage: how wide, where it begins, and how much larger its cards are drawn. */
+/**
+ * The geometry of one row of the stage: its width, its top edge `y`, and the magnification `m` of
+ * its cards.
+ */
 export interface Row {
   readonly width: number
   readonly y: number

@@ -1,6 +1,6 @@
 /**
- * Numbers for the things at one place. Who has one keeps it, so that nothing moves when a neighbour
- * goes; newcomers take the lowest free one.
+ * Assigns stable slot numbers to keys. A key keeps its slot until it is released, so that no cell
+ * moves when a neighbor is removed. A new key gets the lowest free slot.
  */
 export class Slots {
   readonly #slots = new Map<string, number>()
@@ -33,14 +33,19 @@ export class Slots {
     this.#lowest = Math.min(this.#lowest, slot)
   }
 
-  /** Only these stay; newcomers among them take free numbers. */
+  /**
+   * Releases the slots of all keys that are not in `keys`, and assigns free slots to the new ones.
+   */
   seat(keys: Iterable<string>): void {
     const present = new Set(keys)
     for (const key of [...this.#slots.keys()]) if (!present.has(key)) this.leave(key)
     for (const key of present) this.take(key)
   }
 
-  /** Moves those beyond a limit to the free numbers below it, as far as there are any. */
+  /**
+   * Moves keys with slots at or above `limit` into free slots below it, for as long as any are
+   * free.
+   */
   pack(limit: number): void {
     const beyond = [...this.#slots].filter(([, slot]) => slot >= limit).sort((a, b) => a[1] - b[1])
     for (const [key] of beyond) {

@@ -1,11 +1,14 @@
 import type { BoardPod } from '../pods/pod-board'
 
-/** What one cell shows: a pod, or several behind a count. */
+/** The content of one cell: a single pod, or a stack (several pods shown as a count). */
 export interface CellItem {
-  /** The pod's key, or `stack:…`. */
+  /** The pod's key, or `stack:…` for a stack. */
   readonly id: string
   readonly pods: readonly BoardPod[]
-  /** What a stack's pods have in common: the name of their owner; '' for what was left over. */
+  /**
+   * The name of the owner of a stack's pods, or '' for the overflow stack. Undefined for a single
+   * pod.
+   */
   readonly name?: string
 }
 
@@ -16,9 +19,9 @@ interface Group {
 }
 
 /**
- * Puts pods of one owner and one revision into counted stacks, the largest groups first, until all
- * fit; what still does not goes into one last stack. A group that was stacked stays so until there
- * is room to spare.
+ * Fits pods into `capacity` cells by stacking pods of the same owner and revision, largest groups
+ * first. Pods that still don't fit go into one overflow stack. A group that is already stacked
+ * stays stacked until a cell is spare.
  */
 export function stackUp(
   pods: readonly BoardPod[],
