@@ -33,10 +33,16 @@ import { FaultWires } from './wires/fault-wires'
 import { useObservation } from './xray/observation'
 import { XrayNote } from './xray/xray-note'
 
-/** Pixels under the stage, at every scale: for its source, and for what the X-ray's marks mean. */
+/**
+ * Screen pixels reserved below the stage at every scale, for the React Flow attribution and the
+ * X-ray note.
+ */
 const FOOT = 16
 
-/** What runs where: client → balancer → masters → waiting area → workers → Services. */
+/**
+ * The machines arrangement, which shows what runs where: client → load balancer → masters → waiting
+ * area → workers → Services.
+ */
 export default function MachinesStage() {
   const type = useTypeScale()
   const legend = useSlowMode((state) => state.on) ? LEGEND_HEIGHT * type : 0
@@ -74,11 +80,14 @@ function usePlacesIn({ width, height, type }: Room) {
   return useMemo(() => ({ views, model, layout }), [views, model, layout])
 }
 
-/** Pods that wait for a moment only move nothing, nor does the last of them as it goes. */
+/**
+ * Delays before the waiting area expands or collapses, so that the layout doesn't shift for a
+ * briefly pending pod or right after the last one is scheduled.
+ */
 const UNFOLD_MS = 700
 const FOLD_MS = 4000
 
-/** Whether there are pods and none of them has waited lately. */
+/** Returns whether the cluster has pods and none of them has been pending recently. */
 function useIsIdle({ board, waiting }: StageViews): boolean {
   const source = useMemo(
     () => derive([board, waiting], () => board.get().count > 0 && waiting.get().length === 0),
@@ -93,7 +102,10 @@ function useIsIdle({ board, waiting }: StageViews): boolean {
   return isIdle
 }
 
-/** Always the same elements: they know by themselves when to render. */
+/**
+ * These elements are created once, so that their parent never re-renders them. They subscribe to
+ * their own state.
+ */
 const CARDS = <CardLayer />
 const MINIMAP = <OverviewMinimap />
 
@@ -144,7 +156,10 @@ function Machines({ room }: { readonly room: Room }) {
   )
 }
 
-/** The overview, and the ground under the cards until everything in view is there in full. */
+/**
+ * The overview canvas. At the other zoom levels it is a placeholder under the cards, until all
+ * visible cards are mounted.
+ */
 function Picture({ painted }: { readonly painted: React.Ref<PaintedStage> }) {
   const isOverview = useLevel() === 'overview'
   const { begun, complete } = useCover()
@@ -152,7 +167,10 @@ function Picture({ painted }: { readonly painted: React.Ref<PaintedStage> }) {
   return <Overview ref={painted} role={role} />
 }
 
-/** Cards, pods and wires, until the view is an overview and the last of them has gone. */
+/**
+ * Renders cards, pods and wires. At the overview zoom level, renders nothing once the last card is
+ * unmounted.
+ */
 function CardLayer() {
   const isOverview = useLevel() === 'overview'
   const gone = useCover((state) => state.gone)
@@ -175,10 +193,13 @@ function CardsAndWires() {
   )
 }
 
-/** Stage pixels: cards have no room for larger text. */
+/** The largest minimum text size that cards can hold, in stage pixels. */
 const LEAST_TEXT_MAX = 17
 
-/** In stage pixels, the least that a presenter's audience can read: 18 pixels, if cards allow it. */
+/**
+ * Returns the minimum text size in presenter mode, in stage pixels: 18 screen pixels if the cards
+ * allow it. Undefined outside presenter mode.
+ */
 function leastText(type: number, scale: number): number | undefined {
   return type === 1 ? undefined : Math.min(LEAST_TEXT_MAX, Math.max(12, (12 * type) / scale))
 }

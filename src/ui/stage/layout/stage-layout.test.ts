@@ -39,7 +39,7 @@ function inZones(workers: readonly string[], zones: number): ReadonlyMap<string,
   return new Map(workers.map((id, index) => [id, 'abcdef'[index % zones]!]))
 }
 
-/** Every cell that a layout has, with the card it belongs to. */
+/** Returns every cell of a layout, paired with the card that contains it. */
 function cellsOf(layout: StageLayout, given: StageInput): (readonly [Rect, Rect])[] {
   const workers = given.workers.map((id) => {
     const card = layout.machines.get(id)!
@@ -68,11 +68,11 @@ const cases: { name: string; changes: Partial<StageInput> }[] = [
   },
   { name: 'in a cloud', changes: { hasProvider: true } },
   { name: 'in a cloud, with the inspector open', changes: { hasProvider: true, width: 640 } },
-  { name: 'behind a curtain', changes: { hasCurtain: true, masters: [], hasProvider: true } },
-  { name: 'with the curtain open', changes: { hasCurtain: true, hasProvider: true } },
+  { name: 'hosted masters, hidden', changes: { hasCurtain: true, masters: [], hasProvider: true } },
+  { name: 'hosted masters, shown', changes: { hasCurtain: true, hasProvider: true } },
   { name: 'seven masters', changes: { masters: machines('master', 7) } },
-  { name: 'etcd apart', changes: { etcd: machines('etcd', 3), masterLines: 1 } },
-  { name: 'seven members apart', changes: { etcd: machines('etcd', 7), width: 640 } },
+  { name: 'external etcd', changes: { etcd: machines('etcd', 3), masterLines: 1 } },
+  { name: 'seven external etcd members', changes: { etcd: machines('etcd', 7), width: 640 } },
   { name: 'thirty workers', changes: { workers: machines('worker', 30) } },
   {
     name: 'thirty workers in three zones',
@@ -95,38 +95,41 @@ const cases: { name: string; changes: Partial<StageInput> }[] = [
   },
 ]
 
-describe('layOut', () => {
-  it.each(cases)('overlaps nothing, keeps pods in their cards and fits: $name', ({ changes }) => {
-    const given = input(changes)
-    const layout = layOut(given)
-    const cards: Rect[] = [
-      ...layout.machines.values(),
-      layout.workloads,
-      ...(layout.provider ? [layout.provider] : []),
-      ...(layout.curtain ? [layout.curtain] : []),
-      layout.waiting,
-      ...layout.services.values(),
-    ]
-    cards.forEach((a, i) => {
-      for (const b of cards.slice(i + 1)) expect(overlaps(a, b)).toBe(false)
-    })
-    const cells = cellsOf(layout, given)
-    for (const [cell, home] of cells) {
-      expect(cell.x).toBeGreaterThan(home.x)
-      expect(cell.x + cell.width).toBeLessThanOrEqual(home.x + home.width + 0.001)
-      expect(cell.y + cell.height).toBeLessThanOrEqual(home.y + home.height)
-    }
-    for (const { rect } of layout.lanes) {
-      for (const other of layout.lanes) {
-        if (other.rect !== rect) expect(overlaps(rect, other.rect)).toBe(false)
+describe('layOutStage', () => {
+  it.each(cases)(
+    'fits the viewport without overlap and keeps pods inside their cards: $name',
+    ({ changes }) => {
+      const given = input(changes)
+      const layout = layOut(given)
+      const cards: Rect[] = [
+        ...layout.machines.values(),
+        layout.workloads,
+        ...(layout.provider ? [layout.provider] : []),
+        ...(layout.curtain ? [layout.curtain] : []),
+        layout.waiting,
+        ...layout.services.values(),
+      ]
+      cards.forEach((a, i) => {
+        for (const b of cards.slice(i + 1)) expect(overlaps(a, b)).toBe(false)
+      })
+      const cells = cellsOf(layout, given)
+      for (const [cell, home] of cells) {
+        expect(cell.x).toBeGreaterThan(home.x)
+        expect(cell.x + cell.width).toBeLessThanOrEqual(home.x + home.width + 0.001)
+        expect(cell.y + cell.height).toBeLessThanOrEqual(home.y + home.height)
       }
-      expect(overlaps(rect, layout.waiting)).toBe(false)
-    }
-    expect(layout.width * layout.scale).toBeLessThanOrEqual(given.width + 1)
-    expect(layout.height * layout.scale).toBeLessThanOrEqual(given.height + 1)
-  })
+      for (const { rect } of layout.lanes) {
+        for (const other of layout.lanes) {
+          if (other.rect !== rect) expect(overlaps(rect, other.rect)).toBe(false)
+        }
+        expect(overlaps(rect, layout.waiting)).toBe(false)
+      }
+      expect(layout.width * layout.scale).toBeLessThanOrEqual(given.width + 1)
+      expect(layout.height * layout.scale).toBeLessThanOrEqual(given.height + 1)
+    },
+  )
 
-  it('fills the window to its lower edge at the default size', () => {
+  it('fills the viewport to its bottom edge at the default size', () => {
     for (const size of [
       { width: 940, height: 600 },
       { width: 1560, height: 950 },
@@ -137,14 +140,14 @@ describe('layOut', () => {
     }
   })
 
-  it('keeps the cards of a small cluster in the low room that a presenter leaves', () => {
+  it('keeps the compact cards of a small cluster in the low viewport of presenter mode', () => {
     const room = { width: 853, height: 292, isWaitingFolded: true }
     const heightOf = (isPresented: boolean) =>
       layOut(input({ ...room, isPresented })).machines.get('worker-1')!.height
     expect(heightOf(true)).toBeLessThan(heightOf(false) / 1.5)
   })
 
-  it('puts zones side by side and each worker into its own', () => {
+  it('puts zones side by side and each worker in the lane of its zone', () => {
     const workers = machines('worker', 30)
     const zones = inZones(workers, 3)
     const layout = layOut(input({ workers, zones }))
@@ -159,7 +162,7 @@ describe('layOut', () => {
   })
 })
 
-describe('chooseSize', () => {
+describe('chooseCellSize', () => {
   const card = { x: 0, y: 0, width: 296, height: 248 }
   it.each([
     [2, undefined, 'large'],
@@ -168,7 +171,7 @@ describe('chooseSize', () => {
     [3, 'medium', 'medium'],
     [1, 'medium', 'large'],
     [99, 'large', 'small'],
-  ] as const)('%d pods after %s: %s', (pods, before, size) => {
+  ] as const)('with %d pods and previous size %s, chooses %s', (pods, before, size) => {
     expect(chooseSize(card, pods, before)).toBe(size)
   })
 })
@@ -189,18 +192,18 @@ describe('tallGrid', () => {
     expect(square.y + square.height).toBeLessThan(grid.height - TALL_HEAD - TALL_SIDE)
   })
 
-  it('has squares that are no higher than a low cell', () => {
+  it('keeps squares within the height of a low cell', () => {
     const grid = tallGrid({ x: 0, y: 0, width: 380, height: 138 }, { cells: 1, pods: 5 })!
     expect(squareAt(grid.squares!, 0).height).toBeLessThan(grid.height - TALL_HEAD - TALL_SIDE)
   })
 
-  it('is not there for more cells than have room for their squares', () => {
+  it('returns undefined if the cells do not fit on the card', () => {
     expect(tallGrid(card, { cells: 5, pods: 16 })).toBeUndefined()
   })
 })
 
 describe('Slots', () => {
-  it('keeps a number when a neighbour goes and gives the lowest free one to a newcomer', () => {
+  it('keeps a slot when a neighbor is released, and gives a new key the lowest free slot', () => {
     const slots = new Slots()
     for (const key of ['a', 'b', 'c']) slots.take(key)
     slots.leave('b')
@@ -209,7 +212,7 @@ describe('Slots', () => {
     expect(slots.take('a')).toBe(0)
   })
 
-  it('packs what is beyond a limit into the free numbers below it', () => {
+  it('moves keys beyond a limit into the free slots below it', () => {
     const slots = new Slots()
     for (const key of ['a', 'b', 'c', 'd']) slots.take(key)
     slots.leave('b')
@@ -219,7 +222,7 @@ describe('Slots', () => {
 })
 
 describe('wires', () => {
-  it('ends at its pod and at its Service and crosses no other pod', () => {
+  it('connects a pod to its Service without crossing another pod', () => {
     const given = input()
     const layout = layOut(given)
     const service = layout.services.get('default/web')!
@@ -240,7 +243,7 @@ describe('wires', () => {
     }
   })
 
-  it('passes rows of workers between their cards', () => {
+  it('routes an endpoint wire between the cards of lower worker rows', () => {
     const workers = machines('worker', 12)
     const given = input({ workers, zones: inZones(workers, 3) })
     const layout = layOut(given)
@@ -261,7 +264,7 @@ describe('wires', () => {
     }
   })
 
-  it('reaches masters of every row without running behind another', () => {
+  it('reaches masters in every row without running behind another master', () => {
     const layout = layOut(input({ width: 500, masters: machines('master', 7) }))
     const from = layout.machines.get('lb-1')!
     for (const id of machines('master', 7)) {
@@ -281,32 +284,35 @@ describe('wires', () => {
     }
   })
 
-  it.each([3, 7])('tells of faults between %d masters and workers in the gaps alone', (count) => {
-    const masters = machines('master', count)
-    const layout = layOut(input({ width: 700, masters, workers: machines('worker', 6) }))
-    const cards = [...layout.machines.values(), layout.waiting]
-    const ends = [...masters, 'worker-1', 'worker-4', 'worker-6']
-    let index = 0
-    for (const from of ends) {
-      for (const to of ends) {
-        if (from === to) continue
-        index += 1
-        const points = gapPath(layout, [from, to], index)!
-        points.slice(1).forEach((b, i) => {
-          const a = points[i]!
-          const line = {
-            x: Math.min(a.x, b.x),
-            y: Math.min(a.y, b.y),
-            width: Math.abs(a.x - b.x),
-            height: Math.abs(a.y - b.y),
-          }
-          for (const card of cards) expect(overlaps(line, card)).toBe(false)
-        })
+  it.each([3, 7])(
+    'routes fault wires among %d masters and the workers only through gaps',
+    (count) => {
+      const masters = machines('master', count)
+      const layout = layOut(input({ width: 700, masters, workers: machines('worker', 6) }))
+      const cards = [...layout.machines.values(), layout.waiting]
+      const ends = [...masters, 'worker-1', 'worker-4', 'worker-6']
+      let index = 0
+      for (const from of ends) {
+        for (const to of ends) {
+          if (from === to) continue
+          index += 1
+          const points = gapPath(layout, [from, to], index)!
+          points.slice(1).forEach((b, i) => {
+            const a = points[i]!
+            const line = {
+              x: Math.min(a.x, b.x),
+              y: Math.min(a.y, b.y),
+              width: Math.abs(a.x - b.x),
+              height: Math.abs(a.y - b.y),
+            }
+            for (const card of cards) expect(overlaps(line, card)).toBe(false)
+          })
+        }
       }
-    }
-  })
+    },
+  )
 
-  it('rounds corners and leaves straight lines alone', () => {
+  it('rounds corners and leaves straight lines unchanged', () => {
     expect(
       roundedPath([
         { x: 0, y: 0 },

@@ -1,3 +1,4 @@
+// Computes the positions of all cards in the machines arrangement.
 import type { Rect } from '../../base/rect'
 import { type Card, chooseShape, type Shape } from './card-grid'
 import { placeServices, serviceRowHeight } from './service-row'
@@ -5,40 +6,43 @@ import { GAP, LINE_CARD, MARGIN, type Row, rowWidth } from './sizes'
 import { placeTopRow } from './top-row'
 
 export interface StageInput {
-  /** The window's pixels that the stage may fill. */
+  /** The size of the viewport that the stage may fill, in screen pixels. */
   readonly width: number
   readonly height: number
   readonly clients: readonly string[]
   readonly balancers: readonly string[]
   readonly masters: readonly string[]
-  /** Machines with nothing but etcd, under the masters. */
+  /** The dedicated etcd machines, drawn below the masters. */
   readonly etcd?: readonly string[]
   readonly workers: readonly string[]
-  /** The zone of each worker, '' for none; lanes are in order of zone. */
+  /** The zone of each worker, or '' for none. Lanes are sorted by zone name. */
   readonly zones: ReadonlyMap<string, string>
-  /** Service keys in the order shown. */
+  /** The keys of the Services, in display order. */
   readonly services: readonly string[]
-  /** The Service of the cluster's name servers. */
+  /** The key of the cluster DNS Service. */
   readonly dns?: string
-  /** API paths of Ingresses and Gateways. */
+  /** The API paths of the Ingresses and Gateways. */
   readonly gates?: readonly string[]
-  /** Rows of pods that masters have room for. */
+  /** The number of pod rows to reserve on each master card. */
   readonly masterLines: number
-  /** The waiting area is not needed now, and leaves its room to the workers. */
+  /** True to collapse the waiting area and give its space to the workers. */
   readonly isWaitingFolded?: boolean
-  /** Text is larger than usual in cards of the same size. */
+  /** True in presenter mode, where text is larger but cards keep their size. */
   readonly isPresented?: boolean
-  /** A cloud is around the cluster. */
+  /** True if the cluster runs in a cloud, which adds the provider's card. */
   readonly hasProvider?: boolean
-  /** A provider runs the masters: a line stands for them, and they may be hidden. */
+  /**
+   * True if a provider hosts the masters. A one-line card (the curtain) then represents them, and
+   * their own cards may be hidden.
+   */
   readonly hasCurtain?: boolean
 }
 
-/** Where the rows and columns of worker cards are, for wires that run between them. */
+/** The edges of the rows and columns of worker cards, used to route wires between them. */
 export interface WorkerGrid {
-  /** Left edge of each column. */
+  /** The left edge of each column of worker cards. */
   readonly lefts: readonly number[]
-  /** Lower edge of each row, from the top. */
+  /** The bottom edge of each row of worker cards, from top to bottom. */
   readonly bottoms: readonly number[]
 }
 
@@ -48,34 +52,44 @@ export interface Lane {
 }
 
 /**
- * Places of everything but pods. It depends on machines, Services and the window alone: pods that
- * come and go move nothing.
+ * The positions of everything on the stage except pods, in stage pixels. The layout depends on
+ * machines, Services and the viewport, so that adding or deleting a pod on a worker moves no card.
  */
 export interface StageLayout {
-  /** Size of the whole; `scale` makes it fit the window. */
+  /** The size of the whole stage, in stage pixels. At zoom `scale` it fits the viewport. */
   readonly width: number
   readonly height: number
   readonly scale: number
-  /** How much larger all but workers is drawn, so that it is still seen beside very many of them. */
+  /**
+   * The factor by which all cards except workers are enlarged, so that they stay visible next to
+   * very many workers.
+   */
   readonly magnified: number
-  /** Stage pixels of the least text, where it is larger than usual. */
+  /**
+   * The size of the smallest text in presenter mode, in stage pixels. Undefined outside presenter
+   * mode.
+   */
   readonly leastText?: number
   readonly machines: ReadonlyMap<string, Rect>
-  /** Empty unless zones stand side by side. */
+  /** One lane per zone. Empty unless zones are drawn side by side. */
   readonly lanes: readonly Lane[]
-  /** At the end of the top row. */
+  /** The cloud provider's card, at the right end of the top row. Undefined without a cloud. */
   readonly provider?: Rect
-  /** What masters are behind that a provider runs. */
+  /**
+   * The card that represents provider-hosted masters. Undefined unless the control plane is hosted.
+   */
   readonly curtain?: Rect
-  /** Room for the Deployments, beside the balancers. */
+  /** The area for the Deployment chips, next to the load balancers. */
   readonly workloads: Rect
   readonly waiting: Rect
-  /** No more than a gap now: nothing waits. */
+  /** True if the waiting area is collapsed to a gap because no pod is pending. */
   readonly isWaitingFolded: boolean
-  /** By key; Ingresses and Gateways by their paths. */
+  /**
+   * The cards of the Service row, keyed by Service key or by the API path of an Ingress or Gateway.
+   */
   readonly services: ReadonlyMap<string, Rect>
   readonly workerGrid: WorkerGrid
-  /** Top of the channel in which wires run to the Services. */
+  /** The top edge of the horizontal channel that carries wires to the Services. */
   readonly channelTop: number
 }
 
@@ -84,16 +98,22 @@ export const WORKER_HEAD = 62
 export const CARD_PADDING = 12
 export const WIRE_ROW = 26
 export const LINE_HEIGHT = 34
-/** The width of the waiting area's own words. */
+/** The width reserved for the waiting area's label. */
 export const WAITING_LABEL = 150
 const WAITING_HEIGHT = 44
-/** Folded, so that wires between masters and workers still have their way. */
+/**
+ * The height of the collapsed waiting area, which leaves space for wires between masters and
+ * workers.
+ */
 const WAITING_HEIGHT_FOLDED = 6
 const ETCD_WIDTH_MAX = 286
-/** Between masters and machines with etcd, beyond the usual gap: wires run there. */
+/** The extra gap between masters and etcd machines, which holds the wires between them. */
 export const ETCD_WIRES = 10
 const MASTER_WIDTH_MIN = 188
-/** The card of a small cluster, and of one so large that it is seen in part or as an overview. */
+/**
+ * Minimum worker card sizes: COMPACT for a cluster that fits the viewport, ROOMY for one so large
+ * that it is viewed in part or as an overview.
+ */
 const COMPACT: Card = { width: 196, height: 138 }
 const ROOMY: Card = { width: 232, height: 246 }
 const CARD_WIDTH_MAX = 520
@@ -103,15 +123,20 @@ const LANE_PADDING = 8
 const SCALE_MAX = 1.4
 const COMFORT_WIDTH = 900
 const COMFORT_HEIGHT = 640
-/** Below this scale cards are looked at one by one, and the rest is magnified to stay visible. */
+/**
+ * Below this scale the whole stage is not readable at once. Workers then get roomy cards for
+ * zooming in, and the other cards are magnified to stay visible.
+ */
 const SCALE_WHOLE = 0.7
 const SCALE_WHOLE_PRESENTED = 0.6
 const MAGNIFIED_MAX = 4
 const LANES_MAX = 6
-/** Lanes may cost this part of the scale. */
+/**
+ * Zones get lanes only if the stage keeps at least this fraction of the scale it has without them.
+ */
 const LANES_WORTH = 0.85
 
-/** Places everything; the same input gives the same places, and nothing overlaps. */
+/** Computes the stage layout. The result is deterministic, and no two cards overlap. */
 export function layOut(input: StageInput): StageLayout {
   const roomy = Math.min(input.width / COMFORT_WIDTH, input.height / COMFORT_HEIGHT)
   const scaleMax = Math.min(SCALE_MAX, Math.max(1, roomy))
@@ -141,7 +166,10 @@ interface LaneInput {
   readonly workers: readonly string[]
 }
 
-/** The numbers of columns with which the stage is shown largest. */
+/**
+ * Chooses the column counts that show the stage at the largest scale, with zone lanes if they cost
+ * little scale.
+ */
 function planFor(input: StageInput, settings: Settings): Plan {
   const plain = planWith(input, settings, [{ zone: '', workers: input.workers }])
   const zones = lanesOf(input)
@@ -198,7 +226,10 @@ function curtainHeight({ hasCurtain }: StageInput): number {
   return hasCurtain ? LINE_CARD + GAP : 0
 }
 
-/** One low row, with its wires above and the gap under it. */
+/**
+ * Returns the height of the etcd row, including the wires above it and the gap below. 0 without
+ * dedicated etcd machines.
+ */
 function etcdHeight({ etcd = [] }: StageInput): number {
   return etcd.length > 0 ? ETCD_WIRES + LINE_CARD + GAP : 0
 }
@@ -274,7 +305,7 @@ function placeEtcd({ etcd = [] }: StageInput, { width, y, m }: Row, machines: Ma
   })
 }
 
-/** Answers the y below them. */
+/** Adds the rectangles of the masters to `machines`, and returns the y coordinate below them. */
 function placeMasters(
   ids: readonly string[],
   plan: Plan,

@@ -10,27 +10,31 @@ interface Input {
 
 interface TopRow {
   readonly machines: ReadonlyMap<string, Rect>
-  /** Room for the Deployments. */
+  /** The area for the Deployment chips. */
   readonly workloads: Rect
   readonly provider?: Rect
 }
 
 const CLIENT = 104
-/** From the client to the first balancer. */
+/** The length of the wire from the client to the first load balancer. */
 const WIRE = 28
-/** With the count of API servers beside its name, and with its name alone. */
+/**
+ * Widths of a load balancer card: with the API server count, the same in presenter mode, and with
+ * the name only.
+ */
 const BALANCER = 286
 const BALANCER_PRESENTED = 330
 const BALANCER_MIN = 142
-/** With its counts, and with its name and price alone. */
+/** Widths of the provider's card: with resource counts, and with name and price only. */
 const PROVIDER = 286
 const PROVIDER_MIN = 140
-/** Two Deployments of usual names and a count of the others. */
+/** The width needed for two Deployment chips with typical names, plus the "+N" button. */
 const WORKLOADS = 252
 
 /**
- * Client, balancers, Deployments and provider. The balancers stand over the middle of the masters for
- * as long as Deployments have their room; then they give way to the left, and last of all get narrower.
+ * Lays out the top row: client, load balancers, Deployments and provider. The load balancers are
+ * centered above the masters while the Deployments have enough space. Otherwise they shift left,
+ * and finally shrink.
  */
 export function placeTopRow(input: Input, { width, y, m }: Row): TopRow {
   const { clients, balancers, hasProvider = false, isPresented = false } = input

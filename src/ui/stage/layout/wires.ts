@@ -1,3 +1,4 @@
+// Routes the wires (the connecting lines between cards and pods) of the machines arrangement.
 import { centre, type Point, type Rect } from '../../base/rect'
 import { CELL_GAP } from './cell-grid'
 import { GAP } from './sizes'
@@ -12,7 +13,7 @@ import {
 const RADIUS = 7
 const LANES = 4
 
-/** An SVG path through the points, straight, with rounded corners. */
+/** Returns an SVG path of straight segments through the points, with rounded corners. */
 export function roundedPath(points: readonly Point[]): string {
   const [first, ...rest] = points.filter((p, i) => i === 0 || !samePoint(p, points[i - 1]!))
   if (!first) return ''
@@ -49,8 +50,9 @@ function towards(corner: Point, other: Point): Point {
 }
 
 /**
- * From a pod's left side into the gap beside its column, down to the channel, along the Service's
- * lane and into the Service: never over another pod, and past rows of workers between their cards.
+ * Routes the wire from a pod to a Service: out of the pod's left side, down the gap beside its
+ * column to the channel, then along the Service's lane into the Service. The wire crosses no other
+ * pod, and passes lower worker rows between their cards.
  */
 export function endpointWire(
   layout: StageLayout,
@@ -75,7 +77,10 @@ export function endpointWire(
   return [start, { x: gap, y: start.y }, ...way, { x: port.x, y: level }, port]
 }
 
-/** Under the pod's card and left of its column of cards, unless no row of workers is below. */
+/**
+ * Returns the waypoint for bypassing lower worker rows: below the pod's card and left of its
+ * column. Undefined if no worker row is below.
+ */
 function pastRows({ lefts, bottoms }: WorkerGrid, pod: Rect): Point | undefined {
   const row = bottoms.findIndex((bottom) => pod.y < bottom)
   if (row < 0 || row === bottoms.length - 1) return undefined
@@ -83,7 +88,10 @@ function pastRows({ lefts, bottoms }: WorkerGrid, pod: Rect): Point | undefined 
   return { x: left - GAP / 2, y: bottoms[row]! + GAP / 2 }
 }
 
-/** All wires of one Service on one machine as one, from the card's lower edge. */
+/**
+ * Routes one bundled wire for all endpoints of a Service on one machine, starting at the bottom
+ * edge of the machine's card.
+ */
 export function bundleWire(
   layout: StageLayout,
   card: Rect,
@@ -107,8 +115,9 @@ export function bundleWire(
 }
 
 /**
- * From the lower edge of a machine to the upper edge of one in a row below it. To rows further down
- * it runs beside the cards, not behind them. `row` is the space between the two rows.
+ * Routes a wire from the bottom edge of a machine to the top edge of a machine in a lower row. If
+ * other rows lie between them, the wire runs beside those cards, not behind them. `row` is the gap
+ * between two adjacent rows.
  */
 export function downWire(from: Rect, to: Rect, row = WIRE_ROW): readonly Point[] {
   const start = { x: centre(from).x, y: from.y + from.height }
@@ -129,7 +138,10 @@ export function downWire(from: Rect, to: Rect, row = WIRE_ROW): readonly Point[]
   ]
 }
 
-/** From a balancer to a master, or to the client beside it; masters may be behind a curtain. */
+/**
+ * Routes a wire between a load balancer and a master, or the client next to it. Wires to hosted
+ * masters start below the card that represents them.
+ */
 export function entranceWire(
   { curtain, magnified }: StageLayout,
   balancer: Rect,
@@ -141,14 +153,14 @@ export function entranceWire(
   return downWire(below, other, GAP * magnified)
 }
 
-/** From a master to a machine with an etcd member, in the gap between their rows. */
+/** Routes a wire from a master to a dedicated etcd machine, through the gap between their rows. */
 export function etcdWire({ magnified }: StageLayout, master: Rect, member: Rect): readonly Point[] {
   const gap = GAP + ETCD_WIRES * magnified
   const isNext = member.y - master.y - master.height <= gap + 1
   return downWire(master, member, isNext ? gap : GAP)
 }
 
-/** Straight between two machines of one row. */
+/** Routes a straight wire between two machines in the same row. */
 function acrossWire(from: Rect, to: Rect): readonly Point[] {
   return [
     { x: from.x + from.width, y: from.y + from.height / 2 },

@@ -6,14 +6,18 @@ export interface KindLook {
   readonly word: string
   readonly meaning: string
   readonly color: keyof Palette
-  /** Outline around 0,0 within a radius of 1, as points; round when there are none. */
+  /**
+   * The polygon of the message's marker, centered on 0,0 with a radius of about 1. Empty for a
+   * circle.
+   */
   readonly shape: readonly (readonly [x: number, y: number])[]
   readonly hollow?: boolean
 }
 
 /**
- * Each kind of message between machines: told apart by shape before colour. A triangle points where
- * it goes. An API server asks the etcd of its own machine, so that never travels.
+ * The marker style for each kind of message between machines. Kinds differ by shape first and color
+ * second; a triangle points in its direction of travel. There is no kind for an API server's
+ * requests to the etcd on its own machine, which never leave that machine.
  */
 export const KIND_LOOKS: readonly KindLook[] = [
   {

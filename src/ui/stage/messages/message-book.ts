@@ -1,24 +1,30 @@
 import type { WireMessage } from '../../../lab/inspection'
 
-/** A message as it is drawn: `part` of its way lies behind it. */
+/** A message that is being animated. `progress` is the fraction of its path that it has covered. */
 export interface DrawnMessage {
   readonly message: WireMessage
   part: number
-  /** Milliseconds since a lost one was seen to end. */
+  /** Milliseconds since a lost message reached the point where it is shown as dropped. */
   lostMs: number
 }
 
-/** A message takes at least this long across the stage, however fast it really is. */
+/** The minimum duration of a message's animation, however low its simulated latency is. */
 const CROSSING_MS = 700
-/** More than this at once tell nothing. */
+/** The maximum number of messages animated at once. More would be unreadable. */
 const MESSAGES_MAX = 160
-/** A lost message gets this far, and its cross stays this long. */
+/** A lost message stops at this fraction of its path, where a cross is shown for CROSS_MS. */
 const LOST_AT = 0.55
 const CROSS_MS = 900
-/** What arrived longer ago than this when it was told of is not shown, in virtual microseconds. */
+/**
+ * A message is not shown if it is reported more than this many virtual microseconds after its
+ * arrival.
+ */
 const STALE_MICROS = 400_000
 
-/** The messages that are on their way on the screen. Drawn time follows virtual time, never ahead. */
+/**
+ * Tracks the messages that are being animated. An animation may lag behind virtual time, but never
+ * runs ahead of it.
+ */
 export class MessageBook {
   #messages: DrawnMessage[] = []
 
@@ -34,7 +40,10 @@ export class MessageBook {
     }
   }
 
-  /** Moves all by some milliseconds of wall time. `still`: each is where it is in virtual time. */
+  /**
+   * Advances all animations by `elapsedMs` of wall time. With `reducedMotion`, each message jumps
+   * to its position in virtual time instead.
+   */
   advance(now: number, elapsedMs: number, still: boolean): void {
     for (const drawn of this.#messages) {
       const { sentAt, arrivesAt, lost } = drawn.message

@@ -6,9 +6,11 @@ import { MessageBook } from './message-book'
 import { messagePath, pointAt } from './message-path'
 import { type Placed, paintMessages } from './paint-messages'
 
-/** Pixels from a message within which the pointer is on it. */
+/** The distance in pixels within which the pointer counts as hovering over a message. */
 const REACH = 14
-/** A frame after a longer pause moves messages no farther than this many milliseconds would. */
+/**
+ * The longest time step of one frame, in milliseconds, so that messages don't jump after a stall.
+ */
 const STEP_MAX_MS = 100
 
 interface Point {
@@ -16,7 +18,7 @@ interface Point {
   readonly y: number
 }
 
-/** What the messages are drawn by. Each may change while they fly. */
+/** The inputs for drawing messages. Each may change during an animation. */
 interface DrawingLook {
   readonly palette: Palette
   readonly places: Pick<Places, 'model' | 'layout'>
@@ -25,14 +27,17 @@ interface DrawingLook {
 
 interface DrawingParts {
   readonly canvas: HTMLCanvasElement
-  /** What the stage shows. */
+  /** Returns the stage's current pan, zoom and size. */
   view(): Pick<ReactFlowState, 'transform' | 'width' | 'height'>
-  /** Virtual microseconds at this moment. */
+  /** Returns the current virtual time, in microseconds. */
   now(): number
   onDrawn(count: number): void
 }
 
-/** Draws messages on a canvas over the stage, for as long as something flies. */
+/**
+ * Draws messages on a canvas above the stage. The animation loop runs only while a message is in
+ * flight.
+ */
 export class MessageDrawing {
   readonly #parts: DrawingParts
   readonly #book = new MessageBook()
@@ -56,12 +61,15 @@ export class MessageDrawing {
     this.#wake()
   }
 
-  /** The stage was moved, or has another size. */
+  /** Redraws the messages after the stage was panned, zoomed or resized. */
   move(): void {
     if (this.#book.messages.length > 0) this.#wake()
   }
 
-  /** The message at a place of the canvas, in window pixels from its corner. */
+  /**
+   * Returns the message at a point, given in screen pixels from the canvas's top left corner.
+   * Undefined if none is there.
+   */
   messageAt({ x, y }: Point): WireMessage | undefined {
     const [left, top, zoom] = this.#parts.view().transform
     return this.#placed.find(({ drawn, path }) => {
@@ -107,7 +115,9 @@ export class MessageDrawing {
   }
 }
 
-/** Gives the canvas the stage's size; answers its pixels to one of the window. */
+/**
+ * Resizes the canvas to match the stage, and returns the number of canvas pixels per screen pixel.
+ */
 function resize(canvas: HTMLCanvasElement, width: number, height: number): number {
   const ratio = Math.min(2, devicePixelRatio || 1)
   const wide = Math.max(1, Math.round(width * ratio))

@@ -4,11 +4,14 @@ import { KIND_LOOKS, type KindLook } from './kinds'
 interface Props {
   readonly hidden: ReadonlySet<MessageKind>
   onToggle(kind: MessageKind): void
-  /** What was sent last, in sentences, the newest at the end. */
+  /** Descriptions of the most recent messages, newest last. */
   readonly latest: readonly string[]
 }
 
-/** What flies, by shape and colour; each kind can be left out. */
+/**
+ * The legend of message kinds, with their shapes and colors. Clicking a kind hides or shows its
+ * messages.
+ */
 export function MessageLegend({ hidden, onToggle, latest }: Props) {
   return (
     <section className="message-legend enlarged" aria-label="Messages between machines">
@@ -39,7 +42,7 @@ export function MessageLegend({ hidden, onToggle, latest }: Props) {
         <ul data-testid="latest-messages">
           {latest.length === 0 && <li>No messages yet. Step forward or slow down time.</li>}
           {latest.map((text, index) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: equal sentences may follow one another
+            // biome-ignore lint/suspicious/noArrayIndexKey: the same description can appear twice
             <li key={index}>{text}</li>
           ))}
         </ul>

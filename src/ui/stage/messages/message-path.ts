@@ -4,17 +4,23 @@ import type { StageLayout } from '../layout/stage-layout'
 import { entranceWire, etcdWire } from '../layout/wires'
 import type { StageModel } from '../stage-model'
 
-/** The way from one machine to another: points, or a curve through three. */
+/**
+ * The path of a message between two machines: a polyline, or a quadratic curve defined by three
+ * points.
+ */
 export interface MessagePath {
   readonly points: readonly Point[]
   readonly curved: boolean
-  /** It runs along a wire that the stage shows anyway. */
+  /** True if the path follows a wire that the stage already draws. */
   readonly onWire?: boolean
 }
 
 const BOW = 46
 
-/** Along a wire of the stage, between masters in the gap under them, else in a bow of its own. */
+/**
+ * Routes a message along an existing wire if there is one. Messages between masters use the gap
+ * below them, and all others follow a curve.
+ */
 export function messagePath(
   model: StageModel,
   layout: StageLayout,
@@ -37,7 +43,10 @@ export function messagePath(
   return { points: [start, bow, end], curved: true }
 }
 
-/** What is not on the stage, such as an image registry, is beyond its upper right corner. */
+/**
+ * Returns a machine's rectangle. A machine that is not on the stage, such as an image registry, is
+ * placed at the top right corner.
+ */
 function rectOf(model: StageModel, layout: StageLayout, id: string): Rect {
   const rect = layout.machines.get(id) ?? (id.startsWith('master-') ? layout.curtain : undefined)
   if (rect) return rect
@@ -84,7 +93,10 @@ function entrancePath(
   return towards === to ? points : [...points].reverse()
 }
 
-/** Between a master and a machine with an etcd member, one way or the other. */
+/**
+ * Returns the path between a master and a dedicated etcd machine, in either direction. Undefined
+ * for other pairs.
+ */
 function etcdPath(
   { masters, etcd }: StageModel,
   layout: StageLayout,
@@ -100,7 +112,9 @@ function etcdPath(
   return isDown ? points : [...points].reverse()
 }
 
-/** Where a part of the way ends, and the direction there, in radians. */
+/**
+ * Returns the point at `progress` (0 to 1) along a path, and the path's direction there in radians.
+ */
 export function pointAt({ points, curved }: MessagePath, part: number): Point & { angle: number } {
   const t = Math.min(1, Math.max(0, part))
   if (curved) {

@@ -14,10 +14,13 @@ import { MessageLegend } from './message-legend'
 import { useSlowMode } from './slow-mode'
 import { virtualClock } from './virtual-clock'
 
-/** Messages can be followed by eye up to this speed. */
+/**
+ * The highest simulation speed at which messages are animated. Faster messages can't be followed by
+ * eye.
+ */
 const SPEED_MAX = 0.1
 
-/** Whether time is slow enough, or stopped, for messages to be seen. */
+/** Returns whether the simulation is paused or slow enough to animate messages. */
 export function useIsSlow(): boolean {
   const { lab } = useSession()
   const source = useMemo(
@@ -32,7 +35,7 @@ export function useIsSlow(): boolean {
   return useValue(source)
 }
 
-/** Messages on their ways between machines, while time is slow. */
+/** Animates the messages between machines while the simulation is slow or paused. */
 export function Messages() {
   const slow = useIsSlow()
   const { lab } = useSession()
@@ -98,7 +101,9 @@ interface Tip {
   readonly message: WireMessage
 }
 
-/** Has the messages drawn; answers what the pointer is on. */
+/**
+ * Runs the message animation, and returns the tooltip for the message under the pointer, if any.
+ */
 function useFlying({ frame, canvas, hidden, setLatest }: Flying): Tip | undefined {
   const session = useSession()
   const store = useStoreApi()

@@ -7,13 +7,13 @@ import { type MessagePath, pointAt } from './message-path'
 const RADIUS = 5.5
 const WAY_ALPHA = 0.3
 
-/** A drawn with the way that it takes. */
+/** An animated message together with its path. */
 export interface Placed {
   readonly drawn: DrawnMessage
   readonly path: MessagePath
 }
 
-/** Draws messages and the ways they take, in window pixels. */
+/** Paints messages and their paths, in screen pixels. */
 export function paintMessages(
   ctx: CanvasRenderingContext2D,
   palette: Palette,

@@ -1,10 +1,10 @@
 import { sessionStore } from '../../base/stores'
 
-/** Pixels of the page's type that the legend of messages takes from the stage's height. */
+/** The height that the message legend takes from the stage, in pixels before presenter scaling. */
 export const LEGEND_HEIGHT = 36
 
 /**
- * Whether messages are being watched: since time runs slowly, or a step sent one. A mere pause
- * changes nothing, so that nothing moves at it.
+ * Whether the message legend is shown. It turns on when the simulation runs slowly or a step sends
+ * a message. Pausing alone doesn't turn it on, so that the layout doesn't shift on pause.
  */
 export const useSlowMode = sessionStore<{ readonly on: boolean }>(() => ({ on: false }))

@@ -1,9 +1,15 @@
 import type { Session } from '../../session/session'
 
-/** The engine tells the time ten times a second; in between it is supposed to go on this long. */
+/**
+ * The engine publishes the virtual time ten times a second. Between updates, the time is
+ * extrapolated for at most this long.
+ */
 const AHEAD_MAX_MS = 250
 
-/** Virtual microseconds at this moment of wall time, carried on from what the engine told last. */
+/**
+ * Returns a function that estimates the current virtual time in microseconds, by extrapolating from
+ * the engine's last update.
+ */
 export function virtualClock({ lab }: Session): () => number {
   let told = -1
   let toldAt = 0

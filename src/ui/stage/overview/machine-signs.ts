@@ -4,14 +4,17 @@ import { type MachineView, machineView } from '../../kinds/machine/state'
 import { type Derived, derive } from '../../session/derive'
 import type { Session } from '../../session/session'
 
-/** What the overview tells of a machine. */
+/** The state of a machine that the overview displays. */
 export interface MachineSign {
   readonly id: string
   readonly role: MachineState['role']
   readonly view: MachineView
-  /** The machine leads etcd. */
+  /** True if the machine's etcd member is the leader. */
   readonly leads: boolean
-  /** Of a master's components, which run. */
+  /**
+   * Whether each control plane component is running, starting with the API server. Empty unless the
+   * machine is a master.
+   */
   readonly running: readonly boolean[]
 }
 
@@ -19,7 +22,7 @@ const COMPONENTS = ['kube-apiserver', 'etcd', 'kube-controller-manager', 'kube-s
 
 const WITHOUT_ETCD = COMPONENTS.filter((name) => name !== 'etcd')
 
-/** Every machine's sign; one that did not change keeps its own. */
+/** Derives the summary of every machine. An unchanged machine keeps the same summary object. */
 export function machineSigns({ lab, cluster }: Session): Derived<ReadonlyMap<string, MachineSign>> {
   interface Kept {
     readonly machine: MachineState

@@ -6,7 +6,7 @@ import { Picture } from './picture'
 
 const PAINT_MS = 300
 
-/** The overview in small. */
+/** The minimap of the machines arrangement: the overview painted at a small size. */
 export function OverviewMinimap() {
   const scene = useOverviewScene()
   const palette = usePalette()

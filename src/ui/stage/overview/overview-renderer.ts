@@ -5,44 +5,66 @@ import { type OverviewScene, overviewRect } from './overview-scene'
 import { toWindow, type View } from './paint-overview'
 import { Picture } from './picture'
 
-/** Things that are marked over the picture, by id. */
+/** The ids of the items that are outlined on top of the overview canvas. */
 export interface Marks {
   readonly selected?: string
   readonly hovered?: string
   readonly focused?: string
 }
 
-/** The stage itself; the ground under cards that are not all there yet; or not to be seen. */
+/**
+ * How the overview is used: as the stage itself ('stage'), as a placeholder under cards that are
+ * not all mounted yet ('ground'), or not at all ('nothing').
+ */
 export type OverviewRole = 'stage' | 'ground' | 'nothing'
 
 type MarkName = keyof Marks
 
-/** How far beyond the window the picture goes, as parts of the window. */
+/**
+ * How far the canvas extends beyond each edge of the viewport, as a fraction of the viewport's
+ * size.
+ */
 const MARGIN = 0.1
-/** A view at rest for so long gets a sharp picture. */
+/** The canvas is repainted at full sharpness once the viewport has been idle this long. */
 const REST_MS = 140
-/** While the view moves the picture is painted this seldom; under cards not at all. */
+/**
+ * The minimum interval between canvas updates while the viewport moves. The placeholder canvas is
+ * not updated at all then.
+ */
 const MOVING_MS = 250
-/** Of the machines that changed so many are painted in one frame, or this part of all. */
+/**
+ * The number of changed machines repainted per frame: this count or the following fraction of all
+ * machines, whichever is larger.
+ */
 const AT_ONCE = 12
 const AT_ONCE_PART = 0.05
-/** Pixels of the ground for one of the window: it is seen for moments, and every pixel is copied. */
+/**
+ * Canvas pixels per screen pixel for the placeholder. The resolution is low because the placeholder
+ * is visible only briefly, and every pixel must be copied.
+ */
 const GROUND_RATIO = 0.7
-/** How often the ground is looked at while nobody sees it, and how old it may then be. */
+/**
+ * How often the placeholder canvas is checked while hidden, and the age at which it is updated, in
+ * milliseconds.
+ */
 const HIDDEN_MS = 1000
 const AGE_MAX = 4000
-/** The picture is not stretched beyond this. */
+/** The canvas is repainted rather than scaled up by more than this factor. */
 const STRETCH_MAX = 2.2
-/** Space between a thing and its mark. */
+/** The gap between an item and each kind of outline, in pixels. */
 const AWAY: { readonly [name in MarkName]: number } = { hovered: 1, selected: 2, focused: 4 }
-/** Out of sight, and still there: a canvas that comes back would cost a frame. */
+/**
+ * Moves a canvas off screen instead of removing it, because showing a removed canvas again would
+ * cost a frame.
+ */
 const PUT_AWAY = 'translate(-200%, 0)'
 
 /**
- * Shows the overview as a picture somewhat larger than the window. While the view moves it is only
- * shifted and stretched; it is painted anew at rest, or when it would not cover the window. The
- * ground under cards is another, coarse picture of the whole stage, ready before it is needed:
- * painting it in a frame that moves would hold that up.
+ * Renders the overview on a canvas slightly larger than the viewport. While the viewport moves, the
+ * canvas is only translated and scaled. It is repainted when the viewport is idle or no longer
+ * covered.
+ * A second, low-resolution canvas of the whole stage is the placeholder under unmounted cards. It
+ * is painted in advance, because painting it during a pan or zoom would delay that frame.
  */
 export class OverviewRenderer {
   readonly #stage = new Picture(document.createElement('canvas'))
@@ -136,7 +158,8 @@ export class OverviewRenderer {
     if (role === 'stage') this.#renewStage(scene, palette)
     if (role === 'ground' && !isCurrent(this.#ground, scene, palette)) this.#paintGround()
     place(this.#stage, role === 'stage' ? this.#view : undefined)
-    // Under the stage it is not seen, but the browser has it ready when it is.
+    // Keep the placeholder positioned under the main canvas, so that the browser has it ready when
+    // it is uncovered.
     place(this.#ground, role === 'nothing' ? undefined : this.#view)
     for (const [name, mark] of this.#marked) placeMark(mark, this.#rectOf(scene, name), AWAY[name])
   }
@@ -193,12 +216,17 @@ export class OverviewRenderer {
   }
 }
 
-/** Whether things are where the picture has them, in the colours that it has. */
+/**
+ * Returns whether the canvas was painted with the scene's current layout and the current palette.
+ */
 function isCurrent(picture: Picture, { layout }: OverviewScene, palette: Palette): boolean {
   return picture.scene?.layout === layout && picture.palette === palette
 }
 
-/** Puts a picture where its part of the stage is in a view; or away. */
+/**
+ * Transforms a canvas so that its content lines up with `view`. Moves it off screen if `view` is
+ * undefined.
+ */
 function place({ canvas, view: painted }: Picture, view: View | undefined): void {
   if (!painted || !view) {
     canvas.style.transform = PUT_AWAY
@@ -210,7 +238,7 @@ function place({ canvas, view: painted }: Picture, view: View | undefined): void
   canvas.style.transform = `translate(${x}px, ${y}px) scale(${stretch})`
 }
 
-/** The part of the window that has something in it, in window pixels. */
+/** Returns the part of the viewport that the stage occupies, in screen pixels. */
 function seenPart({ layout }: OverviewScene, { x, y, zoom, width, height }: View): Rect {
   const [left, top] = [Math.max(0, x), Math.max(0, y)]
   const right = Math.min(width, x + layout.width * zoom)
@@ -218,7 +246,9 @@ function seenPart({ layout }: OverviewScene, { x, y, zoom, width, height }: View
   return { x: left, y: top, width: Math.max(0, right - left), height: Math.max(0, bottom - top) }
 }
 
-/** Whether the picture has this part of the window in it. */
+/**
+ * Returns whether a canvas painted for `painted` covers the given part of the viewport at `view`.
+ */
 function covers(picture: View, view: View, part: Rect): boolean {
   const stretch = view.zoom / picture.zoom
   const left = view.x - picture.x * stretch

@@ -8,7 +8,7 @@ import { useCells, usePlaces } from '../stage-context'
 import { machineSigns } from './machine-signs'
 import { type OverviewScene, type OverviewService, overviewGrids } from './overview-scene'
 
-/** All that the overview shows at this moment. */
+/** Returns the current scene for the overview. */
 export function useOverviewScene(): OverviewScene {
   const session = useSession()
   const { model, layout } = usePlaces()

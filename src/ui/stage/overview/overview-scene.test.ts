@@ -20,7 +20,10 @@ function layoutOf(width: number, height: number) {
   })
 }
 
-/** As many pods on each place; what is said of them makes no difference here. */
+/**
+ * Builds a pod index with the given number of pods per machine. The pods have no status, which
+ * these tests don't need.
+ */
 function boardOf(counts: ReadonlyMap<string, number>): Board {
   const pods = new Map<string, BoardPod>()
   const places = new Map<string, { place: string; pods: BoardPod[]; slots: number[] }>()
@@ -36,7 +39,7 @@ function boardOf(counts: ReadonlyMap<string, number>): Board {
 }
 
 describe('overviewGrids', () => {
-  it('gives each pod so much height that it can be labelled', () => {
+  it('makes every pod tall enough for a label', () => {
     const layout = layoutOf(940, 540)
     const board = boardOf(new Map(workers.map((id) => [id, 7])))
     const cells = new CellBook().arrange(board, layout, ['master-1'])
