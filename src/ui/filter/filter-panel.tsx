@@ -29,7 +29,10 @@ const KINDS = [
   'Service',
 ]
 
-/** What the stage is asked for. Everything counts at once, and all of it must hold. */
+/**
+ * The popover for filtering the stage. Changes apply immediately, and an object must match all of
+ * the filters.
+ */
 export default function FilterPanel({ anchor, onClose }: Props) {
   const filter = useFilter()
   const { kinds, states, set, clear } = filter

@@ -7,7 +7,10 @@ import { useView } from '../session/view-settings'
 import { type Found, searchByName } from './search'
 import { SEARCH_ID } from './search-focus'
 
-/** Finds things by name; arrows and Enter go to one, and the last choice filters by the name. */
+/**
+ * The search box above the stage, which finds machines and objects by name. Arrow keys and Enter go
+ * to a result; the last option filters the stage by the search text.
+ */
 export function SearchBox() {
   const session = useSession()
   const showSystem = useView(({ showSystem }) => showSystem)
@@ -129,7 +132,7 @@ interface OptionProps {
 
 function Option({ id, active, children, onChoose }: OptionProps) {
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the input has the keys, by the combobox pattern
+    // biome-ignore lint/a11y/useKeyWithClickEvents: in a combobox, the input handles the keyboard
     <div
       id={id}
       role="option"
@@ -137,7 +140,7 @@ function Option({ id, active, children, onChoose }: OptionProps) {
       tabIndex={-1}
       className="search-option"
       data-testid="found"
-      // Before the input loses the focus, and with it the list its life.
+      // Keep the focus in the input, because a blur would close the list before the click.
       onMouseDown={(event) => event.preventDefault()}
       onClick={onChoose}
     >

@@ -1,6 +1,6 @@
 export const SEARCH_ID = 'stage-search'
 
-/** Goes to the search above the stage, where there is one. */
+/** Focuses the search box above the stage, if it is rendered. */
 export function focusSearch(): void {
   const input = document.getElementById(SEARCH_ID)
   if (input instanceof HTMLInputElement) {

@@ -5,27 +5,27 @@ import { pathOf, subjectOfPath } from '../session/object-path'
 import type { Session } from '../session/session'
 import type { Subject } from '../session/ui-state'
 
-/** Something that was found by its name. */
+/** A machine or object whose name matches the search. */
 export interface Found {
   readonly subject: Subject
   readonly name: string
-  /** `worker`, `Deployment`, `Pod`. */
+  /** The machine's role or the object's kind, such as `worker` or `Deployment`. */
   readonly kind: string
-  /** '' for machines, and for the namespace that everybody means. */
+  /** The namespace to display. Empty for machines and for the `default` namespace. */
   readonly where: string
 }
 
 export interface FoundList {
   readonly found: readonly Found[]
-  /** How many more there are. */
+  /** The number of further matches that are not listed. */
   readonly more: number
 }
 
 const FOUND_MAX = 10
 
 /**
- * Machines, workloads, Services and pods whose name contains a text: names that begin with it
- * first, then in the order of kinds just given.
+ * Finds the machines, workloads, Services and pods whose name contains `text`. Prefix matches come
+ * first; within each group, machines come first and pods last.
  */
 export function searchByName(session: Session, text: string, showSystem: boolean): FoundList {
   const wanted = text.trim().toLowerCase()
