@@ -1,7 +1,7 @@
 import { Server, Waypoints } from 'lucide-react'
 import type { Mismatch } from '../kinds/kind'
 
-/** What the API says beside what is really so, where the two differ. */
+/** Shows the state that the API reports next to the actual simulated state, when the two differ. */
 export function ApiMismatch({ mismatch }: { readonly mismatch?: Mismatch }) {
   if (!mismatch) return null
   const { title = 'The API is out of date', who = 'API', reported, actual } = mismatch

@@ -2,7 +2,10 @@ import type { Comparison } from '../kinds/kind'
 import { ToneIcon } from '../marks/tone-icon'
 import { Section } from './parts'
 
-/** Desired beside observed: where the two differ, a controller is at work or something is wrong. */
+/**
+ * A table of desired and observed values. A difference means that a controller is still reconciling
+ * or that something has failed.
+ */
 export function ComparisonTable({ rows }: { readonly rows: readonly Comparison[] }) {
   if (rows.length === 0) return null
   return (

@@ -14,7 +14,7 @@ const ORDER = [
   'Progressing',
 ]
 
-/** As they come about; what is not known here keeps its place behind. */
+/** Sorts conditions in lifecycle order. Unknown types come last, in their original order. */
 function inOrder(rows: readonly ConditionLike[]): readonly ConditionLike[] {
   const place = ({ type }: ConditionLike) => {
     const at = ORDER.indexOf(type)
@@ -25,7 +25,10 @@ function inOrder(rows: readonly ConditionLike[]): readonly ConditionLike[] {
 
 const TONES: { readonly [tone: string]: Tone } = { good: 'green', bad: 'amber', unknown: 'grey' }
 
-/** Conditions with what they mean in plain words, and the reason in Kubernetes' own. */
+/**
+ * Lists an object's conditions, each with a plain-language explanation and Kubernetes' own reason
+ * and message.
+ */
 export function ConditionList({
   kind,
   rows,

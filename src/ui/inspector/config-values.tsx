@@ -3,7 +3,10 @@ import { useState } from 'react'
 import type { ConfigMap, Secret } from '../../api/generated/core-v1'
 import { Bounded, Hint, Section } from './parts'
 
-/** Keys and values; a Secret's are hidden until they are asked for. */
+/**
+ * Lists the data of a ConfigMap or Secret. A Secret's values are masked until the user reveals
+ * them.
+ */
 export function ConfigValues({ config }: { readonly config: ConfigMap | Secret }) {
   const isSecret = config.kind === 'Secret'
   const [shown, setShown] = useState(!isSecret)
@@ -29,7 +32,7 @@ export function ConfigValues({ config }: { readonly config: ConfigMap | Secret }
             <p className="font-medium wrap-anywhere">{name}</p>
             <pre
               className="max-h-48 overflow-auto rounded-lg bg-grey-soft px-2 py-1 font-mono text-xs whitespace-pre-wrap wrap-anywhere"
-              // biome-ignore lint/a11y/noNoninteractiveTabindex: it can be scrolled
+              // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
               tabIndex={0}
             >
               {shown ? (isSecret ? decoded(value) : value) : '••••••••'}
@@ -41,7 +44,9 @@ export function ConfigValues({ config }: { readonly config: ConfigMap | Secret }
   )
 }
 
-/** The text behind base64; the base64 itself where it is no text. */
+/**
+ * Decodes a Secret's base64 value as UTF-8. Returns the base64 unchanged if the value is binary.
+ */
 function decoded(value: string): string {
   try {
     const bytes = Uint8Array.from(atob(value), (letter) => letter.charCodeAt(0))

@@ -12,7 +12,10 @@ interface Props {
   readonly namespace?: string
 }
 
-/** The API's Events about one object, newest first. They outlive it for an hour. */
+/**
+ * Lists the Events about one object, newest first. Events last for an hour, even if the object is
+ * deleted.
+ */
 export function EventsOf({ kind, name, namespace }: Props) {
   const { cluster } = useSession()
   const source = useMemo(

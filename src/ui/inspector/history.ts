@@ -5,18 +5,18 @@ const REMEMBERED_MAX = 30
 
 interface History {
   readonly session: number
-  /** What was looked at before, the latest last. */
+  /** The previously inspected subjects, most recent last. */
   readonly past: readonly Subject[]
-  /** Where the last step back came from, the nearest last. */
+  /** The subjects that Forward returns to, nearest last. */
   readonly future: readonly Subject[]
   readonly current?: Subject
-  /** Takes note of what is selected now; what was seen of another session is forgotten. */
+  /** Records the current selection. The history is cleared when the session changes. */
   visit(session: number, subject: Subject): void
   back(): void
   forward(): void
 }
 
-/** The way through the things that were looked at, as a browser's history. */
+/** The inspector's back and forward history, which works like a browser's. */
 export const useHistory = sessionStore<History>((set, get) => ({
   session: 0,
   past: [],

@@ -3,7 +3,10 @@ import { sessionStore } from '../base/stores'
 export type InspectorTab = 'overview' | 'logs' | 'scheduling' | 'etcd' | 'yaml'
 
 interface TabState {
-  /** Kept from thing to thing where both have it. */
+  /**
+   * The selected inspector tab. It stays selected when the user inspects another subject that has
+   * the same tab.
+   */
   readonly tab: InspectorTab
   show(tab: InspectorTab): void
 }

@@ -12,7 +12,10 @@ import { ProviderPanel } from './provider/provider-panel'
 import { focusIfLost } from './restore-focus'
 import { WireDetails } from './wire/wire-details'
 
-/** What is known of the selection: a sentence first, the data under it. */
+/**
+ * The inspector, which shows a summary and details of the selected subject. With no selection, it
+ * shows the connection test if that is open.
+ */
 export default function Inspector() {
   const { id } = useSession()
   const selection = useUi((state) => state.selection)
@@ -55,7 +58,7 @@ function Panel({ subject }: { readonly subject: Subject }) {
 const STEP =
   'grid size-7 place-items-center rounded-lg text-muted hover:not-disabled:bg-hover hover:not-disabled:text-ink disabled:opacity-40'
 
-/** Back and forward through what was looked at, and the way out. */
+/** The inspector's Back, Forward and Close buttons. */
 function Navigation() {
   const select = useUi((state) => state.select)
   const { past, future, back, forward } = useHistory()

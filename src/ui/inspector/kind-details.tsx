@@ -13,11 +13,14 @@ import { useEpoch } from './use-now'
 
 interface Props {
   readonly object: KubeObject
-  /** Pods that are its own. */
+  /** The pods that the object owns, selects or is used by. */
   readonly pods: readonly Pod[]
 }
 
-/** What only this kind has: what can be worked with, and facts as its kind tells them. */
+/**
+ * The kind-specific sections of an object's overview: its pod template, interactive tools and
+ * detail fields.
+ */
 export function KindDetails({ object, pods }: Props) {
   return (
     <>
@@ -71,7 +74,7 @@ function Pods({
   )
 }
 
-/** What its pods are made from. */
+/** Lists the containers and images in a workload's pod template. */
 function Template({ object }: { readonly object: KubeObject }) {
   const containers = kindOf(object).template?.(object)?.spec?.containers ?? []
   if (containers.length === 0) return null

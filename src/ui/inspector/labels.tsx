@@ -4,7 +4,7 @@ import { Bounded, Breakable, Hint } from './parts'
 
 type Pairs = { readonly [name: string]: string } | undefined
 
-/** A label or selector that filters the stage; pressed again it removes the filter. */
+/** A chip that filters the stage by a label or selector. A second click removes the filter. */
 export function FilterChip({ selector }: { readonly selector: string }) {
   const label = useFilter((state) => state.label)
   const set = useFilter((state) => state.set)

@@ -6,11 +6,14 @@ import { reflect } from '../session/reflector'
 import type { Session } from '../session/session'
 import type { ObjectTable } from '../session/table'
 
-/** One object as it is followed. `since` is virtual microseconds. */
+/**
+ * The state of one watched object. `since` is the virtual time, in microseconds, at which its
+ * deletion was observed.
+ */
 export type Live<T extends KubeObject = KubeObject> =
   | { readonly state: 'loading' }
   | { readonly state: 'live'; readonly object: T }
-  /** It was there; this is what it was last. */
+  /** The object has been deleted, and `object` is its last known state. */
   | { readonly state: 'gone'; readonly object: T; readonly since: number }
   | { readonly state: 'absent'; readonly message: string }
 
@@ -39,8 +42,8 @@ function later(action: () => void, milliseconds: number): () => void {
 }
 
 /**
- * Follows one object by its API path while somebody listens: from the page's own tables where its
- * kind is followed anyway, else by a watch of its own.
+ * Tracks one object by API path while it has subscribers. Reads the page's shared tables if they
+ * cover its kind, and otherwise opens a dedicated watch.
  */
 export function liveObject(session: Session, path: string): LiveSource {
   const memory = memoryOf(session)

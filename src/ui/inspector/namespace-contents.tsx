@@ -58,7 +58,10 @@ async function readGroup(
   return { kind, objects: items.map((item) => ({ ...item, apiVersion, kind })) }
 }
 
-/** Everything of the usual kinds in a namespace, as it was when it was read. */
+/**
+ * Lists a namespace's objects of the common kinds. The list is a snapshot, reloaded by the Refresh
+ * button.
+ */
 export function NamespaceContents({ namespace }: { readonly namespace: string }) {
   const { engine } = useSession()
   const [groups, setGroups] = useState<readonly Group[]>()

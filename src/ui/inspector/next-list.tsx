@@ -10,12 +10,18 @@ import { useSession } from '../session/session'
 import type { Subject } from '../session/ui-state'
 import { Section } from './parts'
 
-/** What the lab's look inside tells to the container and the microsecond. */
+/**
+ * Whether a predicted step is superseded by the exact per-container restart times from the pod
+ * inspection.
+ */
 function isToldBetter(step: string): boolean {
   return /^Nothing\. |^The kubelet restarts /.test(step)
 }
 
-/** What will happen next, soonest first; not there when nothing is known. `more` comes first. */
+/**
+ * The "What happens next" section, soonest step first. Steps in `more` precede the predicted steps,
+ * and an empty list renders nothing.
+ */
 export function NextList({
   subject,
   object,

@@ -24,11 +24,14 @@ import { Relations } from './relations'
 interface Props {
   readonly subject: Subject
   readonly object: KubeObject
-  /** It is not there any more: what is shown is its last state. */
+  /** Whether the object has been deleted, in which case its last known state is shown. */
   readonly gone: boolean
 }
 
-/** An object of any kind: how it stands, what comes next, what is desired, observed and related. */
+/**
+ * The Overview tab for an object of any kind: its status, next steps, desired and observed state,
+ * and related objects.
+ */
 export function ObjectOverview({ subject, object, gone }: Props) {
   const session = useSession()
   const source = useMemo(
@@ -82,7 +85,7 @@ function Selector({ object }: { readonly object: KubeObject }) {
   )
 }
 
-/** What objects of all kinds have: conditions, owners, labels, annotations, events. */
+/** The sections that all kinds share: conditions, events, owners, labels and annotations. */
 export function Common({ object }: { readonly object: KubeObject }) {
   const { kind = '', metadata } = object
   const conditions = conditionsOf(object)

@@ -19,7 +19,9 @@ import { useDrafts } from './yaml/drafts'
 
 const YamlTab = lazyPart(() => import('./yaml/yaml-tab'))
 
-/** The tab with the object's YAML; marked while it has unsaved changes. */
+/**
+ * Returns the inspector's YAML tab for an object. The tab is marked while it has unsaved changes.
+ */
 export function useYamlTab(path: string, live: Live): PanelTab {
   const { id } = useSession()
   const waiting = useDrafts((state) => state.drafts[`${id} ${path}`] !== undefined)
@@ -35,7 +37,10 @@ export function useYamlTab(path: string, live: Live): PanelTab {
   }
 }
 
-/** An object of the API, followed while it is there and kept when it goes. */
+/**
+ * The inspector panel for an API object. It updates live, and shows the last known state after the
+ * object is deleted.
+ */
 export function ObjectPanel({ subject }: { readonly subject: Subject }) {
   const path = pathOfSubject(subject) ?? ''
   const live = useLiveObject(path)
@@ -101,7 +106,7 @@ function NamespaceLink({ namespace }: { readonly namespace?: string }) {
   return <SubjectLink subject={{ kind: 'object', key: path }}>{namespace}</SubjectLink>
 }
 
-/** For what was deleted while it was looked at. */
+/** A banner for an object that was deleted while the user was inspecting it. */
 export function Gone({ live }: { readonly live: Live }) {
   if (live.state !== 'gone') return null
   return (

@@ -10,7 +10,7 @@ interface Props {
   readonly response: TrafficResponse
 }
 
-/** What came back, what would help, and each step of the way. */
+/** The result of a connection test: the response, a suggested fix, and each hop of the request. */
 export function AnswerView({ url, response }: Props) {
   const { hops = [], mend, status } = response
   const isAnswered = status > 0
@@ -36,7 +36,7 @@ export function AnswerView({ url, response }: Props) {
         <Section title="Steps">
           <ol className="space-y-1.5 text-[13px]">
             {hops.map((hop, index) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: a step is its place on the way
+              // biome-ignore lint/suspicious/noArrayIndexKey: a hop is identified by its position in the trace
               <Step key={index} hop={hop} number={index + 1} />
             ))}
           </ol>

@@ -7,12 +7,18 @@ import { AnswerView } from './answer-view'
 import { usePlaces, useTargets } from './places'
 import { TrafficView } from './traffic-view'
 
-/** 200 hit what is missing for a moment only; with fewer, fast clocks run faster. */
+/**
+ * The request rates offered, per second. 200 catches very brief outages; lower rates let the
+ * simulation run faster at high clock speeds.
+ */
 const RATES = [10, 50, 200]
 
 const FIELD = 'h-8 w-full min-w-0 rounded-lg border border-line bg-raised px-2.5 text-[13px]'
 
-/** Asks from anywhere to anywhere, and tells each step of the way. */
+/**
+ * The "Test a connection" panel. It sends a request from a pod, a machine or outside the cluster,
+ * and shows each hop.
+ */
 export function ConnectionPanel() {
   const session = useSession()
   const { from, to, perSecond, isRunning, answer, change } = useConnectionTest()

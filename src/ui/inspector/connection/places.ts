@@ -1,3 +1,4 @@
+// The choices for the From and To fields of the connection test.
 import { useMemo } from 'react'
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import { compareText } from '../../../api/machinery/go-text'
@@ -15,12 +16,17 @@ interface Place {
   readonly label: string
 }
 
-/** More than anybody scrolls through; other pods have the test in their menu. */
+/**
+ * The maximum number of pods to list. The user can still test from any other pod through its menu.
+ */
 const podsMax = 200
 
 const byLabel = (a: Place, b: Place) => compareText(a.label, b.label)
 
-/** From where a request can be sent. What is chosen is always among them. */
+/**
+ * Returns the possible sources of a test request, in groups. The selected source is always
+ * included.
+ */
 export function usePlaces(chosen: string) {
   const { cluster, lab } = useSession()
   const pods = useAll(cluster.pods)
@@ -53,7 +59,10 @@ export function usePlaces(chosen: string) {
   }, [pods, machines, showSystem, chosen])
 }
 
-/** What is worth asking, offered while somebody types. */
+/**
+ * Returns autocomplete suggestions for the test's target: Ingress and Gateway URLs, Service
+ * addresses and pod IPs.
+ */
 export function useTargets(): readonly Place[] {
   const session = useSession()
   const { cluster, lab } = session

@@ -12,7 +12,7 @@ import { Hint, Section } from '../parts'
 
 const none: readonly TrafficState[] = []
 
-/** How requests fare that go on. */
+/** Shows the live results of each traffic generator that "Keep sending" started. */
 export function TrafficView() {
   const { lab } = useSession()
   const source = useMemo(() => derive([lab], () => lab.get()?.traffic ?? none), [lab])
@@ -60,7 +60,10 @@ const HEIGHT = 36
 const WIDTH = 4
 const SECONDS = 60
 
-/** The latest minute, a bar for each second, the latest on the right. */
+/**
+ * A bar chart of successful and failed requests per second over the last minute, with the newest on
+ * the right.
+ */
 function Bars({ seconds }: { readonly seconds: readonly TrafficSecond[] }) {
   const most = Math.max(1, ...seconds.map(({ answered, failed }) => answered + failed))
   const failed = seconds.reduce((sum, second) => sum + second.failed, 0)
@@ -76,7 +79,8 @@ function Bars({ seconds }: { readonly seconds: readonly TrafficSecond[] }) {
       >
         {seconds.map((second, index) => {
           const good = (second.answered / most) * HEIGHT
-          // One failure among many must be seen.
+          // Give failures a minimum height, so that a single failure among many requests is
+          // visible.
           const bad = second.failed === 0 ? 0 : Math.max(6, (second.failed / most) * HEIGHT)
           const x = (SECONDS - seconds.length + index) * WIDTH
           return (

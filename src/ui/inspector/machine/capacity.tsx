@@ -7,7 +7,10 @@ import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { Section } from '../parts'
 
-/** What pods have asked for of what the Node can give: the scheduler counts requests, not use. */
+/**
+ * Compares the resource requests of a Node's pods with its allocatable resources. The scheduler
+ * counts requests, not actual usage.
+ */
 export function Capacity({ node }: { readonly node: Node }) {
   const views = viewsOf(useSession())
   const { name } = node.metadata

@@ -8,7 +8,10 @@ import { useSession } from '../../session/session'
 import { Facts, Hint, Section, SubjectLink, Verdict } from '../parts'
 import { RaftLog } from './raft-log'
 
-/** An etcd member: its part in Raft, its log, and what a leader knows of the others. */
+/**
+ * The inspector tab for an etcd member: its Raft state and log and, on the leader, the followers'
+ * progress.
+ */
 export function Etcd({
   id,
   inspection,
@@ -100,10 +103,13 @@ const STATES = {
   snapshot: 'snapshot: too far behind, so it receives a full snapshot',
 }
 
-/** What the leader knows of each follower: an entry is committed once a quorum has it. */
+/**
+ * Shows the leader's replication progress for each follower, as in etcd's `tracker.Progress`. An
+ * entry is committed once a quorum has it.
+ */
 function Followers({ inspection }: { readonly inspection: EtcdInspection }) {
   const { progress, lastIndex, snapshotIndex } = inspection
-  // A leader begins with 0 for each follower, until that responds.
+  // A new leader starts with a match index of 0 for each follower, until the follower responds.
   const known = progress.map(({ match }) => match).filter((match) => match > 0)
   const first = Math.min(snapshotIndex, ...known)
   const span = Math.max(1, lastIndex - first)

@@ -15,7 +15,7 @@ interface Props {
   readonly inspection?: MachineInspection
 }
 
-/** What runs on the machine, and a way to kill each. */
+/** Lists a machine's processes, each with a button to kill it. */
 export function Processes({ machine, inspection }: Props) {
   const now = useNow()
   const session = useSession()
@@ -70,7 +70,7 @@ export function Processes({ machine, inspection }: Props) {
   )
 }
 
-/** Images that need not be pulled again. */
+/** Lists the container images that a machine has already pulled. */
 export function Images({ images }: Pick<MachineInspection, 'images'>) {
   const bytes = images.reduce((sum, image) => sum + image.bytes, 0)
   return (

@@ -11,7 +11,10 @@ const COMPONENTS = [
 ] as const
 const CLOUD = ['Cloud controllers', 'cloud-controller-manager'] as const
 
-/** Who is active: of several masters one leads etcd, and one holds each component's lease. */
+/**
+ * Shows which machine is the etcd leader and which holds each control plane component's leader
+ * election Lease.
+ */
 export function Leadership({ id }: { readonly id: string }) {
   const session = useSession()
   const { lab } = session

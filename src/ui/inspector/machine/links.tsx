@@ -10,7 +10,7 @@ interface Fault extends LinkState {
   readonly way: 'to' | 'from'
 }
 
-/** Wires of the machine that are not in order, either way. */
+/** Lists the cut or degraded network links to and from a machine. */
 export function Links({ machine }: { readonly machine: MachineState }) {
   const { lab } = useSession()
   const { id } = machine
@@ -63,14 +63,17 @@ export function Links({ machine }: { readonly machine: MachineState }) {
 }
 
 interface Group {
-  /** The first of them. */
+  /** The group's first link fault, which represents all of them. */
   readonly fault: Fault
   readonly count: number
 }
 
 const LINES_MAX = 3
 
-/** Wires with the same fault the same way are one line, when there are more than a few. */
+/**
+ * Collapses link faults with the same direction and description into one line if there are more
+ * than `LINES_MAX` of them.
+ */
 function alike(faults: readonly Fault[]): readonly Group[] {
   const groups = new Map<string, Fault[]>()
   for (const fault of faults) {

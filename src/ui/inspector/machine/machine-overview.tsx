@@ -32,7 +32,10 @@ interface Props {
   readonly inspection?: MachineInspection
 }
 
-/** A machine: physics (power, processes, wires, disk) beside what its Node says. */
+/**
+ * A machine's Overview tab: its actual state (power, processes, links, disk) next to what its Node
+ * reports.
+ */
 export function MachineOverview({ subject, facts, inspection }: Props) {
   const { machine, node, view } = facts
   const id = machine.id

@@ -9,7 +9,10 @@ import { useLiveObject } from '../use-live-object'
 import { Etcd } from './etcd'
 import { MachineOverview } from './machine-overview'
 
-/** A machine of the lab; a Node whose machine was taken away is an object like others. */
+/**
+ * The inspector panel for a machine. If the machine has been removed, its Node is shown like any
+ * other object.
+ */
 export function MachinePanel({ subject }: { readonly subject: Subject }) {
   const id = subject.key
   const facts = useMachine(id)

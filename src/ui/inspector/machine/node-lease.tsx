@@ -10,7 +10,10 @@ import { useSession } from '../../session/session'
 import { Section, SubjectLink } from '../parts'
 import { useEpoch, useNow } from '../use-now'
 
-/** The heartbeat: when the kubelet last renewed its lease, and when the Node would become NotReady. */
+/**
+ * The node heartbeat: when the kubelet last renewed its Lease, and when the Node becomes NotReady
+ * without another renewal.
+ */
 export function NodeLease({ id }: { readonly id: string }) {
   const { cluster } = useSession()
   const lease = useObject(cluster.leases, `kube-node-lease/${id}`)
@@ -44,7 +47,10 @@ export function NodeLease({ id }: { readonly id: string }) {
   )
 }
 
-/** Since when the node controller is at work, and whether anything can be written at all. */
+/**
+ * Returns the virtual time since which the node lifecycle controller has been running, and whether
+ * the cluster accepts writes.
+ */
 function useControllers(): { readonly from: number; readonly isWriting: boolean } {
   const { lab, cluster } = useSession()
   const source = useMemo(

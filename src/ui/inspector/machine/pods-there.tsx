@@ -6,7 +6,7 @@ import { useSession } from '../../session/session'
 import { Hint, Section } from '../parts'
 import { ObjectList } from '../relations'
 
-/** Pods that the API has bound to this Node. */
+/** Lists the pods that are bound to a Node. */
 export function PodsThere({ id }: { readonly id: string }) {
   const views = viewsOf(useSession())
   const source = useMemo(

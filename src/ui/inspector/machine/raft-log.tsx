@@ -6,7 +6,10 @@ const KINDS: { readonly [kind: string]: string } = {
   confChange: 'a membership change',
 }
 
-/** The end of the log as boxes term·index: solid once committed, dashed while a quorum lacks it. */
+/**
+ * Shows the latest Raft log entries as `term·index` boxes: filled if applied, outlined if
+ * committed, and dashed otherwise.
+ */
 export function RaftLog({ inspection }: { readonly inspection: EtcdInspection }) {
   const { log, commitIndex, appliedIndex } = inspection
   return (
