@@ -6,7 +6,10 @@ import { Breakable } from './parts'
 export interface PanelTab {
   readonly id: InspectorTab
   readonly label: string
-  /** Why it wants a look: unsaved changes. */
+  /**
+   * The reason to show a dot next to the tab's label, such as "unsaved changes". Undefined for no
+   * dot.
+   */
   readonly marked?: string
   content(): ReactNode
 }
@@ -15,12 +18,15 @@ interface Props {
   readonly kind: string
   readonly name: string
   readonly sub: ReactNode
-  /** Before the tabs: what counts for all of them. */
+  /** Content shown above the tabs, because it applies to all of them. */
   readonly banner?: ReactNode
   readonly tabs: readonly PanelTab[]
 }
 
-/** Title, tabs and the one that is shown. A tab stays chosen from thing to thing. */
+/**
+ * The layout that all inspector panels share: title, tab bar and selected tab. Falls back to
+ * Overview if the subject doesn't have the selected tab.
+ */
 export function PanelFrame({ kind, name, sub, banner, tabs }: Props) {
   const { tab, show } = useInspectorTab()
   const chosen = tabs.some(({ id }) => id === tab) ? tab : 'overview'

@@ -1,3 +1,4 @@
+// Small components that the inspector's panels share.
 import { Ellipsis } from 'lucide-react'
 import { Fragment, type MouseEvent, type ReactNode, useState } from 'react'
 import { clockText, microsOf } from '../base/time'
@@ -5,7 +6,7 @@ import { actionsFor, type ObjectAction } from '../commands/actions'
 import { useSession } from '../session/session'
 import { type Subject, useUi } from '../session/ui-state'
 
-/** The sentence that says it all, in the tone of the state. */
+/** A box that summarizes a subject's status in one sentence, colored by `tone`. */
 export function Verdict({
   tone,
   word,
@@ -29,7 +30,7 @@ export function Section({
   children,
 }: {
   readonly title: string
-  /** At the end of the heading's line. */
+  /** Content shown at the right end of the section's heading, such as a button. */
   readonly aside?: ReactNode
   readonly children: ReactNode
 }) {
@@ -59,10 +60,10 @@ export function Facts({ facts }: { readonly facts: readonly Fact[] }) {
   )
 }
 
-/** A long name that may break after its signs rather than anywhere. */
+/** Renders a long name so that it wraps after punctuation rather than mid-word. */
 export function Breakable({ text }: { readonly text: string }) {
   return text.split(/(?<=[/.:=\-@])/).map((part, index) => (
-    // biome-ignore lint/suspicious/noArrayIndexKey: a part is its place
+    // biome-ignore lint/suspicious/noArrayIndexKey: the parts are never reordered
     <Fragment key={index}>
       {index > 0 && <wbr />}
       {part}
@@ -74,7 +75,7 @@ export function Hint({ children }: { readonly children: ReactNode }) {
   return <p className="text-[13px] text-muted">{children}</p>
 }
 
-/** What leads on to another subject. */
+/** A link that opens another subject in the inspector. */
 export function SubjectLink({ subject, children }: { subject: Subject; children: ReactNode }) {
   const select = useUi((state) => state.select)
   return (
@@ -88,7 +89,7 @@ export function SubjectLink({ subject, children }: { subject: Subject; children:
   )
 }
 
-/** The first of many, and a button for the rest. */
+/** A list that shows only its first few items, with a "Show all" button for the rest. */
 export function Bounded<T>({
   items,
   first = 6,
@@ -98,7 +99,7 @@ export function Bounded<T>({
 }: {
   readonly items: readonly T[]
   readonly first?: number
-  /** In the plural: `events`. */
+  /** The plural noun for the "Show all" button, such as `events`. */
   readonly what: string
   readonly className?: string
   children(item: T, index: number): ReactNode
@@ -122,13 +123,13 @@ export function Bounded<T>({
   )
 }
 
-/** What is done most, and the menu with everything. */
+/** Buttons for a subject's primary actions, and a button that opens the menu of all its actions. */
 export function Actions({
   subject,
   except,
 }: {
   readonly subject: Subject
-  /** Id of one that is offered elsewhere. */
+  /** The id of an action that gets no button here because the panel offers it elsewhere. */
   readonly except?: string
 }) {
   const session = useSession()
@@ -180,7 +181,10 @@ function ActionButton({ action }: { readonly action: ObjectAction }) {
   )
 }
 
-/** `00:07:42` for a timestamp in an object; nothing without one. */
+/**
+ * Formats an API timestamp as virtual clock time, such as `00:07:42`. Returns an empty string if
+ * the timestamp is missing.
+ */
 export function timeText(timestamp: string | undefined, epochMs: number): string {
   const micros = microsOf(timestamp, epochMs)
   return micros === undefined ? '' : clockText(micros, 0)

@@ -12,10 +12,10 @@ it.each([
   ],
   ['<title>Grafana</title>\n', 'Grafana'],
   ['', ''],
-])('reads %j as %j', (body, text) => {
+])('previews %j as %j', (body, text) => {
   expect(readableText(body)).toBe(text)
 })
 
-it('shows the beginning of what is long', () => {
+it('truncates a long body', () => {
   expect(readableText('3.14'.repeat(500))).toMatch(/^(3\.14){60}…$/)
 })

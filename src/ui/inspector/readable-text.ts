@@ -6,7 +6,10 @@ const withoutTags = (html: string): string =>
     .replace(/\s+/g, ' ')
     .trim()
 
-/** What a person reads of an answer: of a page its words, of all else the text as it came. */
+/**
+ * Returns a short preview of an HTTP response body: the visible text of an HTML page, or any other
+ * body as is.
+ */
 export function readableText(body: string): string {
   const isPage = /<(html|head|title|body|h1)\b/i.test(body)
   const title = /<title>([^<]*)/i.exec(body)?.[1]?.trim() ?? ''

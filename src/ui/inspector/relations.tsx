@@ -11,7 +11,7 @@ import { subjectOf, subjectOfPath } from '../session/object-path'
 import { useSession } from '../session/session'
 import { Bounded, Hint, Section, SubjectLink } from './parts'
 
-/** Who owns it, up to the top, and what it owns. */
+/** Shows an object's chain of owners up to the root, and its direct dependents. */
 export function Relations({ object }: { readonly object: KubeObject }) {
   const session = useSession()
   const source = useMemo(
@@ -79,7 +79,7 @@ export function plural(kind: string): string {
   return /[^aeiou]y$/.test(kind) ? `${kind.slice(0, -1)}ies` : `${kind}s`
 }
 
-/** Objects by name with the sign and word of their state. */
+/** Lists objects by name, each with a status icon and label. */
 export function ObjectList({
   objects,
   what,

@@ -1,6 +1,6 @@
 /**
- * Gives the focus to an element when what had it is gone from the page, so that Tab goes on from
- * there and not from the top. Whoever has the focus keeps it.
+ * Focuses an element only if nothing has the focus, as after the focused element was removed. Tab
+ * then continues from there instead of from the top of the page.
  */
 export function focusIfLost(element: HTMLElement | null): void {
   const { activeElement, body } = document

@@ -8,7 +8,7 @@ import { subjectOf } from '../session/object-path'
 import { useSession } from '../session/session'
 import { Bounded, Hint, Section, SubjectLink } from './parts'
 
-/** The ReplicaSets behind a Deployment, the newest revision first. */
+/** Lists a Deployment's ReplicaSets, newest revision first. */
 export function Revisions({ deployment }: { readonly deployment: Deployment }) {
   const { cluster } = useSession()
   const sets = replicaSetsOf(deployment, useAll(cluster.replicaSets))

@@ -20,7 +20,10 @@ interface Answer {
 
 const ANSWERS_MAX = 8
 
-/** A request to try a Service, and where it sends requests. */
+/**
+ * The Service-specific sections of the inspector: a button that sends a test request, and the
+ * Service's endpoints.
+ */
 export function ServiceRequests({ service }: { readonly service: Service }) {
   return (
     <>

@@ -3,7 +3,10 @@ import type { InspectRequest, MachineInspection, PodInspection } from '../../lab
 import { useSession } from '../session/session'
 import { shareStructure } from '../session/share'
 
-/** Four times a second, and only while somebody can see it and virtual time moves. */
+/**
+ * How often an inspection is polled. Polling pauses while the page is hidden or virtual time is
+ * stopped.
+ */
 const PERIOD_MS = 250
 
 function useInspection<T>(request: InspectRequest): T | undefined {
@@ -39,12 +42,18 @@ function useInspection<T>(request: InspectRequest): T | undefined {
   return found.key === key ? found.value : undefined
 }
 
-/** A look inside a machine, kept fresh; undefined until the first answer, or without such a machine. */
+/**
+ * Polls the engine for a machine's internal state. Undefined until the first response, or if the
+ * machine doesn't exist.
+ */
 export function useMachineInspection(machine: string): MachineInspection | undefined {
   return useInspection<MachineInspection>({ kind: 'machine', machine })
 }
 
-/** A look at a pod beyond what its object says: probes, back-off, the scheduler's decision. */
+/**
+ * Polls the engine for pod details that the API object lacks: probe state, back-off and the
+ * scheduler's decision.
+ */
 export function usePodInspection(namespace: string, name: string): PodInspection | undefined {
   return useInspection<PodInspection>({ kind: 'pod', namespace, name })
 }

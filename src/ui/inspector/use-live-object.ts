@@ -7,8 +7,8 @@ import { type Live, liveObject } from './live-object'
 export type { Live } from './live-object'
 
 /**
- * Watches one object of any kind by its API path. When it is deleted, its last state stays with
- * the virtual time at which it was missed.
+ * Watches one object of any kind by its API path. After a deletion, returns the last known state
+ * and the virtual time at which the deletion was observed.
  */
 export function useLiveObject<T extends KubeObject = KubeObject>(path: string): Live<T> {
   const session = useSession()

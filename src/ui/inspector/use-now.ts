@@ -5,7 +5,10 @@ import { useSession } from '../session/session'
 
 const SECOND = 1_000_000
 
-/** Virtual time in microseconds, renewed when a whole `step` has passed. */
+/**
+ * Returns virtual time in microseconds, rounded down to `step` so that the component re-renders
+ * only once per step.
+ */
 export function useNow(step = SECOND): number {
   const { lab } = useSession()
   const source = useMemo(
@@ -15,7 +18,7 @@ export function useNow(step = SECOND): number {
   return useValue(source)
 }
 
-/** Milliseconds since 1970 of virtual time 0. */
+/** Returns the Unix time, in milliseconds, that corresponds to virtual time 0. */
 export function useEpoch(): number {
   const { lab } = useSession()
   const source = useMemo(() => derive([lab], () => lab.get()?.epochMs ?? 0), [lab])

@@ -18,7 +18,10 @@ interface Props {
   readonly inspection?: PodInspection
 }
 
-/** Every container, the init containers first, in the order they start. */
+/**
+ * Lists a pod's containers in start order: init containers and sidecars, then regular containers,
+ * then ephemeral containers.
+ */
 export function Containers({ pod, inspection }: Props) {
   const views = containerViews(pod)
   const kinds = [
@@ -101,7 +104,10 @@ interface SourceProps {
   readonly container: Container
 }
 
-/** Says that the program isn't simulated itself, and lets the user say what it does. */
+/**
+ * A notice that the image's behavior is guessed or user-described rather than built in, with a
+ * button to describe it.
+ */
 function ProgramSource({ source, pod, container }: SourceProps) {
   const session = useSession()
   const isGuess = source === 'guessed'
@@ -126,7 +132,7 @@ function ProgramSource({ source, pod, container }: SourceProps) {
   )
 }
 
-/** Its present run and how the one before ended. */
+/** Returns the rows for a container's current state, restart count and last termination. */
 function useRunFacts(view: ContainerView): readonly Fact[] {
   const epochMs = useEpoch()
   const { word, startedAt, exitCode, lastEnd, restarts } = view

@@ -40,7 +40,10 @@ async function readLog(transport: Transport, query: Query): Promise<Answer> {
   return { state: 'refused', message: message ?? `The API server responded with ${answer.status}.` }
 }
 
-/** Reads once, and again each second while it follows and virtual time moves. */
+/**
+ * Fetches a container's log once and, if `follow` is set, again every second while the page is
+ * visible and virtual time advances.
+ */
 function useLog(query: Query, follow: boolean): Answer {
   const { engine, lab } = useSession()
   const { path, container, previous, tail } = query
@@ -73,9 +76,9 @@ function sameAnswer(a: Answer, b: Answer): boolean {
   return JSON.stringify(a) === JSON.stringify(b)
 }
 
-/** What a pod's containers have written, as the API server returns it. */
+/** The Logs tab, which reads a pod's `log` subresource as `kubectl logs` does. */
 export function Logs({ pod }: { readonly pod: Pod }) {
-  // Its own containers first: their logs are what people look for.
+  // List regular containers first, because users usually want their logs.
   const views = containerViews(pod).toSorted(
     (a, b) => Number(b.role === 'main') - Number(a.role === 'main'),
   )
@@ -187,7 +190,7 @@ function LogText({ answer, follow, empty }: LogTextProps) {
       aria-label="Log"
       role="log"
       aria-live="off"
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: it can be scrolled
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
       tabIndex={0}
       data-testid="log"
     >

@@ -28,7 +28,7 @@ export function PodFacts({ pod }: { readonly pod: Pod }) {
   )
 }
 
-/** Services whose selector finds the pod. */
+/** Links to the Services whose selector matches the pod. */
 function Services({ pod }: { readonly pod: Pod }) {
   const { cluster } = useSession()
   const source = useMemo(

@@ -8,7 +8,10 @@ import { useSession } from '../../session/session'
 import { Bounded, Breakable, Section, SubjectLink } from '../parts'
 import { useEpoch, useNow } from '../use-now'
 
-/** The taints that the pod tolerates, and for how much longer where its node has one. */
+/**
+ * Lists a pod's tolerations, with the time left until eviction if its node has a matching NoExecute
+ * taint.
+ */
 export function Tolerations({ pod }: { readonly pod: Pod }) {
   const tolerations = pod.spec?.tolerations ?? []
   if (tolerations.length === 0) return null
@@ -74,7 +77,7 @@ const SOURCES = [
   'csi',
 ]
 
-/** The volumes, what is behind them, and where containers mount them. */
+/** Lists a pod's volumes, with their sources and the paths where containers mount them. */
 export function Volumes({ pod }: { readonly pod: Pod }) {
   const volumes = pod.spec?.volumes ?? []
   if (volumes.length === 0) return null

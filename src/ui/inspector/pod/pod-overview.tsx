@@ -27,12 +27,12 @@ import { Needed } from './scheduling'
 interface Props {
   readonly subject: Subject
   readonly pod: Pod
-  /** It is not there any more: what is shown is its last state. */
+  /** Whether the pod has been deleted, in which case its last known state is shown. */
   readonly gone: boolean
   readonly inspection?: PodInspection
 }
 
-/** A pod: what it does, what comes next, and what it is made of. */
+/** A pod's Overview tab: its status, next steps, containers, tolerations and volumes. */
 export function PodOverview({ subject, pod, gone, inspection }: Props) {
   const views = viewsOf(useSession())
   const nodeReady = useValue(views.nodeReady)[pod.spec?.nodeName ?? '']

@@ -16,7 +16,7 @@ interface Props {
   readonly container: Container
 }
 
-/** Each probe: what it checks, how it goes, and when it is tried next. */
+/** Lists a container's probes: what each checks, its recent results, and when it runs next. */
 export function Probes({ probes, container }: Props) {
   const declared = [container.startupProbe, container.livenessProbe, container.readinessProbe]
   if (!declared.some(Boolean)) return null

@@ -16,7 +16,10 @@ interface Props {
   readonly decision?: SchedulingDecision
 }
 
-/** Why the pod is where it is, or nowhere: the scheduler's last decision, node by node. */
+/**
+ * The Scheduling tab: the scheduler's last decision for a pod, with each node's score or reason for
+ * rejection.
+ */
 export function Scheduling({ pod, decision }: Props) {
   if (!decision) return <NoDecision pod={pod} />
   const chosen = decision.node !== undefined
@@ -74,7 +77,7 @@ function NoDecision({ pod }: { readonly pod: Pod }) {
   return <Hint>Scheduled to {node}. Details of this decision are no longer available.</Hint>
 }
 
-/** How many nodes each plugin took out, in the order they were asked. */
+/** Shows how many nodes each filter plugin rejected, in the order in which the plugins ran. */
 function Funnel({ decision }: { readonly decision: SchedulingDecision }) {
   const steps = Object.entries(decision.rejectedBy)
   if (steps.length === 0) return null
@@ -107,7 +110,7 @@ function Funnel({ decision }: { readonly decision: SchedulingDecision }) {
   )
 }
 
-/** For each node: what would have to be otherwise there for the pod to fit. */
+/** Lists, for each node, what would have to change for an unschedulable pod to fit on it. */
 export function Needed({
   pod,
   decision,
@@ -157,7 +160,9 @@ function NeededLine({ change }: { readonly change: NeededChange }) {
 
 const BAR_TONES = ['bg-accent', 'bg-green', 'bg-blue', 'bg-amber', 'bg-line-strong', 'bg-red']
 
-/** Scores by plugin as parts of a bar; the longest bar is the best node. */
+/**
+ * Shows each node's score as a bar stacked by plugin. The longest bar is the highest-scoring node.
+ */
 function Scores({ decision }: { readonly decision: SchedulingDecision }) {
   const { scores } = decision
   const best = Math.max(1, ...scores.map(({ total }) => total))

@@ -11,7 +11,7 @@ import { Actions, Bounded, Facts, Hint, Section, SubjectLink, Verdict } from '..
 
 const QUOTA_MAX = 100_000
 
-/** The provider's console: what the cluster has there, and what it costs. */
+/** The cloud provider's console: the cluster's instances, load balancers, quotas and costs. */
 export function ProviderPanel({ subject }: { readonly subject: Subject }) {
   const provider = useProvider()
   if (!provider) return null

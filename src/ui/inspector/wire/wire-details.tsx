@@ -8,7 +8,10 @@ import { useSession } from '../../session/session'
 import { PanelFrame } from '../panel-frame'
 import { Actions, Facts, Section, SubjectLink, Verdict } from '../parts'
 
-/** A connection: what flows there and by which rule, its facts, its two ends, and its actions. */
+/**
+ * The inspector panel for a connection drawn on the stage: what it carries and why, its details,
+ * its two ends and its actions.
+ */
 export function WireDetails({ wire }: { readonly wire: string }) {
   const session = useSession()
   const source = useMemo(() => {
@@ -56,7 +59,10 @@ export function WireDetails({ wire }: { readonly wire: string }) {
   )
 }
 
-/** What the last request from here brought back on this way. */
+/**
+ * For a connection from a Service to a pod, shows the response to the user's last test request if
+ * that pod served it.
+ */
 function LastAnswer({ wireKey }: { readonly wireKey: string }) {
   const isEndpoint = wireKey.startsWith('endpoint:')
   const [service = '', pod = ''] = wireKey.slice('endpoint:'.length).split('>')

@@ -1,20 +1,23 @@
 import type { KubeObject } from '../../../api/object'
 import { sessionStore } from '../../base/stores'
 
-/** A text that somebody began to write, and the object as it was then. */
+/** An unsaved YAML edit, with the version of the object that it is based on. */
 export interface Draft {
   readonly text: string
   readonly base: KubeObject
 }
 
 interface Drafts {
-  /** By session and API path. */
+  /** The drafts, keyed by session id and API path. */
   readonly drafts: { readonly [key: string]: Draft }
   keep(key: string, draft: Draft): void
   drop(key: string): void
 }
 
-/** Unsaved texts outlive the tab, the selection and the object itself. */
+/**
+ * The store of unsaved YAML edits. A draft survives switching tabs, changing the selection and
+ * deleting the object.
+ */
 export const useDrafts = sessionStore<Drafts>((set, get) => ({
   drafts: {},
   keep: (key, draft) => set({ drafts: { ...get().drafts, [key]: draft } }),

@@ -11,7 +11,7 @@ import { bodyOf, kubectlName, refusalTexts } from './yaml-text'
 export type Outcome =
   | { readonly state: 'ready' }
   | { readonly state: 'sending' }
-  /** The object has changed since it was read. */
+  /** The API server returned 409 Conflict, because the object changed after it was read. */
   | { readonly state: 'conflict'; readonly message: string }
   | { readonly state: 'refused'; readonly texts: readonly string[] }
 
@@ -21,7 +21,10 @@ interface Apply {
   clear(): void
 }
 
-/** Sends an edited text back with the version that it was read at. */
+/**
+ * Saves a YAML draft with a PUT that carries its base `resourceVersion`, so that a concurrent
+ * change causes a conflict.
+ */
 export function useApply(path: string, key: string): Apply {
   const session = useSession()
   const [outcome, setOutcome] = useState<Outcome>({ state: 'ready' })

@@ -16,7 +16,7 @@ interface Props {
 const TEXT_AREA =
   'min-h-72 flex-1 resize-y rounded-lg border border-line-strong bg-stage px-2.5 py-2 font-mono text-xs leading-[18px] whitespace-pre'
 
-/** The text while it is edited. What happens to the object meanwhile never touches the text. */
+/** The inspector's YAML editor. Changes to the live object never overwrite the user's draft. */
 export function YamlEditor({ path, draftKey, draft, live }: Props) {
   const { keep, drop } = useDrafts.getState()
   const { outcome, send, clear } = useApply(path, draftKey)
@@ -106,8 +106,8 @@ export function YamlEditor({ path, draftKey, draft, live }: Props) {
 }
 
 /**
- * The written fields that others have changed since the text was begun. While only the
- * status moves, the text stays good and follows the newer version.
+ * Returns the user-editable fields that changed in the cluster since the draft began. If only the
+ * status or server-managed metadata changed, rebases the draft onto the new version.
  */
 function useChanges(
   draftKey: string,

@@ -81,18 +81,18 @@ const LINE = /^(\s*(?:- )*)([^\s:#'"-][^:]*:)(?=\s|$)(.*)$/
 function Highlighted({ text, label }: { readonly text: string; readonly label: string }) {
   const lines = text.trimEnd().split('\n')
   return (
-    // biome-ignore lint/a11y/useSemanticElements: white space counts, and it has a name
+    // biome-ignore lint/a11y/useSemanticElements: <pre> preserves whitespace; the role allows a label
     <pre
       className="overflow-x-auto rounded-lg border border-line bg-stage px-2.5 py-2 font-mono text-xs leading-[18px]"
       role="region"
       aria-label={label}
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: it can be scrolled
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
       tabIndex={0}
     >
       {lines.map((line, index) => {
         const [, indent, key, value] = LINE.exec(line) ?? []
         return (
-          // biome-ignore lint/suspicious/noArrayIndexKey: a line is its place
+          // biome-ignore lint/suspicious/noArrayIndexKey: a line is identified by its position
           <span key={index}>
             {key === undefined ? (
               line

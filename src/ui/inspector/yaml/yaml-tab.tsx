@@ -10,7 +10,10 @@ interface Props {
   readonly live: Live
 }
 
-/** The live object as YAML: to read, to copy, to edit and to apply. Loaded when first shown. */
+/**
+ * The inspector's YAML tab, where the user reads, copies, edits and applies the live object. It is
+ * loaded lazily.
+ */
 export default function YamlTab({ path, live }: Props) {
   const session = useSession()
   const key = `${session.id} ${path}`

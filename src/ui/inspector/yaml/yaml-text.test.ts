@@ -17,8 +17,8 @@ const object = {
   apiVersion: 'apps/v1',
 } as unknown as KubeObject
 
-describe('an object as text', () => {
-  it('comes in the order people know, without managed fields, its status apart', () => {
+describe("an object's YAML", () => {
+  it('uses the conventional field order, hides managedFields and separates the status', () => {
     const { main, status } = yamlText(object)
     expect(main.split('\n').slice(0, 8)).toEqual([
       'apiVersion: apps/v1',
@@ -34,7 +34,7 @@ describe('an object as text', () => {
     expect(status).toBe('status:\n  replicas: 3\n')
   })
 
-  it('is edited without status and version, and sent with both', () => {
+  it('omits status and resourceVersion for editing, and restores both in the request body', () => {
     expect(editableText(object)).not.toMatch(/resourceVersion|status/)
     expect(bodyOf({ kind: 'Deployment', metadata: { name: 'web' } }, object)).toEqual({
       kind: 'Deployment',
@@ -43,7 +43,7 @@ describe('an object as text', () => {
     })
   })
 
-  it('tells what somebody else has written, and not what moves by itself', () => {
+  it('reports concurrent spec changes, but not changes to status or server-managed metadata', () => {
     const moved = {
       ...object,
       metadata: { ...object.metadata, resourceVersion: '9', generation: 2, managedFields: [] },

@@ -7,7 +7,10 @@ type Fields = { readonly [field: string]: unknown }
 
 const TEXT = { lineWidth: 0, aliasDuplicateObjects: false } as const
 
-/** An object's fields in the order people know: who it is, what is wanted, what is so. */
+/**
+ * Sorts an object's fields into the conventional order: `apiVersion`, `kind`, `metadata`, other
+ * fields, `spec`, `status`.
+ */
 function ordered(object: Fields): Fields {
   const { apiVersion, kind, metadata, spec, status, ...rest } = object
   const { name, namespace, labels, annotations, ...more } = (metadata ?? {}) as Fields
@@ -26,13 +29,13 @@ function withoutManagedFields(object: KubeObject): Fields {
 }
 
 export interface YamlText {
-  /** Everything but the status. */
+  /** The YAML of all fields except `status`. */
   readonly main: string
-  /** '' where there is none. */
+  /** The YAML of the `status` field. Empty if the object has no status. */
   readonly status: string
 }
 
-/** An object as YAML, managed fields hidden, its status apart. */
+/** Formats an object as YAML without `managedFields`, and returns its status separately. */
 export function yamlText(object: KubeObject): YamlText {
   const { status, ...rest } = ordered(withoutManagedFields(object)) as Fields
   return {
@@ -41,14 +44,20 @@ export function yamlText(object: KubeObject): YamlText {
   }
 }
 
-/** What is edited: without the status and without the version, which travel beside the text. */
+/**
+ * Formats an object as YAML for editing, without `status` and `resourceVersion`. `updateBody` adds
+ * them back.
+ */
 export function editableText(object: KubeObject): string {
   const { status: _status, ...rest } = ordered(withoutManagedFields(object)) as Fields
   const { resourceVersion: _version, ...metadata } = rest.metadata as Fields
   return stringify({ ...rest, metadata }, TEXT)
 }
 
-/** The edited object as it is sent: with the version it was read at, and the status that it had. */
+/**
+ * Builds the PUT body for an edited object by adding the `resourceVersion` and `status` of the
+ * version that the edit is based on.
+ */
 export function bodyOf(edited: Fields, base: KubeObject): Fields {
   const { status } = base as { status?: unknown }
   const { resourceVersion } = base.metadata
@@ -62,8 +71,8 @@ const OWN_FIELDS = ['resourceVersion', 'managedFields', 'generation']
 const SHOWN_MAX = 6
 
 /**
- * What differs in what people write: `spec.replicas: 3 → 4`. The status and the server's own
- * bookkeeping do not count.
+ * Describes the changes to user-editable fields, such as `spec.replicas: 3 → 4`. Ignores the status
+ * and server-managed metadata.
  */
 export function changedFields(before: KubeObject, after: KubeObject): readonly string[] {
   const changes = fieldChanges(written(before), written(after)).map(
@@ -81,7 +90,10 @@ function written(object: KubeObject): Fields {
   return { ...rest, metadata }
 }
 
-/** The server's words and, where it names them, the fields that it objects to. */
+/**
+ * Formats a failed response as the API server's message, followed by its per-field causes if there
+ * are several.
+ */
 export function refusalTexts(status: Status | undefined, code: number): readonly string[] {
   if (code === 0) return [`The API server didn't respond: ${status?.message ?? 'no connection'}.`]
   const causes = (status?.details?.causes ?? []).map(({ field, message }) =>
@@ -93,7 +105,7 @@ export function refusalTexts(status: Status | undefined, code: number): readonly
   ]
 }
 
-/** `deployment.apps/web`, as kubectl names what it changed. */
+/** Formats an object's name as kubectl prints it, such as `deployment.apps/web`. */
 export function kubectlName(object: KubeObject, group: string): string {
   const kind = (object.kind ?? '').toLowerCase()
   return `${kind}${group ? `.${group}` : ''}/${object.metadata.name}`
