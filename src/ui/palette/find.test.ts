@@ -29,7 +29,7 @@ function found(query: string): readonly string[] {
   return find(session, { commands: [], things, query, recent: [] }).map(({ command }) => command.id)
 }
 
-it('offers to delete the pods of a person, and hidden ones only by name', () => {
+it("offers to delete the user's pods, and hidden system pods only when the query names them", () => {
   expect(found('delete pod')[0]).toBe('do pod default/web-1 delete')
   expect(found('delete pod').join()).not.toContain('etcd-master-1')
   expect(found('delete etcd')[0]).toBe('do pod kube-system/etcd-master-1 delete')

@@ -1,3 +1,4 @@
+// Searches and ranks the commands of the command palette.
 import { readSetting, writeSetting } from '../base/settings'
 import type { PageAction } from '../commands/action'
 import type { Session } from '../session/session'
@@ -8,26 +9,31 @@ const SHOWN_MAX = 60
 const GO_MAX = 30
 const RECENT_MAX = 8
 const RECENT_POINTS = 30
-/** A bare name is where to go; with another word it is something to do. */
+/**
+ * The score adjustment for "Go to" commands. A one-word query is probably a name to go to; a longer
+ * query is probably an action.
+ */
 const GO_POINTS = { alone: 5, among: -10 }
 
-/** What answers less than this part as well as the best does is left out. */
+/** Results whose match score is below this fraction of the best score are dropped. */
 const LIKE_PART = 0.4
 
 export interface Found {
   readonly command: PageAction
-  /** Heading that it stands under in the list. */
+  /** The heading of the palette section that lists the command. */
   readonly heading: string
 }
 
-/** Ids under which browsers keep commands that are called otherwise here by now. */
+/**
+ * Maps old command ids, which may still be stored in a browser's recent list, to their current ids.
+ */
 const KEPT_AS: { readonly [id: string]: string } = { twin: 'tables' }
 
 export function recentIds(): readonly string[] {
   return readSetting<readonly string[]>('palette.recent', []).map((id) => KEPT_AS[id] ?? id)
 }
 
-/** Keeps what was used for the next time, the newest first. */
+/** Moves a command to the front of the stored list of recently used commands. */
 export function remember(id: string): void {
   const others = recentIds().filter((other) => other !== id)
   writeSetting('palette.recent', [id, ...others].slice(0, RECENT_MAX))
@@ -40,7 +46,10 @@ interface Sought {
   readonly recent: readonly string[]
 }
 
-/** What a query finds, the best first; without one what was used lately and then everything. */
+/**
+ * Returns the commands that match a query, best first. An empty query returns the recent commands,
+ * followed by all page actions.
+ */
 export function find(session: Session, { commands, things, query, recent }: Sought): Found[] {
   const words = wordsOf(query)
   if (words.length === 0) return unasked(session, commands, things, recent)
@@ -95,7 +104,10 @@ function unasked(
   return [...lately, ...rest]
 }
 
-/** `do machine worker-2 power-off`, as long as there is such a thing. */
+/**
+ * Resolves a stored command id such as `do machine worker-2 power-off`. Undefined if its target or
+ * action no longer exists.
+ */
 function commandOfThing(
   session: Session,
   things: readonly PaletteTarget[],

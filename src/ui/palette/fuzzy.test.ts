@@ -17,7 +17,7 @@ it.each([
   ['rollup', 'Open example: Rolling update'],
   ['x2x', 'Go to Pod web-6f59cc6dd-x2x9k'],
   ['zzz', undefined],
-])('%s finds %s first', (query, first) => {
+])('the query %s ranks %s first', (query, first) => {
   const words = wordsOf(query)
   const found = titles
     .map((title) => ({ title, points: score(title, words) }))

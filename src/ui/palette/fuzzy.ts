@@ -1,14 +1,17 @@
-/** Points for a word that starts a word (and is all of it), is inside one, or only letter by letter. */
+/**
+ * Scores for a query word that matches at the start of a word (plus a bonus for the whole word),
+ * inside a word, or only as a subsequence.
+ */
 const AT_START = 100
 const WHOLE = 10
 const INSIDE = 60
 const SCATTERED = 20
-/** Letter by letter, gaps wider than this in all are no likeness. */
+/** A subsequence match is rejected if it skips more than this many characters in total. */
 const GAPS_MAX = 12
 
 /**
- * How well a title answers a query, or undefined when it does not: each word of the query must be
- * found, at the start of a word best of all. Upper and lower case are alike.
+ * Scores how well a title matches the lowercase query words, ignoring the title's case. Matches at
+ * the start of a word score highest. Undefined unless every word matches.
  */
 export function score(title: string, words: readonly string[]): number | undefined {
   const text = title.toLowerCase()

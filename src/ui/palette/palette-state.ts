@@ -6,7 +6,7 @@ interface PaletteState {
   close(): void
 }
 
-/** What was typed while the palette was on its way: its code is loaded with its first use. */
+/** Buffers the keys that the user types while the palette's code is loading on first use. */
 let typed = ''
 
 function keep(event: KeyboardEvent): void {
@@ -37,7 +37,9 @@ export const usePalette = pageStore<PaletteState>((set, get) => ({
   },
 }))
 
-/** What was typed ahead; from now on the palette's own field has the keys. */
+/**
+ * Returns the buffered keys and stops buffering, so that the palette's input receives further keys.
+ */
 export function takeTyped(): string {
   const taken = typed
   listen(false)

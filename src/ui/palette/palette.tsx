@@ -8,13 +8,13 @@ import { takeTyped, usePalette } from './palette-state'
 import { targetsOf } from './targets'
 
 interface Props {
-  /** What the page and its rooms can do now. */
+  /** Returns the actions that the app shell and its features currently offer. */
   actions(): readonly PageAction[]
-  /** What more they can do, once it is loaded. */
+  /** Loads further actions lazily, such as those that open the examples. */
   moreActions(): Promise<readonly PageAction[]>
 }
 
-/** Everything that can be done, found by a few letters. */
+/** The command palette, a fuzzy search over all actions, machines and objects. */
 export default function Palette(props: Props) {
   const close = usePalette((state) => state.close)
   const opener = useRef(document.activeElement)
@@ -48,7 +48,7 @@ export default function Palette(props: Props) {
   )
 }
 
-/** What is loaded only now, as soon as it is there. */
+/** Returns the lazily loaded actions, or an empty list until they have loaded. */
 function useMore({ moreActions }: Props): readonly PageAction[] {
   const [more, setMore] = useState<readonly PageAction[]>([])
   useEffect(() => {
@@ -61,7 +61,10 @@ function useMore({ moreActions }: Props): readonly PageAction[] {
   return more
 }
 
-/** What the query finds now, with what it had been typed before the palette was there. */
+/**
+ * Holds the palette's query and its results. The query starts with any keys typed before the
+ * palette loaded.
+ */
 function useFound(props: Props) {
   const session = useSession()
   const [query, setQuery] = useState('')
@@ -95,7 +98,7 @@ function Search({ onDone, ...props }: Props & { onDone(): void }) {
     if (!command || command.disabled) return
     remember(command.id)
     onDone()
-    // After the palette has gone and given the focus back.
+    // Defer the command until the palette has closed and restored the focus.
     setTimeout(() => command.run(), 0)
   }
   const onKeyDown = (event: KeyboardEvent) => {
@@ -117,7 +120,7 @@ function Search({ onDone, ...props }: Props & { onDone(): void }) {
         aria-autocomplete="list"
         aria-controls={id}
         aria-activedescendant={found.length > 0 ? `${id}-${current}` : undefined}
-        // biome-ignore lint/a11y/noAutofocus: the palette is opened to type
+        // biome-ignore lint/a11y/noAutofocus: the user opens the palette in order to type
         autoFocus
         spellCheck={false}
         autoComplete="off"
@@ -138,7 +141,7 @@ function Search({ onDone, ...props }: Props & { onDone(): void }) {
   )
 }
 
-/** One step goes round, a page stops at the ends. */
+/** Moves the selected index by `step`. Single steps wrap around; page steps stop at the ends. */
 function next(current: number, step: number, count: number): number {
   if (count === 0) return 0
   if (Math.abs(step) === 1) return (current + step + count) % count
@@ -155,13 +158,13 @@ interface ResultsProps {
 
 function Results({ id, found, current, onPoint, onRun }: ResultsProps) {
   const box = useRef<HTMLDivElement>(null)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the list may have changed under it
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll again when the results change
   useEffect(() => {
     const option = box.current?.querySelector('[aria-selected="true"]')
     option?.scrollIntoView({ block: 'nearest' })
   }, [current, found])
   return (
-    // The field keeps the focus, and says which option is meant.
+    // The input keeps the focus and points to the selected option with `aria-activedescendant`.
     <div
       ref={box}
       id={id}
@@ -177,7 +180,7 @@ function Results({ id, found, current, onPoint, onRun }: ResultsProps) {
         </p>
       )}
       {sectionsOf(found).map(({ heading, from, members }) => (
-        // biome-ignore lint/a11y/useSemanticElements: a group of options, not of fields
+        // biome-ignore lint/a11y/useSemanticElements: this groups options, not form fields
         <div key={heading} role="group" aria-labelledby={`${id}-${heading}`}>
           <div
             id={`${id}-${heading}`}
@@ -204,7 +207,7 @@ function Results({ id, found, current, onPoint, onRun }: ResultsProps) {
 
 interface FoundSection {
   readonly heading: string
-  /** Index of its first member. */
+  /** The index of the section's first command among all results. */
   readonly from: number
   readonly members: Found[]
 }
@@ -230,7 +233,7 @@ interface OptionProps {
 function Option({ id, command, selected, onPoint, onRun }: OptionProps) {
   const { label, keys, disabled } = command
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the field has the keys for all options
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the input handles the keyboard for all options
     <div
       id={id}
       role="option"

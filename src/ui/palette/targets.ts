@@ -14,24 +14,33 @@ import { type Subject, useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
 import { score } from './fuzzy'
 
-/** Something that can be gone to. */
+/** A machine, object or cloud provider that the command palette can go to and offer actions for. */
 export interface PaletteTarget {
   readonly subject: Subject
-  /** `Pod web-1`. */
+  /** The target's display name, such as `Pod web-1`. */
   readonly title: string
-  /** In lower case, for comparing. */
+  /** The target's name in lowercase, for matching. */
   readonly name: string
   readonly namespace: string
-  /** Of the control plane, and hidden on the stage: offered only by its name. */
+  /**
+   * Whether the stage hides the target, like a system pod. Its actions are offered only if the
+   * query names it.
+   */
   readonly hidden?: boolean
 }
 
-/** Of the things that a query names, these many offer what can be done with them. */
+/** The palette offers actions for at most this many of the targets that the query names. */
 const ACTED_MAX = 6
-/** And so many of each kind, named or not: a verb alone finds something too. */
+/**
+ * The palette also offers actions for this many targets of each subject kind, so that a verb
+ * without a name finds results.
+ */
 const ACTED_EACH = 12
 
-/** Every machine and every object that the page follows. */
+/**
+ * Returns the palette's targets: machines, the cloud provider, workloads, pods, Services and
+ * namespaces.
+ */
 export function targetsOf(session: Session): readonly PaletteTarget[] {
   const { cluster, lab } = session
   const { showSystem } = useView.getState()
@@ -94,7 +103,10 @@ export function goCommand({ subject, title, namespace }: PaletteTarget): PageAct
   return { id, label: `Go to ${title}${where}`, group: 'Go to', run: () => go(subject) }
 }
 
-/** What can be done with the things that the words name, and with the first of each kind. */
+/**
+ * Returns the actions of the targets that the query names, and of the first few visible targets of
+ * each kind.
+ */
 export function actionCommands(
   session: Session,
   things: readonly PaletteTarget[],
@@ -119,12 +131,15 @@ function firstOfEach(things: readonly PaletteTarget[]): readonly PaletteTarget[]
   })
 }
 
-/** Any word may name a thing; the others say what to do with it. */
+/**
+ * Scores a target by the query word that best matches its name, since any word may be the name and
+ * the rest the action.
+ */
 function nameScore({ name, hidden }: PaletteTarget, words: readonly string[]): number {
   let best = 0
   for (const word of words) {
     if (word.length < 2 && word !== name) continue
-    // A few letters anywhere in a name do not mean what is hidden.
+    // A hidden target needs a prefix match; a fuzzy match is not enough.
     const isMeant = !hidden || name.startsWith(word)
     const points = name === word ? 200 : isMeant ? (score(name, [word]) ?? 0) : 0
     if (points > best) best = points
@@ -154,7 +169,10 @@ function commandsOf(session: Session, { subject, title }: PaletteTarget): PageAc
 
 const SCALE = /^scale\s+(?<name>\S+)\s+(?:to\s+)?(?<count>\d{1,5})$/i
 
-/** `scale web to 5`, for whatever can be scaled and has that name. */
+/**
+ * Parses a query such as `scale web to 5` into one command per Deployment or StatefulSet of that
+ * name.
+ */
 export function scaleCommands(session: Session, query: string): PageAction[] {
   const { name = '', count = '' } = SCALE.exec(query.trim())?.groups ?? {}
   if (name === '') return []
