@@ -15,41 +15,49 @@ import { doorSubject, type StageModel } from '../stage-model'
 import { subjectId } from '../surface/places'
 import type { MachineSign } from './machine-signs'
 
-/** A Service and its endpoints; of an Ingress or a Gateway, the Services that it leads to. */
+/**
+ * The ready and total endpoint counts of a Service. For an Ingress or Gateway, the counts are of
+ * its backend Services, and `ready` is 0 until it has an address.
+ */
 export interface OverviewService {
   readonly key: string
   readonly ready: number
   readonly total: number
 }
 
-/** All that the overview shows. */
+/** All the data needed to paint the overview. */
 export interface OverviewScene {
   readonly model: StageModel
   readonly layout: StageLayout
   readonly cells: Cells
   readonly signs: ReadonlyMap<string, MachineSign>
   readonly services: ReadonlyMap<string, OverviewService>
-  /** What the waiting area says while no pod waits. */
+  /** The text of the waiting area while no pod is pending. */
   readonly emptyText: string
-  /** The API does not answer: what it said may no longer hold. */
+  /** True while the API is not responding, so that the data may be out of date. */
   readonly stale: boolean
   readonly grids: OverviewGrids
 }
 
-/** Where the overview has pods: in their cells, or in a finer grid of the same card when crowded. */
+/**
+ * The positions of pods in the overview: their regular cells, or a finer grid on the same card if
+ * it is crowded.
+ */
 export interface OverviewGrids {
-  /** Differs when pods may be elsewhere though nothing is told of them. */
+  /** Identifies the grid geometry. A different id means that even unchanged pods may have moved. */
   readonly id: string
-  /** Height of a worker's head in stage pixels. */
+  /** The height of a worker card's header, in stage pixels. */
   readonly head: number
-  /** Stage pixels, not magnified, before the pods of the waiting area. */
+  /**
+   * The width of the waiting area's label, left of its pods, in stage pixels before magnification.
+   */
   readonly waitingWords: number
   rectOf(pod: BoardPod, slot: number): Rect | undefined
 }
 
-/** Lower cells, in pixels of the window, have no room for letters. */
+/** The minimum height of a pod cell that can hold a label, in screen pixels. */
 export const LABELED_MIN = 11
-/** Room for a name. */
+/** The header height of a crowded worker card: just enough for its name. */
 const CROWDED_HEAD = 44
 const PADDING = 8
 
@@ -61,7 +69,7 @@ export function overviewGrids(
   const isMaster = new Set(masters)
   const fine = fineGrids(cells, layout, isMaster)
   const isFine = cells.stacked || !areLegible(cells, layout.scale, isMaster)
-  // Pods behind a count share a cell: here they stand side by side.
+  // Stacked pending pods share one cell on the cards, but the overview draws them side by side.
   const isWaitingFine = cells.places.get(WAITING)?.stacked ?? false
   const isFineAt = (place: string) => (place === WAITING ? isWaitingFine : isFine)
   return {
@@ -74,7 +82,10 @@ export function overviewGrids(
   }
 }
 
-/** Whether pods' cells have room for letters while the whole stage is seen. */
+/**
+ * Returns whether the workers' pod cells are tall enough for labels when the whole stage is in
+ * view.
+ */
 function areLegible({ places }: Cells, scale: number, isMaster: ReadonlySet<string>): boolean {
   for (const [place, { grid }] of places) {
     if (place !== WAITING && !isMaster.has(place)) return grid.height * scale >= LABELED_MIN
@@ -101,7 +112,7 @@ function fineGrids(
       const body = bodyOf(pod.place, layout, isMaster.has(pod.place))
       if (!body) return undefined
       const count = pod.place === WAITING ? waitingSlots : slots
-      // No square is higher than the area.
+      // Limit the width, so that no square is taller than the area.
       const width = Math.min(body.width, count * body.height)
       const size = `${Math.round(body.width)}×${Math.round(body.height)}×${count}`
       let grid = known.get(size)
@@ -117,10 +128,10 @@ function fineGrids(
 }
 
 const WAITING_SLOTS_MIN = 12
-/** Room for its words. */
+/** The width reserved for the waiting area's label when its pods use a fine grid. */
 const WAITING_WORDS = 200
 
-/** The part of a card that its pods have. */
+/** Returns the area of a card, or of the waiting area, that is available for pods. */
 function bodyOf(place: string, layout: StageLayout, isMaster: boolean): Rect | undefined {
   const { magnified: m, waiting } = layout
   if (place === WAITING) {
@@ -136,7 +147,10 @@ function bodyOf(place: string, layout: StageLayout, isMaster: boolean): Rect | u
   return { x: card.x + side, y: card.y + head, width: card.width - 2 * side, height }
 }
 
-/** What is at a point of the stage: the id of a pod, a Service or a machine, as in the page. */
+/**
+ * Hit test: returns the subject id of the pod, machine, provider, Service, Ingress or Gateway at a
+ * point in stage pixels. Undefined if none is there.
+ */
 export function overviewIdAt(scene: OverviewScene, x: number, y: number): string | undefined {
   const { layout, cells, grids, model } = scene
   for (const [key, rect] of layout.services) {
@@ -155,7 +169,10 @@ export function overviewIdAt(scene: OverviewScene, x: number, y: number): string
   return place === WAITING || model.clients.includes(place) ? undefined : `machine:${place}`
 }
 
-/** Where a thing is, by its id. */
+/**
+ * Returns the rectangle of the item with the given subject id. Undefined if the overview doesn't
+ * show it.
+ */
 export function overviewRect(scene: OverviewScene, id: string): Rect | undefined {
   const { layout, cells, grids } = scene
   const key = id.slice(id.indexOf(':') + 1)
@@ -168,7 +185,10 @@ export function overviewRect(scene: OverviewScene, id: string): Rect | undefined
   return pod && place && index >= 0 ? grids.rectOf(pod, place.slots[index]!) : undefined
 }
 
-/** Everything that the arrow keys can reach, with its place. */
+/**
+ * Returns the rectangles of all items that the arrow keys can reach in the overview, keyed by
+ * subject id.
+ */
 export function overviewRects(scene: OverviewScene): ReadonlyMap<string, Rect> {
   const { layout, model, cells, grids } = scene
   const rects = new Map<string, Rect>()
@@ -187,7 +207,7 @@ export function overviewRects(scene: OverviewScene): ReadonlyMap<string, Rect> {
   return rects
 }
 
-/** A thing in words, for titles and screen readers. */
+/** Describes the item with the given subject id, for tooltips and screen readers. */
 export function overviewName(scene: OverviewScene, id: string): string {
   const key = id.slice(id.indexOf(':') + 1)
   if (id.startsWith('machine:')) {

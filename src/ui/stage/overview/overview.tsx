@@ -40,7 +40,10 @@ interface Props {
   readonly role: OverviewRole
 }
 
-/** The overview: one picture, with the same things to point at as on the cards. */
+/**
+ * The overview: the whole stage painted on a canvas. Its items can be hovered, selected and focused
+ * like those on the cards.
+ */
 export function Overview({ ref, role }: Props) {
   const scene = useOverviewScene()
   const frame = useRef<HTMLDivElement>(null)
@@ -119,7 +122,7 @@ export function Overview({ ref, role }: Props) {
     }
   }
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: an application while it is the stage
+    // biome-ignore lint/a11y/noStaticElementInteractions: has role="application" while it is the stage
     <div
       ref={frame}
       {...(isStage
@@ -160,8 +163,9 @@ function subjectOf(id: string): Subject {
 }
 
 /**
- * Keeps the picture up to date without rendering while the view moves; answers the view. What the
- * mouse pointed at has then left it.
+ * Keeps the overview canvas up to date without re-rendering React while the viewport moves, and
+ * returns a getter for the current view. Calls `clearHover` on each move, since the hovered item is
+ * then no longer under the pointer.
  */
 function useRendering(
   frame: RefObject<HTMLElement | null>,

@@ -10,7 +10,10 @@ interface Look {
   readonly dashed?: boolean
 }
 
-/** Trouble is darker than health; shape tells states apart where there is room for one. */
+/**
+ * The colors of a pod cell in each state. Problem states are darker than healthy ones, and an icon
+ * distinguishes the states where it fits.
+ */
 const LOOKS: { readonly [state in PodState]: Look } = {
   unscheduled: { fill: 'surface', stroke: 'amber', sign: 'amber', dashed: true },
   creating: { fill: 'blueSoft', sign: 'blue' },
@@ -22,16 +25,19 @@ const LOOKS: { readonly [state in PodState]: Look } = {
   terminating: { fill: 'greySoft', stroke: 'grey', sign: 'grey' },
   unknown: { stroke: 'grey', sign: 'grey', dashed: true },
 }
-/** Smaller cells are plain squares in the sign's colour. */
+/** Pod cells below this size are painted as plain squares in the icon's color. */
 const TINY = 5
-/** Cells from this size have signs in them. */
+/** Pod cells of at least this size draw their state icon with a thicker line. */
 const SIGNED = 9
-/** Cells from this size have round corners, of this part of it. */
+/**
+ * Pod cells of at least this height get rounded corners, with a radius of RADIUS_FRACTION of the
+ * height.
+ */
 const ROUND = 12
 const RADIUS_PART = 0.2
 const DIM = 0.22
 
-/** What a cell says of its pod: all of it where there is room, else in short. */
+/** The label of a pod cell: the long form if it fits, otherwise the short form. */
 export interface CellLabel {
   readonly long: string
   readonly short: string
@@ -51,23 +57,26 @@ interface Label {
   readonly size: number
 }
 
-/** Cells of one state. */
+/** The pod cells that share one state and opacity. */
 interface Batch {
-  /** Window pixels: x, y, width, height, and the sign's x and y, one cell after another. */
+  /** Six numbers per cell, in screen pixels: x, y, width, height, and the x and y of its icon. */
   readonly cells: number[]
   readonly labels: Label[]
-  /** Right lower corners of cells whose pods are of the latest revision, without room for words. */
+  /**
+   * The bottom right corners (x, y) of unlabeled cells whose pods have the latest revision. Each
+   * gets a notch instead of a label.
+   */
   readonly notches: number[]
 }
 
 const CELL = 6
 const LABEL_MAX = 12
-/** Smaller letters can't be read. */
+/** The smallest readable font size for a cell label, in pixels. */
 const LABEL_MIN = 7.5
 const LABEL_WEIGHT = 600
 const NOTCH_MIN = 6
 
-/** Collects cells by look, so that each look is painted in one go. */
+/** Groups pod cells by style, so that all cells of one style are painted in a single batch. */
 export class CellBatches {
   readonly #batches = new Map<string, Batch>()
 
@@ -110,7 +119,7 @@ function signRadius({ width, height }: Place): number {
   return Math.min(7, Math.min(width, height) * 0.26)
 }
 
-/** Words on the right of the sign. */
+/** Positions a label to the right of the cell's icon. Undefined if it doesn't fit. */
 function beside({ x, y, width, height }: Place, r: number, label: CellLabel): Label | undefined {
   const size = Math.min(LABEL_MAX, height * 0.66)
   const start = 7 + 3.2 * r
@@ -118,7 +127,10 @@ function beside({ x, y, width, height }: Place, r: number, label: CellLabel): La
   return text === undefined ? undefined : { text, x: x + start, y: y + height / 2, size }
 }
 
-/** Words under the sign, in a cell that is as high as it is wide. */
+/**
+ * Positions a label below the cell's icon, for cells that are roughly square. Undefined if it
+ * doesn't fit.
+ */
 function below({ x, y, width, height }: Place, label: CellLabel): Label | undefined {
   const size = Math.min(LABEL_MAX, height * 0.42)
   const text = size < LABEL_MIN ? undefined : fitting(label, (width - 2) / size)
@@ -193,7 +205,10 @@ function paintBatch(
   ctx.stroke()
 }
 
-/** The cells' edges, or a line so far inside them; round where there is room for that. */
+/**
+ * Builds a path of the cells' outlines, inset by `inset` pixels. Corners are rounded if the cell is
+ * large enough.
+ */
 function outline(ctx: CanvasRenderingContext2D, cells: readonly number[], inside: number): void {
   ctx.beginPath()
   for (let i = 0; i < cells.length; i += CELL) {
@@ -206,7 +221,7 @@ function outline(ctx: CanvasRenderingContext2D, cells: readonly number[], inside
   }
 }
 
-/** A state's sign as lines around a middle. */
+/** Adds the icon of a pod state to the current path, centered on x, y with radius r. */
 function sign(
   ctx: CanvasRenderingContext2D,
   state: PodState,

@@ -8,7 +8,10 @@ import type { MachineSign } from './machine-signs'
 import { LABELED_MIN, type OverviewScene } from './overview-scene'
 import { CellBatches, type CellLabel } from './paint-cells'
 
-/** From stage pixels to those of the window, and how much of the window there is. */
+/**
+ * The transform from stage pixels to screen pixels (`x`, `y`, `zoom`), and the size of the visible
+ * area.
+ */
 export interface View {
   readonly x: number
   readonly y: number
@@ -26,7 +29,10 @@ export interface Brush {
   readonly view: View
 }
 
-/** Paints all that is in the view, in window pixels; as the ground of cards only machines. */
+/**
+ * Paints everything in view, in screen pixels. A placeholder canvas gets only the machines and
+ * their pods.
+ */
 export function paintOverview(brush: Brush, scene: OverviewScene, ground = false): void {
   const { ctx, palette, view } = brush
   ctx.fillStyle = palette.stage
@@ -43,7 +49,10 @@ export function paintOverview(brush: Brush, scene: OverviewScene, ground = false
   paintPods(brush, scene, ground ? machines : [...machines, WAITING])
 }
 
-/** Paints some places anew over what was painted of them before, and all that is not a machine. */
+/**
+ * Repaints the given machines over their previous image. Unless the canvas is a placeholder, also
+ * repaints the waiting area and the Service row.
+ */
 export function repaintOverview(
   brush: Brush,
   scene: OverviewScene,
@@ -99,11 +108,14 @@ interface TextLook {
   readonly color: string
   readonly weight?: number
   readonly align?: CanvasTextAlign
-  /** Gets smaller before it is cut. */
+  /** True to reduce the font size before truncating the text. */
   readonly shrinks?: boolean
 }
 
-/** A line of text cut to its room; nothing when it would be illegible. Answers its width. */
+/**
+ * Paints one line of text, truncated to fit `bounds`, and returns its width. Paints nothing if the
+ * text would be too small to read.
+ */
 function text(brush: Brush, words: string, room: Rect, look: TextLook): number {
   const { ctx } = brush
   const weight = look.weight ?? 500
@@ -122,7 +134,10 @@ function text(brush: Brush, words: string, room: Rect, look: TextLook): number {
   return widthOf(shown, weight) * size
 }
 
-/** A number says most: that of a name, as in `worker-17`, or of what is counted. */
+/**
+ * Shortens text to `width`, in multiples of the font size. Keeps only the number if there is one,
+ * as in `worker-17` or `3 pending`, since it is the most informative part.
+ */
 function fitted(words: string, weight: number, width: number): string {
   const whole = widthOf(words, weight)
   if (whole <= width) return words
@@ -145,13 +160,19 @@ function paintLanes(brush: Brush, { layout }: OverviewScene): void {
   }
 }
 
-/** Who answers at the entrance, in one text: its wires are painted with all else. */
+/**
+ * Returns a key that lists which clients, load balancers, masters and etcd machines are serving.
+ * The wires between them are only painted in a full repaint, so a changed key requires one.
+ */
 export function entranceOf({ model, signs }: OverviewScene): string {
   const ids = [...model.clients, ...model.balancers, ...model.masters, ...model.etcd]
   return ids.filter((id) => isOpen(signs.get(id))).join()
 }
 
-/** Masters are there for requests while their API server runs. */
+/**
+ * Returns whether a machine can serve requests: it is on and, if it is a master, its API server is
+ * running.
+ */
 function isOpen(sign: MachineSign | undefined): boolean {
   return sign?.view.physical === 'on' && (sign.role !== 'master' || sign.running[0] === true)
 }
@@ -200,7 +221,7 @@ function paintEntrance(brush: Brush, scene: OverviewScene): void {
   }
 }
 
-/** The cloud around the cluster, and what stands for masters that it runs. */
+/** Paints the cloud provider's card and the card that represents a hosted control plane. */
 function paintProvider(brush: Brush, { layout }: OverviewScene): void {
   const { ctx, palette, view } = brush
   const { provider, curtain } = layout
@@ -315,18 +336,28 @@ function borderOf({ view }: MachineSign, palette: Palette): string {
   return isCalm ? palette.line : palette.red
 }
 
-/** Ready, or never to be a Node. */
+/**
+ * Returns whether the machine's Node is Ready, or the machine is an etcd machine, which never has a
+ * Node.
+ */
 function hasNothingToSay({ role, view }: MachineSign): boolean {
   return view.ready === 'True' || (role === 'etcd' && view.ready === 'missing')
 }
 
-/** What is not in order, by how it stands: the API and the machine disagree, it joins, it is lost. */
+/**
+ * Returns the color of a machine's problem: amber if the API and the machine disagree, blue while
+ * it joins, otherwise red.
+ */
 function troubleColor({ view }: MachineSign, palette: Palette): string {
   if (view.disagreement) return palette.amber
   return view.isJoining ? palette.blue : palette.red
 }
 
-/** Ready: a check. Not: a cross. Joining: a dashed ring. Off: a whole one. A golden crown for leaders. */
+/**
+ * Paints a machine's status icon: a crown for the etcd leader, a check if Ready, a cross if not, a
+ * dashed ring while joining, a solid ring if off, and an exclamation mark if the API and the
+ * machine disagree.
+ */
 function machineMark(brush: Brush, sign: MachineSign, x: number, y: number, r: number): void {
   const { ctx, palette } = brush
   const { view, leads } = sign
@@ -375,7 +406,10 @@ const CROWN: readonly (readonly [number, number])[] = [
   [1, 0.7],
 ]
 
-/** Without room for a mark the tile's upper edge says what is not in order. */
+/**
+ * Paints a colored stripe along the top edge of a machine that is too small for a status icon. Only
+ * machines with a problem and the etcd leader get one.
+ */
 function machineStripe({ ctx, palette }: Brush, sign: MachineSign, at: Rect): void {
   const { view, leads } = sign
   const fine = hasNothingToSay(sign) && view.physical === 'on' && !view.disagreement
@@ -412,7 +446,7 @@ function labelOf({ ownerName, revision }: BoardPod): CellLabel {
   return label
 }
 
-/** `sf` for `shop-front`, `a1` for `app-1`, `we` for `web`. */
+/** Abbreviates a name: `sf` for `shop-front`, `a1` for `app-1`, `we` for `web`. */
 function initialsOf(name: string): string {
   const parts = name.split(/[-.]/).filter((part) => part !== '')
   return parts.length > 1

@@ -33,7 +33,7 @@ function scene(power: string, runs: boolean): OverviewScene {
   return { ...all, services: new Map(), emptyText: '', stale: false } as unknown as OverviewScene
 }
 
-/** A canvas that notes what is done to it. */
+/** Creates a fake canvas that records the text and line dashes drawn on it. */
 function canvas() {
   const texts: unknown[] = []
   const dashes: unknown[] = []
@@ -50,7 +50,7 @@ function canvas() {
   }
 }
 
-it('paints the entrance anew when it opens, and never as a machine', () => {
+it('repaints the load balancer when it starts serving, and never as a regular machine', () => {
   vi.stubGlobal(
     'OffscreenCanvas',
     class {

@@ -2,34 +2,36 @@ import type { Palette } from '../../base/theme/palette'
 import type { OverviewScene } from './overview-scene'
 import { type Brush, entranceOf, paintOverview, repaintOverview, type View } from './paint-overview'
 
-/** The overview, or a part of it, on a canvas. Of new data only what changed is painted. */
+/** A canvas that shows all or part of the overview. An update repaints only what changed. */
 export class Picture {
   readonly canvas: HTMLCanvasElement
   readonly #ctx: CanvasRenderingContext2D
   readonly #isGround: boolean
   #brush: Brush | undefined
   #scene: OverviewScene | undefined
-  /** Places that show what they were before the last scene. */
+  /** The machines (or the waiting area) that have changed but are not repainted yet. */
   readonly #late = new Set<string>()
 
-  /** As the ground under cards it shows only machines. */
+  /** A placeholder canvas, which lies under the cards, shows only the machines and their pods. */
   constructor(canvas: HTMLCanvasElement, isGround = false) {
     this.canvas = canvas
     this.#isGround = isGround
     this.#ctx = canvas.getContext('2d', { alpha: false })!
   }
 
-  /** From stage pixels to those of the picture; undefined until it is painted. */
+  /** The transform from stage pixels to this canvas. Undefined until the first paint. */
   get view(): View | undefined {
     return this.#brush?.view
   }
 
-  /** What was painted last, if not all of it. */
+  /**
+   * The latest scene passed in, which may be only partly painted. Undefined until the first paint.
+   */
   get scene(): OverviewScene | undefined {
     return this.#scene
   }
 
-  /** Whether all of the last scene is there. */
+  /** True if the latest scene is fully painted. */
   get isComplete(): boolean {
     return this.#late.size === 0
   }
@@ -38,12 +40,13 @@ export class Picture {
     return this.#brush?.palette
   }
 
-  /** Paints all of it, with so many canvas pixels for one of the view. */
+  /** Paints the whole canvas, with `ratio` canvas pixels per pixel of the view. */
   paint(scene: OverviewScene, palette: Palette, view: View, ratio = 1): void {
     const { canvas } = this
     const width = Math.max(1, Math.round(view.width * ratio))
     const height = Math.max(1, Math.round(view.height * ratio))
-    // Another size takes new memory, which costs more than all that is painted.
+    // Resize only when needed: resizing reallocates the canvas, which costs more than all the
+    // painting.
     if (canvas.width !== width || canvas.height !== height) {
       canvas.width = width
       canvas.height = height
@@ -55,7 +58,10 @@ export class Picture {
     this.#paintAll(this.#brush, scene)
   }
 
-  /** Paints what changed, at most so many machines of it; needs to have been painted. */
+  /**
+   * Repaints what changed, but at most `maxMachines` machines. Does nothing before the first
+   * `paint`.
+   */
   update(scene: OverviewScene, most = Number.POSITIVE_INFINITY): void {
     const before = this.#scene
     const brush = this.#brush

@@ -1,12 +1,15 @@
 import { sessionStore } from '../../base/stores'
 
 interface OpenedState {
-  /** Ids of what a person has opened or closed against the rule. */
+  /** The ids of the groups that the user has toggled from their default, collapsed state. */
   readonly toggled: ReadonlySet<string>
   toggle(id: string): void
 }
 
-/** Which stacks of pods and which older revisions are opened; lost on reload. */
+/**
+ * Tracks which stacks and which lists of older revisions the user has expanded. Not persisted
+ * across reloads.
+ */
 export const useOpened = sessionStore<OpenedState>((set) => ({
   toggled: new Set(),
   toggle: (id) =>

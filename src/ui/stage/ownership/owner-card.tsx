@@ -10,11 +10,14 @@ import type { OwnerCard } from './owner-cards'
 interface Props {
   readonly card: OwnerCard
   readonly rect: Rect
-  /** Roots have room for their numbers, each with its word. */
+  /** True for the root of a tree, whose larger card also shows labeled replica counts. */
   readonly root: boolean
 }
 
-/** An owner: its name, its true numbers, and what its controller is about. */
+/**
+ * The card of an owner, such as a Deployment or ReplicaSet. Shows its name, its counts from spec
+ * and status, and what its controller is doing.
+ */
 export const OwnerCardView = memo(
   function OwnerCardView({ card, rect, root }: Props) {
     const style = {

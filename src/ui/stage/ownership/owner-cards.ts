@@ -6,23 +6,23 @@ import { revisionOf } from '../../kinds/revisions'
 import { pathOf, subjectOfPath } from '../../session/object-path'
 import type { Subject } from '../../session/ui-state'
 
-/** What a card of the ownership arrangement says. Plain data. */
+/** The content of a card in the ownership arrangement, as plain data. */
 export interface OwnerCard {
-  /** API path; for a group without one owner, a name of our own. */
+  /** The owner's API path, or a synthetic id for a group of pods without an owner. */
   readonly id: string
-  /** Absent for a group that is no object. */
+  /** The object that the card selects. Undefined for a group that is not an API object. */
   readonly subject?: Subject
   readonly icon?: KindIcon
   readonly kind: string
   readonly name: string
   readonly namespace: string
-  /** `desired 3`, `ready 2`: from spec and status, as they are. */
+  /** Labeled counts taken directly from spec and status, such as `desired 3` and `ready 2`. */
   readonly numbers: readonly (readonly [label: string, value: string])[]
-  /** What its controller is about, in few words. */
+  /** A short description of what the owner's controller is doing. */
   readonly doing: string
   readonly tone: Tone
   readonly revision?: string
-  /** Its images, or what else tells it from its siblings. */
+  /** The owner's images, or other text that distinguishes it from its siblings. */
   readonly subtitle?: string
 }
 

@@ -12,17 +12,20 @@ import { revisionOf } from '../../kinds/revisions'
 import { pathOfReference, subjectOfPath } from '../../session/object-path'
 import { type OwnerCard, ownerCard } from './owner-cards'
 
-/** Pods of one owner. Either `pods` or `stacks` holds them, never both. */
+/** The pods of one owner. They are either listed in `pods` or counted in `stacks`, never both. */
 export interface PodGroup {
-  /** API path of the owner, or the name of the group. */
+  /** The owner's API path, or a synthetic id for pods without an owner. */
   readonly id: string
-  /** All of them, whether the filter takes them or not. */
+  /** The number of the owner's pods, including those that the filter hides. */
   readonly total: number
-  /** Keys of those that the filter takes. */
+  /** The keys of the pods that match the filter. Empty while the group is stacked. */
   readonly pods: readonly string[]
   readonly stacks: readonly PodStack[]
-  /** Enough pods to be stacked or opened. */
+  /**
+   * True if the group has enough pods to be stacked, so that the user can expand and collapse it.
+   */
   readonly stackable: boolean
+  /** The number of pods that the filter hides. */
   readonly hidden: number
 }
 
@@ -32,31 +35,39 @@ export interface PodStack {
 }
 
 export interface Branch {
-  /** Between the root and its pods; absent where the root owns the pods itself. */
+  /**
+   * The ReplicaSet or Job between the root and the pods. Undefined if the root owns the pods
+   * directly.
+   */
   readonly card?: OwnerCard
   readonly group: PodGroup
 }
 
 export interface SelectedBy {
-  /** `namespace/name` of the Service. */
+  /** The Service, as `namespace/name`. */
   readonly service: string
-  /** How many of the tree's pods it selects. */
+  /** The number of the tree's pods that the Service selects. */
   readonly pods: number
 }
 
 export interface OwnerTree {
   readonly id: string
   readonly root: OwnerCard
-  /** Newest first. */
+  /** The branches of the tree, newest first. */
   readonly branches: readonly Branch[]
-  /** Earlier ReplicaSets without a pod, newest first; they are branches too once opened. */
+  /**
+   * Older ReplicaSets without pods, newest first. They also appear in `branches` once the user
+   * expands them.
+   */
   readonly older: readonly OwnerCard[]
   readonly services: readonly SelectedBy[]
-  /** All of its pods, counted; the worst first. */
+  /** All pods of the tree, counted by state, with the most severe state first. */
   readonly pods: readonly PodStack[]
 }
 
-/** Everything that owns or is owned, as the API has it, in order of key. */
+/**
+ * The input of `ownerTrees`: all owners and owned objects from the API, each list sorted by key.
+ */
 export interface OwnerInput {
   readonly deployments: readonly Deployment[]
   readonly replicaSets: readonly ReplicaSet[]
@@ -68,22 +79,30 @@ export interface OwnerInput {
   readonly services: readonly Service[]
   readonly epochMs: number
   stateOf(pod: Pod): PodState
-  /** What the filter takes; undefined: no filter. */
+  /**
+   * Predicates for the pods and objects that match the user's filter. Undefined if no filter is
+   * set.
+   */
   readonly wanted?: {
     pod(pod: Pod): boolean
     object(object: KubeObject, kind: string): boolean
   }
-  /** Ids of groups that a person has opened or closed against the rule. */
+  /** The ids of the groups that the user has toggled from their default, collapsed state. */
   readonly toggled: ReadonlySet<string>
 }
 
-/** With more pods than this an owner's pods are counted rather than drawn. */
+/** An owner with more pods than this shows counts by state instead of individual pods. */
 const STACK_ABOVE = 24
-/** With more pods than this on the whole, groups stack earlier. */
+/**
+ * If the total number of pods exceeds this, the lower stacking threshold CROWD_STACK_ABOVE applies.
+ */
 const CROWD = 150
 const CROWD_STACK_ABOVE = 12
 
-/** Who owns whom, as trees: oldest root first, so that what comes does not move what is there. */
+/**
+ * Builds the ownership trees from controller owner references. The oldest root comes first, so that
+ * a new workload doesn't move older ones.
+ */
 export function ownerTrees(input: OwnerInput): readonly OwnerTree[] {
   const builder = new TreeBuilder(input)
   return builder.build()
@@ -199,7 +218,7 @@ class TreeBuilder {
     )
   }
 
-  /** Pods that nobody owns, those of a kubelet's files, and those whose owner is not (yet) known. */
+  /** Builds the trees of bare pods, static pods, and pods whose owner is not (yet) in the cache. */
   #ownerless(): Draft[] {
     const groups = new Map<string, { card: OwnerCard; pods: Pod[] }>()
     for (const pod of this.#input.pods) {
@@ -231,7 +250,10 @@ class TreeBuilder {
     }
   }
 
-  /** An owner that waits for pods which fail again and again waits in vain, and says so. */
+  /**
+   * Turns an in-progress owner's card red, and appends a count, if some of its pods are backing off
+   * after repeated failures.
+   */
   #withFailures(card: OwnerCard, pods: readonly Pod[]): OwnerCard {
     if (card.tone !== 'blue' && card.tone !== 'amber') return card
     const failing = pods.filter((pod) => this.#input.stateOf(pod) === 'backing-off').length
@@ -287,13 +309,13 @@ class TreeBuilder {
 }
 
 interface Selector {
-  /** Of the Service. */
+  /** The Service, as `namespace/name`. */
   readonly key: string
-  /** What must hold beside the label that it is found by. */
+  /** The selector's remaining labels, which a pod must match in addition to the indexed one. */
   readonly rest: readonly (readonly [name: string, value: string])[]
 }
 
-/** Selectors of Services by the first label that they want: `default|app=web`. */
+/** Indexes Service selectors by namespace and first label, such as `default|app=web`. */
 function bySelector(services: readonly Service[]): ReadonlyMap<string, readonly Selector[]> {
   const found = new Map<string, Selector[]>()
   for (const service of services) {
@@ -308,7 +330,7 @@ function bySelector(services: readonly Service[]): ReadonlyMap<string, readonly 
   return found
 }
 
-/** The id by which the older revisions of a Deployment are opened. */
+/** Returns the id under which the older revisions of a Deployment are expanded. */
 export function olderId(root: string): string {
   return `older:${root}`
 }

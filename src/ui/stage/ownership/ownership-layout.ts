@@ -3,7 +3,10 @@ import { roundedPath } from '../layout/wires'
 import { type Branch, type OwnerTree, olderId, type PodGroup } from './owner-trees'
 import { assignSlots, type PodSlots } from './pod-slots'
 
-/** Pixels at zoom 1. Cards of one column share their left edge, whatever the trees hold. */
+/**
+ * The layout of the ownership arrangement, in stage pixels. Cards in one column share their left
+ * edge across all trees.
+ */
 export interface OwnershipLayout {
   readonly width: number
   readonly height: number
@@ -11,35 +14,38 @@ export interface OwnershipLayout {
   readonly columns: readonly [workloads: Rect, middle: Rect, pods: Rect]
 }
 
-/** One tree and where it begins. */
+/** One ownership tree, with its layout and the y coordinate of its top edge. */
 export interface TreeBlock {
   readonly tree: OwnerTree
   readonly top: number
   readonly layout: TreeLayout
 }
 
-/** Places within one tree, whose top is 0. */
+/** The positions within one ownership tree, relative to the tree's top edge. */
 export interface TreeLayout {
   readonly height: number
-  /** By card id. */
+  /** The rectangles of the owner cards, keyed by card id. */
   readonly cards: ReadonlyMap<string, Rect>
-  /** By pod key. */
+  /** The rectangles of the pods, keyed by pod key. */
   readonly pods: ReadonlyMap<string, Rect>
-  /** Stacks, and what else stands among a group's pods: by `group id|state`. */
+  /**
+   * The rectangles of a group's stacks, buttons, notes and bracket, keyed by `group id|state` or
+   * `group id|name`.
+   */
   readonly cells: ReadonlyMap<string, Rect>
-  /** The button for older revisions. */
+  /** The button that expands older revisions. Undefined if there are none. */
   readonly older?: Rect
-  /** By key of the Service. */
+  /** The rectangles of the Services that select the tree's pods, keyed by Service key. */
   readonly services: ReadonlyMap<string, Rect>
   readonly edges: readonly OwnerEdge[]
 }
 
 interface OwnerEdge {
-  /** API path of the owner, `>`, API path of what it owns; `*` for all pods of a group. */
+  /** The edge's key, `owner>owned`, made of two API paths. `*` stands for all pods of a group. */
   readonly key: string
-  /** An SVG path. */
+  /** The edge's line, as SVG path data. */
   readonly path: string
-  /** Where its sign stands. */
+  /** The position of the edge's focusable tag. */
   readonly tag: Point
 }
 
@@ -57,12 +63,12 @@ const CELL_WIDTH_MAX = 172
 const CELL_GAP = 6
 const BRANCH_GAP = 12
 const TREE_GAP = 24
-/** From a card's top to where its wires meet it. */
+/** The distance from a card's top edge to the point where its wires attach. */
 const PORT = 22
 const BRACKET = 9
 const LINE = 28
 
-/** A narrower stage scrolls sideways. */
+/** The minimum width of the layout. A narrower viewport scrolls horizontally. */
 const WIDTH_MIN = 2 * MARGIN + 2 * CARD_WIDTH_MIN + 2 * COLUMN_GAP + CELL_WIDTH_MIN
 
 interface Measures {
@@ -89,8 +95,8 @@ interface Page {
 }
 
 /**
- * Lays trees out from left to right, one below the other, in their order. It remembers what it laid
- * out: a tree that did not change keeps its layout, and a pod its cell.
+ * Lays out ownership trees one below the other, each from left to right. Keeps the previous result,
+ * so that an unchanged tree reuses its layout and each pod keeps its cell.
  */
 export class OwnershipBook {
   readonly #pages = new Map<string, Page>()
@@ -138,7 +144,7 @@ export class OwnershipBook {
 
 interface BranchPlace {
   readonly y: number
-  /** To stand under this branch's pods. */
+  /** The Services to list below this branch's pods. */
   readonly services: OwnerTree['services']
 }
 
@@ -152,7 +158,7 @@ class TreePlan {
   readonly #slots: PodSlots
   readonly #columns: number
   readonly #cellWidth: number
-  /** The y below the last card between roots and pods. */
+  /** The bottom edge of the last card in the middle column (ReplicaSets and Jobs). */
   #middleEnd = 0
 
   constructor(measures: Measures, slots: PodSlots) {
@@ -210,7 +216,10 @@ class TreePlan {
     return Math.max(below, card ? y + MIDDLE_HEIGHT : below)
   }
 
-  /** The Services that select a tree's pods, under them; answers the y below. */
+  /**
+   * Lays out the Services that select a tree's pods, below those pods. Returns the y coordinate
+   * below them.
+   */
   #selectedBy(services: OwnerTree['services'], top: number): number {
     const span = this.#columns > 1 ? 2 : 1
     const columns = Math.floor(this.#columns / span)
@@ -224,7 +233,9 @@ class TreePlan {
     return rows === 0 ? top - 8 : top + rows * LINE
   }
 
-  /** Answers how many lines its cells fill, one at least. */
+  /**
+   * Lays out a group's pods, stacks and buttons. Returns the number of rows they fill, at least 1.
+   */
   #group(group: PodGroup, first: number): number {
     let last = 0
     const place = (slot: number): Rect => {
@@ -260,7 +271,7 @@ class TreePlan {
     this.#edges.push({ key, path, tag: { x: to.x - 11, y: to.y } })
   }
 
-  /** From an owner to a line along all of its pods. */
+  /** Adds the edge from an owner to the vertical bracket that spans all of its pods. */
   #bracket(owner: string, y: number, { first, end }: { first: number; end: number }): void {
     const card = this.#cards.get(owner)!
     const x = this.#measures.podsX - BRACKET

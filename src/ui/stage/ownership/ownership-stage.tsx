@@ -24,12 +24,18 @@ import { OwnershipSum, ownershipTiles } from './ownership-tiles'
 import { ownershipTrees } from './ownership-views'
 import { Tree } from './tree'
 
-/** Who owns whom: workloads, what they make, and the pods at the end. */
+/**
+ * The ownership arrangement: workloads on the left, their ReplicaSets and Jobs in the middle, and
+ * their pods on the right.
+ */
 export default function OwnershipStage() {
   return <SurfaceFrame label="Stage: ownership">{(room) => <Ownership room={room} />}</SurfaceFrame>
 }
 
-/** So few trees are drawn larger, with this many pixels as enough for their width. */
+/**
+ * With at most FEW trees, the stage is enlarged for as long as it stays COMFORT_WIDTH stage pixels
+ * wide.
+ */
 const FEW = 3
 const COMFORT = 820
 
@@ -97,7 +103,10 @@ function useTrees(): readonly OwnerTree[] {
   return useValue(source)
 }
 
-/** Shows the pods of one owner each by itself, when a pod behind a count is sought. */
+/**
+ * Expands the stack that contains a pod, so that the pod can be revealed. Returns whether a stack
+ * was expanded.
+ */
 function unfold(session: Session, trees: readonly OwnerTree[], { kind, key }: Subject): boolean {
   const pod = kind === 'pod' ? session.cluster.pods.get(key) : undefined
   const owner = pod && controllerOf(pod)
@@ -114,7 +123,7 @@ interface TreesProps {
   readonly places: SurfacePlaces
 }
 
-/** In a taller tree not everything is drawn at once. */
+/** A tree taller than this renders only the pods near the viewport. */
 const TALL = 1600
 
 function Trees({ layout, places }: TreesProps) {
@@ -142,7 +151,7 @@ function rectsOf({ blocks }: OwnershipLayout): Map<string, Rect> {
     }
     for (const card of [tree.root, ...tree.branches.map((branch) => branch.card)]) {
       const rect = card && layout.cards.get(card.id)
-      // Arrows go by the middle of the first line, where wires meet the card.
+      // Arrow key navigation uses the card's first line, where its wires attach.
       if (card?.subject && rect) put(subjectId(card.subject), { ...rect, height: 44 })
     }
     put(`button:${olderId(tree.id)}`, layout.older)

@@ -10,7 +10,7 @@ import type { OwnerTree } from './owner-trees'
 
 const podTone = (state: PodState) => toneOf[state].replace('tone-', '') as Tone
 
-/** Each workload in few words, with its pods counted by state. */
+/** Builds one overview tile per workload, with a short status and its pods counted by state. */
 export function ownershipTiles(trees: readonly OwnerTree[]): readonly Tile[] {
   return trees.map(({ id, root, pods }) => {
     const { subject, icon, kind, name, namespace, tone, doing } = root
@@ -36,7 +36,10 @@ export function ownershipTiles(trees: readonly OwnerTree[]): readonly Tile[] {
   })
 }
 
-/** All workloads and all of their pods by state. */
+/**
+ * The summary line above the ownership tiles: the number of workloads, and the number of pods in
+ * each state.
+ */
 export function OwnershipSum({ trees }: { readonly trees: readonly OwnerTree[] }) {
   const counts = new Map<PodState, number>()
   for (const { state, count } of trees.flatMap(({ pods }) => pods)) {

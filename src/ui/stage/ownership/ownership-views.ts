@@ -14,7 +14,10 @@ export interface OwnershipOptions {
   readonly toggled: ReadonlySet<string>
 }
 
-/** A pod's state, remembered as long as neither the pod nor its node's Ready condition changes. */
+/**
+ * Returns a memoized function that computes a pod's state. The state is recomputed when the pod or
+ * its node's Ready condition changes.
+ */
 export function podStates(session: Session): (pod: Pod) => PodState {
   const known = new WeakMap<Pod, { readonly ready?: string; readonly state: PodState }>()
   return (pod) => {

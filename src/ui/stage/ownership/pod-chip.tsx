@@ -18,7 +18,10 @@ interface Props {
   readonly rect: Rect
 }
 
-/** One pod, in the shape that pods have everywhere. */
+/**
+ * A single pod in the ownership and traffic arrangements, styled like a pod cell in the machines
+ * arrangement.
+ */
 export const PodChip = memo(function PodChip({ podKey, rect }: Props) {
   const found = usePodView(podKey)
   const marks = useValue(revisionMarks(useSession()))
@@ -26,7 +29,7 @@ export const PodChip = memo(function PodChip({ podKey, rect }: Props) {
   const { pod, view } = found
   const { head, tail } = shortName(pod)
   const node = pod.spec?.nodeName ?? ''
-  // Only its node tells a DaemonSet's pod from its siblings.
+  // The pods of a DaemonSet differ only by node, so show the node's name as the suffix.
   const end = tail === '' && head !== pod.metadata.name ? `·${node}` : tail
   const { name, namespace } = pod.metadata
   const ring = view.countdown !== undefined
