@@ -6,7 +6,10 @@ import { stageCommands } from '../session/stage-commands'
 import { useView } from '../session/view-settings'
 import { useXray } from '../session/xray-state'
 
-/** What can be done with the view of the stage. The stage listens for its own keys. */
+/**
+ * Returns the page actions that control the stage's viewport and the X-ray. The stage binds their
+ * keyboard shortcuts itself.
+ */
 export function stageActions(session: Session): readonly PageAction[] {
   const isShown =
     useArrangement.getState().arrangement === 'machines' && !useView.getState().tablesOpen
@@ -41,7 +44,7 @@ export function stageActions(session: Session): readonly PageAction[] {
   ])
 }
 
-/** Masters that a provider runs are out of sight until somebody wants to see them. */
+/** The action that shows or hides provider-hosted masters, which are hidden by default. */
 function curtainAction(disabled: string | undefined): Omit<PageAction, 'group'> {
   const { isOpen, toggle } = useCurtain.getState()
   const label = isOpen ? 'Hide the masters' : 'Look behind the curtain: show the masters'

@@ -4,7 +4,10 @@ import type { StageLayout } from './layout/stage-layout'
 import type { Cells } from './pods/cell-book'
 import type { StageModel, StageViews } from './stage-model'
 
-/** The stage's places at this moment; whoever reads it renders with every change of them. */
+/**
+ * The data sources, model and layout of the machines arrangement. Consumers re-render whenever the
+ * model or layout changes.
+ */
 export interface Places {
   readonly views: StageViews
   readonly model: StageModel
@@ -17,7 +20,7 @@ export const PlacesProvider = PlacesContext.Provider
 
 export function usePlaces(): Places {
   const places = useContext(PlacesContext)
-  if (!places) throw new Error('usePlaces outside a PlacesProvider')
+  if (!places) throw new Error('useStageContext must be used within a StageProvider')
   return places
 }
 
@@ -25,7 +28,7 @@ export function cellsOf({ views, model, layout }: Places): Cells {
   return views.book.arrange(views.board.get(), layout, model.masters)
 }
 
-/** Every cell; renders with every change of a pod. */
+/** Returns the cells of all pods, and re-renders whenever any pod changes. */
 export function useCells(): Cells {
   const places = usePlaces()
   useValue(places.views.board)

@@ -1,6 +1,6 @@
 import type { OwnerTree } from './owner-trees'
 
-/** The cell that a pod has in its group. */
+/** The position of a pod's cell within its group. */
 interface PodSlot {
   readonly group: string
   readonly slot: number
@@ -8,12 +8,14 @@ interface PodSlot {
 
 export type PodSlots = ReadonlyMap<string, PodSlot>
 
-/** How many holes a group may keep before its last pods move up. */
+/**
+ * The number of empty slots that a group may keep before its last pods move forward to fill them.
+ */
 const SPARE = 12
 
 /**
- * Cells of the pods of a tree that are drawn one by one. Who has a cell keeps it, so that nothing
- * moves when a neighbour goes; others take the first free one.
+ * Assigns a slot to each unstacked pod of a tree. A pod keeps its previous slot, so that no cell
+ * moves when a neighbor is deleted. New pods get the first free slot.
  */
 export function assignSlots(before: PodSlots, { branches }: OwnerTree): PodSlots {
   const slots = new Map<string, PodSlot>()

@@ -25,7 +25,10 @@ function edgeLabel(key: string): string {
 interface TreeProps {
   readonly tree: OwnerTree
   readonly layout: TreeLayout
-  /** Absent: all of it is. */
+  /**
+   * Tests whether a rectangle is near enough to the viewport to render. Undefined to render the
+   * whole tree.
+   */
   readonly isNear?: IsNear
 }
 
@@ -73,7 +76,7 @@ interface SelectorProps {
   readonly rect: Rect
 }
 
-/** A Service that selects pods of a tree. */
+/** The chip of a Service that selects some of a tree's pods. */
 function Selector({ service, pods, rect }: SelectorProps) {
   const { name } = splitKey(service)
   return (

@@ -17,22 +17,26 @@ import { type CellItem, stackUp } from '../layout/stacks'
 import { LINE_HEIGHT, MASTER_HEAD, type StageLayout } from '../layout/stage-layout'
 import { type Board, type BoardPlace, type BoardPod, WAITING } from './pod-board'
 
-/** A pod's place on the stage, or that of several behind a count. */
+/** A cell on the stage, which shows one pod or a stack of pods. */
 export interface Cell {
-  /** The pod's key, or `stack:…`. */
+  /** The pod's key, or `stack:…` for a stack. */
   readonly id: string
-  /** Its number in its place's grid. */
+  /** The cell's index in the grid of its machine or of the waiting area. */
   readonly slot: number
   readonly rect: Rect
   readonly scale: number
   readonly size: CellSize
   readonly pods: readonly BoardPod[]
-  /** Where a tall cell has its pods. */
+  /** The grid of pod squares inside a tall cell. Undefined for other cell sizes. */
   readonly squares?: FineGrid
-  /** Given for a stack: the name of what owns its pods, '' when they have nothing in common. */
+  /**
+   * The name of the owner of a stack's pods, or '' for the overflow stack. Undefined for a single
+   * pod.
+   */
   readonly name?: string
 }
 
+/** The cells of one place: a machine or the waiting area. */
 export interface PlaceCells {
   readonly grid: CellGrid
   readonly cells: readonly Cell[]
@@ -42,21 +46,27 @@ export interface PlaceCells {
 
 export interface Cells {
   readonly places: ReadonlyMap<string, PlaceCells>
-  /** Some pods are behind counts. */
+  /** True if any machine has stacked pods. */
   readonly stacked: boolean
   readonly board: Board
-  /** The cell in which a pod is. */
+  /** Returns the cell that contains a pod. Undefined if the pod has no cell. */
   of(podKey: string): Cell | undefined
 }
 
-/** Where a place's cells are, and of what size; its card when it can have cells of any size. */
+/**
+ * The grid and cell size for a machine or the waiting area. `card` is set only for workers, whose
+ * cell size can vary.
+ */
 interface Plan {
   readonly grid: CellGrid
   readonly size: CellSize
   readonly card?: Rect
 }
 
-/** What a place shows; where, is known once all are. */
+/**
+ * The pods and stacks of a machine or the waiting area. They get positions only after all machines
+ * are stacked, because crowded workers share one cell size.
+ */
 interface Stacked {
   readonly from: BoardPlace
   readonly capacity: number
@@ -71,7 +81,7 @@ interface Planned {
   readonly stacked: Stacked
 }
 
-/** A worker with pods behind counts. */
+/** Returns whether the place is a worker with stacked pods. */
 function isCrowded({ plan, stacked }: Planned): boolean {
   return plan.card !== undefined && stacked.hasStacks
 }
@@ -82,17 +92,22 @@ interface Kept {
   readonly result: PlaceCells
 }
 
-/** Who keeps track of where each pod's cell is, so that it stays there. */
+/**
+ * Assigns a cell to each pod, and remembers the assignment so that pods don't move between updates.
+ */
 export class CellBook {
   readonly #kept = new Map<string, Kept>()
   #size: RowSize | undefined
-  /** Where pods are behind counts fewer cells are left, and they may be larger. */
+  /** The cell size on workers with stacks. Stacking leaves fewer cells, so they can be larger. */
   #crowdedSize: RowSize | undefined
   #board: Board | undefined
   #layout: StageLayout | undefined
   #cells: Cells | undefined
 
-  /** The same for the same arguments; else work for places that changed. */
+  /**
+   * Returns the cells of all pods. Returns the previous result if `podIndex` and `layout` are
+   * unchanged, and otherwise recomputes only the machines that changed.
+   */
   arrange(board: Board, layout: StageLayout, masters: readonly string[]): Cells {
     if (this.#cells && board === this.#board && layout === this.#layout) return this.#cells
     const fresh = layout !== this.#layout
@@ -143,7 +158,9 @@ export class CellBook {
     }
   }
 
-  /** All cards that have stacks have cells of one size: as large as the fullest of them allows. */
+  /**
+   * Plans one cell size for all workers with stacks: the largest that the fullest of them allows.
+   */
   #planCrowded(crowded: readonly Planned[], { leastText }: StageLayout): (card: Rect) => Plan {
     const first = crowded[0]?.plan.card
     const items = crowded.map(({ stacked }) => stacked.items)

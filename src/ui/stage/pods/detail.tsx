@@ -3,15 +3,15 @@ import type { ReactNode } from 'react'
 import { detailScale, hasRoom, textSize } from './detail-size'
 
 interface Props {
-  /** How many times smaller than usual the zoom allows it to be. */
+  /** The largest factor by which the content may shrink at the current zoom. */
   readonly most: number
   readonly room: { readonly width: number; readonly height: number }
-  /** What is inside, as plain lines. */
+  /** The content as plain text lines, used to measure it. */
   readonly lines: readonly string[]
   readonly children: ReactNode
 }
 
-/** What a cell says in detail: as large as its lines have room for. */
+/** Renders a cell's content at the detail zoom level, as large as fits in the cell. */
 export function Detail({ most, room, lines, children }: Props) {
   const inside = detailScale(most, room, textSize(lines))
   const isCut = !hasRoom(inside, room, lines)

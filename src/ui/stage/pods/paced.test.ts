@@ -9,7 +9,7 @@ const place = (name: string, x = 0): VisiblePlace => {
 }
 
 describe('advance', () => {
-  it('brings so many changed places up to date, and all in the end', () => {
+  it('updates a limited number of changed machines per call, and eventually all', () => {
     const shown = [place('a'), place('b'), place('c')]
     const wanted = [place('a'), shown[1]!, place('c')]
     const first = advance(shown, wanted, 1)
@@ -18,14 +18,14 @@ describe('advance', () => {
     expect(advance(first, wanted, 1)).toBe(wanted)
   })
 
-  it('lets nothing wait that comes, goes or moves', () => {
+  it('adds, removes and moves machines without delay', () => {
     const wanted = [place('a', 5), place('new')]
     expect(advance([place('a'), place('gone')], wanted, 0)).toBe(wanted)
   })
 })
 
-describe('follow', () => {
-  it('paces what came after the beginning too', () => {
+describe('retarget', () => {
+  it('also paces updates to machines that were added after the first render', () => {
     const wanted = [place('a')]
     const { present } = follow({ wanted: [], present: [] }, wanted)
     expect(present).toBe(wanted)

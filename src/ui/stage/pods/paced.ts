@@ -2,26 +2,32 @@ import { useEffect, useState } from 'react'
 import { isInteracting } from '../../session/refresh-rate'
 import { type PlaceCells, sameGrid } from './cell-book'
 
-/** The pods of one machine, as large as they are drawn. */
+/** The pod cells of one mounted machine, with the detail factor at which they are drawn. */
 export interface VisiblePlace {
   readonly place: string
   readonly cells: PlaceCells
   readonly detail: number
 }
 
-/** All are up to date after so many frames, before the next news; under moving hands that is late. */
+/**
+ * The number of frames over which an update is spread, so that it completes before the next one.
+ * Updates arrive less often while the user pans or zooms.
+ */
 const REST_FRAMES = 5
 const HANDS_FRAMES = 6
 
-/** What is to be seen in the end, and what is seen until then. */
+/**
+ * An update in progress: `wanted` is the target state, and `present` is the state currently
+ * rendered.
+ */
 export interface StagedUpdate {
   readonly wanted: readonly VisiblePlace[]
   readonly present: readonly VisiblePlace[]
 }
 
 /**
- * Brings the pods of changed machines up to date a few machines per frame, so that no frame takes
- * long. What comes, goes or moves does so at once.
+ * Applies pod changes to a few machines per frame, so that no frame takes long. Machines that
+ * appear, disappear or move are updated immediately.
  */
 export function usePaced(wanted: readonly VisiblePlace[]): readonly VisiblePlace[] {
   const [pace, setPace] = useState<StagedUpdate>({ wanted, present: wanted })
@@ -39,12 +45,15 @@ export function usePaced(wanted: readonly VisiblePlace[]): readonly VisiblePlace
   return present
 }
 
-/** Other news: of what is seen only that changes at once which can't wait. */
+/** Sets a new target state, and applies only the changes that must not be delayed. */
 export function follow({ present }: StagedUpdate, wanted: readonly VisiblePlace[]): StagedUpdate {
   return { wanted, present: advance(present, wanted, 0) }
 }
 
-/** What is wanted, but with the old pods of all changed places except so many. */
+/**
+ * Moves the rendered state toward `wanted` by updating the pods of at most `maxUpdates` changed
+ * machines. The other changed machines keep their old pods.
+ */
 export function advance(
   shown: readonly VisiblePlace[],
   wanted: readonly VisiblePlace[],

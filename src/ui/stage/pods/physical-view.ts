@@ -2,7 +2,11 @@ import type { Pod } from '../../../api/generated/core-v1'
 import type { PhysicalPod } from '../../../lab/state'
 import type { PodView } from '../../kinds/pod/state'
 
-/** How a pod stands on its machine, whatever the API says; without `real` the machine has none. */
+/**
+ * Returns a pod's state on its machine for the X-ray, which may differ from what the API reports.
+ * `reported` is undefined if the API has no such pod, and `actual` is undefined if the machine has
+ * none.
+ */
 export function physicalView(told: PodView | undefined, real: PhysicalPod | undefined): PodView {
   if (!real) return absent(told!)
   const { running, containers } = real
@@ -42,7 +46,7 @@ function absent(told: PodView): PodView {
   }
 }
 
-/** What the machine knows of a pod of its own, in the shape of an object. */
+/** Builds a minimal Pod object for a pod that exists on a machine but not in the API. */
 export function machineOnlyPod({ uid, namespace, name, ip }: PhysicalPod, machine: string): Pod {
   return {
     apiVersion: 'v1',

@@ -16,45 +16,58 @@ import { Slots } from '../layout/slots'
 import { machineOnlyPod, physicalView } from './physical-view'
 import { type RevisionMark, type RevisionMarks, revisionMarks, templateOf } from './pod-revisions'
 
-/** The place of pods that have no node. */
+/** The place id of the waiting area, which holds the pods that are not bound to a node. */
 export const WAITING = 'waiting'
-/** With more pods than this nothing travels or fades: it would tell nothing and cost much. */
+/**
+ * Above this number of pods, cells don't slide or fade: the animations would be expensive and
+ * impossible to follow.
+ */
 export const MOVING_PODS_MAX = 150
 
-/** A pod as the stage shows it. */
+/** A pod with the derived state that the stage needs to draw it. */
 export interface BoardPod {
   readonly key: string
   readonly pod: Pod
   readonly view: PodView
-  /** A machine, or the waiting area. */
+  /** Where the pod is drawn: a machine id, or WAITING for the waiting area. */
   readonly place: string
-  /** What made it, as far as people tell such pods apart: a Deployment, not its ReplicaSets. */
+  /**
+   * The pod's workload as `namespace/name`, used to group pods: the Deployment rather than its
+   * ReplicaSet. For a bare pod, its own key.
+   */
   readonly owner: string
   readonly ownerName: string
-  /** The filter asks for it. */
+  /** True if the pod matches the user's filter. Other pods are dimmed. */
   readonly lit: boolean
-  /** Given while its workload has pods of several revisions. */
+  /** The pod's revision. Undefined unless its workload has pods of several revisions. */
   readonly revision?: RevisionMark
-  /** X-ray: only one side knows of it, or the two say different things. */
+  /**
+   * The X-ray's finding: the pod exists only in the API, exists only on the machine, or has
+   * different states in the two. Undefined if they agree or the X-ray is off.
+   */
   readonly truth?: 'api-only' | 'machine-only' | 'differs'
 }
 
-/** The pods at one place, by their numbers there. A new one with every change of it. */
+/**
+ * The pods on one machine or in the waiting area, sorted by slot. The object is replaced whenever
+ * one of them changes.
+ */
 export interface BoardPlace {
   readonly place: string
   readonly pods: readonly BoardPod[]
-  /** The number that each has, in the same order. */
+  /** The slot of each pod, in the same order as `pods`. */
   readonly slots: readonly number[]
 }
 
+/** All pods on the stage, indexed by place (a machine or the waiting area) and by key. */
 export interface Board {
   readonly places: ReadonlyMap<string, BoardPlace>
-  /** All of them, shown or behind a count. */
+  /** The total number of pods on the stage, including stacked pods. */
   readonly count: number
   pod(key: string): BoardPod | undefined
 }
 
-/** What is on the board; `get` does work for what changed since the last call alone. */
+/** A subscribable source of the pod index. `get` processes only the changes since its last call. */
 export interface PodBoard extends Source {
   get(): Board
 }
@@ -65,8 +78,8 @@ interface Seated {
 }
 
 /**
- * Every pod with its state and its place. Ten thousand pods of which five change cost as much as
- * five.
+ * Creates the incrementally updated index of all pods on the stage. An update costs in proportion
+ * to the changed pods and their machines, not to the total number of pods.
  */
 export function podBoard(session: Session, showSystem: boolean): PodBoard {
   const board = new Pods(session, showSystem)
@@ -181,7 +194,10 @@ class Pods {
     }
   }
 
-  /** What the machines have, while X-rayed. Only machines that changed are gone through again. */
+  /**
+   * Merges in the machines' actual pods while the X-ray is on. Does nothing unless some machine's
+   * pod list has changed.
+   */
   #takePhysical(): void {
     const machines = useXray.getState().on ? this.#session.lab.get()?.machines : undefined
     const before = this.#physical
@@ -309,7 +325,10 @@ class Pods {
   }
 }
 
-/** The components of a master are shown as such, not as pods. */
+/**
+ * Returns whether a pod is a control plane static pod. The stage shows these as components of their
+ * master, not as pods.
+ */
 function isStatic({ namespace, name }: PhysicalPod, machine: string): boolean {
   return namespace === 'kube-system' && name.endsWith(`-${machine}`)
 }

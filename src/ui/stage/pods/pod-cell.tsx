@@ -17,15 +17,24 @@ import { PodSign } from './pod-sign'
 
 interface Props {
   readonly cell: Cell
-  /** How many times smaller what is inside is drawn, so that more has room; 1 unless in detail. */
+  /**
+   * The detail factor: how many times smaller the content is drawn, so that more fits. 1 below the
+   * detail zoom level.
+   */
   readonly detail: number
-  /** Where it lies in the grid that it is in; without one it is placed, and travels. */
+  /**
+   * The cell's CSS `grid-area`. If undefined, the cell is positioned with a transform, and its
+   * moves are animated.
+   */
   readonly area?: string
-  /** The next deadline of its own, where the API tells none. */
+  /** The pod's next deadline from the lab, used if the API shows no countdown. */
   readonly timer?: LabTimer
 }
 
-/** What selecting this cell selects: what only a machine knows is called by its plain name. */
+/**
+ * Returns the subject that a pod cell selects. Strips the `@machine` suffix from the key of a pod
+ * that exists only on a machine.
+ */
 export function podSubject(key: string): Subject {
   const end = key.indexOf('@')
   return { kind: 'pod', key: end < 0 ? key : key.slice(0, end) }
@@ -35,7 +44,10 @@ export function podTitle({ pod: { metadata }, view }: BoardPod): string {
   return `${metadata.namespace}/${metadata.name}\n${view.word}: ${view.sentence}`
 }
 
-/** One pod as a cell. It stays the same element when the pod is bound, and so travels to its node. */
+/**
+ * The cell of a single pod. The DOM element is reused when the pod is bound, so that it slides from
+ * the waiting area to its node.
+ */
 export const PodCell = memo(function PodCell({ cell, detail, area, timer }: Props) {
   const entry = cell.pods[0]!
   const { pod, view, lit, truth } = entry
@@ -88,7 +100,7 @@ export function cellStyle({ rect, scale }: Cell, area?: string): CSSProperties {
   }
 }
 
-/** The state's sign, the name, and on large cells the state's word. */
+/** The content of a pod cell: the state icon and the name, plus a status line on large cells. */
 function PodLabel({ entry, timer, cell }: LabelProps) {
   const { pod, view, revision } = entry
   const { size } = cell
@@ -121,7 +133,10 @@ function PodLabel({ entry, timer, cell }: LabelProps) {
   )
 }
 
-/** The state, and what runs where there is room: a rollout is seen by its new images. */
+/**
+ * Returns a pod's status line: its state, followed by its images if they fit, so that a rollout is
+ * visible.
+ */
 function wordsOf({ pod, view }: BoardPod, room: number): string {
   const words = `${view.word} · ${shortImages(pod)}`
   return widthOf(words, WORD.weight) * WORD.size <= room ? words : view.word

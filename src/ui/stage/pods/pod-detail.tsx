@@ -8,7 +8,10 @@ import { RevisionTag } from '../../marks/revision-tag'
 import { Sign, type SignName } from '../../marks/sign'
 import type { BoardPod } from './pod-board'
 
-/** A pod in detail: its state in words and every container with state, restarts and probes. */
+/**
+ * The content of a pod cell at the detail zoom level: the pod's status, and each container's state,
+ * restarts and probes.
+ */
 export function PodDetail({ entry }: { readonly entry: BoardPod }) {
   const { pod, view } = entry
   const ip = podIp(pod)
@@ -33,7 +36,7 @@ export function PodDetail({ entry }: { readonly entry: BoardPod }) {
   )
 }
 
-/** What the same says as plain lines, to know the room that it needs. */
+/** Returns the content of `PodDetail` as plain text lines, for measuring the space it needs. */
 export function podDetailLines(entry: BoardPod): readonly string[] {
   const { pod, view } = entry
   return [

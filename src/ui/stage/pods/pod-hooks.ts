@@ -6,7 +6,10 @@ import { derive } from '../../session/derive'
 import { useObject, useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 
-/** A pod and how it stands; renders again only when one of the two changes. */
+/**
+ * Returns a pod and its display state, and re-renders only when the pod or its node's readiness
+ * changes. Undefined if the pod doesn't exist.
+ */
 export function usePodView(key: string): { readonly pod: Pod; readonly view: PodView } | undefined {
   const session = useSession()
   const { cluster } = session

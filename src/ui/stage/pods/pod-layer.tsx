@@ -15,7 +15,7 @@ import { StillPods } from './still-pods'
 
 const FADE_MS = 220
 
-/** The pods of what is there in full, each a cell in its place. */
+/** Renders the pod cells of all mounted machines and of the waiting area. */
 export function PodLayer({ shown }: { readonly shown: Shown }) {
   const cells = useCells()
   const visible = useMemo(() => placesIn(cells, shown), [cells, shown])
@@ -31,7 +31,7 @@ export function PodLayer({ shown }: { readonly shown: Shown }) {
   )
 }
 
-/** They stand still, and those of one machine after another are brought up to date. */
+/** Renders a large number of pods without animation, updating a few machines per frame. */
 function ManyPods({ visible, timers }: Omit<MovingProps, 'cells'>) {
   const places = usePaced(visible)
   const hasSheet = useHasSheet()
@@ -65,7 +65,10 @@ interface MovingProps {
   readonly timers: ReadonlyMap<string, LabTimer>
 }
 
-/** A pod that is bound travels to its node; one that has gone fades. */
+/**
+ * Renders a small number of pods with animation: a bound pod slides to its node, and a deleted pod
+ * fades out.
+ */
 function MovingPods({ cells, visible, timers }: MovingProps) {
   const all = useMemo(() => cellsIn(visible), [visible])
   const ghosts = useGhosts(cells, all)
@@ -100,13 +103,17 @@ function Moving({ cell, detail, timers }: VisibleCell & Pick<MovingProps, 'timer
   return <PodCell cell={cell} detail={detail} timer={timers.get(`pod:${cell.id}`)} />
 }
 
-/** In order of name: an element that changes its place in the page would start its life anew. */
+/**
+ * Returns all visible cells sorted by id. A stable order matters, because moving an element in the
+ * DOM would restart its transitions.
+ */
 function cellsIn(visible: readonly VisiblePlace[]): VisibleCell[] {
   return visible
     .flatMap(({ cells: { cells }, detail }) => cells.map((cell) => ({ cell, detail })))
     .sort((a, b) => (a.cell.id < b.cell.id ? -1 : 1))
 }
 
+/** The fading outline that a deleted pod leaves behind. */
 interface Ghost {
   readonly id: number
   readonly rect: Rect

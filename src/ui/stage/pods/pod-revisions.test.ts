@@ -46,7 +46,7 @@ function cluster() {
 }
 
 describe('revisionMarks', () => {
-  it('tells the pods of a Deployment apart for as long as there are two revisions', () => {
+  it('marks the pods of a Deployment only while it has pods of two revisions', () => {
     const { pods, replicaSets, textOf } = cluster()
     const [old, next] = [pod('a', 'ReplicaSet', 'r1'), pod('b', 'ReplicaSet', 'r2')]
     replicaSets.put(replicaSet('r1', 1))
@@ -66,7 +66,7 @@ describe('revisionMarks', () => {
     expect(textOf(next)).toBeUndefined()
   })
 
-  it('calls the pods of a StatefulSet new and old, as its status has it', () => {
+  it('marks the pods of a StatefulSet as new or old according to status.updateRevision', () => {
     const { pods, statefulSets, textOf } = cluster()
     const all = ['db-a', 'db-b'].map((hash) => pod(hash, 'StatefulSet', 's', hash))
     statefulSets.put({

@@ -5,33 +5,45 @@ import { type Derived, derive } from '../../session/derive'
 import { perSession } from '../../session/per-session'
 import type { Session } from '../../session/session'
 
-/** Which of several revisions a pod is of. */
+/** The badge that shows a pod's revision during a rollout. */
 export interface RevisionMark {
-  /** `v2`; `new` or `old` where revisions have no numbers that the page knows. */
+  /**
+   * The badge's text: `v2` for a Deployment, or `new` or `old` for workloads whose revision numbers
+   * the page doesn't have.
+   */
   readonly text: string
-  /** Pods are being replaced by pods like this one. */
+  /** True for the revision that the workload is rolling out to. */
   readonly latest: boolean
 }
 
-/** By what `templateOf` answers; holds only workloads that have pods of several revisions. */
+/**
+ * Revision badges, keyed by `templateOf(pod)`. Contains only workloads that have pods of several
+ * revisions.
+ */
 export type RevisionMarks = ReadonlyMap<string, RevisionMark>
 
-/** What pods that were made from one template have in common. */
+/**
+ * Returns an id shared by all pods created from the same template: the controller's UID and the
+ * `controller-revision-hash` label. '' for a bare pod.
+ */
 export function templateOf(pod: Pod): string {
   const owner = controllerOf(pod)
   return owner ? `${owner.uid} ${pod.metadata.labels?.['controller-revision-hash'] ?? ''}` : ''
 }
 
-/** The marks of all pods that are to be told apart now: during a rollout, else none. */
+/** Derives the revision badges of a session's pods. Empty unless a rollout is in progress. */
 export const revisionMarks = perSession(followTemplates)
 
 interface Template {
   count: number
-  /** When the newest of its pods was created. */
+  /** The creation timestamp of the template's newest pod. */
   newest: string
 }
 
-/** Of ten thousand pods only those that changed are looked at again. */
+/**
+ * Counts pods per template and derives their revision badges. Each update processes only the pods
+ * that changed.
+ */
 function followTemplates({ cluster }: Session): Derived<RevisionMarks> {
   const { pods, replicaSets, statefulSets } = cluster
   const byPod = new Map<string, string>()
@@ -85,7 +97,7 @@ function sameMarks(a: RevisionMarks, b: RevisionMarks): boolean {
 
 type Marked = readonly (readonly [template: string, mark: RevisionMark])[]
 
-/** The ReplicaSets of one Deployment are its revisions. */
+/** Builds the revision badges of Deployments, where each ReplicaSet is one revision. */
 function marksOfReplicaSets(
   sets: readonly KubeObject[],
   templates: ReadonlyMap<string, Template>,
@@ -108,7 +120,11 @@ function marksOfReplicaSets(
   })
 }
 
-/** Of a StatefulSet or DaemonSet a pod tells the revision by a hash; StatefulSets name the latest. */
+/**
+ * Builds the revision badges of StatefulSets and DaemonSets from their pods'
+ * `controller-revision-hash`. The latest revision is a StatefulSet's `status.updateRevision`, or
+ * else the revision with the newest pod.
+ */
 function marksOfHashes(
   statefulSets: readonly {
     metadata: KubeObject['metadata']

@@ -10,12 +10,15 @@ import type { BoardPod } from './pod-board'
 
 interface Props {
   readonly entry: BoardPod
-  /** A deadline that only the lab knows. */
+  /** A deadline of the pod that is available only from the lab, not from the API. */
   readonly timer?: LabTimer
   readonly size: number
 }
 
-/** A pod's state as a sign: a ring fills while its image comes, or empties towards a deadline. */
+/**
+ * The icon of a pod's state. It becomes a ring that fills during an image pull, or empties as a
+ * deadline approaches.
+ */
 export function PodSign({ entry, timer, size }: Props) {
   const { view } = entry
   if (view.countdown) return <CountdownRing view={view} countdown={view.countdown} />
@@ -31,10 +34,13 @@ export function PodSign({ entry, timer, size }: Props) {
 }
 
 const STEPS = 40
-/** Of the ring, what is filled before a first byte has come. */
+/** The minimum fill of the pull ring, shown before the first byte arrives. */
 const BEGUN = 0.06
 
-/** While an image is pulled the ring shows how much of it has come; then how many containers run. */
+/**
+ * Shows the progress of a pod's image pull as a ring. After the pull, shows the regular icon, which
+ * tracks how many containers are running.
+ */
 function PullRing({ entry, size }: { readonly entry: BoardPod; readonly size: number }) {
   const { lab } = useSession()
   const { pod, view, place } = entry
@@ -55,13 +61,19 @@ function PullRing({ entry, size }: { readonly entry: BoardPod; readonly size: nu
   return <ProgressRing part={Math.max(BEGUN, pulled)} size={size} />
 }
 
-/** A registry that is silent may never send the rest. */
+/**
+ * Returns the progress of an image pull, from 0 to 1. A pull from an unresponsive registry has no
+ * end time and stays at 0.
+ */
 function partOf({ startedAt, endsAt }: PullState, time: number): number {
   if (endsAt === undefined) return 0
   return Math.min(1, Math.max(0, (time - startedAt) / Math.max(1, endsAt - startedAt)))
 }
 
-/** `nginx:1.27` is `docker.io/library/nginx:1.27` in full. */
+/**
+ * Compares an image name from a pod spec with a fully qualified one: `nginx:1.27` matches
+ * `docker.io/library/nginx:1.27`.
+ */
 function sameImage(short: string, full: string): boolean {
   return full === short || full.endsWith(`/${short}`)
 }

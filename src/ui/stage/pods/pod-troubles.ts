@@ -11,7 +11,10 @@ export type Trouble = keyof Troubles
 
 export interface PodTroubles {
   readonly counts: Troubles
-  /** `namespace/name` of each Deployment (or other owner) with a pod in trouble: the worst of it. */
+  /**
+   * The most severe pod problem of each Deployment or other owner that has one, keyed by
+   * `namespace/name`.
+   */
   readonly owners: { readonly [owner: string]: Trouble }
 }
 
@@ -63,7 +66,10 @@ function ownerOf(pod: Pod): string {
   return `${pod.metadata.namespace}/${name}`
 }
 
-/** A node that is lost is told of by itself, and not by each of its pods. */
+/**
+ * Classifies a pod's problem. Undefined for healthy pods and system pods. Ignores node readiness,
+ * because a lost node is reported once rather than for each of its pods.
+ */
 function troubleOf(pod: Pod): Trouble | undefined {
   if (isSystemNamespace(pod.metadata.namespace)) return undefined
   const { state, word, restarts } = podView(pod, { nodeReady: 'True' })

@@ -5,21 +5,23 @@ import { useTheme } from '../../base/theme/theme'
 import { SIGNS, STROKE } from '../../marks/sign'
 import { useCells } from '../stage-context'
 
-/** The sheets that were made, by theme, as addresses of pictures. */
+/** The generated sprite sheets, as data URLs keyed by theme. */
 const useSheets = pageStore<{ readonly [theme: string]: string }>(() => ({}))
 
-/** Whether signs can be shown as parts of the sheet. */
+/** Returns whether the sprite sheet for the current theme is ready. */
 export function useHasSheet(): boolean {
   const theme = useTheme()
   return useSheets((sheets) => sheets[theme] !== undefined)
 }
 
-/** From so many pods on the sheet is there, which is before it is needed. */
+/**
+ * The sprite sheet is generated at this number of pods, so that it is ready before it is needed.
+ */
 const PODS_MIN = 75
 
 /**
- * One picture with every sign in every tone. The browser goes through each drawing on the page in
- * every frame, but through parts of a picture only when they change.
+ * Generates a sprite sheet with every pod icon in every color. The browser processes each inline
+ * SVG in every frame, but a background image only when it changes.
  */
 export function SignSheet() {
   const theme = useTheme()
@@ -29,7 +31,7 @@ export function SignSheet() {
   return isNeeded ? <Drawings key={theme} theme={theme} /> : null
 }
 
-/** The signs as drawings that nobody sees, to be copied. */
+/** Renders the icons as hidden SVGs and copies them into the sprite sheet. */
 function Drawings({ theme }: { readonly theme: string }) {
   const frame = useRef<HTMLDivElement>(null)
   const palette = usePalette()
@@ -47,14 +49,17 @@ function Drawings({ theme }: { readonly theme: string }) {
   )
 }
 
-/** Units of a drawing's side, as Lucide has them. */
+/** The side length of a Lucide icon's `viewBox`. */
 const UNITS = 24
-/** Pixels of a sign on the sheet: it is shown smaller, in detail and on fine screens too. */
+/**
+ * The side length of an icon in the sprite sheet, in pixels. It is large enough for the detail zoom
+ * level and for high-DPI screens.
+ */
 const SIDE = 64
-/** The sheet's rows, as sign.css has them. */
+/** The rows of the sprite sheet. The order must match sign.css. */
 const TONES = ['green', 'blue', 'amber', 'red', 'grey'] as const satisfies (keyof Palette)[]
 
-/** The lines of a drawing. The signs are made of paths and circles only. */
+/** Converts an SVG icon to a `Path2D`. The icons consist only of paths and circles. */
 function pathOf(svg: SVGSVGElement): Path2D {
   const all = new Path2D()
   for (const { attributes } of svg.children) {
@@ -69,7 +74,10 @@ function pathOf(svg: SVGSVGElement): Path2D {
   return all
 }
 
-/** Pixels, not a drawing: that would be laid out and painted anew wherever it is seen. */
+/**
+ * Rasterizes the icons and returns a data URL. The sheet is a bitmap, because an SVG image would be
+ * laid out and painted again at each use.
+ */
 async function sheetOf(paths: readonly Path2D[], palette: Palette): Promise<string> {
   const canvas = new OffscreenCanvas(paths.length * SIDE, TONES.length * SIDE)
   const ctx = canvas.getContext('2d')!

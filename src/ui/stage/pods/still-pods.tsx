@@ -11,9 +11,9 @@ interface Props {
 }
 
 /**
- * The pods of one machine where there are too many for motion to tell anything. They lie in a grid
- * and not each at a place of its own: what the browser lays over everything else, it goes through
- * in every frame.
+ * Renders one machine's pods without animation, for clusters with many pods. The cells use a CSS
+ * grid rather than individual transforms, because the browser processes each positioned layer in
+ * every frame.
  */
 export const StillPods = memo(function StillPods({
   cells: { cells, grid },
@@ -44,7 +44,10 @@ export const StillPods = memo(function StillPods({
   )
 }, sameProps)
 
-/** Timers change with every moment; of one machine's pods they rarely do. */
+/**
+ * Compares the timers of this machine's pods only. The timer map changes constantly, but these
+ * entries rarely do.
+ */
 function sameProps(a: Props, b: Props): boolean {
   if (a.cells !== b.cells || a.detail !== b.detail) return false
   if (a.timers === b.timers) return true

@@ -13,17 +13,20 @@ import { useStackProps } from './stack-state'
 import { breakdown, type Count, wordsOf } from './stack-words'
 import { TallStack } from './tall-stack'
 
-/** What the bar of the states' shares needs. */
+/** The width reserved for the bar of state proportions, in pixels. */
 const SHARES = 20
 
 interface Props {
   readonly cell: Cell
   readonly detail: number
-  /** Where it lies in the grid that it is in. */
+  /** The cell's CSS `grid-area`. If undefined, the cell is positioned with a transform. */
   readonly area?: string
 }
 
-/** Several pods of one owner behind a count, with the state of the worst. It opens on a click. */
+/**
+ * The cell of a stack: several pods shown as a count, colored by the most severe state. Clicking it
+ * lists the pods.
+ */
 export const StackCell = memo(function StackCell({ cell, detail, area }: Props) {
   const { pods, name = '' } = cell
   const counts = breakdown(cell)
@@ -64,7 +67,10 @@ interface LabelProps {
   readonly counts: readonly Count[]
 }
 
-/** The worst state's sign, the name and the count; on large cells in words how many are in which state. */
+/**
+ * The content of a stack's cell: the icon of the most severe state, the name and the count. Large
+ * cells also list the count per state.
+ */
 function StackLabel({ cell, counts }: LabelProps) {
   const { pods, name, rect, size } = cell
   const revision = revisionOf(cell)
@@ -97,7 +103,7 @@ function StackLabel({ cell, counts }: LabelProps) {
   )
 }
 
-/** The states' shares as one bar. */
+/** A bar that shows the proportion of a stack's pods in each state. */
 function Shares({ counts, total }: { readonly counts: readonly Count[]; readonly total: number }) {
   return (
     <span className="stack-shares" aria-hidden>

@@ -13,11 +13,14 @@ import { TallStack } from './tall-stack'
 interface Props {
   readonly cell: Cell
   readonly counts: readonly Count[]
-  /** How many times smaller than usual the zoom allows it to be. */
+  /** The largest factor by which the content may shrink at the current zoom. */
   readonly most: number
 }
 
-/** A stack in detail: every pod by name where there is room, else as at other times, or in numbers. */
+/**
+ * The content of a stack at the detail zoom level. Lists every pod by name if the names fit.
+ * Otherwise shows a tall cell's squares, or the count per state.
+ */
 export function StackDetail({ cell, counts, most }: Props) {
   const { pods, rect, name = '' } = cell
   const revision = revisionOf(cell)
@@ -58,7 +61,10 @@ export function StackDetail({ cell, counts, most }: Props) {
   )
 }
 
-/** Of pods with one owner only the end differs. */
+/**
+ * Returns a pod's name within a stack. Pods of one owner differ only in their suffix, so only the
+ * suffix is used.
+ */
 function nameIn(stack: string, { pod }: BoardPod): string {
   const { tail } = shortName(pod)
   return stack === '' || tail === '' ? podName(pod) : tail.slice(1)
@@ -66,11 +72,11 @@ function nameIn(stack: string, { pod }: BoardPod): string {
 
 interface Table {
   readonly columns: number
-  /** Each row as one line, with room for the signs. */
+  /** One sample line per row, used for measuring. Includes space for the icons. */
   readonly rows: readonly string[]
 }
 
-/** The names side by side and below each other, so that they can be as large as possible. */
+/** Chooses the number of columns in which the pod names can be drawn largest. */
 function tableOf(names: readonly string[], room: Cell['rect']): Table {
   const widths = names.map((name) => textSize([name]).width)
   const widest = names[widths.indexOf(Math.max(...widths))]

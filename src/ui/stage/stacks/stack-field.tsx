@@ -11,17 +11,21 @@ import { podSubject, podTitle } from '../pods/pod-cell'
 interface Props {
   readonly pods: readonly BoardPod[]
   readonly squares: FineGrid
-  /** Stage pixels. */
+  /** The size of the canvas, in stage pixels. */
   readonly width: number
   readonly height: number
 }
 
-/** Canvas pixels for one of the stage: sharp where pods have no names yet. */
+/**
+ * Canvas pixels per stage pixel: enough to stay sharp up to the zoom at which pods are listed by
+ * name.
+ */
 const RATIO = 2
 
 /**
- * Every pod of a stack as a square with its sign, which stays in its place while the pod lives. The
- * mouse can have each of them; the keyboard has the list that the stack opens.
+ * Paints each pod of a stack as a square with its state icon. A pod keeps its square as other pods
+ * come and go. Squares respond to the mouse; keyboard users reach the pods through the stack's
+ * list.
  */
 export function StackField({ pods, squares, width, height }: Props) {
   const canvas = useRef<HTMLCanvasElement>(null)

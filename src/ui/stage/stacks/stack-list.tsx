@@ -14,10 +14,10 @@ import { breakdown, wordsOf } from './stack-words'
 
 const WIDTH = 320
 const MARGIN = 8
-/** Two columns within the paddings. */
+/** The width available for a pod's name in one of the list's two columns. */
 const NAME_ROOM = (WIDTH - 2 - 16 - 6) / 2 - CELL_LOOKS.slim.beside
 
-/** The pods of the stack that was opened, one by one, beside it. */
+/** The popover that lists the pods of the open stack, next to its cell. */
 export function StackList() {
   const open = useStacks((state) => state.open)
   const show = useStacks((state) => state.show)

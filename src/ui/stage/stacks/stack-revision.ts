@@ -1,7 +1,10 @@
 import type { Cell } from '../pods/cell-book'
 import type { RevisionMark } from '../pods/pod-revisions'
 
-/** The revision that all pods of a stack have, while their workload has several. */
+/**
+ * Returns the revision shared by a stack's pods. Undefined for the overflow stack, or if the
+ * workload has only one revision.
+ */
 export function revisionOf({ pods, name }: Cell): RevisionMark | undefined {
   return name === '' ? undefined : pods[0]?.revision
 }

@@ -2,10 +2,10 @@ import type { MouseEvent } from 'react'
 import { sessionStore } from '../../base/stores'
 import type { Cell } from '../pods/cell-book'
 
-/** The stack whose pods are listed one by one. */
+/** The stack whose pod list is open. */
 interface OpenStack {
   readonly id: string
-  /** Page pixels: the cell that was clicked. */
+  /** The bounding box of the clicked cell, in client coordinates. */
   readonly box: DOMRect
   readonly opener: HTMLElement
 }
@@ -19,7 +19,7 @@ export const useStacks = sessionStore<StackState>((set) => ({
   show: (open) => set({ open }),
 }))
 
-/** What a stack needs to be focused and opened. */
+/** Returns the props that make a stack's cell focusable and open its pod list on click. */
 export function useStackProps({ id }: Cell) {
   const show = useStacks((state) => state.show)
   const expanded = useStacks((state) => state.open?.id === id)

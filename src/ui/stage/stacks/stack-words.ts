@@ -2,7 +2,10 @@ import { BY_SEVERITY, type PodState } from '../../kinds/pod/state'
 import { stateWords } from '../../marks/state-words'
 import type { Cell } from '../pods/cell-book'
 
-/** What is running in a stack is told apart by whether it is ready. */
+/**
+ * The labels of pod states in a stack. A running pod is labeled "not ready", to distinguish it from
+ * the ready ones.
+ */
 export const STATE_WORDS: typeof stateWords = { ...stateWords, running: 'not ready' }
 
 export interface Count {
@@ -10,7 +13,7 @@ export interface Count {
   readonly count: number
 }
 
-/** How many pods of a stack are in each state, the most pressing first. */
+/** Counts a stack's pods by state, with the most severe state first. */
 export function breakdown({ pods }: Pick<Cell, 'pods'>): readonly Count[] {
   return BY_SEVERITY.map((state) => ({
     state,

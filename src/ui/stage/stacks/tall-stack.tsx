@@ -14,7 +14,10 @@ interface Props {
   readonly counts: readonly Count[]
 }
 
-/** How many there are and, with room for it, in which states; below that each of them. */
+/**
+ * The content of a tall stack cell: a header with the pod count and, if it fits, the count per
+ * state, above one square per pod.
+ */
 export function TallStack({ cell, counts }: Props) {
   const { pods, name, rect, squares } = cell
   const revision = revisionOf(cell)
