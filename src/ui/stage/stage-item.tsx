@@ -9,26 +9,29 @@ interface ItemProps extends ComponentProps<'div'> {
 }
 
 /**
- * A thing on the stage that can be selected, focused and acted upon. A `div`, because machines hold
- * more than a button element may.
+ * An item on the stage that can be selected and focused, and has a context menu. It is a `div`
+ * because machine cards hold content that a `button` element may not contain.
  */
 export function StageItem({ subject, tabIndex: _, ...rest }: ItemProps) {
   const { tabIndex, ...props } = useItemProps(subject)
-  // biome-ignore lint/a11y/useSemanticElements: see above
+  // biome-ignore lint/a11y/useSemanticElements: a button element may not contain a card's content
   return <div {...rest} {...props} role="button" tabIndex={tabIndex} />
 }
 
 interface ButtonProps extends ComponentProps<'button'> {
-  /** Tells it from everything else on the stage. */
+  /** An id that is unique among the buttons on the stage. */
   readonly id: string
 }
 
-/** A button on the stage: the arrow keys reach it like everything else there. */
+/** A button on the stage that takes part in arrow key navigation, like a `StageItem`. */
 export function StageButton({ id, ...rest }: ButtonProps) {
   return <button type="button" {...rest} {...useRovingProps(`button:${id}`)} />
 }
 
-/** Space opens the menu of what was reached by key; after a click it still pauses the clock. */
+/**
+ * Returns whether a key press opens the focused item's menu. Space does so only after keyboard
+ * focus; after a click it still pauses the simulation.
+ */
 export function opensMenu(event: KeyboardEvent<HTMLElement>): boolean {
   if (event.ctrlKey || event.metaKey || event.altKey) return false
   if (event.key === ' ') return !isFocusedByPointer()

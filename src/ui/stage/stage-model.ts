@@ -9,20 +9,23 @@ import type { Subject } from '../session/ui-state'
 import { CellBook } from './pods/cell-book'
 import { type PodBoard, podBoard, WAITING } from './pods/pod-board'
 
-/** What stands on the stage, without sizes or states: changes only when something comes or goes. */
+/**
+ * The ids of the machines, Services, Ingresses and Gateways on the stage, without sizes or states.
+ * Changes only when one is added or removed.
+ */
 export interface StageModel {
   readonly clients: readonly string[]
   readonly balancers: readonly string[]
   readonly masters: readonly string[]
-  /** Machines that hold nothing but an etcd member. */
+  /** The dedicated etcd machines. */
   readonly etcd: readonly string[]
   readonly workers: readonly string[]
   readonly services: readonly string[]
-  /** Where pods look names up; '' without such a Service. */
+  /** The key of the cluster DNS Service, or '' if it doesn't exist. */
   readonly dns: string
-  /** API paths of Ingresses and Gateways. */
+  /** The API paths of the Ingresses and Gateways. */
   readonly gates: readonly string[]
-  /** Zone of each worker, as pairs. */
+  /** The zone of each worker, or '' for none. */
   readonly zones: readonly (readonly [worker: string, zone: string])[]
 }
 
@@ -32,20 +35,23 @@ export interface StageViews {
   readonly model: Derived<StageModel>
   readonly board: PodBoard
   readonly book: CellBook
-  /** Rows of pods that masters need room for: 0 to 2. */
+  /** The number of pod rows that master cards need, from 0 to 2. */
   readonly masterLines: Derived<number>
-  /** Keys of the pods that wait for a node, oldest first. */
+  /** The keys of the unscheduled pods, oldest first. */
   readonly waiting: Derived<readonly string[]>
 }
 
-/** What stands beside the Services: a path is that of an Ingress or a Gateway. */
+/**
+ * Returns the subject for a key of the Service row. A key that starts with `/` is the API path of
+ * an Ingress or Gateway.
+ */
 export const doorSubject = (key: string): Subject =>
   key.startsWith('/') ? { kind: 'object', key } : { kind: 'service', key }
 
-/** The Service of the cluster's name servers, as every pod's `/etc/resolv.conf` has it. */
+/** The cluster DNS Service, whose IP is the name server in pods' `/etc/resolv.conf`. */
 const DNS_SERVICE = 'kube-system/kube-dns'
 
-/** `master-2` before `master-10`. */
+/** Compares machine ids numerically, so that `master-2` sorts before `master-10`. */
 function byNumber(a: string, b: string): number {
   const split = (id: string) => /^(.*?)(\d*)$/.exec(id)!
   const [, nameA, numberA] = split(a)
@@ -54,14 +60,17 @@ function byNumber(a: string, b: string): number {
   return Number(numberA) - Number(numberB)
 }
 
-/** A newcomer comes last, so that what is there stays in its place. */
+/**
+ * Compares objects by creation time, oldest first, so that a new object doesn't move the existing
+ * cards.
+ */
 export function byAge(a: KubeObject, b: KubeObject): number {
   const [one = '', other = ''] = [a.metadata.creationTimestamp, b.metadata.creationTimestamp]
   if (one !== other) return one < other ? -1 : 1
   return keyOf(a) < keyOf(b) ? -1 : 1
 }
 
-/** Pods side by side under a master's components, at least. */
+/** The minimum number of pods that fit in one row on a master card. */
 const MASTER_ROW = 2
 const MASTER_ROWS_MAX = 2
 
@@ -140,7 +149,10 @@ function machinesOf(machines: readonly MachineState[]): MachinesModel {
   }
 }
 
-/** Machines come and go seldom, and are told of ten times a second. */
+/**
+ * Returns whether the set of machines is unchanged. The lab publishes the machines ten times a
+ * second, but they are rarely added or removed.
+ */
 function sameMachines(
   { balancers, masters, etcd, workers }: MachinesModel,
   machines: readonly MachineState[],
@@ -150,7 +162,10 @@ function sameMachines(
   return now.length === known.size && now.every((m) => known.has(m.id))
 }
 
-/** `default/kubernetes` is the cluster's own, though it lives in `default`. */
+/**
+ * Returns whether a Service is shown. `default/kubernetes` counts as a system Service, although it
+ * is in `default`.
+ */
 function isServiceShown(
   service: Service,
   visible: (namespace: string | undefined) => boolean,

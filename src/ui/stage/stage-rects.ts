@@ -5,10 +5,15 @@ import { cellsOf, type Places } from './stage-context'
 import { doorSubject } from './stage-model'
 import { subjectId } from './surface/places'
 
-/** The part of a card that its name is on: from there the arrows look. */
+/**
+ * The height of a card's header. Arrow key navigation measures distances from the header, not from
+ * the whole card.
+ */
 const CARD_HEAD = 40
 
-/** Where everything is that can be focused, by its id. */
+/**
+ * Returns the rectangles of all focusable items in the machines arrangement, keyed by subject id.
+ */
 export function stageRects(places: Places): ReadonlyMap<string, Rect> {
   const { layout, model } = places
   const rects = new Map<string, Rect>()
@@ -24,7 +29,7 @@ export function stageRects(places: Places): ReadonlyMap<string, Rect> {
   if (layout.provider) rects.set('provider:cloud', layout.provider)
   if (layout.curtain) rects.set('button:curtain', layout.curtain)
   for (const [key, rect] of layout.services) rects.set(subjectId(doorSubject(key)), rect)
-  // Which Deployments have room, and where, only their row knows.
+  // The stage layout has no positions for Deployment chips, so read them from the DOM.
   for (const element of document.querySelectorAll<HTMLElement>('.workloads > [data-subject]')) {
     const { x, y } = layout.workloads
     const { offsetLeft, offsetWidth: width, offsetHeight: height } = element
@@ -33,7 +38,10 @@ export function stageRects(places: Places): ReadonlyMap<string, Rect> {
   return rects
 }
 
-/** Where something is on the stage; a pod behind a count is where its count is. */
+/**
+ * Returns a subject's rectangle in the machines arrangement. A stacked pod gets the rectangle of
+ * its stack. Undefined if the subject is not on the stage.
+ */
 export function stageRectOf(places: Places, subject: Subject): Rect | undefined {
   const { layout, model } = places
   switch (subject.kind) {

@@ -34,8 +34,8 @@ const TONES: { readonly [tone in ClusterStatus['tone']]: string } = {
 }
 
 /**
- * The cluster in one sentence, always in the same place, so that nothing moves when it changes. The
- * narrator tells a screen reader of the changes.
+ * Summarizes the cluster's health in one sentence, in a fixed position so that changes don't shift
+ * the layout. It is not a live region, because the narrator announces changes to screen readers.
  */
 export function StatusLine() {
   const session = useSession()
@@ -77,7 +77,10 @@ export function StatusLine() {
   )
 }
 
-/** Requests go on while their panel is closed: how they fare, and the way back to it. */
+/**
+ * A chip that shows the results of continuous test traffic while the connection test panel is
+ * closed. Clicking it reopens the panel.
+ */
 function TrafficSign() {
   const { lab } = useSession()
   const isOpen = useConnectionTest((state) => state.isOpen)

@@ -15,7 +15,7 @@ const DIRECTIONS: { readonly [key: string]: Direction } = {
 }
 
 interface Parts {
-  /** What holds everything on the stage. */
+  /** The element that contains everything on the stage. */
   readonly frame: RefObject<HTMLElement | null>
   readonly painted?: RefObject<PaintedStage | null>
   readonly places: SurfacePlaces
@@ -23,12 +23,15 @@ interface Parts {
   readonly show: SurfaceView['show']
 }
 
-/** What has just come into the window gets this many frames to be drawn. */
+/**
+ * The number of frames to wait for an item that was just panned into view to be mounted, so that it
+ * can be focused.
+ */
 const TRIES = 60
 
 /**
- * Arrow keys go from thing to thing. Pressed where nobody types and nothing else wants them, the
- * first of them brings the focus to the stage.
+ * Moves focus between stage items with the arrow keys. If focus is outside the stage, and not in a
+ * text field or a widget that uses arrow keys, the first press moves it to the stage.
  */
 export function useArrowKeys({ frame, painted, places, room, show }: Parts): void {
   const { getViewport } = useReactFlow()
@@ -83,11 +86,14 @@ function idOf(target: EventTarget | null): string {
 const ARROWED =
   '[role="tablist"], [role="slider"], [role="separator"], [role="listbox"], [role="radiogroup"], [role="grid"], [role="treegrid"], [role="tree"]'
 
-/** Whether an arrow key does something where it is pressed: moves in a widget, or scrolls text. */
+/**
+ * Returns whether the target already uses the arrow key, to navigate within a widget or to scroll.
+ */
 function wantsArrows(target: EventTarget | null, direction: Direction): boolean {
   if (!(target instanceof Element)) return false
   if (target.closest(ARROWED)) return true
-  // Nothing has the focus, but the last click may have been on text that scrolls.
+  // If no element has focus, the browser scrolls the area that was clicked last, so check that
+  // area.
   const clicked = target === document.body ? getSelection()?.anchorNode?.parentElement : target
   const isDown = direction === 'up' || direction === 'down'
   for (let at = clicked; at && at !== document.body; at = at.parentElement) {

@@ -1,6 +1,6 @@
 import type { Point, Rect } from '../../base/rect'
 
-/** The smallest rectangle around some points. */
+/** Returns the bounding box of the points. */
 export function boundsOf(points: readonly Point[]): Rect {
   const xs = points.map((point) => point.x)
   const ys = points.map((point) => point.y)

@@ -2,7 +2,10 @@ import { useReactFlow } from '@xyflow/react'
 import { type RefObject, useEffect } from 'react'
 import { type SurfaceView, shiftInto } from './viewport'
 
-/** Pans so far that what has got the focus is seen; the browser would scroll what must not scroll. */
+/**
+ * Pans the stage so that a newly focused item is visible. Also undoes the browser's own
+ * scroll-into-view, which would scroll containers that must stay in place.
+ */
 export function useBringIntoView(
   frame: RefObject<HTMLElement | null>,
   show: SurfaceView['show'],

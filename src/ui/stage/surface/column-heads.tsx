@@ -9,12 +9,15 @@ export interface ColumnHead {
   readonly rect: Rect
 }
 
-/** Pixels, as column-heads.css has it. */
+/** The height of the column headers, in pixels. Must match column-heads.css. */
 const HEIGHT = 30
-/** Letters of the window: smaller ones can't be read, however far the stage is. */
+/**
+ * The minimum font size of the column headers in screen pixels, which keeps them readable at any
+ * zoom.
+ */
 const TEXT_MIN = 10
 
-/** What the columns of an arrangement hold. It stays in view while the stage is scrolled. */
+/** The column headers of an arrangement. They stay at the top while the stage scrolls. */
 export function ColumnHeads({ heads }: { readonly heads: readonly ColumnHead[] }) {
   const row = useRef<HTMLDivElement>(null)
   const store = useStoreApi()

@@ -1,6 +1,9 @@
 import { type RefObject, useLayoutEffect, useState } from 'react'
 
-/** The size of an element's content in pixels, followed as it changes. */
+/**
+ * Returns an element's client size in pixels, and re-renders when it changes. Undefined until the
+ * element has a nonzero size.
+ */
 export function useElementSize(ref: RefObject<HTMLElement | null>) {
   const [size, setSize] = useState<{ readonly width: number; readonly height: number }>()
   useLayoutEffect(() => {

@@ -4,13 +4,16 @@ import type { SurfacePlaces } from './places'
 
 const WIDTH_MAX = 190
 const HEIGHT_MAX = 240
-/** A view at rest for so long gets a sharp frame. */
+/**
+ * The minimap's viewport frame is redrawn at its exact size once the viewport has been idle this
+ * long.
+ */
 const REST_MS = 140
 
 export interface MinimapSize {
   readonly width: number
   readonly height: number
-  /** Of its pixels for one of the stage. */
+  /** Minimap pixels per stage pixel. */
   readonly zoom: number
 }
 
@@ -23,11 +26,14 @@ export function minimapSize({
 }
 
 interface Props extends MinimapSize {
-  /** The picture. */
+  /** The image of the stage. */
   readonly children: ReactNode
 }
 
-/** A picture of the whole stage with a frame around what is seen; a click goes there. */
+/**
+ * Shows a small image of the whole stage, with a frame around the visible part. Clicking or
+ * dragging pans the stage there.
+ */
 export function Minimap({ width, height, zoom, children }: Props) {
   const store = useStoreApi()
   const { setViewport, getViewport } = useReactFlow()
@@ -59,7 +65,10 @@ export function Minimap({ width, height, zoom, children }: Props) {
     </div>
   )
 }
-/** While the view moves the frame is only stretched, which costs no layout of the page. */
+/**
+ * Keeps the minimap's frame in sync with the viewport. During a zoom the frame is only scaled with
+ * a transform, which triggers no page layout.
+ */
 function followView(
   frame: CSSStyleDeclaration,
   store: ReturnType<typeof useStoreApi>,

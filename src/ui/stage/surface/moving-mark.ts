@@ -6,8 +6,9 @@ import { restAt } from './zoom-level'
 const STILL_MS = 140
 
 /**
- * Marks the stage while it moves: what moves is then drawn once and shifted, not drawn anew. The
- * level follows a single step at once, and a longer movement when it has come to rest.
+ * Sets `data-moving` on the stage during a pan or zoom, so that the browser moves one cached layer
+ * instead of repainting. The zoom level updates immediately for a single step, and for a longer
+ * gesture once it ends.
  */
 export function useMovingMark(view: RefObject<HTMLElement | null>): void {
   const store = useStoreApi()
@@ -16,7 +17,7 @@ export function useMovingMark(view: RefObject<HTMLElement | null>): void {
     let before = store.getState().transform
     restAt(before[2])
     const unsubscribe = store.subscribe(({ transform }) => {
-      // React Flow also sets a view that is there already.
+      // React Flow also notifies subscribers when the transform is set to its current value.
       const isSame = transform.every((value, at) => value === before[at])
       before = transform
       if (isSame) return

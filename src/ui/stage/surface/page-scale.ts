@@ -4,8 +4,9 @@ const SCALE_MAX = 1.5
 const COMFORT_HEIGHT = 560
 
 /**
- * The zoom of a stage that scrolls. With few things on it, `comfort` pixels are wide enough for them,
- * and they are drawn larger as far as the window has room for several; with many it is the usual size.
+ * Returns the initial zoom of a scrolling stage. A stage with few items passes `comfortWidth`, the
+ * width it needs, and is enlarged as far as the viewport allows. If `comfortWidth` is undefined,
+ * only presenter scaling applies.
  */
 export function pageScale(comfort: number | undefined, { width, height, type }: Room): number {
   if (comfort === undefined) return type

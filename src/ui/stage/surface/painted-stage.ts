@@ -1,13 +1,22 @@
 import type { MouseEvent } from 'react'
 import type { Rect } from '../../base/rect'
 
-/** A picture that stands for elements: it knows what is painted where. */
+/**
+ * An overview that replaces the stage's cards. It does its own hit testing and focus handling, so
+ * the surface forwards input to it.
+ */
 export interface PaintedStage {
-  /** Whether it is seen in place of elements; else only a click beside them reaches it. */
+  /**
+   * True while the overview is shown instead of the cards. Otherwise it only handles clicks on the
+   * background.
+   */
   readonly isShown: boolean
-  /** It is as large as the window and scrolls in it: the view need not move to what is on it. */
+  /**
+   * True if the overview fills the viewport and scrolls by itself, so that the surface need not pan
+   * to a focused item.
+   */
   readonly scrollsItself?: boolean
-  /** Everything on it that the arrow keys reach. */
+  /** Returns the rectangles of all items that the arrow keys can reach, keyed by subject id. */
   rects(): ReadonlyMap<string, Rect>
   focus(id: string): void
   click(event: MouseEvent): void

@@ -17,11 +17,11 @@ describe('neighbor', () => {
     ['down', 'below'],
     ['left', undefined],
     ['up', undefined],
-  ] as const)('goes %s to the nearest thing there', (direction, found) => {
+  ] as const)('moves %s to the nearest item', (direction, found) => {
     expect(neighbor(rects, 'here', direction)).toBe(found)
   })
 
-  it('does not take what is below and wider for something to the right', () => {
+  it('does not treat a wider item below as being to the right', () => {
     const column = new Map([
       ['pod', { x: 0, y: 0, width: 100, height: 10 }],
       ['master', { x: 0, y: 30, width: 120, height: 10 }],
@@ -30,7 +30,7 @@ describe('neighbor', () => {
     expect(neighbor(column, 'pod', 'down')).toBe('master')
   })
 
-  it('finds nothing from a place that is not there', () => {
+  it('returns undefined if the starting item does not exist', () => {
     expect(neighbor(rects, 'gone', 'right')).toBeUndefined()
   })
 })

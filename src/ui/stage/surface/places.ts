@@ -1,27 +1,33 @@
 import { centre, type Rect } from '../../base/rect'
 import type { Subject } from '../../session/ui-state'
 
-/** What an arrangement tells the surface of itself, in stage pixels. */
+/** The size and item positions that an arrangement passes to the surface, in stage pixels. */
 export interface SurfacePlaces {
   readonly width: number
   readonly height: number
-  /** Window pixels for one of the stage's, when it is shown whole or as wide as the window. */
+  /**
+   * The initial zoom, at which the whole stage or its full width is visible, in screen pixels per
+   * stage pixel.
+   */
   readonly scale: number
-  /** Everything that the arrow keys reach, by its `data-subject`. Worked out when asked. */
+  /**
+   * Returns the rectangles of all items that the arrow keys can reach, keyed by `data-subject`.
+   * Computed lazily.
+   */
   rects(): ReadonlyMap<string, Rect>
-  /** Where a thing is that is not reached under its own name, such as a pod behind a count. */
+  /** Returns a subject's rectangle even if it has no entry in `rects`, as with a pod in a stack. */
   rectOf?(subject: Subject): Rect | undefined
 }
 
-/** The part of the window that the stage has, in window pixels. */
+/** The size of the stage's frame on the page, in screen pixels. */
 export interface Room {
   readonly width: number
   readonly height: number
-  /** How many times larger a presenter's page is written. */
+  /** The factor by which presenter mode enlarges text. 1 outside presenter mode. */
   readonly type: number
 }
 
-/** `pod:default/web`: the id of a thing in the page. */
+/** Returns the id of a subject as used in `data-subject`, such as `pod:default/web`. */
 export function subjectId(subject: Subject): string {
   return `${subject.kind}:${subject.key}`
 }
@@ -29,8 +35,9 @@ export function subjectId(subject: Subject): string {
 export type Direction = 'left' | 'right' | 'up' | 'down'
 
 /**
- * The nearest thing in a direction, as the arrow keys want it; sideways distance counts double. What
- * stands above or below is not to the right for being a little wider.
+ * Returns the nearest item in a direction, for arrow key navigation. Sideways distance counts
+ * double, and an item above or below doesn't count as being to the right just because it is wider.
+ * Undefined if there is none.
  */
 export function neighbor<K>(
   rects: ReadonlyMap<K, Rect>,

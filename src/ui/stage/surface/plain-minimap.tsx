@@ -3,14 +3,20 @@ import { type Palette, usePalette } from '../../base/theme/palette'
 import { Minimap, minimapSize } from './minimap'
 import type { SurfacePlaces } from './places'
 
-/** Wires and buttons are too small to be seen. */
+/**
+ * Minimap colors by subject id prefix. Wires and buttons get the background color, since they are
+ * too small to see.
+ */
 const COLORS: readonly (readonly [prefix: string, color: keyof Palette])[] = [
   ['pod:', 'green'],
   ['wire:', 'stage'],
   ['button:', 'stage'],
 ]
 
-/** The places of all things on the stage, in small. */
+/**
+ * The minimap of the ownership and traffic arrangements, which paints each item as a plain
+ * rectangle.
+ */
 export function PlainMinimap({ places }: { readonly places: SurfacePlaces }) {
   const canvas = useRef<HTMLCanvasElement>(null)
   const palette = usePalette()

@@ -6,7 +6,7 @@ import { type Room, type SurfacePlaces, subjectId } from './places'
 import type { SurfaceView } from './viewport'
 import { levelOf } from './zoom-level'
 
-/** Text can be read from this zoom on. */
+/** The lowest zoom at which the stage's text is comfortably readable. */
 const ZOOM_READABLE = 1
 const EDGE = 24
 const TRAVEL_MS = 260
@@ -15,11 +15,16 @@ interface Parts {
   readonly places: SurfacePlaces
   readonly room: Room
   readonly show: SurfaceView['show']
-  /** Brings out what is folded away; answers whether it will come. */
+  /**
+   * Expands the collapsed group that contains a subject. Returns whether the subject will appear.
+   */
   bringOut?(subject: Subject): boolean
 }
 
-/** Moves the view so that a thing is seen and can be read. A view that shows it already stays. */
+/**
+ * Returns a function that pans and zooms until a subject is visible and readable. The viewport
+ * stays unchanged if it already is.
+ */
 export function useReveal({ places, room, show, bringOut }: Parts): (subject: Subject) => void {
   const { getViewport } = useReactFlow()
   const awaited = useRef<Subject>(undefined)

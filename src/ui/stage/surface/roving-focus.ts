@@ -1,13 +1,19 @@
 import { useEffect } from 'react'
 import { sessionStore } from '../../base/stores'
 
-/** Which thing of the stage the Tab key reaches; the arrows move it. */
+/**
+ * The roving tabindex state of the stage. One item is the tab stop, and the arrow keys change
+ * which.
+ */
 interface RovingState {
-  /** '' until something on the stage has had the focus, and when that has gone. */
+  /**
+   * The id of the item that had focus last. '' before any item has had focus, and after that item
+   * unmounts.
+   */
   readonly at: string
-  /** What had it and has gone, if only because the view changed: it may be there again. */
+  /** The id of a focused item that has unmounted. It may mount again, for example after a zoom. */
   readonly last: string
-  /** Where it begins, and where it returns when its thing goes. */
+  /** The id of the initial tab stop, which is also the fallback when the focused item unmounts. */
   readonly home: string
   moveTo(id: string): void
 }
@@ -23,12 +29,18 @@ export function setFocusHome(home: string): void {
   useRoving.setState({ home })
 }
 
-/** What the focus is on, or was, or begins with: the first of them that is there. */
+/**
+ * Returns the id of the item to focus: the current item if it exists, else the last one, else the
+ * initial tab stop.
+ */
 export function focusPlace({ at, last, home }: RovingState, has: (id: string) => boolean): string {
   return [at, last].find((id) => id !== '' && has(id)) ?? home
 }
 
-/** What makes a thing reachable by the Tab key. The surface moves the focus by arrow keys. */
+/**
+ * Returns the props that let a stage item take part in the roving tabindex. The surface handles the
+ * arrow keys.
+ */
 export function useRovingProps(id: string) {
   const reachable = useRoving(({ at, home }) => (at === '' ? home : at) === id)
   useEffect(

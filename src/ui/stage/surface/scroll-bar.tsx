@@ -2,8 +2,15 @@ import './scroll-bar.css'
 import { useReactFlow, useStoreApi } from '@xyflow/react'
 import { type PointerEvent, useEffect, useRef } from 'react'
 
-/** Where in a stage longer than the window one is. The wheel and the arrow keys scroll it too. */
-export function ScrollBar({ length }: { /** Stage pixels. */ readonly length: number }) {
+/**
+ * The vertical scroll bar of a stage that is taller than the viewport. The wheel and the arrow keys
+ * also scroll the stage.
+ */
+export function ScrollBar({
+  length,
+}: {
+  /** The stage's height, in stage pixels. */ readonly length: number
+}) {
   const store = useStoreApi()
   const { setViewport, getViewport } = useReactFlow()
   const track = useRef<HTMLDivElement>(null)

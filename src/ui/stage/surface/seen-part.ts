@@ -4,14 +4,20 @@ import type { Rect } from '../../base/rect'
 import type { SurfacePlaces } from './places'
 import { useRoving } from './roving-focus'
 
-/** Things this many window pixels beyond the window are drawn already. */
+/** Items within this many screen pixels of the viewport are rendered in advance. */
 const AHEAD = 400
-/** The window is followed in steps, so that scrolling draws anew now and then only. */
+/**
+ * The viewport's position is rounded to this many pixels, so that scrolling re-renders only
+ * occasionally.
+ */
 const STEP = 200
 
 export type IsNear = (rect: Rect) => boolean
 
-/** Whether a place is so near the window that it is worth drawing, or has the focus. */
+/**
+ * Returns a predicate for viewport culling. It is true for a rectangle that is near the viewport or
+ * touches the focused item.
+ */
 export function useIsNear(places: SurfacePlaces): IsNear {
   const seen = useStore(seenPart, sameRect)
   const kept = useRoving((state) => places.rects().get(state.at))

@@ -1,10 +1,10 @@
 import { readSetting } from '../../base/settings'
 import { savedStore } from '../../base/stores'
 
-/** How a person wants to look at the stage. Kept as settings. */
+/** The user's viewing preferences for the stage, persisted as settings. */
 interface StageOptions {
   readonly minimap: boolean
-  /** The stage moves to what is selected. */
+  /** True if the stage pans to each newly selected item. */
   readonly follow: boolean
   toggle(option: 'minimap' | 'follow'): void
 }

@@ -7,7 +7,7 @@ interface Props {
   readonly onFit: () => void
 }
 
-/** Where one is, and the way back, once the view was moved. */
+/** The minimap and the Fit button, shown after the user has panned or zoomed the stage. */
 export function StageTools({ minimap, onFit }: Props) {
   const isOpen = useStageOptions((state) => state.minimap)
   const toggle = useStageOptions((state) => state.toggle)

@@ -44,12 +44,14 @@ import { useLevel } from './zoom-level'
 
 interface FrameProps {
   readonly label: string
-  /** Pixels under the stage that something else needs. */
+  /**
+   * The height reserved below the stage for other content, such as the message legend, in pixels.
+   */
   readonly foot?: number
   children(room: Room): ReactNode
 }
 
-/** The stage's place on the page; what is in it needs to know how large that is. */
+/** The stage's container on the page. Measures itself and passes its size to `children`. */
 export function SurfaceFrame({ label, foot = 0, children }: FrameProps) {
   const frame = useRef<HTMLElement>(null)
   const size = useElementSize(frame)
@@ -73,26 +75,29 @@ export function SurfaceFrame({ label, foot = 0, children }: FrameProps) {
 interface SurfaceProps {
   readonly arrangement: Arrangement
   readonly room: Room
-  /** Must stay the same object as long as nothing moves. */
+  /** The arrangement's size and item positions. Must keep its identity until the layout changes. */
   readonly places: SurfacePlaces
-  /** The thing that the Tab key reaches first. */
+  /** The subject id of the initial tab stop. */
   readonly home: string
-  /** It may be longer than the window, and then scrolls like a page. */
+  /** True if the stage may be taller than the viewport, and then scrolls like a page. */
   readonly scrolls?: boolean
   readonly painted?: RefObject<PaintedStage | null>
   readonly style?: CSSProperties
-  /** The whole stage in small; absent while all of it is seen. */
+  /** The minimap. Undefined while the whole stage is visible. */
   readonly minimap?: ReactNode
-  /** Under all that is on the stage, in window pixels. */
+  /** Content drawn below everything on the stage, in screen pixels. */
   readonly backdrop?: ReactNode
-  /** Over it, in window pixels. */
+  /** Content drawn above everything on the stage, in screen pixels. */
   readonly overlay?: ReactNode
-  /** What is on the stage, in stage pixels: it moves and grows with the view. */
+  /** The content of the stage, in stage pixels. It pans and zooms with the viewport. */
   readonly children: ReactNode
   bringOut?(subject: Subject): boolean
 }
 
-/** What every arrangement stands on: it is panned, zoomed, walked over by keys and sought on. */
+/**
+ * The base of every arrangement. Provides panning, zooming, keyboard navigation and revealing a
+ * subject.
+ */
 export function Surface(props: SurfaceProps) {
   const { arrangement, room, places, home, painted, scrolls = false, bringOut } = props
   const { api } = useSession()
@@ -139,7 +144,10 @@ interface BodyProps {
   readonly children: ReactNode
 }
 
-/** Only this and what differs by it know the level: passing a border renders little else. */
+/**
+ * Subscribes to the zoom level separately from `Surface`, so that a level change re-renders only
+ * the components that depend on it.
+ */
 function SurfaceBody({ ref, style, arrangement, stale, children }: BodyProps) {
   return (
     <div
@@ -159,13 +167,16 @@ function SurfaceBody({ ref, style, arrangement, stale, children }: BodyProps) {
 interface PaneProps {
   readonly painted?: RefObject<PaintedStage | null>
   readonly onMoved: SurfaceView['onMoved']
-  /** Stage pixels beyond which nothing is shown; without them the view is free. */
+  /** The extent to which panning is limited, in stage pixels. Undefined for unlimited panning. */
   readonly width?: number
   readonly height?: number
   readonly children: ReactNode
 }
 
-/** What is dragged and zoomed. A click beside everything selects nothing. */
+/**
+ * The React Flow pane, which handles dragging and zooming. A click on the background clears the
+ * selection.
+ */
 const Pane = memo(function Pane({ painted, onMoved, width, height, children }: PaneProps) {
   const scrolls = width !== undefined && height !== undefined
   const extent = useMemo(
@@ -202,7 +213,10 @@ const Pane = memo(function Pane({ painted, onMoved, width, height, children }: P
   )
 })
 
-/** Keys and the rest of the page move the view; it follows the selection when wanted. */
+/**
+ * Connects keyboard shortcuts and page commands to the viewport, and reveals each new selection if
+ * the follow option is on.
+ */
 function useCommands({ zoomBy, fitAll }: SurfaceView, reveal: (subject: Subject) => void): void {
   const { follow, toggle } = useStageOptions()
   const selection = useUi((state) => state.selection)

@@ -3,7 +3,7 @@ import { shiftInto, within } from './viewport'
 
 const room = { width: 1000, height: 500, type: 1 }
 
-describe('within', () => {
+describe('clampViewport', () => {
   const long = { width: 1000, height: 2000, scale: 1 }
 
   it.each([
@@ -12,11 +12,11 @@ describe('within', () => {
     ['below its end', { x: 0, y: -9000, zoom: 1 }, { x: 0, y: -1500 }],
     ['zoomed in, beyond its right edge', { x: -3000, y: 0, zoom: 2 }, { x: -1000, y: 0 }],
     ['smaller than the window', { x: 0, y: 0, zoom: 0.5 }, { x: 250, y: 0 }],
-  ])('keeps a stage that scrolls in view: %s', (_, view, { x, y }) => {
+  ])('clamps the viewport of a scrolling stage: %s', (_, view, { x, y }) => {
     expect(within(view, long, room)).toEqual({ x, y, zoom: view.zoom })
   })
 
-  it('leaves a short stage where it begins', () => {
+  it('keeps a short stage at the top', () => {
     const short = { width: 1000, height: 100, scale: 1 }
     expect(within({ x: 0, y: -50, zoom: 1 }, short, room)).toEqual({ x: 0, y: 0, zoom: 1 })
   })
@@ -28,7 +28,7 @@ describe('shiftInto', () => {
     ['ends beyond the far edge', [80, 130], -42],
     ['begins before the near edge', [-30, 20], 42],
     ['is longer than the window', [-30, 130], 0],
-  ] as const)('moves what %s', (_, span, by) => {
+  ] as const)('shifts a span that %s', (_, span, by) => {
     expect(shiftInto(span, [0, 100])).toBe(by)
   })
 })

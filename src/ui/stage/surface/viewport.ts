@@ -3,27 +3,36 @@ import { useCallback, useEffect, useState } from 'react'
 import type { Rect } from '../../base/rect'
 import type { Room, SurfacePlaces } from './places'
 
-/** Space that is kept between what is brought into view and the window's edge. */
+/** The margin between an item that is panned into view and the viewport's edge, in pixels. */
 const VIEW_EDGE = 12
 export const ZOOM_MIN = 0.05
-/** What scrolls is seen in tiles from here on, which are of one size. */
+/**
+ * The minimum zoom of a scrolling stage. At this zoom it shows fixed-size tiles, so zooming out
+ * further would change nothing.
+ */
 export const ZOOM_MIN_SCROLLED = 0.6
 export const ZOOM_MAX = 6
 export const ZOOM_STEP = 1.25
 
 export interface SurfaceView {
-  /** A person looks at a part of the stage, or at another size of it. */
+  /** True once the user has panned or zoomed away from the fitted viewport. */
   readonly moved: boolean
   zoomBy(factor: number): void
-  /** All of the stage, or its beginning as wide as the window. */
+  /**
+   * Fits the whole stage in the viewport. A scrolling stage is fitted by width and scrolled to the
+   * top.
+   */
   fitAll(): void
-  /** Goes to a view, kept within the stage where it scrolls. */
+  /** Moves to the given viewport, which is clamped to the stage's extent if the stage scrolls. */
   show(view: Viewport, duration?: number): void
-  /** For React Flow, when a movement ends. */
+  /** The handler for React Flow's `onMoveEnd`. */
   onMoved(event: unknown, view: Viewport): void
 }
 
-/** Shows the whole stage until a person pans or zooms; then leaves the view to them. */
+/**
+ * Keeps the stage fitted to the viewport until the user pans or zooms, and then preserves the
+ * user's viewport.
+ */
 export function useSurfaceView(places: SurfacePlaces, room: Room, scrolls: boolean): SurfaceView {
   const { setViewport, getViewport } = useReactFlow()
   const [moved, setMoved] = useState(false)
@@ -74,7 +83,10 @@ function fitted({ width, scale }: Omit<Size, 'height'>, room: Room): Viewport {
   return { x: Math.max(0, (room.width - width * scale) / 2), y: 0, zoom: scale }
 }
 
-/** What a stage that scrolls extends to: never less than what the window shows of it at first. */
+/**
+ * Returns the pannable extent of a scrolling stage, which is at least the area visible at the
+ * initial zoom.
+ */
 export function extentOf({ width, height, scale }: Size, room: Room) {
   return {
     width: Math.max(width, room.width / scale),
@@ -82,7 +94,7 @@ export function extentOf({ width, height, scale }: Size, room: Room) {
   }
 }
 
-/** The nearest view that shows nothing beyond the stage's edges. */
+/** Returns the nearest viewport that shows nothing beyond the stage's edges. */
 export function within({ x, y, zoom }: Viewport, size: Size, room: Room): Viewport {
   const extent = extentOf(size, room)
   const along = (start: number, length: number, seen: number) => {
@@ -92,7 +104,7 @@ export function within({ x, y, zoom }: Viewport, size: Size, room: Room): Viewpo
   return { x: along(x, extent.width, room.width), y: along(y, extent.height, room.height), zoom }
 }
 
-/** Another zoom around the thing in focus, or around the middle. */
+/** Returns the viewport at a new zoom, anchored on the focused item or else on the center. */
 function zoomed({ x, y, zoom: before }: Viewport, zoom: number, { width, height }: Room): Viewport {
   const at = zoomCenter(width, height)
   const part = zoom / before
@@ -101,7 +113,10 @@ function zoomed({ x, y, zoom: before }: Viewport, zoom: number, { width, height 
   return { x: at.x - (at.x - x) * part + dx, y: at.y - (at.y - y) * part + dy, zoom }
 }
 
-/** The middle of the thing in focus and its size, in window pixels of the stage. */
+/**
+ * Returns the center (`x`, `y`) and size of the focused item, in screen pixels relative to the
+ * stage. Without one, returns the viewport's center.
+ */
 function zoomCenter(width: number, height: number): Rect {
   const stage = document.querySelector('.stage')?.getBoundingClientRect()
   const focused = document.activeElement?.closest('.stage [data-subject]')?.getBoundingClientRect()
@@ -114,7 +129,10 @@ function zoomCenter(width: number, height: number): Rect {
   }
 }
 
-/** How far something must move to be seen: whole, or else from its beginning on. */
+/**
+ * Returns the offset along one axis that brings an item fully into view, or its start if it is too
+ * large.
+ */
 function into(middle: number, size: number, room: number): number {
   const start = middle - size / 2
   const space = room - 2 * VIEW_EDGE
@@ -124,7 +142,10 @@ function into(middle: number, size: number, room: number): number {
 
 type Span = readonly [start: number, end: number]
 
-/** How far something must move to be in view, when it is partly beyond an edge. */
+/**
+ * Returns the offset that brings a span into view if it extends past one edge. 0 if it is in view
+ * or extends past both.
+ */
 export function shiftInto([start, end]: Span, [from, to]: Span): number {
   if (end > to && start > from) return Math.max(to - VIEW_EDGE - end, from + VIEW_EDGE - start)
   return start < from && end < to ? Math.min(from + VIEW_EDGE - start, to - VIEW_EDGE - end) : 0

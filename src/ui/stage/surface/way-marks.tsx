@@ -4,7 +4,7 @@ import { type Stop, useConnectionTest } from '../../session/connection-test'
 import type { Subject } from '../../session/ui-state'
 import { type SurfacePlaces, subjectId } from './places'
 
-/** Clear of what it is around, in stage pixels. */
+/** The gap between an item and its highlight, in stage pixels. */
 const GAP = 3
 
 interface Mark {
@@ -13,7 +13,10 @@ interface Mark {
   readonly isFault: boolean
 }
 
-/** Lights what a tested request came by, with the numbers of its steps. */
+/**
+ * Highlights the items that a connection test's request passed through, labeled with their step
+ * numbers.
+ */
 export function WayMarks({ places }: { readonly places: SurfacePlaces }) {
   const isOpen = useConnectionTest((state) => state.isOpen)
   const stops = useConnectionTest((state) => state.stops)
@@ -41,7 +44,10 @@ export function WayMarks({ places }: { readonly places: SurfacePlaces }) {
   })
 }
 
-/** What is not on the stage itself is lit at its machine, with the steps that were taken there. */
+/**
+ * Builds the highlight for each stop of a request. A stop that is not on the stage is merged into
+ * the highlight of its machine.
+ */
 function marksOf(stops: readonly Stop[], places: SurfacePlaces): ReadonlyMap<string, Mark> {
   const marks = new Map<string, Mark>()
   const rectOf = (subject: Subject) =>

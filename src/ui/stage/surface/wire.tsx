@@ -14,14 +14,16 @@ const LOOKS: { readonly [tone in WireTone]: string } = {
 }
 
 interface Props {
-  /** Key of its `wire` subject. */
+  /** The key of the wire's subject, used for selection. */
   readonly wireKey: string
-  /** As SVG has it. */
+  /** The wire's line, as SVG path data. */
   readonly path: string
   readonly tone: WireTone
 }
 
-/** The line of a connection. By keyboard the sign on it is reached. */
+/**
+ * Draws the line of a connection. The line is not focusable; keyboard users reach its `WireTag`.
+ */
 export const Wire = memo(function Wire({ wireKey, path, tone }: Props) {
   const subject = { kind: 'wire', key: wireKey } as const
   const lit = useUi((state) => sameSubject(state.selection, subject))
@@ -45,11 +47,14 @@ interface HitProps {
   readonly title?: string
 }
 
-/** A broad invisible copy of a wire that can be clicked. The wire itself comes after it. */
+/**
+ * A wide, invisible copy of a wire that serves as its click target. Render it directly before the
+ * wire, so that the hover style applies.
+ */
 export function WireHit({ path, subject, title }: HitProps) {
   const select = useUi((state) => state.select)
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: things at its ends offer the same by keyboard
+    // biome-ignore lint/a11y/noStaticElementInteractions: the items at its ends offer keyboard access
     <path
       d={path}
       className="wire-hit"
@@ -71,21 +76,21 @@ interface TagProps {
   readonly wireKey: string
   readonly x: number
   readonly y: number
-  /** What the connection is, for who cannot see it. */
+  /** The accessible name of the connection. */
   readonly label: string
   readonly tone: WireTone
-  /** Stands on the wire in place of a dot. */
+  /** Text to show on the wire instead of a dot. */
   readonly text?: string
 }
 
 const TAG_SIZE = 14
 
-/** The place of a sign on a wire. */
+/** Returns the rectangle of a wire's tag, centered on the given point. */
 export function tagRect({ x, y }: Point): Rect {
   return { x: x - TAG_SIZE / 2, y: y - TAG_SIZE / 2, width: TAG_SIZE, height: TAG_SIZE }
 }
 
-/** The sign on a connection: takes the focus, and with it the menu. */
+/** The dot or label on a wire. It receives keyboard focus and opens the wire's menu. */
 export const WireTag = memo(function WireTag({ wireKey, x, y, label, tone, text }: TagProps) {
   return (
     <StageItem

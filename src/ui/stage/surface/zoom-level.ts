@@ -3,17 +3,25 @@ import { typeScale } from '../../base/presenter-mode'
 import { sessionStore } from '../../base/stores'
 
 /**
- * `overview`: names and colours, where the text of a cell could not be read. `cards`: cards with
- * labelled cells. `detail`: what is inside pods and Services.
+ * The stage's level of detail, chosen by zoom.
+ * - `overview`: only names and colors, because cell text would be unreadable.
+ * - `cards`: cards with labeled pod cells.
+ * - `detail`: also the contents of pods and Services.
  */
 export type ZoomLevel = 'overview' | 'cards' | 'detail'
 
-/** Text of 12 pixels is under 8.4 below this. */
+/** The zoom at which the cards level starts. Below it, 12-pixel text is smaller than 8.4 pixels. */
 const CARDS_FROM = 0.7
 const DETAIL_FROM = 1.75
-/** A presenter's stage is this much larger before any zooming. */
+/**
+ * The presenter scale up to which the detail threshold is unchanged. A larger scale raises the
+ * threshold in proportion.
+ */
 const PRESENTED = 1.5
-/** A level is left only this much beyond its border, so that nothing flickers there. */
+/**
+ * Hysteresis: the zoom must pass a threshold by this fraction to change the level, so that the
+ * level doesn't flicker.
+ */
 const STICKY = 0.03
 
 function detailFrom(): number {
@@ -29,12 +37,18 @@ export function levelOf(zoom: number, before: ZoomLevel | undefined): ZoomLevel 
 
 const useRestedZoom = sessionStore<{ readonly zoom: number }>(() => ({ zoom: 1 }))
 
-/** Told by the view when it rests, and when it begins to move. */
+/**
+ * Records the zoom from which the zoom level is derived. Called when a pan or zoom starts and when
+ * it ends.
+ */
 export function restAt(zoom: number): void {
   useRestedZoom.setState({ zoom })
 }
 
-/** Stays while the view moves: a hand that zooms far out and in again changes nothing else. */
+/**
+ * Returns the current zoom level. It doesn't change during a gesture, so that zooming far out and
+ * back in re-renders nothing.
+ */
 export function useLevel(): ZoomLevel {
   const before = useRef<ZoomLevel>(undefined)
   return useRestedZoom(({ zoom }) => {
@@ -43,7 +57,10 @@ export function useLevel(): ZoomLevel {
   })
 }
 
-/** How many times larger than usual what is inside a detailed cell may be, in steps; else 1. */
+/**
+ * Returns the detail factor: how many times smaller a cell's content may be drawn at the current
+ * zoom. It grows in steps of √2, and is 1 below the detail level.
+ */
 export function useDetail(): number {
   return useRestedZoom(({ zoom }) => detailOf(zoom))
 }

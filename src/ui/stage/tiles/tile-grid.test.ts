@@ -3,7 +3,7 @@ import { tileGrid, tileRect } from './tile-grid'
 
 const room = { width: 860, height: 560, type: 1 }
 
-it('shows as many tiles as it can at once, and larger ones when they are few', () => {
+it('uses large tiles if they all fit, and dense tiles otherwise', () => {
   const few = tileGrid(20, room)
   expect(few).toMatchObject({ columns: 4, isDense: false })
   const many = tileGrid(55, room)
@@ -12,7 +12,7 @@ it('shows as many tiles as it can at once, and larger ones when they are few', (
   expect(tileGrid(400, room).length).toBeGreaterThan(room.height)
 })
 
-it('keeps every tile within the window, and apart from the others', () => {
+it("keeps every tile within the viewport's width, without overlap", () => {
   for (const width of [300, 860, 1500]) {
     const grid = tileGrid(100, { ...room, width })
     const rects = Array.from({ length: 100 }, (_, index) => tileRect(grid, index, 1))

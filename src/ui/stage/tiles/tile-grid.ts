@@ -1,28 +1,33 @@
 import type { Rect } from '../../base/rect'
 import type { Room } from '../surface/places'
 
-/** Where the tiles of an overview are, in window pixels from its upper left corner. */
+/** The grid of tiles in an overview, in screen pixels from its top left corner. */
 export interface TileGrid {
   readonly columns: number
   readonly width: number
   readonly height: number
-  /** One line each: with two they would not all be seen at once. */
+  /** True if tiles have a single line, because two-line tiles would not all fit in the viewport. */
   readonly isDense: boolean
-  /** Of all rows, with the line above them and space below. */
+  /** The total height of the grid: all rows, the summary line above them and the space below. */
   readonly length: number
 }
 
 const MARGIN = 14
 const GAP = 8
-/** Height of the line that sums all up. */
+/** The height of the summary line above the tiles. */
 const HEAD = 34
-/** Under the last row, for the buttons at the stage's corner. */
+/**
+ * The space below the last row of tiles, which keeps it clear of the buttons in the stage's corner.
+ */
 const FOOT = 64
 const ROOMY = { width: 196, height: 60 }
 const DENSE = { width: 156, height: 32 }
 const WIDTH_MAX = 300
 
-/** Tiles as large as can all be seen; of very many, the smallest that can be read. */
+/**
+ * Returns a grid of large tiles if they all fit in the viewport, and otherwise a grid of the
+ * smallest readable tiles.
+ */
 export function tileGrid(count: number, { width, height, type }: Room): TileGrid {
   const roomy = gridOf(count, width, { ...ROOMY, type })
   if (roomy.length <= height) return { ...roomy, isDense: false }

@@ -22,11 +22,14 @@ interface Props {
   readonly ref: Ref<PaintedStage>
   readonly room: Room
   readonly tiles: readonly Tile[]
-  /** All of it in one line. */
+  /** The summary line above the tiles. */
   readonly sum: ReactNode
 }
 
-/** An arrangement seen from far: what its cards say, in tiles that can still be read. */
+/**
+ * The overview of the ownership and traffic arrangements. When zoomed out, it replaces their cards
+ * with readable tiles.
+ */
 export function TileOverview(props: Props) {
   const { tiles } = props
   const isOverview = useLevel() === 'overview'
@@ -36,18 +39,21 @@ export function TileOverview(props: Props) {
     seen.current = isOverview ? tiles : undefined
     const { selection } = useUi.getState()
     if (isOverview || !before || !selection) return
-    // Who looks closer wants to see what was chosen.
+    // After zooming in from the tiles, reveal the item whose tile was selected.
     const isHere = before.some(({ subject }) => sameSubject(subject, selection))
     if (isHere) stageCommands.reveal(selection)
   }, [isOverview, tiles])
   return isOverview && tiles.length > 0 ? <Field {...props} /> : null
 }
 
-/** Tiles this far beyond the window are there already, and the window is followed in such steps. */
+/**
+ * The step in which the scroll position is tracked, in pixels. Tiles up to two steps outside the
+ * viewport are rendered in advance.
+ */
 const AHEAD = 300
-/** Space that is kept between a tile with the focus and the window's edge. */
+/** The margin between a focused tile and the viewport's edge, in pixels. */
 const EDGE = 50
-/** Of the line that sums all up, as in `tiles.css`. */
+/** The height of the summary line. Must match `tiles.css`. */
 const SUM_HEIGHT = 28
 
 function Field({ ref, room, tiles, sum }: Props) {
@@ -77,7 +83,7 @@ function Field({ ref, room, tiles, sum }: Props) {
         const end = rect.y + rect.height + EDGE
         if (rect.y - EDGE < scrollTop) frame.current.scrollTop = rect.y - EDGE
         else if (end > scrollTop + clientHeight) frame.current.scrollTop = end - clientHeight
-        // It is there in the next frame if it was far away.
+        // A distant tile is not mounted yet. Making it the tab stop mounts it for the next frame.
         useRoving.getState().moveTo(id)
         requestAnimationFrame(() => {
           const tile = frame.current?.querySelector<HTMLElement>(
@@ -96,8 +102,8 @@ function Field({ ref, room, tiles, sum }: Props) {
   useZoomKeysOfWheel(frame)
   const isNear = (y: number) => y > top - 2 * AHEAD && y < top + room.height + 2 * AHEAD
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: a click beside all tiles selects nothing
-    // biome-ignore lint/a11y/useKeyWithClickEvents: Escape does the same
+    // biome-ignore lint/a11y/noStaticElementInteractions: a background click clears the selection
+    // biome-ignore lint/a11y/useKeyWithClickEvents: Escape also clears the selection
     <div
       ref={frame}
       className="tiles"
@@ -118,7 +124,7 @@ function Field({ ref, room, tiles, sum }: Props) {
   )
 }
 
-/** Two fingers that part, and the wheel with Ctrl, look closer here as on every stage. */
+/** Zooms in on a pinch gesture or Ctrl+wheel over the tiles, as on the rest of the stage. */
 function useZoomKeysOfWheel(frame: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const element = frame.current

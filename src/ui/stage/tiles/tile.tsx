@@ -7,24 +7,24 @@ import type { Subject } from '../../session/ui-state'
 import { StageItem } from '../stage-item'
 import { sameRect } from '../surface/seen-part'
 
-/** One thing of an arrangement as its overview shows it. */
+/** A workload, Service, Ingress or Gateway as shown in the tile overview. */
 export interface Tile {
   readonly id: string
-  /** Absent for a group that is no object. */
+  /** The object that the tile selects. Undefined for a group that is not an API object. */
   readonly subject?: Subject
   readonly icon: ReactElement
   readonly kind: string
   readonly name: string
   readonly namespace: string
-  /** `2/3`: of its pods or endpoints, those that are ready. */
+  /** The tile's ready and total pods or endpoints, such as `2/3`. */
   readonly count: string
   readonly tone: Tone
-  /** How it stands, in few words. */
+  /** A short description of the object's status. */
   readonly word: string
   readonly parts: readonly TilePart[]
 }
 
-/** So many of its pods or endpoints are in the same state. */
+/** One segment of a tile's status bar: the number of pods or endpoints in one state. */
 export interface TilePart {
   readonly state: string
   readonly tone: Tone

@@ -11,7 +11,10 @@ interface Props {
   readonly rect: Rect
 }
 
-/** An Ingress or a Gateway: where it is reached, or that it has no address yet. */
+/**
+ * The card of an Ingress or Gateway in the traffic arrangement. Shows its address, or that it has
+ * none yet.
+ */
 export const GateCard = memo(
   function GateCard({ gate, rect }: Props) {
     const { path, kind, namespace, name, address } = gate

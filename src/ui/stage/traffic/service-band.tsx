@@ -8,7 +8,10 @@ import type { IsNear } from '../surface/seen-part'
 import type { TrafficLayout } from './traffic-layout'
 import { EndpointRow, EndpointStack, placed, ServiceCard } from './traffic-parts'
 
-/** In a taller band not everything is drawn at once. */
+/**
+ * A Service's band (its card and endpoint rows) that is taller than this renders only the rows near
+ * the viewport.
+ */
 export const TALL = 1600
 
 export function bandRect(
@@ -23,11 +26,17 @@ export function bandRect(
 interface BandProps {
   readonly service: TrafficService
   readonly layout: TrafficLayout
-  /** Absent: all of it is. */
+  /**
+   * Tests whether a rectangle is near enough to the viewport to render. Undefined to render the
+   * whole band.
+   */
   readonly isNear?: IsNear
 }
 
-/** The places of a band follow from its Service, from where it begins, and from the width. */
+/**
+ * Compares band props for `memo`. A band's layout depends only on its Service, its top edge and the
+ * stage's width.
+ */
 function sameBand(a: BandProps, b: BandProps): boolean {
   const [before, now] = [a, b].map(({ layout, service }) => layout.services.get(service.key))
   if (a.service !== b.service || a.isNear !== b.isNear || a.layout.width !== b.layout.width)
@@ -35,7 +44,7 @@ function sameBand(a: BandProps, b: BandProps): boolean {
   return before?.y === now?.y
 }
 
-/** A Service with its endpoints. */
+/** One horizontal band of the traffic arrangement: a Service and its endpoints. */
 export const Band = memo(function Band({ service, layout, isNear }: BandProps) {
   const { key } = service
   const toggle = useOpened((state) => state.toggle)
