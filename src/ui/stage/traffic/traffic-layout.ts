@@ -4,38 +4,39 @@ import type { TrafficService } from '../../kinds/service/traffic-model'
 import { roundedPath } from '../layout/wires'
 import { boundsOf } from '../surface/bounds'
 
-/** Pixels at zoom 1. */
+/** The layout of the traffic arrangement, in stage pixels. */
 export interface TrafficLayout {
   readonly width: number
   readonly height: number
   readonly client: Rect
-  /** Where requests to Services come in. */
+  /** The card that represents the workers, where requests to Services enter the cluster. */
   readonly entry: Rect
-  /** Balancers and masters, by machine. */
+  /** The rectangles of the load balancers and masters, keyed by machine id. */
   readonly machines: ReadonlyMap<string, Rect>
   readonly services: ReadonlyMap<string, Rect>
-  /** Ingresses and Gateways, by path. */
+  /** The rectangles of the Ingresses and Gateways, keyed by API path. */
   readonly gates: ReadonlyMap<string, Rect>
-  /** Lines of endpoints, stacks and notes: by `service|endpoint id`. */
+  /** The rows of endpoints, stacks and notes, keyed by `service key|row id`. */
   readonly rows: ReadonlyMap<string, Rect>
   readonly wires: readonly TrafficWire[]
+  /** The y coordinates of the horizontal lines that separate the Services. */
   readonly rules: readonly number[]
   readonly columns: readonly [from: Rect, services: Rect, endpoints: Rect]
-  /** How much of a row the pod itself gets. */
+  /** The width of the pod chip within an endpoint row. */
   readonly chipWidth: number
 }
 
 export interface TrafficWire {
-  /** Key of its `wire` subject. */
+  /** The key of the wire's subject, used for selection. */
   readonly key: string
-  /** As SVG has it. */
+  /** The wire's line, as SVG path data. */
   readonly path: string
   readonly bounds: Rect
   readonly tag: Point
 }
 
 export interface TrafficPlaces {
-  /** Machine that stands for who asks. */
+  /** The id of the client machine. */
   readonly client: string
   readonly balancers: readonly string[]
   readonly masters: readonly string[]
@@ -59,12 +60,18 @@ const ENDPOINTS_MIN = 188
 const BAND_GAP = 24
 const PORT = 22
 const GATE = 44
-/** The card where requests come in may grow by some lines. */
+/**
+ * The distance from the top of the entry card to the first Ingress or Gateway. It allows for the
+ * entry card growing by a few lines.
+ */
 const GATES_BELOW = SERVICE_HEIGHT + 56
 
 const WIDTH_MIN = 2 * MARGIN + FROM_WIDTH + GAP_MIN + SERVICE_MIN + END_GAP_MIN + ENDPOINTS_MIN
 
-/** Who asks on the left, Services in the middle, who answers on the right. */
+/**
+ * Lays out the traffic arrangement: clients on the left, Services in the middle and endpoints on
+ * the right.
+ */
 export function layOutTraffic(
   { client: asker, balancers, masters, services, gates }: TrafficPlaces,
   wide: number,
@@ -145,7 +152,10 @@ function across(key: string, from: Rect, to: Rect, at?: number): TrafficWire {
   return wire(key, points, { x: (trunk + end.x) / 2, y: end.y })
 }
 
-/** Ingresses and Gateways under the entry, each as near to its first Service as there is room. */
+/**
+ * Lays out Ingresses and Gateways below the entry card, each as close to its first backend Service
+ * as space allows.
+ */
 function placeGates(
   gates: readonly Gate[],
   services: ReadonlyMap<string, Rect>,
@@ -180,7 +190,10 @@ function placeGates(
   return { rects, below }
 }
 
-/** From the workers along the edge of the stage, past gates above this one. */
+/**
+ * Routes the wire from the entry card to an Ingress or Gateway along the stage's left edge,
+ * bypassing those above it.
+ */
 function enter(key: string, entry: Rect, gate: Rect): TrafficWire {
   const x = entry.x - MARGIN / 2
   const end = { x: gate.x, y: gate.y + gate.height / 2 }
@@ -189,7 +202,10 @@ function enter(key: string, entry: Rect, gate: Rect): TrafficWire {
   return wire(key, points, { x, y: gate.y - 4 })
 }
 
-/** From a gate to a Service, below the line of those who ask for the Service itself. */
+/**
+ * Routes the wire from an Ingress or Gateway to a Service. It ends below the wire for direct
+ * requests to that Service.
+ */
 function lead(
   key: string,
   from: Rect,
@@ -223,7 +239,7 @@ class Bands {
     this.#wires = wires
   }
 
-  /** One Service with its lines; answers the y below them. */
+  /** Lays out one Service with its rows, and returns the y coordinate below them. */
   service(service: TrafficService, top: number, entry: Rect): number {
     const { serviceX, serviceWidth } = this.#measures
     const { key } = service
@@ -250,7 +266,7 @@ class Bands {
     return Math.max(top + SERVICE_HEIGHT, end)
   }
 
-  /** From where requests come in, along a trunk that all Services share. */
+  /** Adds the wire from the entry card to a Service, along a trunk that all Services share. */
   #enter(key: string, entry: Rect, card: Rect): void {
     const start = { x: entry.x + entry.width, y: entry.y + PORT }
     const trunk = start.x + this.#measures.gap * 0.35

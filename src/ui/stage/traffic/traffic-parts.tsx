@@ -38,7 +38,7 @@ export function placed({ x, y, width, height }: Rect) {
   return { left: x, top: y, width, height }
 }
 
-/** The client: this page, kubectl, and requests from outside. */
+/** The card of the client, which represents this page, kubectl and external requests. */
 export function ClientCard({ rect }: { readonly rect: Rect }) {
   return (
     <div className="flow-card" style={placed(rect)} title="You, with this page or kubectl">
@@ -48,7 +48,9 @@ export function ClientCard({ rect }: { readonly rect: Rect }) {
   )
 }
 
-/** Where requests to Services come in: through the workers, each in its turn. */
+/**
+ * The card that represents the workers, which take turns receiving external requests to Services.
+ */
 export function EntryCard({ rect }: { readonly rect: Rect }) {
   const { lab } = useSession()
   const source = useMemo(
@@ -80,7 +82,9 @@ interface MachineProps {
   readonly rect: Rect
 }
 
-/** A balancer or a master, as requests to the API see it. */
+/**
+ * A load balancer or master in the traffic arrangement. Shows whether it can serve API requests.
+ */
 export function FlowMachine({ id, rect }: MachineProps) {
   const facts = useMachine(id)
   if (!facts) return null
@@ -125,7 +129,10 @@ interface ServiceProps {
   readonly rect: Rect
 }
 
-/** A Service: what it is, its address and ports, and a request to try it. */
+/**
+ * The card of a Service in the traffic arrangement. Shows its type, addresses and ports, and a
+ * button that sends a test request.
+ */
 export const ServiceCard = memo(
   function ServiceCard({ service, rect }: ServiceProps) {
     const session = useSession()
@@ -186,7 +193,10 @@ export const ServiceCard = memo(
   (a, b) => a.service === b.service && sameRect(a.rect, b.rect),
 )
 
-/** `200 OK` in few signs; the edge to the pod that answered has the rest. */
+/**
+ * Shows the status code or error of the last test request to a Service. The wire to the responding
+ * pod shows the latency.
+ */
 function LastAnswer({ service, rect }: { readonly service: string; readonly rect: Rect }) {
   const answer = useAnswer(service)
   if (!answer) return null
@@ -226,14 +236,17 @@ interface RowProps {
   readonly chipWidth: number
 }
 
-/** Pixels beside the pod from which state, node and address stand side by side unabridged. */
+/** The minimum width next to the pod chip for showing state, node and address untruncated. */
 const ADDRESS_ROOM = 230
-/** From which the node can be read beside the state. */
+/** The minimum width next to the pod chip for showing the node as well as the state. */
 const NODE_ROOM = 122
-/** Width of a balancer's card from which it says what it balances. */
+/** The minimum width of a load balancer's card for showing "for API servers". */
 const PURPOSE_ROOM = 230
 
-/** One endpoint: its pod, whether it gets requests, where it is, and what is really the matter. */
+/**
+ * The row of one endpoint: its pod, state, node and address. If the endpoint is actually
+ * unreachable, the row shows the reason instead.
+ */
 export const EndpointRow = memo(
   function EndpointRow({ endpoint, service, rect, chipWidth }: RowProps) {
     const { pod, address, node, state, truth } = endpoint
@@ -291,7 +304,9 @@ const STACK_TONES: { readonly [state in EndpointState]: string } = {
   unreachable: 'tone-red',
 }
 
-/** Many endpoints of one state, counted. */
+/**
+ * A button that shows the number of a Service's endpoints in one state, and expands them on click.
+ */
 export function EndpointStack({ state, count, service, rect, onOpen }: StackProps) {
   const [Sign] = SIGNS[state]
   return (

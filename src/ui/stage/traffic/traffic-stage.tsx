@@ -25,12 +25,18 @@ import { ClientCard, EntryCard, FlowMachine } from './traffic-parts'
 import { TrafficSum, trafficTiles } from './traffic-tiles'
 import { gatesView, machineIds, trafficView } from './traffic-views'
 import { Wires } from './traffic-wires'
-/** Where requests go: to the API through the balancer, and to Services through the workers. */
+/**
+ * The traffic arrangement, which shows where requests go: to the API servers through the load
+ * balancer, and to Services through the workers.
+ */
 export default function TrafficStage() {
   return <SurfaceFrame label="Stage: traffic">{(room) => <Traffic room={room} />}</SurfaceFrame>
 }
 
-/** So few Services are drawn larger, with this many pixels as enough for their width. */
+/**
+ * With at most FEW Services, the stage is enlarged for as long as it stays COMFORT_WIDTH stage
+ * pixels wide.
+ */
 const FEW = 3
 const COMFORT = 880
 
@@ -80,7 +86,10 @@ function Traffic({ room }: { readonly room: Room }) {
   )
 }
 
-/** Who takes part: changes only when somebody comes or goes, or an endpoint does. */
+/**
+ * Returns the input of the traffic layout. It changes only when a machine, Service, Ingress,
+ * Gateway or endpoint does.
+ */
 function useInput(): TrafficPlaces {
   const session = useSession()
   const showSystem = useView(({ showSystem }) => showSystem)

@@ -21,7 +21,10 @@ const TONES: { readonly [state in EndpointState]: Tone } = {
   ready: 'green',
 }
 
-/** Ingresses and Gateways, then Services with their endpoints counted by state. */
+/**
+ * Builds the tiles of the traffic overview: Ingresses and Gateways first, then Services with their
+ * endpoints counted by state.
+ */
 export function trafficTiles(
   gates: readonly Gate[],
   services: readonly TrafficService[],
@@ -44,7 +47,7 @@ function gateTile({ path, kind, namespace, name, address, leads }: Gate): Tile {
   }
 }
 
-/** Another name for something outside: there is nothing to be ready. */
+/** An ExternalName Service is only a DNS alias, so it has no endpoints that could be ready. */
 const isAlias = ({ type }: TrafficService) => type === 'ExternalName'
 
 function serviceTile(service: TrafficService): Tile {
@@ -82,7 +85,10 @@ interface SumProps {
   readonly services: readonly TrafficService[]
 }
 
-/** How many Services could answer. */
+/**
+ * The summary line above the traffic tiles: how many Services have ready endpoints, and how many
+ * Ingresses and Gateways lack an address.
+ */
 export function TrafficSum({ gates, services }: SumProps) {
   const real = services.filter((service) => !isAlias(service))
   const silent = real.filter(({ ready }) => ready === 0).length

@@ -11,7 +11,10 @@ import { isFiltering } from '../../session/filter-state'
 import type { Session } from '../../session/session'
 import { type OwnershipOptions, podStates } from '../ownership/ownership-views'
 
-/** The Services that are asked for, with their endpoints as the API and the lab see them. */
+/**
+ * Derives the Services that match the filter, with their endpoints' state according to both the API
+ * and the lab.
+ */
 export function trafficView(
   session: Session,
   { showSystem, filter, toggled }: OwnershipOptions,
@@ -42,7 +45,7 @@ export function trafficView(
   )
 }
 
-/** The Ingresses and Gateways that are asked for, with the Services that they lead to. */
+/** Derives the Ingresses and Gateways that match the filter, with their backend Services. */
 export function gatesView(
   { cluster }: Session,
   { showSystem, filter }: Pick<OwnershipOptions, 'showSystem' | 'filter'>,
@@ -62,12 +65,17 @@ export function gatesView(
   )
 }
 
-/** `default/kubernetes` is the cluster's own, though it lives in `default`. */
+/**
+ * Returns whether a Service is a system Service. `default/kubernetes` counts as one, although it is
+ * in `default`.
+ */
 function isSystem({ metadata: { namespace, name } }: Service): boolean {
   return isSystemNamespace(namespace) || (namespace === 'default' && name === 'kubernetes')
 }
 
-/** Ids of the machines of one role, `master-2` before `master-10`. */
+/**
+ * Derives the ids of the machines with one role, sorted numerically: `master-2` before `master-10`.
+ */
 export function machineIds(session: Session, role: MachineRole): Derived<readonly string[]> {
   const { lab } = session
   return derive([lab], () => {

@@ -19,7 +19,7 @@ interface WiresProps {
   readonly isNear: IsNear
 }
 
-/** All connections, and a sign on each. */
+/** Draws the wires of the traffic arrangement that are near the viewport, each with its tag. */
 export function Wires({ layout, services, gates, isNear }: WiresProps) {
   const tones = useTones(services, gates)
   const near = layout.wires
@@ -39,7 +39,10 @@ export function Wires({ layout, services, gates, isNear }: WiresProps) {
   )
 }
 
-/** Where several share a line, what works covers what does not. */
+/**
+ * The paint order of wire tones, so that a working connection covers a broken one where they share
+ * a line.
+ */
 const ABOVE: readonly WireTone[] = ['dead', 'warn', 'calm', 'good']
 
 const TONES: { readonly [state in EndpointState]: WireTone } = {
@@ -106,7 +109,10 @@ function Tag({ wire, tone }: { readonly wire: TrafficWire; readonly tone: WireTo
   )
 }
 
-/** How much of the requests that go on a pod has answered: `34%`. */
+/**
+ * Returns the share of the continuous test traffic that a pod has served, such as `34%`. Undefined
+ * if it has served none.
+ */
 function useShare(pod: string): string | undefined {
   const { lab } = useSession()
   const source = useMemo(
@@ -121,7 +127,10 @@ function useShare(pod: string): string | undefined {
   return useValue(source)
 }
 
-/** Ends of wires are names, or paths of Ingresses and Gateways. */
+/**
+ * Returns the display name of a wire's end, which is either a name or the API path of an Ingress or
+ * Gateway.
+ */
 const titleOf = (end: string) => (end.startsWith('/') ? kindTitle(subjectOfPath(end)) : end)
 
 function answerText(status: number, latencyMicros: number): string {

@@ -16,9 +16,9 @@ import { useCells, usePlaces } from '../stage-context'
 import { WireHit } from '../surface/wire'
 
 /**
- * The wires from pods to the Services that may send them requests. They are drawn in one picture
- * beside React Flow's own edges, which cost an element of several layers each. Some pod changes in
- * every frame, and with it few wires: the others keep their paths.
+ * Draws the wires between Services and their endpoint pods. They share one SVG instead of using
+ * React Flow's edges, which each cost several nested elements. Wires are memoized, because some pod
+ * changes in almost every frame but affects few wires.
  */
 export function EndpointWires({ shown }: { readonly shown: Shown }) {
   const { layout } = usePlaces()
@@ -43,8 +43,8 @@ export function EndpointWires({ shown }: { readonly shown: Shown }) {
 }
 
 /**
- * Of many pods the wires stay as they are under moving hands: a wire crosses half the stage, and the
- * browser would have to draw all that anew.
+ * Freezes the wires while the user pans or zooms a stage with many pods. One wire can cross half
+ * the stage, and changing it would make the browser repaint that whole area.
  */
 function useStill(wires: ReactNode, layout: StageLayout, many: boolean): ReactNode {
   const moving = useSyncExternalStore(subscribeInteracting, isInteracting)
@@ -57,9 +57,12 @@ function useStill(wires: ReactNode, layout: StageLayout, many: boolean): ReactNo
 }
 
 const NONE: readonly ServiceEndpoint[] = []
-/** With more endpoints in view than this a Service's wires run together, one from each machine. */
+/** With more endpoints in view than this, a Service's wires are bundled into one per machine. */
 const SINGLE_WIRES_MAX = 30
-/** And part again with no more than this, so that they don't change with every pod. */
+/**
+ * Bundled wires separate again at this number of endpoints. The gap to SINGLE_WIRES_MAX keeps them
+ * from toggling with every pod.
+ */
 const SINGLE_WIRES_AGAIN = 24
 
 interface ServiceProps {
@@ -106,7 +109,10 @@ function ServiceWires({ service, endpoints, lane, cells, shown }: ServiceProps) 
   )
 }
 
-/** Decided when all in view is there: until then wires would be drawn for a moment only. */
+/**
+ * Returns whether to bundle a Service's wires. The decision waits until all visible cards are
+ * mounted, since the endpoint count is too low before then.
+ */
 function useTogether(endpoints: number): boolean {
   const complete = useCover((state) => state.complete)
   const [together, setTogether] = useState(true)
@@ -122,7 +128,7 @@ interface BundlesProps extends Omit<ServiceProps, 'shown' | 'endpoints'> {
   readonly dim: boolean
 }
 
-/** One wire from each machine, for all its endpoints in view. */
+/** Draws one wire per machine for all of a Service's endpoints on it that are in view. */
 function Bundles({ service, lane, cells, pill, inView, dim }: BundlesProps) {
   return bundles(inView, cells).map(({ node, ready, count, lit, from }) => (
     <BundleWire
@@ -139,21 +145,21 @@ function Bundles({ service, lane, cells, pill, inView, dim }: BundlesProps) {
   ))
 }
 
-/** Whether the filter lets this pod through. */
+/** Returns whether a pod matches the user's filter. */
 function isLit({ board }: Cells, pod: string): boolean {
   return board.pod(pod)?.lit !== false
 }
 
-/** Even of a chosen Service no more single wires than this are drawn. */
+/** The maximum number of individual wires per Service, even if the Service is selected. */
 const WIRES_MAX = 300
 
 interface Bundle {
   readonly node: string
   count: number
   ready: number
-  /** The filter lets one of them through. */
+  /** True if at least one of the bundle's pods matches the user's filter. */
   lit: boolean
-  /** The one cell that has them all, if there is one. */
+  /** The cell that contains all of the bundle's pods. Undefined if they are in different cells. */
   from?: Cell
 }
 

@@ -13,7 +13,10 @@ interface WireProps {
   readonly target: string
 }
 
-/** From the client to the balancer, from there to each master, and on to etcd where it is apart. */
+/**
+ * Draws the wires of the API request path: from the client to the load balancer, on to each master,
+ * and on to any dedicated etcd machines.
+ */
 export function EntranceWires() {
   const { model, layout } = usePlaces()
   return (
@@ -38,7 +41,7 @@ export function EntranceWires() {
   )
 }
 
-/** To what stands for masters that a provider runs. */
+/** The wire from a load balancer to the card that represents a hosted control plane. */
 function CurtainWire({ source }: { readonly source: string }) {
   const { machines, curtain } = usePlaces().layout
   const from = machines.get(source)
@@ -73,7 +76,7 @@ const EntranceWire = memo(function EntranceWire({ source, target }: WireProps) {
   )
 })
 
-/** From an API server to a member that it may write to. */
+/** The wire from a master's API server to a dedicated etcd machine. */
 const EtcdWire = memo(function EtcdWire({ source, target }: WireProps) {
   const { layout } = usePlaces()
   const [from, to] = [useMachine(source), useMachine(target)]
@@ -99,15 +102,15 @@ const EtcdWire = memo(function EtcdWire({ source, target }: WireProps) {
 })
 
 interface MachineWireProps extends WireProps {
-  /** Of its `wire` subject. */
+  /** The prefix of the wire's subject key. */
   readonly kind: 'entrance' | 'link'
   readonly points: readonly Point[]
   readonly link: LinkState | undefined
-  /** Both ends are there for requests. */
+  /** True if both ends of the wire are able to handle requests. */
   readonly isOpen: boolean
-  /** A machine's card says how slow it is. */
+  /** True if a machine's card already shows the added latency, so that the wire omits its label. */
   readonly isSlowSaid: boolean
-  /** Where the wire says how slow it is. */
+  /** The position of the wire's latency label. */
   readonly label: SVGProps<SVGTextElement>
 }
 
@@ -149,7 +152,7 @@ function takesRequests(machine: MachineState): boolean {
   return machine.role !== 'master' || runs(machine, 'kube-apiserver')
 }
 
-/** Where a wire is cut: two ends that do not meet. */
+/** The cross that marks a cut network link. */
 export function Torn({ x, y }: { readonly x: number; readonly y: number }) {
   return (
     <g className="wire-torn" transform={`translate(${x} ${y})`}>

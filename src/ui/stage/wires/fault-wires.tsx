@@ -17,16 +17,22 @@ interface Fault {
   readonly from: string
   readonly to: string
   readonly state: LinkState['state']
-  /** Only what goes from `from` to `to` is touched. */
+  /** True if the fault affects only traffic from `from` to `to`. */
   readonly oneWay: boolean
   readonly extraLatencyMicros: number
   readonly lossPermille: number
 }
 
-/** More at once would hide the stage; the inspector lists all. */
+/**
+ * The maximum number of link faults drawn, since more would obscure the stage. The inspector lists
+ * all of them.
+ */
 const FAULTS_MAX = 40
 
-/** Wires that are cut or slow where none is drawn otherwise: between masters, and to workers. */
+/**
+ * Draws cut or slow network links between machines that have no permanent wire, such as two masters
+ * or a master and a worker.
+ */
 export function FaultWires() {
   const { lab } = useSession()
   const { layout } = usePlaces()
@@ -79,12 +85,15 @@ function sentenceOf({ from, to, state, oneWay, lossPermille }: Fault): string {
   return `The connection ${between} is slow${loss}.`
 }
 
-/** Whether there is a wire between such machines anyway. */
+/** Returns whether machines with these roles have a permanent wire, which shows its own faults. */
 function isDrawn(role: MachineRole, other: MachineRole): boolean {
   return role === 'load-balancer' || (role === 'master' && other === 'etcd')
 }
 
-/** Each pair once; a machine that is wholly cut off or slow is told of on its card instead. */
+/**
+ * Returns the link faults to draw, one per pair of machines. Skips a machine that is cut off or
+ * slow on all links, because its card shows that.
+ */
 function faultsOf(machines: readonly MachineState[]): readonly Fault[] {
   const faulty = machines.filter(({ role, links }) => role !== 'client' && links.length > 0)
   const alone = new Set(

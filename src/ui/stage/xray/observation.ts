@@ -3,7 +3,10 @@ import { useSession } from '../../session/session'
 import { useXray } from '../../session/xray-state'
 import { useIsSlow } from '../messages/messages'
 
-/** Asks the lab for the finer truth that the stage shows now, and for nothing else. */
+/**
+ * Subscribes to the lab's optional data only while the stage shows it: the machines' actual pods
+ * for the X-ray, and messages at low speed.
+ */
 export function useObservation(): void {
   const { engine } = useSession()
   const pods = useXray((state) => state.on)

@@ -1,7 +1,10 @@
 import { ScanEye } from 'lucide-react'
 import { useXray } from '../../session/xray-state'
 
-/** Swaps the two truths: what the API says, and what the machines really do. */
+/**
+ * Toggles the X-ray, which switches the stage between the state that the API reports and the
+ * machines' actual state.
+ */
 export function XrayButton() {
   const { on, toggle } = useXray()
   return (

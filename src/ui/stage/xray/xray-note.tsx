@@ -1,7 +1,7 @@
 import './xray-note.css'
 import { useXray } from '../../session/xray-state'
 
-/** What the X-ray's marks mean, in the margin under the stage. */
+/** The note below the stage that explains the X-ray's marks. */
 export function XrayNote() {
   const on = useXray((state) => state.on)
   if (!on) return null
