@@ -20,7 +20,10 @@ function event(name: string, second: number): Event {
   }
 }
 
-/** A log over empty tables, and the way to let something happen at a time. */
+/**
+ * Creates an ActivityLog over empty tables. The returned `at` advances virtual time, applies Events
+ * and lab state changes, and syncs the log.
+ */
 function open(begun: Partial<LabState> = {}) {
   const tables = emptyTables()
   let state: LabState = lab(machines, { time: 0, ...begun })
@@ -36,8 +39,8 @@ function open(begun: Partial<LabState> = {}) {
   return { log, at, texts, tables }
 }
 
-describe('the log of what happened', () => {
-  it('puts an Event stamped with its second alone after the action that caused it', () => {
+describe('ActivityLog', () => {
+  it('sorts an Event with a whole-second timestamp after the user action that caused it', () => {
     const { log, at, texts } = open()
     at(35.4, [])
     log.note({ text: 'Scaled web' })
@@ -45,7 +48,7 @@ describe('the log of what happened', () => {
     expect(texts().slice(1)).toEqual(['Scaled web', 'Scaled down replica set'])
   })
 
-  it('keeps the order of time when Events come late or again', () => {
+  it('keeps Events in time order when they arrive late or recur', () => {
     const { at, texts } = open()
     at(3, [event('b', 2), event('a', 1)])
     at(4, [event('c', 1)])
@@ -54,14 +57,14 @@ describe('the log of what happened', () => {
     expect(texts().slice(1)).toEqual(['c', 'b', 'a'])
   })
 
-  it('puts a sentence after the Events of the same moment, which it sums up', () => {
+  it('sorts a caption after the Events with the same timestamp', () => {
     const { at, texts } = open()
     const off = [machines[0]!, machine('worker-1', { power: 'off', since: 7 * SECOND })]
     at(7, [event('Shutdown', 7)], { machines: off })
     expect(texts().slice(1)).toEqual(['Shutdown', 'worker-1 was powered off.'])
   })
 
-  it('tells each state of the machines once', () => {
+  it('reports each machine state change once', () => {
     const { at, texts } = open()
     const off = [machines[0]!, machine('worker-1', { power: 'off', since: 7 * SECOND })]
     at(7, [], { machines: off })
@@ -72,7 +75,7 @@ describe('the log of what happened', () => {
     ])
   })
 
-  it('has no news of a cluster that comes back, and forgets what was under way', () => {
+  it('adds no captions for a resumed run, and drops its interim captions', () => {
     const { log: before, at } = open()
     const booting = machine('worker-1', { power: 'booting', since: 7 * SECOND })
     at(8, [], { machines: [machines[0]!, booting] })
@@ -91,7 +94,7 @@ describe('the log of what happened', () => {
     expect(told).toEqual(['The cluster is ready: 1 master, 1 worker.'])
   })
 
-  it('does not call a machine back that has gone again', () => {
+  it('does not report a machine as back once it is off again', () => {
     const { at, texts } = open({ machines: [machine('master-1'), machine('master-2')] })
     const power = (second: number, ...powers: readonly MachineState['power'][]) => {
       const now = powers.map((power, index) => {
@@ -107,7 +110,7 @@ describe('the log of what happened', () => {
   })
 })
 
-it('does not say of machines that start with the cluster that they are back', () => {
+it('does not report machines that boot with the cluster as coming back', () => {
   const starting = [machines[0]!, machine('worker-1', { power: 'booting' })]
   const { at, texts, tables } = open({ machines: starting, activity: 'booting' })
   at(1, [], { machines: [machines[0]!, machine('worker-1', { since: SECOND })] })
@@ -126,13 +129,13 @@ it('does not say of machines that start with the cluster that they are back', ()
   expect(texts()).toEqual(['The cluster is ready: 1 master, 1 worker.'])
 })
 
-describe('the control plane', () => {
+describe('control plane captions', () => {
   const program = (name: string, state: ProcessState['state']) => ({ name: `pod/${name}`, state })
   const lease = (name: string, of: string) => ({ name, holder: `${of}_x`, machine: of })
   const leases = (of: string) => [lease('kube-controller-manager', of), lease('kube-scheduler', of)]
   const [first, ...others] = ['master-1', 'master-2', 'master-3'].map((id) => machine(id))
 
-  it('is told of as one change when another master takes over', () => {
+  it('report a failover to another master as one change', () => {
     const { at, texts } = open()
     at(1, [], lab([first!, ...others], { leases: leases('master-1') }))
     const lost = lab([{ ...first!, power: 'off', since: 5 * SECOND }, ...others])
@@ -147,7 +150,7 @@ describe('the control plane', () => {
     ])
   })
 
-  it('has not crashed when a program ends because it lost its lease', () => {
+  it('report a component that exits after losing its lease as a lost lease, not a crash', () => {
     const { at, texts } = open()
     const programs = ['kube-controller-manager', 'kube-proxy']
     const run = (state: 'running' | 'crashed') => {

@@ -26,7 +26,7 @@ import { WorkloadTeller } from './workloads'
 const STORIES_MAX = 500
 const EVENTS_MAX = 2000
 
-/** What the person did, for the record; `since`: when it began, if it took a while. */
+/** A user action to record in the log. `since` is its virtual start time, if it took a while. */
 export interface Done {
   readonly text: string
   readonly subject?: Subject
@@ -36,10 +36,9 @@ export interface Done {
 type Listener = (news: readonly ActivityItem[]) => void
 
 /**
- * All that happened in one cluster, in the order in which it did: Events as the API has them, what
- * the person did, and what the page makes of it all, in sentences of cause and effect. It looks
- * when it is told to, and knows what the tables and the lab know by then: the same looks make the
- * same sentences in a page and in Node.
+ * The chronological log of one cluster: API Events, user actions, and the captions in which the
+ * narrators explain cause and effect. The log reads the tables and the lab state only in `sync`, so
+ * the same sequence of syncs yields the same captions in the browser and in Node.
  */
 export class ActivityLog implements Source {
   readonly #tables: Tables
@@ -50,10 +49,10 @@ export class ActivityLog implements Source {
   readonly #listeners = new Set<() => void>()
   readonly #newsListeners = new Set<Listener>()
   readonly #tellers: readonly Teller[] = [
-    // Of what is heard of at the same moment the first told stands first: causes before effects.
+    // Captions with the same time keep this order of narrators, so list causes before effects.
     new ControlPlaneTeller(),
     new MachineTeller(),
-    // Which workloads are busy is known before what became of their pods.
+    // WorkloadNarrator marks workloads as busy, so it must run before the pod narrators.
     new WorkloadTeller(),
     new ReplacedPodsTeller(),
     new LonePodTeller(),
@@ -70,7 +69,10 @@ export class ActivityLog implements Source {
   #version = 0
   #all: readonly ActivityItem[] | undefined
 
-  /** `isBack`: the cluster was here before, and nothing is news that the page finds when it comes back. */
+  /**
+   * Pass `isResumed` for a run that continues after a page load: the state that the log finds at
+   * startup then produces no captions.
+   */
   constructor(
     tables: Tables,
     lab: () => LabState | undefined,
@@ -100,16 +102,19 @@ export class ActivityLog implements Source {
     return () => this.#listeners.delete(listener)
   }
 
-  /** Everything, oldest first. */
+  /** Returns all Events, captions and user actions, oldest first. */
   readonly all = (): readonly ActivityItem[] => {
     this.#all ??= merged(this.#events.all(), this.#stories.all())
     return this.#all
   }
 
-  /** What is told in sentences, and what the person did, oldest first. */
+  /** Returns the captions and user actions, without API Events, oldest first. */
   readonly stories = (): readonly ActivityItem[] => this.#stories.all()
 
-  /** What was told of this cluster before is told again, and no news. What went on then may be over. */
+  /**
+   * Restores the saved captions of this run without reporting them as new. Interim captions are
+   * dropped, because they may be stale.
+   */
   remember(stories: readonly ActivityItem[]): void {
     for (const item of stories) {
       if (item.interim) continue
@@ -119,7 +124,10 @@ export class ActivityLog implements Source {
     this.#tell([])
   }
 
-  /** Calls back with each new sentence, and each that was corrected. */
+  /**
+   * Calls the listener with every new or updated caption and user action. Returns a function that
+   * unsubscribes.
+   */
   subscribeNews(listener: Listener): () => void {
     this.#newsListeners.add(listener)
     return () => this.#newsListeners.delete(listener)
@@ -145,7 +153,7 @@ export class ActivityLog implements Source {
     this.#tell([item])
   }
 
-  /** Takes in what changed since the last look, and says what is new. */
+  /** Processes the changes since the last sync, runs the narrators and notifies the listeners. */
   look(): void {
     const lab = this.#lab()
     if (!lab) return
@@ -179,7 +187,10 @@ export class ActivityLog implements Source {
     this.#events.put(itemOfEvent(event, { time, epochMs }))
   }
 
-  /** While the cluster starts, stories are followed and not told. */
+  /**
+   * Runs one narrator, and removes the interim captions that it no longer returns. While the
+   * cluster boots, the narrator tracks state but its captions are discarded.
+   */
   #hear(teller: Teller, changes: Changes): readonly ActivityItem[] {
     const told = teller.look(changes, this.#facts!)
     if (!this.#isBooted) return []
@@ -192,7 +203,7 @@ export class ActivityLog implements Source {
     return this.#put(told)
   }
 
-  /** Answers those that say something new. */
+  /** Stores the captions, and returns the items that are new or changed. */
   #put(told: readonly Telling[]): ActivityItem[] {
     return told.flatMap((telling) => {
       const { topic, ...rest } = telling
@@ -230,7 +241,7 @@ function isSame(item: ActivityItem, telling: Telling): boolean {
   )
 }
 
-/** Several changes of one object as one, from its first state to its last. */
+/** Coalesces all changes of an object into one, from its first state to its last. */
 function joined(changes: readonly Change<KubeObject>[]): readonly Change<KubeObject>[] {
   const byKey = new Map<string, Change<KubeObject>>()
   for (const { key, before, now, last } of changes) {
@@ -240,7 +251,10 @@ function joined(changes: readonly Change<KubeObject>[]): readonly Change<KubeObj
   return [...byKey.values()].filter(({ before, now }) => before !== now)
 }
 
-/** At the same moment: what the person did, its Events, and the sentence that sums them up. */
+/**
+ * Merges Events and captions by time. At equal times user actions come first, then Events, then the
+ * captions that summarize them.
+ */
 function merged(
   events: readonly ActivityItem[],
   stories: readonly ActivityItem[],
@@ -258,7 +272,7 @@ function merged(
   return [...all, ...stories.slice(at)]
 }
 
-/** One sentence for the whole start: what happens on the way to it is no news. */
+/** Returns the single caption for the whole cluster boot. The individual boot steps get none. */
 function bootTelling({ time, machines }: LabState): Telling {
   const count = (role: string) => machines.filter((machine) => machine.role === role).length
   const parts = [counted(count('master'), 'master'), counted(count('worker'), 'worker')]

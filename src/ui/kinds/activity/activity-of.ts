@@ -2,8 +2,8 @@ import { perSession } from '../../session/per-session'
 import { ActivityLog } from './activity-log'
 
 /**
- * What has happened in a cluster. It is followed from the first question on, with nothing to close:
- * the log ends with the stores of its session.
+ * Returns the session's ActivityLog, creating it on the first call. The log needs no cleanup: it
+ * lives as long as the session's stores.
  */
 export const activityOf = perSession(({ cluster, lab, hasPast }) => {
   let isDue = false
@@ -11,7 +11,7 @@ export const activityOf = perSession(({ cluster, lab, hasPast }) => {
     isDue = false
     log.look()
   }
-  // One look for all tables of a flush, once each of them is up to date.
+  // Defer the sync, so that it runs once per flush, after every table is up to date.
   const soon = () => {
     if (!isDue) setTimeout(look, 0)
     isDue = true

@@ -7,14 +7,20 @@ import { machineSubject, type Teller } from './teller'
 import type { Telling } from './telling'
 
 const SECOND = 1_000_000
-/** Elections and take-overs so close together have one cause. */
+/** Leader changes within this window are reported as one failover. */
 const TOGETHER = 60 * SECOND
 
-/** Roles that others took over from one machine, or without a known cause. */
+/**
+ * The leader roles that moved away from one machine. `from` is empty if the roles were reassigned
+ * after a quorum loss.
+ */
 interface TakeOver {
   readonly from: string
   readonly since: number
-  /** `is off`; absent when nothing was done to the machine. */
+  /**
+   * The fault of the previous leader's machine, such as `is off`. Undefined if the machine has
+   * none.
+   */
   readonly why?: string
   readonly roles: Map<string, string>
   time: number
@@ -22,7 +28,9 @@ interface TakeOver {
 
 interface Outage {
   readonly since: number
-  /** Masters that were lost when most were: who comes back does not undo the cause. */
+  /**
+   * The peak number of lost etcd machines. The caption keeps this cause while machines come back.
+   */
   readonly lost: number
   readonly telling: Telling
 }
@@ -32,11 +40,14 @@ const ROLES: { readonly [lease: string]: string } = {
   'kube-scheduler': 'scheduler',
 }
 
-/** Who leads etcd and acts as controllers and scheduler, and whether there is a quorum. */
+/**
+ * Narrates the control plane: etcd quorum, component crashes, and leader changes of etcd,
+ * kube-controller-manager and kube-scheduler.
+ */
 export class ControlPlaneTeller implements Teller {
   #takeOver: TakeOver | undefined
   #outage: Outage | undefined
-  /** The last known machine of each role. */
+  /** The last known leader machine, keyed by role: `etcd` or a lease name. */
   readonly #holders = new Map<string, string>()
 
   look(_: Changes, facts: Facts): readonly Telling[] {
@@ -63,7 +74,8 @@ export class ControlPlaneTeller implements Teller {
     if (!leader) return []
     this.#outage = undefined
     this.#holders.set('etcd', leader.machine)
-    // Who acts is settled anew: that is one thing, whoever it is.
+    // All leaders are elected again after an outage. Report that as one failover, wherever they
+    // were before.
     this.#takeOver = { from: '', since: lab.time, time: lab.time, roles: new Map() }
     const text = `etcd has a quorum again and elected ${leader.machine} as its leader, so the cluster can be changed again.`
     return [
@@ -81,7 +93,8 @@ export class ControlPlaneTeller implements Teller {
 
   #moves(role: string, [from, to]: readonly [string, string], { lab, earliest }: Facts): void {
     const lost = lab.machines.find(({ id }) => id === from)
-    // Right after its cause, as what comes of it may have been seen at the same look.
+    // Date the failover just after its cause, because its effects may have arrived in the same
+    // sync.
     const time = Math.max(earliest, lost?.since ?? 0) + 1
     const known = this.#takeOver
     const isSame = known !== undefined && lab.time - known.since < TOGETHER
@@ -96,7 +109,7 @@ export class ControlPlaneTeller implements Teller {
   }
 }
 
-/** Each role's machine, as far as one is known to fill it. */
+/** Returns `[role, machine]` for each role that has a known, reachable leader. */
 function holdersOf(lab: LabState): readonly (readonly [string, string])[] {
   const { leader } = quorumView(lab)
   const leases = lab.leases
@@ -181,7 +194,10 @@ function of(some: readonly MachineState[], all: readonly MachineState[]): string
     : `${some.length} of ${counted(all.length, word)} ${be}`
 }
 
-/** Programs that ended badly. Leaders end by design when they cannot renew their lease. */
+/**
+ * Returns captions for processes that crashed since the last sync. A leader exits by design when it
+ * can't renew its lease, so its exit is reported as a lost lease.
+ */
 function crashes(
   before: LabState,
   now: LabState,

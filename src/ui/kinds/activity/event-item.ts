@@ -6,16 +6,21 @@ import type { ActivityItem } from './item'
 import type { Tone } from './telling'
 
 const GOOD = ['Started', 'NodeReady', 'Scheduled', 'SuccessfulCreate', 'RegisteredNode']
-/** Warnings that may pass by themselves. */
+/**
+ * Reasons of Events whose problem may resolve by itself. They get the `warn` tone instead of `bad`.
+ */
 const MILD = ['FailedScheduling', 'Unhealthy', 'ProbeWarning', 'NodeNotReady']
 
 interface Heard {
-  /** When the page first had the Event in this state, in virtual microseconds. */
+  /** When the page first received this version of the Event, in virtual microseconds. */
   readonly time: number
   readonly epochMs: number
 }
 
-/** An Event of the API as it says it, without a mark: what it means is told beside it. */
+/**
+ * Converts an API Event to an activity item, with its message verbatim. The item gets no timeline
+ * mark: marks belong to the captions that explain Events.
+ */
 export function itemOfEvent(event: Event, { time: heard, epochMs }: Heard): ActivityItem {
   const { metadata, involvedObject, reason = '', message = '' } = event
   const { apiVersion, kind, namespace, name = '' } = involvedObject
@@ -35,7 +40,10 @@ export function itemOfEvent(event: Event, { time: heard, epochMs }: Heard): Acti
   }
 }
 
-/** Stamps of older Events have whole seconds, those of newer ones microseconds. */
+/**
+ * Returns an Event's virtual time. `eventTime` and `series` have microsecond precision, while the
+ * legacy `lastTimestamp` has whole seconds.
+ */
 function timeOf(event: Event, heard: number, epochMs: number): number {
   const exact = microsOf(event.series?.lastObservedTime ?? event.eventTime ?? undefined, epochMs)
   if (exact !== undefined) return exact

@@ -5,7 +5,7 @@ import { microsOf } from '../../base/time'
 import type { ClusterStore } from '../../session/cluster-store'
 import type { Change } from '../../session/table'
 
-/** The collections that stories are told from. */
+/** The ClusterStore tables that the activity log watches. */
 export const FOLLOWED = [
   'nodes',
   'replicaSets',
@@ -27,34 +27,39 @@ type ObjectOf<K extends Followed> = Tables[K] extends { get(key: string): infer 
   ? T
   : never
 
-/** What has changed since the last look, by collection; of each object the first and the last state. */
+/**
+ * The changes since the last sync, per table. Each object appears once, with its first and last
+ * state.
+ */
 export type Changes = { readonly [K in Followed]: readonly Change<ObjectOf<K>>[] }
 
-/** What Events and the lab told of pods, by the pod's uid or `namespace/name`. */
+/** Facts about pods that only Events reveal, used to explain why a pod was deleted or restarted. */
 export interface Clues {
-  /** Deleted by their own controller: they were too many, or of an old version. */
+  /** The pods that their own controller deleted in a scale-down or rollout, as `namespace/name`. */
   readonly surplus: ReadonlySet<string>
-  /** The uid of the pod that took their place. */
+  /** Maps the UID of a preempted pod to the UID of its preemptor. */
   readonly preemptedBy: ReadonlyMap<string, string>
-  /** A liveness or startup probe had them restarted. */
+  /** The UIDs of pods that had a container restarted by a failed liveness or startup probe. */
   readonly unhealthy: ReadonlySet<string>
-  /** Their readiness probe fails. */
+  /** The UIDs of pods that have failed a readiness probe. */
   readonly unready: ReadonlySet<string>
 }
 
 const SECOND = 1_000_000
 const CLUES_MAX = 5000
 
-/** What is known when a story is told: objects by the API, machines as the lab has them. */
+/**
+ * The state that narrators read: API objects, the lab's machine state, and pod indexes over them.
+ */
 export class Facts {
   readonly tables: Tables
-  /** The lab now, and at the last look. */
+  /** The lab state at this sync. `labBefore` is the state at the previous sync. */
   lab: LabState
   labBefore: LabState
   readonly #podsByOwner = new Map<string, Map<string, Pod>>()
   readonly #ownerOfPod = new Map<string, string>()
   readonly #podsByNode = new Map<string, Map<string, Pod>>()
-  /** Workloads that were given something to do, and when they were last seen at it. */
+  /** Maps a workload ID to the last sync time at which it was starting, scaling or rolling out. */
   readonly #busy = new Map<string, number>()
   readonly #surplus = new Set<string>()
   readonly #preemptedBy = new Map<string, string>()
@@ -72,8 +77,8 @@ export class Facts {
   }
 
   /**
-   * For what was not so at the last look and has no stamp: it may have begun right after that look,
-   * and what came of it has a stamp.
+   * The virtual time of the previous sync. Changes without a timestamp are dated to it, so that
+   * they sort before their timestamped effects.
    */
   get earliest(): number {
     return this.labBefore.time
@@ -88,7 +93,7 @@ export class Facts {
     }
   }
 
-  /** Takes in what changed; the stories come after. */
+  /** Applies the changes to the pod indexes and hints. Call this before running the narrators. */
   take(changes: Changes, lab: LabState): void {
     this.labBefore = this.lab
     this.lab = lab
@@ -105,12 +110,15 @@ export class Facts {
     for (const { now } of changes.events) if (now) this.#learn(now)
   }
 
-  /** The pods of a workload, by its id. */
+  /** Returns the pods of the workload with this ID (see `workloadOf`). */
   podsOf(workload: string): readonly Pod[] {
     return [...(this.#podsByOwner.get(workload)?.values() ?? [])]
   }
 
-  /** `Deployment default/web`: who decides how many pods like this one there are. */
+  /**
+   * Returns the ID of a pod's workload, such as `Deployment default/web`. Undefined for bare and
+   * static pods.
+   */
   workloadOf(pod: Pod): string | undefined {
     const owner = controllerOf(pod)
     if (!owner || owner.kind === 'Node') return undefined
@@ -127,7 +135,10 @@ export class Facts {
     return [...(this.#podsByNode.get(node)?.values() ?? [])]
   }
 
-  /** A workload makes and deletes pods of its own accord: none of them is lost. */
+  /**
+   * Marks a workload as creating and deleting its own pods in this sync, so that the deletions
+   * aren't reported as lost pods.
+   */
   markBusy(workload: string): void {
     this.#busy.set(workload, this.now)
   }
@@ -137,8 +148,8 @@ export class Facts {
   }
 
   /**
-   * When something stamped with a whole second took place: within that second as late as it was
-   * heard of, so that effects never stand before their causes.
+   * Converts a whole-second timestamp to the virtual time within that second that is closest to
+   * this sync, so that effects never sort before their causes.
    */
   timeOf(stamp: string | undefined): number {
     const second = microsOf(stamp, this.lab.epochMs)
@@ -146,7 +157,7 @@ export class Facts {
     return placedWithin(second, this.now)
   }
 
-  /** The same for a change that was not there at the last look, whatever its stamp says. */
+  /** Like `timeOf`, but never earlier than the previous sync, which didn't see the change yet. */
   timeOfChange(stamp: string | undefined): number {
     return Math.max(this.timeOf(stamp), this.earliest)
   }
@@ -168,7 +179,10 @@ export class Facts {
   }
 }
 
-/** A moment known by its second alone, no later than it was heard of. */
+/**
+ * Estimates a time that is known only to the second: `receivedAt`, clamped to the second that
+ * starts at `second`.
+ */
 export function placedWithin(second: number, heard: number): number {
   return Math.min(Math.max(second, heard), second + SECOND - 1)
 }
@@ -180,7 +194,10 @@ function put(map: Map<string, Map<string, Pod>>, group: string, key: string, pod
   else map.set(group, new Map([[key, pod]]))
 }
 
-/** Old clues make room: what they explain was told long ago. */
+/**
+ * Adds a key to a set of hints. Above `HINTS_MAX` the oldest hint is evicted, since its caption was
+ * written long ago.
+ */
 function keep(clues: Set<string>, key: string): void {
   clues.add(key)
   if (clues.size > CLUES_MAX) for (const first of clues) return void clues.delete(first)

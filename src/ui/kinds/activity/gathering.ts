@@ -5,17 +5,23 @@ export interface Gathered {
   readonly names: readonly string[]
 }
 
-/** Joins things of which the same is told at nearly the same time, so that one sentence tells of all. */
+/**
+ * Groups the subjects that have the same event at nearly the same time, so that one caption covers
+ * them all.
+ */
 export class Gathering {
   readonly #open = new Map<string, Gathered & { readonly time: number }>()
   readonly #within: number
 
-  /** Microseconds from one to the next. */
+  /** `windowMicros` is the longest gap between two events of one group. */
   constructor(within = 20_000_000) {
     this.#within = within
   }
 
-  /** `what` is the same for all that may stand in one sentence. */
+  /**
+   * Adds `name` to the open group for `key`, or starts a new group. Events that may share a caption
+   * have the same `key`.
+   */
   add(what: string, name: string, time: number): Gathered {
     const known = this.#open.get(what)
     const isSame = known !== undefined && time - known.time < this.#within
@@ -25,7 +31,7 @@ export class Gathering {
     return gathered
   }
 
-  /** What was told of `name` is over: nothing more may join it. */
+  /** Closes every group that contains `name`, so that later events start a new group. */
   end(name: string): void {
     for (const [what, { names }] of this.#open) {
       if (names.includes(name)) this.#open.delete(what)
@@ -33,7 +39,9 @@ export class Gathering {
   }
 }
 
-/** `worker-1`, `worker-1 and worker-2`, `5 machines`. */
+/**
+ * Lists up to three names (`worker-1 and worker-2`), and otherwise returns a count (`5 machines`).
+ */
 export function namesOrCount(names: readonly string[], what: string): string {
   return names.length > 3 ? counted(names.length, what) : listed(names)
 }

@@ -1,13 +1,16 @@
 import type { Telling } from './telling'
 
-/** Something that happened, with its place among all that did. */
+/** An entry of the activity log. Captions and user actions are saved in IndexedDB in this shape. */
 export interface ActivityItem extends Omit<Telling, 'topic'> {
   readonly id: string
-  /** Among items of the same time, which was heard of first. */
+  /** The arrival order, which breaks ties between items with the same time. */
   readonly order: number
-  /** What the page makes of the cluster's state, an Event of the API, or what the person did. */
+  /**
+   * The item's origin: a narrator's caption (`story`), an API Event (`api`) or a user action
+   * (`you`).
+   */
   readonly source: 'story' | 'api' | 'you'
-  /** `Pod web-1`, `worker-2`: what it is about, in words. */
+  /** The display name of the item's main subject, such as `Pod web-1` or `worker-2`. */
   readonly about: string
   readonly count: number
 }

@@ -7,10 +7,10 @@ import { worstTrouble } from './pod-trouble'
 import type { Teller } from './teller'
 import type { Telling } from './telling'
 
-/** Jobs from their start to their end, and the schedules that start them. */
+/** Narrates each Job from start to finish. The successful runs of a CronJob share one caption. */
 export class JobTeller implements Teller {
   readonly #open = new Set<string>()
-  /** How often each CronJob has been seen to run. */
+  /** The number of finished runs seen for each CronJob, keyed by caption topic. */
   readonly #runs = new Map<string, number>()
 
   look({ jobs }: Changes, facts: Facts): readonly Telling[] {

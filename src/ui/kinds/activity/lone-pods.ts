@@ -9,9 +9,15 @@ import type { Teller } from './teller'
 import type { Telling } from './telling'
 import { TROUBLES } from './workloads'
 
-/** Pods without a controller: nobody brings them back, so each has its own story. */
+/**
+ * Narrates bare pods, which have no controller. Nothing replaces a bare pod, so each gets its own
+ * captions.
+ */
 export class LonePodTeller implements Teller {
-  /** Pods whose story goes on, and whether trouble was told of them. */
+  /**
+   * The keys of the pods still being narrated, each mapped to whether a problem was reported for
+   * it.
+   */
   readonly #open = new Map<string, boolean>()
 
   look({ pods }: Changes, facts: Facts): readonly Telling[] {
@@ -85,7 +91,10 @@ function succeededText({ metadata, spec }: Pod): string {
   return `Pod ${metadata.name} succeeded. ${which} ended with exit code 0.`
 }
 
-/** The exit code of a program that is not started again, or what the kubelet had against the pod. */
+/**
+ * Explains why a bare pod failed, with the container's exit code or the kubelet's reason, such as
+ * an eviction.
+ */
 function failedText({ metadata, spec, status }: Pod): string {
   const who = `Pod ${metadata.name} failed`
   const ended = status?.containerStatuses?.find(({ state }) => state?.terminated?.exitCode)
@@ -112,7 +121,10 @@ function lonePodTrouble(name: string, kind: keyof typeof TROUBLES, cause: string
   }
 }
 
-/** Told once, when it is given up: by then only its end is missing. */
+/**
+ * Returns the caption for a deleted bare pod. It appears when the deletion starts, and its topic
+ * keeps the final removal from adding a second one.
+ */
 function goneTelling(pod: Pod, facts: Facts): Telling {
   const { uid, name, namespace } = pod.metadata
   const target = pod.status?.conditions?.find(({ type }) => type === 'DisruptionTarget')

@@ -5,32 +5,38 @@ import { podName } from '../pod/names'
 import type { Facts } from './facts'
 import { namesOrCount } from './gathering'
 
-/** Why pods had to go, though their workload still wants them. */
+/**
+ * Why pods were deleted although their workload still needs them. The reason `silent` means that
+ * their node stopped sending heartbeats.
+ */
 export interface Loss {
   readonly reason: 'silent' | 'evicted' | 'preempted' | 'node-gone' | 'deleted'
   readonly nodes: ReadonlySet<string>
-  /** How long the node had been NotReady by then, in microseconds. */
+  /** How long the node had been NotReady when its pods were deleted, in microseconds. */
   readonly quiet: number
-  /** Pods of StatefulSets: a new one has to wait until the old one has surely ended. */
+  /**
+   * Whether the pods belong to a StatefulSet, where a replacement waits until the old pod is
+   * confirmed to have stopped.
+   */
   readonly isOrdered: boolean
 }
 
 export interface LostPod {
   readonly pod: Pod
-  /** Who replaces it, if anything does. */
+  /** The ID of the workload that replaces the pod. Undefined for a bare pod. */
   readonly workload?: string
 }
 
 interface Course {
   readonly pods: readonly LostPod[]
   readonly replacements: readonly Pod[]
-  /** All replacements are ready. */
+  /** Whether every replacement pod is ready. */
   readonly isReplaced: boolean
-  /** They are, or no more of them are wanted. */
+  /** Whether every replacement pod is ready, or the workloads need no more replacements. */
   readonly isDone: boolean
 }
 
-/** What became of lost pods, with its cause in front. */
+/** Returns the caption text for lost pods: first the cause, then the outcome. */
 export function lossText(loss: Loss, course: Course, facts: Facts): string {
   const { reason } = loss
   const node = namesOrCount([...loss.nodes].sort(), 'node')
@@ -66,7 +72,10 @@ export function lossText(loss: Loss, course: Course, facts: Facts): string {
   }
 }
 
-/** Two pods of one name must never run at once: that is what a StatefulSet promises. */
+/**
+ * Returns the caption text for StatefulSet pods on an unreachable node. They aren't replaced right
+ * away, because a StatefulSet never runs two pods with the same name.
+ */
 function orderedText(
   { nodes }: Loss,
   names: readonly string[],
@@ -93,7 +102,10 @@ function preemptedText(pods: readonly LostPod[], node: string, facts: Facts): st
   return `${who} needed room on ${node}, so it took the place of ${whom}, which ${have} a lower priority.`
 }
 
-/** ` on worker-1 and worker-3`. */
+/**
+ * Formats the nodes of these pods as a suffix, such as ` on worker-1 and worker-3`. Empty if no pod
+ * is scheduled.
+ */
 function placesOf(pods: readonly Pod[]): string {
   const nodes = [...new Set(pods.flatMap(({ spec }) => spec?.nodeName ?? []))].sort()
   if (nodes.length === 0) return ''

@@ -12,14 +12,20 @@ import { heldPods, lastHeartbeat, SilentNodes } from './silent-nodes'
 import { machineSubject, type Teller } from './teller'
 import type { Telling } from './telling'
 
-/** A machine on its way back, or a new one on its way in: told to the end as one thing. */
+/**
+ * A machine that is coming back, or joining for the first time. It has an interim caption until it
+ * is on and its Node, if any, is Ready.
+ */
 interface Return {
   readonly id: string
   readonly why: 'power' | 'restart' | 'wires' | 'new'
   readonly since: number
 }
 
-/** Power, wires, Nodes that come and go, cordons, and heartbeats that stay out. */
+/**
+ * Narrates machines: power changes, network links, added and deleted Nodes, cordons, and missed
+ * heartbeats.
+ */
 export class MachineTeller implements Teller {
   readonly #returns = new Map<string, Return>()
   readonly #silent = new SilentNodes()
@@ -38,7 +44,8 @@ export class MachineTeller implements Teller {
   }
 
   #ofLab(before: LabState, now: LabState, facts: Facts): readonly Telling[] {
-    // Machines that start with the cluster don't come back from anywhere.
+    // Skip machine changes during the cluster boot, or every machine would be reported as coming
+    // back.
     if (!isUp(before) || before.machines === now.machines) return []
     const known = new Map(before.machines.map((machine) => [machine.id, machine]))
     const told: Telling[] = []
@@ -134,7 +141,7 @@ export class MachineTeller implements Teller {
   }
 }
 
-/** `names` as one subject, and how it is spoken of. */
+/** Returns the caption text for machines that finished joining or coming back. */
 function returnedText(why: Return['why'], names: readonly string[], isNode: boolean): string {
   const who = namesOrCount(names, 'machine')
   const be = worded(names.length, 'is')
@@ -200,7 +207,7 @@ function slowTelling(id: string, extra: number, time: number): Telling {
   return { ...base, tone: 'warn', reason: 'Slow network', text, mark: 'fault' }
 }
 
-/** Nodes that went, and cordons. */
+/** Returns the captions for a Node that was deleted, cordoned or uncordoned. */
 function nodeTellings({ key, before, now }: Change<Node>, facts: Facts): Telling[] {
   const base = { subjects: [machineSubject(key)], time: facts.earliest }
   if (before && !now) {

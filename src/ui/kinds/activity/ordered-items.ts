@@ -1,12 +1,15 @@
 import type { ActivityItem } from './item'
 
-/** What happened first stands first; of the same moment, what was heard of first. */
+/** Orders activity items by time, then by arrival. */
 export function inOrder(a: ActivityItem, b: ActivityItem): number {
   if (a.id === b.id) return 0
   return a.time - b.time || a.order - b.order || (a.id < b.id ? -1 : 1)
 }
 
-/** The latest items, kept in order by work for what changes alone. */
+/**
+ * A bounded, sorted list of activity items, updated incrementally. When it is full, the oldest item
+ * is evicted.
+ */
 export class OrderedItems {
   readonly #byId = new Map<string, ActivityItem>()
   readonly #most: number
@@ -21,7 +24,7 @@ export class OrderedItems {
     return this.#byId.get(id)
   }
 
-  /** Oldest first; the same array until something changes. */
+  /** Returns the items, oldest first. The array keeps its identity until the list changes. */
   all(): readonly ActivityItem[] {
     this.#shown ??= [...this.#items]
     return this.#shown
@@ -43,7 +46,7 @@ export class OrderedItems {
     this.#shown = undefined
   }
 
-  /** Where an item is, or would be. */
+  /** Binary search: returns the item's index, or its insertion point. */
   #placeOf(item: ActivityItem): number {
     const items = this.#items
     let low = 0

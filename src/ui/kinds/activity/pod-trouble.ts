@@ -7,16 +7,19 @@ import type { Facts } from './facts'
 import type { Ahead } from './telling'
 
 const SECOND = 1_000_000
-/** A pod that waits for a node, or is not ready, for less than this needs no words. */
+/** A pod must be unschedulable, or unready, for at least this long before it gets a caption. */
 const PENDING_MIN = 3 * SECOND
 const UNREADY_MIN = 25 * SECOND
 
 type TroubleKind = 'image' | 'config' | 'program' | 'memory' | 'crash' | 'pending' | 'unready'
 
-/** What keeps pods from running, in words. */
+/** A problem that keeps a pod from running or becoming ready, described for a caption. */
 export interface Trouble {
   readonly kind: TroubleKind
-  /** `nginx:1.99 does not exist`: to be followed by what comes of it. */
+  /**
+   * A sentence fragment for the cause, such as `nginx:1.99 doesn't exist`. The caller adds the
+   * consequence.
+   */
   readonly cause: string
   readonly ahead?: Ahead
 }
@@ -32,7 +35,10 @@ const KINDS: readonly TroubleKind[] = [
   'unready',
 ]
 
-/** The trouble that matters most, and the pods that have it. */
+/**
+ * Returns the most important problem among the pods, with the pods that have it. Undefined if no
+ * pod has a problem.
+ */
 export function worstTrouble(
   pods: readonly Pod[],
   facts: Facts,
@@ -48,7 +54,7 @@ export function worstTrouble(
   return undefined
 }
 
-/** Undefined for a pod that is well, on its way, or being deleted. */
+/** Returns a pod's problem. Undefined if the pod is healthy, starting normally or being deleted. */
 export function troubleOf(pod: Pod, facts: Facts): Trouble | undefined {
   const { status, metadata } = pod
   if (metadata.deletionTimestamp || status?.phase === 'Succeeded') return undefined
@@ -88,7 +94,7 @@ function pullFault(reason: string, image: string, message: string): string {
     : `${image} can't be pulled`
 }
 
-/** It ended with a failure and waits to be started again, or has just been. */
+/** Detects a container that exited with an error and is waiting to restart, or keeps restarting. */
 function crashTrouble(container: ContainerStatus, pod: Pod, facts: Facts): Trouble | undefined {
   const { state, lastState, name, restartCount } = container
   const isLooping = state?.waiting?.reason === 'CrashLoopBackOff'
@@ -116,7 +122,10 @@ function crashTrouble(container: ContainerStatus, pod: Pod, facts: Facts): Troub
   return { kind: 'crash', cause: `keeps crashing with exit code ${last.exitCode}`, ahead }
 }
 
-/** The file that the container should have started, when that is what went wrong. */
+/**
+ * Extracts the name of the missing executable from a container's start error. Undefined for any
+ * other error.
+ */
 function missingProgram(message = ''): string | undefined {
   const [, name] =
     /exec: "([^"]+)": (?:executable file not found|stat .*no such file)/.exec(message) ?? []
@@ -134,7 +143,9 @@ function pendingTrouble(pod: Pod, facts: Facts): Trouble | undefined {
   return { kind: 'pending', cause: whyUnschedulable(condition.message ?? '') }
 }
 
-/** What the scheduler says of nodes, and how it is said of one and of several. */
+/**
+ * Patterns for the scheduler's FailedScheduling reasons, each with its singular and plural wording.
+ */
 const OBSTACLES: readonly (readonly [pattern: RegExp, one: string, several: string])[] = [
   [/^Too many pods/, 'has its most pods already', 'have their most pods already'],
   [/^Insufficient cpu/, 'has too little free CPU', 'have too little free CPU'],
@@ -154,7 +165,7 @@ const OBSTACLES: readonly (readonly [pattern: RegExp, one: string, several: stri
 ]
 const OBSTACLES_MAX = 2
 
-/** What keeps pods from the nodes, from the scheduler's message; masters are not worth a word. */
+/** Summarizes the scheduler's "0/N nodes are available" message in plain words. */
 function whyUnschedulable(message: string): string {
   const [, list = ''] = /nodes are available: (.*?)(?:\. |\.$|$)/.exec(message) ?? []
   const said = list.split(/, (?=\d)/).flatMap((part) => {
@@ -162,7 +173,7 @@ function whyUnschedulable(message: string): string {
     const obstacle = OBSTACLES.find(([pattern]) => pattern.test(reason))
     return obstacle ? [{ count: Number(count), obstacle }] : []
   })
-  // Masters are tainted in every cluster: that is worth a word only where it is the only one.
+  // Masters are tainted in every cluster, so mention taints only when they are the only reason.
   const telling = said.filter(({ obstacle }) => !obstacle[0].test('untolerated taint'))
   const clauses = (telling.length > 0 ? telling : said)
     .slice(0, OBSTACLES_MAX)

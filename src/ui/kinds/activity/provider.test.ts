@@ -21,7 +21,7 @@ function told(changes: Changes, before?: ProviderState, now?: ProviderState): st
   return new ProviderTeller().look(changes, facts as Facts).map(({ text }) => text)
 }
 
-it('tells of the provider, and why workers come and go', () => {
+it('reports provider API failures, and why the autoscaler adds and removes workers', () => {
   expect(told(nothing, provider(), provider())).toEqual([])
   expect(told(nothing, provider(), provider({ api: 'failing' }))).toEqual([
     "The cloud provider's API is failing, so there are no new load balancers or nodes.",
@@ -40,7 +40,7 @@ it('tells of the provider, and why workers come and go', () => {
   ])
 })
 
-it('tells of an address once', () => {
+it("reports a Service's load balancer address once", () => {
   const service = (ingress?: object[]) => ({
     apiVersion: 'v1',
     kind: 'Service',

@@ -33,7 +33,10 @@ const API: {
 
 const givenBack = 'node removed by cluster autoscaler'
 
-/** What comes of the cloud around the cluster, and addresses that Services get. */
+/**
+ * Narrates the cloud provider: its API health, the cluster autoscaler, and the load balancer
+ * addresses of Services.
+ */
 export class ProviderTeller implements Teller {
   look({ services, events }: Changes, { lab, labBefore }: Facts): readonly Telling[] {
     const { time } = labBefore

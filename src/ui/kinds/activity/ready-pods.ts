@@ -5,7 +5,10 @@ export function isReady(pod: Pod): boolean {
   return pod.status?.conditions?.some((c) => c.type === 'Ready' && c.status === 'True') === true
 }
 
-/** When the last of these pods became ready, no later than now. */
+/**
+ * Returns the virtual time at which the last of these pods became ready, capped at the current
+ * time.
+ */
 export function readyTime(pods: readonly Pod[], facts: Facts): number {
   const stamps = pods.flatMap(({ status }) => {
     const ready = status?.conditions?.find(({ type }) => type === 'Ready')

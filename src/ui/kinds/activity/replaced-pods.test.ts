@@ -38,7 +38,7 @@ function pod(name: string, nodeName: string, { made, deleted }: PodTimes, kind =
   } as Pod
 }
 
-/** worker-1 is NotReady from second 100 on. */
+/** Creates an ActivityLog for a cluster in which worker-1 is NotReady from second 100 on. */
 function open() {
   const tables = emptyTables()
   const machines = [machine('master-1'), machine('worker-1'), machine('worker-2')]
@@ -63,7 +63,7 @@ function open() {
 const old = { made: 10 }
 const metadata = { name: 'web', namespace: 'default', uid: 'web' }
 
-it('tells of all pods of a lost node at once, however late it looks', () => {
+it('reports all pods of a lost node in one caption, however late the log syncs', () => {
   const { look, tables } = open()
   tables.replicaSets.put({ kind: 'ReplicaSet', metadata } as ReplicaSet)
   look(100, [pod('web-a', 'worker-1', old), pod('web-b', 'worker-1', old)])
@@ -75,7 +75,7 @@ it('tells of all pods of a lost node at once, however late it looks', () => {
   ])
 })
 
-it('waits for no replacement of what a workload no longer wants', () => {
+it('does not wait for a replacement that the workload no longer needs', () => {
   const { look, tables } = open()
   const owner = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web', uid: 'web' }
   const owned = { ...metadata, ownerReferences: [{ ...owner, controller: true }] }
@@ -91,7 +91,7 @@ it('waits for no replacement of what a workload no longer wants', () => {
   expect(look(410, []).at(-1)).toBe('worker-1 has been NotReady for 5 min, so its pod was deleted.')
 })
 
-it('tells once of a pod of a StatefulSet that was deleted by hand', () => {
+it('reports a manually deleted StatefulSet pod once', () => {
   const { look, tables } = open()
   tables.statefulSets.put({
     kind: 'StatefulSet',

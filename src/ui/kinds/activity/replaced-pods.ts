@@ -13,10 +13,13 @@ import type { Telling } from './telling'
 import { standingOf } from './workload-standing'
 
 const SECOND = 1_000_000
-/** Losses on one node for one reason, so close together, are one; those by hand are nearer. */
+/**
+ * Pods lost for the same reason within this window share one caption. Manual deletions use the
+ * shorter window below.
+ */
 const TOGETHER = 120 * SECOND
 const BY_HAND_TOGETHER = 5 * SECOND
-/** A pod that was deleted and has no successor by then was not wanted. */
+/** If a deleted pod has no replacement after this long, its workload no longer needed it. */
 const SUCCESSOR_MAX = 60 * SECOND
 
 const BY_CONDITION: { readonly [reason: string]: Loss['reason'] } = {
@@ -35,7 +38,10 @@ interface OpenLoss extends Loss {
   isDone: boolean
 }
 
-/** Pods that are taken away from where they ran, and where they run again. */
+/**
+ * Narrates pods that are evicted, preempted or deleted, and the nodes where their replacements
+ * start.
+ */
 export class ReplacedPodsTeller implements Teller {
   #losses: readonly OpenLoss[] = []
 
@@ -58,7 +64,7 @@ export class ReplacedPodsTeller implements Teller {
     if (!node || owner === 'Node') return
     const workload = facts.workloadOf(pod)
     const reason = reasonOf(pod, facts)
-    // What runs one pod per node has no other place for it.
+    // A DaemonSet pod is tied to its node, so it isn't replaced elsewhere.
     if (reason !== 'deleted' && owner === 'DaemonSet') return
     if (reason === 'deleted' && (!workload || facts.isBusy(workload))) return
     if (reason !== 'preempted' && reason !== 'evicted' && !workload) return
@@ -66,7 +72,7 @@ export class ReplacedPodsTeller implements Teller {
     const isOrdered = owner === 'StatefulSet'
     const apart = reason === 'deleted' ? BY_HAND_TOGETHER : TOGETHER
     const since = deletedAt(pod, facts)
-    // Nodes that went silent together lose their pods together.
+    // The pods of nodes that fail together share one caption.
     const isOfNodes = reason === 'silent' || reason === 'node-gone'
     const found = this.#losses.find(
       (loss) =>
@@ -94,7 +100,10 @@ export class ReplacedPodsTeller implements Teller {
   }
 }
 
-/** From when a Node was found NotReady to the deletion of its pod, to the nearest five seconds. */
+/**
+ * Returns the time from a Node becoming NotReady to the deletion of its pod, in microseconds,
+ * rounded to five seconds.
+ */
 function quietOf(name: string, pod: Pod, facts: Facts): number {
   const { tables, lab } = facts
   const conditions = tables.nodes.get(name)?.status?.conditions
@@ -103,7 +112,10 @@ function quietOf(name: string, pod: Pod, facts: Facts): number {
   return Math.round((deletedAt(pod, facts) - since) / (5 * SECOND)) * 5 * SECOND
 }
 
-/** A deletion is stamped with the end of its grace period. */
+/**
+ * Returns when a pod's deletion was requested. `deletionTimestamp` is the end of the grace period,
+ * so the grace period is subtracted.
+ */
 function deletedAt({ metadata }: Pod, facts: Facts): number {
   const end = microsOf(metadata.deletionTimestamp, facts.lab.epochMs)
   if (end === undefined) return facts.now
@@ -121,7 +133,7 @@ function reasonOf(pod: Pod, { tables }: Facts): Loss['reason'] {
   return tables.nodes.get(pod.spec?.nodeName ?? '') ? 'deleted' : 'node-gone'
 }
 
-/** Pods made after the loss for the same workloads, as many as were lost. */
+/** Returns the pods that the same workloads created after the loss, at most one per lost pod. */
 function replacementsOf({ lost, since }: OpenLoss, facts: Facts): readonly Pod[] {
   const counts = new Map<string, number>()
   for (const { workload } of lost.values()) {
@@ -142,7 +154,8 @@ function replacementsOf({ lost, since }: OpenLoss, facts: Facts): readonly Pod[]
 
 function tell(loss: OpenLoss, facts: Facts): Telling[] {
   const { lost, topic, reason, nodes, since } = loss
-  // What its own controller deletes is not lost; its Event says so, a moment later.
+  // A pod that its own controller deleted isn't lost. The SuccessfulDelete Event that shows this
+  // arrives slightly later.
   for (const [key, { workload }] of lost) {
     const isSurplus = reason === 'deleted' && facts.clues.surplus.has(key)
     if (isSurplus || (workload && !isWanted(workload, facts))) lost.delete(key)
@@ -155,9 +168,11 @@ function tell(loss: OpenLoss, facts: Facts): Telling[] {
   if (!first) return []
   const ready = replacements.filter(isReady)
   const workloads = pods.flatMap(({ workload }) => workload ?? [])
-  // More may be lost, and Events still tell whose doing it was.
+  // Keep the loss open for two seconds: more pods may follow, and the Events that name the cause
+  // may still arrive.
   const isLater = facts.now - since > 2 * SECOND
-  // Once it was scaled or updated, a workload may have all that it wants without replacements.
+  // After a scale-down or an update, a workload may have all its desired pods without any
+  // replacement.
   const isMadeUp =
     isLater && reason !== 'deleted' && workloads.every((one) => isSettled(one, facts))
   const isReplaced = ready.length >= workloads.length
@@ -174,7 +189,8 @@ function tell(loss: OpenLoss, facts: Facts): Telling[] {
       subjects: [...[...nodes].map(machineSubject), ...replacements.slice(0, 20).map(subjectOf)],
       namespace: first.pod.metadata.namespace,
       mark: 'recovery',
-      // What waits for a Node may wait for long.
+      // A StatefulSet pod on an unreachable node may wait indefinitely, so its caption is
+      // permanent.
       interim: !isDone && !(loss.isOrdered && reason === 'silent'),
     },
   ]
@@ -202,7 +218,10 @@ function objectOf(workload: string, { tables }: Facts): KubeObject | undefined {
   return table && tables[table].get(key)
 }
 
-/** Whether the workload still is there to replace its pods. */
+/**
+ * Returns whether the workload still exists and isn't being deleted, so that it can replace its
+ * pods.
+ */
 function isWanted(workload: string, facts: Facts): boolean {
   const found = objectOf(workload, facts)
   return found !== undefined && !found.metadata.deletionTimestamp
