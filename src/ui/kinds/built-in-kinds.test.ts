@@ -415,15 +415,15 @@ const cases: readonly Case[] = [
   ],
 ]
 
-describe('status', () => {
-  it.each(cases)('of a %s', (_what, subject, tone, sentence) => {
+describe('statusOf', () => {
+  it.each(cases)('describes the status of: %s', (_what, subject, tone, sentence) => {
     const found = statusOf(subject, { ...alone, pods: [crashing] })
     expect(found.sentence).toMatch(sentence)
     expect(found.tone).toBe(tone)
   })
 })
 
-describe('a StatefulSet with a partition, at rest', () => {
+describe('a settled StatefulSet with a partition', () => {
   const pod = (ordinal: number, revision: string) =>
     ({
       kind: 'Pod',
@@ -448,7 +448,7 @@ describe('a StatefulSet with a partition, at rest', () => {
   const rolling = set({ type: 'RollingUpdate', rollingUpdate: { partition: 2 } }, 1)
   const pods = [pod(0, 'db-1'), pod(1, 'db-1'), pod(2, 'db-2')]
 
-  it('is ready, and keeps old pods for good', () => {
+  it('is ready, and keeps its old pods permanently', () => {
     const related = { ...alone, pods }
     const status = statusOf(rolling, related)
     expect(status.tone).toBe('green')
@@ -457,7 +457,7 @@ describe('a StatefulSet with a partition, at rest', () => {
     expect(comparisonOf(rolling, related).every(({ agrees }) => agrees)).toBe(true)
   })
 
-  it('replaces the highest old pod from the partition up', () => {
+  it('replaces the highest old pod at or above the partition', () => {
     const partly = set({ rollingUpdate: { partition: 1 } }, 1)
     const related = { ...alone, pods }
     expect(statusOf(partly, related).brief).toBe('rolling out, 1 of 2 updated')
@@ -466,7 +466,7 @@ describe('a StatefulSet with a partition, at rest', () => {
     ])
   })
 
-  it('waits for deletions with OnDelete', () => {
+  it('waits for the user to delete pods with OnDelete', () => {
     const onDelete = set({ type: 'OnDelete' }, 1)
     const related = { ...alone, pods }
     expect(statusOf(onDelete, related).tone).toBe('green')
@@ -485,7 +485,7 @@ describe('a Job with parallelism and no completions', () => {
     expect(comparisonOf(done, alone).some(({ agrees }) => agrees === false)).toBe(false)
   })
 
-  it('starts no more pods after the first, and waits for the others', () => {
+  it('starts no more pods after the first success, and waits for the running pods', () => {
     expect(plannedSteps(job({ active: 1 }), alone)).toEqual([
       'The Job controller creates 2 more pods.',
     ])
@@ -539,33 +539,36 @@ const anyStatus = fc.record({
 })
 
 describe('every built-in kind', () => {
-  it.each(Object.keys(groups))('%s says how it stands and what comes next', (kind) => {
-    fc.assert(
-      fc.property(fc.option(anyStatus, { nil: undefined }), fc.nat(4), (status, replicas) => {
-        const one = object(
-          kind,
-          { replicas },
-          status && { ...status.figures, conditions: status.conditions },
-          required[kind],
-        )
-        for (const related of [alone, { ...alone, pods: [crashing] }]) {
-          const { word, sentence } = statusOf(one, related)
-          const steps = plannedSteps(one, related)
-          const rows = comparisonOf(one, related).flatMap(({ wanted, seen }) => [wanted, seen])
-          const facts =
-            kindOf(one)
-              .details?.(one, epochMs)
-              ?.facts.map(({ text }) => text) ?? []
-          for (const text of [sentence, ...steps, ...rows, ...facts]) {
-            expect(text).not.toMatch(/undefined|NaN|null|\[object|\.\./)
+  it.each(Object.keys(groups))(
+    '%s has a well-formed status and next steps for any status values',
+    (kind) => {
+      fc.assert(
+        fc.property(fc.option(anyStatus, { nil: undefined }), fc.nat(4), (status, replicas) => {
+          const one = object(
+            kind,
+            { replicas },
+            status && { ...status.figures, conditions: status.conditions },
+            required[kind],
+          )
+          for (const related of [alone, { ...alone, pods: [crashing] }]) {
+            const { word, sentence } = statusOf(one, related)
+            const steps = plannedSteps(one, related)
+            const rows = comparisonOf(one, related).flatMap(({ wanted, seen }) => [wanted, seen])
+            const facts =
+              kindOf(one)
+                .details?.(one, epochMs)
+                ?.facts.map(({ text }) => text) ?? []
+            for (const text of [sentence, ...steps, ...rows, ...facts]) {
+              expect(text).not.toMatch(/undefined|NaN|null|\[object|\.\./)
+            }
+            if (kind !== 'Event') expect(word).not.toBe('')
+            for (const text of [sentence, ...steps]) expect(text).toMatch(/^\S.*\S$/)
           }
-          if (kind !== 'Event') expect(word).not.toBe('')
-          for (const text of [sentence, ...steps]) expect(text).toMatch(/^\S.*\S$/)
-        }
-      }),
-      { numRuns: 60 },
-    )
-  })
+        }),
+        { numRuns: 60 },
+      )
+    },
+  )
 
   it.each(Object.entries(builtInKinds))('%s explains its conditions', (_, kind) => {
     for (const type of Object.keys(kind.conditions ?? {})) {

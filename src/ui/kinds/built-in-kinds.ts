@@ -24,7 +24,10 @@ import { service } from './service/service'
 import { statefulSet } from './stateful-set'
 import { stored } from './stored'
 
-/** By API group and kind: a custom resource may be called Job, too. */
+/**
+ * The built-in kinds, keyed by `group/Kind`. The key includes the group because a custom resource
+ * may also be called Job.
+ */
 export const builtInKinds: { readonly [groupAndKind: string]: Kind } = {
   '/ConfigMap': configMap,
   '/Event': event,
@@ -55,7 +58,10 @@ export const builtInKinds: { readonly [groupAndKind: string]: Kind } = {
   'policy/PodDisruptionBudget': podDisruptionBudget,
 }
 
-/** What is said of an object's kind; of one without a file of its own, what can be said of any. */
+/**
+ * Returns the Kind that describes an object, or the generic Kind if the object's kind has none of
+ * its own.
+ */
 export function kindOf({
   apiVersion = '',
   kind = '',
@@ -64,19 +70,25 @@ export function kindOf({
   return builtInKinds[`${group}/${kind}`] ?? stored
 }
 
-/** Where an object of any kind stands. */
+/** Returns the status summary of an object of any kind. */
 export function statusOf(object: KubeObject, related: RelatedObjects): Status {
   const isOwn = object.kind === 'Pod' || object.kind === 'Namespace'
   return (isOwn ? undefined : commonStatus(object)) ?? kindOf(object).status(object, related)
 }
 
-/** The same without a look at its pods, of which there may be thousands: its `brief` needs none. */
+/**
+ * Like `statusOf`, but without reading the object's pods, of which there may be thousands. This is
+ * enough for `Status.brief`.
+ */
 export function statusAlone(object: KubeObject, epochMs: number): Status {
   const nothing = { now: 0, pods: [], owned: [], endpoints: [], nodeReady: {} }
   return statusOf(object, { ...nothing, epochMs })
 }
 
-/** What is the same for every kind: on its way out, or newer than its controller has seen. */
+/**
+ * Returns the statuses that all kinds share: being deleted, or having a generation that the
+ * controller hasn't observed. Undefined otherwise.
+ */
 function commonStatus(object: KubeObject): Status | undefined {
   const { deletionTimestamp, finalizers = [] } = object.metadata
   if (deletionTimestamp) {
@@ -99,13 +111,16 @@ function holdText(finalizer: string | undefined): string {
   return `It stays until its finalizer ${finalizer} is removed.`
 }
 
-/** The desired state beside the observed one; empty for kinds that are only stored. */
+/**
+ * Returns rows that compare an object's desired and observed state. Empty for kinds that are only
+ * stored.
+ */
 export function comparisonOf(object: KubeObject, related: RelatedObjects): readonly Comparison[] {
   const rows = kindOf(object).comparison?.(object, related) ?? []
   return object.kind === 'Pod' ? rows : [...rows, ...generationRow(object)]
 }
 
-/** What happens to it next, whatever the clock says; empty when there is nothing to do. */
+/** Returns the next steps for an object, apart from its timers. Empty if there is nothing to do. */
 export function plannedSteps(object: KubeObject, related: RelatedObjects): readonly string[] {
   if (object.metadata.deletionTimestamp && object.kind !== 'Pod') {
     return ['It is removed when no finalizer is left.']

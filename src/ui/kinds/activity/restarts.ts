@@ -9,7 +9,10 @@ import { Gathering } from './gathering'
 import type { Teller } from './teller'
 import type { Telling } from './telling'
 
-/** Containers that ended once and run again; those that keep ending are trouble, and told as such. */
+/**
+ * Narrates single container restarts. Crash loops are reported by the workload and bare pod
+ * narrators instead.
+ */
 export class RestartTeller implements Teller {
   readonly #together = new Gathering(5_000_000)
 
@@ -41,7 +44,10 @@ export class RestartTeller implements Teller {
   }
 }
 
-/** A container that ended, and was started again at once. */
+/**
+ * Returns a container that exited and was restarted without a back-off between the two versions of
+ * a pod. Undefined if there is none.
+ */
 function restartedIn(before: Pod, now: Pod): ContainerStatus | undefined {
   if (before.metadata.uid !== now.metadata.uid) return undefined
   const known = new Map(before.status?.containerStatuses?.map((one) => [one.name, one]))
@@ -71,7 +77,10 @@ function containerText(pod: Pod, { name }: ContainerStatus): string {
   return `${isAlone ? 'The container' : `Container ${name}`} of ${podName(pod)}`
 }
 
-/** All containers of a machine start again with it: that the machine is back says it. */
+/**
+ * Returns whether a container restarted because its machine rebooted. The machine's own caption
+ * covers those restarts.
+ */
 function isOfReboot(pod: Pod, { state }: ContainerStatus, { lab }: Facts): boolean {
   const machine = lab.machines.find(({ id }) => id === pod.spec?.nodeName)
   const started = microsOf(state?.running?.startedAt, lab.epochMs) ?? 0

@@ -8,19 +8,24 @@ import { isReady } from './ready-pods'
 import type { Teller } from './teller'
 import type { Telling } from './telling'
 
-/** So long a Service may wait for its first pods before a word is due. */
+/** How long a Service may select no pods before it gets a caption, in microseconds. */
 const EMPTY_MIN = 3_000_000
 
 interface Selection {
   readonly service: Service
-  /** Pods that have its labels and are not told to go. */
+  /** The number of pods that match the Service's selector and aren't being deleted. */
   pods: number
-  /** Since when there are none. */
+  /**
+   * The virtual time since which the Service has selected no pods. Undefined while it selects some.
+   */
   emptySince?: number
   isTold?: boolean
 }
 
-/** Services whose selector finds no pod: what is sent to them fails, and nothing else says so. */
+/**
+ * Narrates Services whose selector matches no pod. Requests to such a Service fail, and no Event
+ * reports it.
+ */
 export class ServiceTeller implements Teller {
   readonly #selections = new Map<string, Selection>()
 
@@ -70,7 +75,7 @@ function tell(selection: Selection, facts: Facts): readonly Telling[] {
   selection.emptySince = undefined
   if (!isTold) return []
   const found = facts.tables.pods.all().filter((pod) => isSelected(selection, pod))
-  // Whoever brings the pods is told of first.
+  // Wait until the pods' workload has settled, so that its caption comes before the Service's.
   const isDone = found.every((pod) => isReady(pod) && !facts.isBusy(facts.workloadOf(pod) ?? ''))
   if (!isDone) return []
   selection.isTold = false

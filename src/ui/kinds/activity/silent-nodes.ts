@@ -14,29 +14,37 @@ import { machineSubject } from './teller'
 import type { Ahead, Telling } from './telling'
 
 const SECOND = 1_000_000
-/** Silences are told in steps of five seconds: heartbeats are ten apart. */
+/**
+ * The time since the last heartbeat is rounded down to five seconds, since heartbeats are ten
+ * seconds apart anyway.
+ */
 const ROUND = 5 * SECOND
 
-/** Nodes that were found NotReady at nearly the same time and for the same reason. */
+/** A group of Nodes that became NotReady at nearly the same time, for the same reason. */
 interface Silence {
   readonly topic: string
   readonly time: number
-  /** How long the first of them had sent nothing by then. */
+  /**
+   * How long the group's first Node had sent no heartbeat when it became NotReady, in microseconds.
+   */
   readonly quiet: number
-  /** What the kubelet said, if it is not silence. */
+  /** The kubelet's message in the Ready condition. Undefined if the cause is missed heartbeats. */
   readonly message?: string
-  /** All of them, and those that still are NotReady. */
+  /** All Nodes of the group. `open` is the subset that is still NotReady. */
   readonly nodes: readonly string[]
   readonly open: ReadonlySet<string>
 }
 
-/** Tells of Nodes that are NotReady, why, and what becomes of their pods. */
+/** Narrates NotReady Nodes: the cause, and when their pods will be replaced. */
 export class SilentNodes {
   readonly #silences = new Map<string, Silence>()
   readonly #lost = new Gathering()
   readonly #back = new Gathering()
 
-  /** `isReturning`: what tells of the machine's return will say that it is Ready again. */
+  /**
+   * Nodes for which `isReturning` is true get no caption here, because the caption for their
+   * machine's return covers them.
+   */
   look(
     changes: readonly Change<Node>[],
     facts: Facts,
@@ -66,7 +74,8 @@ export class SilentNodes {
     const time = facts.timeOfChange(lastTransitionTime)
     const why = status === 'Unknown' ? undefined : message
     const heard = lastHeartbeat(name, facts)
-    // The page may have been cut off itself: by now the API has heard from the node again.
+    // The page's watch may have been disconnected. Skip a Node that has sent a heartbeat since it
+    // became NotReady.
     if (why === undefined && heard > (microsOf(lastTransitionTime, facts.lab.epochMs) ?? 0)) return
     const { topic, names } = this.#lost.add(`silence ${why ?? ''}`, name, time)
     const known = this.#silences.get(topic)
@@ -76,7 +85,7 @@ export class SilentNodes {
     this.#silences.set(topic, { topic, time: first, quiet, message: why, nodes: names, open })
   }
 
-  /** Whether it was open. */
+  /** Removes a Node from its group's `open` set. Returns whether it was in one. */
   #close(node: string): boolean {
     for (const silence of this.#silences.values()) {
       if (!silence.open.has(node)) continue
@@ -101,7 +110,7 @@ function readyOf(node: Node | undefined) {
   return node?.status?.conditions?.find(({ type }) => type === 'Ready')
 }
 
-/** The latest heartbeat of a Node that the API has. */
+/** Returns the virtual time at which a Node's Lease was last renewed, or 0 if it has no Lease. */
 export function lastHeartbeat(node: string, { tables, lab }: Facts): number {
   const renewed = tables.leases.get(`kube-node-lease/${node}`)?.spec?.renewTime
   return microsOf(renewed, lab.epochMs) ?? 0
@@ -128,7 +137,10 @@ function silenceTelling(silence: Silence, facts: Facts): Telling {
   }
 }
 
-/** Pods of people's own on a node that neither ended nor were told to. */
+/**
+ * Returns the pods on a node that have not ended, aren't being deleted, and aren't in a system
+ * namespace.
+ */
 export function heldPods(facts: Facts, node: string): readonly Pod[] {
   return facts.podsOn(node).filter(({ metadata, status }) => {
     const isOver = status?.phase === 'Succeeded' || status?.phase === 'Failed'
@@ -136,7 +148,10 @@ export function heldPods(facts: Facts, node: string): readonly Pod[] {
   })
 }
 
-/** When the controllers give up the pods of silent nodes; without a quorum they cannot. */
+/**
+ * Forecasts when the pods of NotReady nodes will be replaced. Undefined if none will be, or if etcd
+ * has no quorum.
+ */
 function replacementOf(nodes: readonly string[], facts: Facts): Ahead | undefined {
   if (!canWrite(facts.lab)) return undefined
   const ends = nodes.flatMap((name) => evictionsOn(name, facts))
@@ -146,16 +161,23 @@ function replacementOf(nodes: readonly string[], facts: Facts): Ahead | undefine
   return { text, endMicros: Math.min(...ends) }
 }
 
+/**
+ * The taint that the node lifecycle controller adds to an unreachable Node. It is assumed until the
+ * Node has a NoExecute taint.
+ */
 const EXPECTED = [{ key: 'node.kubernetes.io/unreachable', effect: 'NoExecute', value: '' }]
 
-/** When each pod will have been tolerated long enough that is going to be replaced. */
+/**
+ * Returns the virtual time at which the toleration expires, for each pod on the node that will be
+ * replaced.
+ */
 function evictionsOn(name: string, facts: Facts): readonly number[] {
   const { tables, lab } = facts
   const node = tables.nodes.get(name)
   const taints = node?.spec?.taints?.filter(({ effect }) => effect === 'NoExecute') ?? []
   const noticed = taints[0]?.timeAdded ?? readyOf(node)?.lastTransitionTime
   const added = microsOf(noticed, lab.epochMs) ?? lab.time
-  // Controllers that have just taken over count from when they did.
+  // A newly elected controller manager restarts the toleration timers.
   const start = Math.max(added, controllersFrom(tables.leases, lab))
   return heldPods(facts, name).flatMap((pod) => {
     const tolerations = pod.spec?.tolerations ?? []
@@ -164,7 +186,10 @@ function evictionsOn(name: string, facts: Facts): readonly number[] {
   })
 }
 
-/** A StatefulSet waits until its pod is known to have stopped; a pod without a controller is lost. */
+/**
+ * Returns whether a pod's controller replaces it on eviction. A StatefulSet waits until the pod is
+ * confirmed to have stopped, and a bare pod is never replaced.
+ */
 function isReplaced(pod: Pod): boolean {
   const kind = controllerOf(pod)?.kind
   return kind === 'ReplicaSet' || kind === 'Job' || kind === 'ReplicationController'

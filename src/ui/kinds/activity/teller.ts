@@ -2,9 +2,15 @@ import type { Subject } from '../../session/ui-state'
 import type { Changes, Facts } from './facts'
 import type { Telling } from './telling'
 
-/** Follows one side of the cluster's life. What it remembers is what it has to tell to the end. */
+/**
+ * Turns the changes in one part of the cluster into captions. A narrator keeps only the state that
+ * it needs to finish its ongoing captions.
+ */
 export interface Teller {
-  /** Every word on what still goes on or has just ended; `interim` ones last while they are said. */
+  /**
+   * Returns the captions for everything that is in progress or has just ended. An `interim` caption
+   * is removed as soon as a call no longer returns it.
+   */
   look(changes: Changes, facts: Facts): readonly Telling[]
 }
 

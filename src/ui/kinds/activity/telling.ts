@@ -3,43 +3,57 @@ import type { Subject } from '../../session/ui-state'
 
 export type Tone = 'plain' | 'good' | 'warn' | 'bad' | 'leader'
 
-/** What something is remembered for on the strip of time. */
+/** The category of a mark on the timeline strip. */
 export type MarkKind = 'you' | 'fault' | 'failure' | 'election' | 'rollout' | 'recovery'
 
-/** What follows at a known time unless something changes: `Its 2 pods will be replaced`, and when. */
+/**
+ * An event that will happen at a known virtual time unless something changes, such as `Its 2 pods
+ * will be replaced`.
+ */
 export interface Ahead {
-  /** Without its time and full stop. */
+  /** The forecast's sentence, without the countdown and the final period. */
   readonly text: string
   readonly endMicros: number
 }
 
-/** Something that happened, told to people: what and why. Times are virtual microseconds. */
+/**
+ * A plain-language account, for the user, of what happened and why. Times are virtual microseconds.
+ */
 export interface Telling {
-  /** One thing that happened: a later word on it takes the place of the earlier. */
+  /** The caption's identity: a later caption with the same topic replaces the earlier one. */
   readonly topic: string
   readonly time: number
   readonly tone: Tone
-  /** One or two words: what kind of thing it is. */
+  /** A label of one or two words, like an Event's `reason`. */
   readonly reason: string
-  /** Whole sentences. */
+  /** The caption's text, in complete sentences. */
   readonly text: string
   readonly ahead?: Ahead
-  /** What it speaks of; the first is what it is about. */
+  /** The machines and objects that the caption mentions, the main subject first. */
   readonly subjects: readonly Subject[]
   readonly namespace?: string
-  /** Absent for what is not worth a mark. */
+  /** The caption's mark on the timeline strip. Undefined if it gets none. */
   readonly mark?: MarkKind
-  /** Says how far something has come: not kept once nothing more is said of it. */
+  /**
+   * Whether the caption is a progress report, which is removed once its narrator stops returning
+   * it.
+   */
   readonly interim?: boolean
 }
 
-/** The sentences as they are true at a moment: what lay ahead is left out once it is due. */
+/**
+ * Returns a caption's text at the virtual time `now`, followed by the forecast and its countdown
+ * until that is due.
+ */
 export function textAt({ text, ahead }: Pick<Telling, 'text' | 'ahead'>, now: number): string {
   if (!ahead || ahead.endMicros <= now) return text
   return `${text} ${ahead.text} in ${countdownText(ahead.endMicros - now)}.`
 }
 
-/** `4:58`, and `40 s` below a minute. */
+/**
+ * Formats a countdown as `4:58`, or as a plain duration such as `40 s` below a minute and from an
+ * hour up.
+ */
 function countdownText(micros: number): string {
   const seconds = Math.ceil(micros / 1_000_000)
   if (seconds < 60) return durationText(seconds * 1_000_000)

@@ -10,9 +10,9 @@ export interface Refusal {
   readonly since: string | undefined
 }
 
-/** How far a workload is from what it should be: the same questions to every kind. */
+/** The rollout progress of a Deployment, StatefulSet or DaemonSet, in one common shape. */
 export interface Standing {
-  /** `Deployment default/web`. */
+  /** The workload's ID, such as `Deployment default/web`. */
   readonly id: string
   readonly kind: string
   readonly key: string
@@ -20,22 +20,34 @@ export interface Standing {
   readonly namespace?: string
   readonly wanted: number
   readonly ready: number
-  /** Pods of the newest template. */
+  /** The number of pods that have the latest template. */
   readonly updated: number
-  /** All pods, old ones too. */
+  /** The number of pods, including those of old templates. */
   readonly total: number
-  /** How many of the newest template there will be: a partition holds some back. */
+  /**
+   * The number of pods that the controller will update by itself. A partition lowers it, and
+   * OnDelete makes it 0.
+   */
   readonly due: number
   readonly partition: number
-  /** OnDelete: only pods that people delete get the newest template. */
+  /**
+   * Whether the update strategy is OnDelete, where a pod gets the latest template only when the
+   * user deletes it.
+   */
   readonly isManual: boolean
-  /** The controller has seen the latest spec, and nothing is left to be done. */
+  /** Whether the controller has observed the latest spec and has nothing left to do. */
   readonly isSettled: boolean
-  /** Its pods start one after the other. */
+  /** Whether the pods start one at a time, as in a StatefulSet with the OrderedReady policy. */
   readonly isOrdered: boolean
-  /** Seconds without progress after which its rollout counts as failed, once it does. */
+  /**
+   * The Deployment's `progressDeadlineSeconds`, once that deadline is exceeded. Undefined before
+   * then.
+   */
   readonly deadline?: number
-  /** Why the API server forbids its new pods, such as a quota. Undefined if it doesn't. */
+  /**
+   * Why the API server forbids the workload's new pods, such as an exceeded quota. Undefined if it
+   * doesn't.
+   */
   readonly refusal?: Refusal
   readonly template: PodTemplateSpec
   readonly images: string

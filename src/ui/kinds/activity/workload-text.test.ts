@@ -23,7 +23,7 @@ it.each<[Cause, Deployment, string]>([
     deployment(3, 4, 3),
     'web is being updated to nginx:1.28: 1 of 3 pods replaced.',
   ],
-])('says how far %o has come', (cause, workload, text) => {
+])('describes the progress for the cause %o', (cause, workload, text) => {
   expect(progressText(cause, standingOf(workload))).toBe(text)
 })
 
@@ -47,7 +47,7 @@ it.each<[string, StatefulSet['spec']['updateStrategy'], number, string]>([
     0,
     'Its 3 pods run nginx:1.28 once you delete them (OnDelete).',
   ],
-])('says which pods an update reaches: %s', (_, updateStrategy, updatedReplicas, text) => {
+])('reports which pods an update applies to: %s', (_, updateStrategy, updatedReplicas, text) => {
   const { spec } = deployment(3, 3, 3)
   const standing = standingOf({
     kind: 'StatefulSet',
@@ -59,7 +59,7 @@ it.each<[string, StatefulSet['spec']['updateStrategy'], number, string]>([
   expect(doneText({ kind: 'updated' }, standing, [])).toBe(`web was updated. ${text}`)
 })
 
-it('has the reason when the API server forbids new pods', () => {
+it('reports the reason when the API server forbids new pods', () => {
   const message = 'pods "web-1" is forbidden: exceeded quota: small'
   const conditions = [{ type: 'ReplicaFailure', status: 'True', reason: 'FailedCreate', message }]
   const refused = { ...deployment(5, 3, 3), status: { conditions } }

@@ -4,7 +4,10 @@ import type { Trouble } from './pod-trouble'
 import { isReady } from './ready-pods'
 import type { Standing } from './workload-standing'
 
-/** What set a workload in motion, until it is as it should be. */
+/**
+ * The change or problem that moved a workload away from its desired state. `nodes` means that a
+ * DaemonSet's node count changed.
+ */
 export type Cause =
   | { readonly kind: 'created' | 'updated' | 'restarted' | 'rolled-back' | 'trouble' }
   | { readonly kind: 'scaled' | 'nodes'; readonly from: number }
@@ -17,7 +20,9 @@ function runs(count: number): string {
   return count === 1 ? 'runs' : 'run'
 }
 
-/** How far it has come. */
+/**
+ * Returns the text of a workload's interim progress caption. Undefined for causes that have none.
+ */
 export function progressText(cause: Cause, standing: Standing): string | undefined {
   const { name, wanted, ready, updated, due, total, images } = standing
   switch (cause.kind) {
@@ -40,8 +45,8 @@ export function progressText(cause: Cause, standing: Standing): string | undefin
 }
 
 /**
- * Which of its pods have the latest template, and what they do by it: a partition and OnDelete
- * leave some on the old one for good.
+ * Describes which pods have the latest template, since a partition or OnDelete leaves some on the
+ * old one. `predicate` returns the verb phrase for a number of pods.
  */
 function updatedText(
   { wanted, updated, partition, isManual }: Standing,
@@ -57,7 +62,10 @@ function updatedText(
   return `The partition is ${partition}, so ${updated === 0 ? 'no pod was replaced' : some}.`
 }
 
-/** What came of it, once all pods are as they should be; `fresh`: those made since it began. */
+/**
+ * Returns the caption text for a workload that has reached its desired state, or undefined if there
+ * is nothing to report. `newPods` are the pods created since the change.
+ */
 export function doneText(
   cause: Cause,
   standing: Standing,
@@ -98,7 +106,10 @@ interface Around {
   readonly cause: Cause
 }
 
-/** What is wrong and what comes of it: old pods that go on serving are half of the lesson. */
+/**
+ * Describes a workload's problem and its consequence. For a stuck update the text adds that the old
+ * pods keep serving, which is an important part of the lesson.
+ */
 export function troubleText(
   { trouble, pods: hit }: { readonly trouble: Trouble; readonly pods: readonly Pod[] },
   { standing, pods, cause }: Around,
@@ -146,7 +157,7 @@ function servingText(count: number): string {
   return count === 1 ? ' 1 old pod keeps serving.' : ` ${count} old pods keep serving.`
 }
 
-/** Pods of one template have the same. */
+/** Returns a pod's revision hash, which is equal for all pods of one template. */
 function versionOf({ metadata }: Pod): string {
   const labels = metadata.labels ?? {}
   return labels['pod-template-hash'] ?? labels['controller-revision-hash'] ?? ''

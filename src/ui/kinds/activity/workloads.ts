@@ -12,25 +12,34 @@ import type { Telling } from './telling'
 import { type Standing, standingOf, type Workload } from './workload-standing'
 import { type Cause, doneText, progressText, troubleText } from './workload-text'
 
+/** The period from a change or a problem until the workload has settled again. */
 interface Episode {
   readonly topic: string
   readonly since: number
   readonly cause: Cause
-  /** What its pods were told to suffer from. */
+  /** The kind of pod problem last reported in this episode. Undefined if there was none. */
   readonly trouble?: Trouble['kind']
 }
 
 interface Memory {
   readonly episode?: Episode
-  /** Templates it had before the present one: to one of them it can go back. */
+  /**
+   * The workload's previous pod templates. A change back to one of them is reported as a rollback.
+   */
   readonly past: readonly unknown[]
 }
 
 const PAST_MAX = 10
-/** So long all pods must have been ready for them to have recovered. */
+/**
+ * How long all pods must stay ready after crashes or OOM kills before the workload counts as
+ * recovered, in microseconds.
+ */
 const RECOVERED_MIN = 30_000_000
 
-/** Deployments, StatefulSets and DaemonSets: what they are told to do, and how they get on. */
+/**
+ * Narrates Deployments, StatefulSets and DaemonSets: creation, scaling, rollouts, pod problems and
+ * deletion.
+ */
 export class WorkloadTeller implements Teller {
   readonly #known = new Map<string, Memory>()
 
@@ -63,7 +72,8 @@ export class WorkloadTeller implements Teller {
       return []
     }
     const open = known?.episode
-    // Who scales again before all pods are there means one way from the first number to the last.
+    // Scaling again before the workload has settled continues the episode, so that one caption goes
+    // from the first replica count to the last.
     const from =
       cause.kind === 'scaled' && open?.cause.kind === 'scaled' ? open.cause.from : undefined
     const isSameWay =
@@ -77,7 +87,7 @@ export class WorkloadTeller implements Teller {
     return []
   }
 
-  /** Pods that fail while nothing was asked for. */
+  /** Starts an episode when a pod of a settled workload has a problem or is unscheduled. */
   #notice(pod: Pod, facts: Facts): void {
     const id = facts.workloadOf(pod)
     const known = id === undefined ? undefined : this.#known.get(id)
@@ -116,17 +126,19 @@ export class WorkloadTeller implements Teller {
         ...failures,
       ]
     }
-    // What troubled it may do so again: until it is well, that is the last word.
+    // A reported problem may recur, so its caption stays the latest one until the workload has
+    // settled.
     const text = episode.trouble ? undefined : progressText(cause, standing)
     if (!text) return failures
     return [{ ...base, tone: 'plain', reason: 'Rollout', text, interim: true }, ...failures]
   }
 
-  /** All pods are as they should be. */
+  /** Ends the episode of a workload that has settled, and returns its final caption. */
   #end(id: string, { base, episode, standing, pods }: Ending, facts: Facts): readonly Telling[] {
     const { cause, since, trouble } = episode
     const ready = readyTime(pods, facts)
-    // A program that ends again and again is ready for a moment each time.
+    // A crash-looping container is briefly ready after each restart, so wait before reporting a
+    // recovery.
     const isSure = facts.now - ready > RECOVERED_MIN
     if ((trouble === 'crash' || trouble === 'memory') && !isSure) return []
     this.#known.set(id, { past: this.#known.get(id)?.past ?? [] })
@@ -147,14 +159,20 @@ interface Ending {
   readonly pods: readonly Pod[]
 }
 
-/** The Deployment controller has given up waiting; it does not give up the rollout. */
+/**
+ * Returns the caption for ProgressDeadlineExceeded. The Deployment controller only reports this
+ * condition, and continues the rollout.
+ */
 function lateTelling(base: Ending['base'], { name, deadline = 0 }: Standing): Telling {
   const text = `${name} has made no progress for ${durationText(deadline * 1_000_000)}, so its rollout counts as failed.`
   const own = { topic: `${base.topic} late`, time: base.time + deadline * 1_000_000, text }
   return { ...base, ...own, tone: 'bad', reason: 'Stuck', mark: 'failure' }
 }
 
-/** The API server forbids the workload's new pods: because of a quota, or Kubarium's pod limit. */
+/**
+ * Returns a caption if the API server forbids the workload's new pods, because of a quota or
+ * Kubarium's pod limit.
+ */
 function refusalTellings(base: Ending['base'], standing: Standing, facts: Facts): Telling[] {
   const { name, refusal } = standing
   if (!refusal) return []
@@ -191,7 +209,10 @@ function workloadOf(id: string, { tables }: Facts): Workload | undefined {
   return kind === 'DaemonSet' ? tables.daemonSets.get(key) : undefined
 }
 
-/** What a change of a workload asks for; undefined when only its status moved. */
+/**
+ * Classifies a change of a workload. Undefined if neither its template nor its desired pod count
+ * changed.
+ */
 function causeOf(before: Workload, now: Workload, past: readonly unknown[]): Cause | undefined {
   const [was, is] = [standingOf(before), standingOf(now)]
   if (before.metadata.generation !== now.metadata.generation) {

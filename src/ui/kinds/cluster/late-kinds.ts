@@ -3,8 +3,8 @@ import type { Source } from '../../session/derive'
 type Kinds = typeof import('../built-in-kinds')
 
 /**
- * The built-in kinds for what is drawn first: their texts come a moment later, long before a
- * cluster has objects.
+ * Lazily loads the built-in kinds, to keep their strings out of the page's first bundle. `get`
+ * returns undefined until they arrive, which is long before a cluster has objects.
  */
 class LateKinds implements Source {
   version = 0

@@ -26,7 +26,7 @@ function machine(power: MachineState['power'], id = 'w'): MachineState {
 const there: PodInspection = { kind: 'pod', machine: 'w', containers: [] }
 const nowhere: PodInspection = { kind: 'pod', containers: [] }
 
-describe('what differs from the API', () => {
+describe('mismatches between reported and actual state', () => {
   const on = machine('on')
   const cases: readonly [string, Parameters<typeof podMismatch>[0], RegExp | undefined][] = [
     [
@@ -61,13 +61,13 @@ describe('what differs from the API', () => {
     ],
     ['gone for good', { pod, gone: true, machine: on, inspection: nowhere }, undefined],
   ]
-  it.each(cases)('of a pod: %s', (_what, facts, real) => {
+  it.each(cases)('are detected for a pod: %s', (_what, facts, real) => {
     const mismatch = podMismatch(facts)
     if (real) expect(mismatch?.actual).toMatch(real)
     else expect(mismatch).toBeUndefined()
   })
 
-  it('of a machine, both ways', () => {
+  it('are detected for a machine that is off but Ready, or on but NotReady', () => {
     const view = (physical: string, ready: string) =>
       ({ physical, ready, disagreement: { word: '', sentence: '' } }) as MachineView
     expect(machineMismatch('w', view('off', 'True'), 61_000_000)).toEqual({
@@ -77,7 +77,7 @@ describe('what differs from the API', () => {
     expect(machineMismatch('w', view('on', 'Unknown'), 0)?.actual).toMatch(/w is on/)
   })
 
-  it('of a leader that was replaced and still acts', () => {
+  it('are detected for a deposed etcd leader that still acts as the leader', () => {
     const member = (id: string, role: string, term: number) =>
       ({ machine: id, role, term }) as unknown as EtcdState
     const old = member('a', 'leader', 2)
@@ -87,7 +87,7 @@ describe('what differs from the API', () => {
     expect(etcdMismatch(old, [old, member('b', 'follower', 2)])).toBeUndefined()
   })
 
-  it('of a Service whose endpoint is on a dead machine', () => {
+  it('are detected for a Service with an endpoint on a powered-off machine', () => {
     const endpoint = (node: string) => ({
       pod: 'a/b',
       address: '1',
@@ -105,15 +105,17 @@ describe('what differs from the API', () => {
   })
 })
 
-describe('a number of members', () => {
+describe('quorum descriptions', () => {
   it.each([
     [1, '1 member, quorum 1, tolerates no failure'],
     [3, '3 members, quorum 2, tolerates 1 failure'],
     [4, '4 members, quorum 3, tolerates 1 failure'],
     [7, '7 members, quorum 4, tolerates 3 failures'],
-  ])('%i', (members, text) => expect(quorumText(members, 'member')).toBe(text))
+  ])('give the quorum and failure tolerance of %i members', (members, text) =>
+    expect(quorumText(members, 'member')).toBe(text),
+  )
 
-  it('says how many more can fail', () => {
+  it('state how many more members can fail', () => {
     expect(quorumSentence(3, 3)).toBe('3 of 3 members are connected. 1 more can fail.')
     expect(quorumSentence(3, 2)).toBe(
       '2 of 3 members are connected. If another one fails, nothing can be written.',

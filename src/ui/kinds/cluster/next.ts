@@ -10,7 +10,10 @@ import { relatedTo } from './related'
 import { timersOf } from './timers'
 
 const SHOWN_MAX = 5
-/** Kinds that have to do with pods and not with what happens to them. */
+/**
+ * Kinds whose related pods' timers are left out of their next steps, because they don't control
+ * those pods.
+ */
 const NOT_ITS_PODS = [
   'Pod',
   'Namespace',
@@ -23,15 +26,18 @@ const NOT_ITS_PODS = [
 ]
 const AS_DESIRED = 'Nothing. It matches the desired state.'
 
-/** `The kubelet restarts web-1 in 12 s, at 00:08:09.` */
+/** Formats a timer as a sentence, such as `The kubelet restarts web-1 in 12 s, at 00:08:09.` */
 function timerText({ what, endMicros }: LabTimer, now: number): string {
-  // Names keep their letters: only what begins with a plain word is made a sentence.
+  // Capitalize only a leading "the" or "another", so that object names keep their case.
   const text = what.replace(/^(the|another) /, (word) => word[0]!.toUpperCase() + word.slice(1))
   if (endMicros <= now) return `${text} any moment now.`
   return `${text} in ${durationText(endMicros - now)}, at ${clockText(endMicros, 0)}.`
 }
 
-/** Deadlines of the same sort that many pods share are told once, the first of them with its time. */
+/**
+ * Formats pod timers as one sentence per timer type: the earliest timer, followed by a count of the
+ * others.
+ */
 function podTimersText(timers: readonly LabTimer[], now: number): string[] {
   const groups = new Map<string, LabTimer[]>()
   for (const timer of timers) {
@@ -55,9 +61,9 @@ function timersFor(session: Session, pods: readonly Pod[]): readonly LabTimer[] 
 }
 
 /**
- * What will happen next to a subject and to the pods that are its own, the soonest first, with
- * virtual times; empty when nothing is known of it. `known` is the object itself where the page's
- * tables do not have its kind.
+ * Returns sentences about what happens next to a subject and its pods, with virtual times, or an
+ * empty list if nothing is known. Pass the object as `provided` if the page has no table for its
+ * kind.
  */
 export function whatNext(
   session: Session,

@@ -12,14 +12,14 @@ import type { RelatedObjects } from '../kind'
 import { selectorOf } from '../relations'
 import { viewsOf } from './views'
 
-/** The page's own tables of what can be owned. */
+/** Returns the page's tables for the kinds that can have an owner. */
 function ownables({ cluster }: Session) {
   const { replicaSets, pods, jobs, endpointSlices, leases, deployments } = cluster
   const { statefulSets, daemonSets } = cluster
   return [deployments, statefulSets, daemonSets, replicaSets, jobs, endpointSlices, leases, pods]
 }
 
-/** What `relatedTo` depends on. */
+/** Returns the sources to subscribe to for changes in the result of `relatedTo`. */
 export function relatedSources(session: Session): readonly Source[] {
   return ownables(session)
 }
@@ -29,7 +29,10 @@ export interface ObjectWithRelated {
   readonly related: RelatedObjects
 }
 
-/** The page's own table of a kind; undefined for kinds that it does not follow. */
+/**
+ * Returns the page's table for a resource. Undefined for resources that aren't looked up in a
+ * table.
+ */
 export function tableOf(
   { cluster }: Session,
   { group, resource }: Pick<PathParts, 'group' | 'resource'>,
@@ -52,7 +55,7 @@ export function tableOf(
   return tables[`${group}/${resource}`] as ObjectTable | undefined
 }
 
-/** An object of the page's own tables by its API path. */
+/** Looks up an object in the page's tables by its API path. Undefined if it isn't there. */
 export function findObject(session: Session, path: string): KubeObject | undefined {
   const parts = partsOfPath(path)
   if (!parts) return undefined
@@ -61,8 +64,8 @@ export function findObject(session: Session, path: string): KubeObject | undefin
 }
 
 /**
- * What is around an object: what it owns, and the pods that are its own. `known` is the object
- * itself where the page's tables do not have its kind.
+ * Returns a subject's object with its related objects: dependents, pods and endpoints. Pass the
+ * object as `provided` if the page has no table for its kind.
  */
 export function relatedTo(
   session: Session,
@@ -89,7 +92,7 @@ export function relatedTo(
 
 const DEPTH_MAX = 3
 
-/** Objects by the uid of each owner that they name. */
+/** An index from an owner's UID to the objects whose `ownerReferences` name it. */
 const ownedIndex = perSession((session) => {
   const tables = ownables(session)
   return derive(tables, () => {
@@ -107,7 +110,7 @@ const ownedIndex = perSession((session) => {
   })
 })
 
-/** What names this owner, in the order of kinds and names. */
+/** Returns the direct dependents of an owner, ordered by kind and then by name. */
 export function ownedDirectly(session: Session, owner: KubeObject): readonly KubeObject[] {
   return (
     ownedIndex(session)
@@ -116,7 +119,7 @@ export function ownedDirectly(session: Session, owner: KubeObject): readonly Kub
   )
 }
 
-/** What it owns, and what that owns: Deployment → ReplicaSets → pods. */
+/** Returns an object's transitive dependents: for a Deployment, its ReplicaSets and their pods. */
 function ownedDeep(session: Session, object: KubeObject): readonly KubeObject[] {
   const found: KubeObject[] = []
   let level: readonly KubeObject[] = [object]
@@ -127,7 +130,7 @@ function ownedDeep(session: Session, object: KubeObject): readonly KubeObject[] 
   return found
 }
 
-/** Those that it owns; else those that it selects, whatever its kind calls that. */
+/** Returns the pods that an object owns or, if it owns none, the pods that it selects. */
 function podsOf(
   { cluster }: Session,
   object: KubeObject,
@@ -138,7 +141,7 @@ function podsOf(
   const { selects, next } = kindOf(object)
   if (selects) return cluster.pods.all().filter(selects(object))
   const selector = selectorOf(object)
-  // A controller has the pods that it owns, and no others that look like them.
+  // A controller's pods are only those that it owns, even if other pods match its selector.
   if (!selector || next) return []
   const { namespace } = object.metadata
   return cluster.pods

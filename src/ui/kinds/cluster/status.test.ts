@@ -63,7 +63,7 @@ describe('clusterStatus', () => {
       says: /connection refused/,
     },
   ]
-  it.each(cases)('explains the silence with $name', ({ state, says }) => {
+  it.each(cases)('explains an unresponsive API server with $name', ({ state, says }) => {
     expect(clusterStatus({ health: silent, lab: state, nodeReady: {} }).sentence).toMatch(says)
   })
 
@@ -162,14 +162,14 @@ describe('clusterStatus', () => {
       'degraded',
       /^The connection between master-1 and master-2 is cut\.$/,
     ],
-  ] as const)('sums up a cluster with %s', (_, machines, nodeReady, tone, says) => {
+  ] as const)('summarizes a cluster with %s', (_, machines, nodeReady, tone, says) => {
     const status = clusterStatus({ health: answering, lab: lab(machines), nodeReady })
     expect(status.tone).toBe(tone)
     expect(status.sentence).toMatch(says)
   })
 })
 
-it('tells when the pods of a lost worker are replaced', () => {
+it('reports when the pods of a lost worker will be replaced', () => {
   const health = { state: 'answering' } as const
   const state = lab([machine('master-1'), machine('worker-1', { power: 'off' })])
   const facts = { health, lab: state, nodeReady: { 'worker-1': 'Unknown' } }
@@ -178,7 +178,7 @@ it('tells when the pods of a lost worker are replaced', () => {
   )
 })
 
-describe('withPods', () => {
+describe('withPodTroubles', () => {
   const calm = { tone: 'calm', sentence: 'All is in order.' } as const
   const none = { failing: 0, failed: 0, waiting: 0 }
   it.each([
@@ -191,7 +191,7 @@ describe('withPods', () => {
     expect(withPods(calm, troubles).sentence).toBe(sentence)
   })
 
-  it('leaves the word to machines that are in trouble themselves', () => {
+  it('keeps the status when machines have problems of their own', () => {
     const lost = { tone: 'degraded', sentence: 'worker-1 is off.' } as const
     expect(withPods(lost, { ...none, failing: 1 })).toBe(lost)
   })
