@@ -1,17 +1,20 @@
 import type { KubeObject } from '../../api/object'
 import type { Comparison } from './kind'
 
-/** Two figures that shall be alike. */
+/** Builds a comparison row for a desired and an observed value that should be equal. */
 export function compared(what: string, wanted: number | string, seen: number | string): Comparison {
   return { what, wanted: String(wanted), seen: String(seen), agrees: wanted === seen }
 }
 
-/** A figure beside the bound that it must keep to. */
+/** Builds a comparison row that shows a value next to its limit, without a match indicator. */
 export function bounded(what: string, wanted: string, seen: number | string): Comparison {
   return { what, wanted, seen: String(seen) }
 }
 
-/** Which change its controller has taken in. */
+/**
+ * Returns the row that compares `generation` with `observedGeneration`, or no row if either is
+ * missing.
+ */
 export function generationRow(object: KubeObject): readonly Comparison[] {
   const observed = observedGeneration(object)
   const { generation } = object.metadata
@@ -23,7 +26,10 @@ function observedGeneration(object: KubeObject): number | undefined {
   return (object as { status?: { observedGeneration?: number } }).status?.observedGeneration
 }
 
-/** Until its controller has taken in the latest change, what its status says is of the one before. */
+/**
+ * Returns whether the controller has yet to observe the latest spec, so that the object's status
+ * describes an earlier generation.
+ */
 export function isUnseen(object: KubeObject): boolean {
   const observed = observedGeneration(object)
   const { generation } = object.metadata

@@ -9,7 +9,7 @@ export interface ConditionLike {
   readonly lastTransitionTime?: string
 }
 
-/** What `status.conditions` holds, whatever the kind. */
+/** Returns `status.conditions` of an object of any kind. Undefined if it has none. */
 export function conditionsOf(object: KubeObject): readonly ConditionLike[] | undefined {
   return (object as { status?: { conditions?: readonly ConditionLike[] } }).status?.conditions
 }
@@ -18,13 +18,13 @@ export function conditionOf(object: KubeObject, type: string): ConditionLike | u
   return conditionsOf(object)?.find((condition) => condition.type === type)
 }
 
-/** A condition that holds. */
+/** Returns the condition of this type if its status is True, and otherwise undefined. */
 export function trueCondition(object: KubeObject, type: string): ConditionLike | undefined {
   const condition = conditionOf(object, type)
   return condition?.status === 'True' ? condition : undefined
 }
 
-/** A sentence with the reason that a condition gives, if it gives one. */
+/** Completes a sentence with a condition's message or reason, if it has one, and a period. */
 export function withReason(
   sentence: string,
   { message, reason }: Pick<ConditionLike, 'message' | 'reason'>,
@@ -34,12 +34,15 @@ export function withReason(
 }
 
 export interface ConditionMeaning {
-  /** In a sentence; absent for a type that is not known here. */
+  /**
+   * A sentence that explains the condition. Undefined if the Kind has no text for its type and
+   * status.
+   */
   readonly text?: string
   readonly tone: 'good' | 'bad' | 'unknown'
 }
 
-/** What a condition means in plain words. */
+/** Explains a condition in plain words, and classifies it as good, bad or unknown. */
 export function conditionMeaning(
   { conditions }: Kind,
   { type, status }: Pick<ConditionLike, 'type' | 'status'>,

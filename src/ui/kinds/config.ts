@@ -1,3 +1,4 @@
+// Status summaries for ConfigMaps and Secrets.
 import type { ConfigMap, Pod, Secret } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
 import { counted } from '../base/words'
@@ -32,7 +33,7 @@ interface Values {
   readonly [key: string]: string
 }
 
-/** Bytes of the values as they are written. */
+/** Returns the total length of the values as stored, without decoding base64. */
 function bytesOf(values: Values): number {
   return Object.values(values).reduce((sum, value) => sum + value.length, 0)
 }
@@ -50,7 +51,10 @@ function isUsing(pod: Pod, { metadata }: KubeObject, kind: 'ConfigMap' | 'Secret
   return pod.metadata.namespace === metadata.namespace && usesConfig(pod, kind, metadata.name)
 }
 
-/** Whether a pod reads a ConfigMap or Secret: by a volume, a variable, or to pull its images. */
+/**
+ * Returns whether a pod uses a ConfigMap or Secret through a volume, an environment variable or
+ * `imagePullSecrets`.
+ */
 export function usesConfig(pod: Pod, kind: 'ConfigMap' | 'Secret', name: string): boolean {
   const { volumes = [], imagePullSecrets = [], containers = [], initContainers } = pod.spec ?? {}
   const isMap = kind === 'ConfigMap'

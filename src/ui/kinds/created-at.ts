@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../api/object'
 
-/** What comes first stands first, whatever happens to it later. */
+/** Returns an object's `creationTimestamp`, as a sort key that never changes. */
 export function createdAt(object: KubeObject): string {
   return object.metadata.creationTimestamp ?? ''
 }

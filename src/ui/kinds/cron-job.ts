@@ -26,7 +26,9 @@ export const cronJob = {
   timers: timersOf,
 } satisfies Kind<CronJob>
 
-/** What becomes of the next Job while one runs. */
+/**
+ * For each `concurrencyPolicy`, a sentence on what happens to the next Job while one is running.
+ */
 const OVERLAPS: { readonly [policy: string]: string } = {
   Allow: 'The next one starts anyway.',
   Forbid: 'The next one is skipped while it runs.',
@@ -55,7 +57,10 @@ function statusOf({ spec, status }: CronJob, { epochMs }: RelatedObjects): Statu
 
 const dueTimes = new WeakMap<CronJob, { readonly from: number; readonly due?: number }>()
 
-/** Microseconds since 1970. What was found stays true until it is due. */
+/**
+ * Returns a CronJob's next schedule time after `now`, in microseconds since 1970. Undefined if the
+ * schedule is invalid. The result is cached until it is due.
+ */
 function dueOf(object: CronJob, zone: TimeZone, now: number): number | undefined {
   const before = dueTimes.get(object)
   const holds = before && now >= before.from && now < (before.due ?? Number.POSITIVE_INFINITY)
@@ -68,7 +73,10 @@ function dueOf(object: CronJob, zone: TimeZone, now: number): number | undefined
 
 let zones: typeof import('../../api/machinery/time-zones') | undefined
 
-/** The rules of the world's clocks come when the first CronJob needs them; undefined until then. */
+/**
+ * Resolves a time zone name. The time zone database is loaded lazily, so zones other than UTC are
+ * undefined until it arrives.
+ */
 function zoneOf(name = 'UTC'): TimeZone | undefined {
   if (name === 'UTC' || name === 'Etc/UTC') return UTC
   if (!zones) {
@@ -79,7 +87,7 @@ function zoneOf(name = 'UTC'): TimeZone | undefined {
   return zones?.timeZone(name)
 }
 
-/** When it creates its next Job. */
+/** Returns the timer for the CronJob's next Job. */
 function timersOf(object: CronJob, { epochMs, time }: LabState): readonly LabTimer[] {
   const { spec, status, metadata } = object
   const zone = zoneOf(spec?.timeZone)

@@ -75,7 +75,7 @@ const cases: readonly [string, Deployment, readonly ReplicaSet[], readonly (stri
     ['scaled down', deployment({}, { availableReplicas: 9 }), [set(3, 9, 9)], [/deletes 5 pods/]],
   ]
 
-describe('what the Deployment controller does next', () => {
+describe("the Deployment controller's next steps", () => {
   it.each(cases)('%s', (_what, object, sets, steps) => {
     const found = kind.next(object, around(sets))
     expect(found).toHaveLength(steps.length)

@@ -78,7 +78,10 @@ function countsOf({ spec, status = {} }: Deployment): Counts {
   }
 }
 
-/** Whether pods of the latest template are still to come, or older ones to go. */
+/**
+ * Returns whether a Deployment still has pods to create, old pods to delete, or pods that aren't
+ * available yet.
+ */
 export function isRollingOut(deployment: Deployment): boolean {
   const { wanted, replicas, updated, available } = countsOf(deployment)
   return updated < wanted || replicas > updated || available < wanted
@@ -88,7 +91,10 @@ function deadlineText({ spec }: Deployment): string {
   return durationText((spec?.progressDeadlineSeconds ?? 600) * SECOND)
 }
 
-/** As `kubectl rollout status` judges, with the reason where pods have problems. */
+/**
+ * Summarizes a Deployment like `kubectl rollout status` (`DeploymentStatusViewer`), and adds any
+ * problems of its pods.
+ */
 function statusOf(deployment: Deployment, { pods }: RelatedObjects): Status {
   const counts = countsOf(deployment)
   const { wanted, available } = counts
@@ -119,7 +125,9 @@ function availableText(available: number, wanted: number): string {
   return `${available} of ${counted(wanted, 'replica')} ${worded(wanted, 'is')} available.`
 }
 
-/** A rollout or a change of scale that is under way. */
+/**
+ * Returns the status of a rollout or scaling in progress. Undefined if the Deployment has settled.
+ */
 function movingStatus(counts: Counts, troubles: string): Status | undefined {
   const { wanted, replicas, updated, available } = counts
   const old = replicas - updated
@@ -174,7 +182,10 @@ function total(sets: readonly ReplicaSet[], of: (set: ReplicaSet) => number): nu
   return sets.reduce((sum, set) => sum + of(set), 0)
 }
 
-/** How many pods a rollout may have above, and how many fewer, than are wanted. */
+/**
+ * Resolves `maxSurge` and `maxUnavailable` to pod counts, like the Deployment controller's
+ * `ResolveFenceposts`.
+ */
 function fenceposts({ spec }: Deployment, wanted: number) {
   const { maxSurge = '25%', maxUnavailable = '25%' } = spec?.strategy?.rollingUpdate ?? {}
   const surge = scaledValue(maxSurge, wanted, 'up') ?? 0
@@ -182,7 +193,7 @@ function fenceposts({ spec }: Deployment, wanted: number) {
   return { surge, unavailable: surge === 0 && unavailable === 0 ? 1 : unavailable }
 }
 
-/** The Deployment controller's next step, by the same sums that it does. */
+/** Predicts the Deployment controller's next step, using the arithmetic of its `rolloutRolling`. */
 function nextSteps(deployment: Deployment, { owned }: RelatedObjects): readonly string[] {
   const wanted = deployment.spec?.replicas ?? 1
   const sets = owned.filter((object): object is ReplicaSet => object.kind === 'ReplicaSet')
@@ -214,7 +225,7 @@ function nextSteps(deployment: Deployment, { owned }: RelatedObjects): readonly 
 interface Rollout {
   readonly sets: readonly ReplicaSet[]
   readonly current: ReplicaSet
-  /** Those before that still want pods. */
+  /** The old ReplicaSets that aren't scaled to 0 yet. */
   readonly old: readonly ReplicaSet[]
 }
 
@@ -254,10 +265,13 @@ function detailsOf({ spec }: Deployment): Details {
   return { title: 'Strategy', facts: [{ label: 'Type', text: type }, ...bounds] }
 }
 
-/** A rollout that progresses never comes near its deadline: only one that stands still has one. */
+/**
+ * How long a rollout must be stalled before its progress deadline is shown. A rollout that
+ * progresses never gets near the deadline.
+ */
 const STANDSTILL = 20 * SECOND
 
-/** When a rollout that makes no progress will be said to have failed. */
+/** Returns the timer for a stalled rollout's `progressDeadlineSeconds`. */
 function timersOf(deployment: Deployment, { epochMs, time }: LabState): readonly LabTimer[] {
   const { spec, status } = deployment
   const progressing = status?.conditions?.find((c) => c.type === 'Progressing')

@@ -7,7 +7,7 @@ const metadata = { name: 'site', namespace: 'shop' }
 const none = { ingresses: [], gateways: [], routes: [] }
 
 describe('gatesOf', () => {
-  it('leads from an Ingress by all its rules, open once it has an address', () => {
+  it('lists the backends of all rules of an Ingress, which are open once it has an address', () => {
     const backend = (name: string) => ({ service: { name, port: { number: 80 } } })
     const paths = ['web', 'api', 'web'].map((name) => ({
       path: `/${name}`,
@@ -30,7 +30,7 @@ describe('gatesOf', () => {
     expect(open!.urls).toEqual(['192.168.0.21/web', '192.168.0.21/api'])
   })
 
-  it('leads from a Gateway through the routes that it accepts', () => {
+  it('lists the backends of the routes that a Gateway accepts', () => {
     const yes = (type: string) => ({ type, status: 'True' })
     const gateway = {
       metadata,

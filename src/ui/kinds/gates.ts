@@ -7,24 +7,29 @@ import { conditionOf } from './conditions'
 import { gatewayAddresses, routeServices } from './gateway'
 import { ingressAddresses, ingressServices } from './ingress'
 
-/** An Ingress or a Gateway: where requests come in that are told apart by host and path. */
+/** An Ingress or a Gateway: an entry point that routes requests to Services by host and path. */
 export interface Gate {
-  /** API path of the object. */
+  /** The API path of the Ingress or Gateway. */
   readonly path: string
   readonly kind: 'Ingress' | 'Gateway'
   readonly namespace: string
   readonly name: string
-  /** '' until a controller has given it one. */
+  /** The external address of the Ingress or Gateway. Empty until a controller assigns one. */
   readonly address: string
   readonly leads: readonly GateLead[]
-  /** What its rules answer to: `shop.example.com/api`, each once. */
+  /**
+   * Distinct example URLs that match the rules, without a scheme, such as `shop.example.com/api`.
+   */
   readonly urls: readonly string[]
 }
 
 export interface GateLead {
-  /** `namespace/name` of the Service. */
+  /** The backend Service, as `namespace/name`. */
   readonly service: string
-  /** Requests that come here are passed on, as its controller says. */
+  /**
+   * Whether requests are forwarded to this backend, according to the status that the controller
+   * wrote.
+   */
   readonly open: boolean
 }
 
@@ -39,19 +44,22 @@ const versions = {
   Gateway: 'gateway.networking.k8s.io/v1',
 } as const
 
-/** Where the API has an Ingress or a Gateway. */
+/** Returns the API path of an Ingress or a Gateway. */
 export function gatePath(kind: Gate['kind'], { metadata }: KubeObject): string {
   const { namespace = '', name = '' } = metadata
   return pathOfReference({ apiVersion: versions[kind], kind, namespace, name })
 }
 
-/** Ingresses and Gateways with the Services that they lead to, by name. */
+/** Returns the Ingresses and Gateways with their backend Services, sorted by name. */
 export function gatesOf({ ingresses, gateways, routes }: GateObjects): readonly Gate[] {
   const gates = [...ingresses.map(ingressGate), ...gateways.map((one) => gatewayGate(one, routes))]
   return gates.sort((a, b) => compareText(a.name, b.name) || compareText(a.path, b.path))
 }
 
-/** Some host will do for a wildcard; without a host, it is the address. */
+/**
+ * Builds an example URL for a rule. A wildcard host becomes `www`, and a rule without a host uses
+ * the address. Empty if there is neither.
+ */
 function urlOf(host: string | undefined, address: string, path = '/'): readonly string[] {
   const name = host?.replace(/^\*/, 'www') || address
   return name === '' ? [] : [`${name}${path === '/' ? '' : path}`]

@@ -1,3 +1,4 @@
+// Status summaries for the Gateway API: GatewayClass, Gateway, HTTPRoute and GRPCRoute.
 import type { Gateway, GatewayClass, GRPCRoute, HTTPRoute } from '../../api/generated/gateway-v1'
 import { counted, listed } from '../base/words'
 import { pathOfReference, subjectOfPath } from '../session/object-path'
@@ -88,7 +89,7 @@ export const route = {
   },
 } satisfies Kind<HTTPRoute | GRPCRoute>
 
-/** Services that a route leads to: `namespace/name`. */
+/** Returns a route's backend Services, as `namespace/name`. */
 export function routeServices({ metadata, spec }: HTTPRoute | GRPCRoute): readonly string[] {
   const rules: readonly {
     readonly backendRefs?: readonly { name: string; namespace?: string }[]

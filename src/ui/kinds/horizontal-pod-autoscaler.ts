@@ -67,7 +67,10 @@ function statusOf(object: HorizontalPodAutoscaler): Status {
   return { tone: 'green', word: 'Steady', sentence }
 }
 
-/** With a target at 0 it pauses by design; otherwise it has no metrics to go by. */
+/**
+ * Returns the status for ScalingActive=False: either the target is scaled to 0, which disables
+ * autoscaling by design, or metrics are missing.
+ */
 function inactiveStatus(who: string, active: ConditionLike): Status {
   const word = active.reason || 'Inactive'
   if (word === 'ScalingDisabled') {

@@ -20,7 +20,7 @@ export const ingress = {
   },
 } satisfies Kind<Ingress>
 
-/** Services that an Ingress leads to, by name. */
+/** Returns the names of an Ingress's backend Services. */
 export function ingressServices({ spec }: Ingress): readonly string[] {
   const paths = (spec?.rules ?? []).flatMap(({ http }) => http?.paths ?? [])
   const backends = [...paths.map(({ backend }) => backend), spec?.defaultBackend]

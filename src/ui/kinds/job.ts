@@ -50,7 +50,10 @@ export const job = {
   timers: timersOf,
 } satisfies Kind<Job>
 
-/** Without `completions` the pods share a queue of work, and one success is enough. */
+/**
+ * Returns whether a Job is a work queue: it has `parallelism` but no `completions`, so one
+ * successful pod is enough.
+ */
 function isQueue({ spec }: Job): boolean {
   return spec?.completions === undefined && spec?.parallelism !== undefined
 }
@@ -59,7 +62,7 @@ function successesNeeded({ spec }: Job): number {
   return spec?.completions ?? 1
 }
 
-/** `2 of 5 succeeded`, `3 succeeded (1 needed)`. */
+/** Formats a Job's successes: `2 of 5 succeeded`, or `3 succeeded (1 needed)` for a work queue. */
 function succeededText(object: Job): string {
   const succeeded = object.status?.succeeded ?? 0
   return isQueue(object)
@@ -129,7 +132,7 @@ function comparisonOf(object: Job): readonly Comparison[] {
   return [...rows, bounded('Failed', `up to ${limit}`, failed)]
 }
 
-/** How many pods shall run now. */
+/** Returns how many of a Job's pods should be running now. */
 function podsDue(object: Job): number {
   const { parallelism = 1, suspend } = object.spec ?? {}
   if (suspend) return 0
@@ -160,7 +163,10 @@ function nextSteps(object: Job): readonly string[] {
   return [`The Job is complete when ${counted(left, 'more pod')} ${worded(left, 'has')} succeeded.`]
 }
 
-/** Ends of what a Job may take, and of how long it may stay. */
+/**
+ * Returns a Job's timer: `activeDeadlineSeconds` while it runs, or `ttlSecondsAfterFinished` once
+ * it has finished.
+ */
 function timersOf(object: Job, { epochMs }: LabState): readonly LabTimer[] {
   const { spec, status } = object
   const { name } = object.metadata

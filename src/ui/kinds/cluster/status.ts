@@ -9,22 +9,34 @@ import { isHostedMaster } from '../machine/state'
 
 const UNREACHABLE = "so clients and kubelets can't reach the masters."
 
-/** Letters of several names that a sentence has room for. */
+/**
+ * The maximum length, in characters, of a list of machine names in a sentence. Longer lists become
+ * a count.
+ */
 const NAMES_MAX = 40
 
-/** How the whole cluster stands, in a sentence. */
+/**
+ * A short summary of the whole cluster's health. The tone `silent` means that the API server
+ * doesn't respond.
+ */
 export interface ClusterStatus {
   readonly tone: 'calm' | 'starting' | 'degraded' | 'silent'
   readonly sentence: string
 }
 
-/** What the status of the cluster is made of. */
+/** The inputs from which the cluster's status is computed. */
 export interface ClusterFacts {
   readonly health: ApiHealth
   readonly lab: LabState | undefined
-  /** Status of each Node's Ready condition, as the API has it, or `Joining`. */
+  /**
+   * The status of each Node's Ready condition according to the API, or `Joining` if the Node has
+   * never been Ready.
+   */
   readonly nodeReady: { readonly [node: string]: string }
-  /** When the first pod of a lost node will be evicted; virtual microseconds. */
+  /**
+   * When the first pod of a lost node will be evicted, in virtual microseconds. Undefined if no
+   * eviction is pending.
+   */
   readonly eviction?: number
 }
 
@@ -50,17 +62,20 @@ export function clusterStatus(facts: ClusterFacts): ClusterStatus {
   return { tone: 'calm', sentence: `All machines are healthy. ${told}` }
 }
 
-/** Pods in trouble, by what troubles them. */
+/** Counts of the pods that have problems, by type of problem. */
 export interface Troubles {
-  /** They back off, or run again after a failure and are not ready. */
+  /** The number of pods that are in back-off, or restarted after a failure and aren't ready. */
   readonly failing: number
-  /** They ended with a failure and are not started again. */
+  /** The number of pods that failed and won't be restarted. */
   readonly failed: number
-  /** No node fits them. */
+  /** The number of unschedulable pods. */
   readonly waiting: number
 }
 
-/** Where all machines are well the sentence is about the pods that are not. */
+/**
+ * Replaces a healthy cluster status with a summary of pod problems, if there are any. Machine
+ * problems take precedence.
+ */
 export function withPods(status: ClusterStatus, troubles: Troubles): ClusterStatus {
   const { failing, failed, waiting } = troubles
   if (status.tone !== 'calm' || failing + failed + waiting === 0) return status
@@ -134,7 +149,7 @@ function replacementText(nodes: number, eviction: number | undefined): string {
     : `${its} pods will be replaced on other workers at ${clockText(eviction, 0)}.`
 }
 
-/** On its way: it boots, joins, or is a master whose Node is not Ready yet. */
+/** Returns whether a machine is booting, is joining, or is a master whose Node isn't Ready yet. */
 function isComing(machine: MachineState, nodeReady: { readonly [node: string]: string }) {
   const { id, power, role } = machine
   if (power === 'booting') return true
@@ -142,7 +157,7 @@ function isComing(machine: MachineState, nodeReady: { readonly [node: string]: s
   return role === 'master' && power === 'on' && id in nodeReady && nodeReady[id] !== 'True'
 }
 
-/** Single wires that are cut or slow, beside those of machines that are cut off as a whole. */
+/** Describes the cut and slow network links, leaving out the cuts of fully isolated machines. */
 function wireFaults(machines: readonly MachineState[]): string[] {
   const faults: string[] = []
   const cut = machines.flatMap((machine) => {
@@ -167,13 +182,16 @@ function areOrIs(machines: readonly MachineState[]): string {
   return machines.length === 1 ? 'is' : 'are'
 }
 
-/** Off, or cut off from those it works with, one way or both. */
+/** Returns whether a machine is off, or isolated from its peers in one or both directions. */
 function isLost(machine: MachineState, lab: LabState): boolean {
   const { kind } = reachOf(machine, lab.machines)
   return machine.power === 'off' || kind === 'nobody' || kind === 'no-master'
 }
 
-/** A member that acts as the leader of a term which others have left behind. */
+/**
+ * Describes an etcd member that still acts as the leader of an outdated term. Undefined if there is
+ * none.
+ */
 function deposedLeader({ etcd }: LabState): string | undefined {
   const leaders = etcd.filter((m) => m.role === 'leader').sort((a, b) => b.term - a.term)
   const [leader, deposed] = leaders
@@ -181,7 +199,7 @@ function deposedLeader({ etcd }: LabState): string | undefined {
   return `${deposed.machine} still acts as the etcd leader, but ${leader.machine} was elected.`
 }
 
-/** `worker-1 is off`, `worker-1 is off, worker-2 and worker-3 are cut off`. */
+/** Describes lost machines, such as `worker-1 is off and worker-2 is cut off`. */
 function standing(machines: readonly MachineState[]): string {
   const off = machines.filter((m) => m.power === 'off')
   const cut = machines.filter((m) => m.power !== 'off')
@@ -229,7 +247,7 @@ function causeOf(lab: LabState, message: string): string {
   return `Last error: ${message}.`
 }
 
-/** Why etcd has no quorum, and what is on its way to mend that. */
+/** Explains why etcd has no quorum, and names the machines that are booting to restore it. */
 function quorumCause(lab: LabState, hosts: readonly MachineState[], quorum: QuorumView): string {
   const { alive, needed, members } = quorum
   const off = hosts.filter((m) => m.power === 'off').length

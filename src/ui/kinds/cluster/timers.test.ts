@@ -39,12 +39,12 @@ function pod(parts: {
   } as unknown as Pod
 }
 
-describe('timers of pods', () => {
+describe('pod timers', () => {
   const around = { epochMs, nodeReady: { 'worker-1': 'True' } }
 
   it.each([
     [
-      'a grace period, on a node that answers',
+      'a grace period, on a responsive node',
       pod({ metadata: { deletionTimestamp: at(40), deletionGracePeriodSeconds: 30 } }),
       [10, 40, 'web is killed unless it has exited'],
     ],
@@ -91,9 +91,9 @@ describe('timers of pods', () => {
   it.each([
     ['for a while', [{ ...exists, tolerationSeconds: 300 }], 350],
     ['for ever', [exists], undefined],
-    ['not at all: it goes at once', [], undefined],
+    ['not at all (immediate eviction)', [], undefined],
     ['by any key, the shortest counts', [{ operator: 'Exists', tolerationSeconds: 10 }], 60],
-  ])('a taint tolerated %s', (_name, tolerations, end) => {
+  ])('computes the eviction time for a taint tolerated %s', (_name, tolerations, end) => {
     const node = { metadata: { name: 'worker-1' }, spec: { taints: [unreachable] }, status: {} }
     const one = pod({ spec: { tolerations } })
     const [timer] = evictionTimers([node], new Map([['worker-1', [one]]]), epochMs)
@@ -101,7 +101,7 @@ describe('timers of pods', () => {
   })
 })
 
-describe('taints that evict', () => {
+describe('NoExecute taint timers', () => {
   const node = (status: string, taints: readonly object[] = []) =>
     ({
       metadata: { name: 'worker-1' },
@@ -109,16 +109,20 @@ describe('taints that evict', () => {
       status: { conditions: [{ type: 'Ready', status, lastTransitionTime: at(60) }] },
     }) as unknown as Node
   it.each([
-    ['of a silent node, at the next look', node('Unknown'), 65],
-    ['of a node that says what it lacks', node('False'), undefined],
-    ['that are there', node('Unknown', [{ key: 'x', effect: 'NoExecute' }]), undefined],
+    ['an unreachable node is tainted at the next monitor pass', node('Unknown'), 65],
+    ['a node that reports NotReady itself has no timer', node('False'), undefined],
+    [
+      'an already tainted node has no timer',
+      node('Unknown', [{ key: 'x', effect: 'NoExecute' }]),
+      undefined,
+    ],
   ])('%s', (_name, one, end) => {
     const [timer] = taintTimers([one], epochMs)
     expect(timer && timer.endMicros / SECOND).toBe(end)
   })
 })
 
-describe('leases', () => {
+describe('lease timers', () => {
   function leases(name: string, namespace: string, spec: object): ObjectTable<Lease> {
     const table = new ObjectTable<Lease>(() => undefined)
     table.put({ metadata: { name, namespace, resourceVersion: '1' }, spec } as unknown as Lease)
@@ -138,12 +142,12 @@ describe('leases', () => {
     ['in time, of a machine without power', 101, { power: 'off' }, 150],
     ['in time, of a machine that was cut off', 101, { links: [{ to: 'lb-1', state: 'cut' }] }, 150],
     [
-      'of a machine that has lost another wire',
+      'of a machine that has lost an unrelated link',
       101,
       { links: [{ to: 'x', state: 'cut' }] },
       undefined,
     ],
-  ] as const)('of a node, %s', (_name, now, machine, end) => {
+  ] as const)('cover the lease of a node: %s', (_name, now, machine, end) => {
     const worker1 = { id: 'worker-1', ...machine } as Partial<MachineState>
     const state = lab(now, [worker1, { id: 'lb-1', role: 'load-balancer' }])
     const metadata = { name: 'x', resourceVersion: String(now) }
@@ -154,17 +158,27 @@ describe('leases', () => {
     expect(timer && timer.endMicros / SECOND).toBe(end)
   })
 
-  it('of a node that has none yet count from its status', () => {
+  it("count from the Node's status if it has no lease yet", () => {
     const state = lab(101, [{ id: 'worker-1', power: 'off' } as Partial<MachineState>])
     const none = leases('other', 'kube-node-lease', {})
     expect(leaseTimers(none, [worker(90)], state)[0]?.endMicros).toBe(140 * SECOND)
   })
 
   it.each([
-    ['from the look of the node controller that saw it', { acquireTime: at(3) }, 101, 153],
-    ['from when another took the lead', { acquireTime: at(117), renewTime: at(119) }, 120, 167],
-    ['from when another can take the lead', { acquireTime: at(3), renewTime: at(101) }, 103, 166],
-  ])('of a node count %s', (_name, spec, now, end) => {
+    ['from the monitor pass that saw the last heartbeat', { acquireTime: at(3) }, 101, 153],
+    [
+      'from when a new controller manager became the leader',
+      { acquireTime: at(117), renewTime: at(119) },
+      120,
+      167,
+    ],
+    [
+      'from when a new controller manager can become the leader',
+      { acquireTime: at(3), renewTime: at(101) },
+      103,
+      166,
+    ],
+  ])('for a node count %s', (_name, spec, now, end) => {
     const table = new ObjectTable<Lease>(() => undefined)
     const put = (name: string, namespace: string, what: object) =>
       table.put({ metadata: { name, namespace, resourceVersion: '1' }, spec: what } as never)
@@ -180,7 +194,7 @@ describe('leases', () => {
     expect(leaseTimers(table, [worker(90)], state)[0]?.endMicros).toBe(end * SECOND)
   })
 
-  it('of a leader that went quiet', () => {
+  it('cover a leader that stopped renewing its lease', () => {
     const spec = { holderIdentity: 'master-1_x', renewTime: at(100), leaseDurationSeconds: 15 }
     const table = leases('kube-scheduler', 'kube-system', spec)
     const state = lab(110, [{ id: 'master-1' }])
@@ -194,7 +208,7 @@ describe('leases', () => {
   })
 })
 
-describe('workloads', () => {
+describe('workload timers', () => {
   const named = (rest: object) =>
     ({
       metadata: { name: 'x', namespace: 'default', creationTimestamp: at(0) },
@@ -246,7 +260,7 @@ describe('workloads', () => {
       34,
     ],
     [
-      'a finished Job that is to go',
+      'a finished Job with a TTL',
       job.timers(
         named({
           spec: { ttlSecondsAfterFinished: 100, activeDeadlineSeconds: 30 },
@@ -283,7 +297,7 @@ describe('workloads', () => {
     expect(timer && timer.endMicros / SECOND).toBe(end)
   })
 
-  it('has an event that is told without what would prevent it', () => {
+  it('have an event description without the "unless" clause', () => {
     const stuck = named({
       spec: {},
       status: { conditions: [{ ...going, lastUpdateTime: at(7) }] },

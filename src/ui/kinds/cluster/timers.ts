@@ -17,23 +17,29 @@ function postponed(timer: LabTimer, to: number): LabTimer {
   return { ...timer, endMicros: to, latestMicros: Math.max(timer.latestMicros, to + SECOND) }
 }
 
-/** A controller that has just taken the lead counts a toleration from the start again. */
+/**
+ * Shifts a toleration timer to start no earlier than `from`, because a newly elected controller
+ * manager restarts those timers.
+ */
 function countedFrom(timer: LabTimer, from: number): LabTimer {
   const by = Math.max(0, from - timer.startMicros)
   const [startMicros, endMicros] = [timer.startMicros + by, timer.endMicros + by]
   return { ...timer, startMicros, endMicros, latestMicros: timer.latestMicros + by }
 }
 
-/** Every deadline of this cluster that lies ahead, the earliest first. */
+/** The session's pending timers, earliest first. */
 export const timersOf = perSession(openTimers)
 
-/** When the first pod of a lost node will be evicted; virtual microseconds. */
+/**
+ * Returns when the first pod of a lost node will be evicted, in virtual microseconds. Undefined if
+ * no eviction is pending.
+ */
 export function nextEviction(session: Session): number | undefined {
   const isEviction = ({ id }: LabTimer) => id.startsWith('toleration ')
   return timersOf(session).get().find(isEviction)?.endMicros
 }
 
-/** Those that the kinds of these objects tell of. */
+/** Collects the timers that each object's Kind defines. Empty until the kinds have loaded. */
 function timersOfAll(objects: readonly KubeObject[], state: LabState): readonly LabTimer[] {
   const kinds = objects.length > 0 ? lateKinds.get() : undefined
   if (!kinds) return []
@@ -58,7 +64,10 @@ function openTimers(session: Session): Derived<readonly LabTimer[]> {
     const state = lab.get()
     return state ? timersOfAll(jobs.all(), state) : []
   })
-  /** What controllers do when it is time: not before one of them is at work. */
+  /**
+   * Returns the timers that controllers act on. None of them expires before a controller manager is
+   * active.
+   */
   const ofControllers = (state: LabState): LabTimer[] => {
     const from = controllersFrom(leases, state)
     const timers = [
@@ -81,7 +90,8 @@ function openTimers(session: Session): Derived<readonly LabTimer[]> {
     return [
       ...ofPods.get(),
       ...pullTimers(state, views.podsByNode.get()),
-      // Without a quorum nothing is written, whatever is due: only kubelets go on by themselves.
+      // Without an etcd quorum, controllers can't write anything. Only the kubelets' timers keep
+      // running.
       ...(canWrite(state) ? ofControllers(state) : []),
     ]
       .filter((timer) => timer.latestMicros > state.time)

@@ -9,22 +9,24 @@ import { endpointsByService, type ServiceEndpoint } from '../service/endpoints'
 
 type Elected = ComponentName | 'cloud-controller-manager'
 
-/** Joins over several kinds that many parts of the page need. */
+/** Derived indexes over the cluster's tables, shared by many parts of the page. */
 export interface ClusterViews {
-  /** Status of each Node's Ready condition; `Joining` while it has yet to be Ready for the first time. */
+  /** The status of each Node's Ready condition, or `Joining` if the Node has never been Ready. */
   readonly nodeReady: Derived<{ readonly [node: string]: string }>
   readonly podsByNode: Derived<ReadonlyMap<string, readonly Pod[]>>
   readonly components: Derived<ReadonlyMap<string, { readonly [name in ComponentName]?: Pod }>>
-  /** Machine that holds the lease of a component, by what the API says. */
+  /** The machine that holds each component's leader lease, according to the API. */
   readonly holders: Derived<{ readonly [name in Elected]?: string }>
-  /** Machines whose component acts as if it held its lease, by what the lab sees. */
+  /**
+   * The machines on which each component actually acts as the leader, according to the lab state.
+   */
   readonly acting: Derived<{ readonly [component: string]: readonly string[] }>
   readonly endpoints: Derived<ReadonlyMap<string, readonly ServiceEndpoint[]>>
-  /** Ingresses and Gateways by their paths. */
+  /** The Ingresses and Gateways, keyed by API path. */
   readonly gates: Derived<ReadonlyMap<string, Gate>>
 }
 
-/** The joins of a cluster, each computed when somebody reads it. */
+/** Returns the session's ClusterViews. Each view is computed lazily, when it is read. */
 export const viewsOf = perSession(({ cluster, lab }): ClusterViews => {
   const { nodes, pods, leases, endpointSlices } = cluster
   const { ingresses, gateways, httpRoutes, grpcRoutes } = cluster
