@@ -5,70 +5,93 @@ import type { Subject } from '../session/ui-state'
 import type { ServiceEndpoint } from './service/endpoints'
 
 /**
- * All that the page says of one kind: pure functions of an object and of what is around it. To
- * change what is said of a CronJob, open `cron-job.ts`. An absent member has nothing to say.
+ * Describes one Kubernetes kind to the user, through pure functions of an object and its related
+ * objects. Each kind has its own file, such as `cron-job.ts`. A kind omits the members that don't
+ * apply to it.
  */
 export interface Kind<T extends KubeObject = KubeObject> {
   status(object: T, related: RelatedObjects): Status
   /**
-   * What its controller does next, whatever the clock says; nothing while all is as desired. Kinds
-   * without it have no controller that keeps them so.
+   * Returns the controller's next steps, apart from timers, or an empty list if the object is in
+   * its desired state. Kinds that no controller reconciles omit this method.
    */
   next?(object: T, related: RelatedObjects): readonly string[]
-  /** Desired beside observed. */
+  /** Returns rows that compare the object's desired and observed state. */
   comparison?(object: T, related: RelatedObjects): readonly Comparison[]
-  /** How far its pods have come. */
+  /** Returns how many of the object's pods are ready or have succeeded, and how many should be. */
   progress?(object: T): Progress
-  /** The figures of its spec and status, in few words: `desired` 3, `ready` 2. */
+  /**
+   * Returns labeled counts from the object's spec and status, such as `desired` 3 and `ready` 2.
+   */
   figures?(object: T): readonly Figure[]
-  /** What its conditions mean, by type. */
+  /** Explanations of the kind's conditions, keyed by condition type. */
   readonly conditions?: ConditionTexts
   readonly icon?: KindIcon
-  /** What tells it from its siblings on a small card, where its images do not. */
+  /**
+   * Returns the subtitle of the object's card on the stage. The default is its container images.
+   */
   subtitle?(object: T): string
-  /** What its pods are made from. */
+  /** Returns the object's pod template. */
   template?(object: T): PodTemplateSpec | undefined
-  /** Facts that only this kind has. */
+  /** Returns the kind-specific details that the inspector shows. */
   details?(object: T, epochMs: number): Details
-  /** When it goes, if nothing owns it and nobody deletes it. */
+  /**
+   * A sentence on when an object without an owner is deleted automatically. Undefined if it never
+   * is.
+   */
   readonly expires?: string
-  /** Which pods it has to do with, where ownership does not say. */
+  /**
+   * Returns a predicate for the pods that relate to the object other than by ownership, such as
+   * through a selector.
+   */
   selects?(object: T): (pod: Pod) => boolean
-  /** Its deadlines that lie ahead, or have just passed. */
+  /** Returns the object's timers that are pending or have just expired. */
   timers?(object: T, lab: LabState): readonly LabTimer[]
 }
 
 export type Tone = 'green' | 'blue' | 'amber' | 'red' | 'grey'
 
-/** How an object stands: a word of Kubernetes' own where it has one, and a sentence. */
+/**
+ * An object's status summary: a short label, in Kubernetes' own term where there is one, and a
+ * sentence.
+ */
 export interface Status {
   readonly tone: Tone
   readonly word: string
   readonly sentence: string
-  /** The sentence for a small card: `rolling out, 1 of 3 updated`. The word does where it is absent. */
+  /**
+   * A short form of the sentence for small cards, such as `rolling out, 1 of 3 updated`. Defaults
+   * to `word`.
+   */
   readonly brief?: string
 }
 
-/** What is known beside the object itself. Times are virtual microseconds. */
+/**
+ * The cluster state that a Kind needs besides the object itself. Times are virtual microseconds.
+ */
 export interface RelatedObjects {
   readonly now: number
-  /** Milliseconds since 1970 of virtual time 0. */
+  /** The date of virtual time 0, in milliseconds since 1970. */
   readonly epochMs: number
-  /** Pods that are its own, directly or through what it owns, or that its selector finds. */
+  /** The pods that the object owns, directly or transitively, or that its selector matches. */
   readonly pods: readonly Pod[]
-  /** Other objects that it owns. */
+  /** The object's dependents other than pods. */
   readonly owned: readonly KubeObject[]
-  /** Of a Service. */
+  /** The endpoints of a Service. Empty for other kinds. */
   readonly endpoints: readonly ServiceEndpoint[]
-  /** Status of each Node's Ready condition. */
+  /** The status of each Node's Ready condition, keyed by node name. */
   readonly nodeReady: { readonly [node: string]: string }
 }
 
+/** One row of the inspector's table of desired and observed state. */
 export interface Comparison {
   readonly what: string
   readonly wanted: string
   readonly seen: string
-  /** Absent where the two need not be alike. */
+  /**
+   * Whether the observed value meets the desired one. Undefined for rows that are only
+   * informational.
+   */
   readonly agrees?: boolean
 }
 
@@ -78,16 +101,18 @@ export interface Progress {
   readonly what: 'ready' | 'succeeded'
 }
 
-/** What the API, or other members of etcd, say of something, where it is not so. */
+/**
+ * A difference between the state that the API, or other etcd members, report and the actual state.
+ */
 export interface Mismatch {
   readonly title?: string
-  /** Whose word it is, when it is not the API's. */
+  /** The label for the source of the reported state. Undefined if the source is the API. */
   readonly who?: string
   readonly reported: string
   readonly actual: string
 }
 
-/** Its sign; `marks/kind-icon.tsx` draws it. */
+/** The name of a kind's icon, which `marks/kind-icon.tsx` renders. */
 export type KindIcon = 'calendar' | 'chip' | 'copies' | 'database' | 'layers' | 'list' | 'radar'
 
 export type Figure = readonly [label: string, value: number]
@@ -97,7 +122,7 @@ export interface ConditionTexts {
     readonly yes: string
     readonly no: string
     readonly unknown?: string
-    /** True is bad news. */
+    /** Whether the status True indicates a problem, as for MemoryPressure. */
     readonly inverse?: boolean
   }
 }
@@ -110,24 +135,28 @@ export interface Details {
 export interface Detail {
   readonly label: string
   readonly text: string
-  /** What the text leads to. */
+  /** The subject that the detail's text links to. Undefined for plain text. */
   readonly subject?: Subject
-  /** Behind the text, and no part of what leads on. */
+  /** Extra text that follows the detail's text, outside the link. */
   readonly more?: string
 }
 
-/** A deadline that matters. Times are virtual microseconds. */
+/** A deadline in the cluster that the page shows as a countdown. Times are virtual microseconds. */
 export interface LabTimer {
-  /** The same while the deadline is: whose, what for, and its end. */
+  /**
+   * An ID that is stable while the deadline is unchanged. It starts with the timer's type and a
+   * space, followed by the subject and a time.
+   */
   readonly id: string
   readonly subject: Subject
-  /** What happens at its end: `web-1 is killed`. */
+  /** Describes what happens when the timer expires, such as `web-1 is killed`. */
   readonly what: string
   readonly startMicros: number
-  /** The earliest moment it can happen. */
+  /** The earliest time at which the timer's event can happen. */
   readonly endMicros: number
   /**
-   * By when it has happened: objects carry whole seconds, and controllers look every few seconds.
+   * The time by which the timer's event has certainly happened. It can be later than `endMicros`,
+   * because timestamps have whole seconds and controllers poll.
    */
   readonly latestMicros: number
 }

@@ -24,7 +24,7 @@ const asking = (changes: Partial<FilterValues>): FilterValues => ({ ...emptyFilt
 
 describe('podMatcher', () => {
   it.each<[name: string, filter: Partial<FilterValues>, takes: boolean]>([
-    ['nothing asked', {}, true],
+    ['an empty filter', {}, true],
     ['its namespace among two', { namespaces: ['default', 'shop'] }, true],
     ['another namespace', { namespaces: ['default'] }, false],
     ['labels that are equal and not equal', { label: 'app=web,tier!=db' }, true],
@@ -45,7 +45,7 @@ describe('podMatcher', () => {
     expect(podMatcher(asking(filter))(pod(), { state: 'ready' })).toBe(takes)
   })
 
-  it('takes a bare pod for a Pod alone', () => {
+  it('matches a bare pod only as the kind Pod', () => {
     const bare = pod({ ownerReferences: undefined })
     const takes = (kind: string) =>
       podMatcher(asking({ kinds: [kind] }))(bare, { state: 'running' })
@@ -54,7 +54,7 @@ describe('podMatcher', () => {
 })
 
 describe('objectMatcher', () => {
-  it('asks for kind, name, namespace and labels, and for no state', () => {
+  it('filters by kind, name, namespace and labels, and ignores pod states', () => {
     const service = { metadata: { name: 'web', namespace: 'shop', labels: { app: 'web' } } }
     const takes = (filter: Partial<FilterValues>) =>
       objectMatcher(asking(filter))(service, 'Service')
@@ -80,7 +80,7 @@ describe('labelError', () => {
   })
 })
 
-it('knows an empty filter from one that asks', () => {
+it('distinguishes an empty filter from an active one', () => {
   expect(isFiltering(emptyFilter)).toBe(false)
   expect(isFiltering(asking({ label: '  ' }))).toBe(false)
   expect(isFiltering(asking({ states: ['ready'] }))).toBe(true)

@@ -9,7 +9,10 @@ import { controllerOf, type KubeObject } from '../../api/object'
 import type { FilterValues } from '../session/filter-state'
 import type { PodView } from './pod/state'
 
-/** Whether a pod is asked for. A label selector that does not parse asks for nothing. */
+/**
+ * Returns a predicate for the pods that match the page's filter. An invalid label selector is
+ * ignored.
+ */
 export function podMatcher(
   filter: FilterValues,
 ): (pod: Pod, view: Pick<PodView, 'state'>) => boolean {
@@ -22,14 +25,17 @@ export function podMatcher(
     common(pod)
 }
 
-/** The same for anything else. It has no pod state, so states are not asked of it. */
+/**
+ * Returns a predicate for the objects other than pods that match the page's filter. The filter's
+ * pod states are ignored.
+ */
 export function objectMatcher(filter: FilterValues): (object: KubeObject, kind: string) => boolean {
   const common = commonMatcher(filter)
   const kinds = new Set(filter.kinds)
   return (object, kind) => (kinds.size === 0 || kinds.has(kind)) && common(object)
 }
 
-/** What is wrong with a label selector, or undefined. */
+/** Returns the parse error of a label selector. Undefined if the selector is valid. */
 export function labelError(label: string): string | undefined {
   const parsed = parseLabelSelector(label)
   return parsed.ok ? undefined : parsed.error
@@ -46,7 +52,10 @@ function commonMatcher(filter: FilterValues): (object: KubeObject) => boolean {
     matchesLabels(requirements, metadata.labels as Labels | undefined)
 }
 
-/** `Pod`, its controller's kind, and the Deployment behind a ReplicaSet with a template's hash. */
+/**
+ * Returns the kinds that a pod matches in the filter: `Pod`, its controller's kind, and
+ * `Deployment` if it is a ReplicaSet's pod with a `pod-template-hash`.
+ */
 function kindsOf(pod: Pod): readonly string[] {
   const owner = controllerOf(pod)?.kind
   if (!owner) return ['Pod']

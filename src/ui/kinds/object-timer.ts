@@ -10,12 +10,14 @@ interface Stretch {
   readonly end: number
 }
 
-/** What happens at a timer's end, without what would prevent it: `worker-2 becomes NotReady`. */
+/**
+ * Returns a timer's description without its "unless" clause, such as `worker-2 becomes NotReady`.
+ */
 export function eventOf({ what }: LabTimer): string {
   return what.split(' unless ')[0]!
 }
 
-/** A timer of an object whose end is known by the second. */
+/** Builds a timer for an object from a deadline that is accurate to one second. */
 export function objectTimer(
   resource: ResourceRef<KubeObject>,
   object: KubeObject,

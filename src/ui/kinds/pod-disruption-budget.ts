@@ -32,7 +32,10 @@ export const podDisruptionBudget = {
   },
 } satisfies Kind<PodDisruptionBudget>
 
-/** Why a budget lets no pod be evicted, in the server's words. */
+/**
+ * Explains why a PodDisruptionBudget blocks evictions, in the API server's wording. Undefined if it
+ * allows a disruption or has no status yet.
+ */
 export function refusalOf({ metadata, status }: PodDisruptionBudget): string | undefined {
   if (!status || status.disruptionsAllowed) return undefined
   const { desiredHealthy, currentHealthy } = status

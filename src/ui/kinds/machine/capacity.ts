@@ -2,7 +2,7 @@ import type { Node, Pod } from '../../../api/generated/core-v1'
 import { parseQuantity, quantityMilliValue, quantityValue } from '../../../api/machinery/quantity'
 import { hasEnded } from '../pod/phase'
 
-/** Parts requested of what a node can give, and the figures behind them. */
+/** The CPU and memory that pods request on a node, with the node's allocatable totals. */
 export interface Capacity {
   readonly cpuMilli: number
   readonly cpuMilliTotal: number
@@ -24,7 +24,7 @@ function units(value: string | number | undefined): number {
 
 type Amounts = { readonly [resource: string]: string | number } | undefined
 
-/** Resources by name: thousandths of a core for `cpu`, bytes or counts for the rest. */
+/** Resource amounts by name: millicores for `cpu`, and bytes or counts for other resources. */
 export type Amount = { readonly [resource: string]: number }
 
 function amountsOf(amounts: Amounts): Amount {
@@ -46,8 +46,9 @@ const add = (a: number, b: number) => a + b
 const requestsOf = new WeakMap<Pod, Amount>()
 
 /**
- * What the scheduler counts for a pod: containers and sidecars added up, at least what the hungriest
- * init container needs at its time, and the overhead.
+ * Returns a pod's effective requests, like upstream's `resource.PodRequests`: the sum of its
+ * containers and sidecars or the peak during initialization, whichever is larger, plus the
+ * overhead.
  */
 export function podRequests(pod: Pod): Amount {
   let found = requestsOf.get(pod)
@@ -76,7 +77,9 @@ function totalOf({ spec }: Pod): Amount {
   return combine(combine(sum, peak, Math.max), amountsOf(spec?.overhead), add)
 }
 
-/** What a node offers, what of it is asked for, and what is left, by resource. */
+/**
+ * A node's allocatable and requested amounts per resource, with its current and maximum pod count.
+ */
 export interface Room {
   readonly allocatable: Amount
   readonly requested: Amount
@@ -91,7 +94,7 @@ export function roomOf(node: Node | undefined, pods: readonly Pod[]): Room {
   return { allocatable, requested, pods: running.length, podsMax: allocatable.pods ?? 0 }
 }
 
-/** Sums the requests of the pods bound to a node that have not ended. */
+/** Sums the CPU and memory requests of a node's pods that haven't ended. */
 export function capacityOf(node: Node | undefined, pods: readonly Pod[]): Capacity {
   let cpuMilli = 0
   let memoryBytes = 0
@@ -120,7 +123,7 @@ export function memoryText(bytes: number): string {
   return `${Math.round(bytes / 1024 ** 2)} MiB`
 }
 
-/** `1.5 cpu`, `512 MiB memory`, `2 nvidia.com/gpu`. */
+/** Formats a resource amount, such as `1.5 cpu`, `512 MiB memory` or `2 nvidia.com/gpu`. */
 export function amountText(resource: string, value: number): string {
   if (resource === 'cpu') return `${Math.round(value) / 1000} cpu`
   const isBytes = resource === 'memory' || resource === 'ephemeral-storage'

@@ -6,7 +6,9 @@ const COMPONENTS = ['kube-apiserver', 'etcd', 'kube-controller-manager', 'kube-s
 
 export type ComponentName = (typeof COMPONENTS)[number]
 
-/** Which control-plane component a static pod is, or undefined. */
+/**
+ * Returns the control plane component that a mirror pod stands for. Undefined for any other pod.
+ */
 export function componentOf(pod: Pod): ComponentName | undefined {
   if (pod.metadata.namespace !== 'kube-system' || controllerOf(pod)?.kind !== 'Node')
     return undefined
@@ -17,15 +19,18 @@ export const componentNames: readonly ComponentName[] = COMPONENTS
 
 export interface ComponentView {
   readonly name: ComponentName
-  /** `API server`, `etcd`, `controllers`, `scheduler`. */
+  /** The component's display name: `API server`, `etcd`, `controllers` or `scheduler`. */
   readonly label: string
-  /** `running`: the process runs and answers its probes; `starting`: it runs; `down`: it does not. */
+  /**
+   * The component's state: `running` if its process runs and passes its probes, `starting` if it
+   * runs but isn't ready, and `down` otherwise.
+   */
   readonly state: 'running' | 'starting' | 'down'
-  /** Holds the lease by which one of several is chosen to act. */
+  /** Whether this instance of the component holds the leader lease. */
   readonly active: boolean
-  /** It acts as the leader, and another holds the lease. */
+  /** Whether this instance still acts as the leader although it no longer holds the lease. */
   readonly deposed: boolean
-  /** It holds the lease, and has stopped acting. */
+  /** Whether this instance holds the leader lease but has stopped acting as the leader. */
   readonly lapsed: boolean
   readonly sentence: string
 }
@@ -37,13 +42,19 @@ const LABELS: { readonly [name in ComponentName]: string } = {
   'kube-scheduler': 'scheduler',
 }
 
-/** Machines by component: who holds its lease by the API, and who acts as if it did. */
+/**
+ * Per component, the machine that holds the leader lease according to the API, and the machines
+ * that actually act as the leader.
+ */
 export interface Leaders {
   readonly holders: { readonly [name in ComponentName]?: string }
   readonly acting: { readonly [name: string]: readonly string[] }
 }
 
-/** The four components of a master: processes from the lab, readiness and leases from the API. */
+/**
+ * Describes a master's four control plane components. Process state comes from the lab, and
+ * readiness and leases from the API.
+ */
 export function componentViews(
   machine: MachineState,
   pods: { readonly [name in ComponentName]?: Pod },
@@ -75,7 +86,7 @@ export function componentViews(
   })
 }
 
-/** Masters have no etcd where its members run on machines of their own. */
+/** Drops etcd from a master's components if the cluster uses external etcd. */
 export function ownComponents(
   views: readonly ComponentView[],
   hasMember: boolean,

@@ -5,24 +5,33 @@ import { machinesByName } from './lookup'
 
 export interface QuorumView {
   readonly members: number
-  /** The most that run and are connected: a quorum must be among them. */
+  /**
+   * The largest number of running etcd members that any one member is connected to, counting
+   * itself. A quorum needs `needed` of them.
+   */
   readonly alive: number
   readonly needed: number
   readonly leader?: EtcdState
   readonly term: number
 }
 
-/** The machines with etcd members: those that hold nothing else, or the masters. */
+/**
+ * Returns the machines that run etcd: the dedicated etcd machines, or the masters if etcd is
+ * stacked.
+ */
 export function etcdMachines({ machines }: LabState): readonly MachineState[] {
   const own = machines.filter(({ role }) => role === 'etcd')
   return own.length > 0 ? own : machines.filter(({ role }) => role === 'master')
 }
 
-/** What several machines of a role are called: `etcd machine`. */
+/** Returns the display noun for a machine's role, such as `etcd machine` or `load balancer`. */
 export const roleWord = ({ role }: MachineState): string =>
   role === 'etcd' ? 'etcd machine' : role.replace('-', ' ')
 
-/** How etcd stands, as its members really are. A leader without a quorum does not count. */
+/**
+ * Computes etcd's quorum state from the actual state of its members. A leader that can't reach a
+ * quorum isn't reported as the leader.
+ */
 export function quorumView(state: LabState): QuorumView {
   const machines = machinesByName(state.machines)
   const running = state.etcd.filter(
@@ -45,20 +54,25 @@ export function quorumView(state: LabState): QuorumView {
   }
 }
 
-/** `2 of 3 members are connected`, `1 of 3 members is left`. */
+/**
+ * Formats etcd's connectivity, such as `2 of 3 members are connected` or `1 of 3 members is left`.
+ */
 export function connectedText(alive: number, members: number): string {
   if (members === 1) return alive === 1 ? 'its only member is running' : 'its only member is down'
   const some = `${alive} of ${members} members`
   return alive > 1 ? `${some} are connected` : `${some} ${alive === 1 ? 'is' : 'are'} left`
 }
 
-/** Whether enough members of etcd are connected for anything to be written. */
+/** Returns whether enough etcd members are connected to commit writes. */
 export function canWrite(state: LabState): boolean {
   const { alive, needed } = quorumView(state)
   return alive >= needed
 }
 
-/** `3 masters, quorum 2, tolerates 1 failure`: what a number of voting members stands for. */
+/**
+ * Describes the fault tolerance of a number of voting members, such as `3 masters, quorum 2,
+ * tolerates 1 failure`.
+ */
 export function quorumText(members: number, word = 'master'): string {
   const quorum = Math.floor(members / 2) + 1
   const spare = members - quorum
@@ -66,7 +80,7 @@ export function quorumText(members: number, word = 'master'): string {
   return `${counted(members, word)}, quorum ${quorum}, tolerates ${loss}`
 }
 
-/** Whether the members that are connected make a quorum, in a sentence. */
+/** Describes whether the connected etcd members form a quorum, and how many more can fail. */
 export function quorumSentence(members: number, alive: number): string {
   const spare = alive - Math.floor(members / 2) - 1
   const text = connectedText(alive, members)
@@ -76,7 +90,10 @@ export function quorumSentence(members: number, alive: number): string {
   return `${who}. ${spare} more can fail.`
 }
 
-/** A member that acts as the leader while others have a leader of a later term. */
+/**
+ * Returns a mismatch if an etcd member acts as the leader while another member leads a later term,
+ * and otherwise undefined.
+ */
 export function etcdMismatch(
   member: EtcdState | undefined,
   members: readonly EtcdState[],

@@ -1,6 +1,6 @@
 import type { LabState, MachineState } from '../../../lab/state'
 
-/** A machine for tests; its role follows from its name. */
+/** Builds a MachineState for tests. The name's prefix determines the role. */
 export function machine(id: string, changes: Partial<MachineState> = {}): MachineState {
   const roles = { master: 'master', lb: 'load-balancer', etcd: 'etcd' } as const
   const role = roles[id.split('-')[0] as keyof typeof roles] ?? 'worker'
@@ -18,7 +18,9 @@ export function machine(id: string, changes: Partial<MachineState> = {}): Machin
   }
 }
 
-/** Such machines with a working etcd. */
+/**
+ * Builds a LabState for tests from these machines, with an etcd whose first member is the leader.
+ */
 export function lab(machines: readonly MachineState[], changes: Partial<LabState> = {}): LabState {
   const apart = machines.filter((m) => m.role === 'etcd')
   const hosts = apart.length > 0 ? apart : machines.filter((m) => m.role === 'master')

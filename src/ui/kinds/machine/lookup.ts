@@ -2,7 +2,10 @@ import type { MachineState } from '../../../lab/state'
 
 const known = new WeakMap<readonly MachineState[], ReadonlyMap<string, MachineState>>()
 
-/** Machines by name. Of one moment's machines there are thousands, and each asks for others. */
+/**
+ * Returns the machines indexed by name. The index is cached per array, because each of thousands of
+ * machines may look up others.
+ */
 export function machinesByName(
   machines: readonly MachineState[],
 ): ReadonlyMap<string, MachineState> {

@@ -9,7 +9,10 @@ const READY_WORDS: { readonly [ready in MachineView['ready']]: string } = {
   missing: "doesn't exist",
 }
 
-/** Where the Node and the machine behind it differ. `since` is virtual microseconds. */
+/**
+ * Returns the mismatch between a Node and its machine, or undefined if they agree. `since` is the
+ * time of the last power change, in virtual microseconds.
+ */
 export function machineMismatch(
   id: string,
   { physical, ready, disagreement }: MachineView,

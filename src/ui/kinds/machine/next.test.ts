@@ -17,11 +17,11 @@ const uninitialized = { metadata: { name: 'x' }, spec: { taints }, status: {} } 
 it.each([
   ['nothing', undefined, machine('x'), []],
   ['a cut', undefined, machine('x', 'cut'), [/stays cut until you restore it/]],
-  ['slow wires', undefined, machine('x', 'slow'), [/stays slow/]],
+  ['slow links', undefined, machine('x', 'slow'), [/stays slow/]],
   ['a cordon', cordoned, machine('x'), [/until you uncordon it/]],
   ['a provider that is slow', uninitialized, machine('x'), [/cloud-controller-manager has init/]],
   ['a power failure', undefined, { ...machine('x'), power: 'off' } as const, [/power it on/]],
-])('what stays with a machine: %s', (_name, node, one, steps) => {
+])('lists the next steps for a machine with %s', (_name, node, one, steps) => {
   const machines = [one, machine('a'), machine('b')]
   const found = machineSteps({ machine: one, machines, node, nodeReady: 'True' })
   expect(found).toHaveLength(steps.length)

@@ -4,17 +4,20 @@ import { hasSlowWires, reachOf } from './reach'
 import { isUninitialized } from './state'
 
 interface MachineFacts {
-  /** Absent when the machine is gone and its Node is left. */
+  /** The machine's state. Undefined if the machine was removed and only its Node remains. */
   readonly machine: MachineState | undefined
   readonly machines: readonly MachineState[]
   readonly node: Node | undefined
-  /** Status of the Node's Ready condition. */
+  /** The status of the Node's Ready condition. Undefined if there is no Node. */
   readonly nodeReady: string | undefined
 }
 
 const initialization = 'It gets pods once cloud-controller-manager has initialized it.'
 
-/** What is coming for a machine beyond its deadlines, and what stays until you change it. */
+/**
+ * Returns a machine's next steps apart from its timers, including the states that last until the
+ * user changes them.
+ */
 export function machineSteps(facts: MachineFacts): readonly string[] {
   const { machine, node } = facts
   const hasNode = !machine || machine.role === 'worker' || machine.role === 'master'

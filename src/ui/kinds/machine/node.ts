@@ -2,7 +2,10 @@ import type { Node } from '../../../api/generated/core-v1'
 import type { Kind } from '../kind'
 import { isUninitialized, readyStatusOf } from './state'
 
-/** What the API says of a machine; `machineView` sets it beside what the machine does. */
+/**
+ * The Kind for Nodes, which uses only API state. `machineView` combines a Node with its machine's
+ * actual state.
+ */
 export const node = {
   icon: 'chip',
   status(object) {

@@ -1,14 +1,14 @@
 import type { LinkState, MachineState } from '../../../lab/state'
 import { machinesByName } from './lookup'
 
-/** Whom a machine can still talk to. */
+/** Classifies which other machines a machine can reach over the network. */
 export type Reach =
   | { readonly kind: 'all' }
-  /** Nobody at all. */
+  /** The machine is isolated from all other machines. */
   | { readonly kind: 'nobody' }
-  /** A master that no other master hears. */
+  /** The machine is a master that is isolated from all other masters. */
   | { readonly kind: 'no-master' }
-  /** Single wires to machines that are not themselves cut off. */
+  /** The machine has individual cut links, to machines that aren't isolated themselves. */
   | { readonly kind: 'some'; readonly cutTo: readonly string[] }
 
 export function cutLinks(machine: MachineState): readonly string[] {
@@ -21,7 +21,10 @@ type Alone = 'nobody' | 'no-master'
 
 const known = new WeakMap<readonly MachineState[], ReadonlyMap<string, Alone> | 'no cuts'>()
 
-/** Who is cut off, found once for all machines: thousands ask, and most of the time no wire is cut. */
+/**
+ * Returns the isolated machines, or `no cuts` in the common case that no link is cut. The result is
+ * cached per array, because `reachOf` runs for thousands of machines.
+ */
 function aloneAmong(machines: readonly MachineState[]): ReadonlyMap<string, Alone> | 'no cuts' {
   let found = known.get(machines)
   if (!found) {
@@ -33,8 +36,9 @@ function aloneAmong(machines: readonly MachineState[]): ReadonlyMap<string, Alon
 }
 
 /**
- * A cut wire has two ends, and the one to blame is the machine that lost all of its wires: the
- * others are not marked for it. Who hears nobody is as alone as who is heard by nobody.
+ * Returns a machine's connectivity. A cut link is attributed to the end that lost all its links,
+ * and isn't reported for the other end. Losing all inbound or all outbound links counts as
+ * isolation.
  */
 export function reachOf(machine: MachineState, machines: readonly MachineState[]): Reach {
   const alone = aloneAmong(machines)
@@ -49,7 +53,7 @@ export function reachOf(machine: MachineState, machines: readonly MachineState[]
   return cutTo.length > 0 ? { kind: 'some', cutTo } : ALL
 }
 
-/** Cut wires of one machine: to others and from them, and of these how many are masters'. */
+/** The number of a machine's cut links, outbound and inbound, in total and to or from masters. */
 interface Tally {
   to: number
   toMasters: number
@@ -57,7 +61,10 @@ interface Tally {
   fromMasters: number
 }
 
-/** Alone is who gets nothing to any other machine, or from any; or of masters, to or from the others. */
+/**
+ * Finds the machines whose links to, or from, all other machines are cut, and the masters whose
+ * links to, or from, all other masters are cut.
+ */
 function findAlone(machines: readonly MachineState[]): ReadonlyMap<string, Alone> {
   const byName = machinesByName(machines)
   const tallies = new Map<string, Tally>()
@@ -91,12 +98,18 @@ function findAlone(machines: readonly MachineState[]): ReadonlyMap<string, Alone
   return alone
 }
 
-/** A machine is slow when most of its own wires are: the others' ends are not blamed. */
+/**
+ * Returns whether a machine's network is slow. That takes more than one slow link, so that the
+ * peers of a slow machine don't count as slow.
+ */
 export function hasSlowWires(machine: MachineState): boolean {
   return slownessOf(machine) !== undefined
 }
 
-/** One of the wires of a slow machine, for how slow they are. */
+/**
+ * Returns one slow link of a slow machine, to read the added latency from. Undefined if the machine
+ * has fewer than two slow links.
+ */
 export function slownessOf({ links }: MachineState): LinkState | undefined {
   const slow = links.filter((link) => link.state === 'slow')
   return slow.length > 1 ? slow[0] : undefined
@@ -111,8 +124,8 @@ function balancersAmong(machines: readonly MachineState[]): readonly MachineStat
 }
 
 /**
- * Whether the kubelet of a machine gets word to the API servers and back: all of them are behind
- * the load balancer.
+ * Returns whether a machine's kubelet has a working two-way path to the load balancer in front of
+ * the API servers. Always true without a load balancer.
  */
 export function reachesApi(machine: MachineState, machines: readonly MachineState[]): boolean {
   const all = balancersAmong(machines)

@@ -1,6 +1,6 @@
 import type { RuntimeName } from '../../../lab/spec'
 
-/** What the workers' containers can run by, as people call it. */
+/** The container runtimes that workers can use, with their display names. */
 export const workerRuntimes: readonly { readonly value: RuntimeName; readonly label: string }[] = [
   { value: 'containerd', label: 'containerd' },
   { value: 'cri-o', label: 'CRI-O' },

@@ -28,33 +28,33 @@ describe('machineView', () => {
       word: 'physically off',
     },
     {
-      name: 'off and known to be',
+      name: 'off and NotReady',
       machine: machine('worker-1', { power: 'off' }),
       status: 'Unknown',
       physical: 'off',
     },
     {
-      name: 'cut off, not missed yet',
+      name: 'cut off and still Ready',
       machine: machine('worker-1', { links: cut('master-1', 'lb-1') }),
       status: 'True',
       physical: 'cut-off',
       word: 'cut off',
     },
     {
-      name: 'cut off and missed',
+      name: 'cut off and NotReady',
       machine: machine('worker-1', { links: cut('master-1', 'lb-1') }),
       status: 'Unknown',
       physical: 'cut-off',
       word: 'still running',
     },
     {
-      name: 'with one wire cut',
+      name: 'with one link cut',
       machine: machine('worker-1', { links: cut('lb-1') }),
       status: 'True',
       physical: 'on',
     },
     {
-      name: 'on and not heard of',
+      name: 'on without heartbeats',
       machine: machine('worker-1'),
       status: 'Unknown',
       physical: 'on',
@@ -62,14 +62,14 @@ describe('machineView', () => {
     },
   ]
   it.each(cases)(
-    'tells the two truths of a machine $name',
+    'reports the actual state and any disagreement with the API for a machine $name',
     ({ machine: m, status, physical, word }) => {
       const view = machineView(m, node(status), [m, machine('master-1'), machine('lb-1')])
       expect([view.physical, view.disagreement?.word]).toEqual([physical, word])
     },
   )
 
-  it('says why no pod comes to a new Node of a provider, which is Ready', () => {
+  it('explains why a Ready Node gets no pods until the cloud provider initializes it', () => {
     const taints = [{ key: 'node.cloudprovider.kubernetes.io/uninitialized', effect: 'NoSchedule' }]
     const m = machine('worker-1')
     const { readyWord, sentence } = machineView(m, { ...node('True'), spec: { taints } }, [m])
@@ -77,7 +77,7 @@ describe('machineView', () => {
     expect(sentence).toMatch("provider hasn't initialized it, so it gets no pods yet")
   })
 
-  it('tells a Node that has yet to be Ready from one that no longer is', () => {
+  it('distinguishes a Node that has never been Ready from one that no longer is', () => {
     const isJoining = (status: string, since: string) => {
       const conditions = [{ type: 'Ready', status, lastTransitionTime: `2026-01-01T${since}Z` }]
       const metadata = { name: 'worker-1', creationTimestamp: '2026-01-01T10:00:00Z' }
@@ -91,7 +91,7 @@ describe('machineView', () => {
     expect(machineView(balancer, undefined, [balancer]).isJoining).toBe(false)
   })
 
-  it("awaits no Node of a provider's master", () => {
+  it('expects no Node for a hosted master', () => {
     const processes = [{ name: 'kubelet', state: 'running' }] as MachineState['processes']
     const wordOf = (m: MachineState) => machineView(m, undefined, [m]).readyWord
     expect(wordOf(machine('master-1'))).toBe('hosted')
@@ -124,10 +124,10 @@ describe('reachOf', () => {
   ]
   it.each([
     ['a master without peers', peersCut, ['all', 'all', 'no-master', 'all']],
-    ['a worker without anybody', allCut, ['all', 'all', 'nobody']],
-    ['a worker that hears nobody', deaf, ['all', 'all', 'nobody']],
-    ['a single wire', oneCut, ['some', 'some', 'all']],
-  ] as const)('blames the right end for %s', (_, machines, kinds) => {
+    ['a fully isolated worker', allCut, ['all', 'all', 'nobody']],
+    ['a worker with all inbound links cut', deaf, ['all', 'all', 'nobody']],
+    ['a single link', oneCut, ['some', 'some', 'all']],
+  ] as const)('attributes the cut to the right machine for %s', (_, machines, kinds) => {
     expect(machines.map((m) => reachOf(m, machines).kind)).toEqual(kinds)
   })
 })

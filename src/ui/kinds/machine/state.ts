@@ -3,29 +3,38 @@ import type { MachineState } from '../../../lab/state'
 import { listed } from '../../base/words'
 import { type Reach, reachOf, slownessOf } from './reach'
 
-/** Where the API and the physics disagree about a machine. */
+/** Describes how a Node's status in the API differs from its machine's actual state. */
 export interface Disagreement {
   readonly word: string
   readonly sentence: string
 }
 
 const nodeAwaited = 'No Node yet'
-/** Registering takes a moment: conditions may be a little younger than their Node. */
+/**
+ * The tolerance for Node registration: the initial conditions may be slightly newer than the Node's
+ * `creationTimestamp`.
+ */
 const registrationMs = 5_000
 
 export interface MachineView {
-  /** What the machine really does. */
+  /** The machine's actual state, regardless of what the API reports. */
   readonly physical: 'on' | 'booting' | 'shutting-down' | 'off' | 'cut-off'
-  /** What its Node says: `True`, `False`, `Unknown`; `missing` without a Node. */
+  /** The status of the Node's Ready condition, or `missing` if there is no Node. */
   readonly ready: 'True' | 'False' | 'Unknown' | 'missing'
-  /** `Ready`, `NotReady`, `Ready, cordoned`, `No Node yet`, `no Node`, `hosted`. */
+  /**
+   * The label for the Node's status: `Ready`, `NotReady`, `Ready, cordoned`, `No Node yet`, `no
+   * Node` or `hosted`.
+   */
   readonly readyWord: string
   readonly sentence: string
-  /** It is on, and its Node has yet to be Ready for the first time. */
+  /** Whether the machine is on and its Node has never been Ready. */
   readonly isJoining: boolean
   readonly disagreement?: Disagreement
   readonly reach: Reach
-  /** How much longer each of its messages takes, when its connection is slow. */
+  /**
+   * The latency added to each of the machine's messages, in microseconds. Undefined unless its
+   * network is slow.
+   */
   readonly slowMicros?: number
 }
 
@@ -35,12 +44,18 @@ export function readyStatusOf(node: Node | undefined): MachineView['ready'] {
   return status === 'True' || status === 'False' ? status : 'Unknown'
 }
 
-/** Until its provider has told of it, no pods come, though `kubectl get nodes` says Ready. */
+/**
+ * Returns whether a Node still has the cloud provider's `uninitialized` taint. It then gets no
+ * pods, although `kubectl get nodes` shows it as Ready.
+ */
 export const isUninitialized = (node: Node | undefined): boolean =>
   node?.spec?.taints?.some(({ key }) => key === 'node.cloudprovider.kubernetes.io/uninitialized') ??
   false
 
-/** The kubelet says so when it registers, and the condition has not changed since. */
+/**
+ * Returns whether a Node has never been Ready: its Ready condition is still the False that the
+ * kubelet set at registration.
+ */
 export function isNotReadyYet(node: Node): boolean {
   const ready = node.status?.conditions?.find((c) => c.type === 'Ready')
   const since = Date.parse(ready?.lastTransitionTime ?? '')
@@ -79,7 +94,10 @@ export function machineView(
   }
 }
 
-/** A provider's master has no kubelet, and so it never is a Node. */
+/**
+ * Returns whether a master is hosted by the cloud provider. A hosted master runs no kubelet, so it
+ * has no Node.
+ */
 export function isHostedMaster({ role, processes }: MachineState): boolean {
   return role === 'master' && !processes.some(({ name }) => name === 'kubelet')
 }

@@ -10,21 +10,26 @@ import { reachesApi, reachOf } from './reach'
 import { readyStatusOf } from './state'
 
 const SECOND = 1_000_000
-/** kubelets renew every 10 s, leaders every 2 s: much later than this something is wrong. */
+/**
+ * How late a lease renewal must be to count as overdue. Kubelets renew every 10 s, and leaders
+ * every 2 s.
+ */
 const NODE_OVERDUE = 22 * SECOND
 const LEADER_OVERDUE = 8 * SECOND
-/** --node-monitor-grace-period, and how often the node controller looks. */
+/**
+ * The controller manager's `--node-monitor-grace-period`, followed by its `--node-monitor-period`.
+ */
 const NODE_GRACE = 50 * SECOND
 const NODE_MONITOR = 5 * SECOND
-/** Others look at a leader's lease this often. */
+/** How often standby candidates try to acquire a leader lease. */
 const LEADER_RETRY = 2.5 * SECOND
 
 type Leases = ObjectTable<Lease>
 
 /**
- * Leases are renewed again and again: only those whose holder cannot renew them, or that are
- * overdue for another reason, are deadlines. How late one is counts from the last renewal of any,
- * not from now: the page may be behind, or cut off itself.
+ * Returns whether a lease may expire, because its holder can't renew it or the renewal is overdue.
+ * Only such leases get a timer. `late` is measured from the newest renewal of any lease, not from
+ * the current time, because the page's watch may lag or be disconnected.
  */
 function isAtRisk(state: LabState, holder: Holder, late: number): boolean {
   const machine = machinesByName(state.machines).get(holder.machine)
@@ -45,7 +50,10 @@ interface Holder {
   readonly overdue: number
 }
 
-/** A kubelet reports through the load balancer; a leader to the API server beside it. */
+/**
+ * Returns whether a process can renew its lease. A kubelet needs the load balancer, while a leader
+ * uses the API server on its own master.
+ */
 function canRenew(machine: MachineState, process: string, { machines }: LabState): boolean {
   if (machine.power === 'off' || machine.power === 'booting') return false
   if (process === 'kubelet') return reachesApi(machine, machines)
@@ -53,12 +61,12 @@ function canRenew(machine: MachineState, process: string, { machines }: LabState
   return kind === 'all' || kind === 'some'
 }
 
-/** A leader lease, as far as its holder may lose it. */
+/** The timing of a leader lease in virtual microseconds, and whether its holder may lose it. */
 interface Lead {
   readonly machine: string
   readonly acquired: number
   readonly renewed: number
-  /** When others may take it. */
+  /** When the lease expires and other candidates may acquire it. */
   readonly end: number
   readonly atRisk: boolean
 }
@@ -75,7 +83,10 @@ function leadOf(leases: Leases, name: string, state: LabState): Lead | undefined
   return { machine, acquired, renewed, end, atRisk }
 }
 
-/** Since when, or from when on, the controllers are at work. */
+/**
+ * Returns the virtual time at which the active controller manager became the leader or, if its
+ * lease is at risk, when another can take over.
+ */
 export function controllersFrom(leases: Leases, state: LabState): number {
   const lead = leadOf(leases, 'kube-controller-manager', state)
   if (!lead) return 0
@@ -83,15 +94,19 @@ export function controllersFrom(leases: Leases, state: LabState): number {
 }
 
 /**
- * When a Node that is not heard of any more will be called NotReady. The node controller looks
- * every few seconds, from when it took the lead, and counts from when it saw the last sign of life.
+ * Predicts when the node lifecycle controller's `monitorNodeHealth` marks a silent Node NotReady.
+ * The controller polls every `NODE_MONITOR_PERIOD` from when it became the leader, and counts the
+ * grace period from the poll that saw the last heartbeat.
  */
 export function silenceEnds(renewed: number, controllers: number): number {
   const looks = Math.ceil(Math.max(0, renewed - controllers) / NODE_MONITOR)
   return controllers + looks * NODE_MONITOR + NODE_GRACE
 }
 
-/** The last sign of life: a lease that was renewed, or a status that was posted. */
+/**
+ * Returns the virtual time of a Node's last heartbeat, which is a lease renewal or a status update.
+ * Undefined if it has sent none.
+ */
 export function lastHeard(lease: Lease | undefined, node: Node, epochMs: number) {
   const ready = node.status?.conditions?.find(({ type }) => type === 'Ready')
   const stamps = [lease?.spec?.renewTime, ready?.lastHeartbeatTime]
@@ -99,7 +114,9 @@ export function lastHeard(lease: Lease | undefined, node: Node, epochMs: number)
   return times.length > 0 ? Math.max(...times) : undefined
 }
 
-/** When Nodes that are not heard of will be called NotReady. */
+/**
+ * Returns timers for the Ready Nodes that will be marked NotReady unless their heartbeats resume.
+ */
 export function leaseTimers(leases: Leases, nodes: readonly Node[], state: LabState): LabTimer[] {
   const controllers = controllersFrom(leases, state)
   const newest = newestRenewal(leases, state.epochMs)
@@ -109,7 +126,8 @@ export function leaseTimers(leases: Leases, nodes: readonly Node[], state: LabSt
     const { name } = node.metadata
     const lease = leases.get(`kube-node-lease/${name}`)
     const machine = machines.get(name)
-    // Nearly all are in order: their stamps are compared as texts, which sort by time.
+    // Fast path for healthy nodes: RFC 3339 timestamps sort by time, so compare them as strings
+    // without parsing.
     const isFresh = (lease?.spec?.renewTime ?? '') > fresh
     if (isFresh && machine && canRenew(machine, 'kubelet', state)) return []
     if (readyStatusOf(node) !== 'True') return []
@@ -131,7 +149,10 @@ export function leaseTimers(leases: Leases, nodes: readonly Node[], state: LabSt
   })
 }
 
-/** When others may take the lead from holders that have gone quiet. */
+/**
+ * Returns timers for the leader leases that will expire because their holders stopped renewing
+ * them.
+ */
 export function leaderTimers(leases: Leases, state: LabState): LabTimer[] {
   return ['kube-controller-manager', 'kube-scheduler'].flatMap((name): LabTimer[] => {
     const lead = leadOf(leases, name, state)

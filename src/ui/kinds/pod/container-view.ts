@@ -1,24 +1,24 @@
 import type { Container, ContainerStatus, Pod } from '../../../api/generated/core-v1'
 import type { Tone } from '../kind'
 
-/** How one container of a pod stands. */
+/** The display state of one container of a pod. */
 export interface ContainerView {
   readonly container: Container
   readonly role: 'init' | 'sidecar' | 'main' | 'ephemeral'
   readonly state: 'waiting' | 'backing-off' | 'running' | 'ready' | 'succeeded' | 'failed'
   readonly tone: Tone
-  /** `Ready`, `CrashLoopBackOff`, `Error`. */
+  /** A short label for the container's state, such as `Ready`, `CrashLoopBackOff` or `Error`. */
   readonly word: string
-  /** The kubelet's own words. */
+  /** The kubelet's message for a waiting or terminated container. */
   readonly message?: string
   readonly ready: boolean
   readonly restarts: number
-  /** Timestamp; absent while it does not run. */
+  /** The timestamp at which the container started. Undefined while it isn't running. */
   readonly startedAt?: string
   readonly exitCode?: number
-  /** What its probes have found so far. */
+  /** One status phrase for each probe that the container has. */
   readonly probes: readonly string[]
-  /** How the run before this one ended. */
+  /** How the container's previous run ended: its `lastState.terminated`. */
   readonly lastEnd?: {
     readonly reason?: string
     readonly exitCode: number
@@ -26,7 +26,10 @@ export interface ContainerView {
   }
 }
 
-/** Every container, the init containers first, in the order they start. */
+/**
+ * Returns a view of each container of a pod, in start order: init containers, regular containers,
+ * then ephemeral containers.
+ */
 export function containerViews({ spec, status }: Pod): readonly ContainerView[] {
   const statuses = [
     ...(status?.initContainerStatuses ?? []),
@@ -56,7 +59,10 @@ export function containerViews({ spec, status }: Pod): readonly ContainerView[] 
   ]
 }
 
-/** Names of its own containers that run: those that can be crashed. */
+/**
+ * Returns the names of a pod's running regular containers, which are the ones that the user can
+ * crash.
+ */
 export function runningContainers(pod: Pod): readonly string[] {
   return containerViews(pod)
     .filter(({ role, startedAt }) => role === 'main' && startedAt !== undefined)
@@ -66,11 +72,13 @@ export function runningContainers(pod: Pod): readonly string[] {
 /** A container whose image can't be pulled. */
 export interface UnpulledContainer {
   readonly container: Container
-  /** The registry has the repository but not the tag, so the tag is more likely wrong. */
+  /**
+   * Whether the registry has the repository but not the tag, which suggests that the tag is wrong.
+   */
   readonly isTagMissing: boolean
 }
 
-/** Those that wait for an image that no registry gives, the first one first. */
+/** Returns the containers of a pod whose image can't be pulled, in start order. */
 export function unpulledContainers(pod: Pod): readonly UnpulledContainer[] {
   return containerViews(pod)
     .filter(({ word }) => /^(ErrImagePull|ImagePullBackOff|ErrImageNeverPull)$/.test(word))
@@ -115,7 +123,10 @@ function stateOf(
     : { state: 'waiting', tone: 'blue', word: reason, message }
 }
 
-/** `100m CPU, 128Mi memory`; `none` where nothing is set. */
+/**
+ * Formats resource requests or limits, such as `100m CPU, 128Mi memory`, or `none` if nothing is
+ * set.
+ */
 export function amountsText(
   amounts: { readonly [resource: string]: string | number } | undefined,
 ): string {

@@ -1,6 +1,8 @@
 import type { Pod } from '../../../api/generated/core-v1'
 
-/** An init container that runs on beside the others. */
+/**
+ * Returns whether the named container is a sidecar: an init container with `restartPolicy: Always`.
+ */
 export function isSidecar(spec: Pod['spec'], name: string): boolean {
   return (
     spec?.initContainers?.some((one) => one.name === name && one.restartPolicy === 'Always') ===
@@ -8,7 +10,10 @@ export function isSidecar(spec: Pod['spec'], name: string): boolean {
   )
 }
 
-/** As kubectl's READY counts: with sidecars, without other init containers. */
+/**
+ * Counts containers like the READY column of `kubectl get pods` (upstream's `printPod`): including
+ * sidecars, but no other init containers.
+ */
 export function readyContainers({ spec, status }: Pod): {
   readonly ready: number
   readonly total: number
@@ -24,7 +29,10 @@ export function readyContainers({ spec, status }: Pod): {
   return { ready, total }
 }
 
-/** As kubectl's RESTARTS: init containers count as long as the pod is at them, sidecars always. */
+/**
+ * Counts restarts like the RESTARTS column of `kubectl get pods`: sidecars always count, and other
+ * init containers only while the pod initializes.
+ */
 export function restartsOf({ spec, status }: Pod): number {
   let restarts = 0
   for (const { restartCount } of status?.containerStatuses ?? []) restarts += restartCount

@@ -49,7 +49,7 @@ const sidecar = { state: running, started: true, ready: true, sidecar: true }
 const up = { state: running, started: true, ready: true }
 
 describe('a pod with init containers', () => {
-  // What `kubectl get pods` writes under STATUS and RESTARTS.
+  // The expected values are the STATUS and RESTARTS columns of `kubectl get pods`.
   it.each([
     ['the first starts', pod([{ state: waiting }, { state: waiting }]), 'Init:0/2', 0],
     ['the first runs', pod([{ state: running, started: true }, { state: waiting }]), 'Init:0/2', 0],
@@ -87,12 +87,12 @@ describe('a pod with init containers', () => {
       'CrashLoopBackOff',
       1,
     ],
-  ])('while %s', (_, one, word, restarts) => {
+  ])("has kubectl's status and restart count while %s", (_, one, word, restarts) => {
     const view = podView(one, { nodeReady: 'True' })
     expect([view.word, view.restarts]).toEqual([word, restarts])
   })
 
-  it('counts sidecars among its ready containers, and no other init containers', () => {
+  it('counts sidecars as ready containers, but no other init containers', () => {
     const one = pod([{ state: done }, { ...sidecar, ready: false }], up, true)
     expect(podView(one, { nodeReady: 'True' }).sentence).toMatch(/1 of 2 containers ready/)
     expect(kind.comparison(one)).toContainEqual(

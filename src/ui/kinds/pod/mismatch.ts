@@ -6,17 +6,17 @@ import { podView } from './state'
 
 interface PodFacts {
   readonly pod: Pod
-  /** The API has it no more. */
+  /** Whether the pod no longer exists in the API. */
   readonly gone: boolean
   readonly nodeReady?: string
-  /** Of the node that it is bound to. */
+  /** The machine of the node that the pod is bound to. */
   readonly machine?: MachineState
   readonly inspection?: PodInspection
 }
 
 /**
- * Where what the API says of a pod differs from what machines really do: it lists one that
- * does not run, or none where one runs.
+ * Returns the mismatch between a pod's status in the API and its actual containers, such as a
+ * Running pod on a powered-off machine. Undefined if they agree.
  */
 export function podMismatch(facts: PodFacts): Mismatch | undefined {
   const { pod, gone, nodeReady, machine, inspection } = facts

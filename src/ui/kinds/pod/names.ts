@@ -2,8 +2,9 @@ import type { Pod } from '../../../api/generated/core-v1'
 import { controllerOf } from '../../../api/object'
 
 /**
- * A pod's name without the hash of its ReplicaSet, in two parts: `web` and `-x2x9k`. The end tells
- * siblings apart, so it must never be cut off. A DaemonSet's pod needs none: its node tells.
+ * Splits a pod's name into `web` and `-x2x9k`, dropping the ReplicaSet's hash. The tail
+ * distinguishes replicas, so it must never be truncated. A DaemonSet's pod gets no tail, because
+ * its node identifies it.
  */
 export function shortName(pod: Pod): { readonly head: string; readonly tail: string } {
   const { name, labels } = pod.metadata
@@ -19,7 +20,10 @@ export function shortName(pod: Pod): { readonly head: string; readonly tail: str
   return { head, tail }
 }
 
-/** As the stage writes it: `web-x2x9k`. Pods of a DaemonSet need their whole name where no node is by. */
+/**
+ * Returns a pod's short display name, such as `web-x2x9k`. A DaemonSet's pod keeps its full name,
+ * because the text may not mention its node.
+ */
 export function podName(pod: Pod): string {
   if (controllerOf(pod)?.kind === 'DaemonSet') return pod.metadata.name
   const { head, tail } = shortName(pod)
@@ -30,17 +34,22 @@ interface Template {
   readonly spec?: { readonly containers?: readonly { readonly image?: string }[] }
 }
 
-/** What the containers of a pod, or of a workload's template, run. */
+/** Returns the container images of a pod or a pod template. */
 export function imagesOf(template: Template | undefined): readonly string[] {
   return (template?.spec?.containers ?? []).map(({ image = '' }) => image)
 }
 
-/** `nginx:1.27` without registry, folder and digest. */
+/**
+ * Strips the registry, repository path and digest from an image reference, leaving for example
+ * `nginx:1.27`.
+ */
 export function shortImage(image: string): string {
   return image.replace(/@.*$/, '').split('/').at(-1)!
 }
 
-/** The same in short: `nginx:1.27`, or `nginx:1.27 +1` with a sidecar. */
+/**
+ * Summarizes a pod's images as `nginx:1.27`, or as `nginx:1.27 +1` if it has a second container.
+ */
 export function shortImages(pod: Pod): string {
   const [first = '', ...others] = imagesOf(pod)
   const name = shortImage(first)

@@ -93,7 +93,7 @@ function comparisonOf(object: Pod): readonly Comparison[] {
   ]
 }
 
-/** What is coming for a pod beyond its deadlines. */
+/** Returns a pod's next steps, apart from its timers. */
 function nextSteps(object: Pod, nodeReady: string | undefined): readonly string[] {
   const view = podView(object, { nodeReady })
   const owner = controllerOf(object)

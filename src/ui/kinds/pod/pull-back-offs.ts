@@ -6,18 +6,21 @@ import type { LabTimer } from '../kind'
 import { podName } from './names'
 import { podTimer } from './timers'
 
-/** Of more pods than this the rest wait unseen. */
+/** The maximum number of pods whose pull back-off is queried. Further pods get no timer. */
 const ASKED_MAX = 50
 
 interface Known {
   readonly pod: Pod
-  /** Absent while the lab has not answered, or knew of none. */
+  /**
+   * The timer for the pod's next pull. Undefined until the lab responds, or if it reports no
+   * back-off.
+   */
   readonly timer?: LabTimer
 }
 
 /**
- * When kubelets try again to pull an image. No object says: the lab is asked about every pod that
- * waits, again whenever its object changes.
+ * Tracks when kubelets will retry failed image pulls. The API doesn't expose that, so this inspects
+ * each pod in ImagePullBackOff through the lab channel, again whenever the pod changes.
  */
 export function followPullBackOffs(session: Session): Source & { get(): readonly LabTimer[] } {
   const { pods } = session.cluster
@@ -71,7 +74,10 @@ export function followPullBackOffs(session: Session): Source & { get(): readonly
   }
 }
 
-/** Asked of every pod with every change, and so without making anything. */
+/**
+ * Returns whether any container of a pod is in ImagePullBackOff. This runs for every pod on every
+ * change, so it avoids allocations.
+ */
 function waitsForPull({ status }: Pod): boolean {
   const held =
     status?.containerStatuses?.some(isHeld) || status?.initContainerStatuses?.some(isHeld)
