@@ -1,6 +1,9 @@
 import type { Progress } from './kind'
 
-/** `2 of 3 ready`; with more than wanted, where that leads: `scaling down, 35 → 3`. */
+/**
+ * Formats a workload's progress as `2 of 3 ready`, or as `scaling down, 35 → 3` if more pods are
+ * ready than desired.
+ */
 export function progressText({ done, wanted, what }: Progress): string {
   return done > wanted && what === 'ready'
     ? `scaling down, ${done} → ${wanted}`

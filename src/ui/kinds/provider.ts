@@ -9,7 +9,7 @@ const managers: { readonly [name in ManagedName]: string } = {
   aks: 'AKS',
 }
 
-/** Who runs hosted masters. */
+/** Returns the display name of the service that manages hosted masters, such as `GKE`. */
 export const managerName = (managed: ManagedName): string => managers[managed]
 
 export const quotaLabels: { readonly [name in QuotaName]: string } = {
@@ -18,17 +18,20 @@ export const quotaLabels: { readonly [name in QuotaName]: string } = {
   loadBalancers: 'Load balancers',
 }
 
-/** Under which the provider is selected: there is one. */
+/**
+ * The Subject that selects the cloud provider. A cluster has at most one provider, so the key is
+ * constant.
+ */
 export const providerSubject = { kind: 'provider', key: 'cloud' } as const
 
 export interface ProviderView {
   readonly tone: 'green' | 'amber' | 'red'
-  /** Of its API: `working`, `throttled`, `failing`. */
+  /** The state of the provider's API: `working`, `throttled` or `failing`. */
   readonly word: string
   readonly sentence: string
-  /** `$0.56/h`. */
+  /** The hourly cost of the cluster's cloud resources, such as `$0.56/h`. */
   readonly price: string
-  /** `3 instances · 1 balancer`. */
+  /** A summary of the cluster's cloud resources, such as `3 instances · 1 balancer`. */
   readonly counts: string
 }
 
@@ -70,7 +73,7 @@ export function providerView({
   }
 }
 
-/** `2 of 3 healthy`. */
+/** Formats the health of a load balancer's targets, such as `2 of 3 healthy`. */
 export function targetsText({ targets }: BalancerState): string {
   const healthy = targets.filter(({ isHealthy }) => isHealthy).length
   return `${healthy} of ${targets.length} healthy`

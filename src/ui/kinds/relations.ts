@@ -3,7 +3,10 @@ import { requirementsText, selectorRequirements } from '../../api/machinery/sele
 import { controllerOf, type KubeObject } from '../../api/object'
 import { pathOfReference } from '../session/object-path'
 
-/** One step of an owner chain. `object` is absent where it is not known to this page. */
+/**
+ * One owner in an object's ownership chain. `object` is undefined if the page doesn't have that
+ * owner.
+ */
 export interface OwnerStep {
   readonly kind: string
   readonly name: string
@@ -14,7 +17,7 @@ export interface OwnerStep {
 const STEPS_MAX = 8
 const CLUSTER_SCOPED = ['Node', 'Namespace', 'PersistentVolume', 'ClusterRole', 'StorageClass']
 
-/** Who manages it, who manages that, and so on: the nearest first. */
+/** Follows an object's `ownerReferences` upward, and returns the chain of owners, nearest first. */
 export function ownersUp(
   object: KubeObject,
   find: (path: string) => KubeObject | undefined,
@@ -36,13 +39,13 @@ export function ownersUp(
   return steps
 }
 
-/** What an owner has of one kind. */
+/** An owner's dependents of one kind. */
 export interface OwnedGroup {
   readonly kind: string
   readonly objects: readonly KubeObject[]
 }
 
-/** Objects by kind, in the order they come. */
+/** Groups objects by kind, keeping their order. */
 export function byKind(objects: readonly KubeObject[]): readonly OwnedGroup[] {
   const groups = new Map<string, KubeObject[]>()
   for (const object of objects) {
@@ -56,7 +59,10 @@ export function byKind(objects: readonly KubeObject[]): readonly OwnedGroup[] {
 
 type Labels = { readonly [name: string]: string }
 
-/** `app=web,tier in (a,b)`: a selector as the label filter takes it; undefined without one. */
+/**
+ * Formats a selector in the label filter's syntax, such as `app=web,tier in (a,b)`. Undefined if
+ * the selector is missing, empty or invalid.
+ */
 export function selectorText(selector: LabelSelector | Labels | undefined): string | undefined {
   if (!selector || Object.keys(selector).length === 0) return undefined
   if (isLabelSelector(selector)) {
@@ -75,7 +81,10 @@ function isLabelSelector(selector: LabelSelector | Labels): selector is LabelSel
   )
 }
 
-/** The selector that an object finds its pods by, whatever its kind calls it. */
+/**
+ * Returns an object's pod selector, from `spec.selector` or `spec.podSelector`. Undefined if it has
+ * neither.
+ */
 export function selectorOf(object: KubeObject): LabelSelector | Labels | undefined {
   const { spec } = object as {
     spec?: { selector?: LabelSelector | Labels; podSelector?: LabelSelector }

@@ -9,7 +9,7 @@ import { troublesText } from './pod/troubles'
 
 type Set = ReplicaSet | ReplicationController
 
-/** ReplicaSets, and ReplicationControllers, their older form. */
+/** The Kind for ReplicaSets and for their predecessor, ReplicationControllers. */
 export const replicaSet = {
   icon: 'copies',
   status: statusOf,

@@ -28,7 +28,10 @@ export const resourceQuota = {
 
 type Amount = string | number | undefined
 
-/** A lowered limit can lie below what is used. */
+/**
+ * Returns whether usage has reached a quota's hard limit. Usage can exceed a limit that was lowered
+ * later.
+ */
 function isReached(used: Amount, hard: Amount): boolean {
   if (used === undefined || hard === undefined) return false
   const [a, b] = [parseQuantity(used), parseQuantity(hard)]

@@ -3,12 +3,15 @@ import { controllerOf, type KubeObject } from '../../api/object'
 
 const REVISION = 'deployment.kubernetes.io/revision'
 
-/** The number that the Deployment controller gave a Deployment or ReplicaSet; 0 before it has. */
+/**
+ * Returns the revision number that the Deployment controller assigned to a Deployment or
+ * ReplicaSet, or 0 if it hasn't yet.
+ */
 export function revisionOf(object: KubeObject): number {
   return Number(object.metadata.annotations?.[REVISION] ?? 0)
 }
 
-/** The ReplicaSets of one Deployment, the newest revision first. */
+/** Returns the ReplicaSets of a Deployment, newest revision first. */
 export function replicaSetsOf(
   deployment: KubeObject | undefined,
   all: readonly ReplicaSet[],

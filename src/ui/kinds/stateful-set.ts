@@ -47,7 +47,10 @@ function isOnDelete({ spec }: StatefulSet): boolean {
   return spec?.updateStrategy?.type === 'OnDelete'
 }
 
-/** How many pods the controller updates by itself: those from the partition up, or none. */
+/**
+ * Returns how many pods the StatefulSet controller updates by itself: those at or above the
+ * partition, or none with OnDelete.
+ */
 function updatesDue(set: StatefulSet): number {
   if (isOnDelete(set)) return 0
   const partition = set.spec?.updateStrategy?.rollingUpdate?.partition ?? 0
@@ -90,12 +93,15 @@ function statusOf(set: StatefulSet, { pods }: RelatedObjects): Status {
   return settledStatus(set, wanted, updated)
 }
 
-/** Some of its pods may still have the template before the latest. */
+/** Returns whether some pods of a StatefulSet may still have the previous revision. */
 function isChanging({ status }: StatefulSet): boolean {
   return status?.updateRevision !== status?.currentRevision
 }
 
-/** At rest: a partition and OnDelete leave pods on the old template for good. */
+/**
+ * Returns the status of a settled StatefulSet. A partition or OnDelete can leave pods on the old
+ * template indefinitely.
+ */
 function settledStatus(set: StatefulSet, wanted: number, updated: number): Status {
   const all = wanted === 1 ? 'Its pod is ready.' : `All ${wanted} pods are ready.`
   const brief = `${wanted === 1 ? '' : 'all '}${wanted} ready`

@@ -26,7 +26,7 @@ const hops: readonly Hop[] = [
   },
 ]
 
-it('lights each thing once, with the steps that were taken there', () => {
+it('lists each subject once, with the steps that happened there', () => {
   const told = stopsOf('pod/default/client', hops).map(({ subject, steps, isFault }) =>
     [subject.kind, subject.key, steps.join(), isFault ? 'fault' : ''].join(' ').trim(),
   )
@@ -39,7 +39,7 @@ it('lights each thing once, with the steps that were taken there', () => {
   expect(stopsOf('internet', []).map(({ subject }) => subject.key)).toEqual(['outside'])
 })
 
-it('lights the proxy, the Ingress with the rule, and the Service that it leads to', () => {
+it('includes the proxy and the Ingress whose rule matched', () => {
   const way: readonly Hop[] = [
     {
       type: 'name',

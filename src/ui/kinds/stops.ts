@@ -9,7 +9,10 @@ interface Place {
   readonly machine?: string
 }
 
-/** The things on the stage that a request came by, in order, each once. */
+/**
+ * Returns the subjects on the stage that a request passed through, in order. Each appears once,
+ * with the numbers of its hops.
+ */
 export function stopsOf(from: string, hops: readonly Hop[]): readonly Stop[] {
   const stops = new Map<string, Place & { steps: number[]; isFault: boolean }>()
   const stopAt = (place: Place) => {
@@ -41,7 +44,10 @@ const groups: { readonly [kind: string]: string } = {
   Gateway: 'gateway.networking.k8s.io/v1',
 }
 
-/** An Ingress or a Gateway, as `Ingress default/shop`; the stage shows no routes. */
+/**
+ * Returns the location for a reference to an Ingress or Gateway, such as `Ingress default/shop`.
+ * Empty for other kinds, because the stage doesn't show routes.
+ */
 function gateOf(object: string): readonly Place[] {
   const [kind = '', key = ''] = object.split(' ')
   const apiVersion = groups[kind]
@@ -51,7 +57,10 @@ function gateOf(object: string): readonly Place[] {
   return [{ subject: { kind: 'object', key: path } }]
 }
 
-/** Where a step was taken; nowhere: where the request began. */
+/**
+ * Returns the locations on the stage where a hop happened. An empty list means the request's
+ * origin.
+ */
 function placesOf(hop: Hop): readonly Place[] {
   const { machine } = hop
   const pod = (key: string): Place => ({ subject: { kind: 'pod', key }, machine })
@@ -78,6 +87,9 @@ function placesOf(hop: Hop): readonly Place[] {
   }
 }
 
-/** Balancers of a cloud are its provider's. */
+/**
+ * Returns the location for a hop's machine. Hops at a cloud load balancer are shown on the
+ * provider.
+ */
 const machineAt = (key: string): Place =>
   key === providerSubject.key ? { subject: providerSubject } : { subject: { kind: 'machine', key } }

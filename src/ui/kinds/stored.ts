@@ -2,7 +2,7 @@ import type { KubeObject } from '../../api/object'
 import { conditionsOf, withReason } from './conditions'
 import type { Kind } from './kind'
 
-/** Kinds that nothing in the cluster acts on, or that say little of themselves. */
+/** One-sentence descriptions of the built-in kinds that have no status to summarize. */
 const PURPOSES: { readonly [kind: string]: string } = {
   IngressClass: 'Names the controller that serves Ingresses of this class.',
   ReferenceGrant: 'Lets routes or Gateways of other namespaces refer to objects in this one.',
@@ -20,9 +20,13 @@ const PURPOSES: { readonly [kind: string]: string } = {
   Endpoints: 'The endpoints of a Service in the older form. EndpointSlices replace it.',
 }
 
+/** The condition types that best summarize an object of an unknown kind. */
 const TELLING = ['Ready', 'Established', 'Available', 'Complete']
 
-/** Any kind without a file of its own, custom resources among them: by its conditions or phase. */
+/**
+ * The fallback Kind for custom resources and other kinds without their own file. It summarizes an
+ * object from its conditions or phase.
+ */
 export const stored = {
   status(object) {
     const conditions = conditionsOf(object) ?? []

@@ -2,12 +2,12 @@ const SYSTEM_NAMESPACES = [
   'kube-system',
   'kube-public',
   'kube-node-lease',
-  // What a new cluster lets requests in with.
+  // The namespaces of the ingress and Gateway controllers that a new cluster comes with.
   'ingress-nginx',
   'gateway-system',
 ]
 
-/** Namespaces that the cluster needs for itself. */
+/** Returns whether a namespace holds cluster infrastructure rather than the user's workloads. */
 export function isSystemNamespace(namespace: string | undefined): boolean {
   return namespace !== undefined && SYSTEM_NAMESPACES.includes(namespace)
 }

@@ -7,11 +7,11 @@ it.each([
   [99_999, 1, '99.9% answered, 1 failed'],
   [1, 1, '50% answered, 1 failed'],
   [0, 3, '0% answered, 3 failed'],
-])('tells %i answers and %i failures as %s', (answered, failed, text) => {
+])('formats %i responses and %i failures as %s', (answered, failed, text) => {
   expect(rateText({ answered, failed })).toBe(text)
 })
 
-it('tells the latest latency, and the highest where it was much higher', () => {
+it('reports the latest latency, and the peak if it was much higher', () => {
   const second = (at: number, latencyMicros: number, answered = 1) => {
     return { at, answered, failed: 0, latencyMicros }
   }
@@ -22,7 +22,7 @@ it('tells the latest latency, and the highest where it was much higher', () => {
   )
 })
 
-it('tells the part of each pod', () => {
+it("reports each pod's share of the responses", () => {
   expect(sharesOf({ answered: 4, pods: { 'default/a': 1, 'default/b': 3 } })).toEqual([
     ['default/b', 75],
     ['default/a', 25],

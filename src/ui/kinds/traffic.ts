@@ -1,6 +1,10 @@
+// Formats the traffic generator's statistics for display.
 import type { TrafficSecond, TrafficState } from '../../lab/state'
 
-/** Never rounds a failure away. */
+/**
+ * Formats the success rate of generated traffic. The rate is rounded down, so that any failure
+ * keeps it below 100%.
+ */
 export function rateText({ answered, failed }: Pick<TrafficState, 'answered' | 'failed'>): string {
   const all = answered + failed
   if (all === 0) return 'No response yet'
@@ -9,7 +13,10 @@ export function rateText({ answered, failed }: Pick<TrafficState, 'answered' | '
   return `${tenths / 10}% answered, ${failed} failed`
 }
 
-/** The average of the latest second with an answer, and the highest of the latest minute. */
+/**
+ * Formats the average latency of the latest second that had a response, plus the last minute's peak
+ * if that is over 50% higher.
+ */
 export function latencyText(seconds: readonly TrafficSecond[]): string {
   const times = seconds.flatMap(({ answered, latencyMicros }) => {
     return answered > 0 ? [latencyMicros] : []
@@ -22,7 +29,7 @@ export function latencyText(seconds: readonly TrafficSecond[]): string {
   return `Latency ${text(latest)}${peak}`
 }
 
-/** Pods with their part of the answers in percent, the largest first. */
+/** Returns each pod's share of the responses in percent, largest first. */
 export function sharesOf({
   pods,
   answered,

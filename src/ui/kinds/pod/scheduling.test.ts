@@ -118,13 +118,13 @@ const cases: readonly Case[] = [
   ],
 ]
 
-describe('what would have to change for a pod to fit', () => {
+describe('the changes that a pod needs to fit on a node', () => {
   it.each(cases)('%s', (_what, decision, wanted, there, pods, changes) => {
     const found = neededChanges(decision, wanted, [there], new Map([['worker-1', pods]]))
     expect(found).toEqual([{ nodes: ['worker-1'], changes }])
   })
 
-  it('says once what is the same on several nodes, the easiest first', () => {
+  it('groups nodes that need the same change, the easiest change first', () => {
     const at = (name: string, spec: object) => ({ ...node(spec), metadata: { name } }) as Node
     const taint = { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }
     const nodes = [at('m', { taints: [taint] }), at('w2', {}), at('w1', {})]
@@ -145,7 +145,7 @@ describe('what would have to change for a pod to fit', () => {
     expect(found.map((change) => change.nodes)).toEqual([['w1', 'w2'], ['m']])
   })
 
-  it('counts init containers by their peak and sidecars beside the containers', () => {
+  it('counts init containers by their peak, and adds sidecars to the regular containers', () => {
     const request = (cpu: string) => ({ resources: { requests: { cpu } } })
     const spec = {
       containers: [request('1')],
@@ -155,7 +155,7 @@ describe('what would have to change for a pod to fit', () => {
     expect(podRequests({ metadata: {}, spec } as unknown as Pod)).toEqual({ cpu: 2600 })
   })
 
-  it('sums up the decision in a sentence', () => {
+  it('summarizes the scheduling decision in a sentence', () => {
     const none = rejectedBy(FIT, 'Insufficient cpu')
     expect(decisionSentence(none)).toBe("The only node doesn't fit.")
     expect(decisionSentence({ ...none, nodes: 6, evaluated: 6, feasible: 3, node: 'w' })).toBe(

@@ -4,7 +4,7 @@ import type { SchedulingDecision } from '../../../lab/inspection'
 import { listed } from '../../base/words'
 import { amountText, podRequests, type Room, roomOf } from '../machine/capacity'
 
-/** What would make a pod fit on any of some nodes, as things stand now. */
+/** The changes that would let a pod fit on a group of nodes, given the current cluster state. */
 export interface NeededChange {
   readonly nodes: readonly string[]
   readonly changes: readonly string[]
@@ -20,8 +20,8 @@ interface Place {
 const FITS_NOW = 'fits now, and the scheduler will try again'
 
 /**
- * For each node that was rejected: what would have to be otherwise there. Figures are of now, the
- * reasons of the scheduler's last decision.
+ * Explains what would have to change on each node that the scheduler rejected. The reasons come
+ * from the scheduler's last decision, and the resource figures from the current state.
  */
 export function neededChanges(
   decision: SchedulingDecision,
@@ -49,7 +49,10 @@ export function neededChanges(
     .sort((a, b) => effort(a.changes) - effort(b.changes) || (a.nodes[0]! < b.nodes[0]! ? -1 : 1))
 }
 
-/** What is done soonest comes first; what no running cluster will do comes last. */
+/**
+ * Ranks a list of changes for sorting: 0 if the pod already fits, up to 3 if the change is
+ * impractical in a running cluster.
+ */
 function effort(changes: readonly string[]): number {
   const text = changes.join()
   if (text.includes(FITS_NOW)) return 0
@@ -112,7 +115,7 @@ const HEALTH_TAINTS: { readonly [key: string]: string } = {
   'node.kubernetes.io/disk-pressure': 'must have free disk space again',
 }
 
-/** Taints that keep a pod from being scheduled, by what it tolerates. */
+/** Returns the NoSchedule and NoExecute taints of a node that a pod doesn't tolerate. */
 export function untolerated(node: Node, pod: Pod): readonly Taint[] {
   const tolerations = pod.spec?.tolerations ?? []
   return (node.spec?.taints ?? []).filter(
@@ -171,7 +174,9 @@ function podAffinityChange(reason: string): string {
   return 'needs a pod that this one has affinity to'
 }
 
-/** Among nodes with the same score one is picked at random. */
+/**
+ * Explains why the scheduler chose a node. The scheduler breaks ties for the top score at random.
+ */
 function choiceText({ feasible, scores }: SchedulingDecision, node: string): string {
   if (feasible === 1) return `Only ${node} fits.`
   const best = Math.max(...scores.map(({ total }) => total))
@@ -181,7 +186,7 @@ function choiceText({ feasible, scores }: SchedulingDecision, node: string): str
     : `${feasible} nodes fit. ${node} has the top score.`
 }
 
-/** `2 nodes fit. worker-1 has the top score.` */
+/** Summarizes a scheduling decision, such as `2 nodes fit. worker-1 has the top score.` */
 export function decisionSentence(decision: SchedulingDecision): string {
   const { nodes, evaluated, node, preemption } = decision
   const looked = evaluated < nodes && evaluated > 0 ? ` ${evaluated} of ${nodes} were checked.` : ''

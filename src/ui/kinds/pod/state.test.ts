@@ -45,7 +45,7 @@ describe('podView', () => {
     says: RegExp
   }[] = [
     {
-      name: 'just made',
+      name: 'just created',
       pod: pod({ phase: 'Pending' }, { spec: { nodeName: undefined } }),
       state: 'unscheduled',
       word: 'Pending',
@@ -203,7 +203,7 @@ describe('podView', () => {
       says: /137/,
     },
   ]
-  it.each(cases)('sees a pod $name', ({ pod, nodeReady, state, word, says }) => {
+  it.each(cases)('describes a pod $name', ({ pod, nodeReady, state, word, says }) => {
     const view = podView(pod, { nodeReady })
     expect([view.state, view.word]).toEqual([state, word])
     expect(view.sentence).toMatch(says)
@@ -224,13 +224,13 @@ describe('waitingReasons', () => {
     ['one reason', [cpu, cpu], undefined, '0/6 nodes are available: 6 Insufficient cpu.'],
     ['two', [cpu, taint], undefined, 'a: 0/6 nodes are available: 6 Insufficient cpu. Other pods'],
     ['two, one selected', [cpu, taint], 'default/b', 'b: 0/6 nodes are available: 6 node(s) had'],
-  ] as const)('tells %s', (_, pods, selected, text) => {
+  ] as const)('summarizes the pending pods for: %s', (_, pods, selected, text) => {
     expect(waitingReasons(pods, selected).text.startsWith(text)).toBe(true)
   })
 })
 
 describe('countdowns', () => {
-  it('know when the next try is due', () => {
+  it('end at the next restart attempt', () => {
     const waiting = {
       reason: 'CrashLoopBackOff',
       message: 'back-off 1m20s restarting failed container=main',
@@ -247,7 +247,7 @@ describe('countdowns', () => {
     expect(view.countdown).toEqual({ startMs, endMs: startMs + 80_000, what: 'Next try' })
   })
 
-  it('know when the grace period ends', () => {
+  it('end when the grace period does', () => {
     const metadata = { deletionTimestamp: '2026-01-01T00:01:00Z', deletionGracePeriodSeconds: 30 }
     const endMs = Date.parse(metadata.deletionTimestamp)
     const view = podView(pod({ phase: 'Running' }, { metadata }), { nodeReady: 'True' })
@@ -256,7 +256,7 @@ describe('countdowns', () => {
 })
 
 describe('names', () => {
-  it('keeps the end of a name, which tells siblings apart', () => {
+  it('keeps the suffix of a pod name, which distinguishes replicas', () => {
     const owned = (name: string, owner: string, hash?: string): Pod => ({
       metadata: {
         name,
@@ -276,7 +276,7 @@ describe('names', () => {
     expect(shortName(pod({}))).toEqual({ head: 'web', tail: '' })
   })
 
-  it('says what a pod runs without its registry', () => {
+  it("shortens a pod's images by dropping the registry", () => {
     const running = (...images: string[]) =>
       pod({}, { spec: { containers: images.map((image) => ({ name: 'main', image })) } })
     expect(shortImages(running('docker.io/library/nginx:1.27'))).toBe('nginx:1.27')

@@ -1,7 +1,7 @@
 import type { ContainerStatus, Pod } from '../../../api/generated/core-v1'
 import { isSidecar, readyContainers, restartsOf } from './containers'
 
-/** The states that a pod can be seen in; LOOK.md's table has their shapes. */
+/** The display states of a pod. `marks/pod-icon.tsx` gives each its icon and tone. */
 export type PodState =
   | 'unscheduled'
   | 'creating'
@@ -13,7 +13,7 @@ export type PodState =
   | 'terminating'
   | 'unknown'
 
-/** The most pressing first: the one that pods behind a count show as their own. */
+/** The pod states, most severe first. A stack of pods shows the most severe state among them. */
 export const BY_SEVERITY: readonly PodState[] = [
   'failed',
   'backing-off',
@@ -28,27 +28,36 @@ export const BY_SEVERITY: readonly PodState[] = [
 
 export interface PodView {
   readonly state: PodState
-  /** One or two words, Kubernetes' own where it has one: `CrashLoopBackOff`, `Ready`. */
+  /**
+   * A label of one or two words, in Kubernetes' own term where there is one, such as
+   * `CrashLoopBackOff` or `Ready`.
+   */
   readonly word: string
-  /** What is going on, in a sentence. */
+  /** A sentence that explains the pod's current state. */
   readonly sentence: string
-  /** Part of the containers that have started, 0 to 1, while the pod is being created. */
+  /**
+   * The fraction of the pod's containers that have started, from 0 to 1. Undefined unless the pod
+   * is being created.
+   */
   readonly progress?: number
   readonly restarts: number
-  /** A wait with a known end: the next try, or the end of the grace period. */
+  /**
+   * The countdown to the next restart, or to the end of the grace period. Undefined if the pod
+   * waits for neither.
+   */
   readonly countdown?: Countdown
 }
 
-/** Wall-clock milliseconds of the simulated world. */
+/** A wait with a known end. Times are simulated wall-clock milliseconds since 1970. */
 export interface Countdown {
   readonly startMs: number
   readonly endMs: number
-  /** What happens at its end: `Next try`. */
+  /** The label for what happens when the countdown ends, such as `Next try`. */
   readonly what: string
 }
 
 export interface PodSurroundings {
-  /** `status` of the node's Ready condition; undefined when the node does not exist. */
+  /** The status of the Ready condition of the pod's node. Undefined if the node doesn't exist. */
   readonly nodeReady?: string
 }
 
@@ -62,7 +71,10 @@ interface Finding {
 
 const PULL_FAULTS = ['ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull']
 
-/** Where a pod stands. The order of the questions is the order of what matters to a person. */
+/**
+ * Computes a pod's display state, much as upstream's `printPod` computes the STATUS column. The
+ * checks run in order of importance to the user.
+ */
 export function podView(pod: Pod, around: PodSurroundings): PodView {
   const finding =
     ended(pod) ??
@@ -181,7 +193,10 @@ function hasReason({ state }: ContainerStatus): boolean {
   return state?.waiting?.reason !== undefined || state?.terminated !== undefined
 }
 
-/** The init container that the pod is at, as kubectl's STATUS counts: `Init:1/2`, `Init:Error`. */
+/**
+ * Describes the pod's current init container like kubectl's STATUS column: `Init:1/2` or
+ * `Init:Error`. Undefined once all init containers are done.
+ */
 function initializing({ spec, status }: Pod): Finding | undefined {
   const statuses = status?.initContainerStatuses ?? []
   const index = statuses.findIndex((one) => !isInitDone(one, spec))
@@ -206,7 +221,10 @@ function initializing({ spec, status }: Pod): Finding | undefined {
   }
 }
 
-/** A sidecar need only have started; any other init container must have succeeded. */
+/**
+ * Returns whether an init container is done: a sidecar once it has started, any other once it has
+ * succeeded.
+ */
 function isInitDone({ name, state, started }: ContainerStatus, spec: Pod['spec']): boolean {
   if (state?.terminated?.exitCode === 0) return true
   return started === true && isSidecar(spec, name)
@@ -243,7 +261,10 @@ function faultOf(status: ContainerStatus): Finding | undefined {
   return undefined
 }
 
-/** The pause counts from the end of the last run. */
+/**
+ * Returns the countdown to a container's next restart. The back-off starts when the previous run
+ * ended.
+ */
 function nextTry(finishedAt: string | undefined, pause: string): Countdown | undefined {
   const startMs = Date.parse(finishedAt ?? '')
   if (Number.isNaN(startMs)) return undefined

@@ -11,11 +11,14 @@ const SECOND = 1_000_000
 
 interface Around {
   readonly epochMs: number
-  /** Status of each Node's Ready condition. */
+  /** The status of each Node's Ready condition, keyed by node name. */
   readonly nodeReady: { readonly [node: string]: string }
 }
 
-/** Ends of grace periods, back-offs after crashes, and active deadlines. */
+/**
+ * Returns the pods' timers for termination grace periods, crash back-offs and
+ * `activeDeadlineSeconds`.
+ */
 export function podTimers(pods: readonly Pod[], around: Around): LabTimer[] {
   const timers: LabTimer[] = []
   for (const pod of pods) {
@@ -61,7 +64,7 @@ interface Stretch {
   readonly end: number
 }
 
-/** A timer of a pod whose end is known by the second. */
+/** Builds a timer for a pod from a deadline that is accurate to one second. */
 export function podTimer(pod: Pod, id: string, { what, start, end }: Stretch): LabTimer {
   const key = keyOf(pod)
   return {
@@ -74,7 +77,10 @@ export function podTimer(pod: Pod, id: string, { what, start, end }: Stretch): L
   }
 }
 
-/** When pods on tainted nodes have been tolerated long enough. */
+/**
+ * Returns timers for the pods on NoExecute-tainted nodes, which are evicted when their
+ * `tolerationSeconds` expire.
+ */
 export function evictionTimers(
   nodes: readonly Node[],
   podsByNode: ReadonlyMap<string, readonly Pod[]>,
@@ -96,10 +102,16 @@ export function evictionTimers(
   return timers
 }
 
-/** How long after a Node is called NotReady its pods begin to be evicted: the next look. */
+/**
+ * The delay between a Node becoming NotReady and getting its NoExecute taint: one node monitor
+ * period.
+ */
 const TAINT_DELAY = 5 * SECOND
 
-/** When Nodes that were not heard of get the taint by which their pods are evicted. */
+/**
+ * Returns timers for the unreachable Nodes that are about to get the NoExecute taint that evicts
+ * their pods.
+ */
 export function taintTimers(nodes: readonly Node[], epochMs: number): LabTimer[] {
   return nodes.flatMap(({ metadata: { name }, spec, status }): LabTimer[] => {
     const ready = status?.conditions?.find(({ type }) => type === 'Ready')
@@ -121,7 +133,10 @@ export function taintTimers(nodes: readonly Node[], epochMs: number): LabTimer[]
   })
 }
 
-/** Undefined: for ever, or not at all. */
+/**
+ * Returns how many seconds a pod tolerates these taints, based on the taint eviction controller's
+ * `getMinTolerationTime`. Undefined if it tolerates them forever, or doesn't tolerate one of them.
+ */
 export function toleratedSeconds(
   tolerations: readonly Toleration[],
   taints: readonly Taint[],
@@ -142,7 +157,7 @@ function tolerates(toleration: Toleration, taint: Taint): boolean {
   return toleration.operator === 'Exists' || (toleration.value ?? '') === (taint.value ?? '')
 }
 
-/** When images that are being pulled will be there, as things stand. */
+/** Returns timers for the estimated ends of the image pulls in progress. */
 export function pullTimers(
   { machines }: LabState,
   podsByNode: ReadonlyMap<string, readonly Pod[]>,
@@ -173,7 +188,7 @@ function wants(pod: Pod, image: string): boolean {
   return (waits || !pod.status?.containerStatuses) && all.some((c) => isSameImage(c.image, image))
 }
 
-/** `nginx:1.27` and `docker.io/library/nginx:1.27` are one image. */
+/** Compares image references, treating `nginx:1.27` and `docker.io/library/nginx:1.27` as equal. */
 function isSameImage(a: string | undefined, b: string): boolean {
   return a !== undefined && (a === b || b.endsWith(`/${a}`) || a.endsWith(`/${b}`))
 }

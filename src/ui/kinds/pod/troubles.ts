@@ -4,7 +4,10 @@ import { podView } from './state'
 
 const TROUBLED = ['failed', 'backing-off', 'unscheduled', 'unknown']
 
-/** What is wrong with an owner's pods, after its own sentence: ` web-1: CrashLoopBackOff.` */
+/**
+ * Returns a suffix for a workload's status sentence that names its first failing pod, such as `
+ * web-1: CrashLoopBackOff.` Empty if no pod has a problem.
+ */
 export function troublesText(pods: readonly Pod[]): string {
   const found = pods.flatMap((pod) => {
     const { state, word } = podView(pod, { nodeReady: 'True' })

@@ -4,15 +4,15 @@ import { shortName } from './names'
 import { podView } from './state'
 
 interface WaitingReasons {
-  /** Short enough for the waiting area. */
+  /** The reason, shortened to fit the stage's waiting area. */
   readonly text: string
-  /** The scheduler's whole message. */
+  /** The scheduler's complete message. */
   readonly full: string
 }
 
 /**
- * Why pods wait for a node: the reason of the selected one, else of the first, named when others
- * wait for other reasons.
+ * Explains why pods are waiting for a node, using the selected pod's reason or else the first
+ * pod's. The text names that pod if other pods have different reasons.
  */
 export function waitingReasons(pods: readonly Pod[], selected: string | undefined): WaitingReasons {
   const chosen = pods.find((pod) => keyOf(pod) === selected) ?? pods[0]
@@ -30,7 +30,10 @@ function sentenceOf(pod: Pod): string {
   return podView(pod, {}).sentence
 }
 
-/** The scheduler's message without what came of preemption, which the conditions and events tell. */
+/**
+ * Strips the preemption result from the scheduler's message. The pod's conditions and Events still
+ * show it.
+ */
 export function withoutPreemption(message: string): string {
   const end = message.search(/\. (?:no new claims|preemption:)/)
   return end < 0 ? message : message.slice(0, end + 1)

@@ -2,24 +2,27 @@ import type { Service } from '../../../api/generated/core-v1'
 import type { EndpointSlice } from '../../../api/generated/discovery-v1'
 
 export interface ServiceEndpoint {
-  /** `namespace/name` of the pod; '' for an address that is no pod's. */
+  /** The endpoint's pod, as `namespace/name`. Empty if the endpoint doesn't refer to a pod. */
   readonly pod: string
   readonly address: string
   readonly node?: string
   readonly ready: boolean
-  /** Still answers, whether it is ending or not. */
+  /** Whether the endpoint can serve requests, even if it is terminating. */
   readonly serving: boolean
-  /** Its pod is being deleted. */
+  /** Whether the endpoint's pod is being deleted. */
   readonly terminating: boolean
 }
 
 const SERVICE_LABEL = 'kubernetes.io/service-name'
 
-/** Addresses of the load balancers that lead to a Service. */
+/** Returns the IP addresses of a Service's load balancers. */
 export const balancerIps = ({ status }: Service): readonly string[] =>
   (status?.loadBalancer?.ingress ?? []).flatMap(({ ip }) => ip ?? [])
 
-/** Endpoints by service key, from the slices; each pod once, in order of name. */
+/**
+ * Merges EndpointSlices into one endpoint list per Service key. Each pod appears once, sorted by
+ * name.
+ */
 export function endpointsByService(
   slices: readonly EndpointSlice[],
 ): ReadonlyMap<string, readonly ServiceEndpoint[]> {
@@ -56,7 +59,7 @@ function endpointsOf(slices: readonly EndpointSlice[]): readonly ServiceEndpoint
       const pod = target ? `${target.namespace ?? slice.metadata.namespace}/${target.name}` : ''
       const address = endpoint.addresses[0] ?? ''
       const key = `${pod} ${pod === '' ? address : ''}`
-      // A pod with an address of each family is there once, by that of IPv4.
+      // List a dual-stack pod once, with its IPv4 address.
       if (address.includes(':') && byPod.has(key)) continue
       byPod.set(key, {
         pod,
@@ -74,7 +77,9 @@ function endpointsOf(slices: readonly EndpointSlice[]): readonly ServiceEndpoint
   return endpoints
 }
 
-/** `:80`, `:80 → 8080`, `80:30080`; several ports by comma. */
+/**
+ * Formats a Service's ports as a comma-separated list of `:80`, or `:80 ⇄ 30080` with a node port.
+ */
 export function portsText(service: Service): string {
   return (service.spec?.ports ?? [])
     .map((p) => `:${p.port}${p.nodePort ? ` ⇄ ${p.nodePort}` : ''}`)

@@ -4,7 +4,10 @@ import type { Mismatch } from '../kind'
 import { reachOf } from '../machine/reach'
 import type { ServiceEndpoint } from './endpoints'
 
-/** Endpoints that count as ready on machines that cannot answer. */
+/**
+ * Returns a mismatch if a Service has ready endpoints on machines that are off or isolated, and
+ * otherwise undefined.
+ */
 export function serviceMismatch(
   endpoints: readonly ServiceEndpoint[],
   machines: readonly MachineState[],

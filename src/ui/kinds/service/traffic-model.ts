@@ -1,3 +1,5 @@
+// The view model for the stage's traffic view: Services, and the endpoints that they send requests
+// to.
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import { compareText } from '../../../api/machinery/go-text'
 import { type KubeObject, keyOf } from '../../../api/object'
@@ -9,14 +11,17 @@ import { balancerIps, type ServiceEndpoint } from './endpoints'
 export type EndpointState = 'ready' | 'not ready' | 'terminating' | 'unreachable'
 
 export interface TrafficEndpoint {
-  /** Tells it from its siblings: the pod's key, or the address that is no pod's. */
+  /** The endpoint's ID within its Service: the pod's key, or the address if there is no pod. */
   readonly id: string
-  /** `namespace/name`; '' for an address that is no pod's. */
+  /** The endpoint's pod, as `namespace/name`. Empty if the endpoint doesn't refer to a pod. */
   readonly pod: string
   readonly address: string
   readonly node: string
   readonly state: EndpointState
-  /** Where the API sees it otherwise than it is, or only some can reach it. */
+  /**
+   * A sentence about a fault that makes the endpoint's machine partly or fully unreachable.
+   * Undefined if there is none.
+   */
   readonly truth?: string
 }
 
@@ -29,19 +34,22 @@ export interface TrafficService {
   readonly key: string
   readonly type: string
   readonly clusterIp: string
-  /** Where the internet reaches it; `<pending>` until a provider has given it an address. */
+  /**
+   * The external address of a LoadBalancer Service, or `<pending>` until the provider assigns one.
+   * Undefined for other types.
+   */
   readonly externalIp?: string
-  /** `80 → 8080/TCP`, one for each port. */
+  /** One label per Service port, such as `80 → 8080`. */
   readonly ports: readonly string[]
   readonly ready: number
   readonly total: number
-  /** Those that are drawn one by one. */
+  /** The endpoints that are drawn individually. Empty if they are collapsed into `stacks`. */
   readonly endpoints: readonly TrafficEndpoint[]
   readonly stacks: readonly TrafficStack[]
   readonly stackable: boolean
-  /** Left out by the filter. */
+  /** The number of endpoints that the filter hides. */
   readonly hidden: number
-  /** Why a request would not be answered. */
+  /** Why the Service has no ready endpoint to send requests to. Undefined if it has one. */
   readonly reason?: string
 }
 
@@ -54,7 +62,10 @@ export interface TrafficInput {
   readonly wanted?: {
     pod(key: string): boolean
     object(object: KubeObject, kind: string): boolean
-    /** The filter asks for pods of some state, which a Service has none of. */
+    /**
+     * Whether the filter selects by pod state, in which case a Service can match only through its
+     * pods.
+     */
     readonly podsOnly: boolean
   }
 }
@@ -64,7 +75,7 @@ const CROWD = 120
 const CROWD_STACK_ABOVE = 5
 const ORDER: readonly EndpointState[] = ['unreachable', 'not ready', 'terminating', 'ready']
 
-/** Services with where they send requests, oldest first. */
+/** Returns the Services that match the filter, with their endpoints, oldest first. */
 export function trafficServices(input: TrafficInput): readonly TrafficService[] {
   const { services, endpoints } = input
   let all = 0
@@ -117,7 +128,10 @@ function trafficService(
   }
 }
 
-/** `80 → 8080`, `80 → http, node port 30080`; UDP and SCTP are named. */
+/**
+ * Formats a Service port, such as `80 → 8080` or `80 → http, node port 30080`. The protocol is
+ * shown unless it is TCP.
+ */
 export function portText(port: NonNullable<Service['spec']['ports']>[number]): string {
   const to = port.targetPort ?? port.port
   const protocol = port.protocol === 'TCP' || !port.protocol ? '' : ` ${port.protocol}`
@@ -154,7 +168,10 @@ interface Truth {
   readonly sentence: string
 }
 
-/** What is really the matter with a machine, for who sends it packets. */
+/**
+ * Returns a lookup from node name to the fault that affects packets to that machine. The lookup
+ * returns undefined for a healthy machine.
+ */
 function physicalTruth(machines: readonly MachineState[]): (node: string) => Truth | undefined {
   const truths = new Map<string, Truth>()
   for (const machine of machines) {
@@ -174,7 +191,7 @@ function physicalTruth(machines: readonly MachineState[]): (node: string) => Tru
   return (node) => truths.get(node)
 }
 
-/** Why a Service has no pod to send a request to. */
+/** Explains why a Service has no ready endpoint. */
 function silenceReason(
   service: Service,
   endpoints: readonly ServiceEndpoint[],
