@@ -15,7 +15,7 @@ interface Props {
 
 const STEPS = 24
 
-/** The state's sign in a ring that empties as the wait passes, in virtual time. */
+/** Renders a pod's state icon inside a ring that empties as the countdown runs, in virtual time. */
 export function CountdownRing({ view, countdown }: Props & { readonly view: PodView }) {
   const left = useLeft(countdown.startMs, countdown.endMs)
   return (
@@ -26,7 +26,7 @@ export function CountdownRing({ view, countdown }: Props & { readonly view: PodV
   )
 }
 
-/** A deadline of a pod or a machine as a ring that empties, around its sign. */
+/** Renders a timer of a pod or machine as a ring that empties, around an optional icon. */
 export function TimerRing({ timer, children }: TimerProps) {
   const { lab } = useSession()
   const epochMs = lab.get()?.epochMs ?? 0
@@ -45,7 +45,10 @@ interface TimerProps {
   readonly children?: ReactNode
 }
 
-/** The part of a stretch of virtual time that lies ahead, in steps, 1 to 0. */
+/**
+ * Returns the remaining fraction of a virtual time interval, from 1 to 0, rounded to `STEPS` steps
+ * to limit re-renders.
+ */
 function useLeft(startMs: number, endMs: number): number {
   const { lab } = useSession()
   const source = useMemo(
@@ -74,7 +77,10 @@ function Ring({ part }: { readonly part: number }) {
   )
 }
 
-/** `NotReady in 32 s`, on the card of what it is about: its name is there, and the time stays whole. */
+/**
+ * Renders a timer for its subject's card, such as `NotReady in 32 s`. The subject's name is dropped
+ * because the card shows it, and the time is never truncated.
+ */
 export function TimerText({ timer }: { readonly timer: LabTimer }) {
   const { lab } = useSession()
   const source = useMemo(
@@ -93,7 +99,7 @@ export function TimerText({ timer }: { readonly timer: LabTimer }) {
   )
 }
 
-/** `Next try in 8 s, at 00:02:18.` */
+/** Renders a countdown as a sentence, such as `Next try in 8 s, at 00:02:18.` */
 export function CountdownText({ countdown }: Props) {
   const { lab } = useSession()
   const state = useValue(lab)

@@ -21,7 +21,7 @@ const ICONS: { readonly [name in Name]: LucideIcon } = {
   radar: Radar,
 }
 
-/** The sign of a kind; a box for one without a sign of its own. */
+/** Renders the icon of a kind, or a generic box if the kind has none. */
 export function KindIcon({ name, size }: { readonly name?: Name; readonly size: number }) {
   const Icon = name ? ICONS[name] : Package
   return <Icon size={size} aria-hidden className="shrink-0 text-accent" />

@@ -13,7 +13,7 @@ import { TimerRing, TimerText } from './countdown'
 import { latencyText } from './latency-text'
 import { useMachineTimer } from './timer-hooks'
 
-/** What the Node says, in shape, word and tone. */
+/** A badge for a Node's Ready status, shown by icon, label and color. */
 export function ReadyBadge({ view }: { readonly view: MachineView }) {
   if (view.ready === 'missing') {
     return <span className="chip tone-grey node-badge">{view.readyWord}</span>
@@ -36,7 +36,7 @@ function readyMark({ ready, isJoining }: MachineView) {
   return isJoining ? ([CircleDashed, 'tone-blue'] as const) : ([CircleX, 'tone-red'] as const)
 }
 
-/** X-rayed: what the machine really does. */
+/** A badge for X-ray mode that shows a machine's actual state. */
 export function XrayBadge({ view }: { readonly view: MachineView }) {
   return view.physical === 'on' && view.reach.kind === 'all' && view.slowMicros === undefined ? (
     <Badge icon={Power} word="on" tone="tone-green" />
@@ -45,7 +45,10 @@ export function XrayBadge({ view }: { readonly view: MachineView }) {
   )
 }
 
-/** X-rayed: what the API says against it. */
+/**
+ * A badge for X-ray mode that shows the Node's status in the API, if it disagrees with the
+ * machine's actual state.
+ */
 export function ApiBadge({ view }: { readonly view: MachineView }) {
   if (!view.disagreement) return null
   const says = view.ready === 'missing' ? 'no Node' : view.readyWord
@@ -57,7 +60,10 @@ export function ApiBadge({ view }: { readonly view: MachineView }) {
   )
 }
 
-/** What the machine really does, when that is not simply "on". */
+/**
+ * A badge for a machine's power or network state. Renders nothing if the machine is on and its
+ * network is healthy.
+ */
 export function PowerBadge({ view }: { readonly view: MachineView }) {
   switch (view.physical) {
     case 'on':
@@ -73,7 +79,7 @@ export function PowerBadge({ view }: { readonly view: MachineView }) {
   }
 }
 
-/** What is the matter with the wires of a machine that is on. */
+/** A badge for the cut or slow network links of a machine that is on. */
 function WiresBadge({ view: { reach, slowMicros } }: { readonly view: MachineView }) {
   switch (reach.kind) {
     case 'nobody':
@@ -87,7 +93,7 @@ function WiresBadge({ view: { reach, slowMicros } }: { readonly view: MachineVie
   }
 }
 
-/** The mark of two truths: the API and the physics disagree. */
+/** A badge that warns when a Node's status in the API disagrees with its machine's actual state. */
 export function TruthMark({ view }: { readonly view: MachineView }) {
   if (!view.disagreement) return null
   const physically = view.disagreement.word.startsWith('physically ')
@@ -115,7 +121,10 @@ function Badge({ icon: Icon, word, tone }: { icon: typeof Plug; word: string; to
   )
 }
 
-/** The next deadline of a machine that is not in order: when it is given up, when its pods go. */
+/**
+ * Shows the next timer of an unhealthy machine, such as when its Node becomes NotReady or is
+ * tainted.
+ */
 export function MachineTimer({ id, view }: { readonly id: string; readonly view: MachineView }) {
   const timer = useMachineTimer(id)
   const inOrder = view.physical === 'on' && view.ready === 'True' && !view.disagreement

@@ -16,7 +16,7 @@ export interface MachineFacts {
   readonly view: MachineView
 }
 
-/** One machine, its Node, and what the two together mean. */
+/** Returns a machine, its Node and their combined view. Undefined if the machine doesn't exist. */
 export function useMachine(id: string): MachineFacts | undefined {
   const { lab, cluster } = useSession()
   const machines = useMemo(() => derive([lab], () => lab.get()?.machines ?? []), [lab])
@@ -28,7 +28,10 @@ export function useMachine(id: string): MachineFacts | undefined {
   }, [all, id, node])
 }
 
-/** A member that leads in a term that others have left behind does not know it yet. */
+/**
+ * Returns whether an etcd member still acts as the leader although other members have moved on to a
+ * later term.
+ */
 export function useDeposed(member: EtcdState | undefined): boolean {
   const { lab } = useSession()
   const source = useMemo(
@@ -39,7 +42,7 @@ export function useDeposed(member: EtcdState | undefined): boolean {
   return member?.role === 'leader' && member.term < term
 }
 
-/** The etcd member on a machine. */
+/** Returns the etcd member on a machine. Undefined if the machine has none. */
 export function useEtcd(id: string): EtcdState | undefined {
   const { lab } = useSession()
   const member = useMemo(
@@ -49,7 +52,10 @@ export function useEtcd(id: string): EtcdState | undefined {
   return useValue(member)
 }
 
-/** A master's components; X-rayed, one is active when it acts as if it held its lease. */
+/**
+ * Returns a master's control plane components. In X-ray mode, `active` means that the component
+ * acts as the leader, whether or not it holds the lease.
+ */
 export function useComponents(machine: MachineState): readonly ComponentView[] {
   const session = useSession()
   const xray = useXray((state) => state.on)

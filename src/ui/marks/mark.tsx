@@ -40,14 +40,17 @@ const SIGNS = {
   torn: Unplug,
 } as const satisfies { readonly [sign: string]: LucideIcon }
 
-/** A state as LOOK.md has it: a sign and a word before any colour. */
+/**
+ * A status indicator. The icon (`sign`) and the label (`word`) carry the meaning, and the color
+ * only reinforces it.
+ */
 export interface Mark {
   readonly sign: keyof typeof SIGNS
   readonly tone: 'green' | 'blue' | 'amber' | 'red' | 'grey'
   readonly word: string
 }
 
-/** The signs of the stage, for a list. */
+/** The icon and tone of each pod state for use in lists. They match the icons on the stage. */
 export const podMarks: { readonly [state in PodState]: Omit<Mark, 'word'> } = {
   unscheduled: { sign: 'hourglass', tone: 'amber' },
   creating: { sign: 'arc', tone: 'blue' },

@@ -12,7 +12,7 @@ const ICONS: { readonly [state in Exclude<PodState, 'creating'>]: SignName } = {
   unknown: 'CircleHelp',
 }
 
-/** The tone of a state, as a class of theme.css. */
+/** The theme.css tone class for each pod state. */
 export const toneOf: { readonly [state in PodState]: string } = {
   unscheduled: 'tone-amber',
   creating: 'tone-blue',
@@ -25,7 +25,7 @@ export const toneOf: { readonly [state in PodState]: string } = {
   unknown: 'tone-grey',
 }
 
-/** The state's sign; while a pod is created a ring fills. */
+/** Renders the icon for a pod's state, or a progress ring while the pod is being created. */
 export function PodIcon({ view, size = 14 }: { readonly view: PodView; readonly size?: number }) {
   if (view.state === 'creating')
     return <ProgressRing part={0.15 + 0.85 * (view.progress ?? 0)} size={size} />

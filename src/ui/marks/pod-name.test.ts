@@ -1,7 +1,7 @@
 import { afterAll, expect, it, vi } from 'vitest'
 import { cellLook, fitName } from './pod-name'
 
-/** Every letter is half as wide as it is high. */
+/** A fake OffscreenCanvas that measures every character as half the font size wide. */
 class Ruler {
   readonly getContext = () => ({ measureText: (text: string) => ({ width: text.length * 50 }) })
 }
@@ -12,7 +12,7 @@ it.each([
   [100, 'storefront-x2x9k'],
   [52, 'sto…-x2x9k'],
   [45, 'x2x9k'],
-])('writes of a name what fits into %i pixels', (room, text) => {
+])('shortens a name to fit into %i pixels', (room, text) => {
   const look = cellLook('small')
   const fitted = fitName('storefront', '-x2x9k', room, look)
   expect(fitted.text).toBe(text)

@@ -3,28 +3,29 @@ import { widthOf } from '../base/text-width'
 import { REVISION_PART } from './revision-tag'
 
 /**
- * The fewer pods, the larger their cells: two lines, one large, one usual, one for short names. Where
- * pods are behind counts few cells are left: tall ones fill the card and show each pod by its sign.
+ * The size of a pod's cell on the stage: the fewer pods, the larger their cells. `large` has two
+ * lines, and `small` fits only short names. `tall` is for stacked pods, where a few cells fill the
+ * card and show an icon per pod.
  */
 export type CellSize = 'tall' | 'large' | 'medium' | 'slim' | 'small'
 
-/** How a name is written, as pod-cell.css has it. */
+/** The font metrics of a pod name. They must match pod-cell.css. */
 export interface NameLook {
-  /** Pixels. */
+  /** The font size, in pixels. */
   readonly size: number
   readonly weight: number
-  /** Between letters, in parts of the size. */
+  /** The letter spacing, in em. */
   readonly spacing: number
 }
 
 export interface CellLook extends NameLook {
-  /** Pixels, as is the next. */
+  /** The size of the state icon, in pixels. */
   readonly sign: number
-  /** What frame, sign and gaps take of the cell's width. */
+  /** The width in pixels that the cell's border, icon and gaps take. */
   readonly beside: number
 }
 
-/** The cells of pod-cell.css. */
+/** The metrics of each cell size. They must match pod-cell.css. */
 export const CELL_LOOKS: { readonly [size in CellSize]: CellLook } = {
   tall: { size: 15, weight: 600, spacing: -0.02, sign: 15, beside: 30 },
   large: { size: 15, weight: 600, spacing: -0.02, sign: 18, beside: 54 },
@@ -32,13 +33,16 @@ export const CELL_LOOKS: { readonly [size in CellSize]: CellLook } = {
   slim: { size: 12, weight: 500, spacing: -0.02, sign: 14, beside: 27 },
   small: { size: 12, weight: 500, spacing: -0.02, sign: 12, beside: 25 },
 }
-/** The line under a name, as pod-cell.css has it. */
+/** The font metrics of the status line below a pod name. They must match pod-cell.css. */
 export const WORD = { size: 12, weight: 500 }
-/** What a ring takes more than a sign. */
+/** The extra width in pixels that a countdown ring needs compared with a plain icon. */
 const RING = 6
 const RESTARTS = 20
 
-/** A cell's look where the least text is larger than usual, as pod-cell.css has it too. */
+/**
+ * Returns the metrics of a cell size, with the font size raised to at least `minFontSize`, as
+ * pod-cell.css does.
+ */
 export function cellLook(size: CellSize, leastText = 0): CellLook {
   const look = CELL_LOOKS[size]
   return leastText > look.size ? { ...look, size: leastText } : look
@@ -50,7 +54,7 @@ interface Beside {
   readonly revision: boolean
 }
 
-/** The pixels that a cell of this width has for its name. */
+/** Returns the width in pixels that is left for the name in a cell of this width. */
 export function nameRoom(
   look: CellLook,
   width: number,
@@ -62,20 +66,23 @@ export function nameRoom(
 
 interface Props {
   readonly head: string
-  /** What tells pods of one owner apart: it stays whole. */
+  /** The suffix that distinguishes the pods of one owner. It is never truncated. */
   readonly tail?: string
-  /** Pixels. */
+  /** The width available for the name, in pixels. */
   readonly room: number
   readonly look: NameLook
 }
 
-/** So much closer the letters may stand, and so much smaller be, before some of them have to go. */
+/**
+ * Before a name is truncated, its letter spacing may shrink by this many em, and its font by the
+ * factor below.
+ */
 const TIGHTER = 0.03
 const SMALLER = 0.92
 
 /**
- * A name on one line, cut to its room before it is written: to have the browser cut it costs a clip
- * for each name in every frame.
+ * Renders a pod name on one line, truncated in JavaScript. Truncating with CSS would cost a clip
+ * per name in every frame.
  */
 export function PodName({ head, tail = '', room, look }: Props) {
   const { text, tight, size } = fitName(head, tail, room, look)
@@ -95,14 +102,19 @@ export function PodName({ head, tail = '', room, look }: Props) {
 interface Fitted {
   readonly text: string
   readonly tight: boolean
-  /** In parts of the look's size. */
+  /** The font size, as a multiple of the cell's normal font size. */
   readonly size: number
 }
 
-/** Fewer letters of a name's beginning say nothing. */
+/**
+ * The minimum length of a truncated name prefix. A shorter prefix is meaningless, so it is dropped.
+ */
 const LETTERS_MIN = 3
 
-/** Where not even the first letters have room, the end alone is left, without its dash. */
+/**
+ * Fits a pod name into `maxWidth` pixels by tightening, shrinking and then truncating it. If not
+ * even a short prefix fits, only the suffix remains, without its dash.
+ */
 export function fitName(head: string, tail: string, room: number, look: NameLook): Fitted {
   const widthAt = (text: string, spacing: number) =>
     (widthOf(text, look.weight) + text.length * spacing) * look.size

@@ -4,7 +4,7 @@ import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
 
-/** The cloud around the cluster; undefined on bare metal. */
+/** Returns the state of the cluster's cloud provider. Undefined on bare metal. */
 export function useProvider(): ProviderState | undefined {
   const { lab } = useSession()
   return useValue(useMemo(() => derive([lab], () => lab.get()?.provider), [lab]))

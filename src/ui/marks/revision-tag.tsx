@@ -1,13 +1,15 @@
 import './revision-tag.css'
 
 interface Props {
-  /** `v2`. */
+  /** The revision's label, such as `v2`. */
   readonly text: string
-  /** The revision that is being rolled out: the others are hollow. */
+  /**
+   * Whether this is the revision being rolled out. Its tag is filled, and other tags are outlined.
+   */
   readonly latest: boolean
 }
 
-/** Tells pods of one revision from those of another while there are both. */
+/** A tag that shows a pod's revision while pods of several revisions exist. */
 export function RevisionTag({ text, latest }: Props) {
   return (
     <span className="revision-tag" data-latest={latest} title={`Revision ${text}`}>
@@ -16,5 +18,5 @@ export function RevisionTag({ text, latest }: Props) {
   )
 }
 
-/** What it takes of a name's room, in parts of the name's size. */
+/** The width of a revision tag, as a multiple of the pod name's font size. */
 export const REVISION_PART = 2.1

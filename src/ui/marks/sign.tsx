@@ -28,23 +28,23 @@ export const SIGNS = {
   X,
 }
 
-/** Only these have pictures: another sign has to be entered above first. */
+/** The names of the icons in the sprite sheet. Add an icon to `SPRITE_ICONS` before using it. */
 export type SignName = keyof typeof SIGNS
 
 const NAMES = Object.keys(SIGNS)
-/** The width of a drawing's lines, in its own units. */
+/** The stroke width of an icon, in SVG user units. */
 export const STROKE = 2.5
 
-/** Whether signs are parts of the sheet, and not drawings. */
+/** Whether icons are drawn from the sprite sheet instead of as inline SVG. */
 export const AsPicture = createContext(false)
 
 interface Props {
   readonly icon: SignName
-  /** Pixels. */
+  /** The icon's width and height, in pixels. */
   readonly size: number
 }
 
-/** A sign on a pod, in the colour of the words beside it. */
+/** Renders a pod's icon in the surrounding tone, from the sprite sheet or as inline SVG. */
 export function Sign({ icon, size }: Props) {
   const Icon = SIGNS[icon]
   const asPicture = useContext(AsPicture)

@@ -1,6 +1,6 @@
 import type { PodState } from '../kinds/pod/state'
 
-/** One or two words for each state of a pod, in the order of a pod's life. */
+/** A short label for each pod state, in lifecycle order. */
 export const stateWords: { readonly [state in PodState]: string } = {
   unscheduled: 'pending',
   creating: 'creating',

@@ -1,6 +1,6 @@
 const LENGTH = 2 * Math.PI * 6
 
-/** A ring that empties: the part of a wait, 0 to 1, that is still to come. */
+/** Renders a countdown ring. `part` is the remaining fraction of the wait, from 0 to 1. */
 export function TimeRing({ part, size = 16 }: { readonly part: number; readonly size?: number }) {
   const left = Math.min(1, Math.max(0, part))
   return (

@@ -5,7 +5,10 @@ import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
 
-/** The next deadline of each thing, by its id in the page: `machine:worker-1`, `pod:default/web`. */
+/**
+ * Returns the next timer of each subject, keyed by subject ID, such as `machine:worker-1` or
+ * `pod:default/web`.
+ */
 export function useTimers(): ReadonlyMap<string, LabTimer> {
   const session = useSession()
   const source = useMemo(() => {
@@ -22,7 +25,7 @@ export function useTimers(): ReadonlyMap<string, LabTimer> {
   return useValue(source)
 }
 
-/** The next deadline of one machine. */
+/** Returns a machine's next timer. Undefined if it has none. */
 export function useMachineTimer(machine: string): LabTimer | undefined {
   const session = useSession()
   const source = useMemo(() => {

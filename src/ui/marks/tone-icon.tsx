@@ -9,7 +9,7 @@ const ICONS: { readonly [tone in Tone]: LucideIcon } = {
   grey: Minus,
 }
 
-/** The class that writes in the colour of a tone. */
+/** The CSS class that sets the text color for each tone. */
 export const toneText: { readonly [tone in Tone]: string } = {
   green: 'text-green',
   blue: 'text-blue',
@@ -18,7 +18,7 @@ export const toneText: { readonly [tone in Tone]: string } = {
   grey: 'text-muted',
 }
 
-/** The sign of a tone, so that no state is told by colour alone. */
+/** Renders the icon for a tone, so that no state is conveyed by color alone. */
 export function ToneIcon({ tone, size = 14 }: { readonly tone: Tone; readonly size?: number }) {
   const Icon = ICONS[tone]
   return <Icon size={size} strokeWidth={2.5} aria-hidden className={`shrink-0 ${toneText[tone]}`} />

@@ -4,7 +4,10 @@ import type { Session } from '../../session/session'
 import { wireSince } from './wire-history'
 import type { WireView } from './wire-view'
 
-/** One direction of a wire between machines. */
+/**
+ * One direction of the network link between two machines. `link` is undefined if that direction is
+ * healthy.
+ */
 interface Way {
   readonly from: string
   readonly to: string
@@ -12,7 +15,7 @@ interface Way {
   readonly since?: number
 }
 
-/** A wire between two machines: what travels there, and whether it does. */
+/** Describes the network link between two machines: the traffic that it carries, and any fault. */
 export function machineWireView(session: Session, from: string, to: string): WireView {
   const lab = session.lab.get()
   const find = (id: string) => lab?.machines.find((machine) => machine.id === id)
@@ -47,7 +50,7 @@ export function machineWireView(session: Session, from: string, to: string): Wir
   }
 }
 
-/** The machine outside the cluster is called by what it is. */
+/** Returns a machine's display name, which is `client` for the machine outside the cluster. */
 function nameOf(machine: MachineState | undefined): string | undefined {
   return machine?.role === 'client' ? 'client' : machine?.id
 }
@@ -117,7 +120,7 @@ const PURPOSES: { readonly [roles: string]: string } = {
   'worker worker': 'Carries traffic between pods on the two machines.',
 }
 
-/** What travels between two machines, by what they are. */
+/** Describes the traffic between two machines, based on their roles. */
 function purposeOf(a: MachineState, b: MachineState, lab: LabState): string {
   const roles = [a.role, b.role].sort().join(' ')
   const master = [a, b].find(({ role }) => role === 'master')

@@ -5,7 +5,10 @@ type History = Map<string, { readonly state: string; readonly since: number }>
 
 const histories = new WeakMap<LabStore, History>()
 
-/** Remembers from now on since when one-way wires are cut or slow. Returns the way to stop. */
+/**
+ * Starts recording when each one-way network link became cut or slow. Returns a function that stops
+ * recording.
+ */
 export function followWires(lab: LabStore): () => void {
   const history: History = histories.get(lab) ?? new Map()
   histories.set(lab, history)
@@ -30,7 +33,10 @@ function note(history: History, state: LabState | undefined): void {
   }
 }
 
-/** Virtual microseconds since when a one-way wire is as it is; undefined when it is in order. */
+/**
+ * Returns the virtual time in microseconds since which a one-way link has had its current fault.
+ * Undefined if the link is healthy.
+ */
 export function wireSince(lab: LabStore, from: string, to: string): number | undefined {
   return histories.get(lab)?.get(`${from}>${to}`)?.since
 }

@@ -13,13 +13,16 @@ import { selectorOf, selectorText } from '../relations'
 import { portText, trafficServices } from '../service/traffic-model'
 import { machineWireView } from './machine-wire-view'
 
-/** What there is to say of a connection. Plain data. */
+/**
+ * The inspector's description of a wire, which is a line on the stage: a network link, an
+ * ownership, or a request path.
+ */
 export interface WireView {
   readonly title: string
   readonly sub: string
   readonly tone: 'tone-green' | 'tone-blue' | 'tone-amber' | 'tone-red' | 'tone-grey'
   readonly word?: string
-  /** What flows here and by which rule, or why nothing does. */
+  /** A sentence on what flows along the wire and by which rule, or why nothing does. */
   readonly sentence: string
   readonly facts: readonly (readonly [label: string, value: string])[]
   readonly ends: readonly WireEnd[]
@@ -30,7 +33,7 @@ interface WireEnd {
   readonly label: string
 }
 
-/** Explains a `wire` subject by its key, `kind:from>to`. */
+/** Describes the `wire` subject with this key, which has the form `kind:from>to`. */
 export function wireView(session: Session, key: string): WireView {
   const colon = key.indexOf(':')
   const kind = key.slice(0, colon)
@@ -205,7 +208,7 @@ function serviceView(session: Session, key: string): WireView {
   }
 }
 
-/** How requests from outside come to an Ingress or a Gateway. */
+/** Describes how external requests reach an Ingress or a Gateway. */
 function entryView(session: Session, path: string): WireView {
   const gate = viewsOf(session).gates.get().get(path)
   const end = endOf(subjectOfPath(path))
@@ -254,7 +257,10 @@ function gateView(session: Session, path: string, service: string): WireView {
   }
 }
 
-/** Only a provider gives a Service a load balancer of its own. */
+/**
+ * Returns a note for a LoadBalancer Service that has no address, which only a cloud provider can
+ * assign. Empty for other Services.
+ */
 function pendingText({ spec: cluster }: Session, { spec, status }: Service): string {
   const given = status?.loadBalancer?.ingress?.length ?? 0
   if (spec?.type !== 'LoadBalancer' || given > 0) return ''
@@ -315,7 +321,10 @@ function endpointView(session: Session, serviceKey: string, to: string): WireVie
   }
 }
 
-/** An endpoint that is drawn as one of a stack. */
+/**
+ * Looks up an endpoint that the traffic view has collapsed into a stack. Undefined if it doesn't
+ * exist.
+ */
 function stackedEndpoint(session: Session, serviceKey: string, id: string) {
   const found = viewsOf(session)
     .endpoints.get()

@@ -1,8 +1,9 @@
+// Normalizes Kubernetes objects before they are diffed.
 import { LAST_APPLIED } from '../../commands/last-applied'
 
 type Fields = { readonly [field: string]: unknown }
 
-/** What the server gives each object anew, and nobody writes. */
+/** The metadata fields that the API server sets, and that users don't write. */
 const GIVEN = [
   'managedFields',
   'resourceVersion',
@@ -16,7 +17,10 @@ function isFields(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-/** An object without its status and without what the server alone keeps in its metadata. */
+/**
+ * Returns a copy of an object without its status, its server-set metadata and the last-applied
+ * annotation.
+ */
 export function withoutServerFields(object: object): object {
   const { status: _, metadata, ...rest } = object as Fields
   if (!isFields(metadata)) return rest
@@ -32,8 +36,8 @@ export function withoutServerFields(object: object): object {
 }
 
 /**
- * The same value with its fields in the order in which the other has them, so that a comparison by
- * lines shows what differs and not what moved. Items of lists are paired by `name`, else by place.
+ * Returns `value` with its keys reordered to match `other`, so that a line diff shows changed
+ * fields rather than moved ones. List items are paired by `name`, or else by index.
  */
 export function alignedWith(other: unknown, value: unknown): unknown {
   if (isFields(value) && isFields(other)) {

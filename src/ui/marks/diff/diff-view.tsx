@@ -1,14 +1,16 @@
 import { Fragment, useMemo, useState } from 'react'
 import type { DiffLine } from './line-diff'
 
-/** Unchanged lines that stay around a change. */
+/** The number of unchanged lines shown before and after each change. */
 const AROUND = 3
 
 type Part =
   | { readonly type: 'lines'; readonly lines: readonly DiffLine[] }
   | { readonly type: 'fold'; readonly lines: readonly DiffLine[] }
 
-/** Two texts laid over each other; long unchanged parts are folded until somebody wants them. */
+/**
+ * Renders a unified line diff. Long unchanged sections are collapsed until the user expands them.
+ */
 export function DiffView({
   lines,
   label,
@@ -22,7 +24,7 @@ export function DiffView({
     <section
       className="diff min-h-0 flex-1 overflow-auto rounded-lg border border-line bg-page py-2 font-mono text-[13px]/[20px]"
       aria-label={label}
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so keys must reach it
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
       tabIndex={0}
       data-testid="diff"
     >
@@ -30,7 +32,7 @@ export function DiffView({
         {parts.map((part, index) =>
           part.type === 'fold' && !open.has(index) ? (
             <button
-              // biome-ignore lint/suspicious/noArrayIndexKey: the parts never change places
+              // biome-ignore lint/suspicious/noArrayIndexKey: the parts are never reordered
               key={index}
               type="button"
               className="sticky left-0 my-1 w-full px-3 py-0.5 text-left font-sans text-xs text-muted hover:bg-hover"
@@ -39,10 +41,10 @@ export function DiffView({
               {part.lines.length} unchanged lines
             </button>
           ) : (
-            // biome-ignore lint/suspicious/noArrayIndexKey: the parts never change places
+            // biome-ignore lint/suspicious/noArrayIndexKey: the parts are never reordered
             <Fragment key={index}>
               {part.lines.map((line, at) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: the lines never change places
+                // biome-ignore lint/suspicious/noArrayIndexKey: the lines are never reordered
                 <Line key={at} line={line} />
               ))}
             </Fragment>
@@ -85,7 +87,7 @@ function folded(lines: readonly DiffLine[]): readonly Part[] {
     if (last?.type === type) last.lines.push(line)
     else parts.push({ type, lines: [line] })
   })
-  // A fold of a line or two hides less than its own button takes.
+  // Don't collapse one or two lines: the expand button would take as much space as they do.
   return parts.map((part) =>
     part.type === 'fold' && part.lines.length < AROUND ? { ...part, type: 'lines' } : part,
   )

@@ -1,8 +1,11 @@
 type Fields = { readonly [field: string]: unknown }
 
-/** A field that differs between two states of an object; the values as short texts. */
+/**
+ * A field that differs between two versions of an object. The values are formatted as short
+ * strings.
+ */
 export interface FieldChange {
-  /** Numbers are places in lists. */
+  /** The path to the field, in which numbers are list indexes. */
   readonly path: readonly (string | number)[]
   readonly from: string
   readonly to: string
@@ -14,7 +17,7 @@ export function fieldChanges(before: unknown, after: unknown): readonly FieldCha
   return changes
 }
 
-/** `spec.containers[0].image`. */
+/** Formats a field path, such as `spec.containers[0].image`. */
 export function pathText(path: FieldChange['path']): string {
   return path
     .map((part) => (typeof part === 'number' ? `[${part}]` : `.${part}`))
