@@ -44,7 +44,7 @@ function replicaSet(owner: string, revision: number, replicas: number): ReplicaS
   } as ReplicaSet
 }
 
-const bodyless = { spec: { containers: [] }, status: {} }
+const emptyPodFields = { spec: { containers: [] }, status: {} }
 
 function pods(set: ReplicaSet, count: number, from = 0): Pod[] {
   const { name, uid = '' } = set.metadata
@@ -57,12 +57,17 @@ function pods(set: ReplicaSet, count: number, from = 0): Pod[] {
       labels: { app: 'web' },
       ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name, uid, controller: true }],
     },
-    ...bodyless,
+    ...emptyPodFields,
   }))
 }
 
 function bare(name: string): Pod {
-  return { apiVersion: 'v1', kind: 'Pod', metadata: { name, namespace: 'default' }, ...bodyless }
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name, namespace: 'default' },
+    ...emptyPodFields,
+  }
 }
 
 function input(changes: Partial<OwnerInput>): OwnerInput {
@@ -98,11 +103,11 @@ describe('ownerTrees', () => {
   })
 
   it('orders roots by age, followed by pods with an unknown owner and bare pods', () => {
-    const stray = pods(replicaSet('gone', 1, 1), 1)
+    const orphans = pods(replicaSet('gone', 1, 1), 1)
     const trees = ownerTrees(
       input({
         deployments: [deployment('a', 5), deployment('b', 1)],
-        pods: [bare('alone'), ...stray],
+        pods: [bare('alone'), ...orphans],
       }),
     )
     expect(trees.map(({ root }) => root.name)).toEqual(['b', 'a', 'gone-r1', 'Bare pods'])
@@ -171,42 +176,42 @@ describe('ownerTrees', () => {
 })
 
 describe('ownerCard', () => {
-  const seen = { observedGeneration: 0 }
+  const observed = { observedGeneration: 0 }
   it.each([
     [
       'not yet observed by its controller',
       { metadata: { name: 'w', generation: 2 }, status: { observedGeneration: 1 } },
       /not processed/,
     ],
-    ['rolling', { status: { ...seen, replicas: 4, updatedReplicas: 1 } }, /1 of 3 updated/],
+    ['rolling', { status: { ...observed, replicas: 4, updatedReplicas: 1 } }, /1 of 3 updated/],
     [
       'deleting old pods',
-      { status: { ...seen, replicas: 4, updatedReplicas: 3 } },
+      { status: { ...observed, replicas: 4, updatedReplicas: 3 } },
       /1 old pod left/,
     ],
-    ['new', { status: { ...seen, replicas: 1, updatedReplicas: 1 } }, /creating pods, 1 of 3/],
+    ['new', { status: { ...observed, replicas: 1, updatedReplicas: 1 } }, /creating pods, 1 of 3/],
     [
       'waiting',
-      { status: { ...seen, replicas: 3, updatedReplicas: 3, availableReplicas: 2 } },
+      { status: { ...observed, replicas: 3, updatedReplicas: 3, availableReplicas: 2 } },
       /2 of 3 available/,
     ],
     [
       'done',
-      { status: { ...seen, replicas: 3, updatedReplicas: 3, availableReplicas: 3 } },
+      { status: { ...observed, replicas: 3, updatedReplicas: 3, availableReplicas: 3 } },
       /all 3 available, up to date/,
     ],
     [
       'stuck',
       {
         status: {
-          ...seen,
+          ...observed,
           conditions: [{ type: 'Progressing', reason: 'ProgressDeadlineExceeded' }],
         },
       },
       /no progress for 10 min/,
     ],
-  ])('summarizes the status of a Deployment: %s', (_, changes, says) => {
-    expect(ownerCard(deployment('web', 0, changes), 0).doing).toMatch(says)
+  ])('summarizes the status of a Deployment: %s', (_, changes, expected) => {
+    expect(ownerCard(deployment('web', 0, changes), 0).doing).toMatch(expected)
   })
 })
 
@@ -227,17 +232,17 @@ function world(workloads: number, podsEach: number): OwnerInput {
 }
 
 /** Returns the rectangle of every item in an ownership layout, in stage pixels, keyed by id. */
-function placesOf({ blocks }: OwnershipLayout): ReadonlyMap<string, Rect> {
-  const places = new Map<string, Rect>()
+function rectsOf({ blocks }: OwnershipLayout): ReadonlyMap<string, Rect> {
+  const rects = new Map<string, Rect>()
   for (const { tree, top, layout } of blocks) {
-    const put = (id: string, rect: Rect) => places.set(id, { ...rect, y: rect.y + top })
+    const put = (id: string, rect: Rect) => rects.set(id, { ...rect, y: rect.y + top })
     for (const [id, rect] of layout.cards) put(id, rect)
     for (const [key, rect] of layout.pods) put(key, rect)
     for (const [id, rect] of layout.cells) if (!id.endsWith('|bracket')) put(id, rect)
     for (const [key, rect] of layout.services) put(`${tree.id} ${key}`, rect)
     if (layout.older) put(olderId(tree.id), layout.older)
   }
-  return places
+  return rects
 }
 
 function expectNoOverlap(rects: readonly Rect[], width: number) {
@@ -257,7 +262,7 @@ describe('layOutOwnership', () => {
     [3, 60, 300],
   ])('lays out %i workloads of %i pods in %i px without overlap', (workloads, each, width) => {
     const layout = new OwnershipBook().layOut(ownerTrees(world(workloads, each)), width)
-    expectNoOverlap([...placesOf(layout).values()], layout.width)
+    expectNoOverlap([...rectsOf(layout).values()], layout.width)
   })
 
   it('moves no pod or card when one pod is deleted and another is created', () => {
@@ -265,12 +270,12 @@ describe('layOutOwnership', () => {
     const of = (all: Pod[]) =>
       input({ deployments: [deployment('web', 0)], replicaSets: [set], pods: all })
     const all = pods(set, 6)
-    const book = new OwnershipBook()
-    const laid = (some: Pod[]) => placesOf(book.layOut(ownerTrees(of(some)), 940))
-    const before = laid(all)
+    const incremental = new OwnershipBook()
+    const rectsFor = (some: Pod[]) => rectsOf(incremental.layOut(ownerTrees(of(some)), 940))
+    const before = rectsFor(all)
     const rest = all.filter((pod) => pod.metadata.name !== 'web-r1-2')
-    const without = laid(rest)
-    const after = laid([...rest, ...pods(set, 1, 9)])
+    const without = rectsFor(rest)
+    const after = rectsFor([...rest, ...pods(set, 1, 9)])
     for (const [id, rect] of without) expect(before.get(id)).toEqual(rect)
     for (const [id, rect] of before) {
       expect(after.get(id === 'default/web-r1-2' ? 'default/web-r1-9' : id)).toEqual(rect)
@@ -278,11 +283,11 @@ describe('layOutOwnership', () => {
   })
 
   it('recomputes the layout of changed trees only', () => {
-    const book = new OwnershipBook()
+    const incremental = new OwnershipBook()
     const trees = ownerTrees(world(5, 3))
-    const before = book.layOut(trees, 940)
+    const before = incremental.layOut(trees, 940)
     const changed = trees.map((tree, index) => (index === 2 ? { ...tree } : tree))
-    const after = book.layOut(changed, 940)
+    const after = incremental.layOut(changed, 940)
     const same = after.blocks.map(({ layout }, index) => layout === before.blocks[index]!.layout)
     expect(same).toEqual([true, true, false, true, true])
   })
@@ -374,7 +379,7 @@ describe('trafficServices', () => {
 
   const labelled = (name: string) => ({
     metadata: { name, namespace: 'default', labels: { app: 'web' } },
-    ...bodyless,
+    ...emptyPodFields,
   })
   it.each<[name: string, changes: Partial<TrafficInput>, says: RegExp]>([
     ['matches no pod', {}, /selector app=web matches no pods/],
@@ -393,8 +398,8 @@ describe('trafficServices', () => {
       { services: [service('web', { externalName: 'example.com' })] },
       /an alias for example.com/,
     ],
-  ])('explains why a Service has no ready endpoints: %s', (_, changes, says) => {
-    expect(traffic(changes)[0]!.reason).toMatch(says)
+  ])('explains why a Service has no ready endpoints: %s', (_, changes, expected) => {
+    expect(traffic(changes)[0]!.reason).toMatch(expected)
   })
 })
 

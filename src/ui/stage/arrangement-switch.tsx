@@ -2,7 +2,7 @@ import { GitFork, ListTree, type LucideIcon, Route, Server } from 'lucide-react'
 import { type Arrangement, arrangements, useArrangement } from '../session/arrangement-state'
 import { useView } from '../session/view-settings'
 
-const LOOKS: {
+const SEGMENTS: {
   readonly [name in Arrangement]: {
     readonly icon: LucideIcon
     readonly label: string
@@ -24,25 +24,25 @@ const LOOKS: {
  */
 export function ArrangementSwitch() {
   const { arrangement, set } = useArrangement()
-  const twinOpen = useView(({ tablesOpen }) => tablesOpen)
+  const isTablesOpen = useView(({ tablesOpen }) => tablesOpen)
   const setView = useView((state) => state.set)
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset would add a border and a legend
     <div role="group" aria-label="Arrangement" className="segments" data-testid="arrangement">
       {arrangements.map((name) => {
-        const { icon: Icon, label, title } = LOOKS[name]
+        const { icon: Icon, label, title } = SEGMENTS[name]
         return (
           <button
             key={name}
             type="button"
             className="segment"
-            aria-pressed={!twinOpen && arrangement === name}
+            aria-pressed={!isTablesOpen && arrangement === name}
             aria-label={label}
             title={`${title} (A for next)`}
             data-arrangement={name}
             onClick={() => {
               set(name)
-              if (twinOpen) setView({ tablesOpen: false })
+              if (isTablesOpen) setView({ tablesOpen: false })
             }}
           >
             <Icon size={14} aria-hidden />
@@ -53,10 +53,10 @@ export function ArrangementSwitch() {
       <button
         type="button"
         className="segment"
-        aria-pressed={twinOpen}
+        aria-pressed={isTablesOpen}
         title="Everything as a tree and tables (T)"
         data-testid="tables-toggle"
-        onClick={() => setView({ tablesOpen: !twinOpen })}
+        onClick={() => setView({ tablesOpen: !isTablesOpen })}
       >
         <ListTree size={14} aria-hidden />
         <span>Tables</span>

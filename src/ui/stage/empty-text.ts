@@ -18,8 +18,8 @@ export function useEmptyText(): string {
   const source = useMemo(
     () =>
       derive([api, views.nodeReady], () => {
-        const known = Object.values(views.nodeReady.get())
-        return api.get().state === 'answering' && known.includes('True')
+        const readyStatuses = Object.values(views.nodeReady.get())
+        return api.get().state === 'answering' && readyStatuses.includes('True')
       }),
     [api, views],
   )

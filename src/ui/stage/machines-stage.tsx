@@ -10,7 +10,7 @@ import { useSession } from '../session/session'
 import { useView } from '../session/view-settings'
 import { useXray } from '../session/xray-state'
 import { Cards } from './cards/cards'
-import { useCover, useShown } from './cards/shown'
+import { useMountedParts, useMountProgress } from './cards/shown'
 import { Lanes } from './lanes'
 import { layOut, type StageLayout } from './layout/stage-layout'
 import { Messages } from './messages/messages'
@@ -162,8 +162,8 @@ function Machines({ room }: { readonly room: Room }) {
  */
 function Picture({ painted }: { readonly painted: React.Ref<PaintedStage> }) {
   const isOverview = useLevel() === 'overview'
-  const { begun, complete } = useCover()
-  const role = isOverview || !begun ? 'stage' : complete ? 'nothing' : 'ground'
+  const { hasBaseParts, complete } = useMountProgress()
+  const role = isOverview || !hasBaseParts ? 'stage' : complete ? 'nothing' : 'ground'
   return <Overview ref={painted} role={role} />
 }
 
@@ -173,12 +173,12 @@ function Picture({ painted }: { readonly painted: React.Ref<PaintedStage> }) {
  */
 function CardLayer() {
   const isOverview = useLevel() === 'overview'
-  const gone = useCover((state) => state.gone)
+  const gone = useMountProgress((state) => state.canUnmount)
   return isOverview && gone ? null : <CardsAndWires />
 }
 
 function CardsAndWires() {
-  const shown = useShown()
+  const shown = useMountedParts()
   const { width, height } = usePlaces().layout
   return (
     <>
@@ -186,7 +186,7 @@ function CardsAndWires() {
       <Lanes />
       {shown.has('wires') && <EntranceWires />}
       {shown.has('wires') && <EndpointWires shown={shown} />}
-      <Cards shown={shown} />
+      <Cards mounted={shown} />
       {shown.has('wires') && <FaultWires />}
       {shown.has('waiting') && <PodLayer shown={shown} />}
     </>

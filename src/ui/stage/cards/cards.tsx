@@ -10,7 +10,7 @@ import { GateNode } from './gate-node'
 import { MasterNode } from './master-node'
 import { ProviderNode } from './provider-node'
 import { ServiceNode } from './service-node'
-import type { Shown } from './shown'
+import type { MountedParts } from './shown'
 import { WaitingNode } from './waiting-node'
 import { WorkerNode } from './worker-node'
 import { WorkloadsNode } from './workloads-node'
@@ -19,55 +19,55 @@ import { WorkloadsNode } from './workloads-node'
  * Renders the mounted cards (everything on the stage except pods and wires) at their layout
  * positions.
  */
-export function Cards({ shown }: { readonly shown: Shown }) {
+export function Cards({ mounted }: { readonly mounted: MountedParts }) {
   const { model, layout } = usePlaces()
   const { machines, services } = layout
   return (
     <>
-      {shown.has('entrance') && <Entrance />}
-      {shown.has('entrance') && (
+      {mounted.has('entrance') && <Entrance />}
+      {mounted.has('entrance') && (
         <Card rect={layout.provider}>
           <ProviderNode />
         </Card>
       )}
-      {shown.has('entrance') && (
+      {mounted.has('entrance') && (
         <Card rect={layout.curtain}>
           <CurtainNode />
         </Card>
       )}
       {model.masters.map((id) =>
-        shown.has(id) ? (
+        mounted.has(id) ? (
           <Card key={id} rect={machines.get(id)}>
             <MasterNode id={id} />
           </Card>
         ) : null,
       )}
       {model.etcd.map((id) =>
-        shown.has(id) ? (
+        mounted.has(id) ? (
           <Card key={id} rect={machines.get(id)}>
             <EtcdNode id={id} />
           </Card>
         ) : null,
       )}
-      {shown.has('workloads') && (
+      {mounted.has('workloads') && (
         <Card rect={layout.workloads}>
           <WorkloadsNode />
         </Card>
       )}
-      {shown.has('waiting') && (
+      {mounted.has('waiting') && (
         <Card rect={layout.waiting}>
           <WaitingNode />
         </Card>
       )}
       {model.workers.map((id) =>
-        shown.has(id) ? (
+        mounted.has(id) ? (
           <Card key={id} rect={machines.get(id)}>
-            <WorkerNode id={id} detail={shown.get(id) ?? 1} />
+            <WorkerNode id={id} detail={mounted.get(id) ?? 1} />
           </Card>
         ) : null,
       )}
       {[...services].map(([key, rect]) =>
-        shown.has(`service:${key}`) ? (
+        mounted.has(`service:${key}`) ? (
           <Card key={`service:${key}`} rect={rect}>
             {key.startsWith('/') ? (
               <GateNode path={key} />

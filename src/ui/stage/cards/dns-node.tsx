@@ -27,14 +27,14 @@ export const DnsNode = memo(function DnsNode({ id: key }: { readonly id: string 
     [views, key],
   )
   const { total, ready } = useValue(source)
-  const said = `${ready} of ${total} name servers ready`
+  const readyText = `${ready} of ${total} name servers ready`
   const effect = ready > 0 ? '' : ", so pods can't resolve names"
   return (
     <Magnified rect={rect}>
       <StageItem
         subject={{ kind: 'service', key }}
-        aria-label={`Cluster DNS, ${said}${effect}`}
-        title={`Cluster DNS: ${said}${effect}`}
+        aria-label={`Cluster DNS, ${readyText}${effect}`}
+        title={`Cluster DNS: ${readyText}${effect}`}
         data-testid="dns"
         data-ready={ready}
         data-state={ready > 0 ? 'ready' : 'empty'}

@@ -26,8 +26,8 @@ export const ClientNode = memo(function ClientNode({ id }: { readonly id: string
  * Minimum widths of the load balancer card for showing the API server count in full (`2 of 3 API
  * servers`) and in short (`2/3`).
  */
-const TEXT_ROOM = 262
-const SHORT_ROOM = 176
+const FULL_TEXT_MIN_WIDTH = 262
+const SHORT_TEXT_MIN_WIDTH = 176
 
 /** The card of the load balancer in front of the API servers. */
 export const BalancerNode = memo(function BalancerNode({ id }: { readonly id: string }) {
@@ -38,7 +38,7 @@ export const BalancerNode = memo(function BalancerNode({ id }: { readonly id: st
   const { machine, view } = facts
   const text = `${servers.running} of ${servers.total} API servers`
   const width = (layout.machines.get(id)?.width ?? 0) / layout.magnified
-  const short = width < SHORT_ROOM ? '' : `${servers.running}/${servers.total}`
+  const short = width < SHORT_TEXT_MIN_WIDTH ? '' : `${servers.running}/${servers.total}`
   return (
     <Magnified id={id}>
       <StageItem
@@ -55,7 +55,9 @@ export const BalancerNode = memo(function BalancerNode({ id }: { readonly id: st
       >
         <Split size={15} aria-hidden className="rotate-180 text-accent" />
         <span className="font-semibold">load balancer</span>
-        <span className="truncate text-xs text-muted">{width < TEXT_ROOM ? short : text}</span>
+        <span className="truncate text-xs text-muted">
+          {width < FULL_TEXT_MIN_WIDTH ? short : text}
+        </span>
         <PowerBadge view={view} />
       </StageItem>
     </Magnified>

@@ -26,13 +26,13 @@ export const GateNode = memo(function GateNode({ path }: { readonly path: string
   if (!gate) return null
   const { kind, namespace, name, address, leads } = gate
   const Icon = ICONS[kind]
-  const to = leads.map(({ service }) => splitKey(service).name).join(', ') || 'no Service'
+  const backendNames = leads.map(({ service }) => splitKey(service).name).join(', ') || 'no Service'
   return (
     <Magnified rect={rect}>
       <StageItem
         subject={{ kind: 'object', key: path }}
-        aria-label={`${kind} ${name}, ${address || 'no address'}, leads to ${to}`}
-        title={`${kind} ${namespace}/${name}: ${address || 'no address'} → ${to}`}
+        aria-label={`${kind} ${name}, ${address || 'no address'}, leads to ${backendNames}`}
+        title={`${kind} ${namespace}/${name}: ${address || 'no address'} → ${backendNames}`}
         data-testid="gate"
         data-kind={kind}
         data-name={name}
@@ -46,14 +46,14 @@ export const GateNode = memo(function GateNode({ path }: { readonly path: string
               <b>{name}</b> <span className="text-muted">{kind}</span>
             </div>
             <div className="truncate text-muted">
-              {address || 'no address'} → {to}
+              {address || 'no address'} → {backendNames}
             </div>
           </div>
         ) : (
           <>
             <b className="truncate">{name}</b>
             {address ? (
-              <span className="min-w-0 truncate text-xs text-muted">→ {to}</span>
+              <span className="min-w-0 truncate text-xs text-muted">→ {backendNames}</span>
             ) : (
               <span className="shrink-0 text-xs text-amber">no address</span>
             )}

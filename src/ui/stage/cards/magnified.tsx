@@ -16,13 +16,13 @@ interface Props {
 export function Magnified({ id, rect, children }: Props) {
   const { layout } = usePlaces()
   const { magnified } = layout
-  const room = rect ?? layout.machines.get(id ?? '')
-  if (magnified === 1 || !room) return children
+  const bounds = rect ?? layout.machines.get(id ?? '')
+  if (magnified === 1 || !bounds) return children
   return (
     <div
       style={{
-        width: room.width / magnified,
-        height: room.height / magnified,
+        width: bounds.width / magnified,
+        height: bounds.height / magnified,
         transform: `scale(${magnified})`,
         transformOrigin: '0 0',
       }}

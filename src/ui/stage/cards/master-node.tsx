@@ -14,7 +14,7 @@ import {
 import { useXray } from '../../session/xray-state'
 import { usePlaces } from '../stage-context'
 import { StageItem } from '../stage-item'
-import { cardRoom } from './card-room'
+import { cardWidthClass } from './card-room'
 import { Magnified } from './magnified'
 
 /**
@@ -53,7 +53,7 @@ function MasterCard({ facts }: { readonly facts: MachineFacts }) {
       data-ready={view.ready}
       data-etcd-role={role}
       data-etcd-term={etcd?.term ?? ''}
-      data-room={cardRoom(layout, machine.id)}
+      data-room={cardWidthClass(layout, machine.id)}
       className="machine-card"
       title={view.sentence}
     >
@@ -113,7 +113,7 @@ export function EtcdRole({ etcd, on }: { readonly etcd?: EtcdState; readonly on:
 
 function Component({ component, etcd }: { component: ComponentView; etcd?: EtcdState }) {
   const { name, label, state, active, deposed, lapsed, sentence } = component
-  const elected = name === 'kube-controller-manager' || name === 'kube-scheduler'
+  const usesLeaderElection = name === 'kube-controller-manager' || name === 'kube-scheduler'
   return (
     <div
       className="component"
@@ -124,7 +124,7 @@ function Component({ component, etcd }: { component: ComponentView; etcd?: EtcdS
       data-name={name}
       title={sentence}
     >
-      <ComponentSign state={state} standby={elected && !active} />
+      <ComponentIcon state={state} standby={usesLeaderElection && !active} />
       <span className="truncate">{label}</span>
       {name === 'etcd' && etcd && state !== 'down' && (
         <span
@@ -143,7 +143,7 @@ function Component({ component, etcd }: { component: ComponentView; etcd?: EtcdS
   )
 }
 
-function ComponentSign({ state, standby }: { state: ComponentView['state']; standby: boolean }) {
+function ComponentIcon({ state, standby }: { state: ComponentView['state']; standby: boolean }) {
   if (state === 'starting')
     return <CircleDashed size={11} aria-label="starting" className="text-blue" />
   if (state === 'down') return <Circle size={11} aria-label="down" className="text-muted" />

@@ -10,14 +10,14 @@ import { deriveAsIs } from '../../session/derive'
 import { useFilter } from '../../session/filter-state'
 import { useObject, useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
-import { USUAL_TEXT } from '../layout/cell-grid'
+import { DEFAULT_TEXT_SIZE } from '../layout/cell-grid'
 import type { StageLayout } from '../layout/stage-layout'
 import { usePlaces } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { useLevel } from '../surface/zoom-level'
 import { Magnified } from './magnified'
 
-const NONE: readonly ServiceEndpoint[] = []
+const NO_ENDPOINTS: readonly ServiceEndpoint[] = []
 
 /**
  * The card of a Service. Shows its name, ports and ready endpoints, and at the detail zoom level
@@ -32,11 +32,11 @@ export const ServiceNode = memo(function ServiceNode({ id: key }: { readonly id:
   const detailed = useLevel() === 'detail'
   const service = useObject(cluster.services, key)
   const source = useMemo(
-    () => deriveAsIs([views.endpoints], () => views.endpoints.get().get(key) ?? NONE),
+    () => deriveAsIs([views.endpoints], () => views.endpoints.get().get(key) ?? NO_ENDPOINTS),
     [views, key],
   )
   const endpoints = useValue(source)
-  const lit = useFilter((filter) => !service || objectMatcher(filter)(service, 'Service'))
+  const matchesFilter = useFilter((filter) => !service || objectMatcher(filter)(service, 'Service'))
   if (!service) return null
   const { namespace, name } = splitKey(key)
   const text = endpointsText(endpoints)
@@ -53,7 +53,7 @@ export const ServiceNode = memo(function ServiceNode({ id: key }: { readonly id:
         data-namespace={namespace}
         data-endpoints={ready}
         data-state={ready > 0 ? 'ready' : 'empty'}
-        data-dim={!lit || undefined}
+        data-dim={!matchesFilter || undefined}
         className="service-pill"
         title={`${namespace}/${name} ${service.spec?.clusterIP ?? ''}`}
       >
@@ -72,7 +72,7 @@ export const ServiceNode = memo(function ServiceNode({ id: key }: { readonly id:
 })
 
 /** The horizontal padding of a Service pill plus the gaps between its three labels, in pixels. */
-const BESIDE = 46
+const PILL_SPACING = 46
 
 /**
  * Returns the width that a Service pill needs to show its name, ports and endpoint count. A
@@ -80,18 +80,20 @@ const BESIDE = 46
  */
 function pillWidth(
   [name, ports, endpoints]: readonly [name: string, ports: string, endpoints: string],
-  { magnified, leastText = USUAL_TEXT }: StageLayout,
+  { magnified, leastText = DEFAULT_TEXT_SIZE }: StageLayout,
 ): number {
-  const small = ports.length * MONO + widthOf(endpoints, 400)
-  return magnified * (BESIDE + widthOf(name, 600) * Math.max(14, leastText) + small * leastText)
+  const small = ports.length * MONO_CHAR_WIDTH + widthOf(endpoints, 400)
+  return (
+    magnified * (PILL_SPACING + widthOf(name, 600) * Math.max(14, leastText) + small * leastText)
+  )
 }
 
 /** The width of a monospace character, as a fraction of the font size. */
-const MONO = 0.6
+const MONO_CHAR_WIDTH = 0.6
 
 function ServiceDetail({ service, text }: { readonly service: Service; readonly text: string }) {
   const selector = Object.entries(service.spec?.selector ?? {})
-  const chosen = selector.map(([label, value]) => `${label}=${value}`).join(', ')
+  const selectorText = selector.map(([label, value]) => `${label}=${value}`).join(', ')
   const { clusterIP, type } = service.spec ?? {}
   return (
     <div className="service-detail">
@@ -102,7 +104,7 @@ function ServiceDetail({ service, text }: { readonly service: Service; readonly 
       </div>
       <div className="truncate text-muted">
         {type ?? 'ClusterIP'} {clusterIP === 'None' ? 'headless' : clusterIP} · selects{' '}
-        {chosen === '' ? 'no pods' : chosen}
+        {selectorText === '' ? 'no pods' : selectorText}
       </div>
     </div>
   )

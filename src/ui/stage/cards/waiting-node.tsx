@@ -23,21 +23,21 @@ export const WaitingNode = memo(function WaitingNode() {
   const cells = useCells().places.get(WAITING)?.cells
   const end = Math.max(0, ...(cells ?? []).map(({ rect }) => rect.x + rect.width + CELL_SPACE))
   const start = Math.max(WAITING_LABEL, (end - layout.waiting.x) / layout.magnified)
-  const many = waiting.length > 0
+  const hasPending = waiting.length > 0
   return (
     <Magnified rect={layout.waiting}>
       <div
         className="waiting"
         data-testid="waiting"
         data-count={waiting.length}
-        data-state={many ? 'waiting' : 'empty'}
+        data-state={hasPending ? 'waiting' : 'empty'}
         data-folded={layout.isWaitingFolded || undefined}
       >
         <span className="waiting-label">
           <Hourglass size={14} aria-hidden />
-          {many ? `${waiting.length} pending` : emptyText}
+          {hasPending ? `${waiting.length} pending` : emptyText}
         </span>
-        {many && <Reason start={start} />}
+        {hasPending && <Reason start={start} />}
       </div>
     </Magnified>
   )

@@ -20,7 +20,7 @@ import { CARD_PADDING, WORKER_HEAD } from '../layout/stage-layout'
 import { detailScale } from '../pods/detail-size'
 import { usePlaces } from '../stage-context'
 import { StageItem } from '../stage-item'
-import { cardRoom } from './card-room'
+import { cardWidthClass } from './card-room'
 
 /**
  * The card of a worker. Shows the Node's status, the machine's actual state, and the CPU and memory
@@ -60,11 +60,14 @@ function WorkerCard({ facts, detail }: CardProps) {
   const { layout } = usePlaces()
   const inLane = layout.lanes.length > 0
   const card = layout.machines.get(machine.id)
-  const room = { width: (card?.width ?? 0) - 2 * CARD_PADDING, height: WORKER_HEAD - CARD_PADDING }
-  const spare = Math.floor((room.height * detail - HEAD.height) / FACT_LINE)
+  const available = {
+    width: (card?.width ?? 0) - 2 * CARD_PADDING,
+    height: WORKER_HEAD - CARD_PADDING,
+  }
+  const spare = Math.floor((available.height * detail - HEAD.height) / FACT_LINE)
   const lines = detail > 1 ? Math.max(0, Math.min(FACTS_MAX, spare)) : 0
-  const text = { ...HEAD, height: HEAD.height + lines * FACT_LINE }
-  const inside = detail > 1 ? detailScale(detail, room, text) : 1
+  const needed = { ...HEAD, height: HEAD.height + lines * FACT_LINE }
+  const shrinkFactor = detail > 1 ? detailScale(detail, available, needed) : 1
   const source = useMemo(
     () =>
       derive([views.podsByNode], () =>
@@ -84,13 +87,17 @@ function WorkerCard({ facts, detail }: CardProps) {
       data-power={machine.power}
       data-physical={view.physical}
       data-ready={view.ready}
-      data-room={cardRoom(layout, machine.id)}
+      data-room={cardWidthClass(layout, machine.id)}
       className="machine-card"
       title={view.sentence}
     >
       <div
         className="detail-head"
-        style={inside > 1 ? { transform: `scale(${1 / inside})`, width: `${inside * 100}%` } : {}}
+        style={
+          shrinkFactor > 1
+            ? { transform: `scale(${1 / shrinkFactor})`, width: `${shrinkFactor * 100}%` }
+            : {}
+        }
       >
         <div className="machine-head">
           <b className="machine-name" title={machine.id}>
@@ -169,20 +176,20 @@ function Bars({ capacity }: { readonly capacity: Capacity }) {
     <div className="capacity mt-1.5 flex gap-3">
       <Bar
         label="cpu"
-        part={cpuMilliTotal > 0 ? cpuMilli / cpuMilliTotal : 0}
+        fraction={cpuMilliTotal > 0 ? cpuMilli / cpuMilliTotal : 0}
         title={`${cpuText(cpuMilli)} of ${cpuText(cpuMilliTotal)} cpu requested`}
       />
       <Bar
         label="mem"
-        part={memoryBytesTotal > 0 ? memoryBytes / memoryBytesTotal : 0}
+        fraction={memoryBytesTotal > 0 ? memoryBytes / memoryBytesTotal : 0}
         title={`${memoryText(memoryBytes)} of ${memoryText(memoryBytesTotal)} memory requested`}
       />
     </div>
   )
 }
 
-function Bar({ label, part, title }: { label: string; part: number; title: string }) {
-  const percent = Math.round(part * 100)
+function Bar({ label, fraction, title }: { label: string; fraction: number; title: string }) {
+  const percent = Math.round(fraction * 100)
   return (
     <div
       className="flex min-w-0 flex-1 items-center gap-1.5 text-xs whitespace-nowrap text-muted"

@@ -38,12 +38,12 @@ export const WorkloadsNode = memo(function WorkloadsNode() {
   }, [cluster, showSystem])
   const { layout } = usePlaces()
   const all = useValue(source)
-  const shown = fitting(all, layout.workloads.width / layout.magnified)
-  const rest = all.slice(shown)
+  const visibleCount = countFittingChips(all, layout.workloads.width / layout.magnified)
+  const rest = all.slice(visibleCount)
   return (
     <Magnified rect={layout.workloads}>
       <div className="workloads">
-        {all.slice(0, shown).map((workload) => (
+        {all.slice(0, visibleCount).map((workload) => (
           <Workload key={workload.at} {...workload} />
         ))}
         {rest.length > 0 && (
@@ -84,8 +84,8 @@ function countText({ ready, wanted, trouble }: Omit<WorkloadProps, 'at' | 'name'
 }
 
 const CHIP_BASE = 50
-const CHIP_PER_LETTER = 7.2
-const CHIP_LETTERS_MAX = 14
+const CHIP_PER_CHAR = 7.2
+const CHIP_CHARS_MAX = 14
 const MORE_WIDTH = 44
 const ONE_WIDTH_MIN = 130
 
@@ -93,12 +93,12 @@ const ONE_WIDTH_MIN = 130
  * Returns how many Deployment chips fit in `width`, leaving space for the "+N" button. The first
  * chip may shrink to fit.
  */
-function fitting(all: readonly WorkloadProps[], width: number): number {
+function countFittingChips(all: readonly WorkloadProps[], width: number): number {
   let left = width - MORE_WIDTH
   let count = 0
   for (const { name, ...rest } of all) {
-    const letters = Math.min(name.length, CHIP_LETTERS_MAX) + countText(rest).length
-    left -= CHIP_BASE + CHIP_PER_LETTER * letters
+    const chars = Math.min(name.length, CHIP_CHARS_MAX) + countText(rest).length
+    left -= CHIP_BASE + CHIP_PER_CHAR * chars
     if (left < 0) break
     count += 1
   }
@@ -123,8 +123,8 @@ const TROUBLES = {
 
 function Workload({ at, name, wanted, ready, trouble }: WorkloadProps) {
   const subject = { kind: 'deployment', key: at } as const
-  const calm = { icon: Layers, tone: ready >= wanted ? 'tone-green' : 'tone-blue', text: '' }
-  const { icon: Icon, tone, text } = trouble ? TROUBLES[trouble] : calm
+  const healthy = { icon: Layers, tone: ready >= wanted ? 'tone-green' : 'tone-blue', text: '' }
+  const { icon: Icon, tone, text } = trouble ? TROUBLES[trouble] : healthy
   const why = text && `, ${text}`
   return (
     <StageItem

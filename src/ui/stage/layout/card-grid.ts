@@ -1,17 +1,17 @@
 /** The minimum size of a card, in stage pixels. */
-export interface Card {
+export interface CardSize {
   readonly width: number
   readonly height: number
 }
 
-export interface Shape {
+export interface GridShape {
   readonly columns: number
   readonly rows: number
 }
 
 const COLUMNS_MAX = 64
 /** A grid shape must improve the scale by more than this to replace a shape with more columns. */
-const BETTER = 0.001
+const MIN_SCALE_GAIN = 0.001
 
 /**
  * Tries all useful column counts for masters and workers, and returns the plan with the largest
@@ -20,14 +20,14 @@ const BETTER = 0.001
 export function chooseShape<P extends { readonly scale: number }>(
   masters: number,
   workers: number,
-  planOf: (masterColumns: number, workers: Shape) => P,
+  planOf: (masterColumns: number, workers: GridShape) => P,
 ): P {
   let best: P | undefined
   const shapes = evenColumns(workers)
   for (const masterColumns of evenColumns(masters)) {
     for (const columns of shapes) {
       const plan = planOf(masterColumns, { columns, rows: Math.ceil(workers / columns) })
-      if (!best || plan.scale > best.scale + BETTER) best = plan
+      if (!best || plan.scale > best.scale + MIN_SCALE_GAIN) best = plan
     }
   }
   return best!

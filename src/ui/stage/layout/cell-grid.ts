@@ -1,6 +1,6 @@
 import type { Rect } from '../../base/rect'
 import type { CellSize } from '../../marks/pod-name'
-import { type FineGrid, fineGrid, inSteps } from './fine-grid'
+import { type FineGrid, fineGrid, roundUpToStep } from './fine-grid'
 import {
   CARD_PADDING,
   LINE_HEIGHT,
@@ -47,7 +47,7 @@ export const CELL_SIZES: readonly RowSize[] = ['large', 'medium', 'slim', 'small
 const TALL: SizeRule = { height: 62, widthMin: 124 }
 
 /** The size of the smallest text outside presenter mode, in pixels. */
-export const USUAL_TEXT = 12
+export const DEFAULT_TEXT_SIZE = 12
 export const CELL_GAP = 10
 const CELL_ROW_GAP = 6
 const WAITING_CELL_WIDTH = 116
@@ -55,9 +55,9 @@ const WAITING_CELL_WIDTH = 116
  * The fraction of the waiting area's width that pod cells may use. The rest shows why the pods are
  * pending.
  */
-const WAITING_CELLS_PART = 0.5
+const WAITING_CELLS_FRACTION = 0.5
 
-export function capacityOf(grid: CellGrid): number {
+export function gridCapacity(grid: CellGrid): number {
   return grid.columns * grid.rows
 }
 
@@ -75,9 +75,9 @@ export function cellRect(grid: CellGrid, slot: number): Rect {
  * Returns the cell grid of a worker card for a cell size. Cells get wider if `textSize` is above
  * the default.
  */
-export function workerGrid(card: Rect, size: RowSize, text = USUAL_TEXT): CellGrid {
+export function workerGrid(card: Rect, size: RowSize, textSize = DEFAULT_TEXT_SIZE): CellGrid {
   const { height } = RULES[size]
-  const { columns, rows } = mostCells(card, RULES[size], text)
+  const { columns, rows } = maxCells(card, RULES[size], textSize)
   return { ...cardGrid(card, columns), rows, height }
 }
 
@@ -96,17 +96,17 @@ const SQUARE_MAX = 44
 export function tallGrid(
   card: Rect,
   { cells, pods }: { readonly cells: number; readonly pods: number },
-  text = USUAL_TEXT,
+  textSize = DEFAULT_TEXT_SIZE,
 ): CellGrid | undefined {
-  const most = mostCells(card, TALL, text)
-  const columns = Math.ceil(cells / most.rows)
-  if (columns > most.columns) return undefined
+  const max = maxCells(card, TALL, textSize)
+  const columns = Math.ceil(cells / max.rows)
+  if (columns > max.columns) return undefined
   const rows = Math.ceil(cells / columns)
   const height = (bodyHeight(card) + CELL_ROW_GAP) / rows - CELL_ROW_GAP
   if (height < TALL.height) return undefined
   const grid = cardGrid(card, columns)
   const width = grid.width - 2 * TALL_SIDE
-  const fitting = fineGrid(width, height - TALL_HEAD - TALL_SIDE, inSteps(pods))
+  const fitting = fineGrid(width, height - TALL_HEAD - TALL_SIDE, roundUpToStep(pods))
   const across = Math.max(fitting.columns, Math.ceil(width / SQUARE_MAX))
   return { ...grid, rows, height, squares: { columns: across, pitch: width / across } }
 }
@@ -123,10 +123,10 @@ function cardGrid(card: Rect, columns: number): Omit<CellGrid, 'rows' | 'height'
   }
 }
 
-function mostCells(card: Rect, { height, widthMin }: SizeRule, text: number) {
-  const least = (widthMin * text) / USUAL_TEXT
+function maxCells(card: Rect, { height, widthMin }: SizeRule, textSize: number) {
+  const minWidth = (widthMin * textSize) / DEFAULT_TEXT_SIZE
   return {
-    columns: Math.max(1, Math.floor((bodyWidth(card) + CELL_GAP) / (least + CELL_GAP))),
+    columns: Math.max(1, Math.floor((bodyWidth(card) + CELL_GAP) / (minWidth + CELL_GAP))),
     rows: Math.max(1, Math.floor((bodyHeight(card) + CELL_ROW_GAP) / (height + CELL_ROW_GAP))),
   }
 }
@@ -142,38 +142,42 @@ function bodyHeight(card: Rect): number {
 /**
  * Returns the grid of pod cells below a master's components. The grid has no cells if `lines` is 0.
  */
-export function masterGrid(card: Rect, lines: number, magnified: number): CellGrid {
-  const inner = card.width / magnified - 2 * CARD_PADDING
+export function masterGrid(card: Rect, lines: number, magnification: number): CellGrid {
+  const inner = card.width / magnification - 2 * CARD_PADDING
   const columns = Math.max(1, Math.floor((inner + CELL_GAP) / (RULES.small.widthMin + CELL_GAP)))
   return {
-    x: card.x + CARD_PADDING * magnified,
-    y: card.y + MASTER_HEAD * magnified,
+    x: card.x + CARD_PADDING * magnification,
+    y: card.y + MASTER_HEAD * magnification,
     columns,
     rows: lines,
-    width: ((inner + CELL_GAP) / columns - CELL_GAP) * magnified,
-    height: RULES.small.height * magnified,
-    gapX: CELL_GAP * magnified,
-    gapY: (LINE_HEIGHT - RULES.small.height) * magnified,
-    scale: magnified,
+    width: ((inner + CELL_GAP) / columns - CELL_GAP) * magnification,
+    height: RULES.small.height * magnification,
+    gapX: CELL_GAP * magnification,
+    gapY: (LINE_HEIGHT - RULES.small.height) * magnification,
+    scale: magnification,
   }
 }
 
 /** Returns the grid of pod cells in the waiting area, between its label and the reason text. */
-export function waitingGrid({ waiting, magnified, leastText }: StageLayout): CellGrid {
-  const inner = waiting.width / magnified - WAITING_LABEL
-  const larger = Math.max(1, (leastText ?? USUAL_TEXT) / USUAL_TEXT / magnified)
+export function waitingGrid({
+  waiting,
+  magnified: magnification,
+  leastText,
+}: StageLayout): CellGrid {
+  const inner = waiting.width / magnification - WAITING_LABEL
+  const larger = Math.max(1, (leastText ?? DEFAULT_TEXT_SIZE) / DEFAULT_TEXT_SIZE / magnification)
   const width = WAITING_CELL_WIDTH * larger
-  const forCells = Math.max(width, inner * WAITING_CELLS_PART)
+  const forCells = Math.max(width, inner * WAITING_CELLS_FRACTION)
   return {
-    x: waiting.x + WAITING_LABEL * magnified,
-    y: waiting.y + 9 * magnified,
+    x: waiting.x + WAITING_LABEL * magnification,
+    y: waiting.y + 9 * magnification,
     columns: Math.max(1, Math.floor(forCells / (width + CELL_GAP))),
     rows: 1,
-    width: width * magnified,
-    height: RULES.small.height * magnified,
-    gapX: CELL_GAP * magnified,
-    gapY: CELL_ROW_GAP * magnified,
-    scale: magnified,
+    width: width * magnification,
+    height: RULES.small.height * magnification,
+    gapX: CELL_GAP * magnification,
+    gapY: CELL_ROW_GAP * magnification,
+    scale: magnification,
   }
 }
 
@@ -181,21 +185,23 @@ export function waitingGrid({ waiting, magnified, leastText }: StageLayout): Cel
  * Hysteresis for the cell size: a card returns to larger cells only if this many would stay free,
  * so that one more pod doesn't switch it back.
  */
-const SPARE = 2
+const SPARE_CELLS = 2
 
 /**
  * Returns the largest cell size at which `pods` pods fit on the card, or the smallest size if they
  * fit at none.
  */
-export function chooseSize(
+export function chooseCellSize(
   card: Rect,
   pods: number,
-  before: RowSize | undefined,
-  text = USUAL_TEXT,
+  previous: RowSize | undefined,
+  textSize = DEFAULT_TEXT_SIZE,
 ): RowSize {
   for (const size of CELL_SIZES) {
-    const isLarger = before !== undefined && CELL_SIZES.indexOf(size) < CELL_SIZES.indexOf(before)
-    if (pods + (isLarger ? SPARE : 0) <= capacityOf(workerGrid(card, size, text))) return size
+    const isLarger =
+      previous !== undefined && CELL_SIZES.indexOf(size) < CELL_SIZES.indexOf(previous)
+    if (pods + (isLarger ? SPARE_CELLS : 0) <= gridCapacity(workerGrid(card, size, textSize)))
+      return size
   }
   return 'small'
 }

@@ -12,10 +12,10 @@ export interface FineGrid {
  * resize the squares.
  */
 const GROWTH = 1.25
-const GAP_PART = 0.14
+const GAP_FRACTION = 0.14
 
 /** Rounds a pod count up to the next capacity step of a fine grid. */
-export function inSteps(count: number): number {
+export function roundUpToStep(count: number): number {
   return Math.ceil(GROWTH ** Math.ceil(Math.log(count) / Math.log(GROWTH)))
 }
 
@@ -23,14 +23,14 @@ export function inSteps(count: number): number {
 export function fineGrid(width: number, height: number, count: number): FineGrid {
   const tall = Math.max(1, height)
   let columns = Math.max(1, Math.floor(Math.sqrt((count * width) / tall)))
-  const rowsOf = (n: number) => Math.floor(tall / (width / n) + GAP_PART)
+  const rowsOf = (n: number) => Math.floor(tall / (width / n) + GAP_FRACTION)
   while (columns * rowsOf(columns) < count) columns += 1
   return { columns, pitch: width / columns }
 }
 
 /** Returns the rectangle of a slot's square, relative to the grid's top left corner. */
 export function squareAt({ columns, pitch }: FineGrid, slot: number): Rect {
-  const side = pitch * (1 - GAP_PART)
+  const side = pitch * (1 - GAP_FRACTION)
   const row = Math.floor(slot / columns)
   return { x: (slot % columns) * pitch, y: row * pitch, width: side, height: side }
 }

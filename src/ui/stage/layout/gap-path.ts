@@ -6,7 +6,7 @@ import type { StageLayout } from './stage-layout'
  * The number of parallel wires that fit in one gap between cards, and the distance between them.
  */
 const LANES = 3
-const LANE = 3
+const LANE_SPACING = 3
 
 /**
  * Returns a path between two machines that have no permanent wire on the stage. The path follows
@@ -21,7 +21,7 @@ export function gapPath(
   const a = machines.get(from)
   const b = machines.get(to)
   if (!a || !b) return undefined
-  const shift = ((index % LANES) - (LANES - 1) / 2) * LANE
+  const shift = ((index % LANES) - (LANES - 1) / 2) * LANE_SPACING
   // Connect masters at their bottom edge and workers at their top edge. Endpoint wires use the
   // other sides.
   const end = (rect: typeof a): readonly [port: Point, level: number] => {

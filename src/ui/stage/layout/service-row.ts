@@ -1,5 +1,5 @@
 import type { Rect } from '../../base/rect'
-import { GAP, MARGIN, type Row } from './sizes'
+import { GAP, MARGIN, type RowGeometry } from './sizes'
 
 interface Input {
   /** The key of the cluster DNS Service. Its card is narrower than the others and comes first. */
@@ -22,8 +22,8 @@ function startOf({ dns }: Input, m: number): number {
 }
 
 function columnsOf(input: Input, width: number, m: number): number {
-  const room = width - MARGIN - startOf(input, m)
-  return Math.max(1, Math.floor((room + GAP) / (WIDTH_MIN * m + GAP)))
+  const available = width - MARGIN - startOf(input, m)
+  return Math.max(1, Math.floor((available + GAP) / (WIDTH_MIN * m + GAP)))
 }
 
 export function serviceRowHeight(input: Input, width: number, m: number): number {
@@ -36,20 +36,23 @@ export function serviceRowHeight(input: Input, width: number, m: number): number
  * Lays out the Service row. The result is keyed by Service key, or by the API path of an Ingress or
  * Gateway.
  */
-export function placeServices(input: Input, { width, y, m }: Row): ReadonlyMap<string, Rect> {
+export function placeServices(
+  input: Input,
+  { width, y, m }: RowGeometry,
+): ReadonlyMap<string, Rect> {
   const { dns, services, gates = [] } = input
   const keys = [...services, ...gates]
   const columns = columnsOf(input, width, m)
   const used = Math.min(columns, Math.max(1, keys.length))
   const start = startOf(input, m)
-  const wide = Math.min(WIDTH_MAX * m, (width - MARGIN - start + GAP) / used - GAP)
+  const cardWidth = Math.min(WIDTH_MAX * m, (width - MARGIN - start + GAP) / used - GAP)
   const height = HEIGHT * m
-  const places = new Map<string, Rect>()
-  if (dns) places.set(dns, { x: MARGIN, y, width: DNS_WIDTH * m, height })
+  const rects = new Map<string, Rect>()
+  if (dns) rects.set(dns, { x: MARGIN, y, width: DNS_WIDTH * m, height })
   keys.forEach((key, index) => {
-    const x = start + (index % columns) * (wide + GAP)
+    const x = start + (index % columns) * (cardWidth + GAP)
     const top = y + Math.floor(index / columns) * (height + ROW_GAP)
-    places.set(key, { x, y: top, width: wide, height })
+    rects.set(key, { x, y: top, width: cardWidth, height })
   })
-  return places
+  return rects
 }

@@ -12,7 +12,7 @@ export function rowWidth(columns: number, cardWidth: number): number {
  * The geometry of one row of the stage: its width, its top edge `y`, and the magnification `m` of
  * its cards.
  */
-export interface Row {
+export interface RowGeometry {
   readonly width: number
   readonly y: number
   readonly m: number

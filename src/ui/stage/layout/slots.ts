@@ -25,7 +25,7 @@ export class Slots {
     return slot
   }
 
-  leave(key: string): void {
+  release(key: string): void {
     const slot = this.#slots.get(key)
     if (slot === undefined) return
     this.#slots.delete(key)
@@ -36,9 +36,9 @@ export class Slots {
   /**
    * Releases the slots of all keys that are not in `keys`, and assigns free slots to the new ones.
    */
-  seat(keys: Iterable<string>): void {
+  sync(keys: Iterable<string>): void {
     const present = new Set(keys)
-    for (const key of [...this.#slots.keys()]) if (!present.has(key)) this.leave(key)
+    for (const key of [...this.#slots.keys()]) if (!present.has(key)) this.release(key)
     for (const key of present) this.take(key)
   }
 
@@ -46,12 +46,12 @@ export class Slots {
    * Moves keys with slots at or above `limit` into free slots below it, for as long as any are
    * free.
    */
-  pack(limit: number): void {
+  compact(limit: number): void {
     const beyond = [...this.#slots].filter(([, slot]) => slot >= limit).sort((a, b) => a[1] - b[1])
     for (const [key] of beyond) {
       while (this.#taken.has(this.#lowest)) this.#lowest += 1
       if (this.#lowest >= limit) return
-      this.leave(key)
+      this.release(key)
       this.take(key)
     }
   }

@@ -23,14 +23,14 @@ interface Group {
  * first. Pods that still don't fit go into one overflow stack. A group that is already stacked
  * stays stacked until a cell is spare.
  */
-export function stackUp(
+export function stackPods(
   pods: readonly BoardPod[],
   capacity: number,
-  before: ReadonlySet<string>,
+  previousStacks: ReadonlySet<string>,
 ): readonly CellItem[] {
-  const spare = before.size > 0 ? 1 : 0
+  const spare = previousStacks.size > 0 ? 1 : 0
   if (pods.length + spare <= capacity || pods.length <= 1) return pods.map(single)
-  const groups = groupsOf(pods).sort((a, b) => order(a, b, before))
+  const groups = groupsOf(pods).sort((a, b) => compareGroups(a, b, previousStacks))
   let cells = pods.length
   const stacked = new Set<Group>()
   for (const group of groups) {
@@ -45,9 +45,9 @@ export function stackUp(
     else for (const pod of group.pods) items.push(single(pod))
   }
   if (items.length <= capacity) return items
-  const kept = items.slice(0, Math.max(0, capacity - 1))
-  const rest = items.slice(kept.length).flatMap((item) => item.pods)
-  return [...kept, { id: `stack:${pods[0]!.place}:`, pods: rest, name: '' }]
+  const fitting = items.slice(0, Math.max(0, capacity - 1))
+  const overflow = items.slice(fitting.length).flatMap((item) => item.pods)
+  return [...fitting, { id: `stack:${pods[0]!.place}:`, pods: overflow, name: '' }]
 }
 
 function single(pod: BoardPod): CellItem {
@@ -66,7 +66,7 @@ function groupsOf(pods: readonly BoardPod[]): Group[] {
   return [...groups.values()]
 }
 
-function order(a: Group, b: Group, before: ReadonlySet<string>): number {
-  const was = Number(before.has(b.id)) - Number(before.has(a.id))
-  return was || b.pods.length - a.pods.length || (a.id < b.id ? -1 : 1)
+function compareGroups(a: Group, b: Group, previousStacks: ReadonlySet<string>): number {
+  const byPrevious = Number(previousStacks.has(b.id)) - Number(previousStacks.has(a.id))
+  return byPrevious || b.pods.length - a.pods.length || (a.id < b.id ? -1 : 1)
 }

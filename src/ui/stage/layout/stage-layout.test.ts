@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { overlaps, type Rect } from '../../base/rect'
 import {
   cellRect,
-  chooseSize,
+  chooseCellSize,
   masterGrid,
   TALL_HEAD,
   TALL_SIDE,
@@ -172,7 +172,7 @@ describe('chooseCellSize', () => {
     [1, 'medium', 'large'],
     [99, 'large', 'small'],
   ] as const)('with %d pods and previous size %s, chooses %s', (pods, before, size) => {
-    expect(chooseSize(card, pods, before)).toBe(size)
+    expect(chooseCellSize(card, pods, before)).toBe(size)
   })
 })
 
@@ -206,7 +206,7 @@ describe('Slots', () => {
   it('keeps a slot when a neighbor is released, and gives a new key the lowest free slot', () => {
     const slots = new Slots()
     for (const key of ['a', 'b', 'c']) slots.take(key)
-    slots.leave('b')
+    slots.release('b')
     expect(slots.get('c')).toBe(2)
     expect(slots.take('d')).toBe(1)
     expect(slots.take('a')).toBe(0)
@@ -215,8 +215,8 @@ describe('Slots', () => {
   it('moves keys beyond a limit into the free slots below it', () => {
     const slots = new Slots()
     for (const key of ['a', 'b', 'c', 'd']) slots.take(key)
-    slots.leave('b')
-    slots.pack(3)
+    slots.release('b')
+    slots.compact(3)
     expect(['a', 'd', 'c'].map((key) => slots.get(key))).toEqual([0, 1, 2])
   })
 })

@@ -1,8 +1,8 @@
 // Computes the positions of all cards in the machines arrangement.
 import type { Rect } from '../../base/rect'
-import { type Card, chooseShape, type Shape } from './card-grid'
+import { type CardSize, chooseShape, type GridShape } from './card-grid'
 import { placeServices, serviceRowHeight } from './service-row'
-import { GAP, LINE_CARD, MARGIN, type Row, rowWidth } from './sizes'
+import { GAP, LINE_CARD, MARGIN, type RowGeometry, rowWidth } from './sizes'
 import { placeTopRow } from './top-row'
 
 export interface StageInput {
@@ -114,8 +114,8 @@ const MASTER_WIDTH_MIN = 188
  * Minimum worker card sizes: COMPACT for a cluster that fits the viewport, ROOMY for one so large
  * that it is viewed in part or as an overview.
  */
-const COMPACT: Card = { width: 196, height: 138 }
-const ROOMY: Card = { width: 232, height: 246 }
+const COMPACT: CardSize = { width: 196, height: 138 }
+const ROOMY: CardSize = { width: 232, height: 246 }
 const CARD_WIDTH_MAX = 520
 const CHANNEL = 36
 export const LANE_HEAD = 32
@@ -149,14 +149,14 @@ export function layOut(input: StageInput): StageLayout {
 }
 
 interface Settings {
-  readonly card: Card
+  readonly card: CardSize
   readonly magnified: number
   readonly scaleMax: number
 }
 
 interface Plan extends Settings {
   readonly masterColumns: number
-  readonly workers: Shape
+  readonly workers: GridShape
   readonly lanes: readonly LaneInput[]
   readonly scale: number
 }
@@ -295,7 +295,11 @@ function place(input: StageInput, plan: Plan): StageLayout {
   }
 }
 
-function placeEtcd({ etcd = [] }: StageInput, { width, y, m }: Row, machines: Map<string, Rect>) {
+function placeEtcd(
+  { etcd = [] }: StageInput,
+  { width, y, m }: RowGeometry,
+  machines: Map<string, Rect>,
+) {
   const room = (width - 2 * MARGIN + GAP) / Math.max(1, etcd.length) - GAP
   const wide = Math.min(ETCD_WIDTH_MAX * m, room)
   const left = (width - rowWidth(etcd.length, wide)) / 2
@@ -309,7 +313,7 @@ function placeEtcd({ etcd = [] }: StageInput, { width, y, m }: Row, machines: Ma
 function placeMasters(
   ids: readonly string[],
   plan: Plan,
-  { width, y }: Pick<Row, 'width' | 'y'>,
+  { width, y }: Pick<RowGeometry, 'width' | 'y'>,
   height: number,
   machines: Map<string, Rect>,
 ): number {

@@ -1,5 +1,5 @@
 import type { Rect } from '../../base/rect'
-import { GAP, LINE_CARD, MARGIN, type Row, rowWidth } from './sizes'
+import { GAP, LINE_CARD, MARGIN, type RowGeometry, rowWidth } from './sizes'
 
 interface Input {
   readonly clients: readonly string[]
@@ -36,7 +36,7 @@ const WORKLOADS = 252
  * centered above the masters while the Deployments have enough space. Otherwise they shift left,
  * and finally shrink.
  */
-export function placeTopRow(input: Input, { width, y, m }: Row): TopRow {
+export function placeTopRow(input: Input, { width, y, m }: RowGeometry): TopRow {
   const { clients, balancers, hasProvider = false, isPresented = false } = input
   const machines = new Map<string, Rect>()
   const height = LINE_CARD * m

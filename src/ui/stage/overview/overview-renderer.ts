@@ -1,6 +1,6 @@
 import type { Rect } from '../../base/rect'
 import type { Palette } from '../../base/theme/palette'
-import { areAllThere } from '../cards/shown'
+import { mountsAllCards } from '../cards/shown'
 import { type OverviewScene, overviewRect } from './overview-scene'
 import { toWindow, type View } from './paint-overview'
 import { Picture } from './picture'
@@ -207,7 +207,7 @@ export class OverviewRenderer {
     const scene = this.#scene
     const palette = this.#palette
     const isIdle = this.#role !== 'ground' && !this.#moving && this.#view.width > 0
-    if (!isIdle || !scene || !palette || areAllThere(scene.model)) return
+    if (!isIdle || !scene || !palette || mountsAllCards(scene.model)) return
     if (!isCurrent(this.#ground, scene, palette)) this.#paintGround()
     else if (performance.now() - this.#groundAt > AGE_MAX) {
       this.#ground.update(scene)

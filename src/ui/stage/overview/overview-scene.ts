@@ -1,7 +1,7 @@
 import { contains, type Rect } from '../../base/rect'
 import { providerSubject } from '../../kinds/provider'
 import { kindTitle } from '../../session/object-path'
-import { type FineGrid, fineGrid, inSteps, squareAt } from '../layout/fine-grid'
+import { type FineGrid, fineGrid, roundUpToStep, squareAt } from '../layout/fine-grid'
 import {
   CARD_PADDING,
   MASTER_HEAD,
@@ -102,9 +102,9 @@ function fineGrids(
   for (const [place, { slots }] of board.places) {
     if (place !== WAITING && !isMaster.has(place)) most = Math.max(most, (slots.at(-1) ?? 0) + 1)
   }
-  const slots = inSteps(most)
+  const slots = roundUpToStep(most)
   const waiting = board.places.get(WAITING)?.slots.at(-1) ?? 0
-  const waitingSlots = Math.max(WAITING_SLOTS_MIN, inSteps(waiting + 1))
+  const waitingSlots = Math.max(WAITING_SLOTS_MIN, roundUpToStep(waiting + 1))
   const known = new Map<string, FineGrid>()
   return {
     id: `${slots} ${waitingSlots}`,

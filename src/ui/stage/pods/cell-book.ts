@@ -2,9 +2,9 @@ import type { Rect } from '../../base/rect'
 import type { CellSize } from '../../marks/pod-name'
 import {
   type CellGrid,
-  capacityOf,
   cellRect,
-  chooseSize,
+  chooseCellSize,
+  gridCapacity,
   masterGrid,
   type RowSize,
   tallGrid,
@@ -13,7 +13,7 @@ import {
 } from '../layout/cell-grid'
 import type { FineGrid } from '../layout/fine-grid'
 import { Slots } from '../layout/slots'
-import { type CellItem, stackUp } from '../layout/stacks'
+import { type CellItem, stackPods } from '../layout/stacks'
 import { LINE_HEIGHT, MASTER_HEAD, type StageLayout } from '../layout/stage-layout'
 import { type Board, type BoardPlace, type BoardPod, WAITING } from './pod-board'
 
@@ -115,7 +115,8 @@ export class CellBook {
     const all: Planned[] = []
     for (const [place, pods] of board.places) {
       const plan = plans(place)
-      if (plan) all.push({ place, plan, stacked: this.#stack(pods, capacityOf(plan.grid), fresh) })
+      if (plan)
+        all.push({ place, plan, stacked: this.#stack(pods, gridCapacity(plan.grid), fresh) })
     }
     const crowdedPlan = this.#planCrowded(all.filter(isCrowded), layout)
     const places = new Map<string, PlaceCells>()
@@ -147,7 +148,7 @@ export class CellBook {
       most = Math.max(most, pods.length)
       card = rect
     }
-    const size = (card && chooseSize(card, most, this.#size, layout.leastText)) ?? this.#size
+    const size = (card && chooseCellSize(card, most, this.#size, layout.leastText)) ?? this.#size
     this.#size = size
     return (place) => {
       if (place === WAITING) return { grid: waitingGrid(layout), size: 'small' }
@@ -166,7 +167,7 @@ export class CellBook {
     const items = crowded.map(({ stacked }) => stacked.items)
     const cells = Math.max(...items.map(({ length }) => length))
     const pods = Math.max(...items.flat().map((item) => item.pods.length))
-    this.#crowdedSize = first && chooseSize(first, cells, this.#crowdedSize, leastText)
+    this.#crowdedSize = first && chooseCellSize(first, cells, this.#crowdedSize, leastText)
     const size = this.#crowdedSize ?? 'small'
     return (card) => {
       const grid = tallGrid(card, { cells, pods }, leastText)
@@ -180,7 +181,7 @@ export class CellBook {
     if (old && old.from === from && old.capacity === capacity && !fresh) return old
     const before = new Set<string>()
     for (const { id, name } of kept?.result.cells ?? []) if (name !== undefined) before.add(id)
-    const items = capacity === 0 ? [] : stackUp(from.pods, capacity, before)
+    const items = capacity === 0 ? [] : stackPods(from.pods, capacity, before)
     const hasStacks = items.some(({ name }) => name !== undefined)
     return { from, capacity, items, hasStacks, slots: old?.slots ?? new Slots() }
   }
@@ -189,8 +190,8 @@ export class CellBook {
     const { items, slots, from } = stacked
     const kept = this.#kept.get(from.place)
     if (kept && kept.stacked === stacked && sameGrid(kept.grid, grid)) return kept.result
-    slots.seat(items.map(({ id }) => id))
-    slots.pack(capacityOf(grid))
+    slots.sync(items.map(({ id }) => id))
+    slots.compact(gridCapacity(grid))
     const cells = items.map(({ id, pods, name }) => {
       const slot = slots.get(id)!
       const { scale, squares } = grid

@@ -301,7 +301,7 @@ class Pods {
   #unseat({ key, place }: BoardPod): void {
     const seated = this.#seated.get(place)
     seated?.pods.delete(key)
-    seated?.slots.leave(key)
+    seated?.slots.release(key)
     this.#byKey.delete(key)
     this.#dirty.add(place)
   }

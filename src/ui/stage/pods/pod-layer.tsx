@@ -3,7 +3,7 @@ import type { Rect } from '../../base/rect'
 import type { LabTimer } from '../../kinds/kind'
 import { AsPicture } from '../../marks/sign'
 import { useTimers } from '../../marks/timer-hooks'
-import { podsOf, type Shown } from '../cards/shown'
+import { type MountedParts, podsPartId } from '../cards/shown'
 import { StackCell } from '../stacks/stack-cell'
 import { useCells } from '../stage-context'
 import type { Cell, Cells } from './cell-book'
@@ -16,7 +16,7 @@ import { StillPods } from './still-pods'
 const FADE_MS = 220
 
 /** Renders the pod cells of all mounted machines and of the waiting area. */
-export function PodLayer({ shown }: { readonly shown: Shown }) {
+export function PodLayer({ shown }: { readonly shown: MountedParts }) {
   const cells = useCells()
   const visible = useMemo(() => placesIn(cells, shown), [cells, shown])
   const timers = useTimers()
@@ -50,10 +50,10 @@ function ManyPods({ visible, timers }: Omit<MovingProps, 'cells'>) {
   )
 }
 
-function placesIn({ places }: Cells, shown: Shown): VisiblePlace[] {
+function placesIn({ places }: Cells, shown: MountedParts): VisiblePlace[] {
   const visible: VisiblePlace[] = []
   for (const [place, cells] of places) {
-    const detail = shown.get(podsOf(place)) ?? (place === WAITING ? 1 : 0)
+    const detail = shown.get(podsPartId(place)) ?? (place === WAITING ? 1 : 0)
     if (detail > 0) visible.push({ place, cells, detail })
   }
   return visible

@@ -2,7 +2,7 @@ import { type MouseEvent, useLayoutEffect, useRef } from 'react'
 import { contains, type Rect } from '../../base/rect'
 import { usePalette } from '../../base/theme/palette'
 import { useUi } from '../../session/ui-state'
-import { type FineGrid, inSteps, squareAt } from '../layout/fine-grid'
+import { type FineGrid, roundUpToStep, squareAt } from '../layout/fine-grid'
 import { Slots } from '../layout/slots'
 import { CellBatches } from '../overview/paint-cells'
 import type { BoardPod } from '../pods/pod-board'
@@ -37,8 +37,8 @@ export function StackField({ pods, squares, width, height }: Props) {
   useLayoutEffect(() => {
     const ctx = canvas.current?.getContext('2d')
     if (!ctx) return
-    slots.current.seat(pods.map(({ key }) => key))
-    slots.current.pack(inSteps(pods.length))
+    slots.current.sync(pods.map(({ key }) => key))
+    slots.current.compact(roundUpToStep(pods.length))
     const batches = new CellBatches()
     for (const pod of pods) {
       batches.add(pod, squareOf(pod, squares, slots.current))

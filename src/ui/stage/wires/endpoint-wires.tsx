@@ -7,7 +7,7 @@ import { useValue } from '../../session/hooks'
 import { isInteracting, subscribeInteracting } from '../../session/refresh-rate'
 import { useSession } from '../../session/session'
 import { sameSubject, useUi } from '../../session/ui-state'
-import { podsOf, type Shown, useCover } from '../cards/shown'
+import { type MountedParts, podsPartId, useMountProgress } from '../cards/shown'
 import type { StageLayout } from '../layout/stage-layout'
 import { bundleWire, endpointWire, roundedPath } from '../layout/wires'
 import type { Cell, Cells } from '../pods/cell-book'
@@ -20,7 +20,7 @@ import { WireHit } from '../surface/wire'
  * React Flow's edges, which each cost several nested elements. Wires are memoized, because some pod
  * changes in almost every frame but affects few wires.
  */
-export function EndpointWires({ shown }: { readonly shown: Shown }) {
+export function EndpointWires({ shown }: { readonly shown: MountedParts }) {
   const { layout } = usePlaces()
   const cells = useCells()
   const views = viewsOf(useSession())
@@ -70,13 +70,13 @@ interface ServiceProps {
   readonly endpoints: readonly ServiceEndpoint[]
   readonly lane: number
   readonly cells: Cells
-  readonly shown: Shown
+  readonly shown: MountedParts
 }
 
 function ServiceWires({ service, endpoints, lane, cells, shown }: ServiceProps) {
   const { layout } = usePlaces()
   const selection = useUi((state) => state.selection)
-  const inView = endpoints.filter(({ node }) => shown.has(podsOf(node ?? '')))
+  const inView = endpoints.filter(({ node }) => shown.has(podsPartId(node ?? '')))
   const together = useTogether(inView.length)
   const pill = layout.services.get(service)
   if (!pill) return null
@@ -114,7 +114,7 @@ function ServiceWires({ service, endpoints, lane, cells, shown }: ServiceProps) 
  * mounted, since the endpoint count is too low before then.
  */
 function useTogether(endpoints: number): boolean {
-  const complete = useCover((state) => state.complete)
+  const complete = useMountProgress((state) => state.complete)
   const [together, setTogether] = useState(true)
   const most = together ? SINGLE_WIRES_AGAIN : SINGLE_WIRES_MAX
   const next = complete ? endpoints > most : together
