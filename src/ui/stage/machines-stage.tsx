@@ -12,7 +12,7 @@ import { useXray } from '../session/xray-state'
 import { Cards } from './cards/cards'
 import { useMountedParts, useMountProgress } from './cards/shown'
 import { Lanes } from './lanes'
-import { layOut, type StageLayout } from './layout/stage-layout'
+import { layOutStage, type StageLayout } from './layout/stage-layout'
 import { Messages } from './messages/messages'
 import { LEGEND_HEIGHT, useSlowMode } from './messages/slow-mode'
 import { Overview } from './overview/overview'
@@ -37,23 +37,23 @@ import { XrayNote } from './xray/xray-note'
  * Screen pixels reserved below the stage at every scale, for the React Flow attribution and the
  * X-ray note.
  */
-const FOOT = 16
+const FOOTER_HEIGHT = 16
 
 /**
  * The machines arrangement, which shows what runs where: client → load balancer → masters → waiting
  * area → workers → Services.
  */
 export default function MachinesStage() {
-  const type = useTypeScale()
-  const legend = useSlowMode((state) => state.on) ? LEGEND_HEIGHT * type : 0
+  const typeScale = useTypeScale()
+  const legend = useSlowMode((state) => state.on) ? LEGEND_HEIGHT * typeScale : 0
   return (
     <SurfaceFrame label="Stage: machines" foot={legend}>
-      {(room) => <Machines room={room} />}
+      {(frameSize) => <Machines frameSize={frameSize} />}
     </SurfaceFrame>
   )
 }
 
-function usePlacesIn({ width, height, type }: Room) {
+function useStageContextValue({ width, height, type }: Room) {
   const session = useSession()
   const showSystem = useView(({ showSystem }) => showSystem)
   const views = useMemo(() => stageViews(session, showSystem), [session, showSystem])
@@ -63,19 +63,19 @@ function usePlacesIn({ width, height, type }: Room) {
   const masterLines = useValue(views.masterLines)
   const isWaitingFolded = useIsIdle(views) && type > 1
   const layout = useMemo(() => {
-    const room = { width: width / type, height: (height - FOOT) / type }
-    const placed = layOut({
+    const available = { width: width / type, height: (height - FOOTER_HEIGHT) / type }
+    const computed = layOutStage({
       ...model,
       zones: new Map(model.zones),
-      ...room,
+      ...available,
       masterLines,
       isWaitingFolded,
       isPresented: type > 1,
       hasProvider: session.spec.provider === 'cloud',
       hasCurtain: session.spec.hosted,
     })
-    const scale = placed.scale * type
-    return { ...placed, scale, leastText: leastText(type, scale) }
+    const scale = computed.scale * type
+    return { ...computed, scale, minTextSize: minTextSize(type, scale) }
   }, [session, model, width, height, masterLines, isWaitingFolded, type])
   return useMemo(() => ({ views, model, layout }), [views, model, layout])
 }
@@ -84,8 +84,8 @@ function usePlacesIn({ width, height, type }: Room) {
  * Delays before the waiting area expands or collapses, so that the layout doesn't shift for a
  * briefly pending pod or right after the last one is scheduled.
  */
-const UNFOLD_MS = 700
-const FOLD_MS = 4000
+const EXPAND_DELAY_MS = 700
+const COLLAPSE_DELAY_MS = 4000
 
 /** Returns whether the cluster has pods and none of them has been pending recently. */
 function useIsIdle({ board, waiting }: StageViews): boolean {
@@ -93,12 +93,15 @@ function useIsIdle({ board, waiting }: StageViews): boolean {
     () => derive([board, waiting], () => board.get().count > 0 && waiting.get().length === 0),
     [board, waiting],
   )
-  const now = useValue(source)
-  const [isIdle, setIdle] = useState(now)
+  const isIdleNow = useValue(source)
+  const [isIdle, setIdle] = useState(isIdleNow)
   useEffect(() => {
-    const timer = setTimeout(() => setIdle(now), now ? FOLD_MS : UNFOLD_MS)
+    const timer = setTimeout(
+      () => setIdle(isIdleNow),
+      isIdleNow ? COLLAPSE_DELAY_MS : EXPAND_DELAY_MS,
+    )
     return () => clearTimeout(timer)
-  }, [now])
+  }, [isIdleNow])
   return isIdle
 }
 
@@ -109,36 +112,36 @@ function useIsIdle({ board, waiting }: StageViews): boolean {
 const CARDS = <CardLayer />
 const MINIMAP = <OverviewMinimap />
 
-function Machines({ room }: { readonly room: Room }) {
-  const places = usePlacesIn(room)
-  const { model, layout } = places
+function Machines({ frameSize }: { readonly frameSize: Room }) {
+  const stage = useStageContextValue(frameSize)
+  const { model, layout } = stage
   const painted = useRef<PaintedStage>(null)
   const { width, height, scale } = layout
-  const surface = useMemo(
+  const geometry = useMemo(
     () => ({
       width,
       height,
       scale,
-      rects: () => stageRects(places),
-      rectOf: stageRectOf.bind(undefined, places),
+      rects: () => stageRects(stage),
+      rectOf: stageRectOf.bind(undefined, stage),
     }),
-    [width, height, scale, places],
+    [width, height, scale, stage],
   )
   useXrayKey()
   useObservation()
   return (
-    <PlacesProvider value={places}>
+    <PlacesProvider value={stage}>
       <Surface
         arrangement="machines"
-        room={room}
-        places={surface}
+        room={frameSize}
+        places={geometry}
         home={`machine:${model.balancers[0] ?? model.masters[0]}`}
         painted={painted}
-        style={leastType(layout)}
+        style={minTextStyle(layout)}
         minimap={MINIMAP}
         backdrop={
           <>
-            <Picture painted={painted} />
+            <OverviewLayer painted={painted} />
             <SignSheet />
           </>
         }
@@ -160,7 +163,7 @@ function Machines({ room }: { readonly room: Room }) {
  * The overview canvas. At the other zoom levels it is a placeholder under the cards, until all
  * visible cards are mounted.
  */
-function Picture({ painted }: { readonly painted: React.Ref<PaintedStage> }) {
+function OverviewLayer({ painted }: { readonly painted: React.Ref<PaintedStage> }) {
   const isOverview = useLevel() === 'overview'
   const { hasBaseParts, complete } = useMountProgress()
   const role = isOverview || !hasBaseParts ? 'stage' : complete ? 'nothing' : 'ground'
@@ -178,34 +181,38 @@ function CardLayer() {
 }
 
 function CardsAndWires() {
-  const shown = useMountedParts()
+  const mounted = useMountedParts()
   const { width, height } = usePlaces().layout
   return (
     <>
       <div className="stage-extent" style={{ width, height }} />
       <Lanes />
-      {shown.has('wires') && <EntranceWires />}
-      {shown.has('wires') && <EndpointWires shown={shown} />}
-      <Cards mounted={shown} />
-      {shown.has('wires') && <FaultWires />}
-      {shown.has('waiting') && <PodLayer shown={shown} />}
+      {mounted.has('wires') && <EntranceWires />}
+      {mounted.has('wires') && <EndpointWires shown={mounted} />}
+      <Cards mounted={mounted} />
+      {mounted.has('wires') && <FaultWires />}
+      {mounted.has('waiting') && <PodLayer shown={mounted} />}
     </>
   )
 }
 
 /** The largest minimum text size that cards can hold, in stage pixels. */
-const LEAST_TEXT_MAX = 17
+const MIN_TEXT_SIZE_LIMIT = 17
 
 /**
  * Returns the minimum text size in presenter mode, in stage pixels: 18 screen pixels if the cards
  * allow it. Undefined outside presenter mode.
  */
-function leastText(type: number, scale: number): number | undefined {
-  return type === 1 ? undefined : Math.min(LEAST_TEXT_MAX, Math.max(12, (12 * type) / scale))
+function minTextSize(typeScale: number, scale: number): number | undefined {
+  return typeScale === 1
+    ? undefined
+    : Math.min(MIN_TEXT_SIZE_LIMIT, Math.max(12, (12 * typeScale) / scale))
 }
 
-function leastType({ leastText }: StageLayout): CSSProperties | undefined {
-  return leastText === undefined ? undefined : ({ '--least': `${leastText}px` } as CSSProperties)
+function minTextStyle({ minTextSize }: StageLayout): CSSProperties | undefined {
+  return minTextSize === undefined
+    ? undefined
+    : ({ '--least': `${minTextSize}px` } as CSSProperties)
 }
 
 function useXrayKey(): void {

@@ -14,11 +14,11 @@ const SLIM_WIDTH = 250
  * lay out every card twice.
  */
 export function cardWidthClass(
-  { machines, magnified, leastText = DEFAULT_TEXT_SIZE }: StageLayout,
+  { machines, magnification, minTextSize = DEFAULT_TEXT_SIZE }: StageLayout,
   id: string,
 ): 'roomy' | 'narrow' | 'slim' {
-  const inner = (machines.get(id)?.width ?? 0) / magnified - 2 * CARD_PADDING
-  const width = (inner * DEFAULT_TEXT_SIZE) / leastText
+  const inner = (machines.get(id)?.width ?? 0) / magnification - 2 * CARD_PADDING
+  const width = (inner * DEFAULT_TEXT_SIZE) / minTextSize
   if (width > NARROW_WIDTH) return 'roomy'
   return width > SLIM_WIDTH ? 'narrow' : 'slim'
 }

@@ -37,7 +37,7 @@ export const BalancerNode = memo(function BalancerNode({ id }: { readonly id: st
   if (!facts) return null
   const { machine, view } = facts
   const text = `${servers.running} of ${servers.total} API servers`
-  const width = (layout.machines.get(id)?.width ?? 0) / layout.magnified
+  const width = (layout.machines.get(id)?.width ?? 0) / layout.magnification
   const short = width < SHORT_TEXT_MIN_WIDTH ? '' : `${servers.running}/${servers.total}`
   return (
     <Magnified id={id}>

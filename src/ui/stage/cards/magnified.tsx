@@ -15,15 +15,15 @@ interface Props {
  */
 export function Magnified({ id, rect, children }: Props) {
   const { layout } = usePlaces()
-  const { magnified } = layout
+  const { magnification } = layout
   const bounds = rect ?? layout.machines.get(id ?? '')
-  if (magnified === 1 || !bounds) return children
+  if (magnification === 1 || !bounds) return children
   return (
     <div
       style={{
-        width: bounds.width / magnified,
-        height: bounds.height / magnified,
-        transform: `scale(${magnified})`,
+        width: bounds.width / magnification,
+        height: bounds.height / magnification,
+        transform: `scale(${magnification})`,
         transformOrigin: '0 0',
       }}
     >

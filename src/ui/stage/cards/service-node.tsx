@@ -80,11 +80,12 @@ const PILL_SPACING = 46
  */
 function pillWidth(
   [name, ports, endpoints]: readonly [name: string, ports: string, endpoints: string],
-  { magnified, leastText = DEFAULT_TEXT_SIZE }: StageLayout,
+  { magnification, minTextSize = DEFAULT_TEXT_SIZE }: StageLayout,
 ): number {
   const small = ports.length * MONO_CHAR_WIDTH + widthOf(endpoints, 400)
   return (
-    magnified * (PILL_SPACING + widthOf(name, 600) * Math.max(14, leastText) + small * leastText)
+    magnification *
+    (PILL_SPACING + widthOf(name, 600) * Math.max(14, minTextSize) + small * minTextSize)
   )
 }
 

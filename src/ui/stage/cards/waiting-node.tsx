@@ -22,7 +22,7 @@ export const WaitingNode = memo(function WaitingNode() {
   const emptyText = useEmptyText()
   const cells = useCells().places.get(WAITING)?.cells
   const end = Math.max(0, ...(cells ?? []).map(({ rect }) => rect.x + rect.width + CELL_SPACE))
-  const start = Math.max(WAITING_LABEL, (end - layout.waiting.x) / layout.magnified)
+  const start = Math.max(WAITING_LABEL, (end - layout.waiting.x) / layout.magnification)
   const hasPending = waiting.length > 0
   return (
     <Magnified rect={layout.waiting}>
@@ -49,7 +49,7 @@ const CELL_SPACE = 10
 function Reason({ start }: { readonly start: number }) {
   const { cluster } = useSession()
   const { views, layout } = usePlaces()
-  const lines = Math.floor((layout.waiting.height / layout.magnified - 8) / LINE_HEIGHT)
+  const lines = Math.floor((layout.waiting.height / layout.magnification - 8) / LINE_HEIGHT)
   const selected = useUi((state) =>
     state.selection?.kind === 'pod' ? state.selection.key : undefined,
   )

@@ -38,7 +38,7 @@ export const WorkloadsNode = memo(function WorkloadsNode() {
   }, [cluster, showSystem])
   const { layout } = usePlaces()
   const all = useValue(source)
-  const visibleCount = countFittingChips(all, layout.workloads.width / layout.magnified)
+  const visibleCount = countFittingChips(all, layout.workloads.width / layout.magnification)
   const rest = all.slice(visibleCount)
   return (
     <Magnified rect={layout.workloads}>

@@ -159,13 +159,9 @@ export function masterGrid(card: Rect, lines: number, magnification: number): Ce
 }
 
 /** Returns the grid of pod cells in the waiting area, between its label and the reason text. */
-export function waitingGrid({
-  waiting,
-  magnified: magnification,
-  leastText,
-}: StageLayout): CellGrid {
+export function waitingGrid({ waiting, magnification, minTextSize }: StageLayout): CellGrid {
   const inner = waiting.width / magnification - WAITING_LABEL
-  const larger = Math.max(1, (leastText ?? DEFAULT_TEXT_SIZE) / DEFAULT_TEXT_SIZE / magnification)
+  const larger = Math.max(1, (minTextSize ?? DEFAULT_TEXT_SIZE) / DEFAULT_TEXT_SIZE / magnification)
   const width = WAITING_CELL_WIDTH * larger
   const forCells = Math.max(width, inner * WAITING_CELLS_FRACTION)
   return {

@@ -13,7 +13,7 @@ import {
 import { squareAt } from './fine-grid'
 import { gapPath } from './gap-path'
 import { Slots } from './slots'
-import { layOut, type StageInput, type StageLayout } from './stage-layout'
+import { layOutStage, type StageInput, type StageLayout } from './stage-layout'
 import { downWire, endpointWire, roundedPath } from './wires'
 
 function machines(role: string, count: number): string[] {
@@ -40,14 +40,14 @@ function inZones(workers: readonly string[], zones: number): ReadonlyMap<string,
 }
 
 /** Returns every cell of a layout, paired with the card that contains it. */
-function cellsOf(layout: StageLayout, given: StageInput): (readonly [Rect, Rect])[] {
-  const workers = given.workers.map((id) => {
+function cellsOf(layout: StageLayout, stageInput: StageInput): (readonly [Rect, Rect])[] {
+  const workers = stageInput.workers.map((id) => {
     const card = layout.machines.get(id)!
     return [card, workerGrid(card, 'small')] as const
   })
-  const masters = given.masters.map((id) => {
+  const masters = stageInput.masters.map((id) => {
     const card = layout.machines.get(id)!
-    return [card, masterGrid(card, given.masterLines, layout.magnified)] as const
+    return [card, masterGrid(card, stageInput.masterLines, layout.magnification)] as const
   })
   const waiting = [layout.waiting, waitingGrid(layout)] as const
   return [...workers, ...masters, waiting].flatMap(([card, grid]) =>
@@ -99,8 +99,8 @@ describe('layOutStage', () => {
   it.each(cases)(
     'fits the viewport without overlap and keeps pods inside their cards: $name',
     ({ changes }) => {
-      const given = input(changes)
-      const layout = layOut(given)
+      const stageInput = input(changes)
+      const layout = layOutStage(stageInput)
       const cards: Rect[] = [
         ...layout.machines.values(),
         layout.workloads,
@@ -112,11 +112,11 @@ describe('layOutStage', () => {
       cards.forEach((a, i) => {
         for (const b of cards.slice(i + 1)) expect(overlaps(a, b)).toBe(false)
       })
-      const cells = cellsOf(layout, given)
-      for (const [cell, home] of cells) {
-        expect(cell.x).toBeGreaterThan(home.x)
-        expect(cell.x + cell.width).toBeLessThanOrEqual(home.x + home.width + 0.001)
-        expect(cell.y + cell.height).toBeLessThanOrEqual(home.y + home.height)
+      const cells = cellsOf(layout, stageInput)
+      for (const [cell, parentCard] of cells) {
+        expect(cell.x).toBeGreaterThan(parentCard.x)
+        expect(cell.x + cell.width).toBeLessThanOrEqual(parentCard.x + parentCard.width + 0.001)
+        expect(cell.y + cell.height).toBeLessThanOrEqual(parentCard.y + parentCard.height)
       }
       for (const { rect } of layout.lanes) {
         for (const other of layout.lanes) {
@@ -124,8 +124,8 @@ describe('layOutStage', () => {
         }
         expect(overlaps(rect, layout.waiting)).toBe(false)
       }
-      expect(layout.width * layout.scale).toBeLessThanOrEqual(given.width + 1)
-      expect(layout.height * layout.scale).toBeLessThanOrEqual(given.height + 1)
+      expect(layout.width * layout.scale).toBeLessThanOrEqual(stageInput.width + 1)
+      expect(layout.height * layout.scale).toBeLessThanOrEqual(stageInput.height + 1)
     },
   )
 
@@ -134,23 +134,23 @@ describe('layOutStage', () => {
       { width: 940, height: 600 },
       { width: 1560, height: 950 },
     ]) {
-      const layout = layOut(input(size))
+      const layout = layOutStage(input(size))
       expect(layout.width * layout.scale).toBeGreaterThan(size.width * 0.97)
       expect(layout.height * layout.scale).toBeGreaterThan(size.height * 0.97)
     }
   })
 
   it('keeps the compact cards of a small cluster in the low viewport of presenter mode', () => {
-    const room = { width: 853, height: 292, isWaitingFolded: true }
+    const viewport = { width: 853, height: 292, isWaitingFolded: true }
     const heightOf = (isPresented: boolean) =>
-      layOut(input({ ...room, isPresented })).machines.get('worker-1')!.height
+      layOutStage(input({ ...viewport, isPresented })).machines.get('worker-1')!.height
     expect(heightOf(true)).toBeLessThan(heightOf(false) / 1.5)
   })
 
   it('puts zones side by side and each worker in the lane of its zone', () => {
     const workers = machines('worker', 30)
     const zones = inZones(workers, 3)
-    const layout = layOut(input({ workers, zones }))
+    const layout = layOutStage(input({ workers, zones }))
     expect(layout.lanes.map(({ zone }) => zone)).toEqual(['a', 'b', 'c'])
     for (const id of workers) {
       const card = layout.machines.get(id)!
@@ -223,10 +223,10 @@ describe('Slots', () => {
 
 describe('wires', () => {
   it('connects a pod to its Service without crossing another pod', () => {
-    const given = input()
-    const layout = layOut(given)
+    const stageInput = input()
+    const layout = layOutStage(stageInput)
     const service = layout.services.get('default/web')!
-    const cells = cellsOf(layout, given).flatMap(([cell, card]) =>
+    const cells = cellsOf(layout, stageInput).flatMap(([cell, card]) =>
       card === layout.waiting ? [] : [cell],
     )
     for (const pod of cells) {
@@ -245,12 +245,12 @@ describe('wires', () => {
 
   it('routes an endpoint wire between the cards of lower worker rows', () => {
     const workers = machines('worker', 12)
-    const given = input({ workers, zones: inZones(workers, 3) })
-    const layout = layOut(given)
+    const stageInput = input({ workers, zones: inZones(workers, 3) })
+    const layout = layOutStage(stageInput)
     const service = layout.services.get('default/web')!
-    for (const [pod, home] of cellsOf(layout, given)) {
-      const own = workers.find((id) => layout.machines.get(id) === home)
-      if (own === undefined) continue
+    for (const [pod, parentCard] of cellsOf(layout, stageInput)) {
+      const ownWorker = workers.find((id) => layout.machines.get(id) === parentCard)
+      if (ownWorker === undefined) continue
       const points = endpointWire(layout, pod, service, 2)
       points.slice(1).forEach((b, index) => {
         const a = points[index]!
@@ -258,14 +258,14 @@ describe('wires', () => {
         const y = Math.min(a.y, b.y) - 0.5
         const line = { x, y, width: Math.abs(a.x - b.x) + 1, height: Math.abs(a.y - b.y) + 1 }
         for (const id of workers) {
-          if (id !== own) expect(overlaps(line, layout.machines.get(id)!)).toBe(false)
+          if (id !== ownWorker) expect(overlaps(line, layout.machines.get(id)!)).toBe(false)
         }
       })
     }
   })
 
   it('reaches masters in every row without running behind another master', () => {
-    const layout = layOut(input({ width: 500, masters: machines('master', 7) }))
+    const layout = layOutStage(input({ width: 500, masters: machines('master', 7) }))
     const from = layout.machines.get('lb-1')!
     for (const id of machines('master', 7)) {
       const points = downWire(from, layout.machines.get(id)!)
@@ -288,7 +288,7 @@ describe('wires', () => {
     'routes fault wires among %d masters and the workers only through gaps',
     (count) => {
       const masters = machines('master', count)
-      const layout = layOut(input({ width: 700, masters, workers: machines('worker', 6) }))
+      const layout = layOutStage(input({ width: 700, masters, workers: machines('worker', 6) }))
       const cards = [...layout.machines.values(), layout.waiting]
       const ends = [...masters, 'worker-1', 'worker-4', 'worker-6']
       let index = 0

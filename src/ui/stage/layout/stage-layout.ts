@@ -64,12 +64,12 @@ export interface StageLayout {
    * The factor by which all cards except workers are enlarged, so that they stay visible next to
    * very many workers.
    */
-  readonly magnified: number
+  readonly magnification: number
   /**
    * The size of the smallest text in presenter mode, in stage pixels. Undefined outside presenter
    * mode.
    */
-  readonly leastText?: number
+  readonly minTextSize?: number
   readonly machines: ReadonlyMap<string, Rect>
   /** One lane per zone. Empty unless zones are drawn side by side. */
   readonly lanes: readonly Lane[]
@@ -127,30 +127,30 @@ const COMFORT_HEIGHT = 640
  * Below this scale the whole stage is not readable at once. Workers then get roomy cards for
  * zooming in, and the other cards are magnified to stay visible.
  */
-const SCALE_WHOLE = 0.7
-const SCALE_WHOLE_PRESENTED = 0.6
-const MAGNIFIED_MAX = 4
+const READABLE_SCALE = 0.7
+const READABLE_SCALE_PRESENTED = 0.6
+const MAGNIFICATION_MAX = 4
 const LANES_MAX = 6
 /**
  * Zones get lanes only if the stage keeps at least this fraction of the scale it has without them.
  */
-const LANES_WORTH = 0.85
+const LANES_MIN_SCALE_RATIO = 0.85
 
 /** Computes the stage layout. The result is deterministic, and no two cards overlap. */
-export function layOut(input: StageInput): StageLayout {
-  const roomy = Math.min(input.width / COMFORT_WIDTH, input.height / COMFORT_HEIGHT)
-  const scaleMax = Math.min(SCALE_MAX, Math.max(1, roomy))
-  let plan = planFor(input, { card: COMPACT, magnified: 1, scaleMax })
-  if (plan.scale < (input.isPresented ? SCALE_WHOLE_PRESENTED : SCALE_WHOLE)) {
-    const magnified = Math.min(MAGNIFIED_MAX, Math.max(1, 0.5 / plan.scale))
-    plan = planFor(input, { card: ROOMY, magnified, scaleMax })
+export function layOutStage(input: StageInput): StageLayout {
+  const comfortScale = Math.min(input.width / COMFORT_WIDTH, input.height / COMFORT_HEIGHT)
+  const scaleMax = Math.min(SCALE_MAX, Math.max(1, comfortScale))
+  let plan = planFor(input, { card: COMPACT, magnification: 1, scaleMax })
+  if (plan.scale < (input.isPresented ? READABLE_SCALE_PRESENTED : READABLE_SCALE)) {
+    const magnification = Math.min(MAGNIFICATION_MAX, Math.max(1, 0.5 / plan.scale))
+    plan = planFor(input, { card: ROOMY, magnification, scaleMax })
   }
-  return place(input, plan)
+  return applyPlan(input, plan)
 }
 
 interface Settings {
   readonly card: CardSize
-  readonly magnified: number
+  readonly magnification: number
   readonly scaleMax: number
 }
 
@@ -173,10 +173,11 @@ interface LaneInput {
 function planFor(input: StageInput, settings: Settings): Plan {
   const plain = planWith(input, settings, [{ zone: '', workers: input.workers }])
   const zones = lanesOf(input)
-  const many = zones.length > 1 && zones.length <= LANES_MAX && input.workers.length > zones.length
-  if (!many) return plain
+  const canUseLanes =
+    zones.length > 1 && zones.length <= LANES_MAX && input.workers.length > zones.length
+  if (!canUseLanes) return plain
   const inLanes = planWith(input, settings, zones)
-  return inLanes.scale >= plain.scale * LANES_WORTH ? inLanes : plain
+  return inLanes.scale >= plain.scale * LANES_MIN_SCALE_RATIO ? inLanes : plain
 }
 
 function lanesOf({ workers, zones }: StageInput): readonly LaneInput[] {
@@ -193,19 +194,19 @@ function lanesOf({ workers, zones }: StageInput): readonly LaneInput[] {
 }
 
 function planWith(input: StageInput, settings: Settings, lanes: readonly LaneInput[]): Plan {
-  const { card, magnified: m, scaleMax } = settings
+  const { card, magnification: m, scaleMax } = settings
   const masters = Math.max(1, input.masters.length)
   const isHidden = input.hasCurtain && input.masters.length === 0
   const inLanes = lanes.length > 1
-  const most = Math.max(1, ...lanes.map((lane) => lane.workers.length))
+  const largestLane = Math.max(1, ...lanes.map((lane) => lane.workers.length))
   const masterHeight = (MASTER_HEAD + input.masterLines * LINE_HEIGHT + GAP) * m
-  return chooseShape(masters, most, (masterColumns, workers) => {
+  return chooseShape(masters, largestLane, (masterColumns, workers) => {
     const laneWidth = rowWidth(workers.columns, card.width) + (inLanes ? 2 * LANE_PADDING : 0)
     const width = Math.max(
       rowWidth(masterColumns, MASTER_WIDTH_MIN * m) + 2 * MARGIN,
       rowWidth(lanes.length, laneWidth) + 2 * MARGIN,
     )
-    const wide = Math.max(width, input.width / scaleMax)
+    const stageWidth = Math.max(width, input.width / scaleMax)
     const height =
       headHeight(m) +
       curtainHeight(input) * m +
@@ -216,7 +217,7 @@ function planWith(input: StageInput, settings: Settings, lanes: readonly LaneInp
       workers.rows * (card.height + GAP) +
       CHANNEL -
       GAP +
-      serviceRowHeight(input, wide, m)
+      serviceRowHeight(input, stageWidth, m)
     const scale = Math.min(scaleMax, input.width / width, input.height / height)
     return { ...settings, masterColumns, workers, lanes, scale }
   })
@@ -238,12 +239,12 @@ function waitingHeight({ isWaitingFolded }: StageInput): number {
   return isWaitingFolded ? WAITING_HEIGHT_FOLDED : WAITING_HEIGHT
 }
 
-function headHeight(magnified: number): number {
-  return MARGIN + (LINE_CARD + WIRE_ROW) * magnified
+function headHeight(magnification: number): number {
+  return MARGIN + (LINE_CARD + WIRE_ROW) * magnification
 }
 
-function place(input: StageInput, plan: Plan): StageLayout {
-  const { magnified: m, scale } = plan
+function applyPlan(input: StageInput, plan: Plan): StageLayout {
+  const { magnification: m, scale } = plan
   const width = input.width / scale
   const top = placeTopRow(input, { width, y: MARGIN, m })
   const machines = new Map(top.machines)
@@ -281,7 +282,7 @@ function place(input: StageInput, plan: Plan): StageLayout {
     width,
     height: channelTop + below,
     scale,
-    magnified: m,
+    magnification: m,
     machines,
     lanes,
     workloads: top.workloads,
@@ -300,12 +301,12 @@ function placeEtcd(
   { width, y, m }: RowGeometry,
   machines: Map<string, Rect>,
 ) {
-  const room = (width - 2 * MARGIN + GAP) / Math.max(1, etcd.length) - GAP
-  const wide = Math.min(ETCD_WIDTH_MAX * m, room)
-  const left = (width - rowWidth(etcd.length, wide)) / 2
+  const available = (width - 2 * MARGIN + GAP) / Math.max(1, etcd.length) - GAP
+  const cardWidth = Math.min(ETCD_WIDTH_MAX * m, available)
+  const left = (width - rowWidth(etcd.length, cardWidth)) / 2
   etcd.forEach((id, index) => {
-    const x = left + index * (wide + GAP)
-    machines.set(id, { x, y, width: wide, height: LINE_CARD * m })
+    const x = left + index * (cardWidth + GAP)
+    machines.set(id, { x, y, width: cardWidth, height: LINE_CARD * m })
   })
 }
 
@@ -318,13 +319,13 @@ function placeMasters(
   machines: Map<string, Rect>,
 ): number {
   const columns = plan.masterColumns
-  const most = CARD_WIDTH_MAX * plan.magnified
-  const wide = Math.min(most, (width - 2 * MARGIN + GAP) / columns - GAP)
-  const left = (width - rowWidth(columns, wide)) / 2
+  const maxWidth = CARD_WIDTH_MAX * plan.magnification
+  const cardWidth = Math.min(maxWidth, (width - 2 * MARGIN + GAP) / columns - GAP)
+  const left = (width - rowWidth(columns, cardWidth)) / 2
   ids.forEach((id, index) => {
     const row = Math.floor(index / columns)
-    const x = left + (index % columns) * (wide + GAP)
-    machines.set(id, { x, y: y + row * (height + GAP), width: wide, height })
+    const x = left + (index % columns) * (cardWidth + GAP)
+    machines.set(id, { x, y: y + row * (height + GAP), width: cardWidth, height })
   })
   return y + Math.ceil(ids.length / columns) * (height + GAP)
 }
@@ -338,29 +339,32 @@ function placeWorkers(
   const inLanes = plan.lanes.length > 1
   const padding = inLanes ? LANE_PADDING : 0
   const laneWidth = (area.width + GAP) / plan.lanes.length - GAP
-  const room = (laneWidth - 2 * padding + GAP) / columns - GAP
-  const wide = inLanes ? room : Math.min(CARD_WIDTH_MAX, room)
-  const inset = inLanes ? padding : (laneWidth - rowWidth(columns, wide)) / 2
+  const available = (laneWidth - 2 * padding + GAP) / columns - GAP
+  const cardWidth = inLanes ? available : Math.min(CARD_WIDTH_MAX, available)
+  const inset = inLanes ? padding : (laneWidth - rowWidth(columns, cardWidth)) / 2
   const top = area.y + (inLanes ? LANE_HEAD : 0)
-  const tall = area.y + area.height - padding - top
-  const height = Math.max(plan.card.height, Math.floor((tall + GAP) / Math.max(1, rows) - GAP))
+  const availableHeight = area.y + area.height - padding - top
+  const height = Math.max(
+    plan.card.height,
+    Math.floor((availableHeight + GAP) / Math.max(1, rows) - GAP),
+  )
   const lefts: number[] = []
   const lanes: Lane[] = []
   plan.lanes.forEach(({ zone, workers }, lane) => {
     const x = area.x + lane * (laneWidth + GAP)
     for (let column = 0; column < columns; column += 1)
-      lefts.push(x + inset + column * (wide + GAP))
+      lefts.push(x + inset + column * (cardWidth + GAP))
     workers.forEach((id, index) => {
-      const left = x + inset + (index % columns) * (wide + GAP)
+      const left = x + inset + (index % columns) * (cardWidth + GAP)
       const y = top + Math.floor(index / columns) * (height + GAP)
-      machines.set(id, { x: left, y, width: wide, height })
+      machines.set(id, { x: left, y, width: cardWidth, height })
     })
     const laneHeight = LANE_HEAD + rows * (height + GAP) - GAP + padding
     if (inLanes) lanes.push({ zone, rect: { x, y: area.y, width: laneWidth, height: laneHeight } })
   })
-  const some = plan.lanes.some((lane) => lane.workers.length > 0)
+  const hasWorkers = plan.lanes.some((lane) => lane.workers.length > 0)
   const bottoms = Array.from(
-    { length: some ? rows : 0 },
+    { length: hasWorkers ? rows : 0 },
     (_, row) => top + height + row * (height + GAP),
   )
   return { lanes, grid: { lefts, bottoms } }

@@ -15,21 +15,21 @@ interface TopRow {
   readonly provider?: Rect
 }
 
-const CLIENT = 104
+const CLIENT_WIDTH = 104
 /** The length of the wire from the client to the first load balancer. */
-const WIRE = 28
+const WIRE_LENGTH = 28
 /**
  * Widths of a load balancer card: with the API server count, the same in presenter mode, and with
  * the name only.
  */
-const BALANCER = 286
-const BALANCER_PRESENTED = 330
-const BALANCER_MIN = 142
+const BALANCER_WIDTH = 286
+const BALANCER_WIDTH_PRESENTED = 330
+const BALANCER_WIDTH_MIN = 142
 /** Widths of the provider's card: with resource counts, and with name and price only. */
-const PROVIDER = 286
-const PROVIDER_MIN = 140
+const PROVIDER_WIDTH = 286
+const PROVIDER_WIDTH_MIN = 140
 /** The width needed for two Deployment chips with typical names, plus the "+N" button. */
-const WORKLOADS = 252
+const WORKLOADS_WIDTH = 252
 
 /**
  * Lays out the top row: client, load balancers, Deployments and provider. The load balancers are
@@ -41,26 +41,34 @@ export function placeTopRow(input: Input, { width, y, m }: RowGeometry): TopRow 
   const machines = new Map<string, Rect>()
   const height = LINE_CARD * m
   clients.forEach((id, index) => {
-    machines.set(id, { x: MARGIN + index * (CLIENT * m + GAP), y, width: CLIENT * m, height })
+    machines.set(id, {
+      x: MARGIN + index * (CLIENT_WIDTH * m + GAP),
+      y,
+      width: CLIENT_WIDTH * m,
+      height,
+    })
   })
-  const first = MARGIN + rowWidth(Math.max(1, clients.length), CLIENT * m) + WIRE * m
+  const first = MARGIN + rowWidth(Math.max(1, clients.length), CLIENT_WIDTH * m) + WIRE_LENGTH * m
   const end = width - MARGIN
-  const needed = (WORKLOADS + (hasProvider ? PROVIDER_MIN + GAP : 0)) * m + 2 * GAP
+  const needed = (WORKLOADS_WIDTH + (hasProvider ? PROVIDER_WIDTH_MIN + GAP : 0)) * m + 2 * GAP
   const count = Math.max(1, balancers.length)
-  const wanted = (isPresented ? BALANCER_PRESENTED : BALANCER) * m
-  const least = Math.min(BALANCER_MIN * m, (end - first + GAP) / count - GAP)
-  const wide = Math.min(wanted, Math.max(least, (end - needed - first + GAP) / count - GAP))
-  const all = rowWidth(count, wide)
-  const left = Math.max(first, Math.min((width - all) / 2, end - needed - all))
+  const preferredWidth = (isPresented ? BALANCER_WIDTH_PRESENTED : BALANCER_WIDTH) * m
+  const minWidth = Math.min(BALANCER_WIDTH_MIN * m, (end - first + GAP) / count - GAP)
+  const cardWidth = Math.min(
+    preferredWidth,
+    Math.max(minWidth, (end - needed - first + GAP) / count - GAP),
+  )
+  const totalWidth = rowWidth(count, cardWidth)
+  const left = Math.max(first, Math.min((width - totalWidth) / 2, end - needed - totalWidth))
   balancers.forEach((id, index) => {
-    machines.set(id, { x: left + index * (wide + GAP), y, width: wide, height })
+    machines.set(id, { x: left + index * (cardWidth + GAP), y, width: cardWidth, height })
   })
-  const x = Math.min(end, balancers.length > 0 ? left + all + 2 * GAP : width / 2)
-  const room = { x, y, width: end - x, height }
-  if (!hasProvider) return { machines, workloads: room }
-  const size = room.width / 2 > PROVIDER * m ? PROVIDER : PROVIDER_MIN
-  const own = Math.min(room.width, size * m)
-  const provider = { ...room, x: end - own, width: own }
-  const rest = Math.max(0, room.width - own - GAP * m)
-  return { machines, provider, workloads: { ...room, width: rest } }
+  const x = Math.min(end, balancers.length > 0 ? left + totalWidth + 2 * GAP : width / 2)
+  const remaining = { x, y, width: end - x, height }
+  if (!hasProvider) return { machines, workloads: remaining }
+  const size = remaining.width / 2 > PROVIDER_WIDTH * m ? PROVIDER_WIDTH : PROVIDER_WIDTH_MIN
+  const providerWidth = Math.min(remaining.width, size * m)
+  const provider = { ...remaining, x: end - providerWidth, width: providerWidth }
+  const workloadsWidth = Math.max(0, remaining.width - providerWidth - GAP * m)
+  return { machines, provider, workloads: { ...remaining, width: workloadsWidth } }
 }

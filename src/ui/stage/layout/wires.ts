@@ -45,8 +45,8 @@ function towards(corner: Point, other: Point): Point {
   const dx = other.x - corner.x
   const dy = other.y - corner.y
   const length = Math.hypot(dx, dy)
-  const part = Math.min(RADIUS, length / 2) / (length || 1)
-  return { x: corner.x + dx * part, y: corner.y + dy * part }
+  const fraction = Math.min(RADIUS, length / 2) / (length || 1)
+  return { x: corner.x + dx * fraction, y: corner.y + dy * fraction }
 }
 
 /**
@@ -60,28 +60,28 @@ export function endpointWire(
   service: Rect,
   lane: number,
 ): readonly Point[] {
-  const lanes = lane % LANES
-  const shift = (lanes - (LANES - 1) / 2) * 2
+  const laneIndex = lane % LANES
+  const shift = (laneIndex - (LANES - 1) / 2) * 2
   const gap = pod.x - CELL_GAP / 2 + shift
-  const level = layout.channelTop + 9 + lanes * 6
+  const level = layout.channelTop + 9 + laneIndex * 6
   const port = { x: service.x + service.width / 2, y: service.y }
   const start = { x: pod.x, y: pod.y + pod.height / 2 }
-  const past = pastRows(layout.workerGrid, pod)
-  const way = past
+  const bypass = bypassPoint(layout.workerGrid, pod)
+  const waypoints = bypass
     ? [
-        { x: gap, y: past.y + shift },
-        { x: past.x + shift, y: past.y + shift },
-        { x: past.x + shift, y: level },
+        { x: gap, y: bypass.y + shift },
+        { x: bypass.x + shift, y: bypass.y + shift },
+        { x: bypass.x + shift, y: level },
       ]
     : [{ x: gap, y: level }]
-  return [start, { x: gap, y: start.y }, ...way, { x: port.x, y: level }, port]
+  return [start, { x: gap, y: start.y }, ...waypoints, { x: port.x, y: level }, port]
 }
 
 /**
  * Returns the waypoint for bypassing lower worker rows: below the pod's card and left of its
  * column. Undefined if no worker row is below.
  */
-function pastRows({ lefts, bottoms }: WorkerGrid, pod: Rect): Point | undefined {
+function bypassPoint({ lefts, bottoms }: WorkerGrid, pod: Rect): Point | undefined {
   const row = bottoms.findIndex((bottom) => pod.y < bottom)
   if (row < 0 || row === bottoms.length - 1) return undefined
   const left = lefts.findLast((x) => x <= pod.x) ?? 0
@@ -98,20 +98,20 @@ export function bundleWire(
   service: Rect,
   lane: number,
 ): readonly Point[] {
-  const lanes = lane % LANES
-  const shift = (lanes - (LANES - 1) / 2) * 2
-  const level = layout.channelTop + 9 + lanes * 6
+  const laneIndex = lane % LANES
+  const shift = (laneIndex - (LANES - 1) / 2) * 2
+  const level = layout.channelTop + 9 + laneIndex * 6
   const port = { x: service.x + service.width / 2, y: service.y }
-  const start = { x: card.x + CARD_PADDING + lanes * 5, y: card.y + card.height }
-  const past = pastRows(layout.workerGrid, card)
-  const way = past
+  const start = { x: card.x + CARD_PADDING + laneIndex * 5, y: card.y + card.height }
+  const bypass = bypassPoint(layout.workerGrid, card)
+  const waypoints = bypass
     ? [
-        { x: start.x, y: past.y + shift },
-        { x: past.x + shift, y: past.y + shift },
-        { x: past.x + shift, y: level },
+        { x: start.x, y: bypass.y + shift },
+        { x: bypass.x + shift, y: bypass.y + shift },
+        { x: bypass.x + shift, y: level },
       ]
     : [{ x: start.x, y: level }]
-  return [start, ...way, { x: port.x, y: level }, port]
+  return [start, ...waypoints, { x: port.x, y: level }, port]
 }
 
 /**
@@ -143,19 +143,23 @@ export function downWire(from: Rect, to: Rect, row = WIRE_ROW): readonly Point[]
  * masters start below the card that represents them.
  */
 export function entranceWire(
-  { curtain, magnified }: StageLayout,
+  { curtain, magnification }: StageLayout,
   balancer: Rect,
   other: Rect,
 ): readonly Point[] {
   if (Math.abs(balancer.y - other.y) < 2) return acrossWire(other, balancer)
-  if (!curtain) return downWire(balancer, other, WIRE_ROW * magnified)
+  if (!curtain) return downWire(balancer, other, WIRE_ROW * magnification)
   const below = { ...curtain, x: balancer.x, width: balancer.width }
-  return downWire(below, other, GAP * magnified)
+  return downWire(below, other, GAP * magnification)
 }
 
 /** Routes a wire from a master to a dedicated etcd machine, through the gap between their rows. */
-export function etcdWire({ magnified }: StageLayout, master: Rect, member: Rect): readonly Point[] {
-  const gap = GAP + ETCD_WIRES * magnified
+export function etcdWire(
+  { magnification }: StageLayout,
+  master: Rect,
+  member: Rect,
+): readonly Point[] {
+  const gap = GAP + ETCD_WIRES * magnification
   const isNext = member.y - master.y - master.height <= gap + 1
   return downWire(master, member, isNext ? gap : GAP)
 }

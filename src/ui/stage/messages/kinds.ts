@@ -1,10 +1,10 @@
 import type { MessageKind } from '../../../lab/inspection'
 import type { Palette } from '../../base/theme/palette'
 
-export interface KindLook {
+export interface MessageKindStyle {
   readonly kind: MessageKind
-  readonly word: string
-  readonly meaning: string
+  readonly label: string
+  readonly description: string
   readonly color: keyof Palette
   /**
    * The polygon of the message's marker, centered on 0,0 with a radius of about 1. Empty for a
@@ -19,18 +19,18 @@ export interface KindLook {
  * second; a triangle points in its direction of travel. There is no kind for an API server's
  * requests to the etcd on its own machine, which never leave that machine.
  */
-export const KIND_LOOKS: readonly KindLook[] = [
+export const MESSAGE_KIND_STYLES: readonly MessageKindStyle[] = [
   {
     kind: 'raft',
-    word: 'Raft',
-    meaning: 'Consensus among etcd members',
+    label: 'Raft',
+    description: 'Consensus among etcd members',
     color: 'amber',
     shape: [],
   },
   {
     kind: 'api',
-    word: 'API',
-    meaning: 'API requests and responses',
+    label: 'API',
+    description: 'API requests and responses',
     color: 'accent',
     shape: [
       [1.2, 0],
@@ -40,16 +40,16 @@ export const KIND_LOOKS: readonly KindLook[] = [
   },
   {
     kind: 'watch',
-    word: 'watch',
-    meaning: 'Updates from an API server to its watchers',
+    label: 'watch',
+    description: 'Updates from an API server to its watchers',
     color: 'blue',
     shape: [],
     hollow: true,
   },
   {
     kind: 'probe',
-    word: 'probe',
-    meaning: 'Health checks',
+    label: 'probe',
+    description: 'Health checks',
     color: 'grey',
     shape: [
       [0, -1.1],
@@ -61,8 +61,8 @@ export const KIND_LOOKS: readonly KindLook[] = [
   },
   {
     kind: 'traffic',
-    word: 'traffic',
-    meaning: 'Requests to pods',
+    label: 'traffic',
+    description: 'Requests to pods',
     color: 'green',
     shape: [
       [0, -1.1],
@@ -73,16 +73,16 @@ export const KIND_LOOKS: readonly KindLook[] = [
   },
   {
     kind: 'other',
-    word: 'other',
-    meaning: 'Everything else',
+    label: 'other',
+    description: 'Everything else',
     color: 'muted',
     shape: [],
     hollow: true,
   },
 ]
 
-const byKind = new Map(KIND_LOOKS.map((look) => [look.kind, look]))
+const byKind = new Map(MESSAGE_KIND_STYLES.map((look) => [look.kind, look]))
 
-export function lookOf(kind: MessageKind): KindLook {
-  return byKind.get(kind) ?? KIND_LOOKS.at(-1)!
+export function messageKindStyle(kind: MessageKind): MessageKindStyle {
+  return byKind.get(kind) ?? MESSAGE_KIND_STYLES.at(-1)!
 }

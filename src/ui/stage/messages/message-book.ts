@@ -3,13 +3,13 @@ import type { WireMessage } from '../../../lab/inspection'
 /** A message that is being animated. `progress` is the fraction of its path that it has covered. */
 export interface DrawnMessage {
   readonly message: WireMessage
-  part: number
+  progress: number
   /** Milliseconds since a lost message reached the point where it is shown as dropped. */
   lostMs: number
 }
 
 /** The minimum duration of a message's animation, however low its simulated latency is. */
-const CROSSING_MS = 700
+const MIN_TRAVEL_MS = 700
 /** The maximum number of messages animated at once. More would be unreadable. */
 const MESSAGES_MAX = 160
 /** A lost message stops at this fraction of its path, where a cross is shown for CROSS_MS. */
@@ -25,7 +25,7 @@ const STALE_MICROS = 400_000
  * Tracks the messages that are being animated. An animation may lag behind virtual time, but never
  * runs ahead of it.
  */
-export class MessageBook {
+export class InFlightMessages {
   #messages: DrawnMessage[] = []
 
   get messages(): readonly DrawnMessage[] {
@@ -36,7 +36,7 @@ export class MessageBook {
     for (const message of messages) {
       if (message.from === message.to || message.arrivesAt < now - STALE_MICROS) continue
       if (this.#messages.length >= MESSAGES_MAX) return
-      this.#messages.push({ message, part: 0, lostMs: 0 })
+      this.#messages.push({ message, progress: 0, lostMs: 0 })
     }
   }
 
@@ -44,15 +44,17 @@ export class MessageBook {
    * Advances all animations by `elapsedMs` of wall time. With `reducedMotion`, each message jumps
    * to its position in virtual time instead.
    */
-  advance(now: number, elapsedMs: number, still: boolean): void {
+  advance(now: number, elapsedMs: number, reducedMotion: boolean): void {
     for (const drawn of this.#messages) {
       const { sentAt, arrivesAt, lost } = drawn.message
-      const real = (now - sentAt) / Math.max(1, arrivesAt - sentAt)
-      const eased = drawn.part + elapsedMs / CROSSING_MS
-      const most = lost ? LOST_AT : 1.01
-      drawn.part = Math.max(0, Math.min(most, real, still ? most : eased))
-      if (lost && drawn.part >= LOST_AT) drawn.lostMs += elapsedMs
+      const actual = (now - sentAt) / Math.max(1, arrivesAt - sentAt)
+      const eased = drawn.progress + elapsedMs / MIN_TRAVEL_MS
+      const limit = lost ? LOST_AT : 1.01
+      drawn.progress = Math.max(0, Math.min(limit, actual, reducedMotion ? limit : eased))
+      if (lost && drawn.progress >= LOST_AT) drawn.lostMs += elapsedMs
     }
-    this.#messages = this.#messages.filter(({ part, lostMs }) => part < 1 && lostMs < CROSS_MS)
+    this.#messages = this.#messages.filter(
+      ({ progress, lostMs }) => progress < 1 && lostMs < CROSS_MS,
+    )
   }
 }

@@ -2,12 +2,12 @@ import type { ReactFlowState } from '@xyflow/react'
 import type { MessageKind, WireMessage } from '../../../lab/inspection'
 import type { Palette } from '../../base/theme/palette'
 import type { Places } from '../stage-context'
-import { MessageBook } from './message-book'
+import { InFlightMessages } from './message-book'
 import { messagePath, pointAt } from './message-path'
-import { type Placed, paintMessages } from './paint-messages'
+import { paintMessages, type RoutedMessage } from './paint-messages'
 
 /** The distance in pixels within which the pointer counts as hovering over a message. */
-const REACH = 14
+const HIT_RADIUS = 14
 /**
  * The longest time step of one frame, in milliseconds, so that messages don't jump after a stall.
  */
@@ -19,13 +19,13 @@ interface Point {
 }
 
 /** The inputs for drawing messages. Each may change during an animation. */
-interface DrawingLook {
+interface MessageRenderOptions {
   readonly palette: Palette
   readonly places: Pick<Places, 'model' | 'layout'>
   readonly hidden: ReadonlySet<MessageKind>
 }
 
-interface DrawingParts {
+interface MessageRendererDeps {
   readonly canvas: HTMLCanvasElement
   /** Returns the stage's current pan, zoom and size. */
   view(): Pick<ReactFlowState, 'transform' | 'width' | 'height'>
@@ -38,32 +38,32 @@ interface DrawingParts {
  * Draws messages on a canvas above the stage. The animation loop runs only while a message is in
  * flight.
  */
-export class MessageDrawing {
-  readonly #parts: DrawingParts
-  readonly #book = new MessageBook()
-  readonly #still = matchMedia('(prefers-reduced-motion: reduce)')
-  #look: DrawingLook | undefined
-  #placed: readonly Placed[] = []
+export class MessageRenderer {
+  readonly #deps: MessageRendererDeps
+  readonly #inFlight = new InFlightMessages()
+  readonly #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
+  #options: MessageRenderOptions | undefined
+  #routed: readonly RoutedMessage[] = []
   #drawnAt = 0
   #frame = 0
 
-  constructor(parts: DrawingParts) {
-    this.#parts = parts
+  constructor(deps: MessageRendererDeps) {
+    this.#deps = deps
   }
 
-  set look(look: DrawingLook) {
-    this.#look = look
-    this.#wake()
+  set options(options: MessageRenderOptions) {
+    this.#options = options
+    this.#scheduleFrame()
   }
 
   add(messages: readonly WireMessage[]): void {
-    this.#book.add(messages, this.#parts.now())
-    this.#wake()
+    this.#inFlight.add(messages, this.#deps.now())
+    this.#scheduleFrame()
   }
 
   /** Redraws the messages after the stage was panned, zoomed or resized. */
-  move(): void {
-    if (this.#book.messages.length > 0) this.#wake()
+  onViewportChange(): void {
+    if (this.#inFlight.messages.length > 0) this.#scheduleFrame()
   }
 
   /**
@@ -71,10 +71,10 @@ export class MessageDrawing {
    * Undefined if none is there.
    */
   messageAt({ x, y }: Point): WireMessage | undefined {
-    const [left, top, zoom] = this.#parts.view().transform
-    return this.#placed.find(({ drawn, path }) => {
-      const point = pointAt(path, drawn.part)
-      return Math.hypot(point.x * zoom + left - x, point.y * zoom + top - y) <= REACH
+    const [left, top, zoom] = this.#deps.view().transform
+    return this.#routed.find(({ drawn, path }) => {
+      const point = pointAt(path, drawn.progress)
+      return Math.hypot(point.x * zoom + left - x, point.y * zoom + top - y) <= HIT_RADIUS
     })?.drawn.message
   }
 
@@ -82,7 +82,7 @@ export class MessageDrawing {
     cancelAnimationFrame(this.#frame)
   }
 
-  #wake(): void {
+  #scheduleFrame(): void {
     if (this.#frame !== 0) return
     this.#drawnAt = performance.now()
     this.#frame = requestAnimationFrame(this.#draw)
@@ -90,28 +90,28 @@ export class MessageDrawing {
 
   readonly #draw = (at: number): void => {
     this.#frame = 0
-    const look = this.#look
-    const { canvas, now, onDrawn } = this.#parts
+    const options = this.#options
+    const { canvas, now, onDrawn } = this.#deps
     const ctx = canvas.getContext('2d')
-    if (!look || !ctx) return
+    if (!options || !ctx) return
     const elapsed = Math.min(STEP_MAX_MS, Math.max(0, at - this.#drawnAt))
-    this.#book.advance(now(), elapsed, this.#still.matches)
+    this.#inFlight.advance(now(), elapsed, this.#reducedMotion.matches)
     this.#drawnAt = at
-    const { transform, width, height } = this.#parts.view()
+    const { transform, width, height } = this.#deps.view()
     const [x, y, zoom] = transform
     const ratio = resize(canvas, width, height)
     ctx.setTransform(ratio, 0, 0, ratio, 0, 0)
-    const { model, layout } = look.places
-    this.#placed = this.#book.messages
-      .filter(({ message }) => !look.hidden.has(message.kind))
+    const { model, layout } = options.places
+    this.#routed = this.#inFlight.messages
+      .filter(({ message }) => !options.hidden.has(message.kind))
       .map((drawn) => {
         const { from, to } = drawn.message
         return { drawn, path: messagePath(model, layout, [from, to]) }
       })
     const view = { x, y, zoom, width, height }
-    paintMessages(ctx, look.palette, { view, placed: this.#placed })
-    onDrawn(this.#placed.length)
-    if (this.#book.messages.length > 0) this.#frame = requestAnimationFrame(this.#draw)
+    paintMessages(ctx, options.palette, { view, routed: this.#routed })
+    onDrawn(this.#routed.length)
+    if (this.#inFlight.messages.length > 0) this.#frame = requestAnimationFrame(this.#draw)
   }
 }
 
@@ -120,11 +120,11 @@ export class MessageDrawing {
  */
 function resize(canvas: HTMLCanvasElement, width: number, height: number): number {
   const ratio = Math.min(2, devicePixelRatio || 1)
-  const wide = Math.max(1, Math.round(width * ratio))
-  const high = Math.max(1, Math.round(height * ratio))
-  if (canvas.width !== wide || canvas.height !== high) {
-    canvas.width = wide
-    canvas.height = high
+  const pixelWidth = Math.max(1, Math.round(width * ratio))
+  const pixelHeight = Math.max(1, Math.round(height * ratio))
+  if (canvas.width !== pixelWidth || canvas.height !== pixelHeight) {
+    canvas.width = pixelWidth
+    canvas.height = pixelHeight
   }
-  return wide / width
+  return pixelWidth / width
 }

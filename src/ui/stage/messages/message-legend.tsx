@@ -1,5 +1,5 @@
 import type { MessageKind } from '../../../lab/inspection'
-import { KIND_LOOKS, type KindLook } from './kinds'
+import { MESSAGE_KIND_STYLES, type MessageKindStyle } from './kinds'
 
 interface Props {
   readonly hidden: ReadonlySet<MessageKind>
@@ -22,18 +22,18 @@ export function MessageLegend({ hidden, onToggle, latest }: Props) {
         >
           Between machines
         </b>
-        {KIND_LOOKS.map((look) => (
+        {MESSAGE_KIND_STYLES.map((kindStyle) => (
           <button
-            key={look.kind}
+            key={kindStyle.kind}
             type="button"
             className="message-kind"
-            aria-pressed={!hidden.has(look.kind)}
-            title={`${look.meaning}. Click to ${hidden.has(look.kind) ? 'show' : 'hide'}.`}
-            data-kind={look.kind}
-            onClick={() => onToggle(look.kind)}
+            aria-pressed={!hidden.has(kindStyle.kind)}
+            title={`${kindStyle.description}. Click to ${hidden.has(kindStyle.kind) ? 'show' : 'hide'}.`}
+            data-kind={kindStyle.kind}
+            onClick={() => onToggle(kindStyle.kind)}
           >
-            <KindSign look={look} />
-            {look.word}
+            <KindMarker kindStyle={kindStyle} />
+            {kindStyle.label}
           </button>
         ))}
       </div>
@@ -51,15 +51,15 @@ export function MessageLegend({ hidden, onToggle, latest }: Props) {
   )
 }
 
-function KindSign({ look }: { readonly look: KindLook }) {
-  const color = `var(--${look.color})`
-  const paint = { fill: look.hollow ? 'none' : color, stroke: color, strokeWidth: 0.35 }
+function KindMarker({ kindStyle }: { readonly kindStyle: MessageKindStyle }) {
+  const color = `var(--${kindStyle.color})`
+  const paint = { fill: kindStyle.hollow ? 'none' : color, stroke: color, strokeWidth: 0.35 }
   return (
     <svg width={13} height={13} viewBox="-1.5 -1.5 3 3" aria-hidden>
-      {look.shape.length === 0 ? (
+      {kindStyle.shape.length === 0 ? (
         <circle r="1" {...paint} />
       ) : (
-        <polygon points={look.shape.map((point) => point.join(',')).join(' ')} {...paint} />
+        <polygon points={kindStyle.shape.map((point) => point.join(',')).join(' ')} {...paint} />
       )}
     </svg>
   )

@@ -15,7 +15,7 @@ export interface MessagePath {
   readonly onWire?: boolean
 }
 
-const BOW = 46
+const CURVE_OFFSET = 46
 
 /**
  * Routes a message along an existing wire if there is one. Messages between masters use the gap
@@ -37,10 +37,10 @@ export function messagePath(
   const [start, end] = ports(a, b)
   const sameRow = Math.abs(a.y - b.y) < 2
   const middle = { x: (start.x + end.x) / 2, y: (start.y + end.y) / 2 }
-  const bow = sameRow
-    ? { x: middle.x, y: middle.y + BOW }
-    : { x: middle.x + (a.y < b.y ? BOW : -BOW) / 2, y: middle.y }
-  return { points: [start, bow, end], curved: true }
+  const control = sameRow
+    ? { x: middle.x, y: middle.y + CURVE_OFFSET }
+    : { x: middle.x + (a.y < b.y ? CURVE_OFFSET : -CURVE_OFFSET) / 2, y: middle.y }
+  return { points: [start, control, end], curved: true }
 }
 
 /**
@@ -115,8 +115,11 @@ function etcdPath(
 /**
  * Returns the point at `progress` (0 to 1) along a path, and the path's direction there in radians.
  */
-export function pointAt({ points, curved }: MessagePath, part: number): Point & { angle: number } {
-  const t = Math.min(1, Math.max(0, part))
+export function pointAt(
+  { points, curved }: MessagePath,
+  progress: number,
+): Point & { angle: number } {
+  const t = Math.min(1, Math.max(0, progress))
   if (curved) {
     const [a, b, c] = points as readonly [Point, Point, Point]
     const u = 1 - t

@@ -9,7 +9,7 @@ import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { usePlaces } from '../stage-context'
-import { MessageDrawing } from './message-drawing'
+import { MessageRenderer } from './message-drawing'
 import { MessageLegend } from './message-legend'
 import { useSlowMode } from './slow-mode'
 import { virtualClock } from './virtual-clock'
@@ -40,15 +40,15 @@ export function Messages() {
   const slow = useIsSlow()
   const { lab } = useSession()
   const source = useMemo(() => derive([lab], () => lab.get()?.speed !== 0), [lab])
-  const runs = useValue(source)
+  const isRunning = useValue(source)
   useEffect(() => {
     if (!slow) useSlowMode.setState({ on: false })
-    else if (runs) useSlowMode.setState({ on: true })
-  }, [slow, runs])
+    else if (isRunning) useSlowMode.setState({ on: true })
+  }, [slow, isRunning])
   return slow ? <SlowMessages /> : null
 }
 
-const LATEST = 5
+const LATEST_COUNT = 5
 
 function SlowMessages() {
   const frame = useRef<HTMLDivElement>(null)
@@ -56,13 +56,13 @@ function SlowMessages() {
   const [hidden, setHidden] = useState<ReadonlySet<MessageKind>>(new Set())
   const [latest, setLatest] = useState<readonly WireMessage[]>([])
   const legend = useSlowMode((state) => state.on)
-  const tip = useFlying({ frame, canvas, hidden, setLatest })
+  const tooltip = useMessageAnimation({ frame, canvas, hidden, setLatest })
   return (
     <div ref={frame} className="message-layer" data-testid="moving-messages">
       <canvas ref={canvas} aria-hidden />
-      {tip && (
-        <div className="overview-tip" style={{ left: tip.x, top: tip.y }} aria-hidden>
-          {sentenceOf(tip.message)}
+      {tooltip && (
+        <div className="overview-tip" style={{ left: tooltip.x, top: tooltip.y }} aria-hidden>
+          {describeMessage(tooltip.message)}
         </div>
       )}
       {legend && (
@@ -75,27 +75,27 @@ function SlowMessages() {
               return next
             })
           }
-          latest={latest.map(sentenceOf)}
+          latest={latest.map(describeMessage)}
         />
       )}
     </div>
   )
 }
 
-function sentenceOf({ label, from, to, sentAt, arrivesAt, lost }: WireMessage): string {
-  const takes = `${Math.round((arrivesAt - sentAt) / 10) / 100} ms`
-  const end = lost ? 'lost on the way' : `takes ${takes}`
+function describeMessage({ label, from, to, sentAt, arrivesAt, lost }: WireMessage): string {
+  const latency = `${Math.round((arrivesAt - sentAt) / 10) / 100} ms`
+  const end = lost ? 'lost on the way' : `takes ${latency}`
   return `${label}: ${from} → ${to}, sent ${clockText(sentAt, 3)}, ${end}`
 }
 
-interface Flying {
+interface MessageAnimationOptions {
   readonly frame: RefObject<HTMLDivElement | null>
   readonly canvas: RefObject<HTMLCanvasElement | null>
   readonly hidden: ReadonlySet<MessageKind>
   setLatest(messages: readonly WireMessage[]): void
 }
 
-interface Tip {
+interface Tooltip {
   readonly x: number
   readonly y: number
   readonly message: WireMessage
@@ -104,16 +104,21 @@ interface Tip {
 /**
  * Runs the message animation, and returns the tooltip for the message under the pointer, if any.
  */
-function useFlying({ frame, canvas, hidden, setLatest }: Flying): Tip | undefined {
+function useMessageAnimation({
+  frame,
+  canvas,
+  hidden,
+  setLatest,
+}: MessageAnimationOptions): Tooltip | undefined {
   const session = useSession()
   const store = useStoreApi()
   const palette = usePalette()
   const places = usePlaces()
-  const drawing = useRef<MessageDrawing>(undefined)
-  const [tip, setTip] = useState<Tip>()
+  const rendererRef = useRef<MessageRenderer>(undefined)
+  const [tooltip, setTooltip] = useState<Tooltip>()
   useEffect(() => {
     const host = frame.current!
-    const own = new MessageDrawing({
+    const renderer = new MessageRenderer({
       canvas: canvas.current!,
       view: store.getState,
       now: virtualClock(session),
@@ -121,33 +126,33 @@ function useFlying({ frame, canvas, hidden, setLatest }: Flying): Tip | undefine
         host.dataset.count = String(count)
       },
     })
-    drawing.current = own
-    let told: WireMessage[] = []
+    rendererRef.current = renderer
+    let recent: WireMessage[] = []
     const unsubscribe = session.engine.lab.subscribeMessages((messages) => {
-      own.add(messages)
-      told = [...told, ...messages].slice(-LATEST)
-      setLatest(told)
+      renderer.add(messages)
+      recent = [...recent, ...messages].slice(-LATEST_COUNT)
+      setLatest(recent)
       useSlowMode.setState({ on: true })
       host.dataset.seen = String(Number(host.dataset.seen ?? 0) + messages.length)
     })
-    const unfollow = store.subscribe(() => own.move())
+    const unsubscribeViewport = store.subscribe(() => renderer.onViewportChange())
     const onMove = (event: MouseEvent) => {
       const box = host.getBoundingClientRect()
       const at = { x: event.clientX - box.left, y: event.clientY - box.top }
-      const message = own.messageAt(at)
-      setTip(message && { ...at, message })
+      const message = renderer.messageAt(at)
+      setTooltip(message && { ...at, message })
     }
     const stage = host.closest<HTMLElement>('.stage')
     stage?.addEventListener('mousemove', onMove)
     return () => {
       unsubscribe()
-      unfollow()
+      unsubscribeViewport()
       stage?.removeEventListener('mousemove', onMove)
-      own.stop()
+      renderer.stop()
     }
   }, [session, store, frame, canvas, setLatest])
   useEffect(() => {
-    if (drawing.current) drawing.current.look = { palette, places, hidden }
+    if (rendererRef.current) rendererRef.current.options = { palette, places, hidden }
   })
-  return tip
+  return tooltip
 }

@@ -1,14 +1,14 @@
 import type { Palette } from '../../base/theme/palette'
 import type { View } from '../overview/paint-overview'
-import { lookOf } from './kinds'
+import { messageKindStyle } from './kinds'
 import type { DrawnMessage } from './message-book'
 import { type MessagePath, pointAt } from './message-path'
 
 const RADIUS = 5.5
-const WAY_ALPHA = 0.3
+const PATH_ALPHA = 0.3
 
 /** An animated message together with its path. */
-export interface Placed {
+export interface RoutedMessage {
   readonly drawn: DrawnMessage
   readonly path: MessagePath
 }
@@ -17,76 +17,76 @@ export interface Placed {
 export function paintMessages(
   ctx: CanvasRenderingContext2D,
   palette: Palette,
-  { view, placed }: { readonly view: View; readonly placed: readonly Placed[] },
+  { view, routed }: { readonly view: View; readonly routed: readonly RoutedMessage[] },
 ): void {
   ctx.clearRect(0, 0, view.width, view.height)
-  const ways = new Set<string>()
-  for (const { drawn, path } of placed) {
+  const paintedPaths = new Set<string>()
+  for (const { drawn, path } of routed) {
     const { from, to, kind } = drawn.message
-    const way = [from, to].sort().join(' ') + kind
-    if (path.onWire || ways.has(way)) continue
-    ways.add(way)
-    paintWay(ctx, view, path, palette[lookOf(kind).color])
+    const pathKey = [from, to].sort().join(' ') + kind
+    if (path.onWire || paintedPaths.has(pathKey)) continue
+    paintedPaths.add(pathKey)
+    paintPath(ctx, view, path, palette[messageKindStyle(kind).color])
   }
-  for (const { drawn, path } of placed) {
-    const { message, part, lostMs } = drawn
-    const at = pointAt(path, part)
+  for (const { drawn, path } of routed) {
+    const { message, progress, lostMs } = drawn
+    const at = pointAt(path, progress)
     const x = at.x * view.zoom + view.x
     const y = at.y * view.zoom + view.y
     if (lostMs > 0) paintCross(ctx, palette, x, y)
-    else paintSign(ctx, palette, { kind: message.kind, x, y, angle: at.angle })
+    else paintMarker(ctx, palette, { kind: message.kind, x, y, angle: at.angle })
   }
 }
 
-function paintWay(
+function paintPath(
   ctx: CanvasRenderingContext2D,
   { x, y, zoom }: View,
   { points, curved }: MessagePath,
   color: string,
 ): void {
-  const seen = points.map((point) => ({ x: point.x * zoom + x, y: point.y * zoom + y }))
-  ctx.globalAlpha = WAY_ALPHA
+  const screenPoints = points.map((point) => ({ x: point.x * zoom + x, y: point.y * zoom + y }))
+  ctx.globalAlpha = PATH_ALPHA
   ctx.strokeStyle = color
   ctx.lineWidth = 1.5
   ctx.beginPath()
-  const [a, b, c] = seen
+  const [a, b, c] = screenPoints
   if (curved && a && b && c) {
     ctx.moveTo(a.x, a.y)
     ctx.quadraticCurveTo(b.x, b.y, c.x, c.y)
-  } else for (const point of seen) ctx.lineTo(point.x, point.y)
+  } else for (const point of screenPoints) ctx.lineTo(point.x, point.y)
   ctx.stroke()
   ctx.globalAlpha = 1
 }
 
-interface Sign {
+interface Marker {
   readonly kind: DrawnMessage['message']['kind']
   readonly x: number
   readonly y: number
   readonly angle: number
 }
 
-function paintSign(
+function paintMarker(
   ctx: CanvasRenderingContext2D,
   palette: Palette,
-  { kind, x, y, angle }: Sign,
+  { kind, x, y, angle }: Marker,
 ): void {
-  const look = lookOf(kind)
-  const turn = kind === 'api' ? angle : 0
+  const style = messageKindStyle(kind)
+  const rotation = kind === 'api' ? angle : 0
   ctx.beginPath()
-  if (look.shape.length === 0) ctx.arc(x, y, RADIUS, 0, Math.PI * 2)
-  for (const [dx, dy] of look.shape) {
-    const px = (dx * Math.cos(turn) - dy * Math.sin(turn)) * RADIUS
-    const py = (dx * Math.sin(turn) + dy * Math.cos(turn)) * RADIUS
+  if (style.shape.length === 0) ctx.arc(x, y, RADIUS, 0, Math.PI * 2)
+  for (const [dx, dy] of style.shape) {
+    const px = (dx * Math.cos(rotation) - dy * Math.sin(rotation)) * RADIUS
+    const py = (dx * Math.sin(rotation) + dy * Math.cos(rotation)) * RADIUS
     ctx.lineTo(x + px, y + py)
   }
   ctx.closePath()
   ctx.lineWidth = 5
   ctx.strokeStyle = palette.surface
   ctx.stroke()
-  ctx.fillStyle = look.hollow ? palette.surface : palette[look.color]
+  ctx.fillStyle = style.hollow ? palette.surface : palette[style.color]
   ctx.fill()
   ctx.lineWidth = 2
-  ctx.strokeStyle = palette[look.color]
+  ctx.strokeStyle = palette[style.color]
   ctx.stroke()
 }
 

@@ -11,16 +11,16 @@ const AHEAD_MAX_MS = 250
  * the engine's last update.
  */
 export function virtualClock({ lab }: Session): () => number {
-  let told = -1
-  let toldAt = 0
+  let lastTime = -1
+  let lastUpdateAt = 0
   return () => {
     const state = lab.get()
     if (!state) return 0
-    if (state.time !== told) {
-      told = state.time
-      toldAt = performance.now()
+    if (state.time !== lastTime) {
+      lastTime = state.time
+      lastUpdateAt = performance.now()
     }
     const speed = typeof state.speed === 'number' ? state.speed : 0
-    return told + Math.min(AHEAD_MAX_MS, performance.now() - toldAt) * 1000 * speed
+    return lastTime + Math.min(AHEAD_MAX_MS, performance.now() - lastUpdateAt) * 1000 * speed
   }
 }

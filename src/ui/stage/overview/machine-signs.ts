@@ -5,7 +5,7 @@ import { type Derived, derive } from '../../session/derive'
 import type { Session } from '../../session/session'
 
 /** The state of a machine that the overview displays. */
-export interface MachineSign {
+export interface MachineSummary {
   readonly id: string
   readonly role: MachineState['role']
   readonly view: MachineView
@@ -23,38 +23,41 @@ const COMPONENTS = ['kube-apiserver', 'etcd', 'kube-controller-manager', 'kube-s
 const WITHOUT_ETCD = COMPONENTS.filter((name) => name !== 'etcd')
 
 /** Derives the summary of every machine. An unchanged machine keeps the same summary object. */
-export function machineSigns({ lab, cluster }: Session): Derived<ReadonlyMap<string, MachineSign>> {
-  interface Kept {
+export function machineSummaries({
+  lab,
+  cluster,
+}: Session): Derived<ReadonlyMap<string, MachineSummary>> {
+  interface CacheEntry {
     readonly machine: MachineState
     readonly node: Node | undefined
-    readonly sign: MachineSign
+    readonly summary: MachineSummary
   }
-  const kept = new Map<string, Kept>()
+  const summaryCache = new Map<string, CacheEntry>()
   let leaders: ReadonlySet<string> = new Set()
   return derive([lab, cluster.nodes], (before) => {
     const state = lab.get()
     const machines = state?.machines ?? []
     const leading = new Set(state?.etcd.filter((m) => m.role === 'leader').map((m) => m.machine))
-    let changed = kept.size !== machines.length || !sameSet(leading, leaders)
+    let changed = summaryCache.size !== machines.length || !sameSet(leading, leaders)
     leaders = leading
-    const isEtcdApart = machines.some(({ role }) => role === 'etcd')
-    const components = isEtcdApart ? WITHOUT_ETCD : COMPONENTS
+    const isEtcdExternal = machines.some(({ role }) => role === 'etcd')
+    const components = isEtcdExternal ? WITHOUT_ETCD : COMPONENTS
     for (const machine of machines) {
       const node = cluster.nodes.get(machine.id)
-      const last = kept.get(machine.id)
+      const last = summaryCache.get(machine.id)
       const leads = leading.has(machine.id)
       const same = last?.machine === machine && last.node === node && machine.links.length === 0
-      if (same && last.sign.leads === leads) continue
+      if (same && last.summary.leads === leads) continue
       const { id, role } = machine
       const view = machineView(machine, node, machines)
-      const sign = { id, role, view, leads, running: runningOf(machine, components) }
-      kept.set(id, { machine, node, sign })
+      const summary = { id, role, view, leads, running: runningOf(machine, components) }
+      summaryCache.set(id, { machine, node, summary })
       changed = true
     }
-    const known = new Set(machines.map(({ id }) => id))
-    for (const id of kept.keys()) if (!known.has(id)) kept.delete(id)
+    const machineIds = new Set(machines.map(({ id }) => id))
+    for (const id of summaryCache.keys()) if (!machineIds.has(id)) summaryCache.delete(id)
     if (before && !changed) return before
-    return new Map([...kept].map(([id, { sign }]) => [id, sign]))
+    return new Map([...summaryCache].map(([id, { summary }]) => [id, summary]))
   })
 }
 

@@ -4,7 +4,7 @@ import { Minimap, minimapSize } from '../surface/minimap'
 import { useOverviewScene } from './overview-scene-hook'
 import { Picture } from './picture'
 
-const PAINT_MS = 300
+const REPAINT_DELAY_MS = 300
 
 /** The minimap of the machines arrangement: the overview painted at a small size. */
 export function OverviewMinimap() {
@@ -12,7 +12,7 @@ export function OverviewMinimap() {
   const palette = usePalette()
   const canvas = useRef<HTMLCanvasElement>(null)
   const { width, height, zoom } = minimapSize(scene.layout)
-  const picture = useRef<Picture>(undefined)
+  const overviewRef = useRef<Picture>(undefined)
   const paint = useRef(() => {})
   const pending = useRef<ReturnType<typeof setTimeout>>(undefined)
   useEffect(() => {
@@ -20,13 +20,13 @@ export function OverviewMinimap() {
       pending.current = undefined
       const element = canvas.current
       if (!element) return
-      picture.current ??= new Picture(element)
-      const own = picture.current
-      const isSame = own.view?.zoom === zoom && own.view.height === height
-      if (isSame && own.palette === palette) own.update(scene)
-      else own.paint(scene, palette, { x: 0, y: 0, zoom, width, height })
+      overviewRef.current ??= new Picture(element)
+      const overview = overviewRef.current
+      const isSame = overview.view?.zoom === zoom && overview.view.height === height
+      if (isSame && overview.palette === palette) overview.update(scene)
+      else overview.paint(scene, palette, { x: 0, y: 0, zoom, width, height })
     }
-    pending.current ??= setTimeout(() => paint.current(), PAINT_MS)
+    pending.current ??= setTimeout(() => paint.current(), REPAINT_DELAY_MS)
   }, [scene, zoom, width, height, palette])
   useEffect(() => () => clearTimeout(pending.current), [])
   return (

@@ -26,38 +26,38 @@ type MarkName = keyof Marks
  */
 const MARGIN = 0.1
 /** The canvas is repainted at full sharpness once the viewport has been idle this long. */
-const REST_MS = 140
+const IDLE_MS = 140
 /**
  * The minimum interval between canvas updates while the viewport moves. The placeholder canvas is
  * not updated at all then.
  */
-const MOVING_MS = 250
+const MOVING_REPAINT_MS = 250
 /**
  * The number of changed machines repainted per frame: this count or the following fraction of all
  * machines, whichever is larger.
  */
-const AT_ONCE = 12
-const AT_ONCE_PART = 0.05
+const MACHINES_PER_FRAME = 12
+const MACHINES_PER_FRAME_FRACTION = 0.05
 /**
  * Canvas pixels per screen pixel for the placeholder. The resolution is low because the placeholder
  * is visible only briefly, and every pixel must be copied.
  */
-const GROUND_RATIO = 0.7
+const PLACEHOLDER_PIXEL_RATIO = 0.7
 /**
  * How often the placeholder canvas is checked while hidden, and the age at which it is updated, in
  * milliseconds.
  */
-const HIDDEN_MS = 1000
-const AGE_MAX = 4000
+const PLACEHOLDER_CHECK_MS = 1000
+const PLACEHOLDER_MAX_AGE_MS = 4000
 /** The canvas is repainted rather than scaled up by more than this factor. */
 const STRETCH_MAX = 2.2
 /** The gap between an item and each kind of outline, in pixels. */
-const AWAY: { readonly [name in MarkName]: number } = { hovered: 1, selected: 2, focused: 4 }
+const MARK_GAPS: { readonly [name in MarkName]: number } = { hovered: 1, selected: 2, focused: 4 }
 /**
  * Moves a canvas off screen instead of removing it, because showing a removed canvas again would
  * cost a frame.
  */
-const PUT_AWAY = 'translate(-200%, 0)'
+const OFF_SCREEN = 'translate(-200%, 0)'
 
 /**
  * Renders the overview on a canvas slightly larger than the viewport. While the viewport moves, the
@@ -67,25 +67,25 @@ const PUT_AWAY = 'translate(-200%, 0)'
  * is painted in advance, because painting it during a pan or zoom would delay that frame.
  */
 export class OverviewRenderer {
-  readonly #stage = new Picture(document.createElement('canvas'))
-  readonly #ground = new Picture(document.createElement('canvas'), true)
-  readonly #marked = new Map<MarkName, HTMLElement>()
+  readonly #main = new Picture(document.createElement('canvas'))
+  readonly #placeholder = new Picture(document.createElement('canvas'), true)
+  readonly #markElements = new Map<MarkName, HTMLElement>()
   #scene: OverviewScene | undefined
   #palette: Palette | undefined
   #view: View = { x: 0, y: 0, zoom: 1, width: 0, height: 0 }
   #marks: Marks = {}
   #frame = 0
-  #rest: ReturnType<typeof setTimeout> | undefined
-  #stageAt = 0
-  #groundAt = 0
+  #idleTimer: ReturnType<typeof setTimeout> | undefined
+  #mainPaintedAt = 0
+  #placeholderPaintedAt = 0
   #moving = false
   #role: OverviewRole = 'nothing'
-  readonly #refresh = setInterval(() => this.#refreshGround(), HIDDEN_MS)
+  readonly #refreshTimer = setInterval(() => this.#refreshPlaceholder(), PLACEHOLDER_CHECK_MS)
 
   constructor(frame: HTMLElement) {
-    for (const { canvas } of [this.#ground, this.#stage]) {
+    for (const { canvas } of [this.#placeholder, this.#main]) {
       canvas.ariaHidden = 'true'
-      canvas.style.transform = PUT_AWAY
+      canvas.style.transform = OFF_SCREEN
       frame.append(canvas)
     }
     for (const name of ['hovered', 'selected', 'focused'] as const) {
@@ -93,7 +93,7 @@ export class OverviewRenderer {
       mark.className = 'overview-mark'
       mark.dataset.mark = name
       frame.append(mark)
-      this.#marked.set(name, mark)
+      this.#markElements.set(name, mark)
     }
   }
 
@@ -121,25 +121,25 @@ export class OverviewRenderer {
     const { x, y, zoom } = this.#view
     const moved = view.x !== x || view.y !== y || view.zoom !== zoom
     this.#view = view
-    if (moved) this.#moved()
+    if (moved) this.#onMove()
     this.#schedule()
   }
 
   close(): void {
     cancelAnimationFrame(this.#frame)
-    clearTimeout(this.#rest)
-    clearInterval(this.#refresh)
-    for (const { canvas } of [this.#ground, this.#stage]) canvas.remove()
-    for (const mark of this.#marked.values()) mark.remove()
+    clearTimeout(this.#idleTimer)
+    clearInterval(this.#refreshTimer)
+    for (const { canvas } of [this.#placeholder, this.#main]) canvas.remove()
+    for (const mark of this.#markElements.values()) mark.remove()
   }
 
-  #moved(): void {
+  #onMove(): void {
     this.#moving = true
-    clearTimeout(this.#rest)
-    this.#rest = setTimeout(() => {
+    clearTimeout(this.#idleTimer)
+    this.#idleTimer = setTimeout(() => {
       this.#moving = false
       this.#schedule()
-    }, REST_MS)
+    }, IDLE_MS)
   }
 
   #schedule(): void {
@@ -155,13 +155,14 @@ export class OverviewRenderer {
     const palette = this.#palette
     const role = this.#role
     if (!scene || !palette || this.#view.width === 0) return
-    if (role === 'stage') this.#renewStage(scene, palette)
-    if (role === 'ground' && !isCurrent(this.#ground, scene, palette)) this.#paintGround()
-    place(this.#stage, role === 'stage' ? this.#view : undefined)
+    if (role === 'stage') this.#updateMain(scene, palette)
+    if (role === 'ground' && !isCurrent(this.#placeholder, scene, palette)) this.#paintPlaceholder()
+    positionCanvas(this.#main, role === 'stage' ? this.#view : undefined)
     // Keep the placeholder positioned under the main canvas, so that the browser has it ready when
     // it is uncovered.
-    place(this.#ground, role === 'nothing' ? undefined : this.#view)
-    for (const [name, mark] of this.#marked) placeMark(mark, this.#rectOf(scene, name), AWAY[name])
+    positionCanvas(this.#placeholder, role === 'nothing' ? undefined : this.#view)
+    for (const [name, mark] of this.#markElements)
+      placeMark(mark, this.#rectOf(scene, name), MARK_GAPS[name])
   }
 
   #rectOf(scene: OverviewScene, name: MarkName): Rect | undefined {
@@ -170,48 +171,52 @@ export class OverviewRenderer {
     return rect && toWindow(this.#view, rect)
   }
 
-  #renewStage(scene: OverviewScene, palette: Palette): void {
+  #updateMain(scene: OverviewScene, palette: Palette): void {
     const view = this.#view
-    const picture = this.#stage
-    const painted = picture.view
+    const overview = this.#main
+    const painted = overview.view
     const usable =
-      isCurrent(picture, scene, palette) &&
-      covers(painted!, view, seenPart(scene, view)) &&
+      isCurrent(overview, scene, palette) &&
+      covers(painted!, view, occupiedRect(scene, view)) &&
       view.zoom / painted!.zoom <= STRETCH_MAX
     if (usable && (painted!.zoom === view.zoom || this.#moving)) {
-      if (picture.scene === scene && picture.isComplete) return
-      const waits = picture.isComplete && performance.now() - this.#stageAt < MOVING_MS
-      if (this.#moving && waits) return
-      picture.update(scene, Math.max(AT_ONCE, scene.signs.size * AT_ONCE_PART))
-      if (!picture.isComplete) this.#schedule()
+      if (overview.scene === scene && overview.isComplete) return
+      const isThrottled =
+        overview.isComplete && performance.now() - this.#mainPaintedAt < MOVING_REPAINT_MS
+      if (this.#moving && isThrottled) return
+      overview.update(
+        scene,
+        Math.max(MACHINES_PER_FRAME, scene.signs.size * MACHINES_PER_FRAME_FRACTION),
+      )
+      if (!overview.isComplete) this.#schedule()
     } else {
       const { x, y, zoom, width, height } = view
       const [left, top] = [Math.round(width * MARGIN), Math.round(height * MARGIN)]
       const size = { width: width + 2 * left, height: height + 2 * top }
       const ratio = Math.min(2, devicePixelRatio || 1)
-      picture.paint(scene, palette, { x: x + left, y: y + top, zoom, ...size }, ratio)
+      overview.paint(scene, palette, { x: x + left, y: y + top, zoom, ...size }, ratio)
     }
-    this.#stageAt = performance.now()
+    this.#mainPaintedAt = performance.now()
   }
 
-  #paintGround(): void {
+  #paintPlaceholder(): void {
     const { width, height } = this.#view
     const { layout } = this.#scene!
     const zoom = Math.min(width / layout.width, height / layout.height)
     const view = { x: 0, y: 0, zoom, width, height }
-    this.#ground.paint(this.#scene!, this.#palette!, view, GROUND_RATIO)
-    this.#groundAt = performance.now()
+    this.#placeholder.paint(this.#scene!, this.#palette!, view, PLACEHOLDER_PIXEL_RATIO)
+    this.#placeholderPaintedAt = performance.now()
   }
 
-  #refreshGround(): void {
+  #refreshPlaceholder(): void {
     const scene = this.#scene
     const palette = this.#palette
     const isIdle = this.#role !== 'ground' && !this.#moving && this.#view.width > 0
     if (!isIdle || !scene || !palette || mountsAllCards(scene.model)) return
-    if (!isCurrent(this.#ground, scene, palette)) this.#paintGround()
-    else if (performance.now() - this.#groundAt > AGE_MAX) {
-      this.#ground.update(scene)
-      this.#groundAt = performance.now()
+    if (!isCurrent(this.#placeholder, scene, palette)) this.#paintPlaceholder()
+    else if (performance.now() - this.#placeholderPaintedAt > PLACEHOLDER_MAX_AGE_MS) {
+      this.#placeholder.update(scene)
+      this.#placeholderPaintedAt = performance.now()
     }
   }
 }
@@ -219,17 +224,17 @@ export class OverviewRenderer {
 /**
  * Returns whether the canvas was painted with the scene's current layout and the current palette.
  */
-function isCurrent(picture: Picture, { layout }: OverviewScene, palette: Palette): boolean {
-  return picture.scene?.layout === layout && picture.palette === palette
+function isCurrent(overview: Picture, { layout }: OverviewScene, palette: Palette): boolean {
+  return overview.scene?.layout === layout && overview.palette === palette
 }
 
 /**
  * Transforms a canvas so that its content lines up with `view`. Moves it off screen if `view` is
  * undefined.
  */
-function place({ canvas, view: painted }: Picture, view: View | undefined): void {
+function positionCanvas({ canvas, view: painted }: Picture, view: View | undefined): void {
   if (!painted || !view) {
-    canvas.style.transform = PUT_AWAY
+    canvas.style.transform = OFF_SCREEN
     return
   }
   const stretch = view.zoom / painted.zoom
@@ -239,7 +244,7 @@ function place({ canvas, view: painted }: Picture, view: View | undefined): void
 }
 
 /** Returns the part of the viewport that the stage occupies, in screen pixels. */
-function seenPart({ layout }: OverviewScene, { x, y, zoom, width, height }: View): Rect {
+function occupiedRect({ layout }: OverviewScene, { x, y, zoom, width, height }: View): Rect {
   const [left, top] = [Math.max(0, x), Math.max(0, y)]
   const right = Math.min(width, x + layout.width * zoom)
   const bottom = Math.min(height, y + layout.height * zoom)
@@ -249,21 +254,21 @@ function seenPart({ layout }: OverviewScene, { x, y, zoom, width, height }: View
 /**
  * Returns whether a canvas painted for `painted` covers the given part of the viewport at `view`.
  */
-function covers(picture: View, view: View, part: Rect): boolean {
-  const stretch = view.zoom / picture.zoom
-  const left = view.x - picture.x * stretch
-  const top = view.y - picture.y * stretch
-  const right = left + picture.width * stretch
-  const bottom = top + picture.height * stretch
+function covers(painted: View, view: View, part: Rect): boolean {
+  const stretch = view.zoom / painted.zoom
+  const left = view.x - painted.x * stretch
+  const top = view.y - painted.y * stretch
+  const right = left + painted.width * stretch
+  const bottom = top + painted.height * stretch
   const inX = left <= part.x + 2 && right >= part.x + part.width - 2
   return inX && top <= part.y + 2 && bottom >= part.y + part.height - 2
 }
 
-function placeMark(mark: HTMLElement, rect: Rect | undefined, away: number): void {
+function placeMark(mark: HTMLElement, rect: Rect | undefined, gap: number): void {
   const hidden = rect === undefined
   if (mark.hidden !== hidden) mark.hidden = hidden
   if (!rect) return
-  mark.style.transform = `translate(${rect.x - away}px, ${rect.y - away}px)`
-  mark.style.width = `${rect.width + 2 * away}px`
-  mark.style.height = `${rect.height + 2 * away}px`
+  mark.style.transform = `translate(${rect.x - gap}px, ${rect.y - gap}px)`
+  mark.style.width = `${rect.width + 2 * gap}px`
+  mark.style.height = `${rect.height + 2 * gap}px`
 }

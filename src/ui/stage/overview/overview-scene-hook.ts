@@ -5,7 +5,7 @@ import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { useEmptyText } from '../empty-text'
 import { useCells, usePlaces } from '../stage-context'
-import { machineSigns } from './machine-signs'
+import { machineSummaries } from './machine-signs'
 import { type OverviewScene, type OverviewService, overviewGrids } from './overview-scene'
 
 /** Returns the current scene for the overview. */
@@ -16,9 +16,9 @@ export function useOverviewScene(): OverviewScene {
   const sources = useMemo(() => {
     const views = viewsOf(session)
     return {
-      signs: machineSigns(session),
+      signs: machineSummaries(session),
       services: derive([views.endpoints, views.gates, session.cluster.services], () => {
-        const doors = [...views.endpoints.get()].map(([key, all]): OverviewService => {
+        const serviceEntries = [...views.endpoints.get()].map(([key, all]): OverviewService => {
           return { key, total: all.length, ready: all.filter((e) => e.ready).length }
         })
         const gates = [...views.gates.get().values()].map(
@@ -26,11 +26,11 @@ export function useOverviewScene(): OverviewScene {
             return { key: path, total: leads.length, ready: address ? leads.length : 0 }
           },
         )
-        return new Map([...doors, ...gates].map((door) => [door.key, door]))
+        return new Map([...serviceEntries, ...gates].map((entry) => [entry.key, entry]))
       }),
     }
   }, [session])
-  const signs = useValue(sources.signs)
+  const summaries = useValue(sources.signs)
   const services = useValue(sources.services)
   const stale = useValue(session.api).state === 'silent'
   const emptyText = useEmptyText()
@@ -39,7 +39,7 @@ export function useOverviewScene(): OverviewScene {
     [cells, layout, model.masters],
   )
   return useMemo(
-    () => ({ model, layout, cells, signs, services, emptyText, stale, grids }),
-    [model, layout, cells, signs, services, emptyText, stale, grids],
+    () => ({ model, layout, cells, signs: summaries, services, emptyText, stale, grids }),
+    [model, layout, cells, summaries, services, emptyText, stale, grids],
   )
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { layOut } from '../layout/stage-layout'
+import { layOutStage } from '../layout/stage-layout'
 import { CellBook } from '../pods/cell-book'
 import { type Board, type BoardPod, WAITING } from '../pods/pod-board'
 import { LABELED_MIN, overviewGrids } from './overview-scene'
@@ -7,7 +7,7 @@ import { LABELED_MIN, overviewGrids } from './overview-scene'
 const workers = Array.from({ length: 30 }, (_, index) => `worker-${index + 1}`)
 
 function layoutOf(width: number, height: number) {
-  return layOut({
+  return layOutStage({
     width,
     height,
     clients: ['client'],
@@ -24,16 +24,16 @@ function layoutOf(width: number, height: number) {
  * Builds a pod index with the given number of pods per machine. The pods have no status, which
  * these tests don't need.
  */
-function boardOf(counts: ReadonlyMap<string, number>): Board {
+function podIndexOf(counts: ReadonlyMap<string, number>): Board {
   const pods = new Map<string, BoardPod>()
   const places = new Map<string, { place: string; pods: BoardPod[]; slots: number[] }>()
   for (const [place, count] of counts) {
-    const own = Array.from({ length: count }, (_, index) => {
+    const placePods = Array.from({ length: count }, (_, index) => {
       const pod = { key: `${place}/${index}`, place, owner: place, ownerName: 'web' }
       return pod as unknown as BoardPod
     })
-    for (const pod of own) pods.set(pod.key, pod)
-    places.set(place, { place, pods: own, slots: own.map((_, index) => index) })
+    for (const pod of placePods) pods.set(pod.key, pod)
+    places.set(place, { place, pods: placePods, slots: placePods.map((_, index) => index) })
   }
   return { places, pod: (key: string) => pods.get(key), count: pods.size } as unknown as Board
 }
@@ -41,10 +41,10 @@ function boardOf(counts: ReadonlyMap<string, number>): Board {
 describe('overviewGrids', () => {
   it('makes every pod tall enough for a label', () => {
     const layout = layoutOf(940, 540)
-    const board = boardOf(new Map(workers.map((id) => [id, 7])))
-    const cells = new CellBook().arrange(board, layout, ['master-1'])
+    const podIndex = podIndexOf(new Map(workers.map((id) => [id, 7])))
+    const cells = new CellBook().arrange(podIndex, layout, ['master-1'])
     const grids = overviewGrids(cells, layout, ['master-1'])
-    for (const { pods, slots } of board.places.values()) {
+    for (const { pods, slots } of podIndex.places.values()) {
       pods.forEach((pod, index) => {
         const height = (grids.rectOf(pod, slots[index]!)?.height ?? 0) * layout.scale
         expect(height).toBeGreaterThanOrEqual(LABELED_MIN)
@@ -54,10 +54,10 @@ describe('overviewGrids', () => {
 
   it('puts pending pods that share a cell side by side', () => {
     const layout = layoutOf(390, 540)
-    const board = boardOf(new Map([[WAITING, 3]]))
-    const cells = new CellBook().arrange(board, layout, [])
+    const podIndex = podIndexOf(new Map([[WAITING, 3]]))
+    const cells = new CellBook().arrange(podIndex, layout, [])
     const grids = overviewGrids(cells, layout, [])
-    const { pods, slots } = board.places.get(WAITING)!
+    const { pods, slots } = podIndex.places.get(WAITING)!
     expect(new Set(pods.map((pod, index) => grids.rectOf(pod, slots[index]!)?.x)).size).toBe(3)
   })
 })

@@ -13,7 +13,7 @@ import type { Cells } from '../pods/cell-book'
 import { type BoardPod, WAITING } from '../pods/pod-board'
 import { doorSubject, type StageModel } from '../stage-model'
 import { subjectId } from '../surface/places'
-import type { MachineSign } from './machine-signs'
+import type { MachineSummary } from './machine-signs'
 
 /**
  * The ready and total endpoint counts of a Service. For an Ingress or Gateway, the counts are of
@@ -30,7 +30,7 @@ export interface OverviewScene {
   readonly model: StageModel
   readonly layout: StageLayout
   readonly cells: Cells
-  readonly signs: ReadonlyMap<string, MachineSign>
+  readonly signs: ReadonlyMap<string, MachineSummary>
   readonly services: ReadonlyMap<string, OverviewService>
   /** The text of the waiting area while no pod is pending. */
   readonly emptyText: string
@@ -133,7 +133,7 @@ const WAITING_WORDS = 200
 
 /** Returns the area of a card, or of the waiting area, that is available for pods. */
 function bodyOf(place: string, layout: StageLayout, isMaster: boolean): Rect | undefined {
-  const { magnified: m, waiting } = layout
+  const { magnification: m, waiting } = layout
   if (place === WAITING) {
     const left = WAITING_WORDS * m
     const width = (waiting.width - left) / 2

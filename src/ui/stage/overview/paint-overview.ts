@@ -4,7 +4,7 @@ import type { Palette } from '../../base/theme/palette'
 import { LANE_HEAD } from '../layout/stage-layout'
 import { entranceWire, etcdWire } from '../layout/wires'
 import { type BoardPlace, type BoardPod, WAITING } from '../pods/pod-board'
-import type { MachineSign } from './machine-signs'
+import type { MachineSummary } from './machine-signs'
 import { LABELED_MIN, type OverviewScene } from './overview-scene'
 import { CellBatches, type CellLabel } from './paint-cells'
 
@@ -173,7 +173,7 @@ export function entranceOf({ model, signs }: OverviewScene): string {
  * Returns whether a machine can serve requests: it is on and, if it is a master, its API server is
  * running.
  */
-function isOpen(sign: MachineSign | undefined): boolean {
+function isOpen(sign: MachineSummary | undefined): boolean {
   return sign?.view.physical === 'on' && (sign.role !== 'master' || sign.running[0] === true)
 }
 
@@ -243,7 +243,7 @@ function inset({ x, y, width, height }: Rect, side: number): Rect {
 
 function paintWaiting(brush: Brush, scene: OverviewScene): void {
   const { ctx, palette, view } = brush
-  const { waiting, magnified, isWaitingFolded } = scene.layout
+  const { waiting, magnification, isWaitingFolded } = scene.layout
   if (isWaitingFolded) return
   const count = scene.cells.board.places.get(WAITING)?.pods.length ?? 0
   const at = toWindow(view, waiting)
@@ -258,7 +258,8 @@ function paintWaiting(brush: Brush, scene: OverviewScene): void {
   ctx.setLineDash([])
   const color = count > 0 ? palette.amber : palette.muted
   const words = count > 0 ? `${count} pending` : scene.emptyText
-  const width = count > 0 ? scene.grids.waitingWords * magnified * view.zoom - 12 : at.width - 16
+  const width =
+    count > 0 ? scene.grids.waitingWords * magnification * view.zoom - 12 : at.width - 16
   const look = { color, weight: count > 0 ? 600 : 500, shrinks: true }
   text(brush, words, { ...at, x: at.x + 8, width }, look)
 }
@@ -297,7 +298,7 @@ function paintMachine(brush: Brush, scene: OverviewScene, id: string): void {
   if (!isSeen(view, at)) return
   const { physical } = sign.view
   const isMaster = sign.role === 'master'
-  box(brush, at, Math.min(12, 12 * view.zoom * layout.magnified))
+  box(brush, at, Math.min(12, 12 * view.zoom * layout.magnification))
   ctx.lineWidth = physical === 'on' ? 1 : 1.5
   if (physical !== 'off') {
     ctx.fillStyle = palette.surface
@@ -308,7 +309,7 @@ function paintMachine(brush: Brush, scene: OverviewScene, id: string): void {
   if (physical === 'cut-off') ctx.setLineDash([1.5, 3])
   ctx.stroke()
   ctx.setLineDash([])
-  const zoom = view.zoom * (isMaster ? layout.magnified : 1)
+  const zoom = view.zoom * (isMaster ? layout.magnification : 1)
   if (isMaster) {
     ctx.fillStyle = palette.accent
     ctx.fillRect(at.x + 4, at.y, at.width - 8, Math.max(1, 3 * zoom))
@@ -329,7 +330,7 @@ function paintMachine(brush: Brush, scene: OverviewScene, id: string): void {
   if (isMaster) components(brush, sign, { ...at, y: at.y + height, height: 60 * zoom })
 }
 
-function borderOf({ view }: MachineSign, palette: Palette): string {
+function borderOf({ view }: MachineSummary, palette: Palette): string {
   if (view.disagreement || view.physical === 'cut-off') return palette.amber
   if (view.physical === 'off') return palette.lineStrong
   const isCalm = view.ready === 'True' || view.ready === 'missing' || view.isJoining
@@ -340,7 +341,7 @@ function borderOf({ view }: MachineSign, palette: Palette): string {
  * Returns whether the machine's Node is Ready, or the machine is an etcd machine, which never has a
  * Node.
  */
-function hasNothingToSay({ role, view }: MachineSign): boolean {
+function hasNothingToSay({ role, view }: MachineSummary): boolean {
   return view.ready === 'True' || (role === 'etcd' && view.ready === 'missing')
 }
 
@@ -348,7 +349,7 @@ function hasNothingToSay({ role, view }: MachineSign): boolean {
  * Returns the color of a machine's problem: amber if the API and the machine disagree, blue while
  * it joins, otherwise red.
  */
-function troubleColor({ view }: MachineSign, palette: Palette): string {
+function troubleColor({ view }: MachineSummary, palette: Palette): string {
   if (view.disagreement) return palette.amber
   return view.isJoining ? palette.blue : palette.red
 }
@@ -358,7 +359,7 @@ function troubleColor({ view }: MachineSign, palette: Palette): string {
  * dashed ring while joining, a solid ring if off, and an exclamation mark if the API and the
  * machine disagree.
  */
-function machineMark(brush: Brush, sign: MachineSign, x: number, y: number, r: number): void {
+function machineMark(brush: Brush, sign: MachineSummary, x: number, y: number, r: number): void {
   const { ctx, palette } = brush
   const { view, leads } = sign
   ctx.lineWidth = Math.max(1.2, r * 0.28)
@@ -410,7 +411,7 @@ const CROWN: readonly (readonly [number, number])[] = [
  * Paints a colored stripe along the top edge of a machine that is too small for a status icon. Only
  * machines with a problem and the etcd leader get one.
  */
-function machineStripe({ ctx, palette }: Brush, sign: MachineSign, at: Rect): void {
+function machineStripe({ ctx, palette }: Brush, sign: MachineSummary, at: Rect): void {
   const { view, leads } = sign
   const fine = hasNothingToSay(sign) && view.physical === 'on' && !view.disagreement
   if (fine && !leads) return
@@ -418,7 +419,7 @@ function machineStripe({ ctx, palette }: Brush, sign: MachineSign, at: Rect): vo
   ctx.fillRect(at.x, at.y, at.width, Math.max(2, at.height * 0.08))
 }
 
-function components({ ctx, palette }: Brush, { running }: MachineSign, at: Rect): void {
+function components({ ctx, palette }: Brush, { running }: MachineSummary, at: Rect): void {
   const r = Math.min(5, at.height * 0.13)
   if (r < 1.2) return
   running.forEach((runs, index) => {

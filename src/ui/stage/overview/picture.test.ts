@@ -1,9 +1,9 @@
 import { expect, it, vi } from 'vitest'
 import type { Palette } from '../../base/theme/palette'
-import { layOut } from '../layout/stage-layout'
+import { layOutStage } from '../layout/stage-layout'
 import { CellBook } from '../pods/cell-book'
 import type { Board } from '../pods/pod-board'
-import type { MachineSign } from './machine-signs'
+import type { MachineSummary } from './machine-signs'
 import { type OverviewScene, overviewGrids } from './overview-scene'
 import { Picture } from './picture'
 
@@ -15,7 +15,7 @@ const model = {
   workers: ['w-1'],
 }
 const rest = { width: 900, height: 500, zones: new Map(), services: [], masterLines: 0 }
-const layout = layOut({ ...model, ...rest })
+const layout = layOutStage({ ...model, ...rest })
 const board = { places: new Map(), pod: () => undefined, count: 0 } as unknown as Board
 const cells = new CellBook().arrange(board, layout, model.masters)
 const grids = overviewGrids(cells, layout, model.masters)
@@ -26,7 +26,7 @@ function scene(power: string, runs: boolean): OverviewScene {
     const view = { physical: id === 'lb-1' ? power : 'on', ready: 'True' }
     return [
       id,
-      { id, role, view, leads: false, running: [runs] } as unknown as MachineSign,
+      { id, role, view, leads: false, running: [runs] } as unknown as MachineSummary,
     ] as const
   })
   const all = { model: { ...model, services: [] }, layout, cells, grids, signs: new Map(signs) }

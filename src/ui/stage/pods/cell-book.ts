@@ -148,30 +148,30 @@ export class CellBook {
       most = Math.max(most, pods.length)
       card = rect
     }
-    const size = (card && chooseCellSize(card, most, this.#size, layout.leastText)) ?? this.#size
+    const size = (card && chooseCellSize(card, most, this.#size, layout.minTextSize)) ?? this.#size
     this.#size = size
     return (place) => {
       if (place === WAITING) return { grid: waitingGrid(layout), size: 'small' }
       const rect = layout.machines.get(place)
       if (!rect) return undefined
-      if (isMaster.has(place)) return masterPlan(rect, layout.magnified)
-      return workerPlan(rect, size ?? 'small', layout.leastText)
+      if (isMaster.has(place)) return masterPlan(rect, layout.magnification)
+      return workerPlan(rect, size ?? 'small', layout.minTextSize)
     }
   }
 
   /**
    * Plans one cell size for all workers with stacks: the largest that the fullest of them allows.
    */
-  #planCrowded(crowded: readonly Planned[], { leastText }: StageLayout): (card: Rect) => Plan {
+  #planCrowded(crowded: readonly Planned[], { minTextSize }: StageLayout): (card: Rect) => Plan {
     const first = crowded[0]?.plan.card
     const items = crowded.map(({ stacked }) => stacked.items)
     const cells = Math.max(...items.map(({ length }) => length))
     const pods = Math.max(...items.flat().map((item) => item.pods.length))
-    this.#crowdedSize = first && chooseCellSize(first, cells, this.#crowdedSize, leastText)
+    this.#crowdedSize = first && chooseCellSize(first, cells, this.#crowdedSize, minTextSize)
     const size = this.#crowdedSize ?? 'small'
     return (card) => {
-      const grid = tallGrid(card, { cells, pods }, leastText)
-      return grid ? { grid, size: 'tall', card } : workerPlan(card, size, leastText)
+      const grid = tallGrid(card, { cells, pods }, minTextSize)
+      return grid ? { grid, size: 'tall', card } : workerPlan(card, size, minTextSize)
     }
   }
 

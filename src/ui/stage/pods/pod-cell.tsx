@@ -104,7 +104,7 @@ export function cellStyle({ rect, scale }: Cell, area?: string): CSSProperties {
 function PodLabel({ entry, timer, cell }: LabelProps) {
   const { pod, view, revision } = entry
   const { size } = cell
-  const look = cellLook(size, usePlaces().layout.leastText)
+  const look = cellLook(size, usePlaces().layout.minTextSize)
   const ring = timer !== undefined || view.countdown !== undefined
   const width = cell.rect.width / cell.scale
   const beside = { ring, restarts: view.restarts, revision: revision !== undefined }

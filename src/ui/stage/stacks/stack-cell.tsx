@@ -75,7 +75,7 @@ function StackLabel({ cell, counts }: LabelProps) {
   const { pods, name, rect, size } = cell
   const revision = revisionOf(cell)
   const worst = pods.find(({ view }) => view.state === counts[0]!.state)!
-  const look = cellLook(size, usePlaces().layout.leastText)
+  const look = cellLook(size, usePlaces().layout.minTextSize)
   const beside = { ring: false, restarts: 0, revision: revision !== undefined }
   const mixed = counts.length > 1
   const label = (

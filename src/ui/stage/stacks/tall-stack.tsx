@@ -22,7 +22,7 @@ export function TallStack({ cell, counts }: Props) {
   const { pods, name, rect, squares } = cell
   const revision = revisionOf(cell)
   const worst = pods.find(({ view }) => view.state === counts[0]!.state)!
-  const look = cellLook('tall', usePlaces().layout.leastText)
+  const look = cellLook('tall', usePlaces().layout.minTextSize)
   const tail = `\u00a0×${pods.length}`
   const width = rect.width - 2 * TALL_SIDE
   const beside = look.beside + (revision ? REVISION_PART * look.size : 0)

@@ -61,7 +61,7 @@ const EntranceWire = memo(function EntranceWire({ source, target }: WireProps) {
   const mark = points[points.length - 2] ?? points[0]!
   const label = across
     ? { x: (mark.x + points[1]!.x) / 2, y: mark.y - 6, textAnchor: 'middle' as const }
-    : { x: mark.x + 6, y: end.y - 2 * layout.magnified }
+    : { x: mark.x + 6, y: end.y - 2 * layout.magnification }
   return (
     <MachineWire
       source={source}
@@ -89,7 +89,7 @@ const EtcdWire = memo(function EtcdWire({ source, target }: WireProps) {
       source={source}
       target={target}
       points={etcdWire(layout, start, end)}
-      label={{ x: end.x + end.width / 2 + 6, y: end.y - 2 * layout.magnified }}
+      label={{ x: end.x + end.width / 2 + 6, y: end.y - 2 * layout.magnification }}
       kind="link"
       link={
         to.machine.links.find((one) => one.to === source) ??
