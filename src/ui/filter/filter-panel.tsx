@@ -54,13 +54,13 @@ export default function FilterPanel({ anchor, onClose }: Props) {
           title="Kind"
           hint="Pods also match their owner's kind."
           all={KINDS}
-          chosen={kinds}
+          selected={kinds}
           onChange={(next) => set({ kinds: next })}
         />
         <Choices
           title="Pod state"
           all={Object.keys(stateWords) as PodState[]}
-          chosen={states}
+          selected={states}
           onChange={(next) => set({ states: next })}
           text={(state) => (
             <>
@@ -145,13 +145,13 @@ function Namespaces() {
       ),
     [cluster, showSystem],
   )
-  const known = useValue(source)
-  const all = [...new Set([...known, ...namespaces])]
+  const existing = useValue(source)
+  const all = [...new Set([...existing, ...namespaces])]
   return (
     <Choices
       title="Namespace"
       all={all}
-      chosen={namespaces}
+      selected={namespaces}
       onChange={(next) => set({ namespaces: next })}
     />
   )
@@ -161,29 +161,31 @@ interface ChoicesProps<T extends string> {
   readonly title: string
   readonly hint?: string
   readonly all: readonly T[]
-  readonly chosen: FilterValues['kinds']
+  readonly selected: FilterValues['kinds']
   onChange(next: readonly T[]): void
   text?(one: T): ReactNode
   tone?(one: T): string
 }
 
 function Choices<T extends string>(props: ChoicesProps<T>) {
-  const { title, hint, all, chosen, onChange, text, tone } = props
+  const { title, hint, all, selected, onChange, text, tone } = props
   return (
     <fieldset>
       <legend className="mb-1 text-[13px] font-semibold">{title}</legend>
       <div className="flex max-h-40 flex-wrap gap-1.5 overflow-auto p-0.5">
         {all.map((one) => {
-          const on = chosen.includes(one)
+          const isSelected = selected.includes(one)
           return (
             <button
               key={one}
               type="button"
-              aria-pressed={on}
-              className={`filter-choice ${on && tone ? tone(one) : ''}`}
+              aria-pressed={isSelected}
+              className={`filter-choice ${isSelected && tone ? tone(one) : ''}`}
               data-choice={one}
               onClick={() =>
-                onChange(all.filter((other) => (other === one ? !on : chosen.includes(other))))
+                onChange(
+                  all.filter((other) => (other === one ? !isSelected : selected.includes(other))),
+                )
               }
             >
               {text ? text(one) : one}

@@ -4,7 +4,7 @@ import { goTo } from '../commands/go-to'
 import { useFilter } from '../session/filter-state'
 import { useSession } from '../session/session'
 import { useView } from '../session/view-settings'
-import { type Found, searchByName } from './search'
+import { type SearchResult, searchByName } from './search'
 import { SEARCH_ID } from './search-focus'
 
 /**
@@ -17,31 +17,33 @@ export function SearchBox() {
   const setFilter = useFilter((state) => state.set)
   const [text, setText] = useState('')
   const [open, setOpen] = useState(false)
-  const [at, setAt] = useState(0)
+  const [activeIndex, setActiveIndex] = useState(0)
   const listId = useId()
   const input = useRef<HTMLInputElement>(null)
   const { found, more } = useMemo(
     () => (open ? searchByName(session, text, showSystem) : { found: [], more: 0 }),
     [open, session, text, showSystem],
   )
-  const shown = open && text.trim() !== ''
-  const last = found.length
+  const isListVisible = open && text.trim() !== ''
+  const filterOptionIndex = found.length
   const close = () => {
     setOpen(false)
-    setAt(0)
+    setActiveIndex(0)
   }
   const choose = (index: number) => {
-    const one = found[index]
-    if (one) goTo(one.subject)
+    const result = found[index]
+    if (result) goTo(result.subject)
     else setFilter({ text: text.trim() })
     setText('')
     close()
     input.current?.blur()
   }
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.key === 'ArrowDown') setAt((before) => (before + 1) % (last + 1))
-    else if (event.key === 'ArrowUp') setAt((before) => (before + last) % (last + 1))
-    else if (event.key === 'Enter' && shown) choose(at)
+    if (event.key === 'ArrowDown')
+      setActiveIndex((before) => (before + 1) % (filterOptionIndex + 1))
+    else if (event.key === 'ArrowUp')
+      setActiveIndex((before) => (before + filterOptionIndex) % (filterOptionIndex + 1))
+    else if (event.key === 'Enter' && isListVisible) choose(activeIndex)
     else if (event.key === 'Escape') {
       if (text === '') input.current?.blur()
       setText('')
@@ -58,10 +60,10 @@ export function SearchBox() {
         id={SEARCH_ID}
         type="text"
         role="combobox"
-        aria-expanded={shown}
+        aria-expanded={isListVisible}
         aria-controls={listId}
         aria-autocomplete="list"
-        aria-activedescendant={shown ? `${listId}-${at}` : undefined}
+        aria-activedescendant={isListVisible ? `${listId}-${activeIndex}` : undefined}
         aria-label="Search by name"
         placeholder="Search"
         title="Search machines, workloads, Services and pods by name (/)"
@@ -71,7 +73,7 @@ export function SearchBox() {
         data-testid="search"
         onChange={(event) => {
           setText(event.target.value)
-          setAt(0)
+          setActiveIndex(0)
           setOpen(true)
         }}
         onFocus={() => setOpen(true)}
@@ -79,7 +81,7 @@ export function SearchBox() {
         onKeyDown={onKeyDown}
       />
       <kbd aria-hidden>/</kbd>
-      {shown && (
+      {isListVisible && (
         <div
           id={listId}
           role="listbox"
@@ -87,19 +89,25 @@ export function SearchBox() {
           className="search-list"
           data-testid="found-list"
         >
-          {found.map((one, index) => (
+          {found.map((result, index) => (
             <Option
-              key={`${one.kind} ${one.subject.key}`}
+              key={`${result.kind} ${result.subject.key}`}
               id={`${listId}-${index}`}
-              active={at === index}
+              active={activeIndex === index}
               onChoose={() => choose(index)}
             >
-              <FoundRow one={one} />
+              <ResultRow result={result} />
             </Option>
           ))}
           {more > 0 && <p className="px-2.5 py-1 text-xs text-muted">{more} more</p>}
-          {last === 0 && <p className="px-2.5 py-1.5 text-[13px] text-muted">No results</p>}
-          <Option id={`${listId}-${last}`} active={at === last} onChoose={() => choose(last)}>
+          {filterOptionIndex === 0 && (
+            <p className="px-2.5 py-1.5 text-[13px] text-muted">No results</p>
+          )}
+          <Option
+            id={`${listId}-${filterOptionIndex}`}
+            active={activeIndex === filterOptionIndex}
+            onChoose={() => choose(filterOptionIndex)}
+          >
             <ListFilter size={14} aria-hidden className="shrink-0 text-muted" />
             <span className="truncate">
               Show only names that contain <b className="font-semibold">{text.trim()}</b>
@@ -111,13 +119,13 @@ export function SearchBox() {
   )
 }
 
-function FoundRow({ one }: { readonly one: Found }) {
+function ResultRow({ result }: { readonly result: SearchResult }) {
   return (
     <>
-      <span className="truncate font-medium">{one.name}</span>
+      <span className="truncate font-medium">{result.name}</span>
       <span className="ml-auto shrink-0 pl-3 text-xs text-muted">
-        {one.where && `${one.where} · `}
-        {one.kind}
+        {result.namespace && `${result.namespace} · `}
+        {result.kind}
       </span>
     </>
   )

@@ -6,39 +6,39 @@ import type { Session } from '../session/session'
 import type { Subject } from '../session/ui-state'
 
 /** A machine or object whose name matches the search. */
-export interface Found {
+export interface SearchResult {
   readonly subject: Subject
   readonly name: string
   /** The machine's role or the object's kind, such as `worker` or `Deployment`. */
   readonly kind: string
   /** The namespace to display. Empty for machines and for the `default` namespace. */
-  readonly where: string
+  readonly namespace: string
 }
 
-export interface FoundList {
-  readonly found: readonly Found[]
+export interface SearchResults {
+  readonly found: readonly SearchResult[]
   /** The number of further matches that are not listed. */
   readonly more: number
 }
 
-const FOUND_MAX = 10
+const RESULTS_MAX = 10
 
 /**
  * Finds the machines, workloads, Services and pods whose name contains `text`. Prefix matches come
  * first; within each group, machines come first and pods last.
  */
-export function searchByName(session: Session, text: string, showSystem: boolean): FoundList {
-  const wanted = text.trim().toLowerCase()
-  if (wanted === '') return { found: [], more: 0 }
+export function searchByName(session: Session, text: string, showSystem: boolean): SearchResults {
+  const query = text.trim().toLowerCase()
+  if (query === '') return { found: [], more: 0 }
   const { cluster, lab } = session
-  const begins: Found[] = []
-  const contains: Found[] = []
-  const take = (name: string, found: () => Found) => {
-    const at = name.toLowerCase().indexOf(wanted)
-    if (at >= 0) (at === 0 ? begins : contains).push(found())
+  const prefixMatches: SearchResult[] = []
+  const substringMatches: SearchResult[] = []
+  const addIfMatch = (name: string, createResult: () => SearchResult) => {
+    const at = name.toLowerCase().indexOf(query)
+    if (at >= 0) (at === 0 ? prefixMatches : substringMatches).push(createResult())
   }
   for (const machine of lab.get()?.machines ?? []) {
-    if (machine.role !== 'client') take(machine.id, () => foundMachine(machine))
+    if (machine.role !== 'client') addIfMatch(machine.id, () => machineResult(machine))
   }
   const tables: readonly (readonly [string, readonly KubeObject[]])[] = [
     ['Deployment', cluster.deployments.all()],
@@ -53,21 +53,21 @@ export function searchByName(session: Session, text: string, showSystem: boolean
   for (const [kind, objects] of tables) {
     for (const object of objects) {
       if (!showSystem && isSystemNamespace(object.metadata.namespace)) continue
-      take(object.metadata.name, () => foundObject(object, kind))
+      addIfMatch(object.metadata.name, () => objectResult(object, kind))
     }
   }
-  const all = [...begins, ...contains]
-  return { found: all.slice(0, FOUND_MAX), more: Math.max(0, all.length - FOUND_MAX) }
+  const all = [...prefixMatches, ...substringMatches]
+  return { found: all.slice(0, RESULTS_MAX), more: Math.max(0, all.length - RESULTS_MAX) }
 }
 
-function foundMachine({ id, role }: MachineState): Found {
+function machineResult({ id, role }: MachineState): SearchResult {
   const kind = role === 'load-balancer' ? 'load balancer' : role
-  return { subject: { kind: 'machine', key: id }, name: id, kind, where: '' }
+  return { subject: { kind: 'machine', key: id }, name: id, kind, namespace: '' }
 }
 
-function foundObject(object: KubeObject, kind: string): Found {
+function objectResult(object: KubeObject, kind: string): SearchResult {
   const { name, namespace = '' } = object.metadata
   const subject: Subject =
     kind === 'Pod' ? { kind: 'pod', key: keyOf(object) } : subjectOfPath(pathOf(object))
-  return { subject, name, kind, where: namespace === 'default' ? '' : namespace }
+  return { subject, name, kind, namespace: namespace === 'default' ? '' : namespace }
 }
