@@ -15,12 +15,12 @@ const ORDER = [
 ]
 
 /** Sorts conditions in lifecycle order. Unknown types come last, in their original order. */
-function inOrder(rows: readonly ConditionLike[]): readonly ConditionLike[] {
-  const place = ({ type }: ConditionLike) => {
+function sortConditions(rows: readonly ConditionLike[]): readonly ConditionLike[] {
+  const rank = ({ type }: ConditionLike) => {
     const at = ORDER.indexOf(type)
     return at < 0 ? ORDER.length : at
   }
-  return [...rows].sort((a, b) => place(a) - place(b))
+  return [...rows].sort((a, b) => rank(a) - rank(b))
 }
 
 const TONES: { readonly [tone: string]: Tone } = { good: 'green', bad: 'amber', unknown: 'grey' }
@@ -40,7 +40,7 @@ export function ConditionList({
   if (rows.length === 0) return <Hint>No conditions yet</Hint>
   return (
     <ul className="space-y-2 text-[13px]">
-      {inOrder(rows).map((row) => {
+      {sortConditions(rows).map((row) => {
         const { text, tone } = conditionMeaning(kind, row)
         return (
           <li key={row.type} className="flex gap-1.5">

@@ -35,7 +35,7 @@ export function ConfigValues({ config }: { readonly config: ConfigMap | Secret }
               // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
               tabIndex={0}
             >
-              {shown ? (isSecret ? decoded(value) : value) : '••••••••'}
+              {shown ? (isSecret ? decodeSecretValue(value) : value) : '••••••••'}
             </pre>
           </li>
         )}
@@ -47,7 +47,7 @@ export function ConfigValues({ config }: { readonly config: ConfigMap | Secret }
 /**
  * Decodes a Secret's base64 value as UTF-8. Returns the base64 unchanged if the value is binary.
  */
-function decoded(value: string): string {
+function decodeSecretValue(value: string): string {
   try {
     const bytes = Uint8Array.from(atob(value), (letter) => letter.charCodeAt(0))
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes)

@@ -16,7 +16,7 @@ interface Props {
  * Lists the Events about one object, newest first. Events last for an hour, even if the object is
  * deleted.
  */
-export function EventsOf({ kind, name, namespace }: Props) {
+export function ObjectEvents({ kind, name, namespace }: Props) {
   const { cluster } = useSession()
   const source = useMemo(
     () =>
@@ -29,7 +29,7 @@ export function EventsOf({ kind, name, namespace }: Props) {
               about.name === name &&
               (about.namespace ?? '') === (namespace ?? ''),
           )
-          .sort((a, b) => (stampOf(a) < stampOf(b) ? 1 : -1)),
+          .sort((a, b) => (lastSeenTime(a) < lastSeenTime(b) ? 1 : -1)),
       ),
     [cluster, kind, name, namespace],
   )
@@ -51,7 +51,7 @@ function EventLine({ event }: { readonly event: Event }) {
   return (
     <li className="wrap-anywhere">
       <span className="mr-2 font-mono text-xs text-muted tabular-nums">
-        {timeText(stampOf(event), epochMs)}
+        {timeText(lastSeenTime(event), epochMs)}
       </span>
       <span className={`font-medium ${isWarning ? 'text-red' : ''}`}>
         {isWarning && <span className="sr-only">Warning: </span>}
@@ -63,7 +63,7 @@ function EventLine({ event }: { readonly event: Event }) {
   )
 }
 
-function stampOf(event: Event): string {
+function lastSeenTime(event: Event): string {
   return (
     event.series?.lastObservedTime ??
     event.lastTimestamp ??

@@ -1,7 +1,7 @@
 import { sessionStore } from '../base/stores'
 import { type Subject, sameSubject, useUi } from '../session/ui-state'
 
-const REMEMBERED_MAX = 30
+const HISTORY_MAX = 30
 
 interface History {
   readonly session: number
@@ -25,7 +25,7 @@ export const useHistory = sessionStore<History>((set, get) => ({
     if (session !== get().session) set({ session, past: [], future: [], current: undefined })
     const { current, past } = get()
     if (sameSubject(current, subject)) return
-    const before = current ? [...past, current].slice(-REMEMBERED_MAX) : past
+    const before = current ? [...past, current].slice(-HISTORY_MAX) : past
     set({ current: subject, past: before, future: [] })
   },
   back() {

@@ -25,10 +25,10 @@ export default function Inspector() {
     if (selection) visit(id, selection)
   }, [id, selection, visit])
   const aside = useRef<HTMLElement>(null)
-  const before = useRef<Subject>(undefined)
+  const previousSelection = useRef<Subject>(undefined)
   useEffect(() => {
-    if (before.current) focusIfLost(aside.current)
-    before.current = selection
+    if (previousSelection.current) focusIfLost(aside.current)
+    previousSelection.current = selection
   }, [selection])
   if (!selection) return isTesting ? <ConnectionPanel /> : null
   const { kind, key } = selection
@@ -55,7 +55,7 @@ function Panel({ subject }: { readonly subject: Subject }) {
   return <ObjectPanel subject={subject} />
 }
 
-const STEP =
+const NAV_BUTTON_CLASS =
   'grid size-7 place-items-center rounded-lg text-muted hover:not-disabled:bg-hover hover:not-disabled:text-ink disabled:opacity-40'
 
 /** The inspector's Back, Forward and Close buttons. */
@@ -70,7 +70,7 @@ function Navigation() {
         <>
           <button
             type="button"
-            className={STEP}
+            className={NAV_BUTTON_CLASS}
             disabled={!before}
             aria-label={before ? `Back to ${kindTitle(before)}` : 'Back'}
             title={before ? `Back to ${kindTitle(before)}` : 'No earlier item'}
@@ -81,7 +81,7 @@ function Navigation() {
           </button>
           <button
             type="button"
-            className={STEP}
+            className={NAV_BUTTON_CLASS}
             disabled={!after}
             aria-label={after ? `Forward to ${kindTitle(after)}` : 'Forward'}
             title={after ? `Forward to ${kindTitle(after)}` : 'No later item'}
@@ -93,7 +93,7 @@ function Navigation() {
       )}
       <button
         type="button"
-        className={STEP}
+        className={NAV_BUTTON_CLASS}
         aria-label="Close inspector"
         title="Close (Esc)"
         onClick={() => select(undefined)}

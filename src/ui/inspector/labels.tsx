@@ -40,7 +40,7 @@ export function Labels({ labels }: { readonly labels: Pairs }) {
   )
 }
 
-const LONG = 120
+const ANNOTATION_PREVIEW_LENGTH = 120
 
 export function Annotations({ annotations }: { readonly annotations: Pairs }) {
   const pairs = Object.entries(annotations ?? {})
@@ -52,9 +52,11 @@ export function Annotations({ annotations }: { readonly annotations: Pairs }) {
           <p className="wrap-anywhere text-muted">
             <Breakable text={name} />
           </p>
-          {value.length > LONG ? (
+          {value.length > ANNOTATION_PREVIEW_LENGTH ? (
             <details>
-              <summary className="truncate font-mono text-xs">{value.slice(0, LONG)}…</summary>
+              <summary className="truncate font-mono text-xs">
+                {value.slice(0, ANNOTATION_PREVIEW_LENGTH)}…
+              </summary>
               <p className="font-mono text-xs wrap-anywhere">{value}</p>
             </details>
           ) : (

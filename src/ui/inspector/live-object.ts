@@ -10,7 +10,7 @@ import type { ObjectTable } from '../session/table'
  * The state of one watched object. `since` is the virtual time, in microseconds, at which its
  * deletion was observed.
  */
-export type Live<T extends KubeObject = KubeObject> =
+export type LiveObjectState<T extends KubeObject = KubeObject> =
   | { readonly state: 'loading' }
   | { readonly state: 'live'; readonly object: T }
   /** The object has been deleted, and `object` is its last known state. */
@@ -18,16 +18,16 @@ export type Live<T extends KubeObject = KubeObject> =
   | { readonly state: 'absent'; readonly message: string }
 
 interface LiveSource extends Source {
-  get(): Live
+  get(): LiveObjectState
 }
 
 const REMEMBERED_MAX = 30
 const RETRY_MS = 1000
 
 /** What was last seen of objects looked at lately, so that coming back finds it again. */
-const remembered = new WeakMap<Session, Map<string, Live>>()
+const remembered = new WeakMap<Session, Map<string, LiveObjectState>>()
 
-function memoryOf(session: Session): Map<string, Live> {
+function memoryOf(session: Session): Map<string, LiveObjectState> {
   let memory = remembered.get(session)
   if (!memory) {
     memory = new Map()
@@ -36,7 +36,7 @@ function memoryOf(session: Session): Map<string, Live> {
   return memory
 }
 
-function later(action: () => void, milliseconds: number): () => void {
+function schedule(action: () => void, milliseconds: number): () => void {
   const timer = setTimeout(action, milliseconds)
   return () => clearTimeout(timer)
 }
@@ -50,9 +50,9 @@ export function liveObject(session: Session, path: string): LiveSource {
   const listeners = new Set<() => void>()
   let version = 0
   let stop: (() => void) | undefined
-  let state: Live = memory.get(path) ?? firstLook(session, path)
+  let state: LiveObjectState = memory.get(path) ?? initialState(session, path)
 
-  const set = (next: Live) => {
+  const set = (next: LiveObjectState) => {
     state = next
     version += 1
     memory.delete(path)
@@ -60,7 +60,7 @@ export function liveObject(session: Session, path: string): LiveSource {
     if (memory.size > REMEMBERED_MAX) memory.delete(memory.keys().next().value ?? '')
     for (const listener of [...listeners]) listener()
   }
-  const take = (object: KubeObject | undefined) => {
+  const onObject = (object: KubeObject | undefined) => {
     if (object) {
       if (state.state !== 'live' || state.object !== object) set({ state: 'live', object })
     } else if (state.state === 'live') {
@@ -73,7 +73,9 @@ export function liveObject(session: Session, path: string): LiveSource {
     const parts = partsOfPath(path)
     if (!parts) return set({ state: 'absent', message: `${path} isn't the path of an object.` })
     const table = tableOf(session, parts)
-    stop = table ? fromTable(table, parts, take) : fromWatch(session, path, { parts, take, set })
+    stop = table
+      ? fromTable(table, parts, onObject)
+      : fromWatch(session, path, { parts, onObject, set })
   }
   return {
     get: () => state,
@@ -93,7 +95,7 @@ export function liveObject(session: Session, path: string): LiveSource {
   }
 }
 
-function firstLook(session: Session, path: string): Live {
+function initialState(session: Session, path: string): LiveObjectState {
   const parts = partsOfPath(path)
   const object = parts && tableOf(session, parts)?.get(keyOfParts(parts))
   return object ? { state: 'live', object } : { state: 'loading' }
@@ -106,36 +108,40 @@ function keyOfParts({ namespace, name }: PathParts): string {
 function fromTable(
   table: ObjectTable,
   parts: PathParts,
-  take: (object: KubeObject | undefined) => void,
+  onObject: (object: KubeObject | undefined) => void,
 ): () => void {
   const key = keyOfParts(parts)
-  const look = () => take(table.get(key))
-  look()
-  return table.subscribeKey(key, look)
+  const sync = () => onObject(table.get(key))
+  sync()
+  return table.subscribeKey(key, sync)
 }
 
-interface Taker {
+interface WatchOptions {
   readonly parts: PathParts
-  take(object: KubeObject | undefined): void
-  set(live: Live): void
+  onObject(object: KubeObject | undefined): void
+  set(live: LiveObjectState): void
 }
 
-function fromWatch(session: Session, path: string, { parts, take, set }: Taker): () => void {
+function fromWatch(
+  session: Session,
+  path: string,
+  { parts, onObject, set }: WatchOptions,
+): () => void {
   const { transport } = session.engine
   const { namespace, name } = parts
   let closed = false
   let close = () => {}
-  const follow = (kind: string) => {
+  const startWatch = (kind: string) => {
     const reflector = reflect({
       transport,
       resource: resourceOfPath(parts, kind),
       only: { namespace, name },
-      later,
+      later: schedule,
       sink: {
-        put: take,
-        remove: () => take(undefined),
+        put: onObject,
+        remove: () => onObject(undefined),
         retain: (keys) => {
-          if (keys.size === 0) take(undefined)
+          if (keys.size === 0) onObject(undefined)
         },
       },
       onHealth: (health) => {
@@ -146,16 +152,16 @@ function fromWatch(session: Session, path: string, { parts, take, set }: Taker):
     })
     close = () => reflector.close()
   }
-  const learn = async () => {
-    const answer = await transport.send<KubeObject>({ method: 'GET', path })
+  const discoverKind = async () => {
+    const response = await transport.send<KubeObject>({ method: 'GET', path })
     if (closed) return
-    if (answer.status === 200) follow((answer.body as KubeObject).kind ?? '')
-    else if (answer.status === 404) take(undefined)
-    else close = later(() => void learn(), RETRY_MS)
+    if (response.status === 200) startWatch((response.body as KubeObject).kind ?? '')
+    else if (response.status === 404) onObject(undefined)
+    else close = schedule(() => void discoverKind(), RETRY_MS)
   }
   const kind = kindOfPlural(parts.resource)
-  if (kind) follow(kind)
-  else void learn()
+  if (kind) startWatch(kind)
+  else void discoverKind()
   return () => {
     closed = true
     close()

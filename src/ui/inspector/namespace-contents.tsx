@@ -41,20 +41,20 @@ interface Group {
 
 const PAGE_OBJECTS_MAX = 500
 
-async function readGroup(
+async function listKind(
   transport: Transport,
   namespace: string,
   [kind, group, version]: (typeof KINDS)[number],
 ): Promise<Group> {
   const ref: ResourceRef = { group, version, resource: pluralOf(kind), kind, namespaced: true }
-  const answer = await transport.send<{ readonly items: readonly KubeObject[] }>({
+  const response = await transport.send<{ readonly items: readonly KubeObject[] }>({
     method: 'GET',
     path: resourcePath(ref, { namespace }),
     query: { limit: String(PAGE_OBJECTS_MAX) },
   })
-  if (answer.status !== 200) return { kind, objects: [] }
+  if (response.status !== 200) return { kind, objects: [] }
   const apiVersion = group === '' ? version : `${group}/${version}`
-  const { items } = answer.body as { readonly items: readonly KubeObject[] }
+  const { items } = response.body as { readonly items: readonly KubeObject[] }
   return { kind, objects: items.map((item) => ({ ...item, apiVersion, kind })) }
 }
 
@@ -65,22 +65,26 @@ async function readGroup(
 export function NamespaceContents({ namespace }: { readonly namespace: string }) {
   const { engine } = useSession()
   const [groups, setGroups] = useState<readonly Group[]>()
-  const [reads, setReads] = useState(0)
+  const [refreshCount, setRefreshCount] = useState(0)
   useEffect(() => {
     let closed = false
-    const all = KINDS.map((kind) => readGroup(engine.transport, namespace, kind))
+    const all = KINDS.map((kind) => listKind(engine.transport, namespace, kind))
     void Promise.all(all).then((found) => {
-      if (!closed && reads >= 0) setGroups(found.filter(({ objects }) => objects.length > 0))
+      if (!closed && refreshCount >= 0) setGroups(found.filter(({ objects }) => objects.length > 0))
     })
     return () => {
       closed = true
     }
-  }, [engine, namespace, reads])
+  }, [engine, namespace, refreshCount])
   return (
     <Section
       title="Objects"
       aside={
-        <button type="button" className="btn h-6 px-2 text-xs" onClick={() => setReads(reads + 1)}>
+        <button
+          type="button"
+          className="btn h-6 px-2 text-xs"
+          onClick={() => setRefreshCount(refreshCount + 1)}
+        >
           Refresh
         </button>
       }

@@ -14,7 +14,7 @@ import { Section } from './parts'
  * Whether a predicted step is superseded by the exact per-container restart times from the pod
  * inspection.
  */
-function isToldBetter(step: string): boolean {
+function isSuperseded(step: string): boolean {
   return /^Nothing\. |^The kubelet restarts /.test(step)
 }
 
@@ -39,8 +39,9 @@ export function NextList({
       ),
     [session, subject, object],
   )
-  const found = useValue(source)
-  const steps = more.length > 0 ? [...more, ...found.filter((step) => !isToldBetter(step))] : found
+  const predicted = useValue(source)
+  const steps =
+    more.length > 0 ? [...more, ...predicted.filter((step) => !isSuperseded(step))] : predicted
   if (steps.length === 0) return null
   return (
     <Section title="What happens next">

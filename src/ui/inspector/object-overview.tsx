@@ -14,7 +14,7 @@ import type { Subject } from '../session/ui-state'
 import { ApiMismatch } from './api-mismatch'
 import { ComparisonTable } from './comparison-table'
 import { ConditionList } from './condition-list'
-import { EventsOf } from './events-of'
+import { ObjectEvents } from './events-of'
 import { KindDetails } from './kind-details'
 import { Annotations, FilterChip, Labels } from './labels'
 import { NextList } from './next-list'
@@ -32,7 +32,7 @@ interface Props {
  * The Overview tab for an object of any kind: its status, next steps, desired and observed state,
  * and related objects.
  */
-export function ObjectOverview({ subject, object, gone }: Props) {
+export function ObjectOverview({ subject, object, gone: isDeleted }: Props) {
   const session = useSession()
   const source = useMemo(
     () =>
@@ -63,14 +63,14 @@ export function ObjectOverview({ subject, object, gone }: Props) {
         {status.sentence}
       </Verdict>
       <ApiMismatch mismatch={mismatch} />
-      {!gone && (
+      {!isDeleted && (
         <Actions subject={subject} except={object.kind === 'Service' ? 'request' : undefined} />
       )}
-      {!gone && <NextList subject={subject} object={object} />}
+      {!isDeleted && <NextList subject={subject} object={object} />}
       <ComparisonTable rows={rows} />
       <KindDetails object={object} pods={pods} />
       <Selector object={object} />
-      <Common object={object} />
+      <CommonSections object={object} />
     </>
   )
 }
@@ -86,10 +86,10 @@ function Selector({ object }: { readonly object: KubeObject }) {
 }
 
 /** The sections that all kinds share: conditions, events, owners, labels and annotations. */
-export function Common({ object }: { readonly object: KubeObject }) {
+export function CommonSections({ object }: { readonly object: KubeObject }) {
   const { kind = '', metadata } = object
   const conditions = conditionsOf(object)
-  const annotated = Object.keys(metadata.annotations ?? {}).length > 0
+  const hasAnnotations = Object.keys(metadata.annotations ?? {}).length > 0
   return (
     <>
       {conditions && (
@@ -99,14 +99,14 @@ export function Common({ object }: { readonly object: KubeObject }) {
       )}
       {kind !== 'Event' && (
         <Section title="Events">
-          <EventsOf kind={kind} name={metadata.name} namespace={metadata.namespace} />
+          <ObjectEvents kind={kind} name={metadata.name} namespace={metadata.namespace} />
         </Section>
       )}
       <Relations object={object} />
       <Section title="Labels">
         <Labels labels={metadata.labels} />
       </Section>
-      {annotated && (
+      {hasAnnotations && (
         <Section title="Annotations">
           <Annotations annotations={metadata.annotations} />
         </Section>

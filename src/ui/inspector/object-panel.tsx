@@ -6,7 +6,7 @@ import { clockText } from '../base/time'
 import { kindOfPlural, partsOfPath, pathOfReference, pathOfSubject } from '../session/object-path'
 import { useSession } from '../session/session'
 import type { Subject } from '../session/ui-state'
-import type { Live } from './live-object'
+import type { LiveObjectState } from './live-object'
 import { ObjectOverview } from './object-overview'
 import { PanelFrame, type PanelTab } from './panel-frame'
 import { Hint, SubjectLink, Verdict } from './parts'
@@ -22,13 +22,13 @@ const YamlTab = lazyPart(() => import('./yaml/yaml-tab'))
 /**
  * Returns the inspector's YAML tab for an object. The tab is marked while it has unsaved changes.
  */
-export function useYamlTab(path: string, live: Live): PanelTab {
+export function useYamlTab(path: string, live: LiveObjectState): PanelTab {
   const { id } = useSession()
-  const waiting = useDrafts((state) => state.drafts[`${id} ${path}`] !== undefined)
+  const hasDraft = useDrafts((state) => state.drafts[`${id} ${path}`] !== undefined)
   return {
     id: 'yaml',
     label: 'YAML',
-    marked: waiting ? 'unsaved changes' : undefined,
+    marked: hasDraft ? 'unsaved changes' : undefined,
     content: () => (
       <Suspense fallback={<Hint>Loading…</Hint>}>
         <YamlTab path={path} live={live} />
@@ -45,7 +45,7 @@ export function ObjectPanel({ subject }: { readonly subject: Subject }) {
   const path = pathOfSubject(subject) ?? ''
   const live = useLiveObject(path)
   const yaml = useYamlTab(path, live)
-  const { kind, name } = nameOf(path)
+  const { kind, name } = kindAndNameOf(path)
   if (live.state === 'loading' || live.state === 'absent') {
     const content = () =>
       live.state === 'loading' ? (
@@ -79,7 +79,7 @@ export function ObjectPanel({ subject }: { readonly subject: Subject }) {
           <NamespaceLink namespace={object.metadata.namespace} /> · {object.apiVersion}
         </>
       }
-      banner={<Gone live={live} />}
+      banner={<DeletedBanner live={live} />}
       tabs={[
         {
           id: 'overview',
@@ -94,7 +94,7 @@ export function ObjectPanel({ subject }: { readonly subject: Subject }) {
   )
 }
 
-function nameOf(path: string): { readonly kind: string; readonly name: string } {
+function kindAndNameOf(path: string): { readonly kind: string; readonly name: string } {
   const parts = partsOfPath(path)
   if (!parts) return { kind: 'Object', name: path }
   return { kind: kindOfPlural(parts.resource) ?? parts.resource, name: parts.name }
@@ -107,7 +107,7 @@ function NamespaceLink({ namespace }: { readonly namespace?: string }) {
 }
 
 /** A banner for an object that was deleted while the user was inspecting it. */
-export function Gone({ live }: { readonly live: Live }) {
+export function DeletedBanner({ live }: { readonly live: LiveObjectState }) {
   if (live.state !== 'gone') return null
   return (
     <p
@@ -124,7 +124,7 @@ export function Gone({ live }: { readonly live: Live }) {
 interface PodPanelProps {
   readonly subject: Subject
   readonly pod: Pod
-  readonly live: Extract<Live, { readonly object: KubeObject }>
+  readonly live: Extract<LiveObjectState, { readonly object: KubeObject }>
   readonly yaml: PanelTab
 }
 
@@ -132,7 +132,7 @@ function PodPanel({ subject, pod, live, yaml }: PodPanelProps) {
   const { name, namespace = '' } = pod.metadata
   const inspection = usePodInspection(namespace, name)
   const node = pod.spec?.nodeName
-  const gone = live.state === 'gone'
+  const isDeleted = live.state === 'gone'
   return (
     <PanelFrame
       kind="Pod"
@@ -149,13 +149,13 @@ function PodPanel({ subject, pod, live, yaml }: PodPanelProps) {
           )}
         </>
       }
-      banner={<Gone live={live} />}
+      banner={<DeletedBanner live={live} />}
       tabs={[
         {
           id: 'overview',
           label: 'Overview',
           content: () => (
-            <PodOverview subject={subject} pod={pod} gone={gone} inspection={inspection} />
+            <PodOverview subject={subject} pod={pod} gone={isDeleted} inspection={inspection} />
           ),
         },
         { id: 'logs', label: 'Logs', content: () => <Logs pod={pod} /> },

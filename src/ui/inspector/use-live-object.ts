@@ -2,16 +2,16 @@ import { useMemo } from 'react'
 import type { KubeObject } from '../../api/object'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
-import { type Live, liveObject } from './live-object'
+import { type LiveObjectState, liveObject } from './live-object'
 
-export type { Live } from './live-object'
+export type { LiveObjectState } from './live-object'
 
 /**
  * Watches one object of any kind by its API path. After a deletion, returns the last known state
  * and the virtual time at which the deletion was observed.
  */
-export function useLiveObject<T extends KubeObject = KubeObject>(path: string): Live<T> {
+export function useLiveObject<T extends KubeObject = KubeObject>(path: string): LiveObjectState<T> {
   const session = useSession()
   const source = useMemo(() => liveObject(session, path), [session, path])
-  return useValue(source) as Live<T>
+  return useValue(source) as LiveObjectState<T>
 }

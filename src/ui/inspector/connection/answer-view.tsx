@@ -11,20 +11,20 @@ interface Props {
 }
 
 /** The result of a connection test: the response, a suggested fix, and each hop of the request. */
-export function AnswerView({ url, response }: Props) {
+export function ResponseView({ url, response }: Props) {
   const { hops = [], mend, status } = response
-  const isAnswered = status > 0
-  const tone = isAnswered ? 'bg-green-soft text-green' : 'bg-red-soft text-red'
-  const Icon = isAnswered ? CircleCheck : CircleX
-  const word = (
+  const hasResponse = status > 0
+  const tone = hasResponse ? 'bg-green-soft text-green' : 'bg-red-soft text-red'
+  const Icon = hasResponse ? CircleCheck : CircleX
+  const heading = (
     <>
       <Icon size={15} className="shrink-0" aria-hidden />
-      {isAnswered ? 'Connected' : 'Not connected'}
+      {hasResponse ? 'Connected' : 'Not connected'}
     </>
   )
   return (
     <div className="mt-4" data-testid="connection-answer" data-status={status}>
-      <Verdict tone={tone} word={word}>
+      <Verdict tone={tone} word={heading}>
         {requestText(url, response)}
       </Verdict>
       {mend && (

@@ -3,8 +3,8 @@ import { type FormEvent, useEffect, useId, useRef } from 'react'
 import { closeConnectionTest, startTraffic, testConnection } from '../../commands/connection-test'
 import { useConnectionTest } from '../../session/connection-test'
 import { useSession } from '../../session/session'
-import { AnswerView } from './answer-view'
-import { usePlaces, useTargets } from './places'
+import { ResponseView } from './answer-view'
+import { useSourceOptions, useTargetOptions } from './places'
 import { TrafficView } from './traffic-view'
 
 /**
@@ -13,7 +13,7 @@ import { TrafficView } from './traffic-view'
  */
 const RATES = [10, 50, 200]
 
-const FIELD = 'h-8 w-full min-w-0 rounded-lg border border-line bg-raised px-2.5 text-[13px]'
+const FIELD_CLASS = 'h-8 w-full min-w-0 rounded-lg border border-line bg-raised px-2.5 text-[13px]'
 
 /**
  * The "Test a connection" panel. It sends a request from a pod, a machine or outside the cluster,
@@ -54,8 +54,8 @@ export function ConnectionPanel() {
         </button>
       </div>
       <form onSubmit={submit} className="mt-2 space-y-2.5">
-        <Origins value={from} onChange={(value) => change({ from: value })} />
-        <Target ref={target} value={to} onChange={(value) => change({ to: value })} />
+        <SourceSelect value={from} onChange={(value) => change({ from: value })} />
+        <TargetInput ref={target} value={to} onChange={(value) => change({ to: value })} />
         <div className="flex flex-wrap gap-1.5">
           <button
             type="submit"
@@ -75,12 +75,12 @@ export function ConnectionPanel() {
             >
               Keep sending
             </button>
-            <Rate value={perSecond} onChange={(value) => change({ perSecond: value })} />
+            <RateSelect value={perSecond} onChange={(value) => change({ perSecond: value })} />
           </div>
         </div>
       </form>
       <TrafficView />
-      <div aria-live="polite">{answer && <AnswerView {...answer} />}</div>
+      <div aria-live="polite">{answer && <ResponseView {...answer} />}</div>
     </aside>
   )
 }
@@ -90,7 +90,7 @@ interface RateProps {
   onChange(value: number): void
 }
 
-function Rate({ value, onChange }: RateProps) {
+function RateSelect({ value, onChange }: RateProps) {
   return (
     <label className="flex items-center gap-1.5 text-[13px]">
       <select
@@ -114,13 +114,13 @@ interface FieldProps {
   onChange(value: string): void
 }
 
-function Origins({ value, onChange }: FieldProps) {
-  const groups = usePlaces(value)
+function SourceSelect({ value, onChange }: FieldProps) {
+  const groups = useSourceOptions(value)
   return (
     <label className="flex flex-col gap-1">
       <span className="text-[13px] font-medium">From</span>
       <select
-        className={FIELD}
+        className={FIELD_CLASS}
         value={value}
         onChange={(event) => onChange(event.target.value)}
         data-testid="connection-from"
@@ -139,13 +139,13 @@ function Origins({ value, onChange }: FieldProps) {
   )
 }
 
-function Target({
+function TargetInput({
   ref,
   value,
   onChange,
 }: FieldProps & { readonly ref: React.Ref<HTMLInputElement> }) {
   const list = useId()
-  const targets = useTargets()
+  const targets = useTargetOptions()
   return (
     <label className="flex flex-col gap-1">
       <span className="text-[13px] font-medium">
@@ -153,7 +153,7 @@ function Target({
       </span>
       <input
         ref={ref}
-        className={FIELD}
+        className={FIELD_CLASS}
         value={value}
         list={list}
         placeholder="web.default"

@@ -11,7 +11,7 @@ import { useAll, useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { useView } from '../../session/view-settings'
 
-interface Place {
+interface AddressOption {
   readonly value: string
   readonly label: string
 }
@@ -21,13 +21,13 @@ interface Place {
  */
 const podsMax = 200
 
-const byLabel = (a: Place, b: Place) => compareText(a.label, b.label)
+const byLabel = (a: AddressOption, b: AddressOption) => compareText(a.label, b.label)
 
 /**
  * Returns the possible sources of a test request, in groups. The selected source is always
  * included.
  */
-export function usePlaces(chosen: string) {
+export function useSourceOptions(selected: string) {
   const { cluster, lab } = useSession()
   const pods = useAll(cluster.pods)
   const machines = useValue(lab)?.machines
@@ -37,13 +37,14 @@ export function usePlaces(chosen: string) {
       isRunning(pod) &&
       (showSystem || !isSystemNamespace(pod.metadata.namespace)) &&
       !pod.metadata.deletionTimestamp
-    const podPlaces = pods
+    const podOptions = pods
       .filter(isShown)
       .slice(0, podsMax)
       .map((pod) => ({ value: `pod/${keyOf(pod)}`, label: keyOf(pod).replace(/^default\//, '') }))
       .sort(byLabel)
-    const isThere = !chosen.startsWith('pod/') || podPlaces.some(({ value }) => value === chosen)
-    const other = { value: chosen, label: chosen.replace(/^pod\/(default\/)?/, '') }
+    const isListed =
+      !selected.startsWith('pod/') || podOptions.some(({ value }) => value === selected)
+    const selectedOption = { value: selected, label: selected.replace(/^pod\/(default\/)?/, '') }
     const nodes = (machines ?? []).filter(({ role }) => role === 'worker' || role === 'master')
     return [
       {
@@ -53,47 +54,47 @@ export function usePlaces(chosen: string) {
           { value: 'internet', label: 'Internet' },
         ],
       },
-      { label: 'Pods', places: isThere ? podPlaces : [other, ...podPlaces] },
+      { label: 'Pods', places: isListed ? podOptions : [selectedOption, ...podOptions] },
       { label: 'Machines', places: nodes.map(({ id }) => ({ value: id, label: id })) },
-    ].filter(({ places }) => places.length > 0)
-  }, [pods, machines, showSystem, chosen])
+    ].filter(({ places: options }) => options.length > 0)
+  }, [pods, machines, showSystem, selected])
 }
 
 /**
  * Returns autocomplete suggestions for the test's target: Ingress and Gateway URLs, Service
  * addresses and pod IPs.
  */
-export function useTargets(): readonly Place[] {
+export function useTargetOptions(): readonly AddressOption[] {
   const session = useSession()
   const { cluster, lab } = session
   const services = useAll(cluster.services)
   const pods = useAll(cluster.pods)
   const gates = useValue(viewsOf(session).gates)
-  const worker = useValue(lab)?.machines.find(({ role }) => role === 'worker')?.ip
+  const workerIp = useValue(lab)?.machines.find(({ role }) => role === 'worker')?.ip
   return useMemo(() => {
-    const own = pods.filter(({ metadata }) => !isSystemNamespace(metadata.namespace))
+    const userPods = pods.filter(({ metadata }) => !isSystemNamespace(metadata.namespace))
     return [
       ...[...gates.values()].flatMap(({ kind, name, urls }) =>
         urls.map((value) => ({ value, label: `${kind} ${name}` })),
       ),
-      ...services.flatMap((service) => targetsOf(service, worker)),
-      ...own.slice(0, podsMax).flatMap((pod) => {
+      ...services.flatMap((service) => serviceTargets(service, workerIp)),
+      ...userPods.slice(0, podsMax).flatMap((pod) => {
         const ip = podIp(pod)
         return ip ? [{ value: ip, label: `Pod ${pod.metadata.name}` }] : []
       }),
     ]
-  }, [services, pods, gates, worker])
+  }, [services, pods, gates, workerIp])
 }
 
-function targetsOf(service: Service, worker: string | undefined): Place[] {
+function serviceTargets(service: Service, workerIp: string | undefined): AddressOption[] {
   const { metadata, spec } = service
   const { name, namespace } = metadata
   return (spec?.ports ?? []).flatMap(({ port, nodePort, protocol = 'TCP' }) => {
     if (protocol !== 'TCP') return []
     const suffix = port === 80 ? '' : `:${port}`
     const found = [{ value: `${name}.${namespace}${suffix}`, label: `Service ${name}` }]
-    if (nodePort && worker) {
-      found.push({ value: `${worker}:${nodePort}`, label: `Node port of ${name}` })
+    if (nodePort && workerIp) {
+      found.push({ value: `${workerIp}:${nodePort}`, label: `Node port of ${name}` })
     }
     for (const ip of balancerIps(service)) {
       found.push({ value: `${ip}${suffix}`, label: `Load balancer of ${name}` })

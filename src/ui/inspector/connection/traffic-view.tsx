@@ -10,12 +10,12 @@ import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { Hint, Section } from '../parts'
 
-const none: readonly TrafficState[] = []
+const NO_TRAFFIC: readonly TrafficState[] = []
 
 /** Shows the live results of each traffic generator that "Keep sending" started. */
 export function TrafficView() {
   const { lab } = useSession()
-  const source = useMemo(() => derive([lab], () => lab.get()?.traffic ?? none), [lab])
+  const source = useMemo(() => derive([lab], () => lab.get()?.traffic ?? NO_TRAFFIC), [lab])
   return useValue(source).map((traffic) => <Stream key={traffic.name} traffic={traffic} />)
 }
 
@@ -48,8 +48,8 @@ function Stream({ traffic }: { readonly traffic: TrafficState }) {
         <p className={`mt-1 font-semibold ${failed > 0 ? 'text-red' : 'text-green'}`}>
           {rateText(traffic)}
         </p>
-        <Bars seconds={seconds} />
-        <Shares traffic={traffic} />
+        <RequestChart seconds={seconds} />
+        <PodShares traffic={traffic} />
         <LastFailure traffic={traffic} />
       </div>
     </Section>
@@ -64,8 +64,8 @@ const SECONDS = 60
  * A bar chart of successful and failed requests per second over the last minute, with the newest on
  * the right.
  */
-function Bars({ seconds }: { readonly seconds: readonly TrafficSecond[] }) {
-  const most = Math.max(1, ...seconds.map(({ answered, failed }) => answered + failed))
+function RequestChart({ seconds }: { readonly seconds: readonly TrafficSecond[] }) {
+  const peak = Math.max(1, ...seconds.map(({ answered, failed }) => answered + failed))
   const failed = seconds.reduce((sum, second) => sum + second.failed, 0)
   const label = `Latest ${seconds.length} seconds: ${failed} failed`
   return (
@@ -78,15 +78,22 @@ function Bars({ seconds }: { readonly seconds: readonly TrafficSecond[] }) {
         aria-label={label}
       >
         {seconds.map((second, index) => {
-          const good = (second.answered / most) * HEIGHT
+          const successHeight = (second.answered / peak) * HEIGHT
           // Give failures a minimum height, so that a single failure among many requests is
           // visible.
-          const bad = second.failed === 0 ? 0 : Math.max(6, (second.failed / most) * HEIGHT)
+          const failureHeight =
+            second.failed === 0 ? 0 : Math.max(6, (second.failed / peak) * HEIGHT)
           const x = (SECONDS - seconds.length + index) * WIDTH
           return (
             <g key={second.at}>
-              <rect x={x} y={HEIGHT - good} width={WIDTH - 1} height={good} fill="var(--green)" />
-              <rect x={x} y={0} width={WIDTH - 1} height={bad} fill="var(--red)" />
+              <rect
+                x={x}
+                y={HEIGHT - successHeight}
+                width={WIDTH - 1}
+                height={successHeight}
+                fill="var(--green)"
+              />
+              <rect x={x} y={0} width={WIDTH - 1} height={failureHeight} fill="var(--red)" />
             </g>
           )
         })}
@@ -102,7 +109,7 @@ function Bars({ seconds }: { readonly seconds: readonly TrafficSecond[] }) {
 
 const SHARES_MAX = 6
 
-function Shares({ traffic }: { readonly traffic: TrafficState }) {
+function PodShares({ traffic }: { readonly traffic: TrafficState }) {
   const shares = sharesOf(traffic)
   if (shares.length === 0) return null
   return (
@@ -123,12 +130,12 @@ function Shares({ traffic }: { readonly traffic: TrafficState }) {
 function LastFailure({ traffic: { lastFailure } }: { readonly traffic: TrafficState }) {
   if (!lastFailure) return null
   const { status, error, hops = [], mend } = lastFailure.response
-  const end = hops.findLast((hop) => 'fault' in hop)
-  const why = end ? hopText(end) : (error ?? `Status ${status}`)
+  const failedHop = hops.findLast((hop) => 'fault' in hop)
+  const reason = failedHop ? hopText(failedHop) : (error ?? `Status ${status}`)
   return (
     <div className="mt-2" data-testid="traffic-failure">
       <p className="font-medium">Last failure</p>
-      <p className="wrap-anywhere">{why}</p>
+      <p className="wrap-anywhere">{reason}</p>
       {mend && <Hint>{mend}</Hint>}
     </div>
   )

@@ -50,20 +50,20 @@ interface BarProps {
 }
 
 function Bar({ label, used, total, text }: BarProps) {
-  const part = total === 0 ? 0 : Math.min(1, used / total)
+  const fraction = total === 0 ? 0 : Math.min(1, used / total)
   return (
     <div>
       <div className="flex justify-between gap-2">
         <span className="text-muted">{label}</span>
         <span className="tabular-nums">
           {text(used)} of {text(total)}
-          <span className="ml-1 text-muted">({Math.round(part * 100)}%)</span>
+          <span className="ml-1 text-muted">({Math.round(fraction * 100)}%)</span>
         </span>
       </div>
       <div className="mt-0.5 h-1.5 rounded bg-grey-soft" aria-hidden>
         <div
-          className={`h-1.5 rounded ${part > 0.9 ? 'bg-amber' : 'bg-accent'}`}
-          style={{ width: `${part * 100}%` }}
+          className={`h-1.5 rounded ${fraction > 0.9 ? 'bg-amber' : 'bg-accent'}`}
+          style={{ width: `${fraction * 100}%` }}
         />
       </div>
     </div>

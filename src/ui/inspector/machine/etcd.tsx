@@ -57,7 +57,7 @@ export function Etcd({
 
 function Member({ inspection }: { readonly inspection: EtcdInspection }) {
   const { role, term, votedFor, leader, commitIndex, appliedIndex, lastIndex } = inspection
-  const open = lastIndex - commitIndex
+  const uncommitted = lastIndex - commitIndex
   return (
     <>
       <Section title="This member">
@@ -71,7 +71,10 @@ function Member({ inspection }: { readonly inspection: EtcdInspection }) {
             ],
             ['Leader', leader === '' ? 'none' : <Machine key="leader" id={leader} />],
             ['Last index', lastIndex],
-            ['Committed', open > 0 ? `${commitIndex}, ${open} not committed yet` : commitIndex],
+            [
+              'Committed',
+              uncommitted > 0 ? `${commitIndex}, ${uncommitted} not committed yet` : commitIndex,
+            ],
             ['Applied', appliedIndex],
             [
               'Snapshot',
@@ -110,8 +113,8 @@ const STATES = {
 function Followers({ inspection }: { readonly inspection: EtcdInspection }) {
   const { progress, lastIndex, snapshotIndex } = inspection
   // A new leader starts with a match index of 0 for each follower, until the follower responds.
-  const known = progress.map(({ match }) => match).filter((match) => match > 0)
-  const first = Math.min(snapshotIndex, ...known)
+  const matchIndexes = progress.map(({ match }) => match).filter((match) => match > 0)
+  const first = Math.min(snapshotIndex, ...matchIndexes)
   const span = Math.max(1, lastIndex - first)
   return (
     <Section title="Followers">

@@ -25,10 +25,10 @@ export function Processes({ machine, inspection }: Props) {
       {processes.length === 0 && <Hint>No processes</Hint>}
       <Bounded items={processes} what="processes" first={10} className="space-y-0.5">
         {({ name, state }) => {
-          const inside = inspection?.processes.find((process) => process.name === name)
-          const short = name.split('/').at(-1) ?? name
-          const since = inside?.startedAt
-          const restarts = inside?.restarts ?? 0
+          const details = inspection?.processes.find((process) => process.name === name)
+          const shortName = name.split('/').at(-1) ?? name
+          const since = details?.startedAt
+          const restarts = details?.restarts ?? 0
           return (
             <li
               key={name}
@@ -42,7 +42,7 @@ export function Processes({ machine, inspection }: Props) {
                 size={13}
               />
               <span className="min-w-0 truncate" title={name}>
-                {short}
+                {shortName}
               </span>
               <span className="ml-auto shrink-0 text-xs text-muted tabular-nums">
                 {state === 'running'
@@ -56,8 +56,8 @@ export function Processes({ machine, inspection }: Props) {
                 type="button"
                 className="btn btn-danger h-6 shrink-0 border-transparent px-1.5"
                 disabled={state !== 'running'}
-                aria-label={`Kill ${short}`}
-                title={state === 'running' ? `Kill ${short}` : `${short} isn't running`}
+                aria-label={`Kill ${shortName}`}
+                title={state === 'running' ? `Kill ${shortName}` : `${shortName} isn't running`}
                 onClick={() => void killProcess(session, machine.id, name)}
               >
                 <Skull size={13} aria-hidden />

@@ -30,7 +30,7 @@ export function Leadership({ id }: { readonly id: string }) {
     [views, lab],
   )
   const { holders, etcd } = useValue(source)
-  const who = (machine: string | undefined) =>
+  const leaderLink = (machine: string | undefined) =>
     machine === undefined ? (
       'none'
     ) : machine === id ? (
@@ -42,9 +42,9 @@ export function Leadership({ id }: { readonly id: string }) {
     <Section title="Leaders">
       <Facts
         facts={[
-          ['etcd', who(etcd)],
+          ['etcd', leaderLink(etcd)],
           ...(hasProvider ? [...COMPONENTS, CLOUD] : COMPONENTS).map(
-            ([label, name]) => [label, who(holders[name])] as const,
+            ([label, name]) => [label, leaderLink(holders[name])] as const,
           ),
         ]}
       />

@@ -6,8 +6,8 @@ import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { Bounded, Section, SubjectLink } from '../parts'
 
-interface Fault extends LinkState {
-  readonly way: 'to' | 'from'
+interface LinkFault extends LinkState {
+  readonly direction: 'to' | 'from'
 }
 
 /** Lists the cut or degraded network links to and from a machine. */
@@ -16,18 +16,18 @@ export function Links({ machine }: { readonly machine: MachineState }) {
   const { id } = machine
   const source = useMemo(
     () =>
-      derive([lab], (): readonly Fault[] =>
+      derive([lab], (): readonly LinkFault[] =>
         (lab.get()?.machines ?? []).flatMap((other) =>
           other.id === id
-            ? other.links.map((link): Fault => ({ ...link, way: 'to' }))
+            ? other.links.map((link): LinkFault => ({ ...link, direction: 'to' }))
             : other.links
                 .filter(({ to }) => to === id)
-                .map((link): Fault => ({ ...link, to: other.id, way: 'from' })),
+                .map((link): LinkFault => ({ ...link, to: other.id, direction: 'from' })),
         ),
       ),
     [lab, id],
   )
-  const groups = alike(useValue(source))
+  const groups = groupFaults(useValue(source))
   return (
     <Section title="Connections">
       {groups.length === 0 ? (
@@ -36,7 +36,7 @@ export function Links({ machine }: { readonly machine: MachineState }) {
         <Bounded items={groups} what="connections" first={5}>
           {({ fault, count }) => (
             <li
-              key={`${fault.way} ${fault.to}`}
+              key={`${fault.direction} ${fault.to}`}
               className="flex items-center gap-1.5"
               data-testid="link"
             >
@@ -46,7 +46,7 @@ export function Links({ machine }: { readonly machine: MachineState }) {
                 <Snail size={14} className="shrink-0 text-amber" aria-hidden />
               )}
               <span>
-                {fault.way}{' '}
+                {fault.direction}{' '}
                 {count === 1 ? (
                   <SubjectLink subject={{ kind: 'machine', key: fault.to }}>{fault.to}</SubjectLink>
                 ) : (
@@ -64,7 +64,7 @@ export function Links({ machine }: { readonly machine: MachineState }) {
 
 interface Group {
   /** The group's first link fault, which represents all of them. */
-  readonly fault: Fault
+  readonly fault: LinkFault
   readonly count: number
 }
 
@@ -74,11 +74,11 @@ const LINES_MAX = 3
  * Collapses link faults with the same direction and description into one line if there are more
  * than `LINES_MAX` of them.
  */
-function alike(faults: readonly Fault[]): readonly Group[] {
-  const groups = new Map<string, Fault[]>()
+function groupFaults(faults: readonly LinkFault[]): readonly Group[] {
+  const groups = new Map<string, LinkFault[]>()
   for (const fault of faults) {
-    const sort = `${fault.way} ${faultText(fault)}`
-    groups.set(sort, [...(groups.get(sort) ?? []), fault])
+    const groupKey = `${fault.direction} ${faultText(fault)}`
+    groups.set(groupKey, [...(groups.get(groupKey) ?? []), fault])
   }
   return [...groups.values()].flatMap((group): Group[] =>
     group.length > LINES_MAX

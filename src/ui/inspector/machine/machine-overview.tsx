@@ -16,7 +16,7 @@ import { useSession } from '../../session/session'
 import type { Subject } from '../../session/ui-state'
 import { ApiMismatch } from '../api-mismatch'
 import { NextList } from '../next-list'
-import { Common } from '../object-overview'
+import { CommonSections } from '../object-overview'
 import { Actions, Breakable, Facts, Section, Verdict } from '../parts'
 import { useNow } from '../use-now'
 import { Capacity } from './capacity'
@@ -24,7 +24,7 @@ import { Images, Processes } from './insides'
 import { Leadership } from './leadership'
 import { Links } from './links'
 import { NodeLease } from './node-lease'
-import { PodsThere } from './pods-there'
+import { NodePods } from './pods-there'
 
 interface Props {
   readonly subject: Subject
@@ -39,7 +39,7 @@ interface Props {
 export function MachineOverview({ subject, facts, inspection }: Props) {
   const { machine, node, view } = facts
   const id = machine.id
-  const balancer = machine.role === 'load-balancer'
+  const isLoadBalancer = machine.role === 'load-balancer'
   const tone = toneOf(view)
   return (
     <>
@@ -47,11 +47,11 @@ export function MachineOverview({ subject, facts, inspection }: Props) {
         tone={`tone-${tone}`}
         word={
           <>
-            <ToneIcon tone={tone} /> {wordOf(view, machine.role)}
+            <ToneIcon tone={tone} /> {statusLabel(view, machine.role)}
           </>
         }
       >
-        {balancer ? balancerSentence(machine) : view.sentence}
+        {isLoadBalancer ? balancerSentence(machine) : view.sentence}
       </Verdict>
       <ApiMismatch mismatch={machineMismatch(id, view, machine.since)} />
       <DeposedLeader id={id} />
@@ -65,10 +65,10 @@ export function MachineOverview({ subject, facts, inspection }: Props) {
       {machine.role === 'master' && <Leadership id={id} />}
       {node && <Capacity node={node} />}
       {node && <NodeLease id={id} />}
-      {node && <PodsThere id={id} />}
+      {node && <NodePods id={id} />}
       {node && <Taints node={node} />}
       {inspection && inspection.images.length > 0 && <Images images={inspection.images} />}
-      {node && <Common object={node} />}
+      {node && <CommonSections object={node} />}
     </>
   )
 }
@@ -143,7 +143,7 @@ function balancerSentence(machine: MachineState): string {
     : "Off, so clients can't reach the API servers."
 }
 
-function wordOf({ physical, readyWord }: MachineView, role: MachineState['role']): string {
+function statusLabel({ physical, readyWord }: MachineView, role: MachineState['role']): string {
   const power = physical === 'cut-off' ? 'cut off' : physical.replace('-', ' ')
   const hasNode = role === 'master' || role === 'worker'
   return hasNode ? `${readyWord} · ${power}` : power

@@ -2,7 +2,7 @@ import type { MachineState } from '../../../lab/state'
 import { useEtcd, useMachine } from '../../marks/machine-hooks'
 import { pathOfSubject } from '../../session/object-path'
 import type { Subject } from '../../session/ui-state'
-import { Gone, ObjectPanel, useYamlTab } from '../object-panel'
+import { DeletedBanner, ObjectPanel, useYamlTab } from '../object-panel'
 import { PanelFrame } from '../panel-frame'
 import { useMachineInspection } from '../use-inspection'
 import { useLiveObject } from '../use-live-object'
@@ -28,8 +28,8 @@ export function MachinePanel({ subject }: { readonly subject: Subject }) {
     <PanelFrame
       kind={kindOf(machine)}
       name={id}
-      sub={subText(machine)}
-      banner={<Gone live={live} />}
+      sub={subtitleOf(machine)}
+      banner={<DeletedBanner live={live} />}
       tabs={[
         {
           id: 'overview',
@@ -55,10 +55,10 @@ export function MachinePanel({ subject }: { readonly subject: Subject }) {
 
 function kindOf({ role }: MachineState): string {
   if (role === 'etcd') return 'etcd machine'
-  const what = role.replace('-', ' ')
-  return `${what.charAt(0).toUpperCase()}${what.slice(1)}`
+  const roleText = role.replace('-', ' ')
+  return `${roleText.charAt(0).toUpperCase()}${roleText.slice(1)}`
 }
 
-function subText({ ip, zone }: MachineState): string {
+function subtitleOf({ ip, zone }: MachineState): string {
   return `${ip}${zone ? ` · zone ${zone}` : ''}`
 }

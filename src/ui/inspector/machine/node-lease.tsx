@@ -21,17 +21,17 @@ export function NodeLease({ id }: { readonly id: string }) {
   const isReady = readyStatusOf(node) === 'True'
   const epochMs = useEpoch()
   const now = useNow()
-  const { from, isWriting } = useControllers()
+  const { from, isWriting } = useControlPlaneStatus()
   const renewed = microsOf(lease?.spec?.renewTime, epochMs)
   if (renewed === undefined || !node) return null
-  const end = silenceEnds(lastHeard(lease, node, epochMs) ?? renewed, from)
+  const deadline = silenceEnds(lastHeard(lease, node, epochMs) ?? renewed, from)
   const path = `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${id}`
-  const isJudged = isReady && isWriting
+  const isCountingDown = isReady && isWriting
   return (
     <Section title="Heartbeat">
       <p className="flex gap-1.5 text-[13px] tabular-nums" data-testid="lease">
         <span className="mt-0.5">
-          <TimeRing part={isJudged ? (end - now) / (end - renewed) : 0} />
+          <TimeRing part={isCountingDown ? (deadline - now) / (deadline - renewed) : 0} />
         </span>
         <span>
           Its <SubjectLink subject={{ kind: 'object', key: path }}>lease</SubjectLink> was renewed{' '}
@@ -39,8 +39,8 @@ export function NodeLease({ id }: { readonly id: string }) {
           {!isWriting &&
             "Without an etcd quorum, it can't be renewed and the Node's status can't change."}
           {isWriting && !isReady && 'The Node is NotReady. See its conditions.'}
-          {isJudged &&
-            `Without a renewal, the Node becomes NotReady ${end > now ? `in ${durationText(end - now)}` : 'any moment now'}.`}
+          {isCountingDown &&
+            `Without a renewal, the Node becomes NotReady ${deadline > now ? `in ${durationText(deadline - now)}` : 'any moment now'}.`}
         </span>
       </p>
     </Section>
@@ -51,7 +51,7 @@ export function NodeLease({ id }: { readonly id: string }) {
  * Returns the virtual time since which the node lifecycle controller has been running, and whether
  * the cluster accepts writes.
  */
-function useControllers(): { readonly from: number; readonly isWriting: boolean } {
+function useControlPlaneStatus(): { readonly from: number; readonly isWriting: boolean } {
   const { lab, cluster } = useSession()
   const source = useMemo(
     () =>

@@ -7,7 +7,7 @@ import { Hint, Section } from '../parts'
 import { ObjectList } from '../relations'
 
 /** Lists the pods that are bound to a Node. */
-export function PodsThere({ id }: { readonly id: string }) {
+export function NodePods({ id }: { readonly id: string }) {
   const views = viewsOf(useSession())
   const source = useMemo(
     () => derive([views.podsByNode], () => views.podsByNode.get().get(id) ?? []),

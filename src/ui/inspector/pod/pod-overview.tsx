@@ -16,7 +16,7 @@ import type { Subject } from '../../session/ui-state'
 import { ApiMismatch } from '../api-mismatch'
 import { ComparisonTable } from '../comparison-table'
 import { NextList } from '../next-list'
-import { Common } from '../object-overview'
+import { CommonSections } from '../object-overview'
 import { Actions, Verdict } from '../parts'
 import { useNow } from '../use-now'
 import { Containers } from './containers'
@@ -68,7 +68,7 @@ export function PodOverview({ subject, pod, gone, inspection }: Props) {
       <PodFacts pod={pod} />
       <Tolerations pod={pod} />
       <Volumes pod={pod} />
-      <Common object={pod} />
+      <CommonSections object={pod} />
     </>
   )
 }

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import type { KubeObject } from '../../../api/object'
-import type { Live } from '../live-object'
+import type { LiveObjectState } from '../live-object'
 import { focusIfLost } from '../restore-focus'
 import { type Draft, useDrafts } from './drafts'
 import { type Outcome, useApply } from './use-apply'
@@ -10,7 +10,7 @@ interface Props {
   readonly path: string
   readonly draftKey: string
   readonly draft: Draft
-  readonly live: Exclude<Live, { readonly state: 'loading' }>
+  readonly live: Exclude<LiveObjectState, { readonly state: 'loading' }>
 }
 
 const TEXT_AREA =

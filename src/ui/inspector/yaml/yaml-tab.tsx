@@ -1,5 +1,5 @@
 import { useSession } from '../../session/session'
-import type { Live } from '../live-object'
+import type { LiveObjectState } from '../live-object'
 import { Hint } from '../parts'
 import { useDrafts } from './drafts'
 import { YamlEditor } from './yaml-editor'
@@ -7,7 +7,7 @@ import { YamlReader } from './yaml-reader'
 
 interface Props {
   readonly path: string
-  readonly live: Live
+  readonly live: LiveObjectState
 }
 
 /**
