@@ -1,7 +1,7 @@
 import { Eye, EyeOff } from 'lucide-react'
 import { useState } from 'react'
 import type { ConfigMap, Secret } from '../../api/generated/core-v1'
-import { Bounded, Hint, Section } from './parts'
+import { ExpandableList, Hint, Section } from './parts'
 
 /**
  * Lists the data of a ConfigMap or Secret. A Secret's values are masked until the user reveals
@@ -26,7 +26,7 @@ export function ConfigValues({ config }: { readonly config: ConfigMap | Secret }
       }
     >
       {entries.length === 0 && <Hint>No values</Hint>}
-      <Bounded items={entries} what="values" first={8} className="space-y-2">
+      <ExpandableList items={entries} what="values" first={8} className="space-y-2">
         {([name, value]) => (
           <li key={name}>
             <p className="font-medium wrap-anywhere">{name}</p>
@@ -39,7 +39,7 @@ export function ConfigValues({ config }: { readonly config: ConfigMap | Secret }
             </pre>
           </li>
         )}
-      </Bounded>
+      </ExpandableList>
     </Section>
   )
 }

@@ -3,7 +3,7 @@ import type { Event } from '../../api/generated/core-v1'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
-import { Bounded, Hint, timeText } from './parts'
+import { ExpandableList, Hint, timeText } from './parts'
 import { useEpoch } from './use-now'
 
 interface Props {
@@ -37,9 +37,9 @@ export function ObjectEvents({ kind, name, namespace }: Props) {
   if (events.length === 0) return <Hint>No events</Hint>
   return (
     <div data-testid="events">
-      <Bounded items={events} what="events" className="space-y-1.5">
+      <ExpandableList items={events} what="events" className="space-y-1.5">
         {(event) => <EventLine key={event.metadata.uid ?? event.metadata.name} event={event} />}
-      </Bounded>
+      </ExpandableList>
     </div>
   )
 }

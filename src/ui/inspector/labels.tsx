@@ -1,6 +1,6 @@
 import { Funnel } from 'lucide-react'
 import { useFilter } from '../session/filter-state'
-import { Bounded, Breakable, Hint } from './parts'
+import { Breakable, ExpandableList, Hint } from './parts'
 
 type Pairs = { readonly [name: string]: string } | undefined
 
@@ -30,13 +30,13 @@ export function Labels({ labels }: { readonly labels: Pairs }) {
   const pairs = Object.entries(labels ?? {})
   if (pairs.length === 0) return <Hint>No labels</Hint>
   return (
-    <Bounded items={pairs} what="labels" first={8} className="flex flex-wrap gap-1">
+    <ExpandableList items={pairs} what="labels" first={8} className="flex flex-wrap gap-1">
       {([name, value]) => (
         <li key={name} className="max-w-full">
           <FilterChip selector={`${name}=${value}`} />
         </li>
       )}
-    </Bounded>
+    </ExpandableList>
   )
 }
 
@@ -46,7 +46,7 @@ export function Annotations({ annotations }: { readonly annotations: Pairs }) {
   const pairs = Object.entries(annotations ?? {})
   if (pairs.length === 0) return <Hint>No annotations</Hint>
   return (
-    <Bounded items={pairs} what="annotations" first={4} className="space-y-1.5">
+    <ExpandableList items={pairs} what="annotations" first={4} className="space-y-1.5">
       {([name, value]) => (
         <li key={name}>
           <p className="wrap-anywhere text-muted">
@@ -64,6 +64,6 @@ export function Annotations({ annotations }: { readonly annotations: Pairs }) {
           )}
         </li>
       )}
-    </Bounded>
+    </ExpandableList>
   )
 }

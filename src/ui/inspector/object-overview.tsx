@@ -18,7 +18,7 @@ import { ObjectEvents } from './events-of'
 import { KindDetails } from './kind-details'
 import { Annotations, FilterChip, Labels } from './labels'
 import { NextList } from './next-list'
-import { Actions, Section, Verdict } from './parts'
+import { Actions, Section, StatusSummary } from './parts'
 import { Relations } from './relations'
 
 interface Props {
@@ -52,7 +52,7 @@ export function ObjectOverview({ subject, object, gone: isDeleted }: Props) {
   const { status, pods, rows, mismatch } = useValue(source)
   return (
     <>
-      <Verdict
+      <StatusSummary
         tone={`tone-${status.tone}`}
         word={
           <>
@@ -61,7 +61,7 @@ export function ObjectOverview({ subject, object, gone: isDeleted }: Props) {
         }
       >
         {status.sentence}
-      </Verdict>
+      </StatusSummary>
       <ApiMismatch mismatch={mismatch} />
       {!isDeleted && (
         <Actions subject={subject} except={object.kind === 'Service' ? 'request' : undefined} />

@@ -9,7 +9,7 @@ import type { Subject } from '../session/ui-state'
 import type { LiveObjectState } from './live-object'
 import { ObjectOverview } from './object-overview'
 import { PanelFrame, type PanelTab } from './panel-frame'
-import { Hint, SubjectLink, Verdict } from './parts'
+import { Hint, StatusSummary, SubjectLink } from './parts'
 import { Logs } from './pod/logs'
 import { PodOverview } from './pod/pod-overview'
 import { Scheduling } from './pod/scheduling'
@@ -51,9 +51,9 @@ export function ObjectPanel({ subject }: { readonly subject: Subject }) {
       live.state === 'loading' ? (
         <Hint>Loading…</Hint>
       ) : (
-        <Verdict tone="tone-grey" word="Not found">
+        <StatusSummary tone="tone-grey" word="Not found">
           {live.message}
-        </Verdict>
+        </StatusSummary>
       )
     const overview: PanelTab = { id: 'overview', label: 'Overview', content }
     const tabs = yaml.marked ? [overview, yaml] : [overview]
@@ -61,7 +61,7 @@ export function ObjectPanel({ subject }: { readonly subject: Subject }) {
       <PanelFrame
         kind={kind}
         name={name}
-        sub={partsOfPath(path)?.namespace || 'cluster-scoped'}
+        subtitle={partsOfPath(path)?.namespace || 'cluster-scoped'}
         tabs={tabs}
       />
     )
@@ -74,7 +74,7 @@ export function ObjectPanel({ subject }: { readonly subject: Subject }) {
     <PanelFrame
       kind={object.kind ?? kind}
       name={name}
-      sub={
+      subtitle={
         <>
           <NamespaceLink namespace={object.metadata.namespace} /> · {object.apiVersion}
         </>
@@ -137,7 +137,7 @@ function PodPanel({ subject, pod, live, yaml }: PodPanelProps) {
     <PanelFrame
       kind="Pod"
       name={name}
-      sub={
+      subtitle={
         <>
           <NamespaceLink namespace={namespace} /> ·{' '}
           {node ? (

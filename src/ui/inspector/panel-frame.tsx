@@ -17,7 +17,7 @@ export interface PanelTab {
 interface Props {
   readonly kind: string
   readonly name: string
-  readonly sub: ReactNode
+  readonly subtitle: ReactNode
   /** Content shown above the tabs, because it applies to all of them. */
   readonly banner?: ReactNode
   readonly tabs: readonly PanelTab[]
@@ -27,12 +27,12 @@ interface Props {
  * The layout that all inspector panels share: title, tab bar and selected tab. Falls back to
  * Overview if the subject doesn't have the selected tab.
  */
-export function PanelFrame({ kind, name, sub, banner, tabs }: Props) {
+export function PanelFrame({ kind, name, subtitle, banner, tabs }: Props) {
   const { tab, show } = useInspectorTab()
-  const chosen = tabs.some(({ id }) => id === tab) ? tab : 'overview'
+  const selectedTab = tabs.some(({ id }) => id === tab) ? tab : 'overview'
   return (
     <Tabs
-      selectedKey={chosen}
+      selectedKey={selectedTab}
       onSelectionChange={(key) => show(key as InspectorTab)}
       className="flex min-h-0 flex-1 flex-col"
     >
@@ -43,7 +43,7 @@ export function PanelFrame({ kind, name, sub, banner, tabs }: Props) {
             <Breakable text={name} />
           </span>
         </h2>
-        <p className="mt-0.5 text-[13px] wrap-anywhere text-muted">{sub}</p>
+        <p className="mt-0.5 text-[13px] wrap-anywhere text-muted">{subtitle}</p>
         {banner}
         <TabList
           aria-label="Details"
@@ -68,7 +68,7 @@ export function PanelFrame({ kind, name, sub, banner, tabs }: Props) {
       </header>
       {tabs.map(({ id, content }) => (
         <TabPanel key={id} id={id} className="relative min-h-0 flex-1 overflow-auto px-4 pt-3 pb-5">
-          {id === chosen && content()}
+          {id === selectedTab && content()}
         </TabPanel>
       ))}
     </Tabs>

@@ -7,7 +7,7 @@ import { useSession } from '../session/session'
 import { type Subject, useUi } from '../session/ui-state'
 
 /** A box that summarizes a subject's status in one sentence, colored by `tone`. */
-export function Verdict({
+export function StatusSummary({
   tone,
   word,
   children,
@@ -90,7 +90,7 @@ export function SubjectLink({ subject, children }: { subject: Subject; children:
 }
 
 /** A list that shows only its first few items, with a "Show all" button for the rest. */
-export function Bounded<T>({
+export function ExpandableList<T>({
   items,
   first = 6,
   what,
@@ -104,8 +104,8 @@ export function Bounded<T>({
   readonly className?: string
   children(item: T, index: number): ReactNode
 }) {
-  const [all, setAll] = useState(false)
-  const shown = all ? items : items.slice(0, first)
+  const [isExpanded, setIsExpanded] = useState(false)
+  const shown = isExpanded ? items : items.slice(0, first)
   return (
     <>
       <ul className={`text-[13px] ${className}`}>{shown.map(children)}</ul>
@@ -113,10 +113,10 @@ export function Bounded<T>({
         <button
           type="button"
           className="mt-1.5 rounded text-[13px] font-medium text-accent underline-offset-2 hover:underline"
-          aria-expanded={all}
-          onClick={() => setAll(!all)}
+          aria-expanded={isExpanded}
+          onClick={() => setIsExpanded(!isExpanded)}
         >
-          {all ? 'Show less' : `Show all ${items.length} ${what}`}
+          {isExpanded ? 'Show less' : `Show all ${items.length} ${what}`}
         </button>
       )}
     </>
@@ -139,7 +139,7 @@ export function Actions({
   const primary = actions.filter(
     ({ primary, children, id }) => primary && !children && id !== except,
   )
-  const more = (event: MouseEvent<HTMLButtonElement>) => {
+  const openActionMenu = (event: MouseEvent<HTMLButtonElement>) => {
     const opener = event.currentTarget
     const { left, bottom } = opener.getBoundingClientRect()
     openMenu({ subject, x: left, y: bottom, opener })
@@ -155,7 +155,7 @@ export function Actions({
         aria-haspopup="menu"
         aria-label={primary.length > 0 ? 'More actions' : undefined}
         title={primary.length > 0 ? 'More actions' : undefined}
-        onClick={more}
+        onClick={openActionMenu}
         data-action="more"
       >
         <Ellipsis size={14} aria-hidden />

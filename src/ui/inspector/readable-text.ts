@@ -11,9 +11,9 @@ const withoutTags = (html: string): string =>
  * body as is.
  */
 export function readableText(body: string): string {
-  const isPage = /<(html|head|title|body|h1)\b/i.test(body)
+  const isHtml = /<(html|head|title|body|h1)\b/i.test(body)
   const title = /<title>([^<]*)/i.exec(body)?.[1]?.trim() ?? ''
-  const words = withoutTags(body.replace(/<(title|style|script)\b[\s\S]*?<\/\1>/gi, ''))
-  const text = isPage ? words || title : body.trim()
+  const visibleText = withoutTags(body.replace(/<(title|style|script)\b[\s\S]*?<\/\1>/gi, ''))
+  const text = isHtml ? visibleText || title : body.trim()
   return text.length > charactersMax ? `${text.slice(0, charactersMax).trimEnd()}…` : text
 }

@@ -9,7 +9,7 @@ import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { subjectOf, subjectOfPath } from '../session/object-path'
 import { useSession } from '../session/session'
-import { Bounded, Hint, Section, SubjectLink } from './parts'
+import { ExpandableList, Hint, Section, SubjectLink } from './parts'
 
 /** Shows an object's chain of owners up to the root, and its direct dependents. */
 export function Relations({ object }: { readonly object: KubeObject }) {
@@ -22,8 +22,8 @@ export function Relations({ object }: { readonly object: KubeObject }) {
       })),
     [session, object],
   )
-  const { up, down } = useValue(source)
-  const chain = [...up].reverse()
+  const { up: owners, down: dependents } = useValue(source)
+  const chain = [...owners].reverse()
   return (
     <Section title="Owners">
       <div data-testid="owners">
@@ -48,7 +48,7 @@ export function Relations({ object }: { readonly object: KubeObject }) {
           </ol>
         )}
       </div>
-      {down.map(({ kind, objects }) => (
+      {dependents.map(({ kind, objects }) => (
         <div
           key={kind}
           className="mt-2"
@@ -88,9 +88,9 @@ export function ObjectList({
   readonly what: string
 }) {
   return (
-    <Bounded items={objects} what={what}>
+    <ExpandableList items={objects} what={what}>
       {(object) => <ObjectLine key={keyOf(object)} object={object} />}
-    </Bounded>
+    </ExpandableList>
   )
 }
 

@@ -6,7 +6,7 @@ import { replicaSetsOf, revisionOf } from '../kinds/revisions'
 import { useAll } from '../session/hooks'
 import { subjectOf } from '../session/object-path'
 import { useSession } from '../session/session'
-import { Bounded, Hint, Section, SubjectLink } from './parts'
+import { ExpandableList, Hint, Section, SubjectLink } from './parts'
 
 /** Lists a Deployment's ReplicaSets, newest revision first. */
 export function Revisions({ deployment }: { readonly deployment: Deployment }) {
@@ -15,7 +15,7 @@ export function Revisions({ deployment }: { readonly deployment: Deployment }) {
   return (
     <Section title="Revisions, newest first">
       {sets.length === 0 && <Hint>No revisions</Hint>}
-      <Bounded items={sets} what="revisions" first={4}>
+      <ExpandableList items={sets} what="revisions" first={4}>
         {(set, index) => (
           <li key={set.metadata.name}>
             <div className="flex items-baseline gap-2">
@@ -31,7 +31,7 @@ export function Revisions({ deployment }: { readonly deployment: Deployment }) {
             </p>
           </li>
         )}
-      </Bounded>
+      </ExpandableList>
     </Section>
   )
 }

@@ -9,16 +9,16 @@ import { viewsOf } from '../kinds/cluster/views'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
-import { Bounded, Hint, Section, SubjectLink } from './parts'
+import { ExpandableList, Hint, Section, SubjectLink } from './parts'
 import { readableText } from './readable-text'
 
-interface Answer {
+interface RequestResult {
   readonly id: number
   readonly url: string
   readonly response: TrafficResponse
 }
 
-const ANSWERS_MAX = 8
+const RESULTS_MAX = 8
 
 /**
  * The Service-specific sections of the inspector: a button that sends a test request, and the
@@ -35,15 +35,15 @@ export function ServiceRequests({ service }: { readonly service: Service }) {
 
 function TryIt({ service }: { readonly service: Service }) {
   const session = useSession()
-  const [answers, setAnswers] = useState<readonly Answer[]>([])
+  const [results, setResults] = useState<readonly RequestResult[]>([])
   const { name, namespace } = service.metadata
   const port = service.spec?.ports?.[0]?.port ?? 80
   const url = `${name}.${namespace}${port === 80 ? '' : `:${port}`}`
-  const ask = async () => {
+  const send = async () => {
     const response = await sendRequest(session, keyOf(service))
     if (!response) return
-    setAnswers((old) =>
-      [{ id: (old[0]?.id ?? 0) + 1, url, response }, ...old].slice(0, ANSWERS_MAX),
+    setResults((old) =>
+      [{ id: (old[0]?.id ?? 0) + 1, url, response }, ...old].slice(0, RESULTS_MAX),
     )
   }
   return (
@@ -51,31 +51,31 @@ function TryIt({ service }: { readonly service: Service }) {
       <button
         type="button"
         className="btn btn-primary"
-        onClick={() => void ask()}
+        onClick={() => void send()}
         data-testid="send-request"
       >
         Send request
       </button>
-      {answers.length > 0 && (
+      {results.length > 0 && (
         <ol className="mt-2 space-y-1 text-[13px]" aria-label="Responses, newest first">
-          {answers.map((answer) => (
+          {results.map((result) => (
             <li
-              key={answer.id}
+              key={result.id}
               data-testid="answer"
-              data-status={answer.response.status}
-              data-pod={answer.response.pod ?? ''}
+              data-status={result.response.status}
+              data-pod={result.response.pod ?? ''}
               className="wrap-anywhere"
             >
-              {requestText(answer.url, answer.response)}{' '}
+              {requestText(result.url, result.response)}{' '}
               <button
                 type="button"
                 className="rounded font-medium text-accent underline-offset-2 hover:underline"
-                onClick={() => showSteps(answer.url, answer.response)}
+                onClick={() => showSteps(result.url, result.response)}
                 data-testid="show-steps"
               >
                 Show steps
               </button>
-              <AnswerText body={answer.response.body} />
+              <ResponsePreview body={result.response.body} />
             </li>
           ))}
         </ol>
@@ -84,7 +84,7 @@ function TryIt({ service }: { readonly service: Service }) {
   )
 }
 
-function AnswerText({ body }: { readonly body: string }) {
+function ResponsePreview({ body }: { readonly body: string }) {
   const text = readableText(body)
   if (text === '') return null
   return (
@@ -109,7 +109,7 @@ function Endpoints({ serviceKey }: { readonly serviceKey: string }) {
       {endpoints.length === 0 && (
         <Hint>No pod matches the selector, or none has an IP address yet.</Hint>
       )}
-      <Bounded items={endpoints} what="endpoints" first={8}>
+      <ExpandableList items={endpoints} what="endpoints" first={8}>
         {(endpoint) => (
           <li
             key={endpoint.pod + endpoint.address}
@@ -134,7 +134,7 @@ function Endpoints({ serviceKey }: { readonly serviceKey: string }) {
             </span>
           </li>
         )}
-      </Bounded>
+      </ExpandableList>
     </Section>
   )
 }

@@ -7,39 +7,39 @@ import { shareStructure } from '../session/share'
  * How often an inspection is polled. Polling pauses while the page is hidden or virtual time is
  * stopped.
  */
-const PERIOD_MS = 250
+const POLL_INTERVAL_MS = 250
 
 function useInspection<T>(request: InspectRequest): T | undefined {
   const { engine, lab } = useSession()
   const key = JSON.stringify(request)
-  const [found, setFound] = useState<{ readonly key: string; readonly value?: T }>({ key })
+  const [latest, setLatest] = useState<{ readonly key: string; readonly value?: T }>({ key })
   useEffect(() => {
     let closed = false
     let busy = false
-    let asked: number | undefined
-    const look = async () => {
+    let lastPollTime: number | undefined
+    const poll = async () => {
       const now = lab.get()?.time
-      if (busy || document.visibilityState !== 'visible' || now === asked) return
+      if (busy || document.visibilityState !== 'visible' || now === lastPollTime) return
       busy = true
-      asked = now
+      lastPollTime = now
       const value = await engine.lab
         .inspect(JSON.parse(key) as InspectRequest)
         .catch(() => undefined)
       busy = false
       if (closed) return
-      setFound((old) => ({
+      setLatest((old) => ({
         key,
         value: shareStructure(old.key === key ? old.value : undefined, value as T | undefined),
       }))
     }
-    void look()
-    const timer = setInterval(() => void look(), PERIOD_MS)
+    void poll()
+    const timer = setInterval(() => void poll(), POLL_INTERVAL_MS)
     return () => {
       closed = true
       clearInterval(timer)
     }
   }, [engine, lab, key])
-  return found.key === key ? found.value : undefined
+  return latest.key === key ? latest.value : undefined
 }
 
 /**

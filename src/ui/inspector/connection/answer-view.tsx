@@ -3,7 +3,7 @@ import type { TrafficResponse } from '../../../lab/commands'
 import { hopText } from '../../../lab/hop-text'
 import type { Hop } from '../../../lab/hops'
 import { requestText } from '../../commands/api-actions'
-import { Section, Verdict } from '../parts'
+import { Section, StatusSummary } from '../parts'
 
 interface Props {
   readonly url: string
@@ -24,9 +24,9 @@ export function ResponseView({ url, response }: Props) {
   )
   return (
     <div className="mt-4" data-testid="connection-answer" data-status={status}>
-      <Verdict tone={tone} word={heading}>
+      <StatusSummary tone={tone} word={heading}>
         {requestText(url, response)}
-      </Verdict>
+      </StatusSummary>
       {mend && (
         <p className="text-[13px] font-medium" data-testid="connection-mend">
           {mend}

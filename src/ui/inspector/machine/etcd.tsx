@@ -5,7 +5,7 @@ import { useEtcd } from '../../marks/machine-hooks'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
-import { Facts, Hint, Section, SubjectLink, Verdict } from '../parts'
+import { Facts, Hint, Section, StatusSummary, SubjectLink } from '../parts'
 import { RaftLog } from './raft-log'
 
 /**
@@ -37,7 +37,7 @@ export function Etcd({
       data-role={inspection?.role ?? member?.role ?? ''}
       data-term={inspection?.term ?? member?.term ?? ''}
     >
-      <Verdict
+      <StatusSummary
         tone={quorum && quorum.alive < quorum.needed ? 'tone-red' : 'tone-blue'}
         word={<span data-testid="members">{quorumText(members, 'member')}</span>}
       >
@@ -45,7 +45,7 @@ export function Etcd({
         {quorum?.leader
           ? `Leader: ${quorum.leader.machine} (term ${quorum.leader.term}).`
           : 'No leader.'}
-      </Verdict>
+      </StatusSummary>
       {inspection ? (
         <Member inspection={inspection} />
       ) : (

@@ -7,7 +7,7 @@ import { killProcess } from '../../commands/machine-commands'
 import { memoryText } from '../../kinds/machine/capacity'
 import { ToneIcon } from '../../marks/tone-icon'
 import { useSession } from '../../session/session'
-import { Bounded, Breakable, Hint, Section } from '../parts'
+import { Breakable, ExpandableList, Hint, Section } from '../parts'
 import { useNow } from '../use-now'
 
 interface Props {
@@ -23,7 +23,7 @@ export function Processes({ machine, inspection }: Props) {
   return (
     <Section title={`Processes (${processes.length})`}>
       {processes.length === 0 && <Hint>No processes</Hint>}
-      <Bounded items={processes} what="processes" first={10} className="space-y-0.5">
+      <ExpandableList items={processes} what="processes" first={10} className="space-y-0.5">
         {({ name, state }) => {
           const details = inspection?.processes.find((process) => process.name === name)
           const shortName = name.split('/').at(-1) ?? name
@@ -65,7 +65,7 @@ export function Processes({ machine, inspection }: Props) {
             </li>
           )
         }}
-      </Bounded>
+      </ExpandableList>
     </Section>
   )
 }
@@ -75,7 +75,7 @@ export function Images({ images }: Pick<MachineInspection, 'images'>) {
   const bytes = images.reduce((sum, image) => sum + image.bytes, 0)
   return (
     <Section title={`Images (${images.length}, ${memoryText(bytes)})`}>
-      <Bounded items={images} what="images" first={4} className="space-y-0.5">
+      <ExpandableList items={images} what="images" first={4} className="space-y-0.5">
         {(image) => (
           <li key={image.name} className="flex items-baseline gap-2">
             <span className="min-w-0 font-mono text-xs wrap-anywhere">
@@ -86,7 +86,7 @@ export function Images({ images }: Pick<MachineInspection, 'images'>) {
             </span>
           </li>
         )}
-      </Bounded>
+      </ExpandableList>
     </Section>
   )
 }

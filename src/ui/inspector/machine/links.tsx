@@ -4,7 +4,7 @@ import type { LinkState, MachineState } from '../../../lab/state'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
-import { Bounded, Section, SubjectLink } from '../parts'
+import { ExpandableList, Section, SubjectLink } from '../parts'
 
 interface LinkFault extends LinkState {
   readonly direction: 'to' | 'from'
@@ -33,7 +33,7 @@ export function Links({ machine }: { readonly machine: MachineState }) {
       {groups.length === 0 ? (
         <p className="text-[13px]">All connected</p>
       ) : (
-        <Bounded items={groups} what="connections" first={5}>
+        <ExpandableList items={groups} what="connections" first={5}>
           {({ fault, count }) => (
             <li
               key={`${fault.direction} ${fault.to}`}
@@ -56,7 +56,7 @@ export function Links({ machine }: { readonly machine: MachineState }) {
               </span>
             </li>
           )}
-        </Bounded>
+        </ExpandableList>
       )}
     </Section>
   )

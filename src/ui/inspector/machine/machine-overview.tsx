@@ -17,7 +17,7 @@ import type { Subject } from '../../session/ui-state'
 import { ApiMismatch } from '../api-mismatch'
 import { NextList } from '../next-list'
 import { CommonSections } from '../object-overview'
-import { Actions, Breakable, Facts, Section, Verdict } from '../parts'
+import { Actions, Breakable, Facts, Section, StatusSummary } from '../parts'
 import { useNow } from '../use-now'
 import { Capacity } from './capacity'
 import { Images, Processes } from './insides'
@@ -43,7 +43,7 @@ export function MachineOverview({ subject, facts, inspection }: Props) {
   const tone = toneOf(view)
   return (
     <>
-      <Verdict
+      <StatusSummary
         tone={`tone-${tone}`}
         word={
           <>
@@ -52,7 +52,7 @@ export function MachineOverview({ subject, facts, inspection }: Props) {
         }
       >
         {isLoadBalancer ? balancerSentence(machine) : view.sentence}
-      </Verdict>
+      </StatusSummary>
       <ApiMismatch mismatch={machineMismatch(id, view, machine.since)} />
       <DeposedLeader id={id} />
       <Actions subject={subject} />

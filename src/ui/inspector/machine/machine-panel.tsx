@@ -28,7 +28,7 @@ export function MachinePanel({ subject }: { readonly subject: Subject }) {
     <PanelFrame
       kind={kindOf(machine)}
       name={id}
-      sub={subtitleOf(machine)}
+      subtitle={subtitleOf(machine)}
       banner={<DeletedBanner live={live} />}
       tabs={[
         {

@@ -24,7 +24,7 @@ interface Props {
  */
 export function Containers({ pod, inspection }: Props) {
   const views = containerViews(pod)
-  const kinds = [
+  const sections = [
     {
       title: 'Init containers',
       shown: views.filter(({ role }) => role === 'init' || role === 'sidecar'),
@@ -32,7 +32,7 @@ export function Containers({ pod, inspection }: Props) {
     { title: 'Containers', shown: views.filter(({ role }) => role === 'main') },
     { title: 'Ephemeral containers', shown: views.filter(({ role }) => role === 'ephemeral') },
   ]
-  return kinds
+  return sections
     .filter(({ shown }) => shown.length > 0)
     .map(({ title, shown }) => (
       <Section key={title} title={title}>
@@ -111,10 +111,10 @@ interface SourceProps {
 function ProgramSource({ source, pod, container }: SourceProps) {
   const session = useSession()
   const isGuess = source === 'guessed'
-  const Sign = isGuess ? CircleHelp : PencilLine
+  const Icon = isGuess ? CircleHelp : PencilLine
   return (
     <p className="mb-1.5 flex items-start gap-1.5 text-xs" data-testid="program-source">
-      <Sign size={13} aria-hidden className="mt-0.5 shrink-0" />
+      <Icon size={13} aria-hidden className="mt-0.5 shrink-0" />
       <span>
         <b className="font-semibold">{isGuess ? 'Guessed' : 'Described'}</b>{' '}
         {isGuess

@@ -7,7 +7,7 @@ import { pathOf } from '../../session/object-path'
 import { useSession } from '../../session/session'
 import { Hint } from '../parts'
 
-const PERIOD_MS = 1000
+const POLL_INTERVAL_MS = 1000
 const TAILS = [50, 200, 1000]
 
 interface Query {
@@ -17,14 +17,14 @@ interface Query {
   readonly tail: number
 }
 
-type Answer =
+type LogResult =
   | { readonly state: 'asking' }
   | { readonly state: 'read'; readonly text: string }
   | { readonly state: 'refused'; readonly message: string }
 
-async function readLog(transport: Transport, query: Query): Promise<Answer> {
+async function readLog(transport: Transport, query: Query): Promise<LogResult> {
   const { path, container, previous, tail } = query
-  const answer = await transport.send<string>({
+  const response = await transport.send<string>({
     method: 'GET',
     path: `${path}/log`,
     query: {
@@ -33,46 +33,49 @@ async function readLog(transport: Transport, query: Query): Promise<Answer> {
       ...(previous ? { previous: 'true' } : {}),
     },
   })
-  if (answer.status === 200 && typeof answer.body === 'string') {
-    return { state: 'read', text: answer.body }
+  if (response.status === 200 && typeof response.body === 'string') {
+    return { state: 'read', text: response.body }
   }
-  const { message } = answer.body as Status
-  return { state: 'refused', message: message ?? `The API server responded with ${answer.status}.` }
+  const { message } = response.body as Status
+  return {
+    state: 'refused',
+    message: message ?? `The API server responded with ${response.status}.`,
+  }
 }
 
 /**
  * Fetches a container's log once and, if `follow` is set, again every second while the page is
  * visible and virtual time advances.
  */
-function useLog(query: Query, follow: boolean): Answer {
+function useLog(query: Query, follow: boolean): LogResult {
   const { engine, lab } = useSession()
   const { path, container, previous, tail } = query
-  const [answer, setAnswer] = useState<Answer>({ state: 'asking' })
+  const [result, setResult] = useState<LogResult>({ state: 'asking' })
   useEffect(() => {
     let closed = false
     let busy = false
-    let asked: number | undefined
-    const look = async () => {
+    let lastPollTime: number | undefined
+    const poll = async () => {
       const now = lab.get()?.time
-      if (busy || document.visibilityState !== 'visible' || asked === now) return
+      if (busy || document.visibilityState !== 'visible' || lastPollTime === now) return
       busy = true
-      asked = now
-      const found = await readLog(engine.transport, { path, container, previous, tail })
+      lastPollTime = now
+      const fetched = await readLog(engine.transport, { path, container, previous, tail })
       busy = false
-      if (!closed) setAnswer((old) => (sameAnswer(old, found) ? old : found))
+      if (!closed) setResult((old) => (isSameResult(old, fetched) ? old : fetched))
     }
-    setAnswer({ state: 'asking' })
-    void look()
-    const timer = follow ? setInterval(() => void look(), PERIOD_MS) : undefined
+    setResult({ state: 'asking' })
+    void poll()
+    const timer = follow ? setInterval(() => void poll(), POLL_INTERVAL_MS) : undefined
     return () => {
       closed = true
       clearInterval(timer)
     }
   }, [engine, lab, path, container, previous, tail, follow])
-  return answer
+  return result
 }
 
-function sameAnswer(a: Answer, b: Answer): boolean {
+function isSameResult(a: LogResult, b: LogResult): boolean {
   return JSON.stringify(a) === JSON.stringify(b)
 }
 
@@ -83,12 +86,12 @@ export function Logs({ pod }: { readonly pod: Pod }) {
     (a, b) => Number(b.role === 'main') - Number(a.role === 'main'),
   )
   const names = views.map((view) => view.container.name)
-  const [chosen, setChosen] = useState<string>()
+  const [selectedContainer, setSelectedContainer] = useState<string>()
   const [previous, setPrevious] = useState(false)
   const [follow, setFollow] = useState(true)
   const [tail, setTail] = useState(TAILS[1]!)
-  const container = chosen ?? names[0] ?? ''
-  const answer = useLog({ path: pathOf(pod), container, previous, tail }, follow)
+  const container = selectedContainer ?? names[0] ?? ''
+  const result = useLog({ path: pathOf(pod), container, previous, tail }, follow)
   const restarts = views.find((view) => view.container.name === container)?.restarts
   return (
     <div className="flex h-full min-h-60 flex-col gap-2">
@@ -99,7 +102,7 @@ export function Logs({ pod }: { readonly pod: Pod }) {
             <select
               className="rounded-md border border-line bg-raised px-1.5 py-0.5"
               value={container}
-              onChange={(event) => setChosen(event.target.value)}
+              onChange={(event) => setSelectedContainer(event.target.value)}
               data-testid="log-container"
             >
               {names.map((name) => (
@@ -122,10 +125,10 @@ export function Logs({ pod }: { readonly pod: Pod }) {
             ))}
           </select>
         </label>
-        <Check label="Previous run" on={previous} set={setPrevious} testId="log-previous" />
-        <Check label="Follow" on={follow} set={setFollow} testId="log-follow" />
+        <Checkbox label="Previous run" on={previous} set={setPrevious} testId="log-previous" />
+        <Checkbox label="Follow" on={follow} set={setFollow} testId="log-follow" />
       </div>
-      <LogText answer={answer} follow={follow} empty={emptyText(previous, restarts ?? 0)} />
+      <LogText result={result} follow={follow} empty={emptyText(previous, restarts ?? 0)} />
     </div>
   )
 }
@@ -137,14 +140,14 @@ function emptyText(previous: boolean, restarts: number): string {
     : 'No output yet'
 }
 
-interface CheckProps {
+interface CheckboxProps {
   readonly label: string
   readonly on: boolean
   readonly testId: string
   set(on: boolean): void
 }
 
-function Check({ label, on, set, testId }: CheckProps) {
+function Checkbox({ label, on, set, testId }: CheckboxProps) {
   return (
     <label className="flex items-center gap-1.5">
       <input
@@ -160,29 +163,29 @@ function Check({ label, on, set, testId }: CheckProps) {
 }
 
 interface LogTextProps {
-  readonly answer: Answer
+  readonly result: LogResult
   readonly follow: boolean
   readonly empty: string
 }
 
-function LogText({ answer, follow, empty }: LogTextProps) {
+function LogText({ result, follow, empty }: LogTextProps) {
   const box = useRef<HTMLPreElement>(null)
-  const text = answer.state === 'read' ? answer.text : ''
+  const text = result.state === 'read' ? result.text : ''
   useEffect(() => {
     if (follow && text !== '' && box.current) box.current.scrollTop = box.current.scrollHeight
   }, [follow, text])
-  if (answer.state === 'refused') {
+  if (result.state === 'refused') {
     return (
       <p
         role="alert"
         className="tone-amber rounded-lg px-3 py-2 text-[13px] wrap-anywhere"
         data-testid="log-error"
       >
-        {answer.message}
+        {result.message}
       </p>
     )
   }
-  if (answer.state === 'read' && text === '') return <Hint>{empty}</Hint>
+  if (result.state === 'read' && text === '') return <Hint>{empty}</Hint>
   return (
     <pre
       ref={box}

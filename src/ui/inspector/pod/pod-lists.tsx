@@ -5,7 +5,7 @@ import { TimeRing } from '../../marks/time-ring'
 import { useObject } from '../../session/hooks'
 import { pathOfReference, subjectOfPath } from '../../session/object-path'
 import { useSession } from '../../session/session'
-import { Bounded, Breakable, Section, SubjectLink } from '../parts'
+import { Breakable, ExpandableList, Section, SubjectLink } from '../parts'
 import { useEpoch, useNow } from '../use-now'
 
 /**
@@ -17,11 +17,11 @@ export function Tolerations({ pod }: { readonly pod: Pod }) {
   if (tolerations.length === 0) return null
   return (
     <Section title={`Tolerations (${tolerations.length})`}>
-      <Bounded items={tolerations} what="tolerations" first={4}>
+      <ExpandableList items={tolerations} what="tolerations" first={4}>
         {(toleration) => (
           <TolerationLine key={tolerationText(toleration)} toleration={toleration} pod={pod} />
         )}
-      </Bounded>
+      </ExpandableList>
     </Section>
   )
 }
@@ -47,18 +47,19 @@ function TolerationLine({
     (one) => one.effect === 'NoExecute' && tolerates(toleration, one),
   )
   const added = microsOf(taint?.timeAdded, epochMs)
-  const length = (seconds ?? 0) * 1_000_000
-  const left = seconds !== undefined && added !== undefined ? added + length - now : undefined
+  const durationMicros = (seconds ?? 0) * 1_000_000
+  const remaining =
+    seconds !== undefined && added !== undefined ? added + durationMicros - now : undefined
   return (
     <li>
       <span className="wrap-anywhere">
         <Breakable text={tolerationText(toleration)} />
       </span>
       <span className="text-muted"> {seconds === undefined ? 'forever' : `for ${seconds} s`}</span>
-      {left !== undefined && (
+      {remaining !== undefined && (
         <span className="ml-1.5 inline-flex items-center gap-1 font-medium tabular-nums">
-          <TimeRing part={left / length} size={13} />
-          {left > 0 ? `${durationText(left)} left` : 'expired'}
+          <TimeRing part={remaining / durationMicros} size={13} />
+          {remaining > 0 ? `${durationText(remaining)} left` : 'expired'}
         </span>
       )}
     </li>
@@ -84,7 +85,7 @@ export function Volumes({ pod }: { readonly pod: Pod }) {
   const containers = [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])]
   return (
     <Section title={`Volumes (${volumes.length})`}>
-      <Bounded items={volumes} what="volumes" first={4} className="space-y-1.5">
+      <ExpandableList items={volumes} what="volumes" first={4} className="space-y-1.5">
         {(volume) => (
           <li key={volume.name}>
             <p>
@@ -106,7 +107,7 @@ export function Volumes({ pod }: { readonly pod: Pod }) {
             )}
           </li>
         )}
-      </Bounded>
+      </ExpandableList>
     </Section>
   )
 }

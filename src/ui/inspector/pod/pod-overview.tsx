@@ -17,12 +17,12 @@ import { ApiMismatch } from '../api-mismatch'
 import { ComparisonTable } from '../comparison-table'
 import { NextList } from '../next-list'
 import { CommonSections } from '../object-overview'
-import { Actions, Verdict } from '../parts'
+import { Actions, StatusSummary } from '../parts'
 import { useNow } from '../use-now'
 import { Containers } from './containers'
 import { PodFacts } from './pod-facts'
 import { Tolerations, Volumes } from './pod-lists'
-import { Needed } from './scheduling'
+import { NeededChanges } from './scheduling'
 
 interface Props {
   readonly subject: Subject
@@ -41,7 +41,7 @@ export function PodOverview({ subject, pod, gone, inspection }: Props) {
   const mismatch = podMismatch({ pod, gone, nodeReady, machine: machine?.machine, inspection })
   return (
     <>
-      <Verdict
+      <StatusSummary
         tone={toneOf[view.state]}
         word={
           <>
@@ -56,12 +56,12 @@ export function PodOverview({ subject, pod, gone, inspection }: Props) {
             <CountdownText countdown={view.countdown} />
           </>
         )}
-      </Verdict>
+      </StatusSummary>
       <ApiMismatch mismatch={mismatch} />
       {!gone && <Actions subject={subject} />}
       {!gone && <PodNext subject={subject} pod={pod} inspection={inspection} />}
       {inspection?.decision && !pod.spec?.nodeName && (
-        <Needed pod={pod} decision={inspection.decision} />
+        <NeededChanges pod={pod} decision={inspection.decision} />
       )}
       <ComparisonTable rows={podKind.comparison(pod)} />
       <Containers pod={pod} inspection={gone ? undefined : inspection} />
@@ -88,12 +88,12 @@ function PodNext({
       word === 'CrashLoopBackOff' ? [container.name] : [],
     ),
   )
-  const waits = (inspection?.containers ?? []).flatMap(({ name, backOffUntil }) =>
+  const restartSteps = (inspection?.containers ?? []).flatMap(({ name, backOffUntil }) =>
     backOffUntil !== undefined && backOffUntil > now && crashed.has(name)
       ? [
           `The kubelet restarts container ${name} in ${durationText(backOffUntil - now)}, at ${clockText(backOffUntil, 0)}.`,
         ]
       : [],
   )
-  return <NextList subject={subject} object={pod} more={waits} />
+  return <NextList subject={subject} object={pod} more={restartSteps} />
 }

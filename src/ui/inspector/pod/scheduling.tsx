@@ -9,7 +9,7 @@ import { ToneIcon } from '../../marks/tone-icon'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
-import { Bounded, Breakable, Hint, Section, SubjectLink, Verdict } from '../parts'
+import { Breakable, ExpandableList, Hint, Section, StatusSummary, SubjectLink } from '../parts'
 
 interface Props {
   readonly pod: Pod
@@ -22,19 +22,24 @@ interface Props {
  */
 export function Scheduling({ pod, decision }: Props) {
   if (!decision) return <NoDecision pod={pod} />
-  const chosen = decision.node !== undefined
+  const isScheduled = decision.node !== undefined
   return (
     <div data-testid="decision" data-node={decision.node ?? ''}>
-      <Verdict tone={chosen ? 'tone-green' : 'tone-amber'} word={`At ${clockText(decision.at)}`}>
+      <StatusSummary
+        tone={isScheduled ? 'tone-green' : 'tone-amber'}
+        word={`At ${clockText(decision.at)}`}
+      >
         {decisionSentence(decision)}
         {decision.message && <span className="mt-1 block">{decision.message}</span>}
-      </Verdict>
-      <Funnel decision={decision} />
-      {!chosen && decision.rejected.length > 0 && <Needed pod={pod} decision={decision} />}
+      </StatusSummary>
+      <FilterFunnel decision={decision} />
+      {!isScheduled && decision.rejected.length > 0 && (
+        <NeededChanges pod={pod} decision={decision} />
+      )}
       {decision.scores.length > 0 && <Scores decision={decision} />}
       {decision.rejected.length > 0 && (
         <Section title={`Rejected (${decision.nodes - decision.feasible})`}>
-          <Bounded
+          <ExpandableList
             items={byNode(decision.rejected)}
             what="rejected nodes"
             first={8}
@@ -52,7 +57,7 @@ export function Scheduling({ pod, decision }: Props) {
                 </div>
               </li>
             )}
-          </Bounded>
+          </ExpandableList>
         </Section>
       )}
     </div>
@@ -78,28 +83,28 @@ function NoDecision({ pod }: { readonly pod: Pod }) {
 }
 
 /** Shows how many nodes each filter plugin rejected, in the order in which the plugins ran. */
-function Funnel({ decision }: { readonly decision: SchedulingDecision }) {
+function FilterFunnel({ decision }: { readonly decision: SchedulingDecision }) {
   const steps = Object.entries(decision.rejectedBy)
   if (steps.length === 0) return null
   const total = Math.max(1, decision.nodes)
-  let left = decision.nodes
+  let remaining = decision.nodes
   return (
     <Section title="Filters">
       <ul className="space-y-1 text-[13px]">
-        {steps.map(([plugin, out]) => {
-          left -= out
+        {steps.map(([plugin, rejectedCount]) => {
+          remaining -= rejectedCount
           return (
             <li key={plugin} className="grid grid-cols-[1fr_auto] items-center gap-x-2">
               <span className="truncate" title={plugin}>
                 {plugin}
               </span>
               <span className="text-xs text-muted tabular-nums">
-                −{out}, {left} left
+                −{rejectedCount}, {remaining} left
               </span>
               <span className="col-span-2 h-1 rounded bg-grey-soft" aria-hidden>
                 <span
                   className="block h-1 rounded bg-accent"
-                  style={{ width: `${(left / total) * 100}%` }}
+                  style={{ width: `${(remaining / total) * 100}%` }}
                 />
               </span>
             </li>
@@ -111,7 +116,7 @@ function Funnel({ decision }: { readonly decision: SchedulingDecision }) {
 }
 
 /** Lists, for each node, what would have to change for an unschedulable pod to fit on it. */
-export function Needed({
+export function NeededChanges({
   pod,
   decision,
 }: {
@@ -132,9 +137,9 @@ export function Needed({
   return (
     <Section title="What would make it fit">
       <p className="mb-1.5 text-xs text-muted">One of these is enough, with the current usage.</p>
-      <Bounded items={needed} what="nodes" first={8} className="space-y-1.5">
+      <ExpandableList items={needed} what="nodes" first={8} className="space-y-1.5">
         {(change) => <NeededLine key={change.nodes.join()} change={change} />}
-      </Bounded>
+      </ExpandableList>
     </Section>
   )
 }
@@ -172,7 +177,7 @@ function Scores({ decision }: { readonly decision: SchedulingDecision }) {
   const toneOf = (plugin: string) => BAR_TONES[plugins.indexOf(plugin) % BAR_TONES.length]!
   return (
     <Section title={`Scores (${counted(scores.length, 'node')})`}>
-      <Bounded items={scores} what="nodes" first={6} className="space-y-2">
+      <ExpandableList items={scores} what="nodes" first={6} className="space-y-2">
         {({ node, total, points }) => (
           <li key={node} data-testid="score" data-node={node} data-total={total}>
             <div className="flex items-baseline gap-1.5">
@@ -206,7 +211,7 @@ function Scores({ decision }: { readonly decision: SchedulingDecision }) {
             </details>
           </li>
         )}
-      </Bounded>
+      </ExpandableList>
     </Section>
   )
 }

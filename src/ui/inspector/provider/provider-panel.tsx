@@ -7,7 +7,7 @@ import { ToneIcon } from '../../marks/tone-icon'
 import { useSession } from '../../session/session'
 import type { Subject } from '../../session/ui-state'
 import { PanelFrame } from '../panel-frame'
-import { Actions, Bounded, Facts, Hint, Section, SubjectLink, Verdict } from '../parts'
+import { Actions, ExpandableList, Facts, Hint, Section, StatusSummary, SubjectLink } from '../parts'
 
 const QUOTA_MAX = 100_000
 
@@ -20,7 +20,7 @@ export function ProviderPanel({ subject }: { readonly subject: Subject }) {
     <PanelFrame
       kind="Cloud provider"
       name="cloud"
-      sub={`region ${provider.region} · ${counts}`}
+      subtitle={`region ${provider.region} · ${counts}`}
       tabs={[
         {
           id: 'overview',
@@ -43,7 +43,7 @@ function Console({ subject, provider }: ConsoleProps) {
   const session = useSession()
   return (
     <>
-      <Verdict
+      <StatusSummary
         tone={`tone-${tone}`}
         word={
           <>
@@ -52,16 +52,16 @@ function Console({ subject, provider }: ConsoleProps) {
         }
       >
         {sentence}
-      </Verdict>
+      </StatusSummary>
       <Actions subject={subject} />
       <Section title="Costs">
         <Facts facts={[['Per hour', price]]} />
       </Section>
       <Section title="Instances">
         {instances.length === 0 && <Hint>No instances</Hint>}
-        <Bounded items={instances} what="instances">
+        <ExpandableList items={instances} what="instances">
           {(instance) => <Instance key={instance.id} instance={instance} />}
-        </Bounded>
+        </ExpandableList>
       </Section>
       <Section title="Autoscaling">
         <Facts
@@ -89,9 +89,9 @@ function Console({ subject, provider }: ConsoleProps) {
         {balancers.length === 0 && (
           <Hint>No load balancers. A Service of type LoadBalancer gets one.</Hint>
         )}
-        <Bounded items={balancers} what="load balancers">
+        <ExpandableList items={balancers} what="load balancers">
           {(balancer) => <Balancer key={balancer.name} balancer={balancer} />}
-        </Bounded>
+        </ExpandableList>
       </Section>
     </>
   )

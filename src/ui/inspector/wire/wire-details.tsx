@@ -6,7 +6,7 @@ import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { PanelFrame } from '../panel-frame'
-import { Actions, Facts, Section, SubjectLink, Verdict } from '../parts'
+import { Actions, Facts, Section, StatusSummary, SubjectLink } from '../parts'
 
 /**
  * The inspector panel for a connection drawn on the stage: what it carries and why, its details,
@@ -28,11 +28,14 @@ export function WireDetails({ wire }: { readonly wire: string }) {
   const { title, sub, tone, word, sentence, facts, ends } = useValue(source)
   const content = () => (
     <div data-testid="wire-details">
-      <Verdict tone={tone} word={word && <span className="first-letter:uppercase">{word}</span>}>
+      <StatusSummary
+        tone={tone}
+        word={word && <span className="first-letter:uppercase">{word}</span>}
+      >
         {sentence}
-      </Verdict>
+      </StatusSummary>
       <Actions subject={{ kind: 'wire', key: wire }} />
-      <LastAnswer wireKey={wire} />
+      <LastResponse wireKey={wire} />
       <Section title="Overview">
         <Facts facts={facts} />
       </Section>
@@ -53,7 +56,7 @@ export function WireDetails({ wire }: { readonly wire: string }) {
     <PanelFrame
       kind="Connection"
       name={title}
-      sub={sub}
+      subtitle={sub}
       tabs={[{ id: 'overview', label: 'Overview', content }]}
     />
   )
@@ -63,12 +66,12 @@ export function WireDetails({ wire }: { readonly wire: string }) {
  * For a connection from a Service to a pod, shows the response to the user's last test request if
  * that pod served it.
  */
-function LastAnswer({ wireKey }: { readonly wireKey: string }) {
+function LastResponse({ wireKey }: { readonly wireKey: string }) {
   const isEndpoint = wireKey.startsWith('endpoint:')
   const [service = '', pod = ''] = wireKey.slice('endpoint:'.length).split('>')
-  const answer = useAnswer(isEndpoint ? service : '')
-  if (!answer || answer.response.pod !== pod) return null
-  const { status, latencyMicros } = answer.response
+  const lastRequest = useAnswer(isEndpoint ? service : '')
+  if (!lastRequest || lastRequest.response.pod !== pod) return null
+  const { status, latencyMicros } = lastRequest.response
   return (
     <p className="mt-2 text-[13px]" data-testid="wire-answer">
       Last response: {status} in {Math.round(latencyMicros / 100) / 10} ms.

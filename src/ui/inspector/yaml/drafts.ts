@@ -10,8 +10,8 @@ export interface Draft {
 interface Drafts {
   /** The drafts, keyed by session id and API path. */
   readonly drafts: { readonly [key: string]: Draft }
-  keep(key: string, draft: Draft): void
-  drop(key: string): void
+  save(key: string, draft: Draft): void
+  discard(key: string): void
 }
 
 /**
@@ -20,8 +20,8 @@ interface Drafts {
  */
 export const useDrafts = sessionStore<Drafts>((set, get) => ({
   drafts: {},
-  keep: (key, draft) => set({ drafts: { ...get().drafts, [key]: draft } }),
-  drop: (key) => {
+  save: (key, draft) => set({ drafts: { ...get().drafts, [key]: draft } }),
+  discard: (key) => {
     const { [key]: _dropped, ...drafts } = get().drafts
     set({ drafts })
   },

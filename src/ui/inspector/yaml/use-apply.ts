@@ -6,17 +6,17 @@ import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { partsOfPath } from '../../session/object-path'
 import { useSession } from '../../session/session'
 import { type Draft, useDrafts } from './drafts'
-import { bodyOf, kubectlName, refusalTexts } from './yaml-text'
+import { errorMessagesOf, kubectlName, updateBody } from './yaml-text'
 
-export type Outcome =
+export type ApplyOutcome =
   | { readonly state: 'ready' }
   | { readonly state: 'sending' }
   /** The API server returned 409 Conflict, because the object changed after it was read. */
   | { readonly state: 'conflict'; readonly message: string }
-  | { readonly state: 'refused'; readonly texts: readonly string[] }
+  | { readonly state: 'refused'; readonly errors: readonly string[] }
 
 interface Apply {
-  readonly outcome: Outcome
+  readonly outcome: ApplyOutcome
   send(draft: Draft): Promise<void>
   clear(): void
 }
@@ -27,30 +27,30 @@ interface Apply {
  */
 export function useApply(path: string, key: string): Apply {
   const session = useSession()
-  const [outcome, setOutcome] = useState<Outcome>({ state: 'ready' })
-  const manifest = useRef<ManifestClient>(undefined)
-  useEffect(() => () => manifest.current?.close(), [])
+  const [outcome, setOutcome] = useState<ApplyOutcome>({ state: 'ready' })
+  const client = useRef<ManifestClient>(undefined)
+  useEffect(() => () => client.current?.close(), [])
   const send = async ({ text, base }: Draft) => {
     setOutcome({ state: 'sending' })
-    manifest.current ??= new ManifestClient()
-    const { documents, faults } = await manifest.current.parse(text)
-    const texts = faults.map(({ message, range }) =>
+    client.current ??= new ManifestClient()
+    const { documents, faults } = await client.current.parse(text)
+    const errors = faults.map(({ message, range }) =>
       range ? `Line ${range.startLine}: ${message}` : message,
     )
     const edited = documents[0]?.value
-    if (texts.length > 0 || !edited || documents.length > 1) {
-      const many = 'Enter exactly one object.'
-      setOutcome({ state: 'refused', texts: texts.length > 0 ? texts : [many] })
+    if (errors.length > 0 || !edited || documents.length > 1) {
+      const notOneObject = 'Enter exactly one object.'
+      setOutcome({ state: 'refused', errors: errors.length > 0 ? errors : [notOneObject] })
       return
     }
-    const answer = await session.engine.transport.send<KubeObject>({
+    const response = await session.engine.transport.send<KubeObject>({
       method: 'PUT',
       path,
-      body: bodyOf(edited, base),
+      body: updateBody(edited, base),
     })
-    if (answer.status === 200 || answer.status === 201) {
-      const object = answer.body as KubeObject
-      useDrafts.getState().drop(key)
+    if (response.status === 200 || response.status === 201) {
+      const object = response.body as KubeObject
+      useDrafts.getState().discard(key)
       setOutcome({ state: 'ready' })
       const name = kubectlName({ ...base, ...object }, partsOfPath(path)?.group ?? '')
       const undoes = `restore ${name}`
@@ -58,10 +58,10 @@ export function useApply(path: string, key: string): Apply {
       notifyWritten(session, { text: `${name} edited`, undoes, changes })
       return
     }
-    const status = answer.body as Status | undefined
-    const [message = ''] = refusalTexts(status, answer.status)
-    if (answer.status === 409) setOutcome({ state: 'conflict', message })
-    else setOutcome({ state: 'refused', texts: refusalTexts(status, answer.status) })
+    const status = response.body as Status | undefined
+    const [message = ''] = errorMessagesOf(status, response.status)
+    if (response.status === 409) setOutcome({ state: 'conflict', message })
+    else setOutcome({ state: 'refused', errors: errorMessagesOf(status, response.status) })
   }
   return { outcome, send, clear: () => setOutcome({ state: 'ready' }) }
 }

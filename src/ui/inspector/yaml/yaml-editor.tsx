@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../api/object'
 import type { LiveObjectState } from '../live-object'
 import { focusIfLost } from '../restore-focus'
 import { type Draft, useDrafts } from './drafts'
-import { type Outcome, useApply } from './use-apply'
+import { type ApplyOutcome, useApply } from './use-apply'
 import { changedFields, editableText } from './yaml-text'
 
 interface Props {
@@ -13,25 +13,25 @@ interface Props {
   readonly live: Exclude<LiveObjectState, { readonly state: 'loading' }>
 }
 
-const TEXT_AREA =
+const TEXT_AREA_CLASS =
   'min-h-72 flex-1 resize-y rounded-lg border border-line-strong bg-stage px-2.5 py-2 font-mono text-xs leading-[18px] whitespace-pre'
 
 /** The inspector's YAML editor. Changes to the live object never overwrite the user's draft. */
 export function YamlEditor({ path, draftKey, draft, live }: Props) {
-  const { keep, drop } = useDrafts.getState()
+  const { save, discard } = useDrafts.getState()
   const { outcome, send, clear } = useApply(path, draftKey)
   const area = useRef<HTMLTextAreaElement>(null)
   useEffect(() => focusIfLost(area.current), [])
-  const present = live.state === 'live' ? live.object : undefined
-  const changes = useChanges(draftKey, draft, present)
-  const gone = live.state !== 'live'
+  const liveVersion = live.state === 'live' ? live.object : undefined
+  const changes = useConcurrentChanges(draftKey, draft, liveVersion)
+  const isDeleted = live.state !== 'live'
   const rebase = (text: string) => {
-    if (present) keep(draftKey, { text, base: present })
+    if (liveVersion) save(draftKey, { text, base: liveVersion })
     clear()
     area.current?.focus()
   }
   const apply = () => {
-    if (outcome.state !== 'sending' && !gone) void send(draft)
+    if (outcome.state !== 'sending' && !isDeleted) void send(draft)
   }
   const version = draft.base.metadata.resourceVersion
   return (
@@ -40,7 +40,7 @@ export function YamlEditor({ path, draftKey, draft, live }: Props) {
         <button
           type="button"
           className="btn btn-primary"
-          disabled={gone}
+          disabled={isDeleted}
           title="Ctrl/Cmd+Enter"
           onClick={apply}
           data-testid="yaml-apply"
@@ -50,47 +50,47 @@ export function YamlEditor({ path, draftKey, draft, live }: Props) {
         <button
           type="button"
           className="btn"
-          onClick={() => drop(draftKey)}
+          onClick={() => discard(draftKey)}
           data-testid="yaml-discard"
         >
           Discard
         </button>
         <span className="ml-auto text-xs text-muted">version {version}</span>
       </div>
-      {gone && (
-        <Box tone="tone-grey">
+      {isDeleted && (
+        <Notice tone="tone-grey">
           This object was deleted. Your changes are kept until you discard them.
-        </Box>
+        </Notice>
       )}
-      {!gone && (changes.length > 0 || outcome.state === 'conflict') && (
-        <Meanwhile
+      {!isDeleted && (changes.length > 0 || outcome.state === 'conflict') && (
+        <ConflictNotice
           changes={changes}
           outcome={outcome}
-          onReload={() => present && rebase(editableText(present))}
+          onReload={() => liveVersion && rebase(editableText(liveVersion))}
           onKeep={() => rebase(draft.text)}
         />
       )}
       {outcome.state === 'refused' && (
-        <Box tone="tone-red">
+        <Notice tone="tone-red">
           <span data-testid="yaml-refused">
-            {outcome.texts.map((text) => (
+            {outcome.errors.map((text) => (
               <span key={text} className="block">
                 {text}
               </span>
             ))}
           </span>
-        </Box>
+        </Notice>
       )}
       <textarea
         ref={area}
-        className={TEXT_AREA}
+        className={TEXT_AREA_CLASS}
         aria-label="Object as YAML. Press Ctrl+Enter or Cmd+Enter to apply."
         spellCheck={false}
         autoCapitalize="off"
         autoComplete="off"
         wrap="off"
         value={draft.text}
-        onChange={(event) => keep(draftKey, { ...draft, text: event.target.value })}
+        onChange={(event) => save(draftKey, { ...draft, text: event.target.value })}
         onKeyDown={(event) => {
           if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
             event.preventDefault()
@@ -109,32 +109,33 @@ export function YamlEditor({ path, draftKey, draft, live }: Props) {
  * Returns the user-editable fields that changed in the cluster since the draft began. If only the
  * status or server-managed metadata changed, rebases the draft onto the new version.
  */
-function useChanges(
+function useConcurrentChanges(
   draftKey: string,
   draft: Draft,
-  present: KubeObject | undefined,
+  liveVersion: KubeObject | undefined,
 ): readonly string[] {
-  const moved =
-    present !== undefined &&
-    present.metadata.resourceVersion !== draft.base.metadata.resourceVersion
-  const changes = moved && present ? changedFields(draft.base, present) : []
-  const follows = moved && changes.length === 0
+  const isStale =
+    liveVersion !== undefined &&
+    liveVersion.metadata.resourceVersion !== draft.base.metadata.resourceVersion
+  const changes = isStale && liveVersion ? changedFields(draft.base, liveVersion) : []
+  const canRebase = isStale && changes.length === 0
   useEffect(() => {
-    if (follows && present) useDrafts.getState().keep(draftKey, { ...draft, base: present })
-  }, [follows, present, draftKey, draft])
+    if (canRebase && liveVersion)
+      useDrafts.getState().save(draftKey, { ...draft, base: liveVersion })
+  }, [canRebase, liveVersion, draftKey, draft])
   return changes
 }
 
-interface MeanwhileProps {
+interface ConflictNoticeProps {
   readonly changes: readonly string[]
-  readonly outcome: Outcome
+  readonly outcome: ApplyOutcome
   onReload(): void
   onKeep(): void
 }
 
-function Meanwhile({ changes, outcome, onReload, onKeep }: MeanwhileProps) {
+function ConflictNotice({ changes, outcome, onReload, onKeep }: ConflictNoticeProps) {
   return (
-    <Box tone="tone-amber">
+    <Notice tone="tone-amber">
       <span data-testid="yaml-changed">
         <b className="font-semibold">
           {outcome.state === 'conflict' ? 'Conflict' : 'Changed by someone else'}
@@ -163,11 +164,11 @@ function Meanwhile({ changes, outcome, onReload, onKeep }: MeanwhileProps) {
       <span className="mt-1 block text-xs">
         If you keep your changes, the next Apply overwrites the fields above.
       </span>
-    </Box>
+    </Notice>
   )
 }
 
-function Box({ tone, children }: { readonly tone: string; readonly children: ReactNode }) {
+function Notice({ tone, children }: { readonly tone: string; readonly children: ReactNode }) {
   return (
     <div role="status" className={`${tone} rounded-lg px-3 py-2 text-[13px] wrap-anywhere`}>
       {children}

@@ -13,7 +13,7 @@ interface Props {
   onEdit(text: string): void
 }
 
-export function YamlReader({ object, gone, onEdit }: Props) {
+export function YamlReader({ object, gone: isDeleted, onEdit }: Props) {
   const edit = useRef<HTMLButtonElement>(null)
   useEffect(() => focusIfLost(edit.current), [])
   const { main, status } = useMemo(() => yamlText(object), [object])
@@ -21,7 +21,7 @@ export function YamlReader({ object, gone, onEdit }: Props) {
   return (
     <div data-testid="yaml" data-version={object.metadata.resourceVersion}>
       <div className="mb-2 flex flex-wrap gap-1.5">
-        {!gone && (
+        {!isDeleted && (
           <button
             ref={edit}
             type="button"
@@ -46,11 +46,11 @@ export function YamlReader({ object, gone, onEdit }: Props) {
           </button>
         )}
       </div>
-      <Highlighted text={main} label="Object as YAML" />
+      <HighlightedYaml text={main} label="Object as YAML" />
       {status !== '' && (
         <details className="mt-2">
           <summary className="text-[13px] font-medium text-muted">Status</summary>
-          <Highlighted text={status} label="Status as YAML" />
+          <HighlightedYaml text={status} label="Status as YAML" />
         </details>
       )}
       <p className="mt-2 text-xs text-muted">Managed fields are hidden.</p>
@@ -60,15 +60,15 @@ export function YamlReader({ object, gone, onEdit }: Props) {
 
 function CopyButton({ text }: { readonly text: string }) {
   const [copied, setCopied] = useState<string>()
-  const done = copied === text
+  const isCopied = copied === text
   const copy = async () => setCopied((await copyText(text)) ? text : undefined)
-  const Icon = done ? Check : Copy
+  const Icon = isCopied ? Check : Copy
   return (
     <button
       type="button"
       className="btn px-2"
-      aria-label={done ? 'Copied' : 'Copy YAML'}
-      title={done ? 'Copied' : 'Copy YAML'}
+      aria-label={isCopied ? 'Copied' : 'Copy YAML'}
+      title={isCopied ? 'Copied' : 'Copy YAML'}
       onClick={() => void copy()}
     >
       <Icon size={14} aria-hidden />
@@ -78,7 +78,7 @@ function CopyButton({ text }: { readonly text: string }) {
 
 const LINE = /^(\s*(?:- )*)([^\s:#'"-][^:]*:)(?=\s|$)(.*)$/
 
-function Highlighted({ text, label }: { readonly text: string; readonly label: string }) {
+function HighlightedYaml({ text, label }: { readonly text: string; readonly label: string }) {
   const lines = text.trimEnd().split('\n')
   return (
     // biome-ignore lint/a11y/useSemanticElements: <pre> preserves whitespace; the role allows a label

@@ -18,7 +18,7 @@ export default function YamlTab({ path, live }: Props) {
   const session = useSession()
   const key = `${session.id} ${path}`
   const draft = useDrafts((state) => state.drafts[key])
-  const keep = useDrafts((state) => state.keep)
+  const keep = useDrafts((state) => state.save)
   if (live.state === 'loading') return <Hint>Loading…</Hint>
   if (draft) return <YamlEditor path={path} draftKey={key} draft={draft} live={live} />
   if (live.state === 'absent') return <Hint>{live.message}</Hint>

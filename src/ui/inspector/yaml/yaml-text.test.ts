@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '../../../api/object'
-import { bodyOf, changedFields, editableText, yamlText } from './yaml-text'
+import { changedFields, editableText, updateBody, yamlText } from './yaml-text'
 
 const object = {
   status: { replicas: 3 },
@@ -36,7 +36,7 @@ describe("an object's YAML", () => {
 
   it('omits status and resourceVersion for editing, and restores both in the request body', () => {
     expect(editableText(object)).not.toMatch(/resourceVersion|status/)
-    expect(bodyOf({ kind: 'Deployment', metadata: { name: 'web' } }, object)).toEqual({
+    expect(updateBody({ kind: 'Deployment', metadata: { name: 'web' } }, object)).toEqual({
       kind: 'Deployment',
       metadata: { name: 'web', resourceVersion: '7' },
       status: { replicas: 3 },
@@ -44,14 +44,14 @@ describe("an object's YAML", () => {
   })
 
   it('reports concurrent spec changes, but not changes to status or server-managed metadata', () => {
-    const moved = {
+    const statusUpdated = {
       ...object,
       metadata: { ...object.metadata, resourceVersion: '9', generation: 2, managedFields: [] },
       status: { replicas: 1 },
     } as KubeObject
-    expect(changedFields(object, moved)).toEqual([])
+    expect(changedFields(object, statusUpdated)).toEqual([])
     const scaled = {
-      ...moved,
+      ...statusUpdated,
       spec: { replicas: 4, template: { spec: { containers: [{ name: 'c', image: 'a:2' }] } } },
     } as KubeObject
     expect(changedFields(object, scaled)).toEqual([

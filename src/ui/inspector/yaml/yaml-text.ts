@@ -5,21 +5,21 @@ import { fieldChanges, pathText } from '../../marks/diff/field-changes'
 
 type Fields = { readonly [field: string]: unknown }
 
-const TEXT = { lineWidth: 0, aliasDuplicateObjects: false } as const
+const YAML_OPTIONS = { lineWidth: 0, aliasDuplicateObjects: false } as const
 
 /**
  * Sorts an object's fields into the conventional order: `apiVersion`, `kind`, `metadata`, other
  * fields, `spec`, `status`.
  */
-function ordered(object: Fields): Fields {
+function orderFields(object: Fields): Fields {
   const { apiVersion, kind, metadata, spec, status, ...rest } = object
-  const { name, namespace, labels, annotations, ...more } = (metadata ?? {}) as Fields
-  const who = defined({ name, namespace, labels, annotations, ...more })
-  const parts = { apiVersion, kind, metadata: who, ...rest, spec, status }
-  return defined(parts)
+  const { name, namespace, labels, annotations, ...otherMetadata } = (metadata ?? {}) as Fields
+  const orderedMetadata = omitUndefined({ name, namespace, labels, annotations, ...otherMetadata })
+  const parts = { apiVersion, kind, metadata: orderedMetadata, ...rest, spec, status }
+  return omitUndefined(parts)
 }
 
-function defined(fields: Fields): Fields {
+function omitUndefined(fields: Fields): Fields {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined))
 }
 
@@ -37,10 +37,10 @@ export interface YamlText {
 
 /** Formats an object as YAML without `managedFields`, and returns its status separately. */
 export function yamlText(object: KubeObject): YamlText {
-  const { status, ...rest } = ordered(withoutManagedFields(object)) as Fields
+  const { status, ...rest } = orderFields(withoutManagedFields(object)) as Fields
   return {
-    main: stringify(rest, TEXT),
-    status: status === undefined ? '' : stringify({ status }, TEXT),
+    main: stringify(rest, YAML_OPTIONS),
+    status: status === undefined ? '' : stringify({ status }, YAML_OPTIONS),
   }
 }
 
@@ -49,16 +49,16 @@ export function yamlText(object: KubeObject): YamlText {
  * them back.
  */
 export function editableText(object: KubeObject): string {
-  const { status: _status, ...rest } = ordered(withoutManagedFields(object)) as Fields
+  const { status: _status, ...rest } = orderFields(withoutManagedFields(object)) as Fields
   const { resourceVersion: _version, ...metadata } = rest.metadata as Fields
-  return stringify({ ...rest, metadata }, TEXT)
+  return stringify({ ...rest, metadata }, YAML_OPTIONS)
 }
 
 /**
  * Builds the PUT body for an edited object by adding the `resourceVersion` and `status` of the
  * version that the edit is based on.
  */
-export function bodyOf(edited: Fields, base: KubeObject): Fields {
+export function updateBody(edited: Fields, base: KubeObject): Fields {
   const { status } = base as { status?: unknown }
   const { resourceVersion } = base.metadata
   const metadata = { ...(edited.metadata as Fields | undefined), resourceVersion }
@@ -67,7 +67,7 @@ export function bodyOf(edited: Fields, base: KubeObject): Fields {
     : { ...edited, metadata, status }
 }
 
-const OWN_FIELDS = ['resourceVersion', 'managedFields', 'generation']
+const SERVER_MANAGED_FIELDS = ['resourceVersion', 'managedFields', 'generation']
 const SHOWN_MAX = 6
 
 /**
@@ -75,17 +75,17 @@ const SHOWN_MAX = 6
  * and server-managed metadata.
  */
 export function changedFields(before: KubeObject, after: KubeObject): readonly string[] {
-  const changes = fieldChanges(written(before), written(after)).map(
+  const changes = fieldChanges(editableFields(before), editableFields(after)).map(
     ({ path, from, to }) => `${pathText(path)}: ${from} → ${to}`,
   )
   if (changes.length <= SHOWN_MAX) return changes
   return [...changes.slice(0, SHOWN_MAX), `and ${changes.length - SHOWN_MAX} more fields`]
 }
 
-function written(object: KubeObject): Fields {
+function editableFields(object: KubeObject): Fields {
   const { status: _status, ...rest } = object as KubeObject & { status?: unknown }
   const metadata = Object.fromEntries(
-    Object.entries(object.metadata).filter(([name]) => !OWN_FIELDS.includes(name)),
+    Object.entries(object.metadata).filter(([name]) => !SERVER_MANAGED_FIELDS.includes(name)),
   )
   return { ...rest, metadata }
 }
@@ -94,7 +94,7 @@ function written(object: KubeObject): Fields {
  * Formats a failed response as the API server's message, followed by its per-field causes if there
  * are several.
  */
-export function refusalTexts(status: Status | undefined, code: number): readonly string[] {
+export function errorMessagesOf(status: Status | undefined, code: number): readonly string[] {
   if (code === 0) return [`The API server didn't respond: ${status?.message ?? 'no connection'}.`]
   const causes = (status?.details?.causes ?? []).map(({ field, message }) =>
     field ? `${field}: ${message}` : (message ?? ''),
