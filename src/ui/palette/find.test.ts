@@ -2,8 +2,8 @@ import { expect, it } from 'vitest'
 import type { Pod } from '../../api/generated/core-v1'
 import { defaultSpec } from '../../lab/spec'
 import type { Session } from '../session/session'
-import { find } from './find'
-import { targetsOf } from './targets'
+import { searchCommands } from './find'
+import { paletteTargets } from './targets'
 
 const pod = (namespace: string, name: string) =>
   ({ metadata: { namespace, name, uid: name } }) as unknown as Pod
@@ -23,14 +23,16 @@ function sessionWith(pods: readonly Pod[]): Session {
   return { spec: defaultSpec, cluster, lab: { get: () => undefined } } as unknown as Session
 }
 
-function found(query: string): readonly string[] {
+function commandIdsFor(query: string): readonly string[] {
   const session = sessionWith([pod('kube-system', 'etcd-master-1'), pod('default', 'web-1')])
-  const things = targetsOf(session)
-  return find(session, { commands: [], things, query, recent: [] }).map(({ command }) => command.id)
+  const targets = paletteTargets(session)
+  return searchCommands(session, { commands: [], targets, query, recent: [] }).map(
+    ({ command }) => command.id,
+  )
 }
 
 it("offers to delete the user's pods, and hidden system pods only when the query names them", () => {
-  expect(found('delete pod')[0]).toBe('do pod default/web-1 delete')
-  expect(found('delete pod').join()).not.toContain('etcd-master-1')
-  expect(found('delete etcd')[0]).toBe('do pod kube-system/etcd-master-1 delete')
+  expect(commandIdsFor('delete pod')[0]).toBe('do pod default/web-1 delete')
+  expect(commandIdsFor('delete pod').join()).not.toContain('etcd-master-1')
+  expect(commandIdsFor('delete etcd')[0]).toBe('do pod kube-system/etcd-master-1 delete')
 })

@@ -2,7 +2,7 @@
 import { readSetting, writeSetting } from '../base/settings'
 import type { PageAction } from '../commands/action'
 import type { Session } from '../session/session'
-import { score, wordsOf } from './fuzzy'
+import { fuzzyScore, wordsOf } from './fuzzy'
 import { actionCommands, goCommand, type PaletteTarget, scaleCommands } from './targets'
 
 const SHOWN_MAX = 60
@@ -13,12 +13,12 @@ const RECENT_POINTS = 30
  * The score adjustment for "Go to" commands. A one-word query is probably a name to go to; a longer
  * query is probably an action.
  */
-const GO_POINTS = { alone: 5, among: -10 }
+const GO_POINTS = { singleWord: 5, multipleWords: -10 }
 
 /** Results whose match score is below this fraction of the best score are dropped. */
-const LIKE_PART = 0.4
+const RELATIVE_SCORE_MIN = 0.4
 
-export interface Found {
+export interface PaletteResult {
   readonly command: PageAction
   /** The heading of the palette section that lists the command. */
   readonly heading: string
@@ -27,21 +27,21 @@ export interface Found {
 /**
  * Maps old command ids, which may still be stored in a browser's recent list, to their current ids.
  */
-const KEPT_AS: { readonly [id: string]: string } = { twin: 'tables' }
+const LEGACY_IDS: { readonly [id: string]: string } = { twin: 'tables' }
 
 export function recentIds(): readonly string[] {
-  return readSetting<readonly string[]>('palette.recent', []).map((id) => KEPT_AS[id] ?? id)
+  return readSetting<readonly string[]>('palette.recent', []).map((id) => LEGACY_IDS[id] ?? id)
 }
 
 /** Moves a command to the front of the stored list of recently used commands. */
-export function remember(id: string): void {
+export function recordRecentCommand(id: string): void {
   const others = recentIds().filter((other) => other !== id)
   writeSetting('palette.recent', [id, ...others].slice(0, RECENT_MAX))
 }
 
-interface Sought {
+interface SearchOptions {
   readonly commands: readonly PageAction[]
-  readonly things: readonly PaletteTarget[]
+  readonly targets: readonly PaletteTarget[]
   readonly query: string
   readonly recent: readonly string[]
 }
@@ -50,72 +50,76 @@ interface Sought {
  * Returns the commands that match a query, best first. An empty query returns the recent commands,
  * followed by all page actions.
  */
-export function find(session: Session, { commands, things, query, recent }: Sought): Found[] {
+export function searchCommands(
+  session: Session,
+  { commands, targets, query, recent }: SearchOptions,
+): PaletteResult[] {
   const words = wordsOf(query)
-  if (words.length === 0) return unasked(session, commands, things, recent)
-  const known = new Map(recent.map((id, index) => [id, RECENT_POINTS - index]))
-  const scored: { command: PageAction; likeness: number; points: number }[] = []
-  const add = (command: PageAction, more: number) => {
-    const likeness = score(`${command.label} ${command.group}`, words)
-    if (likeness === undefined) return
-    const points = likeness + more + (command.disabled ? -200 : 0) + (known.get(command.id) ?? 0)
-    scored.push({ command, likeness, points })
+  if (words.length === 0) return defaultResults(session, commands, targets, recent)
+  const recencyBonus = new Map(recent.map((id, index) => [id, RECENT_POINTS - index]))
+  const scored: { command: PageAction; matchScore: number; points: number }[] = []
+  const add = (command: PageAction, bonus: number) => {
+    const matchScore = fuzzyScore(`${command.label} ${command.group}`, words)
+    if (matchScore === undefined) return
+    const points =
+      matchScore + bonus + (command.disabled ? -200 : 0) + (recencyBonus.get(command.id) ?? 0)
+    scored.push({ command, matchScore, points })
   }
   for (const command of commands) add(command, 0)
-  for (const command of actionCommands(session, things, words)) add(command, 0)
-  for (const command of goCommands(things, words))
-    add(command, words.length === 1 ? GO_POINTS.alone : GO_POINTS.among)
-  const best = scored.reduce((most, { likeness }) => Math.max(most, likeness), 0)
-  const liked = scored
-    .filter(({ likeness }) => likeness >= best * LIKE_PART)
+  for (const command of actionCommands(session, targets, words)) add(command, 0)
+  for (const command of goCommands(targets, words))
+    add(command, words.length === 1 ? GO_POINTS.singleWord : GO_POINTS.multipleWords)
+  const best = scored.reduce((most, { matchScore }) => Math.max(most, matchScore), 0)
+  const ranked = scored
+    .filter(({ matchScore }) => matchScore >= best * RELATIVE_SCORE_MIN)
     .sort((a, b) => b.points - a.points)
     .map(({ command }) => command)
-  return [...scaleCommands(session, query), ...liked]
+  return [...scaleCommands(session, query), ...ranked]
     .slice(0, SHOWN_MAX)
     .map((command) => ({ command, heading: 'Found' }))
 }
 
-function goCommands(things: readonly PaletteTarget[], words: readonly string[]): PageAction[] {
-  const found: { thing: PaletteTarget; points: number }[] = []
-  for (const thing of things) {
-    const points = score(`go to ${thing.title} ${thing.namespace}`, words)
-    if (points !== undefined) found.push({ thing, points })
+function goCommands(targets: readonly PaletteTarget[], words: readonly string[]): PageAction[] {
+  const found: { target: PaletteTarget; points: number }[] = []
+  for (const target of targets) {
+    const points = fuzzyScore(`go to ${target.title} ${target.namespace}`, words)
+    if (points !== undefined) found.push({ target, points })
   }
   return found
     .sort((a, b) => b.points - a.points)
     .slice(0, GO_MAX)
-    .map(({ thing }) => goCommand(thing))
+    .map(({ target }) => goCommand(target))
 }
 
-function unasked(
+function defaultResults(
   session: Session,
   commands: readonly PageAction[],
-  things: readonly PaletteTarget[],
+  targets: readonly PaletteTarget[],
   recent: readonly string[],
-): Found[] {
-  const lately = recent.flatMap((id) => {
-    const command = commands.find((one) => one.id === id) ?? commandOfThing(session, things, id)
+): PaletteResult[] {
+  const recentResults = recent.flatMap((id) => {
+    const command = commands.find((one) => one.id === id) ?? targetCommandById(session, targets, id)
     return command ? [{ command, heading: 'Recent' }] : []
   })
-  const used = new Set(lately.map(({ command }) => command.id))
+  const used = new Set(recentResults.map(({ command }) => command.id))
   const rest = commands
     .filter(({ id }) => !used.has(id))
     .map((command) => ({ command, heading: command.group }))
-  return [...lately, ...rest]
+  return [...recentResults, ...rest]
 }
 
 /**
  * Resolves a stored command id such as `do machine worker-2 power-off`. Undefined if its target or
  * action no longer exists.
  */
-function commandOfThing(
+function targetCommandById(
   session: Session,
-  things: readonly PaletteTarget[],
+  targets: readonly PaletteTarget[],
   id: string,
 ): PageAction | undefined {
   const [verb, kind, key] = id.split(' ')
-  const thing = things.find(({ subject }) => subject.kind === kind && subject.key === key)
-  if (!thing) return undefined
-  if (verb === 'go') return goCommand(thing)
-  return actionCommands(session, [thing], [thing.name]).find((command) => command.id === id)
+  const target = targets.find(({ subject }) => subject.kind === kind && subject.key === key)
+  if (!target) return undefined
+  if (verb === 'go') return goCommand(target)
+  return actionCommands(session, [target], [target.name]).find((command) => command.id === id)
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { score, wordsOf } from './fuzzy'
+import { fuzzyScore, wordsOf } from './fuzzy'
 
 const titles = [
   'worker-2: Power off',
@@ -20,7 +20,7 @@ it.each([
 ])('the query %s ranks %s first', (query, first) => {
   const words = wordsOf(query)
   const found = titles
-    .map((title) => ({ title, points: score(title, words) }))
+    .map((title) => ({ title, points: fuzzyScore(title, words) }))
     .filter(({ points }) => points !== undefined)
     .sort((a, b) => b.points! - a.points!)
   expect(found[0]?.title).toBe(first)

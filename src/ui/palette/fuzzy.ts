@@ -2,10 +2,10 @@
  * Scores for a query word that matches at the start of a word (plus a bonus for the whole word),
  * inside a word, or only as a subsequence.
  */
-const AT_START = 100
-const WHOLE = 10
-const INSIDE = 60
-const SCATTERED = 20
+const WORD_START_POINTS = 100
+const WHOLE_WORD_BONUS = 10
+const SUBSTRING_POINTS = 60
+const SUBSEQUENCE_POINTS = 20
 /** A subsequence match is rejected if it skips more than this many characters in total. */
 const GAPS_MAX = 12
 
@@ -13,7 +13,7 @@ const GAPS_MAX = 12
  * Scores how well a title matches the lowercase query words, ignoring the title's case. Matches at
  * the start of a word score highest. Undefined unless every word matches.
  */
-export function score(title: string, words: readonly string[]): number | undefined {
+export function fuzzyScore(title: string, words: readonly string[]): number | undefined {
   const text = title.toLowerCase()
   let total = 0
   for (const word of words) {
@@ -32,22 +32,22 @@ export function wordsOf(query: string): readonly string[] {
 }
 
 function wordScore(text: string, word: string): number | undefined {
-  let inside: number | undefined
+  let substringScore: number | undefined
   for (let at = text.indexOf(word); at >= 0; at = text.indexOf(word, at + 1)) {
-    if (at === 0 || !isLetter(text.charCodeAt(at - 1))) {
+    if (at === 0 || !isAlphanumeric(text.charCodeAt(at - 1))) {
       const isWhole = !/[a-z0-9-]/.test(text.charAt(at + word.length))
-      return AT_START + (isWhole ? WHOLE : 0) - at / 100
+      return WORD_START_POINTS + (isWhole ? WHOLE_WORD_BONUS : 0) - at / 100
     }
-    inside ??= INSIDE - at / 100
+    substringScore ??= SUBSTRING_POINTS - at / 100
   }
-  return inside ?? scattered(text, word)
+  return substringScore ?? subsequenceScore(text, word)
 }
 
-function isLetter(code: number): boolean {
+function isAlphanumeric(code: number): boolean {
   return (code >= 97 && code <= 122) || (code >= 48 && code <= 57)
 }
 
-function scattered(text: string, word: string): number | undefined {
+function subsequenceScore(text: string, word: string): number | undefined {
   if (word.length < 3) return undefined
   let gaps = 0
   let at = text.indexOf(word[0]!)
@@ -58,5 +58,5 @@ function scattered(text: string, word: string): number | undefined {
     gaps += next - at - 1
     at = next
   }
-  return gaps > GAPS_MAX ? undefined : SCATTERED - gaps
+  return gaps > GAPS_MAX ? undefined : SUBSEQUENCE_POINTS - gaps
 }

@@ -7,32 +7,32 @@ interface PaletteState {
 }
 
 /** Buffers the keys that the user types while the palette's code is loading on first use. */
-let typed = ''
+let typeAhead = ''
 
-function keep(event: KeyboardEvent): void {
+function bufferKey(event: KeyboardEvent): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return
   if (event.key === 'Escape') usePalette.getState().close()
-  else if (event.key === 'Backspace') typed = typed.slice(0, -1)
-  else if (event.key.length === 1) typed += event.key
+  else if (event.key === 'Backspace') typeAhead = typeAhead.slice(0, -1)
+  else if (event.key.length === 1) typeAhead += event.key
   else return
   event.preventDefault()
   event.stopImmediatePropagation()
 }
 
-function listen(on: boolean): void {
-  typed = ''
-  if (on) addEventListener('keydown', keep, true)
-  else removeEventListener('keydown', keep, true)
+function setBuffering(on: boolean): void {
+  typeAhead = ''
+  if (on) addEventListener('keydown', bufferKey, true)
+  else removeEventListener('keydown', bufferKey, true)
 }
 
 export const usePalette = pageStore<PaletteState>((set, get) => ({
   open: false,
   toggle: () => {
-    listen(!get().open)
+    setBuffering(!get().open)
     set(({ open }) => ({ open: !open }))
   },
   close: () => {
-    listen(false)
+    setBuffering(false)
     set({ open: false })
   },
 }))
@@ -40,8 +40,8 @@ export const usePalette = pageStore<PaletteState>((set, get) => ({
 /**
  * Returns the buffered keys and stops buffering, so that the palette's input receives further keys.
  */
-export function takeTyped(): string {
-  const taken = typed
-  listen(false)
-  return taken
+export function takeTypeAhead(): string {
+  const buffered = typeAhead
+  setBuffering(false)
+  return buffered
 }

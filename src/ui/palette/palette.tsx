@@ -3,9 +3,9 @@ import { Dialog } from 'react-aria-components/Dialog'
 import { Modal, ModalOverlay } from 'react-aria-components/Modal'
 import type { PageAction } from '../commands/action'
 import { useSession } from '../session/session'
-import { type Found, find, recentIds, remember } from './find'
-import { takeTyped, usePalette } from './palette-state'
-import { targetsOf } from './targets'
+import { type PaletteResult, recentIds, recordRecentCommand, searchCommands } from './find'
+import { takeTypeAhead, usePalette } from './palette-state'
+import { paletteTargets } from './targets'
 
 interface Props {
   /** Returns the actions that the app shell and its features currently offer. */
@@ -49,13 +49,13 @@ export default function Palette(props: Props) {
 }
 
 /** Returns the lazily loaded actions, or an empty list until they have loaded. */
-function useMore({ moreActions }: Props): readonly PageAction[] {
+function useLazyActions({ moreActions }: Props): readonly PageAction[] {
   const [more, setMore] = useState<readonly PageAction[]>([])
   useEffect(() => {
-    let over = false
-    void moreActions().then((loaded) => over || setMore(loaded))
+    let isUnmounted = false
+    void moreActions().then((loaded) => isUnmounted || setMore(loaded))
     return () => {
-      over = true
+      isUnmounted = true
     }
   }, [moreActions])
   return more
@@ -65,18 +65,18 @@ function useMore({ moreActions }: Props): readonly PageAction[] {
  * Holds the palette's query and its results. The query starts with any keys typed before the
  * palette loaded.
  */
-function useFound(props: Props) {
+function usePaletteSearch(props: Props) {
   const session = useSession()
   const [query, setQuery] = useState('')
-  useEffect(() => setQuery((before) => before + takeTyped()), [])
-  const more = useMore(props)
+  useEffect(() => setQuery((before) => before + takeTypeAhead()), [])
+  const more = useLazyActions(props)
   const { actions } = props
   const commands = useMemo(() => [...actions(), ...more], [actions, more])
-  const things = useMemo(() => targetsOf(session), [session])
+  const targets = useMemo(() => paletteTargets(session), [session])
   const [recent] = useState(recentIds)
   const found = useMemo(
-    () => find(session, { commands, things, query, recent }),
-    [session, commands, things, query, recent],
+    () => searchCommands(session, { commands, targets, query, recent }),
+    [session, commands, targets, query, recent],
   )
   return { query, setQuery, found }
 }
@@ -89,14 +89,14 @@ const STEPS: { readonly [key: string]: number } = {
 }
 
 function Search({ onDone, ...props }: Props & { onDone(): void }) {
-  const { query, setQuery, found } = useFound(props)
-  const [at, setAt] = useState(0)
+  const { query, setQuery, found } = usePaletteSearch(props)
+  const [selectedIndex, setSelectedIndex] = useState(0)
   const id = useId()
-  const current = Math.min(at, found.length - 1)
+  const current = Math.min(selectedIndex, found.length - 1)
   const run = (index: number) => {
     const command = found[index]?.command
     if (!command || command.disabled) return
-    remember(command.id)
+    recordRecentCommand(command.id)
     onDone()
     // Defer the command until the palette has closed and restored the focus.
     setTimeout(() => command.run(), 0)
@@ -105,7 +105,7 @@ function Search({ onDone, ...props }: Props & { onDone(): void }) {
     const step = STEPS[event.key]
     if (step !== undefined) {
       event.preventDefault()
-      setAt(next(current, step, found.length))
+      setSelectedIndex(moveSelection(current, step, found.length))
     } else if (event.key === 'Enter') {
       event.preventDefault()
       run(current)
@@ -129,11 +129,11 @@ function Search({ onDone, ...props }: Props & { onDone(): void }) {
         value={query}
         onChange={(event) => {
           setQuery(event.target.value)
-          setAt(0)
+          setSelectedIndex(0)
         }}
         onKeyDown={onKeyDown}
       />
-      <Results id={id} found={found} current={current} onPoint={setAt} onRun={run} />
+      <Results id={id} found={found} current={current} onHover={setSelectedIndex} onRun={run} />
       <p className="sr-only" role="status">
         {found.length === 0 ? 'No results' : `${found.length} found`}
       </p>
@@ -142,7 +142,7 @@ function Search({ onDone, ...props }: Props & { onDone(): void }) {
 }
 
 /** Moves the selected index by `step`. Single steps wrap around; page steps stop at the ends. */
-function next(current: number, step: number, count: number): number {
+function moveSelection(current: number, step: number, count: number): number {
   if (count === 0) return 0
   if (Math.abs(step) === 1) return (current + step + count) % count
   return Math.min(count - 1, Math.max(0, current + step))
@@ -150,13 +150,13 @@ function next(current: number, step: number, count: number): number {
 
 interface ResultsProps {
   readonly id: string
-  readonly found: readonly Found[]
+  readonly found: readonly PaletteResult[]
   readonly current: number
-  onPoint(index: number): void
+  onHover(index: number): void
   onRun(index: number): void
 }
 
-function Results({ id, found, current, onPoint, onRun }: ResultsProps) {
+function Results({ id, found, current, onHover, onRun }: ResultsProps) {
   const box = useRef<HTMLDivElement>(null)
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll again when the results change
   useEffect(() => {
@@ -195,7 +195,7 @@ function Results({ id, found, current, onPoint, onRun }: ResultsProps) {
               id={`${id}-${from + offset}`}
               command={command}
               selected={from + offset === current}
-              onPoint={() => onPoint(from + offset)}
+              onHover={() => onHover(from + offset)}
               onRun={() => onRun(from + offset)}
             />
           ))}
@@ -205,15 +205,15 @@ function Results({ id, found, current, onPoint, onRun }: ResultsProps) {
   )
 }
 
-interface FoundSection {
+interface ResultSection {
   readonly heading: string
   /** The index of the section's first command among all results. */
   readonly from: number
-  readonly members: Found[]
+  readonly members: PaletteResult[]
 }
 
-function sectionsOf(found: readonly Found[]): readonly FoundSection[] {
-  const sections: FoundSection[] = []
+function sectionsOf(found: readonly PaletteResult[]): readonly ResultSection[] {
+  const sections: ResultSection[] = []
   for (const [index, one] of found.entries()) {
     const last = sections.at(-1)
     if (last?.heading === one.heading) last.members.push(one)
@@ -226,11 +226,11 @@ interface OptionProps {
   readonly id: string
   readonly command: PageAction
   readonly selected: boolean
-  onPoint(): void
+  onHover(): void
   onRun(): void
 }
 
-function Option({ id, command, selected, onPoint, onRun }: OptionProps) {
+function Option({ id, command, selected, onHover, onRun }: OptionProps) {
   const { label, keys, disabled } = command
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the input handles the keyboard for all options
@@ -242,7 +242,7 @@ function Option({ id, command, selected, onPoint, onRun }: OptionProps) {
       aria-disabled={disabled !== undefined}
       data-command={command.id}
       className={`flex h-8 items-center gap-3 rounded-lg px-2.5 text-[13px] ${selected ? 'bg-accent-soft' : ''} ${disabled ? 'text-muted' : 'text-ink'}`}
-      onMouseMove={selected ? undefined : onPoint}
+      onMouseMove={selected ? undefined : onHover}
       onClick={onRun}
     >
       <span className="min-w-0 truncate">{label}</span>

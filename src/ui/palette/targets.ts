@@ -12,7 +12,7 @@ import type { Session } from '../session/session'
 import { stageCommands } from '../session/stage-commands'
 import { type Subject, useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
-import { score } from './fuzzy'
+import { fuzzyScore } from './fuzzy'
 
 /** A machine, object or cloud provider that the command palette can go to and offer actions for. */
 export interface PaletteTarget {
@@ -30,26 +30,26 @@ export interface PaletteTarget {
 }
 
 /** The palette offers actions for at most this many of the targets that the query names. */
-const ACTED_MAX = 6
+const NAMED_TARGETS_MAX = 6
 /**
  * The palette also offers actions for this many targets of each subject kind, so that a verb
  * without a name finds results.
  */
-const ACTED_EACH = 12
+const TARGETS_PER_KIND_MAX = 12
 
 /**
  * Returns the palette's targets: machines, the cloud provider, workloads, pods, Services and
  * namespaces.
  */
-export function targetsOf(session: Session): readonly PaletteTarget[] {
+export function paletteTargets(session: Session): readonly PaletteTarget[] {
   const { cluster, lab } = session
   const { showSystem } = useView.getState()
-  const isHidden = areMastersHidden(session)
+  const hidesMasters = areMastersHidden(session)
   const machines = (lab.get()?.machines ?? [])
     .filter(({ role }) => role !== 'client')
     .map(({ id, role }): PaletteTarget => {
       const subject = { kind: 'machine', key: id } as const
-      const hidden = isHidden && role === 'master'
+      const hidden = hidesMasters && role === 'master'
       return { subject, title: id, name: id, namespace: '', hidden }
     })
   const provider: PaletteTarget[] = lab.get()?.provider
@@ -99,8 +99,8 @@ function go(subject: Subject): void {
 
 export function goCommand({ subject, title, namespace }: PaletteTarget): PageAction {
   const id = `go ${subject.kind} ${subject.key}`
-  const where = namespace === '' || namespace === 'default' ? '' : ` in ${namespace}`
-  return { id, label: `Go to ${title}${where}`, group: 'Go to', run: () => go(subject) }
+  const namespaceSuffix = namespace === '' || namespace === 'default' ? '' : ` in ${namespace}`
+  return { id, label: `Go to ${title}${namespaceSuffix}`, group: 'Go to', run: () => go(subject) }
 }
 
 /**
@@ -109,25 +109,27 @@ export function goCommand({ subject, title, namespace }: PaletteTarget): PageAct
  */
 export function actionCommands(
   session: Session,
-  things: readonly PaletteTarget[],
+  targets: readonly PaletteTarget[],
   words: readonly string[],
 ): PageAction[] {
-  const named = things
-    .map((one) => ({ one, points: nameScore(one, words) }))
+  const named = targets
+    .map((target) => ({ one: target, points: nameScore(target, words) }))
     .filter(({ points }) => points > 0)
     .sort((a, b) => b.points - a.points)
-    .slice(0, ACTED_MAX)
-    .map(({ one }) => one)
-  return [...new Set([...named, ...firstOfEach(things)])].flatMap((one) => commandsOf(session, one))
+    .slice(0, NAMED_TARGETS_MAX)
+    .map(({ one: target }) => target)
+  return [...new Set([...named, ...firstOfEachKind(targets)])].flatMap((target) =>
+    commandsOf(session, target),
+  )
 }
 
-function firstOfEach(things: readonly PaletteTarget[]): readonly PaletteTarget[] {
+function firstOfEachKind(targets: readonly PaletteTarget[]): readonly PaletteTarget[] {
   const counts = new Map<string, number>()
-  return things.filter(({ subject: { kind }, hidden }) => {
+  return targets.filter(({ subject: { kind }, hidden }) => {
     if (hidden) return false
     const count = (counts.get(kind) ?? 0) + 1
     counts.set(kind, count)
-    return count <= ACTED_EACH
+    return count <= TARGETS_PER_KIND_MAX
   })
 }
 
@@ -140,8 +142,8 @@ function nameScore({ name, hidden }: PaletteTarget, words: readonly string[]): n
   for (const word of words) {
     if (word.length < 2 && word !== name) continue
     // A hidden target needs a prefix match; a fuzzy match is not enough.
-    const isMeant = !hidden || name.startsWith(word)
-    const points = name === word ? 200 : isMeant ? (score(name, [word]) ?? 0) : 0
+    const canMatch = !hidden || name.startsWith(word)
+    const points = name === word ? 200 : canMatch ? (fuzzyScore(name, [word]) ?? 0) : 0
     if (points > best) best = points
   }
   return best
@@ -150,9 +152,9 @@ function nameScore({ name, hidden }: PaletteTarget, words: readonly string[]): n
 function commandsOf(session: Session, { subject, title }: PaletteTarget): PageAction[] {
   const isMachine = subject.kind === 'machine'
   const group = isMachine ? subject.key : title
-  const one = (action: ObjectAction): PageAction[] =>
+  const toCommands = (action: ObjectAction): PageAction[] =>
     action.children && !action.disabled
-      ? action.children.flatMap(one)
+      ? action.children.flatMap(toCommands)
       : [
           {
             id: `do ${subject.kind} ${subject.key} ${action.id}`,
@@ -164,7 +166,7 @@ function commandsOf(session: Session, { subject, title }: PaletteTarget): PageAc
         ]
   return actionsFor(session, subject)
     .filter(({ owner, id }) => !owner && id !== 'inspect')
-    .flatMap(one)
+    .flatMap(toCommands)
 }
 
 const SCALE = /^scale\s+(?<name>\S+)\s+(?:to\s+)?(?<count>\d{1,5})$/i
