@@ -8,7 +8,7 @@ import type { PodState } from '../kinds/pod/state'
 import { type TrafficInput, trafficServices } from '../kinds/service/traffic-model'
 import { ownerCard } from './ownership/owner-cards'
 import { type OwnerInput, olderId, ownerTrees } from './ownership/owner-trees'
-import { OwnershipBook, type OwnershipLayout } from './ownership/ownership-layout'
+import { IncrementalOwnershipLayout, type OwnershipLayout } from './ownership/ownership-layout'
 import { ownershipTiles } from './ownership/ownership-tiles'
 import { layOutTraffic } from './traffic/traffic-layout'
 import { trafficTiles } from './traffic/traffic-tiles'
@@ -211,7 +211,7 @@ describe('ownerCard', () => {
       /no progress for 10 min/,
     ],
   ])('summarizes the status of a Deployment: %s', (_, changes, expected) => {
-    expect(ownerCard(deployment('web', 0, changes), 0).doing).toMatch(expected)
+    expect(ownerCard(deployment('web', 0, changes), 0).statusText).toMatch(expected)
   })
 })
 
@@ -261,7 +261,10 @@ describe('layOutOwnership', () => {
     [60, 10, 1580],
     [3, 60, 300],
   ])('lays out %i workloads of %i pods in %i px without overlap', (workloads, each, width) => {
-    const layout = new OwnershipBook().layOut(ownerTrees(world(workloads, each)), width)
+    const layout = new IncrementalOwnershipLayout().layOut(
+      ownerTrees(world(workloads, each)),
+      width,
+    )
     expectNoOverlap([...rectsOf(layout).values()], layout.width)
   })
 
@@ -270,7 +273,7 @@ describe('layOutOwnership', () => {
     const of = (all: Pod[]) =>
       input({ deployments: [deployment('web', 0)], replicaSets: [set], pods: all })
     const all = pods(set, 6)
-    const incremental = new OwnershipBook()
+    const incremental = new IncrementalOwnershipLayout()
     const rectsFor = (some: Pod[]) => rectsOf(incremental.layOut(ownerTrees(of(some)), 940))
     const before = rectsFor(all)
     const rest = all.filter((pod) => pod.metadata.name !== 'web-r1-2')
@@ -283,7 +286,7 @@ describe('layOutOwnership', () => {
   })
 
   it('recomputes the layout of changed trees only', () => {
-    const incremental = new OwnershipBook()
+    const incremental = new IncrementalOwnershipLayout()
     const trees = ownerTrees(world(5, 3))
     const before = incremental.layOut(trees, 940)
     const changed = trees.map((tree, index) => (index === 2 ? { ...tree } : tree))

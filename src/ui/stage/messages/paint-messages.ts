@@ -1,5 +1,5 @@
 import type { Palette } from '../../base/theme/palette'
-import type { View } from '../overview/paint-overview'
+import type { CanvasView } from '../overview/paint-overview'
 import { messageKindStyle } from './kinds'
 import type { DrawnMessage } from './message-book'
 import { type MessagePath, pointAt } from './message-path'
@@ -17,7 +17,7 @@ export interface RoutedMessage {
 export function paintMessages(
   ctx: CanvasRenderingContext2D,
   palette: Palette,
-  { view, routed }: { readonly view: View; readonly routed: readonly RoutedMessage[] },
+  { view, routed }: { readonly view: CanvasView; readonly routed: readonly RoutedMessage[] },
 ): void {
   ctx.clearRect(0, 0, view.width, view.height)
   const paintedPaths = new Set<string>()
@@ -40,7 +40,7 @@ export function paintMessages(
 
 function paintPath(
   ctx: CanvasRenderingContext2D,
-  { x, y, zoom }: View,
+  { x, y, zoom }: CanvasView,
   { points, curved }: MessagePath,
   color: string,
 ): void {

@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react'
 import { usePalette } from '../../base/theme/palette'
 import { Minimap, minimapSize } from '../surface/minimap'
 import { useOverviewScene } from './overview-scene-hook'
-import { Picture } from './picture'
+import { OverviewCanvas } from './picture'
 
 const REPAINT_DELAY_MS = 300
 
@@ -12,7 +12,7 @@ export function OverviewMinimap() {
   const palette = usePalette()
   const canvas = useRef<HTMLCanvasElement>(null)
   const { width, height, zoom } = minimapSize(scene.layout)
-  const overviewRef = useRef<Picture>(undefined)
+  const overviewRef = useRef<OverviewCanvas>(undefined)
   const paint = useRef(() => {})
   const pending = useRef<ReturnType<typeof setTimeout>>(undefined)
   useEffect(() => {
@@ -20,7 +20,7 @@ export function OverviewMinimap() {
       pending.current = undefined
       const element = canvas.current
       if (!element) return
-      overviewRef.current ??= new Picture(element)
+      overviewRef.current ??= new OverviewCanvas(element)
       const overview = overviewRef.current
       const isSame = overview.view?.zoom === zoom && overview.view.height === height
       if (isSame && overview.palette === palette) overview.update(scene)

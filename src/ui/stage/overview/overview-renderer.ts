@@ -2,8 +2,8 @@ import type { Rect } from '../../base/rect'
 import type { Palette } from '../../base/theme/palette'
 import { mountsAllCards } from '../cards/shown'
 import { type OverviewScene, overviewRect } from './overview-scene'
-import { toWindow, type View } from './paint-overview'
-import { Picture } from './picture'
+import { type CanvasView, toScreen } from './paint-overview'
+import { OverviewCanvas } from './picture'
 
 /** The ids of the items that are outlined on top of the overview canvas. */
 export interface Marks {
@@ -67,12 +67,12 @@ const OFF_SCREEN = 'translate(-200%, 0)'
  * is painted in advance, because painting it during a pan or zoom would delay that frame.
  */
 export class OverviewRenderer {
-  readonly #main = new Picture(document.createElement('canvas'))
-  readonly #placeholder = new Picture(document.createElement('canvas'), true)
+  readonly #main = new OverviewCanvas(document.createElement('canvas'))
+  readonly #placeholder = new OverviewCanvas(document.createElement('canvas'), true)
   readonly #markElements = new Map<MarkName, HTMLElement>()
   #scene: OverviewScene | undefined
   #palette: Palette | undefined
-  #view: View = { x: 0, y: 0, zoom: 1, width: 0, height: 0 }
+  #view: CanvasView = { x: 0, y: 0, zoom: 1, width: 0, height: 0 }
   #marks: Marks = {}
   #frame = 0
   #idleTimer: ReturnType<typeof setTimeout> | undefined
@@ -117,7 +117,7 @@ export class OverviewRenderer {
     this.#schedule()
   }
 
-  set view(view: View) {
+  set view(view: CanvasView) {
     const { x, y, zoom } = this.#view
     const moved = view.x !== x || view.y !== y || view.zoom !== zoom
     this.#view = view
@@ -168,7 +168,7 @@ export class OverviewRenderer {
   #rectOf(scene: OverviewScene, name: MarkName): Rect | undefined {
     const id = this.#marks[name]
     const rect = id === undefined ? undefined : overviewRect(scene, id)
-    return rect && toWindow(this.#view, rect)
+    return rect && toScreen(this.#view, rect)
   }
 
   #updateMain(scene: OverviewScene, palette: Palette): void {
@@ -224,7 +224,7 @@ export class OverviewRenderer {
 /**
  * Returns whether the canvas was painted with the scene's current layout and the current palette.
  */
-function isCurrent(overview: Picture, { layout }: OverviewScene, palette: Palette): boolean {
+function isCurrent(overview: OverviewCanvas, { layout }: OverviewScene, palette: Palette): boolean {
   return overview.scene?.layout === layout && overview.palette === palette
 }
 
@@ -232,7 +232,10 @@ function isCurrent(overview: Picture, { layout }: OverviewScene, palette: Palett
  * Transforms a canvas so that its content lines up with `view`. Moves it off screen if `view` is
  * undefined.
  */
-function positionCanvas({ canvas, view: painted }: Picture, view: View | undefined): void {
+function positionCanvas(
+  { canvas, view: painted }: OverviewCanvas,
+  view: CanvasView | undefined,
+): void {
   if (!painted || !view) {
     canvas.style.transform = OFF_SCREEN
     return
@@ -244,7 +247,7 @@ function positionCanvas({ canvas, view: painted }: Picture, view: View | undefin
 }
 
 /** Returns the part of the viewport that the stage occupies, in screen pixels. */
-function occupiedRect({ layout }: OverviewScene, { x, y, zoom, width, height }: View): Rect {
+function occupiedRect({ layout }: OverviewScene, { x, y, zoom, width, height }: CanvasView): Rect {
   const [left, top] = [Math.max(0, x), Math.max(0, y)]
   const right = Math.min(width, x + layout.width * zoom)
   const bottom = Math.min(height, y + layout.height * zoom)
@@ -254,7 +257,7 @@ function occupiedRect({ layout }: OverviewScene, { x, y, zoom, width, height }: 
 /**
  * Returns whether a canvas painted for `painted` covers the given part of the viewport at `view`.
  */
-function covers(painted: View, view: View, part: Rect): boolean {
+function covers(painted: CanvasView, view: CanvasView, part: Rect): boolean {
   const stretch = view.zoom / painted.zoom
   const left = view.x - painted.x * stretch
   const top = view.y - painted.y * stretch

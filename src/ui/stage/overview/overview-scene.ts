@@ -51,7 +51,7 @@ export interface OverviewGrids {
   /**
    * The width of the waiting area's label, left of its pods, in stage pixels before magnification.
    */
-  readonly waitingWords: number
+  readonly waitingLabelWidth: number
   rectOf(pod: BoardPod, slot: number): Rect | undefined
 }
 
@@ -75,7 +75,7 @@ export function overviewGrids(
   return {
     id: `${isFine} ${isWaitingFine} ${isFine || isWaitingFine ? fine.id : ''}`,
     head: isFine ? CROWDED_HEAD : WORKER_HEAD,
-    waitingWords: isWaitingFine ? WAITING_WORDS : WAITING_LABEL,
+    waitingLabelWidth: isWaitingFine ? FINE_WAITING_LABEL : WAITING_LABEL,
     rectOf: (pod, slot) => {
       return isFineAt(pod.place) ? fine.rectOf(pod, slot) : cells.of(pod.key)?.rect
     },
@@ -98,14 +98,15 @@ function fineGrids(
   layout: StageLayout,
   isMaster: ReadonlySet<string>,
 ): Pick<OverviewGrids, 'id' | 'rectOf'> {
-  let most = 1
+  let maxSlots = 1
   for (const [place, { slots }] of board.places) {
-    if (place !== WAITING && !isMaster.has(place)) most = Math.max(most, (slots.at(-1) ?? 0) + 1)
+    if (place !== WAITING && !isMaster.has(place))
+      maxSlots = Math.max(maxSlots, (slots.at(-1) ?? 0) + 1)
   }
-  const slots = roundUpToStep(most)
+  const slots = roundUpToStep(maxSlots)
   const waiting = board.places.get(WAITING)?.slots.at(-1) ?? 0
   const waitingSlots = Math.max(WAITING_SLOTS_MIN, roundUpToStep(waiting + 1))
-  const known = new Map<string, FineGrid>()
+  const gridCache = new Map<string, FineGrid>()
   return {
     id: `${slots} ${waitingSlots}`,
     rectOf(pod, slot) {
@@ -115,10 +116,10 @@ function fineGrids(
       // Limit the width, so that no square is taller than the area.
       const width = Math.min(body.width, count * body.height)
       const size = `${Math.round(body.width)}×${Math.round(body.height)}×${count}`
-      let grid = known.get(size)
+      let grid = gridCache.get(size)
       if (!grid) {
         grid = fineGrid(width, body.height, count)
-        known.set(size, grid)
+        gridCache.set(size, grid)
       }
       const square = squareAt(grid, slot)
       if (square.y + square.height > body.height + 0.01) return undefined
@@ -129,13 +130,13 @@ function fineGrids(
 
 const WAITING_SLOTS_MIN = 12
 /** The width reserved for the waiting area's label when its pods use a fine grid. */
-const WAITING_WORDS = 200
+const FINE_WAITING_LABEL = 200
 
 /** Returns the area of a card, or of the waiting area, that is available for pods. */
 function bodyOf(place: string, layout: StageLayout, isMaster: boolean): Rect | undefined {
   const { magnification: m, waiting } = layout
   if (place === WAITING) {
-    const left = WAITING_WORDS * m
+    const left = FINE_WAITING_LABEL * m
     const width = (waiting.width - left) / 2
     return { x: waiting.x + left, y: waiting.y + 6 * m, width, height: 32 * m }
   }
@@ -208,13 +209,15 @@ export function overviewRects(scene: OverviewScene): ReadonlyMap<string, Rect> {
 }
 
 /** Describes the item with the given subject id, for tooltips and screen readers. */
-export function overviewName(scene: OverviewScene, id: string): string {
+export function describeOverviewItem(scene: OverviewScene, id: string): string {
   const key = id.slice(id.indexOf(':') + 1)
   if (id.startsWith('machine:')) {
-    const sign = scene.signs.get(key)
+    const summary = scene.signs.get(key)
     const count = scene.cells.board.places.get(key)?.pods.length ?? 0
-    const pods = sign?.role === 'worker' ? ` ${count} pods.` : ''
-    return sign ? `Machine ${key}, ${sign.role}. ${sign.view.sentence}${pods}` : `Machine ${key}`
+    const pods = summary?.role === 'worker' ? ` ${count} pods.` : ''
+    return summary
+      ? `Machine ${key}, ${summary.role}. ${summary.view.sentence}${pods}`
+      : `Machine ${key}`
   }
   if (id === subjectId(providerSubject)) return 'Cloud provider'
   if (id.startsWith('object:')) {

@@ -21,15 +21,15 @@ import { subjectId } from '../surface/places'
 import { focusPlace, useRoving } from '../surface/roving-focus'
 import { type Marks, OverviewRenderer, type OverviewRole } from './overview-renderer'
 import {
+  describeOverviewItem,
   type OverviewScene,
   overviewIdAt,
-  overviewName,
   overviewRect,
   overviewRects,
 } from './overview-scene'
 import { useOverviewScene } from './overview-scene-hook'
 
-interface Tip {
+interface Tooltip {
   readonly x: number
   readonly y: number
   readonly text: string
@@ -52,18 +52,18 @@ export function Overview({ ref, role }: Props) {
   const current = useRoving((state) => focusPlace(state, has))
   const { moveTo } = useRoving.getState()
   const [focused, setFocused] = useState(false)
-  const [tip, setTip] = useState<Tip>()
+  const [tooltip, setTooltip] = useState<Tooltip>()
   const selection = useUi((state) => state.selection)
   const selected = selection && subjectId(selection)
-  const at = has(current) ? current : homeOf(scene)
+  const focusId = has(current) ? current : homeOf(scene)
   const isStage = role === 'stage'
-  const marks = isStage ? { hovered, selected, focused: focused ? at : undefined } : {}
+  const marks = isStage ? { hovered, selected, focused: focused ? focusId : undefined } : {}
   const leave = useCallback(() => {
     setHovered(undefined)
-    setTip(undefined)
+    setTooltip(undefined)
   }, [])
-  const getView = useRendering(frame, scene, { ...marks, role }, leave)
-  const pointed = (event: MouseEvent) => {
+  const getView = useOverviewRenderer(frame, scene, { ...marks, role }, leave)
+  const idAtPointer = (event: MouseEvent) => {
     const box = frame.current?.getBoundingClientRect()
     const { x, y, zoom } = getView()
     if (!box) return undefined
@@ -82,10 +82,10 @@ export function Overview({ ref, role }: Props) {
     focus(id) {
       moveTo(id)
       frame.current?.focus({ preventScroll: true })
-      announce(overviewName(scene, id))
+      announce(describeOverviewItem(scene, id))
     },
     click(event) {
-      const id = pointed(event)
+      const id = idAtPointer(event)
       useUi.getState().select(id === undefined ? undefined : subjectOf(id))
       if (id !== undefined) moveTo(id)
       frame.current?.focus({ preventScroll: true })
@@ -93,18 +93,18 @@ export function Overview({ ref, role }: Props) {
     menu(event) {
       if (!isStage) return
       event.preventDefault()
-      const id = pointed(event)
+      const id = idAtPointer(event)
       if (id === undefined) return
       moveTo(id)
       openMenu(id, event.clientX, event.clientY)
     },
     move(event) {
       if (!isStage) return
-      const id = pointed(event)
+      const id = idAtPointer(event)
       setHovered(id)
       const box = frame.current?.getBoundingClientRect()
-      const text = id === undefined ? '' : overviewName(scene, id)
-      setTip(
+      const text = id === undefined ? '' : describeOverviewItem(scene, id)
+      setTooltip(
         box && text ? { x: event.clientX - box.left, y: event.clientY - box.top, text } : undefined,
       )
     },
@@ -114,11 +114,15 @@ export function Overview({ ref, role }: Props) {
     if (!opensMenu(event)) return
     event.preventDefault()
     event.stopPropagation()
-    const rect = overviewRect(scene, at)
+    const rect = overviewRect(scene, focusId)
     const box = frame.current?.getBoundingClientRect()
     const { x, y, zoom } = getView()
     if (rect && box) {
-      openMenu(at, box.left + x + rect.x * zoom + 6, box.top + y + (rect.y + rect.height) * zoom)
+      openMenu(
+        focusId,
+        box.left + x + rect.x * zoom + 6,
+        box.top + y + (rect.y + rect.height) * zoom,
+      )
     }
   }
   return (
@@ -129,7 +133,7 @@ export function Overview({ ref, role }: Props) {
         ? {
             role: 'application',
             'aria-roledescription': 'cluster overview',
-            'aria-label': overviewName(scene, at),
+            'aria-label': describeOverviewItem(scene, focusId),
             tabIndex: 0,
             'data-testid': 'overview',
           }
@@ -138,14 +142,14 @@ export function Overview({ ref, role }: Props) {
       data-role={role}
       data-machines={scene.signs.size}
       data-pods={scene.cells.board.count}
-      data-current={at}
+      data-current={focusId}
       onKeyDown={onKeyDown}
       onFocus={() => setFocused(true)}
       onBlur={() => setFocused(false)}
     >
-      {isStage && tip && (
-        <div className="overview-tip" style={{ left: tip.x, top: tip.y }} aria-hidden>
-          {tip.text}
+      {isStage && tooltip && (
+        <div className="overview-tip" style={{ left: tooltip.x, top: tooltip.y }} aria-hidden>
+          {tooltip.text}
         </div>
       )}
     </div>
@@ -167,33 +171,33 @@ function subjectOf(id: string): Subject {
  * returns a getter for the current view. Calls `clearHover` on each move, since the hovered item is
  * then no longer under the pointer.
  */
-function useRendering(
+function useOverviewRenderer(
   frame: RefObject<HTMLElement | null>,
   scene: OverviewScene,
   marks: Marks & { readonly role: OverviewRole },
-  leave: () => void,
+  clearHover: () => void,
 ) {
   const store = useStoreApi()
   const palette = usePalette()
   const renderer = useRef<OverviewRenderer>(undefined)
   useEffect(() => {
     if (!frame.current) return
-    const own = new OverviewRenderer(frame.current)
-    renderer.current = own
-    const follow = () => {
+    const instance = new OverviewRenderer(frame.current)
+    renderer.current = instance
+    const syncView = () => {
       const { transform, width, height } = store.getState()
-      own.view = { x: transform[0], y: transform[1], zoom: transform[2], width, height }
+      instance.view = { x: transform[0], y: transform[1], zoom: transform[2], width, height }
     }
-    follow()
+    syncView()
     const unsubscribe = store.subscribe(({ transform }, before) => {
-      follow()
-      if (transform !== before.transform) leave()
+      syncView()
+      if (transform !== before.transform) clearHover()
     })
     return () => {
       unsubscribe()
-      own.close()
+      instance.close()
     }
-  }, [frame, store, leave])
+  }, [frame, store, clearHover])
   useEffect(() => {
     if (renderer.current) renderer.current.palette = palette
   }, [palette])

@@ -3,10 +3,10 @@ import type { Palette } from '../../base/theme/palette'
 import type { PodState } from '../../kinds/pod/state'
 import type { BoardPod } from '../pods/pod-board'
 
-interface Look {
+interface CellStyle {
   readonly fill?: keyof Palette
   readonly stroke?: keyof Palette
-  readonly sign: keyof Palette
+  readonly icon: keyof Palette
   readonly dashed?: boolean
 }
 
@@ -14,28 +14,28 @@ interface Look {
  * The colors of a pod cell in each state. Problem states are darker than healthy ones, and an icon
  * distinguishes the states where it fits.
  */
-const LOOKS: { readonly [state in PodState]: Look } = {
-  unscheduled: { fill: 'surface', stroke: 'amber', sign: 'amber', dashed: true },
-  creating: { fill: 'blueSoft', sign: 'blue' },
-  running: { fill: 'blueSoft', stroke: 'blue', sign: 'blue' },
-  ready: { fill: 'greenSoft', sign: 'green' },
-  succeeded: { stroke: 'green', sign: 'green' },
-  failed: { fill: 'red', sign: 'surface' },
-  'backing-off': { fill: 'red', sign: 'surface' },
-  terminating: { fill: 'greySoft', stroke: 'grey', sign: 'grey' },
-  unknown: { stroke: 'grey', sign: 'grey', dashed: true },
+const CELL_STYLES: { readonly [state in PodState]: CellStyle } = {
+  unscheduled: { fill: 'surface', stroke: 'amber', icon: 'amber', dashed: true },
+  creating: { fill: 'blueSoft', icon: 'blue' },
+  running: { fill: 'blueSoft', stroke: 'blue', icon: 'blue' },
+  ready: { fill: 'greenSoft', icon: 'green' },
+  succeeded: { stroke: 'green', icon: 'green' },
+  failed: { fill: 'red', icon: 'surface' },
+  'backing-off': { fill: 'red', icon: 'surface' },
+  terminating: { fill: 'greySoft', stroke: 'grey', icon: 'grey' },
+  unknown: { stroke: 'grey', icon: 'grey', dashed: true },
 }
 /** Pod cells below this size are painted as plain squares in the icon's color. */
 const TINY = 5
 /** Pod cells of at least this size draw their state icon with a thicker line. */
-const SIGNED = 9
+const BOLD_ICON_MIN = 9
 /**
  * Pod cells of at least this height get rounded corners, with a radius of RADIUS_FRACTION of the
  * height.
  */
 const ROUND = 12
-const RADIUS_PART = 0.2
-const DIM = 0.22
+const RADIUS_FRACTION = 0.2
+const DIMMED_ALPHA = 0.22
 
 /** The label of a pod cell: the long form if it fits, otherwise the short form. */
 export interface CellLabel {
@@ -43,7 +43,7 @@ export interface CellLabel {
   readonly short: string
 }
 
-interface Place {
+interface CellBounds {
   readonly x: number
   readonly y: number
   readonly width: number
@@ -69,7 +69,7 @@ interface Batch {
   readonly notches: number[]
 }
 
-const CELL = 6
+const CELL_STRIDE = 6
 const LABEL_MAX = 12
 /** The smallest readable font size for a cell label, in pixels. */
 const LABEL_MIN = 7.5
@@ -80,19 +80,19 @@ const NOTCH_MIN = 6
 export class CellBatches {
   readonly #batches = new Map<string, Batch>()
 
-  add({ view, lit, revision }: BoardPod, place: Place, label?: CellLabel): void {
+  add({ view, lit, revision }: BoardPod, bounds: CellBounds, label?: CellLabel): void {
     const name = lit ? view.state : `${view.state}-`
     let batch = this.#batches.get(name)
     if (!batch) {
       batch = { cells: [], labels: [], notches: [] }
       this.#batches.set(name, batch)
     }
-    const { x, y, width, height } = place
-    const r = signRadius(place)
-    const words = label && (beside(place, r, label) ?? below(place, label))
-    if (words) batch.labels.push(words)
+    const { x, y, width, height } = bounds
+    const r = iconRadius(bounds)
+    const placedLabel = label && (labelBeside(bounds, r, label) ?? labelBelow(bounds, label))
+    if (placedLabel) batch.labels.push(placedLabel)
     else if (revision?.latest && height >= NOTCH_MIN) batch.notches.push(x + width, y + height)
-    const isBelow = words !== undefined && words.y > y + height / 2
+    const isBelow = placedLabel !== undefined && placedLabel.y > y + height / 2
     const middle = isBelow ? height * 0.32 : height / 2
     const across = isBelow ? width / 2 : Math.min(width / 2, 4 + 2 * r)
     batch.cells.push(x, y, width, height, x + across, y + middle)
@@ -102,28 +102,32 @@ export class CellBatches {
     for (const [name, batch] of this.#batches) {
       const lit = !name.endsWith('-')
       const state = (lit ? name : name.slice(0, -1)) as PodState
-      ctx.globalAlpha = lit ? 1 : DIM
+      ctx.globalAlpha = lit ? 1 : DIMMED_ALPHA
       if (size < TINY) {
-        const { sign } = LOOKS[state]
-        paintTiny(ctx, batch.cells, palette[sign === 'surface' ? 'red' : sign])
+        const { icon } = CELL_STYLES[state]
+        paintTiny(ctx, batch.cells, palette[icon === 'surface' ? 'red' : icon])
       } else {
-        paintBatch(ctx, batch.cells, state, palette, size >= SIGNED)
-        paintWords(ctx, batch, palette[LOOKS[state].sign])
+        paintBatch(ctx, batch.cells, state, palette, size >= BOLD_ICON_MIN)
+        paintLabels(ctx, batch, palette[CELL_STYLES[state].icon])
       }
     }
     ctx.globalAlpha = 1
   }
 }
 
-function signRadius({ width, height }: Place): number {
+function iconRadius({ width, height }: CellBounds): number {
   return Math.min(7, Math.min(width, height) * 0.26)
 }
 
 /** Positions a label to the right of the cell's icon. Undefined if it doesn't fit. */
-function beside({ x, y, width, height }: Place, r: number, label: CellLabel): Label | undefined {
+function labelBeside(
+  { x, y, width, height }: CellBounds,
+  r: number,
+  label: CellLabel,
+): Label | undefined {
   const size = Math.min(LABEL_MAX, height * 0.66)
   const start = 7 + 3.2 * r
-  const text = size < LABEL_MIN ? undefined : fitting(label, (width - start - 3) / size)
+  const text = size < LABEL_MIN ? undefined : fittingText(label, (width - start - 3) / size)
   return text === undefined ? undefined : { text, x: x + start, y: y + height / 2, size }
 }
 
@@ -131,19 +135,19 @@ function beside({ x, y, width, height }: Place, r: number, label: CellLabel): La
  * Positions a label below the cell's icon, for cells that are roughly square. Undefined if it
  * doesn't fit.
  */
-function below({ x, y, width, height }: Place, label: CellLabel): Label | undefined {
+function labelBelow({ x, y, width, height }: CellBounds, label: CellLabel): Label | undefined {
   const size = Math.min(LABEL_MAX, height * 0.42)
-  const text = size < LABEL_MIN ? undefined : fitting(label, (width - 2) / size)
+  const text = size < LABEL_MIN ? undefined : fittingText(label, (width - 2) / size)
   if (text === undefined) return undefined
   const start = (width - widthOf(text, LABEL_WEIGHT) * size) / 2
   return { text, x: x + start, y: y + height * 0.76, size }
 }
 
-function fitting({ long, short }: CellLabel, room: number): string | undefined {
-  return [long, short].find((text) => widthOf(text, LABEL_WEIGHT) <= room)
+function fittingText({ long, short }: CellLabel, maxWidth: number): string | undefined {
+  return [long, short].find((text) => widthOf(text, LABEL_WEIGHT) <= maxWidth)
 }
 
-function paintWords(
+function paintLabels(
   ctx: CanvasRenderingContext2D,
   { labels, notches }: Batch,
   color: string,
@@ -169,7 +173,7 @@ function paintWords(
 
 function paintTiny(ctx: CanvasRenderingContext2D, cells: readonly number[], color: string): void {
   ctx.fillStyle = color
-  for (let i = 0; i < cells.length; i += CELL) {
+  for (let i = 0; i < cells.length; i += CELL_STRIDE) {
     ctx.fillRect(cells[i]!, cells[i + 1]!, cells[i + 2]!, cells[i + 3]!)
   }
 }
@@ -179,26 +183,26 @@ function paintBatch(
   cells: readonly number[],
   state: PodState,
   palette: Palette,
-  signed: boolean,
+  isIconBold: boolean,
 ): void {
-  const look = LOOKS[state]
-  if (look.fill) {
-    ctx.fillStyle = palette[look.fill]
-    outline(ctx, cells, 0)
+  const style = CELL_STYLES[state]
+  if (style.fill) {
+    ctx.fillStyle = palette[style.fill]
+    traceOutlines(ctx, cells, 0)
     ctx.fill()
   }
-  if (look.stroke) {
-    ctx.strokeStyle = palette[look.stroke]
+  if (style.stroke) {
+    ctx.strokeStyle = palette[style.stroke]
     ctx.lineWidth = 1
-    if (look.dashed) ctx.setLineDash([2, 2])
-    outline(ctx, cells, 0.5)
+    if (style.dashed) ctx.setLineDash([2, 2])
+    traceOutlines(ctx, cells, 0.5)
     ctx.stroke()
     ctx.setLineDash([])
   }
-  ctx.strokeStyle = palette[look.sign]
-  ctx.lineWidth = signed ? 1.6 : 1
+  ctx.strokeStyle = palette[style.icon]
+  ctx.lineWidth = isIconBold ? 1.6 : 1
   ctx.beginPath()
-  for (let i = 0; i < cells.length; i += CELL) {
+  for (let i = 0; i < cells.length; i += CELL_STRIDE) {
     const r = Math.min(7, Math.min(cells[i + 2]!, cells[i + 3]!) * 0.26)
     sign(ctx, state, cells[i + 4]!, cells[i + 5]!, r)
   }
@@ -209,15 +213,19 @@ function paintBatch(
  * Builds a path of the cells' outlines, inset by `inset` pixels. Corners are rounded if the cell is
  * large enough.
  */
-function outline(ctx: CanvasRenderingContext2D, cells: readonly number[], inside: number): void {
+function traceOutlines(
+  ctx: CanvasRenderingContext2D,
+  cells: readonly number[],
+  inset: number,
+): void {
   ctx.beginPath()
-  for (let i = 0; i < cells.length; i += CELL) {
-    const x = cells[i]! + inside
-    const y = cells[i + 1]! + inside
-    const width = cells[i + 2]! - 2 * inside
-    const height = cells[i + 3]! - 2 * inside
+  for (let i = 0; i < cells.length; i += CELL_STRIDE) {
+    const x = cells[i]! + inset
+    const y = cells[i + 1]! + inset
+    const width = cells[i + 2]! - 2 * inset
+    const height = cells[i + 3]! - 2 * inset
     if (height < ROUND) ctx.rect(x, y, width, height)
-    else ctx.roundRect(x, y, width, height, height * RADIUS_PART)
+    else ctx.roundRect(x, y, width, height, height * RADIUS_FRACTION)
   }
 }
 

@@ -12,7 +12,7 @@ import { CellBatches, type CellLabel } from './paint-cells'
  * The transform from stage pixels to screen pixels (`x`, `y`, `zoom`), and the size of the visible
  * area.
  */
-export interface View {
+export interface CanvasView {
   readonly x: number
   readonly y: number
   readonly zoom: number
@@ -23,30 +23,34 @@ export interface View {
 const TEXT_MIN = 8.5
 const TEXT_MAX = 13
 
-export interface Brush {
+export interface PaintTarget {
   readonly ctx: CanvasRenderingContext2D
   readonly palette: Palette
-  readonly view: View
+  readonly view: CanvasView
 }
 
 /**
  * Paints everything in view, in screen pixels. A placeholder canvas gets only the machines and
  * their pods.
  */
-export function paintOverview(brush: Brush, scene: OverviewScene, ground = false): void {
-  const { ctx, palette, view } = brush
+export function paintOverview(
+  target: PaintTarget,
+  scene: OverviewScene,
+  isPlaceholder = false,
+): void {
+  const { ctx, palette, view } = target
   ctx.fillStyle = palette.stage
   ctx.fillRect(0, 0, view.width, view.height)
-  if (!ground) {
-    paintLanes(brush, scene)
-    paintEntrance(brush, scene)
-    paintProvider(brush, scene)
-    paintWaiting(brush, scene)
-    paintServices(brush, scene)
+  if (!isPlaceholder) {
+    paintLanes(target, scene)
+    paintEntrance(target, scene)
+    paintProvider(target, scene)
+    paintWaiting(target, scene)
+    paintServices(target, scene)
   }
   const machines = [...scene.model.masters, ...scene.model.etcd, ...scene.model.workers]
-  for (const id of machines) paintMachine(brush, scene, id)
-  paintPods(brush, scene, ground ? machines : [...machines, WAITING])
+  for (const id of machines) paintMachine(target, scene, id)
+  paintPods(target, scene, isPlaceholder ? machines : [...machines, WAITING])
 }
 
 /**
@@ -54,38 +58,38 @@ export function paintOverview(brush: Brush, scene: OverviewScene, ground = false
  * repaints the waiting area and the Service row.
  */
 export function repaintOverview(
-  brush: Brush,
+  target: PaintTarget,
   scene: OverviewScene,
   places: ReadonlySet<string>,
-  ground = false,
+  isPlaceholder = false,
 ): void {
-  const { ctx, palette, view } = brush
+  const { ctx, palette, view } = target
   const { layout } = scene
   for (const place of places) {
     const rect = layout.machines.get(place)
     if (!rect) continue
-    const { x, y, width, height } = toWindow(view, rect)
+    const { x, y, width, height } = toScreen(view, rect)
     ctx.fillStyle = palette.stage
     ctx.fillRect(x - 1, y - 1, width + 2, height + 2)
-    paintMachine(brush, scene, place)
+    paintMachine(target, scene, place)
   }
-  if (ground) {
+  if (isPlaceholder) {
     paintPods(
-      brush,
+      target,
       scene,
       [...places].filter((place) => place !== WAITING),
     )
     return
   }
-  const { x, y, width, height } = toWindow(view, layout.waiting)
+  const { x, y, width, height } = toScreen(view, layout.waiting)
   ctx.fillStyle = palette.stage
   ctx.fillRect(x - 1, y - 1, width + 2, height + 2)
-  paintWaiting(brush, scene)
-  paintServices(brush, scene)
-  paintPods(brush, scene, new Set([...places, WAITING]))
+  paintWaiting(target, scene)
+  paintServices(target, scene)
+  paintPods(target, scene, new Set([...places, WAITING]))
 }
 
-export function toWindow({ x, y, zoom }: View, rect: Rect): Rect {
+export function toScreen({ x, y, zoom }: CanvasView, rect: Rect): Rect {
   return {
     x: rect.x * zoom + x,
     y: rect.y * zoom + y,
@@ -94,17 +98,17 @@ export function toWindow({ x, y, zoom }: View, rect: Rect): Rect {
   }
 }
 
-function isSeen(view: View, { x, y, width, height }: Rect): boolean {
+function isVisible(view: CanvasView, { x, y, width, height }: Rect): boolean {
   return x < view.width && y < view.height && x + width > 0 && y + height > 0
 }
 
-function box({ ctx }: Brush, { x, y, width, height }: Rect, radius: number): void {
+function traceBox({ ctx }: PaintTarget, { x, y, width, height }: Rect, radius: number): void {
   ctx.beginPath()
   if (radius < 2) ctx.rect(x, y, width, height)
   else ctx.roundRect(x, y, width, height, radius)
 }
 
-interface TextLook {
+interface TextStyle {
   readonly color: string
   readonly weight?: number
   readonly align?: CanvasTextAlign
@@ -116,47 +120,47 @@ interface TextLook {
  * Paints one line of text, truncated to fit `bounds`, and returns its width. Paints nothing if the
  * text would be too small to read.
  */
-function text(brush: Brush, words: string, room: Rect, look: TextLook): number {
-  const { ctx } = brush
-  const weight = look.weight ?? 500
-  const most = Math.min(TEXT_MAX, room.height * 0.72)
-  const fits = look.shrinks ? room.width / widthOf(words, weight) : most
-  const size = Math.min(most, Math.max(TEXT_MIN, fits))
-  if (size < TEXT_MIN || room.width < size) return 0
+function paintText(target: PaintTarget, content: string, bounds: Rect, style: TextStyle): number {
+  const { ctx } = target
+  const weight = style.weight ?? 500
+  const maxSize = Math.min(TEXT_MAX, bounds.height * 0.72)
+  const fits = style.shrinks ? bounds.width / widthOf(content, weight) : maxSize
+  const size = Math.min(maxSize, Math.max(TEXT_MIN, fits))
+  if (size < TEXT_MIN || bounds.width < size) return 0
   const font = `${weight} ${size}px ${FONT}`
   if (ctx.font !== font) ctx.font = font
-  ctx.fillStyle = look.color
+  ctx.fillStyle = style.color
   ctx.textBaseline = 'middle'
-  ctx.textAlign = look.align ?? 'left'
-  const shown = fitted(words, weight, room.width / size)
-  const x = look.align === 'center' ? room.x + room.width / 2 : room.x
-  ctx.fillText(shown, x, room.y + room.height / 2)
-  return widthOf(shown, weight) * size
+  ctx.textAlign = style.align ?? 'left'
+  const truncated = truncate(content, weight, bounds.width / size)
+  const x = style.align === 'center' ? bounds.x + bounds.width / 2 : bounds.x
+  ctx.fillText(truncated, x, bounds.y + bounds.height / 2)
+  return widthOf(truncated, weight) * size
 }
 
 /**
  * Shortens text to `width`, in multiples of the font size. Keeps only the number if there is one,
  * as in `worker-17` or `3 pending`, since it is the most informative part.
  */
-function fitted(words: string, weight: number, width: number): string {
-  const whole = widthOf(words, weight)
-  if (whole <= width) return words
-  const number = /-(\d+)$|^(\d+) /.exec(words)
+function truncate(content: string, weight: number, width: number): string {
+  const fullWidth = widthOf(content, weight)
+  if (fullWidth <= width) return content
+  const number = /-(\d+)$|^(\d+) /.exec(content)
   if (number) return number[1] ?? number[2]!
-  return `${words.slice(0, Math.max(1, Math.floor((words.length * width) / whole) - 1))}…`
+  return `${content.slice(0, Math.max(1, Math.floor((content.length * width) / fullWidth) - 1))}…`
 }
 
-function paintLanes(brush: Brush, { layout }: OverviewScene): void {
-  const { ctx, palette, view } = brush
+function paintLanes(target: PaintTarget, { layout }: OverviewScene): void {
+  const { ctx, palette, view } = target
   for (const { zone, rect } of layout.lanes) {
-    const at = toWindow(view, rect)
-    if (!isSeen(view, at)) continue
-    box(brush, at, 12 * view.zoom)
+    const at = toScreen(view, rect)
+    if (!isVisible(view, at)) continue
+    traceBox(target, at, 12 * view.zoom)
     ctx.strokeStyle = palette.line
     ctx.lineWidth = 1
     ctx.stroke()
-    const room = { x: at.x + 6, y: at.y + 1, width: at.width - 12, height: LANE_HEAD * view.zoom }
-    text(brush, `zone ${zone}`, room, { color: palette.muted })
+    const bounds = { x: at.x + 6, y: at.y + 1, width: at.width - 12, height: LANE_HEAD * view.zoom }
+    paintText(target, `zone ${zone}`, bounds, { color: palette.muted })
   }
 }
 
@@ -164,31 +168,33 @@ function paintLanes(brush: Brush, { layout }: OverviewScene): void {
  * Returns a key that lists which clients, load balancers, masters and etcd machines are serving.
  * The wires between them are only painted in a full repaint, so a changed key requires one.
  */
-export function entranceOf({ model, signs }: OverviewScene): string {
+export function servingKey({ model, signs }: OverviewScene): string {
   const ids = [...model.clients, ...model.balancers, ...model.masters, ...model.etcd]
-  return ids.filter((id) => isOpen(signs.get(id))).join()
+  return ids.filter((id) => isServing(signs.get(id))).join()
 }
 
 /**
  * Returns whether a machine can serve requests: it is on and, if it is a master, its API server is
  * running.
  */
-function isOpen(sign: MachineSummary | undefined): boolean {
-  return sign?.view.physical === 'on' && (sign.role !== 'master' || sign.running[0] === true)
+function isServing(summary: MachineSummary | undefined): boolean {
+  return (
+    summary?.view.physical === 'on' && (summary.role !== 'master' || summary.running[0] === true)
+  )
 }
 
-function paintEntrance(brush: Brush, scene: OverviewScene): void {
-  const { ctx, palette, view } = brush
+function paintEntrance(target: PaintTarget, scene: OverviewScene): void {
+  const { ctx, palette, view } = target
   const { model, layout, signs } = scene
   ctx.lineWidth = 1.25
-  const connect = (from: string, to: string, way: typeof entranceWire) => {
+  const connect = (from: string, to: string, route: typeof entranceWire) => {
     const [start, end] = [layout.machines.get(from), layout.machines.get(to)]
     if (!start || !end) return
-    const serves = isOpen(signs.get(from)) && isOpen(signs.get(to))
+    const serves = isServing(signs.get(from)) && isServing(signs.get(to))
     ctx.strokeStyle = serves ? palette.wire : palette.lineStrong
     ctx.setLineDash(serves ? [] : [4, 4])
     ctx.beginPath()
-    for (const { x, y } of way(layout, start, end)) {
+    for (const { x, y } of route(layout, start, end)) {
       ctx.lineTo(x * view.zoom + view.x, y * view.zoom + view.y)
     }
     ctx.stroke()
@@ -203,17 +209,17 @@ function paintEntrance(brush: Brush, scene: OverviewScene): void {
   for (const id of [...model.clients, ...model.balancers]) {
     const rect = layout.machines.get(id)
     if (!rect) continue
-    const at = toWindow(view, rect)
-    box(brush, at, 10 * view.zoom)
+    const at = toScreen(view, rect)
+    traceBox(target, at, 10 * view.zoom)
     ctx.fillStyle = palette.surface
     ctx.fill()
-    const isOn = isOpen(signs.get(id))
+    const isOn = isServing(signs.get(id))
     ctx.strokeStyle = isOn ? palette.line : palette.lineStrong
     ctx.setLineDash(isOn ? [] : [4, 3])
     ctx.stroke()
     ctx.setLineDash([])
     const name = model.balancers.includes(id) ? 'load balancer' : 'client'
-    text(brush, name, inset(at, 6), {
+    paintText(target, name, inset(at, 6), {
       color: isOn ? palette.ink : palette.muted,
       align: 'center',
       weight: 600,
@@ -222,18 +228,18 @@ function paintEntrance(brush: Brush, scene: OverviewScene): void {
 }
 
 /** Paints the cloud provider's card and the card that represents a hosted control plane. */
-function paintProvider(brush: Brush, { layout }: OverviewScene): void {
-  const { ctx, palette, view } = brush
+function paintProvider(target: PaintTarget, { layout }: OverviewScene): void {
+  const { ctx, palette, view } = target
   const { provider, curtain } = layout
   for (const [rect, name] of [[provider, 'cloud'] as const, [curtain, 'control plane'] as const]) {
     if (!rect) continue
-    const at = toWindow(view, rect)
-    box(brush, at, 10 * view.zoom)
+    const at = toScreen(view, rect)
+    traceBox(target, at, 10 * view.zoom)
     ctx.fillStyle = palette.surface
     ctx.fill()
     ctx.strokeStyle = palette.line
     ctx.stroke()
-    text(brush, name, inset(at, 6), { color: palette.ink, align: 'center', weight: 600 })
+    paintText(target, name, inset(at, 6), { color: palette.ink, align: 'center', weight: 600 })
   }
 }
 
@@ -241,13 +247,13 @@ function inset({ x, y, width, height }: Rect, side: number): Rect {
   return { x: x + side, y, width: width - 2 * side, height }
 }
 
-function paintWaiting(brush: Brush, scene: OverviewScene): void {
-  const { ctx, palette, view } = brush
+function paintWaiting(target: PaintTarget, scene: OverviewScene): void {
+  const { ctx, palette, view } = target
   const { waiting, magnification, isWaitingFolded } = scene.layout
   if (isWaitingFolded) return
   const count = scene.cells.board.places.get(WAITING)?.pods.length ?? 0
-  const at = toWindow(view, waiting)
-  box(brush, at, 10 * view.zoom)
+  const at = toScreen(view, waiting)
+  traceBox(target, at, 10 * view.zoom)
   if (count > 0) {
     ctx.fillStyle = palette.amberSoft
     ctx.fill()
@@ -257,54 +263,54 @@ function paintWaiting(brush: Brush, scene: OverviewScene): void {
   ctx.stroke()
   ctx.setLineDash([])
   const color = count > 0 ? palette.amber : palette.muted
-  const words = count > 0 ? `${count} pending` : scene.emptyText
+  const content = count > 0 ? `${count} pending` : scene.emptyText
   const width =
-    count > 0 ? scene.grids.waitingWords * magnification * view.zoom - 12 : at.width - 16
-  const look = { color, weight: count > 0 ? 600 : 500, shrinks: true }
-  text(brush, words, { ...at, x: at.x + 8, width }, look)
+    count > 0 ? scene.grids.waitingLabelWidth * magnification * view.zoom - 12 : at.width - 16
+  const style = { color, weight: count > 0 ? 600 : 500, shrinks: true }
+  paintText(target, content, { ...at, x: at.x + 8, width }, style)
 }
 
-function paintServices(brush: Brush, scene: OverviewScene): void {
-  const { ctx, palette, view } = brush
+function paintServices(target: PaintTarget, scene: OverviewScene): void {
+  const { ctx, palette, view } = target
   for (const [key, rect] of scene.layout.services) {
-    const at = toWindow(view, rect)
-    if (!isSeen(view, at)) continue
+    const at = toScreen(view, rect)
+    if (!isVisible(view, at)) continue
     const { ready, total } = scene.services.get(key) ?? { ready: 0, total: 0 }
-    box(brush, at, key.startsWith('/') ? at.height / 4 : at.height / 2)
+    traceBox(target, at, key.startsWith('/') ? at.height / 4 : at.height / 2)
     ctx.fillStyle = palette.surface
     ctx.fill()
     ctx.strokeStyle = ready > 0 ? palette.accent : palette.lineStrong
     ctx.setLineDash(ready > 0 ? [] : [3, 3])
     ctx.stroke()
     ctx.setLineDash([])
-    const room = inset(at, at.height * 0.4)
+    const bounds = inset(at, at.height * 0.4)
     const isGate = key.startsWith('/')
     const name = key === scene.model.dns ? 'DNS' : key.slice(key.lastIndexOf('/') + 1)
-    const used = text(brush, name, room, { color: palette.accent, weight: 600 })
-    const rest = { ...room, x: room.x + used + 6, width: room.width - used - 6 }
+    const used = paintText(target, name, bounds, { color: palette.accent, weight: 600 })
+    const rest = { ...bounds, x: bounds.x + used + 6, width: bounds.width - used - 6 }
     const none = isGate ? 'no address' : 'no endpoints'
     const share = ready === 0 && (isGate || total === 0) ? none : isGate ? '' : `${ready}/${total}`
-    if (rest.width > 24) text(brush, share, rest, { color: palette.muted })
+    if (rest.width > 24) paintText(target, share, rest, { color: palette.muted })
   }
 }
 
-function paintMachine(brush: Brush, scene: OverviewScene, id: string): void {
-  const { ctx, palette, view } = brush
+function paintMachine(target: PaintTarget, scene: OverviewScene, id: string): void {
+  const { ctx, palette, view } = target
   const { layout, signs, grids } = scene
   const rect = layout.machines.get(id)
-  const sign = signs.get(id)
-  if (!rect || !sign) return
-  const at = toWindow(view, rect)
-  if (!isSeen(view, at)) return
-  const { physical } = sign.view
-  const isMaster = sign.role === 'master'
-  box(brush, at, Math.min(12, 12 * view.zoom * layout.magnification))
+  const summary = signs.get(id)
+  if (!rect || !summary) return
+  const at = toScreen(view, rect)
+  if (!isVisible(view, at)) return
+  const { physical } = summary.view
+  const isMaster = summary.role === 'master'
+  traceBox(target, at, Math.min(12, 12 * view.zoom * layout.magnification))
   ctx.lineWidth = physical === 'on' ? 1 : 1.5
   if (physical !== 'off') {
     ctx.fillStyle = palette.surface
     ctx.fill()
   }
-  ctx.strokeStyle = borderOf(sign, palette)
+  ctx.strokeStyle = borderOf(summary, palette)
   if (physical === 'off' || physical === 'booting') ctx.setLineDash([4, 3])
   if (physical === 'cut-off') ctx.setLineDash([1.5, 3])
   ctx.stroke()
@@ -317,31 +323,31 @@ function paintMachine(brush: Brush, scene: OverviewScene, id: string): void {
   const height = (isMaster ? 44 : Math.min(44, grids.head)) * zoom
   const mark = height * 0.36
   const hasMark = height >= 10
-  const room = {
+  const bounds = {
     x: at.x + 8 * zoom,
     y: at.y,
     width: at.width - 16 * zoom - (hasMark ? 2.4 * mark : 0),
     height,
   }
-  text(brush, id, room, { color: palette.ink, weight: 600 })
+  paintText(target, id, bounds, { color: palette.ink, weight: 600 })
   const middle = { x: at.x + at.width - 8 * zoom - mark, y: at.y + height / 2 }
-  if (hasMark) machineMark(brush, sign, middle.x, middle.y, mark)
-  else machineStripe(brush, sign, at)
-  if (isMaster) components(brush, sign, { ...at, y: at.y + height, height: 60 * zoom })
+  if (hasMark) paintMachineIcon(target, summary, middle.x, middle.y, mark)
+  else paintMachineStripe(target, summary, at)
+  if (isMaster) paintComponents(target, summary, { ...at, y: at.y + height, height: 60 * zoom })
 }
 
 function borderOf({ view }: MachineSummary, palette: Palette): string {
   if (view.disagreement || view.physical === 'cut-off') return palette.amber
   if (view.physical === 'off') return palette.lineStrong
-  const isCalm = view.ready === 'True' || view.ready === 'missing' || view.isJoining
-  return isCalm ? palette.line : palette.red
+  const isHealthy = view.ready === 'True' || view.ready === 'missing' || view.isJoining
+  return isHealthy ? palette.line : palette.red
 }
 
 /**
  * Returns whether the machine's Node is Ready, or the machine is an etcd machine, which never has a
  * Node.
  */
-function hasNothingToSay({ role, view }: MachineSummary): boolean {
+function isNodeHealthy({ role, view }: MachineSummary): boolean {
   return view.ready === 'True' || (role === 'etcd' && view.ready === 'missing')
 }
 
@@ -359,9 +365,15 @@ function troubleColor({ view }: MachineSummary, palette: Palette): string {
  * dashed ring while joining, a solid ring if off, and an exclamation mark if the API and the
  * machine disagree.
  */
-function machineMark(brush: Brush, sign: MachineSummary, x: number, y: number, r: number): void {
-  const { ctx, palette } = brush
-  const { view, leads } = sign
+function paintMachineIcon(
+  target: PaintTarget,
+  summary: MachineSummary,
+  x: number,
+  y: number,
+  r: number,
+): void {
+  const { ctx, palette } = target
+  const { view, leads } = summary
   ctx.lineWidth = Math.max(1.2, r * 0.28)
   ctx.beginPath()
   if (leads) {
@@ -372,14 +384,14 @@ function machineMark(brush: Brush, sign: MachineSummary, x: number, y: number, r
     ctx.fill()
     return
   }
-  const trouble = troubleColor(sign, palette)
+  const trouble = troubleColor(summary, palette)
   const isOff = view.physical === 'off'
-  const usual = isOff ? palette.grey : hasNothingToSay(sign) ? palette.green : trouble
-  ctx.strokeStyle = view.disagreement ? trouble : usual
+  const defaultColor = isOff ? palette.grey : isNodeHealthy(summary) ? palette.green : trouble
+  ctx.strokeStyle = view.disagreement ? trouble : defaultColor
   ctx.setLineDash(view.isJoining ? [r * 0.5, r * 0.35] : [])
   if (isOff || view.isJoining) {
     ctx.arc(x, y, r * 0.8, 0, Math.PI * 2)
-  } else if (hasNothingToSay(sign) && !view.disagreement) {
+  } else if (isNodeHealthy(summary) && !view.disagreement) {
     ctx.moveTo(x - r * 0.8, y)
     ctx.lineTo(x - r * 0.2, y + r * 0.6)
     ctx.lineTo(x + r * 0.8, y - r * 0.6)
@@ -411,15 +423,23 @@ const CROWN: readonly (readonly [number, number])[] = [
  * Paints a colored stripe along the top edge of a machine that is too small for a status icon. Only
  * machines with a problem and the etcd leader get one.
  */
-function machineStripe({ ctx, palette }: Brush, sign: MachineSummary, at: Rect): void {
-  const { view, leads } = sign
-  const fine = hasNothingToSay(sign) && view.physical === 'on' && !view.disagreement
+function paintMachineStripe(
+  { ctx, palette }: PaintTarget,
+  summary: MachineSummary,
+  at: Rect,
+): void {
+  const { view, leads } = summary
+  const fine = isNodeHealthy(summary) && view.physical === 'on' && !view.disagreement
   if (fine && !leads) return
-  ctx.fillStyle = leads ? palette.amber : troubleColor(sign, palette)
+  ctx.fillStyle = leads ? palette.amber : troubleColor(summary, palette)
   ctx.fillRect(at.x, at.y, at.width, Math.max(2, at.height * 0.08))
 }
 
-function components({ ctx, palette }: Brush, { running }: MachineSummary, at: Rect): void {
+function paintComponents(
+  { ctx, palette }: PaintTarget,
+  { running }: MachineSummary,
+  at: Rect,
+): void {
   const r = Math.min(5, at.height * 0.13)
   if (r < 1.2) return
   running.forEach((runs, index) => {
@@ -458,18 +478,18 @@ function initialsOf(name: string): string {
     : name.slice(0, 2)
 }
 
-const NOBODY: Pick<BoardPlace, 'pods' | 'slots'> = { pods: [], slots: [] }
+const NO_PODS: Pick<BoardPlace, 'pods' | 'slots'> = { pods: [], slots: [] }
 
-function paintPods(brush: Brush, scene: OverviewScene, places: Iterable<string>): void {
-  const { ctx, palette, view } = brush
+function paintPods(target: PaintTarget, scene: OverviewScene, places: Iterable<string>): void {
+  const { ctx, palette, view } = target
   const { layout, cells, grids } = scene
   const { x, y, zoom } = view
   const batches = new CellBatches()
   let smallest = Number.POSITIVE_INFINITY
   for (const place of places) {
-    const { pods, slots } = cells.board.places.get(place) ?? NOBODY
+    const { pods, slots } = cells.board.places.get(place) ?? NO_PODS
     const card = place === WAITING ? layout.waiting : layout.machines.get(place)
-    if (!card || !isSeen(view, toWindow(view, card))) continue
+    if (!card || !isVisible(view, toScreen(view, card))) continue
     for (let i = 0; i < pods.length; i += 1) {
       const rect = grids.rectOf(pods[i]!, slots[i]!)
       if (!rect) continue

@@ -5,7 +5,7 @@ import { CellBook } from '../pods/cell-book'
 import type { Board } from '../pods/pod-board'
 import type { MachineSummary } from './machine-signs'
 import { type OverviewScene, overviewGrids } from './overview-scene'
-import { Picture } from './picture'
+import { OverviewCanvas } from './picture'
 
 const model = {
   clients: ['client'],
@@ -37,12 +37,12 @@ function scene(power: string, runs: boolean): OverviewScene {
 function canvas() {
   const texts: unknown[] = []
   const dashes: unknown[] = []
-  const known: { [name: string]: unknown } = {
+  const methods: { [name: string]: unknown } = {
     fillText: (text: string) => texts.push(text),
     setLineDash: (dash: readonly number[]) => dashes.push(dash.length > 0),
     measureText: () => ({ width: 5 }),
   }
-  const ctx = new Proxy(known, { get: (all, name) => all[String(name)] ?? (() => {}) })
+  const ctx = new Proxy(methods, { get: (all, name) => all[String(name)] ?? (() => {}) })
   return {
     texts,
     dashes,
@@ -57,14 +57,14 @@ it('repaints the load balancer when it starts serving, and never as a regular ma
       getContext = () => canvas().canvas.getContext('2d')
     },
   )
-  const paper = canvas()
-  const picture = new Picture(paper.canvas)
+  const fake = canvas()
+  const overview = new OverviewCanvas(fake.canvas)
   const view = { x: 0, y: 0, zoom: 1, width: 900, height: 500 }
-  picture.paint(scene('booting', false), {} as Palette, view)
-  expect(paper.dashes).toContain(true)
-  paper.dashes.length = 0
-  picture.update(scene('on', true))
-  expect(paper.texts).toEqual(expect.arrayContaining(['load balancer', 'client', 'w-1']))
-  expect(paper.texts).not.toContain('lb-1')
-  expect(paper.dashes).toContain(false)
+  overview.paint(scene('booting', false), {} as Palette, view)
+  expect(fake.dashes).toContain(true)
+  fake.dashes.length = 0
+  overview.update(scene('on', true))
+  expect(fake.texts).toEqual(expect.arrayContaining(['load balancer', 'client', 'w-1']))
+  expect(fake.texts).not.toContain('lb-1')
+  expect(fake.dashes).toContain(false)
 })

@@ -1,27 +1,33 @@
 import type { Palette } from '../../base/theme/palette'
 import type { OverviewScene } from './overview-scene'
-import { type Brush, entranceOf, paintOverview, repaintOverview, type View } from './paint-overview'
+import {
+  type CanvasView,
+  type PaintTarget,
+  paintOverview,
+  repaintOverview,
+  servingKey,
+} from './paint-overview'
 
 /** A canvas that shows all or part of the overview. An update repaints only what changed. */
-export class Picture {
+export class OverviewCanvas {
   readonly canvas: HTMLCanvasElement
   readonly #ctx: CanvasRenderingContext2D
-  readonly #isGround: boolean
-  #brush: Brush | undefined
+  readonly #isPlaceholder: boolean
+  #target: PaintTarget | undefined
   #scene: OverviewScene | undefined
   /** The machines (or the waiting area) that have changed but are not repainted yet. */
-  readonly #late = new Set<string>()
+  readonly #dirty = new Set<string>()
 
   /** A placeholder canvas, which lies under the cards, shows only the machines and their pods. */
-  constructor(canvas: HTMLCanvasElement, isGround = false) {
+  constructor(canvas: HTMLCanvasElement, isPlaceholder = false) {
     this.canvas = canvas
-    this.#isGround = isGround
+    this.#isPlaceholder = isPlaceholder
     this.#ctx = canvas.getContext('2d', { alpha: false })!
   }
 
   /** The transform from stage pixels to this canvas. Undefined until the first paint. */
-  get view(): View | undefined {
-    return this.#brush?.view
+  get view(): CanvasView | undefined {
+    return this.#target?.view
   }
 
   /**
@@ -33,15 +39,15 @@ export class Picture {
 
   /** True if the latest scene is fully painted. */
   get isComplete(): boolean {
-    return this.#late.size === 0
+    return this.#dirty.size === 0
   }
 
   get palette(): Palette | undefined {
-    return this.#brush?.palette
+    return this.#target?.palette
   }
 
   /** Paints the whole canvas, with `ratio` canvas pixels per pixel of the view. */
-  paint(scene: OverviewScene, palette: Palette, view: View, ratio = 1): void {
+  paint(scene: OverviewScene, palette: Palette, view: CanvasView, ratio = 1): void {
     const { canvas } = this
     const width = Math.max(1, Math.round(view.width * ratio))
     const height = Math.max(1, Math.round(view.height * ratio))
@@ -54,36 +60,36 @@ export class Picture {
       canvas.style.height = `${view.height}px`
     }
     this.#ctx.setTransform(ratio, 0, 0, ratio, 0, 0)
-    this.#brush = { ctx: this.#ctx, palette, view }
-    this.#paintAll(this.#brush, scene)
+    this.#target = { ctx: this.#ctx, palette, view }
+    this.#paintAll(this.#target, scene)
   }
 
   /**
    * Repaints what changed, but at most `maxMachines` machines. Does nothing before the first
    * `paint`.
    */
-  update(scene: OverviewScene, most = Number.POSITIVE_INFINITY): void {
+  update(scene: OverviewScene, maxMachines = Number.POSITIVE_INFINITY): void {
     const before = this.#scene
-    const brush = this.#brush
-    if (!before || !brush) return
+    const target = this.#target
+    if (!before || !target) return
     const { layout, stale, grids, services } = before
-    const isElsewhere = layout !== scene.layout || grids.id !== scene.grids.id
-    if (isElsewhere || stale !== scene.stale || entranceOf(before) !== entranceOf(scene)) {
-      this.#paintAll(brush, scene)
+    const hasMoved = layout !== scene.layout || grids.id !== scene.grids.id
+    if (hasMoved || stale !== scene.stale || servingKey(before) !== servingKey(scene)) {
+      this.#paintAll(target, scene)
       return
     }
     this.#scene = scene
-    for (const place of changedPlaces(before, scene)) this.#late.add(place)
-    if (this.#late.size === 0 && services === scene.services) return
-    const now = [...this.#late].slice(0, most)
-    for (const place of now) this.#late.delete(place)
-    repaintOverview(brush, scene, new Set(now), this.#isGround)
+    for (const place of changedPlaces(before, scene)) this.#dirty.add(place)
+    if (this.#dirty.size === 0 && services === scene.services) return
+    const batch = [...this.#dirty].slice(0, maxMachines)
+    for (const place of batch) this.#dirty.delete(place)
+    repaintOverview(target, scene, new Set(batch), this.#isPlaceholder)
   }
 
-  #paintAll(brush: Brush, scene: OverviewScene): void {
+  #paintAll(target: PaintTarget, scene: OverviewScene): void {
     this.#scene = scene
-    this.#late.clear()
-    paintOverview(brush, scene, this.#isGround)
+    this.#dirty.clear()
+    paintOverview(target, scene, this.#isPlaceholder)
   }
 }
 

@@ -1,6 +1,6 @@
 import { sessionStore } from '../../base/stores'
 
-interface OpenedState {
+interface ExpandedState {
   /** The ids of the groups that the user has toggled from their default, collapsed state. */
   readonly toggled: ReadonlySet<string>
   toggle(id: string): void
@@ -10,7 +10,7 @@ interface OpenedState {
  * Tracks which stacks and which lists of older revisions the user has expanded. Not persisted
  * across reloads.
  */
-export const useOpened = sessionStore<OpenedState>((set) => ({
+export const useExpanded = sessionStore<ExpandedState>((set) => ({
   toggled: new Set(),
   toggle: (id) =>
     set(({ toggled }) => {

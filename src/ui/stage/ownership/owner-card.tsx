@@ -25,8 +25,8 @@ export const OwnerCardView = memo(
       width: rect.width,
       height: rect.height,
     }
-    const { subject, kind, name, namespace, numbers, doing } = card
-    const said = numbers.map(([label, value]) => `${label} ${value}`).join(', ')
+    const { subject, kind, name, namespace, numbers, statusText } = card
+    const numbersText = numbers.map(([label, value]) => `${label} ${value}`).join(', ')
     const shared = {
       style,
       className: 'owner-card',
@@ -34,7 +34,7 @@ export const OwnerCardView = memo(
       'data-kind': kind,
       'data-name': name,
       'data-namespace': namespace,
-      'data-doing': doing,
+      'data-doing': statusText,
       'data-tone': card.tone,
     }
     const body = root ? <RootBody card={card} /> : <MiddleBody card={card} />
@@ -43,8 +43,8 @@ export const OwnerCardView = memo(
       <StageItem
         {...shared}
         subject={subject}
-        aria-label={`${kind} ${name}: ${doing}. ${said}`}
-        title={`${kind} ${namespace ? `${namespace}/` : ''}${name}: ${doing}\n${said}`}
+        aria-label={`${kind} ${name}: ${statusText}. ${numbersText}`}
+        title={`${kind} ${namespace ? `${namespace}/` : ''}${name}: ${statusText}\n${numbersText}`}
       >
         {body}
       </StageItem>
@@ -53,17 +53,17 @@ export const OwnerCardView = memo(
   (a, b) => a.card === b.card && a.root === b.root && sameRect(a.rect, b.rect),
 )
 
-function Doing({ card }: { readonly card: OwnerCard }) {
+function OwnerStatus({ card }: { readonly card: OwnerCard }) {
   return (
     <p className={`owner-doing api-truth ${toneText[card.tone]}`}>
       <ToneIcon tone={card.tone} size={13} />
-      <span className="truncate">{card.doing}</span>
+      <span className="truncate">{card.statusText}</span>
     </p>
   )
 }
 
 function RootBody({ card }: { readonly card: OwnerCard }) {
-  const where = card.namespace === '' || card.namespace === 'default' ? '' : card.namespace
+  const shownNamespace = card.namespace === '' || card.namespace === 'default' ? '' : card.namespace
   return (
     <>
       <p className="owner-head">
@@ -71,7 +71,9 @@ function RootBody({ card }: { readonly card: OwnerCard }) {
         <b className="truncate">{card.name}</b>
         <span className="owner-kind">{card.kind}</span>
       </p>
-      <p className="owner-sub">{[where, card.subtitle].filter((part) => part).join(' · ')}</p>
+      <p className="owner-sub">
+        {[shownNamespace, card.subtitle].filter((part) => part).join(' · ')}
+      </p>
       <dl className="owner-numbers">
         {card.numbers.map(([label, value]) => (
           <div key={label}>
@@ -80,7 +82,7 @@ function RootBody({ card }: { readonly card: OwnerCard }) {
           </div>
         ))}
       </dl>
-      <Doing card={card} />
+      <OwnerStatus card={card} />
     </>
   )
 }
@@ -98,7 +100,7 @@ function MiddleBody({ card }: { readonly card: OwnerCard }) {
         )}
       </p>
       <p className="owner-sub truncate">{card.subtitle}</p>
-      <Doing card={card} />
+      <OwnerStatus card={card} />
     </>
   )
 }

@@ -19,7 +19,7 @@ export interface OwnerCard {
   /** Labeled counts taken directly from spec and status, such as `desired 3` and `ready 2`. */
   readonly numbers: readonly (readonly [label: string, value: string])[]
   /** A short description of what the owner's controller is doing. */
-  readonly doing: string
+  readonly statusText: string
   readonly tone: Tone
   readonly revision?: string
   /** The owner's images, or other text that distinguishes it from its siblings. */
@@ -41,7 +41,7 @@ export function ownerCard(object: KubeObject, epochMs: number): OwnerCard {
     name,
     namespace,
     numbers: (figures?.(object) ?? []).map(([label, value]) => [label, String(value)]),
-    doing: brief,
+    statusText: brief,
     tone,
     revision: revision > 0 ? String(revision) : undefined,
     subtitle: subtitle?.(object) ?? imagesOf(template?.(object)).join(', '),

@@ -118,7 +118,7 @@ interface Draft {
 class TreeBuilder {
   readonly #input: OwnerInput
   readonly #podsOf: ReadonlyMap<string, readonly Pod[]>
-  readonly #taken = new Set<string>()
+  readonly #claimedOwners = new Set<string>()
   readonly #selectors: ReadonlyMap<string, readonly Selector[]>
   readonly #stackAbove: number
 
@@ -130,7 +130,7 @@ class TreeBuilder {
   }
 
   build(): readonly OwnerTree[] {
-    const drafts = [...this.#owned(), ...this.#ownerless()]
+    const drafts = [...this.#buildOwned(), ...this.#buildOwnerless()]
     const { wanted } = this.#input
     return drafts
       .filter(({ object, tree, pods }) => {
@@ -141,7 +141,7 @@ class TreeBuilder {
       .map(({ tree, pods }) => ({ ...tree, services: this.#servicesOf(pods) }))
   }
 
-  #owned(): Draft[] {
+  #buildOwned(): Draft[] {
     const { deployments, statefulSets, daemonSets, cronJobs } = this.#input
     const setsOf = byController(this.#input.replicaSets)
     const jobsOf = byController(this.#input.jobs)
@@ -166,7 +166,7 @@ class TreeBuilder {
 
   #single(object: KubeObject): Draft {
     const root = this.#card(object)
-    const pods = this.#take(object)
+    const pods = this.#claimPods(object)
     const branches = [{ group: this.#group(root.id, pods) }]
     return this.#draft(
       object,
@@ -184,7 +184,7 @@ class TreeBuilder {
     const branches: Branch[] = []
     const older: OwnerCard[] = []
     for (const set of newestFirst) {
-      const pods = this.#take(set)
+      const pods = this.#claimPods(set)
       const card = this.#withFailures(this.#card(set), pods)
       const empty = pods.length === 0 && (set.spec?.replicas ?? 1) === 0
       if (empty && set !== newestFirst[0]) older.push(card)
@@ -206,7 +206,7 @@ class TreeBuilder {
     const newestFirst = [...jobs].sort((a, b) => compareText(createdAt(b), createdAt(a)))
     const all: Pod[] = []
     const branches = newestFirst.map((job) => {
-      const pods = this.#take(job)
+      const pods = this.#claimPods(job)
       all.push(...pods)
       const card = this.#card(job)
       return { card, group: this.#group(card.id, pods) }
@@ -219,12 +219,12 @@ class TreeBuilder {
   }
 
   /** Builds the trees of bare pods, static pods, and pods whose owner is not (yet) in the cache. */
-  #ownerless(): Draft[] {
+  #buildOwnerless(): Draft[] {
     const groups = new Map<string, { card: OwnerCard; pods: Pod[] }>()
     for (const pod of this.#input.pods) {
       const owner = controllerOf(pod)
-      if (owner && this.#taken.has(owner.uid)) continue
-      const card = owner ? strangerCard(pod, owner) : bareCard(pod)
+      if (owner && this.#claimedOwners.has(owner.uid)) continue
+      const card = owner ? unknownOwnerCard(pod, owner) : bareCard(pod)
       const group = groups.get(card.id) ?? { card, pods: [] }
       groups.set(card.id, group)
       group.pods.push(pod)
@@ -245,7 +245,7 @@ class TreeBuilder {
     return {
       created: object ? createdAt(object) : '',
       object,
-      tree: { ...tree, root, pods: this.#counted(pods) },
+      tree: { ...tree, root, pods: this.#countByState(pods) },
       pods,
     }
   }
@@ -258,30 +258,30 @@ class TreeBuilder {
     if (card.tone !== 'blue' && card.tone !== 'amber') return card
     const failing = pods.filter((pod) => this.#input.stateOf(pod) === 'backing-off').length
     if (failing === 0) return card
-    return { ...card, tone: 'red', doing: `${card.doing}, ${failing} failing` }
+    return { ...card, tone: 'red', statusText: `${card.statusText}, ${failing} failing` }
   }
 
-  #take(owner: KubeObject): readonly Pod[] {
-    this.#taken.add(uidOf(owner))
+  #claimPods(owner: KubeObject): readonly Pod[] {
+    this.#claimedOwners.add(uidOf(owner))
     return this.#podsOf.get(uidOf(owner)) ?? []
   }
 
   #group(id: string, pods: readonly Pod[]): PodGroup {
     const { wanted, toggled } = this.#input
-    const taken = wanted ? pods.filter((pod) => wanted.pod(pod)) : pods
-    const stackable = taken.length > this.#stackAbove
+    const matching = wanted ? pods.filter((pod) => wanted.pod(pod)) : pods
+    const stackable = matching.length > this.#stackAbove
     const stacked = stackable && !toggled.has(id)
     return {
       id,
       total: pods.length,
-      hidden: pods.length - taken.length,
+      hidden: pods.length - matching.length,
       stackable,
-      pods: stacked ? [] : taken.map(keyOf),
-      stacks: stacked ? this.#counted(taken) : [],
+      pods: stacked ? [] : matching.map(keyOf),
+      stacks: stacked ? this.#countByState(matching) : [],
     }
   }
 
-  #counted(pods: readonly Pod[]): readonly PodStack[] {
+  #countByState(pods: readonly Pod[]): readonly PodStack[] {
     const counts = new Map<PodState, number>()
     for (const pod of pods) {
       const state = this.#input.stateOf(pod)
@@ -359,12 +359,12 @@ function bareCard(pod: Pod): OwnerCard {
     name: 'Bare pods',
     namespace,
     numbers: [],
-    doing: 'not recreated if deleted',
+    statusText: 'not recreated if deleted',
     tone: 'grey',
   }
 }
 
-function strangerCard(pod: Pod, owner: OwnerReference): OwnerCard {
+function unknownOwnerCard(pod: Pod, owner: OwnerReference): OwnerCard {
   const { namespace = '' } = pod.metadata
   const isNode = owner.kind === 'Node'
   const id = pathOfReference({ ...owner, namespace: isNode ? undefined : namespace })
@@ -376,7 +376,7 @@ function strangerCard(pod: Pod, owner: OwnerReference): OwnerCard {
     name: owner.name,
     namespace: isNode ? '' : namespace,
     numbers: [],
-    doing: isNode ? 'static pods, run by its kubelet' : 'owner not found',
+    statusText: isNode ? 'static pods, run by its kubelet' : 'owner not found',
     tone: 'grey',
   }
 }

@@ -79,15 +79,15 @@ interface Measures {
   readonly podsWidth: number
 }
 
-function measuresFor(wide: number): Measures {
-  const width = Math.max(wide, WIDTH_MIN)
+function measuresFor(availableWidth: number): Measures {
+  const width = Math.max(availableWidth, WIDTH_MIN)
   const cardWidth = Math.min(CARD_WIDTH_MAX, CARD_WIDTH_MIN + (width - WIDTH_MIN) / 6)
   const middleX = MARGIN + cardWidth + COLUMN_GAP
   const podsX = middleX + cardWidth + COLUMN_GAP
   return { width, cardWidth, middleX, podsX, podsWidth: width - MARGIN - podsX }
 }
 
-interface Page {
+interface TreeEntry {
   readonly tree: OwnerTree
   readonly width: number
   readonly slots: PodSlots
@@ -98,23 +98,23 @@ interface Page {
  * Lays out ownership trees one below the other, each from left to right. Keeps the previous result,
  * so that an unchanged tree reuses its layout and each pod keeps its cell.
  */
-export class OwnershipBook {
-  readonly #pages = new Map<string, Page>()
+export class IncrementalOwnershipLayout {
+  readonly #entries = new Map<string, TreeEntry>()
 
-  layOut(trees: readonly OwnerTree[], wide: number): OwnershipLayout {
-    const measures = measuresFor(wide)
+  layOut(trees: readonly OwnerTree[], availableWidth: number): OwnershipLayout {
+    const measures = measuresFor(availableWidth)
     const { width, cardWidth, middleX, podsX, podsWidth } = measures
     const blocks: TreeBlock[] = []
     let y = HEAD + 8
-    const known = new Set<string>()
+    const treeIds = new Set<string>()
     for (const tree of trees) {
-      known.add(tree.id)
-      const { layout } = this.#page(tree, measures)
+      treeIds.add(tree.id)
+      const { layout } = this.#entryFor(tree, measures)
       blocks.push({ tree, top: y, layout })
       y += layout.height + TREE_GAP
     }
-    for (const id of this.#pages.keys()) {
-      if (!known.has(id)) this.#pages.delete(id)
+    for (const id of this.#entries.keys()) {
+      if (!treeIds.has(id)) this.#entries.delete(id)
     }
     const column = (x: number, columnWidth: number): Rect => ({
       x,
@@ -130,25 +130,25 @@ export class OwnershipBook {
     return { width, height: y, blocks, columns }
   }
 
-  #page(tree: OwnerTree, measures: Measures): Page {
-    const before = this.#pages.get(tree.id)
+  #entryFor(tree: OwnerTree, measures: Measures): TreeEntry {
+    const before = this.#entries.get(tree.id)
     if (before?.tree === tree && before.width === measures.width) return before
     const slots =
       before?.tree === tree ? before.slots : assignSlots(before?.slots ?? new Map(), tree)
-    const layout = new TreePlan(measures, slots).layOut(tree)
-    const page = { tree, width: measures.width, slots, layout }
-    this.#pages.set(tree.id, page)
-    return page
+    const layout = new TreeLayoutBuilder(measures, slots).layOut(tree)
+    const entry = { tree, width: measures.width, slots, layout }
+    this.#entries.set(tree.id, entry)
+    return entry
   }
 }
 
-interface BranchPlace {
+interface BranchOptions {
   readonly y: number
   /** The Services to list below this branch's pods. */
   readonly services: OwnerTree['services']
 }
 
-class TreePlan {
+class TreeLayoutBuilder {
   readonly #cards = new Map<string, Rect>()
   readonly #pods = new Map<string, Rect>()
   readonly #cells = new Map<string, Rect>()
@@ -166,8 +166,8 @@ class TreePlan {
     this.#slots = slots
     const { podsWidth } = measures
     this.#columns = Math.max(1, Math.floor((podsWidth + CELL_GAP) / (CELL_WIDTH_MIN + CELL_GAP)))
-    const fair = (podsWidth + CELL_GAP) / this.#columns - CELL_GAP
-    this.#cellWidth = Math.min(CELL_WIDTH_MAX, fair)
+    const evenWidth = (podsWidth + CELL_GAP) / this.#columns - CELL_GAP
+    this.#cellWidth = Math.min(CELL_WIDTH_MAX, evenWidth)
   }
 
   layOut(tree: OwnerTree): TreeLayout {
@@ -181,7 +181,7 @@ class TreePlan {
     )
     branches.forEach((branch, index) => {
       const services = index === last ? tree.services : []
-      y = this.#branch(tree, branch, { y, services }) + BRANCH_GAP
+      y = this.#placeBranch(tree, branch, { y, services }) + BRANCH_GAP
     })
     let older: Rect | undefined
     if (tree.older.length > 0) {
@@ -201,7 +201,7 @@ class TreePlan {
     }
   }
 
-  #branch(tree: OwnerTree, { card, group }: Branch, { y, services }: BranchPlace): number {
+  #placeBranch(tree: OwnerTree, { card, group }: Branch, { y, services }: BranchOptions): number {
     const { cardWidth, middleX } = this.#measures
     if (card) {
       this.#cards.set(card.id, { x: middleX, y, width: cardWidth, height: MIDDLE_HEIGHT })
@@ -209,10 +209,10 @@ class TreePlan {
       this.#connect(`${tree.id}>${card.id}`, tree.id, { x: middleX, y: y + PORT })
     }
     const first = y + PORT - CELL / 2
-    const lines = this.#group(group, first)
+    const lines = this.#placeGroup(group, first)
     const end = first + lines * ROW - (ROW - CELL)
-    if (group.total > 0) this.#bracket(card?.id ?? tree.id, y, { first, end })
-    const below = this.#selectedBy(services, end + 8)
+    if (group.total > 0) this.#addBracket(card?.id ?? tree.id, y, { first, end })
+    const below = this.#placeServices(services, end + 8)
     return Math.max(below, card ? y + MIDDLE_HEIGHT : below)
   }
 
@@ -220,7 +220,7 @@ class TreePlan {
    * Lays out the Services that select a tree's pods, below those pods. Returns the y coordinate
    * below them.
    */
-  #selectedBy(services: OwnerTree['services'], top: number): number {
+  #placeServices(services: OwnerTree['services'], top: number): number {
     const span = this.#columns > 1 ? 2 : 1
     const columns = Math.floor(this.#columns / span)
     const pitch = span * (this.#cellWidth + CELL_GAP)
@@ -236,9 +236,9 @@ class TreePlan {
   /**
    * Lays out a group's pods, stacks and buttons. Returns the number of rows they fill, at least 1.
    */
-  #group(group: PodGroup, first: number): number {
+  #placeGroup(group: PodGroup, first: number): number {
     let last = 0
-    const place = (slot: number): Rect => {
+    const slotRect = (slot: number): Rect => {
       last = Math.max(last, slot)
       return {
         x: this.#measures.podsX + (slot % this.#columns) * (this.#cellWidth + CELL_GAP),
@@ -247,14 +247,14 @@ class TreePlan {
         height: CELL,
       }
     }
-    for (const key of group.pods) this.#pods.set(key, place(this.#slots.get(key)?.slot ?? 0))
+    for (const key of group.pods) this.#pods.set(key, slotRect(this.#slots.get(key)?.slot ?? 0))
     group.stacks.forEach(({ state }, index) => {
-      this.#cells.set(`${group.id}|${state}`, place(index))
+      this.#cells.set(`${group.id}|${state}`, slotRect(index))
     })
     const shown = group.pods.length + group.stacks.length
     let next = shown === 0 ? 0 : last + 1
     const add = (what: string) => {
-      this.#cells.set(`${group.id}|${what}`, place(next))
+      this.#cells.set(`${group.id}|${what}`, slotRect(next))
       next += 1
     }
     if (group.stackable) add('toggle')
@@ -272,7 +272,7 @@ class TreePlan {
   }
 
   /** Adds the edge from an owner to the vertical bracket that spans all of its pods. */
-  #bracket(owner: string, y: number, { first, end }: { first: number; end: number }): void {
+  #addBracket(owner: string, y: number, { first, end }: { first: number; end: number }): void {
     const card = this.#cards.get(owner)!
     const x = this.#measures.podsX - BRACKET
     const level = y + PORT

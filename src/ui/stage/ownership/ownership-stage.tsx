@@ -17,10 +17,10 @@ import { Surface, SurfaceFrame } from '../surface/surface'
 import { tagRect } from '../surface/wire'
 import { useLevel } from '../surface/zoom-level'
 import { TileOverview } from '../tiles/tile-overview'
-import { useOpened } from './opened'
+import { useExpanded } from './opened'
 import { type OwnerTree, olderId } from './owner-trees'
-import { OwnershipBook, type OwnershipLayout } from './ownership-layout'
-import { OwnershipSum, ownershipTiles } from './ownership-tiles'
+import { IncrementalOwnershipLayout, type OwnershipLayout } from './ownership-layout'
+import { OwnershipSummary, ownershipTiles } from './ownership-tiles'
 import { ownershipTrees } from './ownership-views'
 import { Tree } from './tree'
 
@@ -29,7 +29,11 @@ import { Tree } from './tree'
  * their pods on the right.
  */
 export default function OwnershipStage() {
-  return <SurfaceFrame label="Stage: ownership">{(room) => <Ownership room={room} />}</SurfaceFrame>
+  return (
+    <SurfaceFrame label="Stage: ownership">
+      {(frameSize) => <Ownership frameSize={frameSize} />}
+    </SurfaceFrame>
+  )
 }
 
 /**
@@ -37,18 +41,18 @@ export default function OwnershipStage() {
  * wide.
  */
 const FEW = 3
-const COMFORT = 820
+const COMFORT_WIDTH = 820
 
-function Ownership({ room }: { readonly room: Room }) {
+function Ownership({ frameSize }: { readonly frameSize: Room }) {
   const session = useSession()
   const trees = useTrees()
-  const [book] = useState(() => new OwnershipBook())
-  const scale = pageScale(trees.length <= FEW ? COMFORT : undefined, room)
+  const [incremental] = useState(() => new IncrementalOwnershipLayout())
+  const scale = pageScale(trees.length <= FEW ? COMFORT_WIDTH : undefined, frameSize)
   const layout = useMemo(
-    () => book.layOut(trees, room.width / scale),
-    [book, trees, room.width, scale],
+    () => incremental.layOut(trees, frameSize.width / scale),
+    [incremental, trees, frameSize.width, scale],
   )
-  const places = useMemo(() => {
+  const geometry = useMemo(() => {
     const { width, height } = layout
     let rects: ReadonlyMap<string, Rect> | undefined
     return { width, height, scale, rects: () => (rects ??= rectsOf(layout)) }
@@ -58,35 +62,35 @@ function Ownership({ room }: { readonly room: Room }) {
   const painted = useRef<PaintedStage>(null)
   const first = trees.find((tree) => tree.root.subject)?.root.subject
   const bringOut = useCallback(
-    (subject: Subject) => unfold(session, trees, subject),
+    (subject: Subject) => expandStackOf(session, trees, subject),
     [session, trees],
   )
   return (
     <Surface
       arrangement="ownership"
-      room={room}
-      places={places}
+      room={frameSize}
+      places={geometry}
       home={first ? subjectId(first) : ''}
       scrolls
       painted={painted}
-      minimap={isOverview ? undefined : <PlainMinimap places={places} />}
+      minimap={isOverview ? undefined : <PlainMinimap places={geometry} />}
       overlay={
         <>
           <ColumnHeads
-            heads={HEADS.map((head, index) => ({ ...head, rect: layout.columns[index]! }))}
+            heads={COLUMN_HEADS.map((head, index) => ({ ...head, rect: layout.columns[index]! }))}
           />
-          {trees.length === 0 && <Nothing />}
+          {trees.length === 0 && <EmptyState />}
           <TileOverview
             ref={painted}
-            room={room}
+            room={frameSize}
             tiles={tiles}
-            sum={<OwnershipSum trees={trees} />}
+            sum={<OwnershipSummary trees={trees} />}
           />
         </>
       }
       bringOut={bringOut}
     >
-      {!isOverview && <Trees layout={layout} places={places} />}
+      {!isOverview && <Trees layout={layout} geometry={geometry} />}
     </Surface>
   )
 }
@@ -95,7 +99,7 @@ function useTrees(): readonly OwnerTree[] {
   const session = useSession()
   const showSystem = useView(({ showSystem }) => showSystem)
   const filter = useFilter()
-  const toggled = useOpened((state) => state.toggled)
+  const toggled = useExpanded((state) => state.toggled)
   const source = useMemo(
     () => ownershipTrees(session, { showSystem, filter, toggled }),
     [session, showSystem, filter, toggled],
@@ -107,33 +111,37 @@ function useTrees(): readonly OwnerTree[] {
  * Expands the stack that contains a pod, so that the pod can be revealed. Returns whether a stack
  * was expanded.
  */
-function unfold(session: Session, trees: readonly OwnerTree[], { kind, key }: Subject): boolean {
+function expandStackOf(
+  session: Session,
+  trees: readonly OwnerTree[],
+  { kind, key }: Subject,
+): boolean {
   const pod = kind === 'pod' ? session.cluster.pods.get(key) : undefined
   const owner = pod && controllerOf(pod)
   if (!owner) return false
   const id = pathOfReference({ ...owner, namespace: pod.metadata.namespace })
   const groups = trees.flatMap(({ branches }) => branches.map(({ group }) => group))
   const stacked = groups.some((group) => group.id === id && group.stacks.length > 0)
-  if (stacked) useOpened.getState().toggle(id)
+  if (stacked) useExpanded.getState().toggle(id)
   return stacked
 }
 
 interface TreesProps {
   readonly layout: OwnershipLayout
-  readonly places: SurfacePlaces
+  readonly geometry: SurfacePlaces
 }
 
 /** A tree taller than this renders only the pods near the viewport. */
-const TALL = 1600
+const CULLING_MIN_HEIGHT = 1600
 
-function Trees({ layout, places }: TreesProps) {
-  const isNear = useIsNear(places)
-  return layout.blocks.map(({ tree, top, layout: own }) => {
-    if (!isNear({ x: 0, y: top, width: layout.width, height: own.height })) return null
-    const inside = own.height > TALL ? shifted(isNear, top) : undefined
+function Trees({ layout, geometry }: TreesProps) {
+  const isNear = useIsNear(geometry)
+  return layout.blocks.map(({ tree, top, layout: treeLayout }) => {
+    if (!isNear({ x: 0, y: top, width: layout.width, height: treeLayout.height })) return null
+    const isNearInTree = treeLayout.height > CULLING_MIN_HEIGHT ? shifted(isNear, top) : undefined
     return (
       <div key={tree.id} className="tree" style={{ top, width: layout.width }}>
-        <Tree tree={tree} layout={own} isNear={inside} />
+        <Tree tree={tree} layout={treeLayout} isNear={isNearInTree} />
       </div>
     )
   })
@@ -168,13 +176,13 @@ function rectsOf({ blocks }: OwnershipLayout): Map<string, Rect> {
   return rects
 }
 
-const HEADS = [
+const COLUMN_HEADS = [
   { title: 'Workload', more: 'what you want' },
   { title: 'ReplicaSet, Job', more: 'keeps the count' },
   { title: 'Pods', more: 'what runs' },
 ] as const
 
-function Nothing() {
+function EmptyState() {
   const filtering = useFilter(isFiltering)
   return (
     <p className="mx-auto mt-16 w-fit max-w-md rounded-2xl border border-line bg-surface px-4 py-2 text-center text-sm text-muted">

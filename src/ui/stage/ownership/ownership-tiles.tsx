@@ -13,10 +13,10 @@ const podTone = (state: PodState) => toneOf[state].replace('tone-', '') as Tone
 /** Builds one overview tile per workload, with a short status and its pods counted by state. */
 export function ownershipTiles(trees: readonly OwnerTree[]): readonly Tile[] {
   return trees.map(({ id, root, pods }) => {
-    const { subject, icon, kind, name, namespace, tone, doing } = root
+    const { subject, icon, kind, name, namespace, tone, statusText } = root
     const total = pods.reduce((sum, { count }) => sum + count, 0)
-    const well = pods.filter(({ state }) => state === 'ready' || state === 'succeeded')
-    const ready = well.reduce((sum, { count }) => sum + count, 0)
+    const healthy = pods.filter(({ state }) => state === 'ready' || state === 'succeeded')
+    const ready = healthy.reduce((sum, { count }) => sum + count, 0)
     return {
       id,
       subject,
@@ -26,7 +26,7 @@ export function ownershipTiles(trees: readonly OwnerTree[]): readonly Tile[] {
       tone,
       icon: <KindIcon name={icon} size={14} />,
       count: `${ready}/${total}`,
-      word: doing,
+      word: statusText,
       parts: pods.map(({ state, count }) => ({
         state: stateWords[state],
         tone: podTone(state),
@@ -40,7 +40,7 @@ export function ownershipTiles(trees: readonly OwnerTree[]): readonly Tile[] {
  * The summary line above the ownership tiles: the number of workloads, and the number of pods in
  * each state.
  */
-export function OwnershipSum({ trees }: { readonly trees: readonly OwnerTree[] }) {
+export function OwnershipSummary({ trees }: { readonly trees: readonly OwnerTree[] }) {
   const counts = new Map<PodState, number>()
   for (const { state, count } of trees.flatMap(({ pods }) => pods)) {
     counts.set(state, (counts.get(state) ?? 0) + count)

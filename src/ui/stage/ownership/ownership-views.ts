@@ -19,13 +19,13 @@ export interface OwnershipOptions {
  * its node's Ready condition changes.
  */
 export function podStates(session: Session): (pod: Pod) => PodState {
-  const known = new WeakMap<Pod, { readonly ready?: string; readonly state: PodState }>()
+  const stateCache = new WeakMap<Pod, { readonly ready?: string; readonly state: PodState }>()
   return (pod) => {
     const ready = viewsOf(session).nodeReady.get()[pod.spec?.nodeName ?? '']
-    const before = known.get(pod)
+    const before = stateCache.get(pod)
     if (before && before.ready === ready) return before.state
     const { state } = podView(pod, { nodeReady: ready })
-    known.set(pod, { ready, state })
+    stateCache.set(pod, { ready, state })
     return state
   }
 }
@@ -41,7 +41,7 @@ export function ownershipTrees(
   const wanted = isFiltering(filter)
     ? { pod: (pod: Pod) => matches(pod, { state: stateOf(pod) }), object: objectMatcher(filter) }
     : undefined
-  const shown = <T extends { readonly metadata: { readonly namespace?: string } }>(
+  const visible = <T extends { readonly metadata: { readonly namespace?: string } }>(
     all: readonly T[],
   ) => (showSystem ? all : all.filter((object) => !isSystemNamespace(object.metadata.namespace)))
   const sources = [
@@ -57,14 +57,14 @@ export function ownershipTrees(
   ]
   return derive(sources, () =>
     ownerTrees({
-      deployments: shown(cluster.deployments.all()),
-      replicaSets: shown(cluster.replicaSets.all()),
-      statefulSets: shown(cluster.statefulSets.all()),
-      daemonSets: shown(cluster.daemonSets.all()),
-      jobs: shown(cluster.jobs.all()),
-      cronJobs: shown(cluster.cronJobs.all()),
-      pods: shown(cluster.pods.all()),
-      services: shown(cluster.services.all()),
+      deployments: visible(cluster.deployments.all()),
+      replicaSets: visible(cluster.replicaSets.all()),
+      statefulSets: visible(cluster.statefulSets.all()),
+      daemonSets: visible(cluster.daemonSets.all()),
+      jobs: visible(cluster.jobs.all()),
+      cronJobs: visible(cluster.cronJobs.all()),
+      pods: visible(cluster.pods.all()),
+      services: visible(cluster.services.all()),
       epochMs: lab.get()?.epochMs ?? 0,
       stateOf,
       wanted,

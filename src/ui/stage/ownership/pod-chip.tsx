@@ -35,7 +35,7 @@ export const PodChip = memo(function PodChip({ podKey, rect }: Props) {
   const ring = view.countdown !== undefined
   const revision = marks.get(templateOf(pod))
   const beside = { ring, restarts: view.restarts, revision: revision !== undefined }
-  const room = nameRoom(CELL_LOOKS.slim, rect.width, beside)
+  const nameWidth = nameRoom(CELL_LOOKS.slim, rect.width, beside)
   return (
     <StageItem
       subject={{ kind: 'pod', key: podKey }}
@@ -62,7 +62,7 @@ export const PodChip = memo(function PodChip({ podKey, rect }: Props) {
         <PodIcon view={view} />
       )}
       {revision && <RevisionTag {...revision} />}
-      <PodName head={head} tail={end} room={room} look={CELL_LOOKS.slim} />
+      <PodName head={head} tail={end} room={nameWidth} look={CELL_LOOKS.slim} />
       {view.restarts > 0 && (
         <span className="pod-restarts" title={`${view.restarts} restarts`}>
           {view.restarts}

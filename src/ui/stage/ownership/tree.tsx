@@ -10,7 +10,7 @@ import { stateWords } from '../../marks/state-words'
 import { StageButton, StageItem } from '../stage-item'
 import type { IsNear } from '../surface/seen-part'
 import { Wire, WireTag } from '../surface/wire'
-import { useOpened } from './opened'
+import { useExpanded } from './opened'
 import { OwnerCardView } from './owner-card'
 import { type OwnerTree, olderId, type PodGroup } from './owner-trees'
 import type { TreeLayout } from './ownership-layout'
@@ -101,9 +101,9 @@ function placed({ x, y, width, height }: Rect) {
 }
 
 function OlderButton({ tree, rect }: { readonly tree: OwnerTree; readonly rect: Rect }) {
-  const toggle = useOpened((state) => state.toggle)
+  const toggle = useExpanded((state) => state.toggle)
   const id = olderId(tree.id)
-  const open = useOpened((state) => state.toggled.has(id))
+  const open = useExpanded((state) => state.toggled.has(id))
   const count = tree.older.length
   const Icon = open ? ChevronUp : ChevronDown
   return (
@@ -174,7 +174,7 @@ interface StackProps {
 }
 
 function Stack({ group, state, count, rect }: StackProps) {
-  const toggle = useOpened((opened) => opened.toggle)
+  const toggle = useExpanded((opened) => opened.toggle)
   const view = { state, word: stateWords[state], sentence: '', restarts: 0, progress: 0.5 }
   return (
     <StageButton
@@ -196,7 +196,7 @@ function Stack({ group, state, count, rect }: StackProps) {
 }
 
 function ToggleGroup({ group, rect }: { readonly group: PodGroup; readonly rect: Rect }) {
-  const toggle = useOpened((state) => state.toggle)
+  const toggle = useExpanded((state) => state.toggle)
   const stacked = group.stacks.length > 0
   const Icon = stacked ? ChevronDown : ChevronUp
   return (

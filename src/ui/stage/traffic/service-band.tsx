@@ -2,7 +2,7 @@ import { ChevronDown, ChevronUp, CircleHelp } from 'lucide-react'
 import { memo } from 'react'
 import type { Rect } from '../../base/rect'
 import type { TrafficService } from '../../kinds/service/traffic-model'
-import { useOpened } from '../ownership/opened'
+import { useExpanded } from '../ownership/opened'
 import { StageButton } from '../stage-item'
 import type { IsNear } from '../surface/seen-part'
 import type { TrafficLayout } from './traffic-layout'
@@ -47,7 +47,7 @@ function sameBand(a: BandProps, b: BandProps): boolean {
 /** One horizontal band of the traffic arrangement: a Service and its endpoints. */
 export const Band = memo(function Band({ service, layout, isNear }: BandProps) {
   const { key } = service
-  const toggle = useOpened((state) => state.toggle)
+  const toggle = useExpanded((state) => state.toggle)
   const card = layout.services.get(key)
   const row = (what: string) => {
     const rect = layout.rows.get(`${key}|${what}`)

@@ -7,7 +7,7 @@ import { isFiltering, useFilter } from '../../session/filter-state'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { useView } from '../../session/view-settings'
-import { useOpened } from '../ownership/opened'
+import { useExpanded } from '../ownership/opened'
 import { ColumnHeads } from '../surface/column-heads'
 import { pageScale } from '../surface/page-scale'
 import type { PaintedStage } from '../surface/painted-stage'
@@ -94,7 +94,7 @@ function useInput(): TrafficPlaces {
   const session = useSession()
   const showSystem = useView(({ showSystem }) => showSystem)
   const filter = useFilter()
-  const toggled = useOpened((state) => state.toggled)
+  const toggled = useExpanded((state) => state.toggled)
   const source = useMemo(
     () => trafficView(session, { showSystem, filter, toggled }),
     [session, showSystem, filter, toggled],
