@@ -1,8 +1,8 @@
-import { usePlaces } from './stage-context'
+import { useStageContext } from './stage-context'
 
 /** Draws one labeled lane per zone, behind that zone's workers. */
 export function Lanes() {
-  const { lanes } = usePlaces().layout
+  const { lanes } = useStageContext().layout
   return lanes.map(({ zone, rect }) => (
     <div
       key={zone}

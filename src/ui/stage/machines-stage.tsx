@@ -18,9 +18,9 @@ import { LEGEND_HEIGHT, useSlowMode } from './messages/slow-mode'
 import { Overview } from './overview/overview'
 import { OverviewMinimap } from './overview/overview-minimap'
 import { PodLayer } from './pods/pod-layer'
-import { SignSheet } from './pods/sign-sheet'
+import { IconSpriteSheet } from './pods/sign-sheet'
 import { StackList } from './stacks/stack-list'
-import { PlacesProvider, usePlaces } from './stage-context'
+import { StageProvider, useStageContext } from './stage-context'
 import { type StageViews, stageViews } from './stage-model'
 import { stageRectOf, stageRects } from './stage-rects'
 import type { PaintedStage } from './surface/painted-stage'
@@ -130,7 +130,7 @@ function Machines({ frameSize }: { readonly frameSize: Room }) {
   useXrayKey()
   useObservation()
   return (
-    <PlacesProvider value={stage}>
+    <StageProvider value={stage}>
       <Surface
         arrangement="machines"
         room={frameSize}
@@ -142,7 +142,7 @@ function Machines({ frameSize }: { readonly frameSize: Room }) {
         backdrop={
           <>
             <OverviewLayer painted={painted} />
-            <SignSheet />
+            <IconSpriteSheet />
           </>
         }
         overlay={
@@ -155,7 +155,7 @@ function Machines({ frameSize }: { readonly frameSize: Room }) {
       >
         {CARDS}
       </Surface>
-    </PlacesProvider>
+    </StageProvider>
   )
 }
 
@@ -182,7 +182,7 @@ function CardLayer() {
 
 function CardsAndWires() {
   const mounted = useMountedParts()
-  const { width, height } = usePlaces().layout
+  const { width, height } = useStageContext().layout
   return (
     <>
       <div className="stage-extent" style={{ width, height }} />
@@ -191,7 +191,7 @@ function CardsAndWires() {
       {mounted.has('wires') && <EndpointWires shown={mounted} />}
       <Cards mounted={mounted} />
       {mounted.has('wires') && <FaultWires />}
-      {mounted.has('waiting') && <PodLayer shown={mounted} />}
+      {mounted.has('waiting') && <PodLayer mounted={mounted} />}
     </>
   )
 }

@@ -8,29 +8,29 @@ import type { StageModel, StageViews } from './stage-model'
  * The data sources, model and layout of the machines arrangement. Consumers re-render whenever the
  * model or layout changes.
  */
-export interface Places {
+export interface StageContextValue {
   readonly views: StageViews
   readonly model: StageModel
   readonly layout: StageLayout
 }
 
-const PlacesContext = createContext<Places | undefined>(undefined)
+const StageContext = createContext<StageContextValue | undefined>(undefined)
 
-export const PlacesProvider = PlacesContext.Provider
+export const StageProvider = StageContext.Provider
 
-export function usePlaces(): Places {
-  const places = useContext(PlacesContext)
-  if (!places) throw new Error('useStageContext must be used within a StageProvider')
-  return places
+export function useStageContext(): StageContextValue {
+  const stage = useContext(StageContext)
+  if (!stage) throw new Error('useStageContext must be used within a StageProvider')
+  return stage
 }
 
-export function cellsOf({ views, model, layout }: Places): Cells {
+export function cellsOf({ views, model, layout }: StageContextValue): Cells {
   return views.book.arrange(views.board.get(), layout, model.masters)
 }
 
 /** Returns the cells of all pods, and re-renders whenever any pod changes. */
 export function useCells(): Cells {
-  const places = usePlaces()
-  useValue(places.views.board)
-  return cellsOf(places)
+  const stage = useStageContext()
+  useValue(stage.views.board)
+  return cellsOf(stage)
 }

@@ -6,8 +6,8 @@ import { isSystemNamespace } from '../kinds/system-namespaces'
 import { type Derived, derive } from '../session/derive'
 import type { Session } from '../session/session'
 import type { Subject } from '../session/ui-state'
-import { CellBook } from './pods/cell-book'
-import { type PodBoard, podBoard, WAITING } from './pods/pod-board'
+import { CellAllocator } from './pods/cell-book'
+import { type PodIndexSource, podIndexSource, WAITING } from './pods/pod-board'
 
 /**
  * The ids of the machines, Services, Ingresses and Gateways on the stage, without sizes or states.
@@ -33,8 +33,8 @@ type MachinesModel = Omit<StageModel, 'services' | 'dns' | 'gates'>
 
 export interface StageViews {
   readonly model: Derived<StageModel>
-  readonly board: PodBoard
-  readonly book: CellBook
+  readonly board: PodIndexSource
+  readonly book: CellAllocator
   /** The number of pod rows that master cards need, from 0 to 2. */
   readonly masterLines: Derived<number>
   /** The keys of the unscheduled pods, oldest first. */
@@ -119,7 +119,7 @@ function openViews(session: Session, showSystem: boolean): StageViews {
     dns: dns.get(),
     gates: gates.get(),
   }))
-  const board = podBoard(session, showSystem)
+  const board = podIndexSource(session, showSystem)
   const masterLines = derive<number>([model, board], () => {
     const { places } = board.get()
     const counts = model.get().masters.map((id) => places.get(id)?.pods.length ?? 0)
@@ -130,7 +130,7 @@ function openViews(session: Session, showSystem: boolean): StageViews {
     const pods = board.get().places.get(WAITING)?.pods ?? []
     return pods.map(({ key }) => key).sort((a, b) => (created(a) < created(b) ? -1 : 1))
   })
-  return { model, board, masterLines, waiting, book: new CellBook() }
+  return { model, board, masterLines, waiting, book: new CellAllocator() }
 }
 
 function machinesOf(machines: readonly MachineState[]): MachinesModel {

@@ -1,7 +1,7 @@
 import type { Rect } from '../base/rect'
 import type { Subject } from '../session/ui-state'
 import { overviewGrids } from './overview/overview-scene'
-import { cellsOf, type Places } from './stage-context'
+import { cellsOf, type StageContextValue } from './stage-context'
 import { doorSubject } from './stage-model'
 import { subjectId } from './surface/places'
 
@@ -14,7 +14,7 @@ const CARD_HEAD = 40
 /**
  * Returns the rectangles of all focusable items in the machines arrangement, keyed by subject id.
  */
-export function stageRects(places: Places): ReadonlyMap<string, Rect> {
+export function stageRects(places: StageContextValue): ReadonlyMap<string, Rect> {
   const { layout, model } = places
   const rects = new Map<string, Rect>()
   for (const [id, rect] of layout.machines) {
@@ -42,7 +42,7 @@ export function stageRects(places: Places): ReadonlyMap<string, Rect> {
  * Returns a subject's rectangle in the machines arrangement. A stacked pod gets the rectangle of
  * its stack. Undefined if the subject is not on the stage.
  */
-export function stageRectOf(places: Places, subject: Subject): Rect | undefined {
+export function stageRectOf(places: StageContextValue, subject: Subject): Rect | undefined {
   const { layout, model } = places
   switch (subject.kind) {
     case 'machine':

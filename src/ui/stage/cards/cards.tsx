@@ -1,7 +1,7 @@
 import './cards.css'
 import type { ReactNode } from 'react'
 import type { Rect } from '../../base/rect'
-import { usePlaces } from '../stage-context'
+import { useStageContext } from '../stage-context'
 import { CurtainNode } from './curtain-node'
 import { DnsNode } from './dns-node'
 import { BalancerNode, ClientNode } from './entrance-nodes'
@@ -20,7 +20,7 @@ import { WorkloadsNode } from './workloads-node'
  * positions.
  */
 export function Cards({ mounted }: { readonly mounted: MountedParts }) {
-  const { model, layout } = usePlaces()
+  const { model, layout } = useStageContext()
   const { machines, services } = layout
   return (
     <>
@@ -85,7 +85,7 @@ export function Cards({ mounted }: { readonly mounted: MountedParts }) {
 
 /** Renders the cards of the client and the load balancers. */
 function Entrance() {
-  const { model, layout } = usePlaces()
+  const { model, layout } = useStageContext()
   return (
     <>
       {model.clients.map((id) => (

@@ -5,7 +5,7 @@ import { managedOf } from '../../../lab/spec'
 import { managerName } from '../../kinds/provider'
 import { useCurtain } from '../../session/curtain-state'
 import { useSession } from '../../session/session'
-import { usePlaces } from '../stage-context'
+import { useStageContext } from '../stage-context'
 import { StageButton } from '../stage-item'
 import { Magnified } from './magnified'
 
@@ -15,7 +15,7 @@ import { Magnified } from './magnified'
  */
 export const CurtainNode = memo(function CurtainNode() {
   const managed = managedOf(useSession().spec)
-  const { layout } = usePlaces()
+  const { layout } = useStageContext()
   const { isOpen, toggle } = useCurtain()
   const Icon = isOpen ? EyeOff : Eye
   return (

@@ -5,14 +5,14 @@ import { viewsOf } from '../../kinds/cluster/views'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
-import { usePlaces } from '../stage-context'
+import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { Magnified } from './magnified'
 
 /** The card of the cluster DNS Service, which pods use to resolve Service names. */
 export const DnsNode = memo(function DnsNode({ id: key }: { readonly id: string }) {
   const views = viewsOf(useSession())
-  const rect = usePlaces().layout.services.get(key)
+  const rect = useStageContext().layout.services.get(key)
   const source = useMemo(
     () =>
       derive([views.endpoints], () => {

@@ -6,7 +6,7 @@ import { useMachine } from '../../marks/machine-hooks'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
-import { usePlaces } from '../stage-context'
+import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { Magnified } from './magnified'
 
@@ -33,7 +33,7 @@ const SHORT_TEXT_MIN_WIDTH = 176
 export const BalancerNode = memo(function BalancerNode({ id }: { readonly id: string }) {
   const facts = useMachine(id)
   const servers = useApiServers()
-  const { layout } = usePlaces()
+  const { layout } = useStageContext()
   if (!facts) return null
   const { machine, view } = facts
   const text = `${servers.running} of ${servers.total} API servers`

@@ -6,7 +6,7 @@ import { viewsOf } from '../../kinds/cluster/views'
 import { deriveAsIs } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
-import { usePlaces } from '../stage-context'
+import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { useLevel } from '../surface/zoom-level'
 import { Magnified } from './magnified'
@@ -16,7 +16,7 @@ const ICONS = { Ingress: DoorOpen, Gateway: Waypoints } as const
 /** The card of an Ingress or Gateway. Shows its backend Services, or that it has no address yet. */
 export const GateNode = memo(function GateNode({ path }: { readonly path: string }) {
   const views = viewsOf(useSession())
-  const rect = usePlaces().layout.services.get(path)
+  const rect = useStageContext().layout.services.get(path)
   const isDetailed = useLevel() === 'detail'
   const source = useMemo(
     () => deriveAsIs([views.gates], () => views.gates.get().get(path)),

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { Rect } from '../../base/rect'
-import { usePlaces } from '../stage-context'
+import { useStageContext } from '../stage-context'
 
 interface Props {
   /** The id of the machine whose card is wrapped. Other cards pass `rect` instead. */
@@ -14,7 +14,7 @@ interface Props {
  * reserved for them.
  */
 export function Magnified({ id, rect, children }: Props) {
-  const { layout } = usePlaces()
+  const { layout } = useStageContext()
   const { magnification } = layout
   const bounds = rect ?? layout.machines.get(id ?? '')
   if (magnification === 1 || !bounds) return children

@@ -12,7 +12,7 @@ import {
   useMachine,
 } from '../../marks/machine-hooks'
 import { useXray } from '../../session/xray-state'
-import { usePlaces } from '../stage-context'
+import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { cardWidthClass } from './card-room'
 import { Magnified } from './magnified'
@@ -40,7 +40,7 @@ function MasterCard({ facts }: { readonly facts: MachineFacts }) {
   const components = useComponents(machine)
   const role = etcd?.role ?? 'down'
   const xray = useXray((state) => state.on)
-  const { layout } = usePlaces()
+  const { layout } = useStageContext()
   return (
     <StageItem
       subject={{ kind: 'machine', key: machine.id }}

@@ -4,7 +4,7 @@ import { Cloud, CloudAlert, CloudOff } from 'lucide-react'
 import { memo } from 'react'
 import { providerSubject, providerView } from '../../kinds/provider'
 import { useProvider } from '../../marks/provider-hooks'
-import { usePlaces } from '../stage-context'
+import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { Magnified } from './magnified'
 
@@ -16,7 +16,7 @@ const ICONS = { green: Cloud, amber: CloudAlert, red: CloudOff } as const
  */
 export const ProviderNode = memo(function ProviderNode() {
   const provider = useProvider()
-  const { layout } = usePlaces()
+  const { layout } = useStageContext()
   if (!provider) return null
   const { tone, word, sentence, price, counts } = providerView(provider)
   const Icon = ICONS[tone]

@@ -12,7 +12,7 @@ import { useObject, useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { DEFAULT_TEXT_SIZE } from '../layout/cell-grid'
 import type { StageLayout } from '../layout/stage-layout'
-import { usePlaces } from '../stage-context'
+import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { useLevel } from '../surface/zoom-level'
 import { Magnified } from './magnified'
@@ -27,7 +27,7 @@ export const ServiceNode = memo(function ServiceNode({ id: key }: { readonly id:
   const session = useSession()
   const { cluster } = session
   const views = viewsOf(session)
-  const { layout } = usePlaces()
+  const { layout } = useStageContext()
   const rect = layout.services.get(key)
   const detailed = useLevel() === 'detail'
   const service = useObject(cluster.services, key)

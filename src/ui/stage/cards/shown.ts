@@ -4,7 +4,7 @@ import { type ReactFlowState, useStoreApi } from '@xyflow/react'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Rect } from '../../base/rect'
 import { sessionStore } from '../../base/stores'
-import { usePlaces } from '../stage-context'
+import { useStageContext } from '../stage-context'
 import type { StageModel } from '../stage-model'
 import { detailOf, levelOf, useDetail } from '../surface/zoom-level'
 
@@ -100,7 +100,7 @@ export function mountsAllCards({
  * the overview canvas stands in for the rest.
  */
 export function useMountedParts(): MountedParts {
-  const { model } = usePlaces()
+  const { model } = useStageContext()
   const mountsAll = mountsAllCards(model)
   const detail = useDetail()
   const all = useMemo(() => {
@@ -122,7 +122,7 @@ export function useMountedParts(): MountedParts {
 
 function useIncrementalMount(enabled: boolean): MountState {
   const store = useStoreApi()
-  const { layout, model } = usePlaces()
+  const { layout, model } = useStageContext()
   const [state, setState] = useState<MountState>(NOTHING_MOUNTED)
   const mountedRef = useRef<MountedParts>(NOTHING_MOUNTED.shown)
   useEffect(() => {

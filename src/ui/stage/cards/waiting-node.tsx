@@ -9,7 +9,7 @@ import { useUi } from '../../session/ui-state'
 import { useEmptyText } from '../empty-text'
 import { WAITING_LABEL } from '../layout/stage-layout'
 import { WAITING } from '../pods/pod-board'
-import { useCells, usePlaces } from '../stage-context'
+import { useCells, useStageContext } from '../stage-context'
 import { Magnified } from './magnified'
 
 /**
@@ -17,7 +17,7 @@ import { Magnified } from './magnified'
  * others are pending for different reasons.
  */
 export const WaitingNode = memo(function WaitingNode() {
-  const { views, layout } = usePlaces()
+  const { views, layout } = useStageContext()
   const waiting = useValue(views.waiting)
   const emptyText = useEmptyText()
   const cells = useCells().places.get(WAITING)?.cells
@@ -48,7 +48,7 @@ const CELL_SPACE = 10
 
 function Reason({ start }: { readonly start: number }) {
   const { cluster } = useSession()
-  const { views, layout } = usePlaces()
+  const { views, layout } = useStageContext()
   const lines = Math.floor((layout.waiting.height / layout.magnification - 8) / LINE_HEIGHT)
   const selected = useUi((state) =>
     state.selection?.kind === 'pod' ? state.selection.key : undefined,

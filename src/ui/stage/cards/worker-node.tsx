@@ -18,7 +18,7 @@ import { useSession } from '../../session/session'
 import { useXray } from '../../session/xray-state'
 import { CARD_PADDING, WORKER_HEAD } from '../layout/stage-layout'
 import { detailScale } from '../pods/detail-size'
-import { usePlaces } from '../stage-context'
+import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { cardWidthClass } from './card-room'
 
@@ -57,7 +57,7 @@ function WorkerCard({ facts, detail }: CardProps) {
   const { machine, node, view } = facts
   const views = viewsOf(useSession())
   const xray = useXray((state) => state.on)
-  const { layout } = usePlaces()
+  const { layout } = useStageContext()
   const inLane = layout.lanes.length > 0
   const card = layout.machines.get(machine.id)
   const available = {

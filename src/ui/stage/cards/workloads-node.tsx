@@ -10,7 +10,7 @@ import { useSession } from '../../session/session'
 import { useUi } from '../../session/ui-state'
 import { useView } from '../../session/view-settings'
 import { podTroubles, type Trouble } from '../pods/pod-troubles'
-import { usePlaces } from '../stage-context'
+import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { byAge } from '../stage-model'
 import { Magnified } from './magnified'
@@ -36,7 +36,7 @@ export const WorkloadsNode = memo(function WorkloadsNode() {
         })),
     )
   }, [cluster, showSystem])
-  const { layout } = usePlaces()
+  const { layout } = useStageContext()
   const all = useValue(source)
   const visibleCount = countFittingChips(all, layout.workloads.width / layout.magnification)
   const rest = all.slice(visibleCount)

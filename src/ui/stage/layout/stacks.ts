@@ -1,10 +1,10 @@
-import type { BoardPod } from '../pods/pod-board'
+import type { StagePod } from '../pods/pod-board'
 
 /** The content of one cell: a single pod, or a stack (several pods shown as a count). */
 export interface CellItem {
   /** The pod's key, or `stack:…` for a stack. */
   readonly id: string
-  readonly pods: readonly BoardPod[]
+  readonly pods: readonly StagePod[]
   /**
    * The name of the owner of a stack's pods, or '' for the overflow stack. Undefined for a single
    * pod.
@@ -15,7 +15,7 @@ export interface CellItem {
 interface Group {
   readonly name: string
   readonly id: string
-  readonly pods: BoardPod[]
+  readonly pods: StagePod[]
 }
 
 /**
@@ -24,7 +24,7 @@ interface Group {
  * stays stacked until a cell is spare.
  */
 export function stackPods(
-  pods: readonly BoardPod[],
+  pods: readonly StagePod[],
   capacity: number,
   previousStacks: ReadonlySet<string>,
 ): readonly CellItem[] {
@@ -50,11 +50,11 @@ export function stackPods(
   return [...fitting, { id: `stack:${pods[0]!.place}:`, pods: overflow, name: '' }]
 }
 
-function single(pod: BoardPod): CellItem {
+function single(pod: StagePod): CellItem {
   return { id: pod.key, pods: [pod] }
 }
 
-function groupsOf(pods: readonly BoardPod[]): Group[] {
+function groupsOf(pods: readonly StagePod[]): Group[] {
   const groups = new Map<string, Group>()
   for (const pod of pods) {
     const { place, owner, ownerName, revision } = pod

@@ -1,7 +1,7 @@
 import type { ReactFlowState } from '@xyflow/react'
 import type { MessageKind, WireMessage } from '../../../lab/inspection'
 import type { Palette } from '../../base/theme/palette'
-import type { Places } from '../stage-context'
+import type { StageContextValue } from '../stage-context'
 import { InFlightMessages } from './message-book'
 import { messagePath, pointAt } from './message-path'
 import { paintMessages, type RoutedMessage } from './paint-messages'
@@ -21,7 +21,7 @@ interface Point {
 /** The inputs for drawing messages. Each may change during an animation. */
 interface MessageRenderOptions {
   readonly palette: Palette
-  readonly places: Pick<Places, 'model' | 'layout'>
+  readonly places: Pick<StageContextValue, 'model' | 'layout'>
   readonly hidden: ReadonlySet<MessageKind>
 }
 

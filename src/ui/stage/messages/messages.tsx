@@ -8,7 +8,7 @@ import { clockText } from '../../base/time'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
-import { usePlaces } from '../stage-context'
+import { useStageContext } from '../stage-context'
 import { MessageRenderer } from './message-drawing'
 import { MessageLegend } from './message-legend'
 import { useSlowMode } from './slow-mode'
@@ -113,7 +113,7 @@ function useMessageAnimation({
   const session = useSession()
   const store = useStoreApi()
   const palette = usePalette()
-  const places = usePlaces()
+  const places = useStageContext()
   const rendererRef = useRef<MessageRenderer>(undefined)
   const [tooltip, setTooltip] = useState<Tooltip>()
   useEffect(() => {

@@ -4,14 +4,14 @@ import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { useEmptyText } from '../empty-text'
-import { useCells, usePlaces } from '../stage-context'
+import { useCells, useStageContext } from '../stage-context'
 import { machineSummaries } from './machine-signs'
 import { type OverviewScene, type OverviewService, overviewGrids } from './overview-scene'
 
 /** Returns the current scene for the overview. */
 export function useOverviewScene(): OverviewScene {
   const session = useSession()
-  const { model, layout } = usePlaces()
+  const { model, layout } = useStageContext()
   const cells = useCells()
   const sources = useMemo(() => {
     const views = viewsOf(session)

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { layOutStage } from '../layout/stage-layout'
-import { CellBook } from '../pods/cell-book'
-import { type Board, type BoardPod, WAITING } from '../pods/pod-board'
+import { CellAllocator } from '../pods/cell-book'
+import { type PodIndex, type StagePod, WAITING } from '../pods/pod-board'
 import { LABELED_MIN, overviewGrids } from './overview-scene'
 
 const workers = Array.from({ length: 30 }, (_, index) => `worker-${index + 1}`)
@@ -24,25 +24,25 @@ function layoutOf(width: number, height: number) {
  * Builds a pod index with the given number of pods per machine. The pods have no status, which
  * these tests don't need.
  */
-function podIndexOf(counts: ReadonlyMap<string, number>): Board {
-  const pods = new Map<string, BoardPod>()
-  const places = new Map<string, { place: string; pods: BoardPod[]; slots: number[] }>()
+function podIndexOf(counts: ReadonlyMap<string, number>): PodIndex {
+  const pods = new Map<string, StagePod>()
+  const places = new Map<string, { place: string; pods: StagePod[]; slots: number[] }>()
   for (const [place, count] of counts) {
     const placePods = Array.from({ length: count }, (_, index) => {
       const pod = { key: `${place}/${index}`, place, owner: place, ownerName: 'web' }
-      return pod as unknown as BoardPod
+      return pod as unknown as StagePod
     })
     for (const pod of placePods) pods.set(pod.key, pod)
     places.set(place, { place, pods: placePods, slots: placePods.map((_, index) => index) })
   }
-  return { places, pod: (key: string) => pods.get(key), count: pods.size } as unknown as Board
+  return { places, pod: (key: string) => pods.get(key), count: pods.size } as unknown as PodIndex
 }
 
 describe('overviewGrids', () => {
   it('makes every pod tall enough for a label', () => {
     const layout = layoutOf(940, 540)
     const podIndex = podIndexOf(new Map(workers.map((id) => [id, 7])))
-    const cells = new CellBook().arrange(podIndex, layout, ['master-1'])
+    const cells = new CellAllocator().arrange(podIndex, layout, ['master-1'])
     const grids = overviewGrids(cells, layout, ['master-1'])
     for (const { pods, slots } of podIndex.places.values()) {
       pods.forEach((pod, index) => {
@@ -55,7 +55,7 @@ describe('overviewGrids', () => {
   it('puts pending pods that share a cell side by side', () => {
     const layout = layoutOf(390, 540)
     const podIndex = podIndexOf(new Map([[WAITING, 3]]))
-    const cells = new CellBook().arrange(podIndex, layout, [])
+    const cells = new CellAllocator().arrange(podIndex, layout, [])
     const grids = overviewGrids(cells, layout, [])
     const { pods, slots } = podIndex.places.get(WAITING)!
     expect(new Set(pods.map((pod, index) => grids.rectOf(pod, slots[index]!)?.x)).size).toBe(3)

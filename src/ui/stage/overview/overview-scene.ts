@@ -10,7 +10,7 @@ import {
   WORKER_HEAD,
 } from '../layout/stage-layout'
 import type { Cells } from '../pods/cell-book'
-import { type BoardPod, WAITING } from '../pods/pod-board'
+import { type StagePod, WAITING } from '../pods/pod-board'
 import { doorSubject, type StageModel } from '../stage-model'
 import { subjectId } from '../surface/places'
 import type { MachineSummary } from './machine-signs'
@@ -52,7 +52,7 @@ export interface OverviewGrids {
    * The width of the waiting area's label, left of its pods, in stage pixels before magnification.
    */
   readonly waitingLabelWidth: number
-  rectOf(pod: BoardPod, slot: number): Rect | undefined
+  rectOf(pod: StagePod, slot: number): Rect | undefined
 }
 
 /** The minimum height of a pod cell that can hold a label, in screen pixels. */

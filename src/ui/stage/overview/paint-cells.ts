@@ -1,7 +1,7 @@
 import { FONT, widthOf } from '../../base/text-width'
 import type { Palette } from '../../base/theme/palette'
 import type { PodState } from '../../kinds/pod/state'
-import type { BoardPod } from '../pods/pod-board'
+import type { StagePod } from '../pods/pod-board'
 
 interface CellStyle {
   readonly fill?: keyof Palette
@@ -80,8 +80,8 @@ const NOTCH_MIN = 6
 export class CellBatches {
   readonly #batches = new Map<string, Batch>()
 
-  add({ view, lit, revision }: BoardPod, bounds: CellBounds, label?: CellLabel): void {
-    const name = lit ? view.state : `${view.state}-`
+  add({ view, matchesFilter, revision }: StagePod, bounds: CellBounds, label?: CellLabel): void {
+    const name = matchesFilter ? view.state : `${view.state}-`
     let batch = this.#batches.get(name)
     if (!batch) {
       batch = { cells: [], labels: [], notches: [] }

@@ -3,7 +3,7 @@ import { FONT, widthOf } from '../../base/text-width'
 import type { Palette } from '../../base/theme/palette'
 import { LANE_HEAD } from '../layout/stage-layout'
 import { entranceWire, etcdWire } from '../layout/wires'
-import { type BoardPlace, type BoardPod, WAITING } from '../pods/pod-board'
+import { type PlacePods, type StagePod, WAITING } from '../pods/pod-board'
 import type { MachineSummary } from './machine-signs'
 import { LABELED_MIN, type OverviewScene } from './overview-scene'
 import { CellBatches, type CellLabel } from './paint-cells'
@@ -457,7 +457,7 @@ function paintComponents(
 const labels = new Map<string, CellLabel>()
 
 /** The revision while there are several, and whose pod it is. */
-function labelOf({ ownerName, revision }: BoardPod): CellLabel {
+function labelOf({ ownerName, revision }: StagePod): CellLabel {
   const id = revision ? `${revision.text} ${ownerName}` : ownerName
   let label = labels.get(id)
   if (!label) {
@@ -478,7 +478,7 @@ function initialsOf(name: string): string {
     : name.slice(0, 2)
 }
 
-const NO_PODS: Pick<BoardPlace, 'pods' | 'slots'> = { pods: [], slots: [] }
+const NO_PODS: Pick<PlacePods, 'pods' | 'slots'> = { pods: [], slots: [] }
 
 function paintPods(target: PaintTarget, scene: OverviewScene, places: Iterable<string>): void {
   const { ctx, palette, view } = target

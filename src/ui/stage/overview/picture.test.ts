@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest'
 import type { Palette } from '../../base/theme/palette'
 import { layOutStage } from '../layout/stage-layout'
-import { CellBook } from '../pods/cell-book'
-import type { Board } from '../pods/pod-board'
+import { CellAllocator } from '../pods/cell-book'
+import type { PodIndex } from '../pods/pod-board'
 import type { MachineSummary } from './machine-signs'
 import { type OverviewScene, overviewGrids } from './overview-scene'
 import { OverviewCanvas } from './picture'
@@ -16,8 +16,8 @@ const model = {
 }
 const rest = { width: 900, height: 500, zones: new Map(), services: [], masterLines: 0 }
 const layout = layOutStage({ ...model, ...rest })
-const board = { places: new Map(), pod: () => undefined, count: 0 } as unknown as Board
-const cells = new CellBook().arrange(board, layout, model.masters)
+const board = { places: new Map(), pod: () => undefined, count: 0 } as unknown as PodIndex
+const cells = new CellAllocator().arrange(board, layout, model.masters)
 const grids = overviewGrids(cells, layout, model.masters)
 
 function scene(power: string, runs: boolean): OverviewScene {

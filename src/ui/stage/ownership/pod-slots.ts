@@ -11,19 +11,19 @@ export type PodSlots = ReadonlyMap<string, PodSlot>
 /**
  * The number of empty slots that a group may keep before its last pods move forward to fill them.
  */
-const SPARE = 12
+const MAX_EMPTY_SLOTS = 12
 
 /**
  * Assigns a slot to each unstacked pod of a tree. A pod keeps its previous slot, so that no cell
  * moves when a neighbor is deleted. New pods get the first free slot.
  */
-export function assignSlots(before: PodSlots, { branches }: OwnerTree): PodSlots {
+export function assignSlots(previous: PodSlots, { branches }: OwnerTree): PodSlots {
   const slots = new Map<string, PodSlot>()
   for (const { group } of branches) {
     const taken = new Set<number>()
     for (const key of group.pods) {
-      const old = before.get(key)
-      if (old?.group !== group.id || old.slot >= group.pods.length + SPARE) continue
+      const old = previous.get(key)
+      if (old?.group !== group.id || old.slot >= group.pods.length + MAX_EMPTY_SLOTS) continue
       slots.set(key, old)
       taken.add(old.slot)
     }

@@ -64,26 +64,26 @@ export const Tree = memo(function Tree({ tree, layout, isNear }: TreeProps) {
       {layout.older && <OlderButton tree={tree} rect={layout.older} />}
       {tree.services.map(({ service, pods }) => {
         const rect = layout.services.get(service)
-        return rect && <Selector key={service} service={service} pods={pods} rect={rect} />
+        return rect && <ServiceChip key={service} service={service} pods={pods} rect={rect} />
       })}
     </>
   )
 })
 
-interface SelectorProps {
+interface ServiceChipProps {
   readonly service: string
   readonly pods: number
   readonly rect: Rect
 }
 
 /** The chip of a Service that selects some of a tree's pods. */
-function Selector({ service, pods, rect }: SelectorProps) {
+function ServiceChip({ service, pods, rect }: ServiceChipProps) {
   const { name } = splitKey(service)
   return (
     <StageItem
       subject={{ kind: 'service', key: service }}
       className="service-chip"
-      style={placed(rect)}
+      style={rectStyle(rect)}
       aria-label={`Service ${name} selects ${pods} of these pods`}
       title={`The selector of Service ${service} matches ${pods} of these pods`}
       data-testid="service"
@@ -96,7 +96,7 @@ function Selector({ service, pods, rect }: SelectorProps) {
   )
 }
 
-function placed({ x, y, width, height }: Rect) {
+function rectStyle({ x, y, width, height }: Rect) {
   return { left: x, top: y, width, height }
 }
 
@@ -109,7 +109,7 @@ function OlderButton({ tree, rect }: { readonly tree: OwnerTree; readonly rect: 
   return (
     <StageButton
       className="cell-button quiet"
-      style={placed(rect)}
+      style={rectStyle(rect)}
       id={id}
       data-testid="older-revisions"
       aria-expanded={open}
@@ -130,8 +130,8 @@ interface GroupProps {
 
 function Group({ group, layout, isNear }: GroupProps) {
   const { id } = group
-  const cell = (what: string) => {
-    const rect = layout.cells.get(`${id}|${what}`)
+  const cell = (name: string) => {
+    const rect = layout.cells.get(`${id}|${name}`)
     return rect && (!isNear || isNear(rect)) ? rect : undefined
   }
   const bracket = cell('bracket')
@@ -140,7 +140,7 @@ function Group({ group, layout, isNear }: GroupProps) {
   const none = cell('none')
   return (
     <>
-      {bracket && <div className="bracket" style={placed(bracket)} aria-hidden />}
+      {bracket && <div className="bracket" style={rectStyle(bracket)} aria-hidden />}
       {group.pods.map((key) => {
         const rect = layout.pods.get(key)
         return rect && (!isNear || isNear(rect)) ? (
@@ -153,12 +153,12 @@ function Group({ group, layout, isNear }: GroupProps) {
       })}
       {toggle && <ToggleGroup group={group} rect={toggle} />}
       {hidden && (
-        <p className="cell-note" style={placed(hidden)}>
+        <p className="cell-note" style={rectStyle(hidden)}>
           {group.hidden} hidden by the filter
         </p>
       )}
       {none && (
-        <p className="cell-note" style={placed(none)}>
+        <p className="cell-note" style={rectStyle(none)}>
           no pods
         </p>
       )}
@@ -179,7 +179,7 @@ function Stack({ group, state, count, rect }: StackProps) {
   return (
     <StageButton
       className={`cell-button stack ${toneOf[state]}`}
-      style={placed(rect)}
+      style={rectStyle(rect)}
       id={`${group.id}|${state}`}
       data-testid="stack"
       data-state={state}
@@ -202,7 +202,7 @@ function ToggleGroup({ group, rect }: { readonly group: PodGroup; readonly rect:
   return (
     <StageButton
       className="cell-button quiet"
-      style={placed(rect)}
+      style={rectStyle(rect)}
       id={`${group.id}|toggle`}
       data-testid="toggle-stack"
       aria-expanded={!stacked}

@@ -15,7 +15,7 @@ import type { FineGrid } from '../layout/fine-grid'
 import { Slots } from '../layout/slots'
 import { type CellItem, stackPods } from '../layout/stacks'
 import { LINE_HEIGHT, MASTER_HEAD, type StageLayout } from '../layout/stage-layout'
-import { type Board, type BoardPlace, type BoardPod, WAITING } from './pod-board'
+import { type PlacePods, type PodIndex, type StagePod, WAITING } from './pod-board'
 
 /** A cell on the stage, which shows one pod or a stack of pods. */
 export interface Cell {
@@ -26,7 +26,7 @@ export interface Cell {
   readonly rect: Rect
   readonly scale: number
   readonly size: CellSize
-  readonly pods: readonly BoardPod[]
+  readonly pods: readonly StagePod[]
   /** The grid of pod squares inside a tall cell. Undefined for other cell sizes. */
   readonly squares?: FineGrid
   /**
@@ -48,7 +48,7 @@ export interface Cells {
   readonly places: ReadonlyMap<string, PlaceCells>
   /** True if any machine has stacked pods. */
   readonly stacked: boolean
-  readonly board: Board
+  readonly board: PodIndex
   /** Returns the cell that contains a pod. Undefined if the pod has no cell. */
   of(podKey: string): Cell | undefined
 }
@@ -68,7 +68,7 @@ interface Plan {
  * are stacked, because crowded workers share one cell size.
  */
 interface Stacked {
-  readonly from: BoardPlace
+  readonly from: PlacePods
   readonly capacity: number
   readonly items: readonly CellItem[]
   readonly hasStacks: boolean
@@ -86,7 +86,7 @@ function isCrowded({ plan, stacked }: Planned): boolean {
   return plan.card !== undefined && stacked.hasStacks
 }
 
-interface Kept {
+interface PlaceEntry {
   readonly stacked: Stacked
   readonly grid: CellGrid
   readonly result: PlaceCells
@@ -95,12 +95,12 @@ interface Kept {
 /**
  * Assigns a cell to each pod, and remembers the assignment so that pods don't move between updates.
  */
-export class CellBook {
-  readonly #kept = new Map<string, Kept>()
+export class CellAllocator {
+  readonly #entries = new Map<string, PlaceEntry>()
   #size: RowSize | undefined
   /** The cell size on workers with stacks. Stacking leaves fewer cells, so they can be larger. */
   #crowdedSize: RowSize | undefined
-  #board: Board | undefined
+  #podIndex: PodIndex | undefined
   #layout: StageLayout | undefined
   #cells: Cells | undefined
 
@@ -108,47 +108,48 @@ export class CellBook {
    * Returns the cells of all pods. Returns the previous result if `podIndex` and `layout` are
    * unchanged, and otherwise recomputes only the machines that changed.
    */
-  arrange(board: Board, layout: StageLayout, masters: readonly string[]): Cells {
-    if (this.#cells && board === this.#board && layout === this.#layout) return this.#cells
-    const fresh = layout !== this.#layout
-    const plans = this.#plans(board, layout, masters)
+  arrange(podIndex: PodIndex, layout: StageLayout, masters: readonly string[]): Cells {
+    if (this.#cells && podIndex === this.#podIndex && layout === this.#layout) return this.#cells
+    const isNewLayout = layout !== this.#layout
+    const plans = this.#plans(podIndex, layout, masters)
     const all: Planned[] = []
-    for (const [place, pods] of board.places) {
+    for (const [place, pods] of podIndex.places) {
       const plan = plans(place)
       if (plan)
-        all.push({ place, plan, stacked: this.#stack(pods, gridCapacity(plan.grid), fresh) })
+        all.push({ place, plan, stacked: this.#stack(pods, gridCapacity(plan.grid), isNewLayout) })
     }
     const crowdedPlan = this.#planCrowded(all.filter(isCrowded), layout)
     const places = new Map<string, PlaceCells>()
     for (const one of all) {
       const { card } = one.plan
       const plan = card && isCrowded(one) ? crowdedPlan(card) : one.plan
-      places.set(one.place, this.#place(one.stacked, plan))
+      places.set(one.place, this.#assignCells(one.stacked, plan))
     }
-    for (const place of this.#kept.keys()) if (!places.has(place)) this.#kept.delete(place)
-    this.#board = board
+    for (const place of this.#entries.keys()) if (!places.has(place)) this.#entries.delete(place)
+    this.#podIndex = podIndex
     this.#layout = layout
-    const of = (key: string) => places.get(board.pod(key)?.place ?? '')?.byPod.get(key)
+    const of = (key: string) => places.get(podIndex.pod(key)?.place ?? '')?.byPod.get(key)
     const stacked = all.some((one) => one.stacked.hasStacks && one.place !== WAITING)
-    this.#cells = { places, stacked, board, of }
+    this.#cells = { places, stacked, board: podIndex, of }
     return this.#cells
   }
 
   #plans(
-    board: Board,
+    podIndex: PodIndex,
     layout: StageLayout,
     masters: readonly string[],
   ): (place: string) => Plan | undefined {
     const isMaster = new Set(masters)
-    let most = 0
+    let maxPods = 0
     let card: Rect | undefined
-    for (const [place, { pods }] of board.places) {
+    for (const [place, { pods }] of podIndex.places) {
       const rect = layout.machines.get(place)
       if (!rect || isMaster.has(place)) continue
-      most = Math.max(most, pods.length)
+      maxPods = Math.max(maxPods, pods.length)
       card = rect
     }
-    const size = (card && chooseCellSize(card, most, this.#size, layout.minTextSize)) ?? this.#size
+    const size =
+      (card && chooseCellSize(card, maxPods, this.#size, layout.minTextSize)) ?? this.#size
     this.#size = size
     return (place) => {
       if (place === WAITING) return { grid: waitingGrid(layout), size: 'small' }
@@ -175,21 +176,21 @@ export class CellBook {
     }
   }
 
-  #stack(from: BoardPlace, capacity: number, fresh: boolean): Stacked {
-    const kept = this.#kept.get(from.place)
-    const old = kept?.stacked
-    if (old && old.from === from && old.capacity === capacity && !fresh) return old
+  #stack(from: PlacePods, capacity: number, isNewLayout: boolean): Stacked {
+    const entry = this.#entries.get(from.place)
+    const old = entry?.stacked
+    if (old && old.from === from && old.capacity === capacity && !isNewLayout) return old
     const before = new Set<string>()
-    for (const { id, name } of kept?.result.cells ?? []) if (name !== undefined) before.add(id)
+    for (const { id, name } of entry?.result.cells ?? []) if (name !== undefined) before.add(id)
     const items = capacity === 0 ? [] : stackPods(from.pods, capacity, before)
     const hasStacks = items.some(({ name }) => name !== undefined)
     return { from, capacity, items, hasStacks, slots: old?.slots ?? new Slots() }
   }
 
-  #place(stacked: Stacked, { grid, size }: Plan): PlaceCells {
+  #assignCells(stacked: Stacked, { grid, size }: Plan): PlaceCells {
     const { items, slots, from } = stacked
-    const kept = this.#kept.get(from.place)
-    if (kept && kept.stacked === stacked && sameGrid(kept.grid, grid)) return kept.result
+    const entry = this.#entries.get(from.place)
+    if (entry && entry.stacked === stacked && sameGrid(entry.grid, grid)) return entry.result
     slots.sync(items.map(({ id }) => id))
     slots.compact(gridCapacity(grid))
     const cells = items.map(({ id, pods, name }) => {
@@ -200,18 +201,18 @@ export class CellBook {
     const byPod = new Map<string, Cell>()
     for (const cell of cells) for (const { key } of cell.pods) byPod.set(key, cell)
     const result = { grid, cells, byPod, stacked: stacked.hasStacks }
-    this.#kept.set(from.place, { stacked, grid, result })
+    this.#entries.set(from.place, { stacked, grid, result })
     return result
   }
 }
 
-function masterPlan(card: Rect, magnified: number): Plan {
-  const lines = Math.floor((card.height / magnified - MASTER_HEAD) / LINE_HEIGHT)
-  return { grid: masterGrid(card, Math.max(0, lines), magnified), size: 'small' }
+function masterPlan(card: Rect, magnification: number): Plan {
+  const lines = Math.floor((card.height / magnification - MASTER_HEAD) / LINE_HEIGHT)
+  return { grid: masterGrid(card, Math.max(0, lines), magnification), size: 'small' }
 }
 
-function workerPlan(card: Rect, size: RowSize, text?: number): Plan {
-  return { grid: workerGrid(card, size, text), size, card }
+function workerPlan(card: Rect, size: RowSize, textSize?: number): Plan {
+  return { grid: workerGrid(card, size, textSize), size, card }
 }
 
 export function sameGrid(a: CellGrid, b: CellGrid): boolean {

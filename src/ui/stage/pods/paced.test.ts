@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { PlaceCells } from './cell-book'
-import { advance, follow, type VisiblePlace } from './paced'
+import { advance, retarget, type VisiblePlace } from './paced'
 
 const grid = (x: number) => ({ x, y: 0, columns: 1, rows: 1, width: 9, height: 9 })
 const place = (name: string, x = 0): VisiblePlace => {
@@ -27,9 +27,9 @@ describe('advance', () => {
 describe('retarget', () => {
   it('also paces updates to machines that were added after the first render', () => {
     const wanted = [place('a')]
-    const { present } = follow({ wanted: [], present: [] }, wanted)
+    const { present } = retarget({ wanted: [], present: [] }, wanted)
     expect(present).toBe(wanted)
-    const news = [place('a')]
-    expect(follow({ wanted, present }, news).present[0]).toBe(wanted[0])
+    const update = [place('a')]
+    expect(retarget({ wanted, present }, update).present[0]).toBe(wanted[0])
   })
 })

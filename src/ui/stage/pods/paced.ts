@@ -13,8 +13,8 @@ export interface VisiblePlace {
  * The number of frames over which an update is spread, so that it completes before the next one.
  * Updates arrive less often while the user pans or zooms.
  */
-const REST_FRAMES = 5
-const HANDS_FRAMES = 6
+const IDLE_FRAMES = 5
+const INTERACTING_FRAMES = 6
 
 /**
  * An update in progress: `wanted` is the target state, and `present` is the state currently
@@ -32,13 +32,13 @@ export interface StagedUpdate {
 export function usePaced(wanted: readonly VisiblePlace[]): readonly VisiblePlace[] {
   const [pace, setPace] = useState<StagedUpdate>({ wanted, present: wanted })
   const { present } = pace
-  if (pace.wanted !== wanted) setPace(follow(pace, wanted))
+  if (pace.wanted !== wanted) setPace(retarget(pace, wanted))
   useEffect(() => {
     if (present === wanted) return
     const changed = wanted.filter((place, i) => place !== present[i]).length
-    const most = Math.ceil(changed / (isInteracting() ? HANDS_FRAMES : REST_FRAMES))
+    const maxUpdates = Math.ceil(changed / (isInteracting() ? INTERACTING_FRAMES : IDLE_FRAMES))
     const frame = requestAnimationFrame(() =>
-      setPace((now) => ({ ...now, present: advance(now.present, now.wanted, most) })),
+      setPace((now) => ({ ...now, present: advance(now.present, now.wanted, maxUpdates) })),
     )
     return () => cancelAnimationFrame(frame)
   }, [present, wanted])
@@ -46,7 +46,7 @@ export function usePaced(wanted: readonly VisiblePlace[]): readonly VisiblePlace
 }
 
 /** Sets a new target state, and applies only the changes that must not be delayed. */
-export function follow({ present }: StagedUpdate, wanted: readonly VisiblePlace[]): StagedUpdate {
+export function retarget({ present }: StagedUpdate, wanted: readonly VisiblePlace[]): StagedUpdate {
   return { wanted, present: advance(present, wanted, 0) }
 }
 
@@ -55,20 +55,20 @@ export function follow({ present }: StagedUpdate, wanted: readonly VisiblePlace[
  * machines. The other changed machines keep their old pods.
  */
 export function advance(
-  shown: readonly VisiblePlace[],
+  rendered: readonly VisiblePlace[],
   wanted: readonly VisiblePlace[],
-  most: number,
+  maxUpdates: number,
 ): readonly VisiblePlace[] {
-  if (shown === wanted) return wanted
-  const before = new Map(shown.map((place) => [place.place, place]))
-  let left = most
+  if (rendered === wanted) return wanted
+  const before = new Map(rendered.map((place) => [place.place, place]))
+  let remaining = maxUpdates
   let complete = true
   const next = wanted.map((place) => {
     const old = before.get(place.place)
     if (!old || old.cells === place.cells || old.detail !== place.detail) return place
     if (!sameGrid(old.cells.grid, place.cells.grid)) return place
-    if (left > 0) {
-      left -= 1
+    if (remaining > 0) {
+      remaining -= 1
       return place
     }
     complete = false

@@ -7,11 +7,14 @@ import type { PodView } from '../../kinds/pod/state'
  * `reported` is undefined if the API has no such pod, and `actual` is undefined if the machine has
  * none.
  */
-export function physicalView(told: PodView | undefined, real: PhysicalPod | undefined): PodView {
-  if (!real) return absent(told!)
-  const { running, containers } = real
+export function physicalView(
+  reported: PodView | undefined,
+  actual: PhysicalPod | undefined,
+): PodView {
+  if (!actual) return notOnMachineView(reported!)
+  const { running, containers } = actual
   const count = `${running} of ${containers} container${containers === 1 ? '' : 's'}`
-  if (!told) {
+  if (!reported) {
     return {
       state: running > 0 ? 'running' : 'unknown',
       word: 'Not in the API',
@@ -20,28 +23,32 @@ export function physicalView(told: PodView | undefined, real: PhysicalPod | unde
     }
   }
   const runs = running === containers && containers > 0
-  const ready = told.state === 'ready' || told.state === 'running'
-  if (runs === ready) return told
+  const ready = reported.state === 'ready' || reported.state === 'running'
+  if (runs === ready) return reported
   const word = runs ? 'Still running' : 'Not running'
   return {
-    ...told,
+    ...reported,
     state: runs ? 'running' : 'creating',
     word,
-    sentence: `On its machine ${count} run. The API reports ${told.word}.`,
+    sentence: `On its machine ${count} run. The API reports ${reported.word}.`,
     countdown: undefined,
     progress: containers > 0 ? running / containers : 0,
   }
 }
 
-function absent(told: PodView): PodView {
-  if (told.state === 'unscheduled' || told.state === 'succeeded' || told.state === 'failed') {
-    return told
+function notOnMachineView(reported: PodView): PodView {
+  if (
+    reported.state === 'unscheduled' ||
+    reported.state === 'succeeded' ||
+    reported.state === 'failed'
+  ) {
+    return reported
   }
   return {
-    ...told,
+    ...reported,
     state: 'unknown',
     word: 'Not on the machine',
-    sentence: `The API reports ${told.word}, but the machine has no such pod.`,
+    sentence: `The API reports ${reported.word}, but the machine has no such pod.`,
     countdown: undefined,
   }
 }

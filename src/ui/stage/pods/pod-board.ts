@@ -25,7 +25,7 @@ export const WAITING = 'waiting'
 export const MOVING_PODS_MAX = 150
 
 /** A pod with the derived state that the stage needs to draw it. */
-export interface BoardPod {
+export interface StagePod {
   readonly key: string
   readonly pod: Pod
   readonly view: PodView
@@ -38,7 +38,7 @@ export interface BoardPod {
   readonly owner: string
   readonly ownerName: string
   /** True if the pod matches the user's filter. Other pods are dimmed. */
-  readonly lit: boolean
+  readonly matchesFilter: boolean
   /** The pod's revision. Undefined unless its workload has pods of several revisions. */
   readonly revision?: RevisionMark
   /**
@@ -52,28 +52,28 @@ export interface BoardPod {
  * The pods on one machine or in the waiting area, sorted by slot. The object is replaced whenever
  * one of them changes.
  */
-export interface BoardPlace {
+export interface PlacePods {
   readonly place: string
-  readonly pods: readonly BoardPod[]
+  readonly pods: readonly StagePod[]
   /** The slot of each pod, in the same order as `pods`. */
   readonly slots: readonly number[]
 }
 
 /** All pods on the stage, indexed by place (a machine or the waiting area) and by key. */
-export interface Board {
-  readonly places: ReadonlyMap<string, BoardPlace>
+export interface PodIndex {
+  readonly places: ReadonlyMap<string, PlacePods>
   /** The total number of pods on the stage, including stacked pods. */
   readonly count: number
-  pod(key: string): BoardPod | undefined
+  pod(key: string): StagePod | undefined
 }
 
 /** A subscribable source of the pod index. `get` processes only the changes since its last call. */
-export interface PodBoard extends Source {
-  get(): Board
+export interface PodIndexSource extends Source {
+  get(): PodIndex
 }
 
-interface Seated {
-  readonly pods: Map<string, BoardPod>
+interface PlaceState {
+  readonly pods: Map<string, StagePod>
   readonly slots: Slots
 }
 
@@ -81,18 +81,18 @@ interface Seated {
  * Creates the incrementally updated index of all pods on the stage. An update costs in proportion
  * to the changed pods and their machines, not to the total number of pods.
  */
-export function podBoard(session: Session, showSystem: boolean): PodBoard {
-  const board = new Pods(session, showSystem)
+export function podIndexSource(session: Session, showSystem: boolean): PodIndexSource {
+  const indexer = new PodIndexer(session, showSystem)
   const { cluster, lab } = session
   const views = viewsOf(session)
   return {
-    get: () => board.get(),
+    get: () => indexer.get(),
     get version() {
-      board.get()
-      return board.version
+      indexer.get()
+      return indexer.version
     },
     subscribe(listener) {
-      const ends = [
+      const unsubscribers = [
         cluster.pods.subscribe(listener),
         views.nodeReady.subscribe(listener),
         revisionMarks(session).subscribe(listener),
@@ -101,21 +101,21 @@ export function podBoard(session: Session, showSystem: boolean): PodBoard {
         useXray.subscribe(listener),
       ]
       return () => {
-        for (const end of ends) end()
+        for (const unsubscribe of unsubscribers) unsubscribe()
       }
     },
   }
 }
 
-class Pods {
+class PodIndexer {
   version = 0
   readonly #session: Session
   readonly #showSystem: boolean
-  readonly #seated = new Map<string, Seated>()
-  readonly #byKey = new Map<string, BoardPod>()
+  readonly #byPlace = new Map<string, PlaceState>()
+  readonly #byKey = new Map<string, StagePod>()
   readonly #dirty = new Set<string>()
-  #board: Board
-  #podsSeen = -1
+  #index: PodIndex
+  #podsVersion = -1
   #ready: { readonly [node: string]: string } = {}
   #filter = useFilter.getState()
   #matches = podMatcher(this.#filter)
@@ -125,43 +125,43 @@ class Pods {
   constructor(session: Session, showSystem: boolean) {
     this.#session = session
     this.#showSystem = showSystem
-    this.#board = this.#boardOf(new Map())
+    this.#index = this.#indexOf(new Map())
   }
 
-  get(): Board {
-    this.#takeRevisions()
-    this.#takePods()
-    this.#takeNodes()
-    this.#takeFilter()
-    this.#takePhysical()
+  get(): PodIndex {
+    this.#syncRevisions()
+    this.#syncPods()
+    this.#syncNodes()
+    this.#syncFilter()
+    this.#syncPhysical()
     if (this.#dirty.size > 0) this.#publish()
-    return this.#board
+    return this.#index
   }
 
-  #boardOf(places: ReadonlyMap<string, BoardPlace>): Board {
+  #indexOf(places: ReadonlyMap<string, PlacePods>): PodIndex {
     return { places, count: this.#byKey.size, pod: (key) => this.#byKey.get(key) }
   }
 
-  #takePods(): void {
+  #syncPods(): void {
     const { pods } = this.#session.cluster
-    if (pods.version === this.#podsSeen) return
-    const changed = this.#podsSeen < 0 ? undefined : pods.changedSince(this.#podsSeen)
-    this.#podsSeen = pods.version
+    if (pods.version === this.#podsVersion) return
+    const changed = this.#podsVersion < 0 ? undefined : pods.changedSince(this.#podsVersion)
+    this.#podsVersion = pods.version
     if (changed) for (const key of changed) this.#put(key, pods.get(key))
-    else this.#takeAll()
+    else this.#resyncPods()
   }
 
-  #takeRevisions(): void {
+  #syncRevisions(): void {
     const marks = revisionMarks(this.#session).get()
     if (marks === this.#revisions) return
     this.#revisions = marks
     for (const entry of [...this.#byKey.values()]) {
       const revision = marks.get(templateOf(entry.pod))
-      if (revision !== entry.revision) this.#seat({ ...entry, revision })
+      if (revision !== entry.revision) this.#insert({ ...entry, revision })
     }
   }
 
-  #takeAll(): void {
+  #resyncPods(): void {
     const { pods } = this.#session.cluster
     for (const [key, { truth }] of this.#byKey) {
       if (!pods.get(key) && truth !== 'machine-only') this.#put(key, undefined)
@@ -169,13 +169,13 @@ class Pods {
     for (const pod of pods.all()) this.#put(keyOf(pod), pod)
   }
 
-  #takeNodes(): void {
+  #syncNodes(): void {
     const ready = viewsOf(this.#session).nodeReady.get()
     if (ready === this.#ready) return
     const before = this.#ready
     this.#ready = ready
     const first = Object.keys(before).length === 0
-    for (const [place, { pods }] of this.#seated) {
+    for (const [place, { pods }] of this.#byPlace) {
       if (place === WAITING || (!first && ready[place] === before[place])) continue
       for (const { key, pod, truth } of pods.values()) {
         if (truth !== 'machine-only') this.#put(key, pod)
@@ -183,14 +183,14 @@ class Pods {
     }
   }
 
-  #takeFilter(): void {
+  #syncFilter(): void {
     const filter = useFilter.getState()
     if (filter === this.#filter) return
     this.#filter = filter
     this.#matches = podMatcher(filter)
     for (const entry of this.#byKey.values()) {
-      const lit = this.#matches(entry.pod, entry.view)
-      if (lit !== entry.lit) this.#seat({ ...entry, lit })
+      const matchesFilter = this.#matches(entry.pod, entry.view)
+      if (matchesFilter !== entry.matchesFilter) this.#insert({ ...entry, matchesFilter })
     }
   }
 
@@ -198,14 +198,14 @@ class Pods {
    * Merges in the machines' actual pods while the X-ray is on. Does nothing unless some machine's
    * pod list has changed.
    */
-  #takePhysical(): void {
+  #syncPhysical(): void {
     const machines = useXray.getState().on ? this.#session.lab.get()?.machines : undefined
     const before = this.#physical
     if (!machines) {
       if (!before) return
       this.#physical = undefined
       this.#dropMachineOnly()
-      this.#takeAll()
+      this.#resyncPods()
       return
     }
     const next = new Map(machines.flatMap(({ id, pods }) => (pods ? [[id, pods]] : [])))
@@ -214,26 +214,26 @@ class Pods {
     if (same) return
     this.#physical = next
     this.#dropMachineOnly()
-    this.#takeAll()
+    this.#resyncPods()
     this.#addMachineOnly(next)
   }
 
   #dropMachineOnly(): void {
     for (const entry of [...this.#byKey.values()]) {
-      if (entry.truth === 'machine-only') this.#unseat(entry)
+      if (entry.truth === 'machine-only') this.#remove(entry)
     }
   }
 
   #addMachineOnly(physical: ReadonlyMap<string, readonly PhysicalPod[]>): void {
     for (const [machine, pods] of physical) {
-      for (const real of pods) {
-        const known = this.#session.cluster.pods.get(`${real.namespace}/${real.name}`)
-        if (known?.metadata.uid === real.uid && known.spec?.nodeName === machine) continue
-        if (isStatic(real, machine) || !this.#isNamespaceShown(real.namespace)) continue
-        const pod = machineOnlyPod(real, machine)
-        const view = physicalView(undefined, real)
-        const key = `${real.namespace}/${real.name}@${machine}`
-        this.#seat(this.#entry({ key, pod, view, place: machine, truth: 'machine-only' }))
+      for (const actual of pods) {
+        const apiPod = this.#session.cluster.pods.get(`${actual.namespace}/${actual.name}`)
+        if (apiPod?.metadata.uid === actual.uid && apiPod.spec?.nodeName === machine) continue
+        if (isStatic(actual, machine) || !this.#isNamespaceShown(actual.namespace)) continue
+        const pod = machineOnlyPod(actual, machine)
+        const view = physicalView(undefined, actual)
+        const key = `${actual.namespace}/${actual.name}@${machine}`
+        this.#insert(this.#entry({ key, pod, view, place: machine, truth: 'machine-only' }))
       }
     }
   }
@@ -242,25 +242,25 @@ class Pods {
     const place = pod && this.#placeOf(pod)
     if (!pod || place === undefined) {
       const entry = this.#byKey.get(key)
-      if (entry) this.#unseat(entry)
+      if (entry) this.#remove(entry)
       return
     }
     const nodes = this.#ready
     const node = pod.spec?.nodeName ?? ''
     const nodeReady = Object.keys(nodes).length > 0 ? nodes[node] : 'True'
     const view = podView(pod, { nodeReady })
-    const reals = this.#physical?.get(place)
-    if (!reals) {
-      this.#seat(this.#entry({ key, pod, view, place }))
+    const actualPods = this.#physical?.get(place)
+    if (!actualPods) {
+      this.#insert(this.#entry({ key, pod, view, place }))
       return
     }
-    const real = reals.find(({ uid }) => uid === pod.metadata.uid)
-    const found = physicalView(view, real)
-    const truth = !real ? 'api-only' : found === view ? undefined : 'differs'
-    this.#seat(this.#entry({ key, pod, view: found, place, truth }))
+    const actual = actualPods.find(({ uid }) => uid === pod.metadata.uid)
+    const actualView = physicalView(view, actual)
+    const truth = !actual ? 'api-only' : actualView === view ? undefined : 'differs'
+    this.#insert(this.#entry({ key, pod, view: actualView, place, truth }))
   }
 
-  #entry(parts: Pick<BoardPod, 'key' | 'pod' | 'view' | 'place' | 'truth'>): BoardPod {
+  #entry(parts: Pick<StagePod, 'key' | 'pod' | 'view' | 'place' | 'truth'>): StagePod {
     const { pod, view } = parts
     const owner = controllerOf(pod)
     const name = owner ? shortName(pod).head : pod.metadata.name
@@ -269,7 +269,7 @@ class Pods {
       owner: owner ? `${pod.metadata.namespace}/${name}` : parts.key,
       ownerName: name,
       revision: this.#revisions.get(templateOf(pod)),
-      lit: this.#matches(pod, view),
+      matchesFilter: this.#matches(pod, view),
     }
   }
 
@@ -284,44 +284,44 @@ class Pods {
     return this.#showSystem || !isSystemNamespace(namespace)
   }
 
-  #seat(entry: BoardPod): void {
+  #insert(entry: StagePod): void {
     const before = this.#byKey.get(entry.key)
-    if (before && before.place !== entry.place) this.#unseat(before)
-    let seated = this.#seated.get(entry.place)
-    if (!seated) {
-      seated = { pods: new Map(), slots: new Slots() }
-      this.#seated.set(entry.place, seated)
+    if (before && before.place !== entry.place) this.#remove(before)
+    let placeState = this.#byPlace.get(entry.place)
+    if (!placeState) {
+      placeState = { pods: new Map(), slots: new Slots() }
+      this.#byPlace.set(entry.place, placeState)
     }
-    seated.slots.take(entry.key)
-    seated.pods.set(entry.key, entry)
+    placeState.slots.take(entry.key)
+    placeState.pods.set(entry.key, entry)
     this.#byKey.set(entry.key, entry)
     this.#dirty.add(entry.place)
   }
 
-  #unseat({ key, place }: BoardPod): void {
-    const seated = this.#seated.get(place)
-    seated?.pods.delete(key)
-    seated?.slots.release(key)
+  #remove({ key, place }: StagePod): void {
+    const placeState = this.#byPlace.get(place)
+    placeState?.pods.delete(key)
+    placeState?.slots.release(key)
     this.#byKey.delete(key)
     this.#dirty.add(place)
   }
 
   #publish(): void {
-    const places = new Map(this.#board.places)
+    const places = new Map(this.#index.places)
     for (const place of this.#dirty) {
-      const seated = this.#seated.get(place)
-      if (!seated || seated.pods.size === 0) {
+      const placeState = this.#byPlace.get(place)
+      if (!placeState || placeState.pods.size === 0) {
         places.delete(place)
-        this.#seated.delete(place)
+        this.#byPlace.delete(place)
         continue
       }
-      const slotOf = (entry: BoardPod) => seated.slots.get(entry.key)!
-      const pods = [...seated.pods.values()].sort((a, b) => slotOf(a) - slotOf(b))
+      const slotOf = (entry: StagePod) => placeState.slots.get(entry.key)!
+      const pods = [...placeState.pods.values()].sort((a, b) => slotOf(a) - slotOf(b))
       places.set(place, { place, pods, slots: pods.map(slotOf) })
     }
     this.#dirty.clear()
     this.version += 1
-    this.#board = this.#boardOf(places)
+    this.#index = this.#indexOf(places)
   }
 }
 

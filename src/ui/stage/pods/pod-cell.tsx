@@ -7,13 +7,13 @@ import { toneOf } from '../../marks/pod-icon'
 import { cellLook, nameRoom, PodName, WORD } from '../../marks/pod-name'
 import { RevisionTag } from '../../marks/revision-tag'
 import type { Subject } from '../../session/ui-state'
-import { usePlaces } from '../stage-context'
+import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
 import type { Cell } from './cell-book'
 import { Detail } from './detail'
-import type { BoardPod } from './pod-board'
+import type { StagePod } from './pod-board'
 import { PodDetail, podDetailLines } from './pod-detail'
-import { PodSign } from './pod-sign'
+import { PodStatusIcon } from './pod-sign'
 
 interface Props {
   readonly cell: Cell
@@ -40,7 +40,7 @@ export function podSubject(key: string): Subject {
   return { kind: 'pod', key: end < 0 ? key : key.slice(0, end) }
 }
 
-export function podTitle({ pod: { metadata }, view }: BoardPod): string {
+export function podTitle({ pod: { metadata }, view }: StagePod): string {
   return `${metadata.namespace}/${metadata.name}\n${view.word}: ${view.sentence}`
 }
 
@@ -50,7 +50,7 @@ export function podTitle({ pod: { metadata }, view }: BoardPod): string {
  */
 export const PodCell = memo(function PodCell({ cell, detail, area, timer }: Props) {
   const entry = cell.pods[0]!
-  const { pod, view, lit, truth } = entry
+  const { pod, view, matchesFilter, truth } = entry
   const node = pod.spec?.nodeName ?? ''
   const { size } = cell
   return (
@@ -68,13 +68,13 @@ export const PodCell = memo(function PodCell({ cell, detail, area, timer }: Prop
       data-size={size}
       data-revision={entry.revision?.text}
       data-detail={detail > 1 || undefined}
-      data-dim={!lit || undefined}
+      data-dim={!matchesFilter || undefined}
       data-truth={truth}
       className={`pod-cell ${toneOf[view.state]}`}
       style={cellStyle(cell, area)}
     >
       {detail > 1 ? (
-        <Detail most={detail} room={cell.rect} lines={podDetailLines(entry)}>
+        <Detail maxFactor={detail} available={cell.rect} lines={podDetailLines(entry)}>
           <PodDetail entry={entry} />
         </Detail>
       ) : (
@@ -85,18 +85,18 @@ export const PodCell = memo(function PodCell({ cell, detail, area, timer }: Prop
 }, sameProps)
 
 interface LabelProps {
-  readonly entry: BoardPod
+  readonly entry: StagePod
   readonly timer?: LabTimer
   readonly cell: Cell
 }
 
 export function cellStyle({ rect, scale }: Cell, area?: string): CSSProperties {
   if (area) return { gridArea: area }
-  const grown = scale === 1 ? '' : ` scale(${scale})`
+  const scaling = scale === 1 ? '' : ` scale(${scale})`
   return {
     width: rect.width / scale,
     height: rect.height / scale,
-    transform: `translate(${rect.x}px, ${rect.y}px)${grown}`,
+    transform: `translate(${rect.x}px, ${rect.y}px)${scaling}`,
   }
 }
 
@@ -104,21 +104,21 @@ export function cellStyle({ rect, scale }: Cell, area?: string): CSSProperties {
 function PodLabel({ entry, timer, cell }: LabelProps) {
   const { pod, view, revision } = entry
   const { size } = cell
-  const look = cellLook(size, usePlaces().layout.minTextSize)
+  const metrics = cellLook(size, useStageContext().layout.minTextSize)
   const ring = timer !== undefined || view.countdown !== undefined
   const width = cell.rect.width / cell.scale
   const beside = { ring, restarts: view.restarts, revision: revision !== undefined }
-  const room = nameRoom(look, width, beside)
-  const name = <PodName {...shortName(pod)} room={room} look={look} />
+  const availableWidth = nameRoom(metrics, width, beside)
+  const name = <PodName {...shortName(pod)} room={availableWidth} look={metrics} />
   return (
     <>
-      <PodSign entry={entry} timer={timer} size={look.sign} />
+      <PodStatusIcon entry={entry} timer={timer} size={metrics.sign} />
       {revision && <RevisionTag {...revision} />}
       {size === 'large' || size === 'tall' ? (
         <span className="pod-words">
           {name}
           <span className="pod-word">
-            {wordsOf(entry, nameRoom(look, width, { ...beside, restarts: 0 }))}
+            {statusLine(entry, nameRoom(metrics, width, { ...beside, restarts: 0 }))}
           </span>
         </span>
       ) : (
@@ -137,9 +137,9 @@ function PodLabel({ entry, timer, cell }: LabelProps) {
  * Returns a pod's status line: its state, followed by its images if they fit, so that a rollout is
  * visible.
  */
-function wordsOf({ pod, view }: BoardPod, room: number): string {
-  const words = `${view.word} · ${shortImages(pod)}`
-  return widthOf(words, WORD.weight) * WORD.size <= room ? words : view.word
+function statusLine({ pod, view }: StagePod, availableWidth: number): string {
+  const full = `${view.word} · ${shortImages(pod)}`
+  return widthOf(full, WORD.weight) * WORD.size <= availableWidth ? full : view.word
 }
 
 function sameProps(a: Props, b: Props): boolean {

@@ -6,13 +6,13 @@ import { CountdownText } from '../../marks/countdown'
 import { PodIcon } from '../../marks/pod-icon'
 import { RevisionTag } from '../../marks/revision-tag'
 import { Sign, type SignName } from '../../marks/sign'
-import type { BoardPod } from './pod-board'
+import type { StagePod } from './pod-board'
 
 /**
  * The content of a pod cell at the detail zoom level: the pod's status, and each container's state,
  * restarts and probes.
  */
-export function PodDetail({ entry }: { readonly entry: BoardPod }) {
+export function PodDetail({ entry }: { readonly entry: StagePod }) {
   const { pod, view } = entry
   const ip = podIp(pod)
   return (
@@ -37,7 +37,7 @@ export function PodDetail({ entry }: { readonly entry: BoardPod }) {
 }
 
 /** Returns the content of `PodDetail` as plain text lines, for measuring the space it needs. */
-export function podDetailLines(entry: BoardPod): readonly string[] {
+export function podDetailLines(entry: StagePod): readonly string[] {
   const { pod, view } = entry
   return [
     `${entry.revision?.text ?? ''} ${podName(pod)} ${view.word}`,
@@ -50,7 +50,7 @@ export function podDetailLines(entry: BoardPod): readonly string[] {
   ]
 }
 
-const SIGNS: { readonly [state in ContainerView['state']]: SignName } = {
+const STATE_ICONS: { readonly [state in ContainerView['state']]: SignName } = {
   waiting: 'CircleDashed',
   'backing-off': 'RotateCw',
   running: 'CircleDot',
@@ -67,7 +67,7 @@ function ContainerLine({ view }: { readonly view: ContainerView }) {
   const { container, state, word, probes } = view
   return (
     <span className="detail-line" title={container.image}>
-      <Sign icon={SIGNS[state]} size={11} />
+      <Sign icon={STATE_ICONS[state]} size={11} />
       <span className="detail-word">{container.name}</span>
       <span className="shrink-0">{word}</span>
       <span className="shrink-0 tabular-nums">{restartsText(view)}</span>

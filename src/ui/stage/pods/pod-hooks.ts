@@ -19,9 +19,9 @@ export function usePodView(key: string): { readonly pod: Pod; readonly view: Pod
   const ready = useMemo(
     () =>
       derive([views.nodeReady], () => {
-        const known = views.nodeReady.get()
-        const loaded = Object.keys(known).length > 0
-        return node && !loaded ? 'True' : known[node ?? '']
+        const readyByNode = views.nodeReady.get()
+        const loaded = Object.keys(readyByNode).length > 0
+        return node && !loaded ? 'True' : readyByNode[node ?? '']
       }),
     [views, node],
   )

@@ -10,15 +10,15 @@ import type { Cell, Cells } from './cell-book'
 import { usePaced, type VisiblePlace } from './paced'
 import { MOVING_PODS_MAX, WAITING } from './pod-board'
 import { PodCell } from './pod-cell'
-import { useHasSheet } from './sign-sheet'
+import { useHasSpriteSheet } from './sign-sheet'
 import { StillPods } from './still-pods'
 
 const FADE_MS = 220
 
 /** Renders the pod cells of all mounted machines and of the waiting area. */
-export function PodLayer({ shown }: { readonly shown: MountedParts }) {
+export function PodLayer({ mounted }: { readonly mounted: MountedParts }) {
   const cells = useCells()
-  const visible = useMemo(() => placesIn(cells, shown), [cells, shown])
+  const visible = useMemo(() => placesIn(cells, mounted), [cells, mounted])
   const timers = useTimers()
   return (
     <div className="pod-layer">
@@ -34,15 +34,15 @@ export function PodLayer({ shown }: { readonly shown: MountedParts }) {
 /** Renders a large number of pods without animation, updating a few machines per frame. */
 function ManyPods({ visible, timers }: Omit<MovingProps, 'cells'>) {
   const places = usePaced(visible)
-  const hasSheet = useHasSheet()
+  const hasSpriteSheet = useHasSpriteSheet()
   return (
-    <AsPicture value={hasSheet}>
+    <AsPicture value={hasSpriteSheet}>
       {places.map(({ place, cells, detail }) =>
         cells.grid.scale === 1 ? (
           <StillPods key={place} cells={cells} detail={detail} timers={timers} />
         ) : (
           cells.cells.map((cell) => (
-            <Moving key={cell.id} cell={cell} detail={detail} timers={timers} />
+            <PositionedCell key={cell.id} cell={cell} detail={detail} timers={timers} />
           ))
         ),
       )}
@@ -50,10 +50,10 @@ function ManyPods({ visible, timers }: Omit<MovingProps, 'cells'>) {
   )
 }
 
-function placesIn({ places }: Cells, shown: MountedParts): VisiblePlace[] {
+function placesIn({ places }: Cells, mounted: MountedParts): VisiblePlace[] {
   const visible: VisiblePlace[] = []
   for (const [place, cells] of places) {
-    const detail = shown.get(podsPartId(place)) ?? (place === WAITING ? 1 : 0)
+    const detail = mounted.get(podsPartId(place)) ?? (place === WAITING ? 1 : 0)
     if (detail > 0) visible.push({ place, cells, detail })
   }
   return visible
@@ -87,7 +87,7 @@ function MovingPods({ cells, visible, timers }: MovingProps) {
         />
       ))}
       {all.map(({ cell, detail }) => (
-        <Moving key={cell.id} cell={cell} detail={detail} timers={timers} />
+        <PositionedCell key={cell.id} cell={cell} detail={detail} timers={timers} />
       ))}
     </>
   )
@@ -98,7 +98,7 @@ interface VisibleCell {
   readonly detail: number
 }
 
-function Moving({ cell, detail, timers }: VisibleCell & Pick<MovingProps, 'timers'>) {
+function PositionedCell({ cell, detail, timers }: VisibleCell & Pick<MovingProps, 'timers'>) {
   if (cell.name !== undefined) return <StackCell cell={cell} detail={detail} />
   return <PodCell cell={cell} detail={detail} timer={timers.get(`pod:${cell.id}`)} />
 }
@@ -124,12 +124,12 @@ function useGhosts(cells: Cells, visible: readonly VisibleCell[]): readonly Ghos
   const before = useRef(visible)
   const next = useRef(0)
   useEffect(() => {
-    const gone = before.current.filter(
+    const deleted = before.current.filter(
       ({ cell: { name, pods } }) => name === undefined && !cells.board.pod(pods[0]!.key),
     )
     before.current = visible
-    if (gone.length === 0) return
-    const added = gone.map(({ cell: { rect } }) => {
+    if (deleted.length === 0) return
+    const added = deleted.map(({ cell: { rect } }) => {
       next.current += 1
       return { id: next.current, rect }
     })

@@ -32,7 +32,7 @@ export function templateOf(pod: Pod): string {
 }
 
 /** Derives the revision badges of a session's pods. Empty unless a rollout is in progress. */
-export const revisionMarks = perSession(followTemplates)
+export const revisionMarks = perSession(trackTemplates)
 
 interface Template {
   count: number
@@ -44,12 +44,12 @@ interface Template {
  * Counts pods per template and derives their revision badges. Each update processes only the pods
  * that changed.
  */
-function followTemplates({ cluster }: Session): Derived<RevisionMarks> {
+function trackTemplates({ cluster }: Session): Derived<RevisionMarks> {
   const { pods, replicaSets, statefulSets } = cluster
   const byPod = new Map<string, string>()
   const templates = new Map<string, Template>()
-  let seen = -1
-  const forget = (key: string) => {
+  let lastVersion = -1
+  const untrack = (key: string) => {
     const id = byPod.get(key)
     const template = id === undefined ? undefined : templates.get(id)
     if (id === undefined || !template) return
@@ -57,10 +57,10 @@ function followTemplates({ cluster }: Session): Derived<RevisionMarks> {
     template.count -= 1
     if (template.count === 0) templates.delete(id)
   }
-  const learn = (key: string, pod: Pod) => {
+  const track = (key: string, pod: Pod) => {
     const id = templateOf(pod)
     if (id === '' || byPod.get(key) === id) return
-    forget(key)
+    untrack(key)
     const template = templates.get(id) ?? { count: 0, newest: '' }
     template.count += 1
     const created = pod.metadata.creationTimestamp ?? ''
@@ -69,13 +69,13 @@ function followTemplates({ cluster }: Session): Derived<RevisionMarks> {
     byPod.set(key, id)
   }
   return derive([pods, replicaSets, statefulSets], (before) => {
-    const changed = seen < 0 ? undefined : pods.changedSince(seen)
-    seen = pods.version
-    if (!changed) for (const key of [...byPod.keys()]) if (!pods.get(key)) forget(key)
+    const changed = lastVersion < 0 ? undefined : pods.changedSince(lastVersion)
+    lastVersion = pods.version
+    if (!changed) for (const key of [...byPod.keys()]) if (!pods.get(key)) untrack(key)
     for (const key of changed ?? pods.all().map(keyOf)) {
       const pod = pods.get(key)
-      if (pod) learn(key, pod)
-      else forget(key)
+      if (pod) track(key, pod)
+      else untrack(key)
     }
     const marks: RevisionMarks = new Map([
       ...marksOfReplicaSets(replicaSets.all(), templates),
@@ -95,13 +95,13 @@ function sameMarks(a: RevisionMarks, b: RevisionMarks): boolean {
   )
 }
 
-type Marked = readonly (readonly [template: string, mark: RevisionMark])[]
+type MarkEntries = readonly (readonly [template: string, mark: RevisionMark])[]
 
 /** Builds the revision badges of Deployments, where each ReplicaSet is one revision. */
 function marksOfReplicaSets(
   sets: readonly KubeObject[],
   templates: ReadonlyMap<string, Template>,
-): Marked {
+): MarkEntries {
   const byDeployment = new Map<string, { readonly id: string; readonly revision: number }[]>()
   for (const set of sets) {
     const id = `${set.metadata.uid} `
@@ -131,7 +131,7 @@ function marksOfHashes(
     status?: { updateRevision?: string }
   }[],
   templates: ReadonlyMap<string, Template>,
-): Marked {
+): MarkEntries {
   const byOwner = new Map<string, string[]>()
   for (const id of templates.keys()) {
     const [owner = '', hash] = id.split(' ')

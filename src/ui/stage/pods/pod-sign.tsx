@@ -6,10 +6,10 @@ import { PodIcon, ProgressRing } from '../../marks/pod-icon'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
-import type { BoardPod } from './pod-board'
+import type { StagePod } from './pod-board'
 
 interface Props {
-  readonly entry: BoardPod
+  readonly entry: StagePod
   /** A deadline of the pod that is available only from the lab, not from the API. */
   readonly timer?: LabTimer
   readonly size: number
@@ -19,7 +19,7 @@ interface Props {
  * The icon of a pod's state. It becomes a ring that fills during an image pull, or empties as a
  * deadline approaches.
  */
-export function PodSign({ entry, timer, size }: Props) {
+export function PodStatusIcon({ entry, timer, size }: Props) {
   const { view } = entry
   if (view.countdown) return <CountdownRing view={view} countdown={view.countdown} />
   if (timer && view.state !== 'ready' && view.state !== 'creating') {
@@ -35,13 +35,13 @@ export function PodSign({ entry, timer, size }: Props) {
 
 const STEPS = 40
 /** The minimum fill of the pull ring, shown before the first byte arrives. */
-const BEGUN = 0.06
+const MIN_PROGRESS = 0.06
 
 /**
  * Shows the progress of a pod's image pull as a ring. After the pull, shows the regular icon, which
  * tracks how many containers are running.
  */
-function PullRing({ entry, size }: { readonly entry: BoardPod; readonly size: number }) {
+function PullRing({ entry, size }: { readonly entry: StagePod; readonly size: number }) {
   const { lab } = useSession()
   const { pod, view, place } = entry
   const source = useMemo(
@@ -52,20 +52,20 @@ function PullRing({ entry, size }: { readonly entry: BoardPod; readonly size: nu
         const images = (pod.spec?.containers ?? []).map(({ image }) => image ?? '')
         const pull = pulls.find(({ image }) => images.some((one) => sameImage(one, image)))
         if (!state || !pull) return undefined
-        return Math.round(partOf(pull, state.time) * STEPS) / STEPS
+        return Math.round(pullProgress(pull, state.time) * STEPS) / STEPS
       }),
     [lab, pod, place],
   )
   const pulled = useValue(source)
   if (pulled === undefined) return <PodIcon view={view} size={size} />
-  return <ProgressRing part={Math.max(BEGUN, pulled)} size={size} />
+  return <ProgressRing part={Math.max(MIN_PROGRESS, pulled)} size={size} />
 }
 
 /**
  * Returns the progress of an image pull, from 0 to 1. A pull from an unresponsive registry has no
  * end time and stays at 0.
  */
-function partOf({ startedAt, endsAt }: PullState, time: number): number {
+function pullProgress({ startedAt, endsAt }: PullState, time: number): number {
   if (endsAt === undefined) return 0
   return Math.min(1, Math.max(0, (time - startedAt) / Math.max(1, endsAt - startedAt)))
 }

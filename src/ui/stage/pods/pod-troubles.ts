@@ -18,13 +18,13 @@ export interface PodTroubles {
   readonly owners: { readonly [owner: string]: Trouble }
 }
 
-interface Found {
+interface TroubledPod {
   readonly trouble: Trouble
   readonly owner: string
 }
 
 const known = new WeakMap<ObjectTable<Pod>, Derived<PodTroubles>>()
-const WORST: readonly Trouble[] = ['failing', 'failed', 'waiting']
+const TROUBLES_BY_SEVERITY: readonly Trouble[] = ['failing', 'failed', 'waiting']
 
 /** The pods in trouble; of ten thousand only those that changed are looked at again. */
 export function podTroubles(pods: ObjectTable<Pod>): Derived<PodTroubles> {
@@ -34,11 +34,11 @@ export function podTroubles(pods: ObjectTable<Pod>): Derived<PodTroubles> {
 }
 
 function followPods(pods: ObjectTable<Pod>): Derived<PodTroubles> {
-  const found = new Map<string, Found>()
-  let seen = -1
+  const found = new Map<string, TroubledPod>()
+  let lastVersion = -1
   return derive([pods], () => {
-    const changed = seen < 0 ? undefined : pods.changedSince(seen)
-    seen = pods.version
+    const changed = lastVersion < 0 ? undefined : pods.changedSince(lastVersion)
+    lastVersion = pods.version
     if (!changed) found.clear()
     for (const key of changed ?? pods.all().map(keyOf)) {
       const pod = pods.get(key)
@@ -46,17 +46,20 @@ function followPods(pods: ObjectTable<Pod>): Derived<PodTroubles> {
       if (trouble) found.set(key, { trouble, owner: ownerOf(pod) })
       else found.delete(key)
     }
-    return sumUp([...found.values()])
+    return summarize([...found.values()])
   })
 }
 
-function sumUp(found: readonly Found[]): PodTroubles {
+function summarize(found: readonly TroubledPod[]): PodTroubles {
   const counts = { failing: 0, failed: 0, waiting: 0 }
   const owners: { [owner: string]: Trouble } = {}
   for (const { trouble, owner } of found) {
     counts[trouble] += 1
     const before = owners[owner] ?? trouble
-    owners[owner] = WORST.indexOf(trouble) < WORST.indexOf(before) ? trouble : before
+    owners[owner] =
+      TROUBLES_BY_SEVERITY.indexOf(trouble) < TROUBLES_BY_SEVERITY.indexOf(before)
+        ? trouble
+        : before
   }
   return { counts, owners }
 }

@@ -6,12 +6,12 @@ import { SIGNS, STROKE } from '../../marks/sign'
 import { useCells } from '../stage-context'
 
 /** The generated sprite sheets, as data URLs keyed by theme. */
-const useSheets = pageStore<{ readonly [theme: string]: string }>(() => ({}))
+const useSpriteSheets = pageStore<{ readonly [theme: string]: string }>(() => ({}))
 
 /** Returns whether the sprite sheet for the current theme is ready. */
-export function useHasSheet(): boolean {
+export function useHasSpriteSheet(): boolean {
   const theme = useTheme()
-  return useSheets((sheets) => sheets[theme] !== undefined)
+  return useSpriteSheets((sheets) => sheets[theme] !== undefined)
 }
 
 /**
@@ -23,22 +23,24 @@ const PODS_MIN = 75
  * Generates a sprite sheet with every pod icon in every color. The browser processes each inline
  * SVG in every frame, but a background image only when it changes.
  */
-export function SignSheet() {
+export function IconSpriteSheet() {
   const theme = useTheme()
-  const sheet = useSheets((sheets) => sheets[theme])
+  const sheet = useSpriteSheets((sheets) => sheets[theme])
   const isNeeded = useCells().board.count >= PODS_MIN
   if (sheet) return <style>{`.sign-picture{background-image:url(${sheet})}`}</style>
-  return isNeeded ? <Drawings key={theme} theme={theme} /> : null
+  return isNeeded ? <SpriteSheetGenerator key={theme} theme={theme} /> : null
 }
 
 /** Renders the icons as hidden SVGs and copies them into the sprite sheet. */
-function Drawings({ theme }: { readonly theme: string }) {
+function SpriteSheetGenerator({ theme }: { readonly theme: string }) {
   const frame = useRef<HTMLDivElement>(null)
   const palette = usePalette()
   useEffect(() => {
     if (!frame.current) return
     const paths = [...frame.current.querySelectorAll('svg')].map(pathOf)
-    void sheetOf(paths, palette).then((sheet) => useSheets.setState({ [theme]: sheet }))
+    void renderSpriteSheet(paths, palette).then((sheet) =>
+      useSpriteSheets.setState({ [theme]: sheet }),
+    )
   }, [palette, theme])
   return (
     <div ref={frame} hidden>
@@ -50,12 +52,12 @@ function Drawings({ theme }: { readonly theme: string }) {
 }
 
 /** The side length of a Lucide icon's `viewBox`. */
-const UNITS = 24
+const VIEW_BOX_SIZE = 24
 /**
  * The side length of an icon in the sprite sheet, in pixels. It is large enough for the detail zoom
  * level and for high-DPI screens.
  */
-const SIDE = 64
+const SPRITE_SIZE = 64
 /** The rows of the sprite sheet. The order must match sign.css. */
 const TONES = ['green', 'blue', 'amber', 'red', 'grey'] as const satisfies (keyof Palette)[]
 
@@ -78,8 +80,8 @@ function pathOf(svg: SVGSVGElement): Path2D {
  * Rasterizes the icons and returns a data URL. The sheet is a bitmap, because an SVG image would be
  * laid out and painted again at each use.
  */
-async function sheetOf(paths: readonly Path2D[], palette: Palette): Promise<string> {
-  const canvas = new OffscreenCanvas(paths.length * SIDE, TONES.length * SIDE)
+async function renderSpriteSheet(paths: readonly Path2D[], palette: Palette): Promise<string> {
+  const canvas = new OffscreenCanvas(paths.length * SPRITE_SIZE, TONES.length * SPRITE_SIZE)
   const ctx = canvas.getContext('2d')!
   ctx.lineWidth = STROKE
   ctx.lineCap = 'round'
@@ -87,18 +89,25 @@ async function sheetOf(paths: readonly Path2D[], palette: Palette): Promise<stri
   TONES.forEach((tone, row) => {
     ctx.strokeStyle = palette[tone]
     paths.forEach((path, column) => {
-      ctx.setTransform(SIDE / UNITS, 0, 0, SIDE / UNITS, column * SIDE, row * SIDE)
+      ctx.setTransform(
+        SPRITE_SIZE / VIEW_BOX_SIZE,
+        0,
+        0,
+        SPRITE_SIZE / VIEW_BOX_SIZE,
+        column * SPRITE_SIZE,
+        row * SPRITE_SIZE,
+      )
       ctx.stroke(path)
     })
   })
-  const sheet = await addressOf(await canvas.convertToBlob())
-  const picture = new Image()
-  picture.src = sheet
-  await picture.decode()
+  const sheet = await toDataUrl(await canvas.convertToBlob())
+  const image = new Image()
+  image.src = sheet
+  await image.decode()
   return sheet
 }
 
-function addressOf(blob: Blob): Promise<string> {
+function toDataUrl(blob: Blob): Promise<string> {
   return new Promise((resolve, reject) => {
     const reader = new FileReader()
     reader.onload = () => resolve(String(reader.result))

@@ -5,16 +5,16 @@ import { cellLook, nameRoom, PodName } from '../../marks/pod-name'
 import { RevisionTag } from '../../marks/revision-tag'
 import type { Cell } from '../pods/cell-book'
 import { cellStyle } from '../pods/pod-cell'
-import { usePlaces } from '../stage-context'
+import { useStageContext } from '../stage-context'
 import { StageButton } from '../stage-item'
 import { StackDetail } from './stack-detail'
-import { revisionOf } from './stack-revision'
+import { stackRevision } from './stack-revision'
 import { useStackProps } from './stack-state'
-import { breakdown, type Count, wordsOf } from './stack-words'
+import { countPodsByState, formatStateCounts, type StateCount } from './stack-words'
 import { TallStack } from './tall-stack'
 
 /** The width reserved for the bar of state proportions, in pixels. */
-const SHARES = 20
+const SHARES_WIDTH = 20
 
 interface Props {
   readonly cell: Cell
@@ -29,16 +29,16 @@ interface Props {
  */
 export const StackCell = memo(function StackCell({ cell, detail, area }: Props) {
   const { pods, name = '' } = cell
-  const counts = breakdown(cell)
+  const counts = countPodsByState(cell)
   const worst = counts[0]!.state
-  const revision = revisionOf(cell)?.text
-  const whose = [name || 'several owners', revision].filter((part) => part).join(' ')
-  const title = `${[name || 'Other pods', revision].filter((part) => part).join(' ')}: ${wordsOf(counts)}`
+  const revision = stackRevision(cell)?.text
+  const ownerText = [name || 'several owners', revision].filter((part) => part).join(' ')
+  const title = `${[name || 'Other pods', revision].filter((part) => part).join(' ')}: ${formatStateCounts(counts)}`
   const props = useStackProps(cell)
   return (
     <StageButton
       {...props}
-      aria-label={`${pods.length} pods of ${whose}: ${wordsOf(counts)}`}
+      aria-label={`${pods.length} pods of ${ownerText}: ${formatStateCounts(counts)}`}
       title={`${title}\nClick to show all`}
       data-testid="stack"
       data-name={name}
@@ -47,12 +47,12 @@ export const StackCell = memo(function StackCell({ cell, detail, area }: Props) 
       data-size={cell.size}
       data-revision={revision}
       data-detail={detail > 1 || undefined}
-      data-dim={!pods.some(({ lit }) => lit) || undefined}
+      data-dim={!pods.some(({ matchesFilter }) => matchesFilter) || undefined}
       className={`pod-cell pod-stack ${toneOf[worst]}`}
       style={cellStyle(cell, area)}
     >
       {detail > 1 ? (
-        <StackDetail cell={cell} counts={counts} most={detail} />
+        <StackDetail cell={cell} counts={counts} maxFactor={detail} />
       ) : cell.size === 'tall' ? (
         <TallStack cell={cell} counts={counts} />
       ) : (
@@ -64,7 +64,7 @@ export const StackCell = memo(function StackCell({ cell, detail, area }: Props) 
 
 interface LabelProps {
   readonly cell: Cell
-  readonly counts: readonly Count[]
+  readonly counts: readonly StateCount[]
 }
 
 /**
@@ -73,27 +73,27 @@ interface LabelProps {
  */
 function StackLabel({ cell, counts }: LabelProps) {
   const { pods, name, rect, size } = cell
-  const revision = revisionOf(cell)
+  const revision = stackRevision(cell)
   const worst = pods.find(({ view }) => view.state === counts[0]!.state)!
-  const look = cellLook(size, usePlaces().layout.minTextSize)
+  const metrics = cellLook(size, useStageContext().layout.minTextSize)
   const beside = { ring: false, restarts: 0, revision: revision !== undefined }
   const mixed = counts.length > 1
   const label = (
     <PodName
       head={name || 'other'}
       tail={`\u00a0×${pods.length}`}
-      room={nameRoom(look, rect.width, beside) - (mixed ? SHARES : 0)}
-      look={look}
+      room={nameRoom(metrics, rect.width, beside) - (mixed ? SHARES_WIDTH : 0)}
+      look={metrics}
     />
   )
   return (
     <>
-      <PodIcon view={worst.view} size={look.sign} />
+      <PodIcon view={worst.view} size={metrics.sign} />
       {revision && <RevisionTag {...revision} />}
       {size === 'large' ? (
         <span className="pod-words">
           {label}
-          <span className="pod-word">{wordsOf(counts)}</span>
+          <span className="pod-word">{formatStateCounts(counts)}</span>
         </span>
       ) : (
         label
@@ -104,7 +104,13 @@ function StackLabel({ cell, counts }: LabelProps) {
 }
 
 /** A bar that shows the proportion of a stack's pods in each state. */
-function Shares({ counts, total }: { readonly counts: readonly Count[]; readonly total: number }) {
+function Shares({
+  counts,
+  total,
+}: {
+  readonly counts: readonly StateCount[]
+  readonly total: number
+}) {
   return (
     <span className="stack-shares" aria-hidden>
       {counts.map(({ state, count }) => (

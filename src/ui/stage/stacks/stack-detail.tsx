@@ -4,40 +4,43 @@ import { RevisionTag } from '../../marks/revision-tag'
 import { Sign } from '../../marks/sign'
 import type { Cell } from '../pods/cell-book'
 import { Detail } from '../pods/detail'
-import { hasRoom, neededScale, textSize } from '../pods/detail-size'
-import type { BoardPod } from '../pods/pod-board'
-import { revisionOf } from './stack-revision'
-import { type Count, STATE_WORDS } from './stack-words'
+import { linesFit, measureLines, neededScale } from '../pods/detail-size'
+import type { StagePod } from '../pods/pod-board'
+import { stackRevision } from './stack-revision'
+import { STACK_STATE_LABELS, type StateCount } from './stack-words'
 import { TallStack } from './tall-stack'
 
 interface Props {
   readonly cell: Cell
-  readonly counts: readonly Count[]
+  readonly counts: readonly StateCount[]
   /** The largest factor by which the content may shrink at the current zoom. */
-  readonly most: number
+  readonly maxFactor: number
 }
 
 /**
  * The content of a stack at the detail zoom level. Lists every pod by name if the names fit.
  * Otherwise shows a tall cell's squares, or the count per state.
  */
-export function StackDetail({ cell, counts, most }: Props) {
+export function StackDetail({ cell, counts, maxFactor }: Props) {
   const { pods, rect, name = '' } = cell
-  const revision = revisionOf(cell)
+  const revision = stackRevision(cell)
   const head = `${revision ? `${revision.text} ` : ''}${name === '' ? 'Other' : name} ×${pods.length}`
   const names = pods.map((entry) => nameIn(name, entry))
   const { columns, rows } = tableOf(names, rect)
-  const each = hasRoom(most, rect, [head, ...rows])
-  if (!each && cell.squares) return <TallStack cell={cell} counts={counts} />
-  const lines = [head, ...(each ? rows : counts.map(({ state }) => `00 ${STATE_WORDS[state]}`))]
+  const namesFit = linesFit(maxFactor, rect, [head, ...rows])
+  if (!namesFit && cell.squares) return <TallStack cell={cell} counts={counts} />
+  const lines = [
+    head,
+    ...(namesFit ? rows : counts.map(({ state }) => `00 ${STACK_STATE_LABELS[state]}`)),
+  ]
   return (
-    <Detail most={most} room={rect} lines={lines}>
+    <Detail maxFactor={maxFactor} available={rect} lines={lines}>
       <span className="detail-title">
         <Sign icon="Layers2" size={14} />
         {revision && <RevisionTag {...revision} />}
         <b>{name === '' ? 'Other' : name}</b> ×{pods.length}
       </span>
-      {each ? (
+      {namesFit ? (
         <span
           className="stack-names"
           style={{ gridTemplateColumns: `repeat(${columns}, max-content)` }}
@@ -53,7 +56,7 @@ export function StackDetail({ cell, counts, most }: Props) {
         counts.map(({ state, count }) => (
           <span key={state} className="detail-line">
             <PodIcon view={pods.find(({ view }) => view.state === state)!.view} size={11} />
-            {count} {STATE_WORDS[state]}
+            {count} {STACK_STATE_LABELS[state]}
           </span>
         ))
       )}
@@ -65,7 +68,7 @@ export function StackDetail({ cell, counts, most }: Props) {
  * Returns a pod's name within a stack. Pods of one owner differ only in their suffix, so only the
  * suffix is used.
  */
-function nameIn(stack: string, { pod }: BoardPod): string {
+function nameIn(stack: string, { pod }: StagePod): string {
   const { tail } = shortName(pod)
   return stack === '' || tail === '' ? podName(pod) : tail.slice(1)
 }
@@ -77,17 +80,17 @@ interface Table {
 }
 
 /** Chooses the number of columns in which the pod names can be drawn largest. */
-function tableOf(names: readonly string[], room: Cell['rect']): Table {
-  const widths = names.map((name) => textSize([name]).width)
+function tableOf(names: readonly string[], available: Cell['rect']): Table {
+  const widths = names.map((name) => measureLines([name]).width)
   const widest = names[widths.indexOf(Math.max(...widths))]
   let best: Table = { columns: 0, rows: [] }
-  let least = Number.POSITIVE_INFINITY
+  let bestFactor = Number.POSITIVE_INFINITY
   for (let columns = 1; columns <= names.length; columns += 1) {
     const row = Array(columns).fill(widest).join('  00  ')
     const rows = Math.ceil(names.length / columns)
-    const needed = neededScale(room, textSize([row], 1 + rows))
-    if (needed >= least) break
-    least = needed
+    const needed = neededScale(available, measureLines([row], 1 + rows))
+    if (needed >= bestFactor) break
+    bestFactor = needed
     best = { columns, rows: Array(rows).fill(row) }
   }
   return best

@@ -5,11 +5,11 @@ import { useUi } from '../../session/ui-state'
 import { type FineGrid, roundUpToStep, squareAt } from '../layout/fine-grid'
 import { Slots } from '../layout/slots'
 import { CellBatches } from '../overview/paint-cells'
-import type { BoardPod } from '../pods/pod-board'
+import type { StagePod } from '../pods/pod-board'
 import { podSubject, podTitle } from '../pods/pod-cell'
 
 interface Props {
-  readonly pods: readonly BoardPod[]
+  readonly pods: readonly StagePod[]
   readonly squares: FineGrid
   /** The size of the canvas, in stage pixels. */
   readonly width: number
@@ -27,7 +27,7 @@ const RATIO = 2
  * come and go. Squares respond to the mouse; keyboard users reach the pods through the stack's
  * list.
  */
-export function StackField({ pods, squares, width, height }: Props) {
+export function StackCanvas({ pods, squares, width, height }: Props) {
   const canvas = useRef<HTMLCanvasElement>(null)
   const slots = useRef(new Slots())
   const palette = usePalette()
@@ -53,7 +53,7 @@ export function StackField({ pods, squares, width, height }: Props) {
       ctx.strokeRect(x + 1, y + 1, side - 2, side - 2)
     }
   }, [pods, squares, width, height, palette, selected])
-  const under = ({ nativeEvent: { offsetX, offsetY } }: MouseEvent) =>
+  const podAtPointer = ({ nativeEvent: { offsetX, offsetY } }: MouseEvent) =>
     pods.find((pod) => contains(squareOf(pod, squares, slots.current), offsetX, offsetY))
   return (
     <canvas
@@ -63,18 +63,18 @@ export function StackField({ pods, squares, width, height }: Props) {
       style={{ width, height }}
       aria-hidden
       onMouseMove={(event) => {
-        const pod = under(event)
+        const pod = podAtPointer(event)
         if (pod) event.currentTarget.title = podTitle(pod)
         else event.currentTarget.removeAttribute('title')
       }}
       onClick={(event) => {
-        const pod = under(event)
+        const pod = podAtPointer(event)
         if (!pod) return
         event.stopPropagation()
         useUi.getState().select(podSubject(pod.key))
       }}
       onContextMenu={(event) => {
-        const pod = under(event)
+        const pod = podAtPointer(event)
         if (!pod) return
         event.preventDefault()
         event.stopPropagation()
@@ -86,6 +86,6 @@ export function StackField({ pods, squares, width, height }: Props) {
   )
 }
 
-function squareOf({ key }: BoardPod, squares: FineGrid, slots: Slots): Rect {
+function squareOf({ key }: StagePod, squares: FineGrid, slots: Slots): Rect {
   return squareAt(squares, slots.get(key) ?? 0)
 }

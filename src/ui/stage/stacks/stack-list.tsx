@@ -8,14 +8,14 @@ import { useUi } from '../../session/ui-state'
 import type { Cell } from '../pods/cell-book'
 import { podSubject, podTitle } from '../pods/pod-cell'
 import { useCells } from '../stage-context'
-import { revisionOf } from './stack-revision'
+import { stackRevision } from './stack-revision'
 import { useStacks } from './stack-state'
-import { breakdown, wordsOf } from './stack-words'
+import { countPodsByState, formatStateCounts } from './stack-words'
 
 const WIDTH = 320
 const MARGIN = 8
 /** The width available for a pod's name in one of the list's two columns. */
-const NAME_ROOM = (WIDTH - 2 - 16 - 6) / 2 - CELL_LOOKS.slim.beside
+const NAME_WIDTH = (WIDTH - 2 - 16 - 6) / 2 - CELL_LOOKS.slim.beside
 
 /** The popover that lists the pods of the open stack, next to its cell. */
 export function StackList() {
@@ -50,14 +50,14 @@ function List({ cell }: { readonly cell: Cell }) {
   }
   useEffect(() => {
     frame.current?.querySelector('button')?.focus()
-    const away = ({ target }: PointerEvent) => {
+    const onPointerDown = ({ target }: PointerEvent) => {
       const layer = target instanceof Element && target.closest('[role="menu"], [role="dialog"]')
       if (!layer) show(undefined)
     }
-    document.addEventListener('pointerdown', away)
-    return () => document.removeEventListener('pointerdown', away)
+    document.addEventListener('pointerdown', onPointerDown)
+    return () => document.removeEventListener('pointerdown', onPointerDown)
   }, [show])
-  const revision = revisionOf(cell)
+  const revision = stackRevision(cell)
   const stage = document.querySelector('.stage')?.getBoundingClientRect()
   if (!stage || !open) return null
   const left = Math.min(open.box.left - stage.left, stage.width - WIDTH - MARGIN)
@@ -91,7 +91,9 @@ function List({ cell }: { readonly cell: Cell }) {
         <b className="truncate">{cell.name || 'Other pods'}</b>
         {revision && <RevisionTag {...revision} />}
         <span className="tabular-nums text-muted">×{cell.pods.length}</span>
-        <span className="ml-auto truncate text-xs text-muted">{wordsOf(breakdown(cell))}</span>
+        <span className="ml-auto truncate text-xs text-muted">
+          {formatStateCounts(countPodsByState(cell))}
+        </span>
         <button type="button" className="btn h-6 px-1" aria-label="Close" onClick={close}>
           <X size={13} aria-hidden />
         </button>
@@ -113,7 +115,7 @@ function List({ cell }: { readonly cell: Cell }) {
               }}
             >
               <PodIcon view={entry.view} />
-              <PodName {...shortName(entry.pod)} room={NAME_ROOM} look={CELL_LOOKS.slim} />
+              <PodName {...shortName(entry.pod)} room={NAME_WIDTH} look={CELL_LOOKS.slim} />
             </button>
           </li>
         ))}

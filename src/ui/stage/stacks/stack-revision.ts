@@ -5,6 +5,6 @@ import type { RevisionMark } from '../pods/pod-revisions'
  * Returns the revision shared by a stack's pods. Undefined for the overflow stack, or if the
  * workload has only one revision.
  */
-export function revisionOf({ pods, name }: Cell): RevisionMark | undefined {
+export function stackRevision({ pods, name }: Cell): RevisionMark | undefined {
   return name === '' ? undefined : pods[0]?.revision
 }

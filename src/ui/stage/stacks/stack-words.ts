@@ -6,21 +6,21 @@ import type { Cell } from '../pods/cell-book'
  * The labels of pod states in a stack. A running pod is labeled "not ready", to distinguish it from
  * the ready ones.
  */
-export const STATE_WORDS: typeof stateWords = { ...stateWords, running: 'not ready' }
+export const STACK_STATE_LABELS: typeof stateWords = { ...stateWords, running: 'not ready' }
 
-export interface Count {
+export interface StateCount {
   readonly state: PodState
   readonly count: number
 }
 
 /** Counts a stack's pods by state, with the most severe state first. */
-export function breakdown({ pods }: Pick<Cell, 'pods'>): readonly Count[] {
+export function countPodsByState({ pods }: Pick<Cell, 'pods'>): readonly StateCount[] {
   return BY_SEVERITY.map((state) => ({
     state,
     count: pods.filter(({ view }) => view.state === state).length,
   })).filter(({ count }) => count > 0)
 }
 
-export function wordsOf(counts: readonly Count[]): string {
-  return counts.map(({ state, count }) => `${count} ${STATE_WORDS[state]}`).join(', ')
+export function formatStateCounts(counts: readonly StateCount[]): string {
+  return counts.map(({ state, count }) => `${count} ${STACK_STATE_LABELS[state]}`).join(', ')
 }

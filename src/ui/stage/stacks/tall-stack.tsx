@@ -4,14 +4,14 @@ import { cellLook, PodName, WORD } from '../../marks/pod-name'
 import { REVISION_PART, RevisionTag } from '../../marks/revision-tag'
 import { TALL_HEAD, TALL_SIDE } from '../layout/cell-grid'
 import type { Cell } from '../pods/cell-book'
-import { usePlaces } from '../stage-context'
-import { StackField } from './stack-field'
-import { revisionOf } from './stack-revision'
-import { type Count, wordsOf } from './stack-words'
+import { useStageContext } from '../stage-context'
+import { StackCanvas } from './stack-field'
+import { stackRevision } from './stack-revision'
+import { formatStateCounts, type StateCount } from './stack-words'
 
 interface Props {
   readonly cell: Cell
-  readonly counts: readonly Count[]
+  readonly counts: readonly StateCount[]
 }
 
 /**
@@ -20,30 +20,30 @@ interface Props {
  */
 export function TallStack({ cell, counts }: Props) {
   const { pods, name, rect, squares } = cell
-  const revision = revisionOf(cell)
+  const revision = stackRevision(cell)
   const worst = pods.find(({ view }) => view.state === counts[0]!.state)!
-  const look = cellLook('tall', usePlaces().layout.minTextSize)
+  const metrics = cellLook('tall', useStageContext().layout.minTextSize)
   const tail = `\u00a0×${pods.length}`
   const width = rect.width - 2 * TALL_SIDE
-  const beside = look.beside + (revision ? REVISION_PART * look.size : 0)
-  const words = wordsOf(counts)
-  const forWords = widthOf(words, WORD.weight) * WORD.size + beside
-  const hasWords = forWords + widthOf(name + tail, look.weight) * look.size < width
+  const decorationWidth = metrics.beside + (revision ? REVISION_PART * metrics.size : 0)
+  const countsText = formatStateCounts(counts)
+  const countsWidth = widthOf(countsText, WORD.weight) * WORD.size + decorationWidth
+  const countsFit = countsWidth + widthOf(name + tail, metrics.weight) * metrics.size < width
   return (
     <span className="tall-stack" style={{ padding: `0 ${TALL_SIDE - 1}px` }}>
       <span className="stack-head" style={{ height: TALL_HEAD - 1 }}>
-        <PodIcon view={worst.view} size={look.sign} />
+        <PodIcon view={worst.view} size={metrics.sign} />
         {revision && <RevisionTag {...revision} />}
         <PodName
           head={name || 'other'}
           tail={tail}
-          room={width - (hasWords ? forWords : beside)}
-          look={look}
+          room={width - (countsFit ? countsWidth : decorationWidth)}
+          look={metrics}
         />
-        {hasWords && <span className="pod-word">{words}</span>}
+        {countsFit && <span className="pod-word">{countsText}</span>}
       </span>
       {squares && (
-        <StackField
+        <StackCanvas
           pods={pods}
           squares={squares}
           width={width}

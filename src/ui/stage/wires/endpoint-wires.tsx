@@ -12,7 +12,7 @@ import type { StageLayout } from '../layout/stage-layout'
 import { bundleWire, endpointWire, roundedPath } from '../layout/wires'
 import type { Cell, Cells } from '../pods/cell-book'
 import { MOVING_PODS_MAX } from '../pods/pod-board'
-import { useCells, usePlaces } from '../stage-context'
+import { useCells, useStageContext } from '../stage-context'
 import { WireHit } from '../surface/wire'
 
 /**
@@ -21,7 +21,7 @@ import { WireHit } from '../surface/wire'
  * changes in almost every frame but affects few wires.
  */
 export function EndpointWires({ shown }: { readonly shown: MountedParts }) {
-  const { layout } = usePlaces()
+  const { layout } = useStageContext()
   const cells = useCells()
   const views = viewsOf(useSession())
   const endpoints = useValue(views.endpoints)
@@ -74,7 +74,7 @@ interface ServiceProps {
 }
 
 function ServiceWires({ service, endpoints, lane, cells, shown }: ServiceProps) {
-  const { layout } = usePlaces()
+  const { layout } = useStageContext()
   const selection = useUi((state) => state.selection)
   const inView = endpoints.filter(({ node }) => shown.has(podsPartId(node ?? '')))
   const together = useTogether(inView.length)
@@ -147,7 +147,7 @@ function Bundles({ service, lane, cells, pill, inView, dim }: BundlesProps) {
 
 /** Returns whether a pod matches the user's filter. */
 function isLit({ board }: Cells, pod: string): boolean {
-  return board.pod(pod)?.lit !== false
+  return board.pod(pod)?.matchesFilter !== false
 }
 
 /** The maximum number of individual wires per Service, even if the Service is selected. */
@@ -194,7 +194,7 @@ interface BundleProps {
 
 const BundleWire = memo(function BundleWire(props: BundleProps) {
   const { service, lane, pill, dim, node, ready, count, from } = props
-  const { layout } = usePlaces()
+  const { layout } = useStageContext()
   const card = layout.machines.get(node)
   if (!card) return null
   const points = from
@@ -226,7 +226,7 @@ interface WireProps {
 
 const EndpointWire = memo(function EndpointWire(props: WireProps) {
   const { service, lane, pill, pod, ready, from, focus } = props
-  const { layout } = usePlaces()
+  const { layout } = useStageContext()
   const path = roundedPath(endpointWire(layout, from, pill, lane))
   const subject = { kind: 'wire', key: `endpoint:${service}>${pod}` } as const
   const lit = useUi((state) => sameSubject(state.selection, subject))

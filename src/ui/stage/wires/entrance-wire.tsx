@@ -5,7 +5,7 @@ import { latencyText } from '../../marks/latency-text'
 import { useMachine } from '../../marks/machine-hooks'
 import { sameSubject, useUi } from '../../session/ui-state'
 import { entranceWire, etcdWire, roundedPath } from '../layout/wires'
-import { usePlaces } from '../stage-context'
+import { useStageContext } from '../stage-context'
 import { WireHit } from '../surface/wire'
 
 interface WireProps {
@@ -18,7 +18,7 @@ interface WireProps {
  * and on to any dedicated etcd machines.
  */
 export function EntranceWires() {
-  const { model, layout } = usePlaces()
+  const { model, layout } = useStageContext()
   return (
     <svg className="wires" width={layout.width} height={layout.height} aria-hidden>
       {model.balancers.map((balancer) => (
@@ -43,7 +43,7 @@ export function EntranceWires() {
 
 /** The wire from a load balancer to the card that represents a hosted control plane. */
 function CurtainWire({ source }: { readonly source: string }) {
-  const { machines, curtain } = usePlaces().layout
+  const { machines, curtain } = useStageContext().layout
   const from = machines.get(source)
   if (!from || !curtain) return null
   const x = from.x + from.width / 2
@@ -51,7 +51,7 @@ function CurtainWire({ source }: { readonly source: string }) {
 }
 
 const EntranceWire = memo(function EntranceWire({ source, target }: WireProps) {
-  const { layout } = usePlaces()
+  const { layout } = useStageContext()
   const to = useMachine(target)
   const from = layout.machines.get(source)
   const end = layout.machines.get(target)
@@ -78,7 +78,7 @@ const EntranceWire = memo(function EntranceWire({ source, target }: WireProps) {
 
 /** The wire from a master's API server to a dedicated etcd machine. */
 const EtcdWire = memo(function EtcdWire({ source, target }: WireProps) {
-  const { layout } = usePlaces()
+  const { layout } = useStageContext()
   const [from, to] = [useMachine(source), useMachine(target)]
   const [start, end] = [layout.machines.get(source), layout.machines.get(target)]
   if (!from || !to || !start || !end) return null

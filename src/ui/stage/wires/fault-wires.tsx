@@ -9,7 +9,7 @@ import { useSession } from '../../session/session'
 import { gapPath } from '../layout/gap-path'
 import { roundedPath } from '../layout/wires'
 import { pointAt } from '../messages/message-path'
-import { usePlaces } from '../stage-context'
+import { useStageContext } from '../stage-context'
 import { WireHit } from '../surface/wire'
 import { Torn } from './entrance-wire'
 
@@ -35,7 +35,7 @@ const FAULTS_MAX = 40
  */
 export function FaultWires() {
   const { lab } = useSession()
-  const { layout } = usePlaces()
+  const { layout } = useStageContext()
   const source = useMemo(() => derive([lab], () => faultsOf(lab.get()?.machines ?? [])), [lab])
   const faults = useValue(source)
   if (faults.length === 0) return null
