@@ -24,9 +24,9 @@ import { StageProvider, useStageContext } from './stage-context'
 import { type StageViews, stageViews } from './stage-model'
 import { stageRectOf, stageRects } from './stage-rects'
 import type { PaintedStage } from './surface/painted-stage'
-import type { Room } from './surface/places'
+import type { FrameSize } from './surface/places'
 import { Surface, SurfaceFrame } from './surface/surface'
-import { useLevel } from './surface/zoom-level'
+import { useZoomLevel } from './surface/zoom-level'
 import { EndpointWires } from './wires/endpoint-wires'
 import { EntranceWires } from './wires/entrance-wire'
 import { FaultWires } from './wires/fault-wires'
@@ -47,13 +47,13 @@ export default function MachinesStage() {
   const typeScale = useTypeScale()
   const legend = useSlowMode((state) => state.on) ? LEGEND_HEIGHT * typeScale : 0
   return (
-    <SurfaceFrame label="Stage: machines" foot={legend}>
+    <SurfaceFrame label="Stage: machines" footerHeight={legend}>
       {(frameSize) => <Machines frameSize={frameSize} />}
     </SurfaceFrame>
   )
 }
 
-function useStageContextValue({ width, height, type }: Room) {
+function useStageContextValue({ width, height, type }: FrameSize) {
   const session = useSession()
   const showSystem = useView(({ showSystem }) => showSystem)
   const views = useMemo(() => stageViews(session, showSystem), [session, showSystem])
@@ -112,7 +112,7 @@ function useIsIdle({ board, waiting }: StageViews): boolean {
 const CARDS = <CardLayer />
 const MINIMAP = <OverviewMinimap />
 
-function Machines({ frameSize }: { readonly frameSize: Room }) {
+function Machines({ frameSize }: { readonly frameSize: FrameSize }) {
   const stage = useStageContextValue(frameSize)
   const { model, layout } = stage
   const painted = useRef<PaintedStage>(null)
@@ -133,8 +133,8 @@ function Machines({ frameSize }: { readonly frameSize: Room }) {
     <StageProvider value={stage}>
       <Surface
         arrangement="machines"
-        room={frameSize}
-        places={geometry}
+        frameSize={frameSize}
+        geometry={geometry}
         home={`machine:${model.balancers[0] ?? model.masters[0]}`}
         painted={painted}
         style={minTextStyle(layout)}
@@ -164,7 +164,7 @@ function Machines({ frameSize }: { readonly frameSize: Room }) {
  * visible cards are mounted.
  */
 function OverviewLayer({ painted }: { readonly painted: React.Ref<PaintedStage> }) {
-  const isOverview = useLevel() === 'overview'
+  const isOverview = useZoomLevel() === 'overview'
   const { hasBaseParts, complete } = useMountProgress()
   const role = isOverview || !hasBaseParts ? 'stage' : complete ? 'nothing' : 'ground'
   return <Overview ref={painted} role={role} />
@@ -175,7 +175,7 @@ function OverviewLayer({ painted }: { readonly painted: React.Ref<PaintedStage> 
  * unmounted.
  */
 function CardLayer() {
-  const isOverview = useLevel() === 'overview'
+  const isOverview = useZoomLevel() === 'overview'
   const gone = useMountProgress((state) => state.canUnmount)
   return isOverview && gone ? null : <CardsAndWires />
 }

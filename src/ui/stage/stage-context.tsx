@@ -25,7 +25,7 @@ export function useStageContext(): StageContextValue {
 }
 
 export function cellsOf({ views, model, layout }: StageContextValue): Cells {
-  return views.book.arrange(views.board.get(), layout, model.masters)
+  return views.cellAllocator.arrange(views.board.get(), layout, model.masters)
 }
 
 /** Returns the cells of all pods, and re-renders whenever any pod changes. */

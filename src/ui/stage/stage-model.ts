@@ -34,7 +34,7 @@ type MachinesModel = Omit<StageModel, 'services' | 'dns' | 'gates'>
 export interface StageViews {
   readonly model: Derived<StageModel>
   readonly board: PodIndexSource
-  readonly book: CellAllocator
+  readonly cellAllocator: CellAllocator
   /** The number of pod rows that master cards need, from 0 to 2. */
   readonly masterLines: Derived<number>
   /** The keys of the unscheduled pods, oldest first. */
@@ -45,7 +45,7 @@ export interface StageViews {
  * Returns the subject for a key of the Service row. A key that starts with `/` is the API path of
  * an Ingress or Gateway.
  */
-export const doorSubject = (key: string): Subject =>
+export const serviceRowSubject = (key: string): Subject =>
   key.startsWith('/') ? { kind: 'object', key } : { kind: 'service', key }
 
 /** The cluster DNS Service, whose IP is the name server in pods' `/etc/resolv.conf`. */
@@ -130,7 +130,7 @@ function openViews(session: Session, showSystem: boolean): StageViews {
     const pods = board.get().places.get(WAITING)?.pods ?? []
     return pods.map(({ key }) => key).sort((a, b) => (created(a) < created(b) ? -1 : 1))
   })
-  return { model, board, masterLines, waiting, book: new CellAllocator() }
+  return { model, board, masterLines, waiting, cellAllocator: new CellAllocator() }
 }
 
 function machinesOf(machines: readonly MachineState[]): MachinesModel {
@@ -157,9 +157,9 @@ function sameMachines(
   { balancers, masters, etcd, workers }: MachinesModel,
   machines: readonly MachineState[],
 ): boolean {
-  const known = new Set([...balancers, ...masters, ...etcd, ...workers])
-  const now = machines.filter((m) => m.role !== 'client')
-  return now.length === known.size && now.every((m) => known.has(m.id))
+  const previousIds = new Set([...balancers, ...masters, ...etcd, ...workers])
+  const current = machines.filter((m) => m.role !== 'client')
+  return current.length === previousIds.size && current.every((m) => previousIds.has(m.id))
 }
 
 /**
@@ -170,6 +170,7 @@ function isServiceShown(
   service: Service,
   visible: (namespace: string | undefined) => boolean,
 ): boolean {
-  const own = service.metadata.namespace === 'default' && service.metadata.name === 'kubernetes'
-  return own ? visible('kube-system') : visible(service.metadata.namespace)
+  const isApiService =
+    service.metadata.namespace === 'default' && service.metadata.name === 'kubernetes'
+  return isApiService ? visible('kube-system') : visible(service.metadata.namespace)
 }

@@ -2,7 +2,7 @@ import type { Rect } from '../base/rect'
 import type { Subject } from '../session/ui-state'
 import { overviewGrids } from './overview/overview-scene'
 import { cellsOf, type StageContextValue } from './stage-context'
-import { doorSubject } from './stage-model'
+import { serviceRowSubject } from './stage-model'
 import { subjectId } from './surface/places'
 
 /**
@@ -14,21 +14,21 @@ const CARD_HEAD = 40
 /**
  * Returns the rectangles of all focusable items in the machines arrangement, keyed by subject id.
  */
-export function stageRects(places: StageContextValue): ReadonlyMap<string, Rect> {
-  const { layout, model } = places
+export function stageRects(stage: StageContextValue): ReadonlyMap<string, Rect> {
+  const { layout, model } = stage
   const rects = new Map<string, Rect>()
   for (const [id, rect] of layout.machines) {
     if (model.clients.includes(id)) continue
     rects.set(`machine:${id}`, { ...rect, height: Math.min(rect.height, CARD_HEAD) })
   }
-  for (const { cells } of cellsOf(places).places.values()) {
+  for (const { cells } of cellsOf(stage).places.values()) {
     for (const { id, rect, name } of cells) {
       rects.set(name === undefined ? `pod:${id}` : `button:${id}`, rect)
     }
   }
   if (layout.provider) rects.set('provider:cloud', layout.provider)
   if (layout.curtain) rects.set('button:curtain', layout.curtain)
-  for (const [key, rect] of layout.services) rects.set(subjectId(doorSubject(key)), rect)
+  for (const [key, rect] of layout.services) rects.set(subjectId(serviceRowSubject(key)), rect)
   // The stage layout has no positions for Deployment chips, so read them from the DOM.
   for (const element of document.querySelectorAll<HTMLElement>('.workloads > [data-subject]')) {
     const { x, y } = layout.workloads
@@ -42,8 +42,8 @@ export function stageRects(places: StageContextValue): ReadonlyMap<string, Rect>
  * Returns a subject's rectangle in the machines arrangement. A stacked pod gets the rectangle of
  * its stack. Undefined if the subject is not on the stage.
  */
-export function stageRectOf(places: StageContextValue, subject: Subject): Rect | undefined {
-  const { layout, model } = places
+export function stageRectOf(stage: StageContextValue, subject: Subject): Rect | undefined {
+  const { layout, model } = stage
   switch (subject.kind) {
     case 'machine':
       return layout.machines.get(subject.key)
@@ -51,12 +51,12 @@ export function stageRectOf(places: StageContextValue, subject: Subject): Rect |
     case 'object':
       return layout.services.get(subject.key)
     case 'pod': {
-      const cells = cellsOf(places)
+      const cells = cellsOf(stage)
       const pod = cells.board.pod(subject.key)
       const place = pod && cells.board.places.get(pod.place)
       if (!pod || !place) return undefined
-      const exact = overviewGrids(cells, layout, model.masters)
-      return cells.of(subject.key)?.rect ?? exact.rectOf(pod, place.slots[place.pods.indexOf(pod)]!)
+      const grids = overviewGrids(cells, layout, model.masters)
+      return cells.of(subject.key)?.rect ?? grids.rectOf(pod, place.slots[place.pods.indexOf(pod)]!)
     }
     case 'deployment':
       return layout.workloads
@@ -64,7 +64,7 @@ export function stageRectOf(places: StageContextValue, subject: Subject): Rect |
       return layout.provider
     case 'wire': {
       const end = subject.key.slice(subject.key.indexOf('>') + 1)
-      return layout.machines.get(end) ?? stageRectOf(places, { kind: 'pod', key: end })
+      return layout.machines.get(end) ?? stageRectOf(stage, { kind: 'pod', key: end })
     }
     default:
       return undefined

@@ -20,7 +20,7 @@ import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
 import { podTroubles } from './pods/pod-troubles'
 
-const SIGNS: { readonly [tone in ClusterStatus['tone']]: LucideIcon } = {
+const TONE_ICONS: { readonly [tone in ClusterStatus['tone']]: LucideIcon } = {
   calm: CircleCheck,
   starting: LoaderCircle,
   degraded: TriangleAlert,
@@ -52,7 +52,7 @@ export function StatusLine() {
     })
   }, [session, api, lab, views, cluster])
   const { tone, sentence } = useValue(source)
-  const Sign = SIGNS[tone]
+  const Icon = TONE_ICONS[tone]
   const stale = tone === 'silent' ? ' Grayed-out items may be out of date.' : ''
   return (
     <div
@@ -67,11 +67,11 @@ export function StatusLine() {
         className={`flex min-h-8 items-center gap-2 px-4 py-[3px] text-[13px] leading-[17px] ${TONES[tone]}`}
         title={sentence}
       >
-        <Sign size={15} aria-hidden className="shrink-0" />
+        <Icon size={15} aria-hidden className="shrink-0" />
         <span data-testid="api-sentence">
           <Unbroken text={sentence + stale} />
         </span>
-        <TrafficSign />
+        <TrafficChip />
       </p>
     </div>
   )
@@ -81,7 +81,7 @@ export function StatusLine() {
  * A chip that shows the results of continuous test traffic while the connection test panel is
  * closed. Clicking it reopens the panel.
  */
-function TrafficSign() {
+function TrafficChip() {
   const { lab } = useSession()
   const isOpen = useConnectionTest((state) => state.isOpen)
   const source = useMemo(() => derive([lab], () => lab.get()?.traffic?.[0]), [lab])

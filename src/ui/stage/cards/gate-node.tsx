@@ -8,7 +8,7 @@ import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
-import { useLevel } from '../surface/zoom-level'
+import { useZoomLevel } from '../surface/zoom-level'
 import { Magnified } from './magnified'
 
 const ICONS = { Ingress: DoorOpen, Gateway: Waypoints } as const
@@ -17,7 +17,7 @@ const ICONS = { Ingress: DoorOpen, Gateway: Waypoints } as const
 export const GateNode = memo(function GateNode({ path }: { readonly path: string }) {
   const views = viewsOf(useSession())
   const rect = useStageContext().layout.services.get(path)
-  const isDetailed = useLevel() === 'detail'
+  const isDetailed = useZoomLevel() === 'detail'
   const source = useMemo(
     () => deriveAsIs([views.gates], () => views.gates.get().get(path)),
     [views, path],

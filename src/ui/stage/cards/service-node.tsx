@@ -14,7 +14,7 @@ import { DEFAULT_TEXT_SIZE } from '../layout/cell-grid'
 import type { StageLayout } from '../layout/stage-layout'
 import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
-import { useLevel } from '../surface/zoom-level'
+import { useZoomLevel } from '../surface/zoom-level'
 import { Magnified } from './magnified'
 
 const NO_ENDPOINTS: readonly ServiceEndpoint[] = []
@@ -29,7 +29,7 @@ export const ServiceNode = memo(function ServiceNode({ id: key }: { readonly id:
   const views = viewsOf(session)
   const { layout } = useStageContext()
   const rect = layout.services.get(key)
-  const detailed = useLevel() === 'detail'
+  const detailed = useZoomLevel() === 'detail'
   const service = useObject(cluster.services, key)
   const source = useMemo(
     () => deriveAsIs([views.endpoints], () => views.endpoints.get().get(key) ?? NO_ENDPOINTS),

@@ -6,7 +6,7 @@ import type { Rect } from '../../base/rect'
 import { sessionStore } from '../../base/stores'
 import { useStageContext } from '../stage-context'
 import type { StageModel } from '../stage-model'
-import { detailOf, levelOf, useDetail } from '../surface/zoom-level'
+import { detailFactorOf, useDetailFactor, zoomLevelOf } from '../surface/zoom-level'
 
 /**
  * The parts of the stage that are mounted as DOM elements: base parts, machines, each machine's
@@ -102,7 +102,7 @@ export function mountsAllCards({
 export function useMountedParts(): MountedParts {
   const { model } = useStageContext()
   const mountsAll = mountsAllCards(model)
-  const detail = useDetail()
+  const detail = useDetailFactor()
   const all = useMemo(() => {
     const mounted = new Map(MOUNTED_BASE_PARTS)
     for (const id of model.masters) mounted.set(id, 1).set(podsPartId(id), 1)
@@ -156,7 +156,7 @@ function useIncrementalMount(enabled: boolean): MountState {
     const onFrame = () => {
       frame = 0
       const state = store.getState()
-      if (levelOf(state.transform[2], undefined) === 'overview') {
+      if (zoomLevelOf(state.transform[2], undefined) === 'overview') {
         if (shown.size === 0) return
         publish(new Map([...shown].slice(UNMOUNTS_PER_FRAME)), false)
         frame = requestAnimationFrame(onFrame)
@@ -203,7 +203,7 @@ function nextMountedParts(
 ): MountedParts | undefined {
   const part = missingPart(mounted)
   if (part) return new Map(mounted).set(part, 1)
-  const detail = detailOf(transform[2])
+  const detail = detailFactorOf(transform[2])
   const view = visibleRect({ transform, width, height })
   const pending: { readonly id: string; readonly detail: number; readonly away: number }[] = []
   const next = new Map(MOUNTED_BASE_PARTS)

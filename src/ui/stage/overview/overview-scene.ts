@@ -11,7 +11,7 @@ import {
 } from '../layout/stage-layout'
 import type { Cells } from '../pods/cell-book'
 import { type StagePod, WAITING } from '../pods/pod-board'
-import { doorSubject, type StageModel } from '../stage-model'
+import { type StageModel, serviceRowSubject } from '../stage-model'
 import { subjectId } from '../surface/places'
 import type { MachineSummary } from './machine-signs'
 
@@ -155,7 +155,7 @@ function bodyOf(place: string, layout: StageLayout, isMaster: boolean): Rect | u
 export function overviewIdAt(scene: OverviewScene, x: number, y: number): string | undefined {
   const { layout, cells, grids, model } = scene
   for (const [key, rect] of layout.services) {
-    if (contains(rect, x, y)) return subjectId(doorSubject(key))
+    if (contains(rect, x, y)) return subjectId(serviceRowSubject(key))
   }
   if (contains(layout.provider, x, y)) return subjectId(providerSubject)
   const place = contains(layout.waiting, x, y)
@@ -203,7 +203,7 @@ export function overviewRects(scene: OverviewScene): ReadonlyMap<string, Rect> {
       if (rect) rects.set(`pod:${pod.key}`, rect)
     })
   }
-  for (const [key, rect] of layout.services) rects.set(subjectId(doorSubject(key)), rect)
+  for (const [key, rect] of layout.services) rects.set(subjectId(serviceRowSubject(key)), rect)
   if (layout.provider) rects.set(subjectId(providerSubject), layout.provider)
   return rects
 }

@@ -18,7 +18,7 @@ import { podSubject } from '../pods/pod-cell'
 import { opensMenu } from '../stage-item'
 import type { PaintedStage } from '../surface/painted-stage'
 import { subjectId } from '../surface/places'
-import { focusPlace, useRoving } from '../surface/roving-focus'
+import { focusTarget, useRoving } from '../surface/roving-focus'
 import { type Marks, OverviewRenderer, type OverviewRole } from './overview-renderer'
 import {
   describeOverviewItem,
@@ -49,7 +49,7 @@ export function Overview({ ref, role }: Props) {
   const frame = useRef<HTMLDivElement>(null)
   const [hovered, setHovered] = useState<string>()
   const has = (id: string) => overviewRect(scene, id) !== undefined
-  const current = useRoving((state) => focusPlace(state, has))
+  const current = useRoving((state) => focusTarget(state, has))
   const { moveTo } = useRoving.getState()
   const [focused, setFocused] = useState(false)
   const [tooltip, setTooltip] = useState<Tooltip>()

@@ -10,12 +10,12 @@ import { useView } from '../../session/view-settings'
 import { ColumnHeads } from '../surface/column-heads'
 import { pageScale } from '../surface/page-scale'
 import type { PaintedStage } from '../surface/painted-stage'
-import { type Room, type SurfacePlaces, subjectId } from '../surface/places'
+import { type FrameSize, type SurfaceGeometry, subjectId } from '../surface/places'
 import { PlainMinimap } from '../surface/plain-minimap'
 import { type IsNear, useIsNear } from '../surface/seen-part'
 import { Surface, SurfaceFrame } from '../surface/surface'
 import { tagRect } from '../surface/wire'
-import { useLevel } from '../surface/zoom-level'
+import { useZoomLevel } from '../surface/zoom-level'
 import { TileOverview } from '../tiles/tile-overview'
 import { useExpanded } from './opened'
 import { type OwnerTree, olderId } from './owner-trees'
@@ -43,7 +43,7 @@ export default function OwnershipStage() {
 const FEW = 3
 const COMFORT_WIDTH = 820
 
-function Ownership({ frameSize }: { readonly frameSize: Room }) {
+function Ownership({ frameSize }: { readonly frameSize: FrameSize }) {
   const session = useSession()
   const trees = useTrees()
   const [incremental] = useState(() => new IncrementalOwnershipLayout())
@@ -57,7 +57,7 @@ function Ownership({ frameSize }: { readonly frameSize: Room }) {
     let rects: ReadonlyMap<string, Rect> | undefined
     return { width, height, scale, rects: () => (rects ??= rectsOf(layout)) }
   }, [layout, scale])
-  const isOverview = useLevel() === 'overview'
+  const isOverview = useZoomLevel() === 'overview'
   const tiles = useMemo(() => (isOverview ? ownershipTiles(trees) : []), [isOverview, trees])
   const painted = useRef<PaintedStage>(null)
   const first = trees.find((tree) => tree.root.subject)?.root.subject
@@ -68,12 +68,12 @@ function Ownership({ frameSize }: { readonly frameSize: Room }) {
   return (
     <Surface
       arrangement="ownership"
-      room={frameSize}
-      places={geometry}
+      frameSize={frameSize}
+      geometry={geometry}
       home={first ? subjectId(first) : ''}
       scrolls
       painted={painted}
-      minimap={isOverview ? undefined : <PlainMinimap places={geometry} />}
+      minimap={isOverview ? undefined : <PlainMinimap geometry={geometry} />}
       overlay={
         <>
           <ColumnHeads
@@ -82,13 +82,13 @@ function Ownership({ frameSize }: { readonly frameSize: Room }) {
           {trees.length === 0 && <EmptyState />}
           <TileOverview
             ref={painted}
-            room={frameSize}
+            frameSize={frameSize}
             tiles={tiles}
-            sum={<OwnershipSummary trees={trees} />}
+            summary={<OwnershipSummary trees={trees} />}
           />
         </>
       }
-      bringOut={bringOut}
+      expandTo={bringOut}
     >
       {!isOverview && <Trees layout={layout} geometry={geometry} />}
     </Surface>
@@ -128,7 +128,7 @@ function expandStackOf(
 
 interface TreesProps {
   readonly layout: OwnershipLayout
-  readonly geometry: SurfacePlaces
+  readonly geometry: SurfaceGeometry
 }
 
 /** A tree taller than this renders only the pods near the viewport. */

@@ -3,8 +3,8 @@ import { type RefObject, useEffect } from 'react'
 import { isFree } from '../../base/free-keys'
 import type { Rect } from '../../base/rect'
 import type { PaintedStage } from './painted-stage'
-import { type Direction, neighbor, type Room, type SurfacePlaces } from './places'
-import { focusPlace, useRoving } from './roving-focus'
+import { type Direction, type FrameSize, neighbor, type SurfaceGeometry } from './places'
+import { focusTarget, useRoving } from './roving-focus'
 import { type SurfaceView, shiftInto } from './viewport'
 
 const DIRECTIONS: { readonly [key: string]: Direction } = {
@@ -14,12 +14,12 @@ const DIRECTIONS: { readonly [key: string]: Direction } = {
   ArrowDown: 'down',
 }
 
-interface Parts {
+interface ArrowKeysOptions {
   /** The element that contains everything on the stage. */
   readonly frame: RefObject<HTMLElement | null>
   readonly painted?: RefObject<PaintedStage | null>
-  readonly places: SurfacePlaces
-  readonly room: Room
+  readonly geometry: SurfaceGeometry
+  readonly frameSize: FrameSize
   readonly show: SurfaceView['show']
 }
 
@@ -27,78 +27,84 @@ interface Parts {
  * The number of frames to wait for an item that was just panned into view to be mounted, so that it
  * can be focused.
  */
-const TRIES = 60
+const FOCUS_RETRIES = 60
 
 /**
  * Moves focus between stage items with the arrow keys. If focus is outside the stage, and not in a
  * text field or a widget that uses arrow keys, the first press moves it to the stage.
  */
-export function useArrowKeys({ frame, painted, places, room, show }: Parts): void {
+export function useArrowKeys({
+  frame,
+  painted,
+  geometry,
+  frameSize,
+  show,
+}: ArrowKeysOptions): void {
   const { getViewport } = useReactFlow()
   useEffect(() => {
     let attempt = 0
-    const bringIn = (rect: Rect) => {
+    const panIntoView = (rect: Rect) => {
       const { x, y, zoom } = getViewport()
       const [left, top] = [rect.x * zoom + x, rect.y * zoom + y]
-      const dx = shiftInto([left, left + rect.width * zoom], [0, room.width])
-      const dy = shiftInto([top, top + rect.height * zoom], [0, room.height])
+      const dx = shiftInto([left, left + rect.width * zoom], [0, frameSize.width])
+      const dy = shiftInto([top, top + rect.height * zoom], [0, frameSize.height])
       if (dx !== 0 || dy !== 0) show({ x: x + dx, y: y + dy, zoom })
     }
-    const focus = (id: string, tries: number) => {
-      const thing = frame.current?.querySelector<HTMLElement>(`[data-subject="${CSS.escape(id)}"]`)
-      if (thing) thing.focus({ preventScroll: true })
-      else if (tries > 0) attempt = requestAnimationFrame(() => focus(id, tries - 1))
+    const focus = (id: string, retries: number) => {
+      const item = frame.current?.querySelector<HTMLElement>(`[data-subject="${CSS.escape(id)}"]`)
+      if (item) item.focus({ preventScroll: true })
+      else if (retries > 0) attempt = requestAnimationFrame(() => focus(id, retries - 1))
     }
     const onKeyDown = (event: KeyboardEvent) => {
       const direction = DIRECTIONS[event.key]
       const { target } = event
       if (!direction || !isFree(event) || event.ctrlKey || event.metaKey || event.altKey) return
-      const isHere = target instanceof Element && frame.current?.contains(target)
-      if (!isHere && wantsArrows(target, direction)) return
+      const isOnStage = target instanceof Element && frame.current?.contains(target)
+      if (!isOnStage && handlesArrowKey(target, direction)) return
       event.preventDefault()
-      const picture = painted?.current?.isShown ? painted.current : undefined
-      const rects = picture?.rects() ?? places.rects()
+      const overview = painted?.current?.isShown ? painted.current : undefined
+      const rects = overview?.rects() ?? geometry.rects()
       const has = (id: string) => rects.has(id)
-      const from = [idOf(target), focusPlace(useRoving.getState(), has)].find(has)
+      const from = [idOf(target), focusTarget(useRoving.getState(), has)].find(has)
       const next =
-        isHere && from !== undefined
+        isOnStage && from !== undefined
           ? neighbor(rects, from, direction)
           : (from ?? rects.keys().next().value)
       if (next === undefined) return
       cancelAnimationFrame(attempt)
-      if (!picture?.scrollsItself) bringIn(rects.get(next)!)
-      if (picture) picture.focus(next)
-      else focus(next, TRIES)
+      if (!overview?.scrollsItself) panIntoView(rects.get(next)!)
+      if (overview) overview.focus(next)
+      else focus(next, FOCUS_RETRIES)
     }
     addEventListener('keydown', onKeyDown)
     return () => {
       removeEventListener('keydown', onKeyDown)
       cancelAnimationFrame(attempt)
     }
-  }, [frame, painted, places, room, show, getViewport])
+  }, [frame, painted, geometry, frameSize, show, getViewport])
 }
 
 function idOf(target: EventTarget | null): string {
-  const thing = target instanceof Element ? target.closest('[data-subject]') : null
-  return thing?.getAttribute('data-subject') ?? ''
+  const item = target instanceof Element ? target.closest('[data-subject]') : null
+  return item?.getAttribute('data-subject') ?? ''
 }
 
-const ARROWED =
+const ARROW_KEY_WIDGETS =
   '[role="tablist"], [role="slider"], [role="separator"], [role="listbox"], [role="radiogroup"], [role="grid"], [role="treegrid"], [role="tree"]'
 
 /**
  * Returns whether the target already uses the arrow key, to navigate within a widget or to scroll.
  */
-function wantsArrows(target: EventTarget | null, direction: Direction): boolean {
+function handlesArrowKey(target: EventTarget | null, direction: Direction): boolean {
   if (!(target instanceof Element)) return false
-  if (target.closest(ARROWED)) return true
+  if (target.closest(ARROW_KEY_WIDGETS)) return true
   // If no element has focus, the browser scrolls the area that was clicked last, so check that
   // area.
   const clicked = target === document.body ? getSelection()?.anchorNode?.parentElement : target
-  const isDown = direction === 'up' || direction === 'down'
+  const isVertical = direction === 'up' || direction === 'down'
   for (let at = clicked; at && at !== document.body; at = at.parentElement) {
     const { overflowX, overflowY } = getComputedStyle(at)
-    const scrolls = isDown
+    const scrolls = isVertical
       ? at.scrollHeight > at.clientHeight && /auto|scroll/.test(overflowY)
       : at.scrollWidth > at.clientWidth && /auto|scroll/.test(overflowX)
     if (scrolls) return true

@@ -5,7 +5,7 @@ import type { Rect } from '../../base/rect'
 
 export interface ColumnHead {
   readonly title: string
-  readonly more?: string
+  readonly subtitle?: string
   readonly rect: Rect
 }
 
@@ -22,28 +22,28 @@ export function ColumnHeads({ heads }: { readonly heads: readonly ColumnHead[] }
   const row = useRef<HTMLDivElement>(null)
   const store = useStoreApi()
   useEffect(() => {
-    let text = 0
-    const follow = () => {
+    let appliedSize = 0
+    const syncTransform = () => {
       const [x, , zoom] = store.getState().transform
       const { current } = row
       if (!current) return
-      const least = Math.ceil(TEXT_MIN / zoom)
-      if (least !== text) current.style.setProperty('--head-text', `${least}px`)
-      text = least
+      const minSize = Math.ceil(TEXT_MIN / zoom)
+      if (minSize !== appliedSize) current.style.setProperty('--head-text', `${minSize}px`)
+      appliedSize = minSize
       current.style.transform = `translateX(${x}px) scale(${zoom})`
       current.parentElement!.style.height = `${HEIGHT * zoom}px`
     }
-    follow()
-    return store.subscribe(follow)
+    syncTransform()
+    return store.subscribe(syncTransform)
   }, [store])
   const last = heads.at(-1)?.rect
   return (
     <div className="column-heads">
       <div ref={row} style={{ width: last && last.x + last.width }}>
-        {heads.map(({ title, more, rect }) => (
+        {heads.map(({ title, subtitle, rect }) => (
           <p key={title} style={{ left: rect.x, width: rect.width }}>
             <b>{title}</b>
-            {more && ` · ${more}`}
+            {subtitle && ` · ${subtitle}`}
           </p>
         ))}
       </div>

@@ -1,6 +1,6 @@
 import { useReactFlow, useStoreApi } from '@xyflow/react'
 import { type PointerEvent, type ReactNode, useEffect, useRef } from 'react'
-import type { SurfacePlaces } from './places'
+import type { SurfaceGeometry } from './places'
 
 const WIDTH_MAX = 190
 const HEIGHT_MAX = 240
@@ -8,7 +8,7 @@ const HEIGHT_MAX = 240
  * The minimap's viewport frame is redrawn at its exact size once the viewport has been idle this
  * long.
  */
-const REST_MS = 140
+const IDLE_MS = 140
 
 export interface MinimapSize {
   readonly width: number
@@ -20,7 +20,7 @@ export interface MinimapSize {
 export function minimapSize({
   width,
   height,
-}: Pick<SurfacePlaces, 'width' | 'height'>): MinimapSize {
+}: Pick<SurfaceGeometry, 'width' | 'height'>): MinimapSize {
   const zoom = Math.min(WIDTH_MAX / width, HEIGHT_MAX / height)
   return { width: Math.round(width * zoom), height: Math.round(height * zoom), zoom }
 }
@@ -37,18 +37,21 @@ interface Props extends MinimapSize {
 export function Minimap({ width, height, zoom, children }: Props) {
   const store = useStoreApi()
   const { setViewport, getViewport } = useReactFlow()
-  const seen = useRef<HTMLDivElement>(null)
+  const viewportFrame = useRef<HTMLDivElement>(null)
   useEffect(
-    () => (seen.current ? followView(seen.current.style, store, zoom) : undefined),
+    () =>
+      viewportFrame.current
+        ? syncViewportFrame(viewportFrame.current.style, store, zoom)
+        : undefined,
     [store, zoom],
   )
-  const go = (event: PointerEvent<HTMLElement>) => {
+  const panToPointer = (event: PointerEvent<HTMLElement>) => {
     if (event.buttons === 0) return
     const box = event.currentTarget.getBoundingClientRect()
-    const { width: wide, height: tall } = store.getState()
+    const { width: viewWidth, height: viewHeight } = store.getState()
     const scale = getViewport().zoom
-    const x = wide / 2 - ((event.clientX - box.left) / zoom) * scale
-    const y = tall / 2 - ((event.clientY - box.top) / zoom) * scale
+    const x = viewWidth / 2 - ((event.clientX - box.left) / zoom) * scale
+    const y = viewHeight / 2 - ((event.clientY - box.top) / zoom) * scale
     void setViewport({ x, y, zoom: scale })
   }
   return (
@@ -56,12 +59,12 @@ export function Minimap({ width, height, zoom, children }: Props) {
       className="minimap"
       data-testid="minimap"
       style={{ width, height }}
-      onPointerDown={go}
-      onPointerMove={go}
+      onPointerDown={panToPointer}
+      onPointerMove={panToPointer}
       aria-hidden
     >
       {children}
-      <div ref={seen} className="minimap-seen" />
+      <div ref={viewportFrame} className="minimap-seen" />
     </div>
   )
 }
@@ -69,33 +72,33 @@ export function Minimap({ width, height, zoom, children }: Props) {
  * Keeps the minimap's frame in sync with the viewport. During a zoom the frame is only scaled with
  * a transform, which triggers no page layout.
  */
-function followView(
+function syncViewportFrame(
   frame: CSSStyleDeclaration,
   store: ReturnType<typeof useStoreApi>,
   zoom: number,
 ): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined
-  let drawn = 0
-  const follow = () => {
+  let drawnWidth = 0
+  const sync = () => {
     const { transform, width, height } = store.getState()
-    const part = zoom / transform[2]
-    const stretch = drawn === 0 ? 1 : (width * part) / drawn
-    const place = `translate(${-transform[0] * part}px, ${-transform[1] * part}px)`
-    frame.transform = `${place} scale(${stretch})`
-    if (stretch === 1 && drawn !== 0) return
+    const ratio = zoom / transform[2]
+    const stretch = drawnWidth === 0 ? 1 : (width * ratio) / drawnWidth
+    const translation = `translate(${-transform[0] * ratio}px, ${-transform[1] * ratio}px)`
+    frame.transform = `${translation} scale(${stretch})`
+    if (stretch === 1 && drawnWidth !== 0) return
     clearTimeout(timer)
     timer = setTimeout(
       () => {
-        drawn = width * part
-        frame.width = `${drawn}px`
-        frame.height = `${height * part}px`
-        frame.transform = place
+        drawnWidth = width * ratio
+        frame.width = `${drawnWidth}px`
+        frame.height = `${height * ratio}px`
+        frame.transform = translation
       },
-      drawn === 0 ? 0 : REST_MS,
+      drawnWidth === 0 ? 0 : IDLE_MS,
     )
   }
-  follow()
-  const unsubscribe = store.subscribe(follow)
+  sync()
+  const unsubscribe = store.subscribe(sync)
   return () => {
     unsubscribe()
     clearTimeout(timer)

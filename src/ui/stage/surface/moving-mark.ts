@@ -1,21 +1,21 @@
 import { useStoreApi } from '@xyflow/react'
 import { type RefObject, useEffect } from 'react'
 import { setInteracting } from '../../session/refresh-rate'
-import { restAt } from './zoom-level'
+import { setSettledZoom } from './zoom-level'
 
-const STILL_MS = 140
+const IDLE_MS = 140
 
 /**
  * Sets `data-moving` on the stage during a pan or zoom, so that the browser moves one cached layer
  * instead of repainting. The zoom level updates immediately for a single step, and for a longer
  * gesture once it ends.
  */
-export function useMovingMark(view: RefObject<HTMLElement | null>): void {
+export function useMovingAttribute(view: RefObject<HTMLElement | null>): void {
   const store = useStoreApi()
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined
     let before = store.getState().transform
-    restAt(before[2])
+    setSettledZoom(before[2])
     const unsubscribe = store.subscribe(({ transform }) => {
       // React Flow also notifies subscribers when the transform is set to its current value.
       const isSame = transform.every((value, at) => value === before[at])
@@ -24,15 +24,15 @@ export function useMovingMark(view: RefObject<HTMLElement | null>): void {
       if (timer === undefined) {
         view.current?.setAttribute('data-moving', 'true')
         setInteracting(true)
-        restAt(transform[2])
+        setSettledZoom(transform[2])
       }
       clearTimeout(timer)
       timer = setTimeout(() => {
         timer = undefined
         view.current?.removeAttribute('data-moving')
         setInteracting(false)
-        restAt(before[2])
-      }, STILL_MS)
+        setSettledZoom(before[2])
+      }, IDLE_MS)
     })
     return () => {
       unsubscribe()

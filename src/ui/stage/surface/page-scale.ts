@@ -1,4 +1,4 @@
-import type { Room } from './places'
+import type { FrameSize } from './places'
 
 const SCALE_MAX = 1.5
 const COMFORT_HEIGHT = 560
@@ -8,8 +8,11 @@ const COMFORT_HEIGHT = 560
  * width it needs, and is enlarged as far as the viewport allows. If `comfortWidth` is undefined,
  * only presenter scaling applies.
  */
-export function pageScale(comfort: number | undefined, { width, height, type }: Room): number {
-  if (comfort === undefined) return type
-  const fitting = Math.min(width / type / comfort, height / type / COMFORT_HEIGHT)
+export function pageScale(
+  comfortWidth: number | undefined,
+  { width, height, type }: FrameSize,
+): number {
+  if (comfortWidth === undefined) return type
+  const fitting = Math.min(width / type / comfortWidth, height / type / COMFORT_HEIGHT)
   return type * Math.min(SCALE_MAX, Math.max(1, fitting))
 }

@@ -2,7 +2,7 @@ import { centre, type Rect } from '../../base/rect'
 import type { Subject } from '../../session/ui-state'
 
 /** The size and item positions that an arrangement passes to the surface, in stage pixels. */
-export interface SurfacePlaces {
+export interface SurfaceGeometry {
   readonly width: number
   readonly height: number
   /**
@@ -20,7 +20,7 @@ export interface SurfacePlaces {
 }
 
 /** The size of the stage's frame on the page, in screen pixels. */
-export interface Room {
+export interface FrameSize {
   readonly width: number
   readonly height: number
   /** The factor by which presenter mode enlarges text. 1 outside presenter mode. */
@@ -53,14 +53,14 @@ export function neighbor<K>(
   let bestCost = Number.POSITIVE_INFINITY
   for (const [key, rect] of rects) {
     if (key === from) continue
-    const there = centre(rect)
-    const along = sign * (horizontal ? there.x - origin.x : there.y - origin.y)
-    const aside = Math.abs(horizontal ? there.y - origin.y : there.x - origin.x)
+    const candidate = centre(rect)
+    const along = sign * (horizontal ? candidate.x - origin.x : candidate.y - origin.y)
+    const sideways = Math.abs(horizontal ? candidate.y - origin.y : candidate.x - origin.x)
     const length = horizontal
       ? Math.min(start.width, rect.width)
       : Math.min(start.height, rect.height)
     if (along <= Math.max(2, length / 2)) continue
-    const cost = along + 2 * aside
+    const cost = along + 2 * sideways
     if (cost < bestCost) {
       bestCost = cost
       best = key

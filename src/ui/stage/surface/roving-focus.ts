@@ -33,7 +33,7 @@ export function setFocusHome(home: string): void {
  * Returns the id of the item to focus: the current item if it exists, else the last one, else the
  * initial tab stop.
  */
-export function focusPlace({ at, last, home }: RovingState, has: (id: string) => boolean): string {
+export function focusTarget({ at, last, home }: RovingState, has: (id: string) => boolean): string {
   return [at, last].find((id) => id !== '' && has(id)) ?? home
 }
 
@@ -42,7 +42,7 @@ export function focusPlace({ at, last, home }: RovingState, has: (id: string) =>
  * arrow keys.
  */
 export function useRovingProps(id: string) {
-  const reachable = useRoving(({ at, home }) => (at === '' ? home : at) === id)
+  const isTabStop = useRoving(({ at, home }) => (at === '' ? home : at) === id)
   useEffect(
     () => () => {
       if (useRoving.getState().at === id) useRoving.setState({ at: '', last: id })
@@ -51,7 +51,7 @@ export function useRovingProps(id: string) {
   )
   return {
     'data-subject': id,
-    tabIndex: reachable ? 0 : -1,
+    tabIndex: isTabStop ? 0 : -1,
     onFocus: () => useRoving.getState().moveTo(id),
   }
 }

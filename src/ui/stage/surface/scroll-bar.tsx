@@ -16,29 +16,35 @@ export function ScrollBar({
   const track = useRef<HTMLDivElement>(null)
   const thumb = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    const follow = () => {
+    const syncThumb = () => {
       const { transform, height } = store.getState()
       if (!track.current || !thumb.current) return
-      const part = track.current.clientHeight / (length * transform[2])
+      const ratio = track.current.clientHeight / (length * transform[2])
       const { style } = thumb.current
-      style.height = `${Math.round(Math.min(1, part) * height)}px`
-      style.transform = `translateY(${-transform[1] * part}px)`
+      style.height = `${Math.round(Math.min(1, ratio) * height)}px`
+      style.transform = `translateY(${-transform[1] * ratio}px)`
     }
-    follow()
-    return store.subscribe(follow)
+    syncThumb()
+    return store.subscribe(syncThumb)
   }, [store, length])
-  const go = (event: PointerEvent<HTMLElement>) => {
+  const scrollToPointer = (event: PointerEvent<HTMLElement>) => {
     if (event.buttons === 0) return
     event.currentTarget.setPointerCapture(event.pointerId)
     const { top, height } = event.currentTarget.getBoundingClientRect()
     const { x, zoom } = getViewport()
-    const seen = store.getState().height
-    const start = ((event.clientY - top) / height) * length * zoom - seen / 2
-    const y = -Math.max(0, Math.min(length * zoom - seen, start))
+    const viewHeight = store.getState().height
+    const start = ((event.clientY - top) / height) * length * zoom - viewHeight / 2
+    const y = -Math.max(0, Math.min(length * zoom - viewHeight, start))
     void setViewport({ x, y, zoom })
   }
   return (
-    <div ref={track} className="scroll-bar" onPointerDown={go} onPointerMove={go} aria-hidden>
+    <div
+      ref={track}
+      className="scroll-bar"
+      onPointerDown={scrollToPointer}
+      onPointerMove={scrollToPointer}
+      aria-hidden
+    >
       <div ref={thumb} data-testid="scroll-thumb" />
     </div>
   )

@@ -1,11 +1,11 @@
 import { type ReactFlowState, useStore } from '@xyflow/react'
 import { useCallback } from 'react'
 import type { Rect } from '../../base/rect'
-import type { SurfacePlaces } from './places'
+import type { SurfaceGeometry } from './places'
 import { useRoving } from './roving-focus'
 
 /** Items within this many screen pixels of the viewport are rendered in advance. */
-const AHEAD = 400
+const OVERSCAN = 400
 /**
  * The viewport's position is rounded to this many pixels, so that scrolling re-renders only
  * occasionally.
@@ -18,23 +18,23 @@ export type IsNear = (rect: Rect) => boolean
  * Returns a predicate for viewport culling. It is true for a rectangle that is near the viewport or
  * touches the focused item.
  */
-export function useIsNear(places: SurfacePlaces): IsNear {
-  const seen = useStore(seenPart, sameRect)
-  const kept = useRoving((state) => places.rects().get(state.at))
+export function useIsNear(geometry: SurfaceGeometry): IsNear {
+  const area = useStore(renderedArea, sameRect)
+  const focused = useRoving((state) => geometry.rects().get(state.at))
   return useCallback(
-    (rect) => touches(rect, seen) || (kept !== undefined && touches(rect, kept)),
-    [seen, kept],
+    (rect) => touches(rect, area) || (focused !== undefined && touches(rect, focused)),
+    [area, focused],
   )
 }
 
-function seenPart({ transform: [x, y, zoom], width, height }: ReactFlowState): Rect {
+function renderedArea({ transform: [x, y, zoom], width, height }: ReactFlowState): Rect {
   const left = Math.floor(-x / STEP) * STEP
   const top = Math.floor(-y / STEP) * STEP
   return {
-    x: (left - AHEAD) / zoom,
-    y: (top - AHEAD) / zoom,
-    width: (width + STEP + 2 * AHEAD) / zoom,
-    height: (height + STEP + 2 * AHEAD) / zoom,
+    x: (left - OVERSCAN) / zoom,
+    y: (top - OVERSCAN) / zoom,
+    width: (width + STEP + 2 * OVERSCAN) / zoom,
+    height: (height + STEP + 2 * OVERSCAN) / zoom,
   }
 }
 

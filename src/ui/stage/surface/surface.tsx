@@ -22,9 +22,9 @@ import { type Subject, useUi } from '../../session/ui-state'
 import { useArrowKeys } from './arrow-keys'
 import { useBringIntoView } from './bring-into-view'
 import { useElementSize } from './element-size'
-import { useMovingMark } from './moving-mark'
+import { useMovingAttribute } from './moving-mark'
 import type { PaintedStage } from './painted-stage'
-import type { Room, SurfacePlaces } from './places'
+import type { FrameSize, SurfaceGeometry } from './places'
 import { useReveal } from './reveal'
 import { setFocusHome } from './roving-focus'
 import { ScrollBar } from './scroll-bar'
@@ -39,44 +39,44 @@ import {
   ZOOM_MIN_SCROLLED,
   ZOOM_STEP,
 } from './viewport'
-import { WayMarks } from './way-marks'
-import { useLevel } from './zoom-level'
+import { TraceMarks } from './way-marks'
+import { useZoomLevel } from './zoom-level'
 
 interface FrameProps {
   readonly label: string
   /**
    * The height reserved below the stage for other content, such as the message legend, in pixels.
    */
-  readonly foot?: number
-  children(room: Room): ReactNode
+  readonly footerHeight?: number
+  children(frameSize: FrameSize): ReactNode
 }
 
 /** The stage's container on the page. Measures itself and passes its size to `children`. */
-export function SurfaceFrame({ label, foot = 0, children }: FrameProps) {
+export function SurfaceFrame({ label, footerHeight = 0, children }: FrameProps) {
   const frame = useRef<HTMLElement>(null)
   const size = useElementSize(frame)
-  const type = useTypeScale()
-  const room = useMemo(
-    () => size && { width: size.width, height: size.height - foot, type },
-    [size, foot, type],
+  const typeScale = useTypeScale()
+  const frameSize = useMemo(
+    () => size && { width: size.width, height: size.height - footerHeight, type: typeScale },
+    [size, footerHeight, typeScale],
   )
   return (
     <section
       ref={frame}
       className="stage relative min-h-0 flex-1"
       aria-label={label}
-      data-foot={foot > 0 || undefined}
+      data-foot={footerHeight > 0 || undefined}
     >
-      {room && <ReactFlowProvider>{children(room)}</ReactFlowProvider>}
+      {frameSize && <ReactFlowProvider>{children(frameSize)}</ReactFlowProvider>}
     </section>
   )
 }
 
 interface SurfaceProps {
   readonly arrangement: Arrangement
-  readonly room: Room
+  readonly frameSize: FrameSize
   /** The arrangement's size and item positions. Must keep its identity until the layout changes. */
-  readonly places: SurfacePlaces
+  readonly geometry: SurfaceGeometry
   /** The subject id of the initial tab stop. */
   readonly home: string
   /** True if the stage may be taller than the viewport, and then scrolls like a page. */
@@ -91,7 +91,7 @@ interface SurfaceProps {
   readonly overlay?: ReactNode
   /** The content of the stage, in stage pixels. It pans and zooms with the viewport. */
   readonly children: ReactNode
-  bringOut?(subject: Subject): boolean
+  expandTo?(subject: Subject): boolean
 }
 
 /**
@@ -99,19 +99,19 @@ interface SurfaceProps {
  * subject.
  */
 export function Surface(props: SurfaceProps) {
-  const { arrangement, room, places, home, painted, scrolls = false, bringOut } = props
+  const { arrangement, frameSize, geometry, home, painted, scrolls = false, expandTo } = props
   const { api } = useSession()
   const health = useValue(api)
   const frame = useRef<HTMLDivElement>(null)
-  const view = useSurfaceView(places, room, scrolls)
+  const view = useSurfaceView(geometry, frameSize, scrolls)
   const { show } = view
   useEffect(() => setFocusHome(home), [home])
-  useMovingMark(frame)
+  useMovingAttribute(frame)
   useBringIntoView(frame, show)
-  useArrowKeys({ frame, painted, places, room, show })
-  useCommands(view, useReveal({ places, room, show, bringOut }))
-  const isLonger = scrolls && places.height * places.scale > room.height + 1
-  const extent = extentOf(places, room)
+  useArrowKeys({ frame, painted, geometry, frameSize, show })
+  useCommands(view, useReveal({ geometry, frameSize, show, expandTo }))
+  const isTallerThanFrame = scrolls && geometry.height * geometry.scale > frameSize.height + 1
+  const extent = extentOf(geometry, frameSize)
   return (
     <SurfaceBody
       ref={frame}
@@ -127,10 +127,10 @@ export function Surface(props: SurfaceProps) {
         height={scrolls ? extent.height : undefined}
       >
         {props.children}
-        <WayMarks places={places} />
+        <TraceMarks geometry={geometry} />
       </Pane>
       {props.overlay}
-      {isLonger && <ScrollBar length={places.height} />}
+      {isTallerThanFrame && <ScrollBar length={geometry.height} />}
       {view.moved && <StageTools minimap={props.minimap} onFit={view.fitAll} />}
     </SurfaceBody>
   )
@@ -156,7 +156,7 @@ function SurfaceBody({ ref, style, arrangement, stale, children }: BodyProps) {
       style={style}
       data-testid="graph"
       data-arrangement={arrangement}
-      data-level={useLevel()}
+      data-level={useZoomLevel()}
       data-stale={stale}
     >
       {children}
@@ -225,7 +225,7 @@ function useCommands({ zoomBy, fitAll }: SurfaceView, reveal: (subject: Subject)
     const zoomOut = () => zoomBy(1 / ZOOM_STEP)
     const toggleFollow = () => toggle('follow')
     const toggleMinimap = () => toggle('minimap')
-    const takeBack = lendCommands({
+    const unregister = lendCommands({
       fit: fitAll,
       zoomIn,
       zoomOut,
@@ -242,7 +242,7 @@ function useCommands({ zoomBy, fitAll }: SurfaceView, reveal: (subject: Subject)
       f: free(toggleFollow),
     })
     return () => {
-      takeBack()
+      unregister()
       unbind()
     }
   }, [zoomBy, fitAll, reveal, toggle])

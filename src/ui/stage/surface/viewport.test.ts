@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { shiftInto, within } from './viewport'
+import { clampViewport, shiftInto } from './viewport'
 
-const room = { width: 1000, height: 500, type: 1 }
+const frameSize = { width: 1000, height: 500, type: 1 }
 
 describe('clampViewport', () => {
   const long = { width: 1000, height: 2000, scale: 1 }
@@ -13,12 +13,16 @@ describe('clampViewport', () => {
     ['zoomed in, beyond its right edge', { x: -3000, y: 0, zoom: 2 }, { x: -1000, y: 0 }],
     ['smaller than the window', { x: 0, y: 0, zoom: 0.5 }, { x: 250, y: 0 }],
   ])('clamps the viewport of a scrolling stage: %s', (_, view, { x, y }) => {
-    expect(within(view, long, room)).toEqual({ x, y, zoom: view.zoom })
+    expect(clampViewport(view, long, frameSize)).toEqual({ x, y, zoom: view.zoom })
   })
 
   it('keeps a short stage at the top', () => {
     const short = { width: 1000, height: 100, scale: 1 }
-    expect(within({ x: 0, y: -50, zoom: 1 }, short, room)).toEqual({ x: 0, y: 0, zoom: 1 })
+    expect(clampViewport({ x: 0, y: -50, zoom: 1 }, short, frameSize)).toEqual({
+      x: 0,
+      y: 0,
+      zoom: 1,
+    })
   })
 })
 

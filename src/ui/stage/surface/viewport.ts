@@ -1,7 +1,7 @@
 import { useReactFlow, type Viewport } from '@xyflow/react'
 import { useCallback, useEffect, useState } from 'react'
 import type { Rect } from '../../base/rect'
-import type { Room, SurfacePlaces } from './places'
+import type { FrameSize, SurfaceGeometry } from './places'
 
 /** The margin between an item that is panned into view and the viewport's edge, in pixels. */
 const VIEW_EDGE = 12
@@ -33,30 +33,34 @@ export interface SurfaceView {
  * Keeps the stage fitted to the viewport until the user pans or zooms, and then preserves the
  * user's viewport.
  */
-export function useSurfaceView(places: SurfacePlaces, room: Room, scrolls: boolean): SurfaceView {
+export function useSurfaceView(
+  geometry: SurfaceGeometry,
+  frameSize: FrameSize,
+  scrolls: boolean,
+): SurfaceView {
   const { setViewport, getViewport } = useReactFlow()
   const [moved, setMoved] = useState(false)
-  const { width, height, scale } = places
+  const { width, height, scale } = geometry
   const show = useCallback(
     (view: Viewport, duration?: number) => {
-      const at = scrolls ? within(view, { width, height, scale }, room) : view
+      const at = scrolls ? clampViewport(view, { width, height, scale }, frameSize) : view
       void setViewport(at, duration === undefined ? undefined : { duration })
     },
-    [width, height, scale, room, scrolls, setViewport],
+    [width, height, scale, frameSize, scrolls, setViewport],
   )
   const fitAll = useCallback(() => {
-    show(fitted({ width, scale }, room))
+    show(fittedViewport({ width, scale }, frameSize))
     setMoved(false)
-  }, [width, scale, room, show])
+  }, [width, scale, frameSize, show])
   const zoomBy = useCallback(
     (factor: number) => {
-      const least = scrolls ? ZOOM_MIN_SCROLLED : ZOOM_MIN
+      const minZoom = scrolls ? ZOOM_MIN_SCROLLED : ZOOM_MIN
       const before = getViewport()
-      const zoom = Math.min(ZOOM_MAX, Math.max(least, before.zoom * factor))
-      show(zoomed(before, zoom, room))
+      const zoom = Math.min(ZOOM_MAX, Math.max(minZoom, before.zoom * factor))
+      show(zoomViewport(before, zoom, frameSize))
       setMoved(true)
     },
-    [room, scrolls, getViewport, show],
+    [frameSize, scrolls, getViewport, show],
   )
   useEffect(() => {
     const { x, y, zoom } = getViewport()
@@ -68,49 +72,61 @@ export function useSurfaceView(places: SurfacePlaces, room: Room, scrolls: boole
   }, [scrolls, moved, scale, getViewport, show, fitAll])
   const onMoved = useCallback(
     (event: unknown, view: Viewport) => {
-      const { x, y, zoom } = fitted({ width, scale }, room)
-      const isAside = Math.abs(view.x - x) >= 1 || (!scrolls && Math.abs(view.y - y) >= 1)
-      if (event && (isAside || view.zoom !== zoom)) setMoved(true)
+      const { x, y, zoom } = fittedViewport({ width, scale }, frameSize)
+      const isPanned = Math.abs(view.x - x) >= 1 || (!scrolls && Math.abs(view.y - y) >= 1)
+      if (event && (isPanned || view.zoom !== zoom)) setMoved(true)
     },
-    [width, scale, room, scrolls],
+    [width, scale, frameSize, scrolls],
   )
   return { moved, zoomBy, fitAll, show, onMoved }
 }
 
-type Size = Pick<SurfacePlaces, 'width' | 'height' | 'scale'>
+type Size = Pick<SurfaceGeometry, 'width' | 'height' | 'scale'>
 
-function fitted({ width, scale }: Omit<Size, 'height'>, room: Room): Viewport {
-  return { x: Math.max(0, (room.width - width * scale) / 2), y: 0, zoom: scale }
+function fittedViewport({ width, scale }: Omit<Size, 'height'>, frameSize: FrameSize): Viewport {
+  return { x: Math.max(0, (frameSize.width - width * scale) / 2), y: 0, zoom: scale }
 }
 
 /**
  * Returns the pannable extent of a scrolling stage, which is at least the area visible at the
  * initial zoom.
  */
-export function extentOf({ width, height, scale }: Size, room: Room) {
+export function extentOf({ width, height, scale }: Size, frameSize: FrameSize) {
   return {
-    width: Math.max(width, room.width / scale),
-    height: Math.max(height, room.height / scale),
+    width: Math.max(width, frameSize.width / scale),
+    height: Math.max(height, frameSize.height / scale),
   }
 }
 
 /** Returns the nearest viewport that shows nothing beyond the stage's edges. */
-export function within({ x, y, zoom }: Viewport, size: Size, room: Room): Viewport {
-  const extent = extentOf(size, room)
-  const along = (start: number, length: number, seen: number) => {
-    const spare = seen - length * zoom
+export function clampViewport(
+  { x, y, zoom }: Viewport,
+  size: Size,
+  frameSize: FrameSize,
+): Viewport {
+  const extent = extentOf(size, frameSize)
+  const clampAxis = (start: number, length: number, viewSize: number) => {
+    const spare = viewSize - length * zoom
     return spare > 0 ? spare / 2 : Math.min(0, Math.max(spare, start))
   }
-  return { x: along(x, extent.width, room.width), y: along(y, extent.height, room.height), zoom }
+  return {
+    x: clampAxis(x, extent.width, frameSize.width),
+    y: clampAxis(y, extent.height, frameSize.height),
+    zoom,
+  }
 }
 
 /** Returns the viewport at a new zoom, anchored on the focused item or else on the center. */
-function zoomed({ x, y, zoom: before }: Viewport, zoom: number, { width, height }: Room): Viewport {
+function zoomViewport(
+  { x, y, zoom: before }: Viewport,
+  zoom: number,
+  { width, height }: FrameSize,
+): Viewport {
   const at = zoomCenter(width, height)
-  const part = zoom / before
-  const dx = at.width > 0 ? into(at.x, at.width * part, width) : 0
-  const dy = at.height > 0 ? into(at.y, at.height * part, height) : 0
-  return { x: at.x - (at.x - x) * part + dx, y: at.y - (at.y - y) * part + dy, zoom }
+  const ratio = zoom / before
+  const dx = at.width > 0 ? offsetIntoView(at.x, at.width * ratio, width) : 0
+  const dy = at.height > 0 ? offsetIntoView(at.y, at.height * ratio, height) : 0
+  return { x: at.x - (at.x - x) * ratio + dx, y: at.y - (at.y - y) * ratio + dy, zoom }
 }
 
 /**
@@ -133,11 +149,11 @@ function zoomCenter(width: number, height: number): Rect {
  * Returns the offset along one axis that brings an item fully into view, or its start if it is too
  * large.
  */
-function into(middle: number, size: number, room: number): number {
+function offsetIntoView(middle: number, size: number, viewSize: number): number {
   const start = middle - size / 2
-  const space = room - 2 * VIEW_EDGE
+  const space = viewSize - 2 * VIEW_EDGE
   if (size >= space) return VIEW_EDGE - start
-  return Math.min(0, room - VIEW_EDGE - start - size) + Math.max(0, VIEW_EDGE - start)
+  return Math.min(0, viewSize - VIEW_EDGE - start - size) + Math.max(0, VIEW_EDGE - start)
 }
 
 type Span = readonly [start: number, end: number]

@@ -2,7 +2,7 @@ import './way-marks.css'
 import type { Rect } from '../../base/rect'
 import { type Stop, useConnectionTest } from '../../session/connection-test'
 import type { Subject } from '../../session/ui-state'
-import { type SurfacePlaces, subjectId } from './places'
+import { type SurfaceGeometry, subjectId } from './places'
 
 /** The gap between an item and its highlight, in stage pixels. */
 const GAP = 3
@@ -17,11 +17,11 @@ interface Mark {
  * Highlights the items that a connection test's request passed through, labeled with their step
  * numbers.
  */
-export function WayMarks({ places }: { readonly places: SurfacePlaces }) {
+export function TraceMarks({ geometry }: { readonly geometry: SurfaceGeometry }) {
   const isOpen = useConnectionTest((state) => state.isOpen)
   const stops = useConnectionTest((state) => state.stops)
   if (!isOpen) return null
-  return [...marksOf(stops, places)].map(([id, { rect, steps, isFault }]) => {
+  return [...marksOf(stops, geometry)].map(([id, { rect, steps, isFault }]) => {
     const place = {
       left: rect.x - GAP,
       top: rect.y - GAP,
@@ -48,17 +48,17 @@ export function WayMarks({ places }: { readonly places: SurfacePlaces }) {
  * Builds the highlight for each stop of a request. A stop that is not on the stage is merged into
  * the highlight of its machine.
  */
-function marksOf(stops: readonly Stop[], places: SurfacePlaces): ReadonlyMap<string, Mark> {
+function marksOf(stops: readonly Stop[], geometry: SurfaceGeometry): ReadonlyMap<string, Mark> {
   const marks = new Map<string, Mark>()
   const rectOf = (subject: Subject) =>
-    places.rectOf?.(subject) ?? places.rects().get(subjectId(subject))
+    geometry.rectOf?.(subject) ?? geometry.rects().get(subjectId(subject))
   for (const { subject, machine, steps, isFault } of stops) {
-    const own = rectOf(subject)
-    const place: Subject =
-      own || machine === undefined ? subject : { kind: 'machine', key: machine }
-    const rect = own ?? rectOf(place)
+    const ownRect = rectOf(subject)
+    const target: Subject =
+      ownRect || machine === undefined ? subject : { kind: 'machine', key: machine }
+    const rect = ownRect ?? rectOf(target)
     if (!rect) continue
-    const id = subjectId(place)
+    const id = subjectId(target)
     const before = marks.get(id)
     const all = [...new Set([...(before?.steps ?? []), ...steps])].sort((a, b) => a - b)
     marks.set(id, { rect, steps: all, isFault: isFault || before?.isFault === true })

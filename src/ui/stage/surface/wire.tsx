@@ -6,7 +6,7 @@ import { StageItem } from '../stage-item'
 
 export type WireTone = 'calm' | 'good' | 'warn' | 'dead'
 
-const LOOKS: { readonly [tone in WireTone]: string } = {
+const TONE_CLASSES: { readonly [tone in WireTone]: string } = {
   calm: '',
   good: 'wire-ready',
   warn: 'wire-not-ready',
@@ -26,13 +26,13 @@ interface Props {
  */
 export const Wire = memo(function Wire({ wireKey, path, tone }: Props) {
   const subject = { kind: 'wire', key: wireKey } as const
-  const lit = useUi((state) => sameSubject(state.selection, subject))
+  const isSelected = useUi((state) => sameSubject(state.selection, subject))
   return (
     <>
       <WireHit path={path} subject={subject} />
       <path
         d={path}
-        className={`wire ${LOOKS[tone]} ${lit ? 'wire-lit' : ''}`}
+        className={`wire ${TONE_CLASSES[tone]} ${isSelected ? 'wire-lit' : ''}`}
         data-testid="wire"
         data-tone={tone}
         data-key={wireKey}

@@ -17,43 +17,43 @@ const DETAIL_FROM = 1.75
  * The presenter scale up to which the detail threshold is unchanged. A larger scale raises the
  * threshold in proportion.
  */
-const PRESENTED = 1.5
+const PRESENTER_BASE_SCALE = 1.5
 /**
  * Hysteresis: the zoom must pass a threshold by this fraction to change the level, so that the
  * level doesn't flicker.
  */
-const STICKY = 0.03
+const HYSTERESIS = 0.03
 
 function detailFrom(): number {
-  return DETAIL_FROM * Math.max(1, typeScale() / PRESENTED)
+  return DETAIL_FROM * Math.max(1, typeScale() / PRESENTER_BASE_SCALE)
 }
 
-export function levelOf(zoom: number, before: ZoomLevel | undefined): ZoomLevel {
-  const cards = CARDS_FROM * (before === 'overview' ? 1 + STICKY : 1 - STICKY)
-  const detail = detailFrom() * (before === 'detail' ? 1 - STICKY : 1 + STICKY)
+export function zoomLevelOf(zoom: number, previous: ZoomLevel | undefined): ZoomLevel {
+  const cards = CARDS_FROM * (previous === 'overview' ? 1 + HYSTERESIS : 1 - HYSTERESIS)
+  const detail = detailFrom() * (previous === 'detail' ? 1 - HYSTERESIS : 1 + HYSTERESIS)
   if (zoom < cards) return 'overview'
   return zoom < detail ? 'cards' : 'detail'
 }
 
-const useRestedZoom = sessionStore<{ readonly zoom: number }>(() => ({ zoom: 1 }))
+const useSettledZoom = sessionStore<{ readonly zoom: number }>(() => ({ zoom: 1 }))
 
 /**
  * Records the zoom from which the zoom level is derived. Called when a pan or zoom starts and when
  * it ends.
  */
-export function restAt(zoom: number): void {
-  useRestedZoom.setState({ zoom })
+export function setSettledZoom(zoom: number): void {
+  useSettledZoom.setState({ zoom })
 }
 
 /**
  * Returns the current zoom level. It doesn't change during a gesture, so that zooming far out and
  * back in re-renders nothing.
  */
-export function useLevel(): ZoomLevel {
-  const before = useRef<ZoomLevel>(undefined)
-  return useRestedZoom(({ zoom }) => {
-    before.current = levelOf(zoom, before.current)
-    return before.current
+export function useZoomLevel(): ZoomLevel {
+  const previous = useRef<ZoomLevel>(undefined)
+  return useSettledZoom(({ zoom }) => {
+    previous.current = zoomLevelOf(zoom, previous.current)
+    return previous.current
   })
 }
 
@@ -61,10 +61,10 @@ export function useLevel(): ZoomLevel {
  * Returns the detail factor: how many times smaller a cell's content may be drawn at the current
  * zoom. It grows in steps of √2, and is 1 below the detail level.
  */
-export function useDetail(): number {
-  return useRestedZoom(({ zoom }) => detailOf(zoom))
+export function useDetailFactor(): number {
+  return useSettledZoom(({ zoom }) => detailFactorOf(zoom))
 }
 
-export function detailOf(zoom: number): number {
+export function detailFactorOf(zoom: number): number {
   return zoom < detailFrom() ? 1 : 2 ** (Math.floor(Math.log2(zoom) * 2) / 2)
 }

@@ -1,5 +1,5 @@
 import type { Rect } from '../../base/rect'
-import type { Room } from '../surface/places'
+import type { FrameSize } from '../surface/places'
 
 /** The grid of tiles in an overview, in screen pixels from its top left corner. */
 export interface TileGrid {
@@ -28,7 +28,7 @@ const WIDTH_MAX = 300
  * Returns a grid of large tiles if they all fit in the viewport, and otherwise a grid of the
  * smallest readable tiles.
  */
-export function tileGrid(count: number, { width, height, type }: Room): TileGrid {
+export function tileGrid(count: number, { width, height, type }: FrameSize): TileGrid {
   const roomy = gridOf(count, width, { ...ROOMY, type })
   if (roomy.length <= height) return { ...roomy, isDense: false }
   return { ...gridOf(count, width, { ...DENSE, type }), isDense: true }
@@ -36,22 +36,26 @@ export function tileGrid(count: number, { width, height, type }: Room): TileGrid
 
 function gridOf(
   count: number,
-  room: number,
-  least: { readonly width: number; readonly height: number; readonly type: number },
+  frameWidth: number,
+  minSize: { readonly width: number; readonly height: number; readonly type: number },
 ): Omit<TileGrid, 'isDense'> {
-  const { type } = least
-  const inner = room - 2 * MARGIN
-  const columns = Math.max(1, Math.floor((inner + GAP) / (least.width * type + GAP)))
+  const { type } = minSize
+  const inner = frameWidth - 2 * MARGIN
+  const columns = Math.max(1, Math.floor((inner + GAP) / (minSize.width * type + GAP)))
   const width = Math.min(WIDTH_MAX * type, (inner + GAP) / columns - GAP)
-  const height = least.height * type
+  const height = minSize.height * type
   const rows = Math.ceil(count / columns)
   return { columns, width, height, length: HEAD * type + rows * (height + GAP) + FOOT }
 }
 
-export function tileRect({ columns, width, height }: TileGrid, index: number, type: number): Rect {
+export function tileRect(
+  { columns, width, height }: TileGrid,
+  index: number,
+  typeScale: number,
+): Rect {
   return {
     x: MARGIN + (index % columns) * (width + GAP),
-    y: HEAD * type + Math.floor(index / columns) * (height + GAP),
+    y: HEAD * typeScale + Math.floor(index / columns) * (height + GAP),
     width,
     height,
   }

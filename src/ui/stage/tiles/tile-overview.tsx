@@ -12,18 +12,18 @@ import {
 import { stageCommands } from '../../session/stage-commands'
 import { sameSubject, useUi } from '../../session/ui-state'
 import type { PaintedStage } from '../surface/painted-stage'
-import { type Room, subjectId } from '../surface/places'
+import { type FrameSize, subjectId } from '../surface/places'
 import { useRoving } from '../surface/roving-focus'
-import { useLevel } from '../surface/zoom-level'
+import { useZoomLevel } from '../surface/zoom-level'
 import { type Tile, TileView } from './tile'
 import { tileGrid, tileRect } from './tile-grid'
 
 interface Props {
   readonly ref: Ref<PaintedStage>
-  readonly room: Room
+  readonly frameSize: FrameSize
   readonly tiles: readonly Tile[]
   /** The summary line above the tiles. */
-  readonly sum: ReactNode
+  readonly summary: ReactNode
 }
 
 /**
@@ -32,42 +32,42 @@ interface Props {
  */
 export function TileOverview(props: Props) {
   const { tiles } = props
-  const isOverview = useLevel() === 'overview'
-  const seen = useRef<readonly Tile[]>(undefined)
+  const isOverview = useZoomLevel() === 'overview'
+  const previousTiles = useRef<readonly Tile[]>(undefined)
   useEffect(() => {
-    const before = seen.current
-    seen.current = isOverview ? tiles : undefined
+    const before = previousTiles.current
+    previousTiles.current = isOverview ? tiles : undefined
     const { selection } = useUi.getState()
     if (isOverview || !before || !selection) return
     // After zooming in from the tiles, reveal the item whose tile was selected.
-    const isHere = before.some(({ subject }) => sameSubject(subject, selection))
-    if (isHere) stageCommands.reveal(selection)
+    const hadTile = before.some(({ subject }) => sameSubject(subject, selection))
+    if (hadTile) stageCommands.reveal(selection)
   }, [isOverview, tiles])
-  return isOverview && tiles.length > 0 ? <Field {...props} /> : null
+  return isOverview && tiles.length > 0 ? <TileList {...props} /> : null
 }
 
 /**
  * The step in which the scroll position is tracked, in pixels. Tiles up to two steps outside the
  * viewport are rendered in advance.
  */
-const AHEAD = 300
+const SCROLL_STEP = 300
 /** The margin between a focused tile and the viewport's edge, in pixels. */
 const EDGE = 50
 /** The height of the summary line. Must match `tiles.css`. */
-const SUM_HEIGHT = 28
+const SUMMARY_HEIGHT = 28
 
-function Field({ ref, room, tiles, sum }: Props) {
+function TileList({ ref, frameSize, tiles, summary }: Props) {
   const frame = useRef<HTMLDivElement>(null)
   const [top, setTop] = useState(0)
-  const kept = useRoving((state) => state.at)
-  const grid = useMemo(() => tileGrid(tiles.length, room), [tiles.length, room])
-  const places = useMemo(
+  const focusedId = useRoving((state) => state.at)
+  const grid = useMemo(() => tileGrid(tiles.length, frameSize), [tiles.length, frameSize])
+  const entries = useMemo(
     () =>
       tiles.map((tile, index) => {
         const id = tile.subject ? subjectId(tile.subject) : tile.id
-        return { tile, id, rect: tileRect(grid, index, room.type) }
+        return { tile, id, rect: tileRect(grid, index, frameSize.type) }
       }),
-    [tiles, grid, room.type],
+    [tiles, grid, frameSize.type],
   )
   useImperativeHandle(
     ref,
@@ -75,9 +75,9 @@ function Field({ ref, room, tiles, sum }: Props) {
       isShown: true,
       scrollsItself: true,
       rects: () =>
-        new Map(places.flatMap(({ tile, id, rect }) => (tile.subject ? [[id, rect]] : []))),
+        new Map(entries.flatMap(({ tile, id, rect }) => (tile.subject ? [[id, rect]] : []))),
       focus(id) {
-        const rect = places.find((place) => place.id === id)?.rect
+        const rect = entries.find((entry) => entry.id === id)?.rect
         if (!rect || !frame.current) return
         const { scrollTop, clientHeight } = frame.current
         const end = rect.y + rect.height + EDGE
@@ -97,10 +97,11 @@ function Field({ ref, room, tiles, sum }: Props) {
       move: () => {},
       leave: () => {},
     }),
-    [places],
+    [entries],
   )
-  useZoomKeysOfWheel(frame)
-  const isNear = (y: number) => y > top - 2 * AHEAD && y < top + room.height + 2 * AHEAD
+  useWheelZoom(frame)
+  const isNear = (y: number) =>
+    y > top - 2 * SCROLL_STEP && y < top + frameSize.height + 2 * SCROLL_STEP
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: a background click clears the selection
     // biome-ignore lint/a11y/useKeyWithClickEvents: Escape also clears the selection
@@ -110,13 +111,15 @@ function Field({ ref, room, tiles, sum }: Props) {
       data-testid="tiles"
       data-count={tiles.length}
       data-dense={grid.isDense}
-      onScroll={({ currentTarget }) => setTop(Math.floor(currentTarget.scrollTop / AHEAD) * AHEAD)}
+      onScroll={({ currentTarget }) =>
+        setTop(Math.floor(currentTarget.scrollTop / SCROLL_STEP) * SCROLL_STEP)
+      }
       onClick={() => useUi.getState().select(undefined)}
     >
-      <p className="tiles-sum">{sum}</p>
-      <div style={{ height: grid.length - SUM_HEIGHT * room.type }} />
-      {places.map(({ tile, id, rect }) =>
-        isNear(rect.y) || id === kept ? (
+      <p className="tiles-sum">{summary}</p>
+      <div style={{ height: grid.length - SUMMARY_HEIGHT * frameSize.type }} />
+      {entries.map(({ tile, id, rect }) =>
+        isNear(rect.y) || id === focusedId ? (
           <TileView key={id} tile={tile} rect={rect} isDense={grid.isDense} />
         ) : null,
       )}
@@ -125,7 +128,7 @@ function Field({ ref, room, tiles, sum }: Props) {
 }
 
 /** Zooms in on a pinch gesture or Ctrl+wheel over the tiles, as on the rest of the stage. */
-function useZoomKeysOfWheel(frame: RefObject<HTMLElement | null>): void {
+function useWheelZoom(frame: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const element = frame.current
     const onWheel = (event: WheelEvent) => {

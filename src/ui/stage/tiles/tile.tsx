@@ -41,7 +41,7 @@ export const TileView = memo(
   function TileView({ tile, rect, isDense }: Props) {
     const { subject, icon, kind, name, namespace, count, tone, word, parts } = tile
     const states = parts.map((part) => `${part.count} ${part.state}`).join(', ')
-    const said = [word, states].filter((text) => text !== '').join('. ')
+    const description = [word, states].filter((text) => text !== '').join('. ')
     const shared = {
       className: 'tile',
       style: {
@@ -49,7 +49,7 @@ export const TileView = memo(
         width: rect.width,
         height: rect.height,
       },
-      title: `${kind} ${namespace ? `${namespace}/` : ''}${name}: ${said}`,
+      title: `${kind} ${namespace ? `${namespace}/` : ''}${name}: ${description}`,
       'data-testid': 'tile',
       'data-kind': kind,
       'data-name': name,
@@ -80,7 +80,7 @@ export const TileView = memo(
       <StageItem
         {...shared}
         subject={subject}
-        aria-label={`${kind} ${name}: ${said}`}
+        aria-label={`${kind} ${name}: ${description}`}
         onDoubleClick={() => stageCommands.reveal(subject)}
       >
         {body}

@@ -18,15 +18,15 @@ interface Props {
 export const GateCard = memo(
   function GateCard({ gate, rect }: Props) {
     const { path, kind, namespace, name, address } = gate
-    const said = address || 'no address'
+    const addressText = address || 'no address'
     const Icon = kind === 'Ingress' ? DoorOpen : Waypoints
     return (
       <StageItem
         subject={{ kind: 'object', key: path }}
         className="flow-card flow-gate"
         style={placed(rect)}
-        aria-label={`${kind} ${name}, ${said}`}
-        title={`${kind} ${namespace}/${name}: ${said}`}
+        aria-label={`${kind} ${name}, ${addressText}`}
+        title={`${kind} ${namespace}/${name}: ${addressText}`}
         data-testid="gate"
         data-kind={kind}
         data-name={name}
@@ -36,7 +36,7 @@ export const GateCard = memo(
           <Icon size={13} aria-hidden className="shrink-0 text-accent" />
           <span className="truncate">{name}</span>
         </p>
-        <p className={`truncate ${address ? 'text-muted' : 'text-amber'}`}>{said}</p>
+        <p className={`truncate ${address ? 'text-muted' : 'text-amber'}`}>{addressText}</p>
       </StageItem>
     )
   },

@@ -12,7 +12,7 @@ import { EndpointRow, EndpointStack, placed, ServiceCard } from './traffic-parts
  * A Service's band (its card and endpoint rows) that is taller than this renders only the rows near
  * the viewport.
  */
-export const TALL = 1600
+export const BAND_CULLING_MIN_HEIGHT = 1600
 
 export function bandRect(
   { services, width }: TrafficLayout,
@@ -49,8 +49,8 @@ export const Band = memo(function Band({ service, layout, isNear }: BandProps) {
   const { key } = service
   const toggle = useExpanded((state) => state.toggle)
   const card = layout.services.get(key)
-  const row = (what: string) => {
-    const rect = layout.rows.get(`${key}|${what}`)
+  const row = (id: string) => {
+    const rect = layout.rows.get(`${key}|${id}`)
     return rect && (!isNear || isNear(rect)) ? rect : undefined
   }
   const reason = row('reason')

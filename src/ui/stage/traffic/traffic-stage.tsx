@@ -11,15 +11,15 @@ import { useExpanded } from '../ownership/opened'
 import { ColumnHeads } from '../surface/column-heads'
 import { pageScale } from '../surface/page-scale'
 import type { PaintedStage } from '../surface/painted-stage'
-import type { Room, SurfacePlaces } from '../surface/places'
+import type { FrameSize, SurfaceGeometry } from '../surface/places'
 import { PlainMinimap } from '../surface/plain-minimap'
 import { useIsNear } from '../surface/seen-part'
 import { Surface, SurfaceFrame } from '../surface/surface'
 import { tagRect } from '../surface/wire'
-import { useLevel } from '../surface/zoom-level'
+import { useZoomLevel } from '../surface/zoom-level'
 import { TileOverview } from '../tiles/tile-overview'
 import { GateCard } from './gate-card'
-import { Band, bandRect, TALL } from './service-band'
+import { BAND_CULLING_MIN_HEIGHT, Band, bandRect } from './service-band'
 import { layOutTraffic, type TrafficLayout, type TrafficPlaces } from './traffic-layout'
 import { ClientCard, EntryCard, FlowMachine } from './traffic-parts'
 import { TrafficSum, trafficTiles } from './traffic-tiles'
@@ -40,7 +40,7 @@ export default function TrafficStage() {
 const FEW = 3
 const COMFORT = 880
 
-function Traffic({ room }: { readonly room: Room }) {
+function Traffic({ room }: { readonly room: FrameSize }) {
   const input = useInput()
   const { balancers, masters, services, gates } = input
   const scale = pageScale(services.length <= FEW ? COMFORT : undefined, room)
@@ -50,7 +50,7 @@ function Traffic({ room }: { readonly room: Room }) {
     let rects: ReadonlyMap<string, Rect> | undefined
     return { width, height, scale, rects: () => (rects ??= rectsOf(layout)) }
   }, [layout, scale])
-  const isOverview = useLevel() === 'overview'
+  const isOverview = useZoomLevel() === 'overview'
   const tiles = useMemo(
     () => (isOverview ? trafficTiles(gates, services) : []),
     [isOverview, gates, services],
@@ -59,12 +59,12 @@ function Traffic({ room }: { readonly room: Room }) {
   return (
     <Surface
       arrangement="traffic"
-      room={room}
-      places={places}
+      frameSize={room}
+      geometry={places}
       home={services[0] ? `service:${services[0].key}` : `machine:${balancers[0] ?? masters[0]}`}
       scrolls
       painted={painted}
-      minimap={isOverview ? undefined : <PlainMinimap places={places} />}
+      minimap={isOverview ? undefined : <PlainMinimap geometry={places} />}
       overlay={
         <>
           <ColumnHeads
@@ -72,9 +72,9 @@ function Traffic({ room }: { readonly room: Room }) {
           />
           <TileOverview
             ref={painted}
-            room={room}
+            frameSize={room}
             tiles={tiles}
-            sum={<TrafficSum gates={gates} services={services} />}
+            summary={<TrafficSum gates={gates} services={services} />}
           />
         </>
       }
@@ -128,7 +128,7 @@ interface FlowProps {
   readonly layout: TrafficLayout
   readonly services: readonly TrafficService[]
   readonly gates: readonly Gate[]
-  readonly places: SurfacePlaces
+  readonly places: SurfaceGeometry
 }
 
 function Flow({ layout, services, gates, places }: FlowProps) {
@@ -151,7 +151,7 @@ function Flow({ layout, services, gates, places }: FlowProps) {
       {services.map((service) => {
         const band = bandRect(layout, service)
         if (!band || !isNear(band)) return null
-        const inside = band.height > TALL ? isNear : undefined
+        const inside = band.height > BAND_CULLING_MIN_HEIGHT ? isNear : undefined
         return <Band key={service.key} service={service} layout={layout} isNear={inside} />
       })}
     </>
