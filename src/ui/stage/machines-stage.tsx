@@ -30,7 +30,7 @@ import { useZoomLevel } from './surface/zoom-level'
 import { EndpointWires } from './wires/endpoint-wires'
 import { EntranceWires } from './wires/entrance-wire'
 import { FaultWires } from './wires/fault-wires'
-import { useObservation } from './xray/observation'
+import { useLabObservation } from './xray/observation'
 import { XrayNote } from './xray/xray-note'
 
 /**
@@ -128,7 +128,7 @@ function Machines({ frameSize }: { readonly frameSize: FrameSize }) {
     [width, height, scale, stage],
   )
   useXrayKey()
-  useObservation()
+  useLabObservation()
   return (
     <StageProvider value={stage}>
       <Surface

@@ -4,7 +4,7 @@ import type { Rect } from '../../base/rect'
 import type { Gate } from '../../kinds/gates'
 import { StageItem } from '../stage-item'
 import { sameRect } from '../surface/seen-part'
-import { placed } from './traffic-parts'
+import { rectStyle } from './traffic-parts'
 
 interface Props {
   readonly gate: Gate
@@ -24,7 +24,7 @@ export const GateCard = memo(
       <StageItem
         subject={{ kind: 'object', key: path }}
         className="flow-card flow-gate"
-        style={placed(rect)}
+        style={rectStyle(rect)}
         aria-label={`${kind} ${name}, ${addressText}`}
         title={`${kind} ${namespace}/${name}: ${addressText}`}
         data-testid="gate"

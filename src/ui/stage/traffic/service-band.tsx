@@ -6,7 +6,7 @@ import { useExpanded } from '../ownership/opened'
 import { StageButton } from '../stage-item'
 import type { IsNear } from '../surface/seen-part'
 import type { TrafficLayout } from './traffic-layout'
-import { EndpointRow, EndpointStack, placed, ServiceCard } from './traffic-parts'
+import { EndpointRow, EndpointStack, rectStyle, ServiceCard } from './traffic-parts'
 
 /**
  * A Service's band (its card and endpoint rows) that is taller than this renders only the rows near
@@ -95,7 +95,7 @@ export const Band = memo(function Band({ service, layout, isNear }: BandProps) {
       {more && (
         <StageButton
           className="cell-button quiet"
-          style={{ ...placed(more), width: Math.min(more.width, 180) }}
+          style={{ ...rectStyle(more), width: Math.min(more.width, 180) }}
           id={`${key}|toggle`}
           aria-expanded={!stacked}
           onClick={open}
@@ -105,7 +105,7 @@ export const Band = memo(function Band({ service, layout, isNear }: BandProps) {
         </StageButton>
       )}
       {reason && (
-        <p className="flow-reason" style={placed(reason)} data-testid="no-endpoints">
+        <p className="flow-reason" style={rectStyle(reason)} data-testid="no-endpoints">
           <CircleHelp size={14} aria-hidden className="shrink-0" />
           <span className="truncate" title={service.reason}>
             {service.reason}
@@ -113,7 +113,7 @@ export const Band = memo(function Band({ service, layout, isNear }: BandProps) {
         </p>
       )}
       {hidden && (
-        <p className="cell-note" style={placed(hidden)}>
+        <p className="cell-note" style={rectStyle(hidden)}>
           {service.hidden} hidden by the filter
         </p>
       )}

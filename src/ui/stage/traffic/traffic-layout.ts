@@ -35,7 +35,7 @@ export interface TrafficWire {
   readonly tag: Point
 }
 
-export interface TrafficPlaces {
+export interface TrafficLayoutInput {
   /** The id of the client machine. */
   readonly client: string
   readonly balancers: readonly string[]
@@ -73,10 +73,10 @@ const WIDTH_MIN = 2 * MARGIN + FROM_WIDTH + GAP_MIN + SERVICE_MIN + END_GAP_MIN 
  * the right.
  */
 export function layOutTraffic(
-  { client: asker, balancers, masters, services, gates }: TrafficPlaces,
-  wide: number,
+  { client: clientId, balancers, masters, services, gates }: TrafficLayoutInput,
+  availableWidth: number,
 ): TrafficLayout {
-  const width = Math.max(wide, WIDTH_MIN)
+  const width = Math.max(availableWidth, WIDTH_MIN)
   const spare = width - WIDTH_MIN
   const gap = Math.min(96, GAP_MIN + spare / 14)
   const endGap = Math.min(160, END_GAP_MIN + spare / 20)
@@ -92,7 +92,7 @@ export function layOutTraffic(
     const y = top + index * (MACHINE + 6)
     const rect = { x: serviceX, y, width: serviceWidth, height: MACHINE }
     machines.set(id, rect)
-    wires.push(across(`entrance:${asker}>${id}`, client, rect))
+    wires.push(horizontalWire(`entrance:${clientId}>${id}`, client, rect))
   })
   const middle = endX - endGap * 0.7
   let below = top + Math.max(1, balancers.length) * (MACHINE + 6)
@@ -102,7 +102,9 @@ export function layOutTraffic(
     machines.set(id, rect)
     below = Math.max(below, y + ROW)
     for (const balancer of balancers) {
-      wires.push(across(`entrance:${balancer}>${id}`, machines.get(balancer)!, rect, middle))
+      wires.push(
+        horizontalWire(`entrance:${balancer}>${id}`, machines.get(balancer)!, rect, middle),
+      )
     }
   })
   const bands = new Bands({ serviceX, serviceWidth, endX, endWidth, gap, endGap }, wires)
@@ -120,18 +122,18 @@ export function layOutTraffic(
       { x, y: entry.y },
     ]
     const tag = { x, y: (client.y + client.height + entry.y) / 2 }
-    wires.push(wire(`entrance:${asker}>workers`, points, tag))
+    wires.push(wire(`entrance:${clientId}>workers`, points, tag))
   }
-  const entrances = placeGates(gates, bands.services, { entry, gap }, wires)
+  const gateLayout = placeGates(gates, bands.services, { entry, gap }, wires)
   const column = (x: number, columnWidth: number) => ({ x, y: 0, width: columnWidth, height: HEAD })
   return {
     width,
-    height: Math.max(y, entry.y + entry.height + MARGIN, entrances.below + MARGIN),
+    height: Math.max(y, entry.y + entry.height + MARGIN, gateLayout.below + MARGIN),
     client,
     entry,
     machines,
     services: bands.services,
-    gates: entrances.rects,
+    gates: gateLayout.rects,
     rows: bands.rows,
     wires,
     rules: services.length > 0 ? rules : [],
@@ -144,7 +146,7 @@ function wire(key: string, points: readonly Point[], tag: Point): TrafficWire {
   return { key, path: roundedPath(points), bounds: boundsOf(points), tag }
 }
 
-function across(key: string, from: Rect, to: Rect, at?: number): TrafficWire {
+function horizontalWire(key: string, from: Rect, to: Rect, at?: number): TrafficWire {
   const start = { x: from.x + from.width, y: from.y + from.height / 2 }
   const end = { x: to.x, y: to.y + to.height / 2 }
   const trunk = at ?? (start.x + end.x) / 2
@@ -163,28 +165,28 @@ function placeGates(
   wires: TrafficWire[],
 ) {
   const rects = new Map<string, Rect>()
-  const taken = new Map<string, number>()
+  const wiresPerService = new Map<string, number>()
   let below = entry.y + entry.height
   let y = entry.y + GATES_BELOW
-  const placed = (services.size > 0 ? gates : [])
+  const sorted = (services.size > 0 ? gates : [])
     .map((gate) => {
       const cards = gate.leads.flatMap(({ service }) => services.get(service) ?? [])
       return { gate, first: Math.min(...cards.map((card) => card.y)) }
     })
     .sort((a, b) => a.first - b.first || 0)
-  for (const { gate, first } of placed) {
+  for (const { gate, first } of sorted) {
     if (Number.isFinite(first)) y = Math.max(y, first)
     const rect = { x: MARGIN, y, width: FROM_WIDTH, height: GATE }
     rects.set(gate.path, rect)
-    wires.push(enter(`gate:client>${gate.path}`, entry, rect))
+    wires.push(entryToGateWire(`gate:client>${gate.path}`, entry, rect))
     below = y + GATE
     y = below + 10
     for (const { service } of gate.leads) {
       const card = services.get(service)
       if (!card) continue
-      const line = taken.get(service) ?? 0
-      taken.set(service, line + 1)
-      wires.push(lead(`gate:${gate.path}>${service}`, rect, card, { gap, line }))
+      const line = wiresPerService.get(service) ?? 0
+      wiresPerService.set(service, line + 1)
+      wires.push(gateToServiceWire(`gate:${gate.path}>${service}`, rect, card, { gap, line }))
     }
   }
   return { rects, below }
@@ -194,7 +196,7 @@ function placeGates(
  * Routes the wire from the entry card to an Ingress or Gateway along the stage's left edge,
  * bypassing those above it.
  */
-function enter(key: string, entry: Rect, gate: Rect): TrafficWire {
+function entryToGateWire(key: string, entry: Rect, gate: Rect): TrafficWire {
   const x = entry.x - MARGIN / 2
   const end = { x: gate.x, y: gate.y + gate.height / 2 }
   const start = { x: entry.x, y: entry.y + PORT }
@@ -206,7 +208,7 @@ function enter(key: string, entry: Rect, gate: Rect): TrafficWire {
  * Routes the wire from an Ingress or Gateway to a Service. It ends below the wire for direct
  * requests to that Service.
  */
-function lead(
+function gateToServiceWire(
   key: string,
   from: Rect,
   card: Rect,
@@ -245,7 +247,7 @@ class Bands {
     const { key } = service
     const card = { x: serviceX, y: top, width: serviceWidth, height: SERVICE_HEIGHT }
     this.services.set(key, card)
-    this.#enter(key, entry, card)
+    this.#addEntryWire(key, entry, card)
     let line = 0
     const row = (id: string): Rect => {
       const { endX, endWidth } = this.#measures
@@ -255,9 +257,10 @@ class Bands {
       line += 1
       return rect
     }
-    for (const { id } of service.endpoints) this.#answer(`endpoint:${key}>${id}`, card, row(id))
+    for (const { id } of service.endpoints)
+      this.#addEndpointWire(`endpoint:${key}>${id}`, card, row(id))
     for (const { state } of service.stacks) {
-      this.#answer(`endpoint:${key}>*${state}`, card, row(`*${state}`))
+      this.#addEndpointWire(`endpoint:${key}>*${state}`, card, row(`*${state}`))
     }
     if (service.stackable) row('toggle')
     if (service.reason !== undefined) row('reason')
@@ -267,7 +270,7 @@ class Bands {
   }
 
   /** Adds the wire from the entry card to a Service, along a trunk that all Services share. */
-  #enter(key: string, entry: Rect, card: Rect): void {
+  #addEntryWire(key: string, entry: Rect, card: Rect): void {
     const start = { x: entry.x + entry.width, y: entry.y + PORT }
     const trunk = start.x + this.#measures.gap * 0.35
     const end = { x: card.x, y: card.y + PORT }
@@ -276,7 +279,7 @@ class Bands {
     this.#wires.push(wire(`service:client>${key}`, points, tag))
   }
 
-  #answer(key: string, card: Rect, to: Rect): void {
+  #addEndpointWire(key: string, card: Rect, to: Rect): void {
     const start = { x: card.x + card.width, y: card.y + PORT }
     const trunk = start.x + this.#measures.endGap * 0.3
     const end = { x: to.x, y: to.y + to.height / 2 }

@@ -34,14 +34,14 @@ import { PodChip } from '../ownership/pod-chip'
 import { StageButton, StageItem } from '../stage-item'
 import { sameRect } from '../surface/seen-part'
 
-export function placed({ x, y, width, height }: Rect) {
+export function rectStyle({ x, y, width, height }: Rect) {
   return { left: x, top: y, width, height }
 }
 
 /** The card of the client, which represents this page, kubectl and external requests. */
 export function ClientCard({ rect }: { readonly rect: Rect }) {
   return (
-    <div className="flow-card" style={placed(rect)} title="You, with this page or kubectl">
+    <div className="flow-card" style={rectStyle(rect)} title="You, with this page or kubectl">
       <MonitorSmartphone size={15} aria-hidden className="text-muted" />
       <span className="font-medium">client</span>
     </div>
@@ -63,7 +63,10 @@ export function EntryCard({ rect }: { readonly rect: Rect }) {
   )
   const { all, on } = useValue(source)
   return (
-    <div className="flow-entry" style={{ ...placed(rect), height: 'auto', minHeight: rect.height }}>
+    <div
+      className="flow-entry"
+      style={{ ...rectStyle(rect), height: 'auto', minHeight: rect.height }}
+    >
       <p className="flex items-center gap-1.5 font-semibold">
         <ArrowRightToLine size={14} aria-hidden className="shrink-0 text-accent" /> workers
       </p>
@@ -85,7 +88,7 @@ interface MachineProps {
 /**
  * A load balancer or master in the traffic arrangement. Shows whether it can serve API requests.
  */
-export function FlowMachine({ id, rect }: MachineProps) {
+export function TrafficMachineCard({ id, rect }: MachineProps) {
   const facts = useMachine(id)
   if (!facts) return null
   const { machine, view } = facts
@@ -93,15 +96,15 @@ export function FlowMachine({ id, rect }: MachineProps) {
   const runs = machine.processes.some(
     (p) => p.name.endsWith('kube-apiserver') && p.state === 'running',
   )
-  const word = isMaster && machine.power === 'on' && !runs ? 'API server down' : ''
-  const purpose = !isMaster && rect.width >= PURPOSE_ROOM ? 'for API servers' : ''
+  const problem = isMaster && machine.power === 'on' && !runs ? 'API server down' : ''
+  const purpose = !isMaster && rect.width >= PURPOSE_MIN_WIDTH ? 'for API servers' : ''
   const Icon = isMaster ? CircleCheck : Split
   return (
     <StageItem
       subject={{ kind: 'machine', key: id }}
       className="flow-card"
-      style={placed(rect)}
-      aria-label={`Machine ${id}, ${view.physical}. ${word}`}
+      style={rectStyle(rect)}
+      aria-label={`Machine ${id}, ${view.physical}. ${problem}`}
       title={view.sentence}
       data-testid="flow-machine"
       data-name={id}
@@ -118,7 +121,7 @@ export function FlowMachine({ id, rect }: MachineProps) {
         />
       )}
       <span className="shrink-0 font-medium">{isMaster ? id : 'load balancer'}</span>
-      <span className="truncate text-xs text-muted">{word || purpose}</span>
+      <span className="truncate text-xs text-muted">{problem || purpose}</span>
       <PowerBadge view={view} />
     </StageItem>
   )
@@ -138,15 +141,15 @@ export const ServiceCard = memo(
     const session = useSession()
     const { key, type, clusterIp, externalIp, ports, ready, total } = service
     const { namespace, name } = splitKey(key)
-    const said = total === 0 ? 'no endpoints' : `${ready} of ${total} endpoints ready`
+    const endpointsText = total === 0 ? 'no endpoints' : `${ready} of ${total} endpoints ready`
     return (
       <>
         <StageItem
           subject={{ kind: 'service', key }}
           className="owner-card flow-service"
-          style={placed(rect)}
-          aria-label={`Service ${name}, ${type}, ${said}`}
-          title={`Service ${key}: ${said}`}
+          style={rectStyle(rect)}
+          aria-label={`Service ${name}, ${type}, ${endpointsText}`}
+          title={`Service ${key}: ${endpointsText}`}
           data-testid="service"
           data-name={name}
           data-namespace={namespace}
@@ -186,7 +189,7 @@ export const ServiceCard = memo(
         >
           <Send size={13} aria-hidden /> Send request
         </StageButton>
-        <LastAnswer service={key} rect={rect} />
+        <LastResponse service={key} rect={rect} />
       </>
     )
   },
@@ -197,24 +200,24 @@ export const ServiceCard = memo(
  * Shows the status code or error of the last test request to a Service. The wire to the responding
  * pod shows the latency.
  */
-function LastAnswer({ service, rect }: { readonly service: string; readonly rect: Rect }) {
-  const answer = useAnswer(service)
-  if (!answer) return null
-  const { status, error, pod = '' } = answer.response
+function LastResponse({ service, rect }: { readonly service: string; readonly rect: Rect }) {
+  const result = useAnswer(service)
+  if (!result) return null
+  const { status, error, pod = '' } = result.response
   const good = status >= 200 && status < 400
   const text = status === 0 ? (error ?? 'no response') : String(status)
   const x = rect.x + 140
   return (
     <button
       type="button"
-      onClick={() => showSteps(answer.url, answer.response)}
+      onClick={() => showSteps(result.url, result.response)}
       className={`flow-answer nopan ${good ? 'text-green' : 'text-red'}`}
       style={{ left: x, top: rect.y + rect.height - 34, width: rect.x + rect.width - x - 8 }}
       title={`${text}${pod ? ` from ${pod}` : ''}. Show steps`}
       data-testid="flow-answer"
       data-status={status}
       data-pod={pod}
-      data-count={answer.count}
+      data-count={result.count}
     >
       {good ? <CircleCheck size={13} aria-hidden /> : <CircleX size={13} aria-hidden />}
       <span className="truncate">{text}</span>
@@ -222,7 +225,7 @@ function LastAnswer({ service, rect }: { readonly service: string; readonly rect
   )
 }
 
-const SIGNS: { readonly [state in EndpointState]: readonly [LucideIcon, string] } = {
+const STATE_ICONS: { readonly [state in EndpointState]: readonly [LucideIcon, string] } = {
   ready: [CircleCheck, 'text-green'],
   'not ready': [CircleDashed, 'text-amber'],
   terminating: [CircleMinus, 'text-muted'],
@@ -237,11 +240,11 @@ interface RowProps {
 }
 
 /** The minimum width next to the pod chip for showing state, node and address untruncated. */
-const ADDRESS_ROOM = 230
+const ADDRESS_MIN_WIDTH = 230
 /** The minimum width next to the pod chip for showing the node as well as the state. */
-const NODE_ROOM = 122
+const NODE_MIN_WIDTH = 122
 /** The minimum width of a load balancer's card for showing "for API servers". */
-const PURPOSE_ROOM = 230
+const PURPOSE_MIN_WIDTH = 230
 
 /**
  * The row of one endpoint: its pod, state, node and address. If the endpoint is actually
@@ -250,22 +253,22 @@ const PURPOSE_ROOM = 230
 export const EndpointRow = memo(
   function EndpointRow({ endpoint, service, rect, chipWidth }: RowProps) {
     const { pod, address, node, state, truth } = endpoint
-    const [Sign, tone] = SIGNS[state]
+    const [Icon, tone] = STATE_ICONS[state]
     const x = rect.x + (pod ? chipWidth + 10 : 0)
-    const room = rect.x + rect.width - x
+    const availableWidth = rect.x + rect.width - x
     return (
       <>
         {pod && <PodChip podKey={pod} rect={{ ...rect, width: chipWidth }} />}
         <p
           className="flow-endpoint"
-          style={{ left: x, top: rect.y, width: room, height: rect.height }}
+          style={{ left: x, top: rect.y, width: availableWidth, height: rect.height }}
           title={[state, address, node, truth].filter((part) => part).join('\n')}
           data-testid="endpoint-row"
           data-service={service}
           data-pod={pod}
           data-state={state}
         >
-          <Sign size={14} aria-hidden className={`shrink-0 ${tone}`} />
+          <Icon size={14} aria-hidden className={`shrink-0 ${tone}`} />
           {truth && (
             <span className="flow-truth">
               <b className={`font-medium ${tone}`}>{state}</b>: {truth}
@@ -274,10 +277,10 @@ export const EndpointRow = memo(
           {!truth && (
             <>
               <span className={`shrink-0 font-medium ${tone}`}>{state}</span>
-              {room >= NODE_ROOM && (
+              {availableWidth >= NODE_MIN_WIDTH && (
                 <span className="min-w-0 shrink truncate text-muted">{node}</span>
               )}
-              {room >= ADDRESS_ROOM && (
+              {availableWidth >= ADDRESS_MIN_WIDTH && (
                 <span className="shrink-0 font-mono text-muted">{address}</span>
               )}
             </>
@@ -308,11 +311,11 @@ const STACK_TONES: { readonly [state in EndpointState]: string } = {
  * A button that shows the number of a Service's endpoints in one state, and expands them on click.
  */
 export function EndpointStack({ state, count, service, rect, onOpen }: StackProps) {
-  const [Sign] = SIGNS[state]
+  const [Icon] = STATE_ICONS[state]
   return (
     <StageButton
       className={`cell-button ${STACK_TONES[state]}`}
-      style={{ ...placed(rect), width: Math.min(rect.width, 180) }}
+      style={{ ...rectStyle(rect), width: Math.min(rect.width, 180) }}
       id={`${service}|*${state}`}
       data-testid="endpoint-stack"
       data-state={state}
@@ -320,7 +323,7 @@ export function EndpointStack({ state, count, service, rect, onOpen }: StackProp
       aria-label={`${count} endpoints ${state}. Show all`}
       onClick={onOpen}
     >
-      <Sign size={14} aria-hidden />
+      <Icon size={14} aria-hidden />
       {state}
       <span className="count">{count}</span>
     </StageButton>

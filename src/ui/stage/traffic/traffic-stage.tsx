@@ -20,9 +20,9 @@ import { useZoomLevel } from '../surface/zoom-level'
 import { TileOverview } from '../tiles/tile-overview'
 import { GateCard } from './gate-card'
 import { BAND_CULLING_MIN_HEIGHT, Band, bandRect } from './service-band'
-import { layOutTraffic, type TrafficLayout, type TrafficPlaces } from './traffic-layout'
-import { ClientCard, EntryCard, FlowMachine } from './traffic-parts'
-import { TrafficSum, trafficTiles } from './traffic-tiles'
+import { layOutTraffic, type TrafficLayout, type TrafficLayoutInput } from './traffic-layout'
+import { ClientCard, EntryCard, TrafficMachineCard } from './traffic-parts'
+import { TrafficSummary, trafficTiles } from './traffic-tiles'
 import { gatesView, machineIds, trafficView } from './traffic-views'
 import { Wires } from './traffic-wires'
 /**
@@ -30,7 +30,11 @@ import { Wires } from './traffic-wires'
  * balancer, and to Services through the workers.
  */
 export default function TrafficStage() {
-  return <SurfaceFrame label="Stage: traffic">{(room) => <Traffic room={room} />}</SurfaceFrame>
+  return (
+    <SurfaceFrame label="Stage: traffic">
+      {(frameSize) => <Traffic frameSize={frameSize} />}
+    </SurfaceFrame>
+  )
 }
 
 /**
@@ -38,14 +42,17 @@ export default function TrafficStage() {
  * pixels wide.
  */
 const FEW = 3
-const COMFORT = 880
+const COMFORT_WIDTH = 880
 
-function Traffic({ room }: { readonly room: FrameSize }) {
-  const input = useInput()
+function Traffic({ frameSize }: { readonly frameSize: FrameSize }) {
+  const input = useLayoutInput()
   const { balancers, masters, services, gates } = input
-  const scale = pageScale(services.length <= FEW ? COMFORT : undefined, room)
-  const layout = useMemo(() => layOutTraffic(input, room.width / scale), [input, room.width, scale])
-  const places = useMemo(() => {
+  const scale = pageScale(services.length <= FEW ? COMFORT_WIDTH : undefined, frameSize)
+  const layout = useMemo(
+    () => layOutTraffic(input, frameSize.width / scale),
+    [input, frameSize.width, scale],
+  )
+  const geometry = useMemo(() => {
     const { width, height } = layout
     let rects: ReadonlyMap<string, Rect> | undefined
     return { width, height, scale, rects: () => (rects ??= rectsOf(layout)) }
@@ -59,28 +66,28 @@ function Traffic({ room }: { readonly room: FrameSize }) {
   return (
     <Surface
       arrangement="traffic"
-      frameSize={room}
-      geometry={places}
+      frameSize={frameSize}
+      geometry={geometry}
       home={services[0] ? `service:${services[0].key}` : `machine:${balancers[0] ?? masters[0]}`}
       scrolls
       painted={painted}
-      minimap={isOverview ? undefined : <PlainMinimap geometry={places} />}
+      minimap={isOverview ? undefined : <PlainMinimap geometry={geometry} />}
       overlay={
         <>
           <ColumnHeads
-            heads={HEADS.map((head, index) => ({ ...head, rect: layout.columns[index]! }))}
+            heads={COLUMN_HEADS.map((head, index) => ({ ...head, rect: layout.columns[index]! }))}
           />
           <TileOverview
             ref={painted}
-            frameSize={room}
+            frameSize={frameSize}
             tiles={tiles}
-            summary={<TrafficSum gates={gates} services={services} />}
+            summary={<TrafficSummary gates={gates} services={services} />}
           />
         </>
       }
     >
       {!(isOverview && tiles.length > 0) && (
-        <Flow layout={layout} services={services} gates={gates} places={places} />
+        <TrafficContent layout={layout} services={services} gates={gates} geometry={geometry} />
       )}
     </Surface>
   )
@@ -90,7 +97,7 @@ function Traffic({ room }: { readonly room: FrameSize }) {
  * Returns the input of the traffic layout. It changes only when a machine, Service, Ingress,
  * Gateway or endpoint does.
  */
-function useInput(): TrafficPlaces {
+function useLayoutInput(): TrafficLayoutInput {
   const session = useSession()
   const showSystem = useView(({ showSystem }) => showSystem)
   const filter = useFilter()
@@ -124,15 +131,15 @@ function useInput(): TrafficPlaces {
   )
 }
 
-interface FlowProps {
+interface TrafficContentProps {
   readonly layout: TrafficLayout
   readonly services: readonly TrafficService[]
   readonly gates: readonly Gate[]
-  readonly places: SurfaceGeometry
+  readonly geometry: SurfaceGeometry
 }
 
-function Flow({ layout, services, gates, places }: FlowProps) {
-  const isNear = useIsNear(places)
+function TrafficContent({ layout, services, gates, geometry }: TrafficContentProps) {
+  const isNear = useIsNear(geometry)
   return (
     <>
       {layout.rules.map((y) => (
@@ -141,9 +148,9 @@ function Flow({ layout, services, gates, places }: FlowProps) {
       <Wires layout={layout} services={services} gates={gates} isNear={isNear} />
       <ClientCard rect={layout.client} />
       {[...layout.machines].map(([id, rect]) => (
-        <FlowMachine key={id} id={id} rect={rect} />
+        <TrafficMachineCard key={id} id={id} rect={rect} />
       ))}
-      {services.length > 0 ? <EntryCard rect={layout.entry} /> : <Nothing rect={layout.entry} />}
+      {services.length > 0 ? <EntryCard rect={layout.entry} /> : <EmptyState rect={layout.entry} />}
       {gates.map((gate) => {
         const rect = layout.gates.get(gate.path)
         return rect && isNear(rect) && <GateCard key={gate.path} gate={gate} rect={rect} />
@@ -151,8 +158,8 @@ function Flow({ layout, services, gates, places }: FlowProps) {
       {services.map((service) => {
         const band = bandRect(layout, service)
         if (!band || !isNear(band)) return null
-        const inside = band.height > BAND_CULLING_MIN_HEIGHT ? isNear : undefined
-        return <Band key={service.key} service={service} layout={layout} isNear={inside} />
+        const isNearInBand = band.height > BAND_CULLING_MIN_HEIGHT ? isNear : undefined
+        return <Band key={service.key} service={service} layout={layout} isNear={isNearInBand} />
       })}
     </>
   )
@@ -169,22 +176,22 @@ function rectsOf(layout: TrafficLayout): Map<string, Rect> {
   for (const [path, rect] of layout.gates) rects.set(`object:${path}`, rect)
   for (const [id, rect] of layout.rows) {
     const bar = id.indexOf('|')
-    const what = id.slice(bar + 1)
+    const rowId = id.slice(bar + 1)
     const chip = { ...rect, width: layout.chipWidth }
-    if (what.startsWith('*') || what === 'toggle') rects.set(`button:${id}`, chip)
-    else if (what.includes('/')) rects.set(`pod:${what}`, chip)
+    if (rowId.startsWith('*') || rowId === 'toggle') rects.set(`button:${id}`, chip)
+    else if (rowId.includes('/')) rects.set(`pod:${rowId}`, chip)
   }
   for (const { key, tag } of layout.wires) rects.set(`wire:${key}`, tagRect(tag))
   return rects
 }
 
-const HEADS = [
+const COLUMN_HEADS = [
   { title: 'Clients' },
   { title: 'Load balancer and Services' },
   { title: 'Endpoints', more: 'the pods behind a Service' },
 ] as const
 
-function Nothing({ rect }: { readonly rect: Rect }) {
+function EmptyState({ rect }: { readonly rect: Rect }) {
   const filtering = useFilter(isFiltering)
   return (
     <p

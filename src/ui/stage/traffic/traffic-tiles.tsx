@@ -48,12 +48,12 @@ function gateTile({ path, kind, namespace, name, address, leads }: Gate): Tile {
 }
 
 /** An ExternalName Service is only a DNS alias, so it has no endpoints that could be ready. */
-const isAlias = ({ type }: TrafficService) => type === 'ExternalName'
+const isExternalName = ({ type }: TrafficService) => type === 'ExternalName'
 
 function serviceTile(service: TrafficService): Tile {
   const { key, ready, total, clusterIp } = service
   const parts = partsOf(service)
-  const isCut = parts.some(({ state }) => state === 'unreachable')
+  const hasUnreachable = parts.some(({ state }) => state === 'unreachable')
   const base = {
     id: key,
     kind: 'Service',
@@ -62,8 +62,8 @@ function serviceTile(service: TrafficService): Tile {
     parts,
     subject: { kind: 'service', key } as const,
   }
-  if (isAlias(service)) return { ...base, count: '', tone: 'grey', word: clusterIp }
-  const tone = isCut ? 'red' : ready === 0 ? 'amber' : ready < total ? 'blue' : 'green'
+  if (isExternalName(service)) return { ...base, count: '', tone: 'grey', word: clusterIp }
+  const tone = hasUnreachable ? 'red' : ready === 0 ? 'amber' : ready < total ? 'blue' : 'green'
   const word = total === 0 ? 'no endpoints' : `${ready} of ${counted(total, 'endpoint')} ready`
   return { ...base, count: `${ready}/${total}`, tone, word }
 }
@@ -80,7 +80,7 @@ function partsOf({ endpoints, stacks }: TrafficService): readonly TilePart[] {
   })
 }
 
-interface SumProps {
+interface SummaryProps {
   readonly gates: readonly Gate[]
   readonly services: readonly TrafficService[]
 }
@@ -89,26 +89,27 @@ interface SumProps {
  * The summary line above the traffic tiles: how many Services have ready endpoints, and how many
  * Ingresses and Gateways lack an address.
  */
-export function TrafficSum({ gates, services }: SumProps) {
-  const real = services.filter((service) => !isAlias(service))
-  const silent = real.filter(({ ready }) => ready === 0).length
-  const closed = gates.filter(({ address }) => !address).length
+export function TrafficSummary({ gates, services }: SummaryProps) {
+  const routable = services.filter((service) => !isExternalName(service))
+  const unready = routable.filter(({ ready }) => ready === 0).length
+  const withoutAddress = gates.filter(({ address }) => !address).length
   return (
     <>
       <b>{counted(services.length, 'Service')}</b>
-      {silent < real.length && (
+      {unready < routable.length && (
         <span>
-          <ToneIcon tone="green" size={13} /> {real.length - silent} with ready endpoints
+          <ToneIcon tone="green" size={13} /> {routable.length - unready} with ready endpoints
         </span>
       )}
-      {silent > 0 && (
+      {unready > 0 && (
         <span>
-          <ToneIcon tone="amber" size={13} /> {silent} without ready endpoints
+          <ToneIcon tone="amber" size={13} /> {unready} without ready endpoints
         </span>
       )}
-      {closed > 0 && (
+      {withoutAddress > 0 && (
         <span>
-          <ToneIcon tone="amber" size={13} /> Ingresses and Gateways without an address: {closed}
+          <ToneIcon tone="amber" size={13} /> Ingresses and Gateways without an address:{' '}
+          {withoutAddress}
         </span>
       )}
     </>

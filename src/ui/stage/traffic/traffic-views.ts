@@ -23,10 +23,10 @@ export function trafficView(
   const views = viewsOf(session)
   const stateOf = podStates(session)
   const matches = podMatcher(filter)
-  const takes = (pod: Pod | undefined) => !!pod && matches(pod, { state: stateOf(pod) })
+  const matchesPod = (pod: Pod | undefined) => !!pod && matches(pod, { state: stateOf(pod) })
   const wanted = isFiltering(filter)
     ? {
-        pod: (key: string) => takes(cluster.pods.get(key)),
+        pod: (key: string) => matchesPod(cluster.pods.get(key)),
         object: objectMatcher(filter),
         podsOnly: filter.states.length > 0,
       }
@@ -52,14 +52,14 @@ export function gatesView(
 ): Derived<readonly Gate[]> {
   const { ingresses, gateways, httpRoutes, grpcRoutes } = cluster
   const matches = objectMatcher(filter)
-  const wanted = (kind: Gate['kind']) => (object: KubeObject) =>
+  const isIncluded = (kind: Gate['kind']) => (object: KubeObject) =>
     (showSystem || !isSystemNamespace(object.metadata.namespace)) &&
     filter.states.length === 0 &&
     matches(object, kind)
   return derive([ingresses, gateways, httpRoutes, grpcRoutes], () =>
     gatesOf({
-      ingresses: ingresses.all().filter(wanted('Ingress')),
-      gateways: gateways.all().filter(wanted('Gateway')),
+      ingresses: ingresses.all().filter(isIncluded('Ingress')),
+      gateways: gateways.all().filter(isIncluded('Gateway')),
       routes: [...httpRoutes.all(), ...grpcRoutes.all()],
     }),
   )

@@ -24,7 +24,7 @@ export function Wires({ layout, services, gates, isNear }: WiresProps) {
   const tones = useTones(services, gates)
   const near = layout.wires
     .filter(({ bounds }) => isNear(bounds))
-    .sort((a, b) => ABOVE.indexOf(tones(a.key)) - ABOVE.indexOf(tones(b.key)))
+    .sort((a, b) => PAINT_ORDER.indexOf(tones(a.key)) - PAINT_ORDER.indexOf(tones(b.key)))
   return (
     <>
       <svg className="wires" width={layout.width} height={layout.height} aria-hidden>
@@ -43,7 +43,7 @@ export function Wires({ layout, services, gates, isNear }: WiresProps) {
  * The paint order of wire tones, so that a working connection covers a broken one where they share
  * a line.
  */
-const ABOVE: readonly WireTone[] = ['dead', 'warn', 'calm', 'good']
+const PAINT_ORDER: readonly WireTone[] = ['dead', 'warn', 'calm', 'good']
 
 const TONES: { readonly [state in EndpointState]: WireTone } = {
   ready: 'good',
@@ -90,11 +90,14 @@ function Tag({ wire, tone }: { readonly wire: TrafficWire; readonly tone: WireTo
   const { key, tag } = wire
   const [from = '', to = ''] = key.slice(key.indexOf(':') + 1).split('>')
   const isEndpoint = key.startsWith('endpoint:')
-  const answer = useAnswer(isEndpoint ? from : '')
-  const pod = answer?.response.pod
-  const mine = pod !== undefined && (pod === to || (to === '*ready' && answer !== undefined))
+  const result = useAnswer(isEndpoint ? from : '')
+  const pod = result?.response.pod
+  const hasResponded =
+    pod !== undefined && (pod === to || (to === '*ready' && result !== undefined))
   const share = useShare(isEndpoint ? to : '')
-  const text = mine ? answerText(answer!.response.status, answer!.response.latencyMicros) : share
+  const text = hasResponded
+    ? responseText(result!.response.status, result!.response.latencyMicros)
+    : share
   const target = to.startsWith('*') ? `${to.slice(1)} pods` : to
   const label = `${titleOf(from)} to ${titleOf(target)}`
   return (
@@ -102,8 +105,12 @@ function Tag({ wire, tone }: { readonly wire: TrafficWire; readonly tone: WireTo
       wireKey={key}
       x={tag.x}
       y={tag.y}
-      tone={mine ? 'good' : tone}
-      label={text ? `${label}: answered ${text}${share && !mine ? ' of the traffic' : ''}` : label}
+      tone={hasResponded ? 'good' : tone}
+      label={
+        text
+          ? `${label}: answered ${text}${share && !hasResponded ? ' of the traffic' : ''}`
+          : label
+      }
       text={text}
     />
   )
@@ -133,6 +140,6 @@ function useShare(pod: string): string | undefined {
  */
 const titleOf = (end: string) => (end.startsWith('/') ? kindTitle(subjectOfPath(end)) : end)
 
-function answerText(status: number, latencyMicros: number): string {
+function responseText(status: number, latencyMicros: number): string {
   return `${status} · ${Math.round(latencyMicros / 100) / 10} ms`
 }

@@ -20,7 +20,7 @@ import { WireHit } from '../surface/wire'
  * React Flow's edges, which each cost several nested elements. Wires are memoized, because some pod
  * changes in almost every frame but affects few wires.
  */
-export function EndpointWires({ shown }: { readonly shown: MountedParts }) {
+export function EndpointWires({ shown: mounted }: { readonly shown: MountedParts }) {
   const { layout } = useStageContext()
   const cells = useCells()
   const views = viewsOf(useSession())
@@ -33,37 +33,37 @@ export function EndpointWires({ shown }: { readonly shown: MountedParts }) {
           service={service}
           lane={lane}
           cells={cells}
-          shown={shown}
-          endpoints={endpoints.get(service) ?? NONE}
+          shown={mounted}
+          endpoints={endpoints.get(service) ?? NO_ENDPOINTS}
         />
       ))}
     </svg>
   )
-  return useStill(wires, layout, cells.board.count > MOVING_PODS_MAX)
+  return useFrozenWhileMoving(wires, layout, cells.board.count > MOVING_PODS_MAX)
 }
 
 /**
  * Freezes the wires while the user pans or zooms a stage with many pods. One wire can cross half
  * the stage, and changing it would make the browser repaint that whole area.
  */
-function useStill(wires: ReactNode, layout: StageLayout, many: boolean): ReactNode {
+function useFrozenWhileMoving(wires: ReactNode, layout: StageLayout, many: boolean): ReactNode {
   const moving = useSyncExternalStore(subscribeInteracting, isInteracting)
   const before = useRef({ wires, layout })
-  const stays = many && moving && before.current.layout === layout
+  const isFrozen = many && moving && before.current.layout === layout
   useEffect(() => {
-    if (!stays) before.current = { wires, layout }
+    if (!isFrozen) before.current = { wires, layout }
   })
-  return stays ? before.current.wires : wires
+  return isFrozen ? before.current.wires : wires
 }
 
-const NONE: readonly ServiceEndpoint[] = []
+const NO_ENDPOINTS: readonly ServiceEndpoint[] = []
 /** With more endpoints in view than this, a Service's wires are bundled into one per machine. */
 const SINGLE_WIRES_MAX = 30
 /**
  * Bundled wires separate again at this number of endpoints. The gap to SINGLE_WIRES_MAX keeps them
  * from toggling with every pod.
  */
-const SINGLE_WIRES_AGAIN = 24
+const UNBUNDLE_AT = 24
 
 interface ServiceProps {
   readonly service: string
@@ -73,19 +73,20 @@ interface ServiceProps {
   readonly shown: MountedParts
 }
 
-function ServiceWires({ service, endpoints, lane, cells, shown }: ServiceProps) {
+function ServiceWires({ service, endpoints, lane, cells, shown: mounted }: ServiceProps) {
   const { layout } = useStageContext()
   const selection = useUi((state) => state.selection)
-  const inView = endpoints.filter(({ node }) => shown.has(podsPartId(node ?? '')))
-  const together = useTogether(inView.length)
+  const inView = endpoints.filter(({ node }) => mounted.has(podsPartId(node ?? '')))
+  const isBundled = useIsBundled(inView.length)
   const pill = layout.services.get(service)
   if (!pill) return null
-  const chosen = selection?.kind === 'service' || selection?.kind === 'pod' ? selection : undefined
+  const selected =
+    selection?.kind === 'service' || selection?.kind === 'pod' ? selection : undefined
   const focusOf = (pod: string) => {
-    if (!chosen) return isLit(cells, pod) ? '' : 'wire-dim'
-    return chosen.key === (chosen.kind === 'pod' ? pod : service) ? 'wire-lit' : 'wire-dim'
+    if (!selected) return podMatchesFilter(cells, pod) ? '' : 'wire-dim'
+    return selected.key === (selected.kind === 'pod' ? pod : service) ? 'wire-lit' : 'wire-dim'
   }
-  const single = together ? endpoints.filter(({ pod }) => focusOf(pod) === 'wire-lit') : inView
+  const single = isBundled ? endpoints.filter(({ pod }) => focusOf(pod) === 'wire-lit') : inView
   const wires = single.slice(0, WIRES_MAX).map(({ pod, ready }) => {
     const from = cells.of(pod)?.rect
     if (!from) return null
@@ -94,14 +95,14 @@ function ServiceWires({ service, endpoints, lane, cells, shown }: ServiceProps) 
   })
   return (
     <>
-      {together && (
+      {isBundled && (
         <Bundles
           service={service}
           lane={lane}
           cells={cells}
           pill={pill}
           inView={inView}
-          dim={chosen !== undefined}
+          dim={selected !== undefined}
         />
       )}
       {wires}
@@ -113,12 +114,12 @@ function ServiceWires({ service, endpoints, lane, cells, shown }: ServiceProps) 
  * Returns whether to bundle a Service's wires. The decision waits until all visible cards are
  * mounted, since the endpoint count is too low before then.
  */
-function useTogether(endpoints: number): boolean {
+function useIsBundled(endpoints: number): boolean {
   const complete = useMountProgress((state) => state.complete)
-  const [together, setTogether] = useState(true)
-  const most = together ? SINGLE_WIRES_AGAIN : SINGLE_WIRES_MAX
-  const next = complete ? endpoints > most : together
-  if (next !== together) setTogether(next)
+  const [isBundled, setBundled] = useState(true)
+  const limit = isBundled ? UNBUNDLE_AT : SINGLE_WIRES_MAX
+  const next = complete ? endpoints > limit : isBundled
+  if (next !== isBundled) setBundled(next)
   return next
 }
 
@@ -130,7 +131,7 @@ interface BundlesProps extends Omit<ServiceProps, 'shown' | 'endpoints'> {
 
 /** Draws one wire per machine for all of a Service's endpoints on it that are in view. */
 function Bundles({ service, lane, cells, pill, inView, dim }: BundlesProps) {
-  return bundles(inView, cells).map(({ node, ready, count, lit, from }) => (
+  return bundles(inView, cells).map(({ node, ready, count, matchesFilter, from }) => (
     <BundleWire
       key={node}
       service={service}
@@ -139,14 +140,14 @@ function Bundles({ service, lane, cells, pill, inView, dim }: BundlesProps) {
       node={node}
       ready={ready}
       count={count}
-      dim={dim || !lit}
+      dim={dim || !matchesFilter}
       from={from?.rect}
     />
   ))
 }
 
 /** Returns whether a pod matches the user's filter. */
-function isLit({ board }: Cells, pod: string): boolean {
+function podMatchesFilter({ board }: Cells, pod: string): boolean {
   return board.pod(pod)?.matchesFilter !== false
 }
 
@@ -158,7 +159,7 @@ interface Bundle {
   count: number
   ready: number
   /** True if at least one of the bundle's pods matches the user's filter. */
-  lit: boolean
+  matchesFilter: boolean
   /** The cell that contains all of the bundle's pods. Undefined if they are in different cells. */
   from?: Cell
 }
@@ -170,12 +171,12 @@ function bundles(endpoints: readonly ServiceEndpoint[], cells: Cells): readonly 
     const cell = cells.of(pod)
     let bundle = byNode.get(node)
     if (!bundle) {
-      bundle = { node, count: 0, ready: 0, lit: false, from: cell }
+      bundle = { node, count: 0, ready: 0, matchesFilter: false, from: cell }
       byNode.set(node, bundle)
     }
     bundle.count += 1
     if (ready) bundle.ready += 1
-    if (isLit(cells, pod)) bundle.lit = true
+    if (podMatchesFilter(cells, pod)) bundle.matchesFilter = true
     if (bundle.from !== cell) bundle.from = undefined
   }
   return [...byNode.values()]
@@ -200,11 +201,11 @@ const BundleWire = memo(function BundleWire(props: BundleProps) {
   const points = from
     ? endpointWire(layout, from, pill, lane)
     : bundleWire(layout, card, pill, lane)
-  const look = ready > 0 ? 'wire-ready' : 'wire-not-ready'
+  const stateClass = ready > 0 ? 'wire-ready' : 'wire-not-ready'
   return (
     <path
       d={roundedPath(points)}
-      className={`wire wire-bundle ${look} ${dim ? 'wire-dim' : ''}`}
+      className={`wire wire-bundle ${stateClass} ${dim ? 'wire-dim' : ''}`}
       data-testid="wire-bundle"
       data-service={service}
       data-machine={node}

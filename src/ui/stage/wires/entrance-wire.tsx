@@ -70,8 +70,8 @@ const EntranceWire = memo(function EntranceWire({ source, target }: WireProps) {
       label={label}
       kind="entrance"
       link={to?.machine.links.find((one) => one.to === source)}
-      isOpen={to?.view.physical === 'on' && takesRequests(to.machine)}
-      isSlowSaid={to?.view.slowMicros !== undefined}
+      isServing={to?.view.physical === 'on' && acceptsRequests(to.machine)}
+      isLatencyOnCard={to?.view.slowMicros !== undefined}
     />
   )
 })
@@ -82,7 +82,7 @@ const EtcdWire = memo(function EtcdWire({ source, target }: WireProps) {
   const [from, to] = [useMachine(source), useMachine(target)]
   const [start, end] = [layout.machines.get(source), layout.machines.get(target)]
   if (!from || !to || !start || !end) return null
-  const isRunning = takesRequests(from.machine) && runs(to.machine, 'etcd')
+  const isRunning = acceptsRequests(from.machine) && runs(to.machine, 'etcd')
   const slow = from.view.slowMicros ?? to.view.slowMicros
   return (
     <MachineWire
@@ -95,8 +95,8 @@ const EtcdWire = memo(function EtcdWire({ source, target }: WireProps) {
         to.machine.links.find((one) => one.to === source) ??
         from.machine.links.find((one) => one.to === target)
       }
-      isOpen={isRunning && from.view.physical === 'on' && to.view.physical === 'on'}
-      isSlowSaid={slow !== undefined}
+      isServing={isRunning && from.view.physical === 'on' && to.view.physical === 'on'}
+      isLatencyOnCard={slow !== undefined}
     />
   )
 })
@@ -107,34 +107,34 @@ interface MachineWireProps extends WireProps {
   readonly points: readonly Point[]
   readonly link: LinkState | undefined
   /** True if both ends of the wire are able to handle requests. */
-  readonly isOpen: boolean
+  readonly isServing: boolean
   /** True if a machine's card already shows the added latency, so that the wire omits its label. */
-  readonly isSlowSaid: boolean
+  readonly isLatencyOnCard: boolean
   /** The position of the wire's latency label. */
   readonly label: SVGProps<SVGTextElement>
 }
 
 function MachineWire(props: MachineWireProps) {
-  const { source, target, kind, points, link, isOpen, isSlowSaid, label } = props
+  const { source, target, kind, points, link, isServing, isLatencyOnCard, label } = props
   const subject = { kind: 'wire', key: `${kind}:${source}>${target}` } as const
-  const isLit = useUi((state) => sameSubject(state.selection, subject))
+  const isSelected = useUi((state) => sameSubject(state.selection, subject))
   const path = roundedPath(points)
   const mark = points[points.length - 2] ?? points[0]!
   const isCut = link?.state === 'cut'
   const isSlow = link?.state === 'slow'
-  const serves = isOpen && !isCut
+  const serves = isServing && !isCut
   return (
     <>
       <path
         d={path}
-        className={`wire ${serves ? '' : 'wire-dead'} ${isSlow ? 'wire-slow' : ''} ${isLit ? 'wire-lit' : ''}`}
+        className={`wire ${serves ? '' : 'wire-dead'} ${isSlow ? 'wire-slow' : ''} ${isSelected ? 'wire-lit' : ''}`}
         data-testid="wire"
         data-kind={kind}
         data-ready={serves}
         data-fault={link?.state}
       />
-      {isCut && <Torn x={mark.x} y={mark.y} />}
-      {isSlow && !isSlowSaid && (
+      {isCut && <CutMark x={mark.x} y={mark.y} />}
+      {isSlow && !isLatencyOnCard && (
         <text {...label} className="wire-text">
           {latencyText(link.extraLatencyMicros ?? 0)}
         </text>
@@ -148,12 +148,12 @@ function runs({ processes }: MachineState, name: string): boolean {
   return processes.some((p) => p.name.endsWith(name) && p.state === 'running')
 }
 
-function takesRequests(machine: MachineState): boolean {
+function acceptsRequests(machine: MachineState): boolean {
   return machine.role !== 'master' || runs(machine, 'kube-apiserver')
 }
 
 /** The cross that marks a cut network link. */
-export function Torn({ x, y }: { readonly x: number; readonly y: number }) {
+export function CutMark({ x, y }: { readonly x: number; readonly y: number }) {
   return (
     <g className="wire-torn" transform={`translate(${x} ${y})`}>
       <circle r="9" />

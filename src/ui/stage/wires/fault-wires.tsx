@@ -11,9 +11,9 @@ import { roundedPath } from '../layout/wires'
 import { pointAt } from '../messages/message-path'
 import { useStageContext } from '../stage-context'
 import { WireHit } from '../surface/wire'
-import { Torn } from './entrance-wire'
+import { CutMark } from './entrance-wire'
 
-interface Fault {
+interface LinkFault {
   readonly from: string
   readonly to: string
   readonly state: LinkState['state']
@@ -60,7 +60,7 @@ export function FaultWires() {
               className={`wire ${state === 'cut' ? 'wire-dead wire-cut' : 'wire-slow'}`}
             />
             {state === 'cut' ? (
-              <Torn x={at.x} y={at.y} />
+              <CutMark x={at.x} y={at.y} />
             ) : (
               <text x={at.x} y={at.y - 6} className="wire-text" textAnchor="middle">
                 {latencyText(fault.extraLatencyMicros)}
@@ -69,7 +69,7 @@ export function FaultWires() {
             <WireHit
               path={d}
               subject={{ kind: 'wire', key: `link:${from}>${to}` }}
-              title={sentenceOf(fault)}
+              title={describeFault(fault)}
             />
           </g>
         )
@@ -78,7 +78,7 @@ export function FaultWires() {
   )
 }
 
-function sentenceOf({ from, to, state, oneWay, lossPermille }: Fault): string {
+function describeFault({ from, to, state, oneWay, lossPermille }: LinkFault): string {
   const between = oneWay ? `from ${from} to ${to}` : `between ${from} and ${to}`
   if (state === 'cut') return `The connection ${between} is cut.`
   const loss = lossPermille > 0 ? ` and loses ${lossPermille / 10}% of messages` : ''
@@ -86,7 +86,7 @@ function sentenceOf({ from, to, state, oneWay, lossPermille }: Fault): string {
 }
 
 /** Returns whether machines with these roles have a permanent wire, which shows its own faults. */
-function isDrawn(role: MachineRole, other: MachineRole): boolean {
+function hasPermanentWire(role: MachineRole, other: MachineRole): boolean {
   return role === 'load-balancer' || (role === 'master' && other === 'etcd')
 }
 
@@ -94,20 +94,20 @@ function isDrawn(role: MachineRole, other: MachineRole): boolean {
  * Returns the link faults to draw, one per pair of machines. Skips a machine that is cut off or
  * slow on all links, because its card shows that.
  */
-function faultsOf(machines: readonly MachineState[]): readonly Fault[] {
+function faultsOf(machines: readonly MachineState[]): readonly LinkFault[] {
   const faulty = machines.filter(({ role, links }) => role !== 'client' && links.length > 0)
-  const alone = new Set(
+  const shownOnCard = new Set(
     machines
       .filter((m) => reachOf(m, machines).kind === 'nobody' || slownessOf(m))
       .map(({ id }) => id),
   )
   const byName = machinesByName(machines)
-  const faults = new Map<string, Fault>()
+  const faults = new Map<string, LinkFault>()
   for (const { id, role, links } of faulty) {
     for (const { to, state, extraLatencyMicros = 0, lossPermille = 0 } of links) {
       const other = byName.get(to)
-      if (!other || other.role === 'client' || alone.has(id) || alone.has(to)) continue
-      if (isDrawn(role, other.role) || isDrawn(other.role, role)) continue
+      if (!other || other.role === 'client' || shownOnCard.has(id) || shownOnCard.has(to)) continue
+      if (hasPermanentWire(role, other.role) || hasPermanentWire(other.role, role)) continue
       const back = faults.get(`${to}>${id}`)
       if (back) faults.set(`${to}>${id}`, { ...back, oneWay: back.state !== state })
       else {

@@ -7,7 +7,7 @@ import { useIsSlow } from '../messages/messages'
  * Subscribes to the lab's optional data only while the stage shows it: the machines' actual pods
  * for the X-ray, and messages at low speed.
  */
-export function useObservation(): void {
+export function useLabObservation(): void {
   const { engine } = useSession()
   const pods = useXray((state) => state.on)
   const messages = useIsSlow()
