@@ -17,7 +17,7 @@ import type { ClusterSpec } from '../../lab/spec'
 import type { LabState } from '../../lab/state'
 import { type Micros, millis, seconds } from '../../sim/time'
 import { ActivityLog } from '../../ui/kinds/activity/activity-log'
-import { FOLLOWED, type Followed } from '../../ui/kinds/activity/facts'
+import { WATCHED_TABLES, type WatchedTable } from '../../ui/kinds/activity/facts'
 import type { ActivityItem } from '../../ui/kinds/activity/item'
 import { textAt } from '../../ui/kinds/activity/telling'
 import { isSystemNamespace } from '../../ui/kinds/system-namespaces'
@@ -27,7 +27,7 @@ import type { ObjectTable } from '../../ui/session/table'
 import { type Scenario, scenario } from '../scenario/scenario'
 import { retold } from './retold'
 
-const RESOURCES: { readonly [kind in Followed]: ResourceRef } = {
+const RESOURCES: { readonly [kind in WatchedTable]: ResourceRef } = {
   nodes: NODES,
   replicaSets: REPLICASETS,
   deployments: DEPLOYMENTS,
@@ -67,10 +67,10 @@ export class Classroom {
     this.lab.advance(BEGIN - this.lab.now)
     this.#every = every
     this.log = new ActivityLog(this.#tables, () => this.#state)
-    this.log.subscribeNews((news) => {
+    this.log.subscribeNewItems((news) => {
       for (const item of news) this.#hear(item)
     })
-    for (const kind of FOLLOWED) {
+    for (const kind of WATCHED_TABLES) {
       const [table, resource] = [this.#tables[kind] as unknown as ObjectTable, RESOURCES[kind]]
       const put = (object: KubeObject) => table.put(named(object, resource))
       const onDelete = (object: KubeObject) => table.remove(named(object, resource))
@@ -91,7 +91,7 @@ export class Classroom {
   /** What a class has read so far, one sentence of cause and effect to a line. */
   transcript(): readonly string[] {
     const told = this.log
-      .stories()
+      .captions()
       .filter(({ namespace, source }) => source === 'story' && !isSystemNamespace(namespace))
       .map((item) => this.#words(item))
     return retold(told)
@@ -111,9 +111,9 @@ export class Classroom {
   #look(): void {
     const state = { ...this.lab.state, speed: 1, activity: 'playing' } as LabState
     this.#state = shareStructure(this.#state, state)
-    const due = FOLLOWED.flatMap((kind) => this.#tables[kind].flush())
+    const due = WATCHED_TABLES.flatMap((kind) => this.#tables[kind].flush())
     for (const tell of due) tell()
-    this.log.look()
+    this.log.sync()
   }
 }
 

@@ -22,7 +22,7 @@ export default function Told({ run, isVisit }: Props) {
     const items = (told ?? []) as readonly ActivityItem[]
     // An engine that has outlived its page is further than what was kept of the run.
     const until = Math.max(past?.time ?? 0, session.lab.get()?.time ?? 0)
-    activityOf(session).remember(items.filter(({ time }) => time <= until))
+    activityOf(session).restore(items.filter(({ time }) => time <= until))
   }, [session, told, past])
   useEffect(
     () => (isVisit || id === undefined ? undefined : keep(session, id)),
@@ -38,6 +38,6 @@ function keep(session: Session, id: string): () => void {
     if (log.version === version || session.ended.aborted) return
     version = log.version
     // What cannot be kept is said of the run itself.
-    putTold(id, log.stories()).catch(() => {})
+    putTold(id, log.captions()).catch(() => {})
   })
 }

@@ -86,7 +86,7 @@ function useVisits(
       if (present) session.close()
       else await lab.command([{ type: 'speed', speed: 0 }])
       const { activityOf } = await import('../kinds/activity/activity-of')
-      const told = activityOf(session).stories()
+      const told = activityOf(session).captions()
       if (!present) await keepNow()
       const { selection } = useUi.getState()
       const { note } = useTask.getState()

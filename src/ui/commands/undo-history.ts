@@ -55,7 +55,9 @@ export function notifyDone(session: Session, done: DoneNotice): void {
   useUi.getState().notify(final ? `${text} ${final.why}` : text, tone)
   const note = { text, subject, since: since ?? session.lab.get()?.time }
   // Not needed for the first paint, which this is part of.
-  import('../kinds/activity/activity-of').then(({ activityOf }) => activityOf(session).note(note))
+  import('../kinds/activity/activity-of').then(({ activityOf }) =>
+    activityOf(session).recordAction(note),
+  )
   const notice = useUi.getState().notice?.id
   if (notice === undefined) return
   useUndoHistory.setState({ past: undefined })

@@ -39,7 +39,7 @@ const TONES: { readonly [tone in Tone]: string } = {
 export default function Captions({ children }: { readonly children?: ReactNode }) {
   const session = useSession()
   const log = activityOf(session)
-  const stories = useSyncExternalStore(log.subscribe, log.stories)
+  const stories = useSyncExternalStore(log.subscribe, log.captions)
   const showSystem = useView(({ showSystem }) => showSystem)
   const captions = useMemo(
     () =>

@@ -30,7 +30,7 @@ function narrateAloud(session: Session): () => void {
     announce(text)
     timer = setTimeout(speak, PAUSE_MS)
   }
-  const end = activityOf(session).subscribeNews((items) => {
+  const end = activityOf(session).subscribeNewItems((items) => {
     const { showSystem } = useView.getState()
     waiting.push(...items.filter(({ namespace }) => showSystem || !isSystemNamespace(namespace)))
     timer ??= setTimeout(speak, 0)

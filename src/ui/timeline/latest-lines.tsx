@@ -14,7 +14,7 @@ const SENTENCES = 4
 /** The last things that happened, newest first: as many as there is room for, none of them cut. */
 export function LatestLines({ session }: { readonly session: Session }) {
   const log = activityOf(session)
-  const stories = useSyncExternalStore(log.subscribe, log.stories)
+  const stories = useSyncExternalStore(log.subscribe, log.captions)
   const showSystem = useView(({ showSystem }) => showSystem)
   // What the person did stands beside, with its Undo.
   const latest = useMemo(

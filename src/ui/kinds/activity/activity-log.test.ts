@@ -24,15 +24,15 @@ function event(name: string, second: number): Event {
  * Creates an ActivityLog over empty tables. The returned `at` advances virtual time, applies Events
  * and lab state changes, and syncs the log.
  */
-function open(begun: Partial<LabState> = {}) {
+function setup(initial: Partial<LabState> = {}) {
   const tables = emptyTables()
-  let state: LabState = lab(machines, { time: 0, ...begun })
+  let state: LabState = lab(machines, { time: 0, ...initial })
   const log = new ActivityLog(tables, () => state)
   const at = (seconds: number, events: readonly Event[], changes: Partial<LabState> = {}) => {
     state = { ...state, ...changes, time: seconds * SECOND }
     for (const one of events) tables.events.put(one)
     for (const table of Object.values(tables)) table.flush()
-    log.look()
+    log.sync()
   }
   const texts = () => log.all().map(({ text }) => text)
   at(0, [])
@@ -41,15 +41,15 @@ function open(begun: Partial<LabState> = {}) {
 
 describe('ActivityLog', () => {
   it('sorts an Event with a whole-second timestamp after the user action that caused it', () => {
-    const { log, at, texts } = open()
+    const { log, at, texts } = setup()
     at(35.4, [])
-    log.note({ text: 'Scaled web' })
+    log.recordAction({ text: 'Scaled web' })
     at(35.6, [event('Scaled down replica set', 35)])
     expect(texts().slice(1)).toEqual(['Scaled web', 'Scaled down replica set'])
   })
 
   it('keeps Events in time order when they arrive late or recur', () => {
-    const { at, texts } = open()
+    const { at, texts } = setup()
     at(3, [event('b', 2), event('a', 1)])
     at(4, [event('c', 1)])
     expect(texts().slice(1)).toEqual(['a', 'c', 'b'])
@@ -58,14 +58,14 @@ describe('ActivityLog', () => {
   })
 
   it('sorts a caption after the Events with the same timestamp', () => {
-    const { at, texts } = open()
+    const { at, texts } = setup()
     const off = [machines[0]!, machine('worker-1', { power: 'off', since: 7 * SECOND })]
     at(7, [event('Shutdown', 7)], { machines: off })
     expect(texts().slice(1)).toEqual(['Shutdown', 'worker-1 was powered off.'])
   })
 
   it('reports each machine state change once', () => {
-    const { at, texts } = open()
+    const { at, texts } = setup()
     const off = [machines[0]!, machine('worker-1', { power: 'off', since: 7 * SECOND })]
     at(7, [], { machines: off })
     at(8, [])
@@ -76,26 +76,26 @@ describe('ActivityLog', () => {
   })
 
   it('adds no captions for a resumed run, and drops its interim captions', () => {
-    const { log: before, at } = open()
+    const { log: before, at } = setup()
     const booting = machine('worker-1', { power: 'booting', since: 7 * SECOND })
     at(8, [], { machines: [machines[0]!, booting] })
-    expect(before.stories()).toHaveLength(2)
+    expect(before.captions()).toHaveLength(2)
 
     const tables = emptyTables()
     const log = new ActivityLog(tables, () => lab(machines, { time: 9 * SECOND }), undefined, true)
-    log.remember(before.stories())
-    log.look()
+    log.restore(before.captions())
+    log.sync()
     for (const table of Object.values(tables)) {
       table.retain(new Set())
       table.flush()
     }
-    log.look()
-    const told = log.all().map(({ text }) => text)
-    expect(told).toEqual(['The cluster is ready: 1 master, 1 worker.'])
+    log.sync()
+    const captions = log.all().map(({ text }) => text)
+    expect(captions).toEqual(['The cluster is ready: 1 master, 1 worker.'])
   })
 
   it('does not report a machine as back once it is off again', () => {
-    const { at, texts } = open({ machines: [machine('master-1'), machine('master-2')] })
+    const { at, texts } = setup({ machines: [machine('master-1'), machine('master-2')] })
     const power = (second: number, ...powers: readonly MachineState['power'][]) => {
       const now = powers.map((power, index) => {
         return machine(`master-${index + 1}`, { power, since: second * SECOND })
@@ -112,7 +112,7 @@ describe('ActivityLog', () => {
 
 it('does not report machines that boot with the cluster as coming back', () => {
   const starting = [machines[0]!, machine('worker-1', { power: 'booting' })]
-  const { at, texts, tables } = open({ machines: starting, activity: 'booting' })
+  const { at, texts, tables } = setup({ machines: starting, activity: 'booting' })
   at(1, [], { machines: [machines[0]!, machine('worker-1', { since: SECOND })] })
   at(2, [], { activity: 'playing' })
   const now = '1970-01-01T00:00:03Z'
@@ -136,7 +136,7 @@ describe('control plane captions', () => {
   const [first, ...others] = ['master-1', 'master-2', 'master-3'].map((id) => machine(id))
 
   it('report a failover to another master as one change', () => {
-    const { at, texts } = open()
+    const { at, texts } = setup()
     at(1, [], lab([first!, ...others], { leases: leases('master-1') }))
     const lost = lab([{ ...first!, power: 'off', since: 5 * SECOND }, ...others])
     const etcd = lost.etcd.map((member, index) => {
@@ -151,7 +151,7 @@ describe('control plane captions', () => {
   })
 
   it('report a component that exits after losing its lease as a lost lease, not a crash', () => {
-    const { at, texts } = open()
+    const { at, texts } = setup()
     const programs = ['kube-controller-manager', 'kube-proxy']
     const run = (state: 'running' | 'crashed') => {
       const processes = programs.map((name) => program(name, state))

@@ -7,33 +7,39 @@ import { isUp } from '../../session/lab-store'
 import { kindTitle } from '../../session/object-path'
 import type { Change, ObjectTable } from '../../session/table'
 import type { Subject } from '../../session/ui-state'
-import { ControlPlaneTeller } from './control-plane'
+import { ControlPlaneNarrator } from './control-plane'
 import { itemOfEvent } from './event-item'
-import { type Changes, Facts, FOLLOWED, type Followed, type Tables } from './facts'
+import {
+  ActivityContext,
+  type TableChanges,
+  type Tables,
+  WATCHED_TABLES,
+  type WatchedTable,
+} from './facts'
 import type { ActivityItem } from './item'
-import { JobTeller } from './jobs'
-import { LonePodTeller } from './lone-pods'
-import { MachineTeller } from './machines'
+import { JobNarrator } from './jobs'
+import { BarePodNarrator } from './lone-pods'
+import { MachineNarrator } from './machines'
 import { OrderedItems } from './ordered-items'
-import { ProviderTeller } from './provider'
-import { ReplacedPodsTeller } from './replaced-pods'
+import { ProviderNarrator } from './provider'
+import { ReplacedPodsNarrator } from './replaced-pods'
 import { RestartTeller } from './restarts'
 import { ServiceTeller } from './services'
 import type { Teller } from './teller'
 import type { Telling } from './telling'
 import { WorkloadTeller } from './workloads'
 
-const STORIES_MAX = 500
+const CAPTIONS_MAX = 500
 const EVENTS_MAX = 2000
 
 /** A user action to record in the log. `since` is its virtual start time, if it took a while. */
-export interface Done {
+export interface UserAction {
   readonly text: string
   readonly subject?: Subject
   readonly since?: number
 }
 
-type Listener = (news: readonly ActivityItem[]) => void
+type Listener = (newItems: readonly ActivityItem[]) => void
 
 /**
  * The chronological log of one cluster: API Events, user actions, and the captions in which the
@@ -43,27 +49,27 @@ type Listener = (news: readonly ActivityItem[]) => void
 export class ActivityLog implements Source {
   readonly #tables: Tables
   readonly #lab: () => LabState | undefined
-  readonly #pending = new Map<Followed, Change<KubeObject>[]>()
-  readonly #stories = new OrderedItems(STORIES_MAX)
+  readonly #pending = new Map<WatchedTable, Change<KubeObject>[]>()
+  readonly #captions = new OrderedItems(CAPTIONS_MAX)
   readonly #events = new OrderedItems(EVENTS_MAX)
   readonly #listeners = new Set<() => void>()
-  readonly #newsListeners = new Set<Listener>()
-  readonly #tellers: readonly Teller[] = [
+  readonly #newItemListeners = new Set<Listener>()
+  readonly #narrators: readonly Teller[] = [
     // Captions with the same time keep this order of narrators, so list causes before effects.
-    new ControlPlaneTeller(),
-    new MachineTeller(),
+    new ControlPlaneNarrator(),
+    new MachineNarrator(),
     // WorkloadNarrator marks workloads as busy, so it must run before the pod narrators.
     new WorkloadTeller(),
-    new ReplacedPodsTeller(),
-    new LonePodTeller(),
+    new ReplacedPodsNarrator(),
+    new BarePodNarrator(),
     new RestartTeller(),
-    new JobTeller(),
+    new JobNarrator(),
     new ServiceTeller(),
-    new ProviderTeller(),
+    new ProviderNarrator(),
   ]
-  readonly #interim = new Map<Teller, ReadonlySet<string>>()
-  #facts: Facts | undefined
-  readonly #isBack: boolean
+  readonly #interimTopics = new Map<Teller, ReadonlySet<string>>()
+  #context: ActivityContext | undefined
+  readonly #isResumed: boolean
   #isBooted = false
   #order = 0
   #version = 0
@@ -77,15 +83,15 @@ export class ActivityLog implements Source {
     tables: Tables,
     lab: () => LabState | undefined,
     onChange: () => void = () => {},
-    isBack = false,
+    isResumed = false,
   ) {
     this.#tables = tables
-    this.#isBack = isBack
+    this.#isResumed = isResumed
     this.#lab = lab
-    for (const kind of FOLLOWED) {
+    for (const kind of WATCHED_TABLES) {
       const table = tables[kind] as unknown as ObjectTable
-      const known = table.all().map((now) => ({ key: keyOf(now), before: undefined, now }))
-      this.#pending.set(kind, known)
+      const initial = table.all().map((now) => ({ key: keyOf(now), before: undefined, now }))
+      this.#pending.set(kind, initial)
       table.subscribeChanges((changes) => {
         this.#pending.get(kind)!.push(...changes)
         onChange()
@@ -104,36 +110,36 @@ export class ActivityLog implements Source {
 
   /** Returns all Events, captions and user actions, oldest first. */
   readonly all = (): readonly ActivityItem[] => {
-    this.#all ??= merged(this.#events.all(), this.#stories.all())
+    this.#all ??= mergeByTime(this.#events.all(), this.#captions.all())
     return this.#all
   }
 
   /** Returns the captions and user actions, without API Events, oldest first. */
-  readonly stories = (): readonly ActivityItem[] => this.#stories.all()
+  readonly captions = (): readonly ActivityItem[] => this.#captions.all()
 
   /**
    * Restores the saved captions of this run without reporting them as new. Interim captions are
    * dropped, because they may be stale.
    */
-  remember(stories: readonly ActivityItem[]): void {
-    for (const item of stories) {
+  restore(captions: readonly ActivityItem[]): void {
+    for (const item of captions) {
       if (item.interim) continue
-      this.#stories.put(item)
+      this.#captions.put(item)
       this.#order = Math.max(this.#order, item.order)
     }
-    this.#tell([])
+    this.#notify([])
   }
 
   /**
    * Calls the listener with every new or updated caption and user action. Returns a function that
    * unsubscribes.
    */
-  subscribeNews(listener: Listener): () => void {
-    this.#newsListeners.add(listener)
-    return () => this.#newsListeners.delete(listener)
+  subscribeNewItems(listener: Listener): () => void {
+    this.#newItemListeners.add(listener)
+    return () => this.#newItemListeners.delete(listener)
   }
 
-  note({ text, subject, since }: Done): void {
+  recordAction({ text, subject, since }: UserAction): void {
     const lab = this.#lab()
     this.#order += 1
     const item: ActivityItem = {
@@ -149,38 +155,38 @@ export class ActivityLog implements Source {
       text,
       subjects: subject ? [subject] : [],
     }
-    this.#stories.put(item)
-    this.#tell([item])
+    this.#captions.put(item)
+    this.#notify([item])
   }
 
   /** Processes the changes since the last sync, runs the narrators and notifies the listeners. */
-  look(): void {
+  sync(): void {
     const lab = this.#lab()
     if (!lab) return
-    this.#facts ??= new Facts(this.#tables, lab)
-    const facts = this.#facts
+    this.#context ??= new ActivityContext(this.#tables, lab)
+    const context = this.#context
     const changes = this.#takeChanges()
-    facts.take(changes, lab)
+    context.update(changes, lab)
     for (const { now } of changes.events) if (now) this.#putEvent(now, lab)
-    const news = this.#tellers.flatMap((teller) => this.#hear(teller, changes))
-    if (!this.#isBooted) news.push(...this.#begin(lab))
-    if (news.length > 0 || changes.events.length > 0) this.#tell(news)
+    const newItems = this.#narrators.flatMap((narrator) => this.#runNarrator(narrator, changes))
+    if (!this.#isBooted) newItems.push(...this.#finishBoot(lab))
+    if (newItems.length > 0 || changes.events.length > 0) this.#notify(newItems)
   }
 
-  #begin(lab: LabState): readonly ActivityItem[] {
+  #finishBoot(lab: LabState): readonly ActivityItem[] {
     if (!isUp(lab)) return []
-    if (this.#isBack && !FOLLOWED.every((kind) => this.#tables[kind].isListed)) return []
+    if (this.#isResumed && !WATCHED_TABLES.every((kind) => this.#tables[kind].isListed)) return []
     this.#isBooted = true
-    return this.#isBack ? [] : this.#put([bootTelling(lab)])
+    return this.#isResumed ? [] : this.#put([bootCaption(lab)])
   }
 
-  #takeChanges(): Changes {
+  #takeChanges(): TableChanges {
     const changes: { [kind: string]: readonly Change<KubeObject>[] } = {}
-    for (const kind of FOLLOWED) {
-      changes[kind] = joined(this.#pending.get(kind)!)
+    for (const kind of WATCHED_TABLES) {
+      changes[kind] = coalesce(this.#pending.get(kind)!)
       this.#pending.set(kind, [])
     }
-    return changes as unknown as Changes
+    return changes as unknown as TableChanges
   }
 
   #putEvent(event: Event, { time, epochMs }: LabState): void {
@@ -191,26 +197,26 @@ export class ActivityLog implements Source {
    * Runs one narrator, and removes the interim captions that it no longer returns. While the
    * cluster boots, the narrator tracks state but its captions are discarded.
    */
-  #hear(teller: Teller, changes: Changes): readonly ActivityItem[] {
-    const told = teller.look(changes, this.#facts!)
+  #runNarrator(narrator: Teller, changes: TableChanges): readonly ActivityItem[] {
+    const captions = narrator.look(changes, this.#context!)
     if (!this.#isBooted) return []
-    const interim = new Set(told.filter((one) => one.interim).map(({ topic }) => topic))
-    const said = new Set(told.map(({ topic }) => topic))
-    for (const topic of this.#interim.get(teller) ?? []) {
-      if (!said.has(topic)) this.#stories.remove(topic)
+    const interim = new Set(captions.filter((one) => one.interim).map(({ topic }) => topic))
+    const topics = new Set(captions.map(({ topic }) => topic))
+    for (const topic of this.#interimTopics.get(narrator) ?? []) {
+      if (!topics.has(topic)) this.#captions.remove(topic)
     }
-    this.#interim.set(teller, interim)
-    return this.#put(told)
+    this.#interimTopics.set(narrator, interim)
+    return this.#put(captions)
   }
 
   /** Stores the captions, and returns the items that are new or changed. */
-  #put(told: readonly Telling[]): ActivityItem[] {
-    return told.flatMap((telling) => {
-      const { topic, ...rest } = telling
-      const before = this.#stories.get(topic)
-      if (before && isSame(before, telling)) return []
+  #put(captions: readonly Telling[]): ActivityItem[] {
+    return captions.flatMap((caption) => {
+      const { topic, ...rest } = caption
+      const before = this.#captions.get(topic)
+      if (before && isSame(before, caption)) return []
       this.#order += 1
-      const [first] = telling.subjects
+      const [first] = caption.subjects
       const item: ActivityItem = {
         ...rest,
         id: topic,
@@ -219,34 +225,34 @@ export class ActivityLog implements Source {
         about: first ? kindTitle(first) : '',
         count: 1,
       }
-      this.#stories.put(item)
+      this.#captions.put(item)
       return [item]
     })
   }
 
-  #tell(news: readonly ActivityItem[]): void {
+  #notify(newItems: readonly ActivityItem[]): void {
     this.#version += 1
     this.#all = undefined
-    if (news.length > 0) for (const listener of [...this.#newsListeners]) listener(news)
+    if (newItems.length > 0) for (const listener of [...this.#newItemListeners]) listener(newItems)
     for (const listener of [...this.#listeners]) listener()
   }
 }
 
-function isSame(item: ActivityItem, telling: Telling): boolean {
+function isSame(item: ActivityItem, caption: Telling): boolean {
   return (
-    item.text === telling.text &&
-    item.tone === telling.tone &&
-    item.ahead?.text === telling.ahead?.text &&
-    item.ahead?.endMicros === telling.ahead?.endMicros
+    item.text === caption.text &&
+    item.tone === caption.tone &&
+    item.ahead?.text === caption.ahead?.text &&
+    item.ahead?.endMicros === caption.ahead?.endMicros
   )
 }
 
 /** Coalesces all changes of an object into one, from its first state to its last. */
-function joined(changes: readonly Change<KubeObject>[]): readonly Change<KubeObject>[] {
+function coalesce(changes: readonly Change<KubeObject>[]): readonly Change<KubeObject>[] {
   const byKey = new Map<string, Change<KubeObject>>()
   for (const { key, before, now, last } of changes) {
-    const known = byKey.get(key)
-    byKey.set(key, { key, before: known ? known.before : before, now, last: known?.last ?? last })
+    const first = byKey.get(key)
+    byKey.set(key, { key, before: first ? first.before : before, now, last: first?.last ?? last })
   }
   return [...byKey.values()].filter(({ before, now }) => before !== now)
 }
@@ -255,25 +261,25 @@ function joined(changes: readonly Change<KubeObject>[]): readonly Change<KubeObj
  * Merges Events and captions by time. At equal times user actions come first, then Events, then the
  * captions that summarize them.
  */
-function merged(
+function mergeByTime(
   events: readonly ActivityItem[],
-  stories: readonly ActivityItem[],
+  captions: readonly ActivityItem[],
 ): readonly ActivityItem[] {
   const all: ActivityItem[] = []
   let at = 0
   for (const event of events) {
-    for (; at < stories.length; at += 1) {
-      const { time, source } = stories[at]!
+    for (; at < captions.length; at += 1) {
+      const { time, source } = captions[at]!
       if (time > event.time || (time === event.time && source !== 'you')) break
-      all.push(stories[at]!)
+      all.push(captions[at]!)
     }
     all.push(event)
   }
-  return [...all, ...stories.slice(at)]
+  return [...all, ...captions.slice(at)]
 }
 
 /** Returns the single caption for the whole cluster boot. The individual boot steps get none. */
-function bootTelling({ time, machines }: LabState): Telling {
+function bootCaption({ time, machines }: LabState): Telling {
   const count = (role: string) => machines.filter((machine) => machine.role === role).length
   const parts = [counted(count('master'), 'master'), counted(count('worker'), 'worker')]
   const text = `The cluster is ready: ${parts.join(', ')}.`

@@ -6,17 +6,17 @@ import { ActivityLog } from './activity-log'
  * lives as long as the session's stores.
  */
 export const activityOf = perSession(({ cluster, lab, hasPast }) => {
-  let isDue = false
-  const look = () => {
-    isDue = false
-    log.look()
+  let isScheduled = false
+  const sync = () => {
+    isScheduled = false
+    log.sync()
   }
   // Defer the sync, so that it runs once per flush, after every table is up to date.
-  const soon = () => {
-    if (!isDue) setTimeout(look, 0)
-    isDue = true
+  const scheduleSync = () => {
+    if (!isScheduled) setTimeout(sync, 0)
+    isScheduled = true
   }
-  const log = new ActivityLog(cluster, lab.get, soon, hasPast)
-  lab.subscribe(soon)
+  const log = new ActivityLog(cluster, lab.get, scheduleSync, hasPast)
+  lab.subscribe(scheduleSync)
   return log
 })

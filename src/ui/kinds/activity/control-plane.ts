@@ -2,26 +2,26 @@ import type { LabState, MachineState } from '../../../lab/state'
 import { counted, listed, worded } from '../../base/words'
 import { canWrite, etcdMachines, quorumView, roleWord } from '../machine/etcd'
 import { reachOf } from '../machine/reach'
-import type { Changes, Facts } from './facts'
+import type { ActivityContext, TableChanges } from './facts'
 import { machineSubject, type Teller } from './teller'
 import type { Telling } from './telling'
 
 const SECOND = 1_000_000
 /** Leader changes within this window are reported as one failover. */
-const TOGETHER = 60 * SECOND
+const FAILOVER_WINDOW = 60 * SECOND
 
 /**
  * The leader roles that moved away from one machine. `from` is empty if the roles were reassigned
  * after a quorum loss.
  */
-interface TakeOver {
+interface Failover {
   readonly from: string
   readonly since: number
   /**
    * The fault of the previous leader's machine, such as `is off`. Undefined if the machine has
    * none.
    */
-  readonly why?: string
+  readonly cause?: string
   readonly roles: Map<string, string>
   time: number
 }
@@ -32,7 +32,7 @@ interface Outage {
    * The peak number of lost etcd machines. The caption keeps this cause while machines come back.
    */
   readonly lost: number
-  readonly telling: Telling
+  readonly caption: Telling
 }
 
 const ROLES: { readonly [lease: string]: string } = {
@@ -44,39 +44,43 @@ const ROLES: { readonly [lease: string]: string } = {
  * Narrates the control plane: etcd quorum, component crashes, and leader changes of etcd,
  * kube-controller-manager and kube-scheduler.
  */
-export class ControlPlaneTeller implements Teller {
-  #takeOver: TakeOver | undefined
+export class ControlPlaneNarrator implements Teller {
+  #failover: Failover | undefined
   #outage: Outage | undefined
   /** The last known leader machine, keyed by role: `etcd` or a lease name. */
   readonly #holders = new Map<string, string>()
 
-  look(_: Changes, facts: Facts): readonly Telling[] {
-    const { lab } = facts
-    if (facts.labBefore === lab) return []
-    const told = [...this.#ofQuorum(lab), ...crashes(facts.labBefore, lab, this.#holders)]
+  look(_: TableChanges, context: ActivityContext): readonly Telling[] {
+    const { lab } = context
+    if (context.labBefore === lab) return []
+    const captions = [
+      ...this.#quorumCaptions(lab),
+      ...crashCaptions(context.labBefore, lab, this.#holders),
+    ]
     for (const [role, machine] of holdersOf(lab)) {
       const before = this.#holders.get(role)
       this.#holders.set(role, machine)
-      if (before !== undefined && before !== machine) this.#moves(role, [before, machine], facts)
+      if (before !== undefined && before !== machine)
+        this.#recordLeaderChange(role, [before, machine], context)
     }
-    if (!this.#takeOver?.roles.size || this.#outage) return told
-    return [...told, takeOverTelling(this.#takeOver)]
+    if (!this.#failover?.roles.size || this.#outage) return captions
+    return [...captions, failoverCaption(this.#failover)]
   }
 
-  #ofQuorum(lab: LabState): readonly Telling[] {
+  #quorumCaptions(lab: LabState): readonly Telling[] {
     if (lab.etcd.length === 0) return []
-    const works = canWrite(lab)
-    if (!works) this.#outage = outageOf(lab, this.#outage)
+    const hasQuorum = canWrite(lab)
+    if (!hasQuorum) this.#outage = outageOf(lab, this.#outage)
     const outage = this.#outage
     if (!outage) return []
-    if (!works) return [outage.telling]
+    if (!hasQuorum) return [outage.caption]
     const { leader } = quorumView(lab)
     if (!leader) return []
     this.#outage = undefined
     this.#holders.set('etcd', leader.machine)
     // All leaders are elected again after an outage. Report that as one failover, wherever they
     // were before.
-    this.#takeOver = { from: '', since: lab.time, time: lab.time, roles: new Map() }
+    this.#failover = { from: '', since: lab.time, time: lab.time, roles: new Map() }
     const text = `etcd has a quorum again and elected ${leader.machine} as its leader, so the cluster can be changed again.`
     return [
       {
@@ -91,21 +95,26 @@ export class ControlPlaneTeller implements Teller {
     ]
   }
 
-  #moves(role: string, [from, to]: readonly [string, string], { lab, earliest }: Facts): void {
+  #recordLeaderChange(
+    role: string,
+    [from, to]: readonly [string, string],
+    { lab, lastSyncTime }: ActivityContext,
+  ): void {
     const lost = lab.machines.find(({ id }) => id === from)
     // Date the failover just after its cause, because its effects may have arrived in the same
     // sync.
-    const time = Math.max(earliest, lost?.since ?? 0) + 1
-    const known = this.#takeOver
-    const isSame = known !== undefined && lab.time - known.since < TOGETHER
-    const isOne = known?.from === '' || known?.from === from || known?.roles.get(role) === from
-    if (isSame && isOne) {
-      known.roles.set(role, to)
-      known.time = time
+    const time = Math.max(lastSyncTime, lost?.since ?? 0) + 1
+    const current = this.#failover
+    const isRecent = current !== undefined && lab.time - current.since < FAILOVER_WINDOW
+    const hasSameCause =
+      current?.from === '' || current?.from === from || current?.roles.get(role) === from
+    if (isRecent && hasSameCause) {
+      current.roles.set(role, to)
+      current.time = time
       return
     }
-    const why = faultOf(from, lab)
-    this.#takeOver = { from, since: lab.time, why, roles: new Map([[role, to]]), time }
+    const cause = faultOf(from, lab)
+    this.#failover = { from, since: lab.time, cause, roles: new Map([[role, to]]), time }
   }
 }
 
@@ -135,7 +144,7 @@ function faultOf(id: string, { machines }: LabState): string | undefined {
   return kind === 'nobody' || kind === 'no-master' ? 'is cut off' : undefined
 }
 
-function takeOverTelling({ from, since, why, roles, time }: TakeOver): Telling {
+function failoverCaption({ from, since, cause, roles, time }: Failover): Telling {
   const byMachine = new Map<string, string[]>()
   for (const [role, machine] of roles) {
     byMachine.set(machine, [...(byMachine.get(machine) ?? []), role])
@@ -146,7 +155,7 @@ function takeOverTelling({ from, since, why, roles, time }: TakeOver): Telling {
     const runs = others.length > 0 ? [`runs the active ${listed(others.sort())}`] : []
     return `${machine} now ${listed([...leads, ...runs])}`
   })
-  const text = `${why ? `${from} ${why}, so ` : ''}${clauses.join(', and ')}.`
+  const text = `${cause ? `${from} ${cause}, so ` : ''}${clauses.join(', and ')}.`
   return {
     topic: `lead ${since}`,
     time,
@@ -158,35 +167,35 @@ function takeOverTelling({ from, since, why, roles, time }: TakeOver): Telling {
   }
 }
 
-function outageOf(lab: LabState, known: Outage | undefined): Outage {
-  const since = known?.since ?? lab.time
+function outageOf(lab: LabState, previous: Outage | undefined): Outage {
+  const since = previous?.since ?? lab.time
   const { members, needed } = quorumView(lab)
   const hosts = etcdMachines(lab)
   const off = hosts.filter(({ power }) => power !== 'on')
   const cut = hosts.filter((machine) => machine.power === 'on' && isCutOff(machine.id, lab))
   const lost = off.length + cut.length
-  if (known && known.lost >= lost) return known
+  if (previous && previous.lost >= lost) return previous
   const causes = [
-    ...(off.length > 0 ? [`${of(off, hosts)} off`] : []),
-    ...(cut.length > 0 ? [`${of(cut, hosts)} cut off`] : []),
+    ...(off.length > 0 ? [`${machinesPhrase(off, hosts)} off`] : []),
+    ...(cut.length > 0 ? [`${machinesPhrase(cut, hosts)} cut off`] : []),
   ]
-  const why =
+  const cause =
     causes.length > 0
       ? listed(causes)
       : `Fewer than ${needed} of ${members} etcd members work together`
-  const telling: Telling = {
+  const caption: Telling = {
     topic: `no quorum ${since}`,
     time: since,
     tone: 'bad',
     reason: 'Quorum lost',
     mark: 'fault',
-    text: `${why}, so etcd has no quorum. Nothing in the cluster can be changed, but apps keep running.`,
+    text: `${cause}, so etcd has no quorum. Nothing in the cluster can be changed, but apps keep running.`,
     subjects: [...off, ...cut].map(({ id }) => machineSubject(id)),
   }
-  return { since, lost, telling }
+  return { since, lost, caption }
 }
 
-function of(some: readonly MachineState[], all: readonly MachineState[]): string {
+function machinesPhrase(some: readonly MachineState[], all: readonly MachineState[]): string {
   const be = worded(some.length, 'is')
   const word = some[0] ? roleWord(some[0]) : ''
   return some.length === all.length
@@ -198,7 +207,7 @@ function of(some: readonly MachineState[], all: readonly MachineState[]): string
  * Returns captions for processes that crashed since the last sync. A leader exits by design when it
  * can't renew its lease, so its exit is reported as a lost lease.
  */
-function crashes(
+function crashCaptions(
   before: LabState,
   now: LabState,
   holders: ReadonlyMap<string, string>,
@@ -206,9 +215,9 @@ function crashes(
   const { machines } = now
   const { time } = before
   if (before.machines === machines || !canWrite(now)) return []
-  const known = new Map(before.machines.map((machine) => [machine.id, machine]))
+  const previousById = new Map(before.machines.map((machine) => [machine.id, machine]))
   return machines.flatMap(({ id, power, processes, since }): Telling[] => {
-    const old = known.get(id)
+    const old = previousById.get(id)
     if (!old || old.processes === processes || power !== 'on' || old.since !== since) return []
     const ran = new Set(old.processes.filter(({ state }) => state === 'running').map((p) => p.name))
     const crashed = processes
@@ -217,21 +226,21 @@ function crashes(
     const base = { time, subjects: [machineSubject(id)], mark: 'fault' } as const
     const deposed = crashed.filter((program) => holders.get(program) === id)
     const others = crashed.filter((program) => !deposed.includes(program))
-    const told: Telling[] = others.map((program) => ({
+    const captions: Telling[] = others.map((program) => ({
       ...base,
       topic: `crash ${id} ${program} ${time}`,
       tone: 'bad',
       reason: 'Crashed',
       text: `${program} on ${id} crashed and is being restarted.`,
     }))
-    if (deposed.length === 0) return told
+    if (deposed.length === 0) return captions
     const [lost, restarts] =
       deposed.length === 1
         ? ['its leader lease', 'it restarts']
         : ['their leader leases', 'they restart']
     const text = `${listed(deposed.sort())} on ${id} lost ${lost}, so ${restarts}.`
     return [
-      ...told,
+      ...captions,
       { ...base, topic: `lease ${id} ${time}`, tone: 'warn', reason: 'Lease lost', text },
     ]
   })

@@ -1,17 +1,17 @@
 import type { Event } from '../../../api/generated/core-v1'
 import { microsOf } from '../../base/time'
 import { pathOfReference, subjectOfPath } from '../../session/object-path'
-import { placedWithin } from './facts'
+import { clampToSecond } from './facts'
 import type { ActivityItem } from './item'
 import type { Tone } from './telling'
 
-const GOOD = ['Started', 'NodeReady', 'Scheduled', 'SuccessfulCreate', 'RegisteredNode']
+const GOOD_REASONS = ['Started', 'NodeReady', 'Scheduled', 'SuccessfulCreate', 'RegisteredNode']
 /**
  * Reasons of Events whose problem may resolve by itself. They get the `warn` tone instead of `bad`.
  */
-const MILD = ['FailedScheduling', 'Unhealthy', 'ProbeWarning', 'NodeNotReady']
+const TRANSIENT_REASONS = ['FailedScheduling', 'Unhealthy', 'ProbeWarning', 'NodeNotReady']
 
-interface Heard {
+interface Receipt {
   /** When the page first received this version of the Event, in virtual microseconds. */
   readonly time: number
   readonly epochMs: number
@@ -21,13 +21,13 @@ interface Heard {
  * Converts an API Event to an activity item, with its message verbatim. The item gets no timeline
  * mark: marks belong to the captions that explain Events.
  */
-export function itemOfEvent(event: Event, { time: heard, epochMs }: Heard): ActivityItem {
+export function itemOfEvent(event: Event, { time: receivedAt, epochMs }: Receipt): ActivityItem {
   const { metadata, involvedObject, reason = '', message = '' } = event
   const { apiVersion, kind, namespace, name = '' } = involvedObject
-  const where = { apiVersion, kind, name, namespace: kind === 'Node' ? undefined : namespace }
+  const reference = { apiVersion, kind, name, namespace: kind === 'Node' ? undefined : namespace }
   return {
     id: metadata.uid ?? `${metadata.namespace}/${metadata.name}`,
-    time: timeOf(event, heard, epochMs),
+    time: timeOf(event, receivedAt, epochMs),
     order: Number(metadata.resourceVersion ?? 0),
     source: 'api',
     tone: toneOf(event.type, reason),
@@ -36,7 +36,7 @@ export function itemOfEvent(event: Event, { time: heard, epochMs }: Heard): Acti
     text: message,
     namespace,
     count: event.series?.count ?? event.count ?? 1,
-    subjects: [subjectOfPath(pathOfReference(where))],
+    subjects: [subjectOfPath(pathOfReference(reference))],
   }
 }
 
@@ -44,17 +44,17 @@ export function itemOfEvent(event: Event, { time: heard, epochMs }: Heard): Acti
  * Returns an Event's virtual time. `eventTime` and `series` have microsecond precision, while the
  * legacy `lastTimestamp` has whole seconds.
  */
-function timeOf(event: Event, heard: number, epochMs: number): number {
+function timeOf(event: Event, receivedAt: number, epochMs: number): number {
   const exact = microsOf(event.series?.lastObservedTime ?? event.eventTime ?? undefined, epochMs)
   if (exact !== undefined) return exact
   const second = microsOf(event.lastTimestamp ?? event.metadata.creationTimestamp, epochMs)
-  return second === undefined ? heard : placedWithin(second, heard)
+  return second === undefined ? receivedAt : clampToSecond(second, receivedAt)
 }
 
 function toneOf(type: string | undefined, reason: string): Tone {
   if (reason === 'LeaderElection') return 'leader'
-  if (MILD.includes(reason)) return 'warn'
+  if (TRANSIENT_REASONS.includes(reason)) return 'warn'
   if (reason === 'TaintManagerEviction') return 'bad'
   if (type === 'Warning') return 'bad'
-  return GOOD.includes(reason) ? 'good' : 'plain'
+  return GOOD_REASONS.includes(reason) ? 'good' : 'plain'
 }

@@ -6,7 +6,7 @@ import type { ClusterStore } from '../../session/cluster-store'
 import type { Change } from '../../session/table'
 
 /** The ClusterStore tables that the activity log watches. */
-export const FOLLOWED = [
+export const WATCHED_TABLES = [
   'nodes',
   'replicaSets',
   'deployments',
@@ -21,9 +21,9 @@ export const FOLLOWED = [
   'services',
 ] as const
 
-export type Followed = (typeof FOLLOWED)[number]
-export type Tables = Pick<ClusterStore, Followed>
-type ObjectOf<K extends Followed> = Tables[K] extends { get(key: string): infer T | undefined }
+export type WatchedTable = (typeof WATCHED_TABLES)[number]
+export type Tables = Pick<ClusterStore, WatchedTable>
+type ObjectOf<K extends WatchedTable> = Tables[K] extends { get(key: string): infer T | undefined }
   ? T
   : never
 
@@ -31,10 +31,10 @@ type ObjectOf<K extends Followed> = Tables[K] extends { get(key: string): infer 
  * The changes since the last sync, per table. Each object appears once, with its first and last
  * state.
  */
-export type Changes = { readonly [K in Followed]: readonly Change<ObjectOf<K>>[] }
+export type TableChanges = { readonly [K in WatchedTable]: readonly Change<ObjectOf<K>>[] }
 
 /** Facts about pods that only Events reveal, used to explain why a pod was deleted or restarted. */
-export interface Clues {
+export interface PodEventHints {
   /** The pods that their own controller deleted in a scale-down or rollout, as `namespace/name`. */
   readonly surplus: ReadonlySet<string>
   /** Maps the UID of a preempted pod to the UID of its preemptor. */
@@ -46,12 +46,12 @@ export interface Clues {
 }
 
 const SECOND = 1_000_000
-const CLUES_MAX = 5000
+const HINTS_MAX = 5000
 
 /**
  * The state that narrators read: API objects, the lab's machine state, and pod indexes over them.
  */
-export class Facts {
+export class ActivityContext {
   readonly tables: Tables
   /** The lab state at this sync. `labBefore` is the state at the previous sync. */
   lab: LabState
@@ -80,11 +80,11 @@ export class Facts {
    * The virtual time of the previous sync. Changes without a timestamp are dated to it, so that
    * they sort before their timestamped effects.
    */
-  get earliest(): number {
+  get lastSyncTime(): number {
     return this.labBefore.time
   }
 
-  get clues(): Clues {
+  get hints(): PodEventHints {
     return {
       surplus: this.#surplus,
       preemptedBy: this.#preemptedBy,
@@ -94,7 +94,7 @@ export class Facts {
   }
 
   /** Applies the changes to the pod indexes and hints. Call this before running the narrators. */
-  take(changes: Changes, lab: LabState): void {
+  update(changes: TableChanges, lab: LabState): void {
     this.labBefore = this.lab
     this.lab = lab
     for (const { key, before, now } of changes.pods) {
@@ -107,7 +107,7 @@ export class Facts {
       put(this.#podsByOwner, owner ?? '', key, now)
       put(this.#podsByNode, now.spec?.nodeName ?? '', key, now)
     }
-    for (const { now } of changes.events) if (now) this.#learn(now)
+    for (const { now } of changes.events) if (now) this.#recordHint(now)
   }
 
   /** Returns the pods of the workload with this ID (see `workloadOf`). */
@@ -154,27 +154,27 @@ export class Facts {
   timeOf(stamp: string | undefined): number {
     const second = microsOf(stamp, this.lab.epochMs)
     if (second === undefined) return this.now
-    return placedWithin(second, this.now)
+    return clampToSecond(second, this.now)
   }
 
   /** Like `timeOf`, but never earlier than the previous sync, which didn't see the change yet. */
   timeOfChange(stamp: string | undefined): number {
-    return Math.max(this.timeOf(stamp), this.earliest)
+    return Math.max(this.timeOf(stamp), this.lastSyncTime)
   }
 
-  #learn(event: Event): void {
+  #recordHint(event: Event): void {
     const { involvedObject, reason, message = '' } = event
     const { uid = '', namespace = '' } = involvedObject
     if (reason === 'SuccessfulDelete') {
       const name = /\bpod:? ([\w.-]+)/i.exec(message)?.[1]
-      if (name) keep(this.#surplus, `${namespace}/${name}`)
+      if (name) addBounded(this.#surplus, `${namespace}/${name}`)
     } else if (reason === 'Preempted') {
       const by = /by pod (\S+)/.exec(message)?.[1]
       if (by) this.#preemptedBy.set(uid, by)
     } else if (reason === 'Killing' && /failed (liveness|startup) probe/.test(message)) {
-      keep(this.#unhealthy, uid)
+      addBounded(this.#unhealthy, uid)
     } else if (reason === 'Unhealthy' && message.startsWith('Readiness probe')) {
-      keep(this.#unready, uid)
+      addBounded(this.#unready, uid)
     }
   }
 }
@@ -183,8 +183,8 @@ export class Facts {
  * Estimates a time that is known only to the second: `receivedAt`, clamped to the second that
  * starts at `second`.
  */
-export function placedWithin(second: number, heard: number): number {
-  return Math.min(Math.max(second, heard), second + SECOND - 1)
+export function clampToSecond(second: number, receivedAt: number): number {
+  return Math.min(Math.max(second, receivedAt), second + SECOND - 1)
 }
 
 function put(map: Map<string, Map<string, Pod>>, group: string, key: string, pod: Pod): void {
@@ -198,7 +198,7 @@ function put(map: Map<string, Map<string, Pod>>, group: string, key: string, pod
  * Adds a key to a set of hints. Above `HINTS_MAX` the oldest hint is evicted, since its caption was
  * written long ago.
  */
-function keep(clues: Set<string>, key: string): void {
-  clues.add(key)
-  if (clues.size > CLUES_MAX) for (const first of clues) return void clues.delete(first)
+function addBounded(hints: Set<string>, key: string): void {
+  hints.add(key)
+  if (hints.size > HINTS_MAX) for (const first of hints) return void hints.delete(first)
 }

@@ -2,31 +2,31 @@ import type { Job } from '../../../api/generated/batch-v1'
 import { controllerOf, keyOf } from '../../../api/object'
 import { counted } from '../../base/words'
 import { subjectOf } from '../../session/object-path'
-import type { Changes, Facts } from './facts'
+import type { ActivityContext, TableChanges } from './facts'
 import { worstTrouble } from './pod-trouble'
 import type { Teller } from './teller'
 import type { Telling } from './telling'
 
 /** Narrates each Job from start to finish. The successful runs of a CronJob share one caption. */
-export class JobTeller implements Teller {
+export class JobNarrator implements Teller {
   readonly #open = new Set<string>()
   /** The number of finished runs seen for each CronJob, keyed by caption topic. */
   readonly #runs = new Map<string, number>()
 
-  look({ jobs }: Changes, facts: Facts): readonly Telling[] {
-    const told: Telling[] = []
+  look({ jobs }: TableChanges, context: ActivityContext): readonly Telling[] {
+    const captions: Telling[] = []
     for (const { key, before, now } of jobs) {
       if (now && !before) this.#open.add(key)
       else if (!now) this.#open.delete(key)
     }
     for (const key of this.#open) {
-      const job = facts.tables.jobs.get(key)
-      if (job) told.push(...this.#tell(job, facts))
+      const job = context.tables.jobs.get(key)
+      if (job) captions.push(...this.#captionsFor(job, context))
     }
-    return told
+    return captions
   }
 
-  #tell(job: Job, facts: Facts): readonly Telling[] {
+  #captionsFor(job: Job, context: ActivityContext): readonly Telling[] {
     const { metadata, status } = job
     const { name, namespace, uid } = metadata
     const owner = controllerOf(job)
@@ -43,14 +43,22 @@ export class JobTeller implements Teller {
       if (cron) this.#runs.set(topic, runs)
       const text = failed ? failedText(job, failed) : completeText(job, cron, runs)
       const [tone, reason] = failed ? (['bad', 'Failed'] as const) : (['good', 'Complete'] as const)
-      const time = facts.timeOf(end.lastTransitionTime)
-      const own = failed ? `${topic} ${uid}` : topic
+      const time = context.timeOf(end.lastTransitionTime)
+      const endTopic = failed ? `${topic} ${uid}` : topic
       return [
-        { ...base, topic: own, time, tone, reason, text, mark: failed ? 'failure' : 'recovery' },
+        {
+          ...base,
+          topic: endTopic,
+          time,
+          tone,
+          reason,
+          text,
+          mark: failed ? 'failure' : 'recovery',
+        },
       ]
     }
-    const worst = worstTrouble(facts.podsOf(`Job ${keyOf(job)}`), facts)
-    const time = facts.timeOf(metadata.creationTimestamp)
+    const worst = worstTrouble(context.podsOf(`Job ${keyOf(job)}`), context)
+    const time = context.timeOf(metadata.creationTimestamp)
     if (worst && worst.trouble.kind !== 'crash') {
       const text = `${worst.trouble.cause}, so Job ${name} can't get on.`
       return [

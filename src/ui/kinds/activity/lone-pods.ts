@@ -2,7 +2,7 @@ import type { Pod } from '../../../api/generated/core-v1'
 import { controllerOf, keyOf } from '../../../api/object'
 import { subjectOf } from '../../session/object-path'
 import { imagesOf, shortImage } from '../pod/names'
-import type { Changes, Facts } from './facts'
+import type { ActivityContext, TableChanges } from './facts'
 import { troubleOf } from './pod-trouble'
 import { isReady, readyTime } from './ready-pods'
 import type { Teller } from './teller'
@@ -13,62 +13,73 @@ import { TROUBLES } from './workloads'
  * Narrates bare pods, which have no controller. Nothing replaces a bare pod, so each gets its own
  * captions.
  */
-export class LonePodTeller implements Teller {
+export class BarePodNarrator implements Teller {
   /**
    * The keys of the pods still being narrated, each mapped to whether a problem was reported for
    * it.
    */
   readonly #open = new Map<string, boolean>()
 
-  look({ pods }: Changes, facts: Facts): readonly Telling[] {
-    const told: Telling[] = []
+  look({ pods }: TableChanges, context: ActivityContext): readonly Telling[] {
+    const captions: Telling[] = []
     for (const { key, before, now } of pods) {
       const pod = now ?? before
       if (!pod || controllerOf(pod)) continue
       if (!now) {
         this.#open.delete(key)
-        if (before && !isOver(before)) told.push(goneTelling(before, facts))
+        if (before && !isTerminal(before)) captions.push(deletedCaption(before, context))
       } else if (now.metadata.deletionTimestamp) {
         this.#open.delete(key)
-        if (!isOver(now)) told.push(goneTelling(now, facts))
-      } else if (!before || troubleOf(now, facts) || (isOver(now) && !isOver(before))) {
+        if (!isTerminal(now)) captions.push(deletedCaption(now, context))
+      } else if (!before || troubleOf(now, context) || (isTerminal(now) && !isTerminal(before))) {
         this.#open.set(key, this.#open.get(key) ?? false)
       }
     }
     for (const [key, wasTroubled] of this.#open) {
-      const pod = facts.tables.pods.get(key)
-      if (pod) told.push(this.#tell(pod, wasTroubled, facts))
+      const pod = context.tables.pods.get(key)
+      if (pod) captions.push(this.#captionFor(pod, wasTroubled, context))
     }
-    return told
+    return captions
   }
 
-  #tell(pod: Pod, wasTroubled: boolean, facts: Facts): Telling {
+  #captionFor(pod: Pod, wasTroubled: boolean, context: ActivityContext): Telling {
     const { uid, name, namespace } = pod.metadata
     const base = { topic: `pod ${uid}`, subjects: [subjectOf(pod)], namespace }
-    const time = facts.timeOf(pod.metadata.creationTimestamp)
+    const time = context.timeOf(pod.metadata.creationTimestamp)
     const image = imagesOf(pod).map(shortImage).join(' and ')
-    if (isOver(pod)) {
+    if (isTerminal(pod)) {
       this.#open.delete(keyOf(pod))
       const isGood = pod.status?.phase === 'Succeeded'
       const text = isGood ? succeededText(pod) : failedText(pod)
       const tone = isGood ? 'good' : 'bad'
       const reason = isGood ? 'Succeeded' : 'Failed'
-      return { ...base, time: facts.now, tone, reason, text, mark: isGood ? 'recovery' : 'failure' }
+      return {
+        ...base,
+        time: context.now,
+        tone,
+        reason,
+        text,
+        mark: isGood ? 'recovery' : 'failure',
+      }
     }
-    const trouble = troubleOf(pod, facts)
+    const trouble = troubleOf(pod, context)
     if (trouble) {
       this.#open.set(keyOf(pod), true)
       const { kind, cause, ahead } = trouble
-      const text = lonePodTrouble(name, kind, cause)
-      const own = { topic: `pod ${uid} ${kind}`, reason: TROUBLES[kind], tone: 'bad' } as const
-      return { ...base, ...own, time, text, ahead, mark: 'failure' }
+      const text = barePodTroubleText(name, kind, cause)
+      const overrides = {
+        topic: `pod ${uid} ${kind}`,
+        reason: TROUBLES[kind],
+        tone: 'bad',
+      } as const
+      return { ...base, ...overrides, time, text, ahead, mark: 'failure' }
     }
     if (isReady(pod)) {
       this.#open.delete(keyOf(pod))
       const text = wasTroubled
         ? `Pod ${name} is ready again.`
         : `Pod ${name} runs ${image} on ${pod.spec?.nodeName}.`
-      const at = readyTime([pod], facts)
+      const at = readyTime([pod], context)
       return { ...base, time: at, tone: 'good', reason: 'Ready', text, mark: 'recovery' }
     }
     return {
@@ -82,7 +93,7 @@ export class LonePodTeller implements Teller {
   }
 }
 
-function isOver(pod: Pod): boolean {
+function isTerminal(pod: Pod): boolean {
   return pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed'
 }
 
@@ -96,15 +107,16 @@ function succeededText({ metadata, spec }: Pod): string {
  * an eviction.
  */
 function failedText({ metadata, spec, status }: Pod): string {
-  const who = `Pod ${metadata.name} failed`
+  const prefix = `Pod ${metadata.name} failed`
   const ended = status?.containerStatuses?.find(({ state }) => state?.terminated?.exitCode)
-  if (status?.reason || !ended) return `${who}. ${status?.message ?? status?.reason ?? ''}`.trim()
+  if (status?.reason || !ended)
+    return `${prefix}. ${status?.message ?? status?.reason ?? ''}`.trim()
   const then =
     spec?.restartPolicy === 'Never' ? " Its restartPolicy is Never, so it isn't restarted." : ''
-  return `${who} with exit code ${ended.state?.terminated?.exitCode}.${then}`
+  return `${prefix} with exit code ${ended.state?.terminated?.exitCode}.${then}`
 }
 
-function lonePodTrouble(name: string, kind: keyof typeof TROUBLES, cause: string): string {
+function barePodTroubleText(name: string, kind: keyof typeof TROUBLES, cause: string): string {
   switch (kind) {
     case 'image':
     case 'config':
@@ -125,14 +137,14 @@ function lonePodTrouble(name: string, kind: keyof typeof TROUBLES, cause: string
  * Returns the caption for a deleted bare pod. It appears when the deletion starts, and its topic
  * keeps the final removal from adding a second one.
  */
-function goneTelling(pod: Pod, facts: Facts): Telling {
+function deletedCaption(pod: Pod, context: ActivityContext): Telling {
   const { uid, name, namespace } = pod.metadata
   const target = pod.status?.conditions?.find(({ type }) => type === 'DisruptionTarget')
   const why =
     target?.reason === 'DeletionByTaintManager' ? `${pod.spec?.nodeName} is NotReady, so p` : 'P'
   return {
     topic: `gone ${uid}`,
-    time: facts.now,
+    time: context.now,
     tone: 'plain',
     reason: 'Deleted',
     namespace,

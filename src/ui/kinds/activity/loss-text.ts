@@ -2,18 +2,18 @@ import type { Pod } from '../../../api/generated/core-v1'
 import { durationText } from '../../base/time'
 import { counted, listed, worded } from '../../base/words'
 import { podName } from '../pod/names'
-import type { Facts } from './facts'
+import type { ActivityContext } from './facts'
 import { namesOrCount } from './gathering'
 
 /**
  * Why pods were deleted although their workload still needs them. The reason `silent` means that
  * their node stopped sending heartbeats.
  */
-export interface Loss {
+export interface PodLoss {
   readonly reason: 'silent' | 'evicted' | 'preempted' | 'node-gone' | 'deleted'
   readonly nodes: ReadonlySet<string>
   /** How long the node had been NotReady when its pods were deleted, in microseconds. */
-  readonly quiet: number
+  readonly notReadyMicros: number
   /**
    * Whether the pods belong to a StatefulSet, where a replacement waits until the old pod is
    * confirmed to have stopped.
@@ -27,7 +27,7 @@ export interface LostPod {
   readonly workload?: string
 }
 
-interface Course {
+interface ReplacementProgress {
   readonly pods: readonly LostPod[]
   readonly replacements: readonly Pod[]
   /** Whether every replacement pod is ready. */
@@ -37,38 +37,42 @@ interface Course {
 }
 
 /** Returns the caption text for lost pods: first the cause, then the outcome. */
-export function lossText(loss: Loss, course: Course, facts: Facts): string {
+export function lossText(
+  loss: PodLoss,
+  progress: ReplacementProgress,
+  context: ActivityContext,
+): string {
   const { reason } = loss
   const node = namesOrCount([...loss.nodes].sort(), 'node')
-  const several = loss.nodes.size
-  const { pods, replacements, isReplaced, isDone } = course
+  const nodeCount = loss.nodes.size
+  const { pods, replacements, isReplaced, isDone } = progress
   const names = pods.map(({ pod }) => podName(pod))
   const count = pods.length
   const [was, its] = [
     worded(count, 'was'),
-    `${worded(several, 'its')} ${count === 1 ? 'pod' : counted(count, 'pod')}`,
+    `${worded(nodeCount, 'its')} ${count === 1 ? 'pod' : counted(count, 'pod')}`,
   ]
-  const who = count === 1 ? names[0]! : counted(count, 'pod')
-  const where = placesOf(replacements)
+  const podsText = count === 1 ? names[0]! : counted(count, 'pod')
+  const where = nodesSuffix(replacements)
   const start = count === 1 ? 'starts' : 'start'
   const outcome = isReplaced
     ? `${was} replaced${where}`
     : isDone
       ? `${was} deleted`
       : `${worded(count, 'is')} being replaced`
-  const silent = `${node} ${worded(several, 'has')} been NotReady for ${durationText(loss.quiet)}`
+  const silent = `${node} ${worded(nodeCount, 'has')} been NotReady for ${durationText(loss.notReadyMicros)}`
   switch (reason) {
     case 'silent':
-      if (loss.isOrdered) return orderedText(loss, names, silent, { where, isDone }, facts)
+      if (loss.isOrdered) return statefulSetText(loss, names, silent, { where, isDone }, context)
       return `${silent}, so ${its} ${outcome}.`
     case 'node-gone':
-      return `${several === 1 ? `Node ${node} no longer exists` : `${node} no longer exist`}, so ${its} ${outcome}.`
+      return `${nodeCount === 1 ? `Node ${node} no longer exists` : `${node} no longer exist`}, so ${its} ${outcome}.`
     case 'evicted':
-      return `${who} ${was} evicted from ${node}${isReplaced && where ? ` and replaced${where}` : ''}.`
+      return `${podsText} ${was} evicted from ${node}${isReplaced && where ? ` and replaced${where}` : ''}.`
     case 'preempted':
-      return preemptedText(pods, node, facts)
+      return preemptedText(pods, node, context)
     case 'deleted':
-      return `${who} ${was} deleted, so ${count === 1 ? 'a new pod' : `${count} new pods`} ${isDone ? 'started' : start}${where}.`
+      return `${podsText} ${was} deleted, so ${count === 1 ? 'a new pod' : `${count} new pods`} ${isDone ? 'started' : start}${where}.`
   }
 }
 
@@ -76,37 +80,37 @@ export function lossText(loss: Loss, course: Course, facts: Facts): string {
  * Returns the caption text for StatefulSet pods on an unreachable node. They aren't replaced right
  * away, because a StatefulSet never runs two pods with the same name.
  */
-function orderedText(
-  { nodes }: Loss,
+function statefulSetText(
+  { nodes }: PodLoss,
   names: readonly string[],
   silent: string,
   { where, isDone }: { readonly where: string; readonly isDone: boolean },
-  { tables }: Facts,
+  { tables }: ActivityContext,
 ): string {
-  const who = listed(names)
+  const podsText = listed(names)
   if (!isDone) {
-    return `${silent}. Nothing confirms that ${who} stopped, so ${names.length === 1 ? "it isn't" : "they aren't"} replaced until the Node is back or deleted.`
+    return `${silent}. Nothing confirms that ${podsText} stopped, so ${names.length === 1 ? "it isn't" : "they aren't"} replaced until the Node is back or deleted.`
   }
   const [node = ''] = nodes
   const why = tables.nodes.get(node) ? `${node} is back` : `Node ${node} was deleted`
-  return `${why}, so ${who} could start again${where}.`
+  return `${why}, so ${podsText} could start again${where}.`
 }
 
-function preemptedText(pods: readonly LostPod[], node: string, facts: Facts): string {
+function preemptedText(pods: readonly LostPod[], node: string, context: ActivityContext): string {
   const [first] = pods as [LostPod]
-  const uid = facts.clues.preemptedBy.get(first.pod.metadata.uid ?? '')
-  const winner = facts.tables.pods.all().find(({ metadata }) => metadata.uid === uid)
-  const who = winner ? podName(winner) : 'A pod with a higher priority'
-  const [whom, have] =
+  const uid = context.hints.preemptedBy.get(first.pod.metadata.uid ?? '')
+  const preemptor = context.tables.pods.all().find(({ metadata }) => metadata.uid === uid)
+  const podsText = preemptor ? podName(preemptor) : 'A pod with a higher priority'
+  const [victims, have] =
     pods.length === 1 ? [podName(first.pod), 'has'] : [counted(pods.length, 'pod'), 'have']
-  return `${who} needed room on ${node}, so it took the place of ${whom}, which ${have} a lower priority.`
+  return `${podsText} needed room on ${node}, so it took the place of ${victims}, which ${have} a lower priority.`
 }
 
 /**
  * Formats the nodes of these pods as a suffix, such as ` on worker-1 and worker-3`. Empty if no pod
  * is scheduled.
  */
-function placesOf(pods: readonly Pod[]): string {
+function nodesSuffix(pods: readonly Pod[]): string {
   const nodes = [...new Set(pods.flatMap(({ spec }) => spec?.nodeName ?? []))].sort()
   if (nodes.length === 0) return ''
   return nodes.length > 3 ? ` on ${nodes.length} workers` : ` on ${listed(nodes)}`

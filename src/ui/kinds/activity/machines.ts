@@ -6,8 +6,8 @@ import type { Change } from '../../session/table'
 import { machinesByName } from '../machine/lookup'
 import { type Reach, reachOf, slownessOf } from '../machine/reach'
 import { readyStatusOf } from '../machine/state'
-import type { Changes, Facts } from './facts'
-import { Gathering, namesOrCount } from './gathering'
+import type { ActivityContext, TableChanges } from './facts'
+import { CaptionGrouper, namesOrCount } from './gathering'
 import { heldPods, lastHeartbeat, SilentNodes } from './silent-nodes'
 import { machineSubject, type Teller } from './teller'
 import type { Telling } from './telling'
@@ -16,7 +16,7 @@ import type { Telling } from './telling'
  * A machine that is coming back, or joining for the first time. It has an interim caption until it
  * is on and its Node, if any, is Ready.
  */
-interface Return {
+interface MachineReturn {
   readonly id: string
   readonly why: 'power' | 'restart' | 'wires' | 'new'
   readonly since: number
@@ -26,52 +26,52 @@ interface Return {
  * Narrates machines: power changes, network links, added and deleted Nodes, cordons, and missed
  * heartbeats.
  */
-export class MachineTeller implements Teller {
-  readonly #returns = new Map<string, Return>()
-  readonly #silent = new SilentNodes()
-  readonly #back = new Gathering()
-  readonly #off = new Gathering(5_000_000)
+export class MachineNarrator implements Teller {
+  readonly #returns = new Map<string, MachineReturn>()
+  readonly #notReadyNodes = new SilentNodes()
+  readonly #backGroups = new CaptionGrouper()
+  readonly #offGroups = new CaptionGrouper(5_000_000)
 
-  look(changes: Changes, facts: Facts): readonly Telling[] {
-    const { lab, labBefore } = facts
-    const told = [
-      ...this.#ofLab(labBefore, lab, facts),
-      ...changes.nodes.flatMap((change) => nodeTellings(change, facts)),
+  look(changes: TableChanges, context: ActivityContext): readonly Telling[] {
+    const { lab, labBefore } = context
+    const captions = [
+      ...this.#labCaptions(labBefore, lab, context),
+      ...changes.nodes.flatMap((change) => nodeCaptions(change, context)),
     ]
-    const silent = this.#silent.look(changes.nodes, facts, (id) => this.#returns.has(id))
-    const returns = [...this.#returns.values()].flatMap((one) => this.#returning(one, facts))
-    return [...told, ...silent, ...returns]
+    const silent = this.#notReadyNodes.look(changes.nodes, context, (id) => this.#returns.has(id))
+    const returns = [...this.#returns.values()].flatMap((one) => this.#returnCaptions(one, context))
+    return [...captions, ...silent, ...returns]
   }
 
-  #ofLab(before: LabState, now: LabState, facts: Facts): readonly Telling[] {
+  #labCaptions(before: LabState, now: LabState, context: ActivityContext): readonly Telling[] {
     // Skip machine changes during the cluster boot, or every machine would be reported as coming
     // back.
     if (!isUp(before) || before.machines === now.machines) return []
-    const known = new Map(before.machines.map((machine) => [machine.id, machine]))
-    const told: Telling[] = []
+    const previousById = new Map(before.machines.map((machine) => [machine.id, machine]))
+    const captions: Telling[] = []
     for (const machine of now.machines) {
       const { id, power, since } = machine
-      const old = known.get(id)
-      known.delete(id)
+      const old = previousById.get(id)
+      previousById.delete(id)
       if (!old) this.#returns.set(id, { id, why: 'new', since: before.time })
       if (!old) continue
       if (old.since !== since || old.power !== power) {
-        this.#back.end(id)
-        this.#off.end(id)
-        if (power === 'booting' || power === 'on') this.#comesBack(old, machine)
+        this.#backGroups.close(id)
+        this.#offGroups.close(id)
+        if (power === 'booting' || power === 'on') this.#trackReturn(old, machine)
         else this.#returns.delete(id)
-        told.push(...this.#powerTellings(old, machine))
+        captions.push(...this.#powerCaptions(old, machine))
       }
-      told.push(...this.#ofWires([old, before], [machine, now], facts))
+      captions.push(...this.#linkCaptions([old, before], [machine, now], context))
     }
-    for (const id of known.keys()) {
+    for (const id of previousById.keys()) {
       this.#returns.delete(id)
-      told.push(plain(id, `gone ${id}`, before.time, `${id} was removed.`))
+      captions.push(removedCaption(id, `gone ${id}`, before.time, `${id} was removed.`))
     }
-    return told
+    return captions
   }
 
-  #powerTellings(old: MachineState, machine: MachineState): readonly Telling[] {
+  #powerCaptions(old: MachineState, machine: MachineState): readonly Telling[] {
     const { id, role, power, since } = machine
     const subjects = [machineSubject(id)]
     if (power === 'shutting-down') {
@@ -82,55 +82,57 @@ export class MachineTeller implements Teller {
     if (power !== 'off') return []
     const how = old.power === 'shutting-down' ? 'shut down' : 'powered off'
     const isBalancer = role === 'load-balancer'
-    const { topic, names } = this.#off.add(`${how} ${isBalancer}`, id, since)
+    const { topic, names } = this.#offGroups.add(`${how} ${isBalancer}`, id, since)
     const then = isBalancer ? ", so clients and kubelets can't reach the masters" : ''
     const text = `${namesOrCount(names, 'machine')} ${worded(names.length, 'was')} ${how}${then}.`
     const base = { topic, time: since, text, subjects: names.map(machineSubject) }
     return [{ ...base, tone: 'bad', reason: 'Powered off', mark: 'fault' }]
   }
 
-  #comesBack({ power }: MachineState, { id, since }: MachineState): void {
+  #trackReturn({ power }: MachineState, { id, since }: MachineState): void {
     if (!this.#returns.has(id) || power === 'off') {
       this.#returns.set(id, { id, why: power === 'on' ? 'restart' : 'power', since })
     }
   }
 
-  #ofWires(
+  #linkCaptions(
     [old, before]: readonly [MachineState, LabState],
     [machine, now]: readonly [MachineState, LabState],
-    facts: Facts,
+    context: ActivityContext,
   ): readonly Telling[] {
     const { id } = machine
     const [was, is] = [reachOf(old, before.machines), reachOf(machine, now.machines)]
-    const told: Telling[] = []
+    const captions: Telling[] = []
     if (reachKey(was) !== reachKey(is)) {
-      this.#back.end(id)
-      const wasAlone = was.kind === 'nobody' || was.kind === 'no-master'
-      if (is.kind === 'all' && wasAlone && machine.power === 'on') {
+      this.#backGroups.close(id)
+      const wasIsolated = was.kind === 'nobody' || was.kind === 'no-master'
+      if (is.kind === 'all' && wasIsolated && machine.power === 'on') {
         this.#returns.set(id, { id, why: 'wires', since: before.time })
       } else if (is.kind !== 'all') this.#returns.delete(id)
-      told.push(...reachTellings(machine, [was, is], facts))
+      captions.push(...reachCaptions(machine, [was, is], context))
     }
     const [slow, slower] = [slownessOf(old), slownessOf(machine)]
-    const [before0, now0] = [slow?.extraLatencyMicros ?? 0, slower?.extraLatencyMicros ?? 0]
-    if (before0 !== now0) told.push(slowTelling(id, now0, before.time))
-    return told
+    const [extraBefore, extraNow] = [slow?.extraLatencyMicros ?? 0, slower?.extraLatencyMicros ?? 0]
+    if (extraBefore !== extraNow) captions.push(latencyCaption(id, extraNow, before.time))
+    return captions
   }
 
-  #returning({ id, why, since }: Return, facts: Facts): readonly Telling[] {
-    const machine = machinesByName(facts.lab.machines).get(id)
-    const node = facts.tables.nodes.get(id)
+  #returnCaptions({ id, why, since }: MachineReturn, context: ActivityContext): readonly Telling[] {
+    const machine = machinesByName(context.lab.machines).get(id)
+    const node = context.tables.nodes.get(id)
     const topic = `return ${id} ${since}`
     const isNode = machine?.role === 'worker' || node !== undefined
-    const heard = lastHeartbeat(id, facts)
-    const isReady = !isNode || (readyStatusOf(node) === 'True' && heard > since)
+    const heartbeatAt = lastHeartbeat(id, context)
+    const isReady = !isNode || (readyStatusOf(node) === 'True' && heartbeatAt > since)
     const base = { topic, subjects: [machineSubject(id)], tone: 'good' } as const
     if (machine?.power === 'on' && isReady) {
       this.#returns.delete(id)
       const ready = node?.status?.conditions?.find(({ type }) => type === 'Ready')
-      const readyAt = facts.timeOf(ready?.lastTransitionTime)
-      const time = isNode ? Math.min(facts.now, readyAt > since ? readyAt : heard) : facts.now
-      const { topic: all, names } = this.#back.add(`${why} ${isNode}`, id, time)
+      const readyAt = context.timeOf(ready?.lastTransitionTime)
+      const time = isNode
+        ? Math.min(context.now, readyAt > since ? readyAt : heartbeatAt)
+        : context.now
+      const { topic: all, names } = this.#backGroups.add(`${why} ${isNode}`, id, time)
       const text = returnedText(why, names, isNode)
       const subjects = names.map(machineSubject)
       return [{ ...base, topic: all, reason: REASONS[why], text, subjects, time, mark: 'recovery' }]
@@ -142,23 +144,28 @@ export class MachineTeller implements Teller {
 }
 
 /** Returns the caption text for machines that finished joining or coming back. */
-function returnedText(why: Return['why'], names: readonly string[], isNode: boolean): string {
-  const who = namesOrCount(names, 'machine')
+function returnedText(
+  why: MachineReturn['why'],
+  names: readonly string[],
+  isNode: boolean,
+): string {
+  const machinesText = namesOrCount(names, 'machine')
   const be = worded(names.length, 'is')
-  if (why === 'new') return `${who} joined the cluster and ${be} Ready.`
-  if (why === 'restart') return `${who} restarted${isNode ? ` and ${be} Ready again` : ''}.`
+  if (why === 'new') return `${machinesText} joined the cluster and ${be} Ready.`
+  if (why === 'restart')
+    return `${machinesText} restarted${isNode ? ` and ${be} Ready again` : ''}.`
   const how = why === 'power' ? 'on' : 'connected'
-  return `${who} ${be} ${how} again${isNode ? ' and Ready' : ''}.`
+  return `${machinesText} ${be} ${how} again${isNode ? ' and Ready' : ''}.`
 }
 
-const REASONS: { readonly [why in Return['why']]: string } = {
+const REASONS: { readonly [why in MachineReturn['why']]: string } = {
   power: 'Powered on',
   restart: 'Restarted',
   wires: 'Connected',
   new: 'Added',
 }
 
-function plain(id: string, topic: string, time: number, text: string): Telling {
+function removedCaption(id: string, topic: string, time: number, text: string): Telling {
   const subjects = [machineSubject(id)]
   return { topic, time, tone: 'warn', reason: 'Removed', text, subjects, mark: 'fault' }
 }
@@ -167,19 +174,19 @@ function reachKey(reach: Reach): string {
   return reach.kind === 'some' ? reach.cutTo.join(' ') : reach.kind
 }
 
-function reachTellings(
+function reachCaptions(
   { id, role, power }: MachineState,
   [was, is]: readonly [Reach, Reach],
-  facts: Facts,
+  context: ActivityContext,
 ): Telling[] {
   const base = {
-    time: facts.earliest,
+    time: context.lastSyncTime,
     subjects: [machineSubject(id)],
-    topic: `wires ${id} ${facts.now}`,
+    topic: `wires ${id} ${context.now}`,
   }
   const cut = { ...base, tone: 'bad', reason: 'Cut off', mark: 'fault' } as const
   if (is.kind === 'nobody') {
-    const pods = role === 'worker' ? heldPods(facts, id).length : 0
+    const pods = role === 'worker' ? heldPods(context, id).length : 0
     const running = `Its ${pods === 1 ? 'pod keeps' : `${counted(pods, 'pod')} keep`} running`
     const then = pods > 0 ? ` ${running}, but can't be reached.` : ''
     return [{ ...cut, text: `${id} was cut off from the network.${then}` }]
@@ -196,7 +203,7 @@ function reachTellings(
   return [{ ...base, tone: 'good', reason: 'Connected', text, mark: 'recovery' }]
 }
 
-function slowTelling(id: string, extra: number, time: number): Telling {
+function latencyCaption(id: string, extra: number, time: number): Telling {
   const base = { topic: `slow ${id} ${time}`, time, subjects: [machineSubject(id)] }
   if (extra === 0) {
     const text = `The network of ${id} is back to full speed.`
@@ -208,8 +215,8 @@ function slowTelling(id: string, extra: number, time: number): Telling {
 }
 
 /** Returns the captions for a Node that was deleted, cordoned or uncordoned. */
-function nodeTellings({ key, before, now }: Change<Node>, facts: Facts): Telling[] {
-  const base = { subjects: [machineSubject(key)], time: facts.earliest }
+function nodeCaptions({ key, before, now }: Change<Node>, context: ActivityContext): Telling[] {
+  const base = { subjects: [machineSubject(key)], time: context.lastSyncTime }
   if (before && !now) {
     const text = `Node ${key} was deleted.`
     const topic = `deleted ${key} ${before.metadata.uid}`
@@ -217,7 +224,7 @@ function nodeTellings({ key, before, now }: Change<Node>, facts: Facts): Telling
   }
   const cordoned = now?.spec?.unschedulable === true
   if (!before || cordoned === (before.spec?.unschedulable === true)) return []
-  const topic = `cordon ${key} ${facts.now}`
+  const topic = `cordon ${key} ${context.now}`
   return cordoned
     ? [
         {

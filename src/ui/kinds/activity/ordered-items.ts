@@ -1,7 +1,7 @@
 import type { ActivityItem } from './item'
 
 /** Orders activity items by time, then by arrival. */
-export function inOrder(a: ActivityItem, b: ActivityItem): number {
+export function compareItems(a: ActivityItem, b: ActivityItem): number {
   if (a.id === b.id) return 0
   return a.time - b.time || a.order - b.order || (a.id < b.id ? -1 : 1)
 }
@@ -12,12 +12,12 @@ export function inOrder(a: ActivityItem, b: ActivityItem): number {
  */
 export class OrderedItems {
   readonly #byId = new Map<string, ActivityItem>()
-  readonly #most: number
+  readonly #capacity: number
   #items: ActivityItem[] = []
-  #shown: readonly ActivityItem[] | undefined
+  #snapshot: readonly ActivityItem[] | undefined
 
-  constructor(most: number) {
-    this.#most = most
+  constructor(capacity: number) {
+    this.#capacity = capacity
   }
 
   get(id: string): ActivityItem | undefined {
@@ -26,34 +26,34 @@ export class OrderedItems {
 
   /** Returns the items, oldest first. The array keeps its identity until the list changes. */
   all(): readonly ActivityItem[] {
-    this.#shown ??= [...this.#items]
-    return this.#shown
+    this.#snapshot ??= [...this.#items]
+    return this.#snapshot
   }
 
   put(item: ActivityItem): void {
     this.remove(item.id)
-    this.#shown = undefined
+    this.#snapshot = undefined
     this.#byId.set(item.id, item)
-    this.#items.splice(this.#placeOf(item), 0, item)
-    if (this.#items.length > this.#most) this.remove(this.#items[0]!.id)
+    this.#items.splice(this.#indexOf(item), 0, item)
+    if (this.#items.length > this.#capacity) this.remove(this.#items[0]!.id)
   }
 
   remove(id: string): void {
     const before = this.#byId.get(id)
     if (!before) return
-    this.#items.splice(this.#placeOf(before), 1)
+    this.#items.splice(this.#indexOf(before), 1)
     this.#byId.delete(id)
-    this.#shown = undefined
+    this.#snapshot = undefined
   }
 
   /** Binary search: returns the item's index, or its insertion point. */
-  #placeOf(item: ActivityItem): number {
+  #indexOf(item: ActivityItem): number {
     const items = this.#items
     let low = 0
     let high = items.length
     while (low < high) {
       const middle = (low + high) >> 1
-      if (inOrder(items[middle]!, item) < 0) low = middle + 1
+      if (compareItems(items[middle]!, item) < 0) low = middle + 1
       else high = middle
     }
     return low

@@ -3,7 +3,7 @@ import { microsOf } from '../../base/time'
 import { counted, listed } from '../../base/words'
 import { shortImage } from '../pod/names'
 import { podView } from '../pod/state'
-import type { Facts } from './facts'
+import type { ActivityContext } from './facts'
 import type { Ahead } from './telling'
 
 const SECOND = 1_000_000
@@ -24,8 +24,8 @@ export interface Trouble {
   readonly ahead?: Ahead
 }
 
-const PULL_FAULTS = ['ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull']
-const KINDS: readonly TroubleKind[] = [
+const PULL_ERRORS = ['ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull']
+const KINDS_BY_PRIORITY: readonly TroubleKind[] = [
   'image',
   'config',
   'program',
@@ -41,21 +41,21 @@ const KINDS: readonly TroubleKind[] = [
  */
 export function worstTrouble(
   pods: readonly Pod[],
-  facts: Facts,
+  context: ActivityContext,
 ): { readonly trouble: Trouble; readonly pods: readonly Pod[] } | undefined {
   const found = pods.flatMap((pod) => {
-    const trouble = troubleOf(pod, facts)
+    const trouble = troubleOf(pod, context)
     return trouble ? [{ pod, trouble }] : []
   })
-  for (const kind of KINDS) {
-    const alike = found.filter(({ trouble }) => trouble.kind === kind)
-    if (alike[0]) return { trouble: alike[0].trouble, pods: alike.map(({ pod }) => pod) }
+  for (const kind of KINDS_BY_PRIORITY) {
+    const matching = found.filter(({ trouble }) => trouble.kind === kind)
+    if (matching[0]) return { trouble: matching[0].trouble, pods: matching.map(({ pod }) => pod) }
   }
   return undefined
 }
 
 /** Returns a pod's problem. Undefined if the pod is healthy, starting normally or being deleted. */
-export function troubleOf(pod: Pod, facts: Facts): Trouble | undefined {
+export function troubleOf(pod: Pod, context: ActivityContext): Trouble | undefined {
   const { status, metadata } = pod
   if (metadata.deletionTimestamp || status?.phase === 'Succeeded') return undefined
   const containers = [
@@ -63,16 +63,16 @@ export function troubleOf(pod: Pod, facts: Facts): Trouble | undefined {
     ...(status?.containerStatuses ?? []),
   ]
   for (const container of containers) {
-    const trouble = waitingTrouble(container) ?? crashTrouble(container, pod, facts)
+    const trouble = waitingTrouble(container) ?? crashTrouble(container, pod, context)
     if (trouble) return trouble
   }
-  return pendingTrouble(pod, facts) ?? unreadyTrouble(pod, facts)
+  return pendingTrouble(pod, context) ?? unreadyTrouble(pod, context)
 }
 
 function waitingTrouble({ state, image }: ContainerStatus): Trouble | undefined {
   const { reason = '', message = '' } = state?.waiting ?? {}
-  if (PULL_FAULTS.includes(reason))
-    return { kind: 'image', cause: pullFault(reason, image, message) }
+  if (PULL_ERRORS.includes(reason))
+    return { kind: 'image', cause: pullErrorText(reason, image, message) }
   if (!reason.endsWith('ConfigError') && reason !== 'CreateContainerError') return undefined
   const [, kind, name] = /(configmap|secret) "([^"]+)" not found/.exec(message) ?? []
   const cause = name
@@ -81,7 +81,7 @@ function waitingTrouble({ state, image }: ContainerStatus): Trouble | undefined 
   return { kind: 'config', cause }
 }
 
-function pullFault(reason: string, image: string, message: string): string {
+function pullErrorText(reason: string, image: string, message: string): string {
   if (reason === 'InvalidImageName') return `${image} isn't a valid image name`
   if (reason === 'ErrImageNeverPull')
     return `${image} isn't on the node, and its imagePullPolicy forbids pulling it`
@@ -95,12 +95,16 @@ function pullFault(reason: string, image: string, message: string): string {
 }
 
 /** Detects a container that exited with an error and is waiting to restart, or keeps restarting. */
-function crashTrouble(container: ContainerStatus, pod: Pod, facts: Facts): Trouble | undefined {
+function crashTrouble(
+  container: ContainerStatus,
+  pod: Pod,
+  context: ActivityContext,
+): Trouble | undefined {
   const { state, lastState, name, restartCount } = container
   const isLooping = state?.waiting?.reason === 'CrashLoopBackOff'
   const last = state?.terminated ?? (isLooping ? lastState?.terminated : undefined)
-  const isOver = pod.status?.phase === 'Failed'
-  if (!last || (!isLooping && restartCount === 0 && !isOver)) return undefined
+  const hasFailed = pod.status?.phase === 'Failed'
+  if (!last || (!isLooping && restartCount === 0 && !hasFailed)) return undefined
   if (last.exitCode === 0 && !isLooping) return undefined
   const missing = missingProgram(last.message)
   if (missing) {
@@ -109,14 +113,14 @@ function crashTrouble(container: ContainerStatus, pod: Pod, facts: Facts): Troub
   const { countdown } = podView(pod, { nodeReady: 'True' })
   const ahead = countdown && {
     text: 'The next try is',
-    endMicros: (countdown.endMs - facts.lab.epochMs) * 1000,
+    endMicros: (countdown.endMs - context.lab.epochMs) * 1000,
   }
   if (last.reason === 'OOMKilled') {
     const limit = pod.spec?.containers.find((one) => one.name === name)?.resources?.limits?.memory
     const allowed = limit ? ` its limit of ${limit}` : ' there is'
     return { kind: 'memory', cause: `uses more memory than${allowed}`, ahead }
   }
-  if (facts.clues.unhealthy.has(pod.metadata.uid ?? '')) {
+  if (context.hints.unhealthy.has(pod.metadata.uid ?? '')) {
     return { kind: 'crash', cause: 'keeps failing its liveness probe', ahead }
   }
   return { kind: 'crash', cause: `keeps crashing with exit code ${last.exitCode}`, ahead }
@@ -132,21 +136,21 @@ function missingProgram(message = ''): string | undefined {
   return name
 }
 
-function pendingTrouble(pod: Pod, facts: Facts): Trouble | undefined {
+function pendingTrouble(pod: Pod, context: ActivityContext): Trouble | undefined {
   if (pod.spec?.nodeName) return undefined
   const [gate] = pod.spec?.schedulingGates ?? []
   if (gate) return { kind: 'pending', cause: `its scheduling gate ${gate.name} holds it back` }
   const condition = pod.status?.conditions?.find(({ type }) => type === 'PodScheduled')
   if (condition?.reason !== 'Unschedulable') return undefined
-  const since = microsOf(condition.lastTransitionTime, facts.lab.epochMs) ?? facts.now
-  if (facts.now - since < PENDING_MIN) return undefined
+  const since = microsOf(condition.lastTransitionTime, context.lab.epochMs) ?? context.now
+  if (context.now - since < PENDING_MIN) return undefined
   return { kind: 'pending', cause: whyUnschedulable(condition.message ?? '') }
 }
 
 /**
  * Patterns for the scheduler's FailedScheduling reasons, each with its singular and plural wording.
  */
-const OBSTACLES: readonly (readonly [pattern: RegExp, one: string, several: string])[] = [
+const FILTER_REASONS: readonly (readonly [pattern: RegExp, one: string, several: string])[] = [
   [/^Too many pods/, 'has its most pods already', 'have their most pods already'],
   [/^Insufficient cpu/, 'has too little free CPU', 'have too little free CPU'],
   [/^Insufficient memory/, 'has too little free memory', 'have too little free memory'],
@@ -163,32 +167,32 @@ const OBSTACLES: readonly (readonly [pattern: RegExp, one: string, several: stri
   [/topology spread/, 'would make its pods uneven', 'would make its pods uneven'],
   [/free ports/, 'has its port in use', 'have its port in use'],
 ]
-const OBSTACLES_MAX = 2
+const FILTER_REASONS_MAX = 2
 
 /** Summarizes the scheduler's "0/N nodes are available" message in plain words. */
 function whyUnschedulable(message: string): string {
   const [, list = ''] = /nodes are available: (.*?)(?:\. |\.$|$)/.exec(message) ?? []
-  const said = list.split(/, (?=\d)/).flatMap((part) => {
+  const parsed = list.split(/, (?=\d)/).flatMap((part) => {
     const [, count = '', reason = ''] = /^(\d+) (?:node\(s\) )?(.*)$/.exec(part) ?? []
-    const obstacle = OBSTACLES.find(([pattern]) => pattern.test(reason))
+    const obstacle = FILTER_REASONS.find(([pattern]) => pattern.test(reason))
     return obstacle ? [{ count: Number(count), obstacle }] : []
   })
   // Masters are tainted in every cluster, so mention taints only when they are the only reason.
-  const telling = said.filter(({ obstacle }) => !obstacle[0].test('untolerated taint'))
-  const clauses = (telling.length > 0 ? telling : said)
-    .slice(0, OBSTACLES_MAX)
+  const withoutTaints = parsed.filter(({ obstacle }) => !obstacle[0].test('untolerated taint'))
+  const clauses = (withoutTaints.length > 0 ? withoutTaints : parsed)
+    .slice(0, FILTER_REASONS_MAX)
     .map(({ count, obstacle }, index) => {
-      const who = index === 0 ? counted(count, 'node') : String(count)
-      return `${who} ${obstacle[count === 1 ? 1 : 2]}`
+      const nodesText = index === 0 ? counted(count, 'node') : String(count)
+      return `${nodesText} ${obstacle[count === 1 ? 1 : 2]}`
     })
   return clauses.length > 0 ? listed(clauses) : 'no node fits'
 }
 
-function unreadyTrouble(pod: Pod, facts: Facts): Trouble | undefined {
-  if (!facts.clues.unready.has(pod.metadata.uid ?? '')) return undefined
+function unreadyTrouble(pod: Pod, context: ActivityContext): Trouble | undefined {
+  if (!context.hints.unready.has(pod.metadata.uid ?? '')) return undefined
   const ready = pod.status?.conditions?.find(({ type }) => type === 'Ready')
-  const since = microsOf(ready?.lastTransitionTime, facts.lab.epochMs) ?? facts.now
+  const since = microsOf(ready?.lastTransitionTime, context.lab.epochMs) ?? context.now
   const isRunning = pod.status?.phase === 'Running' && ready?.status === 'False'
-  if (!isRunning || facts.now - since < UNREADY_MIN) return undefined
+  if (!isRunning || context.now - since < UNREADY_MIN) return undefined
   return { kind: 'unready', cause: 'fails its readiness probe' }
 }

@@ -4,11 +4,11 @@ import { counted } from '../../base/words'
 import { subjectOf } from '../../session/object-path'
 import type { Change } from '../../session/table'
 import { providerSubject } from '../provider'
-import type { Changes, Facts } from './facts'
+import type { ActivityContext, TableChanges } from './facts'
 import { machineSubject, type Teller } from './teller'
 import type { Telling } from './telling'
 
-const API: {
+const API_CAPTIONS: {
   readonly [state in ProviderApiState]: Pick<Telling, 'tone' | 'reason' | 'text' | 'mark'>
 } = {
   ok: {
@@ -31,42 +31,50 @@ const API: {
   },
 }
 
-const givenBack = 'node removed by cluster autoscaler'
+const SCALE_DOWN_MESSAGE = 'node removed by cluster autoscaler'
 
 /**
  * Narrates the cloud provider: its API health, the cluster autoscaler, and the load balancer
  * addresses of Services.
  */
-export class ProviderTeller implements Teller {
-  look({ services, events }: Changes, { lab, labBefore }: Facts): readonly Telling[] {
+export class ProviderNarrator implements Teller {
+  look(
+    { services, events }: TableChanges,
+    { lab, labBefore }: ActivityContext,
+  ): readonly Telling[] {
     const { time } = labBefore
     const { provider } = lab
     const before = labBefore.provider
     return [
-      ...(provider && before ? ofProvider(before, provider, time) : []),
-      ...services.flatMap((change) => ofAddress(change, time)),
-      ...events.flatMap(({ now }) => (now ? ofScaleDown(now, time) : [])),
+      ...(provider && before ? providerCaptions(before, provider, time) : []),
+      ...services.flatMap((change) => addressCaptions(change, time)),
+      ...events.flatMap(({ now }) => (now ? scaleDownCaptions(now, time) : [])),
     ]
   }
 }
 
-function ofProvider(before: ProviderState, now: ProviderState, time: number): Telling[] {
-  const told: Telling[] = []
+function providerCaptions(before: ProviderState, now: ProviderState, time: number): Telling[] {
+  const captions: Telling[] = []
   if (before.api !== now.api) {
-    told.push({ topic: `cloud ${time}`, time, ...API[now.api], subjects: [providerSubject] })
+    captions.push({
+      topic: `cloud ${time}`,
+      time,
+      ...API_CAPTIONS[now.api],
+      subjects: [providerSubject],
+    })
   }
   for (const { name, size } of now.groups) {
-    const more = size - (before.groups.find((group) => group.name === name)?.size ?? size)
-    if (more <= 0) continue
-    const text = `The cluster autoscaler ordered ${counted(more, 'worker')}, because pods didn't fit on any node.`
+    const added = size - (before.groups.find((group) => group.name === name)?.size ?? size)
+    if (added <= 0) continue
+    const text = `The cluster autoscaler ordered ${counted(added, 'worker')}, because pods didn't fit on any node.`
     const topic = `scale-up ${name} ${time}`
     const subjects = [providerSubject]
-    told.push({ topic, time, tone: 'plain', reason: 'Scaling up', text, subjects })
+    captions.push({ topic, time, tone: 'plain', reason: 'Scaling up', text, subjects })
   }
-  return told
+  return captions
 }
 
-function ofAddress({ key, before, now }: Change<Service>, time: number): Telling[] {
+function addressCaptions({ key, before, now }: Change<Service>, time: number): Telling[] {
   const address = now?.status?.loadBalancer?.ingress?.[0]?.ip
   const isNew = before !== undefined && !before.status?.loadBalancer?.ingress?.length
   if (!now || !address || !isNew) return []
@@ -76,8 +84,8 @@ function ofAddress({ key, before, now }: Change<Service>, time: number): Telling
   return [{ ...base, tone: 'good', reason: 'Address', text }]
 }
 
-function ofScaleDown({ involvedObject, message }: Event, time: number): Telling[] {
-  if (message !== givenBack) return []
+function scaleDownCaptions({ involvedObject, message }: Event, time: number): Telling[] {
+  if (message !== SCALE_DOWN_MESSAGE) return []
   const { name = '' } = involvedObject
   const text = `The cluster autoscaler deleted ${name}, because its pods fit on other nodes.`
   const base = { topic: `scale-down ${name}`, time, subjects: [machineSubject(name)] }

@@ -1,5 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
-import type { Facts } from './facts'
+import type { ActivityContext } from './facts'
 
 export function isReady(pod: Pod): boolean {
   return pod.status?.conditions?.some((c) => c.type === 'Ready' && c.status === 'True') === true
@@ -9,11 +9,11 @@ export function isReady(pod: Pod): boolean {
  * Returns the virtual time at which the last of these pods became ready, capped at the current
  * time.
  */
-export function readyTime(pods: readonly Pod[], facts: Facts): number {
-  const stamps = pods.flatMap(({ status }) => {
+export function readyTime(pods: readonly Pod[], context: ActivityContext): number {
+  const timestamps = pods.flatMap(({ status }) => {
     const ready = status?.conditions?.find(({ type }) => type === 'Ready')
     return ready?.status === 'True' && ready.lastTransitionTime ? [ready.lastTransitionTime] : []
   })
-  const latest = stamps.sort().at(-1)
-  return latest ? Math.min(facts.now, facts.timeOf(latest)) : facts.now
+  const latest = timestamps.sort().at(-1)
+  return latest ? Math.min(context.now, context.timeOf(latest)) : context.now
 }

@@ -9,7 +9,7 @@ import { ActivityLog } from './activity-log'
 const SECOND = 1_000_000
 const BOOT = 'The cluster is ready: 1 master, 2 workers.'
 
-function stamp(second: number): string {
+function timestamp(second: number): string {
   return new Date(second * 1000).toISOString().replace('.000', '')
 }
 
@@ -19,9 +19,9 @@ interface PodTimes {
 }
 
 function pod(name: string, nodeName: string, { made, deleted }: PodTimes, kind = 'ReplicaSet') {
-  const ready = { type: 'Ready', status: 'True', lastTransitionTime: stamp(made) }
+  const ready = { type: 'Ready', status: 'True', lastTransitionTime: timestamp(made) }
   const lost = { type: 'DisruptionTarget', status: 'True', reason: 'DeletionByTaintManager' }
-  const gone = deleted === undefined ? {} : { deletionTimestamp: stamp(deleted) }
+  const deletion = deleted === undefined ? {} : { deletionTimestamp: timestamp(deleted) }
   const owner = { apiVersion: 'apps/v1', kind, name: 'web', uid: 'web', controller: true }
   return {
     kind: 'Pod',
@@ -29,8 +29,8 @@ function pod(name: string, nodeName: string, { made, deleted }: PodTimes, kind =
       name,
       uid: `${name} ${made}`,
       namespace: 'default',
-      creationTimestamp: stamp(made),
-      ...gone,
+      creationTimestamp: timestamp(made),
+      ...deletion,
       ownerReferences: [owner],
     },
     spec: { nodeName, containers: [] },
@@ -39,44 +39,46 @@ function pod(name: string, nodeName: string, { made, deleted }: PodTimes, kind =
 }
 
 /** Creates an ActivityLog for a cluster in which worker-1 is NotReady from second 100 on. */
-function open() {
+function setup() {
   const tables = emptyTables()
   const machines = [machine('master-1'), machine('worker-1'), machine('worker-2')]
   let now = 0
   const log = new ActivityLog(tables, () => lab(machines, { time: now * SECOND }))
-  const look = (second: number, pods: readonly Pod[]) => {
+  const sync = (second: number, pods: readonly Pod[]) => {
     now = second
     for (const one of pods) tables.pods.put(one)
     for (const table of Object.values(tables)) table.flush()
-    log.look()
-    return log.stories().map(({ text }) => text)
+    log.sync()
+    return log.captions().map(({ text }) => text)
   }
   tables.nodes.put({
     kind: 'Node',
     metadata: { name: 'worker-1' },
     spec: {},
-    status: { conditions: [{ type: 'Ready', status: 'Unknown', lastTransitionTime: stamp(100) }] },
+    status: {
+      conditions: [{ type: 'Ready', status: 'Unknown', lastTransitionTime: timestamp(100) }],
+    },
   } as Node)
-  return { look, tables }
+  return { look: sync, tables }
 }
 
 const old = { made: 10 }
 const metadata = { name: 'web', namespace: 'default', uid: 'web' }
 
 it('reports all pods of a lost node in one caption, however late the log syncs', () => {
-  const { look, tables } = open()
+  const { look: sync, tables } = setup()
   tables.replicaSets.put({ kind: 'ReplicaSet', metadata } as ReplicaSet)
-  look(100, [pod('web-a', 'worker-1', old), pod('web-b', 'worker-1', old)])
+  sync(100, [pod('web-a', 'worker-1', old), pod('web-b', 'worker-1', old)])
   const lost = ['web-a', 'web-b'].map((name) => pod(name, 'worker-1', { ...old, deleted: 400 }))
   const fresh = ['web-c', 'web-d'].map((name) => pod(name, 'worker-2', { made: 401 }))
-  expect(look(900, [...lost, ...fresh])).toEqual([
+  expect(sync(900, [...lost, ...fresh])).toEqual([
     BOOT,
     'worker-1 has been NotReady for 5 min, so its 2 pods were replaced on worker-2.',
   ])
 })
 
 it('does not wait for a replacement that the workload no longer needs', () => {
-  const { look, tables } = open()
+  const { look: sync, tables } = setup()
   const owner = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web', uid: 'web' }
   const owned = { ...metadata, ownerReferences: [{ ...owner, controller: true }] }
   tables.replicaSets.put({ kind: 'ReplicaSet', metadata: owned } as KubeObject as ReplicaSet)
@@ -86,13 +88,13 @@ it('does not wait for a replacement that the workload no longer needs', () => {
     spec: { replicas: 1, template: {} },
     status: { replicas: 1, availableReplicas: 1, updatedReplicas: 1 },
   } as Deployment)
-  look(100, [pod('web-a', 'worker-1', old), pod('web-b', 'worker-2', old)])
-  look(400, [pod('web-a', 'worker-1', { ...old, deleted: 400 })])
-  expect(look(410, []).at(-1)).toBe('worker-1 has been NotReady for 5 min, so its pod was deleted.')
+  sync(100, [pod('web-a', 'worker-1', old), pod('web-b', 'worker-2', old)])
+  sync(400, [pod('web-a', 'worker-1', { ...old, deleted: 400 })])
+  expect(sync(410, []).at(-1)).toBe('worker-1 has been NotReady for 5 min, so its pod was deleted.')
 })
 
 it('reports a manually deleted StatefulSet pod once', () => {
-  const { look, tables } = open()
+  const { look: sync, tables } = setup()
   tables.statefulSets.put({
     kind: 'StatefulSet',
     metadata,
@@ -101,10 +103,10 @@ it('reports a manually deleted StatefulSet pod once', () => {
   } as StatefulSet)
   const made = (times: PodTimes) => pod('web-0', 'worker-2', times, 'StatefulSet')
   tables.nodes.put({ kind: 'Node', metadata: { name: 'worker-2' }, spec: {} } as Node)
-  look(100, [made(old)])
+  sync(100, [made(old)])
   const deleted = made({ ...old, deleted: 200 })
-  look(200, [{ ...deleted, status: { phase: 'Running' } }])
-  expect(look(203, [made({ made: 201 })]).slice(1)).toEqual([
+  sync(200, [{ ...deleted, status: { phase: 'Running' } }])
+  expect(sync(203, [made({ made: 201 })]).slice(1)).toEqual([
     'web-0 was deleted, so a new pod started on worker-2.',
   ])
 })

@@ -5,8 +5,8 @@ import { microsOf } from '../../base/time'
 import { subjectOf } from '../../session/object-path'
 import type { Change } from '../../session/table'
 import { isSystemNamespace } from '../system-namespaces'
-import { type Changes, type Facts, type Followed, placedWithin } from './facts'
-import { type Loss, type LostPod, lossText } from './loss-text'
+import { type ActivityContext, clampToSecond, type TableChanges, type WatchedTable } from './facts'
+import { type LostPod, lossText, type PodLoss } from './loss-text'
 import { isReady, readyTime } from './ready-pods'
 import { machineSubject, type Teller } from './teller'
 import type { Telling } from './telling'
@@ -17,19 +17,19 @@ const SECOND = 1_000_000
  * Pods lost for the same reason within this window share one caption. Manual deletions use the
  * shorter window below.
  */
-const TOGETHER = 120 * SECOND
-const BY_HAND_TOGETHER = 5 * SECOND
+const GROUP_WINDOW = 120 * SECOND
+const MANUAL_GROUP_WINDOW = 5 * SECOND
 /** If a deleted pod has no replacement after this long, its workload no longer needed it. */
-const SUCCESSOR_MAX = 60 * SECOND
+const REPLACEMENT_TIMEOUT = 60 * SECOND
 
-const BY_CONDITION: { readonly [reason: string]: Loss['reason'] } = {
+const REASON_BY_CONDITION: { readonly [reason: string]: PodLoss['reason'] } = {
   DeletionByTaintManager: 'silent',
   EvictionByEvictionAPI: 'evicted',
   PreemptionByScheduler: 'preempted',
   DeletionByPodGC: 'node-gone',
 }
 
-interface OpenLoss extends Loss {
+interface OpenLoss extends PodLoss {
   readonly topic: string
   readonly since: number
   readonly system: boolean
@@ -42,48 +42,50 @@ interface OpenLoss extends Loss {
  * Narrates pods that are evicted, preempted or deleted, and the nodes where their replacements
  * start.
  */
-export class ReplacedPodsTeller implements Teller {
+export class ReplacedPodsNarrator implements Teller {
   #losses: readonly OpenLoss[] = []
 
-  look(changes: Changes, facts: Facts): readonly Telling[] {
-    for (const change of changes.pods) this.#take(change, facts)
-    const told = this.#losses.filter(({ isDone }) => !isDone).flatMap((loss) => tell(loss, facts))
+  look(changes: TableChanges, context: ActivityContext): readonly Telling[] {
+    for (const change of changes.pods) this.#trackLoss(change, context)
+    const captions = this.#losses
+      .filter(({ isDone }) => !isDone)
+      .flatMap((loss) => lossCaptions(loss, context))
     this.#losses = this.#losses.filter(
-      ({ isDone, since, lost }) => lost.size > 0 && (!isDone || facts.now - since < TOGETHER),
+      ({ isDone, since, lost }) => lost.size > 0 && (!isDone || context.now - since < GROUP_WINDOW),
     )
-    return told
+    return captions
   }
 
-  #take({ before, now, last }: Change<Pod>, facts: Facts): void {
-    const isGone = before !== undefined && before.metadata.uid !== now?.metadata.uid
-    if (!before || before.metadata.deletionTimestamp || isOver(before)) return
-    if (!isGone && !now?.metadata.deletionTimestamp) return
-    const pod = isGone ? (last ?? before) : (now as Pod)
+  #trackLoss({ before, now, last }: Change<Pod>, context: ActivityContext): void {
+    const isDeleted = before !== undefined && before.metadata.uid !== now?.metadata.uid
+    if (!before || before.metadata.deletionTimestamp || isTerminal(before)) return
+    if (!isDeleted && !now?.metadata.deletionTimestamp) return
+    const pod = isDeleted ? (last ?? before) : (now as Pod)
     const node = pod.spec?.nodeName
     const owner = controllerOf(pod)?.kind
     if (!node || owner === 'Node') return
-    const workload = facts.workloadOf(pod)
-    const reason = reasonOf(pod, facts)
+    const workload = context.workloadOf(pod)
+    const reason = reasonOf(pod, context)
     // A DaemonSet pod is tied to its node, so it isn't replaced elsewhere.
     if (reason !== 'deleted' && owner === 'DaemonSet') return
-    if (reason === 'deleted' && (!workload || facts.isBusy(workload))) return
+    if (reason === 'deleted' && (!workload || context.isBusy(workload))) return
     if (reason !== 'preempted' && reason !== 'evicted' && !workload) return
     const system = isSystemNamespace(pod.metadata.namespace)
     const isOrdered = owner === 'StatefulSet'
-    const apart = reason === 'deleted' ? BY_HAND_TOGETHER : TOGETHER
-    const since = deletedAt(pod, facts)
+    const windowMicros = reason === 'deleted' ? MANUAL_GROUP_WINDOW : GROUP_WINDOW
+    const since = deletedAt(pod, context)
     // The pods of nodes that fail together share one caption.
-    const isOfNodes = reason === 'silent' || reason === 'node-gone'
+    const isNodeFailure = reason === 'silent' || reason === 'node-gone'
     const found = this.#losses.find(
       (loss) =>
         loss.reason === reason &&
-        (isOfNodes || loss.nodes.has(node)) &&
+        (isNodeFailure || loss.nodes.has(node)) &&
         loss.system === system &&
         loss.isOrdered === isOrdered &&
-        Math.abs(since - loss.since) < apart,
+        Math.abs(since - loss.since) < windowMicros,
     )
     const loss = found ?? {
-      topic: `${reason} ${node} ${keyOf(pod)} ${facts.now}`,
+      topic: `${reason} ${node} ${keyOf(pod)} ${context.now}`,
       reason,
       system,
       isOrdered,
@@ -91,7 +93,7 @@ export class ReplacedPodsTeller implements Teller {
       since,
       lost: new Map(),
       isDone: false,
-      quiet: quietOf(node, pod, facts),
+      notReadyMicros: notReadyDuration(node, pod, context),
     }
     if (!found) this.#losses = [...this.#losses, loss]
     loss.isDone = false
@@ -104,37 +106,37 @@ export class ReplacedPodsTeller implements Teller {
  * Returns the time from a Node becoming NotReady to the deletion of its pod, in microseconds,
  * rounded to five seconds.
  */
-function quietOf(name: string, pod: Pod, facts: Facts): number {
-  const { tables, lab } = facts
+function notReadyDuration(name: string, pod: Pod, context: ActivityContext): number {
+  const { tables, lab } = context
   const conditions = tables.nodes.get(name)?.status?.conditions
   const ready = conditions?.find(({ type }) => type === 'Ready')
   const since = microsOf(ready?.lastTransitionTime, lab.epochMs) ?? 0
-  return Math.round((deletedAt(pod, facts) - since) / (5 * SECOND)) * 5 * SECOND
+  return Math.round((deletedAt(pod, context) - since) / (5 * SECOND)) * 5 * SECOND
 }
 
 /**
  * Returns when a pod's deletion was requested. `deletionTimestamp` is the end of the grace period,
  * so the grace period is subtracted.
  */
-function deletedAt({ metadata }: Pod, facts: Facts): number {
-  const end = microsOf(metadata.deletionTimestamp, facts.lab.epochMs)
-  if (end === undefined) return facts.now
-  return placedWithin(end - (metadata.deletionGracePeriodSeconds ?? 0) * SECOND, facts.now)
+function deletedAt({ metadata }: Pod, context: ActivityContext): number {
+  const end = microsOf(metadata.deletionTimestamp, context.lab.epochMs)
+  if (end === undefined) return context.now
+  return clampToSecond(end - (metadata.deletionGracePeriodSeconds ?? 0) * SECOND, context.now)
 }
 
-function isOver({ status }: Pod): boolean {
+function isTerminal({ status }: Pod): boolean {
   return status?.phase === 'Succeeded' || status?.phase === 'Failed'
 }
 
-function reasonOf(pod: Pod, { tables }: Facts): Loss['reason'] {
+function reasonOf(pod: Pod, { tables }: ActivityContext): PodLoss['reason'] {
   const target = pod.status?.conditions?.find(({ type }) => type === 'DisruptionTarget')
-  const known = BY_CONDITION[target?.reason ?? '']
-  if (known) return known
+  const reason = REASON_BY_CONDITION[target?.reason ?? '']
+  if (reason) return reason
   return tables.nodes.get(pod.spec?.nodeName ?? '') ? 'deleted' : 'node-gone'
 }
 
 /** Returns the pods that the same workloads created after the loss, at most one per lost pod. */
-function replacementsOf({ lost, since }: OpenLoss, facts: Facts): readonly Pod[] {
+function replacementsOf({ lost, since }: OpenLoss, context: ActivityContext): readonly Pod[] {
   const counts = new Map<string, number>()
   for (const { workload } of lost.values()) {
     if (workload) counts.set(workload, (counts.get(workload) ?? 0) + 1)
@@ -142,27 +144,27 @@ function replacementsOf({ lost, since }: OpenLoss, facts: Facts): readonly Pod[]
   const from = Math.floor(since / SECOND) * SECOND
   const uids = new Set([...lost.values()].map(({ pod }) => pod.metadata.uid))
   return [...counts].flatMap(([workload, count]) =>
-    facts
+    context
       .podsOf(workload)
       .filter(({ metadata }) => {
-        const made = microsOf(metadata.creationTimestamp, facts.lab.epochMs) ?? 0
-        return !metadata.deletionTimestamp && made >= from && !uids.has(metadata.uid)
+        const createdAt = microsOf(metadata.creationTimestamp, context.lab.epochMs) ?? 0
+        return !metadata.deletionTimestamp && createdAt >= from && !uids.has(metadata.uid)
       })
       .slice(0, count),
   )
 }
 
-function tell(loss: OpenLoss, facts: Facts): Telling[] {
+function lossCaptions(loss: OpenLoss, context: ActivityContext): Telling[] {
   const { lost, topic, reason, nodes, since } = loss
   // A pod that its own controller deleted isn't lost. The SuccessfulDelete Event that shows this
   // arrives slightly later.
   for (const [key, { workload }] of lost) {
-    const isSurplus = reason === 'deleted' && facts.clues.surplus.has(key)
-    if (isSurplus || (workload && !isWanted(workload, facts))) lost.delete(key)
+    const isSurplus = reason === 'deleted' && context.hints.surplus.has(key)
+    if (isSurplus || (workload && !workloadExists(workload, context))) lost.delete(key)
   }
-  const replacements = replacementsOf(loss, facts)
-  const isHopeless = replacements.length === 0 && facts.now - since > SUCCESSOR_MAX
-  if (reason === 'deleted' && isHopeless) lost.clear()
+  const replacements = replacementsOf(loss, context)
+  const hasTimedOut = replacements.length === 0 && context.now - since > REPLACEMENT_TIMEOUT
+  if (reason === 'deleted' && hasTimedOut) lost.clear()
   const pods = [...lost.values()]
   const [first] = pods
   if (!first) return []
@@ -170,19 +172,19 @@ function tell(loss: OpenLoss, facts: Facts): Telling[] {
   const workloads = pods.flatMap(({ workload }) => workload ?? [])
   // Keep the loss open for two seconds: more pods may follow, and the Events that name the cause
   // may still arrive.
-  const isLater = facts.now - since > 2 * SECOND
+  const isPastDelay = context.now - since > 2 * SECOND
   // After a scale-down or an update, a workload may have all its desired pods without any
   // replacement.
-  const isMadeUp =
-    isLater && reason !== 'deleted' && workloads.every((one) => isSettled(one, facts))
+  const needsNoReplacement =
+    isPastDelay && reason !== 'deleted' && workloads.every((one) => isSettled(one, context))
   const isReplaced = ready.length >= workloads.length
-  const isDone = isReplaced || isMadeUp
-  loss.isDone = isDone && isLater
-  const text = lossText(loss, { pods, replacements, isReplaced, isDone }, facts)
+  const isDone = isReplaced || needsNoReplacement
+  loss.isDone = isDone && isPastDelay
+  const text = lossText(loss, { pods, replacements, isReplaced, isDone }, context)
   return [
     {
       topic: isDone ? topic : `${topic} begins`,
-      time: isDone && ready.length > 0 ? Math.max(since, readyTime(ready, facts)) : since,
+      time: isDone && ready.length > 0 ? Math.max(since, readyTime(ready, context)) : since,
       tone: isDone ? 'good' : 'warn',
       reason: REASONS[reason],
       text,
@@ -196,7 +198,7 @@ function tell(loss: OpenLoss, facts: Facts): Telling[] {
   ]
 }
 
-const REASONS: { readonly [reason in Loss['reason']]: string } = {
+const REASONS: { readonly [reason in PodLoss['reason']]: string } = {
   silent: 'Replaced',
   evicted: 'Evicted',
   preempted: 'Preempted',
@@ -204,7 +206,7 @@ const REASONS: { readonly [reason in Loss['reason']]: string } = {
   deleted: 'Replaced',
 }
 
-const TABLES: { readonly [kind: string]: Followed | undefined } = {
+const TABLES: { readonly [kind: string]: WatchedTable | undefined } = {
   Deployment: 'deployments',
   StatefulSet: 'statefulSets',
   DaemonSet: 'daemonSets',
@@ -212,7 +214,7 @@ const TABLES: { readonly [kind: string]: Followed | undefined } = {
   Job: 'jobs',
 }
 
-function objectOf(workload: string, { tables }: Facts): KubeObject | undefined {
+function objectOf(workload: string, { tables }: ActivityContext): KubeObject | undefined {
   const [kind = '', key = ''] = workload.split(' ')
   const table = TABLES[kind]
   return table && tables[table].get(key)
@@ -222,12 +224,12 @@ function objectOf(workload: string, { tables }: Facts): KubeObject | undefined {
  * Returns whether the workload still exists and isn't being deleted, so that it can replace its
  * pods.
  */
-function isWanted(workload: string, facts: Facts): boolean {
-  const found = objectOf(workload, facts)
+function workloadExists(workload: string, context: ActivityContext): boolean {
+  const found = objectOf(workload, context)
   return found !== undefined && !found.metadata.deletionTimestamp
 }
 
-function isSettled(workload: string, facts: Facts): boolean {
-  const found = objectOf(workload, facts)
+function isSettled(workload: string, context: ActivityContext): boolean {
+  const found = objectOf(workload, context)
   return found?.kind === 'Deployment' && standingOf(found as Deployment).isSettled
 }

@@ -4,8 +4,8 @@ import { microsOf } from '../../base/time'
 import { counted } from '../../base/words'
 import type { Change } from '../../session/table'
 import { podName } from '../pod/names'
-import type { Changes, Facts } from './facts'
-import { Gathering } from './gathering'
+import type { ActivityContext, TableChanges } from './facts'
+import { CaptionGrouper } from './gathering'
 import type { Teller } from './teller'
 import type { Telling } from './telling'
 
@@ -14,18 +14,18 @@ import type { Telling } from './telling'
  * narrators instead.
  */
 export class RestartTeller implements Teller {
-  readonly #together = new Gathering(5_000_000)
+  readonly #together = new CaptionGrouper(5_000_000)
 
-  look({ pods }: Changes, facts: Facts): readonly Telling[] {
+  look({ pods }: TableChanges, facts: ActivityContext): readonly Telling[] {
     return pods.flatMap((change) => this.#tell(change, facts) ?? [])
   }
 
-  #tell({ before, now }: Change<Pod>, facts: Facts): Telling | undefined {
+  #tell({ before, now }: Change<Pod>, facts: ActivityContext): Telling | undefined {
     const restarted = before && now && restartedIn(before, now)
     if (!restarted || isOfReboot(now, restarted, facts)) return undefined
     const { uid = '', namespace = '' } = now.metadata
     const time = facts.timeOf(restarted.state?.running?.startedAt)
-    const cause = causeOf(restarted, facts.clues.unhealthy.has(uid))
+    const cause = causeOf(restarted, facts.hints.unhealthy.has(uid))
     const { topic, names } = this.#together.add(`restart ${namespace} ${cause}`, keyOf(now), time)
     const count = names.length
     const who =
@@ -81,7 +81,7 @@ function containerText(pod: Pod, { name }: ContainerStatus): string {
  * Returns whether a container restarted because its machine rebooted. The machine's own caption
  * covers those restarts.
  */
-function isOfReboot(pod: Pod, { state }: ContainerStatus, { lab }: Facts): boolean {
+function isOfReboot(pod: Pod, { state }: ContainerStatus, { lab }: ActivityContext): boolean {
   const machine = lab.machines.find(({ id }) => id === pod.spec?.nodeName)
   const started = microsOf(state?.running?.startedAt, lab.epochMs) ?? 0
   return machine !== undefined && machine.since > 0 && started - machine.since < 60_000_000

@@ -3,7 +3,7 @@ import { keyOf } from '../../../api/object'
 import { counted } from '../../base/words'
 import { subjectOf } from '../../session/object-path'
 import { selectorText } from '../relations'
-import type { Changes, Facts } from './facts'
+import type { ActivityContext, TableChanges } from './facts'
 import { isReady } from './ready-pods'
 import type { Teller } from './teller'
 import type { Telling } from './telling'
@@ -29,7 +29,7 @@ interface Selection {
 export class ServiceTeller implements Teller {
   readonly #selections = new Map<string, Selection>()
 
-  look({ services, pods }: Changes, facts: Facts): readonly Telling[] {
+  look({ services, pods }: TableChanges, facts: ActivityContext): readonly Telling[] {
     for (const selection of this.#selections.values()) {
       for (const { before, now } of pods) {
         selection.pods += Number(isSelected(selection, now)) - Number(isSelected(selection, before))
@@ -58,7 +58,7 @@ function isSelected({ service }: Selection, pod: Pod | undefined): boolean {
   )
 }
 
-function tell(selection: Selection, facts: Facts): readonly Telling[] {
+function tell(selection: Selection, facts: ActivityContext): readonly Telling[] {
   const { service, pods, emptySince, isTold } = selection
   const { name, namespace } = service.metadata
   const base = { namespace, subjects: [subjectOf(service)] }

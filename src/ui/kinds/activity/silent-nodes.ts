@@ -8,8 +8,8 @@ import { readyStatusOf } from '../machine/state'
 import { controllersFrom } from '../machine/timers'
 import { toleratedSeconds } from '../pod/timers'
 import { isSystemNamespace } from '../system-namespaces'
-import type { Facts } from './facts'
-import { Gathering, namesOrCount } from './gathering'
+import type { ActivityContext } from './facts'
+import { CaptionGrouper, namesOrCount } from './gathering'
 import { machineSubject } from './teller'
 import type { Ahead, Telling } from './telling'
 
@@ -38,8 +38,8 @@ interface Silence {
 /** Narrates NotReady Nodes: the cause, and when their pods will be replaced. */
 export class SilentNodes {
   readonly #silences = new Map<string, Silence>()
-  readonly #lost = new Gathering()
-  readonly #back = new Gathering()
+  readonly #lost = new CaptionGrouper()
+  readonly #back = new CaptionGrouper()
 
   /**
    * Nodes for which `isReturning` is true get no caption here, because the caption for their
@@ -47,15 +47,15 @@ export class SilentNodes {
    */
   look(
     changes: readonly Change<Node>[],
-    facts: Facts,
+    facts: ActivityContext,
     isReturning: (node: string) => boolean,
   ): readonly Telling[] {
     const told: Telling[] = []
     for (const { key, before, now } of changes) {
       const [was, is] = [readyStatusOf(before), readyStatusOf(now)]
       if (was !== is) {
-        this.#lost.end(key)
-        this.#back.end(key)
+        this.#lost.close(key)
+        this.#back.close(key)
       }
       if (is === 'True' || is === 'missing') {
         const isBack = this.#close(key) && is === 'True' && !isReturning(key)
@@ -67,7 +67,7 @@ export class SilentNodes {
     return [...told, ...[...this.#silences.values()].map((one) => silenceTelling(one, facts))]
   }
 
-  #begin(node: Node, facts: Facts): void {
+  #begin(node: Node, facts: ActivityContext): void {
     const { name } = node.metadata
     const { status, message, lastTransitionTime } = readyOf(node) ?? {}
     this.#close(name)
@@ -97,7 +97,7 @@ export class SilentNodes {
     return false
   }
 
-  #backTelling(node: Node, facts: Facts): Telling {
+  #backTelling(node: Node, facts: ActivityContext): Telling {
     const time = facts.timeOfChange(readyOf(node)?.lastTransitionTime)
     const { topic, names } = this.#back.add('ready', node.metadata.name, time)
     const text = `${namesOrCount(names, 'node')} ${worded(names.length, 'is')} Ready again.`
@@ -111,12 +111,12 @@ function readyOf(node: Node | undefined) {
 }
 
 /** Returns the virtual time at which a Node's Lease was last renewed, or 0 if it has no Lease. */
-export function lastHeartbeat(node: string, { tables, lab }: Facts): number {
+export function lastHeartbeat(node: string, { tables, lab }: ActivityContext): number {
   const renewed = tables.leases.get(`kube-node-lease/${node}`)?.spec?.renewTime
   return microsOf(renewed, lab.epochMs) ?? 0
 }
 
-function silenceTelling(silence: Silence, facts: Facts): Telling {
+function silenceTelling(silence: Silence, facts: ActivityContext): Telling {
   const { topic, time, quiet, message, nodes, open } = silence
   const who = namesOrCount(nodes, 'node')
   const count = nodes.length
@@ -141,7 +141,7 @@ function silenceTelling(silence: Silence, facts: Facts): Telling {
  * Returns the pods on a node that have not ended, aren't being deleted, and aren't in a system
  * namespace.
  */
-export function heldPods(facts: Facts, node: string): readonly Pod[] {
+export function heldPods(facts: ActivityContext, node: string): readonly Pod[] {
   return facts.podsOn(node).filter(({ metadata, status }) => {
     const isOver = status?.phase === 'Succeeded' || status?.phase === 'Failed'
     return !metadata.deletionTimestamp && !isOver && !isSystemNamespace(metadata.namespace)
@@ -152,7 +152,7 @@ export function heldPods(facts: Facts, node: string): readonly Pod[] {
  * Forecasts when the pods of NotReady nodes will be replaced. Undefined if none will be, or if etcd
  * has no quorum.
  */
-function replacementOf(nodes: readonly string[], facts: Facts): Ahead | undefined {
+function replacementOf(nodes: readonly string[], facts: ActivityContext): Ahead | undefined {
   if (!canWrite(facts.lab)) return undefined
   const ends = nodes.flatMap((name) => evictionsOn(name, facts))
   if (ends.length === 0) return undefined
@@ -171,7 +171,7 @@ const EXPECTED = [{ key: 'node.kubernetes.io/unreachable', effect: 'NoExecute', 
  * Returns the virtual time at which the toleration expires, for each pod on the node that will be
  * replaced.
  */
-function evictionsOn(name: string, facts: Facts): readonly number[] {
+function evictionsOn(name: string, facts: ActivityContext): readonly number[] {
   const { tables, lab } = facts
   const node = tables.nodes.get(name)
   const taints = node?.spec?.taints?.filter(({ effect }) => effect === 'NoExecute') ?? []

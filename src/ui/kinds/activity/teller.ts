@@ -1,5 +1,5 @@
 import type { Subject } from '../../session/ui-state'
-import type { Changes, Facts } from './facts'
+import type { ActivityContext, TableChanges } from './facts'
 import type { Telling } from './telling'
 
 /**
@@ -11,7 +11,7 @@ export interface Teller {
    * Returns the captions for everything that is in progress or has just ended. An `interim` caption
    * is removed as soon as a call no longer returns it.
    */
-  look(changes: Changes, facts: Facts): readonly Telling[]
+  look(changes: TableChanges, facts: ActivityContext): readonly Telling[]
 }
 
 export function machineSubject(key: string): Subject {

@@ -4,7 +4,7 @@ import { counted } from '../../base/words'
 import { subjectOf } from '../../session/object-path'
 import { shareStructure } from '../../session/share'
 import type { Change } from '../../session/table'
-import type { Changes, Facts } from './facts'
+import type { ActivityContext, TableChanges } from './facts'
 import { type Trouble, troubleOf, worstTrouble } from './pod-trouble'
 import { readyTime } from './ready-pods'
 import type { Teller } from './teller'
@@ -43,7 +43,7 @@ const RECOVERED_MIN = 30_000_000
 export class WorkloadTeller implements Teller {
   readonly #known = new Map<string, Memory>()
 
-  look(changes: Changes, facts: Facts): readonly Telling[] {
+  look(changes: TableChanges, facts: ActivityContext): readonly Telling[] {
     const told: Telling[] = []
     for (const kind of ['deployments', 'statefulSets', 'daemonSets'] as const) {
       for (const change of changes[kind] as readonly Change<Workload>[]) {
@@ -58,7 +58,7 @@ export class WorkloadTeller implements Teller {
     return told
   }
 
-  #take({ before, now }: Change<Workload>, facts: Facts): readonly Telling[] {
+  #take({ before, now }: Change<Workload>, facts: ActivityContext): readonly Telling[] {
     const workload = (now ?? before) as Workload
     const { id } = standingOf(workload)
     if (!now) {
@@ -88,7 +88,7 @@ export class WorkloadTeller implements Teller {
   }
 
   /** Starts an episode when a pod of a settled workload has a problem or is unscheduled. */
-  #notice(pod: Pod, facts: Facts): void {
+  #notice(pod: Pod, facts: ActivityContext): void {
     const id = facts.workloadOf(pod)
     const known = id === undefined ? undefined : this.#known.get(id)
     if (!id || !known || known.episode) return
@@ -101,7 +101,12 @@ export class WorkloadTeller implements Teller {
     this.#known.set(id, { ...known, episode })
   }
 
-  #tell(id: string, episode: Episode, standing: Standing, facts: Facts): readonly Telling[] {
+  #tell(
+    id: string,
+    episode: Episode,
+    standing: Standing,
+    facts: ActivityContext,
+  ): readonly Telling[] {
     const pods = facts.podsOf(id)
     const { topic, since, cause } = episode
     const { namespace, isSettled } = standing
@@ -134,7 +139,11 @@ export class WorkloadTeller implements Teller {
   }
 
   /** Ends the episode of a workload that has settled, and returns its final caption. */
-  #end(id: string, { base, episode, standing, pods }: Ending, facts: Facts): readonly Telling[] {
+  #end(
+    id: string,
+    { base, episode, standing, pods }: Ending,
+    facts: ActivityContext,
+  ): readonly Telling[] {
     const { cause, since, trouble } = episode
     const ready = readyTime(pods, facts)
     // A crash-looping container is briefly ready after each restart, so wait before reporting a
@@ -173,7 +182,11 @@ function lateTelling(base: Ending['base'], { name, deadline = 0 }: Standing): Te
  * Returns a caption if the API server forbids the workload's new pods, because of a quota or
  * Kubarium's pod limit.
  */
-function refusalTellings(base: Ending['base'], standing: Standing, facts: Facts): Telling[] {
+function refusalTellings(
+  base: Ending['base'],
+  standing: Standing,
+  facts: ActivityContext,
+): Telling[] {
   const { name, refusal } = standing
   if (!refusal) return []
   const text = `${name} can't create more pods: ${refusal.why}.`
@@ -202,7 +215,7 @@ export const TROUBLES: { readonly [kind in Trouble['kind']]: string } = {
   unready: 'Not ready',
 }
 
-function workloadOf(id: string, { tables }: Facts): Workload | undefined {
+function workloadOf(id: string, { tables }: ActivityContext): Workload | undefined {
   const [kind, key = ''] = id.split(' ')
   if (kind === 'Deployment') return tables.deployments.get(key)
   if (kind === 'StatefulSet') return tables.statefulSets.get(key)
@@ -231,13 +244,13 @@ function isEqual(a: unknown, b: unknown): boolean {
   return shareStructure(a, b) === a
 }
 
-function madeSince(pods: readonly Pod[], since: number, { lab }: Facts): readonly Pod[] {
+function madeSince(pods: readonly Pod[], since: number, { lab }: ActivityContext): readonly Pod[] {
   return pods.filter(({ metadata }) => {
     return (microsOf(metadata.creationTimestamp, lab.epochMs) ?? 0) >= since - 5_000_000
   })
 }
 
-function deletedTelling(workload: Workload, facts: Facts): Telling {
+function deletedTelling(workload: Workload, facts: ActivityContext): Telling {
   const { kind, name, namespace = '', total: count } = standingOf(workload)
   const around = facts.tables.namespaces.get(namespace)
   const isWhole = !around || around.metadata.deletionTimestamp !== undefined
