@@ -7,7 +7,7 @@ import { conditionMeaning } from './conditions'
 import type { RelatedObjects } from './kind'
 
 const epochMs = Date.parse('2026-01-01T00:00:00Z')
-const alone: RelatedObjects = {
+const noRelated: RelatedObjects = {
   now: 100_000_000,
   epochMs,
   pods: [],
@@ -44,10 +44,10 @@ const crashing = {
   },
 } as unknown as Pod
 
-const holds = (type: string, reason = '', message = '') => ({
+const conditionTrue = (type: string, reason = '', message = '') => ({
   conditions: [{ type, status: 'True', reason, message }],
 })
-const fails = (type: string, reason = '', message = '') => ({
+const conditionFalse = (type: string, reason = '', message = '') => ({
   conditions: [{ type, status: 'False', reason, message }],
 })
 
@@ -76,7 +76,7 @@ const cases: readonly Case[] = [
       'Gateway',
       { gatewayClassName: 'edge', listeners: [] },
       {
-        ...holds('Programmed'),
+        ...conditionTrue('Programmed'),
         addresses: [{ value: '10.0.0.1' }],
         listeners: [{ name: 'http', attachedRoutes: 2, conditions: [] }],
       },
@@ -89,7 +89,7 @@ const cases: readonly Case[] = [
     object(
       'HTTPRoute',
       {},
-      { parents: [fails('ResolvedRefs', 'BackendNotFound', 'Service a is gone')] },
+      { parents: [conditionFalse('ResolvedRefs', 'BackendNotFound', 'Service a is gone')] },
     ),
     'amber',
     /^Some of its requests fail: Service a is gone\.$/,
@@ -139,7 +139,7 @@ const cases: readonly Case[] = [
     object(
       'Deployment',
       { replicas: 1, progressDeadlineSeconds: 90 },
-      fails('Progressing', 'ProgressDeadlineExceeded'),
+      conditionFalse('Progressing', 'ProgressDeadlineExceeded'),
     ),
     'red',
     /^The rollout is stuck, no progress for 1 min 30 s\./,
@@ -190,7 +190,7 @@ const cases: readonly Case[] = [
     object(
       'ReplicaSet',
       { replicas: 1 },
-      holds('ReplicaFailure', 'FailedCreate', 'exceeded quota'),
+      conditionTrue('ReplicaFailure', 'FailedCreate', 'exceeded quota'),
     ),
     'red',
     /can't be created: exceeded quota/,
@@ -247,7 +247,11 @@ const cases: readonly Case[] = [
     object(
       'Job',
       { backoffLimit: 2 },
-      holds('Failed', 'BackoffLimitExceeded', 'Job has reached the specified backoff limit'),
+      conditionTrue(
+        'Failed',
+        'BackoffLimitExceeded',
+        'Job has reached the specified backoff limit',
+      ),
     ),
     'red',
     /specified backoff limit/,
@@ -275,7 +279,7 @@ const cases: readonly Case[] = [
   ],
   [
     'suspended Job',
-    object('Job', { suspend: true }, holds('Suspended')),
+    object('Job', { suspend: true }, conditionTrue('Suspended')),
     'amber',
     /until you resume/,
   ],
@@ -295,19 +299,29 @@ const cases: readonly Case[] = [
     [
       [
         'blind',
-        fails('ScalingActive', 'FailedGetResourceMetric', 'no metrics'),
+        conditionFalse('ScalingActive', 'FailedGetResourceMetric', 'no metrics'),
         'amber',
         /no metr/,
       ],
-      ['of a target at 0', fails('ScalingActive', 'ScalingDisabled'), 'grey', /autoscaling is off/],
-      ['at its maximum', holds('ScalingLimited', 'TooManyReplicas'), 'amber', /the maximum/],
-      ['at its minimum', holds('ScalingLimited', 'TooFewReplicas'), 'green', /the minimum/],
+      [
+        'of a target at 0',
+        conditionFalse('ScalingActive', 'ScalingDisabled'),
+        'grey',
+        /autoscaling is off/,
+      ],
+      [
+        'at its maximum',
+        conditionTrue('ScalingLimited', 'TooManyReplicas'),
+        'amber',
+        /the maximum/,
+      ],
+      ['at its minimum', conditionTrue('ScalingLimited', 'TooFewReplicas'), 'green', /the minimum/],
     ] as const
-  ).map(([what, status, tone, says]): Case => {
+  ).map(([what, status, tone, pattern]): Case => {
     const spec = { maxReplicas: 5, scaleTargetRef: { kind: 'Deployment', name: 'web' } }
     const replicas = { currentReplicas: 5, desiredReplicas: 5 }
     const hpa = object('HorizontalPodAutoscaler', spec, { ...replicas, ...status })
-    return [`autoscaler ${what}`, hpa, tone, says]
+    return [`autoscaler ${what}`, hpa, tone, pattern]
   }),
   [
     'PodDisruptionBudget without room',
@@ -321,7 +335,11 @@ const cases: readonly Case[] = [
   ],
   [
     'PodDisruptionBudget that fails',
-    object('PodDisruptionBudget', {}, fails('DisruptionAllowed', 'SyncFailed', 'no scale')),
+    object(
+      'PodDisruptionBudget',
+      {},
+      conditionFalse('DisruptionAllowed', 'SyncFailed', 'no scale'),
+    ),
     'red',
     /no scale/,
   ],
@@ -348,7 +366,11 @@ const cases: readonly Case[] = [
       {},
       {
         phase: 'Terminating',
-        ...holds('NamespaceContentRemaining', '', 'Some resources are remaining: pods. has 2'),
+        ...conditionTrue(
+          'NamespaceContentRemaining',
+          '',
+          'Some resources are remaining: pods. has 2',
+        ),
       },
     ),
     'grey',
@@ -403,7 +425,7 @@ const cases: readonly Case[] = [
   ],
   [
     'custom resource with a condition',
-    object('Thing', {}, fails('Ready', '', 'not yet.')),
+    object('Thing', {}, conditionFalse('Ready', '', 'not yet.')),
     'amber',
     /Ready is False: not yet\.$/,
   ],
@@ -417,7 +439,7 @@ const cases: readonly Case[] = [
 
 describe('statusOf', () => {
   it.each(cases)('describes the status of: %s', (_what, subject, tone, sentence) => {
-    const found = statusOf(subject, { ...alone, pods: [crashing] })
+    const found = statusOf(subject, { ...noRelated, pods: [crashing] })
     expect(found.sentence).toMatch(sentence)
     expect(found.tone).toBe(tone)
   })
@@ -449,7 +471,7 @@ describe('a settled StatefulSet with a partition', () => {
   const pods = [pod(0, 'db-1'), pod(1, 'db-1'), pod(2, 'db-2')]
 
   it('is ready, and keeps its old pods permanently', () => {
-    const related = { ...alone, pods }
+    const related = { ...noRelated, pods }
     const status = statusOf(rolling, related)
     expect(status.tone).toBe('green')
     expect(status.brief).toBe('all 3 ready, 1 updated')
@@ -459,7 +481,7 @@ describe('a settled StatefulSet with a partition', () => {
 
   it('replaces the highest old pod at or above the partition', () => {
     const partly = set({ rollingUpdate: { partition: 1 } }, 1)
-    const related = { ...alone, pods }
+    const related = { ...noRelated, pods }
     expect(statusOf(partly, related).brief).toBe('rolling out, 1 of 2 updated')
     expect(plannedSteps(partly, related)).toEqual([
       'The StatefulSet controller replaces db-1 with the latest template.',
@@ -468,7 +490,7 @@ describe('a settled StatefulSet with a partition', () => {
 
   it('waits for the user to delete pods with OnDelete', () => {
     const onDelete = set({ type: 'OnDelete' }, 1)
-    const related = { ...alone, pods }
+    const related = { ...noRelated, pods }
     expect(statusOf(onDelete, related).tone).toBe('green')
     expect(plannedSteps(onDelete, related)).toEqual([
       'Pods keep their template until you delete them. New ones get the latest.',
@@ -480,16 +502,16 @@ describe('a Job with parallelism and no completions', () => {
   const job = (status: object) => object('Job', { parallelism: 3 }, status)
 
   it('needs one success', () => {
-    const done = job({ succeeded: 3, ...holds('Complete') })
-    expect(statusOf(done, alone).brief).toBe('complete, 3 succeeded (1 needed)')
-    expect(comparisonOf(done, alone).some(({ agrees }) => agrees === false)).toBe(false)
+    const done = job({ succeeded: 3, ...conditionTrue('Complete') })
+    expect(statusOf(done, noRelated).brief).toBe('complete, 3 succeeded (1 needed)')
+    expect(comparisonOf(done, noRelated).some(({ agrees }) => agrees === false)).toBe(false)
   })
 
   it('starts no more pods after the first success, and waits for the running pods', () => {
-    expect(plannedSteps(job({ active: 1 }), alone)).toEqual([
+    expect(plannedSteps(job({ active: 1 }), noRelated)).toEqual([
       'The Job controller creates 2 more pods.',
     ])
-    expect(plannedSteps(job({ succeeded: 1, active: 2 }), alone)).toEqual([
+    expect(plannedSteps(job({ succeeded: 1, active: 2 }), noRelated)).toEqual([
       'The Job is complete when 2 running pods have ended.',
     ])
   })
@@ -504,7 +526,7 @@ const required: { readonly [kind: string]: object } = {
   },
 }
 
-const FIGURES = [
+const COUNT_FIELDS = [
   'replicas',
   'readyReplicas',
   'updatedReplicas',
@@ -526,7 +548,7 @@ const CONDITIONS = Object.values(builtInKinds).flatMap(({ conditions = {} }) =>
 )
 
 const anyStatus = fc.record({
-  figures: fc.dictionary(fc.constantFrom(...FIGURES), fc.nat(4)),
+  figures: fc.dictionary(fc.constantFrom(...COUNT_FIELDS), fc.nat(4)),
   conditions: fc.option(
     fc.array(
       fc.record({
@@ -550,7 +572,7 @@ describe('every built-in kind', () => {
             status && { ...status.figures, conditions: status.conditions },
             required[kind],
           )
-          for (const related of [alone, { ...alone, pods: [crashing] }]) {
+          for (const related of [noRelated, { ...noRelated, pods: [crashing] }]) {
             const { word, sentence } = statusOf(one, related)
             const steps = plannedSteps(one, related)
             const rows = comparisonOf(one, related).flatMap(({ wanted, seen }) => [wanted, seen])

@@ -72,15 +72,18 @@ export function kindOf({
 
 /** Returns the status summary of an object of any kind. */
 export function statusOf(object: KubeObject, related: RelatedObjects): Status {
-  const isOwn = object.kind === 'Pod' || object.kind === 'Namespace'
-  return (isOwn ? undefined : commonStatus(object)) ?? kindOf(object).status(object, related)
+  const reportsOwnDeletion = object.kind === 'Pod' || object.kind === 'Namespace'
+  return (
+    (reportsOwnDeletion ? undefined : commonStatus(object)) ??
+    kindOf(object).status(object, related)
+  )
 }
 
 /**
  * Like `statusOf`, but without reading the object's pods, of which there may be thousands. This is
  * enough for `Status.brief`.
  */
-export function statusAlone(object: KubeObject, epochMs: number): Status {
+export function statusWithoutRelated(object: KubeObject, epochMs: number): Status {
   const nothing = { now: 0, pods: [], owned: [], endpoints: [], nodeReady: {} }
   return statusOf(object, { ...nothing, epochMs })
 }
@@ -92,7 +95,7 @@ export function statusAlone(object: KubeObject, epochMs: number): Status {
 function commonStatus(object: KubeObject): Status | undefined {
   const { deletionTimestamp, finalizers = [] } = object.metadata
   if (deletionTimestamp) {
-    const sentence = `Being deleted. ${holdText(finalizers[0])}`.trim()
+    const sentence = `Being deleted. ${finalizerText(finalizers[0])}`.trim()
     return { tone: 'grey', word: 'Terminating', sentence, brief: 'being deleted' }
   }
   if (!isUnseen(object)) return undefined
@@ -104,7 +107,7 @@ function commonStatus(object: KubeObject): Status | undefined {
   }
 }
 
-function holdText(finalizer: string | undefined): string {
+function finalizerText(finalizer: string | undefined): string {
   if (!finalizer) return ''
   if (finalizer === 'foregroundDeletion') return 'The objects it owns are deleted first.'
   if (finalizer === 'orphan') return 'The objects it owns are released first.'

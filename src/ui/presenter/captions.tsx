@@ -7,7 +7,7 @@ import { showOnStage } from '../commands/go-to'
 import { NoticeLine } from '../commands/notice-line'
 import { activityOf } from '../kinds/activity/activity-of'
 import type { ActivityItem } from '../kinds/activity/item'
-import { type Tone, textAt } from '../kinds/activity/telling'
+import { type CaptionTone, textAt } from '../kinds/activity/telling'
 import { isSystemNamespace } from '../kinds/system-namespaces'
 import { useValue } from '../session/hooks'
 import { useSession } from '../session/session'
@@ -17,14 +17,14 @@ import { Spotlight } from './spotlight'
 /** More than there is room for: what does not fit whole is not shown. */
 const CAPTIONS_MAX = 6
 
-const SIGNS: { readonly [tone in Tone]: LucideIcon } = {
+const SIGNS: { readonly [tone in CaptionTone]: LucideIcon } = {
   plain: ArrowRight,
   good: Check,
   warn: TriangleAlert,
   bad: X,
   leader: Crown,
 }
-const TONES: { readonly [tone in Tone]: string } = {
+const TONES: { readonly [tone in CaptionTone]: string } = {
   plain: 'tone-grey',
   good: 'tone-green',
   warn: 'tone-amber',

@@ -1,7 +1,7 @@
 import type { ActivityItem } from '../kinds/activity/item'
-import type { Tone } from '../kinds/activity/telling'
+import type { CaptionTone } from '../kinds/activity/telling'
 
-const WEIGHT: { readonly [tone in Tone]: number } = {
+const WEIGHT: { readonly [tone in CaptionTone]: number } = {
   bad: 4,
   leader: 3,
   warn: 2,

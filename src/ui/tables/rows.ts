@@ -2,7 +2,7 @@ import type { KubeObject } from '../../api/object'
 import { keyOf } from '../../api/object'
 import { clockText, microsOf } from '../base/time'
 import { activityOf } from '../kinds/activity/activity-of'
-import type { Tone } from '../kinds/activity/telling'
+import type { CaptionTone } from '../kinds/activity/telling'
 import { viewsOf } from '../kinds/cluster/views'
 import { capacityOf, cpuText, memoryText } from '../kinds/machine/capacity'
 import { machineView } from '../kinds/machine/state'
@@ -259,7 +259,7 @@ function workloadRows(session: Session, choice: Choice): readonly Row[] {
     }))
 }
 
-const TONES: { readonly [tone in Tone]: Mark } = {
+const TONES: { readonly [tone in CaptionTone]: Mark } = {
   plain: { sign: 'info', tone: 'grey', word: 'Normal' },
   good: { sign: 'check', tone: 'green', word: 'Good' },
   warn: { sign: 'alert', tone: 'amber', word: 'Warning' },

@@ -1,5 +1,5 @@
 import { controllerOf, type KubeObject } from '../../api/object'
-import { kindOf, statusAlone } from '../kinds/built-in-kinds'
+import { kindOf, statusWithoutRelated } from '../kinds/built-in-kinds'
 import type { Tone } from '../kinds/kind'
 import { imagesOf } from '../kinds/pod/names'
 import type { Mark } from '../marks/mark'
@@ -44,6 +44,6 @@ const SIGNS: { readonly [tone in Tone]: Mark['sign'] } = {
 }
 
 function markOf(object: KubeObject, epochMs: number): Mark {
-  const { tone, word, brief } = statusAlone(object, epochMs)
+  const { tone, word, brief } = statusWithoutRelated(object, epochMs)
   return { sign: SIGNS[tone], tone, word: brief ?? word }
 }

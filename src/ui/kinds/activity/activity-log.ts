@@ -23,11 +23,11 @@ import { MachineNarrator } from './machines'
 import { OrderedItems } from './ordered-items'
 import { ProviderNarrator } from './provider'
 import { ReplacedPodsNarrator } from './replaced-pods'
-import { RestartTeller } from './restarts'
-import { ServiceTeller } from './services'
-import type { Teller } from './teller'
-import type { Telling } from './telling'
-import { WorkloadTeller } from './workloads'
+import { RestartNarrator } from './restarts'
+import { ServiceNarrator } from './services'
+import type { Narrator } from './teller'
+import type { Caption } from './telling'
+import { WorkloadNarrator } from './workloads'
 
 const CAPTIONS_MAX = 500
 const EVENTS_MAX = 2000
@@ -54,20 +54,20 @@ export class ActivityLog implements Source {
   readonly #events = new OrderedItems(EVENTS_MAX)
   readonly #listeners = new Set<() => void>()
   readonly #newItemListeners = new Set<Listener>()
-  readonly #narrators: readonly Teller[] = [
+  readonly #narrators: readonly Narrator[] = [
     // Captions with the same time keep this order of narrators, so list causes before effects.
     new ControlPlaneNarrator(),
     new MachineNarrator(),
     // WorkloadNarrator marks workloads as busy, so it must run before the pod narrators.
-    new WorkloadTeller(),
+    new WorkloadNarrator(),
     new ReplacedPodsNarrator(),
     new BarePodNarrator(),
-    new RestartTeller(),
+    new RestartNarrator(),
     new JobNarrator(),
-    new ServiceTeller(),
+    new ServiceNarrator(),
     new ProviderNarrator(),
   ]
-  readonly #interimTopics = new Map<Teller, ReadonlySet<string>>()
+  readonly #interimTopics = new Map<Narrator, ReadonlySet<string>>()
   #context: ActivityContext | undefined
   readonly #isResumed: boolean
   #isBooted = false
@@ -197,8 +197,8 @@ export class ActivityLog implements Source {
    * Runs one narrator, and removes the interim captions that it no longer returns. While the
    * cluster boots, the narrator tracks state but its captions are discarded.
    */
-  #runNarrator(narrator: Teller, changes: TableChanges): readonly ActivityItem[] {
-    const captions = narrator.look(changes, this.#context!)
+  #runNarrator(narrator: Narrator, changes: TableChanges): readonly ActivityItem[] {
+    const captions = narrator.narrate(changes, this.#context!)
     if (!this.#isBooted) return []
     const interim = new Set(captions.filter((one) => one.interim).map(({ topic }) => topic))
     const topics = new Set(captions.map(({ topic }) => topic))
@@ -210,7 +210,7 @@ export class ActivityLog implements Source {
   }
 
   /** Stores the captions, and returns the items that are new or changed. */
-  #put(captions: readonly Telling[]): ActivityItem[] {
+  #put(captions: readonly Caption[]): ActivityItem[] {
     return captions.flatMap((caption) => {
       const { topic, ...rest } = caption
       const before = this.#captions.get(topic)
@@ -238,7 +238,7 @@ export class ActivityLog implements Source {
   }
 }
 
-function isSame(item: ActivityItem, caption: Telling): boolean {
+function isSame(item: ActivityItem, caption: Caption): boolean {
   return (
     item.text === caption.text &&
     item.tone === caption.tone &&
@@ -279,7 +279,7 @@ function mergeByTime(
 }
 
 /** Returns the single caption for the whole cluster boot. The individual boot steps get none. */
-function bootCaption({ time, machines }: LabState): Telling {
+function bootCaption({ time, machines }: LabState): Caption {
   const count = (role: string) => machines.filter((machine) => machine.role === role).length
   const parts = [counted(count('master'), 'master'), counted(count('worker'), 'worker')]
   const text = `The cluster is ready: ${parts.join(', ')}.`

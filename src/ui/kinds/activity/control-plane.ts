@@ -3,8 +3,8 @@ import { counted, listed, worded } from '../../base/words'
 import { canWrite, etcdMachines, quorumView, roleWord } from '../machine/etcd'
 import { reachOf } from '../machine/reach'
 import type { ActivityContext, TableChanges } from './facts'
-import { machineSubject, type Teller } from './teller'
-import type { Telling } from './telling'
+import { machineSubject, type Narrator } from './teller'
+import type { Caption } from './telling'
 
 const SECOND = 1_000_000
 /** Leader changes within this window are reported as one failover. */
@@ -32,7 +32,7 @@ interface Outage {
    * The peak number of lost etcd machines. The caption keeps this cause while machines come back.
    */
   readonly lost: number
-  readonly caption: Telling
+  readonly caption: Caption
 }
 
 const ROLES: { readonly [lease: string]: string } = {
@@ -44,13 +44,13 @@ const ROLES: { readonly [lease: string]: string } = {
  * Narrates the control plane: etcd quorum, component crashes, and leader changes of etcd,
  * kube-controller-manager and kube-scheduler.
  */
-export class ControlPlaneNarrator implements Teller {
+export class ControlPlaneNarrator implements Narrator {
   #failover: Failover | undefined
   #outage: Outage | undefined
   /** The last known leader machine, keyed by role: `etcd` or a lease name. */
   readonly #holders = new Map<string, string>()
 
-  look(_: TableChanges, context: ActivityContext): readonly Telling[] {
+  narrate(_: TableChanges, context: ActivityContext): readonly Caption[] {
     const { lab } = context
     if (context.labBefore === lab) return []
     const captions = [
@@ -67,7 +67,7 @@ export class ControlPlaneNarrator implements Teller {
     return [...captions, failoverCaption(this.#failover)]
   }
 
-  #quorumCaptions(lab: LabState): readonly Telling[] {
+  #quorumCaptions(lab: LabState): readonly Caption[] {
     if (lab.etcd.length === 0) return []
     const hasQuorum = canWrite(lab)
     if (!hasQuorum) this.#outage = outageOf(lab, this.#outage)
@@ -144,7 +144,7 @@ function faultOf(id: string, { machines }: LabState): string | undefined {
   return kind === 'nobody' || kind === 'no-master' ? 'is cut off' : undefined
 }
 
-function failoverCaption({ from, since, cause, roles, time }: Failover): Telling {
+function failoverCaption({ from, since, cause, roles, time }: Failover): Caption {
   const byMachine = new Map<string, string[]>()
   for (const [role, machine] of roles) {
     byMachine.set(machine, [...(byMachine.get(machine) ?? []), role])
@@ -183,7 +183,7 @@ function outageOf(lab: LabState, previous: Outage | undefined): Outage {
     causes.length > 0
       ? listed(causes)
       : `Fewer than ${needed} of ${members} etcd members work together`
-  const caption: Telling = {
+  const caption: Caption = {
     topic: `no quorum ${since}`,
     time: since,
     tone: 'bad',
@@ -211,12 +211,12 @@ function crashCaptions(
   before: LabState,
   now: LabState,
   holders: ReadonlyMap<string, string>,
-): readonly Telling[] {
+): readonly Caption[] {
   const { machines } = now
   const { time } = before
   if (before.machines === machines || !canWrite(now)) return []
   const previousById = new Map(before.machines.map((machine) => [machine.id, machine]))
-  return machines.flatMap(({ id, power, processes, since }): Telling[] => {
+  return machines.flatMap(({ id, power, processes, since }): Caption[] => {
     const old = previousById.get(id)
     if (!old || old.processes === processes || power !== 'on' || old.since !== since) return []
     const ran = new Set(old.processes.filter(({ state }) => state === 'running').map((p) => p.name))
@@ -226,7 +226,7 @@ function crashCaptions(
     const base = { time, subjects: [machineSubject(id)], mark: 'fault' } as const
     const deposed = crashed.filter((program) => holders.get(program) === id)
     const others = crashed.filter((program) => !deposed.includes(program))
-    const captions: Telling[] = others.map((program) => ({
+    const captions: Caption[] = others.map((program) => ({
       ...base,
       topic: `crash ${id} ${program} ${time}`,
       tone: 'bad',

@@ -3,7 +3,7 @@ import { microsOf } from '../../base/time'
 import { pathOfReference, subjectOfPath } from '../../session/object-path'
 import { clampToSecond } from './facts'
 import type { ActivityItem } from './item'
-import type { Tone } from './telling'
+import type { CaptionTone } from './telling'
 
 const GOOD_REASONS = ['Started', 'NodeReady', 'Scheduled', 'SuccessfulCreate', 'RegisteredNode']
 /**
@@ -51,7 +51,7 @@ function timeOf(event: Event, receivedAt: number, epochMs: number): number {
   return second === undefined ? receivedAt : clampToSecond(second, receivedAt)
 }
 
-function toneOf(type: string | undefined, reason: string): Tone {
+function toneOf(type: string | undefined, reason: string): CaptionTone {
   if (reason === 'LeaderElection') return 'leader'
   if (TRANSIENT_REASONS.includes(reason)) return 'warn'
   if (reason === 'TaintManagerEviction') return 'bad'

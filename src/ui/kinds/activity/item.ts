@@ -1,7 +1,7 @@
-import type { Telling } from './telling'
+import type { Caption } from './telling'
 
 /** An entry of the activity log. Captions and user actions are saved in IndexedDB in this shape. */
-export interface ActivityItem extends Omit<Telling, 'topic'> {
+export interface ActivityItem extends Omit<Caption, 'topic'> {
   readonly id: string
   /** The arrival order, which breaks ties between items with the same time. */
   readonly order: number

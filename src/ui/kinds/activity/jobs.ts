@@ -4,17 +4,17 @@ import { counted } from '../../base/words'
 import { subjectOf } from '../../session/object-path'
 import type { ActivityContext, TableChanges } from './facts'
 import { worstTrouble } from './pod-trouble'
-import type { Teller } from './teller'
-import type { Telling } from './telling'
+import type { Narrator } from './teller'
+import type { Caption } from './telling'
 
 /** Narrates each Job from start to finish. The successful runs of a CronJob share one caption. */
-export class JobNarrator implements Teller {
+export class JobNarrator implements Narrator {
   readonly #open = new Set<string>()
   /** The number of finished runs seen for each CronJob, keyed by caption topic. */
   readonly #runs = new Map<string, number>()
 
-  look({ jobs }: TableChanges, context: ActivityContext): readonly Telling[] {
-    const captions: Telling[] = []
+  narrate({ jobs }: TableChanges, context: ActivityContext): readonly Caption[] {
+    const captions: Caption[] = []
     for (const { key, before, now } of jobs) {
       if (now && !before) this.#open.add(key)
       else if (!now) this.#open.delete(key)
@@ -26,7 +26,7 @@ export class JobNarrator implements Teller {
     return captions
   }
 
-  #captionsFor(job: Job, context: ActivityContext): readonly Telling[] {
+  #captionsFor(job: Job, context: ActivityContext): readonly Caption[] {
     const { metadata, status } = job
     const { name, namespace, uid } = metadata
     const owner = controllerOf(job)

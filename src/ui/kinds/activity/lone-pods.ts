@@ -5,23 +5,23 @@ import { imagesOf, shortImage } from '../pod/names'
 import type { ActivityContext, TableChanges } from './facts'
 import { troubleOf } from './pod-trouble'
 import { isReady, readyTime } from './ready-pods'
-import type { Teller } from './teller'
-import type { Telling } from './telling'
-import { TROUBLES } from './workloads'
+import type { Narrator } from './teller'
+import type { Caption } from './telling'
+import { TROUBLE_REASONS } from './workloads'
 
 /**
  * Narrates bare pods, which have no controller. Nothing replaces a bare pod, so each gets its own
  * captions.
  */
-export class BarePodNarrator implements Teller {
+export class BarePodNarrator implements Narrator {
   /**
    * The keys of the pods still being narrated, each mapped to whether a problem was reported for
    * it.
    */
   readonly #open = new Map<string, boolean>()
 
-  look({ pods }: TableChanges, context: ActivityContext): readonly Telling[] {
-    const captions: Telling[] = []
+  narrate({ pods }: TableChanges, context: ActivityContext): readonly Caption[] {
+    const captions: Caption[] = []
     for (const { key, before, now } of pods) {
       const pod = now ?? before
       if (!pod || controllerOf(pod)) continue
@@ -42,7 +42,7 @@ export class BarePodNarrator implements Teller {
     return captions
   }
 
-  #captionFor(pod: Pod, wasTroubled: boolean, context: ActivityContext): Telling {
+  #captionFor(pod: Pod, wasTroubled: boolean, context: ActivityContext): Caption {
     const { uid, name, namespace } = pod.metadata
     const base = { topic: `pod ${uid}`, subjects: [subjectOf(pod)], namespace }
     const time = context.timeOf(pod.metadata.creationTimestamp)
@@ -69,7 +69,7 @@ export class BarePodNarrator implements Teller {
       const text = barePodTroubleText(name, kind, cause)
       const overrides = {
         topic: `pod ${uid} ${kind}`,
-        reason: TROUBLES[kind],
+        reason: TROUBLE_REASONS[kind],
         tone: 'bad',
       } as const
       return { ...base, ...overrides, time, text, ahead, mark: 'failure' }
@@ -116,7 +116,11 @@ function failedText({ metadata, spec, status }: Pod): string {
   return `${prefix} with exit code ${ended.state?.terminated?.exitCode}.${then}`
 }
 
-function barePodTroubleText(name: string, kind: keyof typeof TROUBLES, cause: string): string {
+function barePodTroubleText(
+  name: string,
+  kind: keyof typeof TROUBLE_REASONS,
+  cause: string,
+): string {
   switch (kind) {
     case 'image':
     case 'config':
@@ -137,7 +141,7 @@ function barePodTroubleText(name: string, kind: keyof typeof TROUBLES, cause: st
  * Returns the caption for a deleted bare pod. It appears when the deletion starts, and its topic
  * keeps the final removal from adding a second one.
  */
-function deletedCaption(pod: Pod, context: ActivityContext): Telling {
+function deletedCaption(pod: Pod, context: ActivityContext): Caption {
   const { uid, name, namespace } = pod.metadata
   const target = pod.status?.conditions?.find(({ type }) => type === 'DisruptionTarget')
   const why =

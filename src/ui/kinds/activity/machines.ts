@@ -8,9 +8,9 @@ import { type Reach, reachOf, slownessOf } from '../machine/reach'
 import { readyStatusOf } from '../machine/state'
 import type { ActivityContext, TableChanges } from './facts'
 import { CaptionGrouper, namesOrCount } from './gathering'
-import { heldPods, lastHeartbeat, SilentNodes } from './silent-nodes'
-import { machineSubject, type Teller } from './teller'
-import type { Telling } from './telling'
+import { activeUserPods, lastHeartbeat, NotReadyNodes } from './silent-nodes'
+import { machineSubject, type Narrator } from './teller'
+import type { Caption } from './telling'
 
 /**
  * A machine that is coming back, or joining for the first time. It has an interim caption until it
@@ -26,29 +26,31 @@ interface MachineReturn {
  * Narrates machines: power changes, network links, added and deleted Nodes, cordons, and missed
  * heartbeats.
  */
-export class MachineNarrator implements Teller {
+export class MachineNarrator implements Narrator {
   readonly #returns = new Map<string, MachineReturn>()
-  readonly #notReadyNodes = new SilentNodes()
+  readonly #notReadyNodes = new NotReadyNodes()
   readonly #backGroups = new CaptionGrouper()
   readonly #offGroups = new CaptionGrouper(5_000_000)
 
-  look(changes: TableChanges, context: ActivityContext): readonly Telling[] {
+  narrate(changes: TableChanges, context: ActivityContext): readonly Caption[] {
     const { lab, labBefore } = context
     const captions = [
       ...this.#labCaptions(labBefore, lab, context),
       ...changes.nodes.flatMap((change) => nodeCaptions(change, context)),
     ]
-    const silent = this.#notReadyNodes.look(changes.nodes, context, (id) => this.#returns.has(id))
+    const silent = this.#notReadyNodes.narrate(changes.nodes, context, (id) =>
+      this.#returns.has(id),
+    )
     const returns = [...this.#returns.values()].flatMap((one) => this.#returnCaptions(one, context))
     return [...captions, ...silent, ...returns]
   }
 
-  #labCaptions(before: LabState, now: LabState, context: ActivityContext): readonly Telling[] {
+  #labCaptions(before: LabState, now: LabState, context: ActivityContext): readonly Caption[] {
     // Skip machine changes during the cluster boot, or every machine would be reported as coming
     // back.
     if (!isUp(before) || before.machines === now.machines) return []
     const previousById = new Map(before.machines.map((machine) => [machine.id, machine]))
-    const captions: Telling[] = []
+    const captions: Caption[] = []
     for (const machine of now.machines) {
       const { id, power, since } = machine
       const old = previousById.get(id)
@@ -71,7 +73,7 @@ export class MachineNarrator implements Teller {
     return captions
   }
 
-  #powerCaptions(old: MachineState, machine: MachineState): readonly Telling[] {
+  #powerCaptions(old: MachineState, machine: MachineState): readonly Caption[] {
     const { id, role, power, since } = machine
     const subjects = [machineSubject(id)]
     if (power === 'shutting-down') {
@@ -99,10 +101,10 @@ export class MachineNarrator implements Teller {
     [old, before]: readonly [MachineState, LabState],
     [machine, now]: readonly [MachineState, LabState],
     context: ActivityContext,
-  ): readonly Telling[] {
+  ): readonly Caption[] {
     const { id } = machine
     const [was, is] = [reachOf(old, before.machines), reachOf(machine, now.machines)]
-    const captions: Telling[] = []
+    const captions: Caption[] = []
     if (reachKey(was) !== reachKey(is)) {
       this.#backGroups.close(id)
       const wasIsolated = was.kind === 'nobody' || was.kind === 'no-master'
@@ -117,7 +119,7 @@ export class MachineNarrator implements Teller {
     return captions
   }
 
-  #returnCaptions({ id, why, since }: MachineReturn, context: ActivityContext): readonly Telling[] {
+  #returnCaptions({ id, why, since }: MachineReturn, context: ActivityContext): readonly Caption[] {
     const machine = machinesByName(context.lab.machines).get(id)
     const node = context.tables.nodes.get(id)
     const topic = `return ${id} ${since}`
@@ -165,7 +167,7 @@ const REASONS: { readonly [why in MachineReturn['why']]: string } = {
   new: 'Added',
 }
 
-function removedCaption(id: string, topic: string, time: number, text: string): Telling {
+function removedCaption(id: string, topic: string, time: number, text: string): Caption {
   const subjects = [machineSubject(id)]
   return { topic, time, tone: 'warn', reason: 'Removed', text, subjects, mark: 'fault' }
 }
@@ -178,7 +180,7 @@ function reachCaptions(
   { id, role, power }: MachineState,
   [was, is]: readonly [Reach, Reach],
   context: ActivityContext,
-): Telling[] {
+): Caption[] {
   const base = {
     time: context.lastSyncTime,
     subjects: [machineSubject(id)],
@@ -186,7 +188,7 @@ function reachCaptions(
   }
   const cut = { ...base, tone: 'bad', reason: 'Cut off', mark: 'fault' } as const
   if (is.kind === 'nobody') {
-    const pods = role === 'worker' ? heldPods(context, id).length : 0
+    const pods = role === 'worker' ? activeUserPods(context, id).length : 0
     const running = `Its ${pods === 1 ? 'pod keeps' : `${counted(pods, 'pod')} keep`} running`
     const then = pods > 0 ? ` ${running}, but can't be reached.` : ''
     return [{ ...cut, text: `${id} was cut off from the network.${then}` }]
@@ -203,7 +205,7 @@ function reachCaptions(
   return [{ ...base, tone: 'good', reason: 'Connected', text, mark: 'recovery' }]
 }
 
-function latencyCaption(id: string, extra: number, time: number): Telling {
+function latencyCaption(id: string, extra: number, time: number): Caption {
   const base = { topic: `slow ${id} ${time}`, time, subjects: [machineSubject(id)] }
   if (extra === 0) {
     const text = `The network of ${id} is back to full speed.`
@@ -215,7 +217,7 @@ function latencyCaption(id: string, extra: number, time: number): Telling {
 }
 
 /** Returns the captions for a Node that was deleted, cordoned or uncordoned. */
-function nodeCaptions({ key, before, now }: Change<Node>, context: ActivityContext): Telling[] {
+function nodeCaptions({ key, before, now }: Change<Node>, context: ActivityContext): Caption[] {
   const base = { subjects: [machineSubject(key)], time: context.lastSyncTime }
   if (before && !now) {
     const text = `Node ${key} was deleted.`

@@ -4,7 +4,7 @@ import { counted, listed } from '../../base/words'
 import { shortImage } from '../pod/names'
 import { podView } from '../pod/state'
 import type { ActivityContext } from './facts'
-import type { Ahead } from './telling'
+import type { Forecast } from './telling'
 
 const SECOND = 1_000_000
 /** A pod must be unschedulable, or unready, for at least this long before it gets a caption. */
@@ -21,7 +21,7 @@ export interface Trouble {
    * consequence.
    */
   readonly cause: string
-  readonly ahead?: Ahead
+  readonly ahead?: Forecast
 }
 
 const PULL_ERRORS = ['ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull']

@@ -22,7 +22,7 @@ function captionTexts(
   now?: ProviderState,
 ): string[] {
   const context = { lab: { time: 2, provider: now }, labBefore: { time: 1, provider: before } }
-  return new ProviderNarrator().look(changes, context as ActivityContext).map(({ text }) => text)
+  return new ProviderNarrator().narrate(changes, context as ActivityContext).map(({ text }) => text)
 }
 
 it('reports provider API failures, and why the autoscaler adds and removes workers', () => {

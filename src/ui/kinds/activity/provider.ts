@@ -5,11 +5,11 @@ import { subjectOf } from '../../session/object-path'
 import type { Change } from '../../session/table'
 import { providerSubject } from '../provider'
 import type { ActivityContext, TableChanges } from './facts'
-import { machineSubject, type Teller } from './teller'
-import type { Telling } from './telling'
+import { machineSubject, type Narrator } from './teller'
+import type { Caption } from './telling'
 
 const API_CAPTIONS: {
-  readonly [state in ProviderApiState]: Pick<Telling, 'tone' | 'reason' | 'text' | 'mark'>
+  readonly [state in ProviderApiState]: Pick<Caption, 'tone' | 'reason' | 'text' | 'mark'>
 } = {
   ok: {
     tone: 'good',
@@ -37,11 +37,11 @@ const SCALE_DOWN_MESSAGE = 'node removed by cluster autoscaler'
  * Narrates the cloud provider: its API health, the cluster autoscaler, and the load balancer
  * addresses of Services.
  */
-export class ProviderNarrator implements Teller {
-  look(
+export class ProviderNarrator implements Narrator {
+  narrate(
     { services, events }: TableChanges,
     { lab, labBefore }: ActivityContext,
-  ): readonly Telling[] {
+  ): readonly Caption[] {
     const { time } = labBefore
     const { provider } = lab
     const before = labBefore.provider
@@ -53,8 +53,8 @@ export class ProviderNarrator implements Teller {
   }
 }
 
-function providerCaptions(before: ProviderState, now: ProviderState, time: number): Telling[] {
-  const captions: Telling[] = []
+function providerCaptions(before: ProviderState, now: ProviderState, time: number): Caption[] {
+  const captions: Caption[] = []
   if (before.api !== now.api) {
     captions.push({
       topic: `cloud ${time}`,
@@ -74,7 +74,7 @@ function providerCaptions(before: ProviderState, now: ProviderState, time: numbe
   return captions
 }
 
-function addressCaptions({ key, before, now }: Change<Service>, time: number): Telling[] {
+function addressCaptions({ key, before, now }: Change<Service>, time: number): Caption[] {
   const address = now?.status?.loadBalancer?.ingress?.[0]?.ip
   const isNew = before !== undefined && !before.status?.loadBalancer?.ingress?.length
   if (!now || !address || !isNew) return []
@@ -84,7 +84,7 @@ function addressCaptions({ key, before, now }: Change<Service>, time: number): T
   return [{ ...base, tone: 'good', reason: 'Address', text }]
 }
 
-function scaleDownCaptions({ involvedObject, message }: Event, time: number): Telling[] {
+function scaleDownCaptions({ involvedObject, message }: Event, time: number): Caption[] {
   if (message !== SCALE_DOWN_MESSAGE) return []
   const { name = '' } = involvedObject
   const text = `The cluster autoscaler deleted ${name}, because its pods fit on other nodes.`

@@ -8,9 +8,9 @@ import { isSystemNamespace } from '../system-namespaces'
 import { type ActivityContext, clampToSecond, type TableChanges, type WatchedTable } from './facts'
 import { type LostPod, lossText, type PodLoss } from './loss-text'
 import { isReady, readyTime } from './ready-pods'
-import { machineSubject, type Teller } from './teller'
-import type { Telling } from './telling'
-import { standingOf } from './workload-standing'
+import { machineSubject, type Narrator } from './teller'
+import type { Caption } from './telling'
+import { workloadProgress } from './workload-standing'
 
 const SECOND = 1_000_000
 /**
@@ -42,10 +42,10 @@ interface OpenLoss extends PodLoss {
  * Narrates pods that are evicted, preempted or deleted, and the nodes where their replacements
  * start.
  */
-export class ReplacedPodsNarrator implements Teller {
+export class ReplacedPodsNarrator implements Narrator {
   #losses: readonly OpenLoss[] = []
 
-  look(changes: TableChanges, context: ActivityContext): readonly Telling[] {
+  narrate(changes: TableChanges, context: ActivityContext): readonly Caption[] {
     for (const change of changes.pods) this.#trackLoss(change, context)
     const captions = this.#losses
       .filter(({ isDone }) => !isDone)
@@ -154,7 +154,7 @@ function replacementsOf({ lost, since }: OpenLoss, context: ActivityContext): re
   )
 }
 
-function lossCaptions(loss: OpenLoss, context: ActivityContext): Telling[] {
+function lossCaptions(loss: OpenLoss, context: ActivityContext): Caption[] {
   const { lost, topic, reason, nodes, since } = loss
   // A pod that its own controller deleted isn't lost. The SuccessfulDelete Event that shows this
   // arrives slightly later.
@@ -231,5 +231,5 @@ function workloadExists(workload: string, context: ActivityContext): boolean {
 
 function isSettled(workload: string, context: ActivityContext): boolean {
   const found = objectOf(workload, context)
-  return found?.kind === 'Deployment' && standingOf(found as Deployment).isSettled
+  return found?.kind === 'Deployment' && workloadProgress(found as Deployment).isSettled
 }

@@ -6,29 +6,29 @@ import type { Change } from '../../session/table'
 import { podName } from '../pod/names'
 import type { ActivityContext, TableChanges } from './facts'
 import { CaptionGrouper } from './gathering'
-import type { Teller } from './teller'
-import type { Telling } from './telling'
+import type { Narrator } from './teller'
+import type { Caption } from './telling'
 
 /**
  * Narrates single container restarts. Crash loops are reported by the workload and bare pod
  * narrators instead.
  */
-export class RestartTeller implements Teller {
-  readonly #together = new CaptionGrouper(5_000_000)
+export class RestartNarrator implements Narrator {
+  readonly #groups = new CaptionGrouper(5_000_000)
 
-  look({ pods }: TableChanges, facts: ActivityContext): readonly Telling[] {
-    return pods.flatMap((change) => this.#tell(change, facts) ?? [])
+  narrate({ pods }: TableChanges, context: ActivityContext): readonly Caption[] {
+    return pods.flatMap((change) => this.#captionFor(change, context) ?? [])
   }
 
-  #tell({ before, now }: Change<Pod>, facts: ActivityContext): Telling | undefined {
-    const restarted = before && now && restartedIn(before, now)
-    if (!restarted || isOfReboot(now, restarted, facts)) return undefined
+  #captionFor({ before, now }: Change<Pod>, context: ActivityContext): Caption | undefined {
+    const restarted = before && now && findRestartedContainer(before, now)
+    if (!restarted || isCausedByReboot(now, restarted, context)) return undefined
     const { uid = '', namespace = '' } = now.metadata
-    const time = facts.timeOf(restarted.state?.running?.startedAt)
-    const cause = causeOf(restarted, facts.hints.unhealthy.has(uid))
-    const { topic, names } = this.#together.add(`restart ${namespace} ${cause}`, keyOf(now), time)
+    const time = context.timeOf(restarted.state?.running?.startedAt)
+    const cause = causeOf(restarted, context.hints.unhealthy.has(uid))
+    const { topic, names } = this.#groups.add(`restart ${namespace} ${cause}`, keyOf(now), time)
     const count = names.length
-    const who =
+    const containersText =
       count === 1 ? containerText(now, restarted) : `Containers of ${counted(count, 'pod')}`
     const which = count === 1 ? 'it' : 'them'
     return {
@@ -39,7 +39,7 @@ export class RestartTeller implements Teller {
       namespace,
       mark: 'failure',
       subjects: names.map((key) => ({ kind: 'pod', key })),
-      text: `${who} ${CAUSES[cause](restarted)}, so the kubelet restarted ${which}.`,
+      text: `${containersText} ${CAUSES[cause](restarted)}, so the kubelet restarted ${which}.`,
     }
   }
 }
@@ -48,11 +48,11 @@ export class RestartTeller implements Teller {
  * Returns a container that exited and was restarted without a back-off between the two versions of
  * a pod. Undefined if there is none.
  */
-function restartedIn(before: Pod, now: Pod): ContainerStatus | undefined {
+function findRestartedContainer(before: Pod, now: Pod): ContainerStatus | undefined {
   if (before.metadata.uid !== now.metadata.uid) return undefined
-  const known = new Map(before.status?.containerStatuses?.map((one) => [one.name, one]))
+  const previousByName = new Map(before.status?.containerStatuses?.map((one) => [one.name, one]))
   return now.status?.containerStatuses?.find((one) => {
-    const old = known.get(one.name)
+    const old = previousByName.get(one.name)
     const isNew = old !== undefined && old.restartCount < one.restartCount
     const isLooping = old?.state?.waiting?.reason === 'CrashLoopBackOff'
     return isNew && one.state?.running && one.lastState?.terminated && !isLooping
@@ -73,15 +73,15 @@ function causeOf({ lastState }: ContainerStatus, isUnhealthy: boolean): Cause {
 }
 
 function containerText(pod: Pod, { name }: ContainerStatus): string {
-  const isAlone = pod.spec?.containers.length === 1
-  return `${isAlone ? 'The container' : `Container ${name}`} of ${podName(pod)}`
+  const isOnlyContainer = pod.spec?.containers.length === 1
+  return `${isOnlyContainer ? 'The container' : `Container ${name}`} of ${podName(pod)}`
 }
 
 /**
  * Returns whether a container restarted because its machine rebooted. The machine's own caption
  * covers those restarts.
  */
-function isOfReboot(pod: Pod, { state }: ContainerStatus, { lab }: ActivityContext): boolean {
+function isCausedByReboot(pod: Pod, { state }: ContainerStatus, { lab }: ActivityContext): boolean {
   const machine = lab.machines.find(({ id }) => id === pod.spec?.nodeName)
   const started = microsOf(state?.running?.startedAt, lab.epochMs) ?? 0
   return machine !== undefined && machine.since > 0 && started - machine.since < 60_000_000

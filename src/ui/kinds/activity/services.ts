@@ -5,11 +5,11 @@ import { subjectOf } from '../../session/object-path'
 import { selectorText } from '../relations'
 import type { ActivityContext, TableChanges } from './facts'
 import { isReady } from './ready-pods'
-import type { Teller } from './teller'
-import type { Telling } from './telling'
+import type { Narrator } from './teller'
+import type { Caption } from './telling'
 
 /** How long a Service may select no pods before it gets a caption, in microseconds. */
-const EMPTY_MIN = 3_000_000
+const EMPTY_GRACE_PERIOD = 3_000_000
 
 interface Selection {
   readonly service: Service
@@ -19,33 +19,33 @@ interface Selection {
    * The virtual time since which the Service has selected no pods. Undefined while it selects some.
    */
   emptySince?: number
-  isTold?: boolean
+  isReported?: boolean
 }
 
 /**
  * Narrates Services whose selector matches no pod. Requests to such a Service fail, and no Event
  * reports it.
  */
-export class ServiceTeller implements Teller {
+export class ServiceNarrator implements Narrator {
   readonly #selections = new Map<string, Selection>()
 
-  look({ services, pods }: TableChanges, facts: ActivityContext): readonly Telling[] {
+  narrate({ services, pods }: TableChanges, context: ActivityContext): readonly Caption[] {
     for (const selection of this.#selections.values()) {
       for (const { before, now } of pods) {
         selection.pods += Number(isSelected(selection, now)) - Number(isSelected(selection, before))
       }
     }
     for (const { key, now } of services) {
-      const known = this.#selections.get(key)
+      const existing = this.#selections.get(key)
       if (!now || !selectorText(now.spec?.selector)) this.#selections.delete(key)
       else {
-        const selection = { ...known, service: now, pods: 0 }
-        const all = facts.tables.pods.all()
+        const selection = { ...existing, service: now, pods: 0 }
+        const all = context.tables.pods.all()
         selection.pods = all.filter((pod) => isSelected(selection, pod)).length
         this.#selections.set(key, selection)
       }
     }
-    return [...this.#selections.values()].flatMap((one) => tell(one, facts))
+    return [...this.#selections.values()].flatMap((one) => serviceCaptions(one, context))
   }
 }
 
@@ -58,28 +58,30 @@ function isSelected({ service }: Selection, pod: Pod | undefined): boolean {
   )
 }
 
-function tell(selection: Selection, facts: ActivityContext): readonly Telling[] {
-  const { service, pods, emptySince, isTold } = selection
+function serviceCaptions(selection: Selection, context: ActivityContext): readonly Caption[] {
+  const { service, pods, emptySince, isReported } = selection
   const { name, namespace } = service.metadata
   const base = { namespace, subjects: [subjectOf(service)] }
   if (pods === 0) {
-    const since = emptySince ?? facts.now
+    const since = emptySince ?? context.now
     selection.emptySince = since
-    if (isTold || facts.now - since < EMPTY_MIN) return []
-    selection.isTold = true
+    if (isReported || context.now - since < EMPTY_GRACE_PERIOD) return []
+    selection.isReported = true
     const labels = selectorText(service.spec?.selector)
     const text = `No pod has the labels that Service ${name} selects (${labels}), so requests to it fail.`
     const topic = `Service ${keyOf(service)} ${since}`
     return [{ ...base, topic, time: since, tone: 'bad', reason: 'No pods', text, mark: 'failure' }]
   }
   selection.emptySince = undefined
-  if (!isTold) return []
-  const found = facts.tables.pods.all().filter((pod) => isSelected(selection, pod))
+  if (!isReported) return []
+  const found = context.tables.pods.all().filter((pod) => isSelected(selection, pod))
   // Wait until the pods' workload has settled, so that its caption comes before the Service's.
-  const isDone = found.every((pod) => isReady(pod) && !facts.isBusy(facts.workloadOf(pod) ?? ''))
+  const isDone = found.every(
+    (pod) => isReady(pod) && !context.isBusy(context.workloadOf(pod) ?? ''),
+  )
   if (!isDone) return []
-  selection.isTold = false
+  selection.isReported = false
   const text = `Service ${name} now finds ${counted(pods, 'ready pod')}, so requests to it work.`
-  const topic = `Service ${keyOf(service)} ${facts.now}`
-  return [{ ...base, topic, time: facts.now, tone: 'good', reason: 'Pods found', text }]
+  const topic = `Service ${keyOf(service)} ${context.now}`
+  return [{ ...base, topic, time: context.now, tone: 'good', reason: 'Pods found', text }]
 }

@@ -11,23 +11,23 @@ import { isSystemNamespace } from '../system-namespaces'
 import type { ActivityContext } from './facts'
 import { CaptionGrouper, namesOrCount } from './gathering'
 import { machineSubject } from './teller'
-import type { Ahead, Telling } from './telling'
+import type { Caption, Forecast } from './telling'
 
 const SECOND = 1_000_000
 /**
  * The time since the last heartbeat is rounded down to five seconds, since heartbeats are ten
  * seconds apart anyway.
  */
-const ROUND = 5 * SECOND
+const ROUNDING = 5 * SECOND
 
 /** A group of Nodes that became NotReady at nearly the same time, for the same reason. */
-interface Silence {
+interface NotReadyGroup {
   readonly topic: string
   readonly time: number
   /**
    * How long the group's first Node had sent no heartbeat when it became NotReady, in microseconds.
    */
-  readonly quiet: number
+  readonly silentMicros: number
   /** The kubelet's message in the Ready condition. Undefined if the cause is missed heartbeats. */
   readonly message?: string
   /** All Nodes of the group. `open` is the subset that is still NotReady. */
@@ -36,70 +36,71 @@ interface Silence {
 }
 
 /** Narrates NotReady Nodes: the cause, and when their pods will be replaced. */
-export class SilentNodes {
-  readonly #silences = new Map<string, Silence>()
-  readonly #lost = new CaptionGrouper()
-  readonly #back = new CaptionGrouper()
+export class NotReadyNodes {
+  readonly #groups = new Map<string, NotReadyGroup>()
+  readonly #lostGrouper = new CaptionGrouper()
+  readonly #backGrouper = new CaptionGrouper()
 
   /**
    * Nodes for which `isReturning` is true get no caption here, because the caption for their
    * machine's return covers them.
    */
-  look(
+  narrate(
     changes: readonly Change<Node>[],
-    facts: ActivityContext,
+    context: ActivityContext,
     isReturning: (node: string) => boolean,
-  ): readonly Telling[] {
-    const told: Telling[] = []
+  ): readonly Caption[] {
+    const captions: Caption[] = []
     for (const { key, before, now } of changes) {
       const [was, is] = [readyStatusOf(before), readyStatusOf(now)]
       if (was !== is) {
-        this.#lost.close(key)
-        this.#back.close(key)
+        this.#lostGrouper.close(key)
+        this.#backGrouper.close(key)
       }
       if (is === 'True' || is === 'missing') {
         const isBack = this.#close(key) && is === 'True' && !isReturning(key)
-        if (isBack) told.push(this.#backTelling(now as Node, facts))
-      } else if (before && was !== is && !isReturning(key)) this.#begin(now as Node, facts)
+        if (isBack) captions.push(this.#readyAgainCaption(now as Node, context))
+      } else if (before && was !== is && !isReturning(key)) this.#open(now as Node, context)
     }
-    for (const [topic, { open }] of this.#silences)
-      if (open.size === 0) this.#silences.delete(topic)
-    return [...told, ...[...this.#silences.values()].map((one) => silenceTelling(one, facts))]
+    for (const [topic, { open }] of this.#groups) if (open.size === 0) this.#groups.delete(topic)
+    return [...captions, ...[...this.#groups.values()].map((one) => notReadyCaption(one, context))]
   }
 
-  #begin(node: Node, facts: ActivityContext): void {
+  #open(node: Node, context: ActivityContext): void {
     const { name } = node.metadata
     const { status, message, lastTransitionTime } = readyOf(node) ?? {}
     this.#close(name)
-    const time = facts.timeOfChange(lastTransitionTime)
+    const time = context.timeOfChange(lastTransitionTime)
     const why = status === 'Unknown' ? undefined : message
-    const heard = lastHeartbeat(name, facts)
+    const heartbeatAt = lastHeartbeat(name, context)
     // The page's watch may have been disconnected. Skip a Node that has sent a heartbeat since it
     // became NotReady.
-    if (why === undefined && heard > (microsOf(lastTransitionTime, facts.lab.epochMs) ?? 0)) return
-    const { topic, names } = this.#lost.add(`silence ${why ?? ''}`, name, time)
-    const known = this.#silences.get(topic)
-    const quiet = known?.quiet ?? Math.floor((time - heard) / ROUND) * ROUND
-    const open = new Set([...(known?.open ?? []), name])
-    const first = known?.time ?? time
-    this.#silences.set(topic, { topic, time: first, quiet, message: why, nodes: names, open })
+    if (why === undefined && heartbeatAt > (microsOf(lastTransitionTime, context.lab.epochMs) ?? 0))
+      return
+    const { topic, names } = this.#lostGrouper.add(`silence ${why ?? ''}`, name, time)
+    const existing = this.#groups.get(topic)
+    const silentMicros =
+      existing?.silentMicros ?? Math.floor((time - heartbeatAt) / ROUNDING) * ROUNDING
+    const open = new Set([...(existing?.open ?? []), name])
+    const first = existing?.time ?? time
+    this.#groups.set(topic, { topic, time: first, silentMicros, message: why, nodes: names, open })
   }
 
   /** Removes a Node from its group's `open` set. Returns whether it was in one. */
   #close(node: string): boolean {
-    for (const silence of this.#silences.values()) {
-      if (!silence.open.has(node)) continue
-      const open = new Set(silence.open)
+    for (const group of this.#groups.values()) {
+      if (!group.open.has(node)) continue
+      const open = new Set(group.open)
       open.delete(node)
-      this.#silences.set(silence.topic, { ...silence, open })
+      this.#groups.set(group.topic, { ...group, open })
       return true
     }
     return false
   }
 
-  #backTelling(node: Node, facts: ActivityContext): Telling {
-    const time = facts.timeOfChange(readyOf(node)?.lastTransitionTime)
-    const { topic, names } = this.#back.add('ready', node.metadata.name, time)
+  #readyAgainCaption(node: Node, context: ActivityContext): Caption {
+    const time = context.timeOfChange(readyOf(node)?.lastTransitionTime)
+    const { topic, names } = this.#backGrouper.add('ready', node.metadata.name, time)
     const text = `${namesOrCount(names, 'node')} ${worded(names.length, 'is')} Ready again.`
     const subjects = names.map(machineSubject)
     return { topic, time, tone: 'good', reason: 'Ready', text, subjects, mark: 'recovery' }
@@ -116,15 +117,15 @@ export function lastHeartbeat(node: string, { tables, lab }: ActivityContext): n
   return microsOf(renewed, lab.epochMs) ?? 0
 }
 
-function silenceTelling(silence: Silence, facts: ActivityContext): Telling {
-  const { topic, time, quiet, message, nodes, open } = silence
-  const who = namesOrCount(nodes, 'node')
+function notReadyCaption(group: NotReadyGroup, context: ActivityContext): Caption {
+  const { topic, time, silentMicros, message, nodes, open } = group
+  const nodesText = namesOrCount(nodes, 'node')
   const count = nodes.length
   const then = `so ${count === 1 ? 'it is' : 'they are'} NotReady.`
   const text =
     message === undefined
-      ? `${who} ${worded(count, 'has')} sent no heartbeat for ${durationText(quiet)}, ${then}`
-      : `${who} ${count === 1 ? 'reports' : 'report'} “${message}”, ${then}`
+      ? `${nodesText} ${worded(count, 'has')} sent no heartbeat for ${durationText(silentMicros)}, ${then}`
+      : `${nodesText} ${count === 1 ? 'reports' : 'report'} “${message}”, ${then}`
   return {
     topic,
     time,
@@ -132,7 +133,7 @@ function silenceTelling(silence: Silence, facts: ActivityContext): Telling {
     reason: 'NotReady',
     text,
     mark: 'failure',
-    ahead: replacementOf([...open], facts),
+    ahead: replacementForecast([...open], context),
     subjects: nodes.map(machineSubject),
   }
 }
@@ -141,8 +142,8 @@ function silenceTelling(silence: Silence, facts: ActivityContext): Telling {
  * Returns the pods on a node that have not ended, aren't being deleted, and aren't in a system
  * namespace.
  */
-export function heldPods(facts: ActivityContext, node: string): readonly Pod[] {
-  return facts.podsOn(node).filter(({ metadata, status }) => {
+export function activeUserPods(context: ActivityContext, node: string): readonly Pod[] {
+  return context.podsOn(node).filter(({ metadata, status }) => {
     const isOver = status?.phase === 'Succeeded' || status?.phase === 'Failed'
     return !metadata.deletionTimestamp && !isOver && !isSystemNamespace(metadata.namespace)
   })
@@ -152,9 +153,12 @@ export function heldPods(facts: ActivityContext, node: string): readonly Pod[] {
  * Forecasts when the pods of NotReady nodes will be replaced. Undefined if none will be, or if etcd
  * has no quorum.
  */
-function replacementOf(nodes: readonly string[], facts: ActivityContext): Ahead | undefined {
-  if (!canWrite(facts.lab)) return undefined
-  const ends = nodes.flatMap((name) => evictionsOn(name, facts))
+function replacementForecast(
+  nodes: readonly string[],
+  context: ActivityContext,
+): Forecast | undefined {
+  if (!canWrite(context.lab)) return undefined
+  const ends = nodes.flatMap((name) => evictionsOn(name, context))
   if (ends.length === 0) return undefined
   const its = nodes.length === 1 ? 'Its' : 'Their'
   const text = `${its} ${ends.length === 1 ? 'pod' : counted(ends.length, 'pod')} will be replaced`
@@ -165,23 +169,25 @@ function replacementOf(nodes: readonly string[], facts: ActivityContext): Ahead 
  * The taint that the node lifecycle controller adds to an unreachable Node. It is assumed until the
  * Node has a NoExecute taint.
  */
-const EXPECTED = [{ key: 'node.kubernetes.io/unreachable', effect: 'NoExecute', value: '' }]
+const UNREACHABLE_TAINTS = [
+  { key: 'node.kubernetes.io/unreachable', effect: 'NoExecute', value: '' },
+]
 
 /**
  * Returns the virtual time at which the toleration expires, for each pod on the node that will be
  * replaced.
  */
-function evictionsOn(name: string, facts: ActivityContext): readonly number[] {
-  const { tables, lab } = facts
+function evictionsOn(name: string, context: ActivityContext): readonly number[] {
+  const { tables, lab } = context
   const node = tables.nodes.get(name)
   const taints = node?.spec?.taints?.filter(({ effect }) => effect === 'NoExecute') ?? []
   const noticed = taints[0]?.timeAdded ?? readyOf(node)?.lastTransitionTime
   const added = microsOf(noticed, lab.epochMs) ?? lab.time
   // A newly elected controller manager restarts the toleration timers.
   const start = Math.max(added, controllersFrom(tables.leases, lab))
-  return heldPods(facts, name).flatMap((pod) => {
+  return activeUserPods(context, name).flatMap((pod) => {
     const tolerations = pod.spec?.tolerations ?? []
-    const seconds = toleratedSeconds(tolerations, taints.length > 0 ? taints : EXPECTED)
+    const seconds = toleratedSeconds(tolerations, taints.length > 0 ? taints : UNREACHABLE_TAINTS)
     return seconds !== undefined && isReplaced(pod) ? [start + seconds * SECOND] : []
   })
 }

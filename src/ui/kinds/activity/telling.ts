@@ -1,7 +1,7 @@
 import { durationText } from '../../base/time'
 import type { Subject } from '../../session/ui-state'
 
-export type Tone = 'plain' | 'good' | 'warn' | 'bad' | 'leader'
+export type CaptionTone = 'plain' | 'good' | 'warn' | 'bad' | 'leader'
 
 /** The category of a mark on the timeline strip. */
 export type MarkKind = 'you' | 'fault' | 'failure' | 'election' | 'rollout' | 'recovery'
@@ -10,7 +10,7 @@ export type MarkKind = 'you' | 'fault' | 'failure' | 'election' | 'rollout' | 'r
  * An event that will happen at a known virtual time unless something changes, such as `Its 2 pods
  * will be replaced`.
  */
-export interface Ahead {
+export interface Forecast {
   /** The forecast's sentence, without the countdown and the final period. */
   readonly text: string
   readonly endMicros: number
@@ -19,16 +19,16 @@ export interface Ahead {
 /**
  * A plain-language account, for the user, of what happened and why. Times are virtual microseconds.
  */
-export interface Telling {
+export interface Caption {
   /** The caption's identity: a later caption with the same topic replaces the earlier one. */
   readonly topic: string
   readonly time: number
-  readonly tone: Tone
+  readonly tone: CaptionTone
   /** A label of one or two words, like an Event's `reason`. */
   readonly reason: string
   /** The caption's text, in complete sentences. */
   readonly text: string
-  readonly ahead?: Ahead
+  readonly ahead?: Forecast
   /** The machines and objects that the caption mentions, the main subject first. */
   readonly subjects: readonly Subject[]
   readonly namespace?: string
@@ -45,7 +45,7 @@ export interface Telling {
  * Returns a caption's text at the virtual time `now`, followed by the forecast and its countdown
  * until that is due.
  */
-export function textAt({ text, ahead }: Pick<Telling, 'text' | 'ahead'>, now: number): string {
+export function textAt({ text, ahead }: Pick<Caption, 'text' | 'ahead'>, now: number): string {
   if (!ahead || ahead.endMicros <= now) return text
   return `${text} ${ahead.text} in ${countdownText(ahead.endMicros - now)}.`
 }

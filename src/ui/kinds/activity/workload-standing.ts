@@ -5,13 +5,13 @@ import { imagesOf, shortImage } from '../pod/names'
 
 export type Workload = Deployment | StatefulSet | DaemonSet
 
-export interface Refusal {
-  readonly why: string
+export interface CreateRejection {
+  readonly message: string
   readonly since: string | undefined
 }
 
 /** The rollout progress of a Deployment, StatefulSet or DaemonSet, in one common shape. */
-export interface Standing {
+export interface WorkloadProgress {
   /** The workload's ID, such as `Deployment default/web`. */
   readonly id: string
   readonly kind: string
@@ -34,7 +34,7 @@ export interface Standing {
    * Whether the update strategy is OnDelete, where a pod gets the latest template only when the
    * user deletes it.
    */
-  readonly isManual: boolean
+  readonly isOnDelete: boolean
   /** Whether the controller has observed the latest spec and has nothing left to do. */
   readonly isSettled: boolean
   /** Whether the pods start one at a time, as in a StatefulSet with the OrderedReady policy. */
@@ -43,23 +43,23 @@ export interface Standing {
    * The Deployment's `progressDeadlineSeconds`, once that deadline is exceeded. Undefined before
    * then.
    */
-  readonly deadline?: number
+  readonly exceededDeadline?: number
   /**
    * Why the API server forbids the workload's new pods, such as an exceeded quota. Undefined if it
    * doesn't.
    */
-  readonly refusal?: Refusal
+  readonly rejection?: CreateRejection
   readonly template: PodTemplateSpec
   readonly images: string
 }
 
-export function standingOf(workload: Workload): Standing {
+export function workloadProgress(workload: Workload): WorkloadProgress {
   const kind = workload.kind ?? ''
   const { name, namespace, generation = 0 } = workload.metadata
   const key = keyOf(workload)
   const counts = kind === 'DaemonSet' ? countsOfDaemonSet(workload) : countsOfReplicas(workload)
   const { wanted, ready, updated, total, due } = counts
-  const isSeen = (workload.status?.observedGeneration ?? 0) >= generation
+  const isObserved = (workload.status?.observedGeneration ?? 0) >= generation
   const template = workload.spec.template
   const isOrdered =
     kind === 'StatefulSet' && (workload as StatefulSet).spec.podManagementPolicy !== 'Parallel'
@@ -75,12 +75,12 @@ export function standingOf(workload: Workload): Standing {
     total,
     due,
     partition: partitionOf(workload),
-    isManual: isManual(workload),
+    isOnDelete: isOnDelete(workload),
     template,
     isOrdered,
-    deadline: missedDeadline(workload),
-    refusal: refusalOf(workload),
-    isSettled: isSeen && ready >= wanted && total === wanted && updated >= due,
+    exceededDeadline: missedDeadline(workload),
+    rejection: rejectionOf(workload),
+    isSettled: isObserved && ready >= wanted && total === wanted && updated >= due,
     images: imagesOf(template).map(shortImage).join(' and '),
   }
 }
@@ -91,22 +91,22 @@ function missedDeadline(workload: Workload): number | undefined {
   return isMissed ? (spec.progressDeadlineSeconds ?? 600) : undefined
 }
 
-function refusalOf(workload: Workload): Refusal | undefined {
+function rejectionOf(workload: Workload): CreateRejection | undefined {
   const { status } = workload as Deployment
   const failure = status?.conditions?.find(({ reason }) => reason === 'FailedCreate')
-  const why = failure?.message?.split(' is forbidden: ')[1]
-  return why === undefined ? undefined : { why, since: failure?.lastTransitionTime }
+  const message = failure?.message?.split(' is forbidden: ')[1]
+  return message === undefined ? undefined : { message, since: failure?.lastTransitionTime }
 }
 
 function partitionOf({ spec }: Workload): number {
   return (spec as StatefulSet['spec']).updateStrategy?.rollingUpdate?.partition ?? 0
 }
 
-function isManual({ spec }: Workload): boolean {
+function isOnDelete({ spec }: Workload): boolean {
   return (spec as StatefulSet['spec']).updateStrategy?.type === 'OnDelete'
 }
 
-type Counts = Pick<Standing, 'wanted' | 'ready' | 'updated' | 'total' | 'due'>
+type Counts = Pick<WorkloadProgress, 'wanted' | 'ready' | 'updated' | 'total' | 'due'>
 
 function countsOfReplicas(workload: Workload): Counts {
   const { spec, status } = workload as Deployment
@@ -116,7 +116,7 @@ function countsOfReplicas(workload: Workload): Counts {
     ready: status?.availableReplicas ?? 0,
     updated: status?.updatedReplicas ?? 0,
     total: status?.replicas ?? 0,
-    due: isManual(workload) ? 0 : Math.max(0, wanted - partitionOf(workload)),
+    due: isOnDelete(workload) ? 0 : Math.max(0, wanted - partitionOf(workload)),
   }
 }
 
@@ -128,6 +128,6 @@ function countsOfDaemonSet(workload: Workload): Counts {
     ready: status?.numberAvailable ?? 0,
     updated: status?.updatedNumberScheduled ?? 0,
     total: status?.currentNumberScheduled ?? 0,
-    due: isManual(workload) ? 0 : wanted,
+    due: isOnDelete(workload) ? 0 : wanted,
   }
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Deployment, StatefulSet } from '../../../api/generated/apps-v1'
-import { standingOf } from './workload-standing'
-import { type Cause, doneText, progressText } from './workload-text'
+import { workloadProgress } from './workload-standing'
+import { doneText, progressText, type WorkloadCause } from './workload-text'
 
 const deployment = (replicas: number, total: number, ready: number): Deployment => ({
   kind: 'Deployment',
@@ -14,7 +14,7 @@ const deployment = (replicas: number, total: number, ready: number): Deployment 
   status: { replicas: total, availableReplicas: ready, updatedReplicas: 1 },
 })
 
-it.each<[Cause, Deployment, string]>([
+it.each<[WorkloadCause, Deployment, string]>([
   [{ kind: 'created' }, deployment(3, 3, 1), 'web is starting: 1 of 3 pods ready.'],
   [{ kind: 'scaled', from: 36 }, deployment(3, 35, 35), 'web: scaling down, 35 → 3.'],
   [{ kind: 'scaled', from: 3 }, deployment(36, 36, 5), 'web: scaling up, 5 → 36.'],
@@ -24,7 +24,7 @@ it.each<[Cause, Deployment, string]>([
     'web is being updated to nginx:1.28: 1 of 3 pods replaced.',
   ],
 ])('describes the progress for the cause %o', (cause, workload, text) => {
-  expect(progressText(cause, standingOf(workload))).toBe(text)
+  expect(progressText(cause, workloadProgress(workload))).toBe(text)
 })
 
 it.each<[string, StatefulSet['spec']['updateStrategy'], number, string]>([
@@ -49,19 +49,19 @@ it.each<[string, StatefulSet['spec']['updateStrategy'], number, string]>([
   ],
 ])('reports which pods an update applies to: %s', (_, updateStrategy, updatedReplicas, text) => {
   const { spec } = deployment(3, 3, 3)
-  const standing = standingOf({
+  const progress = workloadProgress({
     kind: 'StatefulSet',
     metadata: { name: 'web', namespace: 'default' },
     spec: { ...spec, updateStrategy, serviceName: 'web' },
     status: { replicas: 3, availableReplicas: 3, updatedReplicas },
   })
-  expect(standing.isSettled).toBe(true)
-  expect(doneText({ kind: 'updated' }, standing, [])).toBe(`web was updated. ${text}`)
+  expect(progress.isSettled).toBe(true)
+  expect(doneText({ kind: 'updated' }, progress, [])).toBe(`web was updated. ${text}`)
 })
 
 it('reports the reason when the API server forbids new pods', () => {
   const message = 'pods "web-1" is forbidden: exceeded quota: small'
   const conditions = [{ type: 'ReplicaFailure', status: 'True', reason: 'FailedCreate', message }]
-  const refused = { ...deployment(5, 3, 3), status: { conditions } }
-  expect(standingOf(refused).refusal?.why).toBe('exceeded quota: small')
+  const rejected = { ...deployment(5, 3, 3), status: { conditions } }
+  expect(workloadProgress(rejected).rejection?.message).toBe('exceeded quota: small')
 })

@@ -2,13 +2,13 @@ import type { Pod } from '../../../api/generated/core-v1'
 import { counted, listed } from '../../base/words'
 import type { Trouble } from './pod-trouble'
 import { isReady } from './ready-pods'
-import type { Standing } from './workload-standing'
+import type { WorkloadProgress } from './workload-standing'
 
 /**
  * The change or problem that moved a workload away from its desired state. `nodes` means that a
  * DaemonSet's node count changed.
  */
-export type Cause =
+export type WorkloadCause =
   | { readonly kind: 'created' | 'updated' | 'restarted' | 'rolled-back' | 'trouble' }
   | { readonly kind: 'scaled' | 'nodes'; readonly from: number }
 
@@ -23,8 +23,8 @@ function runs(count: number): string {
 /**
  * Returns the text of a workload's interim progress caption. Undefined for causes that have none.
  */
-export function progressText(cause: Cause, standing: Standing): string | undefined {
-  const { name, wanted, ready, updated, due, total, images } = standing
+export function progressText(cause: WorkloadCause, progress: WorkloadProgress): string | undefined {
+  const { name, wanted, ready, updated, due, total, images } = progress
   switch (cause.kind) {
     case 'created':
       return `${name} is starting: ${ready} of ${counted(wanted, 'pod')} ready.`
@@ -49,16 +49,16 @@ export function progressText(cause: Cause, standing: Standing): string | undefin
  * old one. `predicate` returns the verb phrase for a number of pods.
  */
 function updatedText(
-  { wanted, updated, partition, isManual }: Standing,
-  does: (count: number) => string,
+  { wanted, updated, partition, isOnDelete }: WorkloadProgress,
+  predicate: (count: number) => string,
 ): string {
   const its = itsPods(wanted)
   if (wanted === 0) return 'It has no pods now.'
-  if (updated >= wanted) return `${its} ${does(wanted)}.`
-  if (isManual) {
-    return `${its} ${does(wanted)} once you delete ${wanted === 1 ? 'it' : 'them'} (OnDelete).`
+  if (updated >= wanted) return `${its} ${predicate(wanted)}.`
+  if (isOnDelete) {
+    return `${its} ${predicate(wanted)} once you delete ${wanted === 1 ? 'it' : 'them'} (OnDelete).`
   }
-  const some = `${updated} of its ${counted(wanted, 'pod')} ${does(updated)}`
+  const some = `${updated} of its ${counted(wanted, 'pod')} ${predicate(updated)}`
   return `The partition is ${partition}, so ${updated === 0 ? 'no pod was replaced' : some}.`
 }
 
@@ -67,11 +67,11 @@ function updatedText(
  * is nothing to report. `newPods` are the pods created since the change.
  */
 export function doneText(
-  cause: Cause,
-  standing: Standing,
-  fresh: readonly Pod[],
+  cause: WorkloadCause,
+  progress: WorkloadProgress,
+  newPods: readonly Pod[],
 ): string | undefined {
-  const { name, kind, wanted, images, isOrdered } = standing
+  const { name, kind, wanted, images, isOrdered } = progress
   const pods = `${itsPods(wanted)} ${runs(wanted)}`
   switch (cause.kind) {
     case 'created':
@@ -81,18 +81,18 @@ export function doneText(
       }
       return `${name} is ready. ${pods} ${images}.`
     case 'updated':
-      return `${name} was updated. ${updatedText(standing, (count) => `${runs(count)} ${images}`)}`
+      return `${name} was updated. ${updatedText(progress, (count) => `${runs(count)} ${images}`)}`
     case 'rolled-back':
-      return `${name} was rolled back. ${updatedText(standing, (count) => `${runs(count)} ${images} again`)}`
+      return `${name} was rolled back. ${updatedText(progress, (count) => `${runs(count)} ${images} again`)}`
     case 'restarted':
-      return `${name} was restarted. ${updatedText(standing, (count) => `${count === 1 ? 'is' : 'are'} new`)}`
+      return `${name} was restarted. ${updatedText(progress, (count) => `${count === 1 ? 'is' : 'are'} new`)}`
     case 'trouble':
       return `${name} is ready again. ${pods} ${images}.`
     case 'scaled':
       if (cause.from === wanted) return undefined
       return `${name} was scaled ${cause.from < wanted ? 'up' : 'down'} from ${cause.from} to ${counted(wanted, 'pod')}.`
     case 'nodes': {
-      const nodes = [...new Set(fresh.flatMap(({ spec }) => spec?.nodeName ?? []))].sort()
+      const nodes = [...new Set(newPods.flatMap(({ spec }) => spec?.nodeName ?? []))].sort()
       if (cause.from >= wanted || nodes.length === 0) return undefined
       const where = nodes.length > 3 ? `${nodes.length} more nodes` : listed(nodes)
       return `${kind} ${name} runs a pod on each node that fits, so it started one on ${where} too.`
@@ -100,10 +100,10 @@ export function doneText(
   }
 }
 
-interface Around {
-  readonly standing: Standing
+interface TroubleContext {
+  readonly progress: WorkloadProgress
   readonly pods: readonly Pod[]
-  readonly cause: Cause
+  readonly cause: WorkloadCause
 }
 
 /**
@@ -111,15 +111,16 @@ interface Around {
  * pods keep serving, which is an important part of the lesson.
  */
 export function troubleText(
-  { trouble, pods: hit }: { readonly trouble: Trouble; readonly pods: readonly Pod[] },
-  { standing, pods, cause }: Around,
+  { trouble, pods: affected }: { readonly trouble: Trouble; readonly pods: readonly Pod[] },
+  { progress, pods, cause }: TroubleContext,
 ): string {
-  const { name, wanted } = standing
+  const { name, wanted } = progress
   const isUpdate =
     cause.kind === 'updated' || cause.kind === 'rolled-back' || cause.kind === 'restarted'
-  const versions = new Set(hit.map(versionOf))
-  const serving = pods.filter((pod) => !versions.has(versionOf(pod)) && isReady(pod)).length
-  const some = hit.length >= wanted && !isUpdate ? name : `${counted(hit.length, 'pod')} of ${name}`
+  const versions = new Set(affected.map(revisionHash))
+  const serving = pods.filter((pod) => !versions.has(revisionHash(pod)) && isReady(pod)).length
+  const some =
+    affected.length >= wanted && !isUpdate ? name : `${counted(affected.length, 'pod')} of ${name}`
   const then = isUpdate
     ? `so the update of ${name} is stuck.${servingText(serving)}`
     : `so ${some} can't start.`
@@ -129,24 +130,24 @@ export function troubleText(
     case 'program':
       return `${trouble.cause}, ${then}`
     case 'pending': {
-      const one = hit.length === 1 ? 'stays' : 'stay'
-      const who = wanted === 1 ? 'The pod' : counted(hit.length, 'pod')
-      return `${who} of ${name} ${one} Pending because ${trouble.cause}.`
+      const one = affected.length === 1 ? 'stays' : 'stay'
+      const subjectText = wanted === 1 ? 'The pod' : counted(affected.length, 'pod')
+      return `${subjectText} of ${name} ${one} Pending because ${trouble.cause}.`
     }
     default: {
-      const who = isUpdate
+      const subjectText = isUpdate
         ? `The new version of ${name}`
-        : hit.length >= wanted
+        : affected.length >= wanted
           ? name
           : `A pod of ${name}`
       return isUpdate
-        ? `${who} ${trouble.cause}, ${then}`
-        : `${who} ${trouble.cause}${AFTER[trouble.kind]}.`
+        ? `${subjectText} ${trouble.cause}, ${then}`
+        : `${subjectText} ${trouble.cause}${CONSEQUENCES[trouble.kind]}.`
     }
   }
 }
 
-const AFTER = {
+const CONSEQUENCES = {
   memory: ', so it is killed (OOMKilled) and restarted',
   crash: ', so the kubelet waits longer before each restart',
   unready: ', so Services send it no requests',
@@ -158,7 +159,7 @@ function servingText(count: number): string {
 }
 
 /** Returns a pod's revision hash, which is equal for all pods of one template. */
-function versionOf({ metadata }: Pod): string {
+function revisionHash({ metadata }: Pod): string {
   const labels = metadata.labels ?? {}
   return labels['pod-template-hash'] ?? labels['controller-revision-hash'] ?? ''
 }

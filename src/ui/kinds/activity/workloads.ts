@@ -7,133 +7,138 @@ import type { Change } from '../../session/table'
 import type { ActivityContext, TableChanges } from './facts'
 import { type Trouble, troubleOf, worstTrouble } from './pod-trouble'
 import { readyTime } from './ready-pods'
-import type { Teller } from './teller'
-import type { Telling } from './telling'
-import { type Standing, standingOf, type Workload } from './workload-standing'
-import { type Cause, doneText, progressText, troubleText } from './workload-text'
+import type { Narrator } from './teller'
+import type { Caption } from './telling'
+import { type Workload, type WorkloadProgress, workloadProgress } from './workload-standing'
+import { doneText, progressText, troubleText, type WorkloadCause } from './workload-text'
 
 /** The period from a change or a problem until the workload has settled again. */
 interface Episode {
   readonly topic: string
   readonly since: number
-  readonly cause: Cause
+  readonly cause: WorkloadCause
   /** The kind of pod problem last reported in this episode. Undefined if there was none. */
   readonly trouble?: Trouble['kind']
 }
 
-interface Memory {
+interface WorkloadHistory {
   readonly episode?: Episode
   /**
    * The workload's previous pod templates. A change back to one of them is reported as a rollback.
    */
-  readonly past: readonly unknown[]
+  readonly pastTemplates: readonly unknown[]
 }
 
-const PAST_MAX = 10
+const PAST_TEMPLATES_MAX = 10
 /**
  * How long all pods must stay ready after crashes or OOM kills before the workload counts as
  * recovered, in microseconds.
  */
-const RECOVERED_MIN = 30_000_000
+const RECOVERY_PERIOD = 30_000_000
 
 /**
  * Narrates Deployments, StatefulSets and DaemonSets: creation, scaling, rollouts, pod problems and
  * deletion.
  */
-export class WorkloadTeller implements Teller {
-  readonly #known = new Map<string, Memory>()
+export class WorkloadNarrator implements Narrator {
+  readonly #histories = new Map<string, WorkloadHistory>()
 
-  look(changes: TableChanges, facts: ActivityContext): readonly Telling[] {
-    const told: Telling[] = []
+  narrate(changes: TableChanges, context: ActivityContext): readonly Caption[] {
+    const captions: Caption[] = []
     for (const kind of ['deployments', 'statefulSets', 'daemonSets'] as const) {
       for (const change of changes[kind] as readonly Change<Workload>[]) {
-        told.push(...this.#take(change, facts))
+        captions.push(...this.#trackChange(change, context))
       }
     }
-    for (const { now } of changes.pods) if (now) this.#notice(now, facts)
-    for (const [id, { episode }] of this.#known) {
-      const workload = episode && workloadOf(id, facts)
-      if (workload) told.push(...this.#tell(id, episode, standingOf(workload), facts))
+    for (const { now } of changes.pods) if (now) this.#trackPodTrouble(now, context)
+    for (const [id, { episode }] of this.#histories) {
+      const workload = episode && workloadOf(id, context)
+      if (workload)
+        captions.push(...this.#episodeCaptions(id, episode, workloadProgress(workload), context))
     }
-    return told
+    return captions
   }
 
-  #take({ before, now }: Change<Workload>, facts: ActivityContext): readonly Telling[] {
+  #trackChange({ before, now }: Change<Workload>, context: ActivityContext): readonly Caption[] {
     const workload = (now ?? before) as Workload
-    const { id } = standingOf(workload)
+    const { id } = workloadProgress(workload)
     if (!now) {
-      this.#known.delete(id)
-      return [deletedTelling(workload, facts)]
+      this.#histories.delete(id)
+      return [deletedCaption(workload, context)]
     }
-    const known = this.#known.get(id)
-    const cause = before ? causeOf(before, now, known?.past ?? []) : ({ kind: 'created' } as const)
+    const history = this.#histories.get(id)
+    const cause = before
+      ? causeOf(before, now, history?.pastTemplates ?? [])
+      : ({ kind: 'created' } as const)
     if (!cause) {
-      if (!known) this.#known.set(id, { past: [] })
+      if (!history) this.#histories.set(id, { pastTemplates: [] })
       return []
     }
-    const open = known?.episode
+    const open = history?.episode
     // Scaling again before the workload has settled continues the episode, so that one caption goes
     // from the first replica count to the last.
     const from =
       cause.kind === 'scaled' && open?.cause.kind === 'scaled' ? open.cause.from : undefined
-    const isSameWay =
+    const continuesEpisode =
       open && (from !== undefined || (cause.kind === 'scaled' && open.cause.kind !== 'trouble'))
-    const past =
+    const pastTemplates =
       before && cause.kind !== 'scaled' && cause.kind !== 'nodes'
-        ? [...(known?.past ?? []), before.spec.template].slice(-PAST_MAX)
-        : (known?.past ?? [])
-    const episode = isSameWay ? open : { topic: `${id} ${facts.now}`, since: facts.now, cause }
-    this.#known.set(id, { past, episode })
+        ? [...(history?.pastTemplates ?? []), before.spec.template].slice(-PAST_TEMPLATES_MAX)
+        : (history?.pastTemplates ?? [])
+    const episode = continuesEpisode
+      ? open
+      : { topic: `${id} ${context.now}`, since: context.now, cause }
+    this.#histories.set(id, { pastTemplates, episode })
     return []
   }
 
   /** Starts an episode when a pod of a settled workload has a problem or is unscheduled. */
-  #notice(pod: Pod, facts: ActivityContext): void {
-    const id = facts.workloadOf(pod)
-    const known = id === undefined ? undefined : this.#known.get(id)
-    if (!id || !known || known.episode) return
-    if (!troubleOf(pod, facts) && pod.spec?.nodeName) return
+  #trackPodTrouble(pod: Pod, context: ActivityContext): void {
+    const id = context.workloadOf(pod)
+    const history = id === undefined ? undefined : this.#histories.get(id)
+    if (!id || !history || history.episode) return
+    if (!troubleOf(pod, context) && pod.spec?.nodeName) return
     const episode: Episode = {
-      topic: `${id} ${facts.now}`,
-      since: facts.now,
+      topic: `${id} ${context.now}`,
+      since: context.now,
       cause: { kind: 'trouble' },
     }
-    this.#known.set(id, { ...known, episode })
+    this.#histories.set(id, { ...history, episode })
   }
 
-  #tell(
+  #episodeCaptions(
     id: string,
     episode: Episode,
-    standing: Standing,
-    facts: ActivityContext,
-  ): readonly Telling[] {
-    const pods = facts.podsOf(id)
+    progress: WorkloadProgress,
+    context: ActivityContext,
+  ): readonly Caption[] {
+    const pods = context.podsOf(id)
     const { topic, since, cause } = episode
-    const { namespace, isSettled } = standing
-    const subjects = [subjectOf(workloadOf(id, facts) as Workload)]
+    const { namespace, isSettled } = progress
+    const subjects = [subjectOf(workloadOf(id, context) as Workload)]
     const base = { topic, time: since, subjects, namespace }
-    if (cause.kind !== 'trouble') facts.markBusy(id)
-    if (isSettled) return this.#end(id, { base, episode, standing, pods }, facts)
-    const worst = worstTrouble(pods, facts)
-    const late = standing.deadline === undefined ? [] : [lateTelling(base, standing)]
-    const failures = [...late, ...refusalTellings(base, standing, facts)]
+    if (cause.kind !== 'trouble') context.markBusy(id)
+    if (isSettled) return this.#end(id, { base, episode, progress, pods }, context)
+    const worst = worstTrouble(pods, context)
+    const late = progress.exceededDeadline === undefined ? [] : [deadlineCaption(base, progress)]
+    const failures = [...late, ...rejectionCaptions(base, progress, context)]
     if (worst) {
-      this.#known.set(id, {
-        ...this.#known.get(id)!,
+      this.#histories.set(id, {
+        ...this.#histories.get(id)!,
         episode: { ...episode, trouble: worst.trouble.kind },
       })
       const { ahead, kind } = worst.trouble
-      const text = troubleText(worst, { standing, pods, cause })
+      const text = troubleText(worst, { progress, pods, cause })
       const all = [...subjects, ...worst.pods.slice(0, 20).map(subjectOf)]
-      const own = { topic: `${topic} ${kind}`, subjects: all, text, ahead } as const
+      const overrides = { topic: `${topic} ${kind}`, subjects: all, text, ahead } as const
       return [
-        { ...base, ...own, tone: 'bad', reason: TROUBLES[kind], mark: 'failure' },
+        { ...base, ...overrides, tone: 'bad', reason: TROUBLE_REASONS[kind], mark: 'failure' },
         ...failures,
       ]
     }
     // A reported problem may recur, so its caption stays the latest one until the workload has
     // settled.
-    const text = episode.trouble ? undefined : progressText(cause, standing)
+    const text = episode.trouble ? undefined : progressText(cause, progress)
     if (!text) return failures
     return [{ ...base, tone: 'plain', reason: 'Rollout', text, interim: true }, ...failures]
   }
@@ -141,30 +146,32 @@ export class WorkloadTeller implements Teller {
   /** Ends the episode of a workload that has settled, and returns its final caption. */
   #end(
     id: string,
-    { base, episode, standing, pods }: Ending,
-    facts: ActivityContext,
-  ): readonly Telling[] {
+    { base, episode, progress, pods }: SettledEpisode,
+    context: ActivityContext,
+  ): readonly Caption[] {
     const { cause, since, trouble } = episode
-    const ready = readyTime(pods, facts)
+    const ready = readyTime(pods, context)
     // A crash-looping container is briefly ready after each restart, so wait before reporting a
     // recovery.
-    const isSure = facts.now - ready > RECOVERED_MIN
-    if ((trouble === 'crash' || trouble === 'memory') && !isSure) return []
-    this.#known.set(id, { past: this.#known.get(id)?.past ?? [] })
+    const isStable = context.now - ready > RECOVERY_PERIOD
+    if ((trouble === 'crash' || trouble === 'memory') && !isStable) return []
+    this.#histories.set(id, { pastTemplates: this.#histories.get(id)?.pastTemplates ?? [] })
     const text =
       cause.kind === 'trouble' && !trouble
         ? undefined
-        : doneText(cause, standing, madeSince(pods, since, facts))
+        : doneText(cause, progress, createdSince(pods, since, context))
     if (!text) return []
     const time = Math.max(since, ready)
-    return [{ ...base, time, tone: 'good', reason: DONE[cause.kind], text, mark: 'rollout' }]
+    return [
+      { ...base, time, tone: 'good', reason: DONE_REASONS[cause.kind], text, mark: 'rollout' },
+    ]
   }
 }
 
-interface Ending {
-  readonly base: Pick<Telling, 'topic' | 'time' | 'subjects' | 'namespace'>
+interface SettledEpisode {
+  readonly base: Pick<Caption, 'topic' | 'time' | 'subjects' | 'namespace'>
   readonly episode: Episode
-  readonly standing: Standing
+  readonly progress: WorkloadProgress
   readonly pods: readonly Pod[]
 }
 
@@ -172,30 +179,37 @@ interface Ending {
  * Returns the caption for ProgressDeadlineExceeded. The Deployment controller only reports this
  * condition, and continues the rollout.
  */
-function lateTelling(base: Ending['base'], { name, deadline = 0 }: Standing): Telling {
-  const text = `${name} has made no progress for ${durationText(deadline * 1_000_000)}, so its rollout counts as failed.`
-  const own = { topic: `${base.topic} late`, time: base.time + deadline * 1_000_000, text }
-  return { ...base, ...own, tone: 'bad', reason: 'Stuck', mark: 'failure' }
+function deadlineCaption(
+  base: SettledEpisode['base'],
+  { name, exceededDeadline = 0 }: WorkloadProgress,
+): Caption {
+  const text = `${name} has made no progress for ${durationText(exceededDeadline * 1_000_000)}, so its rollout counts as failed.`
+  const overrides = {
+    topic: `${base.topic} late`,
+    time: base.time + exceededDeadline * 1_000_000,
+    text,
+  }
+  return { ...base, ...overrides, tone: 'bad', reason: 'Stuck', mark: 'failure' }
 }
 
 /**
  * Returns a caption if the API server forbids the workload's new pods, because of a quota or
  * Kubarium's pod limit.
  */
-function refusalTellings(
-  base: Ending['base'],
-  standing: Standing,
-  facts: ActivityContext,
-): Telling[] {
-  const { name, refusal } = standing
-  if (!refusal) return []
-  const text = `${name} can't create more pods: ${refusal.why}.`
-  const time = Math.max(base.time, facts.timeOf(refusal.since))
+function rejectionCaptions(
+  base: SettledEpisode['base'],
+  progress: WorkloadProgress,
+  context: ActivityContext,
+): Caption[] {
+  const { name, rejection } = progress
+  if (!rejection) return []
+  const text = `${name} can't create more pods: ${rejection.message}.`
+  const time = Math.max(base.time, context.timeOf(rejection.since))
   const topic = `${base.topic} refused`
   return [{ ...base, topic, time, text, tone: 'bad', reason: 'FailedCreate', mark: 'failure' }]
 }
 
-const DONE: { readonly [kind in Cause['kind']]: string } = {
+const DONE_REASONS: { readonly [kind in WorkloadCause['kind']]: string } = {
   created: 'Ready',
   updated: 'Updated',
   restarted: 'Restarted',
@@ -205,7 +219,7 @@ const DONE: { readonly [kind in Cause['kind']]: string } = {
   nodes: 'Scaled',
 }
 
-export const TROUBLES: { readonly [kind in Trouble['kind']]: string } = {
+export const TROUBLE_REASONS: { readonly [kind in Trouble['kind']]: string } = {
   image: 'Image missing',
   config: 'Config missing',
   program: 'Program missing',
@@ -226,12 +240,16 @@ function workloadOf(id: string, { tables }: ActivityContext): Workload | undefin
  * Classifies a change of a workload. Undefined if neither its template nor its desired pod count
  * changed.
  */
-function causeOf(before: Workload, now: Workload, past: readonly unknown[]): Cause | undefined {
-  const [was, is] = [standingOf(before), standingOf(now)]
+function causeOf(
+  before: Workload,
+  now: Workload,
+  pastTemplates: readonly unknown[],
+): WorkloadCause | undefined {
+  const [was, is] = [workloadProgress(before), workloadProgress(now)]
   if (before.metadata.generation !== now.metadata.generation) {
     const { template } = is
     if (!isEqual(was.template, template)) {
-      if (past.some((old) => isEqual(old, template))) return { kind: 'rolled-back' }
+      if (pastTemplates.some((old) => isEqual(old, template))) return { kind: 'rolled-back' }
       const isRestart = isEqual(was.template.spec, template.spec)
       return { kind: isRestart ? 'restarted' : 'updated' }
     }
@@ -244,26 +262,31 @@ function isEqual(a: unknown, b: unknown): boolean {
   return shareStructure(a, b) === a
 }
 
-function madeSince(pods: readonly Pod[], since: number, { lab }: ActivityContext): readonly Pod[] {
+function createdSince(
+  pods: readonly Pod[],
+  since: number,
+  { lab }: ActivityContext,
+): readonly Pod[] {
   return pods.filter(({ metadata }) => {
     return (microsOf(metadata.creationTimestamp, lab.epochMs) ?? 0) >= since - 5_000_000
   })
 }
 
-function deletedTelling(workload: Workload, facts: ActivityContext): Telling {
-  const { kind, name, namespace = '', total: count } = standingOf(workload)
-  const around = facts.tables.namespaces.get(namespace)
-  const isWhole = !around || around.metadata.deletionTimestamp !== undefined
+function deletedCaption(workload: Workload, context: ActivityContext): Caption {
+  const { kind, name, namespace = '', total: count } = workloadProgress(workload)
+  const namespaceObject = context.tables.namespaces.get(namespace)
+  const isNamespaceDeleted =
+    !namespaceObject || namespaceObject.metadata.deletionTimestamp !== undefined
   const pods =
     count === 0 ? '' : `, so ${count === 1 ? 'its pod stops' : `its ${counted(count, 'pod')} stop`}`
   return {
     topic: `deleted ${workload.metadata.uid}`,
-    time: facts.now,
+    time: context.now,
     tone: 'plain',
     reason: 'Deleted',
     namespace,
     subjects: [],
-    text: isWhole
+    text: isNamespaceDeleted
       ? `Namespace ${namespace} was deleted, so ${kind} ${name} was deleted with it.`
       : `${kind} ${name} was deleted${pods}.`,
   }

@@ -6,14 +6,14 @@ type Kinds = typeof import('../built-in-kinds')
  * Lazily loads the built-in kinds, to keep their strings out of the page's first bundle. `get`
  * returns undefined until they arrive, which is long before a cluster has objects.
  */
-class LateKinds implements Source {
+class LazyKinds implements Source {
   version = 0
   #kinds: Kinds | undefined
-  #isAsked = false
+  #isRequested = false
   readonly #listeners = new Set<() => void>()
 
   readonly get = (): Kinds | undefined => {
-    if (!this.#isAsked) void this.#load()
+    if (!this.#isRequested) void this.#load()
     return this.#kinds
   }
 
@@ -23,12 +23,12 @@ class LateKinds implements Source {
   }
 
   async #load(): Promise<void> {
-    this.#isAsked = true
+    this.#isRequested = true
     this.#kinds = await import('../built-in-kinds').catch(() => undefined)
-    this.#isAsked = this.#kinds !== undefined
+    this.#isRequested = this.#kinds !== undefined
     this.version += 1
     for (const listener of [...this.#listeners]) listener()
   }
 }
 
-export const lateKinds = new LateKinds()
+export const lazyKinds = new LazyKinds()

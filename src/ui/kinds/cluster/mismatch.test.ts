@@ -23,15 +23,15 @@ function machine(power: MachineState['power'], id = 'w'): MachineState {
   return { id, role: 'worker', power, links: [] } as unknown as MachineState
 }
 
-const there: PodInspection = { kind: 'pod', machine: 'w', containers: [] }
-const nowhere: PodInspection = { kind: 'pod', containers: [] }
+const onWorker: PodInspection = { kind: 'pod', machine: 'w', containers: [] }
+const onNoMachine: PodInspection = { kind: 'pod', containers: [] }
 
 describe('mismatches between reported and actual state', () => {
   const on = machine('on')
   const cases: readonly [string, Parameters<typeof podMismatch>[0], RegExp | undefined][] = [
     [
       'in order',
-      { pod, gone: false, nodeReady: 'True', machine: on, inspection: there },
+      { pod, gone: false, nodeReady: 'True', machine: on, inspection: onWorker },
       undefined,
     ],
     [
@@ -41,29 +41,29 @@ describe('mismatches between reported and actual state', () => {
     ],
     [
       'said to run, nowhere',
-      { pod, gone: false, nodeReady: 'True', machine: on, inspection: nowhere },
+      { pod, gone: false, nodeReady: 'True', machine: on, inspection: onNoMachine },
       /no containers on any machine/,
     ],
     [
       'unknown, running',
-      { pod, gone: false, nodeReady: 'Unknown', machine: on, inspection: there },
+      { pod, gone: false, nodeReady: 'Unknown', machine: on, inspection: onWorker },
       /still runs on w/,
     ],
     [
       'deleted, still running',
-      { pod: deleted, gone: false, nodeReady: 'Unknown', machine: on, inspection: there },
+      { pod: deleted, gone: false, nodeReady: 'Unknown', machine: on, inspection: onWorker },
       /still runs on w/,
     ],
     [
       'forgotten, still running',
-      { pod, gone: true, machine: on, inspection: there },
+      { pod, gone: true, machine: on, inspection: onWorker },
       /still run on w/,
     ],
-    ['gone for good', { pod, gone: true, machine: on, inspection: nowhere }, undefined],
+    ['gone for good', { pod, gone: true, machine: on, inspection: onNoMachine }, undefined],
   ]
-  it.each(cases)('are detected for a pod: %s', (_what, facts, real) => {
+  it.each(cases)('are detected for a pod: %s', (_what, facts, expected) => {
     const mismatch = podMismatch(facts)
-    if (real) expect(mismatch?.actual).toMatch(real)
+    if (expected) expect(mismatch?.actual).toMatch(expected)
     else expect(mismatch).toBeUndefined()
   })
 

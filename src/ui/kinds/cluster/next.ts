@@ -14,7 +14,7 @@ const SHOWN_MAX = 5
  * Kinds whose related pods' timers are left out of their next steps, because they don't control
  * those pods.
  */
-const NOT_ITS_PODS = [
+const KINDS_WITHOUT_POD_TIMERS = [
   'Pod',
   'Namespace',
   'ConfigMap',
@@ -41,10 +41,10 @@ function timerText({ what, endMicros }: LabTimer, now: number): string {
 function podTimersText(timers: readonly LabTimer[], now: number): string[] {
   const groups = new Map<string, LabTimer[]>()
   for (const timer of timers) {
-    const sort = timer.id.slice(0, timer.id.indexOf(' '))
-    const group = groups.get(sort)
+    const type = timer.id.slice(0, timer.id.indexOf(' '))
+    const group = groups.get(type)
     if (group) group.push(timer)
-    else groups.set(sort, [timer])
+    else groups.set(type, [timer])
   }
   return [...groups.values()].map((group) => {
     const text = timerText(group[0]!, now)
@@ -68,19 +68,19 @@ function timersFor(session: Session, pods: readonly Pod[]): readonly LabTimer[] 
 export function whatNext(
   session: Session,
   subject: Subject,
-  known?: KubeObject,
+  provided?: KubeObject,
 ): readonly string[] {
-  const { object, related } = relatedTo(session, subject, known)
+  const { object, related } = relatedTo(session, subject, provided)
   const { now } = related
-  const own = timersOf(session)
+  const ownTimers = timersOf(session)
     .get()
     .filter((timer) => sameSubject(timer.subject, subject))
-  const timed = own.map((timer) => timerText(timer, now))
-  const ofPods = NOT_ITS_PODS.includes(object?.kind ?? '')
+  const timed = ownTimers.map((timer) => timerText(timer, now))
+  const podSteps = KINDS_WITHOUT_POD_TIMERS.includes(object?.kind ?? '')
     ? []
     : podTimersText(timersFor(session, related.pods), now)
   const planned = stepsOf(session, subject, object, related)
-  const steps = [...timed, ...planned, ...ofPods].slice(0, SHOWN_MAX)
+  const steps = [...timed, ...planned, ...podSteps].slice(0, SHOWN_MAX)
   if (steps.length > 0 || !object) return steps
   return subject.kind === 'machine' || kindOf(object).next ? [AS_DESIRED] : []
 }

@@ -13,7 +13,7 @@ import { selectorOf } from '../relations'
 import { viewsOf } from './views'
 
 /** Returns the page's tables for the kinds that can have an owner. */
-function ownables({ cluster }: Session) {
+function ownableTables({ cluster }: Session) {
   const { replicaSets, pods, jobs, endpointSlices, leases, deployments } = cluster
   const { statefulSets, daemonSets } = cluster
   return [deployments, statefulSets, daemonSets, replicaSets, jobs, endpointSlices, leases, pods]
@@ -21,7 +21,7 @@ function ownables({ cluster }: Session) {
 
 /** Returns the sources to subscribe to for changes in the result of `relatedTo`. */
 export function relatedSources(session: Session): readonly Source[] {
-  return ownables(session)
+  return ownableTables(session)
 }
 
 export interface ObjectWithRelated {
@@ -70,10 +70,10 @@ export function findObject(session: Session, path: string): KubeObject | undefin
 export function relatedTo(
   session: Session,
   subject: Subject,
-  known?: KubeObject,
+  provided?: KubeObject,
 ): ObjectWithRelated {
   const path = pathOfSubject(subject)
-  const object = known ?? (path === undefined ? undefined : findObject(session, path))
+  const object = provided ?? (path === undefined ? undefined : findObject(session, path))
   const state = session.lab.get()
   const owned = object ? ownedDeep(session, object) : []
   return {
@@ -94,7 +94,7 @@ const DEPTH_MAX = 3
 
 /** An index from an owner's UID to the objects whose `ownerReferences` name it. */
 const ownedIndex = perSession((session) => {
-  const tables = ownables(session)
+  const tables = ownableTables(session)
   return derive(tables, () => {
     const byOwner = new Map<string, KubeObject[]>()
     for (const table of tables) {
@@ -136,8 +136,8 @@ function podsOf(
   object: KubeObject,
   owned: readonly KubeObject[],
 ): readonly Pod[] {
-  const own = owned.filter((one): one is Pod => one.kind === 'Pod')
-  if (own.length > 0) return own
+  const ownedPods = owned.filter((one): one is Pod => one.kind === 'Pod')
+  if (ownedPods.length > 0) return ownedPods
   const { selects, next } = kindOf(object)
   if (selects) return cluster.pods.all().filter(selects(object))
   const selector = selectorOf(object)

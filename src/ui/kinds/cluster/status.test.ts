@@ -8,11 +8,11 @@ describe('clusterStatus', () => {
   const silent = { state: 'silent', since: 51_000_000, message: 'connection refused' } as const
   const masters = ['master-1', 'master-2', 'master-3']
   const members = ['etcd-1', 'etcd-2', 'etcd-3']
-  const cases: { name: string; state: LabState; says: RegExp }[] = [
+  const cases: { name: string; state: LabState; pattern: RegExp }[] = [
     {
       name: 'two of three masters off',
       state: lab([...masters.map((id, i) => machine(id, i > 0 ? off : {})), machine('lb-1')]),
-      says: /since 00:00:51\. 2 of 3 masters are off, so etcd has no quorum \(1 of 2 needed\)/,
+      pattern: /since 00:00:51\. 2 of 3 masters are off, so etcd has no quorum \(1 of 2 needed\)/,
     },
     {
       name: 'one of three masters off and one cut off',
@@ -22,22 +22,22 @@ describe('clusterStatus', () => {
         machine('master-3', { links: cut('master-1', 'master-2') }),
         machine('lb-1'),
       ]),
-      says: /master-1 is off and master-3 is cut off, so etcd has no quorum \(1 of 2 needed\)/,
+      pattern: /master-1 is off and master-3 is cut off, so etcd has no quorum \(1 of 2 needed\)/,
     },
     {
       name: 'all masters off',
       state: lab([...masters.map((id) => machine(id, off)), machine('lb-1')]),
-      says: /All masters are off/,
+      pattern: /All masters are off/,
     },
     {
       name: 'two of three etcd machines off',
       state: lab([machine('master-1'), ...members.map((id, i) => machine(id, i > 0 ? off : {}))]),
-      says: /2 of 3 etcd machines are off, so etcd has no quorum \(1 of 2 needed\)/,
+      pattern: /2 of 3 etcd machines are off, so etcd has no quorum \(1 of 2 needed\)/,
     },
     {
       name: 'the balancer off',
       state: lab([...masters.map((id) => machine(id)), machine('lb-1', off)]),
-      says: /load balancer is off/,
+      pattern: /load balancer is off/,
     },
     {
       name: 'no leader',
@@ -55,16 +55,16 @@ describe('clusterStatus', () => {
           })),
         },
       ),
-      says: /electing a leader/,
+      pattern: /electing a leader/,
     },
     {
       name: 'nothing physical',
       state: lab([...masters.map((id) => machine(id)), machine('lb-1')]),
-      says: /connection refused/,
+      pattern: /connection refused/,
     },
   ]
-  it.each(cases)('explains an unresponsive API server with $name', ({ state, says }) => {
-    expect(clusterStatus({ health: silent, lab: state, nodeReady: {} }).sentence).toMatch(says)
+  it.each(cases)('explains an unresponsive API server with $name', ({ state, pattern }) => {
+    expect(clusterStatus({ health: silent, lab: state, nodeReady: {} }).sentence).toMatch(pattern)
   })
 
   const answering = { state: 'answering' } as const
@@ -162,10 +162,10 @@ describe('clusterStatus', () => {
       'degraded',
       /^The connection between master-1 and master-2 is cut\.$/,
     ],
-  ] as const)('summarizes a cluster with %s', (_, machines, nodeReady, tone, says) => {
+  ] as const)('summarizes a cluster with %s', (_, machines, nodeReady, tone, pattern) => {
     const status = clusterStatus({ health: answering, lab: lab(machines), nodeReady })
     expect(status.tone).toBe(tone)
-    expect(status.sentence).toMatch(says)
+    expect(status.sentence).toMatch(pattern)
   })
 })
 

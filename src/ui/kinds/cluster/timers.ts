@@ -8,7 +8,7 @@ import { canWrite } from '../machine/etcd'
 import { controllersFrom, leaderTimers, leaseTimers } from '../machine/timers'
 import { followPullBackOffs } from '../pod/pull-back-offs'
 import { evictionTimers, podTimers, pullTimers, taintTimers } from '../pod/timers'
-import { lateKinds } from './late-kinds'
+import { lazyKinds } from './late-kinds'
 import { viewsOf } from './views'
 
 const SECOND = 1_000_000
@@ -41,7 +41,7 @@ export function nextEviction(session: Session): number | undefined {
 
 /** Collects the timers that each object's Kind defines. Empty until the kinds have loaded. */
 function timersOfAll(objects: readonly KubeObject[], state: LabState): readonly LabTimer[] {
-  const kinds = objects.length > 0 ? lateKinds.get() : undefined
+  const kinds = objects.length > 0 ? lazyKinds.get() : undefined
   if (!kinds) return []
   return objects.flatMap((object) => kinds.kindOf(object).timers?.(object, state) ?? [])
 }
@@ -60,7 +60,7 @@ function openTimers(session: Session): Derived<readonly LabTimer[]> {
   const ofEvictions = derive([pods, nodes], () =>
     evictionTimers(nodes.all(), views.podsByNode.get(), epochMs()),
   )
-  const ofJobs = derive([jobs, lateKinds], () => {
+  const ofJobs = derive([jobs, lazyKinds], () => {
     const state = lab.get()
     return state ? timersOfAll(jobs.all(), state) : []
   })
@@ -83,7 +83,7 @@ function openTimers(session: Session): Derived<readonly LabTimer[]> {
       ...leaderTimers(leases, state),
     ]
   }
-  const sources = [ofPods, ofEvictions, ofJobs, deployments, cronJobs, leases, lateKinds, lab]
+  const sources = [ofPods, ofEvictions, ofJobs, deployments, cronJobs, leases, lazyKinds, lab]
   return derive(sources, () => {
     const state = lab.get()
     if (!state) return []

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../api/object'
-import { kindOf, statusAlone } from '../../kinds/built-in-kinds'
+import { kindOf, statusWithoutRelated } from '../../kinds/built-in-kinds'
 import type { KindIcon, Tone } from '../../kinds/kind'
 import { imagesOf } from '../../kinds/pod/names'
 import { revisionOf } from '../../kinds/revisions'
@@ -29,7 +29,7 @@ export interface OwnerCard {
 /** The card of a workload, in the words of its kind. */
 export function ownerCard(object: KubeObject, epochMs: number): OwnerCard {
   const { icon, figures, subtitle, template } = kindOf(object)
-  const { tone, word, brief = word } = statusAlone(object, epochMs)
+  const { tone, word, brief = word } = statusWithoutRelated(object, epochMs)
   const { name, namespace = '' } = object.metadata
   const id = pathOf(object)
   const revision = revisionOf(object)
