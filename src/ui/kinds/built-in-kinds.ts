@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../api/object'
-import { generationRow, isUnseen } from './comparison'
+import { generationRow, hasUnobservedGeneration } from './comparison'
 import { configMap, secret } from './config'
 import { cronJob } from './cron-job'
 import { daemonSet } from './daemon-set'
@@ -98,7 +98,7 @@ function commonStatus(object: KubeObject): Status | undefined {
     const sentence = `Being deleted. ${finalizerText(finalizers[0])}`.trim()
     return { tone: 'grey', word: 'Terminating', sentence, brief: 'being deleted' }
   }
-  if (!isUnseen(object)) return undefined
+  if (!hasUnobservedGeneration(object)) return undefined
   return {
     tone: 'blue',
     word: 'Changed',

@@ -2,13 +2,22 @@ import type { KubeObject } from '../../api/object'
 import type { Comparison } from './kind'
 
 /** Builds a comparison row for a desired and an observed value that should be equal. */
-export function compared(what: string, wanted: number | string, seen: number | string): Comparison {
-  return { what, wanted: String(wanted), seen: String(seen), agrees: wanted === seen }
+export function equalityRow(
+  label: string,
+  desired: number | string,
+  observed: number | string,
+): Comparison {
+  return {
+    what: label,
+    wanted: String(desired),
+    seen: String(observed),
+    agrees: desired === observed,
+  }
 }
 
 /** Builds a comparison row that shows a value next to its limit, without a match indicator. */
-export function bounded(what: string, wanted: string, seen: number | string): Comparison {
-  return { what, wanted, seen: String(seen) }
+export function limitRow(label: string, desired: string, observed: number | string): Comparison {
+  return { what: label, wanted: desired, seen: String(observed) }
 }
 
 /**
@@ -19,7 +28,7 @@ export function generationRow(object: KubeObject): readonly Comparison[] {
   const observed = observedGeneration(object)
   const { generation } = object.metadata
   if (observed === undefined || generation === undefined) return []
-  return [compared('Generation', generation, observed)]
+  return [equalityRow('Generation', generation, observed)]
 }
 
 function observedGeneration(object: KubeObject): number | undefined {
@@ -30,7 +39,7 @@ function observedGeneration(object: KubeObject): number | undefined {
  * Returns whether the controller has yet to observe the latest spec, so that the object's status
  * describes an earlier generation.
  */
-export function isUnseen(object: KubeObject): boolean {
+export function hasUnobservedGeneration(object: KubeObject): boolean {
   const observed = observedGeneration(object)
   const { generation } = object.metadata
   return generation !== undefined && observed !== undefined && observed < generation

@@ -49,7 +49,7 @@ export function conditionMeaning(
 ): ConditionMeaning {
   const texts = conditions?.[type]
   if (status !== 'True' && status !== 'False') return { text: texts?.unknown, tone: 'unknown' }
-  const holds = status === 'True'
-  const tone = holds === (texts?.inverse !== true) ? 'good' : 'bad'
-  return { text: texts && (holds ? texts.yes : texts.no), tone }
+  const isTrue = status === 'True'
+  const tone = isTrue === (texts?.inverse !== true) ? 'good' : 'bad'
+  return { text: texts && (isTrue ? texts.yes : texts.no), tone }
 }

@@ -8,7 +8,7 @@ export const configMap = {
   status(object, related) {
     const data = { ...object.data, ...object.binaryData }
     const sentence = `${sizeText(data, bytesOf(data))} ${usesText(object, related)}`
-    return stored('Stored', sentence)
+    return storedStatus('Stored', sentence)
   },
   selects: (object) => (pod) => isUsing(pod, object, 'ConfigMap'),
 } satisfies Kind<ConfigMap>
@@ -17,7 +17,7 @@ export const secret = {
   status(object, related) {
     const { data = {}, type = 'Opaque' } = object
     const size = sizeText(data, Math.floor((bytesOf(data) * 3) / 4))
-    return stored(
+    return storedStatus(
       type,
       `${size} ${usesText(object, related)} Values are hidden until you show them.`,
     )
@@ -25,7 +25,7 @@ export const secret = {
   selects: (object) => (pod) => isUsing(pod, object, 'Secret'),
 } satisfies Kind<Secret>
 
-function stored(word: string, sentence: string): Status {
+function storedStatus(word: string, sentence: string): Status {
   return { tone: 'grey', word, sentence }
 }
 
@@ -61,8 +61,8 @@ export function usesConfig(pod: Pod, kind: 'ConfigMap' | 'Secret', name: string)
   for (const volume of volumes) {
     const named = isMap ? volume.configMap?.name : volume.secret?.secretName
     if (named === name) return true
-    const isNamed = ({ configMap: map, secret: hidden }: Projection) =>
-      (isMap ? map : hidden)?.name === name
+    const isNamed = ({ configMap: map, secret: secretSource }: Projection) =>
+      (isMap ? map : secretSource)?.name === name
     if (volume.projected?.sources?.some(isNamed)) return true
   }
   for (const { env = [], envFrom = [] } of [...(initContainers ?? []), ...containers]) {

@@ -29,7 +29,7 @@ export const cronJob = {
 /**
  * For each `concurrencyPolicy`, a sentence on what happens to the next Job while one is running.
  */
-const OVERLAPS: { readonly [policy: string]: string } = {
+const CONCURRENCY_TEXTS: { readonly [policy: string]: string } = {
   Allow: 'The next one starts anyway.',
   Forbid: 'The next one is skipped while it runs.',
   Replace: 'The next one replaces it.',
@@ -46,7 +46,7 @@ function statusOf({ spec, status }: CronJob, { epochMs }: RelatedObjects): Statu
   const ran = last === undefined ? 'no Job yet' : `last Job at ${clockText(last, 0)}`
   const active = status?.active?.length ?? 0
   const running =
-    active > 0 ? ` ${counted(active, 'Job')} running. ${OVERLAPS[concurrencyPolicy]}` : ''
+    active > 0 ? ` ${counted(active, 'Job')} running. ${CONCURRENCY_TEXTS[concurrencyPolicy]}` : ''
   return {
     tone: active > 0 ? 'blue' : 'green',
     word: active > 0 ? 'Active' : 'Scheduled',
@@ -94,8 +94,8 @@ function timersOf(object: CronJob, { epochMs, time }: LabState): readonly LabTim
   if (!spec || spec.suspend || !zone) return []
   const epoch = epochMs * 1000
   const before = microsOf(status?.lastScheduleTime ?? metadata.creationTimestamp, epochMs) ?? time
-  const counted = spec.schedule.startsWith('@every') ? before : time
-  const due = dueOf(object, zone, epoch + counted)
+  const countFrom = spec.schedule.startsWith('@every') ? before : time
+  const due = dueOf(object, zone, epoch + countFrom)
   if (due === undefined) return []
   const what = `CronJob ${metadata.name} creates its next Job`
   const end = due - epoch

@@ -1,6 +1,6 @@
 import type { DaemonSet } from '../../api/generated/apps-v1'
 import { counted, worded } from '../base/words'
-import { compared } from './comparison'
+import { equalityRow } from './comparison'
 import type { Kind, RelatedObjects, Status } from './kind'
 import { troublesText } from './pod/troubles'
 
@@ -8,39 +8,41 @@ export const daemonSet = {
   icon: 'radar',
   status: statusOf,
   next(set) {
-    const { wanted, current, updated, available } = countsOf(set)
-    const missing = wanted - current
+    const { wanted: desired, current, updated, available } = countsOf(set)
+    const missing = desired - current
     if (missing > 0) return [`The DaemonSet controller creates ${counted(missing, 'more pod')}.`]
-    if (updated < wanted && !isOnDelete(set)) {
+    if (updated < desired && !isOnDelete(set)) {
       return ['The DaemonSet controller replaces the next pod with the latest template.']
     }
-    const late = wanted - available
-    if (late > 0)
-      return [`${counted(late, 'pod')} still ${worded(late, 'has')} to become available.`]
-    return updated < wanted
+    const unavailable = desired - available
+    if (unavailable > 0)
+      return [
+        `${counted(unavailable, 'pod')} still ${worded(unavailable, 'has')} to become available.`,
+      ]
+    return updated < desired
       ? ['Pods keep their template until you delete them. New ones get the latest.']
       : []
   },
   comparison(set) {
-    const { wanted, current, ready, updated, available, misplaced } = countsOf(set)
+    const { wanted: desired, current, ready, updated, available, misplaced } = countsOf(set)
     return [
-      compared('On nodes', wanted, current),
+      equalityRow('On nodes', desired, current),
       isOnDelete(set)
         ? { what: 'Up to date', wanted: 'OnDelete', seen: String(updated) }
-        : compared('Up to date', wanted, updated),
-      compared('Ready', wanted, ready),
-      compared('Available', wanted, available),
-      compared('On wrong nodes', 0, misplaced),
+        : equalityRow('Up to date', desired, updated),
+      equalityRow('Ready', desired, ready),
+      equalityRow('Available', desired, available),
+      equalityRow('On wrong nodes', 0, misplaced),
     ]
   },
   progress({ status }) {
-    const { numberReady: done = 0, desiredNumberScheduled: wanted = 0 } = status ?? {}
-    return { done, wanted, what: 'ready' }
+    const { numberReady: done = 0, desiredNumberScheduled: desired = 0 } = status ?? {}
+    return { done, wanted: desired, what: 'ready' }
   },
   figures(set) {
-    const { wanted, current, ready, updated } = countsOf(set)
+    const { wanted: desired, current, ready, updated } = countsOf(set)
     return [
-      ['desired', wanted],
+      ['desired', desired],
       ['current', current],
       ['ready', ready],
       ['updated', updated],
@@ -69,38 +71,39 @@ function countsOf({ status }: DaemonSet) {
 }
 
 function statusOf(set: DaemonSet, { pods }: RelatedObjects): Status {
-  const { wanted, current, ready, updated, misplaced } = countsOf(set)
-  const astray = misplaced > 0 ? ` ${counted(misplaced, 'pod')} on nodes that need none.` : ''
-  if (wanted === 0) {
-    const sentence = `No node matches it.${astray}`
+  const { wanted: desired, current, ready, updated, misplaced } = countsOf(set)
+  const misplacedText =
+    misplaced > 0 ? ` ${counted(misplaced, 'pod')} on nodes that need none.` : ''
+  if (desired === 0) {
+    const sentence = `No node matches it.${misplacedText}`
     return { tone: 'grey', word: 'No nodes', sentence, brief: 'no node matches' }
   }
-  const nodes = counted(wanted, 'node')
-  if (current < wanted) {
+  const nodes = counted(desired, 'node')
+  if (current < desired) {
     const brief = `creating pods, on ${current} of ${nodes}`
-    const sentence = `Creating pods. It runs on ${current} of ${nodes}.${astray}`
+    const sentence = `Creating pods. It runs on ${current} of ${nodes}.${misplacedText}`
     return { tone: 'blue', word: 'Progressing', sentence, brief }
   }
   const onDelete = isOnDelete(set)
-  if (updated < wanted && !onDelete) {
-    const sentence = `Rolling out. ${updated} of ${counted(wanted, 'pod')} ${worded(wanted, 'has')} the latest template.${troublesText(pods)}`
-    const brief = `rolling out, ${updated} of ${wanted} updated`
+  if (updated < desired && !onDelete) {
+    const sentence = `Rolling out. ${updated} of ${counted(desired, 'pod')} ${worded(desired, 'has')} the latest template.${troublesText(pods)}`
+    const brief = `rolling out, ${updated} of ${desired} updated`
     return { tone: 'blue', word: 'Updating', sentence, brief }
   }
-  if (ready < wanted) {
-    const sentence = `${ready} of ${counted(wanted, 'pod')} ${worded(wanted, 'is')} ready.${troublesText(pods)}`
+  if (ready < desired) {
+    const sentence = `${ready} of ${counted(desired, 'pod')} ${worded(desired, 'is')} ready.${troublesText(pods)}`
     return { tone: 'blue', word: 'Not ready', sentence, brief: `ready on ${ready} of ${nodes}` }
   }
-  const old = wanted - updated
-  const kept =
+  const old = desired - updated
+  const onDeleteText =
     old > 0
       ? ` ${counted(old, 'pod')} ${worded(old, 'has')} the old template until you delete ${old === 1 ? 'it' : 'them'} (OnDelete).`
       : ''
-  const each = wanted === 1 ? 'its node' : `each of ${nodes}`
+  const each = desired === 1 ? 'its node' : `each of ${nodes}`
   return {
     tone: 'green',
     word: 'Ready',
-    sentence: `A pod is ready on ${each}.${kept}${astray}`,
-    brief: `ready on ${wanted === 1 ? '' : 'all '}${nodes}${old > 0 ? `, ${updated} updated` : ''}`,
+    sentence: `A pod is ready on ${each}.${onDeleteText}${misplacedText}`,
+    brief: `ready on ${desired === 1 ? '' : 'all '}${nodes}${old > 0 ? `, ${updated} updated` : ''}`,
   }
 }

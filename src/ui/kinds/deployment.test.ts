@@ -24,7 +24,7 @@ function deployment(spec: object, status: object = {}): Deployment {
   } as unknown as Deployment
 }
 
-function around(owned: readonly KubeObject[]): RelatedObjects {
+function relatedWith(owned: readonly KubeObject[]): RelatedObjects {
   return { now: 0, epochMs: 0, pods: [], owned, endpoints: [], nodeReady: {} }
 }
 
@@ -77,7 +77,7 @@ const cases: readonly [string, Deployment, readonly ReplicaSet[], readonly (stri
 
 describe("the Deployment controller's next steps", () => {
   it.each(cases)('%s', (_what, object, sets, steps) => {
-    const found = kind.next(object, around(sets))
+    const found = kind.next(object, relatedWith(sets))
     expect(found).toHaveLength(steps.length)
     for (const [at, step] of steps.entries()) expect(found[at]).toMatch(step)
   })

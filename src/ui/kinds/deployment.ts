@@ -4,7 +4,7 @@ import { keyOf } from '../../api/object'
 import type { LabState } from '../../lab/state'
 import { durationText, microsOf } from '../base/time'
 import { counted, worded } from '../base/words'
-import { compared } from './comparison'
+import { equalityRow } from './comparison'
 import { conditionOf, trueCondition, withReason } from './conditions'
 import type { Details, Kind, LabTimer, RelatedObjects, Status } from './kind'
 import { troublesText } from './pod/troubles'
@@ -19,10 +19,10 @@ export const deployment = {
   comparison({ spec, status = {} }) {
     const wanted = spec?.replicas ?? 1
     return [
-      compared('Replicas', wanted, status.replicas ?? 0),
-      compared('Up to date', wanted, status.updatedReplicas ?? 0),
-      compared('Ready', wanted, status.readyReplicas ?? 0),
-      compared('Available', wanted, status.availableReplicas ?? 0),
+      equalityRow('Replicas', wanted, status.replicas ?? 0),
+      equalityRow('Up to date', wanted, status.updatedReplicas ?? 0),
+      equalityRow('Ready', wanted, status.readyReplicas ?? 0),
+      equalityRow('Available', wanted, status.availableReplicas ?? 0),
     ]
   },
   progress: ({ spec, status }) => ({
@@ -118,7 +118,7 @@ function statusOf(deployment: Deployment, { pods }: RelatedObjects): Status {
     const sentence = `Paused. Template changes roll out when you resume it. ${availableText(available, wanted)}`
     return { tone: 'amber', word: 'Paused', sentence, brief: 'paused' }
   }
-  return movingStatus(counts, troublesText(pods)) ?? settledStatus(wanted)
+  return progressingStatus(counts, troublesText(pods)) ?? settledStatus(wanted)
 }
 
 function availableText(available: number, wanted: number): string {
@@ -128,7 +128,7 @@ function availableText(available: number, wanted: number): string {
 /**
  * Returns the status of a rollout or scaling in progress. Undefined if the Deployment has settled.
  */
-function movingStatus(counts: Counts, troubles: string): Status | undefined {
+function progressingStatus(counts: Counts, troubles: string): Status | undefined {
   const { wanted, replicas, updated, available } = counts
   const old = replicas - updated
   if (updated < wanted && old > 0) {
@@ -145,9 +145,9 @@ function movingStatus(counts: Counts, troubles: string): Status | undefined {
     return { tone: 'blue', word: 'Progressing', sentence, brief: `rolling out, ${left}` }
   }
   if (updated < wanted) {
-    const made = `creating pods, ${updated} of ${wanted} so far`
+    const brief = `creating pods, ${updated} of ${wanted} so far`
     const sentence = `Creating pods, ${updated} of ${wanted} so far.${troubles}`
-    return { tone: 'blue', word: 'Progressing', sentence, brief: made }
+    return { tone: 'blue', word: 'Progressing', sentence, brief }
   }
   if (updated > wanted) {
     const sentence = `Scaling down from ${updated} to ${counted(wanted, 'pod')}.`
@@ -203,10 +203,10 @@ function nextSteps(deployment: Deployment, { owned }: RelatedObjects): readonly 
     return ['The Deployment controller processes the latest change.']
   }
   if (deployment.spec?.paused) {
-    const has = total(sets, sizeOf)
-    return has === wanted
+    const currentSize = total(sets, sizeOf)
+    return currentSize === wanted
       ? ['No rollout until you resume it.']
-      : [`The Deployment controller scales it from ${has} to ${counted(wanted, 'pod')}.`]
+      : [`The Deployment controller scales it from ${currentSize} to ${counted(wanted, 'pod')}.`]
   }
   const old = sets.filter((set) => set !== current && sizeOf(set) > 0)
   if (old.length > 0) return [rolloutStep(deployment, { sets, current, old })]
@@ -269,7 +269,7 @@ function detailsOf({ spec }: Deployment): Details {
  * How long a rollout must be stalled before its progress deadline is shown. A rollout that
  * progresses never gets near the deadline.
  */
-const STANDSTILL = 20 * SECOND
+const STALL_THRESHOLD = 20 * SECOND
 
 /** Returns the timer for a stalled rollout's `progressDeadlineSeconds`. */
 function timersOf(deployment: Deployment, { epochMs, time }: LabState): readonly LabTimer[] {
@@ -277,7 +277,7 @@ function timersOf(deployment: Deployment, { epochMs, time }: LabState): readonly
   const progressing = status?.conditions?.find((c) => c.type === 'Progressing')
   const start = microsOf(progressing?.lastUpdateTime, epochMs)
   const done = progressing?.status !== 'True' || progressing.reason === 'NewReplicaSetAvailable'
-  if (done || spec?.paused || start === undefined || time < start + STANDSTILL) return []
+  if (done || spec?.paused || start === undefined || time < start + STALL_THRESHOLD) return []
   const end = start + (spec?.progressDeadlineSeconds ?? 600) * SECOND
   const key = keyOf(deployment)
   return [

@@ -5,23 +5,23 @@ import type { Detail, Kind } from './kind'
 export const endpointSlice = {
   status({ endpoints = [], metadata }) {
     const service = metadata.labels?.['kubernetes.io/service-name']
-    const whose = service ? `the endpoints of Service ${service}` : 'endpoints'
+    const endpointsPhrase = service ? `the endpoints of Service ${service}` : 'endpoints'
     if (endpoints.length === 0) {
-      const sentence = `It lists ${whose}. There are none, because no pod matches.`
+      const sentence = `It lists ${endpointsPhrase}. There are none, because no pod matches.`
       return { tone: 'amber', word: 'Empty', sentence }
     }
     const ready = endpoints.filter(({ conditions }) => conditions?.ready !== false).length
-    const sentence = `It lists ${whose}. ${ready} of ${counted(endpoints.length, 'endpoint')} ${worded(endpoints.length, 'is')} ready.`
+    const sentence = `It lists ${endpointsPhrase}. ${ready} of ${counted(endpoints.length, 'endpoint')} ${worded(endpoints.length, 'is')} ready.`
     return ready > 0
       ? { tone: 'green', word: 'Ready', sentence }
       : { tone: 'amber', word: 'None ready', sentence }
   },
   details({ endpoints = [], ports = [] }) {
-    const open = ports.map(({ port, protocol = 'TCP' }) => `${port}/${protocol}`)
+    const portTexts = ports.map(({ port, protocol = 'TCP' }) => `${port}/${protocol}`)
     return {
       title: `Endpoints (${endpoints.length})`,
       facts: [
-        { label: 'Ports', text: open.join(', ') || 'none' },
+        { label: 'Ports', text: portTexts.join(', ') || 'none' },
         ...endpoints.map(({ targetRef, conditions, addresses }): Detail => {
           const label = addresses.join(', ')
           const state = conditions?.ready === false ? 'not ready' : 'ready'

@@ -8,7 +8,7 @@ export const event = {
   status(object, { epochMs }) {
     const { involvedObject: about, type, reason = '', message } = object
     const at = microsOf(lastSeen(object), epochMs)
-    const times = timesOf(object)
+    const times = countOf(object)
     const when = at === undefined ? '' : ` at ${clockText(at, 0)}`
     const often = times > 1 ? `, ${times} times so far` : ''
     return {
@@ -20,8 +20,8 @@ export const event = {
   details(object, epochMs) {
     const { involvedObject, source, reportingComponent, firstTimestamp, eventTime } = object
     const { kind = '', name = '', namespace, apiVersion } = involvedObject
-    const when = (stamp: string | undefined) => {
-      const micros = microsOf(stamp, epochMs)
+    const when = (timestamp: string | undefined) => {
+      const micros = microsOf(timestamp, epochMs)
       return micros === undefined ? 'unknown' : clockText(micros, 0)
     }
     const path = pathOfReference({ apiVersion, kind, name, namespace })
@@ -32,7 +32,7 @@ export const event = {
         { label: 'Reported by', text: source?.component || reportingComponent || 'unknown' },
         { label: 'First', text: when(firstTimestamp ?? eventTime) },
         { label: 'Last', text: when(lastSeen(object)) },
-        { label: 'Count', text: String(timesOf(object)) },
+        { label: 'Count', text: String(countOf(object)) },
       ],
     }
   },
@@ -43,6 +43,6 @@ function lastSeen({ series, lastTimestamp, eventTime }: Event): string | undefin
   return series?.lastObservedTime ?? lastTimestamp ?? eventTime
 }
 
-function timesOf({ series, count }: Event): number {
+function countOf({ series, count }: Event): number {
   return series?.count ?? count ?? 1
 }

@@ -16,14 +16,14 @@ export interface Gate {
   readonly name: string
   /** The external address of the Ingress or Gateway. Empty until a controller assigns one. */
   readonly address: string
-  readonly leads: readonly GateLead[]
+  readonly leads: readonly GateBackend[]
   /**
    * Distinct example URLs that match the rules, without a scheme, such as `shop.example.com/api`.
    */
   readonly urls: readonly string[]
 }
 
-export interface GateLead {
+export interface GateBackend {
   /** The backend Service, as `namespace/name`. */
   readonly service: string
   /**
@@ -82,7 +82,7 @@ function ingressGate(object: Ingress): Gate {
 function gatewayGate(object: Gateway, routes: GateObjects['routes']): Gate {
   const { namespace = '', name = '' } = object.metadata
   const [address = ''] = gatewayAddresses(object)
-  const works = conditionOf(object, 'Programmed')?.status === 'True'
+  const isProgrammed = conditionOf(object, 'Programmed')?.status === 'True'
   const leads = new Map<string, boolean>()
   const urls = new Set<string>()
   for (const route of routes) {
@@ -90,18 +90,18 @@ function gatewayGate(object: Gateway, routes: GateObjects['routes']): Gate {
       ({ parentRef }) =>
         `${parentRef.namespace ?? route.metadata.namespace}/${parentRef.name}` === keyOf(object),
     )
-    const says = (type: string) =>
+    const hasCondition = (type: string) =>
       parents.some(({ conditions = [] }) =>
         conditions.some((one) => one.type === type && one.status === 'True'),
       )
-    if (!says('Accepted')) continue
+    if (!hasCondition('Accepted')) continue
     const [first] = (route as HTTPRoute).spec.rules ?? []
     const path = first?.matches?.[0]?.path?.value
     for (const host of route.spec.hostnames ?? ['']) {
       for (const url of urlOf(host, address, path)) urls.add(url)
     }
     for (const service of routeServices(route)) {
-      leads.set(service, leads.get(service) || (works && says('ResolvedRefs')))
+      leads.set(service, leads.get(service) || (isProgrammed && hasCondition('ResolvedRefs')))
     }
   }
   return {

@@ -17,20 +17,20 @@ export const gatewayClass = {
     }
     const sentence = `The controller ${controller} hasn't accepted it, so its Gateways get no address.`
     return accepted?.status === 'False'
-      ? { tone: 'red', word: accepted.reason ?? 'Not accepted', sentence: refused(accepted) }
+      ? { tone: 'red', word: accepted.reason ?? 'Not accepted', sentence: rejectedText(accepted) }
       : { tone: 'amber', word: 'Pending', sentence }
   },
 } satisfies Kind<GatewayClass>
 
-const refused = (condition: { readonly message?: string }) =>
+const rejectedText = (condition: { readonly message?: string }) =>
   withReason('The controller refuses it', condition)
 
 export const gateway = {
   status: gatewayStatus,
   details({ spec, status }) {
     const facts = (spec.listeners ?? []).map(({ name, port, protocol, hostname }): Detail => {
-      const own = status?.listeners?.find((one) => one.name === name)
-      const routes = own?.attachedRoutes ?? 0
+      const listenerStatus = status?.listeners?.find((one) => one.name === name)
+      const routes = listenerStatus?.attachedRoutes ?? 0
       const text = `${protocol} ${port}${hostname ? `, ${hostname}` : ''}`
       return { label: name, text, more: counted(routes, 'route') }
     })
@@ -71,10 +71,10 @@ function gatewayStatus(object: Gateway): Status {
 export const route = {
   status: routeStatus,
   details({ metadata, spec }) {
-    const { namespace: own } = metadata
+    const { namespace: routeNamespace } = metadata
     const subject = (kind: string, version: string, namespace: string | undefined, name: string) =>
       subjectOfPath(pathOfReference({ apiVersion: version, kind, namespace, name }))
-    const parents = (spec?.parentRefs ?? []).map(({ name, namespace = own }): Detail => {
+    const parents = (spec?.parentRefs ?? []).map(({ name, namespace = routeNamespace }): Detail => {
       return {
         label: 'Gateway',
         text: name,

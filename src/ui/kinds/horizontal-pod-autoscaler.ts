@@ -1,7 +1,7 @@
 import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
 import { counted } from '../base/words'
 import { pathOfReference, subjectOfPath } from '../session/object-path'
-import { bounded, compared } from './comparison'
+import { equalityRow, limitRow } from './comparison'
 import { type ConditionLike, conditionOf, trueCondition, withReason } from './conditions'
 import type { Kind, Status } from './kind'
 
@@ -10,11 +10,14 @@ export const horizontalPodAutoscaler = {
   comparison(object) {
     const { spec, status } = object
     if (!status?.conditions) return []
-    const now = status.currentReplicas ?? 0
+    const current = status.currentReplicas ?? 0
     const replicas = trueCondition(object, 'ScalingActive')
-      ? compared('Replicas', status.desiredReplicas ?? now, now)
-      : bounded('Replicas', 'unknown', now)
-    return [replicas, bounded('Bounds', `${spec.minReplicas ?? 1} to ${spec.maxReplicas}`, now)]
+      ? equalityRow('Replicas', status.desiredReplicas ?? current, current)
+      : limitRow('Replicas', 'unknown', current)
+    return [
+      replicas,
+      limitRow('Bounds', `${spec.minReplicas ?? 1} to ${spec.maxReplicas}`, current),
+    ]
   },
   conditions: {
     AbleToScale: { yes: 'It can scale its target.', no: "It can't scale its target." },
@@ -37,23 +40,23 @@ export const horizontalPodAutoscaler = {
 
 function statusOf(object: HorizontalPodAutoscaler): Status {
   const { minReplicas = 1, maxReplicas, scaleTargetRef: target } = object.spec
-  const { currentReplicas: now = 0, desiredReplicas: wanted = 0 } = object.status ?? {}
-  const who = `${target.kind} ${target.name}`
+  const { currentReplicas: current = 0, desiredReplicas: desired = 0 } = object.status ?? {}
+  const targetText = `${target.kind} ${target.name}`
   if (!object.status?.conditions) {
-    return { tone: 'blue', word: 'New', sentence: `It checks ${who} within 15 s.` }
+    return { tone: 'blue', word: 'New', sentence: `It checks ${targetText} within 15 s.` }
   }
   const able = conditionOf(object, 'AbleToScale')
   if (able?.status === 'False') {
-    const sentence = withReason(`It can't scale ${who}`, able)
+    const sentence = withReason(`It can't scale ${targetText}`, able)
     return { tone: 'red', word: able.reason || 'Unable', sentence }
   }
   const active = conditionOf(object, 'ScalingActive')
-  if (active?.status === 'False') return inactiveStatus(who, active)
-  if (now !== wanted) {
-    const sentence = `Scaling ${who} from ${now} to ${counted(wanted, 'replica')}.`
+  if (active?.status === 'False') return inactiveStatus(targetText, active)
+  if (current !== desired) {
+    const sentence = `Scaling ${targetText} from ${current} to ${counted(desired, 'replica')}.`
     return { tone: 'blue', word: 'Scaling', sentence }
   }
-  const has = `${who} has ${counted(now, 'replica')}`
+  const has = `${targetText} has ${counted(current, 'replica')}`
   const limit = trueCondition(object, 'ScalingLimited')?.reason
   if (limit === 'TooManyReplicas') {
     const sentence = `${has}, the maximum. Its metrics call for more.`
@@ -71,11 +74,11 @@ function statusOf(object: HorizontalPodAutoscaler): Status {
  * Returns the status for ScalingActive=False: either the target is scaled to 0, which disables
  * autoscaling by design, or metrics are missing.
  */
-function inactiveStatus(who: string, active: ConditionLike): Status {
+function inactiveStatus(targetText: string, active: ConditionLike): Status {
   const word = active.reason || 'Inactive'
   if (word === 'ScalingDisabled') {
-    return { tone: 'grey', word, sentence: `${who} is scaled to 0, so autoscaling is off.` }
+    return { tone: 'grey', word, sentence: `${targetText} is scaled to 0, so autoscaling is off.` }
   }
-  const sentence = withReason(`It can't calculate how many replicas ${who} needs`, active)
+  const sentence = withReason(`It can't calculate how many replicas ${targetText} needs`, active)
   return { tone: 'amber', word, sentence }
 }

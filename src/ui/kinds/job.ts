@@ -3,7 +3,7 @@ import { JOBS } from '../../api/resources'
 import type { LabState } from '../../lab/state'
 import { clockText, microsOf } from '../base/time'
 import { counted, worded } from '../base/words'
-import { bounded, compared } from './comparison'
+import { equalityRow, limitRow } from './comparison'
 import { trueCondition, withReason } from './conditions'
 import type { Comparison, Kind, LabTimer, RelatedObjects, Status } from './kind'
 import { objectTimer } from './object-timer'
@@ -54,7 +54,7 @@ export const job = {
  * Returns whether a Job is a work queue: it has `parallelism` but no `completions`, so one
  * successful pod is enough.
  */
-function isQueue({ spec }: Job): boolean {
+function isWorkQueue({ spec }: Job): boolean {
   return spec?.completions === undefined && spec?.parallelism !== undefined
 }
 
@@ -65,7 +65,7 @@ function successesNeeded({ spec }: Job): number {
 /** Formats a Job's successes: `2 of 5 succeeded`, or `3 succeeded (1 needed)` for a work queue. */
 function succeededText(object: Job): string {
   const succeeded = object.status?.succeeded ?? 0
-  return isQueue(object)
+  return isWorkQueue(object)
     ? `${succeeded} succeeded (1 needed)`
     : `${succeeded} of ${successesNeeded(object)} succeeded`
 }
@@ -74,10 +74,10 @@ function statusOf(object: Job, { epochMs, pods }: RelatedObjects): Status {
   const { spec, status } = object
   const { failed = 0, active = 0 } = status ?? {}
   const text = succeededText(object)
-  const fault = trueCondition(object, 'Failed')
-  if (fault) {
-    const reason = fault.reason || 'Failed'
-    const sentence = withReason("The Job failed and won't be retried", fault)
+  const failure = trueCondition(object, 'Failed')
+  if (failure) {
+    const reason = failure.reason || 'Failed'
+    const sentence = withReason("The Job failed and won't be retried", failure)
     return { tone: 'red', word: reason, sentence, brief: `failed: ${reason}` }
   }
   if (trueCondition(object, 'Complete')) {
@@ -114,36 +114,36 @@ function comparisonOf(object: Job): readonly Comparison[] {
   const { spec, status } = object
   const { succeeded = 0, active = 0, failed = 0 } = status ?? {}
   const needed = successesNeeded(object)
-  const isOver = trueCondition(object, 'Complete') ?? trueCondition(object, 'Failed')
+  const finishedCondition = trueCondition(object, 'Complete') ?? trueCondition(object, 'Failed')
   const isDone = succeeded >= needed || trueCondition(object, 'Complete') !== undefined
   const rows: Comparison[] = [
     {
       what: 'Succeeded',
-      wanted: isQueue(object) ? 'at least 1' : String(needed),
+      wanted: isWorkQueue(object) ? 'at least 1' : String(needed),
       seen: String(succeeded),
       agrees: isDone,
     },
-    isOver || isQueue(object)
-      ? bounded('Running', isOver ? '0' : `up to ${spec?.parallelism ?? 1}`, active)
-      : compared('Running', podsDue(object), active),
+    finishedCondition || isWorkQueue(object)
+      ? limitRow('Running', finishedCondition ? '0' : `up to ${spec?.parallelism ?? 1}`, active)
+      : equalityRow('Running', desiredActivePods(object), active),
   ]
   const perIndex = spec?.backoffLimitPerIndex
   const limit = perIndex === undefined ? `${spec?.backoffLimit ?? 6}` : `${perIndex} per index`
-  return [...rows, bounded('Failed', `up to ${limit}`, failed)]
+  return [...rows, limitRow('Failed', `up to ${limit}`, failed)]
 }
 
 /** Returns how many of a Job's pods should be running now. */
-function podsDue(object: Job): number {
+function desiredActivePods(object: Job): number {
   const { parallelism = 1, suspend } = object.spec ?? {}
   if (suspend) return 0
   const { succeeded = 0, active = 0 } = object.status ?? {}
-  if (isQueue(object)) return succeeded > 0 ? active : parallelism
+  if (isWorkQueue(object)) return succeeded > 0 ? active : parallelism
   return Math.max(0, Math.min(parallelism, successesNeeded(object) - succeeded))
 }
 
 function nextSteps(object: Job): readonly string[] {
-  const isOver = trueCondition(object, 'Complete') ?? trueCondition(object, 'Failed')
-  if (isOver) return ['Nothing. The Job has finished.']
+  const finishedCondition = trueCondition(object, 'Complete') ?? trueCondition(object, 'Failed')
+  if (finishedCondition) return ['Nothing. The Job has finished.']
   if (object.spec?.suspend) return ['No pods until you resume it.']
   const { succeeded = 0, active = 0 } = object.status ?? {}
   const left = successesNeeded(object) - succeeded
@@ -155,7 +155,7 @@ function nextSteps(object: Job): readonly string[] {
       : ['The Job controller marks the Job as complete.']
   }
   if (object.spec?.parallelism === 0) return ['No pods while its parallelism is 0.']
-  const more = podsDue(object) - active
+  const more = desiredActivePods(object) - active
   if (more > 0) {
     const pause = object.status?.failed ? ', after a back-off because pods failed' : ''
     return [`The Job controller creates ${counted(more, 'more pod')}${pause}.`]
@@ -170,13 +170,13 @@ function nextSteps(object: Job): readonly string[] {
 function timersOf(object: Job, { epochMs }: LabState): readonly LabTimer[] {
   const { spec, status } = object
   const { name } = object.metadata
-  const over = trueCondition(object, 'Complete') ?? trueCondition(object, 'Failed')
-  if (over) {
-    const start = microsOf(over.lastTransitionTime, epochMs)
-    const stay = spec?.ttlSecondsAfterFinished
-    if (stay === undefined || start === undefined) return []
+  const finishedCondition = trueCondition(object, 'Complete') ?? trueCondition(object, 'Failed')
+  if (finishedCondition) {
+    const start = microsOf(finishedCondition.lastTransitionTime, epochMs)
+    const ttl = spec?.ttlSecondsAfterFinished
+    if (ttl === undefined || start === undefined) return []
     const what = `Job ${name} and its pods are deleted (ttlSecondsAfterFinished)`
-    return [objectTimer(JOBS, object, { id: 'ttl', what, start, end: start + stay * SECOND })]
+    return [objectTimer(JOBS, object, { id: 'ttl', what, start, end: start + ttl * SECOND })]
   }
   const start = microsOf(status?.startTime, epochMs)
   const limit = spec?.activeDeadlineSeconds

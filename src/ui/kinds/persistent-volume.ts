@@ -1,5 +1,5 @@
 import type { PersistentVolume, PersistentVolumeClaim } from '../../api/generated/core-v1'
-import { bounded, compared } from './comparison'
+import { equalityRow, limitRow } from './comparison'
 import type { Kind } from './kind'
 
 export const persistentVolume = {
@@ -34,12 +34,12 @@ export const persistentVolumeClaim = {
     }
   },
   comparison: ({ spec, status }) => [
-    compared('Phase', 'Bound', status?.phase ?? 'Pending'),
-    bounded(
+    equalityRow('Phase', 'Bound', status?.phase ?? 'Pending'),
+    limitRow(
       'Storage',
       String(spec?.resources?.requests?.storage ?? '–'),
       String(status?.capacity?.storage ?? 'none'),
     ),
-    bounded('Class', spec?.storageClassName || 'none', spec?.volumeName ?? 'no volume'),
+    limitRow('Class', spec?.storageClassName || 'none', spec?.volumeName ?? 'no volume'),
   ],
 } satisfies Kind<PersistentVolumeClaim>

@@ -1,6 +1,6 @@
 import type { PodDisruptionBudget } from '../../api/generated/policy-v1'
 import { counted, worded } from '../base/words'
-import { bounded } from './comparison'
+import { limitRow } from './comparison'
 import { conditionOf, withReason } from './conditions'
 import type { Kind, Status } from './kind'
 
@@ -20,8 +20,8 @@ export const podDisruptionBudget = {
         seen: String(healthy),
         agrees: healthy >= wanted,
       },
-      bounded('Rule', rule, counted(status?.expectedPods ?? 0, 'pod')),
-      bounded('Evictions allowed', '–', status?.disruptionsAllowed ?? 0),
+      limitRow('Rule', rule, counted(status?.expectedPods ?? 0, 'pod')),
+      limitRow('Evictions allowed', '–', status?.disruptionsAllowed ?? 0),
     ]
   },
   conditions: {

@@ -2,7 +2,7 @@ import type { ReplicaSet } from '../../api/generated/apps-v1'
 import type { ReplicationController } from '../../api/generated/core-v1'
 import { controllerOf } from '../../api/object'
 import { counted, worded } from '../base/words'
-import { compared } from './comparison'
+import { equalityRow } from './comparison'
 import { trueCondition, withReason } from './conditions'
 import type { Kind, RelatedObjects, Status } from './kind'
 import { troublesText } from './pod/troubles'
@@ -25,9 +25,9 @@ export const replicaSet = {
   comparison({ spec, status }) {
     const wanted = spec?.replicas ?? 1
     return [
-      compared('Replicas', wanted, status?.replicas ?? 0),
-      compared('Ready', wanted, status?.readyReplicas ?? 0),
-      compared('Available', wanted, status?.availableReplicas ?? 0),
+      equalityRow('Replicas', wanted, status?.replicas ?? 0),
+      equalityRow('Ready', wanted, status?.readyReplicas ?? 0),
+      equalityRow('Available', wanted, status?.availableReplicas ?? 0),
     ]
   },
   progress: ({ spec, status }) => ({

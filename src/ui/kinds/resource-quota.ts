@@ -1,7 +1,7 @@
 import type { ResourceQuota } from '../../api/generated/core-v1'
 import { compareQuantity, parseQuantity } from '../../api/machinery/quantity'
 import { listed } from '../base/words'
-import { bounded } from './comparison'
+import { limitRow } from './comparison'
 import type { Kind } from './kind'
 
 export const resourceQuota = {
@@ -22,7 +22,7 @@ export const resourceQuota = {
   },
   comparison: ({ status }) =>
     Object.entries(status?.hard ?? {}).map(([name, hard]) =>
-      bounded(name, `up to ${hard}`, String(status?.used?.[name] ?? 0)),
+      limitRow(name, `up to ${hard}`, String(status?.used?.[name] ?? 0)),
     ),
 } satisfies Kind<ResourceQuota>
 

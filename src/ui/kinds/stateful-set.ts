@@ -1,7 +1,7 @@
 import type { StatefulSet } from '../../api/generated/apps-v1'
 import type { Pod } from '../../api/generated/core-v1'
 import { counted, worded } from '../base/words'
-import { compared } from './comparison'
+import { equalityRow } from './comparison'
 import type { Details, Kind, RelatedObjects, Status } from './kind'
 import { troublesText } from './pod/troubles'
 
@@ -15,17 +15,17 @@ export const statefulSet = {
     const updated = status?.updatedReplicas ?? 0
     const due = updatesDue(set)
     return [
-      compared('Replicas', wanted, status?.replicas ?? 0),
+      equalityRow('Replicas', wanted, status?.replicas ?? 0),
       due === wanted
-        ? compared('Up to date', wanted, updated)
+        ? equalityRow('Up to date', wanted, updated)
         : {
             what: 'Up to date',
             wanted: `at least ${due}`,
             seen: String(updated),
             agrees: updated >= due,
           },
-      compared('Ready', wanted, status?.readyReplicas ?? 0),
-      compared('Available', wanted, status?.availableReplicas ?? 0),
+      equalityRow('Ready', wanted, status?.readyReplicas ?? 0),
+      equalityRow('Available', wanted, status?.availableReplicas ?? 0),
     ]
   },
   progress: ({ spec, status }) => ({

@@ -10,7 +10,7 @@ import {
 import { useMemo } from 'react'
 import { Unbroken } from '../base/unbroken'
 import { openConnectionTest } from '../commands/connection-test'
-import { type ClusterStatus, clusterStatus, withPods } from '../kinds/cluster/status'
+import { type ClusterStatus, clusterStatus, withPodTroubles } from '../kinds/cluster/status'
 import { nextEviction, timersOf } from '../kinds/cluster/timers'
 import { viewsOf } from '../kinds/cluster/views'
 import { rateText } from '../kinds/traffic'
@@ -48,7 +48,7 @@ export function StatusLine() {
       const nodeReady = views.nodeReady.get()
       const eviction = nextEviction(session)
       const status = clusterStatus({ health: api.get(), lab: lab.get(), nodeReady, eviction })
-      return withPods(status, troubles.get().counts)
+      return withPodTroubles(status, troubles.get().counts)
     })
   }, [session, api, lab, views, cluster])
   const { tone, sentence } = useValue(source)

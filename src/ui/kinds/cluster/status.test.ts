@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { LabState } from '../../../lab/state'
 import { cut, lab, machine } from '../machine/lab-fixture'
-import { clusterStatus, withPods } from './status'
+import { clusterStatus, withPodTroubles } from './status'
 
 describe('clusterStatus', () => {
   const off = { power: 'off' } as const
@@ -188,11 +188,11 @@ describe('withPodTroubles', () => {
       '2 pods keep failing and 1 pod is Pending. Click one to see why.',
     ],
   ])('%j: %s', (troubles, sentence) => {
-    expect(withPods(calm, troubles).sentence).toBe(sentence)
+    expect(withPodTroubles(calm, troubles).sentence).toBe(sentence)
   })
 
   it('keeps the status when machines have problems of their own', () => {
     const lost = { tone: 'degraded', sentence: 'worker-1 is off.' } as const
-    expect(withPods(lost, { ...none, failing: 1 })).toBe(lost)
+    expect(withPodTroubles(lost, { ...none, failing: 1 })).toBe(lost)
   })
 })

@@ -49,21 +49,25 @@ export function clusterStatus(facts: ClusterFacts): ClusterStatus {
   }
   if (health.state === 'silent') {
     const since = `The API server hasn't responded since ${clockText(health.since, 0)}.`
-    return { tone: 'silent', sentence: `${since} ${causeOf(lab, health.message)}` }
+    return { tone: 'silent', sentence: `${since} ${outageCause(lab, health.message)}` }
   }
   const faults = faultsOf(lab, facts)
   if (faults.length > 0) return { tone: 'degraded', sentence: faults.slice(0, 3).join(' ') }
   const { leader } = quorumView(lab)
   const workers = lab.machines.filter((m) => m.role === 'worker').length
   const isHosted = lab.machines.some((m) => m.processes.length > 0 && isHostedMaster(m))
-  const led = isHosted ? '' : leader ? `etcd leader: ${leader.machine}.` : 'etcd has no leader yet.'
+  const leaderText = isHosted
+    ? ''
+    : leader
+      ? `etcd leader: ${leader.machine}.`
+      : 'etcd has no leader yet.'
   const ready = workers === 0 ? 'No workers.' : `Workers ready: ${workers} of ${workers}.`
-  const told = [led, ready].filter((text) => text !== '').join(' ')
-  return { tone: 'calm', sentence: `All machines are healthy. ${told}` }
+  const details = [leaderText, ready].filter((text) => text !== '').join(' ')
+  return { tone: 'calm', sentence: `All machines are healthy. ${details}` }
 }
 
 /** Counts of the pods that have problems, by type of problem. */
-export interface Troubles {
+export interface PodTroubleCounts {
   /** The number of pods that are in back-off, or restarted after a failure and aren't ready. */
   readonly failing: number
   /** The number of pods that failed and won't be restarted. */
@@ -76,7 +80,7 @@ export interface Troubles {
  * Replaces a healthy cluster status with a summary of pod problems, if there are any. Machine
  * problems take precedence.
  */
-export function withPods(status: ClusterStatus, troubles: Troubles): ClusterStatus {
+export function withPodTroubles(status: ClusterStatus, troubles: PodTroubleCounts): ClusterStatus {
   const { failing, failed, waiting } = troubles
   if (status.tone !== 'calm' || failing + failed + waiting === 0) return status
   const parts = [
@@ -99,47 +103,47 @@ function faultsOf(lab: LabState, { nodeReady, eviction }: ClusterFacts): string[
   const lost = hosts.filter((m) => isLost(m, lab))
   if (lost.length > 0) {
     const { members, needed, leader, alive } = quorumView(lab)
-    const together = connectedText(alive, members)
-    const holds =
+    const connected = connectedText(alive, members)
+    const quorumState =
       alive >= needed
-        ? `etcd ${leader ? 'still has a quorum' : 'is electing a new leader'} (${together})`
-        : `etcd has no quorum (${together}, ${needed} needed)`
-    faults.push(`${standing(lost)}. ${holds}.`)
+        ? `etcd ${leader ? 'still has a quorum' : 'is electing a new leader'} (${connected})`
+        : `etcd has no quorum (${connected}, ${needed} needed)`
+    faults.push(`${lostText(lost)}. ${quorumState}.`)
   }
-  const idle = lab.machines.filter((m) => m.role === 'master' && !hosts.includes(m))
-  const masters = idle.filter((m) => isLost(m, lab))
-  if (masters.length > 0) faults.push(`${standing(masters)}. etcd isn't affected.`)
+  const nonEtcdMasters = lab.machines.filter((m) => m.role === 'master' && !hosts.includes(m))
+  const masters = nonEtcdMasters.filter((m) => isLost(m, lab))
+  if (masters.length > 0) faults.push(`${lostText(masters)}. etcd isn't affected.`)
   const deposed = deposedLeader(lab)
   if (deposed) faults.push(deposed)
-  const late = lab.machines.filter(
-    (m) => isComing(m, nodeReady) && !lost.includes(m) && !masters.includes(m),
+  const starting = lab.machines.filter(
+    (m) => isStarting(m, nodeReady) && !lost.includes(m) && !masters.includes(m),
   )
-  if (late.length > 0) faults.push(`${names(late)} ${areOrIs(late)} starting.`)
+  if (starting.length > 0) faults.push(`${machineNames(starting)} ${areOrIs(starting)} starting.`)
   const workers = lab.machines.filter((m) => m.role === 'worker')
-  const gone = workers.filter((m) => isLost(m, lab))
-  const missed = gone.filter((m) => nodeReady[m.id] !== 'True')
-  const unmissed = gone.filter((m) => nodeReady[m.id] === 'True')
-  if (unmissed.length > 0) {
-    const still = unmissed.length === 1 ? 'its Node is' : 'their Nodes are'
-    faults.push(`${standing(unmissed)}, but ${still} still Ready.`)
+  const lostWorkers = workers.filter((m) => isLost(m, lab))
+  const lostNotReady = lostWorkers.filter((m) => nodeReady[m.id] !== 'True')
+  const lostStillReady = lostWorkers.filter((m) => nodeReady[m.id] === 'True')
+  if (lostStillReady.length > 0) {
+    const still = lostStillReady.length === 1 ? 'its Node is' : 'their Nodes are'
+    faults.push(`${lostText(lostStillReady)}, but ${still} still Ready.`)
   }
-  if (missed.length > 0)
-    faults.push(`${standing(missed)}. ${replacementText(missed.length, eviction)}`)
-  const isTold = new Set([...gone, ...late])
-  const others = workers.filter((m) => m.power === 'on' && !isTold.has(m))
-  const without = others.filter((m) => !(m.id in nodeReady))
-  if (without.length > 0) {
-    faults.push(`${names(without)} ${worded(without.length, 'has')} no Node yet.`)
+  if (lostNotReady.length > 0)
+    faults.push(`${lostText(lostNotReady)}. ${replacementText(lostNotReady.length, eviction)}`)
+  const reported = new Set([...lostWorkers, ...starting])
+  const others = workers.filter((m) => m.power === 'on' && !reported.has(m))
+  const withoutNode = others.filter((m) => !(m.id in nodeReady))
+  if (withoutNode.length > 0) {
+    faults.push(`${machineNames(withoutNode)} ${worded(withoutNode.length, 'has')} no Node yet.`)
   }
   const notReady = others.filter((m) => m.id in nodeReady && nodeReady[m.id] !== 'True')
-  if (notReady.length > 0) faults.push(`${names(notReady)} ${areOrIs(notReady)} NotReady.`)
+  if (notReady.length > 0) faults.push(`${machineNames(notReady)} ${areOrIs(notReady)} NotReady.`)
   const byName = machinesByName(lab.machines)
   const orphans = Object.keys(nodeReady).filter((id) => !byName.has(id))
   if (orphans.length > 0) {
     const which = orphans.length === 1 ? `Node ${orphans[0]} has` : `${orphans.length} Nodes have`
     faults.push(`${which} no machine anymore.`)
   }
-  return [...faults, ...wireFaults(lab.machines)]
+  return [...faults, ...linkFaults(lab.machines)]
 }
 
 function replacementText(nodes: number, eviction: number | undefined): string {
@@ -150,7 +154,7 @@ function replacementText(nodes: number, eviction: number | undefined): string {
 }
 
 /** Returns whether a machine is booting, is joining, or is a master whose Node isn't Ready yet. */
-function isComing(machine: MachineState, nodeReady: { readonly [node: string]: string }) {
+function isStarting(machine: MachineState, nodeReady: { readonly [node: string]: string }) {
   const { id, power, role } = machine
   if (power === 'booting') return true
   if (nodeReady[id] === 'Joining') return power === 'on'
@@ -158,7 +162,7 @@ function isComing(machine: MachineState, nodeReady: { readonly [node: string]: s
 }
 
 /** Describes the cut and slow network links, leaving out the cuts of fully isolated machines. */
-function wireFaults(machines: readonly MachineState[]): string[] {
+function linkFaults(machines: readonly MachineState[]): string[] {
   const faults: string[] = []
   const cut = machines.flatMap((machine) => {
     const reach = reachOf(machine, machines)
@@ -174,7 +178,7 @@ function wireFaults(machines: readonly MachineState[]): string[] {
     faults.push(`The connection ${which} is cut${more}.`)
   }
   const slow = machines.filter(hasSlowWires)
-  if (slow.length > 0) faults.push(`The connection of ${names(slow)} is slow.`)
+  if (slow.length > 0) faults.push(`The connection of ${machineNames(slow)} is slow.`)
   return faults
 }
 
@@ -200,17 +204,17 @@ function deposedLeader({ etcd }: LabState): string | undefined {
 }
 
 /** Describes lost machines, such as `worker-1 is off and worker-2 is cut off`. */
-function standing(machines: readonly MachineState[]): string {
+function lostText(machines: readonly MachineState[]): string {
   const off = machines.filter((m) => m.power === 'off')
   const cut = machines.filter((m) => m.power !== 'off')
   const parts = [
-    ...(off.length > 0 ? [`${names(off)} ${areOrIs(off)} off`] : []),
-    ...(cut.length > 0 ? [`${names(cut)} ${areOrIs(cut)} cut off`] : []),
+    ...(off.length > 0 ? [`${machineNames(off)} ${areOrIs(off)} off`] : []),
+    ...(cut.length > 0 ? [`${machineNames(cut)} ${areOrIs(cut)} cut off`] : []),
   ]
   return listed(parts)
 }
 
-function names(machines: readonly MachineState[]): string {
+function machineNames(machines: readonly MachineState[]): string {
   const ids = machines.map((m) => m.id)
   const isLong = ids.length > 1 && ids.join().length > NAMES_MAX
   const [first] = machines
@@ -225,7 +229,7 @@ function runs(name: string): (machine: MachineState) => boolean {
   return ({ processes }) => processes.some((p) => p.name.endsWith(name) && p.state === 'running')
 }
 
-function causeOf(lab: LabState, message: string): string {
+function outageCause(lab: LabState, message: string): string {
   const balancers = lab.machines.filter((m) => m.role === 'load-balancer')
   if (balancers.length > 0 && balancers.every((m) => m.power === 'off')) {
     return `The load balancer is off, ${UNREACHABLE} Masters and pods keep running.`
@@ -254,11 +258,12 @@ function quorumCause(lab: LabState, hosts: readonly MachineState[], quorum: Quor
   const lost = hosts.filter((m) => isLost(m, lab))
   const isCut = lost.some((m) => m.power !== 'off')
   const why = isCut
-    ? standing(lost)
+    ? lostText(lost)
     : off > 0
       ? `${off} of ${counted(hosts.length, roleWord(hosts[0]!))} ${worded(off, 'is')} off`
       : `Only ${alive} of ${members} etcd members ${worded(alive, 'is')} connected`
-  const late = hosts.filter((m) => m.power === 'booting')
-  const then = late.length > 0 ? ` ${names(late)} ${areOrIs(late)} starting.` : ''
+  const starting = hosts.filter((m) => m.power === 'booting')
+  const then =
+    starting.length > 0 ? ` ${machineNames(starting)} ${areOrIs(starting)} starting.` : ''
   return `${why}, so etcd has no quorum (${alive} of ${needed} needed) and nothing can be changed.${then}`
 }

@@ -22,8 +22,14 @@ function at(seconds: number): string {
 }
 
 function lab(seconds: number, machines: readonly Partial<MachineState>[] = []): LabState {
-  const whole = machines.map((m) => ({ power: 'on', links: [], processes: [], ...m }))
-  const state = { time: seconds * SECOND, epochMs, speed: 1, activity: 'playing', machines: whole }
+  const complete = machines.map((m) => ({ power: 'on', links: [], processes: [], ...m }))
+  const state = {
+    time: seconds * SECOND,
+    epochMs,
+    speed: 1,
+    activity: 'playing',
+    machines: complete,
+  }
   return state as unknown as LabState
 }
 
@@ -40,7 +46,7 @@ function pod(parts: {
 }
 
 describe('pod timers', () => {
-  const around = { epochMs, nodeReady: { 'worker-1': 'True' } }
+  const context = { epochMs, nodeReady: { 'worker-1': 'True' } }
 
   it.each([
     [
@@ -77,7 +83,7 @@ describe('pod timers', () => {
     ],
     ['nothing to wait for', pod({ status: { phase: 'Running' } }), undefined],
   ])('%s', (_name, one, expected) => {
-    const [timer] = podTimers([one], around)
+    const [timer] = podTimers([one], context)
     const found = timer && [timer.startMicros / SECOND, timer.endMicros / SECOND, timer.what]
     expect(found).toEqual(expected)
   })
@@ -130,10 +136,10 @@ describe('lease timers', () => {
     return table
   }
 
-  const worker = (heard: number) => ({
+  const worker = (heartbeatAt: number) => ({
     metadata: { name: 'worker-1' },
     spec: {},
-    status: { conditions: [{ type: 'Ready', status: 'True', lastHeartbeatTime: at(heard) }] },
+    status: { conditions: [{ type: 'Ready', status: 'True', lastHeartbeatTime: at(heartbeatAt) }] },
   })
   const node = leases('worker-1', 'kube-node-lease', { renewTime: at(100) })
   it.each([
@@ -214,14 +220,14 @@ describe('workload timers', () => {
       metadata: { name: 'x', namespace: 'default', creationTimestamp: at(0) },
       ...rest,
     }) as unknown as KubeObject
-  const going = { type: 'Progressing', status: 'True', reason: 'ReplicaSetUpdated' }
+  const progressing = { type: 'Progressing', status: 'True', reason: 'ReplicaSetUpdated' }
   it.each([
     [
       'a rollout that stands still',
       deployment.timers(
         named({
           spec: {},
-          status: { conditions: [{ ...going, lastUpdateTime: at(7) }] },
+          status: { conditions: [{ ...progressing, lastUpdateTime: at(7) }] },
         }) as Deployment,
         lab(30),
       ),
@@ -232,7 +238,7 @@ describe('workload timers', () => {
       deployment.timers(
         named({
           spec: {},
-          status: { conditions: [{ ...going, lastUpdateTime: at(7) }] },
+          status: { conditions: [{ ...progressing, lastUpdateTime: at(7) }] },
         }) as Deployment,
         lab(10),
       ),
@@ -244,7 +250,9 @@ describe('workload timers', () => {
         named({
           spec: {},
           status: {
-            conditions: [{ ...going, reason: 'NewReplicaSetAvailable', lastUpdateTime: at(7) }],
+            conditions: [
+              { ...progressing, reason: 'NewReplicaSetAvailable', lastUpdateTime: at(7) },
+            ],
           },
         }) as Deployment,
         lab(90),
@@ -300,7 +308,7 @@ describe('workload timers', () => {
   it('have an event description without the "unless" clause', () => {
     const stuck = named({
       spec: {},
-      status: { conditions: [{ ...going, lastUpdateTime: at(7) }] },
+      status: { conditions: [{ ...progressing, lastUpdateTime: at(7) }] },
     }) as Deployment
     const [timer] = deployment.timers(stuck, lab(30))
     expect(timer!.what).toBe('the rollout of x fails unless it makes progress')

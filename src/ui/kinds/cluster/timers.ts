@@ -13,7 +13,7 @@ import { viewsOf } from './views'
 
 const SECOND = 1_000_000
 
-function postponed(timer: LabTimer, to: number): LabTimer {
+function postpone(timer: LabTimer, to: number): LabTimer {
   return { ...timer, endMicros: to, latestMicros: Math.max(timer.latestMicros, to + SECOND) }
 }
 
@@ -21,7 +21,7 @@ function postponed(timer: LabTimer, to: number): LabTimer {
  * Shifts a toleration timer to start no earlier than `from`, because a newly elected controller
  * manager restarts those timers.
  */
-function countedFrom(timer: LabTimer, from: number): LabTimer {
+function restartFrom(timer: LabTimer, from: number): LabTimer {
   const by = Math.max(0, from - timer.startMicros)
   const [startMicros, endMicros] = [timer.startMicros + by, timer.endMicros + by]
   return { ...timer, startMicros, endMicros, latestMicros: timer.latestMicros + by }
@@ -52,15 +52,15 @@ function openTimers(session: Session): Derived<readonly LabTimer[]> {
   const { pods, nodes, leases, deployments, jobs, cronJobs } = cluster
   const epochMs = () => lab.get()?.epochMs ?? 0
   const backOffs = followPullBackOffs(session)
-  const ofPods = derive([pods, nodes, backOffs], () => {
+  const podTimerSource = derive([pods, nodes, backOffs], () => {
     if (!lab.get()) return []
     const nodeReady = views.nodeReady.get()
     return [...podTimers(pods.all(), { epochMs: epochMs(), nodeReady }), ...backOffs.get()]
   })
-  const ofEvictions = derive([pods, nodes], () =>
+  const evictionTimerSource = derive([pods, nodes], () =>
     evictionTimers(nodes.all(), views.podsByNode.get(), epochMs()),
   )
-  const ofJobs = derive([jobs, lazyKinds], () => {
+  const jobTimerSource = derive([jobs, lazyKinds], () => {
     const state = lab.get()
     return state ? timersOfAll(jobs.all(), state) : []
   })
@@ -68,31 +68,40 @@ function openTimers(session: Session): Derived<readonly LabTimer[]> {
    * Returns the timers that controllers act on. None of them expires before a controller manager is
    * active.
    */
-  const ofControllers = (state: LabState): LabTimer[] => {
+  const controllerTimers = (state: LabState): LabTimer[] => {
     const from = controllersFrom(leases, state)
     const timers = [
       ...taintTimers(nodes.all(), epochMs()),
-      ...ofJobs.get(),
+      ...jobTimerSource.get(),
       ...timersOfAll(deployments.all(), state),
       ...timersOfAll(cronJobs.all(), state),
     ]
     return [
-      ...ofEvictions.get().map((timer) => countedFrom(timer, from)),
-      ...timers.map((timer) => (timer.endMicros < from ? postponed(timer, from) : timer)),
+      ...evictionTimerSource.get().map((timer) => restartFrom(timer, from)),
+      ...timers.map((timer) => (timer.endMicros < from ? postpone(timer, from) : timer)),
       ...leaseTimers(leases, nodes.all(), state),
       ...leaderTimers(leases, state),
     ]
   }
-  const sources = [ofPods, ofEvictions, ofJobs, deployments, cronJobs, leases, lazyKinds, lab]
+  const sources = [
+    podTimerSource,
+    evictionTimerSource,
+    jobTimerSource,
+    deployments,
+    cronJobs,
+    leases,
+    lazyKinds,
+    lab,
+  ]
   return derive(sources, () => {
     const state = lab.get()
     if (!state) return []
     return [
-      ...ofPods.get(),
+      ...podTimerSource.get(),
       ...pullTimers(state, views.podsByNode.get()),
       // Without an etcd quorum, controllers can't write anything. Only the kubelets' timers keep
       // running.
-      ...(canWrite(state) ? ofControllers(state) : []),
+      ...(canWrite(state) ? controllerTimers(state) : []),
     ]
       .filter((timer) => timer.latestMicros > state.time)
       .sort((a, b) => a.endMicros - b.endMicros || (a.id < b.id ? -1 : 1))

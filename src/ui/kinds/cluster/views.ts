@@ -7,7 +7,7 @@ import { leaseMachine } from '../machine/lease-holder'
 import { isNotReadyYet, readyStatusOf } from '../machine/state'
 import { endpointsByService, type ServiceEndpoint } from '../service/endpoints'
 
-type Elected = ComponentName | 'cloud-controller-manager'
+type LeaderElectedComponent = ComponentName | 'cloud-controller-manager'
 
 /** Derived indexes over the cluster's tables, shared by many parts of the page. */
 export interface ClusterViews {
@@ -16,7 +16,7 @@ export interface ClusterViews {
   readonly podsByNode: Derived<ReadonlyMap<string, readonly Pod[]>>
   readonly components: Derived<ReadonlyMap<string, { readonly [name in ComponentName]?: Pod }>>
   /** The machine that holds each component's leader lease, according to the API. */
-  readonly holders: Derived<{ readonly [name in Elected]?: string }>
+  readonly holders: Derived<{ readonly [name in LeaderElectedComponent]?: string }>
   /**
    * The machines on which each component actually acts as the leader, according to the lab state.
    */

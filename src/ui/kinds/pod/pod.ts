@@ -1,6 +1,6 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { controllerOf } from '../../../api/object'
-import { compared } from '../comparison'
+import { equalityRow } from '../comparison'
 import type { Comparison, Kind, RelatedObjects, Tone } from '../kind'
 import { readyContainers } from './containers'
 import { type PodState, podView } from './state'
@@ -82,7 +82,13 @@ function comparisonOf(object: Pod): readonly Comparison[] {
       agrees: phase === 'Running' || isOver,
     },
     ...(inits.length > 0
-      ? [compared('Init containers', inits.length, inits.filter(({ name }) => isDone(name)).length)]
+      ? [
+          equalityRow(
+            'Init containers',
+            inits.length,
+            inits.filter(({ name }) => isDone(name)).length,
+          ),
+        ]
       : []),
     {
       what: 'Ready containers',

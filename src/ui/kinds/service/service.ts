@@ -1,7 +1,7 @@
 import type { Service, ServicePort } from '../../../api/generated/core-v1'
 import { matchesLabels } from '../../../api/machinery/selectors'
 import { counted } from '../../base/words'
-import { compared } from '../comparison'
+import { equalityRow } from '../comparison'
 import type { Kind, RelatedObjects, Status } from '../kind'
 import { endpointsText } from './endpoints'
 
@@ -11,8 +11,8 @@ export const service = {
     if (Object.keys(spec?.selector ?? {}).length === 0) return []
     const ready = endpoints.filter((endpoint) => endpoint.ready).length
     return [
-      compared('Endpoints', pods.length, endpoints.length),
-      compared('Ready endpoints', pods.length, ready),
+      equalityRow('Endpoints', pods.length, endpoints.length),
+      equalityRow('Ready endpoints', pods.length, ready),
     ]
   },
   details: ({ spec }) => ({

@@ -1,16 +1,16 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { controllerOf, keyOf } from '../../../api/object'
-import type { Troubles } from '../../kinds/cluster/status'
+import type { PodTroubleCounts } from '../../kinds/cluster/status'
 import { shortName } from '../../kinds/pod/names'
 import { podView } from '../../kinds/pod/state'
 import { isSystemNamespace } from '../../kinds/system-namespaces'
 import { type Derived, derive } from '../../session/derive'
 import type { ObjectTable } from '../../session/table'
 
-export type Trouble = keyof Troubles
+export type Trouble = keyof PodTroubleCounts
 
 export interface PodTroubles {
-  readonly counts: Troubles
+  readonly counts: PodTroubleCounts
   /**
    * The most severe pod problem of each Deployment or other owner that has one, keyed by
    * `namespace/name`.
