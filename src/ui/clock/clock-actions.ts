@@ -55,7 +55,7 @@ export function clockActions(session: Session): readonly PageAction[] {
     },
     {
       id: 'next-timer',
-      label: timer ? `Run to the next timer: ${timer.what}` : 'Run to the next timer',
+      label: timer ? `Run to the next timer: ${timer.description}` : 'Run to the next timer',
       help: 'Run to the next timer',
       keys: 'j',
       binding: 'j',

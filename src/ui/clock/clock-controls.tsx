@@ -215,7 +215,7 @@ function StopButton({ session }: { readonly session: Session }) {
 function NextTimerButton({ session }: { readonly session: Session }) {
   const source = useMemo(() => {
     const timers = timersOf(session)
-    return derive([timers], () => timers.get()[0]?.what)
+    return derive([timers], () => timers.get()[0]?.description)
   }, [session])
   const what = useValue(source)
   return (

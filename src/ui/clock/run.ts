@@ -2,7 +2,7 @@ import type { CommandResult, LabCommand } from '../../lab/commands'
 import { sessionStore } from '../base/stores'
 import { clockText } from '../base/time'
 import { timersOf } from '../kinds/cluster/timers'
-import { eventOf } from '../kinds/object-timer'
+import { timerEventText } from '../kinds/object-timer'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { stopClock } from './speed'
@@ -71,12 +71,12 @@ export async function toNextTimer(session: Session): Promise<void> {
     return
   }
   const to = Math.ceil(timer.latestMicros)
-  const result = await go(session, { type: 'advanceTo', time: to }, { what: timer.what, to })
+  const result = await go(session, { type: 'advanceTo', time: to }, { what: timer.description, to })
   if (!result) return
   if (!result.ok && result.error !== 'cancelled') notify(result.error, 'bad')
   else if (!result.ok) notify(stoppedText(result.time))
   else {
-    notify(`Timer ended at ${clockText(timer.endMicros, 0)}: ${eventOf(timer)}.`)
+    notify(`Timer ended at ${clockText(timer.endMicros, 0)}: ${timerEventText(timer)}.`)
   }
 }
 

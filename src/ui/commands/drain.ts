@@ -6,7 +6,7 @@ import { sessionStore } from '../base/stores'
 import { viewsOf } from '../kinds/cluster/views'
 import { podName } from '../kinds/pod/names'
 import { hasEnded } from '../kinds/pod/phase'
-import { refusalOf } from '../kinds/pod-disruption-budget'
+import { evictionBlockReason } from '../kinds/pod-disruption-budget'
 import { type Session, timeOf } from '../session/session'
 import { startKubectl, withoutPrefix } from './kubectl'
 import { patchCordon } from './machine-commands'
@@ -225,5 +225,5 @@ async function budgetText(session: Session, { metadata }: Pod): Promise<string |
   if (!isGood(answer)) return undefined
   const { items } = answer.body as { readonly items: readonly PodDisruptionBudget[] }
   const own = items.filter(({ spec }) => selectorMatches(spec?.selector, metadata.labels))
-  return own.map(refusalOf).find((text) => text !== undefined)
+  return own.map(evictionBlockReason).find((text) => text !== undefined)
 }

@@ -4,7 +4,7 @@ import type { Mismatch } from '../kinds/kind'
 /** Shows the state that the API reports next to the actual simulated state, when the two differ. */
 export function ApiMismatch({ mismatch }: { readonly mismatch?: Mismatch }) {
   if (!mismatch) return null
-  const { title = 'The API is out of date', who = 'API', reported, actual } = mismatch
+  const { title = 'The API is out of date', reportedBy = 'API', reported, actual } = mismatch
   return (
     <div
       className="mb-3 rounded-xl border border-amber px-3 py-2.5 text-[13px]"
@@ -14,7 +14,7 @@ export function ApiMismatch({ mismatch }: { readonly mismatch?: Mismatch }) {
       <p className="flex gap-1.5">
         <Waypoints size={14} className="mt-0.5 shrink-0 text-muted" aria-hidden />
         <span className="min-w-0">
-          <b className="font-medium">{who}:</b> {reported}
+          <b className="font-medium">{reportedBy}:</b> {reported}
         </span>
       </p>
       <p className="mt-1 flex gap-1.5">

@@ -21,17 +21,17 @@ export function ComparisonTable({ rows }: { readonly rows: readonly Comparison[]
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ what, wanted, seen, agrees }) => (
-            <tr key={what} className="border-t border-line align-baseline">
+          {rows.map(({ label, wanted, observed, matches }) => (
+            <tr key={label} className="border-t border-line align-baseline">
               <th scope="row" className="py-1 pr-2 text-left font-normal text-muted">
-                {what}
+                {label}
               </th>
               <td className="py-1 pr-2 tabular-nums">{wanted}</td>
               <td className="py-1 font-medium tabular-nums">
                 <span className="flex items-center gap-1">
-                  <span className="wrap-anywhere">{seen}</span>
-                  {agrees === true && <ToneIcon tone="green" size={13} />}
-                  {agrees === false && (
+                  <span className="wrap-anywhere">{observed}</span>
+                  {matches === true && <ToneIcon tone="green" size={13} />}
+                  {matches === false && (
                     <>
                       <ToneIcon tone="amber" size={13} />
                       <span className="sr-only">differs</span>

@@ -95,11 +95,11 @@ function Details({ object }: { readonly object: KubeObject }) {
   )
 }
 
-function factText({ text, subject, more }: Detail) {
+function factText({ text, subject, suffix }: Detail) {
   if (!subject) return text
   return (
     <>
-      <SubjectLink subject={subject}>{text}</SubjectLink> {more}
+      <SubjectLink subject={subject}>{text}</SubjectLink> {suffix}
     </>
   )
 }

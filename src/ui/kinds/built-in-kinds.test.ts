@@ -476,7 +476,7 @@ describe('a settled StatefulSet with a partition', () => {
     expect(status.tone).toBe('green')
     expect(status.brief).toBe('all 3 ready, 1 updated')
     expect(plannedSteps(rolling, related)).toEqual([])
-    expect(comparisonOf(rolling, related).every(({ agrees }) => agrees)).toBe(true)
+    expect(comparisonOf(rolling, related).every(({ matches }) => matches)).toBe(true)
   })
 
   it('replaces the highest old pod at or above the partition', () => {
@@ -504,7 +504,7 @@ describe('a Job with parallelism and no completions', () => {
   it('needs one success', () => {
     const done = job({ succeeded: 3, ...conditionTrue('Complete') })
     expect(statusOf(done, noRelated).brief).toBe('complete, 3 succeeded (1 needed)')
-    expect(comparisonOf(done, noRelated).some(({ agrees }) => agrees === false)).toBe(false)
+    expect(comparisonOf(done, noRelated).some(({ matches }) => matches === false)).toBe(false)
   })
 
   it('starts no more pods after the first success, and waits for the running pods', () => {
@@ -575,7 +575,10 @@ describe('every built-in kind', () => {
           for (const related of [noRelated, { ...noRelated, pods: [crashing] }]) {
             const { word, sentence } = statusOf(one, related)
             const steps = plannedSteps(one, related)
-            const rows = comparisonOf(one, related).flatMap(({ wanted, seen }) => [wanted, seen])
+            const rows = comparisonOf(one, related).flatMap(({ wanted, observed }) => [
+              wanted,
+              observed,
+            ])
             const facts =
               kindOf(one)
                 .details?.(one, epochMs)

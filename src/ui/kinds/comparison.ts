@@ -8,16 +8,16 @@ export function equalityRow(
   observed: number | string,
 ): Comparison {
   return {
-    what: label,
+    label,
     wanted: String(desired),
-    seen: String(observed),
-    agrees: desired === observed,
+    observed: String(observed),
+    matches: desired === observed,
   }
 }
 
 /** Builds a comparison row that shows a value next to its limit, without a match indicator. */
 export function limitRow(label: string, desired: string, observed: number | string): Comparison {
-  return { what: label, wanted: desired, seen: String(observed) }
+  return { label, wanted: desired, observed: String(observed) }
 }
 
 /**

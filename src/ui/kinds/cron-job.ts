@@ -97,7 +97,9 @@ function timersOf(object: CronJob, { epochMs, time }: LabState): readonly LabTim
   const countFrom = spec.schedule.startsWith('@every') ? before : time
   const due = dueOf(object, zone, epoch + countFrom)
   if (due === undefined) return []
-  const what = `CronJob ${metadata.name} creates its next Job`
+  const description = `CronJob ${metadata.name} creates its next Job`
   const end = due - epoch
-  return [objectTimer(CRONJOBS, object, { id: 'cron', what, start: Math.min(before, end), end })]
+  return [
+    objectTimer(CRONJOBS, object, { id: 'cron', description, start: Math.min(before, end), end }),
+  ]
 }

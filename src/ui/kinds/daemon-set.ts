@@ -28,7 +28,7 @@ export const daemonSet = {
     return [
       equalityRow('On nodes', desired, current),
       isOnDelete(set)
-        ? { what: 'Up to date', wanted: 'OnDelete', seen: String(updated) }
+        ? { label: 'Up to date', wanted: 'OnDelete', observed: String(updated) }
         : equalityRow('Up to date', desired, updated),
       equalityRow('Ready', desired, ready),
       equalityRow('Available', desired, available),
@@ -37,7 +37,7 @@ export const daemonSet = {
   },
   progress({ status }) {
     const { numberReady: done = 0, desiredNumberScheduled: desired = 0 } = status ?? {}
-    return { done, wanted: desired, what: 'ready' }
+    return { done, wanted: desired, label: 'ready' }
   },
   figures(set) {
     const { wanted: desired, current, ready, updated } = countsOf(set)

@@ -28,7 +28,7 @@ export const deployment = {
   progress: ({ spec, status }) => ({
     done: status?.readyReplicas ?? 0,
     wanted: spec?.replicas ?? 1,
-    what: 'ready',
+    label: 'ready',
   }),
   figures: ({ spec, status }) => [
     ['desired', spec?.replicas ?? 1],
@@ -284,7 +284,7 @@ function timersOf(deployment: Deployment, { epochMs, time }: LabState): readonly
     {
       id: `progress ${key} ${end}`,
       subject: { kind: 'deployment', key },
-      what: `the rollout of ${deployment.metadata.name} fails unless it makes progress`,
+      description: `the rollout of ${deployment.metadata.name} fails unless it makes progress`,
       startMicros: start,
       endMicros: end,
       latestMicros: end + SECOND,

@@ -28,7 +28,7 @@ export const endpointSlice = {
           if (targetRef?.kind !== 'Pod') return { label, text: state }
           const { namespace, name = '' } = targetRef
           const subject = { kind: 'pod', key: `${namespace}/${name}` } as const
-          return { label, text: name, subject, more: state }
+          return { label, text: name, subject, suffix: state }
         }),
       ],
     }

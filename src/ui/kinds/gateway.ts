@@ -32,7 +32,7 @@ export const gateway = {
       const listenerStatus = status?.listeners?.find((one) => one.name === name)
       const routes = listenerStatus?.attachedRoutes ?? 0
       const text = `${protocol} ${port}${hostname ? `, ${hostname}` : ''}`
-      return { label: name, text, more: counted(routes, 'route') }
+      return { label: name, text, suffix: counted(routes, 'route') }
     })
     return { title: 'Listeners', facts }
   },

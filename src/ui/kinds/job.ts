@@ -19,7 +19,7 @@ export const job = {
   progress: (object) => ({
     done: object.status?.succeeded ?? 0,
     wanted: successesNeeded(object),
-    what: 'succeeded',
+    label: 'succeeded',
   }),
   figures: (object) => [
     ['needed', successesNeeded(object)],
@@ -118,10 +118,10 @@ function comparisonOf(object: Job): readonly Comparison[] {
   const isDone = succeeded >= needed || trueCondition(object, 'Complete') !== undefined
   const rows: Comparison[] = [
     {
-      what: 'Succeeded',
+      label: 'Succeeded',
       wanted: isWorkQueue(object) ? 'at least 1' : String(needed),
-      seen: String(succeeded),
-      agrees: isDone,
+      observed: String(succeeded),
+      matches: isDone,
     },
     finishedCondition || isWorkQueue(object)
       ? limitRow('Running', finishedCondition ? '0' : `up to ${spec?.parallelism ?? 1}`, active)
@@ -175,12 +175,14 @@ function timersOf(object: Job, { epochMs }: LabState): readonly LabTimer[] {
     const start = microsOf(finishedCondition.lastTransitionTime, epochMs)
     const ttl = spec?.ttlSecondsAfterFinished
     if (ttl === undefined || start === undefined) return []
-    const what = `Job ${name} and its pods are deleted (ttlSecondsAfterFinished)`
-    return [objectTimer(JOBS, object, { id: 'ttl', what, start, end: start + ttl * SECOND })]
+    const description = `Job ${name} and its pods are deleted (ttlSecondsAfterFinished)`
+    return [objectTimer(JOBS, object, { id: 'ttl', description, start, end: start + ttl * SECOND })]
   }
   const start = microsOf(status?.startTime, epochMs)
   const limit = spec?.activeDeadlineSeconds
   if (limit === undefined || start === undefined || spec?.suspend) return []
-  const what = `Job ${name} reaches its activeDeadlineSeconds`
-  return [objectTimer(JOBS, object, { id: 'deadline', what, start, end: start + limit * SECOND })]
+  const description = `Job ${name} reaches its activeDeadlineSeconds`
+  return [
+    objectTimer(JOBS, object, { id: 'deadline', description, start, end: start + limit * SECOND }),
+  ]
 }

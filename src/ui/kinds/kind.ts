@@ -85,20 +85,20 @@ export interface RelatedObjects {
 
 /** One row of the inspector's table of desired and observed state. */
 export interface Comparison {
-  readonly what: string
+  readonly label: string
   readonly wanted: string
-  readonly seen: string
+  readonly observed: string
   /**
    * Whether the observed value meets the desired one. Undefined for rows that are only
    * informational.
    */
-  readonly agrees?: boolean
+  readonly matches?: boolean
 }
 
 export interface Progress {
   readonly done: number
   readonly wanted: number
-  readonly what: 'ready' | 'succeeded'
+  readonly label: 'ready' | 'succeeded'
 }
 
 /**
@@ -107,7 +107,7 @@ export interface Progress {
 export interface Mismatch {
   readonly title?: string
   /** The label for the source of the reported state. Undefined if the source is the API. */
-  readonly who?: string
+  readonly reportedBy?: string
   readonly reported: string
   readonly actual: string
 }
@@ -138,7 +138,7 @@ export interface Detail {
   /** The subject that the detail's text links to. Undefined for plain text. */
   readonly subject?: Subject
   /** Extra text that follows the detail's text, outside the link. */
-  readonly more?: string
+  readonly suffix?: string
 }
 
 /** A deadline in the cluster that the page shows as a countdown. Times are virtual microseconds. */
@@ -150,7 +150,7 @@ export interface LabTimer {
   readonly id: string
   readonly subject: Subject
   /** Describes what happens when the timer expires, such as `web-1 is killed`. */
-  readonly what: string
+  readonly description: string
   readonly startMicros: number
   /** The earliest time at which the timer's event can happen. */
   readonly endMicros: number

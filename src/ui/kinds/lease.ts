@@ -8,8 +8,8 @@ export const lease = {
   details(object, epochMs) {
     const { spec } = object
     const machine = leaseMachine(object)
-    const when = (stamp: string | undefined) => {
-      const micros = microsOf(stamp, epochMs)
+    const when = (timestamp: string | undefined) => {
+      const micros = microsOf(timestamp, epochMs)
       return micros === undefined ? 'unknown' : clockText(micros, 0)
     }
     const onMachine: Detail = machine

@@ -20,7 +20,10 @@ function pod(changes: object = {}): Pod {
   }
 }
 
-const asking = (changes: Partial<FilterValues>): FilterValues => ({ ...emptyFilter, ...changes })
+const filterWith = (changes: Partial<FilterValues>): FilterValues => ({
+  ...emptyFilter,
+  ...changes,
+})
 
 describe('podMatcher', () => {
   it.each<[name: string, filter: Partial<FilterValues>, takes: boolean]>([
@@ -41,27 +44,27 @@ describe('podMatcher', () => {
     ['part of its name in capitals', { text: ' ABC-x ' }, true],
     ['another name', { text: 'db' }, false],
     ['two things, one of which holds', { text: 'web', namespaces: ['default'] }, false],
-  ])('%s', (_, filter, takes) => {
-    expect(podMatcher(asking(filter))(pod(), { state: 'ready' })).toBe(takes)
+  ])('%s', (_, filter, matches) => {
+    expect(podMatcher(filterWith(filter))(pod(), { state: 'ready' })).toBe(matches)
   })
 
   it('matches a bare pod only as the kind Pod', () => {
     const bare = pod({ ownerReferences: undefined })
-    const takes = (kind: string) =>
-      podMatcher(asking({ kinds: [kind] }))(bare, { state: 'running' })
-    expect([takes('Pod'), takes('Deployment')]).toEqual([true, false])
+    const matches = (kind: string) =>
+      podMatcher(filterWith({ kinds: [kind] }))(bare, { state: 'running' })
+    expect([matches('Pod'), matches('Deployment')]).toEqual([true, false])
   })
 })
 
 describe('objectMatcher', () => {
   it('filters by kind, name, namespace and labels, and ignores pod states', () => {
     const service = { metadata: { name: 'web', namespace: 'shop', labels: { app: 'web' } } }
-    const takes = (filter: Partial<FilterValues>) =>
-      objectMatcher(asking(filter))(service, 'Service')
-    expect(takes({ states: ['failed'] })).toBe(true)
-    expect(takes({ kinds: ['Service'], label: 'app=web', text: 'we' })).toBe(true)
-    expect(takes({ kinds: ['Deployment'] })).toBe(false)
-    expect(takes({ label: 'app=db' })).toBe(false)
+    const matches = (filter: Partial<FilterValues>) =>
+      objectMatcher(filterWith(filter))(service, 'Service')
+    expect(matches({ states: ['failed'] })).toBe(true)
+    expect(matches({ kinds: ['Service'], label: 'app=web', text: 'we' })).toBe(true)
+    expect(matches({ kinds: ['Deployment'] })).toBe(false)
+    expect(matches({ label: 'app=db' })).toBe(false)
   })
 })
 
@@ -74,14 +77,14 @@ describe('labelError', () => {
     ['app=two words', /expected: ',' or 'end of string'/],
     ['-a=b', /name part must consist of/],
     ['app in ()', /values set can't be empty/],
-  ])('%s', (text, says) => {
-    if (says) expect(labelError(text)).toMatch(says)
+  ])('%s', (text, pattern) => {
+    if (pattern) expect(labelError(text)).toMatch(pattern)
     else expect(labelError(text)).toBeUndefined()
   })
 })
 
 it('distinguishes an empty filter from an active one', () => {
   expect(isFiltering(emptyFilter)).toBe(false)
-  expect(isFiltering(asking({ label: '  ' }))).toBe(false)
-  expect(isFiltering(asking({ states: ['ready'] }))).toBe(true)
+  expect(isFiltering(filterWith({ label: '  ' }))).toBe(false)
+  expect(isFiltering(filterWith({ states: ['ready'] }))).toBe(true)
 })

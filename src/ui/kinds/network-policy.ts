@@ -58,8 +58,10 @@ function ruleText(
   peers: readonly NetworkPolicyPeer[] = [],
   ports: readonly NetworkPolicyPort[] = [],
 ): string {
-  const who = peers.length === 0 ? 'anywhere' : peers.map(peerText).join(' or ')
-  return ports.length === 0 ? `${word} ${who}` : `${word} ${who} on ${listed(ports.map(portText))}`
+  const peersText = peers.length === 0 ? 'anywhere' : peers.map(peerText).join(' or ')
+  return ports.length === 0
+    ? `${word} ${peersText}`
+    : `${word} ${peersText} on ${listed(ports.map(portText))}`
 }
 
 function peerText({ ipBlock, namespaceSelector, podSelector }: NetworkPolicyPeer): string {

@@ -3,9 +3,9 @@ import type { LabTimer } from './kind'
 
 const SECOND = 1_000_000
 
-interface Stretch {
+interface TimerSpec {
   readonly id: string
-  readonly what: string
+  readonly description: string
   readonly start: number
   readonly end: number
 }
@@ -13,21 +13,21 @@ interface Stretch {
 /**
  * Returns a timer's description without its "unless" clause, such as `worker-2 becomes NotReady`.
  */
-export function eventOf({ what }: LabTimer): string {
-  return what.split(' unless ')[0]!
+export function timerEventText({ description }: LabTimer): string {
+  return description.split(' unless ')[0]!
 }
 
 /** Builds a timer for an object from a deadline that is accurate to one second. */
 export function objectTimer(
   resource: ResourceRef<KubeObject>,
   object: KubeObject,
-  { id, what, start, end }: Stretch,
+  { id, description, start, end }: TimerSpec,
 ): LabTimer {
   const key = resourcePath(resource, object.metadata)
   return {
     id: `${id} ${key} ${end}`,
     subject: { kind: 'object', key },
-    what,
+    description,
     startMicros: start,
     endMicros: end,
     latestMicros: end + SECOND,

@@ -6,12 +6,12 @@ export const persistentVolume = {
   status({ spec, status }) {
     const { phase = 'Pending', message } = status ?? {}
     const claim = spec?.claimRef
-    const whose = claim ? `Claimed by ${claim.namespace}/${claim.name}.` : 'Not claimed.'
+    const claimText = claim ? `Claimed by ${claim.namespace}/${claim.name}.` : 'Not claimed.'
     const size = spec?.capacity?.storage ?? 'unknown size'
     return {
       tone: phase === 'Failed' ? 'red' : phase === 'Bound' ? 'green' : 'blue',
       word: phase,
-      sentence: `Storage: ${size}. ${whose}${message ? ` ${message}` : ''}`,
+      sentence: `Storage: ${size}. ${claimText}${message ? ` ${message}` : ''}`,
     }
   },
 } satisfies Kind<PersistentVolume>

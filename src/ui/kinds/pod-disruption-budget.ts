@@ -12,13 +12,13 @@ export const podDisruptionBudget = {
         ? `at least ${spec?.minAvailable ?? 1} available`
         : `at most ${spec.maxUnavailable} unavailable`
     const healthy = status?.currentHealthy ?? 0
-    const wanted = status?.desiredHealthy ?? 0
+    const desired = status?.desiredHealthy ?? 0
     return [
       {
-        what: 'Healthy pods',
-        wanted: `at least ${wanted}`,
-        seen: String(healthy),
-        agrees: healthy >= wanted,
+        label: 'Healthy pods',
+        wanted: `at least ${desired}`,
+        observed: String(healthy),
+        matches: healthy >= desired,
       },
       limitRow('Rule', rule, counted(status?.expectedPods ?? 0, 'pod')),
       limitRow('Evictions allowed', '–', status?.disruptionsAllowed ?? 0),
@@ -36,7 +36,7 @@ export const podDisruptionBudget = {
  * Explains why a PodDisruptionBudget blocks evictions, in the API server's wording. Undefined if it
  * allows a disruption or has no status yet.
  */
-export function refusalOf({ metadata, status }: PodDisruptionBudget): string | undefined {
+export function evictionBlockReason({ metadata, status }: PodDisruptionBudget): string | undefined {
   if (!status || status.disruptionsAllowed) return undefined
   const { desiredHealthy, currentHealthy } = status
   return `The disruption budget ${metadata.name} needs ${desiredHealthy} healthy pods and has ${currentHealthy} currently.`

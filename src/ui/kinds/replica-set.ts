@@ -33,7 +33,7 @@ export const replicaSet = {
   progress: ({ spec, status }) => ({
     done: status?.readyReplicas ?? 0,
     wanted: spec?.replicas ?? 1,
-    what: 'ready',
+    label: 'ready',
   }),
   figures: ({ spec, status }) => [
     ['desired', spec?.replicas ?? 1],

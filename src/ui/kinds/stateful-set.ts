@@ -19,10 +19,10 @@ export const statefulSet = {
       due === wanted
         ? equalityRow('Up to date', wanted, updated)
         : {
-            what: 'Up to date',
+            label: 'Up to date',
             wanted: `at least ${due}`,
-            seen: String(updated),
-            agrees: updated >= due,
+            observed: String(updated),
+            matches: updated >= due,
           },
       equalityRow('Ready', wanted, status?.readyReplicas ?? 0),
       equalityRow('Available', wanted, status?.availableReplicas ?? 0),
@@ -31,7 +31,7 @@ export const statefulSet = {
   progress: ({ spec, status }) => ({
     done: status?.readyReplicas ?? 0,
     wanted: spec?.replicas ?? 1,
-    what: 'ready',
+    label: 'ready',
   }),
   figures: ({ spec, status }) => [
     ['desired', spec?.replicas ?? 1],

@@ -2,7 +2,7 @@ import './countdown.css'
 import { type ReactNode, useMemo } from 'react'
 import { clockText, durationText } from '../base/time'
 import type { LabTimer } from '../kinds/kind'
-import { eventOf } from '../kinds/object-timer'
+import { timerEventText } from '../kinds/object-timer'
 import type { Countdown, PodView } from '../kinds/pod/state'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
@@ -89,7 +89,7 @@ export function TimerText({ timer }: { readonly timer: LabTimer }) {
   )
   const seconds = useValue(source)
   const name = `${timer.subject.key} `
-  const what = eventOf(timer)
+  const what = timerEventText(timer)
   const short = (what.startsWith(name) ? what.slice(name.length) : what).replace(/^becomes /, '')
   return (
     <>

@@ -130,7 +130,11 @@ export function MachineTimer({ id, view }: { readonly id: string; readonly view:
   const inOrder = view.physical === 'on' && view.ready === 'True' && !view.disagreement
   if (!timer || inOrder) return null
   return (
-    <span className="chip tone-grey machine-timer" data-testid="machine-timer" title={timer.what}>
+    <span
+      className="chip tone-grey machine-timer"
+      data-testid="machine-timer"
+      title={timer.description}
+    >
       <TimerRing timer={timer} />
       <TimerText timer={timer} />
     </span>

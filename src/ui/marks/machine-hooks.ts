@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import type { Node } from '../../api/generated/core-v1'
 import type { EtcdState, MachineState } from '../../lab/state'
 import { viewsOf } from '../kinds/cluster/views'
-import { type ComponentView, componentViews, ownComponents } from '../kinds/machine/components'
+import { type ComponentView, componentViews, localComponents } from '../kinds/machine/components'
 import { machinesByName } from '../kinds/machine/lookup'
 import { type MachineView, machineView } from '../kinds/machine/state'
 import { type Derived, derive } from '../session/derive'
@@ -75,7 +75,7 @@ function componentSource(
       holders: views.holders.get(),
       acting,
     })
-    const found = ownComponents(all, session.spec.etcdMachines === 0)
+    const found = localComponents(all, session.spec.etcdMachines === 0)
     if (!xray) return found
     return found.map((component) => {
       const { name, state } = component

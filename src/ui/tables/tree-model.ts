@@ -4,7 +4,7 @@ import { managedOf } from '../../lab/spec'
 import type { MachineState } from '../../lab/state'
 import { counted } from '../base/words'
 import { viewsOf } from '../kinds/cluster/views'
-import { componentViews, ownComponents } from '../kinds/machine/components'
+import { componentViews, localComponents } from '../kinds/machine/components'
 import { quorumText } from '../kinds/machine/etcd'
 import { machineView } from '../kinds/machine/state'
 import { objectMatcher, podMatcher } from '../kinds/matcher'
@@ -140,7 +140,7 @@ function components(session: Session, machine: MachineState): readonly Branch[] 
     acting: viewsOf(session).acting.get(),
   }
   const views = componentViews(machine, pods, leaders)
-  return ownComponents(views, etcdApart(session) === 0).map((view) => {
+  return localComponents(views, etcdApart(session) === 0).map((view) => {
     const pod = pods[view.name]
     return {
       id: `component:${machine.id}/${view.name}`,

@@ -21,7 +21,7 @@ export function NextTimer({ session }: { readonly session: Session }) {
   }, [session])
   const next = useValue(source)
   if (!next) return null
-  const text = `${next.timer.what} ${next.left}`
+  const text = `${next.timer.description} ${next.left}`
   return (
     <button
       type="button"
@@ -32,7 +32,7 @@ export function NextTimer({ session }: { readonly session: Session }) {
     >
       <Hourglass size={13} aria-hidden className="shrink-0" />
       <b className="font-semibold text-ink">Next</b>
-      <span className="truncate">{next.timer.what}</span>
+      <span className="truncate">{next.timer.description}</span>
       <span className="shrink-0 tabular-nums">{next.left}</span>
     </button>
   )

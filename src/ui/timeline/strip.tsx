@@ -218,7 +218,7 @@ function Ahead({ session, range }: { readonly session: Session; readonly range: 
             key={timer.id}
             className="absolute inset-y-1.5 w-0.5 rounded-full bg-line-strong"
             style={{ left: `${placeOf(timer.endMicros, range) * 100}%` }}
-            title={`${clockText(timer.endMicros, 0)} ${timer.what}`}
+            title={`${clockText(timer.endMicros, 0)} ${timer.description}`}
           />
         ))}
     </span>

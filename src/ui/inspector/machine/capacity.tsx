@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { Node } from '../../../api/generated/core-v1'
 import { viewsOf } from '../../kinds/cluster/views'
-import { amountText, roomOf } from '../../kinds/machine/capacity'
+import { allocationOf, amountText } from '../../kinds/machine/capacity'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
@@ -18,7 +18,7 @@ export function Capacity({ node }: { readonly node: Node }) {
     () => derive([views.podsByNode], () => views.podsByNode.get().get(name) ?? []),
     [views, name],
   )
-  const { allocatable, requested, pods, podsMax } = roomOf(node, useValue(source))
+  const { allocatable, requested, pods, podsMax } = allocationOf(node, useValue(source))
   const names = [
     'cpu',
     'memory',

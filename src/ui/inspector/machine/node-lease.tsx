@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import { clockText, durationText, microsOf } from '../../base/time'
 import { canWrite } from '../../kinds/machine/etcd'
 import { readyStatusOf } from '../../kinds/machine/state'
-import { controllersFrom, lastHeard, silenceEnds } from '../../kinds/machine/timers'
+import { controllersActiveFrom, lastHeartbeatTime, notReadyTime } from '../../kinds/machine/timers'
 import { TimeRing } from '../../marks/time-ring'
 import { derive } from '../../session/derive'
 import { useObject, useValue } from '../../session/hooks'
@@ -24,7 +24,7 @@ export function NodeLease({ id }: { readonly id: string }) {
   const { from, isWriting } = useControlPlaneStatus()
   const renewed = microsOf(lease?.spec?.renewTime, epochMs)
   if (renewed === undefined || !node) return null
-  const deadline = silenceEnds(lastHeard(lease, node, epochMs) ?? renewed, from)
+  const deadline = notReadyTime(lastHeartbeatTime(lease, node, epochMs) ?? renewed, from)
   const path = `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${id}`
   const isCountingDown = isReady && isWriting
   return (
@@ -58,7 +58,7 @@ function useControlPlaneStatus(): { readonly from: number; readonly isWriting: b
       derive([lab, cluster.leases], () => {
         const state = lab.get()
         if (!state) return { from: 0, isWriting: true }
-        return { from: controllersFrom(cluster.leases, state), isWriting: canWrite(state) }
+        return { from: controllersActiveFrom(cluster.leases, state), isWriting: canWrite(state) }
       }),
     [lab, cluster],
   )

@@ -4,7 +4,7 @@ import { counted, listed, worded } from '../../base/words'
 import { isUp } from '../../session/lab-store'
 import type { Change } from '../../session/table'
 import { machinesByName } from '../machine/lookup'
-import { type Reach, reachOf, slownessOf } from '../machine/reach'
+import { type Reach, reachOf, slowLinkOf } from '../machine/reach'
 import { readyStatusOf } from '../machine/state'
 import type { ActivityContext, TableChanges } from './facts'
 import { CaptionGrouper, namesOrCount } from './gathering'
@@ -113,7 +113,7 @@ export class MachineNarrator implements Narrator {
       } else if (is.kind !== 'all') this.#returns.delete(id)
       captions.push(...reachCaptions(machine, [was, is], context))
     }
-    const [slow, slower] = [slownessOf(old), slownessOf(machine)]
+    const [slow, slower] = [slowLinkOf(old), slowLinkOf(machine)]
     const [extraBefore, extraNow] = [slow?.extraLatencyMicros ?? 0, slower?.extraLatencyMicros ?? 0]
     if (extraBefore !== extraNow) captions.push(latencyCaption(id, extraNow, before.time))
     return captions

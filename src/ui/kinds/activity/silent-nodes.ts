@@ -5,7 +5,7 @@ import { counted, worded } from '../../base/words'
 import type { Change } from '../../session/table'
 import { canWrite } from '../machine/etcd'
 import { readyStatusOf } from '../machine/state'
-import { controllersFrom } from '../machine/timers'
+import { controllersActiveFrom } from '../machine/timers'
 import { toleratedSeconds } from '../pod/timers'
 import { isSystemNamespace } from '../system-namespaces'
 import type { ActivityContext } from './facts'
@@ -184,7 +184,7 @@ function evictionsOn(name: string, context: ActivityContext): readonly number[] 
   const noticed = taints[0]?.timeAdded ?? readyOf(node)?.lastTransitionTime
   const added = microsOf(noticed, lab.epochMs) ?? lab.time
   // A newly elected controller manager restarts the toleration timers.
-  const start = Math.max(added, controllersFrom(tables.leases, lab))
+  const start = Math.max(added, controllersActiveFrom(tables.leases, lab))
   return activeUserPods(context, name).flatMap((pod) => {
     const tolerations = pod.spec?.tolerations ?? []
     const seconds = toleratedSeconds(tolerations, taints.length > 0 ? taints : UNREACHABLE_TAINTS)

@@ -27,9 +27,12 @@ const KINDS_WITHOUT_POD_TIMERS = [
 const AS_DESIRED = 'Nothing. It matches the desired state.'
 
 /** Formats a timer as a sentence, such as `The kubelet restarts web-1 in 12 s, at 00:08:09.` */
-function timerText({ what, endMicros }: LabTimer, now: number): string {
+function timerText({ description, endMicros }: LabTimer, now: number): string {
   // Capitalize only a leading "the" or "another", so that object names keep their case.
-  const text = what.replace(/^(the|another) /, (word) => word[0]!.toUpperCase() + word.slice(1))
+  const text = description.replace(
+    /^(the|another) /,
+    (word) => word[0]!.toUpperCase() + word.slice(1),
+  )
   if (endMicros <= now) return `${text} any moment now.`
   return `${text} in ${durationText(endMicros - now)}, at ${clockText(endMicros, 0)}.`
 }

@@ -4,7 +4,7 @@ import { counted, listed, worded } from '../../base/words'
 import type { ApiHealth } from '../../session/api-probe'
 import { connectedText, etcdMachines, type QuorumView, quorumView, roleWord } from '../machine/etcd'
 import { machinesByName } from '../machine/lookup'
-import { hasSlowWires, reachOf } from '../machine/reach'
+import { hasSlowLinks, reachOf } from '../machine/reach'
 import { isHostedMaster } from '../machine/state'
 
 const UNREACHABLE = "so clients and kubelets can't reach the masters."
@@ -177,7 +177,7 @@ function linkFaults(machines: readonly MachineState[]): string[] {
     const which = isBoth ? `between ${from} and ${to}` : `from ${from} to ${to}`
     faults.push(`The connection ${which} is cut${more}.`)
   }
-  const slow = machines.filter(hasSlowWires)
+  const slow = machines.filter(hasSlowLinks)
   if (slow.length > 0) faults.push(`The connection of ${machineNames(slow)} is slow.`)
   return faults
 }

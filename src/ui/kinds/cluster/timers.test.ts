@@ -11,7 +11,7 @@ import { cronJob } from '../cron-job'
 import { deployment } from '../deployment'
 import { job } from '../job'
 import { leaderTimers, leaseTimers } from '../machine/timers'
-import { eventOf } from '../object-timer'
+import { timerEventText } from '../object-timer'
 import { evictionTimers, podTimers, taintTimers } from '../pod/timers'
 
 const { epochMs } = defaultSpec
@@ -84,7 +84,7 @@ describe('pod timers', () => {
     ['nothing to wait for', pod({ status: { phase: 'Running' } }), undefined],
   ])('%s', (_name, one, expected) => {
     const [timer] = podTimers([one], context)
-    const found = timer && [timer.startMicros / SECOND, timer.endMicros / SECOND, timer.what]
+    const found = timer && [timer.startMicros / SECOND, timer.endMicros / SECOND, timer.description]
     expect(found).toEqual(expected)
   })
 
@@ -210,7 +210,7 @@ describe('lease timers', () => {
     table.flush()
     const [timer] = leaderTimers(table, state)
     expect(timer?.endMicros).toBe(115 * SECOND)
-    expect(timer?.what).toBe('another kube-scheduler can become active')
+    expect(timer?.description).toBe('another kube-scheduler can become active')
   })
 })
 
@@ -311,7 +311,7 @@ describe('workload timers', () => {
       status: { conditions: [{ ...progressing, lastUpdateTime: at(7) }] },
     }) as Deployment
     const [timer] = deployment.timers(stuck, lab(30))
-    expect(timer!.what).toBe('the rollout of x fails unless it makes progress')
-    expect(eventOf(timer!)).toBe('the rollout of x fails')
+    expect(timer!.description).toBe('the rollout of x fails unless it makes progress')
+    expect(timerEventText(timer!)).toBe('the rollout of x fails')
   })
 })

@@ -5,8 +5,8 @@ import { perSession } from '../../session/per-session'
 import type { Session } from '../../session/session'
 import type { LabTimer } from '../kind'
 import { canWrite } from '../machine/etcd'
-import { controllersFrom, leaderTimers, leaseTimers } from '../machine/timers'
-import { followPullBackOffs } from '../pod/pull-back-offs'
+import { controllersActiveFrom, leaderTimers, leaseTimers } from '../machine/timers'
+import { trackPullBackOffs } from '../pod/pull-back-offs'
 import { evictionTimers, podTimers, pullTimers, taintTimers } from '../pod/timers'
 import { lazyKinds } from './late-kinds'
 import { viewsOf } from './views'
@@ -51,7 +51,7 @@ function openTimers(session: Session): Derived<readonly LabTimer[]> {
   const views = viewsOf(session)
   const { pods, nodes, leases, deployments, jobs, cronJobs } = cluster
   const epochMs = () => lab.get()?.epochMs ?? 0
-  const backOffs = followPullBackOffs(session)
+  const backOffs = trackPullBackOffs(session)
   const podTimerSource = derive([pods, nodes, backOffs], () => {
     if (!lab.get()) return []
     const nodeReady = views.nodeReady.get()
@@ -69,7 +69,7 @@ function openTimers(session: Session): Derived<readonly LabTimer[]> {
    * active.
    */
   const controllerTimers = (state: LabState): LabTimer[] => {
-    const from = controllersFrom(leases, state)
+    const from = controllersActiveFrom(leases, state)
     const timers = [
       ...taintTimers(nodes.all(), epochMs()),
       ...jobTimerSource.get(),

@@ -67,11 +67,11 @@ function totalOf({ spec }: Pod): Amount {
   let sidecars: Amount = {}
   let peak: Amount = {}
   for (const { resources, restartPolicy } of spec?.initContainers ?? []) {
-    const wanted = amountsOf(resources?.requests)
-    const during = combine(wanted, sidecars, add)
+    const requests = amountsOf(resources?.requests)
+    const during = combine(requests, sidecars, add)
     peak = combine(peak, during, Math.max)
     if (restartPolicy !== 'Always') continue
-    sum = combine(sum, wanted, add)
+    sum = combine(sum, requests, add)
     sidecars = during
   }
   return combine(combine(sum, peak, Math.max), amountsOf(spec?.overhead), add)
@@ -80,14 +80,14 @@ function totalOf({ spec }: Pod): Amount {
 /**
  * A node's allocatable and requested amounts per resource, with its current and maximum pod count.
  */
-export interface Room {
+export interface NodeAllocation {
   readonly allocatable: Amount
   readonly requested: Amount
   readonly pods: number
   readonly podsMax: number
 }
 
-export function roomOf(node: Node | undefined, pods: readonly Pod[]): Room {
+export function allocationOf(node: Node | undefined, pods: readonly Pod[]): NodeAllocation {
   const running = pods.filter((pod) => !hasEnded(pod))
   const allocatable = amountsOf(node?.status?.allocatable)
   const requested = running.reduce<Amount>((sum, pod) => combine(sum, podRequests(pod), add), {})
@@ -100,9 +100,9 @@ export function capacityOf(node: Node | undefined, pods: readonly Pod[]): Capaci
   let memoryBytes = 0
   for (const pod of pods) {
     if (hasEnded(pod)) continue
-    const wanted = podRequests(pod)
-    cpuMilli += wanted.cpu ?? 0
-    memoryBytes += wanted.memory ?? 0
+    const requests = podRequests(pod)
+    cpuMilli += requests.cpu ?? 0
+    memoryBytes += requests.memory ?? 0
   }
   const allocatable = node?.status?.allocatable
   return {

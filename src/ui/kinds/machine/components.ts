@@ -87,11 +87,11 @@ export function componentViews(
 }
 
 /** Drops etcd from a master's components if the cluster uses external etcd. */
-export function ownComponents(
+export function localComponents(
   views: readonly ComponentView[],
-  hasMember: boolean,
+  hasEtcdMember: boolean,
 ): readonly ComponentView[] {
-  return hasMember ? views : views.filter(({ name }) => name !== 'etcd')
+  return hasEtcdMember ? views : views.filter(({ name }) => name !== 'etcd')
 }
 
 function componentSentence(
@@ -102,7 +102,7 @@ function componentSentence(
   const lease = active ? ' It holds the leader lease.' : ''
   if (state === 'down') return `${name} isn't running.${lease}`
   if (state === 'starting') return `${name} is running but not ready yet.${lease}`
-  const leads = name === 'kube-controller-manager' || name === 'kube-scheduler'
-  if (!leads) return `${name} is running.`
+  const usesLeaderElection = name === 'kube-controller-manager' || name === 'kube-scheduler'
+  if (!usesLeaderElection) return `${name} is running.`
   return active ? `${name} is active. It holds the leader lease.` : `${name} is on standby.`
 }

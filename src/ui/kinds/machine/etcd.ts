@@ -20,8 +20,8 @@ export interface QuorumView {
  * stacked.
  */
 export function etcdMachines({ machines }: LabState): readonly MachineState[] {
-  const own = machines.filter(({ role }) => role === 'etcd')
-  return own.length > 0 ? own : machines.filter(({ role }) => role === 'master')
+  const dedicated = machines.filter(({ role }) => role === 'etcd')
+  return dedicated.length > 0 ? dedicated : machines.filter(({ role }) => role === 'master')
 }
 
 /** Returns the display noun for a machine's role, such as `etcd machine` or `load balancer`. */
@@ -84,10 +84,10 @@ export function quorumText(members: number, word = 'master'): string {
 export function quorumSentence(members: number, alive: number): string {
   const spare = alive - Math.floor(members / 2) - 1
   const text = connectedText(alive, members)
-  const who = text.charAt(0).toUpperCase() + text.slice(1)
-  if (spare < 0) return `${who}. Without a quorum, nothing can be written.`
-  if (spare === 0) return `${who}. If another one fails, nothing can be written.`
-  return `${who}. ${spare} more can fail.`
+  const connected = text.charAt(0).toUpperCase() + text.slice(1)
+  if (spare < 0) return `${connected}. Without a quorum, nothing can be written.`
+  if (spare === 0) return `${connected}. If another one fails, nothing can be written.`
+  return `${connected}. ${spare} more can fail.`
 }
 
 /**
@@ -102,7 +102,7 @@ export function etcdMismatch(
   if (member?.role !== 'leader' || !newer) return undefined
   return {
     title: `${member.machine} is out of date`,
-    who: 'Other members',
+    reportedBy: 'Other members',
     reported: `${newer.machine} is the leader (term ${newer.term}).`,
     actual: `${member.machine} still acts as the leader (term ${member.term}), but can't commit anything.`,
   }

@@ -22,8 +22,8 @@ export function machine(id: string, changes: Partial<MachineState> = {}): Machin
  * Builds a LabState for tests from these machines, with an etcd whose first member is the leader.
  */
 export function lab(machines: readonly MachineState[], changes: Partial<LabState> = {}): LabState {
-  const apart = machines.filter((m) => m.role === 'etcd')
-  const hosts = apart.length > 0 ? apart : machines.filter((m) => m.role === 'master')
+  const dedicated = machines.filter((m) => m.role === 'etcd')
+  const hosts = dedicated.length > 0 ? dedicated : machines.filter((m) => m.role === 'master')
   return {
     time: 60_000_000,
     epochMs: 0,

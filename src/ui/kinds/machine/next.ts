@@ -1,6 +1,6 @@
 import type { Node } from '../../../api/generated/core-v1'
 import type { MachineState } from '../../../lab/state'
-import { hasSlowWires, reachOf } from './reach'
+import { hasSlowLinks, reachOf } from './reach'
 import { isUninitialized } from './state'
 
 interface MachineFacts {
@@ -52,5 +52,5 @@ function faultSteps({ machine, machines }: MachineFacts): readonly string[] {
   if (reachOf(machine, machines).kind !== 'all') {
     return ['Its connection stays cut until you restore it.']
   }
-  return hasSlowWires(machine) ? ['Its connection stays slow until you restore it.'] : []
+  return hasSlowLinks(machine) ? ['Its connection stays slow until you restore it.'] : []
 }

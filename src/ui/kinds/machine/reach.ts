@@ -17,19 +17,21 @@ export function cutLinks(machine: MachineState): readonly string[] {
 
 const ALL: Reach = { kind: 'all' }
 
-type Alone = 'nobody' | 'no-master'
+type Isolation = 'nobody' | 'no-master'
 
-const known = new WeakMap<readonly MachineState[], ReadonlyMap<string, Alone> | 'no cuts'>()
+const known = new WeakMap<readonly MachineState[], ReadonlyMap<string, Isolation> | 'no cuts'>()
 
 /**
  * Returns the isolated machines, or `no cuts` in the common case that no link is cut. The result is
  * cached per array, because `reachOf` runs for thousands of machines.
  */
-function aloneAmong(machines: readonly MachineState[]): ReadonlyMap<string, Alone> | 'no cuts' {
+function isolatedMachines(
+  machines: readonly MachineState[],
+): ReadonlyMap<string, Isolation> | 'no cuts' {
   let found = known.get(machines)
   if (!found) {
     const hasCuts = machines.some((machine) => cutLinks(machine).length > 0)
-    found = hasCuts ? findAlone(machines) : 'no cuts'
+    found = hasCuts ? findIsolated(machines) : 'no cuts'
     known.set(machines, found)
   }
   return found
@@ -41,20 +43,20 @@ function aloneAmong(machines: readonly MachineState[]): ReadonlyMap<string, Alon
  * isolation.
  */
 export function reachOf(machine: MachineState, machines: readonly MachineState[]): Reach {
-  const alone = aloneAmong(machines)
-  if (alone === 'no cuts') return ALL
-  const kind = alone.get(machine.id)
+  const isolated = isolatedMachines(machines)
+  if (isolated === 'no cuts') return ALL
+  const kind = isolated.get(machine.id)
   if (kind) return { kind }
   const byName = machinesByName(machines)
   const cutTo = cutLinks(machine).filter((id) => {
     const other = byName.get(id)
-    return other !== undefined && other.role !== 'client' && !alone.has(id)
+    return other !== undefined && other.role !== 'client' && !isolated.has(id)
   })
   return cutTo.length > 0 ? { kind: 'some', cutTo } : ALL
 }
 
 /** The number of a machine's cut links, outbound and inbound, in total and to or from masters. */
-interface Tally {
+interface CutCounts {
   to: number
   toMasters: number
   from: number
@@ -65,10 +67,10 @@ interface Tally {
  * Finds the machines whose links to, or from, all other machines are cut, and the masters whose
  * links to, or from, all other masters are cut.
  */
-function findAlone(machines: readonly MachineState[]): ReadonlyMap<string, Alone> {
+function findIsolated(machines: readonly MachineState[]): ReadonlyMap<string, Isolation> {
   const byName = machinesByName(machines)
-  const tallies = new Map<string, Tally>()
-  const tallyOf = (id: string): Tally => {
+  const tallies = new Map<string, CutCounts>()
+  const tallyOf = (id: string): CutCounts => {
     const tally = tallies.get(id) ?? { to: 0, toMasters: 0, from: 0, fromMasters: 0 }
     tallies.set(id, tally)
     return tally
@@ -77,40 +79,40 @@ function findAlone(machines: readonly MachineState[]): ReadonlyMap<string, Alone
     for (const id of new Set(cutLinks(machine))) {
       const other = byName.get(id)
       if (!other || other === machine) continue
-      const [own, its] = [tallyOf(machine.id), tallyOf(id)]
-      if (other.role !== 'client') own.to += 1
-      if (other.role === 'master') own.toMasters += 1
-      if (machine.role !== 'client') its.from += 1
-      if (machine.role === 'master') its.fromMasters += 1
+      const [source, target] = [tallyOf(machine.id), tallyOf(id)]
+      if (other.role !== 'client') source.to += 1
+      if (other.role === 'master') source.toMasters += 1
+      if (machine.role !== 'client') target.from += 1
+      if (machine.role === 'master') target.fromMasters += 1
     }
   }
   const all = machines.filter(({ role }) => role !== 'client').length
   const masters = machines.filter(({ role }) => role === 'master').length
-  const alone = new Map<string, Alone>()
+  const isolated = new Map<string, Isolation>()
   for (const [id, { to, toMasters, from, fromMasters }] of tallies) {
     const role = byName.get(id)?.role
     const others = role === 'client' ? all : all - 1
-    if (others > 0 && (to === others || from === others)) alone.set(id, 'nobody')
+    if (others > 0 && (to === others || from === others)) isolated.set(id, 'nobody')
     else if (role === 'master' && masters > 2 && [toMasters, fromMasters].includes(masters - 1)) {
-      alone.set(id, 'no-master')
+      isolated.set(id, 'no-master')
     }
   }
-  return alone
+  return isolated
 }
 
 /**
  * Returns whether a machine's network is slow. That takes more than one slow link, so that the
  * peers of a slow machine don't count as slow.
  */
-export function hasSlowWires(machine: MachineState): boolean {
-  return slownessOf(machine) !== undefined
+export function hasSlowLinks(machine: MachineState): boolean {
+  return slowLinkOf(machine) !== undefined
 }
 
 /**
  * Returns one slow link of a slow machine, to read the added latency from. Undefined if the machine
  * has fewer than two slow links.
  */
-export function slownessOf({ links }: MachineState): LinkState | undefined {
+export function slowLinkOf({ links }: MachineState): LinkState | undefined {
   const slow = links.filter((link) => link.state === 'slow')
   return slow.length > 1 ? slow[0] : undefined
 }

@@ -112,7 +112,7 @@ describe('reachOf', () => {
     machine('lb-1', links('worker-1')),
     machine('worker-1', links('master-1', 'lb-1')),
   ]
-  const deaf = [
+  const inboundCut = [
     machine('master-1', links('worker-1')),
     machine('lb-1', links('worker-1')),
     machine('worker-1'),
@@ -125,7 +125,7 @@ describe('reachOf', () => {
   it.each([
     ['a master without peers', peersCut, ['all', 'all', 'no-master', 'all']],
     ['a fully isolated worker', allCut, ['all', 'all', 'nobody']],
-    ['a worker with all inbound links cut', deaf, ['all', 'all', 'nobody']],
+    ['a worker with all inbound links cut', inboundCut, ['all', 'all', 'nobody']],
     ['a single link', oneCut, ['some', 'some', 'all']],
   ] as const)('attributes the cut to the right machine for %s', (_, machines, kinds) => {
     expect(machines.map((m) => reachOf(m, machines).kind)).toEqual(kinds)

@@ -1,7 +1,7 @@
 import type { Node } from '../../../api/generated/core-v1'
 import type { MachineState } from '../../../lab/state'
 import { listed } from '../../base/words'
-import { type Reach, reachOf, slownessOf } from './reach'
+import { type Reach, reachOf, slowLinkOf } from './reach'
 
 /** Describes how a Node's status in the API differs from its machine's actual state. */
 export interface Disagreement {
@@ -9,7 +9,7 @@ export interface Disagreement {
   readonly sentence: string
 }
 
-const nodeAwaited = 'No Node yet'
+const NO_NODE_YET = 'No Node yet'
 /**
  * The tolerance for Node registration: the initial conditions may be slightly newer than the Node's
  * `creationTimestamp`.
@@ -77,11 +77,11 @@ export function machineView(
     ? 'hosted'
     : machine.role === 'etcd'
       ? 'no Node'
-      : nodeAwaited
+      : NO_NODE_YET
   const base = ready === 'missing' ? absent : ready === 'True' ? 'Ready' : 'NotReady'
   const disagreement = disagreementOf(machine.id, physical, ready)
   const isNode = machine.role === 'master' || machine.role === 'worker'
-  const isAwaited = node ? isNotReadyYet(node) : isNode && absent === nodeAwaited
+  const isAwaited = node ? isNotReadyYet(node) : isNode && absent === NO_NODE_YET
   return {
     physical,
     ready,
@@ -90,7 +90,7 @@ export function machineView(
     isJoining: physical === 'on' && isAwaited,
     disagreement,
     reach,
-    slowMicros: slownessOf(machine)?.extraLatencyMicros,
+    slowMicros: slowLinkOf(machine)?.extraLatencyMicros,
   }
 }
 
@@ -134,14 +134,17 @@ function disagreementOf(
   return undefined
 }
 
-interface Standing {
+interface SentenceInputs {
   readonly physical: MachineView['physical']
   readonly ready: MachineView['ready']
   readonly reach: Reach
   readonly node: Node | undefined
 }
 
-function plainSentence(machine: MachineState, { physical, ready, reach, node }: Standing): string {
+function plainSentence(
+  machine: MachineState,
+  { physical, ready, reach, node }: SentenceInputs,
+): string {
   const { id, role } = machine
   if (role === 'client') return 'Sends requests from outside the cluster.'
   if (physical === 'off') return `${id} is off.`

@@ -19,8 +19,8 @@ const LEADER_OVERDUE = 8 * SECOND
 /**
  * The controller manager's `--node-monitor-grace-period`, followed by its `--node-monitor-period`.
  */
-const NODE_GRACE = 50 * SECOND
-const NODE_MONITOR = 5 * SECOND
+const NODE_MONITOR_GRACE_PERIOD = 50 * SECOND
+const NODE_MONITOR_PERIOD = 5 * SECOND
 /** How often standby candidates try to acquire a leader lease. */
 const LEADER_RETRY = 2.5 * SECOND
 
@@ -62,7 +62,7 @@ function canRenew(machine: MachineState, process: string, { machines }: LabState
 }
 
 /** The timing of a leader lease in virtual microseconds, and whether its holder may lose it. */
-interface Lead {
+interface LeaderLease {
   readonly machine: string
   readonly acquired: number
   readonly renewed: number
@@ -71,7 +71,7 @@ interface Lead {
   readonly atRisk: boolean
 }
 
-function leadOf(leases: Leases, name: string, state: LabState): Lead | undefined {
+function leaderLeaseOf(leases: Leases, name: string, state: LabState): LeaderLease | undefined {
   const lease = leases.get(`kube-system/${name}`)
   const machine = leaseMachine(lease)
   const renewed = microsOf(lease?.spec?.renewTime, state.epochMs)
@@ -87,10 +87,10 @@ function leadOf(leases: Leases, name: string, state: LabState): Lead | undefined
  * Returns the virtual time at which the active controller manager became the leader or, if its
  * lease is at risk, when another can take over.
  */
-export function controllersFrom(leases: Leases, state: LabState): number {
-  const lead = leadOf(leases, 'kube-controller-manager', state)
-  if (!lead) return 0
-  return lead.atRisk ? Math.max(lead.end, state.time) : lead.acquired
+export function controllersActiveFrom(leases: Leases, state: LabState): number {
+  const leaderLease = leaderLeaseOf(leases, 'kube-controller-manager', state)
+  if (!leaderLease) return 0
+  return leaderLease.atRisk ? Math.max(leaderLease.end, state.time) : leaderLease.acquired
 }
 
 /**
@@ -98,19 +98,19 @@ export function controllersFrom(leases: Leases, state: LabState): number {
  * The controller polls every `NODE_MONITOR_PERIOD` from when it became the leader, and counts the
  * grace period from the poll that saw the last heartbeat.
  */
-export function silenceEnds(renewed: number, controllers: number): number {
-  const looks = Math.ceil(Math.max(0, renewed - controllers) / NODE_MONITOR)
-  return controllers + looks * NODE_MONITOR + NODE_GRACE
+export function notReadyTime(renewed: number, activeFrom: number): number {
+  const polls = Math.ceil(Math.max(0, renewed - activeFrom) / NODE_MONITOR_PERIOD)
+  return activeFrom + polls * NODE_MONITOR_PERIOD + NODE_MONITOR_GRACE_PERIOD
 }
 
 /**
  * Returns the virtual time of a Node's last heartbeat, which is a lease renewal or a status update.
  * Undefined if it has sent none.
  */
-export function lastHeard(lease: Lease | undefined, node: Node, epochMs: number) {
+export function lastHeartbeatTime(lease: Lease | undefined, node: Node, epochMs: number) {
   const ready = node.status?.conditions?.find(({ type }) => type === 'Ready')
-  const stamps = [lease?.spec?.renewTime, ready?.lastHeartbeatTime]
-  const times = stamps.flatMap((stamp) => microsOf(stamp, epochMs) ?? [])
+  const timestamps = [lease?.spec?.renewTime, ready?.lastHeartbeatTime]
+  const times = timestamps.flatMap((stamp) => microsOf(stamp, epochMs) ?? [])
   return times.length > 0 ? Math.max(...times) : undefined
 }
 
@@ -118,7 +118,7 @@ export function lastHeard(lease: Lease | undefined, node: Node, epochMs: number)
  * Returns timers for the Ready Nodes that will be marked NotReady unless their heartbeats resume.
  */
 export function leaseTimers(leases: Leases, nodes: readonly Node[], state: LabState): LabTimer[] {
-  const controllers = controllersFrom(leases, state)
+  const activeFrom = controllersActiveFrom(leases, state)
   const newest = newestRenewal(leases, state.epochMs)
   const fresh = new Date(state.epochMs + (newest - NODE_OVERDUE) / 1000).toISOString()
   const machines = machinesByName(state.machines)
@@ -131,16 +131,16 @@ export function leaseTimers(leases: Leases, nodes: readonly Node[], state: LabSt
     const isFresh = (lease?.spec?.renewTime ?? '') > fresh
     if (isFresh && machine && canRenew(machine, 'kubelet', state)) return []
     if (readyStatusOf(node) !== 'True') return []
-    const renewed = lastHeard(lease, node, state.epochMs)
+    const renewed = lastHeartbeatTime(lease, node, state.epochMs)
     if (renewed === undefined) return []
     const holder = { machine: name, process: 'kubelet', overdue: NODE_OVERDUE }
     if (!isAtRisk(state, holder, newest - renewed)) return []
-    const end = silenceEnds(renewed, controllers)
+    const end = notReadyTime(renewed, activeFrom)
     return [
       {
         id: `lease ${name} ${end}`,
         subject: { kind: 'machine', key: name },
-        what: `${name} becomes NotReady unless its heartbeat resumes`,
+        description: `${name} becomes NotReady unless its heartbeat resumes`,
         startMicros: renewed,
         endMicros: end,
         latestMicros: end + 2 * SECOND,
@@ -155,14 +155,14 @@ export function leaseTimers(leases: Leases, nodes: readonly Node[], state: LabSt
  */
 export function leaderTimers(leases: Leases, state: LabState): LabTimer[] {
   return ['kube-controller-manager', 'kube-scheduler'].flatMap((name): LabTimer[] => {
-    const lead = leadOf(leases, name, state)
-    if (!lead?.atRisk) return []
-    const { machine, renewed, end } = lead
+    const leaderLease = leaderLeaseOf(leases, name, state)
+    if (!leaderLease?.atRisk) return []
+    const { machine, renewed, end } = leaderLease
     return [
       {
         id: `leader ${name} ${end}`,
         subject: { kind: 'machine', key: machine },
-        what: `another ${name} can become active`,
+        description: `another ${name} can become active`,
         startMicros: renewed,
         endMicros: end,
         latestMicros: end + 2 * LEADER_RETRY + SECOND,

@@ -37,17 +37,17 @@ export function containerViews({ spec, status }: Pod): readonly ContainerView[] 
     ...(status?.ephemeralContainerStatuses ?? []),
   ]
   const view = (container: Container, role: ContainerView['role']): ContainerView => {
-    const own = statuses.find(({ name }) => name === container.name)
+    const containerStatus = statuses.find(({ name }) => name === container.name)
     return {
       container,
       role,
-      ...stateOf(own),
-      ready: own?.ready === true,
-      restarts: own?.restartCount ?? 0,
-      startedAt: own?.state?.running?.startedAt,
-      exitCode: own?.state?.terminated?.exitCode,
-      probes: probeTexts(container, own),
-      lastEnd: own?.lastState?.terminated,
+      ...stateOf(containerStatus),
+      ready: containerStatus?.ready === true,
+      restarts: containerStatus?.restartCount ?? 0,
+      startedAt: containerStatus?.state?.running?.startedAt,
+      exitCode: containerStatus?.state?.terminated?.exitCode,
+      probes: probeTexts(container, containerStatus),
+      lastEnd: containerStatus?.lastState?.terminated,
     }
   }
   return [

@@ -96,7 +96,12 @@ describe('a pod with init containers', () => {
     const one = pod([{ state: done }, { ...sidecar, ready: false }], up, true)
     expect(podView(one, { nodeReady: 'True' }).sentence).toMatch(/1 of 2 containers ready/)
     expect(kind.comparison(one)).toContainEqual(
-      expect.objectContaining({ what: 'Ready containers', wanted: '2', seen: '1', agrees: false }),
+      expect.objectContaining({
+        label: 'Ready containers',
+        wanted: '2',
+        observed: '1',
+        matches: false,
+      }),
     )
   })
 })

@@ -21,33 +21,36 @@ interface PodFacts {
 export function podMismatch(facts: PodFacts): Mismatch | undefined {
   const { pod, gone, nodeReady, machine, inspection } = facts
   const { name } = pod.metadata
-  const holder = inspection?.machine
-  const runs = holder !== undefined && machine?.power !== 'off'
+  const actualMachine = inspection?.machine
+  const runs = actualMachine !== undefined && machine?.power !== 'off'
   if (gone) {
     if (!runs) return undefined
-    return { reported: `${name} doesn't exist.`, actual: `Its containers still run on ${holder}.` }
+    return {
+      reported: `${name} doesn't exist.`,
+      actual: `Its containers still run on ${actualMachine}.`,
+    }
   }
   const node = pod.spec?.nodeName
   if (!node) return undefined
   const { state, word } = podView(pod, { nodeReady })
-  const claimed = state === 'ready' || state === 'running'
+  const isReportedRunning = state === 'ready' || state === 'running'
   const reported = `${name} is ${word} on ${node}.`
-  if (claimed && machine && machine.power === 'off') {
+  if (isReportedRunning && machine && machine.power === 'off') {
     return { reported, actual: `${node} is off, so ${name} isn't running.` }
   }
-  if (claimed && inspection && holder === undefined && machine?.power === 'on') {
+  if (isReportedRunning && inspection && actualMachine === undefined && machine?.power === 'on') {
     return { reported, actual: `${name} has no containers on any machine.` }
   }
   if (state === 'unknown' && runs) {
     return {
       reported: `The state of ${name} is unknown, because ${node} sends no heartbeat.`,
-      actual: `${name} still runs on ${holder}.`,
+      actual: `${name} still runs on ${actualMachine}.`,
     }
   }
   if (state === 'terminating' && nodeReady !== 'True' && runs) {
     return {
       reported: `${name} is being deleted.`,
-      actual: `${name} still runs on ${holder}, which can't be reached.`,
+      actual: `${name} still runs on ${actualMachine}, which can't be reached.`,
     }
   }
   return undefined

@@ -73,13 +73,13 @@ function comparisonOf(object: Pod): readonly Comparison[] {
     )
   const { ready, total } = readyContainers(object)
   const phase = status?.phase ?? 'none'
-  const isOver = phase === 'Succeeded'
+  const hasSucceeded = phase === 'Succeeded'
   return [
     {
-      what: 'Phase',
+      label: 'Phase',
       wanted: spec?.restartPolicy === 'Always' ? 'Running' : 'Succeeded',
-      seen: phase,
-      agrees: phase === 'Running' || isOver,
+      observed: phase,
+      matches: phase === 'Running' || hasSucceeded,
     },
     ...(inits.length > 0
       ? [
@@ -91,10 +91,10 @@ function comparisonOf(object: Pod): readonly Comparison[] {
         ]
       : []),
     {
-      what: 'Ready containers',
+      label: 'Ready containers',
       wanted: String(total),
-      seen: String(ready),
-      agrees: isOver || ready === total,
+      observed: String(ready),
+      matches: hasSucceeded || ready === total,
     },
   ]
 }

@@ -7,9 +7,9 @@ import { podName } from './names'
 import { podTimer } from './timers'
 
 /** The maximum number of pods whose pull back-off is queried. Further pods get no timer. */
-const ASKED_MAX = 50
+const TRACKED_MAX = 50
 
-interface Known {
+interface TrackedPod {
   readonly pod: Pod
   /**
    * The timer for the pod's next pull. Undefined until the lab responds, or if it reports no
@@ -22,48 +22,48 @@ interface Known {
  * Tracks when kubelets will retry failed image pulls. The API doesn't expose that, so this inspects
  * each pod in ImagePullBackOff through the lab channel, again whenever the pod changes.
  */
-export function followPullBackOffs(session: Session): Source & { get(): readonly LabTimer[] } {
+export function trackPullBackOffs(session: Session): Source & { get(): readonly LabTimer[] } {
   const { pods } = session.cluster
   const listeners = new Set<() => void>()
-  const known = new Map<string, Known>()
+  const tracked = new Map<string, TrackedPod>()
   let version = 0
-  const changed = () => {
+  const notify = () => {
     version += 1
     for (const listener of [...listeners]) listener()
   }
-  const ask = async (key: string, pod: Pod) => {
+  const fetchBackOff = async (key: string, pod: Pod) => {
     const { namespace = 'default', name } = pod.metadata
     const found = await session.engine.lab
       .inspect({ kind: 'pod', namespace, name })
       .catch(() => undefined)
-    if (found?.kind !== 'pod' || known.get(key)?.pod !== pod) return
+    if (found?.kind !== 'pod' || tracked.get(key)?.pod !== pod) return
     const ends = found.containers.flatMap((c) => c.backOffUntil ?? [])
     const start = session.lab.get()?.time ?? 0
     if (ends.length === 0) return
-    const what = `the kubelet tries again to pull the image of ${podName(pod)}`
-    const timer = podTimer(pod, 'pull', { what, start, end: Math.min(...ends) })
-    known.set(key, { pod, timer })
-    changed()
+    const description = `the kubelet tries again to pull the image of ${podName(pod)}`
+    const timer = podTimer(pod, 'pull', { what: description, start, end: Math.min(...ends) })
+    tracked.set(key, { pod, timer })
+    notify()
   }
-  const look = () => {
-    const waiting = pods.all().filter(waitsForPull).slice(0, ASKED_MAX)
+  const sync = () => {
+    const waiting = pods.all().filter(waitsForPull).slice(0, TRACKED_MAX)
     const keys = new Set(waiting.map(keyOf))
-    for (const key of [...known.keys()]) {
+    for (const key of [...tracked.keys()]) {
       if (keys.has(key)) continue
-      known.delete(key)
-      changed()
+      tracked.delete(key)
+      notify()
     }
     for (const pod of waiting) {
       const key = keyOf(pod)
-      const before = known.get(key)
+      const before = tracked.get(key)
       if (before?.pod === pod) continue
-      known.set(key, { pod, timer: before?.timer })
-      void ask(key, pod)
+      tracked.set(key, { pod, timer: before?.timer })
+      void fetchBackOff(key, pod)
     }
   }
-  pods.subscribe(look)
+  pods.subscribe(sync)
   return {
-    get: () => [...known.values()].flatMap(({ timer }) => timer ?? []),
+    get: () => [...tracked.values()].flatMap(({ timer }) => timer ?? []),
     get version() {
       return version
     },
@@ -79,12 +79,13 @@ export function followPullBackOffs(session: Session): Source & { get(): readonly
  * change, so it avoids allocations.
  */
 function waitsForPull({ status }: Pod): boolean {
-  const held =
-    status?.containerStatuses?.some(isHeld) || status?.initContainerStatuses?.some(isHeld)
-  return held === true
+  const isBackingOff =
+    status?.containerStatuses?.some(isInPullBackOff) ||
+    status?.initContainerStatuses?.some(isInPullBackOff)
+  return isBackingOff === true
 }
 
-function isHeld(container: {
+function isInPullBackOff(container: {
   readonly state?: { readonly waiting?: { readonly reason?: string } }
 }): boolean {
   return container.state?.waiting?.reason === 'ImagePullBackOff'

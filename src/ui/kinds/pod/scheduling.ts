@@ -2,7 +2,7 @@ import type { Node, Pod, Taint } from '../../../api/generated/core-v1'
 import { tolerates } from '../../../api/machinery/toleration'
 import type { SchedulingDecision } from '../../../lab/inspection'
 import { listed } from '../../base/words'
-import { amountText, podRequests, type Room, roomOf } from '../machine/capacity'
+import { allocationOf, amountText, type NodeAllocation, podRequests } from '../machine/capacity'
 
 /** The changes that would let a pod fit on a group of nodes, given the current cluster state. */
 export interface NeededChange {
@@ -14,7 +14,7 @@ interface Place {
   readonly pod: Pod
   readonly node: Node
   readonly pods: readonly Pod[]
-  readonly room: Room
+  readonly room: NodeAllocation
 }
 
 const FITS_NOW = 'fits now, and the scheduler will try again'
@@ -36,7 +36,7 @@ export function neededChanges(
     const pods = podsByNode.get(name) ?? []
     const found = node
       ? reasons.flatMap((reason) =>
-          changesFor(reason, plugin, { pod, node, pods, room: roomOf(node, pods) }),
+          changesFor(reason, plugin, { pod, node, pods, room: allocationOf(node, pods) }),
         )
       : ['no longer exists']
     const changes = found.length > 0 ? found : [FITS_NOW]

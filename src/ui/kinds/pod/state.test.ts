@@ -244,14 +244,14 @@ describe('countdowns', () => {
       nodeReady: 'True',
     })
     const startMs = Date.parse(finishedAt)
-    expect(view.countdown).toEqual({ startMs, endMs: startMs + 80_000, what: 'Next try' })
+    expect(view.countdown).toEqual({ startMs, endMs: startMs + 80_000, label: 'Next try' })
   })
 
   it('end when the grace period does', () => {
     const metadata = { deletionTimestamp: '2026-01-01T00:01:00Z', deletionGracePeriodSeconds: 30 }
     const endMs = Date.parse(metadata.deletionTimestamp)
     const view = podView(pod({ phase: 'Running' }, { metadata }), { nodeReady: 'True' })
-    expect(view.countdown).toEqual({ startMs: endMs - 30_000, endMs, what: 'Killed' })
+    expect(view.countdown).toEqual({ startMs: endMs - 30_000, endMs, label: 'Killed' })
   })
 })
 

@@ -70,7 +70,7 @@ export function podTimer(pod: Pod, id: string, { what, start, end }: Stretch): L
   return {
     id: `${id} ${key} ${end}`,
     subject: { kind: 'pod', key },
-    what,
+    description: what,
     startMicros: start,
     endMicros: end,
     latestMicros: end + SECOND,
@@ -124,7 +124,7 @@ export function taintTimers(nodes: readonly Node[], epochMs: number): LabTimer[]
       {
         id: `taint ${name} ${end}`,
         subject: { kind: 'machine', key: name },
-        what: `${name} gets the taint that evicts its pods`,
+        description: `${name} gets the taint that evicts its pods`,
         startMicros: start,
         endMicros: end,
         latestMicros: end + 2 * SECOND,
@@ -172,7 +172,7 @@ export function pullTimers(
           subject: waiting
             ? { kind: 'pod', key: keyOf(waiting) }
             : { kind: 'machine', key: machine.id },
-          what: `the pull of ${image} on ${machine.id} ends`,
+          description: `the pull of ${image} on ${machine.id} ends`,
           startMicros: startedAt,
           endMicros: endsAt,
           latestMicros: endsAt,

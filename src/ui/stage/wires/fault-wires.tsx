@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { LinkState, MachineRole, MachineState } from '../../../lab/state'
 import { machinesByName } from '../../kinds/machine/lookup'
-import { reachOf, slownessOf } from '../../kinds/machine/reach'
+import { reachOf, slowLinkOf } from '../../kinds/machine/reach'
 import { latencyText } from '../../marks/latency-text'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
@@ -98,7 +98,7 @@ function faultsOf(machines: readonly MachineState[]): readonly LinkFault[] {
   const faulty = machines.filter(({ role, links }) => role !== 'client' && links.length > 0)
   const shownOnCard = new Set(
     machines
-      .filter((m) => reachOf(m, machines).kind === 'nobody' || slownessOf(m))
+      .filter((m) => reachOf(m, machines).kind === 'nobody' || slowLinkOf(m))
       .map(({ id }) => id),
   )
   const byName = machinesByName(machines)
