@@ -3,7 +3,7 @@ import { type KubeObject, keyOf } from '../../api/object'
 import { kindOf, statusOf } from '../kinds/built-in-kinds'
 import { findObject, ownedDirectly, relatedSources, relatedTo } from '../kinds/cluster/related'
 import { viewsOf } from '../kinds/cluster/views'
-import { byKind, ownersUp } from '../kinds/relations'
+import { byKind, ownerChain } from '../kinds/relations'
 import { ToneIcon } from '../marks/tone-icon'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
@@ -17,7 +17,7 @@ export function Relations({ object }: { readonly object: KubeObject }) {
   const source = useMemo(
     () =>
       derive(relatedSources(session), () => ({
-        up: ownersUp(object, (path) => findObject(session, path)),
+        up: ownerChain(object, (path) => findObject(session, path)),
         down: byKind(ownedDirectly(session, object)),
       })),
     [session, object],

@@ -22,7 +22,7 @@ import { replicaSet } from './replica-set'
 import { resourceQuota } from './resource-quota'
 import { service } from './service/service'
 import { statefulSet } from './stateful-set'
-import { stored } from './stored'
+import { genericKind } from './stored'
 
 /**
  * The built-in kinds, keyed by `group/Kind`. The key includes the group because a custom resource
@@ -67,7 +67,7 @@ export function kindOf({
   kind = '',
 }: Pick<KubeObject, 'apiVersion' | 'kind'>): Kind {
   const group = apiVersion.slice(0, Math.max(0, apiVersion.indexOf('/')))
-  return builtInKinds[`${group}/${kind}`] ?? stored
+  return builtInKinds[`${group}/${kind}`] ?? genericKind
 }
 
 /** Returns the status summary of an object of any kind. */

@@ -18,7 +18,7 @@ const STEPS_MAX = 8
 const CLUSTER_SCOPED = ['Node', 'Namespace', 'PersistentVolume', 'ClusterRole', 'StorageClass']
 
 /** Follows an object's `ownerReferences` upward, and returns the chain of owners, nearest first. */
-export function ownersUp(
+export function ownerChain(
   object: KubeObject,
   find: (path: string) => KubeObject | undefined,
 ): readonly OwnerStep[] {

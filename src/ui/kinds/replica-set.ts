@@ -14,20 +14,22 @@ export const replicaSet = {
   icon: 'copies',
   status: statusOf,
   next(set) {
-    const wanted = set.spec?.replicas ?? 1
+    const desired = set.spec?.replicas ?? 1
     const { replicas = 0, readyReplicas: ready = 0 } = set.status ?? {}
-    const missing = wanted - replicas
+    const missing = desired - replicas
     if (missing > 0) return [`The ${set.kind} creates ${counted(missing, 'more pod')}.`]
     if (missing < 0) return [`The ${set.kind} deletes ${counted(-missing, 'pod')}.`]
-    const late = wanted - ready
-    return late > 0 ? [`${counted(late, 'pod')} still ${worded(late, 'has')} to become ready.`] : []
+    const unready = desired - ready
+    return unready > 0
+      ? [`${counted(unready, 'pod')} still ${worded(unready, 'has')} to become ready.`]
+      : []
   },
   comparison({ spec, status }) {
-    const wanted = spec?.replicas ?? 1
+    const desired = spec?.replicas ?? 1
     return [
-      equalityRow('Replicas', wanted, status?.replicas ?? 0),
-      equalityRow('Ready', wanted, status?.readyReplicas ?? 0),
-      equalityRow('Available', wanted, status?.availableReplicas ?? 0),
+      equalityRow('Replicas', desired, status?.replicas ?? 0),
+      equalityRow('Ready', desired, status?.readyReplicas ?? 0),
+      equalityRow('Available', desired, status?.availableReplicas ?? 0),
     ]
   },
   progress: ({ spec, status }) => ({
@@ -51,7 +53,7 @@ export const replicaSet = {
 } satisfies Kind<Set>
 
 function statusOf(set: Set, { pods }: RelatedObjects): Status {
-  const wanted = set.spec?.replicas ?? 1
+  const desired = set.spec?.replicas ?? 1
   const { replicas = 0, readyReplicas: ready = 0 } = set.status ?? {}
   const failure = trueCondition(set, 'ReplicaFailure')
   if (failure) {
@@ -59,23 +61,23 @@ function statusOf(set: Set, { pods }: RelatedObjects): Status {
     const sentence = withReason("Its pods can't be created", failure)
     return { tone: 'red', word: reason, sentence, brief: `can't create pods: ${reason}` }
   }
-  if (wanted === 0 && replicas === 0) return emptyStatus(set)
-  if (replicas < wanted) {
-    const sofar = `${replicas} of ${wanted} so far`
+  if (desired === 0 && replicas === 0) return emptyStatus(set)
+  if (replicas < desired) {
+    const sofar = `${replicas} of ${desired} so far`
     const sentence = `Creating pods, ${sofar}.`
     return { tone: 'blue', word: 'Scaling up', sentence, brief: `creating pods, ${sofar}` }
   }
-  if (replicas > wanted) {
-    const sentence = `Scaling down from ${replicas} to ${counted(wanted, 'pod')}.`
-    const brief = `scaling down, ${replicas} → ${wanted}`
+  if (replicas > desired) {
+    const sentence = `Scaling down from ${replicas} to ${counted(desired, 'pod')}.`
+    const brief = `scaling down, ${replicas} → ${desired}`
     return { tone: 'blue', word: 'Scaling down', sentence, brief }
   }
-  const brief = `${ready} of ${wanted} ready`
-  if (ready >= wanted) {
-    const sentence = wanted === 1 ? 'Its pod is ready.' : `All ${wanted} pods are ready.`
+  const brief = `${ready} of ${desired} ready`
+  if (ready >= desired) {
+    const sentence = desired === 1 ? 'Its pod is ready.' : `All ${desired} pods are ready.`
     return { tone: 'green', word: 'Ready', sentence, brief }
   }
-  const sentence = `${ready} of ${counted(wanted, 'pod')} ${worded(wanted, 'is')} ready.${troublesText(pods)}`
+  const sentence = `${ready} of ${counted(desired, 'pod')} ${worded(desired, 'is')} ready.${troublesText(pods)}`
   return { tone: ready === 0 ? 'amber' : 'blue', word: 'Not ready', sentence, brief }
 }
 

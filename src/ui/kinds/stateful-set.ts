@@ -11,21 +11,21 @@ export const statefulSet = {
   next: nextSteps,
   comparison(set) {
     const { status } = set
-    const wanted = set.spec?.replicas ?? 1
+    const desired = set.spec?.replicas ?? 1
     const updated = status?.updatedReplicas ?? 0
-    const due = updatesDue(set)
+    const updateTarget = updateTargetOf(set)
     return [
-      equalityRow('Replicas', wanted, status?.replicas ?? 0),
-      due === wanted
-        ? equalityRow('Up to date', wanted, updated)
+      equalityRow('Replicas', desired, status?.replicas ?? 0),
+      updateTarget === desired
+        ? equalityRow('Up to date', desired, updated)
         : {
             label: 'Up to date',
-            wanted: `at least ${due}`,
+            wanted: `at least ${updateTarget}`,
             observed: String(updated),
-            matches: updated >= due,
+            matches: updated >= updateTarget,
           },
-      equalityRow('Ready', wanted, status?.readyReplicas ?? 0),
-      equalityRow('Available', wanted, status?.availableReplicas ?? 0),
+      equalityRow('Ready', desired, status?.readyReplicas ?? 0),
+      equalityRow('Available', desired, status?.availableReplicas ?? 0),
     ]
   },
   progress: ({ spec, status }) => ({
@@ -51,50 +51,50 @@ function isOnDelete({ spec }: StatefulSet): boolean {
  * Returns how many pods the StatefulSet controller updates by itself: those at or above the
  * partition, or none with OnDelete.
  */
-function updatesDue(set: StatefulSet): number {
+function updateTargetOf(set: StatefulSet): number {
   if (isOnDelete(set)) return 0
   const partition = set.spec?.updateStrategy?.rollingUpdate?.partition ?? 0
   return Math.max(0, (set.spec?.replicas ?? 1) - partition)
 }
 
 function statusOf(set: StatefulSet, { pods }: RelatedObjects): Status {
-  const wanted = set.spec?.replicas ?? 1
+  const desired = set.spec?.replicas ?? 1
   const { replicas = 0, readyReplicas: ready = 0, updatedReplicas: updated = 0 } = set.status ?? {}
-  if (wanted === 0 && replicas === 0) {
+  if (desired === 0 && replicas === 0) {
     const sentence = 'Scaled to 0, so it has no pods.'
     return { tone: 'grey', word: 'Scaled to 0', sentence, brief: 'scaled to 0' }
   }
   const inOrder = set.spec?.podManagementPolicy !== 'Parallel'
-  if (replicas < wanted) {
-    const sofar = `creating pods${inOrder ? ' in order' : ''}, ${replicas} of ${wanted} so far`
-    const turn = inOrder ? ' Each one waits until the one before it is ready.' : ''
-    const sentence = `${sofar.replace('c', 'C')}.${turn}${troublesText(pods)}`
+  if (replicas < desired) {
+    const sofar = `creating pods${inOrder ? ' in order' : ''}, ${replicas} of ${desired} so far`
+    const orderText = inOrder ? ' Each one waits until the one before it is ready.' : ''
+    const sentence = `${sofar.replace('c', 'C')}.${orderText}${troublesText(pods)}`
     return { tone: 'blue', word: 'Progressing', sentence, brief: sofar }
   }
-  if (replicas > wanted) {
-    const sentence = `Scaling down from ${replicas} to ${counted(wanted, 'pod')}, highest ordinal first.`
-    const brief = `scaling down, ${replicas} → ${wanted}`
+  if (replicas > desired) {
+    const sentence = `Scaling down from ${replicas} to ${counted(desired, 'pod')}, highest ordinal first.`
+    const brief = `scaling down, ${replicas} → ${desired}`
     return { tone: 'blue', word: 'Scaling down', sentence, brief }
   }
-  const due = updatesDue(set)
-  if (isChanging(set) && updated < due) {
-    const sentence = `Rolling out, highest ordinal first. ${updated} of ${counted(due, 'pod')} ${worded(due, 'has')} the latest template.${troublesText(pods)}`
+  const updateTarget = updateTargetOf(set)
+  if (hasPendingRevision(set) && updated < updateTarget) {
+    const sentence = `Rolling out, highest ordinal first. ${updated} of ${counted(updateTarget, 'pod')} ${worded(updateTarget, 'has')} the latest template.${troublesText(pods)}`
     return {
       tone: 'blue',
       word: 'Updating',
       sentence,
-      brief: `rolling out, ${updated} of ${due} updated`,
+      brief: `rolling out, ${updated} of ${updateTarget} updated`,
     }
   }
-  if (ready < wanted) {
-    const sentence = `${ready} of ${counted(wanted, 'pod')} ${worded(wanted, 'is')} ready.${troublesText(pods)}`
-    return { tone: 'blue', word: 'Progressing', sentence, brief: `${ready} of ${wanted} ready` }
+  if (ready < desired) {
+    const sentence = `${ready} of ${counted(desired, 'pod')} ${worded(desired, 'is')} ready.${troublesText(pods)}`
+    return { tone: 'blue', word: 'Progressing', sentence, brief: `${ready} of ${desired} ready` }
   }
-  return settledStatus(set, wanted, updated)
+  return settledStatus(set, desired, updated)
 }
 
 /** Returns whether some pods of a StatefulSet may still have the previous revision. */
-function isChanging({ status }: StatefulSet): boolean {
+function hasPendingRevision({ status }: StatefulSet): boolean {
   return status?.updateRevision !== status?.currentRevision
 }
 
@@ -102,10 +102,10 @@ function isChanging({ status }: StatefulSet): boolean {
  * Returns the status of a settled StatefulSet. A partition or OnDelete can leave pods on the old
  * template indefinitely.
  */
-function settledStatus(set: StatefulSet, wanted: number, updated: number): Status {
-  const all = wanted === 1 ? 'Its pod is ready.' : `All ${wanted} pods are ready.`
-  const brief = `${wanted === 1 ? '' : 'all '}${wanted} ready`
-  const old = isChanging(set) ? wanted - updated : 0
+function settledStatus(set: StatefulSet, desired: number, updated: number): Status {
+  const all = desired === 1 ? 'Its pod is ready.' : `All ${desired} pods are ready.`
+  const brief = `${desired === 1 ? '' : 'all '}${desired} ready`
+  const old = hasPendingRevision(set) ? desired - updated : 0
   if (old <= 0) return { tone: 'green', word: 'Ready', sentence: all, brief }
   const why = isOnDelete(set)
     ? 'until you delete them (OnDelete)'
@@ -119,29 +119,33 @@ function settledStatus(set: StatefulSet, wanted: number, updated: number): Statu
 }
 
 function nextSteps(set: StatefulSet, { pods }: RelatedObjects): readonly string[] {
-  const wanted = set.spec?.replicas ?? 1
+  const desired = set.spec?.replicas ?? 1
   const { name } = set.metadata
   const first = set.spec?.ordinals?.start ?? 0
   const podAt = (ordinal: number) =>
     pods.find(({ metadata }) => metadata.name === `${name}-${ordinal}`)
-  for (let ordinal = first; ordinal < first + wanted; ordinal += 1) {
+  for (let ordinal = first; ordinal < first + desired; ordinal += 1) {
     const pod = podAt(ordinal)
     if (!pod) return [`The StatefulSet controller creates ${name}-${ordinal}.`]
     if (isReady(pod)) continue
     const next = `${name}-${ordinal + 1}`
-    if (ordinal === first + wanted - 1 || podAt(ordinal + 1)) {
+    if (ordinal === first + desired - 1 || podAt(ordinal + 1)) {
       return [`The StatefulSet controller waits until ${name}-${ordinal} is ready.`]
     }
     return [`When ${name}-${ordinal} is ready, the StatefulSet controller creates ${next}.`]
   }
-  if (pods.length > wanted) {
+  if (pods.length > desired) {
     return [`The StatefulSet controller deletes ${name}-${first + pods.length - 1}.`]
   }
-  if (!isChanging(set)) return []
+  if (!hasPendingRevision(set)) return []
   const { updateRevision } = set.status ?? {}
   const isOld = (pod: Pod | undefined) =>
     pod?.metadata.labels?.['controller-revision-hash'] !== updateRevision
-  for (let ordinal = first + wanted - 1; ordinal >= first + wanted - updatesDue(set); ordinal--) {
+  for (
+    let ordinal = first + desired - 1;
+    ordinal >= first + desired - updateTargetOf(set);
+    ordinal--
+  ) {
     if (isOld(podAt(ordinal))) {
       return [`The StatefulSet controller replaces ${name}-${ordinal} with the latest template.`]
     }

@@ -27,10 +27,10 @@ const hops: readonly Hop[] = [
 ]
 
 it('lists each subject once, with the steps that happened there', () => {
-  const told = stopsOf('pod/default/client', hops).map(({ subject, steps, isFault }) =>
+  const summaries = stopsOf('pod/default/client', hops).map(({ subject, steps, isFault }) =>
     [subject.kind, subject.key, steps.join(), isFault ? 'fault' : ''].join(' ').trim(),
   )
-  expect(told).toEqual([
+  expect(summaries).toEqual([
     'pod default/client 1',
     'service default/web 2',
     'machine worker-2 3',
@@ -40,7 +40,7 @@ it('lists each subject once, with the steps that happened there', () => {
 })
 
 it('includes the proxy and the Ingress whose rule matched', () => {
-  const way: readonly Hop[] = [
+  const trace: readonly Hop[] = [
     {
       type: 'name',
       machine: 'internet',
@@ -61,7 +61,7 @@ it('includes the proxy and the Ingress whose rule matched', () => {
       service: 'default/web',
     },
   ]
-  const [start, ...stops] = stopsOf('internet', way)
+  const [start, ...stops] = stopsOf('internet', trace)
   expect(start).toMatchObject({ subject: { key: 'outside' }, steps: [] })
   expect(stops).toMatchObject([
     { subject: { key: '/apis/networking.k8s.io/v1/namespaces/default/ingresses/shop' } },

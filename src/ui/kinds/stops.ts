@@ -4,7 +4,7 @@ import { pathOfReference } from '../session/object-path'
 import type { Subject } from '../session/ui-state'
 import { providerSubject } from './provider'
 
-interface Place {
+interface StopLocation {
   readonly subject: Subject
   readonly machine?: string
 }
@@ -14,19 +14,19 @@ interface Place {
  * with the numbers of its hops.
  */
 export function stopsOf(from: string, hops: readonly Hop[]): readonly Stop[] {
-  const stops = new Map<string, Place & { steps: number[]; isFault: boolean }>()
-  const stopAt = (place: Place) => {
-    const id = `${place.subject.kind} ${place.subject.key}`
-    const known = stops.get(id)
-    if (known) return known
-    const stop = { ...place, steps: [], isFault: false }
+  const stops = new Map<string, StopLocation & { steps: number[]; isFault: boolean }>()
+  const stopAt = (location: StopLocation) => {
+    const id = `${location.subject.kind} ${location.subject.key}`
+    const existing = stops.get(id)
+    if (existing) return existing
+    const stop = { ...location, steps: [], isFault: false }
     stops.set(id, stop)
     return stop
   }
   const start = stopAt({ subject: originOf(from) })
   for (const [index, hop] of hops.entries()) {
-    const places = placesOf(hop)
-    for (const stop of places.length > 0 ? places.map(stopAt) : [start]) {
+    const locations = locationsOf(hop)
+    for (const stop of locations.length > 0 ? locations.map(stopAt) : [start]) {
       stop.steps.push(index + 1)
       if ('fault' in hop && hop.fault) stop.isFault = true
     }
@@ -39,7 +39,7 @@ function originOf(from: string): Subject {
   return { kind: 'machine', key: from === 'internet' ? 'outside' : from }
 }
 
-const groups: { readonly [kind: string]: string } = {
+const API_VERSIONS: { readonly [kind: string]: string } = {
   Ingress: 'networking.k8s.io/v1',
   Gateway: 'gateway.networking.k8s.io/v1',
 }
@@ -48,9 +48,9 @@ const groups: { readonly [kind: string]: string } = {
  * Returns the location for a reference to an Ingress or Gateway, such as `Ingress default/shop`.
  * Empty for other kinds, because the stage doesn't show routes.
  */
-function gateOf(object: string): readonly Place[] {
+function gateOf(object: string): readonly StopLocation[] {
   const [kind = '', key = ''] = object.split(' ')
-  const apiVersion = groups[kind]
+  const apiVersion = API_VERSIONS[kind]
   if (apiVersion === undefined) return []
   const [namespace = '', name = ''] = key.split('/')
   const path = pathOfReference({ apiVersion, kind, namespace, name })
@@ -61,9 +61,9 @@ function gateOf(object: string): readonly Place[] {
  * Returns the locations on the stage where a hop happened. An empty list means the request's
  * origin.
  */
-function placesOf(hop: Hop): readonly Place[] {
+function locationsOf(hop: Hop): readonly StopLocation[] {
   const { machine } = hop
-  const pod = (key: string): Place => ({ subject: { kind: 'pod', key }, machine })
+  const pod = (key: string): StopLocation => ({ subject: { kind: 'pod', key }, machine })
   switch (hop.type) {
     case 'name':
       return gateOf(hop.gate ?? '')
@@ -91,5 +91,5 @@ function placesOf(hop: Hop): readonly Place[] {
  * Returns the location for a hop's machine. Hops at a cloud load balancer are shown on the
  * provider.
  */
-const machineAt = (key: string): Place =>
+const machineAt = (key: string): StopLocation =>
   key === providerSubject.key ? { subject: providerSubject } : { subject: { kind: 'machine', key } }

@@ -21,16 +21,17 @@ const PURPOSES: { readonly [kind: string]: string } = {
 }
 
 /** The condition types that best summarize an object of an unknown kind. */
-const TELLING = ['Ready', 'Established', 'Available', 'Complete']
+const SUMMARY_CONDITIONS = ['Ready', 'Established', 'Available', 'Complete']
 
 /**
  * The fallback Kind for custom resources and other kinds without their own file. It summarizes an
  * object from its conditions or phase.
  */
-export const stored = {
+export const genericKind = {
   status(object) {
     const conditions = conditionsOf(object) ?? []
-    const condition = conditions.find(({ type }) => TELLING.includes(type)) ?? conditions.at(-1)
+    const condition =
+      conditions.find(({ type }) => SUMMARY_CONDITIONS.includes(type)) ?? conditions.at(-1)
     if (condition) {
       const { type, status } = condition
       const isGood = status === 'True'

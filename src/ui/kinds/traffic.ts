@@ -24,8 +24,8 @@ export function latencyText(seconds: readonly TrafficSecond[]): string {
   const text = (micros: number) => `${Math.round(micros / 100) / 10} ms`
   const latest = times.at(-1)
   if (latest === undefined) return ''
-  const most = Math.max(...times)
-  const peak = most > latest * 1.5 ? `, up to ${text(most)} in the last minute` : ''
+  const highest = Math.max(...times)
+  const peak = highest > latest * 1.5 ? `, up to ${text(highest)} in the last minute` : ''
   return `Latency ${text(latest)}${peak}`
 }
 

@@ -41,7 +41,7 @@ export function trackPullBackOffs(session: Session): Source & { get(): readonly 
     const start = session.lab.get()?.time ?? 0
     if (ends.length === 0) return
     const description = `the kubelet tries again to pull the image of ${podName(pod)}`
-    const timer = podTimer(pod, 'pull', { what: description, start, end: Math.min(...ends) })
+    const timer = podTimer(pod, 'pull', { description, start, end: Math.min(...ends) })
     tracked.set(key, { pod, timer })
     notify()
   }

@@ -119,8 +119,8 @@ const cases: readonly Case[] = [
 ]
 
 describe('the changes that a pod needs to fit on a node', () => {
-  it.each(cases)('%s', (_what, decision, wanted, there, pods, changes) => {
-    const found = neededChanges(decision, wanted, [there], new Map([['worker-1', pods]]))
+  it.each(cases)('%s', (_what, decision, pending, candidate, pods, changes) => {
+    const found = neededChanges(decision, pending, [candidate], new Map([['worker-1', pods]]))
     expect(found).toEqual([{ nodes: ['worker-1'], changes }])
   })
 

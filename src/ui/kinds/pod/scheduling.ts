@@ -10,11 +10,11 @@ export interface NeededChange {
   readonly changes: readonly string[]
 }
 
-interface Place {
+interface FitContext {
   readonly pod: Pod
   readonly node: Node
   readonly pods: readonly Pod[]
-  readonly room: NodeAllocation
+  readonly allocation: NodeAllocation
 }
 
 const FITS_NOW = 'fits now, and the scheduler will try again'
@@ -36,7 +36,7 @@ export function neededChanges(
     const pods = podsByNode.get(name) ?? []
     const found = node
       ? reasons.flatMap((reason) =>
-          changesFor(reason, plugin, { pod, node, pods, room: allocationOf(node, pods) }),
+          changesFor(reason, plugin, { pod, node, pods, allocation: allocationOf(node, pods) }),
         )
       : ['no longer exists']
     const changes = found.length > 0 ? found : [FITS_NOW]
@@ -60,24 +60,24 @@ function effort(changes: readonly string[]): number {
   return changes.length > 1 ? 2 : 1
 }
 
-function changesFor(reason: string, plugin: string, place: Place): readonly string[] {
-  const { room } = place
-  if (reason.startsWith('Insufficient ')) return shortage(reason.slice(13), place)
+function changesFor(reason: string, plugin: string, context: FitContext): readonly string[] {
+  const { allocation } = context
+  if (reason.startsWith('Insufficient ')) return shortage(reason.slice(13), context)
   if (reason === 'Too many pods') {
-    if (room.pods < room.podsMax) return []
-    return [`has ${room.pods} pods, its maximum`]
+    if (allocation.pods < allocation.podsMax) return []
+    return [`has ${allocation.pods} pods, its maximum`]
   }
   switch (plugin) {
     case 'NodeUnschedulable':
-      return place.node.spec?.unschedulable ? ['must be uncordoned'] : []
+      return context.node.spec?.unschedulable ? ['must be uncordoned'] : []
     case 'TaintToleration':
-      return taintChanges(place)
+      return taintChanges(context)
     case 'NodeAffinity':
-      return affinityChanges(place)
+      return affinityChanges(context)
     case 'NodePorts':
-      return portChanges(place)
+      return portChanges(context)
     case 'NodeName':
-      return [`isn't ${place.pod.spec?.nodeName ?? 'the node that the pod specifies'}`]
+      return [`isn't ${context.pod.spec?.nodeName ?? 'the node that the pod specifies'}`]
     case 'PodTopologySpread':
       return ['needs pods in other domains first, or a larger maxSkew']
     case 'InterPodAffinity':
@@ -89,21 +89,21 @@ function changesFor(reason: string, plugin: string, place: Place): readonly stri
   }
 }
 
-function shortage(resource: string, { pod, room }: Place): readonly string[] {
-  const wanted = podRequests(pod)[resource] ?? 0
-  const total = room.allocatable[resource] ?? 0
-  const free = total - (room.requested[resource] ?? 0)
-  if (wanted <= free) return []
-  const figures = `${amountText(resource, wanted)} requested, ${plain(resource, Math.max(0, free))} of ${plain(resource, total)} free`
-  if (wanted > total) {
+function shortage(resource: string, { pod, allocation }: FitContext): readonly string[] {
+  const requested = podRequests(pod)[resource] ?? 0
+  const total = allocation.allocatable[resource] ?? 0
+  const free = total - (allocation.requested[resource] ?? 0)
+  if (requested <= free) return []
+  const figures = `${amountText(resource, requested)} requested, ${amountWithoutName(resource, Math.max(0, free))} of ${amountWithoutName(resource, total)} free`
+  if (requested > total) {
     return [
-      `is too small: ${amountText(resource, wanted)} requested, ${plain(resource, total)} in total`,
+      `is too small: ${amountText(resource, requested)} requested, ${amountWithoutName(resource, total)} in total`,
     ]
   }
-  return [`needs ${amountText(resource, wanted - free)} more (${figures})`]
+  return [`needs ${amountText(resource, requested - free)} more (${figures})`]
 }
 
-function plain(resource: string, value: number): string {
+function amountWithoutName(resource: string, value: number): string {
   return amountText(resource, value).replace(` ${resource}`, '')
 }
 
@@ -116,7 +116,7 @@ const HEALTH_TAINTS: { readonly [key: string]: string } = {
 }
 
 /** Returns the NoSchedule and NoExecute taints of a node that a pod doesn't tolerate. */
-export function untolerated(node: Node, pod: Pod): readonly Taint[] {
+export function untoleratedTaints(node: Node, pod: Pod): readonly Taint[] {
   const tolerations = pod.spec?.tolerations ?? []
   return (node.spec?.taints ?? []).filter(
     (taint) =>
@@ -124,8 +124,8 @@ export function untolerated(node: Node, pod: Pod): readonly Taint[] {
   )
 }
 
-function taintChanges({ node, pod }: Place): readonly string[] {
-  const texts = untolerated(node, pod).map(({ key, value, effect }) => {
+function taintChanges({ node, pod }: FitContext): readonly string[] {
+  const texts = untoleratedTaints(node, pod).map(({ key, value, effect }) => {
     const health = HEALTH_TAINTS[key]
     if (health) return health
     const taint = `${key}${value ? `=${value}` : ''}:${effect}`
@@ -134,7 +134,7 @@ function taintChanges({ node, pod }: Place): readonly string[] {
   return [...new Set(texts)]
 }
 
-function affinityChanges({ node, pod }: Place): readonly string[] {
+function affinityChanges({ node, pod }: FitContext): readonly string[] {
   const labels = node.metadata.labels ?? {}
   const missing = Object.entries(pod.spec?.nodeSelector ?? {}).filter(
     ([name, value]) => labels[name] !== value,
@@ -159,11 +159,11 @@ function hostPorts(pod: Pod): readonly string[] {
   )
 }
 
-function portChanges({ pod, pods }: Place): readonly string[] {
-  const wanted = hostPorts(pod)
+function portChanges({ pod, pods }: FitContext): readonly string[] {
+  const requestedPorts = hostPorts(pod)
   return pods.flatMap((other) =>
     hostPorts(other)
-      .filter((port) => wanted.includes(port))
+      .filter((port) => requestedPorts.includes(port))
       .map((port) => `needs port ${port}, which ${other.metadata.name} uses`),
   )
 }
@@ -180,17 +180,18 @@ function podAffinityChange(reason: string): string {
 function choiceText({ feasible, scores }: SchedulingDecision, node: string): string {
   if (feasible === 1) return `Only ${node} fits.`
   const best = Math.max(...scores.map(({ total }) => total))
-  const alike = scores.filter(({ total }) => total === best).length
-  return alike > 1
-    ? `${feasible} nodes fit. ${alike} tied for the top score; ${node} was picked at random.`
+  const tied = scores.filter(({ total }) => total === best).length
+  return tied > 1
+    ? `${feasible} nodes fit. ${tied} tied for the top score; ${node} was picked at random.`
     : `${feasible} nodes fit. ${node} has the top score.`
 }
 
 /** Summarizes a scheduling decision, such as `2 nodes fit. worker-1 has the top score.` */
 export function decisionSentence(decision: SchedulingDecision): string {
   const { nodes, evaluated, node, preemption } = decision
-  const looked = evaluated < nodes && evaluated > 0 ? ` ${evaluated} of ${nodes} were checked.` : ''
-  if (node) return `${choiceText(decision, node)}${looked}`
+  const checkedText =
+    evaluated < nodes && evaluated > 0 ? ` ${evaluated} of ${nodes} were checked.` : ''
+  if (node) return `${choiceText(decision, node)}${checkedText}`
   const none = nodes === 1 ? "The only node doesn't fit." : `None of the ${nodes} nodes fits.`
   if (!preemption) return none
   const victims = preemption.victims.map((victim) => victim.split('/').at(-1) ?? victim)

@@ -42,14 +42,14 @@ describe('podView', () => {
     nodeReady?: string
     state: string
     word: string
-    says: RegExp
+    pattern: RegExp
   }[] = [
     {
       name: 'just created',
       pod: pod({ phase: 'Pending' }, { spec: { nodeName: undefined } }),
       state: 'unscheduled',
       word: 'Pending',
-      says: /scheduler/,
+      pattern: /scheduler/,
     },
     {
       name: 'that fits nowhere',
@@ -59,14 +59,14 @@ describe('podView', () => {
       ),
       state: 'unscheduled',
       word: 'Unschedulable',
-      says: /6 Insufficient cpu/,
+      pattern: /6 Insufficient cpu/,
     },
     {
       name: 'with a gate',
       pod: pod({}, { spec: { nodeName: undefined, schedulingGates: [{ name: 'g' }] } }),
       state: 'unscheduled',
       word: 'SchedulingGated',
-      says: /gate g/,
+      pattern: /gate g/,
     },
     {
       name: 'bound',
@@ -74,7 +74,7 @@ describe('podView', () => {
       nodeReady: 'True',
       state: 'creating',
       word: 'Scheduled',
-      says: /worker-1/,
+      pattern: /worker-1/,
     },
     {
       name: 'pulling',
@@ -85,7 +85,7 @@ describe('podView', () => {
       nodeReady: 'True',
       state: 'creating',
       word: 'ContainerCreating',
-      says: /0 of 1/,
+      pattern: /0 of 1/,
     },
     {
       name: 'running, not ready',
@@ -97,7 +97,7 @@ describe('podView', () => {
       nodeReady: 'True',
       state: 'running',
       word: 'Running',
-      says: /^Running, but 0 of 1 containers ready/,
+      pattern: /^Running, but 0 of 1 containers ready/,
     },
     {
       name: 'ready',
@@ -109,7 +109,7 @@ describe('podView', () => {
       nodeReady: 'True',
       state: 'ready',
       word: 'Ready',
-      says: /Services can/,
+      pattern: /Services can/,
     },
     {
       name: 'crash looping',
@@ -122,7 +122,7 @@ describe('podView', () => {
       nodeReady: 'True',
       state: 'backing-off',
       word: 'CrashLoopBackOff',
-      says: /exit code 1, restarted 3 times so far.*1 min 20 s/,
+      pattern: /exit code 1, restarted 3 times so far.*1 min 20 s/,
     },
     {
       name: 'without its image',
@@ -133,7 +133,7 @@ describe('podView', () => {
       nodeReady: 'True',
       state: 'backing-off',
       word: 'ImagePullBackOff',
-      says: /can't be pulled/,
+      pattern: /can't be pulled/,
     },
     {
       name: 'being deleted',
@@ -144,7 +144,7 @@ describe('podView', () => {
       nodeReady: 'True',
       state: 'terminating',
       word: 'Terminating',
-      says: /30 s/,
+      pattern: /30 s/,
     },
     {
       name: 'deleted on a lost node',
@@ -152,7 +152,7 @@ describe('podView', () => {
       nodeReady: 'Unknown',
       state: 'terminating',
       word: 'Terminating',
-      says: /may still run/,
+      pattern: /may still run/,
     },
     {
       name: 'on a lost node',
@@ -160,14 +160,14 @@ describe('podView', () => {
       nodeReady: 'Unknown',
       state: 'unknown',
       word: 'Unknown',
-      says: /unknown/,
+      pattern: /unknown/,
     },
     {
       name: 'whose node is gone',
       pod: pod({ phase: 'Running' }),
       state: 'unknown',
       word: 'Unknown',
-      says: /no longer exists/,
+      pattern: /no longer exists/,
     },
     {
       name: 'that succeeded',
@@ -175,7 +175,7 @@ describe('podView', () => {
       nodeReady: 'True',
       state: 'succeeded',
       word: 'Succeeded',
-      says: /succeeded/,
+      pattern: /succeeded/,
     },
     {
       name: 'that was evicted',
@@ -187,7 +187,7 @@ describe('podView', () => {
       nodeReady: 'True',
       state: 'failed',
       word: 'Evicted',
-      says: /low on resource/,
+      pattern: /low on resource/,
     },
     {
       name: 'that ran out of memory',
@@ -200,13 +200,13 @@ describe('podView', () => {
       nodeReady: 'True',
       state: 'failed',
       word: 'OOMKilled',
-      says: /137/,
+      pattern: /137/,
     },
   ]
-  it.each(cases)('describes a pod $name', ({ pod, nodeReady, state, word, says }) => {
+  it.each(cases)('describes a pod $name', ({ pod, nodeReady, state, word, pattern }) => {
     const view = podView(pod, { nodeReady })
     expect([view.state, view.word]).toEqual([state, word])
-    expect(view.sentence).toMatch(says)
+    expect(view.sentence).toMatch(pattern)
   })
 })
 

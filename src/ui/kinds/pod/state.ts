@@ -56,12 +56,12 @@ export interface Countdown {
   readonly what: string
 }
 
-export interface PodSurroundings {
+export interface PodViewContext {
   /** The status of the Ready condition of the pod's node. Undefined if the node doesn't exist. */
   readonly nodeReady?: string
 }
 
-interface Finding {
+interface StateSummary {
   readonly state: PodState
   readonly word: string
   readonly sentence: string
@@ -69,24 +69,24 @@ interface Finding {
   readonly countdown?: Countdown
 }
 
-const PULL_FAULTS = ['ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull']
+const PULL_ERRORS = ['ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull']
 
 /**
  * Computes a pod's display state, much as upstream's `printPod` computes the STATUS column. The
  * checks run in order of importance to the user.
  */
-export function podView(pod: Pod, around: PodSurroundings): PodView {
-  const finding =
-    ended(pod) ??
-    terminating(pod, around) ??
-    unscheduled(pod) ??
-    lost(pod, around) ??
-    waiting(pod) ??
-    running(pod)
-  return { ...finding, restarts: restartsOf(pod) }
+export function podView(pod: Pod, context: PodViewContext): PodView {
+  const summary =
+    endedSummary(pod) ??
+    terminatingSummary(pod, context) ??
+    unscheduledSummary(pod) ??
+    lost(pod, context) ??
+    waitingSummary(pod) ??
+    runningSummary(pod)
+  return { ...summary, restarts: restartsOf(pod) }
 }
 
-function ended(pod: Pod): Finding | undefined {
+function endedSummary(pod: Pod): StateSummary | undefined {
   const { phase, reason, message } = pod.status ?? {}
   if (phase === 'Succeeded') {
     return {
@@ -115,24 +115,24 @@ function failedContainer({ status }: Pod): ContainerStatus | undefined {
   return status?.containerStatuses?.find(isFailed) ?? status?.initContainerStatuses?.find(isFailed)
 }
 
-function terminating(pod: Pod, around: PodSurroundings): Finding | undefined {
+function terminatingSummary(pod: Pod, context: PodViewContext): StateSummary | undefined {
   if (!pod.metadata.deletionTimestamp) return undefined
   const finalizers = pod.metadata.finalizers ?? []
   const grace = pod.metadata.deletionGracePeriodSeconds ?? 30
   let sentence = `Stopping. Its containers are killed if they don't exit within ${grace} s.`
-  if (around.nodeReady !== undefined && around.nodeReady !== 'True') {
+  if (context.nodeReady !== undefined && context.nodeReady !== 'True') {
     sentence = `Deleted, but ${pod.spec?.nodeName} isn't responding, so it may still run.`
   } else if (finalizers.length > 0) {
     sentence = `Deleted, but the finalizer ${finalizers[0]} keeps it.`
   }
   const endMs = Date.parse(pod.metadata.deletionTimestamp)
-  const lost = around.nodeReady !== undefined && around.nodeReady !== 'True'
+  const isNodeLost = context.nodeReady !== undefined && context.nodeReady !== 'True'
   const countdown =
-    grace > 0 && !lost ? { startMs: endMs - grace * 1000, endMs, what: 'Killed' } : undefined
+    grace > 0 && !isNodeLost ? { startMs: endMs - grace * 1000, endMs, what: 'Killed' } : undefined
   return { state: 'terminating', word: 'Terminating', sentence, countdown }
 }
 
-function unscheduled(pod: Pod): Finding | undefined {
+function unscheduledSummary(pod: Pod): StateSummary | undefined {
   if (pod.spec?.nodeName) return undefined
   const gates = pod.spec?.schedulingGates ?? []
   if (gates.length > 0) {
@@ -151,23 +151,23 @@ function unscheduled(pod: Pod): Finding | undefined {
   return { state: 'unscheduled', word: 'Pending', sentence }
 }
 
-function lost(pod: Pod, around: PodSurroundings): Finding | undefined {
-  if (around.nodeReady === 'True' || around.nodeReady === 'False') return undefined
+function lost(pod: Pod, context: PodViewContext): StateSummary | undefined {
+  if (context.nodeReady === 'True' || context.nodeReady === 'False') return undefined
   const node = pod.spec?.nodeName
   const sentence =
-    around.nodeReady === undefined
+    context.nodeReady === undefined
       ? `Its node ${node} no longer exists.`
       : `${node} stopped sending heartbeats, so the state of this pod is unknown.`
   return { state: 'unknown', word: 'Unknown', sentence }
 }
 
-function waiting(pod: Pod): Finding | undefined {
+function waitingSummary(pod: Pod): StateSummary | undefined {
   const containers = pod.status?.containerStatuses ?? []
-  const init = initializing(pod)
+  const init = initSummary(pod)
   if (init && !(isInitialized(pod) && containers.some(hasReason))) return init
   for (const status of containers) {
-    const fault = faultOf(status)
-    if (fault) return fault
+    const error = containerErrorSummary(status)
+    if (error) return error
   }
   const total = Math.max(1, pod.spec?.containers?.length ?? 0)
   const started = containers.filter((c) => c.state?.running || c.state?.terminated).length
@@ -197,13 +197,13 @@ function hasReason({ state }: ContainerStatus): boolean {
  * Describes the pod's current init container like kubectl's STATUS column: `Init:1/2` or
  * `Init:Error`. Undefined once all init containers are done.
  */
-function initializing({ spec, status }: Pod): Finding | undefined {
+function initSummary({ spec, status }: Pod): StateSummary | undefined {
   const statuses = status?.initContainerStatuses ?? []
   const index = statuses.findIndex((one) => !isInitDone(one, spec))
   const current = statuses[index]
   if (!current) return undefined
-  const fault = faultOf(current)
-  if (fault) return { ...fault, word: `Init:${fault.word}` }
+  const error = containerErrorSummary(current)
+  if (error) return { ...error, word: `Init:${error.word}` }
   const { terminated } = current.state ?? {}
   if (terminated) {
     return {
@@ -230,26 +230,26 @@ function isInitDone({ name, state, started }: ContainerStatus, spec: Pod['spec']
   return started === true && isSidecar(spec, name)
 }
 
-function faultOf(status: ContainerStatus): Finding | undefined {
+function containerErrorSummary(status: ContainerStatus): StateSummary | undefined {
   const wait = status.state?.waiting
   const reason = wait?.reason ?? ''
   if (reason === 'CrashLoopBackOff') {
     const last = status.lastState?.terminated
     const oom = last?.reason === 'OOMKilled' ? ' (out of memory)' : ''
     const how = last ? `ended with exit code ${last.exitCode}${oom}` : 'keeps failing'
-    const pause = /back-off (\S+) restarting/.exec(wait?.message ?? '')?.[1]
-    const length = pause ? `${goDuration(pause)} ` : ''
+    const backOff = /back-off (\S+) restarting/.exec(wait?.message ?? '')?.[1]
+    const length = backOff ? `${goDuration(backOff)} ` : ''
     return {
       state: 'backing-off',
       word: reason,
-      sentence: `Container ${status.name} ${how}, ${times(status.restartCount)} so far. Waiting ${length}before the next restart.`,
-      countdown: pause ? nextTry(last?.finishedAt, pause) : undefined,
+      sentence: `Container ${status.name} ${how}, ${restartsText(status.restartCount)} so far. Waiting ${length}before the next restart.`,
+      countdown: backOff ? nextTry(last?.finishedAt, backOff) : undefined,
     }
   }
-  if (PULL_FAULTS.includes(reason)) {
-    const what = `Container ${status.name} can't start: its image ${status.image} can't be pulled.`
+  if (PULL_ERRORS.includes(reason)) {
+    const problem = `Container ${status.name} can't start: its image ${status.image} can't be pulled.`
     const then = reason === 'ImagePullBackOff' ? ' Waiting before the next attempt.' : ''
-    return { state: 'backing-off', word: reason, sentence: `${what}${then}` }
+    return { state: 'backing-off', word: reason, sentence: `${problem}${then}` }
   }
   if (reason.endsWith('Error')) {
     return {
@@ -265,16 +265,16 @@ function faultOf(status: ContainerStatus): Finding | undefined {
  * Returns the countdown to a container's next restart. The back-off starts when the previous run
  * ended.
  */
-function nextTry(finishedAt: string | undefined, pause: string): Countdown | undefined {
+function nextTry(finishedAt: string | undefined, backOff: string): Countdown | undefined {
   const startMs = Date.parse(finishedAt ?? '')
   if (Number.isNaN(startMs)) return undefined
-  const parts = /^(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?$/.exec(pause)
+  const parts = /^(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?$/.exec(backOff)
   const [hours, minutes, seconds] = (parts ?? []).slice(1).map((part) => Number(part ?? 0))
   const lengthMs = (((hours ?? 0) * 60 + (minutes ?? 0)) * 60 + (seconds ?? 0)) * 1000
   return { startMs, endMs: startMs + lengthMs, what: 'Next try' }
 }
 
-function times(count: number): string {
+function restartsText(count: number): string {
   if (count === 0) return 'not restarted'
   return count === 1 ? 'restarted once' : `restarted ${count} times`
 }
@@ -289,7 +289,7 @@ function goDuration(text: string): string {
     .trim()
 }
 
-function running(pod: Pod): Finding {
+function runningSummary(pod: Pod): StateSummary {
   const ready = pod.status?.conditions?.find((c) => c.type === 'Ready')
   const count = readyContainers(pod)
   if (ready?.status === 'True') {
@@ -300,14 +300,14 @@ function running(pod: Pod): Finding {
       sentence: `${all} ready. Services can send it requests.`,
     }
   }
-  const over = pod.status?.containerStatuses?.find((c) => c.state?.terminated)
-  if (over) {
-    const { exitCode, reason } = over.state!.terminated!
+  const terminatedContainer = pod.status?.containerStatuses?.find((c) => c.state?.terminated)
+  if (terminatedContainer) {
+    const { exitCode, reason } = terminatedContainer.state!.terminated!
     const word = reason ?? (exitCode === 0 ? 'Completed' : 'Error')
     return {
       state: exitCode === 0 ? 'running' : 'failed',
       word,
-      sentence: `Container ${over.name} ended with exit code ${exitCode}.`,
+      sentence: `Container ${terminatedContainer.name} ended with exit code ${exitCode}.`,
     }
   }
   return {

@@ -9,7 +9,7 @@ import { podView } from './state'
 
 const SECOND = 1_000_000
 
-interface Around {
+interface PodTimerContext {
   readonly epochMs: number
   /** The status of each Node's Ready condition, keyed by node name. */
   readonly nodeReady: { readonly [node: string]: string }
@@ -19,22 +19,22 @@ interface Around {
  * Returns the pods' timers for termination grace periods, crash back-offs and
  * `activeDeadlineSeconds`.
  */
-export function podTimers(pods: readonly Pod[], around: Around): LabTimer[] {
+export function podTimers(pods: readonly Pod[], context: PodTimerContext): LabTimer[] {
   const timers: LabTimer[] = []
   for (const pod of pods) {
     const { status, spec } = pod
     const waits = status?.containerStatuses?.some(isBackingOff)
-    const waitsFirst = status?.initContainerStatuses?.some(isBackingOff)
-    if (pod.metadata.deletionTimestamp || waits || waitsFirst) {
-      const timer = countdownTimer(pod, around)
+    const initWaits = status?.initContainerStatuses?.some(isBackingOff)
+    if (pod.metadata.deletionTimestamp || waits || initWaits) {
+      const timer = countdownTimer(pod, context)
       if (timer) timers.push(timer)
     }
     if (spec?.activeDeadlineSeconds === undefined) continue
-    const started = microsOf(status?.startTime, around.epochMs)
+    const started = microsOf(status?.startTime, context.epochMs)
     if (started !== undefined && !hasEnded(pod)) {
       const end = started + spec.activeDeadlineSeconds * SECOND
-      const what = `${podName(pod)} reaches its activeDeadlineSeconds`
-      timers.push(podTimer(pod, 'deadline', { what, start: started, end }))
+      const description = `${podName(pod)} reaches its activeDeadlineSeconds`
+      timers.push(podTimer(pod, 'deadline', { description, start: started, end }))
     }
   }
   return timers
@@ -46,31 +46,31 @@ function isBackingOff(container: {
   return container.state?.waiting?.reason === 'CrashLoopBackOff'
 }
 
-function countdownTimer(pod: Pod, { epochMs, nodeReady }: Around): LabTimer | undefined {
+function countdownTimer(pod: Pod, { epochMs, nodeReady }: PodTimerContext): LabTimer | undefined {
   const { countdown } = podView(pod, { nodeReady: nodeReady[pod.spec?.nodeName ?? ''] })
   if (!countdown) return undefined
   const killed = countdown.what === 'Killed'
   const name = podName(pod)
   return podTimer(pod, killed ? 'grace' : 'back-off', {
-    what: killed ? `${name} is killed unless it has exited` : `the kubelet restarts ${name}`,
+    description: killed ? `${name} is killed unless it has exited` : `the kubelet restarts ${name}`,
     start: (countdown.startMs - epochMs) * 1000,
     end: (countdown.endMs - epochMs) * 1000,
   })
 }
 
-interface Stretch {
-  readonly what: string
+interface TimerSpec {
+  readonly description: string
   readonly start: number
   readonly end: number
 }
 
 /** Builds a timer for a pod from a deadline that is accurate to one second. */
-export function podTimer(pod: Pod, id: string, { what, start, end }: Stretch): LabTimer {
+export function podTimer(pod: Pod, id: string, { description, start, end }: TimerSpec): LabTimer {
   const key = keyOf(pod)
   return {
     id: `${id} ${key} ${end}`,
     subject: { kind: 'pod', key },
-    description: what,
+    description,
     startMicros: start,
     endMicros: end,
     latestMicros: end + SECOND,
@@ -95,8 +95,10 @@ export function evictionTimers(
       const seconds = toleratedSeconds(pod.spec?.tolerations ?? [], taints)
       const start = Math.min(...taints.map((taint) => microsOf(taint.timeAdded, epochMs) ?? 0))
       if (seconds === undefined || start === 0) continue
-      const what = `${podName(pod)} is evicted from ${node.metadata.name}`
-      timers.push(podTimer(pod, 'toleration', { what, start, end: start + seconds * SECOND }))
+      const description = `${podName(pod)} is evicted from ${node.metadata.name}`
+      timers.push(
+        podTimer(pod, 'toleration', { description, start, end: start + seconds * SECOND }),
+      )
     }
   }
   return timers
@@ -141,14 +143,14 @@ export function toleratedSeconds(
   tolerations: readonly Toleration[],
   taints: readonly Taint[],
 ): number | undefined {
-  let least: number | undefined
+  let shortest: number | undefined
   for (const taint of taints) {
     const used = tolerations.find((toleration) => tolerates(toleration, taint))
     if (!used) return undefined
     const seconds = used.tolerationSeconds
-    if (seconds !== undefined) least = Math.min(least ?? seconds, Math.max(0, seconds))
+    if (seconds !== undefined) shortest = Math.min(shortest ?? seconds, Math.max(0, seconds))
   }
-  return least
+  return shortest
 }
 
 function tolerates(toleration: Toleration, taint: Taint): boolean {
@@ -165,7 +167,7 @@ export function pullTimers(
   return machines.flatMap((machine) =>
     (machine.pulls ?? []).flatMap(({ image, startedAt, endsAt }): LabTimer[] => {
       if (endsAt === undefined) return []
-      const waiting = podsByNode.get(machine.id)?.find((pod) => wants(pod, image))
+      const waiting = podsByNode.get(machine.id)?.find((pod) => waitsForImage(pod, image))
       return [
         {
           id: `pull ${machine.id} ${image} ${startedAt}`,
@@ -182,7 +184,7 @@ export function pullTimers(
   )
 }
 
-function wants(pod: Pod, image: string): boolean {
+function waitsForImage(pod: Pod, image: string): boolean {
   const all = [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])]
   const waits = (pod.status?.containerStatuses ?? []).some((c) => c.state?.waiting)
   return (waits || !pod.status?.containerStatuses) && all.some((c) => isSameImage(c.image, image))

@@ -31,11 +31,11 @@ export function endpointsByService(
     const service = slice.metadata.labels?.[SERVICE_LABEL]
     if (!service) continue
     const key = `${slice.metadata.namespace}/${service}`
-    const own = byService.get(key)
-    if (own) own.push(slice)
+    const serviceSlices = byService.get(key)
+    if (serviceSlices) serviceSlices.push(slice)
     else byService.set(key, [slice])
   }
-  return new Map([...byService].map(([key, own]) => [key, endpointsOf(own)]))
+  return new Map([...byService].map(([key, serviceSlices]) => [key, endpointsOf(serviceSlices)]))
 }
 
 interface Merged {

@@ -71,7 +71,7 @@ export interface TrafficInput {
 }
 
 const STACK_ABOVE = 14
-const CROWD = 120
+const CROWDED_ABOVE = 120
 const CROWD_STACK_ABOVE = 5
 const ORDER: readonly EndpointState[] = ['unreachable', 'not ready', 'terminating', 'ready']
 
@@ -80,36 +80,38 @@ export function trafficServices(input: TrafficInput): readonly TrafficService[] 
   const { services, endpoints } = input
   let all = 0
   for (const service of services) all += endpoints.get(keyOf(service))?.length ?? 0
-  const stackAbove = all > CROWD ? CROWD_STACK_ABOVE : STACK_ABOVE
-  const truthOf = physicalTruth(input.machines)
+  const stackAbove = all > CROWDED_ABOVE ? CROWD_STACK_ABOVE : STACK_ABOVE
+  const faultOf = machineFaultLookup(input.machines)
   return [...services]
     .sort((a, b) => compareText(createdAt(a), createdAt(b)) || compareText(keyOf(a), keyOf(b)))
     .flatMap((service) => {
-      const found = trafficService(service, input, { truthOf, stackAbove })
+      const found = trafficService(service, input, { faultOf, stackAbove })
       return found ? [found] : []
     })
 }
 
-interface Rules {
-  readonly truthOf: (node: string) => Truth | undefined
+interface TrafficOptions {
+  readonly faultOf: (node: string) => MachineFault | undefined
   readonly stackAbove: number
 }
 
 function trafficService(
   service: Service,
   input: TrafficInput,
-  { truthOf, stackAbove }: Rules,
+  { faultOf, stackAbove }: TrafficOptions,
 ): TrafficService | undefined {
   const key = keyOf(service)
-  const known = input.endpoints.get(key) ?? []
+  const allEndpoints = input.endpoints.get(key) ?? []
   const { wanted } = input
-  const taken = wanted ? known.filter(({ pod }) => pod !== '' && wanted.pod(pod)) : known
-  const itself = wanted && !wanted.podsOnly && wanted.object(service, 'Service')
-  if (wanted && taken.length === 0 && !itself) return undefined
-  const endpoints = taken.map((endpoint) => trafficEndpoint(endpoint, truthOf))
+  const matching = wanted
+    ? allEndpoints.filter(({ pod }) => pod !== '' && wanted.pod(pod))
+    : allEndpoints
+  const matchesService = wanted && !wanted.podsOnly && wanted.object(service, 'Service')
+  if (wanted && matching.length === 0 && !matchesService) return undefined
+  const endpoints = matching.map((endpoint) => trafficEndpoint(endpoint, faultOf))
   const stackable = endpoints.length > stackAbove
   const stacked = stackable && !input.toggled.has(`traffic:${key}`)
-  const ready = known.filter((endpoint) => endpoint.ready).length
+  const ready = allEndpoints.filter((endpoint) => endpoint.ready).length
   return {
     key,
     type: service.spec?.type ?? 'ClusterIP',
@@ -119,12 +121,12 @@ function trafficService(
       : {}),
     ports: (service.spec?.ports ?? []).map(portText),
     ready,
-    total: known.length,
+    total: allEndpoints.length,
     endpoints: stacked ? [] : endpoints,
     stacks: stacked ? stacksOf(endpoints) : [],
     stackable,
-    hidden: known.length - taken.length,
-    reason: ready > 0 ? undefined : silenceReason(service, known, input.pods),
+    hidden: allEndpoints.length - matching.length,
+    reason: ready > 0 ? undefined : noEndpointReason(service, allEndpoints, input.pods),
   }
 }
 
@@ -148,10 +150,10 @@ function stacksOf(endpoints: readonly TrafficEndpoint[]): readonly TrafficStack[
 
 function trafficEndpoint(
   endpoint: ServiceEndpoint,
-  truthOf: (node: string) => Truth | undefined,
+  faultOf: (node: string) => MachineFault | undefined,
 ): TrafficEndpoint {
   const { pod, address, node = '' } = endpoint
-  const truth = truthOf(node)
+  const truth = faultOf(node)
   const listed: EndpointState = endpoint.terminating
     ? 'terminating'
     : endpoint.ready
@@ -163,7 +165,7 @@ function trafficEndpoint(
   return { id: pod || address, pod, address, node, state, truth: sentence }
 }
 
-interface Truth {
+interface MachineFault {
   readonly unreachable: boolean
   readonly sentence: string
 }
@@ -172,27 +174,29 @@ interface Truth {
  * Returns a lookup from node name to the fault that affects packets to that machine. The lookup
  * returns undefined for a healthy machine.
  */
-function physicalTruth(machines: readonly MachineState[]): (node: string) => Truth | undefined {
-  const truths = new Map<string, Truth>()
+function machineFaultLookup(
+  machines: readonly MachineState[],
+): (node: string) => MachineFault | undefined {
+  const faults = new Map<string, MachineFault>()
   for (const machine of machines) {
     const { id, power } = machine
     const reach = reachOf(machine, machines)
-    if (power === 'off') truths.set(id, { unreachable: true, sentence: `${id} is off.` })
+    if (power === 'off') faults.set(id, { unreachable: true, sentence: `${id} is off.` })
     else if (power === 'booting') {
-      truths.set(id, { unreachable: true, sentence: `${id} is starting up.` })
+      faults.set(id, { unreachable: true, sentence: `${id} is starting up.` })
     } else if (reach.kind === 'nobody') {
-      truths.set(id, { unreachable: true, sentence: `${id} is cut off from the network.` })
+      faults.set(id, { unreachable: true, sentence: `${id} is cut off from the network.` })
     } else if (reach.kind === 'some') {
       const from = reach.cutTo.join(', ')
       const sentence = `The connection from ${from} to ${id} is cut.`
-      truths.set(id, { unreachable: false, sentence })
+      faults.set(id, { unreachable: false, sentence })
     }
   }
-  return (node) => truths.get(node)
+  return (node) => faults.get(node)
 }
 
 /** Explains why a Service has no ready endpoint. */
-function silenceReason(
+function noEndpointReason(
   service: Service,
   endpoints: readonly ServiceEndpoint[],
   pods: readonly Pod[],
