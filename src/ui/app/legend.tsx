@@ -1,6 +1,6 @@
 import type { PodState } from '../kinds/pod/state'
 import { type Mark, MarkChip } from '../marks/mark'
-import { PodIcon, toneOf } from '../marks/pod-icon'
+import { PodIcon, podToneClass } from '../marks/pod-icon'
 
 const PODS: readonly (readonly [state: PodState, word: string, meaning: string])[] = [
   ['unscheduled', 'waits', 'no node yet'],
@@ -34,7 +34,7 @@ export function PodLegend() {
     <ul className="grid gap-1.5 text-sm" data-testid="legend">
       {PODS.map(([state, word, meaning]) => (
         <li key={state} className="flex items-center gap-3">
-          <span className={`pod-cell pod-sample ${toneOf[state]}`} data-state={state}>
+          <span className={`pod-cell pod-sample ${podToneClass[state]}`} data-state={state}>
             <PodIcon view={{ state, word, sentence: meaning, restarts: 0, progress: 0.5 }} />
             {word}
           </span>

@@ -5,7 +5,7 @@ import { useEffect } from 'react'
 import { FilterButton } from '../filter/filter-button'
 import { FilterChips } from '../filter/filter-chips'
 import { SearchBox } from '../filter/search-box'
-import { followWires } from '../kinds/wire/wire-history'
+import { trackLinkFaults } from '../kinds/wire/wire-history'
 import { useArrangement } from '../session/arrangement-state'
 import { useSession } from '../session/session'
 import { ArrangementSwitch } from '../stage/arrangement-switch'
@@ -16,7 +16,7 @@ export function StageBar() {
   const { lab } = useSession()
   const twinOpen = useView(({ tablesOpen }) => tablesOpen)
   const showsMachines = useArrangement((state) => state.arrangement === 'machines') && !twinOpen
-  useEffect(() => followWires(lab), [lab])
+  useEffect(() => trackLinkFaults(lab), [lab])
   return (
     <>
       <search className="stage-bar" aria-label="What the stage shows">

@@ -5,7 +5,7 @@ import { Popover } from 'react-aria-components/Popover'
 import { labelError } from '../kinds/matcher'
 import type { PodState } from '../kinds/pod/state'
 import { isSystemNamespace } from '../kinds/system-namespaces'
-import { PodIcon, toneOf } from '../marks/pod-icon'
+import { PodIcon, podToneClass } from '../marks/pod-icon'
 import { stateWords } from '../marks/state-words'
 import { derive } from '../session/derive'
 import { type FilterValues, isFiltering, useFilter } from '../session/filter-state'
@@ -71,7 +71,7 @@ export default function FilterPanel({ anchor, onClose }: Props) {
               {stateWords[state]}
             </>
           )}
-          tone={(state) => toneOf[state]}
+          tone={(state) => podToneClass[state]}
         />
         <div className="flex items-center justify-between pt-1">
           <button

@@ -17,7 +17,7 @@ const STEPS = 24
 
 /** Renders a pod's state icon inside a ring that empties as the countdown runs, in virtual time. */
 export function CountdownRing({ view, countdown }: Props & { readonly view: PodView }) {
-  const left = useLeft(countdown.startMs, countdown.endMs)
+  const left = useRemainingFraction(countdown.startMs, countdown.endMs)
   return (
     <span className="countdown" aria-hidden>
       <PodIcon view={view} size={9} />
@@ -31,7 +31,7 @@ export function TimerRing({ timer, children }: TimerProps) {
   const { lab } = useSession()
   const epochMs = lab.get()?.epochMs ?? 0
   const { startMicros, endMicros } = timer
-  const left = useLeft(epochMs + startMicros / 1000, epochMs + endMicros / 1000)
+  const left = useRemainingFraction(epochMs + startMicros / 1000, epochMs + endMicros / 1000)
   return (
     <span className="countdown" data-testid="timer-ring" aria-hidden>
       {children}
@@ -49,7 +49,7 @@ interface TimerProps {
  * Returns the remaining fraction of a virtual time interval, from 1 to 0, rounded to `STEPS` steps
  * to limit re-renders.
  */
-function useLeft(startMs: number, endMs: number): number {
+function useRemainingFraction(startMs: number, endMs: number): number {
   const { lab } = useSession()
   const source = useMemo(
     () =>
@@ -64,14 +64,19 @@ function useLeft(startMs: number, endMs: number): number {
   return useValue(source)
 }
 
-const LENGTH = 2 * Math.PI * 9
+const CIRCUMFERENCE = 2 * Math.PI * 9
 
 function Ring({ part }: { readonly part: number }) {
   return (
     <svg width={20} height={20} viewBox="0 0 20 20" aria-hidden>
       <g fill="none" stroke="currentColor" strokeWidth="2" transform="rotate(-90 10 10)">
         <circle cx="10" cy="10" r="9" opacity="0.25" />
-        <circle cx="10" cy="10" r="9" strokeDasharray={`${LENGTH * part} ${LENGTH}`} />
+        <circle
+          cx="10"
+          cy="10"
+          r="9"
+          strokeDasharray={`${CIRCUMFERENCE * part} ${CIRCUMFERENCE}`}
+        />
       </g>
     </svg>
   )
@@ -89,8 +94,11 @@ export function TimerText({ timer }: { readonly timer: LabTimer }) {
   )
   const seconds = useValue(source)
   const name = `${timer.subject.key} `
-  const what = timerEventText(timer)
-  const short = (what.startsWith(name) ? what.slice(name.length) : what).replace(/^becomes /, '')
+  const eventText = timerEventText(timer)
+  const short = (eventText.startsWith(name) ? eventText.slice(name.length) : eventText).replace(
+    /^becomes /,
+    '',
+  )
   return (
     <>
       <span className="truncate">{short}</span>

@@ -51,11 +51,11 @@ export function XrayBadge({ view }: { readonly view: MachineView }) {
  */
 export function ApiBadge({ view }: { readonly view: MachineView }) {
   if (!view.disagreement) return null
-  const says = view.ready === 'missing' ? 'no Node' : view.readyWord
+  const reported = view.ready === 'missing' ? 'no Node' : view.readyWord
   return (
     <span className="chip tone-amber" title={view.disagreement.sentence} data-testid="disagreement">
       <CircleAlert size={12} aria-hidden />
-      API: {says}
+      API: {reported}
     </span>
   )
 }
@@ -67,7 +67,7 @@ export function ApiBadge({ view }: { readonly view: MachineView }) {
 export function PowerBadge({ view }: { readonly view: MachineView }) {
   switch (view.physical) {
     case 'on':
-      return <WiresBadge view={view} />
+      return <LinkBadge view={view} />
     case 'off':
       return <Badge icon={Plug} word="off" tone="tone-grey" />
     case 'booting':
@@ -80,7 +80,7 @@ export function PowerBadge({ view }: { readonly view: MachineView }) {
 }
 
 /** A badge for the cut or slow network links of a machine that is on. */
-function WiresBadge({ view: { reach, slowMicros } }: { readonly view: MachineView }) {
+function LinkBadge({ view: { reach, slowMicros } }: { readonly view: MachineView }) {
   switch (reach.kind) {
     case 'nobody':
     case 'no-master':
@@ -94,7 +94,7 @@ function WiresBadge({ view: { reach, slowMicros } }: { readonly view: MachineVie
 }
 
 /** A badge that warns when a Node's status in the API disagrees with its machine's actual state. */
-export function TruthMark({ view }: { readonly view: MachineView }) {
+export function DisagreementBadge({ view }: { readonly view: MachineView }) {
   if (!view.disagreement) return null
   const physically = view.disagreement.word.startsWith('physically ')
   return (
@@ -127,8 +127,8 @@ function Badge({ icon: Icon, word, tone }: { icon: typeof Plug; word: string; to
  */
 export function MachineTimer({ id, view }: { readonly id: string; readonly view: MachineView }) {
   const timer = useMachineTimer(id)
-  const inOrder = view.physical === 'on' && view.ready === 'True' && !view.disagreement
-  if (!timer || inOrder) return null
+  const isHealthy = view.physical === 'on' && view.ready === 'True' && !view.disagreement
+  if (!timer || isHealthy) return null
   return (
     <span
       className="chip tone-grey machine-timer"

@@ -20,7 +20,7 @@ import {
 } from 'lucide-react'
 import type { PodState } from '../kinds/pod/state'
 
-const SIGNS = {
+const ICONS = {
   alert: TriangleAlert,
   arc: CircleDashed,
   check: Check,
@@ -45,7 +45,7 @@ const SIGNS = {
  * only reinforces it.
  */
 export interface Mark {
-  readonly sign: keyof typeof SIGNS
+  readonly sign: keyof typeof ICONS
   readonly tone: 'green' | 'blue' | 'amber' | 'red' | 'grey'
   readonly word: string
 }
@@ -64,10 +64,10 @@ export const podMarks: { readonly [state in PodState]: Omit<Mark, 'word'> } = {
 }
 
 export function MarkChip({ mark }: { readonly mark: Mark }) {
-  const Sign = SIGNS[mark.sign]
+  const Icon = ICONS[mark.sign]
   return (
     <span className={`chip max-w-full tone-${mark.tone}`}>
-      <Sign size={12} strokeWidth={2.5} aria-hidden className="shrink-0" />
+      <Icon size={12} strokeWidth={2.5} aria-hidden className="shrink-0" />
       <span className="truncate">{mark.word}</span>
     </span>
   )

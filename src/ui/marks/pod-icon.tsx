@@ -1,7 +1,7 @@
 import type { PodState, PodView } from '../kinds/pod/state'
-import { Sign, type SignName } from './sign'
+import { SpriteIcon, type SpriteIconName } from './sign'
 
-const ICONS: { readonly [state in Exclude<PodState, 'creating'>]: SignName } = {
+const ICONS: { readonly [state in Exclude<PodState, 'creating'>]: SpriteIconName } = {
   unscheduled: 'Hourglass',
   running: 'CircleDot',
   ready: 'Check',
@@ -13,7 +13,7 @@ const ICONS: { readonly [state in Exclude<PodState, 'creating'>]: SignName } = {
 }
 
 /** The theme.css tone class for each pod state. */
-export const toneOf: { readonly [state in PodState]: string } = {
+export const podToneClass: { readonly [state in PodState]: string } = {
   unscheduled: 'tone-amber',
   creating: 'tone-blue',
   running: 'tone-blue',
@@ -29,7 +29,7 @@ export const toneOf: { readonly [state in PodState]: string } = {
 export function PodIcon({ view, size = 14 }: { readonly view: PodView; readonly size?: number }) {
   if (view.state === 'creating')
     return <ProgressRing part={0.15 + 0.85 * (view.progress ?? 0)} size={size} />
-  return <Sign icon={ICONS[view.state]} size={size} />
+  return <SpriteIcon icon={ICONS[view.state]} size={size} />
 }
 
 export function ProgressRing({ part, size }: { readonly part: number; readonly size: number }) {

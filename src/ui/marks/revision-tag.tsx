@@ -19,4 +19,4 @@ export function RevisionTag({ text, latest }: Props) {
 }
 
 /** The width of a revision tag, as a multiple of the pod name's font size. */
-export const REVISION_PART = 2.1
+export const REVISION_TAG_EM = 2.1

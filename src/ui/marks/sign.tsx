@@ -14,7 +14,7 @@ import {
 } from 'lucide-react'
 import { createContext, useContext } from 'react'
 
-export const SIGNS = {
+export const SPRITE_ICONS = {
   Check,
   Circle,
   CircleDashed,
@@ -29,26 +29,26 @@ export const SIGNS = {
 }
 
 /** The names of the icons in the sprite sheet. Add an icon to `SPRITE_ICONS` before using it. */
-export type SignName = keyof typeof SIGNS
+export type SpriteIconName = keyof typeof SPRITE_ICONS
 
-const NAMES = Object.keys(SIGNS)
+const NAMES = Object.keys(SPRITE_ICONS)
 /** The stroke width of an icon, in SVG user units. */
 export const STROKE = 2.5
 
 /** Whether icons are drawn from the sprite sheet instead of as inline SVG. */
-export const AsPicture = createContext(false)
+export const SpriteSheetEnabled = createContext(false)
 
 interface Props {
-  readonly icon: SignName
+  readonly icon: SpriteIconName
   /** The icon's width and height, in pixels. */
   readonly size: number
 }
 
 /** Renders a pod's icon in the surrounding tone, from the sprite sheet or as inline SVG. */
-export function Sign({ icon, size }: Props) {
-  const Icon = SIGNS[icon]
-  const asPicture = useContext(AsPicture)
-  if (!asPicture) return <Icon size={size} strokeWidth={STROKE} aria-hidden className="shrink-0" />
+export function SpriteIcon({ icon, size }: Props) {
+  const Icon = SPRITE_ICONS[icon]
+  const useSprite = useContext(SpriteSheetEnabled)
+  if (!useSprite) return <Icon size={size} strokeWidth={STROKE} aria-hidden className="shrink-0" />
   const column = `${(100 * NAMES.indexOf(icon)) / (NAMES.length - 1)}%`
   const style = { width: size, height: size, backgroundPositionX: column }
   return <span className="sign-picture" style={style} aria-hidden />

@@ -10,7 +10,7 @@ const ICONS: { readonly [tone in Tone]: LucideIcon } = {
 }
 
 /** The CSS class that sets the text color for each tone. */
-export const toneText: { readonly [tone in Tone]: string } = {
+export const toneTextClass: { readonly [tone in Tone]: string } = {
   green: 'text-green',
   blue: 'text-blue',
   amber: 'text-amber',
@@ -21,5 +21,7 @@ export const toneText: { readonly [tone in Tone]: string } = {
 /** Renders the icon for a tone, so that no state is conveyed by color alone. */
 export function ToneIcon({ tone, size = 14 }: { readonly tone: Tone; readonly size?: number }) {
   const Icon = ICONS[tone]
-  return <Icon size={size} strokeWidth={2.5} aria-hidden className={`shrink-0 ${toneText[tone]}`} />
+  return (
+    <Icon size={size} strokeWidth={2.5} aria-hidden className={`shrink-0 ${toneTextClass[tone]}`} />
+  )
 }

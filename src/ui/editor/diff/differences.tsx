@@ -4,7 +4,7 @@ import { Dialog } from 'react-aria-components/Dialog'
 import { Heading } from 'react-aria-components/Heading'
 import { Modal, ModalOverlay } from 'react-aria-components/Modal'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
-import { alignedWith, withoutServerFields } from '../../marks/diff/compared'
+import { alignKeys, withoutServerFields } from '../../marks/diff/compared'
 import { DiffView } from '../../marks/diff/diff-view'
 import { type DiffLine, lineDiff } from '../../marks/diff/line-diff'
 import type { Preview } from '../run/submit'
@@ -121,7 +121,7 @@ function useDiffLines(preview: Preview, client: ManifestClient): readonly DiffLi
   useEffect(() => {
     let isCurrent = true
     const before = withoutServerFields(preview.live ?? preview.manifest)
-    const after = alignedWith(before, withoutServerFields(preview.result ?? preview.manifest))
+    const after = alignKeys(before, withoutServerFields(preview.result ?? preview.manifest))
     client.toYaml([before, after]).then(([from = '', to = '']) => {
       if (isCurrent) setDiff({ of: preview, lines: lineDiff(from, to) })
     })

@@ -9,7 +9,7 @@ import { podView } from '../../kinds/pod/state'
 import { withoutPreemption } from '../../kinds/pod/waiting'
 import { CountdownText } from '../../marks/countdown'
 import { useMachine } from '../../marks/machine-hooks'
-import { PodIcon, toneOf } from '../../marks/pod-icon'
+import { PodIcon, podToneClass } from '../../marks/pod-icon'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import type { Subject } from '../../session/ui-state'
@@ -42,7 +42,7 @@ export function PodOverview({ subject, pod, gone, inspection }: Props) {
   return (
     <>
       <StatusSummary
-        tone={toneOf[view.state]}
+        tone={podToneClass[view.state]}
         word={
           <>
             <PodIcon view={view} /> {view.word}

@@ -1,14 +1,14 @@
 import type { LabState, LinkState, MachineState } from '../../../lab/state'
 import { clockText } from '../../base/time'
 import type { Session } from '../../session/session'
-import { wireSince } from './wire-history'
+import { linkFaultSince } from './wire-history'
 import type { WireView } from './wire-view'
 
 /**
  * One direction of the network link between two machines. `link` is undefined if that direction is
  * healthy.
  */
-interface Way {
+interface LinkDirection {
   readonly from: string
   readonly to: string
   readonly link?: LinkState
@@ -29,8 +29,8 @@ export function machineWireView(session: Session, from: string, to: string): Wir
     const sentence = 'One of the two machines no longer exists.'
     return { title, sub: 'Connection', tone: 'tone-grey', sentence, facts: [], ends }
   }
-  const ways = [wayOf(session, a, b), wayOf(session, b, a)] as const
-  const fault = faultOf(a, b, ways)
+  const directions = [directionOf(session, a, b), directionOf(session, b, a)] as const
+  const fault = faultOf(a, b, directions)
   const purpose = purposeOf(a, b, lab)
   const { latencyMicros } = session.spec
   const latency = latencyMicros + (a.remoteMicros ?? 0) + (b.remoteMicros ?? 0)
@@ -41,8 +41,12 @@ export function machineWireView(session: Session, from: string, to: string): Wir
     word: fault?.word,
     sentence: fault ? `${fault.sentence} ${purpose}` : purpose,
     facts: [
-      ...ways.map(
-        (way) => [`${nameOf(find(way.from))} → ${nameOf(find(way.to))}`, wayText(way)] as const,
+      ...directions.map(
+        (direction) =>
+          [
+            `${nameOf(find(direction.from))} → ${nameOf(find(direction.to))}`,
+            directionText(direction),
+          ] as const,
       ),
       ['Latency', `${millis(latency)} one way, plus up to ${millis(latencyMicros / 5)}`] as const,
     ],
@@ -55,13 +59,13 @@ function nameOf(machine: MachineState | undefined): string | undefined {
   return machine?.role === 'client' ? 'client' : machine?.id
 }
 
-function wayOf(session: Session, from: MachineState, to: MachineState): Way {
+function directionOf(session: Session, from: MachineState, to: MachineState): LinkDirection {
   const link = from.links.find((one) => one.to === to.id)
-  const since = link && wireSince(session.lab, from.id, to.id)
+  const since = link && linkFaultSince(session.lab, from.id, to.id)
   return { from: from.id, to: to.id, link, since }
 }
 
-function wayText({ link, since }: Way): string {
+function directionText({ link, since }: LinkDirection): string {
   const from = since === undefined ? '' : ` since ${clockText(since, 0)}`
   if (!link) return 'connected'
   if (link.state === 'cut') return `cut${from}`
@@ -83,10 +87,10 @@ interface Fault {
 function faultOf(
   a: MachineState,
   b: MachineState,
-  [there, back]: readonly [Way, Way],
+  [forward, reverse]: readonly [LinkDirection, LinkDirection],
 ): Fault | undefined {
   const off = [a, b].find((machine) => machine.power !== 'on')
-  const cut = [there, back].filter((way) => way.link?.state === 'cut')
+  const cut = [forward, reverse].filter((direction) => direction.link?.state === 'cut')
   const since = cut[0]?.since
   const from = since === undefined ? '' : ` since ${clockText(since, 0)}`
   if (cut.length === 2) return { word: 'Cut', sentence: `Cut${from}. No traffic passes.` }
@@ -99,7 +103,7 @@ function faultOf(
     const sentence = `No traffic passes. ${off.id} has been ${off.power === 'shutting-down' ? 'shutting down' : off.power} since ${clockText(off.since, 0)}.`
     return { word: off.power, sentence }
   }
-  if (there.link ?? back.link) {
+  if (forward.link ?? reverse.link) {
     return { word: 'Slow', sentence: 'Slow. Messages are delayed or lost.' }
   }
   return undefined

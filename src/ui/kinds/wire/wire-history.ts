@@ -9,15 +9,15 @@ const histories = new WeakMap<LabStore, History>()
  * Starts recording when each one-way network link became cut or slow. Returns a function that stops
  * recording.
  */
-export function followWires(lab: LabStore): () => void {
+export function trackLinkFaults(lab: LabStore): () => void {
   const history: History = histories.get(lab) ?? new Map()
   histories.set(lab, history)
-  const look = () => note(history, lab.get())
-  look()
-  return lab.subscribe(look)
+  const sync = () => record(history, lab.get())
+  sync()
+  return lab.subscribe(sync)
 }
 
-function note(history: History, state: LabState | undefined): void {
+function record(history: History, state: LabState | undefined): void {
   if (!state) return
   const present = new Set<string>()
   for (const { id, links } of state.machines) {
@@ -37,6 +37,6 @@ function note(history: History, state: LabState | undefined): void {
  * Returns the virtual time in microseconds since which a one-way link has had its current fault.
  * Undefined if the link is healthy.
  */
-export function wireSince(lab: LabStore, from: string, to: string): number | undefined {
+export function linkFaultSince(lab: LabStore, from: string, to: string): number | undefined {
   return histories.get(lab)?.get(`${from}>${to}`)?.since
 }

@@ -59,12 +59,12 @@ function endOf(subject: Subject): WireEnd {
   return { subject, label: kindTitle(subject) }
 }
 
-function since(session: Session, timestamp: string | undefined): string | undefined {
+function clockTextOf(session: Session, timestamp: string | undefined): string | undefined {
   const micros = microsOf(timestamp, session.lab.get()?.epochMs ?? 0)
   return micros === undefined ? undefined : clockText(micros, 0)
 }
 
-function gone(title: string, sub: string, ends: readonly WireEnd[]): WireView {
+function missingEndView(title: string, sub: string, ends: readonly WireEnd[]): WireView {
   const sentence = 'One of its two ends no longer exists.'
   return { title, sub, tone: 'tone-grey', sentence, facts: [], ends }
 }
@@ -74,18 +74,18 @@ const OLDER = 'older:'
 function ownerView(session: Session, from: string, to: string): WireView {
   const owner = findObject(session, from)
   const ownerEnd = endOf(subjectOfPath(from))
-  const what = ownerEnd.label
+  const ownerLabel = ownerEnd.label
   if (to === '*' || to.startsWith(OLDER)) {
     const pods = to === '*'
     const sub = pods ? 'Owner of these pods' : 'Owner of older revisions'
     const isNode = ownerEnd.subject.kind === 'machine'
     if (!owner || isNode) {
       const sentence = isNode
-        ? `Static pods. The kubelet on ${what} runs them from files and creates mirror pods in the API. Deleting a mirror pod doesn't stop the static pod.`
+        ? `Static pods. The kubelet on ${ownerLabel} runs them from files and creates mirror pods in the API. Deleting a mirror pod doesn't stop the static pod.`
         : "These pods have no owner, so they won't be recreated."
       const ends = isNode ? [ownerEnd] : []
       return {
-        title: isNode ? what : 'Bare pods',
+        title: isNode ? ownerLabel : 'Bare pods',
         sub,
         tone: 'tone-grey',
         sentence,
@@ -93,41 +93,45 @@ function ownerView(session: Session, from: string, to: string): WireView {
         ends,
       }
     }
-    return ownerOfManyView(session, owner, { what, sub, pods, end: ownerEnd })
+    return ownerOfManyView(session, owner, { ownerLabel, sub, pods, end: ownerEnd })
   }
   const owned = findObject(session, to)
   const ownedEnd = endOf(subjectOfPath(to))
-  const title = `${what} → ${ownedEnd.label}`
+  const title = `${ownerLabel} → ${ownedEnd.label}`
   const ends = [ownerEnd, ownedEnd]
-  if (!owner || !owned) return gone(title, 'Ownership', ends)
+  if (!owner || !owned) return missingEndView(title, 'Ownership', ends)
   const reference = owned.metadata.ownerReferences?.find(({ uid }) => uid === owner.metadata.uid)
-  const made = since(session, owned.metadata.creationTimestamp)
+  const createdAt = clockTextOf(session, owned.metadata.creationTimestamp)
   return {
     title,
     sub: 'Ownership',
     tone: 'tone-blue',
-    sentence: `${what} created ${ownedEnd.label} and manages it. If you delete ${what}, the garbage collector deletes it too.`,
+    sentence: `${ownerLabel} created ${ownedEnd.label} and manages it. If you delete ${ownerLabel}, the garbage collector deletes it too.`,
     facts: [
       [
         'By',
-        `metadata.ownerReferences names ${what}, controller: ${reference?.controller === true}`,
+        `metadata.ownerReferences names ${ownerLabel}, controller: ${reference?.controller === true}`,
       ],
       ...selectorFact(owner),
-      ...(made ? ([['Created', made]] as const) : []),
+      ...(createdAt ? ([['Created', createdAt]] as const) : []),
     ],
     ends,
   }
 }
 
-interface Many {
-  readonly what: string
+interface OwnedGroupOptions {
+  readonly ownerLabel: string
   readonly sub: string
   readonly pods: boolean
   readonly end: WireEnd
 }
 
-function ownerOfManyView(session: Session, owner: KubeObject, many: Many): WireView {
-  const { what, sub, pods, end } = many
+function ownerOfManyView(
+  session: Session,
+  owner: KubeObject,
+  options: OwnedGroupOptions,
+): WireView {
+  const { ownerLabel, sub, pods, end } = options
   const kind = pods ? 'Pod' : 'ReplicaSet'
   const owned = ownedDirectly(session, owner).filter((object) => object.kind === kind)
   const count = owned.length === 1 ? `1 ${kind}` : `${owned.length} ${kind}s`
@@ -135,10 +139,10 @@ function ownerOfManyView(session: Session, owner: KubeObject, many: Many): WireV
     ? `It creates and deletes pods to match the desired number.`
     : 'Those without pods are kept for rollbacks.'
   return {
-    title: `${what} → ${pods ? 'its pods' : 'older revisions'}`,
+    title: `${ownerLabel} → ${pods ? 'its pods' : 'older revisions'}`,
     sub,
     tone: 'tone-blue',
-    sentence: `${what} owns ${count}. ${rule}`,
+    sentence: `${ownerLabel} owns ${count}. ${rule}`,
     facts: [
       ['By', 'their metadata.ownerReferences name it as the controller'],
       ...selectorFact(owner),
@@ -185,7 +189,7 @@ function trafficOf(session: Session, service: Service) {
 function serviceView(session: Session, key: string): WireView {
   const service = session.cluster.services.get(key)
   const end = endOf({ kind: 'service', key })
-  if (!service) return gone(end.label, 'Requests to a Service', [end])
+  if (!service) return missingEndView(end.label, 'Requests to a Service', [end])
   const { name } = splitKey(key)
   const traffic = trafficOf(session, service)
   const address = traffic.clusterIp || 'none'
@@ -214,7 +218,7 @@ function entryView(session: Session, path: string): WireView {
   const end = endOf(subjectOfPath(path))
   const title = `client → ${end.label}`
   const sub = 'Requests from outside'
-  if (!gate) return gone(title, sub, [end])
+  if (!gate) return missingEndView(title, sub, [end])
   const { address, kind, urls } = gate
   const proxy = kind === 'Ingress' ? 'the ingress controller' : "the Gateway's proxy"
   return {
@@ -234,11 +238,11 @@ function entryView(session: Session, path: string): WireView {
 
 function gateView(session: Session, path: string, service: string): WireView {
   const gate = viewsOf(session).gates.get().get(path)
-  const lead = gate?.leads.find((one) => one.service === service)
+  const backend = gate?.leads.find((one) => one.service === service)
   const ends = [endOf(subjectOfPath(path)), endOf({ kind: 'service', key: service })]
   const title = ends.map(({ label }) => label).join(' → ')
   const sub = 'Requests by host and path'
-  if (!gate || !lead) return gone(title, sub, ends)
+  if (!gate || !backend) return missingEndView(title, sub, ends)
   const { name } = splitKey(service)
   const via = gate.kind === 'Ingress' ? 'ingress controller' : "Gateway's proxy"
   const rule = gate.kind === 'Ingress' ? 'a rule of the Ingress' : 'a route'
@@ -248,8 +252,8 @@ function gateView(session: Session, path: string, service: string): WireView {
   return {
     title,
     sub,
-    tone: lead.open ? 'tone-green' : 'tone-amber',
-    sentence: lead.open
+    tone: backend.open ? 'tone-green' : 'tone-amber',
+    sentence: backend.open
       ? `The ${via} sends requests that match ${rule} to the ready endpoints of ${name}, past the Service's own address.`
       : closed,
     facts: [['Address', gate.address || 'none']],
@@ -262,8 +266,8 @@ function gateView(session: Session, path: string, service: string): WireView {
  * assign. Empty for other Services.
  */
 function pendingText({ spec: cluster }: Session, { spec, status }: Service): string {
-  const given = status?.loadBalancer?.ingress?.length ?? 0
-  if (spec?.type !== 'LoadBalancer' || given > 0) return ''
+  const addressCount = status?.loadBalancer?.ingress?.length ?? 0
+  if (spec?.type !== 'LoadBalancer' || addressCount > 0) return ''
   return cluster.provider !== 'none'
     ? ' (waiting for its address)'
     : ' (no cloud provider assigns an external address; use its node port)'
@@ -284,31 +288,31 @@ function endpointView(session: Session, serviceKey: string, to: string): WireVie
   const title = `${serviceEnd.label} → ${podEnd?.label ?? to}`
   const ends = podEnd ? [serviceEnd, podEnd] : [serviceEnd]
   const pod = isPod ? session.cluster.pods.get(to) : undefined
-  if (!service || (isPod && !pod)) return gone(title, 'Endpoint of a Service', ends)
+  if (!service || (isPod && !pod)) return missingEndView(title, 'Endpoint of a Service', ends)
   const { endpoints, ready } = trafficOf(session, service)
   const endpoint = endpoints.find(({ id }) => id === to) ?? stackedEndpoint(session, serviceKey, to)
-  if (!endpoint) return gone(title, 'Endpoint of a Service', ends)
+  if (!endpoint) return missingEndView(title, 'Endpoint of a Service', ends)
   const { name } = splitKey(serviceKey)
   const rule = ruleOf(service, pod)
   const share = ready === 1 ? 'all requests' : `one in ${ready} requests`
   const sentences: { readonly [state: string]: string } = {
     ready: `${name} sends ${share} here, because ${rule} and it is ready.`,
-    'not ready': `${name} sends no requests here. ${capital(rule)}, but it isn't ready.${whyNot(session, pod)}`,
+    'not ready': `${name} sends no requests here. ${capitalize(rule)}, but it isn't ready.${notReadyReason(session, pod)}`,
     terminating: `${name} sends no new requests here, because the pod is terminating. Terminating endpoints are used only when no endpoint is ready.`,
     unreachable: `Requests to this endpoint fail. ${endpoint.truth ?? ''}`,
   }
   const tones = { ready: 'tone-green', unreachable: 'tone-red' } as const
   const tone = tones[endpoint.state as 'ready' | 'unreachable'] ?? 'tone-amber'
-  const partly = endpoint.state === 'ready' ? endpoint.truth : undefined
+  const partialFault = endpoint.state === 'ready' ? endpoint.truth : undefined
   const condition = pod?.status?.conditions?.find(({ type }) => type === 'Ready')
-  const changed = since(session, condition?.lastTransitionTime)
+  const changed = clockTextOf(session, condition?.lastTransitionTime)
   const word = condition?.status === 'True' ? 'Ready since' : 'Not ready since'
   return {
     title,
     sub: 'Endpoint of a Service',
-    tone: partly ? 'tone-amber' : tone,
+    tone: partialFault ? 'tone-amber' : tone,
     word: endpoint.state,
-    sentence: `${sentences[endpoint.state]}${partly ? ` ${partly}` : ''}`,
+    sentence: `${sentences[endpoint.state]}${partialFault ? ` ${partialFault}` : ''}`,
     facts: [
       ['Ports', (service.spec?.ports ?? []).map(portText).join('; ')],
       ['Address', endpoint.address],
@@ -335,7 +339,7 @@ function stackedEndpoint(session: Session, serviceKey: string, id: string) {
   return { ...found, id, node: found.node ?? '', state, truth: undefined } as const
 }
 
-function capital(text: string): string {
+function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1)
 }
 
@@ -345,7 +349,7 @@ function ruleOf(service: Service, pod: Pod | undefined): string {
   return pod ? `its labels match the selector ${selector}` : `the selector is ${selector}`
 }
 
-function whyNot(session: Session, pod: Pod | undefined): string {
+function notReadyReason(session: Session, pod: Pod | undefined): string {
   if (!pod) return ''
   const nodeReady = viewsOf(session).nodeReady.get()[pod.spec?.nodeName ?? '']
   return ` ${podView(pod, { nodeReady }).sentence}`
@@ -355,7 +359,7 @@ function endpointStackView(session: Session, serviceKey: string, state: string):
   const service = session.cluster.services.get(serviceKey)
   const end = endOf({ kind: 'service', key: serviceKey })
   const title = `${end.label} → ${state} pods`
-  if (!service) return gone(title, 'Endpoints of a Service', [end])
+  if (!service) return missingEndView(title, 'Endpoints of a Service', [end])
   const { stacks, ready } = trafficOf(session, service)
   const count = stacks.find((stack) => stack.state === state)?.count ?? 0
   const selector = selectorText(service.spec?.selector) ?? 'none'

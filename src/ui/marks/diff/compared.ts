@@ -4,7 +4,7 @@ import { LAST_APPLIED } from '../../commands/last-applied'
 type Fields = { readonly [field: string]: unknown }
 
 /** The metadata fields that the API server sets, and that users don't write. */
-const GIVEN = [
+const SERVER_FIELDS = [
   'managedFields',
   'resourceVersion',
   'uid',
@@ -24,8 +24,8 @@ function isFields(value: unknown): value is Fields {
 export function withoutServerFields(object: object): object {
   const { status: _, metadata, ...rest } = object as Fields
   if (!isFields(metadata)) return rest
-  const kept = Object.entries(metadata).filter(([field]) => !GIVEN.includes(field))
-  const fields = Object.fromEntries(kept) as { annotations?: Fields }
+  const retained = Object.entries(metadata).filter(([field]) => !SERVER_FIELDS.includes(field))
+  const fields = Object.fromEntries(retained) as { annotations?: Fields }
   if (isFields(fields.annotations)) {
     const { [LAST_APPLIED]: applied, ...others } = fields.annotations
     if (Object.keys(others).length === 0) delete fields.annotations
@@ -39,19 +39,19 @@ export function withoutServerFields(object: object): object {
  * Returns `value` with its keys reordered to match `other`, so that a line diff shows changed
  * fields rather than moved ones. List items are paired by `name`, or else by index.
  */
-export function alignedWith(other: unknown, value: unknown): unknown {
+export function alignKeys(other: unknown, value: unknown): unknown {
   if (isFields(value) && isFields(other)) {
     const shared = Object.keys(other).filter((field) => Object.hasOwn(value, field))
-    const own = Object.keys(value).filter((field) => !Object.hasOwn(other, field))
+    const extra = Object.keys(value).filter((field) => !Object.hasOwn(other, field))
     return Object.fromEntries(
-      [...shared, ...own].map((field) => [field, alignedWith(other[field], value[field])]),
+      [...shared, ...extra].map((field) => [field, alignKeys(other[field], value[field])]),
     )
   }
   if (Array.isArray(value) && Array.isArray(other)) {
     return value.map((item: unknown, index) => {
       const name = isFields(item) ? item.name : undefined
       const named = other.find((one: unknown) => isFields(one) && one.name === name)
-      return alignedWith(name === undefined ? other[index] : named, item)
+      return alignKeys(name === undefined ? other[index] : named, item)
     })
   }
   return value

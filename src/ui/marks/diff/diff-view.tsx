@@ -2,7 +2,7 @@ import { Fragment, useMemo, useState } from 'react'
 import type { DiffLine } from './line-diff'
 
 /** The number of unchanged lines shown before and after each change. */
-const AROUND = 3
+const CONTEXT_LINES = 3
 
 type Part =
   | { readonly type: 'lines'; readonly lines: readonly DiffLine[] }
@@ -18,7 +18,7 @@ export function DiffView({
   readonly lines: readonly DiffLine[]
   readonly label: string
 }) {
-  const parts = useMemo(() => folded(lines), [lines])
+  const parts = useMemo(() => foldUnchanged(lines), [lines])
   const [open, setOpen] = useState<ReadonlySet<number>>(new Set())
   return (
     <section
@@ -74,11 +74,11 @@ function Line({ line: { kind, text } }: { readonly line: DiffLine }) {
   )
 }
 
-function folded(lines: readonly DiffLine[]): readonly Part[] {
+function foldUnchanged(lines: readonly DiffLine[]): readonly Part[] {
   const near = new Set<number>()
   lines.forEach(({ kind }, index) => {
     if (kind === 'same') return
-    for (let at = index - AROUND; at <= index + AROUND; at += 1) near.add(at)
+    for (let at = index - CONTEXT_LINES; at <= index + CONTEXT_LINES; at += 1) near.add(at)
   })
   const parts: { type: Part['type']; lines: DiffLine[] }[] = []
   lines.forEach((line, index) => {
@@ -89,6 +89,6 @@ function folded(lines: readonly DiffLine[]): readonly Part[] {
   })
   // Don't collapse one or two lines: the expand button would take as much space as they do.
   return parts.map((part) =>
-    part.type === 'fold' && part.lines.length < AROUND ? { ...part, type: 'lines' } : part,
+    part.type === 'fold' && part.lines.length < CONTEXT_LINES ? { ...part, type: 'lines' } : part,
   )
 }

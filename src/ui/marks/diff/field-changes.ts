@@ -44,14 +44,14 @@ function compare(
     }
     return
   }
-  changes.push({ path, from: short(before), to: short(after) })
+  changes.push({ path, from: formatValue(before), to: formatValue(after) })
 }
 
 function isFields(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-function short(value: unknown): string {
+function formatValue(value: unknown): string {
   if (value === undefined) return 'nothing'
   const text = typeof value === 'string' ? value : (JSON.stringify(value) ?? '')
   return text.length > 40 ? `${text.slice(0, 40)}…` : text

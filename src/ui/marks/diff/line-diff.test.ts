@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { alignedWith, withoutServerFields } from './compared'
+import { alignKeys, withoutServerFields } from './compared'
 import { lineDiff } from './line-diff'
 
 const shown = (before: string, after: string) =>
@@ -39,7 +39,7 @@ it('compares without what the server alone keeps, and in the order of what was w
   )
   const written = { spec: { list: [{ name: 'x', b: 1 }], z: 1 } }
   const answered = { spec: { a: 0, z: 1, list: [{ b: 1, c: 2, name: 'x' }] } }
-  expect(JSON.stringify(alignedWith(written, answered))).toBe(
+  expect(JSON.stringify(alignKeys(written, answered))).toBe(
     '{"spec":{"list":[{"name":"x","b":1,"c":2}],"z":1,"a":0}}',
   )
 })

@@ -2,7 +2,7 @@ import { CircleDot, CircleMinus, CirclePlus } from 'lucide-react'
 import { useId, useMemo, useState } from 'react'
 import { stringify } from 'yaml'
 import type { KubeObject } from '../../../api/object'
-import { alignedWith, withoutServerFields } from '../../marks/diff/compared'
+import { alignKeys, withoutServerFields } from '../../marks/diff/compared'
 import { DiffView } from '../../marks/diff/diff-view'
 import { lineDiff } from '../../marks/diff/line-diff'
 import type { Change } from './changes'
@@ -48,7 +48,7 @@ function YamlChange({ change: { title, before, after } }: { readonly change: Cha
   const lines = useMemo(() => {
     const old = before && fieldsOf(before)
     const now = after && fieldsOf(after)
-    return lineDiff(yamlOf(old), yamlOf(old && now ? alignedWith(old, now) : now))
+    return lineDiff(yamlOf(old), yamlOf(old && now ? alignKeys(old, now) : now))
   }, [before, after])
   return <DiffView lines={lines} label={`Changes to ${title}`} />
 }

@@ -3,7 +3,13 @@ import { Circle, CircleDashed, Crown } from 'lucide-react'
 import { memo } from 'react'
 import type { EtcdState } from '../../../lab/state'
 import type { ComponentView } from '../../kinds/machine/components'
-import { ApiBadge, PowerBadge, ReadyBadge, TruthMark, XrayBadge } from '../../marks/machine-badges'
+import {
+  ApiBadge,
+  DisagreementBadge,
+  PowerBadge,
+  ReadyBadge,
+  XrayBadge,
+} from '../../marks/machine-badges'
 import {
   type MachineFacts,
   useComponents,
@@ -67,7 +73,7 @@ function MasterCard({ facts }: { readonly facts: MachineFacts }) {
             <ApiBadge view={view} />
           </>
         ) : view.disagreement ? (
-          <TruthMark view={view} />
+          <DisagreementBadge view={view} />
         ) : (
           <>
             <PowerBadge view={view} />

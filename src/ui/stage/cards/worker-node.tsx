@@ -5,10 +5,10 @@ import { viewsOf } from '../../kinds/cluster/views'
 import { type Capacity, capacityOf, cpuText, memoryText } from '../../kinds/machine/capacity'
 import {
   ApiBadge,
+  DisagreementBadge,
   MachineTimer,
   PowerBadge,
   ReadyBadge,
-  TruthMark,
   XrayBadge,
 } from '../../marks/machine-badges'
 import { type MachineFacts, useMachine } from '../../marks/machine-hooks'
@@ -117,7 +117,7 @@ function WorkerCard({ facts, detail }: CardProps) {
             {xray ? (
               <ApiBadge view={view} />
             ) : view.disagreement ? (
-              <TruthMark view={view} />
+              <DisagreementBadge view={view} />
             ) : (
               <PowerBadge view={view} />
             )}

@@ -2,7 +2,7 @@ import './owner-card.css'
 import { memo } from 'react'
 import type { Rect } from '../../base/rect'
 import { KindIcon } from '../../marks/kind-icon'
-import { ToneIcon, toneText } from '../../marks/tone-icon'
+import { ToneIcon, toneTextClass } from '../../marks/tone-icon'
 import { StageItem } from '../stage-item'
 import { sameRect } from '../surface/seen-part'
 import type { OwnerCard } from './owner-cards'
@@ -55,7 +55,7 @@ export const OwnerCardView = memo(
 
 function OwnerStatus({ card }: { readonly card: OwnerCard }) {
   return (
-    <p className={`owner-doing api-truth ${toneText[card.tone]}`}>
+    <p className={`owner-doing api-truth ${toneTextClass[card.tone]}`}>
       <ToneIcon tone={card.tone} size={13} />
       <span className="truncate">{card.statusText}</span>
     </p>

@@ -2,13 +2,13 @@ import { counted } from '../../base/words'
 import type { Tone } from '../../kinds/kind'
 import { BY_SEVERITY, type PodState } from '../../kinds/pod/state'
 import { KindIcon } from '../../marks/kind-icon'
-import { toneOf } from '../../marks/pod-icon'
+import { podToneClass } from '../../marks/pod-icon'
 import { stateWords } from '../../marks/state-words'
 import { ToneIcon } from '../../marks/tone-icon'
 import type { Tile } from '../tiles/tile'
 import type { OwnerTree } from './owner-trees'
 
-const podTone = (state: PodState) => toneOf[state].replace('tone-', '') as Tone
+const podTone = (state: PodState) => podToneClass[state].replace('tone-', '') as Tone
 
 /** Builds one overview tile per workload, with a short status and its pods counted by state. */
 export function ownershipTiles(trees: readonly OwnerTree[]): readonly Tile[] {

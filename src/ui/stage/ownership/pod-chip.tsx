@@ -3,8 +3,8 @@ import { memo } from 'react'
 import type { Rect } from '../../base/rect'
 import { shortName } from '../../kinds/pod/names'
 import { CountdownRing } from '../../marks/countdown'
-import { PodIcon, toneOf } from '../../marks/pod-icon'
-import { CELL_LOOKS, nameRoom, PodName } from '../../marks/pod-name'
+import { PodIcon, podToneClass } from '../../marks/pod-icon'
+import { availableNameWidth, CELL_METRICS, PodName } from '../../marks/pod-name'
 import { RevisionTag } from '../../marks/revision-tag'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
@@ -35,7 +35,7 @@ export const PodChip = memo(function PodChip({ podKey, rect }: Props) {
   const ring = view.countdown !== undefined
   const revision = marks.get(templateOf(pod))
   const beside = { ring, restarts: view.restarts, revision: revision !== undefined }
-  const nameWidth = nameRoom(CELL_LOOKS.slim, rect.width, beside)
+  const nameWidth = availableNameWidth(CELL_METRICS.slim, rect.width, beside)
   return (
     <StageItem
       subject={{ kind: 'pod', key: podKey }}
@@ -49,7 +49,7 @@ export const PodChip = memo(function PodChip({ podKey, rect }: Props) {
       data-ready={view.state === 'ready'}
       data-node={node}
       data-revision={revision?.text}
-      className={`pod-cell ${toneOf[view.state]}`}
+      className={`pod-cell ${podToneClass[view.state]}`}
       style={{
         transform: `translate(${rect.x}px, ${rect.y}px)`,
         width: rect.width,
@@ -62,7 +62,7 @@ export const PodChip = memo(function PodChip({ podKey, rect }: Props) {
         <PodIcon view={view} />
       )}
       {revision && <RevisionTag {...revision} />}
-      <PodName head={head} tail={end} room={nameWidth} look={CELL_LOOKS.slim} />
+      <PodName head={head} tail={end} maxWidth={nameWidth} metrics={CELL_METRICS.slim} />
       {view.restarts > 0 && (
         <span className="pod-restarts" title={`${view.restarts} restarts`}>
           {view.restarts}

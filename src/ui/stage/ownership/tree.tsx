@@ -5,7 +5,7 @@ import { memo } from 'react'
 import { splitKey } from '../../../api/object'
 import type { Rect } from '../../base/rect'
 import type { PodState } from '../../kinds/pod/state'
-import { PodIcon, toneOf } from '../../marks/pod-icon'
+import { PodIcon, podToneClass } from '../../marks/pod-icon'
 import { stateWords } from '../../marks/state-words'
 import { StageButton, StageItem } from '../stage-item'
 import type { IsNear } from '../surface/seen-part'
@@ -178,7 +178,7 @@ function Stack({ group, state, count, rect }: StackProps) {
   const view = { state, word: stateWords[state], sentence: '', restarts: 0, progress: 0.5 }
   return (
     <StageButton
-      className={`cell-button stack ${toneOf[state]}`}
+      className={`cell-button stack ${podToneClass[state]}`}
       style={rectStyle(rect)}
       id={`${group.id}|${state}`}
       data-testid="stack"

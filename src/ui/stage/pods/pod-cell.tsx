@@ -3,8 +3,8 @@ import { type CSSProperties, memo } from 'react'
 import { widthOf } from '../../base/text-width'
 import type { LabTimer } from '../../kinds/kind'
 import { shortImages, shortName } from '../../kinds/pod/names'
-import { toneOf } from '../../marks/pod-icon'
-import { cellLook, nameRoom, PodName, WORD } from '../../marks/pod-name'
+import { podToneClass } from '../../marks/pod-icon'
+import { availableNameWidth, cellMetrics, PodName, STATUS_FONT } from '../../marks/pod-name'
 import { RevisionTag } from '../../marks/revision-tag'
 import type { Subject } from '../../session/ui-state'
 import { useStageContext } from '../stage-context'
@@ -70,7 +70,7 @@ export const PodCell = memo(function PodCell({ cell, detail, area, timer }: Prop
       data-detail={detail > 1 || undefined}
       data-dim={!matchesFilter || undefined}
       data-truth={truth}
-      className={`pod-cell ${toneOf[view.state]}`}
+      className={`pod-cell ${podToneClass[view.state]}`}
       style={cellStyle(cell, area)}
     >
       {detail > 1 ? (
@@ -104,21 +104,21 @@ export function cellStyle({ rect, scale }: Cell, area?: string): CSSProperties {
 function PodLabel({ entry, timer, cell }: LabelProps) {
   const { pod, view, revision } = entry
   const { size } = cell
-  const metrics = cellLook(size, useStageContext().layout.minTextSize)
+  const metrics = cellMetrics(size, useStageContext().layout.minTextSize)
   const ring = timer !== undefined || view.countdown !== undefined
   const width = cell.rect.width / cell.scale
   const beside = { ring, restarts: view.restarts, revision: revision !== undefined }
-  const availableWidth = nameRoom(metrics, width, beside)
-  const name = <PodName {...shortName(pod)} room={availableWidth} look={metrics} />
+  const availableWidth = availableNameWidth(metrics, width, beside)
+  const name = <PodName {...shortName(pod)} maxWidth={availableWidth} metrics={metrics} />
   return (
     <>
-      <PodStatusIcon entry={entry} timer={timer} size={metrics.sign} />
+      <PodStatusIcon entry={entry} timer={timer} size={metrics.iconSize} />
       {revision && <RevisionTag {...revision} />}
       {size === 'large' || size === 'tall' ? (
         <span className="pod-words">
           {name}
           <span className="pod-word">
-            {statusLine(entry, nameRoom(metrics, width, { ...beside, restarts: 0 }))}
+            {statusLine(entry, availableNameWidth(metrics, width, { ...beside, restarts: 0 }))}
           </span>
         </span>
       ) : (
@@ -139,7 +139,7 @@ function PodLabel({ entry, timer, cell }: LabelProps) {
  */
 function statusLine({ pod, view }: StagePod, availableWidth: number): string {
   const full = `${view.word} · ${shortImages(pod)}`
-  return widthOf(full, WORD.weight) * WORD.size <= availableWidth ? full : view.word
+  return widthOf(full, STATUS_FONT.weight) * STATUS_FONT.size <= availableWidth ? full : view.word
 }
 
 function sameProps(a: Props, b: Props): boolean {

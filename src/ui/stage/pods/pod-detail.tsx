@@ -5,7 +5,7 @@ import { podIp } from '../../kinds/pod/phase'
 import { CountdownText } from '../../marks/countdown'
 import { PodIcon } from '../../marks/pod-icon'
 import { RevisionTag } from '../../marks/revision-tag'
-import { Sign, type SignName } from '../../marks/sign'
+import { SpriteIcon, type SpriteIconName } from '../../marks/sign'
 import type { StagePod } from './pod-board'
 
 /**
@@ -50,7 +50,7 @@ export function podDetailLines(entry: StagePod): readonly string[] {
   ]
 }
 
-const STATE_ICONS: { readonly [state in ContainerView['state']]: SignName } = {
+const STATE_ICONS: { readonly [state in ContainerView['state']]: SpriteIconName } = {
   waiting: 'CircleDashed',
   'backing-off': 'RotateCw',
   running: 'CircleDot',
@@ -67,7 +67,7 @@ function ContainerLine({ view }: { readonly view: ContainerView }) {
   const { container, state, word, probes } = view
   return (
     <span className="detail-line" title={container.image}>
-      <Sign icon={STATE_ICONS[state]} size={11} />
+      <SpriteIcon icon={STATE_ICONS[state]} size={11} />
       <span className="detail-word">{container.name}</span>
       <span className="shrink-0">{word}</span>
       <span className="shrink-0 tabular-nums">{restartsText(view)}</span>

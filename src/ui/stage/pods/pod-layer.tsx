@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Rect } from '../../base/rect'
 import type { LabTimer } from '../../kinds/kind'
-import { AsPicture } from '../../marks/sign'
+import { SpriteSheetEnabled } from '../../marks/sign'
 import { useTimers } from '../../marks/timer-hooks'
 import { type MountedParts, podsPartId } from '../cards/shown'
 import { StackCell } from '../stacks/stack-cell'
@@ -36,7 +36,7 @@ function ManyPods({ visible, timers }: Omit<MovingProps, 'cells'>) {
   const places = usePaced(visible)
   const hasSpriteSheet = useHasSpriteSheet()
   return (
-    <AsPicture value={hasSpriteSheet}>
+    <SpriteSheetEnabled value={hasSpriteSheet}>
       {places.map(({ place, cells, detail }) =>
         cells.grid.scale === 1 ? (
           <StillPods key={place} cells={cells} detail={detail} timers={timers} />
@@ -46,7 +46,7 @@ function ManyPods({ visible, timers }: Omit<MovingProps, 'cells'>) {
           ))
         ),
       )}
-    </AsPicture>
+    </SpriteSheetEnabled>
   )
 }
 

@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react'
 import { pageStore } from '../../base/stores'
 import { type Palette, usePalette } from '../../base/theme/palette'
 import { useTheme } from '../../base/theme/theme'
-import { SIGNS, STROKE } from '../../marks/sign'
+import { SPRITE_ICONS, STROKE } from '../../marks/sign'
 import { useCells } from '../stage-context'
 
 /** The generated sprite sheets, as data URLs keyed by theme. */
@@ -44,7 +44,7 @@ function SpriteSheetGenerator({ theme }: { readonly theme: string }) {
   }, [palette, theme])
   return (
     <div ref={frame} hidden>
-      {Object.entries(SIGNS).map(([name, Icon]) => (
+      {Object.entries(SPRITE_ICONS).map(([name, Icon]) => (
         <Icon key={name} />
       ))}
     </div>

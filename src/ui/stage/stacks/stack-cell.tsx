@@ -1,7 +1,7 @@
 import './stack.css'
 import { memo } from 'react'
-import { PodIcon, toneOf } from '../../marks/pod-icon'
-import { cellLook, nameRoom, PodName } from '../../marks/pod-name'
+import { PodIcon, podToneClass } from '../../marks/pod-icon'
+import { availableNameWidth, cellMetrics, PodName } from '../../marks/pod-name'
 import { RevisionTag } from '../../marks/revision-tag'
 import type { Cell } from '../pods/cell-book'
 import { cellStyle } from '../pods/pod-cell'
@@ -48,7 +48,7 @@ export const StackCell = memo(function StackCell({ cell, detail, area }: Props) 
       data-revision={revision}
       data-detail={detail > 1 || undefined}
       data-dim={!pods.some(({ matchesFilter }) => matchesFilter) || undefined}
-      className={`pod-cell pod-stack ${toneOf[worst]}`}
+      className={`pod-cell pod-stack ${podToneClass[worst]}`}
       style={cellStyle(cell, area)}
     >
       {detail > 1 ? (
@@ -75,20 +75,20 @@ function StackLabel({ cell, counts }: LabelProps) {
   const { pods, name, rect, size } = cell
   const revision = stackRevision(cell)
   const worst = pods.find(({ view }) => view.state === counts[0]!.state)!
-  const metrics = cellLook(size, useStageContext().layout.minTextSize)
+  const metrics = cellMetrics(size, useStageContext().layout.minTextSize)
   const beside = { ring: false, restarts: 0, revision: revision !== undefined }
   const mixed = counts.length > 1
   const label = (
     <PodName
       head={name || 'other'}
       tail={`\u00a0×${pods.length}`}
-      room={nameRoom(metrics, rect.width, beside) - (mixed ? SHARES_WIDTH : 0)}
-      look={metrics}
+      maxWidth={availableNameWidth(metrics, rect.width, beside) - (mixed ? SHARES_WIDTH : 0)}
+      metrics={metrics}
     />
   )
   return (
     <>
-      <PodIcon view={worst.view} size={metrics.sign} />
+      <PodIcon view={worst.view} size={metrics.iconSize} />
       {revision && <RevisionTag {...revision} />}
       {size === 'large' ? (
         <span className="pod-words">
@@ -116,7 +116,7 @@ function Shares({
       {counts.map(({ state, count }) => (
         <span
           key={state}
-          className={toneOf[state]}
+          className={podToneClass[state]}
           data-state={state}
           style={{ width: `${(100 * count) / total}%` }}
         />

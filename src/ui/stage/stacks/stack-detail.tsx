@@ -1,7 +1,7 @@
 import { podName, shortName } from '../../kinds/pod/names'
-import { PodIcon, toneOf } from '../../marks/pod-icon'
+import { PodIcon, podToneClass } from '../../marks/pod-icon'
 import { RevisionTag } from '../../marks/revision-tag'
-import { Sign } from '../../marks/sign'
+import { SpriteIcon } from '../../marks/sign'
 import type { Cell } from '../pods/cell-book'
 import { Detail } from '../pods/detail'
 import { linesFit, measureLines, neededScale } from '../pods/detail-size'
@@ -36,7 +36,7 @@ export function StackDetail({ cell, counts, maxFactor }: Props) {
   return (
     <Detail maxFactor={maxFactor} available={rect} lines={lines}>
       <span className="detail-title">
-        <Sign icon="Layers2" size={14} />
+        <SpriteIcon icon="Layers2" size={14} />
         {revision && <RevisionTag {...revision} />}
         <b>{name === '' ? 'Other' : name}</b> ×{pods.length}
       </span>
@@ -46,7 +46,7 @@ export function StackDetail({ cell, counts, maxFactor }: Props) {
           style={{ gridTemplateColumns: `repeat(${columns}, max-content)` }}
         >
           {pods.map((entry, index) => (
-            <span key={entry.key} className={`detail-line ${toneOf[entry.view.state]}`}>
+            <span key={entry.key} className={`detail-line ${podToneClass[entry.view.state]}`}>
               <PodIcon view={entry.view} size={11} />
               {names[index]}
             </span>

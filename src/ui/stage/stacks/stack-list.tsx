@@ -1,8 +1,8 @@
 import { X } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { shortName } from '../../kinds/pod/names'
-import { PodIcon, toneOf } from '../../marks/pod-icon'
-import { CELL_LOOKS, PodName } from '../../marks/pod-name'
+import { PodIcon, podToneClass } from '../../marks/pod-icon'
+import { CELL_METRICS, PodName } from '../../marks/pod-name'
 import { RevisionTag } from '../../marks/revision-tag'
 import { useUi } from '../../session/ui-state'
 import type { Cell } from '../pods/cell-book'
@@ -15,7 +15,7 @@ import { countPodsByState, formatStateCounts } from './stack-words'
 const WIDTH = 320
 const MARGIN = 8
 /** The width available for a pod's name in one of the list's two columns. */
-const NAME_WIDTH = (WIDTH - 2 - 16 - 6) / 2 - CELL_LOOKS.slim.beside
+const NAME_WIDTH = (WIDTH - 2 - 16 - 6) / 2 - CELL_METRICS.slim.reservedWidth
 
 /** The popover that lists the pods of the open stack, next to its cell. */
 export function StackList() {
@@ -103,7 +103,7 @@ function List({ cell }: { readonly cell: Cell }) {
           <li key={entry.key}>
             <button
               type="button"
-              className={`pod-cell pod-listed ${toneOf[entry.view.state]}`}
+              className={`pod-cell pod-listed ${podToneClass[entry.view.state]}`}
               data-state={entry.view.state}
               title={podTitle(entry)}
               aria-label={`Pod ${entry.pod.metadata.name}, ${entry.view.word}`}
@@ -115,7 +115,11 @@ function List({ cell }: { readonly cell: Cell }) {
               }}
             >
               <PodIcon view={entry.view} />
-              <PodName {...shortName(entry.pod)} room={NAME_WIDTH} look={CELL_LOOKS.slim} />
+              <PodName
+                {...shortName(entry.pod)}
+                maxWidth={NAME_WIDTH}
+                metrics={CELL_METRICS.slim}
+              />
             </button>
           </li>
         ))}

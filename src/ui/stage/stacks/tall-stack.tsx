@@ -1,7 +1,7 @@
 import { widthOf } from '../../base/text-width'
 import { PodIcon } from '../../marks/pod-icon'
-import { cellLook, PodName, WORD } from '../../marks/pod-name'
-import { REVISION_PART, RevisionTag } from '../../marks/revision-tag'
+import { cellMetrics, PodName, STATUS_FONT } from '../../marks/pod-name'
+import { REVISION_TAG_EM, RevisionTag } from '../../marks/revision-tag'
 import { TALL_HEAD, TALL_SIDE } from '../layout/cell-grid'
 import type { Cell } from '../pods/cell-book'
 import { useStageContext } from '../stage-context'
@@ -22,23 +22,23 @@ export function TallStack({ cell, counts }: Props) {
   const { pods, name, rect, squares } = cell
   const revision = stackRevision(cell)
   const worst = pods.find(({ view }) => view.state === counts[0]!.state)!
-  const metrics = cellLook('tall', useStageContext().layout.minTextSize)
+  const metrics = cellMetrics('tall', useStageContext().layout.minTextSize)
   const tail = `\u00a0×${pods.length}`
   const width = rect.width - 2 * TALL_SIDE
-  const decorationWidth = metrics.beside + (revision ? REVISION_PART * metrics.size : 0)
+  const decorationWidth = metrics.reservedWidth + (revision ? REVISION_TAG_EM * metrics.size : 0)
   const countsText = formatStateCounts(counts)
-  const countsWidth = widthOf(countsText, WORD.weight) * WORD.size + decorationWidth
+  const countsWidth = widthOf(countsText, STATUS_FONT.weight) * STATUS_FONT.size + decorationWidth
   const countsFit = countsWidth + widthOf(name + tail, metrics.weight) * metrics.size < width
   return (
     <span className="tall-stack" style={{ padding: `0 ${TALL_SIDE - 1}px` }}>
       <span className="stack-head" style={{ height: TALL_HEAD - 1 }}>
-        <PodIcon view={worst.view} size={metrics.sign} />
+        <PodIcon view={worst.view} size={metrics.iconSize} />
         {revision && <RevisionTag {...revision} />}
         <PodName
           head={name || 'other'}
           tail={tail}
-          room={width - (countsFit ? countsWidth : decorationWidth)}
-          look={metrics}
+          maxWidth={width - (countsFit ? countsWidth : decorationWidth)}
+          metrics={metrics}
         />
         {countsFit && <span className="pod-word">{countsText}</span>}
       </span>

@@ -1,7 +1,7 @@
 import { memo, type ReactElement } from 'react'
 import type { Rect } from '../../base/rect'
 import type { Tone } from '../../kinds/kind'
-import { ToneIcon, toneText } from '../../marks/tone-icon'
+import { ToneIcon, toneTextClass } from '../../marks/tone-icon'
 import { stageCommands } from '../../session/stage-commands'
 import type { Subject } from '../../session/ui-state'
 import { StageItem } from '../stage-item'
@@ -63,7 +63,7 @@ export const TileView = memo(
           <span className="tile-count">{count}</span>
         </p>
         {!isDense && (
-          <p className={toneText[tone]}>
+          <p className={toneTextClass[tone]}>
             <ToneIcon tone={tone} size={13} />
             <span className="truncate">{word}</span>
           </p>
