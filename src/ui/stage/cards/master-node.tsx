@@ -20,7 +20,7 @@ import {
 import { useXray } from '../../session/xray-state'
 import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
-import { cardWidthClass } from './card-room'
+import { cardWidthClass } from './card-width-class'
 import { Magnified } from './magnified'
 
 /**

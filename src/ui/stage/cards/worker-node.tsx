@@ -20,7 +20,7 @@ import { CARD_PADDING, WORKER_HEAD } from '../layout/stage-layout'
 import { detailScale } from '../pods/detail-size'
 import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
-import { cardWidthClass } from './card-room'
+import { cardWidthClass } from './card-width-class'
 
 /**
  * The card of a worker. Shows the Node's status, the machine's actual state, and the CPU and memory

@@ -1,6 +1,6 @@
 import type { Rect } from '../../base/rect'
 import type { Palette } from '../../base/theme/palette'
-import { mountsAllCards } from '../cards/shown'
+import { mountsAllCards } from '../cards/mounted-parts'
 import { type OverviewScene, overviewRect } from './overview-scene'
 import { type CanvasView, toScreen } from './paint-overview'
 import { OverviewCanvas } from './picture'
