@@ -1,7 +1,7 @@
 import type { Palette } from '../../base/theme/palette'
 import type { CanvasView } from '../overview/paint-overview'
+import type { DrawnMessage } from './in-flight-messages'
 import { messageKindStyle } from './kinds'
-import type { DrawnMessage } from './message-book'
 import { type MessagePath, pointAt } from './message-path'
 
 const RADIUS = 5.5

@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react'
 import { usePalette } from '../../base/theme/palette'
 import { Minimap, minimapSize } from '../surface/minimap'
-import { useOverviewScene } from './overview-scene-hook'
 import { OverviewCanvas } from './picture'
+import { useOverviewScene } from './use-overview-scene'
 
 const REPAINT_DELAY_MS = 300
 

@@ -13,7 +13,7 @@ import type { Cells } from '../pods/cell-book'
 import { type StagePod, WAITING } from '../pods/pod-board'
 import { type StageModel, serviceRowSubject } from '../stage-model'
 import { subjectId } from '../surface/places'
-import type { MachineSummary } from './machine-signs'
+import type { MachineSummary } from './machine-summaries'
 
 /**
  * The ready and total endpoint counts of a Service. For an Ingress or Gateway, the counts are of

@@ -27,7 +27,7 @@ import {
   overviewRect,
   overviewRects,
 } from './overview-scene'
-import { useOverviewScene } from './overview-scene-hook'
+import { useOverviewScene } from './use-overview-scene'
 
 interface Tooltip {
   readonly x: number

@@ -4,7 +4,7 @@ import type { Palette } from '../../base/theme/palette'
 import { LANE_HEAD } from '../layout/stage-layout'
 import { entranceWire, etcdWire } from '../layout/wires'
 import { type PlacePods, type StagePod, WAITING } from '../pods/pod-board'
-import type { MachineSummary } from './machine-signs'
+import type { MachineSummary } from './machine-summaries'
 import { LABELED_MIN, type OverviewScene } from './overview-scene'
 import { CellBatches, type CellLabel } from './paint-cells'
 

@@ -3,7 +3,7 @@ import type { Palette } from '../../base/theme/palette'
 import { layOutStage } from '../layout/stage-layout'
 import { CellAllocator } from '../pods/cell-book'
 import type { PodIndex } from '../pods/pod-board'
-import type { MachineSummary } from './machine-signs'
+import type { MachineSummary } from './machine-summaries'
 import { type OverviewScene, overviewGrids } from './overview-scene'
 import { OverviewCanvas } from './picture'
 

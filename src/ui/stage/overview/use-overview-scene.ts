@@ -5,7 +5,7 @@ import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { useEmptyText } from '../empty-text'
 import { useCells, useStageContext } from '../stage-context'
-import { machineSummaries } from './machine-signs'
+import { machineSummaries } from './machine-summaries'
 import { type OverviewScene, type OverviewService, overviewGrids } from './overview-scene'
 
 /** Returns the current scene for the overview. */

@@ -2,7 +2,7 @@ import type { ReactFlowState } from '@xyflow/react'
 import type { MessageKind, WireMessage } from '../../../lab/inspection'
 import type { Palette } from '../../base/theme/palette'
 import type { StageContextValue } from '../stage-context'
-import { InFlightMessages } from './message-book'
+import { InFlightMessages } from './in-flight-messages'
 import { messagePath, pointAt } from './message-path'
 import { paintMessages, type RoutedMessage } from './paint-messages'
 
