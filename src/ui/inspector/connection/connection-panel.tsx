@@ -3,8 +3,8 @@ import { type FormEvent, useEffect, useId, useRef } from 'react'
 import { closeConnectionTest, startTraffic, testConnection } from '../../commands/connection-test'
 import { useConnectionTest } from '../../session/connection-test'
 import { useSession } from '../../session/session'
-import { ResponseView } from './answer-view'
-import { useSourceOptions, useTargetOptions } from './places'
+import { useSourceOptions, useTargetOptions } from './address-options'
+import { ResponseView } from './response-view'
 import { TrafficView } from './traffic-view'
 
 /**

@@ -20,11 +20,11 @@ import { CommonSections } from '../object-overview'
 import { Actions, Breakable, Facts, Section, StatusSummary } from '../parts'
 import { useNow } from '../use-now'
 import { Capacity } from './capacity'
-import { Images, Processes } from './insides'
 import { Leadership } from './leadership'
 import { Links } from './links'
 import { NodeLease } from './node-lease'
-import { NodePods } from './pods-there'
+import { NodePods } from './node-pods'
+import { Images, Processes } from './processes-and-images'
 
 interface Props {
   readonly subject: Subject
