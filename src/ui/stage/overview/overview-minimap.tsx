@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react'
 import { usePalette } from '../../base/theme/palette'
 import { Minimap, minimapSize } from '../surface/minimap'
-import { OverviewCanvas } from './picture'
+import { OverviewCanvas } from './overview-canvas'
 import { useOverviewScene } from './use-overview-scene'
 
 const REPAINT_DELAY_MS = 300

@@ -1,9 +1,9 @@
 import type { Rect } from '../../base/rect'
 import type { Palette } from '../../base/theme/palette'
 import { mountsAllCards } from '../cards/mounted-parts'
+import { OverviewCanvas } from './overview-canvas'
 import { type OverviewScene, overviewRect } from './overview-scene'
 import { type CanvasView, toScreen } from './paint-overview'
-import { OverviewCanvas } from './picture'
 
 /** The ids of the items that are outlined on top of the overview canvas. */
 export interface Marks {

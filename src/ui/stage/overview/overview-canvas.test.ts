@@ -4,8 +4,8 @@ import { layOutStage } from '../layout/stage-layout'
 import { CellAllocator } from '../pods/cell-book'
 import type { PodIndex } from '../pods/pod-board'
 import type { MachineSummary } from './machine-summaries'
+import { OverviewCanvas } from './overview-canvas'
 import { type OverviewScene, overviewGrids } from './overview-scene'
-import { OverviewCanvas } from './picture'
 
 const model = {
   clients: ['client'],
