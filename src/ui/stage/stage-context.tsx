@@ -1,7 +1,7 @@
 import { createContext, useContext } from 'react'
 import { useValue } from '../session/hooks'
 import type { StageLayout } from './layout/stage-layout'
-import type { Cells } from './pods/cell-book'
+import type { Cells } from './pods/cell-allocator'
 import type { StageModel, StageViews } from './stage-model'
 
 /**

@@ -6,8 +6,8 @@ import { isSystemNamespace } from '../kinds/system-namespaces'
 import { type Derived, derive } from '../session/derive'
 import type { Session } from '../session/session'
 import type { Subject } from '../session/ui-state'
-import { CellAllocator } from './pods/cell-book'
-import { type PodIndexSource, podIndexSource, WAITING } from './pods/pod-board'
+import { CellAllocator } from './pods/cell-allocator'
+import { type PodIndexSource, podIndexSource, WAITING } from './pods/pod-index'
 
 /**
  * The ids of the machines, Services, Ingresses and Gateways on the stage, without sizes or states.

@@ -8,7 +8,7 @@ import { useSession } from '../../session/session'
 import { useUi } from '../../session/ui-state'
 import { useEmptyText } from '../empty-text'
 import { WAITING_LABEL } from '../layout/stage-layout'
-import { WAITING } from '../pods/pod-board'
+import { WAITING } from '../pods/pod-index'
 import { useCells, useStageContext } from '../stage-context'
 import { Magnified } from './magnified'
 

@@ -1,4 +1,4 @@
-import type { StagePod } from '../pods/pod-board'
+import type { StagePod } from '../pods/pod-index'
 
 /** The content of one cell: a single pod, or a stack (several pods shown as a count). */
 export interface CellItem {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { layOutStage } from '../layout/stage-layout'
-import { CellAllocator } from '../pods/cell-book'
-import { type PodIndex, type StagePod, WAITING } from '../pods/pod-board'
+import { CellAllocator } from '../pods/cell-allocator'
+import { type PodIndex, type StagePod, WAITING } from '../pods/pod-index'
 import { LABELED_MIN, overviewGrids } from './overview-scene'
 
 const workers = Array.from({ length: 30 }, (_, index) => `worker-${index + 1}`)

@@ -9,8 +9,8 @@ import {
   WAITING_LABEL,
   WORKER_HEAD,
 } from '../layout/stage-layout'
-import type { Cells } from '../pods/cell-book'
-import { type StagePod, WAITING } from '../pods/pod-board'
+import type { Cells } from '../pods/cell-allocator'
+import { type StagePod, WAITING } from '../pods/pod-index'
 import { type StageModel, serviceRowSubject } from '../stage-model'
 import { subjectId } from '../surface/places'
 import type { MachineSummary } from './machine-summaries'

@@ -1,7 +1,7 @@
 import { FONT, widthOf } from '../../base/text-width'
 import type { Palette } from '../../base/theme/palette'
 import type { PodState } from '../../kinds/pod/state'
-import type { StagePod } from '../pods/pod-board'
+import type { StagePod } from '../pods/pod-index'
 
 interface CellStyle {
   readonly fill?: keyof Palette

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { PlaceCells } from './cell-book'
+import type { PlaceCells } from './cell-allocator'
 import { advance, retarget, type VisiblePlace } from './paced'
 
 const grid = (x: number) => ({ x, y: 0, columns: 1, rows: 1, width: 9, height: 9 })

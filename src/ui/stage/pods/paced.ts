@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { isInteracting } from '../../session/refresh-rate'
-import { type PlaceCells, sameGrid } from './cell-book'
+import { type PlaceCells, sameGrid } from './cell-allocator'
 
 /** The pod cells of one mounted machine, with the detail factor at which they are drawn. */
 export interface VisiblePlace {

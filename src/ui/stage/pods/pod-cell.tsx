@@ -9,11 +9,11 @@ import { RevisionTag } from '../../marks/revision-tag'
 import type { Subject } from '../../session/ui-state'
 import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
-import type { Cell } from './cell-book'
+import type { Cell } from './cell-allocator'
 import { Detail } from './detail'
-import type { StagePod } from './pod-board'
 import { PodDetail, podDetailLines } from './pod-detail'
-import { PodStatusIcon } from './pod-sign'
+import type { StagePod } from './pod-index'
+import { PodStatusIcon } from './pod-status-icon'
 
 interface Props {
   readonly cell: Cell

@@ -6,7 +6,7 @@ import { CountdownText } from '../../marks/countdown'
 import { PodIcon } from '../../marks/pod-icon'
 import { RevisionTag } from '../../marks/revision-tag'
 import { SpriteIcon, type SpriteIconName } from '../../marks/sign'
-import type { StagePod } from './pod-board'
+import type { StagePod } from './pod-index'
 
 /**
  * The content of a pod cell at the detail zoom level: the pod's status, and each container's state,

@@ -1,7 +1,7 @@
 import { memo } from 'react'
 import type { LabTimer } from '../../kinds/kind'
 import { StackCell } from '../stacks/stack-cell'
-import type { PlaceCells } from './cell-book'
+import type { PlaceCells } from './cell-allocator'
 import { PodCell } from './pod-cell'
 
 interface Props {

@@ -5,12 +5,12 @@ import { PodIcon, podToneClass } from '../../marks/pod-icon'
 import { CELL_METRICS, PodName } from '../../marks/pod-name'
 import { RevisionTag } from '../../marks/revision-tag'
 import { useUi } from '../../session/ui-state'
-import type { Cell } from '../pods/cell-book'
+import type { Cell } from '../pods/cell-allocator'
 import { podSubject, podTitle } from '../pods/pod-cell'
 import { useCells } from '../stage-context'
+import { countPodsByState, formatStateCounts } from './stack-counts'
 import { stackRevision } from './stack-revision'
 import { useStacks } from './stack-state'
-import { countPodsByState, formatStateCounts } from './stack-words'
 
 const WIDTH = 320
 const MARGIN = 8

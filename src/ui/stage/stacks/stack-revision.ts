@@ -1,4 +1,4 @@
-import type { Cell } from '../pods/cell-book'
+import type { Cell } from '../pods/cell-allocator'
 import type { RevisionMark } from '../pods/pod-revisions'
 
 /**

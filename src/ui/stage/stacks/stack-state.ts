@@ -1,6 +1,6 @@
 import type { MouseEvent } from 'react'
 import { sessionStore } from '../../base/stores'
-import type { Cell } from '../pods/cell-book'
+import type { Cell } from '../pods/cell-allocator'
 
 /** The stack whose pod list is open. */
 interface OpenStack {

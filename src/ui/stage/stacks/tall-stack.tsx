@@ -3,11 +3,11 @@ import { PodIcon } from '../../marks/pod-icon'
 import { cellMetrics, PodName, STATUS_FONT } from '../../marks/pod-name'
 import { REVISION_TAG_EM, RevisionTag } from '../../marks/revision-tag'
 import { TALL_HEAD, TALL_SIDE } from '../layout/cell-grid'
-import type { Cell } from '../pods/cell-book'
+import type { Cell } from '../pods/cell-allocator'
 import { useStageContext } from '../stage-context'
-import { StackCanvas } from './stack-field'
+import { StackCanvas } from './stack-canvas'
+import { formatStateCounts, type StateCount } from './stack-counts'
 import { stackRevision } from './stack-revision'
-import { formatStateCounts, type StateCount } from './stack-words'
 
 interface Props {
   readonly cell: Cell

@@ -5,8 +5,8 @@ import { useUi } from '../../session/ui-state'
 import { type FineGrid, roundUpToStep, squareAt } from '../layout/fine-grid'
 import { Slots } from '../layout/slots'
 import { CellBatches } from '../overview/paint-cells'
-import type { StagePod } from '../pods/pod-board'
 import { podSubject, podTitle } from '../pods/pod-cell'
+import type { StagePod } from '../pods/pod-index'
 
 interface Props {
   readonly pods: readonly StagePod[]

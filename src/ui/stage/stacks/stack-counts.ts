@@ -1,6 +1,6 @@
 import { BY_SEVERITY, type PodState } from '../../kinds/pod/state'
 import { stateWords } from '../../marks/state-words'
-import type { Cell } from '../pods/cell-book'
+import type { Cell } from '../pods/cell-allocator'
 
 /**
  * The labels of pod states in a stack. A running pod is labeled "not ready", to distinguish it from

@@ -6,7 +6,7 @@ import { PodIcon, ProgressRing } from '../../marks/pod-icon'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
-import type { StagePod } from './pod-board'
+import type { StagePod } from './pod-index'
 
 interface Props {
   readonly entry: StagePod

@@ -15,7 +15,7 @@ import type { FineGrid } from '../layout/fine-grid'
 import { Slots } from '../layout/slots'
 import { type CellItem, stackPods } from '../layout/stacks'
 import { LINE_HEIGHT, MASTER_HEAD, type StageLayout } from '../layout/stage-layout'
-import { type PlacePods, type PodIndex, type StagePod, WAITING } from './pod-board'
+import { type PlacePods, type PodIndex, type StagePod, WAITING } from './pod-index'
 
 /** A cell on the stage, which shows one pod or a stack of pods. */
 export interface Cell {
