@@ -1,8 +1,8 @@
 import type { ComponentProps, KeyboardEvent, MouseEvent } from 'react'
 import { isFocusedByPointer } from '../base/modality'
 import { type Subject, sameSubject, useUi } from '../session/ui-state'
-import { subjectId } from './surface/places'
 import { useRovingProps } from './surface/roving-focus'
+import { subjectId } from './surface/surface-geometry'
 
 interface ItemProps extends ComponentProps<'div'> {
   readonly subject: Subject

@@ -3,7 +3,7 @@ import type { Subject } from '../session/ui-state'
 import { overviewGrids } from './overview/overview-scene'
 import { cellsOf, type StageContextValue } from './stage-context'
 import { serviceRowSubject } from './stage-model'
-import { subjectId } from './surface/places'
+import { subjectId } from './surface/surface-geometry'
 
 /**
  * The height of a card's header. Arrow key navigation measures distances from the header, not from

@@ -12,7 +12,7 @@ import {
 import type { Cells } from '../pods/cell-allocator'
 import { type StagePod, WAITING } from '../pods/pod-index'
 import { type StageModel, serviceRowSubject } from '../stage-model'
-import { subjectId } from '../surface/places'
+import { subjectId } from '../surface/surface-geometry'
 import type { MachineSummary } from './machine-summaries'
 
 /**

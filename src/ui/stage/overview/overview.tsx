@@ -17,8 +17,8 @@ import { type Subject, useUi } from '../../session/ui-state'
 import { podSubject } from '../pods/pod-cell'
 import { opensMenu } from '../stage-item'
 import type { PaintedStage } from '../surface/painted-stage'
-import { subjectId } from '../surface/places'
 import { focusTarget, useRoving } from '../surface/roving-focus'
+import { subjectId } from '../surface/surface-geometry'
 import { type Marks, OverviewRenderer, type OverviewRole } from './overview-renderer'
 import {
   describeOverviewItem,

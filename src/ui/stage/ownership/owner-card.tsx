@@ -4,7 +4,7 @@ import type { Rect } from '../../base/rect'
 import { KindIcon } from '../../marks/kind-icon'
 import { ToneIcon, toneTextClass } from '../../marks/tone-icon'
 import { StageItem } from '../stage-item'
-import { sameRect } from '../surface/seen-part'
+import { sameRect } from '../surface/culling'
 import type { OwnerCard } from './owner-cards'
 
 interface Props {

@@ -11,7 +11,7 @@ import { useSession } from '../../session/session'
 import { usePodView } from '../pods/pod-hooks'
 import { revisionMarks, templateOf } from '../pods/pod-revisions'
 import { StageItem } from '../stage-item'
-import { sameRect } from '../surface/seen-part'
+import { sameRect } from '../surface/culling'
 
 interface Props {
   readonly podKey: string

@@ -3,8 +3,8 @@ import { type RefObject, useEffect } from 'react'
 import { isFree } from '../../base/free-keys'
 import type { Rect } from '../../base/rect'
 import type { PaintedStage } from './painted-stage'
-import { type Direction, type FrameSize, neighbor, type SurfaceGeometry } from './places'
 import { focusTarget, useRoving } from './roving-focus'
+import { type Direction, type FrameSize, neighbor, type SurfaceGeometry } from './surface-geometry'
 import { type SurfaceView, shiftInto } from './viewport'
 
 const DIRECTIONS: { readonly [key: string]: Direction } = {

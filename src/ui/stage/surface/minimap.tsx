@@ -1,6 +1,6 @@
 import { useReactFlow, useStoreApi } from '@xyflow/react'
 import { type PointerEvent, type ReactNode, useEffect, useRef } from 'react'
-import type { SurfaceGeometry } from './places'
+import type { SurfaceGeometry } from './surface-geometry'
 
 const WIDTH_MAX = 190
 const HEIGHT_MAX = 240

@@ -1,4 +1,4 @@
-import type { FrameSize } from './places'
+import type { FrameSize } from './surface-geometry'
 
 const SCALE_MAX = 1.5
 const COMFORT_HEIGHT = 560

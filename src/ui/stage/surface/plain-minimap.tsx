@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react'
 import { type Palette, usePalette } from '../../base/theme/palette'
 import { Minimap, minimapSize } from './minimap'
-import type { SurfaceGeometry } from './places'
+import type { SurfaceGeometry } from './surface-geometry'
 
 /**
  * Minimap colors by subject id prefix. Wires and buttons get the background color, since they are

@@ -2,7 +2,7 @@ import { useReactFlow } from '@xyflow/react'
 import { useCallback, useEffect, useRef } from 'react'
 import { centre, type Rect } from '../../base/rect'
 import type { Subject } from '../../session/ui-state'
-import { type FrameSize, type SurfaceGeometry, subjectId } from './places'
+import { type FrameSize, type SurfaceGeometry, subjectId } from './surface-geometry'
 import type { SurfaceView } from './viewport'
 import { zoomLevelOf } from './zoom-level'
 

@@ -22,14 +22,15 @@ import { type Subject, useUi } from '../../session/ui-state'
 import { useArrowKeys } from './arrow-keys'
 import { useBringIntoView } from './bring-into-view'
 import { useElementSize } from './element-size'
-import { useMovingAttribute } from './moving-mark'
+import { useMovingAttribute } from './moving-attribute'
 import type { PaintedStage } from './painted-stage'
-import type { FrameSize, SurfaceGeometry } from './places'
 import { useReveal } from './reveal'
 import { setFocusHome } from './roving-focus'
 import { ScrollBar } from './scroll-bar'
 import { useStageOptions } from './stage-options'
 import { StageTools } from './stage-tools'
+import type { FrameSize, SurfaceGeometry } from './surface-geometry'
+import { TraceMarks } from './trace-marks'
 import {
   extentOf,
   type SurfaceView,
@@ -39,7 +40,6 @@ import {
   ZOOM_MIN_SCROLLED,
   ZOOM_STEP,
 } from './viewport'
-import { TraceMarks } from './way-marks'
 import { useZoomLevel } from './zoom-level'
 
 interface FrameProps {

@@ -1,7 +1,7 @@
 import { useReactFlow, type Viewport } from '@xyflow/react'
 import { useCallback, useEffect, useState } from 'react'
 import type { Rect } from '../../base/rect'
-import type { FrameSize, SurfaceGeometry } from './places'
+import type { FrameSize, SurfaceGeometry } from './surface-geometry'
 
 /** The margin between an item that is panned into view and the viewport's edge, in pixels. */
 const VIEW_EDGE = 12

@@ -1,5 +1,5 @@
 import type { Rect } from '../../base/rect'
-import type { FrameSize } from '../surface/places'
+import type { FrameSize } from '../surface/surface-geometry'
 
 /** The grid of tiles in an overview, in screen pixels from its top left corner. */
 export interface TileGrid {

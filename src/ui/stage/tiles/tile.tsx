@@ -5,7 +5,7 @@ import { ToneIcon, toneTextClass } from '../../marks/tone-icon'
 import { stageCommands } from '../../session/stage-commands'
 import type { Subject } from '../../session/ui-state'
 import { StageItem } from '../stage-item'
-import { sameRect } from '../surface/seen-part'
+import { sameRect } from '../surface/culling'
 
 /** A workload, Service, Ingress or Gateway as shown in the tile overview. */
 export interface Tile {

@@ -3,7 +3,7 @@ import { memo } from 'react'
 import type { Rect } from '../../base/rect'
 import type { Gate } from '../../kinds/gates'
 import { StageItem } from '../stage-item'
-import { sameRect } from '../surface/seen-part'
+import { sameRect } from '../surface/culling'
 import { rectStyle } from './traffic-parts'
 
 interface Props {

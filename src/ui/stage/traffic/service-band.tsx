@@ -4,7 +4,7 @@ import type { Rect } from '../../base/rect'
 import type { TrafficService } from '../../kinds/service/traffic-model'
 import { useExpanded } from '../ownership/expanded'
 import { StageButton } from '../stage-item'
-import type { IsNear } from '../surface/seen-part'
+import type { IsNear } from '../surface/culling'
 import type { TrafficLayout } from './traffic-layout'
 import { EndpointRow, EndpointStack, rectStyle, ServiceCard } from './traffic-parts'
 

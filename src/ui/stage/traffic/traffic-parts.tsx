@@ -32,7 +32,7 @@ import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { PodChip } from '../ownership/pod-chip'
 import { StageButton, StageItem } from '../stage-item'
-import { sameRect } from '../surface/seen-part'
+import { sameRect } from '../surface/culling'
 
 export function rectStyle({ x, y, width, height }: Rect) {
   return { left: x, top: y, width, height }

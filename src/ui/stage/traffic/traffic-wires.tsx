@@ -8,7 +8,7 @@ import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
 import { kindTitle, subjectOfPath } from '../../session/object-path'
 import { useSession } from '../../session/session'
-import type { IsNear } from '../surface/seen-part'
+import type { IsNear } from '../surface/culling'
 import { Wire, WireTag, type WireTone } from '../surface/wire'
 import type { TrafficLayout, TrafficWire } from './traffic-layout'
 

@@ -1,8 +1,8 @@
 import { type ReactFlowState, useStore } from '@xyflow/react'
 import { useCallback } from 'react'
 import type { Rect } from '../../base/rect'
-import type { SurfaceGeometry } from './places'
 import { useRoving } from './roving-focus'
+import type { SurfaceGeometry } from './surface-geometry'
 
 /** Items within this many screen pixels of the viewport are rendered in advance. */
 const OVERSCAN = 400

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { neighbor } from './places'
+import { neighbor } from './surface-geometry'
 
 const at = (x: number, y: number) => ({ x, y, width: 10, height: 10 })
 

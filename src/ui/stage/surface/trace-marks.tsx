@@ -1,8 +1,8 @@
-import './way-marks.css'
+import './trace-marks.css'
 import type { Rect } from '../../base/rect'
 import { type Stop, useConnectionTest } from '../../session/connection-test'
 import type { Subject } from '../../session/ui-state'
-import { type SurfaceGeometry, subjectId } from './places'
+import { type SurfaceGeometry, subjectId } from './surface-geometry'
 
 /** The gap between an item and its highlight, in stage pixels. */
 const GAP = 3
