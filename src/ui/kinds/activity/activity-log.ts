@@ -7,18 +7,18 @@ import { isUp } from '../../session/lab-store'
 import { kindTitle } from '../../session/object-path'
 import type { Change, ObjectTable } from '../../session/table'
 import type { Subject } from '../../session/ui-state'
-import { ControlPlaneNarrator } from './control-plane'
-import { itemOfEvent } from './event-item'
 import {
   ActivityContext,
   type TableChanges,
   type Tables,
   WATCHED_TABLES,
   type WatchedTable,
-} from './facts'
+} from './activity-context'
+import { BarePodNarrator } from './bare-pods'
+import { ControlPlaneNarrator } from './control-plane'
+import { itemOfEvent } from './event-item'
 import type { ActivityItem } from './item'
 import { JobNarrator } from './jobs'
-import { BarePodNarrator } from './lone-pods'
 import { MachineNarrator } from './machines'
 import { OrderedItems } from './ordered-items'
 import { ProviderNarrator } from './provider'

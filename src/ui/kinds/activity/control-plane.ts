@@ -2,7 +2,7 @@ import type { LabState, MachineState } from '../../../lab/state'
 import { counted, listed, worded } from '../../base/words'
 import { canWrite, etcdMachines, quorumView, roleWord } from '../machine/etcd'
 import { reachOf } from '../machine/reach'
-import type { ActivityContext, TableChanges } from './facts'
+import type { ActivityContext, TableChanges } from './activity-context'
 import { machineSubject, type Narrator } from './teller'
 import type { Caption } from './telling'
 

@@ -1,7 +1,7 @@
 import type { Event } from '../../../api/generated/core-v1'
 import { microsOf } from '../../base/time'
 import { pathOfReference, subjectOfPath } from '../../session/object-path'
-import { clampToSecond } from './facts'
+import { clampToSecond } from './activity-context'
 import type { ActivityItem } from './item'
 import type { CaptionTone } from './telling'
 

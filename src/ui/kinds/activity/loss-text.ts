@@ -2,8 +2,8 @@ import type { Pod } from '../../../api/generated/core-v1'
 import { durationText } from '../../base/time'
 import { counted, listed, worded } from '../../base/words'
 import { podName } from '../pod/names'
-import type { ActivityContext } from './facts'
-import { namesOrCount } from './gathering'
+import type { ActivityContext } from './activity-context'
+import { namesOrCount } from './caption-grouper'
 
 /**
  * Why pods were deleted although their workload still needs them. The reason `silent` means that

@@ -3,7 +3,7 @@ import { microsOf } from '../../base/time'
 import { counted, listed } from '../../base/words'
 import { shortImage } from '../pod/names'
 import { podView } from '../pod/state'
-import type { ActivityContext } from './facts'
+import type { ActivityContext } from './activity-context'
 import type { Forecast } from './telling'
 
 const SECOND = 1_000_000

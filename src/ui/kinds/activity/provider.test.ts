@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { ProviderState } from '../../../lab/state'
-import type { ActivityContext, TableChanges } from './facts'
+import type { ActivityContext, TableChanges } from './activity-context'
 import { ProviderNarrator } from './provider'
 
 const provider = (changes: Partial<ProviderState> = {}): ProviderState => ({

@@ -4,7 +4,7 @@ import { counted } from '../../base/words'
 import { subjectOf } from '../../session/object-path'
 import type { Change } from '../../session/table'
 import { providerSubject } from '../provider'
-import type { ActivityContext, TableChanges } from './facts'
+import type { ActivityContext, TableChanges } from './activity-context'
 import { machineSubject, type Narrator } from './teller'
 import type { Caption } from './telling'
 

@@ -1,5 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
-import type { ActivityContext } from './facts'
+import type { ActivityContext } from './activity-context'
 
 export function isReady(pod: Pod): boolean {
   return pod.status?.conditions?.some((c) => c.type === 'Ready' && c.status === 'True') === true

@@ -5,7 +5,12 @@ import { microsOf } from '../../base/time'
 import { subjectOf } from '../../session/object-path'
 import type { Change } from '../../session/table'
 import { isSystemNamespace } from '../system-namespaces'
-import { type ActivityContext, clampToSecond, type TableChanges, type WatchedTable } from './facts'
+import {
+  type ActivityContext,
+  clampToSecond,
+  type TableChanges,
+  type WatchedTable,
+} from './activity-context'
 import { type LostPod, lossText, type PodLoss } from './loss-text'
 import { isReady, readyTime } from './ready-pods'
 import { machineSubject, type Narrator } from './teller'

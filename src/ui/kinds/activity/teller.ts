@@ -1,5 +1,5 @@
 import type { Subject } from '../../session/ui-state'
-import type { ActivityContext, TableChanges } from './facts'
+import type { ActivityContext, TableChanges } from './activity-context'
 import type { Caption } from './telling'
 
 /**
