@@ -1,5 +1,5 @@
+import type { CaptionTone } from '../kinds/activity/caption'
 import type { ActivityItem } from '../kinds/activity/item'
-import type { CaptionTone } from '../kinds/activity/telling'
 
 const WEIGHT: { readonly [tone in CaptionTone]: number } = {
   bad: 4,

@@ -1,5 +1,5 @@
 import { Check, Crown, Hand, type LucideIcon, RefreshCw, X, Zap } from 'lucide-react'
-import type { MarkKind } from '../kinds/activity/telling'
+import type { MarkKind } from '../kinds/activity/caption'
 
 /** Each kind of mark: its sign, its tone, and the word for it. */
 export const MARK_SIGNS: {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { worded } from '../base/words'
+import type { MarkKind } from '../kinds/activity/caption'
 import type { ActivityItem } from '../kinds/activity/item'
-import type { MarkKind } from '../kinds/activity/telling'
 import { MARK_SIGNS, markKinds } from './mark-sign'
 import { marksOf, windowOf, zoomed } from './marks'
 import { isWanted } from './timeline-state'

@@ -1,6 +1,6 @@
 import { clockText } from '../base/time'
+import type { MarkKind } from '../kinds/activity/caption'
 import type { ActivityItem } from '../kinds/activity/item'
-import type { MarkKind } from '../kinds/activity/telling'
 
 /** The stretch of virtual time that the strip shows, in microseconds. */
 export interface Range {

@@ -1,6 +1,6 @@
 import { sessionStore } from '../base/stores'
+import type { MarkKind } from '../kinds/activity/caption'
 import type { ActivityItem } from '../kinds/activity/item'
-import type { MarkKind } from '../kinds/activity/telling'
 
 interface TimelineState {
   /** Microseconds that the strip shows; absent: from the start, as much as there is. */

@@ -15,18 +15,18 @@ import {
   type WatchedTable,
 } from './activity-context'
 import { BarePodNarrator } from './bare-pods'
+import type { Caption } from './caption'
 import { ControlPlaneNarrator } from './control-plane'
 import { itemOfEvent } from './event-item'
 import type { ActivityItem } from './item'
 import { JobNarrator } from './jobs'
 import { MachineNarrator } from './machines'
+import type { Narrator } from './narrator'
 import { OrderedItems } from './ordered-items'
 import { ProviderNarrator } from './provider'
 import { ReplacedPodsNarrator } from './replaced-pods'
 import { RestartNarrator } from './restarts'
 import { ServiceNarrator } from './services'
-import type { Narrator } from './teller'
-import type { Caption } from './telling'
 import { WorkloadNarrator } from './workloads'
 
 const CAPTIONS_MAX = 500

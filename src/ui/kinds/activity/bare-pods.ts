@@ -3,10 +3,10 @@ import { controllerOf, keyOf } from '../../../api/object'
 import { subjectOf } from '../../session/object-path'
 import { imagesOf, shortImage } from '../pod/names'
 import type { ActivityContext, TableChanges } from './activity-context'
+import type { Caption } from './caption'
+import type { Narrator } from './narrator'
 import { troubleOf } from './pod-trouble'
 import { isReady, readyTime } from './ready-pods'
-import type { Narrator } from './teller'
-import type { Caption } from './telling'
 import { TROUBLE_REASONS } from './workloads'
 
 /**

@@ -3,8 +3,8 @@ import { counted, listed, worded } from '../../base/words'
 import { canWrite, etcdMachines, quorumView, roleWord } from '../machine/etcd'
 import { reachOf } from '../machine/reach'
 import type { ActivityContext, TableChanges } from './activity-context'
-import { machineSubject, type Narrator } from './teller'
-import type { Caption } from './telling'
+import type { Caption } from './caption'
+import { machineSubject, type Narrator } from './narrator'
 
 const SECOND = 1_000_000
 /** Leader changes within this window are reported as one failover. */

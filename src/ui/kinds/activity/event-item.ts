@@ -2,8 +2,8 @@ import type { Event } from '../../../api/generated/core-v1'
 import { microsOf } from '../../base/time'
 import { pathOfReference, subjectOfPath } from '../../session/object-path'
 import { clampToSecond } from './activity-context'
+import type { CaptionTone } from './caption'
 import type { ActivityItem } from './item'
-import type { CaptionTone } from './telling'
 
 const GOOD_REASONS = ['Started', 'NodeReady', 'Scheduled', 'SuccessfulCreate', 'RegisteredNode']
 /**

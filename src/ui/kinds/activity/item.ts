@@ -1,4 +1,4 @@
-import type { Caption } from './telling'
+import type { Caption } from './caption'
 
 /** An entry of the activity log. Captions and user actions are saved in IndexedDB in this shape. */
 export interface ActivityItem extends Omit<Caption, 'topic'> {

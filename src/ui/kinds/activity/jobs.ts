@@ -3,9 +3,9 @@ import { controllerOf, keyOf } from '../../../api/object'
 import { counted } from '../../base/words'
 import { subjectOf } from '../../session/object-path'
 import type { ActivityContext, TableChanges } from './activity-context'
+import type { Caption } from './caption'
+import type { Narrator } from './narrator'
 import { worstTrouble } from './pod-trouble'
-import type { Narrator } from './teller'
-import type { Caption } from './telling'
 
 /** Narrates each Job from start to finish. The successful runs of a CronJob share one caption. */
 export class JobNarrator implements Narrator {

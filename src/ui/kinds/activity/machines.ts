@@ -7,10 +7,10 @@ import { machinesByName } from '../machine/lookup'
 import { type Reach, reachOf, slowLinkOf } from '../machine/reach'
 import { readyStatusOf } from '../machine/state'
 import type { ActivityContext, TableChanges } from './activity-context'
+import type { Caption } from './caption'
 import { CaptionGrouper, namesOrCount } from './caption-grouper'
-import { activeUserPods, lastHeartbeat, NotReadyNodes } from './silent-nodes'
-import { machineSubject, type Narrator } from './teller'
-import type { Caption } from './telling'
+import { machineSubject, type Narrator } from './narrator'
+import { activeUserPods, lastHeartbeat, NotReadyNodes } from './not-ready-nodes'
 
 /**
  * A machine that is coming back, or joining for the first time. It has an interim caption until it

@@ -4,7 +4,7 @@ import { counted, listed } from '../../base/words'
 import { shortImage } from '../pod/names'
 import { podView } from '../pod/state'
 import type { ActivityContext } from './activity-context'
-import type { Forecast } from './telling'
+import type { Forecast } from './caption'
 
 const SECOND = 1_000_000
 /** A pod must be unschedulable, or unready, for at least this long before it gets a caption. */

@@ -5,8 +5,8 @@ import { subjectOf } from '../../session/object-path'
 import type { Change } from '../../session/table'
 import { providerSubject } from '../provider'
 import type { ActivityContext, TableChanges } from './activity-context'
-import { machineSubject, type Narrator } from './teller'
-import type { Caption } from './telling'
+import type { Caption } from './caption'
+import { machineSubject, type Narrator } from './narrator'
 
 const API_CAPTIONS: {
   readonly [state in ProviderApiState]: Pick<Caption, 'tone' | 'reason' | 'text' | 'mark'>

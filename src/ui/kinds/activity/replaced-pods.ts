@@ -11,11 +11,11 @@ import {
   type TableChanges,
   type WatchedTable,
 } from './activity-context'
+import type { Caption } from './caption'
 import { type LostPod, lossText, type PodLoss } from './loss-text'
+import { machineSubject, type Narrator } from './narrator'
 import { isReady, readyTime } from './ready-pods'
-import { machineSubject, type Narrator } from './teller'
-import type { Caption } from './telling'
-import { workloadProgress } from './workload-standing'
+import { workloadProgress } from './workload-progress'
 
 const SECOND = 1_000_000
 /**

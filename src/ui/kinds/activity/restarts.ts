@@ -5,9 +5,9 @@ import { counted } from '../../base/words'
 import type { Change } from '../../session/table'
 import { podName } from '../pod/names'
 import type { ActivityContext, TableChanges } from './activity-context'
+import type { Caption } from './caption'
 import { CaptionGrouper } from './caption-grouper'
-import type { Narrator } from './teller'
-import type { Caption } from './telling'
+import type { Narrator } from './narrator'
 
 /**
  * Narrates single container restarts. Crash loops are reported by the workload and bare pod

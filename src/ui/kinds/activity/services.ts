@@ -4,9 +4,9 @@ import { counted } from '../../base/words'
 import { subjectOf } from '../../session/object-path'
 import { selectorText } from '../relations'
 import type { ActivityContext, TableChanges } from './activity-context'
+import type { Caption } from './caption'
+import type { Narrator } from './narrator'
 import { isReady } from './ready-pods'
-import type { Narrator } from './teller'
-import type { Caption } from './telling'
 
 /** How long a Service may select no pods before it gets a caption, in microseconds. */
 const EMPTY_GRACE_PERIOD = 3_000_000

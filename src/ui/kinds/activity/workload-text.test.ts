@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Deployment, StatefulSet } from '../../../api/generated/apps-v1'
-import { workloadProgress } from './workload-standing'
+import { workloadProgress } from './workload-progress'
 import { doneText, progressText, type WorkloadCause } from './workload-text'
 
 const deployment = (replicas: number, total: number, ready: number): Deployment => ({

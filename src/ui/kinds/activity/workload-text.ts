@@ -2,7 +2,7 @@ import type { Pod } from '../../../api/generated/core-v1'
 import { counted, listed } from '../../base/words'
 import type { Trouble } from './pod-trouble'
 import { isReady } from './ready-pods'
-import type { WorkloadProgress } from './workload-standing'
+import type { WorkloadProgress } from './workload-progress'
 
 /**
  * The change or problem that moved a workload away from its desired state. `nodes` means that a

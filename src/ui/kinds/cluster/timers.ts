@@ -8,7 +8,7 @@ import { canWrite } from '../machine/etcd'
 import { controllersActiveFrom, leaderTimers, leaseTimers } from '../machine/timers'
 import { trackPullBackOffs } from '../pod/pull-back-offs'
 import { evictionTimers, podTimers, pullTimers, taintTimers } from '../pod/timers'
-import { lazyKinds } from './late-kinds'
+import { lazyKinds } from './lazy-kinds'
 import { viewsOf } from './views'
 
 const SECOND = 1_000_000

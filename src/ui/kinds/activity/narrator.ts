@@ -1,6 +1,6 @@
 import type { Subject } from '../../session/ui-state'
 import type { ActivityContext, TableChanges } from './activity-context'
-import type { Caption } from './telling'
+import type { Caption } from './caption'
 
 /**
  * Turns the changes in one part of the cluster into captions. A narrator keeps only the state that

@@ -9,9 +9,9 @@ import { controllersActiveFrom } from '../machine/timers'
 import { toleratedSeconds } from '../pod/timers'
 import { isSystemNamespace } from '../system-namespaces'
 import type { ActivityContext } from './activity-context'
+import type { Caption, Forecast } from './caption'
 import { CaptionGrouper, namesOrCount } from './caption-grouper'
-import { machineSubject } from './teller'
-import type { Caption, Forecast } from './telling'
+import { machineSubject } from './narrator'
 
 const SECOND = 1_000_000
 /**
