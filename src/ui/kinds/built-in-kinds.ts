@@ -7,6 +7,7 @@ import { deployment } from './deployment'
 import { endpointSlice } from './endpoint-slice'
 import { event } from './event'
 import { gateway, gatewayClass, route } from './gateway'
+import { genericKind } from './generic-kind'
 import { horizontalPodAutoscaler } from './horizontal-pod-autoscaler'
 import { ingress } from './ingress'
 import { job } from './job'
@@ -22,7 +23,6 @@ import { replicaSet } from './replica-set'
 import { resourceQuota } from './resource-quota'
 import { service } from './service/service'
 import { statefulSet } from './stateful-set'
-import { genericKind } from './stored'
 
 /**
  * The built-in kinds, keyed by `group/Kind`. The key includes the group because a custom resource
