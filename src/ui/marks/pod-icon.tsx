@@ -1,5 +1,5 @@
 import type { PodState, PodView } from '../kinds/pod/state'
-import { SpriteIcon, type SpriteIconName } from './sign'
+import { SpriteIcon, type SpriteIconName } from './sprite-icon'
 
 const ICONS: { readonly [state in Exclude<PodState, 'creating'>]: SpriteIconName } = {
   unscheduled: 'Hourglass',

@@ -4,9 +4,9 @@ import { Dialog } from 'react-aria-components/Dialog'
 import { Heading } from 'react-aria-components/Heading'
 import { Modal, ModalOverlay } from 'react-aria-components/Modal'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
-import { alignKeys, withoutServerFields } from '../../marks/diff/compared'
 import { DiffView } from '../../marks/diff/diff-view'
 import { type DiffLine, lineDiff } from '../../marks/diff/line-diff'
+import { alignKeys, withoutServerFields } from '../../marks/diff/normalize'
 import type { Preview } from '../run/submit'
 
 interface Props {

@@ -1,7 +1,7 @@
 import type { LabState, LinkState, MachineState } from '../../../lab/state'
 import { clockText } from '../../base/time'
 import type { Session } from '../../session/session'
-import { linkFaultSince } from './wire-history'
+import { linkFaultSince } from './link-history'
 import type { WireView } from './wire-view'
 
 /**

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { alignKeys, withoutServerFields } from './compared'
 import { lineDiff } from './line-diff'
+import { alignKeys, withoutServerFields } from './normalize'
 
 const shown = (before: string, after: string) =>
   lineDiff(before, after)

@@ -2,9 +2,9 @@ import { CircleDot, CircleMinus, CirclePlus } from 'lucide-react'
 import { useId, useMemo, useState } from 'react'
 import { stringify } from 'yaml'
 import type { KubeObject } from '../../../api/object'
-import { alignKeys, withoutServerFields } from '../../marks/diff/compared'
 import { DiffView } from '../../marks/diff/diff-view'
 import { lineDiff } from '../../marks/diff/line-diff'
+import { alignKeys, withoutServerFields } from '../../marks/diff/normalize'
 import type { Change } from './changes'
 
 const ICONS = { added: CirclePlus, changed: CircleDot, gone: CircleMinus }

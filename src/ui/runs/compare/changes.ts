@@ -4,8 +4,8 @@ import { statusOf } from '../../kinds/built-in-kinds'
 import { readyStatusOf } from '../../kinds/machine/state'
 import { podName } from '../../kinds/pod/names'
 import { isSystemNamespace } from '../../kinds/system-namespaces'
-import { withoutServerFields } from '../../marks/diff/compared'
 import { type FieldChange, fieldChanges, pathText } from '../../marks/diff/field-changes'
+import { withoutServerFields } from '../../marks/diff/normalize'
 
 /** What counts of a cluster at one moment. */
 export interface Moment {

@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react'
 import { pageStore } from '../../base/stores'
 import { type Palette, usePalette } from '../../base/theme/palette'
 import { useTheme } from '../../base/theme/theme'
-import { SPRITE_ICONS, STROKE } from '../../marks/sign'
+import { SPRITE_ICONS, STROKE } from '../../marks/sprite-icon'
 import { useCells } from '../stage-context'
 
 /** The generated sprite sheets, as data URLs keyed by theme. */

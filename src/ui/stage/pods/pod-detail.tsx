@@ -5,7 +5,7 @@ import { podIp } from '../../kinds/pod/phase'
 import { CountdownText } from '../../marks/countdown'
 import { PodIcon } from '../../marks/pod-icon'
 import { RevisionTag } from '../../marks/revision-tag'
-import { SpriteIcon, type SpriteIconName } from '../../marks/sign'
+import { SpriteIcon, type SpriteIconName } from '../../marks/sprite-icon'
 import type { StagePod } from './pod-index'
 
 /**

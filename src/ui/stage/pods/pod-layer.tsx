@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Rect } from '../../base/rect'
 import type { LabTimer } from '../../kinds/kind'
-import { SpriteSheetEnabled } from '../../marks/sign'
+import { SpriteSheetEnabled } from '../../marks/sprite-icon'
 import { useTimers } from '../../marks/timer-hooks'
 import { type MountedParts, podsPartId } from '../cards/mounted-parts'
 import { StackCell } from '../stacks/stack-cell'

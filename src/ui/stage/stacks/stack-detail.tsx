@@ -1,7 +1,7 @@
 import { podName, shortName } from '../../kinds/pod/names'
 import { PodIcon, podToneClass } from '../../marks/pod-icon'
 import { RevisionTag } from '../../marks/revision-tag'
-import { SpriteIcon } from '../../marks/sign'
+import { SpriteIcon } from '../../marks/sprite-icon'
 import type { Cell } from '../pods/cell-allocator'
 import { Detail } from '../pods/detail'
 import { linesFit, measureLines, neededScale } from '../pods/detail-size'
