@@ -1,4 +1,5 @@
 // The import rules, as a dependency-cruiser configuration: `npm test -- layers`.
+// That step also runs Biome's `noImportCycles`, which rejects runtime cycles between modules.
 const fs = require('node:fs')
 const path = require('node:path')
 
@@ -218,12 +219,6 @@ const uiRules = uiLayers.flatMap((directories, layer) => {
 })
 
 const otherRules = [
-  {
-    name: 'no-runtime-cycles',
-    comment: 'Modules may not import each other in a cycle, except for types within a component.',
-    from: { pathNot: testFile },
-    to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only', 'type-import'] } },
-  },
   {
     name: 'sibling-controllers',
     comment: 'A controller may not import another controller.',

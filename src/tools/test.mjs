@@ -131,7 +131,17 @@ const steps = {
   },
   async layers() {
     const program = 'dependency-cruiser/bin/dependency-cruise.mjs'
-    return countExits(await run('layers', [program, '--config', 'src/tools/layers.cjs', 'src']))
+    // dependency-cruiser's own rule misses a runtime cycle that overlaps a type-only one.
+    const cycles = [
+      'lint',
+      '--only=suspicious/noImportCycles',
+      '--error-on-warnings',
+      '--colors=off',
+    ]
+    return countExits(
+      await run('layers', [program, '--config', 'src/tools/layers.cjs', 'src']),
+      await run('import-cycles', ['@biomejs/biome/bin/biome', ...cycles, '.']),
+    )
   },
   'dead-code': async () => countExits(await run('dead-code', ['knip/bin/knip.js'])),
   unit(tier) {
