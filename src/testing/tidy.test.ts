@@ -4,34 +4,6 @@ import ts from 'typescript'
 import { describe, expect, it } from 'vitest'
 
 const src = path.resolve(import.meta.dirname, '..')
-const engineFolders = [
-  'sim',
-  'api',
-  'client',
-  'lab',
-  'control-plane',
-  'userland',
-  'node',
-  'add-ons',
-  'cli',
-  'cluster',
-]
-
-/** What makes a run depend on its host. */
-const hostWords = [
-  /\bDate\.now\b/,
-  /\bnew Date\b/,
-  /\bMath\.random\b/,
-  /\bsetTimeout\b/,
-  /\bsetInterval\b/,
-  /\bqueueMicrotask\b/,
-  /\bstructuredClone\b/,
-  /\blocaleCompare\b/,
-  /\btoLocale/,
-  /\basync\b\s*(\(|function|\*)/,
-  /\bawait\b/,
-  /\bperformance\.now\b/,
-]
 
 const linesMax = 600
 const columnsMax = 120
@@ -83,17 +55,9 @@ function literalSpreadLines(name: string, text: string): number[] {
 
 const all = sourceFiles(src)
 const withoutTests = all.filter((file) => !/\.test\.tsx?$/.test(file))
-const engine = withoutTests.filter((file) =>
-  engineFolders.includes(path.relative(src, file).split(path.sep)[0] ?? ''),
-)
 const isComment = (line: string) => /^\s*(\/\/|\/?\*)/.test(line)
 
 describe('the source', () => {
-  it('asks the environment, never the host, in the engine', () => {
-    const asks = (line: string) => !isComment(line) && hostWords.some((word) => word.test(line))
-    expect(findings(engine, asks)).toEqual([])
-  })
-
   it('has no unfinished business', () => {
     const others = all.filter((file) => file !== import.meta.filename)
     const unfinished = /\b(TODO|FIXME|XXX|HACK)\b|@ts-ignore|\bas any\b|\.(skip|only|todo)\(/

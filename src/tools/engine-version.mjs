@@ -3,10 +3,9 @@ import { createHash } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import { packages as described } from './descriptions.mjs'
+import { deterministicDirectories } from './deterministic-directories.mjs'
 import { root } from './setup.mjs'
 
-/** What decides nothing in a cluster: everything else in `src` is part of its engine. */
-const aside = ['hosts', 'testing', 'tools', 'ui']
 const imported = /^(?:import|export|\}) .*from '(@[^/']+\/[^/']+|[^./'][^/']*)/gm
 
 function* sources(folder) {
@@ -22,13 +21,8 @@ export function engineVersion() {
   const hash = createHash('sha256')
   /** Those that the engine imports, and those whose texts `kubectl explain` prints. */
   const packages = new Set(described)
-  const src = path.join(root, 'src')
-  const folders = fs
-    .readdirSync(src, { withFileTypes: true })
-    .filter((entry) => entry.isDirectory())
-  for (const { name } of folders.sort((a, b) => (a.name < b.name ? -1 : 1))) {
-    if (aside.includes(name)) continue
-    for (const file of sources(path.join(src, name))) {
+  for (const name of deterministicDirectories.toSorted()) {
+    for (const file of sources(path.join(root, 'src', name))) {
       const text = fs.readFileSync(file, 'utf8').replaceAll('\r\n', '\n')
       hash.update(path.relative(root, file).replaceAll('\\', '/'))
       hash.update(text)

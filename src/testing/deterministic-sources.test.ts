@@ -1,0 +1,105 @@
+// A run must not depend on its host. The `include` of `tsconfig.engine.json` lists the directories.
+import fs from 'node:fs'
+import path from 'node:path'
+import ts from 'typescript'
+import { expect, it } from 'vitest'
+import { deterministicDirectories } from '../tools/deterministic-directories.mjs'
+
+const src = path.resolve(import.meta.dirname, '..')
+
+const useTasks = 'wait with a task (sim/task)'
+const useClock = 'use env.clock'
+const noLocale = 'the locale differs between hosts'
+const noCollection = 'garbage collection is not deterministic'
+
+/** Banned globals, each with the alternative or the reason. */
+const bannedGlobals = new Map([
+  ['Date', useClock],
+  ['performance', useClock],
+  ['Promise', useTasks],
+  ['setTimeout', useTasks],
+  ['setInterval', useTasks],
+  ['queueMicrotask', useTasks],
+  ['structuredClone', 'share frozen data'],
+  ['Intl', noLocale],
+  ['WeakRef', noCollection],
+  ['FinalizationRegistry', noCollection],
+])
+
+/** Files that declare interfaces for the hosts to implement. Their types may name `Promise`. */
+const hostInterfaces = ['client/transport.ts', 'lab/lab.ts']
+
+/** Only files that match are parsed. */
+const suspectWords = new RegExp(
+  [...bannedGlobals.keys(), 'async', 'await', 'random', '[lL]ocale'].join('|'),
+)
+
+/** The advice for a node that makes a run depend on its host. Undefined if the node is allowed. */
+function adviceFor(node: ts.Node): string | undefined {
+  if (node.kind === ts.SyntaxKind.AsyncKeyword || node.kind === ts.SyntaxKind.AwaitKeyword)
+    return useTasks
+  if (ts.isAwaitExpression(node)) return useTasks
+  if (ts.isPropertyAccessExpression(node)) {
+    const { expression, name } = node
+    const object = ts.isIdentifier(expression) ? expression.text : ''
+    if (object === 'Math' && name.text === 'random') return 'use env.random'
+    if (object === 'globalThis') return bannedGlobals.get(name.text)
+    return /^(localeCompare$|toLocale)/.test(name.text) ? noLocale : undefined
+  }
+  return ts.isIdentifier(node) ? bannedGlobals.get(node.text) : undefined
+}
+
+function hostDependencies(name: string, text: string): string[] {
+  if (!suspectWords.test(text)) return []
+  const file = ts.createSourceFile(name, text, ts.ScriptTarget.Latest)
+  const found: string[] = []
+  const visit = (node: ts.Node): void => {
+    if (ts.isTypeReferenceNode(node) && hostInterfaces.includes(name)) return
+    const advice = adviceFor(node)
+    if (advice) {
+      const { line } = file.getLineAndCharacterOfPosition(node.getStart(file))
+      found.push(`${name}:${line + 1}: ${advice}`)
+    }
+    // A property may have the name of a global, as the HTTP header `Date` does.
+    const isProperty = ts.isPropertyAssignment(node) || ts.isPropertyAccessExpression(node)
+    ts.forEachChild(node, (child) => {
+      if (!(isProperty && child === node.name && ts.isIdentifier(child))) visit(child)
+    })
+  }
+  visit(file)
+  return found
+}
+
+it.each([
+  ['Math.random()', 'use env.random'],
+  ['new Date(0)', useClock],
+  ['x = { now: globalThis.Date }', useClock],
+  ['a.localeCompare(b)', noLocale],
+  ['a.toLocaleUpperCase()', noLocale],
+  ['class A { async run() {} }', useTasks],
+  ['export const a = await b', useTasks],
+  ['Promise.resolve()', useTasks],
+  ['let a: Promise<void>', useTasks],
+  ['new WeakRef(a)', noCollection],
+])('rejects %s', (text, advice) => {
+  expect(hostDependencies('sample.ts', text)).toEqual([`sample.ts:1: ${advice}`])
+})
+
+it.each(['x = { Date: "new Date" }.Date', 'env.random.below(2)'])('allows %s', (text) => {
+  expect(hostDependencies('sample.ts', text)).toEqual([])
+})
+
+it.each(deterministicDirectories)(
+  '%s uses no time, randomness or locale of the host',
+  (directory) => {
+    const files = fs
+      .readdirSync(path.join(src, directory), { recursive: true, encoding: 'utf8' })
+      .filter((name) => /(?<!\.test)\.ts$/.test(name))
+      .map((name) => `${directory}/${name.replaceAll(path.sep, '/')}`)
+    expect(files).not.toEqual([])
+    const found = files.flatMap((name) =>
+      hostDependencies(name, fs.readFileSync(path.join(src, name), 'utf8')),
+    )
+    expect(found).toEqual([])
+  },
+)
