@@ -29,7 +29,10 @@ import { taintEvictionController } from './taint-eviction/controller'
 import { ttlController } from './ttl/controller'
 import { ttlAfterFinishedController } from './ttl-after-finished/controller'
 
-/** What the manager runs, in the order it starts them. */
+/**
+ * The controllers that kube-controller-manager runs, in start order. Upstream's
+ * `NewControllerDescriptors`.
+ */
 export const controllers: readonly Controller[] = [
   serviceAccountController,
   rootCaPublisher,

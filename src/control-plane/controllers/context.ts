@@ -7,29 +7,43 @@ import type { ProcessEnv } from '../../sim/process'
 import type { Micros } from '../../sim/time'
 import type { ControllerSettings } from './settings'
 
-/** What one controller of the manager gets to work with. */
+/**
+ * The informers, clients, settings and clock that kube-controller-manager gives each controller.
+ * Upstream's `ControllerContext`.
+ */
 export interface ControllerContext {
   readonly env: ProcessEnv
   readonly settings: ControllerSettings
-  /** The manager's shared informer of a resource; the controller runs once its informers have synced. */
+  /**
+   * Returns the shared informer for a resource. The controller starts only after every informer
+   * that it requested here has synced.
+   */
   informer<T extends KubeObject>(ref: ResourceRef<T>): Informer<T>
   /**
-   * The shared informer if there is one, else one of the manager's second set, which has a client
-   * and rate limit of its own. May be asked for while running; the caller starts it.
+   * Returns the shared informer for a resource if there is one, or else an informer from a second
+   * set that has its own client and rate limit. May be called while the controller runs; the caller
+   * starts the informer.
    */
   metadataInformer(ref: ResourceRef): Informer<KubeObject>
-  /** A client of its own: `account` is a service account in kube-system, with its own rate limit. */
+  /**
+   * Creates a client with its own rate limit, authenticated as the service account `account` in
+   * kube-system.
+   */
   client(account: string, limit?: ClientLimit): ApiClient
   recorder(client: ApiClient, component: string): EventRecorder
-  /** The wall clock as a metav1.Time. */
+  /** Returns the wall-clock time as a metav1.Time string. */
   now(): string
-  /** Wall clock in microseconds since 1970: what timestamps in objects are compared with. */
+  /**
+   * Returns the wall-clock time in microseconds since 1970, for comparison with timestamps in
+   * objects.
+   */
   wall(): Micros
 }
 
 /**
- * One controller. `wire` asks for informers and registers handlers before anything runs; what it
- * returns starts the work, once every informer asked for has its first list.
+ * A controller of kube-controller-manager. `wire` requests informers and registers handlers before
+ * anything runs. The function that it returns starts the workers, and is called once those
+ * informers have synced.
  */
 export interface Controller {
   readonly name: string

@@ -102,7 +102,7 @@ const shape = (messages: readonly string[]) =>
   messages.map((message) => message.replace(/replica set web-\S+/, 'rs'))
 
 describe('kube-controller-manager', () => {
-  it('rolls a Deployment out, on and back, with endpoints (CM1, CM3, CM9)', () => {
+  it('rolls out, updates and rolls back a Deployment, and publishes its endpoints (CM1, CM3, CM9)', () => {
     const c = lab()
     c.create(SERVICES, {
       metadata: { name: 'web', namespace: 'default' },
@@ -146,7 +146,7 @@ describe('kube-controller-manager', () => {
     expect(c.list(PODS, 'default')).toHaveLength(4)
   })
 
-  it('writes nothing at rest (CM14)', () => {
+  it('writes nothing while the cluster is idle (CM14)', () => {
     const c = lab()
     c.create(DEPLOYMENTS, deployment('web', 3, 'nginx:1'))
     c.until(() => rolledOut(c, 'web'))
@@ -160,7 +160,7 @@ describe('kube-controller-manager', () => {
     expect(versions()).toEqual(before)
   })
 
-  it('replaces pods of a silent node and lets go of the old ones (CM11)', () => {
+  it('replaces the pods of an unreachable node, and the old pods are removed when it returns (CM11)', () => {
     const c = lab(3)
     c.create(DEPLOYMENTS, deployment('web', 3, 'nginx:1'))
     c.until(() => rolledOut(c, 'web'))
@@ -188,7 +188,7 @@ describe('kube-controller-manager', () => {
     expect(c.get(NODES, 'node-2')?.spec.taints ?? []).toEqual([])
   })
 
-  it('empties a namespace and lets it go (CM13)', () => {
+  it("deletes a namespace's content and then the namespace (CM13)", () => {
     const c = lab()
     c.create(NAMESPACES, { metadata: { name: 'shop' } })
     c.until(() => c.get(SERVICEACCOUNTS, 'default', 'shop') !== undefined)
@@ -205,19 +205,22 @@ describe('kube-controller-manager', () => {
     ['Background', 0],
     ['Foreground', 0],
     ['Orphan', 2],
-  ] as const)('deletes a Deployment with policy %s (CM8)', (propagationPolicy, left) => {
-    const c = lab()
-    c.create(DEPLOYMENTS, deployment('web', 2, 'nginx:1'))
-    c.until(() => rolledOut(c, 'web'))
-    const where = { namespace: 'default', name: 'web' }
-    c.runTask(c.client.delete(DEPLOYMENTS, where, { propagationPolicy }))
-    c.until(() => c.get(DEPLOYMENTS, 'web', 'default') === undefined)
-    c.advance(seconds(20))
-    expect(c.list(PODS, 'default')).toHaveLength(left)
-    expect(c.list(REPLICASETS, 'default')).toHaveLength(left > 0 ? 1 : 0)
-  })
+  ] as const)(
+    'deletes a Deployment with propagation policy %s (CM8)',
+    (propagationPolicy, left) => {
+      const c = lab()
+      c.create(DEPLOYMENTS, deployment('web', 2, 'nginx:1'))
+      c.until(() => rolledOut(c, 'web'))
+      const where = { namespace: 'default', name: 'web' }
+      c.runTask(c.client.delete(DEPLOYMENTS, where, { propagationPolicy }))
+      c.until(() => c.get(DEPLOYMENTS, 'web', 'default') === undefined)
+      c.advance(seconds(20))
+      expect(c.list(PODS, 'default')).toHaveLength(left)
+      expect(c.list(REPLICASETS, 'default')).toHaveLength(left > 0 ? 1 : 0)
+    },
+  )
 
-  it('gives each node a pod range', () => {
+  it('allocates a distinct pod CIDR to each node', () => {
     const c = lab(3)
     c.until(() => c.list(NODES).every((node) => node.spec.podCIDR))
     const ranges = c.list(NODES).map((node) => node.spec.podCIDR)

@@ -14,9 +14,12 @@ import type { Controller, ControllerContext } from './context'
 import { type ControllerSettings, defaultSettings } from './settings'
 
 export interface ControllerManagerOptions {
-  /** `host:port` of the API server or the balancer before it. */
+  /** The `host:port` of the API server, or of the load balancer in front of it. */
   readonly server: string
-  /** Who the manager itself is; each controller has a service account of its own. */
+  /**
+   * The identity that the manager uses for leader election and informers. Each controller uses its
+   * own service account.
+   */
   readonly identity?: Identity
   readonly settings?: Partial<ControllerSettings>
 }
@@ -28,8 +31,9 @@ const managerIdentity: Identity = {
 }
 
 /**
- * kube-controller-manager: stands for the lease kube-system/kube-controller-manager; the holder
- * starts shared informers and every controller, and ends with exit code 1 when it loses the lease.
+ * The kube-controller-manager process (upstream's cmd/kube-controller-manager). It runs leader
+ * election on the Lease kube-system/kube-controller-manager. The leader starts the shared informers
+ * and the controllers, and exits with code 1 if it loses the Lease.
  */
 export function kubeControllerManager(options: ControllerManagerOptions): ProcessFactory {
   return (env) => new ControllerManagerProcess(env, options)
@@ -110,7 +114,10 @@ class ControllerManagerProcess implements Process {
   }
 }
 
-/** Informers of the resources that controllers name, and of all others. */
+/**
+ * Two sets of informers: the shared set, for resources that controllers request at startup, and a
+ * second set for all other resources.
+ */
 class Informers {
   readonly shared: InformerSet
   readonly #others: InformerSet

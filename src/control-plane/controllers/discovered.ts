@@ -3,7 +3,7 @@ import type { ApiClient } from '../../client/api-client'
 import type { Result } from '../../client/request'
 import type { Task } from '../../sim/task'
 
-/** A resource that the server offers, in its group's preferred version. */
+/** A resource that the API server serves, in its group's preferred version. */
 export interface Discovered {
   readonly ref: ResourceRef
   readonly verbs: readonly string[]
@@ -30,8 +30,9 @@ const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscovery
 let last: { core: DiscoveryList; groups: DiscoveryList; found: readonly Discovered[] } | undefined
 
 /**
- * Asks the server what it serves (aggregated discovery), subresources left out. The answer is the
- * same list as before when nothing has changed.
+ * Lists the resources that the API server serves, without subresources, using aggregated discovery.
+ * Like client-go's `ServerPreferredResources`. Returns the same array as before if nothing has
+ * changed.
  */
 export function* discover(client: ApiClient): Task<Result<readonly Discovered[]>> {
   const core = yield* client.request<DiscoveryList>({ method: 'GET', path: '/api', accept })
@@ -45,7 +46,7 @@ export function* discover(client: ApiClient): Task<Result<readonly Discovered[]>
   return { ok: true, value: last.found }
 }
 
-/** Each resource once, in the first version that has it. */
+/** Returns each resource of a discovery document once, in the first version that has it. */
 function resourcesIn({ items = [] }: DiscoveryList): readonly Discovered[] {
   const found = new Map<string, Discovered>()
   for (const { metadata, versions } of items) {

@@ -1,21 +1,28 @@
+// Labels and keys that the EndpointSlice controller and the mirroring controller share.
 import type { EndpointPort, EndpointSlice } from '../../api/generated/discovery-v1'
 
 const serviceNameLabel = 'kubernetes.io/service-name'
 const managedByLabel = 'endpointslice.kubernetes.io/managed-by'
 
-/** What a slice says of itself: the Service that it is for, and the controller that keeps it. */
+/**
+ * Returns the labels that identify an EndpointSlice's Service and the controller that manages the
+ * slice.
+ */
 export function sliceLabels(service: string, manager: string): { [label: string]: string } {
   return { [serviceNameLabel]: service, [managedByLabel]: manager }
 }
 
-/** Key of the Service that a slice of this controller is for; '' for the slices of others. */
+/**
+ * Returns the slice's Service as `namespace/name`, or '' if the slice has no Service or is not
+ * managed by `manager`.
+ */
 export function servedBy({ metadata }: EndpointSlice, manager: string): string {
   const name = metadata.labels?.[serviceNameLabel]
   if (!name || metadata.labels?.[managedByLabel] !== manager) return ''
   return `${metadata.namespace ?? ''}/${name}`
 }
 
-/** Equal for equal ports, whatever their order. */
+/** Returns a key that is equal for equal sets of ports, in any order. Upstream's `PortMapKey`. */
 export function portsKey(ports: readonly EndpointPort[]): string {
   return ports
     .map(

@@ -5,7 +5,7 @@ import { CERTIFICATESIGNINGREQUESTS as REQUESTS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
 import { lab } from '../../../testing/controller-lab'
 
-/** openssl req -new -key ec.key -subj "/CN=anna/O=devs" */
+/** A certificate request, created with `openssl req -new -key ec.key -subj "/CN=anna/O=devs"`. */
 const pem = `-----BEGIN CERTIFICATE REQUEST-----
 MIHaMIGAAgEAMB4xDTALBgNVBAMMBGFubmExDTALBgNVBAoMBGRldnMwWTATBgcq
 hkjOPQIBBggqhkjOPQMBBwNCAAR8kD7ye7P87FMY8ch8v4UPbpuhMbc3C2Tup0To
@@ -30,7 +30,7 @@ function requested(signerName: string, request = pem) {
   return { c, certificate, approve, spec: made.value.spec }
 }
 
-it('signs what was approved, for as long as was asked', () => {
+it('signs an approved request, for the requested lifetime', () => {
   const { c, certificate, approve, spec } = requested('kubernetes.io/kube-apiserver-client')
   expect(spec.username).toBe(c.client.identity.user)
   c.advance(seconds(5))
@@ -45,9 +45,9 @@ it('signs what was approved, for as long as was asked', () => {
 })
 
 it.each([
-  ['a signer of somebody else', 'example.com/mine', pem],
-  ['what is no request', 'kubernetes.io/kube-apiserver-client', 'MIHa'],
-])('leaves %s alone', (_, signerName, request) => {
+  ['a request for a third-party signer', 'example.com/mine', pem],
+  ['a malformed request', 'kubernetes.io/kube-apiserver-client', 'MIHa'],
+])('does not sign %s', (_, signerName, request) => {
   const { c, certificate, approve } = requested(signerName, request)
   expect(approve().ok).toBe(true)
   c.advance(seconds(5))

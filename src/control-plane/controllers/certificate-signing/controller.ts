@@ -16,17 +16,23 @@ const signers: ReadonlySet<string> = new Set([
   'kubernetes.io/legacy-unknown',
 ])
 const lifetimeMax = 365 * 86_400
-/** Clocks may differ by so much. */
+/** A certificate's validity starts this long before it is signed, to allow for clock skew. */
 const backdate = minutes(5)
 
-/** Approved, by a signer of the cluster's own, and neither signed nor given up. */
+/**
+ * Whether the request is approved, names a built-in signer, and has not been signed, denied or
+ * marked as failed.
+ */
 function isDue({ spec, status }: CertificateSigningRequest): boolean {
   const has = (type: string) => status?.conditions?.some((one) => one.type === type) ?? false
   if (status?.certificate || has('Denied') || has('Failed')) return false
   return has('Approved') && signers.has(spec.signerName)
 }
 
-/** Gives out the certificates that people have approved. */
+/**
+ * Issues certificates for approved CertificateSigningRequests. Upstream's
+ * pkg/controller/certificates/signer.
+ */
 export const certificateSigningController: Controller = {
   name: 'certificatesigningrequest-signing-controller',
   wire: (context) => {
@@ -44,7 +50,7 @@ export const certificateSigningController: Controller = {
       const { request: encoded, expirationSeconds = lifetimeMax } = request.spec
       const now = env.clock.wall()
       const to = now + seconds(Math.min(expirationSeconds, lifetimeMax))
-      // Positive, and without zeros in front.
+      // A random serial number. DER requires it to be positive and to have no leading zero byte.
       const serial = Array.from({ length: 16 }, (_, i) => 1 + env.random.below(i === 0 ? 127 : 255))
       const validity = { from: now - backdate, to }
       const certificate = certificateFor(decodeBase64(encoded), validity, serial)

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { CLUSTERROLES } from '../../../api/resources'
 import { lab } from '../../../testing/controller-lab'
 
-it('fills an aggregated role with the rules of those that it selects', () => {
+it('fills an aggregated ClusterRole with the rules of the roles that it selects', () => {
   const c = lab()
   const labels = { 'example.com/aggregate': 'true' }
   const rule = (resource: string) => ({ apiGroups: [''], resources: [resource], verbs: ['get'] })

@@ -9,7 +9,10 @@ import type { Controller } from '../context'
 
 const workers = 5
 
-/** The rules of all roles that an aggregated one selects, each once, in the order of their names. */
+/**
+ * Returns the rules of all ClusterRoles that `role` selects, without duplicates, ordered by
+ * selector and then by role name.
+ */
 export function aggregatedRules(
   role: ClusterRole,
   roles: Iterable<ClusterRole>,
@@ -30,13 +33,16 @@ export function aggregatedRules(
   return [...rules.values()]
 }
 
-/** The same for equal rules alone. */
+/** Returns a key for deduplication: two rules have the same key only if they are equal. */
 function textOf(rule: PolicyRule): string {
   const { verbs, apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] } = rule
   return JSON.stringify([verbs, apiGroups, resources, resourceNames, nonResourceURLs])
 }
 
-/** Keeps ClusterRoles with an aggregationRule filled with the rules of those that they select. */
+/**
+ * Fills each ClusterRole that has an `aggregationRule` with the rules of the roles that it selects.
+ * Upstream's `syncClusterRole`.
+ */
 export const clusterRoleAggregationController: Controller = {
   name: 'clusterrole-aggregation-controller',
   wire: (context) => {

@@ -9,14 +9,14 @@ const jobTemplate = (image: string) => ({
 })
 const startedAt = (c: Lab) =>
   c.list(JOBS).map(({ metadata }) => formatTime(Number(metadata.name.split('-')[1]) * minutes(1)))
-/** Goes on to the next time that the clock shows a full ten minutes, and some seconds more. */
+/** Advances the clock to the next multiple of ten minutes, plus `offsetSeconds`. */
 function advanceToTen(c: Lab, more: number): void {
   const rest = minutes(10) - (c.wall() % minutes(10))
   c.advance(rest + seconds(more))
 }
 
 describe('CronJob (CM7)', () => {
-  it('does not make up for times of a schedule that came later', () => {
+  it('does not backfill start times from before a schedule change', () => {
     const c = lab()
     advanceToTen(c, -120)
     c.create(CRONJOBS, 'c', { schedule: '0 0 1 1 *', jobTemplate: jobTemplate('true') })
@@ -28,7 +28,7 @@ describe('CronJob (CM7)', () => {
     expect(startedAt(c)).toHaveLength(1)
   })
 
-  it('starts by the clock of its time zone', () => {
+  it('starts Jobs according to its time zone', () => {
     const c = lab()
     advanceToTen(c, 1)
     const now = new Date(c.wall() / 1000 + 60_000)
@@ -44,7 +44,7 @@ describe('CronJob (CM7)', () => {
     expect(c.events('c').some((text) => text.includes('UnknownTimeZone'))).toBe(false)
   })
 
-  it('tells of a Job that somebody else started in its name', () => {
+  it('records an event for an owned Job that the controller did not create', () => {
     const c = lab()
     c.create(CRONJOBS, 'c', { schedule: '0 0 1 1 *', jobTemplate: jobTemplate('sleep') })
     const { uid } = c.get(CRONJOBS, 'c').metadata

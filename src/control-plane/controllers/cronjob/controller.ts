@@ -30,7 +30,7 @@ import {
 
 const workers = 5
 
-/** Starts Jobs by the clock. */
+/** Creates Jobs on each CronJob's schedule. Upstream's `syncCronJob` and `cleanupFinishedJobs`. */
 export const cronJobController: Controller = {
   name: 'cronjob-controller',
   wire: (context) => {
@@ -69,7 +69,10 @@ class CronJobs {
     startWorkers(this.#context.env, this.#queue, workers, (key) => this.#sync(key))
   }
 
-  /** A new schedule is for the times to come: what it would have started before is not made up for. */
+  /**
+   * Enqueues an updated CronJob. After a change of schedule or time zone, the sync is delayed until
+   * the next start time, so that earlier times of the new schedule are not backfilled.
+   */
   #cronChanged(cron: CronJob, old: CronJob): void {
     const { schedule, timeZone } = cron.spec
     if (schedule === old.spec.schedule && timeZone === old.spec.timeZone) {
@@ -103,8 +106,9 @@ class CronJobs {
   }
 
   /**
-   * Tells of Jobs that somebody else started in the CronJob's name. The cache may only be late: the
-   * server knows.
+   * Records an UnexpectedJob event for each unfinished Job that the CronJob owns but doesn't list
+   * as active. The cache may be stale, so the CronJob is first read again from the API server.
+   * Returns the latest CronJob.
    */
   *#withAllActive(cached: CronJob, jobs: readonly Job[]): Task<CronJob> {
     const { namespace, name } = cached.metadata
@@ -121,7 +125,10 @@ class CronJobs {
     return cron
   }
 
-  /** The status with ended Jobs taken off the active list. */
+  /**
+   * Returns the CronJob's status with finished and deleted Jobs removed from `active`, and with
+   * `lastSuccessfulTime` updated.
+   */
   *#followJobs(cron: CronJob, jobs: readonly Job[]): Task<CronJobStatus> {
     const byUid = new Map(jobs.map((job) => [job.metadata.uid, job]))
     const active: ObjectReference[] = []
@@ -153,7 +160,10 @@ class CronJobs {
     }
   }
 
-  /** A Job that is not in the cache may just not have come there yet. */
+  /**
+   * Checks with the API server whether a Job was deleted. A Job that is missing from the cache may
+   * just be new.
+   */
   *#isGone({ namespace, name }: ObjectReference): Task<boolean> {
     const found = yield* this.#client.get(JOBS, { namespace, name: name ?? '' })
     return !found.ok && isNotFound(found.error)
@@ -205,7 +215,10 @@ class CronJobs {
     return { outcome, started: { ...started, active: [...active, referenceTo(created.value)] } }
   }
 
-  /** A Job of that name is one that an earlier attempt made without noting it. */
+  /**
+   * Handles a failed Job creation. If the Job already exists and belongs to the CronJob, an earlier
+   * sync created it without updating the status, so it is added to the status.
+   */
   *#refused(cron: CronJob, error: ApiError, name: string, outcome: SyncResult): Task<Started> {
     if (isNamespaceTerminating(error)) return { outcome: synced }
     if (!isAlreadyExists(error)) {
@@ -261,6 +274,7 @@ class CronJobs {
 
 interface Started {
   readonly outcome: SyncResult
+  /** The CronJob's status after a Job was started. Undefined if none was started. */
   readonly started?: CronJobStatus
 }
 

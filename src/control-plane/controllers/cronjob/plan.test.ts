@@ -16,31 +16,31 @@ describe('dueStart (CM7)', () => {
     }) as unknown as CronJob
   const due = (c: CronJob, now: string) => dueStart(c, every, at(now))
 
-  it('makes up for the latest missed start only', () => {
+  it('returns only the most recent missed start time', () => {
     expect(due(cron({}), '2026-01-01T00:04:59Z').at).toBeUndefined()
     expect(due(cron({}), '2026-01-01T00:17:00Z').at).toBe(at('2026-01-01T00:15:00Z'))
     expect(due(cron({}, '2026-01-01T00:15:00Z'), '2026-01-01T00:17:00Z').at).toBeUndefined()
   })
 
-  it('forgets starts beyond the deadline', () => {
+  it('ignores start times older than the starting deadline', () => {
     const late = cron({ startingDeadlineSeconds: 60 })
     expect(due(late, '2026-01-01T00:17:00Z').at).toBeUndefined()
     expect(due(late, '2026-01-01T00:15:30Z').at).toBe(at('2026-01-01T00:15:00Z'))
   })
 
-  it('tells of too many missed starts and makes up for the last', () => {
+  it('reports too many missed start times, and still returns the most recent', () => {
     const found = due(cron({}), '2026-01-03T00:02:00Z')
     expect(found).toMatchObject({ at: at('2026-01-03T00:00:00Z'), isTooMany: true })
   })
 
-  it('sees that a date never comes', () => {
+  it('detects a schedule that never matches', () => {
     const never = parseSchedule('0 0 31 2 *') as Schedule
     expect(dueStart(cron({}), never, at('2026-01-01T00:17:00Z')).isImpossible).toBe(true)
   })
 })
 
 describe('jobFor', () => {
-  it('notes the start by the clock of the time zone', () => {
+  it("annotates the Job with its scheduled time in the CronJob's time zone", () => {
     const spec = { schedule: '0 8 * * *', timeZone: 'Europe/Berlin', jobTemplate: {} }
     const cron = { metadata: { name: 'c' }, spec } as unknown as CronJob
     const name = 'batch.kubernetes.io/cronjob-scheduled-timestamp'

@@ -9,23 +9,34 @@ import { type Micros, millis, minutes, seconds } from '../../../sim/time'
 import { controllerRef } from '../owners'
 
 const scheduledAnnotation = 'batch.kubernetes.io/cronjob-scheduled-timestamp'
-/** More missed starts than this are told of; only the latest is made up for anyway. */
+/**
+ * More missed start times than this cause a TooManyMissedTimes event. Only the most recent missed
+ * time is ever started.
+ */
 const missedMax = 100
-/** A start is looked for a moment after it is due. */
+/**
+ * A CronJob is synced this long after its scheduled time, so that the time has certainly passed.
+ */
 const afterDue: Micros = millis(100)
 
 interface Starts {
-  /** What they are counted from. */
+  /**
+   * Start times are counted from this time: the last scheduled time, the CronJob's creation or the
+   * starting deadline.
+   */
   readonly since: Micros
-  /** The latest that is due. */
+  /** The most recent start time that is due. Undefined if none is due. */
   readonly latest?: Micros
-  /** About how many there were. */
+  /** The approximate number of start times that are due. */
   readonly count: number
-  /** Starts follow each other in no time, or there is none at all. */
+  /** True if the schedule has no further start times, such as one for February 31. */
   readonly isImpossible?: boolean
 }
 
-/** The starts since the last one that was made. */
+/**
+ * Finds the start times that have come due since the CronJob last started a Job. Upstream's
+ * `mostRecentScheduleTime`.
+ */
 function startsOf(cron: CronJob, schedule: Schedule, wall: Micros, from = 0): Starts {
   const created = parseTime(cron.metadata.creationTimestamp ?? '') ?? wall
   const since = Math.max(parseTime(cron.status?.lastScheduleTime ?? '') ?? created, from)
@@ -53,7 +64,10 @@ export interface Due {
   readonly isImpossible: boolean
 }
 
-/** The start that is due now; starts beyond the deadline do not count (CM7). */
+/**
+ * Returns the most recent start time that is due, ignoring times older than
+ * `startingDeadlineSeconds` (CM7). `at` is undefined if none is due.
+ */
 export function dueStart(cron: CronJob, schedule: Schedule, wall: Micros): Due {
   const { startingDeadlineSeconds: deadline } = cron.spec
   const from = deadline === undefined ? undefined : wall - seconds(deadline)
@@ -61,7 +75,10 @@ export function dueStart(cron: CronJob, schedule: Schedule, wall: Micros): Due {
   return { at, isTooMany: at !== undefined && count > missedMax, isImpossible }
 }
 
-/** How long until the CronJob is to be looked at for its next start. */
+/**
+ * Returns the delay until the CronJob must be synced for its next start time. Undefined if the
+ * schedule has no next time.
+ */
 export function untilNext(cron: CronJob, schedule: Schedule, wall: Micros): Micros | undefined {
   const { since, latest, count, isImpossible } = startsOf(cron, schedule, wall)
   const from = latest ?? (isImpossible || count > 0 ? wall : since)
@@ -69,7 +86,10 @@ export function untilNext(cron: CronJob, schedule: Schedule, wall: Micros): Micr
   return next === undefined ? undefined : next + afterDue - wall
 }
 
-/** The schedule in its time zone, as the cron library reads it. */
+/**
+ * Parses the CronJob's schedule in its time zone. Returns the error message if the schedule is
+ * invalid.
+ */
 export function scheduleOf({ spec }: CronJob): Schedule | string {
   const { schedule, timeZone: zone } = spec
   const isZoned = zone !== undefined && timeZone(zone) && !hasZone(schedule)
@@ -78,6 +98,7 @@ export function scheduleOf({ spec }: CronJob): Schedule | string {
 
 export const hasZone = (schedule: string): boolean => schedule.includes('TZ')
 
+/** Returns the type of the Job's terminal condition. Undefined if the Job has not finished. */
 export function endOf(job: Job): 'Complete' | 'Failed' | undefined {
   const end = job.status?.conditions?.find(
     ({ type, status }) => (type === 'Complete' || type === 'Failed') && status === 'True',
@@ -85,7 +106,10 @@ export function endOf(job: Job): 'Complete' | 'Failed' | undefined {
   return end?.type as 'Complete' | 'Failed' | undefined
 }
 
-/** Finished Jobs beyond the history limits, the oldest first. */
+/**
+ * Returns the finished Jobs that exceed the CronJob's history limits, oldest first within each
+ * limit.
+ */
 export function excessHistory(cron: CronJob, jobs: readonly Job[]): readonly Job[] {
   const { successfulJobsHistoryLimit = 3, failedJobsHistoryLimit = 1 } = cron.spec
   const oldest = (end: 'Complete' | 'Failed', limit: number) => {
@@ -101,7 +125,10 @@ export function excessHistory(cron: CronJob, jobs: readonly Job[]): readonly Job
 
 const startOf = (job: Job): number => parseTime(job.status?.startTime ?? '') ?? 0
 
-/** One Job per start time, by its name. */
+/**
+ * Returns the Job name for a start time. The name is deterministic, so a start time can't get two
+ * Jobs.
+ */
 export function jobName(cron: CronJob, at: Micros): string {
   return `${cron.metadata.name}-${Math.floor(at / minutes(1))}`
 }

@@ -1,22 +1,26 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { isPodReady } from '../pod-state'
 
-/** Pods of settled nodes. */
+/** Counts of a DaemonSet's pods on settled nodes, which are the nodes that need no work. */
 export interface SettledPods {
   readonly pods: number
-  /** Ready ones, all of them available. */
+  /** The number of ready pods. On a settled node, a ready pod is also available. */
   readonly ready: number
 }
 
 /**
- * Where a DaemonSet has nothing to do. A sync looks at the open nodes alone: a node is settled once a
- * look finds no work there, and opened again when it changes or a pod of the DaemonSet on it does.
+ * Tracks which nodes need no work for one DaemonSet, so that a sync visits only the dirty nodes. A
+ * node is settled when a sync finds nothing to do on it, and becomes dirty when it or one of its
+ * daemon pods changes.
  */
 export class Census implements SettledPods {
-  /** What it holds for: what was settled for another version of the DaemonSet is open. */
+  /**
+   * The DaemonSet's uid, generation and template hash. Any other version needs a new tracker, in
+   * which all nodes are dirty.
+   */
   readonly version: string
   readonly open: Set<string>
-  /** By settled node that has a pod: whether it is ready. */
+  /** For each settled node that has a daemon pod, whether that pod is ready. */
   readonly #ready = new Map<string, boolean>()
   ready = 0
 

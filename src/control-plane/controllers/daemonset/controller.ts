@@ -49,16 +49,22 @@ import { allowsSurge, planRollingUpdate } from './rolling-update'
 
 const workers = 2
 const burst = 250
-/** What the real controller takes for a node when it looks at all of them: a few passes in Go. */
+/**
+ * Virtual time that a sync spends per node, to model the real controller's several passes over all
+ * nodes.
+ */
 const lookPerNode: Micros = micros(20)
-/** A look that is over sooner is as good as none. */
+/** A node scan that takes no longer than this is treated as instant. */
 const lookMin: Micros = millis(2)
 const failedBackoffFirst: Micros = seconds(1)
 const failedBackoffMax: Micros = minutes(15)
-/** Name of the pod index by the node that a pod is on or made for. */
+/**
+ * The name of the pod index by target node: the node that a pod is bound to, or pinned to by
+ * affinity.
+ */
 const byTarget = 'target'
 
-/** Runs one pod of each DaemonSet on every node that it is for. */
+/** Runs one pod of each DaemonSet on every eligible node. Upstream's `syncDaemonSet`. */
 export const daemonSetController: Controller = {
   name: 'daemonset-controller',
   wire: (context) => {
@@ -79,9 +85,14 @@ class Daemons {
   readonly #queue: WorkQueue
   readonly #expectations: Expectations
   readonly #writes = new OwnWrites()
-  /** By the key of the DaemonSet, from its first sync on. */
+  /**
+   * The settled nodes of each DaemonSet, by `namespace/name`. An entry is created in the
+   * DaemonSet's first sync.
+   */
   readonly #censuses = new Map<string, Census>()
-  /** By DaemonSet and node. */
+  /**
+   * The backoff for replacing failed pods, per DaemonSet and node. Upstream's `failedPodsBackoff`.
+   */
   readonly #backoff = new Map<string, { readonly delay: Micros; readonly until: Micros }>()
 
   constructor(context: ControllerContext) {
@@ -126,7 +137,8 @@ class Daemons {
           semanticEqual(node.spec.taints, old.spec.taints)
         if (!same) this.#nodeChanged(node, old)
       },
-      // It takes its pods with it: they tell.
+      // A deleted node enqueues nothing: its pods are deleted too, and their events trigger the
+      // sync.
       onDelete: ({ metadata: { name } }) => {
         for (const census of this.#censuses.values()) census.reopen(name)
       },
@@ -222,7 +234,7 @@ class Daemons {
     const error =
       (yield* this.#manage(key, before)) ??
       (yield* this.#trim(ds, current.value.metadata.name, revisions))
-    // The status tells how far it came, also when something was refused.
+    // The status is written even if a request failed, so that it shows the progress made.
     const isFresh = before.wall === this.#context.wall()
     const after = isFresh ? before : yield* this.#view(ds, hash)
     if ('code' in after) return { ok: false, error: error ?? after }
@@ -256,7 +268,10 @@ class Daemons {
     return new Set([current, ...used.map(({ metadata }) => metadata.name)])
   }
 
-  /** Claims the pods of open nodes, and settles the nodes where nothing is to be done. */
+  /**
+   * Builds the view that a sync plans from. Adopts and releases the pods on dirty nodes, and marks
+   * the nodes that need no work as settled.
+   */
   *#view(ds: DaemonSet, hash: string): Task<DaemonView | ApiError> {
     const selector = selectorRequirements(ds.spec.selector)
     const matches = ({ metadata: { namespace, labels } }: Pod) =>
@@ -294,7 +309,10 @@ class Daemons {
     return { ...version, settled, nodes, pods }
   }
 
-  /** All is open to a DaemonSet that is new or changed. */
+  /**
+   * Returns the DaemonSet's tracker. A new or changed DaemonSet gets a new tracker, in which all
+   * nodes are dirty.
+   */
   #censusOf(ds: DaemonSet, hash: string): Census {
     const key = keyOf(ds)
     const version = `${ds.metadata.uid} ${ds.metadata.generation} ${hash}`
@@ -323,7 +341,10 @@ class Daemons {
     return yield* this.#change(key, view, update.create, update.remove)
   }
 
-  /** Pods that fail on one node again and again are replaced later and later. */
+  /**
+   * Whether a failed pod may be deleted yet. Pods that keep failing on one node are replaced with
+   * exponential backoff.
+   */
   #mayKill(key: string, pod: Pod): boolean {
     const { env } = this.#context
     const now = env.clock.monotonic()
@@ -356,6 +377,10 @@ class Daemons {
     )
   }
 
+  /**
+   * Creates pods on the nodes in `create` and deletes the pods in `remove`, at most `burst` of
+   * each. Upstream's `syncNodes`.
+   */
   *#change(
     key: string,
     { ds, spec, hash }: DaemonView,

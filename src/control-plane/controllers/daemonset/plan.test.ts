@@ -8,22 +8,28 @@ const own = taint('node.kubernetes.io/unreachable', 'NoExecute')
 const foreign = taint('dedicated', 'NoSchedule')
 const expelling = taint('dedicated', 'NoExecute')
 
-/** The conditions of v1.36's controller (pkg/controller/daemon, syncNodeUpdate). */
+/**
+ * The node changes for which v1.36's DaemonSet controller enqueues a DaemonSet (`syncNodeUpdate` in
+ * pkg/controller/daemon).
+ */
 it.each([
-  ['a free node', {}, false, 0, true],
+  ['an untainted node without a pod', {}, false, 0, true],
   ['a node that has its pod', {}, true, 0, false],
-  ['a node with its pod while some are misplaced', {}, true, 1, true],
-  ['a node that is silent, which every daemon bears', own, true, 0, false],
-  ['a node that is for others', foreign, false, 0, false],
-  ['a pod that may stay where no new one may come', foreign, true, 0, false],
-  ['a pod that must go', expelling, true, 0, true],
-])('%s: %j, pod %s, %i misplaced: work %s', (_, spec, hasPod, numberMisscheduled, work) => {
-  const ds = { spec: { template: { spec: { containers: [] } } }, status: { numberMisscheduled } }
-  const node = { metadata: { name: 'n' }, spec }
-  expect(concerns(node as unknown as Node, ds as unknown as DaemonSet, hasPod)).toBe(work)
-})
+  ['a node with its pod while some pods are misscheduled', {}, true, 1, true],
+  ['an unreachable node, which every daemon pod tolerates', own, true, 0, false],
+  ['a node with an untolerated NoSchedule taint', foreign, false, 0, false],
+  ['a pod on a node with an untolerated NoSchedule taint', foreign, true, 0, false],
+  ['a pod on a node with an untolerated NoExecute taint', expelling, true, 0, true],
+])(
+  '%s: %j, has pod %s, %i misscheduled: needs sync %s',
+  (_, spec, hasPod, numberMisscheduled, work) => {
+    const ds = { spec: { template: { spec: { containers: [] } } }, status: { numberMisscheduled } }
+    const node = { metadata: { name: 'n' }, spec }
+    expect(concerns(node as unknown as Node, ds as unknown as DaemonSet, hasPod)).toBe(work)
+  },
+)
 
-it('counts anew when a node begins to refuse daemons that may stay', () => {
+it('needs a sync when a node gets a NoSchedule taint, although its daemon pod may stay', () => {
   const ds = { spec: { template: { spec: { containers: [] } } } } as unknown as DaemonSet
   const [free, tainted] = [{}, foreign].map(
     (spec) => ({ metadata: { name: 'n' }, spec }) as unknown as Node,

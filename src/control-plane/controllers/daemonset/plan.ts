@@ -1,3 +1,5 @@
+// Decides which nodes run a DaemonSet's pods, and computes its status. Upstream's
+// `podsShouldBeOnNode` and `updateDaemonSetStatus`.
 import type { DaemonSet, DaemonSetStatus } from '../../../api/generated/apps-v1'
 import type {
   Node,
@@ -36,7 +38,10 @@ const ownTolerations: readonly Toleration[] = [
 /** By template: each change of a node asks for them again. */
 const specs = new WeakMap<PodTemplateSpec, PodSpec>()
 
-/** The spec of every daemon pod, apart from the node that it is for. */
+/**
+ * Returns the pod spec that all of a DaemonSet's pods share: its template plus the default daemon
+ * tolerations, without the per-node affinity.
+ */
 export function daemonSpec({ spec: { template } }: DaemonSet): PodSpec {
   let spec = specs.get(template)
   if (!spec) {
@@ -57,7 +62,10 @@ function withOwnTolerations(spec: PodSpec): PodSpec {
   return { ...spec, tolerations }
 }
 
-/** Node affinity to exactly one node, found by the default scheduler. */
+/**
+ * Builds the daemon pod for a node. Required node affinity pins the pod to that node, and the
+ * default scheduler binds it.
+ */
 export function daemonPod(ds: DaemonSet, spec: PodSpec, node: string, hash: string): object {
   const { labels, annotations, finalizers } = ds.spec.template.metadata ?? {}
   const generation = ds.metadata.annotations?.[generationAnnotation]
@@ -90,7 +98,9 @@ export function daemonPod(ds: DaemonSet, spec: PodSpec, node: string, hash: stri
   }
 }
 
-/** The node that a daemon pod is on or made for. */
+/**
+ * Returns the node that a daemon pod is bound to or pinned to by affinity, or '' if there is none.
+ */
 export function targetNode(pod: Pod): string {
   if (pod.spec.nodeName) return pod.spec.nodeName
   const terms =
@@ -114,7 +124,10 @@ const welcome: Placement = { start: true, stay: true }
 const kept: Placement = { start: false, stay: true }
 const unwanted: Placement = { start: false, stay: false }
 
-/** Whether a node shall get a daemon pod, and whether one that is there may stay. */
+/**
+ * Decides whether a node should get a daemon pod, and whether an existing pod may keep running on
+ * it. Upstream's `NodeShouldRunDaemonPod`.
+ */
 export function placement(spec: PodSpec, node: Node): Placement {
   if (spec.nodeName && spec.nodeName !== node.metadata.name) return unwanted
   if ((spec.nodeSelector || spec.affinity) && !nodeFitsPod(node, spec)) return unwanted
@@ -132,9 +145,9 @@ export function placement(spec: PodSpec, node: Node): Placement {
 }
 
 /**
- * Whether a node that came or changed makes work for a DaemonSet, `hasPod` telling whether one of
- * its pods is bound there. Misplaced pods are counted anew, for this may have been one of them, and
- * so is all where the node `before` the change would have been treated in another way.
+ * Whether an added or updated node requires a sync of the DaemonSet. `hasPod` is true if one of its
+ * pods is bound to the node. A sync is also required if the placement differs from that of
+ * `before`, or if the DaemonSet has misscheduled pods, because this node's pod may be one of them.
  */
 export function concerns(node: Node, ds: DaemonSet, hasPod: boolean, before?: Node): boolean {
   const spec = daemonSpec(ds)
@@ -148,16 +161,19 @@ export function concerns(node: Node, ds: DaemonSet, hasPod: boolean, before?: No
 export interface DaemonView {
   readonly ds: DaemonSet
   readonly spec: PodSpec
-  /** What is on the nodes left out of this view, where nothing is to be done. */
+  /** Pod counts for the settled nodes, which need no work and are left out of `nodes`. */
   readonly settled: SettledPods
   readonly nodes: readonly Node[]
-  /** Claimed pods by node. */
+  /** The DaemonSet's pods, by target node. */
   readonly pods: ReadonlyMap<string, readonly Pod[]>
   readonly hash: string
   readonly wall: Micros
 }
 
-/** Whether a node has the pod it shall have, or none, until it or the pod changes. */
+/**
+ * Whether a node needs no work until it or its pod changes: it is either eligible and has an
+ * up-to-date pod, or ineligible and has none.
+ */
 export function isSettled(
   { ds, spec, hash, wall }: Pick<DaemonView, 'ds' | 'spec' | 'hash' | 'wall'>,
   node: Node | undefined,
@@ -177,8 +193,8 @@ export interface DaemonPlan {
 }
 
 /**
- * One pod on every node that is eligible, none elsewhere; ended pods are replaced (CM5). With `surge` an
- * old pod may stay beside a new one.
+ * Plans one pod on every eligible node and none elsewhere, replacing terminal pods (CM5). With
+ * `surge`, an old pod may run next to an updated one.
  */
 export function planPlacement(view: DaemonView, surge: boolean): DaemonPlan {
   const { spec, nodes, pods } = view
@@ -217,7 +233,11 @@ export function planPlacement(view: DaemonView, surge: boolean): DaemonPlan {
   return { create, remove, failed, succeeded }
 }
 
-/** All but the oldest old and the oldest new pod; of these the old one only as long as it serves. */
+/**
+ * Returns the pods to delete on a node when surge is allowed: all but the oldest old pod and the
+ * oldest updated pod. The old pod is also deleted if it is not ready, or once the updated pod is
+ * available.
+ */
 function beyondPair({ ds, hash, wall }: DaemonView, running: readonly Pod[]): readonly Pod[] {
   const old = running.find((pod) => !isCurrent(ds, pod, hash))
   const fresh = running.find((pod) => isCurrent(ds, pod, hash))
@@ -247,7 +267,7 @@ function oldestFirst(a: Pod, b: Pod): number {
   return a.metadata.name < b.metadata.name ? -1 : 1
 }
 
-/** Made from the present template. */
+/** Whether the pod was created from the DaemonSet's current template. */
 export function isCurrent(ds: DaemonSet, { metadata }: Pod, hash: string): boolean {
   const generation = ds.metadata.annotations?.[generationAnnotation]
   const isSame = generation !== undefined && metadata.labels?.[generationLabel] === generation

@@ -8,7 +8,10 @@ import { Census } from './census'
 import { type DaemonView, daemonStatus, hashLabel, isSettled, planPlacement } from './plan'
 import { planRollingUpdate } from './rolling-update'
 
-/** `o`, `n`: an old and a new pod that are available; in capitals: ones that are not. */
+/**
+ * Builds a view from one string per node. `o` is an available old pod and `n` an available new pod;
+ * `O` and `N` are unavailable.
+ */
 function view(rollingUpdate: object, ...nodes: string[]): DaemonView {
   const pods = new Map<string, Pod[]>()
   for (const [i, letters] of nodes.entries()) {
@@ -58,13 +61,13 @@ describe('planRollingUpdate (CM5)', () => {
     [['oN', 'o', 'o'], [], []],
     [['on', 'o', 'o'], ['o0'], ['n1']],
     [['O', 'o', 'o'], [], ['n0', 'n1']],
-  ])('a surge of one with %j deletes %j and starts on %j', (nodes, removed, started) => {
+  ])('maxSurge 1 with %j deletes %j and creates pods on %j', (nodes, removed, started) => {
     const plan = planRollingUpdate(view({ maxSurge: 1, maxUnavailable: 0 }, ...nodes))
     expect(plan.remove.map(({ metadata }) => metadata.name)).toEqual(removed)
     expect(plan.create).toEqual(started)
   })
 
-  it('lets placement keep a pair only while the old pod serves and the new one does not', () => {
+  it('keeps both pods on a node only while the old pod is ready and the new pod is not', () => {
     const removed = (surge: boolean, node: string) =>
       planPlacement(view({}, node), surge).remove.map(({ metadata }) => metadata.name)
     expect(removed(true, 'oN')).toEqual([])
@@ -74,7 +77,7 @@ describe('planRollingUpdate (CM5)', () => {
   })
 })
 
-/** The same view as a sync has it, once settled nodes are only counted. */
+/** Returns the view as a sync would build it, with the settled nodes reduced to counts. */
 function withoutSettled(all: DaemonView): DaemonView {
   const census = new Census('', [])
   const pods = new Map(all.pods)
@@ -89,7 +92,7 @@ function withoutSettled(all: DaemonView): DaemonView {
   return { ...all, settled: { pods: census.pods, ready: census.ready }, nodes, pods }
 }
 
-it('plans and counts the same whether settled nodes are looked at or not', () => {
+it('gives the same plans and status whether or not settled nodes are skipped', () => {
   const kinds = ['', 'o', 'O', 'n', 'N', 'on', 'oN', 'nN']
   const bounds = [{ maxUnavailable: 2 }, { maxSurge: 2, maxUnavailable: 0 }]
   for (let at = 0; at < kinds.length ** 3; at++) {
@@ -103,7 +106,7 @@ it('plans and counts the same whether settled nodes are looked at or not', () =>
   }
 })
 
-it('keeps every old pod until the new one beside it is ready', () => {
+it('keeps each old pod until the new pod on its node is ready', () => {
   const c = lab()
   const labels = { app: 'x' }
   const template = { metadata: { labels }, spec: { containers: [{ name: 'c', image: 'a:1' }] } }
@@ -111,7 +114,7 @@ it('keeps every old pod until the new one beside it is ready', () => {
   const updateStrategy = { type: 'RollingUpdate', rollingUpdate }
   c.create(DAEMONSETS, 'd', { selector: { matchLabels: labels }, template, updateStrategy })
   c.until(() => c.get(DAEMONSETS, 'd').status.numberReady === 3)
-  // The older pod of a node counts, and times have whole seconds.
+  // The status counts the older pod of a node, and timestamps have one-second resolution.
   c.advance(seconds(1))
   c.patch(DAEMONSETS, 'd', { template: { metadata: { labels: { broken: '' } } } })
   c.advance(seconds(60))
@@ -126,7 +129,7 @@ it('keeps every old pod until the new one beside it is ready', () => {
   )
 })
 
-it('tells that it has seen a change although the server refuses new pods', () => {
+it('updates observedGeneration even if the API server rejects new pods', () => {
   const c = lab()
   const labels = { app: 'x' }
   const template = { metadata: { labels }, spec: { containers: [{ name: 'c', image: 'a:1' }] } }

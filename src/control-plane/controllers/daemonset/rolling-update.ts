@@ -1,10 +1,15 @@
+// Plans one step of a DaemonSet's rolling update. Upstream's `rollingUpdate` in
+// pkg/controller/daemon.
 import type { DaemonSet } from '../../../api/generated/apps-v1'
 import type { Pod } from '../../../api/generated/core-v1'
 import { type IntOrString, scaledValue } from '../../../api/machinery/int-or-string'
 import { isPodAvailable } from '../pod-state'
 import { type DaemonView, isCurrent, isStaying, placement } from './plan'
 
-/** What a rolling update may do now: old pods that go, and nodes that get a new one beside theirs. */
+/**
+ * The next step of a rolling update: the old pods to delete, and the nodes that get a surge pod
+ * next to their old pod.
+ */
 export interface UpdatePlan {
   readonly remove: readonly Pod[]
   readonly create: readonly string[]
@@ -22,15 +27,20 @@ function scaled(
   return scaledValue(value, total, 'up') ?? 0
 }
 
-/** Whether a node may have an old and a new pod for a while. */
+/**
+ * Whether the DaemonSet's `maxSurge` lets a node run an old and an updated pod at the same time.
+ */
 export const allowsSurge = (ds: DaemonSet): boolean => scaled(ds, 'maxSurge', 1, 0) > 0
 
-/** The one old and the one new pod of a node. */
+/** The old pod and the updated pod of one node. Either may be missing. */
 interface Pair {
   readonly node: string
   readonly old?: Pod
   readonly fresh?: Pod
-  /** More than one of a kind: placement tidies up first. */
+  /**
+   * True if the node has several old pods or several updated pods. `planPlacement` deletes the
+   * extra pods first.
+   */
   readonly isCrowded: boolean
 }
 
@@ -64,8 +74,9 @@ function pairOn({ ds, pods, hash }: DaemonView, node: string): Pair {
 }
 
 /**
- * Old pods are deleted first, and placement makes new ones: those that are not available at once,
- * others as long as no more than `room` nodes are without an available pod.
+ * Returns the old pods to delete in an update without surge; `planPlacement` then creates their
+ * replacements. Unavailable pods are all deleted, and available pods only while at most
+ * `maxUnavailable` nodes are left without an available pod.
  */
 function replaceInPlace(
   { ds, settled, wall }: DaemonView,
@@ -88,7 +99,11 @@ function replaceInPlace(
   return [...broken, ...candidates.slice(0, Math.max(0, maxUnavailable - unavailable))]
 }
 
-/** New pods come beside old ones, at most `maxSurge` at a time; an old one goes when its is available. */
+/**
+ * Plans an update with surge: creates updated pods next to old ones, at most `maxSurge` at a time,
+ * and deletes an old pod once its replacement is available. Nodes whose old pod is unavailable
+ * don't wait for `maxSurge`.
+ */
 function replaceBeside(
   { ds, settled, wall }: DaemonView,
   pairs: readonly Pair[],
@@ -117,7 +132,8 @@ function replaceBeside(
     } else if (!runs.has(node)) (isAvailable(old) ? misplaced : remove).push(old)
     else (isAvailable(old) ? candidates : broken).push(node)
   }
-  // Pods on nodes that they no longer fit stay until others serve in their place.
+  // Old pods on nodes that are no longer eligible are deleted only when enough other pods are
+  // available.
   remove.push(...misplaced.slice(0, Math.max(0, available - settled.pods - wanted.length)))
   const room = Math.max(0, maxSurge - surging)
   return { remove, create: [...broken, ...candidates.slice(0, room)] }

@@ -1,3 +1,5 @@
+// The revision and replica-count annotations that a Deployment keeps on its ReplicaSets. Upstream's
+// `SetNewReplicaSetAnnotations` and `SetReplicasAnnotations`.
 import type { Deployment, ReplicaSet } from '../../../api/generated/apps-v1'
 
 export const templateHashLabel = 'pod-template-hash'
@@ -7,7 +9,7 @@ const desiredAnnotation = 'deployment.kubernetes.io/desired-replicas'
 const maxAnnotation = 'deployment.kubernetes.io/max-replicas'
 const historyLengthMax = 2000
 
-/** Annotations of a Deployment that its ReplicaSets do not get. */
+/** Annotations that are not copied from a Deployment to its ReplicaSets. */
 const notCopied = new Set([
   'kubectl.kubernetes.io/last-applied-configuration',
   revisionAnnotation,
@@ -21,7 +23,10 @@ type Annotations = { readonly [key: string]: string }
 
 const int64Max = 2n ** 63n - 1n
 
-/** The revision that an object carries, a 64-bit number; 0 when it has none. */
+/**
+ * Returns the ReplicaSet's revision annotation as a 64-bit integer, or 0 if it is missing or
+ * invalid.
+ */
 export function revisionOf(rs: ReplicaSet): bigint {
   return revisionIn(rs.metadata.annotations?.[revisionAnnotation] ?? '') ?? 0n
 }
@@ -40,12 +45,18 @@ function revisionIn(text: string): bigint | undefined {
   return revision !== undefined && revision <= int64Max ? revision : undefined
 }
 
-/** `spec.replicas` of the Deployment when this ReplicaSet was last sized. */
+/**
+ * Returns the Deployment's `spec.replicas` at the time this ReplicaSet was last scaled. Undefined
+ * if the annotation is missing or invalid.
+ */
 export function desiredReplicas(rs: ReplicaSet): number | undefined {
   return integer(rs.metadata.annotations?.[desiredAnnotation])
 }
 
-/** The most pods that the Deployment allowed when this ReplicaSet was last sized. */
+/**
+ * Returns the Deployment's `replicas + maxSurge` at the time this ReplicaSet was last scaled.
+ * Undefined if the annotation is missing or invalid.
+ */
 export function maxReplicasBefore(rs: ReplicaSet): number | undefined {
   return integer(rs.metadata.annotations?.[maxAnnotation])
 }
@@ -54,7 +65,10 @@ function integer(text: string | undefined): number | undefined {
   return text !== undefined && /^-?\d+$/.test(text) ? Number(text) : undefined
 }
 
-/** Annotations with the size notes renewed; the same object when they were right. */
+/**
+ * Sets the desired-replicas and max-replicas annotations. Returns the same object if they are
+ * already correct.
+ */
 export function withReplicaNotes(
   annotations: Annotations | undefined,
   desired: number,
@@ -71,9 +85,9 @@ export function withReplicaNotes(
 }
 
 /**
- * The annotations that the new ReplicaSet should have: the Deployment's own, and the newest
- * revision; a revision that it had before (a rollback) goes to its history. The same object when
- * nothing changes.
+ * Returns the annotations for a Deployment's new ReplicaSet: a copy of the Deployment's, plus the
+ * latest revision. After a rollback, the ReplicaSet's previous revision moves to its revision
+ * history. Returns the same object if nothing changes.
  */
 export function newReplicaSetAnnotations(
   d: Deployment,
@@ -93,6 +107,10 @@ export function newReplicaSetAnnotations(
   return history === undefined ? next : { ...next, [historyAnnotation]: history }
 }
 
+/**
+ * Appends a revision to the comma-separated history, dropping the oldest entries to stay within the
+ * length limit. Undefined if it can't fit.
+ */
 function extendedHistory(history: string, revision: string): string | undefined {
   if (history === '') return revision
   const revisions = history.split(',')

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { DEPLOYMENTS, REPLICASETS } from '../../../api/resources'
 import { lab } from '../../../testing/controller-lab'
 
-it('cuts a long name so that the ReplicaSet has one', () => {
+it("truncates a long Deployment name so that the ReplicaSet's name is valid", () => {
   const c = lab()
   const name = 'n'.repeat(250)
   const labels = { app: 'x' }

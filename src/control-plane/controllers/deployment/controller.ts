@@ -23,6 +23,10 @@ import { Rollout } from './rollout'
 
 const workers = 5
 
+/**
+ * Rolls out each Deployment by creating and scaling its ReplicaSets. Upstream's `syncDeployment`;
+ * the steps after adoption are in `Rollout`.
+ */
 export const deploymentController: Controller = {
   name: 'deployment-controller',
   wire: (context) => {
@@ -60,7 +64,10 @@ class Deployments {
     startWorkers(this.#context.env, this.#queue, workers, (key) => this.#sync(key))
   }
 
-  /** A Deployment that recreates its pods waits for the last of the old ones. */
+  /**
+   * Enqueues the pod's Deployment if its strategy is Recreate, because that strategy waits for the
+   * last old pod to be deleted.
+   */
   #podDeleted(pod: Pod): void {
     const { namespace } = pod.metadata
     const rs = resolveOwner(REPLICASETS, this.#sets, namespace, controllerOf(pod))

@@ -59,35 +59,35 @@ describe('fenceposts', () => {
 describe('planRollingUpdate (CM3)', () => {
   const cases: [string, Deployment, Set, Set[], { name: string; to: number }[]][] = [
     [
-      'up first',
+      'scales the new ReplicaSet up first',
       deployment(4),
       { name: 'n', size: 0 },
       [{ name: 'o', size: 4 }],
       [{ name: 'n', to: 1 }],
     ],
     [
-      'then down',
+      'then scales the old ReplicaSet down',
       deployment(4),
       { name: 'n', size: 1, available: 0 },
       [{ name: 'o', size: 4 }],
       [{ name: 'o', to: 3 }],
     ],
     [
-      'not below the minimum',
+      'does not go below minimum availability',
       deployment(4, rolling(1, 0)),
       { name: 'n', size: 1, available: 0 },
       [{ name: 'o', size: 4 }],
       [],
     ],
     [
-      'surge 0: down first',
+      'scales down first when maxSurge is 0',
       deployment(4, rolling(0, 1)),
       { name: 'n', size: 0 },
       [{ name: 'o', size: 4 }],
       [{ name: 'o', to: 3 }],
     ],
     [
-      'unhealthy old pods first',
+      'removes unhealthy old pods first',
       deployment(4),
       { name: 'n', size: 1, available: 1 },
       [
@@ -100,14 +100,14 @@ describe('planRollingUpdate (CM3)', () => {
       ],
     ],
     [
-      'nothing while the status of the old is behind its size',
+      'waits while the status of an old ReplicaSet lags behind its spec',
       deployment(6, rolling(1, 1)),
       { name: 'n', size: 3, available: 2 },
       [{ name: 'o', size: 4, available: 5 }],
       [],
     ],
     [
-      'the new never above the wanted',
+      'scales the new ReplicaSet down to the desired replicas',
       deployment(2),
       { name: 'n', size: 5 },
       [],
@@ -120,13 +120,13 @@ describe('planRollingUpdate (CM3)', () => {
 })
 
 describe('planScaling', () => {
-  it('resizes the only active ReplicaSet', () => {
+  it('scales the only active ReplicaSet', () => {
     expect(
       planScaling(deployment(6), rs({ name: 'n', size: 3 }), [rs({ name: 'o', size: 0 })]),
     ).toEqual([{ name: 'n', to: 6 }])
   })
 
-  it('spreads a growth by proportion, the rest to the largest', () => {
+  it('scales up proportionally, and gives the remainder to the largest ReplicaSet', () => {
     const sets = [rs({ name: 'o', size: 8, max: 13, desired: 10 })]
     const current = rs({ name: 'n', size: 5, max: 13, desired: 10, age: 1 })
     const d = deployment(15, rolling(3, 2))
@@ -136,7 +136,7 @@ describe('planScaling', () => {
     ])
   })
 
-  it('empties the old ones once the new is complete', () => {
+  it('scales old ReplicaSets to zero once the new ReplicaSet is saturated', () => {
     const current = rs({ name: 'n', size: 3, desired: 3 })
     expect(planScaling(deployment(3), current, [rs({ name: 'o', size: 2 })])).toEqual([
       { name: 'o', to: 0 },
@@ -145,7 +145,7 @@ describe('planScaling', () => {
 })
 
 describe('revisions', () => {
-  it('finds the present template whatever its hash label', () => {
+  it('finds the ReplicaSet with the current template, ignoring the hash label', () => {
     const sets = [rs({ name: 'x', size: 1 }), rs({ name: 'y', size: 0, image: 'b' })]
     expect(splitReplicaSets(deployment(1), sets).current?.metadata.name).toBe('y')
   })
@@ -159,7 +159,7 @@ describe('revisions', () => {
     expect(newReplicaSetAnnotations(deployment(1), old, 1n)).toBe(old)
   })
 
-  it('counts beyond what a double holds', () => {
+  it('handles revisions beyond the precision of a double', () => {
     const old = { 'deployment.kubernetes.io/revision': '3546343826724305832' }
     const set = { ...rs({ name: 'x', size: 0 }), metadata: { name: 'x', annotations: old } }
     expect(revisionOf(set)).toBe(3546343826724305832n)
@@ -200,7 +200,7 @@ describe('rolloutStatus', () => {
   const reason = (status: Deployment['status']) =>
     status.conditions?.find(({ type }) => type === 'Progressing')?.reason
 
-  it('tells of the deadline when it has passed, not before', () => {
+  it('reports ProgressDeadlineExceeded only after the deadline has passed', () => {
     expect(reason(rolloutStatus(d, [current], current, at('2026-01-01T00:00:10Z')))).toBe(
       'NewReplicaSetCreated',
     )
@@ -215,12 +215,12 @@ describe('rolloutStatus', () => {
     expect(untilDeadline(d, {}, at('2026-01-01T00:00:04Z').wall)).toBe(7_000_000)
   })
 
-  it('waits for no deadline once all was new and available, though pods fail later', () => {
+  it('has no deadline after the rollout has completed, even if pods fail later', () => {
     const over = { ...d, status: progressing('NewReplicaSetAvailable') }
     expect(untilDeadline(over, {}, at('2026-01-01T00:00:04Z').wall)).toBeUndefined()
   })
 
-  it('is complete when all are new and available', () => {
+  it('is complete when all pods are updated and available', () => {
     const whole = rs({ name: 'n', size: 2, image: 'b' })
     const status = rolloutStatus(d, [whole], whole, at('2026-01-01T00:00:05Z'))
     expect(reason(status)).toBe('NewReplicaSetAvailable')

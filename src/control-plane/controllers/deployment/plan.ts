@@ -1,10 +1,12 @@
+// Decides the sizes of a Deployment's ReplicaSets. Upstream's `reconcileNewReplicaSet`,
+// `reconcileOldReplicaSets`, `scale` and `cleanupDeployment`.
 import type { Deployment, ReplicaSet } from '../../../api/generated/apps-v1'
 import type { PodTemplateSpec } from '../../../api/generated/core-v1'
 import { type IntOrString, scaledValue } from '../../../api/machinery/int-or-string'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { desiredReplicas, maxReplicasBefore, templateHashLabel } from './annotations'
 
-/** One ReplicaSet of a rollout is to have another size. Steps are carried out in order. */
+/** Scales the ReplicaSet `name` to `to` replicas. The steps of a plan are applied in order. */
 export interface ScaleStep {
   readonly name: string
   readonly to: number
@@ -28,8 +30,9 @@ export const activeSets = (sets: readonly ReplicaSet[]): readonly ReplicaSet[] =
   sets.filter((rs) => replicasOf(rs) > 0)
 
 /**
- * How many pods may be above and below the wanted number: percentages round up for the surge and
- * down for the unavailable; when both come out as 0, one may be unavailable.
+ * Resolves `maxSurge` and `maxUnavailable` to pod counts, like upstream's `ResolveFenceposts`.
+ * Percentages round up for surge and down for unavailable. If both are 0, one pod may be
+ * unavailable.
  */
 export function fenceposts(d: Deployment): {
   readonly surge: number
@@ -47,19 +50,22 @@ export function fenceposts(d: Deployment): {
 const scaled = (value: IntOrString, total: number, round: 'up' | 'down'): number =>
   scaledValue(value, total, round) ?? 0
 
-/** The unavailable fencepost, never above the wanted number itself. */
+/** Returns the Deployment's resolved `maxUnavailable`, capped at its desired replicas. */
 export function maxUnavailable(d: Deployment): number {
   return Math.min(fenceposts(d).unavailable, wantedReplicas(d))
 }
 
-/** Oldest first; of the same second, by name. */
+/** Orders ReplicaSets oldest first, and by name if they were created in the same second. */
 export function byAge(a: ReplicaSet, b: ReplicaSet): number {
   const [x, y] = [a.metadata.creationTimestamp ?? '', b.metadata.creationTimestamp ?? '']
   if (x !== y) return x < y ? -1 : 1
   return a.metadata.name < b.metadata.name ? -1 : a.metadata.name > b.metadata.name ? 1 : 0
 }
 
-/** The ReplicaSet with the Deployment's present template (the oldest, if several) and the others. */
+/**
+ * Splits ReplicaSets into the current one, which has the Deployment's template, and the old ones.
+ * If several have the template, the oldest is current; if none has it, `current` is undefined.
+ */
 export function splitReplicaSets(
   d: Deployment,
   sets: readonly ReplicaSet[],
@@ -70,7 +76,7 @@ export function splitReplicaSets(
   return { current, old: sets.filter((rs) => rs !== current) }
 }
 
-/** Template equality apart from the `pod-template-hash` label. */
+/** Whether two pod templates are equal, ignoring the `pod-template-hash` label. */
 export function sameTemplate(
   a: PodTemplateSpec | undefined,
   b: PodTemplateSpec | undefined,
@@ -86,7 +92,9 @@ function withoutHash(labels: { readonly [key: string]: string } | undefined): ob
   return rest
 }
 
-/** The size that the new ReplicaSet may have now, given all others. */
+/**
+ * Returns the size that the new ReplicaSet may have without the Deployment exceeding `maxSurge`.
+ */
 export function newReplicaSetSize(
   d: Deployment,
   all: readonly ReplicaSet[],
@@ -100,7 +108,10 @@ export function newReplicaSetSize(
   return current + Math.min(room, wanted - current)
 }
 
-/** The next steps of a rolling update: up with the new if there is room, else down with the old. */
+/**
+ * Plans the next steps of a rolling update: scales the new ReplicaSet up if `maxSurge` allows it,
+ * and otherwise scales the old ReplicaSets down.
+ */
 export function planRollingUpdate(
   d: Deployment,
   current: ReplicaSet,
@@ -138,7 +149,8 @@ function planScaleDown(
   let left = spare
   for (const rs of oldest) {
     const unhealthy = replicasOf(rs) - (rs.status?.availableReplicas ?? 0)
-    // Its status is behind its size: who of the rest is available is not known yet.
+    // The ReplicaSet's status lags behind its spec, so the number of available pods is not known
+    // yet.
     if (left > 0 && unhealthy < 0) return steps
     const by = Math.min(left, unhealthy)
     if (by <= 0) continue
@@ -155,7 +167,10 @@ function planScaleDown(
   return steps
 }
 
-/** Sizes that follow a change of `spec.replicas`, spread over the active ReplicaSets by proportion. */
+/**
+ * Plans the scaling after a change of `spec.replicas`, distributed proportionally over the active
+ * ReplicaSets.
+ */
 export function planScaling(
   d: Deployment,
   current: ReplicaSet | undefined,
@@ -222,7 +237,7 @@ function fraction(d: Deployment, rs: ReplicaSet): number {
 
 const roundHalfAway = (x: number): number => (x < 0 ? -Math.round(-x) : Math.round(x))
 
-/** Whether `spec.replicas` changed since the ReplicaSets were last sized. */
+/** Whether the Deployment's `spec.replicas` has changed since its ReplicaSets were last scaled. */
 export function isScalingEvent(d: Deployment, sets: readonly ReplicaSet[]): boolean {
   return activeSets(sets).some((rs) => {
     const desired = desiredReplicas(rs)
@@ -230,7 +245,10 @@ export function isScalingEvent(d: Deployment, sets: readonly ReplicaSet[]): bool
   })
 }
 
-/** Old ReplicaSets beyond the history limit, the lowest revisions first. */
+/**
+ * Returns the old ReplicaSets to delete: those beyond `revisionHistoryLimit`, lowest revision
+ * first, if they have no pods.
+ */
 export function planCleanup(
   d: Deployment,
   old: readonly ReplicaSet[],

@@ -52,19 +52,32 @@ export interface RolloutTools {
   readonly client: ApiClient
   readonly recorder: EventRecorder
   readonly instant: Instant
-  /** The cache's ReplicaSet of that name in the Deployment's namespace. */
+  /**
+   * Returns the cached ReplicaSet with this name in the Deployment's namespace. Undefined if there
+   * is none.
+   */
   readonly cached: (name: string) => ReplicaSet | undefined
-  /** The cache's pods of a ReplicaSet. */
+  /** Returns the cached pods of the ReplicaSet with this uid. */
   readonly podsOf: (uid: string) => readonly Pod[]
 }
 
-/** Nothing went wrong; `after` says when to look again though nothing may have changed by then. */
+/**
+ * The result of a sync step. On success, `after` is the delay after which to sync again even
+ * without an event.
+ */
 type Outcome = Result<{ readonly after?: Micros }>
 const done: Outcome = { ok: true, value: {} }
-/** A Deployment's name is cut so that its ReplicaSets' names have room for the hash. */
+/**
+ * The maximum length of an object name. A Deployment's name is truncated so that its ReplicaSets'
+ * names fit, including the hash.
+ */
 const objectNameMax = 253
 
-/** One sync of one Deployment: what it owns as the cache shows it, and what was changed since. */
+/**
+ * One sync of one Deployment. Holds the Deployment and its ReplicaSets as read from the cache, and
+ * updates them after each write. Upstream's `rolloutRolling`, `rolloutRecreate` and
+ * `getNewReplicaSet`.
+ */
 export class Rollout {
   readonly #tools: RolloutTools
   #deployment: Deployment
@@ -89,7 +102,10 @@ export class Rollout {
     return yield* this.#rollingUpdate()
   }
 
-  /** Deleted: only the counts are kept up. */
+  /**
+   * Writes the replica counts and the Available condition, but not the rollout's progress. Used for
+   * a Deployment that is scaling, paused or being deleted.
+   */
   *#writeCounts(): Task<Outcome> {
     const { current } = splitReplicaSets(this.#deployment, this.#sets)
     const { instant } = this.#tools
@@ -143,7 +159,9 @@ export class Rollout {
     return yield* this.#writeProgress()
   }
 
-  /** Pods on their way out still run. */
+  /**
+   * Whether any pod of an old ReplicaSet may still be running. Terminating pods count as running.
+   */
   #oldPodsRun(current: ReplicaSet | undefined, old: readonly ReplicaSet[]): boolean {
     if (actualReplicas(old) > 0) return true
     return old.some(
@@ -166,7 +184,10 @@ export class Rollout {
     return yield* this.#writeStatus(withCondition(d.status ?? {}, next))
   }
 
-  /** The ReplicaSet of the present template, its revision brought up to date; created if asked. */
+  /**
+   * Returns the ReplicaSet with the Deployment's current template, after updating its revision. If
+   * there is none, creates it when `create` is true and returns undefined otherwise.
+   */
   *#current(create: boolean): Task<Result<ReplicaSet | undefined>> {
     const { current, old } = splitReplicaSets(this.#deployment, this.#sets)
     const revision = highestRevision(old) + 1n
@@ -196,7 +217,10 @@ export class Rollout {
     return noted.ok ? { ok: true, value: current } : noted
   }
 
-  /** Writes the revision, and a Progressing condition, to the Deployment if they are new. */
+  /**
+   * Writes the revision annotation and a Progressing condition to the Deployment, unless it already
+   * has them. With `onlyIfAbsent`, an existing Progressing condition is kept.
+   */
   *#noteRevision(
     revision: string,
     progress: { readonly reason: string; readonly text: string; readonly onlyFirst: boolean },
@@ -249,7 +273,10 @@ export class Rollout {
     )
   }
 
-  /** Another ReplicaSet has the name: the next attempt hashes with a higher collision count. */
+  /**
+   * Handles AlreadyExists for a new ReplicaSet. If the cache shows a different ReplicaSet with that
+   * name, increments `collisionCount` so that the retry gets another hash.
+   */
   *#collided(existing: ReplicaSet | undefined, error: ApiError): Task<Result<ReplicaSet>> {
     if (existing) {
       const d = this.#deployment
@@ -306,7 +333,10 @@ export class Rollout {
     }
   }
 
-  /** Carries steps out in order; size notes are renewed even where the size stays. */
+  /**
+   * Applies the scale steps in order. A ReplicaSet's replica annotations are updated even if its
+   * size doesn't change.
+   */
   *#scale(steps: readonly ScaleStep[]): Task<Outcome> {
     const d = this.#deployment
     const wanted = wantedReplicas(d)

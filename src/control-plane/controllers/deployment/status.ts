@@ -1,3 +1,5 @@
+// Computes a Deployment's status and conditions. Upstream's `calculateStatus` and
+// `syncRolloutStatus`.
 import type {
   Deployment,
   DeploymentCondition,
@@ -15,11 +17,12 @@ import {
   wantedReplicas,
 } from './plan'
 
+/** The value of `progressDeadlineSeconds` that means no deadline: Go's `math.MaxInt32`. */
 const noLimit = 2 ** 31 - 1
 
 export interface Instant {
   readonly wall: Micros
-  /** `wall` as a metav1.Time. */
+  /** The same time as `wall`, as a metav1.Time string. */
   readonly now: string
 }
 
@@ -35,7 +38,6 @@ export function conditionOf(
   return status?.conditions?.find((condition) => condition.type === type)
 }
 
-/** Type, status, reason, message. */
 type Verdict = readonly [type: string, status: string, reason: string, message: string]
 
 export function condition(
@@ -45,7 +47,10 @@ export function condition(
   return { type, status, lastUpdateTime: now, lastTransitionTime: now, reason, message }
 }
 
-/** Sets a condition unless its status and reason stand already; the new one goes last. */
+/**
+ * Sets a condition, at the end of the list. Returns the status unchanged if it has the condition
+ * with the same status and reason.
+ */
 export function withCondition(
   status: DeploymentStatus,
   next: DeploymentCondition,
@@ -68,7 +73,10 @@ function withoutCondition(status: DeploymentStatus, type: string): DeploymentSta
   return { ...status, conditions: without(status, type) }
 }
 
-/** Counts and availability, as after a mere change of size; zero counts are left out. */
+/**
+ * Computes a Deployment's replica counts and Available condition, without its progress. Zero counts
+ * are omitted.
+ */
 export function countedStatus(
   d: Deployment,
   all: readonly ReplicaSet[],
@@ -112,7 +120,10 @@ function terminatingReplicas(all: readonly ReplicaSet[]): number | undefined {
   return total
 }
 
-/** The status of a rollout under way or done: counts, progress and failures of its ReplicaSets. */
+/**
+ * Computes a Deployment's full status: replica counts, and the Available, Progressing and
+ * ReplicaFailure conditions.
+ */
 export function rolloutStatus(
   d: Deployment,
   all: readonly ReplicaSet[],
@@ -166,7 +177,10 @@ function withProgress(
   return status
 }
 
-/** All pods are of the new ReplicaSet and available, and the latest spec was seen. */
+/**
+ * Whether the rollout is complete: all pods are updated and available, and the latest generation
+ * has been observed.
+ */
 export function isComplete(d: Deployment, status: DeploymentStatus): boolean {
   const wanted = wantedReplicas(d)
   return (
@@ -194,7 +208,10 @@ function isTimedOut(d: Deployment, status: DeploymentStatus, wall: Micros): bool
   return deadlineOf(d, progressing) < wall
 }
 
-/** A rollout that came to its end, well or not, does not time out, whatever its pods do later. */
+/**
+ * Whether the rollout has completed or exceeded its deadline. After that no deadline applies, even
+ * if pods fail.
+ */
 function isOver({ reason }: DeploymentCondition): boolean {
   return reason === 'NewReplicaSetAvailable' || reason === 'ProgressDeadlineExceeded'
 }
@@ -204,7 +221,10 @@ function deadlineOf(d: Deployment, progressing: DeploymentCondition): Micros {
   return from + seconds(d.spec.progressDeadlineSeconds ?? noLimit)
 }
 
-/** How long until a stuck rollout must be looked at again; undefined when it need not. */
+/**
+ * Returns the delay until a stuck rollout must be synced to report that it exceeded its progress
+ * deadline. Undefined if no deadline is pending.
+ */
 export function untilDeadline(
   d: Deployment,
   status: DeploymentStatus,

@@ -6,7 +6,7 @@ import { lab } from '../../../testing/controller-lab'
 const containers = [{ name: 'c', image: 'sleep' }]
 const selector = { matchLabels: { app: 'x' } }
 
-it('tells of pods that nobody controls, and lets none of them go (CM10)', () => {
+it('warns about unmanaged pods, and allows no disruptions (CM10)', () => {
   const c = lab()
   const metadata = { name: 'p', namespace: 'default', labels: { app: 'x' } }
   c.runTask(c.client.create(PODS, { metadata, spec: { containers } }))
@@ -21,7 +21,7 @@ it('tells of pods that nobody controls, and lets none of them go (CM10)', () => 
   )
 })
 
-it('says when the size of a controller cannot be known', () => {
+it("reports SyncFailed when the pods' controller has no scale subresource", () => {
   const c = lab()
   const template = { metadata: { labels: { app: 'x' } }, spec: { containers } }
   c.create(DAEMONSETS, 'd', { selector, template })
@@ -34,7 +34,7 @@ it('says when the size of a controller cannot be known', () => {
   })
 })
 
-it('takes back that a pod is to be disrupted when nothing comes of it', () => {
+it('resets a stale DisruptionTarget condition when the pod is not deleted', () => {
   const c = lab()
   c.create(PODS, 'p', { containers })
   c.until(() => c.get(PODS, 'p').status?.phase === 'Running')

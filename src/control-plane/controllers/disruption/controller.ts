@@ -19,7 +19,10 @@ import { budgetStatus, countsScale, failedStatus, healthyOf } from './plan'
 import { Scales } from './scale'
 import { StaleConditions } from './stale-conditions'
 
-/** Keeps account of how many pods of a budget may be evicted now. */
+/**
+ * Maintains the status of each PodDisruptionBudget, including how many of its pods may be evicted.
+ * Upstream's `trySync` in pkg/controller/disruption.
+ */
 export const disruptionController: Controller = {
   name: 'disruption-controller',
   wire: (context) => {

@@ -1,3 +1,5 @@
+// Computes a PodDisruptionBudget's status. Upstream's `buildDisruptedPodMap`, `updatePdbStatus` and
+// `failSafe`.
 import type { Pod } from '../../../api/generated/core-v1'
 import type { Condition } from '../../../api/generated/meta-v1'
 import type {
@@ -9,14 +11,20 @@ import { parseTime } from '../../../api/machinery/time'
 import { type Micros, minutes } from '../../../sim/time'
 import { isPodReady } from '../pod-state'
 
-/** An eviction that was allowed must be seen to happen within this time, or it counts no more. */
+/**
+ * If a pod is not deleted within this time after its eviction was admitted, it no longer counts as
+ * disrupted.
+ */
 const deletionTimeout: Micros = minutes(2)
 
-/** Whether the size of the pods' controllers matters; else the pods themselves are counted. */
+/**
+ * Whether the budget's expected pod count is the scale of the pods' controllers. Otherwise it is
+ * the number of matching pods.
+ */
 export const countsScale = ({ spec }: PodDisruptionBudget): boolean =>
   spec.maxUnavailable !== undefined || typeof spec.minAvailable === 'string'
 
-/** How many of `expected` pods must stay healthy. */
+/** Returns how many of the `expected` pods must stay healthy under the budget. */
 export function healthyOf({ spec }: PodDisruptionBudget, expected: number): number {
   const { maxUnavailable, minAvailable } = spec
   if (maxUnavailable !== undefined) {
@@ -30,20 +38,23 @@ export function healthyOf({ spec }: PodDisruptionBudget, expected: number): numb
 export interface BudgetView {
   readonly pods: readonly Pod[]
   readonly expected: number
-  /** Pods that must stay healthy. */
+  /** The number of pods that must stay healthy. */
   readonly healthy: number
   readonly wall: Micros
   readonly now: string
 }
 
-/** The budget's status (CM10), and when an allowed eviction that did not happen lapses. */
+/**
+ * Computes the budget's status (CM10). `recheck` is the delay until the next entry of
+ * `disruptedPods` expires, and undefined if there is none.
+ */
 export function budgetStatus(
   pdb: PodDisruptionBudget,
   { pods, expected, healthy, wall, now }: BudgetView,
 ): {
   readonly status: PodDisruptionBudgetStatus
   readonly recheck: Micros | undefined
-  /** Pods whose eviction was allowed and that are still there. */
+  /** Pods whose eviction was admitted but that were not deleted within the timeout. */
   readonly notDeleted: readonly Pod[]
 } {
   const notDeleted: Pod[] = []
@@ -81,7 +92,10 @@ export function budgetStatus(
   }
 }
 
-/** What is written when the sizes cannot be found out: no eviction is allowed. */
+/**
+ * Returns the fail-safe status, which allows no disruptions. Used when the expected pod count can't
+ * be determined.
+ */
 export function failedStatus(
   pdb: PodDisruptionBudget,
   message: string,

@@ -24,7 +24,9 @@ interface Scale {
   readonly size: number
 }
 
-/** The wanted sizes of what controls pods, or why they cannot be had. */
+/**
+ * Finds the desired replica counts of the controllers that own pods. Upstream's `getExpectedScale`.
+ */
 export class Scales {
   readonly #client: ApiClient
   readonly #cached: readonly {
@@ -42,7 +44,7 @@ export class Scales {
     }))
   }
 
-  /** The sizes of all controllers of these pods together; a text tells what went wrong. */
+  /** Returns the sum of the desired replicas of the pods' controllers, or an error message. */
   *total(pods: readonly Pod[]): Task<number | string> {
     const sizes = new Map<string, number>()
     const known = new Set<string>()
@@ -72,7 +74,10 @@ export class Scales {
     return undefined
   }
 
-  /** Any other kind may have a scale. */
+  /**
+   * Reads the scale subresource of an owner that is not in the caches. Returns an error message on
+   * failure, and undefined if the owner doesn't exist.
+   */
   *#ask(owner: OwnerReference, namespace: string | undefined): Task<Scale | string | undefined> {
     const discovered = yield* discover(this.#client)
     if (!discovered.ok) return discovered.error.message

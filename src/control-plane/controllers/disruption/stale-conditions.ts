@@ -13,7 +13,10 @@ import { isPodTerminal, podCondition, withPodCondition } from '../pod-state'
 
 const staleAfter: Micros = minutes(2)
 
-/** How long a pod that was to be deleted and was not keeps its DisruptionTarget condition. */
+/**
+ * Returns the time until the pod's DisruptionTarget condition becomes stale. Undefined if the pod
+ * has no such condition to reset, or is terminating or terminal.
+ */
 export function untilStale(pod: Pod, wall: Micros): Micros | undefined {
   if (pod.metadata.deletionTimestamp || isPodTerminal(pod)) return undefined
   const target = podCondition(pod, 'DisruptionTarget')
@@ -21,7 +24,10 @@ export function untilStale(pod: Pod, wall: Micros): Micros | undefined {
   return Math.max(0, (parseTime(target.lastTransitionTime ?? '') ?? 0) + staleAfter - wall)
 }
 
-/** Takes the word back that a pod is about to be disrupted when nothing came of it. */
+/**
+ * Sets DisruptionTarget back to False on pods that were marked for disruption but never deleted.
+ * Upstream's `syncStalePodDisruption`.
+ */
 export class StaleConditions {
   readonly #context: ControllerContext
   readonly #client: ApiClient

@@ -15,7 +15,10 @@ import { type PodAddress, planEndpoints, podAddress } from './plan'
 
 const workers = 5
 
-/** Writes one Endpoints object per service with a selector (the API before EndpointSlices). */
+/**
+ * Writes an Endpoints object, the predecessor of EndpointSlices, for each Service with a selector.
+ * Upstream's `syncService` in pkg/controller/endpoint.
+ */
 export const endpointsController: Controller = {
   name: 'endpoints-controller',
   wire: (context) => {
@@ -34,7 +37,9 @@ class EndpointsWriter {
   readonly #endpoints: Reflector<Endpoints>
   readonly #triggers = new TriggerTimes()
   readonly #memos = new Map<string, PodMemo<PodAddress>>()
-  /** What was written last, per service: the cache may not show it yet. */
+  /**
+   * The last Endpoints object written for each Service, kept until the informer cache catches up.
+   */
   readonly #written = new Map<string, Endpoints>()
 
   constructor(context: ControllerContext) {
@@ -109,7 +114,10 @@ class EndpointsWriter {
     return memo
   }
 
-  /** The newer of the cache's object and the one written last. */
+  /**
+   * Returns the newer of the cached Endpoints object and the one last written. Undefined if there
+   * is neither.
+   */
   #latest(key: string): Endpoints | undefined {
     const cached = this.#endpoints.get(key)
     const written = this.#written.get(key)
@@ -123,7 +131,10 @@ class EndpointsWriter {
 
 const versionOf = ({ metadata }: Endpoints): number => Number(metadata.resourceVersion)
 
-/** Written by this controller: left over when its service vanished while nobody looked. */
+/**
+ * Whether this controller wrote the Endpoints. These are all synced at startup, because their
+ * Service may have been deleted while no controller was running.
+ */
 function isManaged(endpoints: Endpoints): boolean {
   return endpoints.metadata.labels?.['endpoints.kubernetes.io/managed-by'] !== undefined
 }

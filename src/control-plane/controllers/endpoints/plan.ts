@@ -1,3 +1,5 @@
+// Computes the Endpoints object of a Service from its pods. Upstream's `addEndpointSubset` and
+// `truncateEndpoints`.
 import type {
   EndpointAddress,
   EndpointPort,
@@ -22,19 +24,22 @@ import { isPodReady } from '../pod-state'
 
 const managedByLabel = 'endpoints.kubernetes.io/managed-by'
 const overCapacityAnnotation = 'endpoints.kubernetes.io/over-capacity'
-/** Addresses that one Endpoints object holds at most. */
+/** The maximum number of addresses in one Endpoints object. */
 const capacity = 1000
 
-/** One pod's part in a service's Endpoints. */
+/** One pod's address, readiness and ports in a Service's Endpoints. */
 export interface PodAddress {
   readonly address: EndpointAddress
   readonly isReady: boolean
   readonly ports: readonly EndpointPort[]
-  /** Equal for equal ports. */
+  /** A key that is equal for equal lists of ports, used to group addresses into subsets. */
   readonly portsKey: string
 }
 
-/** Undefined for a pod that does not stand behind the service. */
+/**
+ * Returns a pod's entry in the Service's Endpoints. Undefined if the pod is not an endpoint of the
+ * Service.
+ */
 export function podAddress(pod: Pod, service: Service): PodAddress | undefined {
   const { publishNotReadyAddresses = false, ports = [] } = service.spec
   if (!isEndpoint(pod, publishNotReadyAddresses)) return undefined
@@ -54,7 +59,7 @@ export function podAddress(pod: Pod, service: Service): PodAddress | undefined {
   }
 }
 
-/** The subsets that a service's pods make: addresses with the same ports together, sorted. */
+/** Groups pod addresses into sorted Endpoints subsets, one for each list of ports. */
 export function subsetsOf(pods: readonly PodAddress[]): readonly EndpointSubset[] {
   const groups = new Map<string, Group>()
   for (const { address, isReady, ports, portsKey } of pods) {
@@ -106,7 +111,7 @@ function addressOf(pod: Pod, service: Service, ip: string): EndpointAddress {
   }
 }
 
-/** The Endpoints object to write; undefined when the present one says the same already. */
+/** Returns the Endpoints object to write. Undefined if the current object is up to date. */
 export function planEndpoints(
   service: Service,
   pods: readonly PodAddress[],
@@ -143,7 +148,10 @@ export function planEndpoints(
   }
 }
 
-/** Keeps ready addresses before others when there are more than one object may hold. */
+/**
+ * Truncates the subsets to the capacity of one Endpoints object, keeping ready addresses in
+ * preference to the others.
+ */
 function truncate(subsets: readonly EndpointSubset[]): {
   readonly subsets: readonly EndpointSubset[]
   readonly truncated: boolean

@@ -3,7 +3,7 @@ import { ENDPOINTS, ENDPOINTSLICES, SERVICES } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
 import { lab } from '../../../testing/controller-lab'
 
-it('mirrors Endpoints written by hand, and forgets them with the Service (CM9)', () => {
+it('mirrors custom Endpoints, and deletes the slices when the Service is deleted (CM9)', () => {
   const c = lab()
   c.create(SERVICES, 'db', { ports: [{ port: 5432 }] })
   const metadata = { name: 'db', namespace: 'default', labels: { made: 'by-hand' } }
