@@ -1,7 +1,7 @@
 import type { Clock } from '../../sim/process'
 import { type Micros, minutes } from '../../sim/time'
 
-/** After this long an unmet expectation no longer holds its controller back. */
+/** After this long, an unmet expectation expires and no longer blocks its controller. */
 export const expectationsTimeout: Micros = minutes(5)
 
 interface Expected {
@@ -11,8 +11,9 @@ interface Expected {
 }
 
 /**
- * What a controller has asked for and not yet seen in its cache, by the controller object's key. A
- * sync that would create or delete pods waits until the cache has caught up.
+ * Tracks the pod creations and deletions that a controller has requested but not yet observed in
+ * its cache, by the owner's key. A sync creates or deletes pods only when they have all been
+ * observed. Upstream's `UIDTrackingControllerExpectations`.
  */
 export class Expectations {
   readonly #clock: Clock
@@ -22,7 +23,10 @@ export class Expectations {
     this.#clock = clock
   }
 
-  /** So many new pods, and the end of these (`namespace/name`); replaces what was expected before. */
+  /**
+   * Expects `creations` new pods and the deletion of the pods in `deletions`, each as
+   * `namespace/name`. Replaces the owner's earlier expectations.
+   */
   expect(key: string, creations: number, deletions: readonly string[]): void {
     const since = this.#clock.monotonic()
     this.#expected.set(key, { creations, deletions: new Set(deletions), since })

@@ -48,7 +48,7 @@ function begin() {
 }
 
 describe('leader election of the controller manager', () => {
-  it('a stand-by goes on where the leader died in the middle of its work', () => {
+  it('a standby finishes a rollout after the leader dies in the middle of it', () => {
     const { api, client } = begin()
     const first = leader(api)
     createDeployment(api, client, 'web')
@@ -63,7 +63,7 @@ describe('leader election of the controller manager', () => {
     expect(lease.ok && lease.value.spec).toMatchObject({ leaseTransitions: 1 })
   })
 
-  it('a new leader knows who owns whom', () => {
+  it('a new leader rebuilds the ownership graph, and completes a foreground deletion', () => {
     const { api, client } = begin()
     createDeployment(api, client, 'web')
     api.until(isAvailable(api, client, 'web'))
@@ -76,7 +76,7 @@ describe('leader election of the controller manager', () => {
     expect(left.ok && left.value.items).toEqual([])
   })
 
-  it('a leader cut off from the others ends with exit code 1', () => {
+  it('a leader that is partitioned from the other masters exits with code 1', () => {
     const { api, client } = begin()
     const first = leader(api) as Machine
     const handle = first.process(process)

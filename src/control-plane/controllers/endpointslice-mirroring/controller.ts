@@ -19,7 +19,10 @@ const workers = 5
 const retries = { first: seconds(1), max: seconds(100) }
 const byService = 'mirrored-service'
 
-/** Copies Endpoints that people write for a Service without a selector to EndpointSlices. */
+/**
+ * Mirrors user-written Endpoints of Services without a selector to EndpointSlices. Upstream's
+ * `syncEndpoints` in pkg/controller/endpointslicemirroring.
+ */
 export const endpointSliceMirroringController: Controller = {
   name: 'endpointslice-mirroring-controller',
   wire: (context) => {

@@ -6,14 +6,20 @@ import { portsKey, sliceLabels } from '../endpoint-slices'
 import { controllerRef } from '../owners'
 
 export const mirrorName = 'endpointslicemirroring-controller.k8s.io'
-/** --mirroring-max-endpoints-per-subset */
+/**
+ * The most addresses that are mirrored from one Endpoints subset
+ * (--mirroring-max-endpoints-per-subset).
+ */
 const addressesMax = 1000
 const notCopied = [
   'endpoints.kubernetes.io/last-change-trigger-time',
   'kubectl.kubernetes.io/last-applied-configuration',
 ]
 
-/** Endpoints that are not meant as such: marked to be left alone, or an old lock of an election. */
+/**
+ * Whether the Endpoints should be mirrored: false if they have the skip-mirror label or are a
+ * legacy leader election lock.
+ */
 export function isForMirror({ metadata }: Endpoints): boolean {
   return (
     metadata.labels?.['endpointslice.kubernetes.io/skip-mirror'] !== 'true' &&
@@ -25,7 +31,7 @@ export interface MirrorPlan {
   readonly create: readonly object[]
   readonly update: readonly EndpointSlice[]
   readonly delete: readonly EndpointSlice[]
-  /** Addresses beyond the most that are mirrored. */
+  /** The number of addresses that exceed the per-subset limit and are not mirrored. */
   readonly skipped: number
 }
 
@@ -35,7 +41,10 @@ interface Group {
   readonly endpoints: Endpoint[]
 }
 
-/** One slice for each kind of address and set of ports, with what the Endpoints have for it. */
+/**
+ * Plans the writes that mirror the Endpoints into one EndpointSlice per address type and set of
+ * ports. Upstream's `reconcile` in pkg/controller/endpointslicemirroring.
+ */
 export function planMirror(source: Endpoints, existing: readonly EndpointSlice[]): MirrorPlan {
   const groups = new Map<string, Group>()
   let skipped = 0
@@ -59,6 +68,10 @@ export function planMirror(source: Endpoints, existing: readonly EndpointSlice[]
   return { create, update, delete: spare, skipped }
 }
 
+/**
+ * Adds a subset's addresses to `groups`, and returns how many were skipped because of the
+ * per-subset limit.
+ */
 function addSubset(groups: Map<string, Group>, subset: EndpointSubset): number {
   const { addresses = [], notReadyAddresses = [], ports: given = [] } = subset
   const ports = given.map(({ name = '', port, protocol = 'TCP', appProtocol }) => ({

@@ -30,10 +30,16 @@ import { SliceTracker } from './tracker'
 
 const workers = 5
 const byService = 'service'
-/** A foreign change of a slice is looked at after this long, so that several count as one. */
+/**
+ * After another client changes a slice, the sync is delayed this long, so that several changes are
+ * batched.
+ */
 const sliceChangeDelay = seconds(1)
 
-/** Spreads the endpoints of every service with a selector over EndpointSlices. */
+/**
+ * Maintains the EndpointSlices of every Service with a selector. Upstream's `syncService` in
+ * pkg/controller/endpointslice.
+ */
 export const endpointSliceController: Controller = {
   name: 'endpointslice-controller',
   wire: (context) => {

@@ -44,7 +44,7 @@ function plan(pods: readonly Pod[], existing: readonly EndpointSlice[] = [], s =
   return planSlices({ service: s, pods: endpoints, existing, triggerTime: undefined })
 }
 
-/** The plan carried out. */
+/** Plans the slices for `pods`, and returns the slices that exist after the plan is applied. */
 function apply(pods: readonly Pod[], before: readonly EndpointSlice[] = []): EndpointSlice[] {
   const { create, update, delete: gone } = plan(pods, before)
   const kept = before
@@ -66,7 +66,7 @@ const sizes = (slices: readonly EndpointSlice[]) =>
   slices.map(({ endpoints }) => endpoints?.length ?? 0).sort((a, b) => a - b)
 
 describe('planSlices (CM9)', () => {
-  it('tells ready, serving and terminating apart', () => {
+  it('sets the ready, serving and terminating conditions separately', () => {
     const pods = [pod(1), pod(2, { ready: false }), pod(3, { deleting: true })]
     const [slice] = apply(pods)
     expect(slice?.endpoints?.map(({ conditions }) => conditions)).toEqual([
@@ -82,7 +82,7 @@ describe('planSlices (CM9)', () => {
     })
   })
 
-  it('keeps one empty slice, and settles', () => {
+  it('keeps one placeholder slice, and plans no writes once the slices are up to date', () => {
     const empty = apply([])
     expect(empty).toMatchObject([{ endpoints: [], ports: [] }])
     expect(plan([], empty)).toEqual({ create: [], update: [], delete: [] })
@@ -91,7 +91,7 @@ describe('planSlices (CM9)', () => {
     expect(plan([pod(1)], full)).toEqual({ create: [], update: [], delete: [] })
   })
 
-  it('splits at 100 and touches few slices afterwards', () => {
+  it('splits slices at 100 endpoints, and updates only one slice for a small change', () => {
     const pods = Array.from({ length: 250 }, (_, i) => pod(i))
     const slices = apply(pods)
     expect(sizes(slices)).toEqual([50, 100, 100])
@@ -101,7 +101,7 @@ describe('planSlices (CM9)', () => {
     expect([fewer.update.length, fewer.delete.length]).toEqual([1, 0])
   })
 
-  it('puts pods with other ports in other slices', () => {
+  it('puts pods with different ports in different slices', () => {
     expect(sizes(apply([pod(1), pod(2, { port: 9090 })]))).toEqual([1, 1])
   })
 
@@ -110,14 +110,14 @@ describe('planSlices (CM9)', () => {
     ['PreferSameZone', { forZones: [{ name: 'a' }] }],
     ['PreferSameNode', { forZones: [{ name: 'a' }], forNodes: [{ name: 'node-1' }] }],
     [undefined, undefined],
-  ])('hints whom ready endpoints are for under trafficDistribution %s', (distribution, hints) => {
+  ])('sets hints on ready endpoints for trafficDistribution %s', (distribution, hints) => {
     const spec = distribution ? { trafficDistribution: distribution } : {}
     const { create } = plan([pod(1), pod(2, { ready: false })], [], service(spec))
     const [slice] = create as EndpointSlice[]
     expect(slice?.endpoints?.map((endpoint) => endpoint.hints)).toEqual([hints, undefined])
   })
 
-  it('keeps slices of their own for each family of a Service', () => {
+  it('keeps separate slices for each IP family of a Service', () => {
     const withSix = (i: number): Pod => {
       const one = pod(i)
       const podIPs = [{ ip: one.status.podIP as string }, { ip: `fd00::${i}` }]
@@ -129,7 +129,7 @@ describe('planSlices (CM9)', () => {
         addressType,
         ...(endpoints ?? []).flatMap(({ addresses }) => addresses),
       ])
-    // The third pod has no address of IPv6.
+    // The third pod has no IPv6 address.
     const { create } = plan([withSix(1), withSix(2), pod(3)], [], both)
     expect(found(create)).toEqual([
       ['IPv6', 'fd00::1', 'fd00::2'],
@@ -140,7 +140,7 @@ describe('planSlices (CM9)', () => {
     expect(found(after.delete)).toEqual([['IPv4', '10.244.0.1', '10.244.0.2', '10.244.0.3']])
   })
 
-  it('publishes pods that are not ready when asked', () => {
+  it('publishes unready pods as ready with publishNotReadyAddresses', () => {
     const asked = service({ publishNotReadyAddresses: true, clusterIP: 'None' })
     const [slice] = plan([pod(1, { ready: false })], [], asked).create as EndpointSlice[]
     expect(slice?.endpoints?.[0]?.conditions?.ready).toBe(true)
@@ -149,7 +149,7 @@ describe('planSlices (CM9)', () => {
 })
 
 describe('subsetsOf', () => {
-  it('groups by ports, sorts addresses, leaves terminating pods out', () => {
+  it('groups by ports, sorts addresses and omits terminating pods', () => {
     const pods = [pod(3), pod(1), pod(2, { ready: false }), pod(4, { deleting: true })]
     const [subset] = subsetsOf(pods.flatMap((one) => podAddress(one, service()) ?? []))
     expect(subset?.addresses?.map(({ ip }) => ip)).toEqual(['10.244.0.1', '10.244.0.3'])

@@ -25,7 +25,7 @@ import { isPodReady } from '../pod-state'
 import { isProportional, zoneLabel } from './topology'
 
 export const managerName = 'endpointslice-controller.k8s.io'
-/** --max-endpoints-per-slice */
+/** The most endpoints in one EndpointSlice (--max-endpoints-per-slice). */
 export const endpointsPerSliceMax = 100
 
 export interface SlicePlan {
@@ -34,13 +34,17 @@ export interface SlicePlan {
   readonly delete: readonly EndpointSlice[]
 }
 
-/** One pod's part in a service's slices. */
+/** One pod's endpoints and ports in a Service's EndpointSlices. */
 export interface PodEndpoint {
+  /**
+   * The pod's endpoint in the Service's primary IP family. Undefined if the pod has no address in
+   * that family.
+   */
   readonly endpoint?: Endpoint | undefined
-  /** The same pod by its address of the other family, for a service that has both. */
+  /** The pod's endpoint in the secondary IP family of a dual-stack Service. */
   readonly second?: Endpoint
   readonly ports: readonly EndpointPort[]
-  /** Equal for equal ports. */
+  /** A key that is equal for equal sets of ports, used to group endpoints into slices. */
   readonly portsKey: string
 }
 
@@ -56,7 +60,10 @@ interface Group {
   readonly endpoints: Map<string, Endpoint>
 }
 
-/** One endpoint under way: the slices as they shall be, and which of them are new or changed. */
+/**
+ * The desired content of a slice that must be written. `slice` is the existing slice to update, or
+ * undefined for a new slice.
+ */
 interface Draft {
   readonly slice: EndpointSlice | undefined
   readonly ports: readonly EndpointPort[]
@@ -64,8 +71,8 @@ interface Draft {
 }
 
 /**
- * The fewest writes that make a service's slices say what its pods are. Each family of addresses has
- * slices of its own.
+ * Plans the fewest writes that make a Service's EndpointSlices match its pods. Each IP family has
+ * its own slices. Upstream's `reconcileByAddressType` and `reconcileByPortMapping`.
  */
 export function planSlices(input: SliceInput): SlicePlan {
   const families = familiesOf(input.service)
@@ -87,8 +94,9 @@ export function planSlices(input: SliceInput): SlicePlan {
 const isOf = ({ addressType }: EndpointSlice, family: Family): boolean => addressType === family
 
 /**
- * Changed endpoints in place, room in slices that change anyway used first, then the fullest other
- * slice that has room, then new slices. A service without endpoints keeps one empty slice.
+ * Plans the slices of one IP family. Changed endpoints are updated in place. New endpoints go first
+ * into slices that must be written anyway, then into the fullest other slice that can take them
+ * all, then into new slices. A Service without endpoints keeps one placeholder slice.
  */
 function planFamily(
   input: SliceInput,
@@ -157,7 +165,10 @@ function fill(draft: Draft, left: Endpoint[]): void {
   if (room > 0) draft.endpoints.push(...left.splice(0, room))
 }
 
-/** The slice that comes closest to full by taking `count` more; it is removed from the list. */
+/**
+ * Removes from `slices` and returns the slice that would be fullest after taking `count` more
+ * endpoints. Undefined if none has enough space.
+ */
 function takeRoomy(slices: EndpointSlice[], count: number): EndpointSlice | undefined {
   let best = -1
   let most = -1
@@ -254,7 +265,10 @@ function groupsOf(pods: readonly PodEndpoint[], isSecond = false): Map<string, G
   return groups
 }
 
-/** Undefined for a pod that does not stand behind the service, or whose node is not known. */
+/**
+ * Returns a pod's entry in the Service's EndpointSlices. Undefined if the pod is not an endpoint of
+ * the Service, or if its node is not in the cache.
+ */
 export function podEndpoint(
   pod: Pod,
   service: Service,
@@ -273,7 +287,7 @@ export function podEndpoint(
   return address === undefined ? { ...found, endpoint: undefined, second } : { ...found, second }
 }
 
-/** A pod that cannot be placed in a slice yet because its node has not been seen. */
+/** Whether a pod must be left out of the slices because its node is not in the cache. */
 export function isOnUnknownNode(pod: Pod, service: Service, node: Node | undefined): boolean {
   return (
     !node &&
@@ -294,7 +308,10 @@ function portsOf(service: Service, pod: Pod): readonly EndpointPort[] {
   return ports
 }
 
-/** Pod names are unique within the service's namespace. */
+/**
+ * Returns an endpoint's identity within a Service: the pod's name, which is unique in the
+ * namespace, or else its address.
+ */
 function endpointKey({ addresses, targetRef }: Endpoint): string {
   return targetRef?.name ?? addresses[0] ?? ''
 }
@@ -318,7 +335,10 @@ function endpointOf(pod: Pod, service: Service, node: Node | undefined, address:
   }
 }
 
-/** For whom a ready endpoint is, when the service keeps traffic close. */
+/**
+ * Returns the zone and node hints of a ready endpoint for the Service's `trafficDistribution`.
+ * Undefined if no hint applies.
+ */
 function hintsOf(
   { spec: { trafficDistribution = '' } }: Service,
   zone: string | undefined,

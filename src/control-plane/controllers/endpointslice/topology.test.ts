@@ -18,7 +18,10 @@ const service = (mode?: string): Service => ({
   status: {},
 })
 
-/** `a4 b4`: zones by the CPU of their one node; `master`: in the control plane. */
+/**
+ * Builds nodes from a string such as `a4 b4`: a zone letter and a CPU count for each node. The
+ * suffix `master` makes a control plane node, and `down` a node that is not ready.
+ */
 const nodesOf = (text: string): Node[] =>
   text.split(' ').map((part) => {
     const [, zone = '', cpu = '', more = ''] = /^([a-z]?)(\d*)(\w*)$/.exec(part) ?? []
@@ -34,7 +37,9 @@ const nodesOf = (text: string): Node[] =>
     } as unknown as Node
   })
 
-/** One ready pod for each letter, in that zone. */
+/**
+ * Builds one ready pod for each character, in the zone of that name. `?` is a pod without a zone.
+ */
 const podsIn = (zones: string): PodEndpoint[] =>
   [...zones].map((zone, i) => ({
     endpoint: {
@@ -59,12 +64,12 @@ const enabled = 'Topology Aware Hints has been enabled, addressType: IPv4'
 
 it.each([
   ['a4 b4', 'aabb', 'aabb'],
-  // Each zone has what its CPU deserves: the third of zone a helps out in zone b.
+  // Zones get endpoints in proportion to their CPU, so one of zone a's three is hinted for zone b.
   ['a4 b4', 'aaab', 'baab'],
   ['a4 b4 c4', 'aaaaaa', 'bcbcaa'],
   ['a8 b4', 'abbbbb', 'aaaabb'],
   ['a4 b4 c4master c4down', 'aabb', 'aabb'],
-])('gives zones their share: %s, pods in %s for %s', (nodes, pods, zones) => {
+])('allocates endpoints to zones by CPU: nodes %s, pods in %s, hints %s', (nodes, pods, zones) => {
   const found = given(nodes, pods)
   expect(found.told).toBe(enabled)
   expect([...found.zones].sort()).toEqual([...zones].sort())
@@ -83,14 +88,14 @@ it.each([
     'aab',
     'Unable to allocate minimum required endpoints to each zone without exceeding overload threshold (3 endpoints, 2 zones)',
   ],
-])('gives no hints, and says why: %s, pods in %s', (nodes, pods, why) => {
+])('sets no hints, and reports the reason: nodes %s, pods in %s', (nodes, pods, why) => {
   expect(given(nodes, pods)).toEqual({
     zones: '-'.repeat(pods.length),
     told: `${why}, addressType: IPv4`,
   })
 })
 
-it('keeps hints that are still fair, and tells when they go', () => {
+it('keeps hints that are still balanced, and reports when hints are disabled', () => {
   let nodes = nodesOf('a4 b4')
   const hints = new TopologyHints(() => nodes)
   const give = (mode: string | undefined, existing: readonly EndpointSlice[]) =>
@@ -111,7 +116,7 @@ it('keeps hints that are still fair, and tells when they go', () => {
   expect(hints.isUsed).toBe(false)
 })
 
-it('writes hints into the slices of a Service that asks for them', () => {
+it('writes hints into the slices of a Service with topology-mode Auto', () => {
   const lab = scenario({ masters: 1, workers: 2, zones: ['a', 'b'] })
   const { type } = workstationAt(lab)
   lab.boot()

@@ -8,7 +8,10 @@ import type { PodEndpoint } from './plan'
 export const zoneLabel = 'topology.kubernetes.io/zone'
 const annotation = 'service.kubernetes.io/topology-mode'
 const olderAnnotation = 'service.kubernetes.io/topology-aware-hints'
-/** So much more than its share an endpoint may have to bear. */
+/**
+ * The fraction by which an endpoint's expected load may exceed an even share. Upstream's
+ * `overloadThreshold`.
+ */
 const overloadMax = 0.2
 
 const disabled = 'TopologyAwareHintsDisabled'
@@ -19,7 +22,7 @@ const tooFew = 'Insufficient number of endpoints'
 const uneven =
   'Unable to allocate minimum required endpoints to each zone without exceeding overload threshold'
 
-/** Zones by their part of the CPU that the cluster has for pods. */
+/** For each zone, its fraction of the allocatable CPU of all ready workers. */
 type Shares = ReadonlyMap<string, number>
 
 export interface TopologyEvent {
@@ -28,33 +31,42 @@ export interface TopologyEvent {
   readonly message: string
 }
 
-/** Whether a Service asks for endpoints in proportion to its zones: `topology-mode: Auto`. */
+/** Whether the Service enables topology-aware hints with the annotation `topology-mode: Auto`. */
 export function isProportional({ metadata: { annotations } }: Service): boolean {
   const mode = annotations?.[olderAnnotation] ?? annotations?.[annotation]
   return mode === 'Auto' || mode === 'auto'
 }
 
 /**
- * Gives the endpoints of Services with `topology-mode: Auto` to zones, in proportion to the CPU there,
- * as long as none of them gets much more to do than the others.
+ * Allocates the endpoints of Services with `topology-mode: Auto` to zones, in proportion to each
+ * zone's CPU. Sets no hints if that would overload an endpoint. Upstream's `TopologyCache`.
  */
 export class TopologyHints {
   readonly #nodes: () => Iterable<Node>
   #shares: Shares | undefined
   #isKnown = false
-  /** Services with the annotation, and the families of addresses for which it works. */
+  /**
+   * The Services that have topology-aware hints enabled, each with the IP families that currently
+   * have hints.
+   */
   readonly #services = new Map<string, Set<Family>>()
 
   constructor(nodes: () => Iterable<Node>) {
     this.#nodes = nodes
   }
 
-  /** Without such a Service nobody needs to follow the nodes. */
+  /**
+   * Whether any Service uses topology-aware hints. If none does, the controller can ignore node
+   * updates.
+   */
   get isUsed(): boolean {
     return this.#services.size > 0
   }
 
-  /** Nodes came, went, or changed in what counts here. Returns the services to look at again. */
+  /**
+   * Invalidates the zone shares after a node was added or deleted, or its topology changed. Returns
+   * the keys of the Services to sync.
+   */
   nodesChanged(): Iterable<string> {
     this.#isKnown = false
     return this.#services.keys()
@@ -64,7 +76,10 @@ export class TopologyHints {
     this.#services.delete(key)
   }
 
-  /** The same pods with their hints, and what is to be told. */
+  /**
+   * Returns the pods with zone hints added to their endpoints, and the events to record on the
+   * Service.
+   */
   give(
     key: string,
     service: Service,
@@ -128,13 +143,19 @@ const warning = (text: string, family: Family): TopologyEvent => ({
 const isReady = ({ status }: Node): boolean =>
   status?.conditions?.some((each) => each.type === 'Ready' && each.status === 'True') === true
 
-/** What of a node counts for the shares of zones. */
+/**
+ * Returns a key of the node fields that affect the zone shares: readiness, zone and allocatable
+ * CPU.
+ */
 export function topologyOf(node: Node): string {
   const { labels } = node.metadata
   return `${isReady(node)} ${labels?.[zoneLabel]} ${node.status?.allocatable?.cpu}`
 }
 
-/** Undefined unless all nodes that take pods say where they are, in two zones or more. */
+/**
+ * Computes each zone's share of the CPU. Undefined if a ready worker has no zone or no allocatable
+ * CPU, or if there are fewer than two zones.
+ */
 function sharesOf(nodes: Iterable<Node>): Shares | undefined {
   const byZone = new Map<string, number>()
   let total = 0
@@ -153,13 +174,16 @@ function sharesOf(nodes: Iterable<Node>): Shares | undefined {
 
 const nameOf = ({ targetRef, addresses }: Endpoint): string => targetRef?.name ?? addresses[0] ?? ''
 
-/** To which zones endpoints have been given, in their order. */
+/** Returns the zone hint that each endpoint has in the existing slices, by pod name. */
 function heldIn(slices: readonly EndpointSlice[]): ReadonlyMap<string, string | undefined> {
   const all = slices.flatMap(({ endpoints = [] }) => endpoints)
   return new Map(all.map((each) => [nameOf(each), each.hints?.forZones?.[0]?.name]))
 }
 
-/** A zone for each endpoint, or why there are none. */
+/**
+ * Allocates each endpoint to a zone, keeping the existing hints if they are still balanced. Returns
+ * a message with the reason if allocation is impossible.
+ */
 function allocate(
   endpoints: readonly Endpoint[],
   shares: Shares | undefined,
@@ -198,7 +222,10 @@ function countOf(zones: readonly string[]): Map<string, number> {
   return counts
 }
 
-/** Each endpoint for its own zone, but for those that zones with too many give to others. */
+/**
+ * Hints each endpoint for its own zone, except for those that zones with a surplus give to zones
+ * with too few.
+ */
 function spread(
   endpoints: readonly Endpoint[],
   wantedIn: (zone: string) => number | undefined,

@@ -3,8 +3,8 @@ import type { EndpointSlice } from '../../../api/generated/discovery-v1'
 const deleted = -1
 
 /**
- * What this controller wrote last, per service and slice: tells its own changes from those of
- * others, and whether the cache has seen them all.
+ * Tracks the generation that this controller last wrote to each slice of each Service, in order to
+ * detect changes by other clients and a stale informer cache. Upstream's `EndpointSliceTracker`.
  */
 export class SliceTracker {
   readonly #services = new Map<string, Map<string, number>>()
@@ -21,7 +21,7 @@ export class SliceTracker {
     this.#services.delete(key)
   }
 
-  /** The cache's slices are older than what was written. */
+  /** Whether the cached slices of a Service lack any of this controller's writes. */
   isStale(key: string, slices: readonly EndpointSlice[]): boolean {
     const known = this.#services.get(key)
     if (!known) return false
@@ -35,13 +35,13 @@ export class SliceTracker {
     return false
   }
 
-  /** Somebody else added or changed the slice. */
+  /** Whether another client added or changed the slice. */
   isForeign(key: string, { metadata }: EndpointSlice): boolean {
     const generation = this.#services.get(key)?.get(metadata.uid ?? '')
     return generation === undefined || (metadata.generation ?? 0) > generation
   }
 
-  /** Somebody else deleted the slice; notes that it is gone either way. */
+  /** Stops tracking a deleted slice, and returns whether another client deleted it. */
   isForeignDelete(key: string, { metadata }: EndpointSlice): boolean {
     const known = this.#services.get(key)
     const generation = known?.get(metadata.uid ?? '')

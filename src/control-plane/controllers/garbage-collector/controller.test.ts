@@ -7,7 +7,7 @@ const ownedBy = (name: string, uid: string | undefined) => ({
   ownerReferences: [{ apiVersion: 'v1', kind: 'ConfigMap', name, uid }],
 })
 
-it('collects what has an owner in another namespace, and tells why (CM8)', () => {
+it('deletes an object whose owner is in another namespace, and records an event (CM8)', () => {
   const c = lab()
   c.runTask(c.client.create(NAMESPACES, { metadata: { name: 'other' } }))
   const made = c.runTask(
@@ -23,7 +23,7 @@ it('collects what has an owner in another namespace, and tells why (CM8)', () =>
   ])
 })
 
-it('leaves what belongs to no namespace when its owner in one goes (CM8)', () => {
+it('keeps a cluster-scoped object when its namespaced owner is deleted (CM8)', () => {
   const c = lab()
   c.create(CONFIGMAPS, 'a', {})
   const { uid } = c.get(CONFIGMAPS, 'a').metadata

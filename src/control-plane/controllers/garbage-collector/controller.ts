@@ -20,15 +20,24 @@ import {
 import { judge, type OwnerState, ownerState, unlinkPatch } from './plan'
 
 const workers = 20
-/** Twice the usual: each deletion takes two calls. */
+/**
+ * The garbage collector's client gets twice the default rate limit, because each deletion takes two
+ * requests.
+ */
 const limit = { qps: 40, burst: 60 }
 const absentOwnersMax = 500
 const initialSyncTimeout = seconds(30)
 const finalizerAttemptsMax = 5
-/** Too many, too short-lived, and never owned. */
+/**
+ * Resources that the garbage collector doesn't watch. Events are numerous, short-lived and never
+ * have owners.
+ */
 const ignored = new Set(['/events', 'events.k8s.io/events'])
 
-/** Deletes what all owners have left, in the background, in the foreground, or orphans it. */
+/**
+ * Deletes objects whose owners are all deleted, and implements foreground and orphan deletion.
+ * Upstream's `attemptToDeleteItem` and `orphanDependents`.
+ */
 export const garbageCollector: Controller = {
   name: 'garbage-collector-controller',
   wire: (context) => {
@@ -45,7 +54,10 @@ class Collector {
   readonly #graph: OwnershipGraph
   readonly #resources = new Map<string, ResourceRef>()
   readonly #monitored = new Set<string>()
-  /** Owners that the server did not have, as they were referred to; the oldest are forgotten. */
+  /**
+   * Owners that are known not to exist, keyed by `ownerKey`. Holds at most `absentOwnersMax`,
+   * evicting the oldest. Upstream's `absentOwnerCache`.
+   */
   readonly #absent = new Set<string>()
 
   constructor(context: ControllerContext) {
@@ -166,7 +178,7 @@ class Collector {
     for (const owner of object.metadata.ownerReferences ?? []) {
       const state = yield* this.#stateOf(owner, object.metadata.namespace)
       if (typeof state !== 'string') return { ok: false, error: state }
-      // What belongs to no namespace cannot have an owner in one: it is left alone.
+      // A cluster-scoped object can't have a namespaced owner. Such an object is never collected.
       if (state === 'impossible') return synced
       states.push(state)
     }
@@ -188,7 +200,10 @@ class Collector {
     return settled(deleted)
   }
 
-  /** In a circle of foreground deletions somebody must stop waiting. */
+  /**
+   * Clears `blockOwnerDeletion` on the object's owner references, so that a cycle of foreground
+   * deletions can't deadlock.
+   */
   *#unblock(node: GraphNode, object: KubeObject): Task<void> {
     const ownerReferences = (object.metadata.ownerReferences ?? []).map((owner) => ({
       ...owner,
@@ -267,7 +282,10 @@ const unobserved: SyncResult = {
   error: { code: 0, reason: '', message: 'the owner is not in the cache yet' },
 }
 
-/** One uid may be claimed for owners of several kinds, names or namespaces: at most one exists. */
+/**
+ * Returns a key for an owner reference. The uid alone is not enough: references may use one uid
+ * with different kinds, names or namespaces, of which at most one exists.
+ */
 function ownerKey(
   { apiVersion, kind, name, uid }: OwnerReference,
   namespace: string | undefined,
@@ -277,7 +295,7 @@ function ownerKey(
 
 const whereOf = ({ namespace, name }: Identity) => ({ namespace, name })
 
-/** What is gone needs no more work. */
+/** Treats NotFound as success, because a deleted object needs no more work. */
 function settled(
   result: { readonly ok: true } | { readonly ok: false; readonly error: ApiError },
 ): SyncResult {

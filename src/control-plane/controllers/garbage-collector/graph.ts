@@ -5,7 +5,7 @@ import { apiVersionOf, type KubeObject, type ResourceRef } from '../../../api/ob
 export const orphanFinalizer = 'orphan'
 export const foregroundFinalizer = 'foregroundDeletion'
 
-/** Where an object is: what the collector needs to ask the server about it. */
+/** Identifies an object well enough for the garbage collector to send requests for it. */
 export interface Identity {
   readonly ref: ResourceRef
   readonly namespace: string | undefined
@@ -13,30 +13,47 @@ export interface Identity {
   readonly uid: string
 }
 
-/** An object in the graph. A virtual one is known only from its dependents' references. */
+/**
+ * An object in the ownership graph. A virtual node has not been observed yet, and is known only
+ * from its dependents' owner references.
+ */
 export interface GraphNode {
   readonly identity: Identity
   owners: readonly OwnerReference[]
   dependents: ReadonlySet<string>
   isVirtual: boolean
   isBeingDeleted: boolean
-  /** Deleted in the foreground: goes after its dependents. */
+  /**
+   * True during foreground deletion, in which the object is removed only after its blocking
+   * dependents.
+   */
   isDeletingDependents: boolean
-  /** Deleted, and its dependents are to stay. */
+  /**
+   * True if the object is being deleted with the orphan finalizer, so that its dependents are kept.
+   */
   isOrphaning: boolean
 }
 
-/** What a change of the graph asks to be looked at, by uid. */
+/** The graph's callbacks into the garbage collector, mainly to enqueue objects by uid. */
 export interface GraphSink {
   attemptToDelete(uid: string): void
   attemptToOrphan(uid: string): void
-  /** The owner lives in another namespace than what refers to it. */
+  /**
+   * Called when an owner reference points to an object in a different namespace than the
+   * dependent's.
+   */
   onForeignOwner(dependent: Identity, owner: OwnerReference): void
-  /** The resource of an owner's kind; undefined when the server does not offer it. */
+  /**
+   * Returns the resource for an owner reference's kind. Undefined if the API server doesn't serve
+   * it.
+   */
   resourceOf(owner: OwnerReference): ResourceRef | undefined
 }
 
-/** Who owns whom among all objects of a cluster, kept up by watch events. */
+/**
+ * The graph of owners and dependents among all objects in the cluster, maintained from watch
+ * events. Upstream's `GraphBuilder`.
+ */
 export class OwnershipGraph {
   readonly #nodes = new Map<string, GraphNode>()
   readonly #sink: GraphSink
@@ -58,7 +75,7 @@ export class OwnershipGraph {
     return found
   }
 
-  /** Dependents that the foreground deletion of `node` must wait for. */
+  /** Returns the dependents that the foreground deletion of `node` must wait for. */
   blockingDependents(node: GraphNode): readonly GraphNode[] {
     const { uid } = node.identity
     return this.dependentsOf(node).filter(({ owners }) =>
@@ -66,7 +83,7 @@ export class OwnershipGraph {
     )
   }
 
-  /** The object was added or changed. */
+  /** Updates the graph for an object that was added or changed. */
   observe(ref: ResourceRef, object: KubeObject): void {
     const { namespace, name, uid = '', ownerReferences: owners = [] } = object.metadata
     let node = this.#nodes.get(uid)
@@ -82,14 +99,20 @@ export class OwnershipGraph {
     this.#followDeletion(node, object)
   }
 
-  /** Owners that live but were taken out of the graph get their dependents back. */
+  /**
+   * Restores the edges from a dependent to owners that still exist but were once removed from the
+   * graph.
+   */
   confirm(node: GraphNode): void {
     const { uid } = node.identity
     const lost = node.owners.filter((owner) => !this.#nodes.get(owner.uid)?.dependents.has(uid))
     if (lost.length > 0 && this.#nodes.get(uid) === node) this.#link(node, lost)
   }
 
-  /** The object is gone: its dependents have to be looked at, and owners that wait for it. */
+  /**
+   * Removes a deleted object from the graph. Enqueues its dependents, and any owners that are
+   * waiting for it in a foreground deletion.
+   */
   remove(uid: string): void {
     const node = this.#nodes.get(uid)
     if (!node) return
@@ -139,7 +162,10 @@ export class OwnershipGraph {
     }
   }
 
-  /** Dependents came first, with references that may have meant something else. */
+  /**
+   * Checks the references of dependents that were observed before their owner, because those
+   * references may not match the real object.
+   */
   #checkDependents(node: GraphNode): void {
     for (const dependent of this.dependentsOf(node)) {
       for (const owner of dependent.owners) {
@@ -148,7 +174,10 @@ export class OwnershipGraph {
     }
   }
 
-  /** A reference that does not fit what its uid stands for is looked up with the server. */
+  /**
+   * Enqueues the dependent if its owner reference doesn't match the object with that uid, so that
+   * the collector checks the owner with the API server.
+   */
   #checkOwner(node: GraphNode, owner: OwnerReference, { identity, isVirtual }: GraphNode): void {
     const { namespace, name, ref } = identity
     const isForeign = namespace !== undefined && namespace !== node.identity.namespace
@@ -194,7 +223,7 @@ export class OwnershipGraph {
   }
 }
 
-/** Of most objects: no pod owns anything. */
+/** The shared empty set for objects without dependents. Most objects, such as pods, have none. */
 const none: ReadonlySet<string> = new Set()
 
 function addDependent(node: GraphNode, uid: string): void {
@@ -206,7 +235,7 @@ function dropDependent({ dependents }: GraphNode, uid: string): void {
   if (dependents !== none) (dependents as Set<string>).delete(uid)
 }
 
-/** Whether a change of an object means nothing to the graph. */
+/** Whether an update changes none of the fields that the ownership graph depends on. */
 export function isIrrelevant(object: KubeObject, old: KubeObject): boolean {
   const [a, b] = [object.metadata, old.metadata]
   return (

@@ -24,7 +24,7 @@ function object(
   }
 }
 
-describe('judge (CM8)', () => {
+describe('planCollection (CM8)', () => {
   it.each<[OwnerState[], boolean, object]>([
     [['solid'], false, { type: 'keep' }],
     [['absent'], false, { type: 'delete', policy: 'Background' }],
@@ -55,25 +55,28 @@ describe('OwnershipGraph', () => {
   it.each([
     ['first', ['a', 'b']],
     ['last', ['b', 'a']],
-  ])('looks at what has an owner in another namespace; the owner comes %s', (_, order) => {
-    const { graph: g, drain, foreign } = graph()
-    const objects: { readonly [uid: string]: KubeObject } = {
-      a: { metadata: { ...object('a', []).metadata, namespace: 'other' } },
-      b: object('b', ['a']),
-    }
-    for (const uid of order) g.observe(ref, objects[uid] as KubeObject)
-    expect(foreign).toEqual(['a of b'])
-    expect(drain()).toContain('b')
-  })
+  ])(
+    'enqueues a dependent whose owner is in another namespace, when the owner is observed %s',
+    (_, order) => {
+      const { graph: g, drain, foreign } = graph()
+      const objects: { readonly [uid: string]: KubeObject } = {
+        a: { metadata: { ...object('a', []).metadata, namespace: 'other' } },
+        b: object('b', ['a']),
+      }
+      for (const uid of order) g.observe(ref, objects[uid] as KubeObject)
+      expect(foreign).toEqual(['a of b'])
+      expect(drain()).toContain('b')
+    },
+  )
 
-  it('looks at what has an owner of another name', () => {
+  it('enqueues a dependent whose owner reference has the wrong name', () => {
     const { graph: g, drain } = graph()
     g.observe(ref, { metadata: { ...object('a', []).metadata, name: 'renamed' } })
     g.observe(ref, object('b', ['a']))
     expect(drain()).toEqual(['b'])
   })
 
-  it('looks at the dependents of what is gone', () => {
+  it('enqueues the dependents of a deleted object', () => {
     const { graph: g, drain } = graph()
     g.observe(ref, object('a', []))
     g.observe(ref, object('b', ['a']))
@@ -82,7 +85,7 @@ describe('OwnershipGraph', () => {
     expect(drain()).toEqual(['b'])
   })
 
-  it('checks an owner that it has never seen', () => {
+  it('adds and enqueues a virtual node for an owner that has not been observed', () => {
     const { graph: g, drain } = graph()
     g.observe(ref, object('b', ['a']))
     expect(g.get('a')?.isVirtual).toBe(true)
@@ -92,7 +95,7 @@ describe('OwnershipGraph', () => {
     expect(g.get('a')?.dependents).toEqual(new Set(['b']))
   })
 
-  it('waits in the foreground for blocking dependents, circles included', () => {
+  it('waits for blocking dependents in a foreground deletion, even in a cycle', () => {
     const { graph: g, drain } = graph()
     g.observe(ref, object('a', ['b']))
     g.observe(ref, object('b', ['a']))
@@ -105,7 +108,7 @@ describe('OwnershipGraph', () => {
     expect(drain()).toEqual(['a', 'a'])
   })
 
-  it('gives an owner its dependents back when it was gone from the graph only', () => {
+  it('restores the dependents of an owner that was removed only from the graph', () => {
     const { graph: g } = graph()
     g.observe(ref, object('a', []))
     g.observe(ref, object('b', ['a']))
@@ -116,13 +119,13 @@ describe('OwnershipGraph', () => {
     expect(g.get('a')?.dependents).toEqual(new Set(['b']))
   })
 
-  it('orphans on request', () => {
+  it('enqueues an object with the orphan finalizer for orphaning', () => {
     const { graph: g, orphans } = graph()
     g.observe(ref, object('a', [], ['orphan']))
     expect(orphans).toEqual(['a'])
   })
 
-  it('follows a second delete with another policy', () => {
+  it('handles a second delete with a different propagation policy', () => {
     const { graph: g, orphans } = graph()
     g.observe(ref, object('a', [], ['foregroundDeletion']))
     expect(g.get('a')?.isDeletingDependents).toBe(true)

@@ -3,10 +3,16 @@ import type { KubeObject } from '../../../api/object'
 import type { DeleteOptions } from '../../../client/api-client'
 import { foregroundFinalizer, orphanFinalizer } from './graph'
 
-/** What the server says of an owner that an object refers to. */
+/**
+ * The state of a referenced owner on the API server. Upstream's `classifyReferences` calls these
+ * dangling, solid and waitingForDependentsDeletion.
+ */
 export type OwnerState = 'absent' | 'solid' | 'waiting'
 
-/** `waiting`: deleted in the foreground, until its dependents are gone. */
+/**
+ * Classifies an owner as read from the API server. `waiting` means that it is in foreground
+ * deletion, waiting for its dependents.
+ */
 export function ownerState(owner: KubeObject | undefined, uid: string): OwnerState {
   if (!owner || owner.metadata.uid !== uid) return 'absent'
   const { deletionTimestamp, finalizers } = owner.metadata
@@ -15,11 +21,17 @@ export function ownerState(owner: KubeObject | undefined, uid: string): OwnerSta
 
 export type Verdict =
   | { readonly type: 'keep' }
-  /** A solid owner keeps the object; references to the others go. */
+  /**
+   * The object has a live owner and is kept, but its references to the owners in `uids` are
+   * removed.
+   */
   | { readonly type: 'unlink'; readonly uids: readonly string[] }
   | { readonly type: 'delete'; readonly policy: NonNullable<DeleteOptions['propagationPolicy']> }
 
-/** What becomes of an object, given the states of its owners in the order of its references. */
+/**
+ * Decides whether to keep or delete an object, or to remove some of its owner references. `states`
+ * is in the order of its owner references.
+ */
 export function judge(
   object: KubeObject,
   states: readonly OwnerState[],
@@ -38,7 +50,9 @@ export function judge(
   return { type: 'delete', policy: 'Background' }
 }
 
-/** A strategic merge patch that drops the references to these owners. */
+/**
+ * Builds a strategic merge patch that removes an object's references to the owners with these uids.
+ */
 export function unlinkPatch(uid: string, owners: readonly string[]): object {
   const ownerReferences = owners.map((owner) => ({ $patch: 'delete', uid: owner }))
   return { metadata: { uid, ownerReferences } }

@@ -6,7 +6,10 @@ import { podCondition } from '../pod-state'
 const backoffFirst: Micros = seconds(10)
 const backoffMax: Micros = minutes(10)
 
-/** Failures since the last success, and when the last one was, microseconds since 1970. */
+/**
+ * The number of a Job's pod failures since its last success, and the time of the last failure in
+ * microseconds since 1970. Upstream's `backoffRecord`.
+ */
 export interface Failures {
   readonly count: number
   readonly last: Micros
@@ -14,6 +17,10 @@ export interface Failures {
 
 export const noFailures: Failures = { count: 0, last: 0 }
 
+/**
+ * Adds newly finished pods to a Job's backoff record. A success resets the record, so that only
+ * later failures count.
+ */
 export function withEnded(
   before: Failures,
   succeeded: readonly Pod[],
@@ -30,7 +37,10 @@ export function withEnded(
   return since.length === 0 ? noFailures : { count: since.length, last: Math.max(...since) }
 }
 
-/** How long a replacement still has to wait; the wait doubles with every failure. */
+/**
+ * Returns how long a Job must still wait before it replaces a failed pod. The delay doubles with
+ * every failure.
+ */
 export function backoffLeft({ count, last }: Failures, wall: Micros): Micros {
   if (count === 0) return 0
   const wait = Math.min(backoffFirst * 2 ** Math.min(count - 1, 20), backoffMax)
@@ -38,8 +48,8 @@ export function backoffLeft({ count, last }: Failures, wall: Micros): Micros {
 }
 
 /**
- * When the pod ended: with its last container, as its Ready condition tells, when it was deleted,
- * or, if nothing is known, when it was created.
+ * Returns when a pod finished. Uses the first available of: when its last container terminated,
+ * when it became unready, when it was deleted, and when it was created.
  */
 export function endedAt(pod: Pod): Micros {
   const { creationTimestamp, deletionTimestamp, deletionGracePeriodSeconds = 0 } = pod.metadata
@@ -54,7 +64,10 @@ export function endedAt(pod: Pod): Micros {
   )
 }
 
-/** Sidecars count: they end last. */
+/**
+ * Returns when the last of a pod's containers terminated, including sidecars, which stop last.
+ * Undefined if any has not terminated.
+ */
 function containersEndedAt({ spec, status }: Pod): Micros | undefined {
   const isSidecar = ({ name }: ContainerStatus) =>
     spec.initContainers?.some((c) => c.name === name && c.restartPolicy === 'Always')
