@@ -5,8 +5,8 @@ const object = (name: string, resourceVersion = '1') => ({
   metadata: { namespace: 'default', name, resourceVersion },
 })
 
-describe('OwnWrites', () => {
-  it('holds a sync back until every cache has what it wrote', () => {
+describe('ConsistencyStore', () => {
+  it("blocks a sync until every cache has observed the owner's writes", () => {
     const writes = new OwnWrites()
     const pods = { resourceVersion: '9' }
     const sets = { resourceVersion: '10' }
@@ -21,7 +21,7 @@ describe('OwnWrites', () => {
     expect(writes.areSeen('default/web')).toBe(true)
   })
 
-  it('forgets what went with an object', () => {
+  it('forgets the writes of a deleted owner', () => {
     const writes = new OwnWrites()
     writes.wrote(object('web'), { resourceVersion: '' }, object('web', '5'))
     writes.forget('default/web')

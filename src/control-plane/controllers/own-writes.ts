@@ -2,22 +2,26 @@ import { type KubeObject, keyOf } from '../../api/object'
 import type { Reflector } from '../../client/reflector'
 import type { SyncResult } from '../../client/work-queue'
 
-/** A cache, as far as it has come. */
+/** An informer cache, reduced to the last resource version that it has observed. */
 type Cache = Pick<Reflector<KubeObject>, 'resourceVersion'>
 
-/** What a sync answers that came too early: it is tried again after a back-off, as after an error. */
+/**
+ * The result of a sync that finds its caches stale. The key is retried with backoff, as after any
+ * error.
+ */
 export const cacheIsBehind: SyncResult = {
   ok: false,
   error: { code: 0, reason: '', message: 'the cache has not seen the last writes yet' },
 }
 
 /**
- * What a controller wrote for each of its objects. Until its caches have seen all of it, another
- * sync would decide from the past, and its writes would fail as conflicts. These are v1.36's gates
- * StaleControllerConsistencyReplicaSet, …DaemonSet, …StatefulSet and …Job; deletions do not count.
+ * Tracks a controller's writes for each owner, so that a sync can wait until the caches have
+ * observed them. A sync on stale caches would make outdated decisions and get conflicts. Deletions
+ * are not tracked. Upstream's `ConsistencyStore`, behind v1.36's StaleControllerConsistency feature
+ * gates for ReplicaSet, DaemonSet, StatefulSet and Job.
  */
 export class OwnWrites {
-  /** By the key of the controller's object: the last resource version that went to each cache. */
+  /** For each owner's key, the highest written resource version that each cache must reach. */
   readonly #last = new Map<string, Map<Cache, number>>()
 
   wrote(owner: KubeObject, cache: Cache, written: KubeObject): void {

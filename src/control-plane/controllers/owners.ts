@@ -1,3 +1,5 @@
+// Controller references, and the adoption and release of dependents. Upstream's
+// `BaseControllerRefManager`.
 import type { LabelSelector, OwnerReference } from '../../api/generated/meta-v1'
 import { apiVersionOf, controllerOf, type KubeObject, type ResourceRef } from '../../api/object'
 import type { ApiClient } from '../../client/api-client'
@@ -6,7 +8,7 @@ import type { ApiError, Result } from '../../client/request'
 import { isNotFound } from '../../client/result'
 import type { Task } from '../../sim/task'
 
-/** The reference that makes `owner` the controller of what carries it. */
+/** Builds the owner reference that makes `owner` the controller of a dependent. */
 export function controllerRef(ref: ResourceRef, owner: KubeObject): OwnerReference {
   return {
     apiVersion: apiVersionOf(ref),
@@ -18,23 +20,28 @@ export function controllerRef(ref: ResourceRef, owner: KubeObject): OwnerReferen
   }
 }
 
-/** Name of the informer index by controller: a uid; orphans stand under their namespace. */
+/** The name of the informer index by controller uid. Orphans are indexed by namespace. */
 export const byController = 'controller'
 
 const orphanIn = (namespace: string | undefined): string => `/${namespace ?? ''}`
 
-/** Index function: objects by their controller's uid, those without one by namespace. */
+/** Indexes an object by its controller's uid, or by its namespace if it has no controller. */
 export function controllerIndex(object: KubeObject): string {
   return controllerOf(object)?.uid ?? orphanIn(object.metadata.namespace)
 }
 
-/** What an owner has, and the orphans beside it that it may adopt. */
+/**
+ * Returns the objects that `owner` controls, and the orphans in its namespace, which it may adopt.
+ */
 export function ownedOrOrphaned<T extends KubeObject>(store: Reflector<T>, owner: KubeObject): T[] {
   const { uid = '', namespace } = owner.metadata
   return store.byIndex(byController, uid).concat(store.byIndex(byController, orphanIn(namespace)))
 }
 
-/** The object that a controller reference names, if it is that very one (same uid). */
+/**
+ * Looks up a controller reference in the cache. Undefined unless an object matches its kind, name
+ * and uid.
+ */
 export function resolveOwner<T extends KubeObject>(
   ref: ResourceRef<T>,
   store: Reflector<T>,
@@ -47,8 +54,8 @@ export function resolveOwner<T extends KubeObject>(
 }
 
 /**
- * Tells of every owner whose dependents change: of the one that controls them, of a former one, and
- * for an orphan of all that select it.
+ * Calls `enqueue` for each owner that a dependent's change affects: its controller, its previous
+ * controller, or, for an orphan, every owner that selects it.
  */
 export function watchDependents<O extends KubeObject, T extends KubeObject>(
   owners: {
@@ -87,7 +94,10 @@ export interface ClaimPlan<T> {
   readonly release: readonly T[]
 }
 
-/** Sorts what a controller owns or could own: keep, adopt (a matching orphan) or let go. */
+/**
+ * Sorts candidates into those that the owner keeps, matching orphans to adopt, and objects to
+ * release because they no longer match.
+ */
 export function planClaims<T extends KubeObject>(
   owner: KubeObject,
   candidates: readonly T[],
@@ -114,13 +124,13 @@ export interface ClaimKinds<O extends KubeObject, T extends KubeObject> {
   readonly client: ApiClient
   readonly ownerRef: ResourceRef<O>
   readonly objectRef: ResourceRef<T>
-  /** Comes to adopted objects and goes from released ones. */
+  /** A finalizer that is added to adopted objects and removed from released objects. */
   readonly finalizer?: string
 }
 
 /**
- * Carries a claim plan out: orphans get the owner's reference once a fresh read shows that the owner
- * lives, strangers lose it. The value is everything owned now, adopted ones included.
+ * Applies a claim plan: adopts orphans once a fresh read confirms that the owner still exists, and
+ * releases objects that no longer match. Returns all owned objects, including those just adopted.
  */
 export function* claim<O extends KubeObject, T extends KubeObject>(
   kinds: ClaimKinds<O, T>,
@@ -160,6 +170,10 @@ export function* claim<O extends KubeObject, T extends KubeObject>(
   return { ok: true, value: all }
 }
 
+/**
+ * Reads the owner from the API server, and returns an error if it was deleted or replaced.
+ * Undefined if it may adopt.
+ */
 function* mayAdopt<O extends KubeObject, T extends KubeObject>(
   kinds: ClaimKinds<O, T>,
   owner: O,
@@ -181,7 +195,10 @@ function* mayAdopt<O extends KubeObject, T extends KubeObject>(
 
 const refused = (message: string): ApiError => ({ code: 0, reason: '', message })
 
-/** True when the selector is for every label set: never a controller's intention. */
+/**
+ * Whether the selector is empty and therefore matches every object, which is never intended for a
+ * workload.
+ */
 export function selectsEverything(selector: LabelSelector | undefined): boolean {
   if (!selector) return false
   return (

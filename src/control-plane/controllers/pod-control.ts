@@ -8,13 +8,16 @@ import type { ApiError } from '../../client/request'
 import { isNotFound } from '../../client/result'
 import type { Task } from '../../sim/task'
 
-/** The server refuses because the namespace is going away: nothing to do and nothing to tell. */
+/**
+ * Whether a request was rejected because its namespace is terminating. Controllers neither retry
+ * nor report this error.
+ */
 export function isNamespaceTerminating(error: ApiError): boolean {
   const causes = error.status?.details?.causes ?? []
   return causes.some((cause) => cause.reason === 'NamespaceTerminating')
 }
 
-/** The pod that a controller would create; the server completes its name. */
+/** Builds a pod from an owner's template. The API server generates its name from the owner's. */
 export function podFromTemplate(
   template: PodTemplateSpec,
   owner: KubeObject,
@@ -36,7 +39,10 @@ export function podFromTemplate(
   }
 }
 
-/** Creates and deletes the pods of controller objects and tells of it in events about them. */
+/**
+ * Creates and deletes pods for a workload, and records events about that on the workload.
+ * Upstream's `RealPodControl`.
+ */
 export class PodControl {
   readonly #client: ApiClient
   readonly #recorder: EventRecorder

@@ -1,24 +1,31 @@
+// Helpers that the Endpoints and EndpointSlice controllers share. Upstream's
+// k8s.io/endpointslice/util.
 import type { ObjectReference, Pod, Service, ServicePort } from '../../api/generated/core-v1'
 import type { Family } from '../../api/machinery/address-range'
 import type { Labels } from '../../api/machinery/selectors'
 import { isPodTerminal, podCondition } from './pod-state'
 
-/** `endpoints.kubernetes.io/last-change-trigger-time` */
+/**
+ * The annotation that holds the time of the pod or Service change that caused an endpoints update.
+ */
 export const triggerTimeAnnotation = 'endpoints.kubernetes.io/last-change-trigger-time'
 export const headlessLabel = 'service.kubernetes.io/headless'
 
-/** Whether a pod may stand behind a service: it has an address and its containers may run. */
+/**
+ * Whether a pod can be an endpoint of a Service: it has an IP and is not terminal. Upstream's
+ * `ShouldPodBeInEndpoints`.
+ */
 export function isEndpoint(pod: Pod, includeTerminating: boolean): boolean {
   if (isPodTerminal(pod) || !pod.status?.podIP) return false
   return includeTerminating || !pod.metadata.deletionTimestamp
 }
 
-/** Of a Service, the first one before the other. */
+/** Returns a Service's IP families, with the primary family first. */
 export const familiesOf = ({ spec }: Service): readonly Family[] =>
   (spec.ipFamilies as readonly Family[] | undefined) ?? usualFamilies
 const usualFamilies: readonly Family[] = ['IPv4']
 
-/** The pod's address of that family, where it has one. */
+/** Returns the pod's IP in this family. Undefined if it has none. */
 export function podAddressOf({ status }: Pod, family: Family): string | undefined {
   const isSix = family === 'IPv6'
   const { podIP = '', podIPs = [] } = status
@@ -33,13 +40,16 @@ export function selectsPod(service: Service, labels: Labels | undefined): boolea
   return true
 }
 
-/** Whether the service has an address of its own; without one it is headless. */
+/** Whether the Service has a cluster IP, and so is not headless. */
 export function hasClusterIP(service: Service): boolean {
   const { clusterIP } = service.spec
   return clusterIP !== undefined && clusterIP !== '' && clusterIP !== 'None'
 }
 
-/** The number that a service port stands for in this pod: by name among its containers' ports. */
+/**
+ * Resolves a Service port's `targetPort` for a pod. A name is looked up in the ports of its
+ * containers and sidecars. Undefined if no port has that name.
+ */
 export function targetPortOf(pod: Pod, port: ServicePort): number | undefined {
   const { targetPort = port.port } = port
   if (typeof targetPort === 'number') return targetPort === 0 ? port.port : targetPort
@@ -56,7 +66,10 @@ export function targetPortOf(pod: Pod, port: ServicePort): number | undefined {
   return undefined
 }
 
-/** The host name by which a headless service's DNS knows this pod. */
+/**
+ * Returns the hostname under which the Service's DNS records list the pod. Undefined unless the pod
+ * sets a hostname and has the Service's name as its subdomain.
+ */
 export function hostnameOf(pod: Pod, service: Service): string | undefined {
   const { hostname, subdomain } = pod.spec
   return hostname && subdomain === service.metadata.name ? hostname : undefined
@@ -67,7 +80,7 @@ export function podReference(pod: Pod): ObjectReference {
   return { kind: 'Pod', namespace, name, uid }
 }
 
-/** A pod change that can alter a service's endpoints. */
+/** Whether a pod update can change the endpoints of a Service. */
 export function endpointChanged(pod: Pod, old: Pod): boolean {
   return (
     pod.metadata.labels !== old.metadata.labels ||
@@ -80,13 +93,17 @@ export function endpointChanged(pod: Pod, old: Pod): boolean {
   )
 }
 
-/** Remembers, per service, which changes of it and its pods have led to a write already. */
+/**
+ * Computes the last-change-trigger-time annotation, by tracking which changes of each Service and
+ * its pods earlier syncs have handled. Upstream's `TriggerTimeTracker`.
+ */
 export class TriggerTimes {
   readonly #seen = new Map<string, { service: string; readonly pods: Map<string, string> }>()
 
   /**
-   * The oldest change not yet told of, a metav1.Time; undefined when there is none. `fresh` are the
-   * pods that changed since the last call, `count` is how many the service has.
+   * Returns the time of the oldest change that no earlier call has handled, as a metav1.Time.
+   * Undefined if there is none. `changedPods` are the pods that changed since the last call, and
+   * `count` is the Service's number of pods.
    */
   next(key: string, service: Service, fresh: readonly Pod[], count: number): string | undefined {
     let seen = this.#seen.get(key)

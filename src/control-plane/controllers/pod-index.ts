@@ -1,6 +1,8 @@
 import type { Pod } from '../../api/generated/core-v1'
 
-/** Name of the pod informer's index by the node that a pod is bound to; '' for none. */
+/**
+ * The name of the pod informer's index by `spec.nodeName`. Unscheduled pods are indexed under ''.
+ */
 export const byNode = 'node'
 
 export function nodeIndex(pod: Pod): string {

@@ -7,11 +7,11 @@ const deletionCostAnnotation = 'controller.kubernetes.io/pod-deletion-cost'
 const phaseOrder: { readonly [phase: string]: number } = { Pending: 0, Unknown: 1, Running: 2 }
 
 /**
- * The pods that a shrinking controller deletes, the least useful first (kubernetes.io/docs,
- * ReplicaSet, "Scaling down a ReplicaSet"): unassigned, pending, not ready, low deletion cost,
- * crowded on their node, ready for a short time, often restarted, young. Ages count by orders of
- * magnitude (LogarithmicScaleDown), equal ones by uid. `related` are the active pods of all
- * controllers with the same owner: they make a node crowded.
+ * Chooses the pods to delete when a ReplicaSet scales down, like upstream's `ActivePodsWithRanks`.
+ * The order is: unscheduled, pending, not ready, lower deletion cost, more related pods on the
+ * node, ready more recently, more restarts, newer. Ages are compared by order of magnitude
+ * (LogarithmicScaleDown), with ties broken by uid. `related` are the active pods of all ReplicaSets
+ * with the same owner.
  */
 export function podsToDelete(
   pods: readonly Pod[],
@@ -36,7 +36,10 @@ export function podsToDelete(
   return ranked.slice(0, count)
 }
 
-/** The order without deletion costs, crowds and magnitudes: Jobs and StatefulSets use it. */
+/**
+ * Orders pods for deletion, without deletion cost, node crowding or logarithmic ages. Jobs use this
+ * order. Upstream's `ActivePods`.
+ */
 export function leastUsefulFirst(a: Pod, b: Pod): number {
   return (
     byUse(a, b) ||
@@ -55,15 +58,15 @@ function byUse(a: Pod, b: Pod): number {
   )
 }
 
-/** Restarts of sidecars count where those of the containers are equal. */
+/** Orders pods by container restarts, most first, and breaks ties by sidecar restarts. */
 function byRestarts(a: Pod, b: Pod): number {
   const [first, second] = [maxRestarts(a), maxRestarts(b)]
   return second.containers - first.containers || second.sidecars - first.sidecars
 }
 
 /**
- * By the magnitudes of two ages; pods of one magnitude go by uid, whatever else tells them apart.
- * Undefined for equal times.
+ * Orders pods by the order of magnitude of their age, newest first. Within one magnitude the uid
+ * decides, and later criteria are ignored. Undefined if the times are equal.
  */
 function byAge(a: Pod, b: Pod, timeOf: (pod: Pod) => Micros, now: Micros): number | undefined {
   const [first, second] = [timeOf(a), timeOf(b)]
@@ -79,7 +82,10 @@ function deletionCost(pod: Pod): number {
   return /^(0|-?[1-9]\d*)$/.test(text) ? Number(text) : 0
 }
 
-/** Binary order of magnitude of an age in nanoseconds, as Go measures it; -1 for none. */
+/**
+ * Returns the base-2 logarithm of an age in nanoseconds (Go's unit), rounded down, or -1 if the age
+ * is not positive.
+ */
 function magnitude(age: Micros): number {
   if (age <= 0) return -1
   let nanoseconds = age * 1000

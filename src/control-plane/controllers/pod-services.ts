@@ -3,7 +3,10 @@ import { keyOf } from '../../api/object'
 import type { Reflector } from '../../client/reflector'
 import { endpointChanged, isEndpoint, selectsPod } from './pod-endpoints'
 
-/** Calls back with the key of every service whose endpoints a change of a pod may alter. */
+/**
+ * Calls `enqueue` with the key of every Service whose endpoints a pod event may change. Upstream's
+ * `GetServicesToUpdate`.
+ */
 export function enqueueServicesOfPods(
   services: Reflector<Service>,
   pods: Reflector<Pod>,

@@ -1,3 +1,4 @@
+// Helpers for the phase, conditions and availability of pods. Upstream's pkg/api/v1/pod.
 import type { Pod, PodCondition } from '../../api/generated/core-v1'
 import { parseTime } from '../../api/machinery/time'
 import { type Micros, seconds } from '../../sim/time'
@@ -13,7 +14,7 @@ export function isPodReady(pod: Pod): boolean {
   return podCondition(pod, 'Ready')?.status === 'True'
 }
 
-/** Succeeded or Failed: its containers will never run again. */
+/** Whether the pod's phase is Succeeded or Failed, so that its containers will never run again. */
 export function isPodTerminal(pod: Pod): boolean {
   const phase = pod.status?.phase
   return phase === 'Succeeded' || phase === 'Failed'
@@ -23,26 +24,29 @@ export function isPodActive(pod: Pod): boolean {
   return !isPodTerminal(pod) && pod.metadata.deletionTimestamp === undefined
 }
 
-/** Being deleted and not yet ended. */
+/** Whether the pod is being deleted and has not reached a terminal phase. */
 export function isPodTerminating(pod: Pod): boolean {
   return !isPodTerminal(pod) && pod.metadata.deletionTimestamp !== undefined
 }
 
-/** When the pod became ready, microseconds since 1970; undefined while it is not. */
+/** Returns when the pod became ready, in microseconds since 1970. Undefined if it is not ready. */
 export function readySince(pod: Pod): Micros | undefined {
   const ready = podCondition(pod, 'Ready')
   if (ready?.status !== 'True') return undefined
   return parseTime(ready.lastTransitionTime ?? '') ?? 0
 }
 
-/** Ready for at least `minReadySeconds`. */
+/** Whether the pod has been ready for at least `minReadySeconds`. */
 export function isPodAvailable(pod: Pod, minReadySeconds: number, now: Micros): boolean {
   const since = readySince(pod)
   if (since === undefined) return false
   return minReadySeconds === 0 || (since > 0 && since + seconds(minReadySeconds) <= now)
 }
 
-/** How long until a ready pod becomes available; undefined when waiting changes nothing. */
+/**
+ * Returns the time until a ready pod becomes available. Undefined if it is not ready or is already
+ * available.
+ */
 function untilAvailable(pod: Pod, minReadySeconds: number, now: Micros): Micros | undefined {
   const since = readySince(pod)
   if (!since) return undefined
@@ -50,7 +54,10 @@ function untilAvailable(pod: Pod, minReadySeconds: number, now: Micros): Micros 
   return left > 0 ? left : undefined
 }
 
-/** When the next ready pod becomes available by waiting alone. */
+/**
+ * Returns the time until the next ready pod passes `minReadySeconds` and becomes available.
+ * Undefined if no pod is waiting for that.
+ */
 export function nextAvailability(
   pods: readonly Pod[],
   minReadySeconds: number,
@@ -65,7 +72,9 @@ export function nextAvailability(
   return next
 }
 
-/** The highest restart count among the pod's containers and among its sidecars. */
+/**
+ * Returns the highest restart count among the pod's containers, and the highest among its sidecars.
+ */
 export function maxRestarts({ spec, status }: Pod): { containers: number; sidecars: number } {
   let containers = 0
   let sidecars = 0
@@ -79,7 +88,10 @@ export function maxRestarts({ spec, status }: Pod): { containers: number; sideca
   return { containers, sidecars }
 }
 
-/** Replaces the condition of the same type; an unchanged status keeps its transition time. */
+/**
+ * Adds a pod condition, or replaces the one of the same type. The condition keeps its transition
+ * time if its status is unchanged.
+ */
 export function withPodCondition(
   conditions: readonly PodCondition[] | undefined,
   next: PodCondition,

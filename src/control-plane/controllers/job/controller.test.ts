@@ -17,7 +17,7 @@ function ended(c: Lab, spec: object): Job {
 }
 
 describe('Job (CM6)', () => {
-  it('says what is decided before it says that it is over', () => {
+  it('sets SuccessCriteriaMet before Complete', () => {
     const c = lab()
     expect(typesOf(ended(c, { template: template('true') }))).toEqual([
       'SuccessCriteriaMet',
@@ -25,7 +25,7 @@ describe('Job (CM6)', () => {
     ])
   })
 
-  it('ends at once by an exit code that is not worth another try', () => {
+  it('fails immediately on an exit code that matches a FailJob rule', () => {
     const c = lab()
     const onExitCodes = { containerName: 'c', operator: 'In', values: [42] }
     const podFailurePolicy = { rules: [{ action: 'FailJob', onExitCodes }] }
@@ -38,7 +38,7 @@ describe('Job (CM6)', () => {
     )
   })
 
-  it('goes on with the other indexes when one has failed too often', () => {
+  it('continues with the other indexes when one exceeds backoffLimitPerIndex', () => {
     const c = lab()
     const job = ended(c, {
       completions: 4,
@@ -51,7 +51,7 @@ describe('Job (CM6)', () => {
     expect(job.status.conditions?.at(-1)?.reason).toBe('FailedIndexes')
   })
 
-  it('is over when enough indexes have succeeded, and stops the others', () => {
+  it('completes when the success policy is met, and stops the other indexes', () => {
     const c = lab()
     const job = ended(c, {
       completions: 3,
@@ -65,7 +65,7 @@ describe('Job (CM6)', () => {
     expect(job.status.conditions?.at(-1)?.reason).toBe('SuccessPolicy')
   })
 
-  it('counts failures of all its pods together', () => {
+  it('counts the failures of all its pods against backoffLimit', () => {
     const c = lab()
     const spec = { parallelism: 2, completions: 2, backoffLimit: 3, template: template('false') }
     const job = ended(c, spec)
@@ -73,7 +73,7 @@ describe('Job (CM6)', () => {
     expect(job.status.conditions?.at(-1)?.reason).toBe('BackoffLimitExceeded')
   })
 
-  it('takes a pod back whose owner was struck off', () => {
+  it('adopts a pod whose owner reference was removed', () => {
     const c = lab()
     c.create(JOBS, 'j', { template: template('sleep') })
     c.until(() => c.list(PODS)[0]?.status?.phase === 'Running')

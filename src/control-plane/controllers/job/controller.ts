@@ -40,7 +40,7 @@ import { type Attempt, JobPods, nothingDone } from './pods'
 import { statusOf, withEnd, withIntent, withSuspension } from './status'
 
 const workers = 5
-/** Changes of pods and of the status within this time count as one. */
+/** Changes to a Job's pods and status within this period are batched into one sync. */
 const batchPeriod: Micros = seconds(1)
 const retries = { first: seconds(1), max: minutes(1) }
 const ownManager = 'kubernetes.io/job-controller'
@@ -48,7 +48,10 @@ const ownManager = 'kubernetes.io/job-controller'
 const isForeign = ({ spec }: Job): boolean =>
   spec.managedBy !== undefined && spec.managedBy !== ownManager
 
-/** Runs Jobs to completion, counting each ended pod once by its finalizer. */
+/**
+ * Runs Jobs to completion, using a tracking finalizer to count each finished pod exactly once.
+ * Upstream's `syncJob`.
+ */
 export const jobController: Controller = {
   name: 'job-controller',
   wire: (context) => {
@@ -119,7 +122,10 @@ class Jobs {
     this.#releaseAll(job)
   }
 
-  /** Pods that no sync of the Job will see to any more. */
+  /**
+   * Enqueues the pods of a finished or deleted Job for finalizer removal, because no sync of the
+   * Job will handle them.
+   */
   #releaseAll(job: Job): void {
     for (const pod of this.#pods.byIndex(byController, job.metadata.uid ?? '')) {
       if (isTracked(pod)) this.#orphans.add(keyOf(pod))
@@ -151,7 +157,7 @@ class Jobs {
     }
   }
 
-  /** The pod is being deleted or is gone. */
+  /** Handles a pod that is terminating or deleted. */
   #podGone(pod: Pod): void {
     const owner = this.#ownerOf(pod)
     if (!owner || isFinished(owner)) {
@@ -163,7 +169,10 @@ class Jobs {
     this.#queue.addAfter(keyOf(owner), batchPeriod)
   }
 
-  /** A pod whose Job is gone or over must not be held by its finalizer. */
+  /**
+   * Removes the tracking finalizer from a pod whose Job is deleted or finished. Upstream's
+   * `syncOrphanPod`.
+   */
   *#release(key: string): Task<SyncResult> {
     const pod = this.#pods.get(key)
     if (!pod || !isTracked(pod)) return synced
@@ -198,7 +207,10 @@ class Jobs {
     return claim({ ...kinds, finalizer: trackingFinalizer }, job, plan)
   }
 
-  /** `isSatisfied`: the cache shows what earlier syncs have asked for. */
+  /**
+   * Creates and deletes a Job's pods, then updates its status. `isSatisfied` is true if the cache
+   * shows all creations and deletions of earlier syncs.
+   */
   *#advance(job: Job, pods: readonly Pod[], isSatisfied: boolean): Task<SyncResult> {
     const key = keyOf(job)
     const wall = this.#context.wall()
@@ -232,7 +244,10 @@ class Jobs {
     return waits.length > 0 ? { ok: true, requeueAfter: Math.min(...(waits as Micros[])) } : synced
   }
 
-  /** Writes the new counts down, takes the finalizers off, and writes what that leaves. */
+  /**
+   * Writes the uncounted pods to the Job's status, removes their finalizers, and then writes the
+   * updated counters. Upstream's `trackJobStatusAndRemoveFinalizers`.
+   */
   *#report(
     job: Job,
     pods: readonly Pod[],
@@ -291,11 +306,11 @@ interface Report {
   readonly progress: Progress
   readonly attempt: Attempt
   readonly ending: Ending | undefined
-  /** Whether the status shall tell of a suspension or its end. */
+  /** Whether to update the Job's Suspended condition. */
   readonly suspension: boolean
 }
 
-/** A Job's time counts from its first sync, unless it waits to be resumed. */
+/** Sets the Job's `startTime` on its first sync, unless the Job is suspended. */
 function started(job: Job, now: string): Job {
   if (job.status?.startTime || job.spec.suspend) return job
   return { ...job, status: { ...job.status, startTime: now } }

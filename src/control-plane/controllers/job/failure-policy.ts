@@ -8,11 +8,17 @@ import type { ContainerStatus, Pod } from '../../../api/generated/core-v1'
 type Action = PodFailurePolicyRule['action']
 const actions: readonly Action[] = ['Count', 'FailIndex', 'FailJob', 'Ignore']
 
-/** What a Job's podFailurePolicy makes of one failed pod. */
+/**
+ * The result of matching one failed pod against a Job's `podFailurePolicy`. Upstream's
+ * `matchPodFailurePolicy`.
+ */
 export interface Verdict {
-  /** Of the first rule that matches; without one the failure counts. */
+  /**
+   * The action of the first matching rule. Undefined if no rule matches, in which case the failure
+   * counts.
+   */
   readonly action?: Action
-  /** Why the whole Job fails, for FailJob. */
+  /** The message for the Job's failure. Set only if the action is FailJob. */
   readonly message?: string
 }
 
@@ -29,7 +35,10 @@ export function judgeFailure(policy: PodFailurePolicy | undefined, pod: Pod): Ve
   return {}
 }
 
-/** What the rule found, as the beginning of a sentence. */
+/**
+ * Describes what the rule matched in the pod, as the start of a condition message. Undefined if the
+ * rule doesn't match.
+ */
 function matched(rule: PodFailurePolicyRule, pod: Pod): string | undefined {
   const { namespace, name } = pod.metadata
   if (rule.onExitCodes) {
@@ -47,7 +56,10 @@ function matched(rule: PodFailurePolicyRule, pod: Pod): string | undefined {
   return condition && `Pod ${namespace}/${name} has condition ${condition.type}`
 }
 
-/** Success is never matched, not even by NotIn. */
+/**
+ * Returns the first container whose exit code meets the requirement. Exit code 0 never matches, not
+ * even with NotIn.
+ */
 function endedWith(
   { status }: Pod,
   { containerName, operator, values }: PodFailurePolicyOnExitCodesRequirement,

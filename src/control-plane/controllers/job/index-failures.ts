@@ -1,10 +1,14 @@
+// Counts failures per completion index, for Jobs with `backoffLimitPerIndex`. Upstream's
+// `isIndexFailed` and `getPodsWithDelayedDeletionPerIndex`.
 import type { Job } from '../../../api/generated/batch-v1'
 import type { Pod } from '../../../api/generated/core-v1'
 import { endedAt } from './backoff'
 import { judgeFailure } from './failure-policy'
 import { hasIndex, type Indexes, validIndexOf } from './indexes'
 
-/** A pod of a Job with backoffLimitPerIndex knows how often its index failed before. */
+/**
+ * With `backoffLimitPerIndex`, this pod annotation holds how often the pod's index failed before.
+ */
 const failuresAnnotation = 'batch.kubernetes.io/job-index-failure-count'
 const ignoredAnnotation = 'batch.kubernetes.io/job-index-ignored-failure-count'
 const int32Max = 0x7fff_ffff
@@ -15,12 +19,18 @@ function countIn(pod: Pod, annotation: string): number {
   return count <= int32Max ? count : 0
 }
 
-/** All failures of the pod's index before this pod, also those that do not count. */
+/**
+ * Returns how often the pod's index failed before this pod, including failures that the pod failure
+ * policy ignored.
+ */
 export function earlierFailures(pod: Pod): number {
   return countIn(pod, failuresAnnotation) + countIn(pod, ignoredAnnotation)
 }
 
-/** Whether this failed pod was the last try of its index. */
+/**
+ * Whether this failed pod fails its whole index, by a FailIndex rule or by exceeding
+ * `backoffLimitPerIndex`.
+ */
 export function failsIndex(job: Job, pod: Pod): boolean {
   const { action } = judgeFailure(job.spec.podFailurePolicy, pod)
   if (action === 'FailIndex') return true
@@ -28,7 +38,10 @@ export function failsIndex(job: Job, pod: Pod): boolean {
   return action !== 'Ignore' && countIn(pod, failuresAnnotation) >= limit
 }
 
-/** The annotations of an index's next pod; `last` is the failed one that it replaces. */
+/**
+ * Returns the failure-count annotations for the next pod of an index. `last` is the failed pod that
+ * it replaces, or undefined for the first pod.
+ */
 export function failureAnnotations(
   job: Job,
   last: Pod | undefined,
@@ -44,8 +57,8 @@ export function failureAnnotations(
 }
 
 /**
- * The last failed pod of each index that waits for its next one. It keeps its finalizer, and so
- * stays, until the next one has taken its count over.
+ * Returns the last failed pod of each index that still needs a replacement. That pod keeps its
+ * finalizer until the replacement has inherited its failure count.
  */
 export function lastFailures(
   job: Job,

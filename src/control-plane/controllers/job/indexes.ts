@@ -10,7 +10,10 @@ export function indexOf(pod: Pod): number | undefined {
   return text !== undefined && /^\d+$/.test(text) ? Number(text) : undefined
 }
 
-/** The pod's completion index if the Job has such a one. */
+/**
+ * Returns the pod's completion index. Undefined if it has none, or if the index is not below the
+ * Job's `completions`.
+ */
 export function validIndexOf(pod: Pod, job: Job): number | undefined {
   const index = indexOf(pod)
   return index !== undefined && index < (job.spec.completions ?? 0) ? index : undefined
@@ -21,10 +24,13 @@ interface Range {
   readonly last: number
 }
 
-/** A set of completion indexes: ranges in order that neither overlap nor touch. */
+/**
+ * A set of completion indexes, as sorted ranges that neither overlap nor touch. Upstream's
+ * `orderedIntervals`.
+ */
 export type Indexes = readonly Range[]
 
-/** Reads `1,3-5,7`; indexes from `completions` on do not count. */
+/** Parses a list of indexes such as `1,3-5,7`, dropping those that are not below `completions`. */
 export function parseIndexes(text: string | undefined, completions: number): Indexes {
   const ranges: Range[] = []
   for (const part of (text ?? '').split(',')) {
@@ -65,7 +71,7 @@ export function countIndexes(indexes: Indexes): number {
   return indexes.reduce((count, { first, last }) => count + last - first + 1, 0)
 }
 
-/** How many indexes are in both sets. */
+/** Returns the number of completion indexes that are in both sets. */
 export function countCommon(a: Indexes, b: Indexes): number {
   let count = 0
   for (let i = 0, j = 0; i < a.length && j < b.length; ) {
@@ -88,7 +94,7 @@ export function indexesText(indexes: Indexes): string {
   return indexes.map(text).join(',')
 }
 
-/** The lowest `count` indexes below `completions` that are not taken. */
+/** Returns the lowest `count` completion indexes below `completions` that are not in `taken`. */
 export function freeIndexes(taken: Indexes, completions: number, count: number): readonly number[] {
   const free: number[] = []
   let next = 0

@@ -4,23 +4,27 @@ import { judgeFailure } from './failure-policy'
 import { isIndexed, validIndexOf } from './indexes'
 import { type Ending, hasFailed, isTracked, type Progress } from './plan'
 
-/** So many pods are counted in one go: their uids must fit into the status. */
+/**
+ * The most pods that one sync counts, so that their uids fit in the Job's status. Upstream's
+ * `MaxUncountedPods`.
+ */
 const uncountedMax = 500
 
 /**
- * Every ended pod is counted once (CM6): first its uid is written down as uncounted, then its
- * finalizer is removed, then the counter grows and the uid goes. An index that succeeded needs no
- * uid: it is in `completedIndexes` once however often it is added.
+ * The state of counting a Job's finished pods exactly once (CM6). A pod's uid is first added to
+ * `uncountedTerminatedPods`; then its finalizer is removed; then the counter is incremented and the
+ * uid dropped. A succeeded pod of an Indexed Job needs no uid, because adding to `completedIndexes`
+ * is idempotent.
  */
 export interface Ledger {
-  /** Pods that are done with. */
+  /** The number of succeeded pods that are fully counted, with their finalizers removed. */
   readonly succeeded: number
   readonly failed: number
   readonly uncountedSucceeded: readonly string[]
   readonly uncountedFailed: readonly string[]
-  /** Pods whose finalizer may go once the ledger is written. */
+  /** The pods whose finalizers may be removed once the uncounted uids are in the Job's status. */
   readonly release: readonly Pod[]
-  /** False when pods are left for the next time. */
+  /** False if more pods have finished than one sync can count. */
   readonly isWhole: boolean
 }
 
@@ -61,7 +65,10 @@ export function ledgerOf(
   return { ...counters, uncountedSucceeded, uncountedFailed, release, isWhole }
 }
 
-/** The ledger after the finalizers of `release` are gone. */
+/**
+ * Returns the accounting after the finalizers have been removed, with the uncounted pods moved into
+ * the counters.
+ */
 export function settled(ledger: Ledger): Ledger {
   return {
     succeeded: ledger.succeeded + ledger.uncountedSucceeded.length,
@@ -85,7 +92,9 @@ function mayGo(
   return index === undefined || lastFailures.get(index) !== pod
 }
 
-/** When a Job fails, so do all pods that have not ended. */
+/**
+ * Whether a pod adds to `status.failed`. When a Job fails, its unfinished pods count as failed too.
+ */
 function countsAsFailed(job: Job, pod: Pod, ending: Ending | undefined): boolean {
   if (!hasFailed(pod, job) && ending?.type !== 'Failed') return false
   if (isIndexed(job) && validIndexOf(pod, job) === undefined) return false

@@ -11,16 +11,17 @@ import { surplusPods } from './surplus'
 
 const podsPerSyncMax = 500
 
-/** What a Job's pods need next: either some too many go, or new ones come, perhaps later. */
+/** The pods that a Job's sync deletes or creates. A sync does only one of the two. */
 export interface PodPlan {
   readonly dismiss: readonly Pod[]
   readonly create: readonly object[]
-  /** How long a back-off holds all new ones back. */
+  /** The remaining backoff, if it delays all new pods. */
   readonly after?: Micros
 }
 
 const nothing: PodPlan = { dismiss: [], create: [] }
 
+/** Decides which of a Job's pods to delete or create. Upstream's `manageJob`. */
 export function planPods(
   job: Job,
   pods: readonly Pod[],
@@ -45,7 +46,9 @@ export function planPods(
   return { ...nothing, create: indexes.map((index) => indexedJobPod(job, index, undefined)) }
 }
 
-/** The lowest indexes that are neither done nor being worked on. */
+/**
+ * Returns the lowest completion indexes that have not succeeded or failed and have no running pod.
+ */
 function pendingIndexes(
   job: Job,
   pods: readonly Pod[],
@@ -57,7 +60,9 @@ function pendingIndexes(
   return freeIndexes(taken, job.spec.completions ?? 0, count)
 }
 
-/** Each index has a back-off of its own. */
+/**
+ * Plans the new pods of a Job with `backoffLimitPerIndex`, where each index has its own backoff.
+ */
 function replaceByIndex(
   job: Job,
   { lastFailures }: Progress,

@@ -44,7 +44,7 @@ function job(spec: object, status: object = {}): Job {
 }
 
 describe('indexes', () => {
-  it('reads and writes ranges', () => {
+  it('parses, formats and joins ranges', () => {
     expect(indexesText(parseIndexes('0,1,3-5,7,8', 100))).toBe('0,1,3-5,7,8')
     expect(indexesText(parseIndexes('0,1,2,6-9', 8))).toBe('0-2,6,7')
     expect(indexesText(joinIndexes(parseIndexes('0-3,9', 10), parseIndexes('4,5', 10)))).toBe(
@@ -53,13 +53,13 @@ describe('indexes', () => {
     expect(countCommon(parseIndexes('0-4,8-9', 10), parseIndexes('3-8', 10))).toBe(3)
   })
 
-  it('finds the lowest free ones', () => {
+  it('finds the lowest free indexes', () => {
     expect(freeIndexes(parseIndexes('0,2-3,6', 8), 8, 10)).toEqual([1, 4, 5, 7])
     expect(freeIndexes([], 1_000_000, 2)).toEqual([0, 1])
   })
 })
 
-describe('judgeFailure', () => {
+describe('matchFailurePolicy', () => {
   const rules = (rule: object) => ({ rules: [rule] }) as never
 
   it.each([
@@ -68,12 +68,12 @@ describe('judgeFailure', () => {
     [{ operator: 'NotIn', values: [42] }, 1, 'FailJob'],
     [{ operator: 'NotIn', values: [42] }, 42, undefined],
     [{ operator: 'In', values: [1], containerName: 'other' }, 1, undefined],
-  ])('%j for code %i', (onExitCodes, code, action) => {
+  ])('%j with exit code %i', (onExitCodes, code, action) => {
     const verdict = judgeFailure(rules({ action: 'FailJob', onExitCodes }), pod('p', { code }))
     expect(verdict.action).toBe(action)
   })
 
-  it('says which pod, container and rule', () => {
+  it('names the pod, container and rule in the message', () => {
     const onExitCodes = { operator: 'In', values: [3] }
     const policy = {
       rules: [
@@ -93,14 +93,14 @@ describe('judgeFailure', () => {
   })
 })
 
-describe('endingOf', () => {
+describe('earlyFinishOf', () => {
   const ending = (j: Job, pods: readonly Pod[]) =>
     endingOf(j, pods, progressOf(j, pods), wall)?.reason
   const indexed = { completionMode: 'Indexed', completions: 4, parallelism: 4, backoffLimit: 99 }
   const pods = (...codes: (number | undefined)[]) =>
     codes.map((code, index) => pod(`p${index}`, { code, index }))
 
-  it('waits for all indexes before failed ones fail the Job', () => {
+  it('fails the Job for failed indexes only when all indexes have finished, or beyond maxFailedIndexes', () => {
     const j = job({ ...indexed, backoffLimitPerIndex: 0 })
     expect(ending(j, pods(0, 1, 0, undefined))).toBeUndefined()
     expect(ending(j, pods(0, 1, 0, 0))).toBe('FailedIndexes')
@@ -109,14 +109,14 @@ describe('endingOf', () => {
     )
   })
 
-  it('lets the policy fail one index at once', () => {
+  it('fails an index immediately on a FailIndex rule', () => {
     const onExitCodes = { operator: 'In', values: [42] }
     const podFailurePolicy = { rules: [{ action: 'FailIndex', onExitCodes }] }
     const j = job({ ...indexed, backoffLimitPerIndex: 5, podFailurePolicy })
     expect(indexesText(progressOf(j, pods(42, 1, 0)).failedIndexes ?? [])).toBe('0')
   })
 
-  it('does not count what the policy ignores', () => {
+  it('does not count failures that the policy ignores', () => {
     const onPodConditions = [{ type: 'DisruptionTarget', status: 'True' }]
     const podFailurePolicy = { rules: [{ action: 'Ignore', onPodConditions }] }
     const evicted = pod('p', { code: 137, status: { conditions: onPodConditions } })
@@ -130,7 +130,7 @@ describe('endingOf', () => {
     [{ succeededIndexes: '0-3' }, undefined],
     [{ succeededIndexes: '0-3', succeededCount: 2 }, 'Matched rules at index 0'],
     [{ succeededCount: 3 }, undefined],
-  ])('by the success policy %j', (rule, message) => {
+  ])('evaluates the success policy rule %j', (rule, message) => {
     const j = job({ ...indexed, successPolicy: { rules: [rule] } })
     expect(successByPolicy(j, parseIndexes('0,2', 4))).toBe(message)
   })
@@ -140,7 +140,7 @@ describe('planPods', () => {
   const plan = (j: Job, pods: readonly Pod[], failures = noFailures, now = wall) =>
     planPods(j, pods, progressOf(j, pods), failures, now)
 
-  it('waits 10 s after the first failure and twice as long after the next', () => {
+  it('backs off 10 s after the first failure and 20 s after the second', () => {
     const j = job({ completions: 1, parallelism: 1 })
     const one = withEnded(noFailures, [], [pod('a', { code: 1 })])
     expect(plan(j, [], one, wall + seconds(4)).after).toBe(seconds(6))
@@ -150,7 +150,7 @@ describe('planPods', () => {
     expect(withEnded(two, [pod('c', { code: 0 })], [])).toEqual(noFailures)
   })
 
-  it('gives an index its own host name, count of failures and back-off', () => {
+  it('gives each index its own hostname, failure count and backoff', () => {
     const j = job({
       completionMode: 'Indexed',
       completions: 2,
@@ -166,7 +166,7 @@ describe('planPods', () => {
     expect(next).toMatchObject({ metadata: { generateName: 'j-0-', annotations } })
   })
 
-  it('replaces deleted pods at once or, if told so, after their end', () => {
+  it('replaces terminating pods immediately, unless podReplacementPolicy is Failed', () => {
     const deleted = pod('a', { meta: { deletionTimestamp: at(1) } })
     const spec = { completions: 1, parallelism: 1 }
     const much = wall + seconds(60)
@@ -175,7 +175,7 @@ describe('planPods', () => {
     expect(plan(patient, [deleted], noFailures, much).create).toHaveLength(0)
   })
 
-  it('lets go of pods of one index but one', () => {
+  it('deletes duplicate pods of an index, and pods without an index', () => {
     const j = job({ completionMode: 'Indexed', completions: 2, parallelism: 2 })
     const twins = [pod('a', { index: 0 }), pod('b', { index: 0 }), pod('c', {})]
     expect(plan(j, twins).dismiss.map(({ metadata }) => metadata.name)).toHaveLength(2)

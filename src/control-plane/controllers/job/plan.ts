@@ -1,3 +1,5 @@
+// Computes a Job's progress from its pods, and decides whether it has succeeded or failed. The
+// decisions of upstream's `syncJob`.
 import type { Job, JobCondition, JobStatus } from '../../../api/generated/batch-v1'
 import type { Pod } from '../../../api/generated/core-v1'
 import { parseTime } from '../../../api/machinery/time'
@@ -28,7 +30,10 @@ export function conditionOf(job: Job, type: string): JobCondition | undefined {
 export const isFinished = (job: Job): boolean =>
   conditionOf(job, 'Complete') !== undefined || conditionOf(job, 'Failed') !== undefined
 
-/** Whether a deleted pod is replaced only when it has really ended. */
+/**
+ * Whether the Job replaces a terminating pod only after it reaches a terminal phase. Upstream's
+ * `onlyReplaceFailedPods`.
+ */
 export const awaitsEnd = ({ spec }: Job): boolean =>
   spec.podReplacementPolicy === 'Failed' || spec.podFailurePolicy !== undefined
 
@@ -38,21 +43,26 @@ export function hasFailed(pod: Pod, job: Job): boolean {
   return !awaitsEnd(job) && phase !== 'Succeeded' && pod.metadata.deletionTimestamp !== undefined
 }
 
-/** How far a Job has come: its counters and what its pods add to them. */
+/** A Job's progress: the counters in its status, combined with the current state of its pods. */
 export interface Progress {
   readonly active: readonly Pod[]
   readonly ready: number
   readonly terminating: number
-  /** Ended pods that are in no counter and on no list of the status yet. */
+  /**
+   * Succeeded pods that are not yet in the status, either in a counter or in
+   * `uncountedTerminatedPods`.
+   */
   readonly newlySucceeded: readonly Pod[]
   readonly newlyFailed: readonly Pod[]
   readonly succeeded: number
   readonly failed: number
-  /** Of an Indexed Job. */
+  /** The completion indexes that have succeeded. Empty unless the Job is Indexed. */
   readonly succeededIndexes: Indexes
-  /** With backoffLimitPerIndex. */
+  /**
+   * The completion indexes that have failed. Undefined unless the Job has `backoffLimitPerIndex`.
+   */
   readonly failedIndexes: Indexes | undefined
-  /** The failed pods that wait for the next one of their index. */
+  /** The last failed pod of each completion index that still needs a replacement. */
   readonly lastFailures: ReadonlyMap<number, Pod>
 }
 
@@ -103,7 +113,7 @@ export function progressOf(job: Job, pods: readonly Pod[]): Progress {
   return { ...common, failedIndexes, lastFailures: lastFailures(job, allFailed, settled) }
 }
 
-/** How the Job ends, if it does: a reason and a message as in its conditions. */
+/** The type, reason and message of the terminal condition that a Job is to get. */
 export interface Ending {
   readonly type: 'Failed' | 'Complete'
   readonly reason: string
@@ -112,7 +122,11 @@ export interface Ending {
 
 const failure = (reason: string, message: string): Ending => ({ type: 'Failed', reason, message })
 
-/** The Job is over although pods may still run: what was decided before comes first. */
+/**
+ * Decides whether a Job must finish although pods may still be running, because of a policy, a
+ * limit or its deadline. An existing SuccessCriteriaMet or FailureTarget condition takes
+ * precedence. Undefined if the Job continues.
+ */
 export function endingOf(
   job: Job,
   pods: readonly Pod[],
@@ -174,7 +188,10 @@ function failureByIndexes(
   return failure('FailedIndexes', 'Job has failed indexes')
 }
 
-/** All that was wanted is done, and `active` pods still run. */
+/**
+ * Returns the Complete condition if the Job has enough successes and no active pods, and undefined
+ * otherwise.
+ */
 export function completionOf(job: Job, succeeded: number, active: number): Ending | undefined {
   const { completions } = job.spec
   const isDone = completions === undefined ? succeeded > 0 : succeeded >= completions
@@ -183,7 +200,10 @@ export function completionOf(job: Job, succeeded: number, active: number): Endin
   return { type: 'Complete', reason: 'CompletionsReached', message }
 }
 
-/** With restartPolicy OnFailure the containers' restarts count against the limit. */
+/**
+ * Whether container restarts have reached `backoffLimit`. Applies only with restartPolicy
+ * OnFailure.
+ */
 function restartsExceed(job: Job, pods: readonly Pod[]): boolean {
   if (job.spec.template.spec?.restartPolicy !== 'OnFailure') return false
   let restarts = 0
@@ -199,7 +219,10 @@ function restartsExceed(job: Job, pods: readonly Pod[]): boolean {
   return limit === 0 ? restarts > 0 : restarts >= limit
 }
 
-/** Time left of activeDeadlineSeconds; undefined without one or while suspended. */
+/**
+ * Returns the time until the Job exceeds `activeDeadlineSeconds`. Undefined if it has no deadline,
+ * is suspended or has not started.
+ */
 export function untilDeadline(job: Job, wall: Micros): Micros | undefined {
   const { activeDeadlineSeconds, suspend } = job.spec
   const started = parseTime(job.status?.startTime ?? '')
@@ -207,7 +230,7 @@ export function untilDeadline(job: Job, wall: Micros): Micros | undefined {
   return started + seconds(activeDeadlineSeconds) - wall
 }
 
-/** How many pods shall run at once now. */
+/** Returns the number of pods that the Job should currently have running. */
 export function wantedActive(job: Job, succeeded: number, active: number): number {
   if (job.spec.suspend) return 0
   const { parallelism = 1, completions } = job.spec
@@ -215,7 +238,10 @@ export function wantedActive(job: Job, succeeded: number, active: number): numbe
   return Math.max(0, Math.min(parallelism, completions - succeeded))
 }
 
-/** Conditions with one added or replaced. */
+/**
+ * Returns the Job status with one condition added or replaced, or the same status if that condition
+ * is unchanged.
+ */
 export function withJobCondition(
   status: JobStatus,
   [type, value, reason, message]: readonly [string, string, string, string],

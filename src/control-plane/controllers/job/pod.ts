@@ -1,3 +1,4 @@
+// Builds a Job's pods from its template, as upstream's `manageJob` does.
 import type { Job } from '../../../api/generated/batch-v1'
 import type { Container, Pod, PodSpec } from '../../../api/generated/core-v1'
 import { JOBS } from '../../../api/resources'
@@ -7,17 +8,20 @@ import { indexAnnotation } from './indexes'
 import { trackingFinalizer } from './plan'
 
 const indexVariable = 'JOB_COMPLETION_INDEX'
-/** The server adds five characters and cuts off what is longer. */
+/**
+ * The maximum length of a `generateName` prefix. The API server truncates a longer prefix before it
+ * appends five random characters.
+ */
 const generatedNameMax = 58
 
-/** The next pod of a Job that counts its pods alike. */
+/** Builds a pod for a NonIndexed Job. */
 export function jobPod(job: Job): object {
   return draft(job, `${job.metadata.name}-`, {}, job.spec.template.spec as PodSpec)
 }
 
 /**
- * The next pod of an index: it knows its own in name, host name and environment. `last` is the failed
- * one that it replaces, where failures count by index.
+ * Builds the pod for a completion index, with the index in its name, hostname and environment. With
+ * `backoffLimitPerIndex`, `last` is the failed pod that it replaces.
  */
 export function indexedJobPod(job: Job, index: number, last: Pod | undefined): object {
   const { name } = job.metadata

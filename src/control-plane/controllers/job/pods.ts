@@ -21,7 +21,10 @@ export interface Attempt extends Managed {
 
 export const nothingDone: Attempt = { created: 0, deleted: 0, deletedReady: 0 }
 
-/** Creates and deletes the pods of Jobs and takes their finalizers off. */
+/**
+ * Creates and deletes the pods of Jobs, and removes their tracking finalizers. Upstream's
+ * `deleteJobPods`, `deleteActivePods` and `removeTrackingFinalizerFromPods`.
+ */
 export class JobPods {
   readonly #env: ProcessEnv
   readonly #client: ApiClient
@@ -57,19 +60,28 @@ export class JobPods {
     return { ...nothingDone, created: made.successes, error: made.error }
   }
 
-  /** Pods that the Job has too many: they neither succeed nor fail, so their finalizers go first. */
+  /**
+   * Deletes a Job's surplus pods. Their finalizers are removed first, so that they count as neither
+   * succeeded nor failed.
+   */
   *dismiss(job: Job, pods: readonly Pod[]): Task<Attempt> {
     const key = keyOf(job)
     this.#expectations.expect(key, 0, pods.map(keyOf))
     return yield* this.#deleteAll(pods, (pod) => this.#dismissOne(job, pod))
   }
 
-  /** Pods of a Job that ends: their finalizers stay until they are counted. */
+  /**
+   * Deletes the active pods of a Job that is finishing. The pods keep their finalizers until they
+   * are counted.
+   */
   *stop(job: Job, pods: readonly Pod[]): Task<Attempt> {
     return yield* this.#deleteAll(pods, (pod) => this.#delete(job, pod))
   }
 
-  /** Takes the finalizers off, all at once. */
+  /**
+   * Removes the tracking finalizers from the pods in parallel. Returns the first error, or
+   * undefined on success.
+   */
   *release(job: Job, pods: readonly Pod[]): Task<ApiError | undefined> {
     return (yield* allAtOnce(
       this.#env,

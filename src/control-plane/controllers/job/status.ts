@@ -1,16 +1,23 @@
+// Builds the status that upstream's `syncJob` writes: counters, indexes and conditions.
 import type { Job, JobStatus } from '../../../api/generated/batch-v1'
 import { countIndexes, indexesText, isIndexed } from './indexes'
 import type { Ledger } from './ledger'
 import { type Ending, type Progress, withJobCondition } from './plan'
 
-/** What a sync has done to the Job's pods since it looked at them. */
+/**
+ * The numbers of pods that the current sync has created and deleted, which the cache doesn't show
+ * yet.
+ */
 export interface Managed {
   readonly created: number
   readonly deleted: number
   readonly deletedReady: number
 }
 
-/** The status that a sync writes, before the conditions of an end. */
+/**
+ * Builds a Job's status from its progress and the pod changes of this sync. The conditions are left
+ * unchanged.
+ */
 export function statusOf(job: Job, progress: Progress, ledger: Ledger, done: Managed): JobStatus {
   const { conditions, startTime, completionTime } = job.status ?? {}
   const { succeededIndexes, failedIndexes } = progress
@@ -36,7 +43,9 @@ export function statusOf(job: Job, progress: Progress, ledger: Ledger, done: Man
   }
 }
 
-/** Notes that the Job is suspended or goes on again; its time counts from then on. */
+/**
+ * Sets the Job's Suspended condition. Suspending clears `startTime`, and resuming sets it to `now`.
+ */
 export function withSuspension(status: JobStatus, isSuspended: boolean, now: string): JobStatus {
   const was = status.conditions?.find(({ type }) => type === 'Suspended')?.status === 'True'
   if (was === isSuspended) return status
@@ -48,7 +57,10 @@ export function withSuspension(status: JobStatus, isSuspended: boolean, now: str
   return { ...withJobCondition(status, resumed, now), startTime: now }
 }
 
-/** What is decided is told before the last pods have ended. */
+/**
+ * Adds the interim condition FailureTarget or SuccessCriteriaMet, which shows the Job's outcome
+ * before its last pods have terminated.
+ */
 export function withIntent(status: JobStatus, ending: Ending, now: string): JobStatus {
   const { type, reason, message } = ending
   const intent = type === 'Failed' ? 'FailureTarget' : 'SuccessCriteriaMet'

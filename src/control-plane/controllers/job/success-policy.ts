@@ -1,7 +1,10 @@
 import type { Job } from '../../../api/generated/batch-v1'
 import { countCommon, countIndexes, type Indexes, parseIndexes } from './indexes'
 
-/** Which rule of the successPolicy holds, as the message of the condition; undefined for none. */
+/**
+ * Returns the condition message for the first rule of the Job's `successPolicy` that is met.
+ * Undefined if none is met. Upstream's `matchSuccessPolicy`.
+ */
 export function successByPolicy(job: Job, succeeded: Indexes): string | undefined {
   if (succeeded.length === 0) return undefined
   const rules = job.spec.successPolicy?.rules ?? []

@@ -4,8 +4,9 @@ import { leastUsefulFirst } from '../pod-ranking'
 import { isIndexed, validIndexOf } from './indexes'
 
 /**
- * The active pods that a Job has too many, at least `count`: of an Indexed Job first those without a
- * valid index and all but the best of each index.
+ * Chooses at least `count` of a Job's active pods to delete. For an Indexed Job, these always
+ * include the pods without a valid index and all but the best pod of each index. Upstream's
+ * `activePodsForRemoval`.
  */
 export function surplusPods(job: Job, active: readonly Pod[], count: number): readonly Pod[] {
   const ranked = [...active].sort(leastUsefulFirst)

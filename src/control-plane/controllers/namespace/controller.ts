@@ -13,15 +13,27 @@ import { type Discovered, discover } from '../discovered'
 import { countFinalizers, podsGraceSeconds, withDeletionConditions } from './plan'
 
 const workers = 10
-/** Late writes of other API servers get this long to become visible. */
+/**
+ * The delay before a terminating namespace is emptied, so that late writes through other API
+ * servers become visible.
+ */
 const deletionGrace = seconds(5)
-/** How long objects with finalizers are given before the next look. */
+/**
+ * The estimated time that objects with finalizers need to be deleted. Determines when the namespace
+ * is synced again.
+ */
 const finalizerEstimateSeconds = 15
-/** The controller deletes a lot at once: its limit is 20 and 100 times the usual. */
+/**
+ * The namespace controller deletes many objects at once, so its client gets 20 times the default
+ * QPS and 100 times the default burst.
+ */
 const limit = { qps: 400, burst: 3000 }
 const namespaceFinalizer = 'kubernetes'
 
-/** Empties namespaces that are being deleted, pods first, and then lets them go. */
+/**
+ * Deletes the content of terminating namespaces, pods first, and then removes their `kubernetes`
+ * finalizer. Upstream's `namespacedResourcesDeleter`.
+ */
 export const namespaceController: Controller = {
   name: 'namespace-controller',
   wire: (context) => {
@@ -34,7 +46,7 @@ interface Pass {
   readonly errors: string[]
   readonly remaining: Map<string, number>
   readonly finalizers: Map<string, number>
-  /** Seconds until another look is worth it. */
+  /** The estimated time until the namespace's remaining content is deleted, in seconds. */
   estimate: number
 }
 
@@ -95,7 +107,7 @@ class NamespaceCleaner {
     return written.ok || isNotFound(written.error) ? synced : written
   }
 
-  /** Pods go first; while there are any, nothing else is touched. */
+  /** Deletes the namespace's pods, and its other content only when no pods remain. */
   *#deleteContent(namespace: Namespace, discovered: readonly Discovered[], pass: Pass): Task<void> {
     const content = discovered.filter(
       ({ ref, verbs }) => ref.namespaced && verbs.includes('delete'),

@@ -1,9 +1,14 @@
+// Computes the deletion conditions of a terminating namespace. Upstream's
+// `namespaceConditionUpdater`.
 import type { Namespace, NamespaceCondition, Pod } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
 import { type Micros, seconds } from '../../../sim/time'
 import { isPodTerminal } from '../pod-state'
 
-/** What a pass over a namespace's content found. Maps count objects by resource and finalizer. */
+/**
+ * The result of one deletion pass over a namespace. `remaining` counts the remaining objects by
+ * resource, and `finalizers` counts them by finalizer.
+ */
 export interface ContentReport {
   readonly errors: readonly string[]
   readonly remaining: ReadonlyMap<string, number>
@@ -74,7 +79,10 @@ function counted(counts: ReadonlyMap<string, number>, word: string, unit: string
     .join(', ')
 }
 
-/** The namespace with its deletion conditions; the same object when they already say this. */
+/**
+ * Returns the namespace with its deletion conditions updated, or the same object if they are
+ * unchanged.
+ */
 export function withDeletionConditions(
   namespace: Namespace,
   report: ContentReport,
@@ -102,7 +110,10 @@ export function withDeletionConditions(
   return { ...namespace, status: { ...namespace.status, conditions: next } }
 }
 
-/** Seconds that the pods of a namespace may still need to end gracefully. */
+/**
+ * Estimates how many seconds a namespace's pods need to terminate gracefully: their longest grace
+ * period, or 0 if that has passed.
+ */
 export function podsGraceSeconds(
   pods: readonly Pod[],
   namespaceDeletedAt: Micros,
@@ -116,6 +127,7 @@ export function podsGraceSeconds(
   return wall - namespaceDeletedAt >= seconds(longest) ? 0 : longest
 }
 
+/** Adds the objects' finalizers to the counts in `into`, and returns whether there were any. */
 export function countFinalizers(
   objects: readonly KubeObject[],
   into: Map<string, number>,

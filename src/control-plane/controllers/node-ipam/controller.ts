@@ -11,7 +11,10 @@ import { CidrRanges } from './plan'
 
 const workers = 30
 
-/** Gives every node ranges of pod addresses of its own (--allocate-node-cidrs), one for each family. */
+/**
+ * Allocates a pod CIDR of each IP family to every node (--allocate-node-cidrs). Upstream's
+ * `rangeAllocator`.
+ */
 export const nodeIpamController: Controller = {
   name: 'node-ipam-controller',
   wire: (context) => {
@@ -37,7 +40,7 @@ class RangeAllocator {
   readonly #nodes: Reflector<Node>
   readonly #queue: WorkQueue
   readonly #ranges: readonly CidrRanges[]
-  /** Ranges by uid of the node that gets them, until the cache shows it. */
+  /** The CIDRs reserved for each node, by uid, until the cache shows them in the node's spec. */
   readonly #reserved = new Map<string, { readonly cidrs: readonly string[]; isWritten: boolean }>()
 
   constructor(context: ControllerContext, podCidrs: readonly string[]) {
@@ -67,7 +70,10 @@ class RangeAllocator {
     })
   }
 
-  /** Every node known has occupied its range by now. */
+  /**
+   * Starts the workers. The informer has synced by then, so the CIDRs of existing nodes are already
+   * marked as used.
+   */
   run(): void {
     startWorkers(this.#context.env, this.#queue, workers, (key) => this.#sync(key))
   }
@@ -101,7 +107,10 @@ class RangeAllocator {
     return patched.ok ? synced : patched
   }
 
-  /** One of each family, or none where one has run out. */
+  /**
+   * Allocates one CIDR of each IP family. Undefined, with nothing allocated, if any family is
+   * exhausted.
+   */
   #allocate(): readonly string[] | undefined {
     const cidrs = this.#ranges.flatMap((ranges) => ranges.allocate() ?? [])
     if (cidrs.length === this.#ranges.length) return cidrs

@@ -1,16 +1,25 @@
 import { type AddressRange, addressAt, parseRange } from '../../../api/machinery/address-range'
 
-/** A range split into equal parts, handed out in order, wrapping around. */
+/**
+ * Splits a cluster CIDR into equal node subnets, and allocates them in order, wrapping around at
+ * the end. Upstream's `CidrSet`.
+ */
 export class CidrRanges {
   readonly #whole: AddressRange | undefined
   readonly #maskSize: number
-  /** Of one part: a power of two, so that products of it are exact. */
+  /**
+   * The number of addresses in one subnet. It is a power of two, so its multiples are exact in
+   * floating point even for IPv6.
+   */
   readonly #partSize: number
   readonly #count: number
   readonly #used = new Set<number>()
   #next = 0
 
-  /** `10.244.0.0/16` in parts of, say, /24: 256 of them. */
+  /**
+   * Splits `cidr` into subnets with the prefix length `maskSize`. For example, `10.244.0.0/16` and
+   * 24 give 256 subnets.
+   */
   constructor(cidr: string, maskSize: number) {
     this.#whole = parseRange(cidr)
     this.#maskSize = maskSize
@@ -18,7 +27,7 @@ export class CidrRanges {
     this.#count = Math.floor(Number(this.#whole?.size ?? 0) / this.#partSize)
   }
 
-  /** The next free part; undefined when all are taken. */
+  /** Allocates the next free subnet. Undefined if all are in use. */
   allocate(): string | undefined {
     if (!this.#whole || this.#used.size >= this.#count) return undefined
     while (this.#used.has(this.#next)) this.#next = (this.#next + 1) % this.#count
@@ -28,7 +37,7 @@ export class CidrRanges {
     return `${addressAt(this.#whole, index * this.#partSize)}/${this.#maskSize}`
   }
 
-  /** A node has it already. */
+  /** Marks a subnet that a node already has as used. */
   occupy(cidr: string): void {
     const index = this.#indexOf(cidr)
     if (index !== undefined) this.#used.add(index)
@@ -39,7 +48,10 @@ export class CidrRanges {
     if (index !== undefined) this.#used.delete(index)
   }
 
-  /** Undefined for a range of the other family, or of elsewhere. */
+  /**
+   * Returns a subnet's index within the cluster CIDR. Undefined if it is outside that CIDR or of
+   * the other IP family.
+   */
   #indexOf(cidr: string): number | undefined {
     const first = parseRange(cidr)?.first
     const base = this.#whole?.first

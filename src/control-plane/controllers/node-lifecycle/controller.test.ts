@@ -3,7 +3,7 @@ import { NODES } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
 import { lab } from '../../../testing/controller-lab'
 
-it('taints a silent node for pods to come and for pods that run at the same time', () => {
+it('adds the NoSchedule and NoExecute taints to an unreachable node within one second of each other', () => {
   const c = lab()
   c.nodes.silent.add('node-2')
   c.advance(seconds(30))

@@ -36,8 +36,9 @@ const leaseNamespace = 'kube-node-lease'
 const excludedLabel = 'node.kubernetes.io/exclude-disruption'
 
 /**
- * Judges nodes by their signs of life, writes Unknown conditions for silent ones, keeps taints in
- * step with conditions, and marks the pods of nodes that are not ready as not ready.
+ * Monitors node heartbeats, and sets a node's conditions to Unknown when they stop. Keeps taints
+ * consistent with conditions, and marks the pods of unready nodes as not ready. Upstream's
+ * `monitorNodeHealth`.
  */
 export const nodeLifecycleController: Controller = {
   name: 'node-lifecycle-controller',
@@ -47,7 +48,7 @@ export const nodeLifecycleController: Controller = {
   },
 }
 
-/** A node that was told of, as last seen. */
+/** A node for which the RegisteredNode event was recorded, as last seen. */
 interface Known {
   node: Node
   zone: string
@@ -69,7 +70,7 @@ class NodeMonitor {
   readonly #health = new Map<string, NodeHealth>()
   readonly #known = new Map<string, Known>()
   readonly #zones = new Map<string, Zone>()
-  /** Nodes some of whose pods could not be marked. */
+  /** Nodes with pods that could not be marked as not ready. The next pass retries them. */
   readonly #retry = new Set<string>()
 
   constructor(context: ControllerContext) {
@@ -173,7 +174,10 @@ class NodeMonitor {
     return zone
   }
 
-  /** Ready, heard of lately, and so before: nearly every node, nearly always. */
+  /**
+   * The fast path for nearly all nodes: true if the node is Ready, has a recent heartbeat, and has
+   * no NoExecute taint to remove or pods to retry. Also cancels a pending taint for such a node.
+   */
   #isWell(node: Node): boolean {
     if (readyCondition(node)?.status !== 'True' || this.#isSilent(node)) return false
     const { name } = node.metadata
@@ -183,7 +187,11 @@ class NodeMonitor {
     return true
   }
 
-  /** Returns the Ready status as it stands after this look. */
+  /**
+   * Sets the node's conditions to Unknown if its heartbeats have stopped, and acts on its Ready
+   * status. Returns that status, or undefined if the node has no Ready condition. Upstream's
+   * `tryUpdateNodeHealth`.
+   */
   *#judge(listed: Node): Task<string | undefined> {
     let node = listed
     const { name } = node.metadata
@@ -219,11 +227,15 @@ class NodeMonitor {
     const grace = readyCondition(node)
       ? settings.nodeMonitorGracePeriod
       : settings.nodeStartupGracePeriod
-    // A look takes no time here. In a real cluster it does, and this one comes after the grace period.
+    // The comparison includes equality because a pass takes no virtual time. In a real cluster
+    // passes drift, so this pass would fall just after the grace period.
     return now >= health.probedAt + grace
   }
 
-  /** What follows from the Ready status before (`observed`) and after (`current`) the judgement. */
+  /**
+   * Updates a node's taints and pods, given its Ready status before (`observed`) and after
+   * (`current`) the health check.
+   */
   *#follow(node: Node, observed: string, current: string | undefined): Task<void> {
     if (current === undefined) return
     const { name } = node.metadata
@@ -294,7 +306,10 @@ class NodeMonitor {
     })
   }
 
-  /** Sets Ready=False on pods of a node that is not ready; false when some must be tried again. */
+  /**
+   * Sets Ready=False on the pods of a node that is not ready. Returns false if any update must be
+   * retried.
+   */
   *#markPods(pods: readonly Pod[]): Task<boolean> {
     let all = true
     for (const pod of pods) {

@@ -22,7 +22,7 @@ function node(status: string | undefined, heartbeat = 't1', spec: Node['spec'] =
 
 describe('observeHealth (CM11)', () => {
   const at = (n: number) => ({ now: seconds(n), wall: seconds(n) })
-  it('counts changes of heartbeat and lease as life, by its own clock', () => {
+  it("treats a changed heartbeat or a renewed Lease as a heartbeat, timed by the controller's clock", () => {
     const first = observeHealth(undefined, node('True'), '1', at(100))
     expect(first.probedAt).toBe(seconds(100))
     expect(observeHealth(first, node('True'), '1', at(110)).probedAt).toBe(seconds(100))
@@ -32,8 +32,8 @@ describe('observeHealth (CM11)', () => {
   })
 })
 
-describe('silentConditions', () => {
-  it('turns what is known Unknown and adds what never was', () => {
+describe('unknownConditions', () => {
+  it('sets existing conditions to Unknown, and adds the missing ones', () => {
     const conditions = silentConditions(node('True'), 'now')
     expect(conditions?.map(({ type, status, reason }) => [type, status, reason])).toEqual([
       ['Ready', 'Unknown', 'NodeStatusUnknown'],
@@ -77,11 +77,11 @@ describe('zones', () => {
     [1, 2, 'Normal'],
     [2, 3, 'PartialDisruption'],
     [3, 3, 'Normal'],
-  ] as const)('%i ready, %i not: %s', (ready, notReady, state) => {
+  ] as const)('%i ready, %i not ready: %s', (ready, notReady, state) => {
     expect(zoneState({ ready, notReady }, 0.55)).toBe(state)
   })
 
-  it('stops evictions when every zone is down, and resumes (no mass eviction)', () => {
+  it('stops evictions when every zone is down, and resumes them when one recovers', () => {
     expect(disruptionChange(['Normal', 'Initial'], ['FullDisruption', 'FullDisruption'])).toBe(
       'stop',
     )
@@ -91,7 +91,7 @@ describe('zones', () => {
   })
 })
 
-describe('stayOf', () => {
+describe('toleratedTime', () => {
   const taint = { key: 'k', value: 'v', effect: 'NoExecute' }
   it.each([
     [[], { seconds: 0 }],
@@ -105,8 +105,8 @@ describe('stayOf', () => {
   })
 })
 
-describe('CidrRanges', () => {
-  it('hands out parts once, and again when released', () => {
+describe('CidrSet', () => {
+  it('allocates each subnet once, and again after it is released', () => {
     const ranges = new CidrRanges('10.244.0.0/23', 24)
     ranges.occupy('10.244.0.0/24')
     expect(ranges.allocate()).toBe('10.244.1.0/24')

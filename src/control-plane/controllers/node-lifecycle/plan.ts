@@ -1,3 +1,5 @@
+// The decisions of the node lifecycle controller: node health, taints for conditions, and zone
+// states. Upstream's `doNoScheduleTaintingPass`, `ComputeZoneState` and `handleDisruption`.
 import type { Node, NodeCondition, Taint } from '../../../api/generated/core-v1'
 import { parseTime } from '../../../api/machinery/time'
 import { sameTaint } from '../../../client/node-taints'
@@ -16,12 +18,15 @@ export function readyCondition(node: Node): NodeCondition | undefined {
   return undefined
 }
 
-/** What the controller remembers of a node; times are of its own monotonic clock. */
+/** A node's last observed heartbeats. Upstream's `nodeHealthData`. */
 export interface NodeHealth {
-  /** Heartbeat of the Ready condition as last seen; undefined when there was no condition. */
+  /**
+   * The last observed `lastHeartbeatTime` of the Ready condition. Undefined if the node had no such
+   * condition.
+   */
   readonly heartbeat: string | undefined
   readonly renewTime: string | undefined
-  /** When a sign of life was last seen. */
+  /** When the controller last observed a heartbeat, on its own monotonic clock. */
   readonly probedAt: Micros
 }
 
@@ -31,9 +36,9 @@ export interface Clocks {
 }
 
 /**
- * A change of the heartbeat or of the lease's renew time is a sign of life, at the time the
- * controller sees it: the clocks of nodes do not matter. A node that never posted a status counts
- * from its creation.
+ * Updates a node's health record. A changed `lastHeartbeatTime` or a renewed Lease counts as a
+ * heartbeat at the time the controller observes it, so node clocks don't matter. A node that never
+ * posted a status is timed from its creation.
  */
 export function observeHealth(
   before: NodeHealth | undefined,
@@ -60,7 +65,10 @@ export function observeHealth(
 
 const watchedConditions = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure']
 
-/** The conditions of a node that fell silent; undefined when they say so already. */
+/**
+ * Returns the conditions for a node whose heartbeats have stopped, set to Unknown. Undefined if
+ * Ready is already Unknown.
+ */
 export function silentConditions(node: Node, now: string): readonly NodeCondition[] | undefined {
   if (readyCondition(node)?.status === 'Unknown') return undefined
   const conditions = [...(node.status?.conditions ?? [])]
@@ -89,7 +97,7 @@ export function silentConditions(node: Node, now: string): readonly NodeConditio
   return conditions
 }
 
-/** Condition type → status → key of the NoSchedule taint that it calls for. */
+/** The key of the NoSchedule taint for each node condition, by condition type and then status. */
 const taintKeys: { readonly [type: string]: { readonly [status: string]: string } } = {
   Ready: {
     False: 'node.kubernetes.io/not-ready',
@@ -106,7 +114,10 @@ const ownKeys = new Set([
   ...Object.values(taintKeys).flatMap((keys) => Object.values(keys)),
 ])
 
-/** NoSchedule taints to add and remove so that they agree with the node's conditions. */
+/**
+ * Returns the NoSchedule taints to add and remove so that they match the node's conditions and
+ * `spec.unschedulable`.
+ */
 export function conditionTaints(
   node: Node,
   now: string,
@@ -134,7 +145,10 @@ export interface ZoneCount {
   readonly notReady: number
 }
 
-/** A zone is fully disrupted without any ready node, partly with many and more than two. */
+/**
+ * Classifies a zone. It is fully disrupted if no node is ready, and partially disrupted if more
+ * than two nodes, and at least the fraction `threshold`, are not ready.
+ */
 export function zoneState({ ready, notReady }: ZoneCount, threshold: number): ZoneState {
   if (ready === 0 && notReady > 0) return 'FullDisruption'
   if (notReady > 2 && notReady / (ready + notReady) >= threshold) return 'PartialDisruption'
@@ -147,13 +161,17 @@ export interface EvictionRates {
   readonly largeZone: number
 }
 
-/** Nodes a second that may be tainted NoExecute in a zone. */
+/** Returns how many nodes per second may get a NoExecute taint in a zone. */
 export function evictionRate(state: ZoneState, { ready, notReady }: ZoneCount, r: EvictionRates) {
   if (state !== 'PartialDisruption') return r.normal
   return ready + notReady > r.largeZone ? r.secondary : 0
 }
 
-/** How the whole cluster's zones change: `stop` all evictions, `resume` them, or zone by zone. */
+/**
+ * Decides how evictions change across the cluster: `stop` when all zones become fully disrupted,
+ * `none` while they stay so, `resume` when one recovers, and otherwise `zones`, where each zone
+ * sets its own rate.
+ */
 export function disruptionChange(
   before: readonly ZoneState[],
   after: readonly ZoneState[],
@@ -165,7 +183,7 @@ export function disruptionChange(
   return wasFull ? 'resume' : 'zones'
 }
 
-/** Region and zone; '' when the node has neither label. */
+/** Returns a key of the node's region and zone labels, or '' if it has neither. */
 export function zoneOf(node: Node): string {
   const labels = node.metadata.labels ?? {}
   const region = labels['topology.kubernetes.io/region'] ?? ''

@@ -2,13 +2,19 @@ import type { Clock, Timer } from '../../../sim/process'
 import type { Future } from '../../../sim/task'
 import { type Micros, millis, seconds } from '../../../sim/time'
 
-/** Nodes are looked for so often: by then the cache shows what was found out about them. */
+/**
+ * The minimum delay before a queued node is tainted, which lets the cache catch up with the node's
+ * new conditions.
+ */
 const period: Micros = millis(100)
 
-/** A zone's nodes that are to be tainted NoExecute, let through one by one at the zone's rate. */
+/**
+ * Queues a zone's nodes for the NoExecute taint, and taints them one at a time at the zone's
+ * eviction rate. Upstream's `RateLimitedTimedQueue`.
+ */
 export class ZoneTainter {
   readonly #clock: Clock
-  /** Resolves with false when the node must come again. */
+  /** Taints a node. Resolves to false if the node must be queued again. */
   readonly #taint: (node: string) => Future<boolean>
   readonly #waiting = new Set<string>()
   #interval: Micros
@@ -30,7 +36,7 @@ export class ZoneTainter {
     this.#waiting.delete(node)
   }
 
-  /** Nodes a second; 0 lets none through. */
+  /** Sets the rate of tainting, in nodes per second. A rate of 0 stops it. */
   setRate(rate: number): void {
     this.#interval = intervalOf(rate)
     this.#timer?.cancel()

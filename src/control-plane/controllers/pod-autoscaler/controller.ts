@@ -23,15 +23,15 @@ import type { Controller, ControllerContext } from '../context'
 import { metricFailure, planSize, withScalingCondition } from './plan'
 
 const workers = 5
-/** --horizontal-pod-autoscaler-sync-period */
+/** The interval between syncs of each autoscaler (--horizontal-pod-autoscaler-sync-period). */
 const period = seconds(15)
 const targets = [DEPLOYMENTS, REPLICASETS, STATEFULSETS, REPLICATIONCONTROLLERS]
 const again: SyncResult = { ok: true, requeueAfter: period }
 
 /**
- * Keeps scale targets within the bounds of their autoscalers. It asks the resource metrics API, as
- * the real one does; nothing serves it here, so metrics never change a size: what is reported is
- * what the real controller reports on a cluster without a metrics server.
+ * Keeps each HorizontalPodAutoscaler's target between its minimum and maximum replicas. Upstream's
+ * `reconcileAutoscaler`. It queries the resource metrics API, but nothing serves that API, so it
+ * reports the errors of a real cluster without metrics-server and never scales on metrics.
  */
 export const podAutoscalerController: Controller = {
   name: 'horizontal-pod-autoscaler-controller',
@@ -154,7 +154,7 @@ class PodAutoscaler {
     const text = `the HPA was unable to compute the replica count: ${first.message}`
     const verdict = ['ScalingActive', 'False', first.reason, text] as const
     const next = withScalingCondition(status, verdict, this.#context.now())
-    // A metric without a value stands for itself: an empty entry each.
+    // Each metric that could not be fetched gets an empty entry in `currentMetrics`.
     const currentMetrics = metrics.map(() => ({ type: '' }))
     return yield* this.#write(hpa, { ...next, currentReplicas: current, currentMetrics })
   }

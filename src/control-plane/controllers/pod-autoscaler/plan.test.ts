@@ -15,7 +15,7 @@ describe('planSize (CM12)', () => {
 })
 
 describe('metricFailure', () => {
-  it('says what a cluster without a metrics server says', () => {
+  it('returns the error messages of a cluster without metrics-server', () => {
     const target = { type: 'Utilization', averageUtilization: 50 }
     const metric = { type: 'Resource', resource: { name: 'cpu', target } }
     expect(metricFailure(metric, 'n', 'the server could not find the requested resource')).toEqual({

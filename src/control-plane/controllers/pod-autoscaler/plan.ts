@@ -8,12 +8,12 @@ import { selectorAsGo } from '../../../api/machinery/go-selector'
 
 export type SizePlan =
   | { readonly type: 'resize'; readonly to: number; readonly reason: string }
-  /** Within its bounds: metrics decide. */
+  /** The replica count is within the autoscaler's bounds, so metrics decide. */
   | { readonly type: 'measure' }
-  /** Somebody scaled the target to nothing: hands off. */
+  /** The target was scaled to zero, which disables autoscaling. */
   | { readonly type: 'disabled' }
 
-/** What the bounds alone demand (CM12). */
+/** Decides on scaling from `minReplicas` and `maxReplicas` alone (CM12). */
 export function planSize(hpa: HorizontalPodAutoscaler, current: number): SizePlan {
   const { minReplicas = 1, maxReplicas } = hpa.spec
   if (current === 0 && minReplicas !== 0) return { type: 'disabled' }
@@ -31,7 +31,7 @@ export function planSize(hpa: HorizontalPodAutoscaler, current: number): SizePla
 export interface MetricFailure {
   readonly reason: string
   readonly message: string
-  /** As the summary of all metrics repeats it. */
+  /** The error as it is quoted in the FailedComputeMetricsReplicas event. */
   readonly summary: string
 }
 
@@ -39,8 +39,9 @@ const noCustomMetrics =
   'unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered'
 
 /**
- * Why a metric has no value on a cluster that serves no metrics; `answer` is what the API server said to
- * the question for those of pods. The words are the real controller's, their order too.
+ * Builds the error for a metric on a cluster that serves no metrics API, worded and ordered as in
+ * upstream's `computeReplicasForMetric`. `apiError` is the API server's response to the request for
+ * pod metrics.
  */
 export function metricFailure(
   metric: MetricSpec,
@@ -83,7 +84,10 @@ export function metricFailure(
 
 type Verdict = readonly [type: string, status: string, reason: string, message: string]
 
-/** Conditions with one set; an unchanged status keeps its transition time. */
+/**
+ * Returns the autoscaler status with one condition set. The condition keeps its transition time if
+ * its status is unchanged.
+ */
 export function withScalingCondition(
   status: HorizontalPodAutoscalerStatus,
   [type, value, reason, message]: Verdict,

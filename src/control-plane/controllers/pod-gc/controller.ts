@@ -15,7 +15,11 @@ import {
   unscheduledTerminating,
 } from './plan'
 
-/** Removes pods that nobody else will: on vanished nodes, never bound, or terminated in excess. */
+/**
+ * Force-deletes pods that no other component will remove: pods on deleted or out-of-service nodes,
+ * unscheduled terminating pods, and terminated pods beyond the threshold. Upstream's
+ * `PodGCController`.
+ */
 export const podGcController: Controller = {
   name: 'pod-garbage-collector-controller',
   wire: (context) => {
@@ -31,7 +35,7 @@ class PodCollector {
   readonly #client: ApiClient
   readonly #pods: Reflector<Pod>
   readonly #nodes: Reflector<Node>
-  /** When a node that pods name was first missed. */
+  /** For each node that has pods but is not in the cache, when it was first found missing. */
   readonly #missing = new Map<string, Micros>()
 
   constructor(context: ControllerContext) {
@@ -53,7 +57,7 @@ class PodCollector {
     }
   }
 
-  /** Nearly always there is nothing to collect, and one look at each pod tells. */
+  /** The fast path: one pass over the pods almost always shows that there is nothing to collect. */
   #isTidy(): boolean {
     if (this.#missing.size > 0) return false
     const { terminatedPodThreshold } = this.#context.settings
@@ -87,7 +91,10 @@ class PodCollector {
     return { ready, taints: (node.spec.taints ?? []).map(({ key }) => key) }
   }
 
-  /** Nodes missed for the quarantine's length that the server does not know either. */
+  /**
+   * Returns the nodes that have been missing from the cache for the quarantine period and that the
+   * API server confirms are deleted.
+   */
   *#vanishedNodes(pods: readonly Pod[]): Task<ReadonlySet<string>> {
     const now = this.#context.env.clock.monotonic()
     const named = new Set<string>()

@@ -1,9 +1,11 @@
+// Selects the pods for pod GC to delete. Upstream's `gcTerminated`, `gcTerminating` and
+// `gcUnscheduledTerminating`.
 import type { Pod, PodStatus } from '../../../api/generated/core-v1'
 import { isPodTerminal, withPodCondition } from '../pod-state'
 
 const outOfServiceTaint = 'node.kubernetes.io/out-of-service'
 
-/** Terminated pods beyond the threshold: evicted ones first, then the oldest. */
+/** Returns the terminated pods beyond the threshold: evicted pods first, then the oldest. */
 export function excessTerminated(pods: readonly Pod[], threshold: number): readonly Pod[] {
   if (threshold <= 0) return []
   const terminated = pods.filter(isPodTerminal)
@@ -23,12 +25,15 @@ function byEvictionAndAge(a: Pod, b: Pod): number {
 const isEvicted = (pod: Pod): boolean =>
   pod.status.phase === 'Failed' && pod.status.reason === 'Evicted'
 
-/** Deleted before they were ever bound: no kubelet will finish them. */
+/**
+ * Returns the terminating pods that were never bound to a node, so that no kubelet will finish
+ * their deletion.
+ */
 export function unscheduledTerminating(pods: readonly Pod[]): readonly Pod[] {
   return pods.filter((pod) => pod.metadata.deletionTimestamp && !pod.spec.nodeName)
 }
 
-/** Terminating pods on nodes that are not ready and marked out of service by an administrator. */
+/** Returns the terminating pods on nodes that are not ready and have the out-of-service taint. */
 export function outOfService(
   pods: readonly Pod[],
   node: (name: string) => NodeView | undefined,
@@ -45,7 +50,10 @@ export interface NodeView {
   readonly taints: readonly string[]
 }
 
-/** What is written to a pod before it is removed by force; undefined when it is terminal already. */
+/**
+ * Returns the Failed status to write to a pod before it is force-deleted. Undefined if the pod is
+ * already terminal.
+ */
 export function failedStatus(
   pod: Pod,
   now: string,

@@ -43,7 +43,10 @@ function controllerFor<T extends KubeObject>(kind: ReplicaKind<T>): Controller {
   }
 }
 
-/** Keeps as many pods alive as each object of the kind asks for. */
+/**
+ * Keeps the desired number of pods running for each ReplicaSet or ReplicationController. Upstream's
+ * `syncReplicaSet` and `manageReplicas`.
+ */
 class Replicas<T extends KubeObject> {
   readonly #context: ControllerContext
   readonly #kind: ReplicaKind<T>
@@ -232,7 +235,10 @@ class Replicas<T extends KubeObject> {
     return errors[0]
   }
 
-  /** Active pods of every object under the same controller: of all ReplicaSets of a Deployment. */
+  /**
+   * Returns the active pods of all objects with the same controller, such as all ReplicaSets of a
+   * Deployment.
+   */
   #related(object: T): readonly Pod[] {
     const controller = controllerOf(object)
     const family = controller ? this.#objects.byIndex(byController, controller.uid) : [object]

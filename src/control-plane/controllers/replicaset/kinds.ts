@@ -9,17 +9,23 @@ import type { KubeObject, ResourceRef } from '../../../api/object'
 import { REPLICASETS, REPLICATIONCONTROLLERS } from '../../../api/resources'
 import type { ReplicaSpec } from './plan'
 
-/** What tells ReplicaSets and ReplicationControllers apart; the same code reconciles both. */
+/**
+ * The differences between ReplicaSets and ReplicationControllers, which one controller
+ * implementation reconciles.
+ */
 export interface ReplicaKind<T extends KubeObject> {
   readonly name: string
   readonly ref: ResourceRef<T>
-  /** Service account of the client, and the component in events. */
+  /** The name of the client's service account, also used as the source component of events. */
   readonly account: string
   readonly countsTerminating: boolean
-  /** Whether a sync waits until the cache has the last one's writes. */
+  /** Whether a sync waits until the caches have observed the previous sync's writes. */
   readonly readsOwnWrites: boolean
   spec(object: T): ReplicaSpec
-  /** Undefined when the selector is empty or not understood: such an object owns nothing. */
+  /**
+   * Returns the object's pod selector. Undefined if it is empty or invalid, in which case the
+   * object is not synced.
+   */
   selector(object: T): Requirements | undefined
   template(object: T): PodTemplateSpec | undefined
   status(object: T): ReplicaSetStatus | undefined
