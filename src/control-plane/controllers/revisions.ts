@@ -1,3 +1,5 @@
+// ControllerRevisions of DaemonSets and StatefulSets. Upstream's pkg/controller/history and the
+// DaemonSet controller's `constructHistory`.
 import type { ControllerRevision } from '../../api/generated/apps-v1'
 import type { PodTemplateSpec } from '../../api/generated/core-v1'
 import { compareText } from '../../api/machinery/go-text'
@@ -16,7 +18,7 @@ import { controllerRef } from './owners'
 const dataOf = new WeakMap<PodTemplateSpec, object>()
 const templateIn = new WeakMap<object, PodTemplateSpec>()
 
-/** Whether the revision records this very template. */
+/** Whether the ControllerRevision holds this pod template. */
 function records(revision: ControllerRevision, template: PodTemplateSpec): boolean {
   const data = revision.data as object | undefined
   if (!data) return false
@@ -32,8 +34,8 @@ function records(revision: ControllerRevision, template: PodTemplateSpec): boole
 }
 
 /**
- * What a revision of a DaemonSet or StatefulSet records: its pod template, as a patch. Clients compare
- * it byte for byte with what Go makes of the template, so the keys are in alphabetical order.
+ * Builds the `data` of a ControllerRevision: the pod template as a strategic merge patch. Keys are
+ * sorted, because clients compare the patch byte for byte with Go's serialization.
  */
 function revisionData(template: PodTemplateSpec): object {
   return { spec: { template: inOrder({ $patch: 'replace', ...template }) } }
@@ -47,7 +49,7 @@ function inOrder(value: unknown): unknown {
   return Object.fromEntries(entries.map(([key, inner]) => [key, inOrder(inner)]))
 }
 
-/** The template that a revision recorded. */
+/** Returns the pod template that a ControllerRevision holds. Undefined if it has none. */
 export function templateOf(revision: ControllerRevision): PodTemplateSpec | undefined {
   const data = revision.data as { spec?: { template?: PodTemplateSpec } } | undefined
   if (!data?.spec?.template) return undefined
@@ -57,13 +59,16 @@ export function templateOf(revision: ControllerRevision): PodTemplateSpec | unde
   return template
 }
 
-/** The lowest revision number first. */
+/** Orders ControllerRevisions by revision number, lowest first. */
 export function byRevision(a: ControllerRevision, b: ControllerRevision): number {
   if (a.revision !== b.revision) return a.revision - b.revision
   return a.metadata.name < b.metadata.name ? -1 : 1
 }
 
-/** Revision as its template calls for: there already, perhaps with a number that is too low. */
+/**
+ * Finds the newest ControllerRevision that holds the template, and the revision number that the
+ * template should have. `current` is undefined if there is none.
+ */
 export function findRevision(
   revisions: readonly ControllerRevision[],
   template: PodTemplateSpec,
@@ -81,13 +86,13 @@ export interface RevisionOwner<T extends KubeObject> {
   readonly template: PodTemplateSpec
   readonly labels: Labels
   readonly annotations?: Labels
-  /** Label of a revision that carries its hash. */
+  /** The label under which a ControllerRevision stores its template hash. */
   readonly hashLabel: string
 }
 
 /**
- * The revision of the owner's present template: found, renumbered when older ones got in between
- * (a rollback), or created under `<owner>-<hash>`.
+ * Returns the ControllerRevision for the owner's current template. After a rollback, the existing
+ * revision gets the next number. A missing revision is created as `<owner>-<hash>`.
  */
 export function* currentRevision<T extends KubeObject>(
   client: ApiClient,
@@ -117,7 +122,7 @@ export function* currentRevision<T extends KubeObject>(
   return yield* client.get(CONTROLLERREVISIONS, { namespace, name: draft.metadata.name })
 }
 
-/** Deletes the oldest revisions beyond the limit that are not in use. */
+/** Deletes the oldest unused ControllerRevisions until at most `limit` unused ones remain. */
 export function* trimRevisions(
   client: ApiClient,
   revisions: readonly ControllerRevision[],

@@ -1,36 +1,59 @@
 import type { ClientLimit } from '../../client/rate-limit'
 import { type Micros, minutes, seconds } from '../../sim/time'
 
-/** Flags of kube-controller-manager that change what its controllers do, with v1.36's defaults. */
+/**
+ * The settings of kube-controller-manager that affect its controllers, most of them flags.
+ * `defaultSettings` has v1.36's defaults.
+ */
 export interface ControllerSettings {
-  /** --node-monitor-period */
+  /** The interval between node health checks (--node-monitor-period). */
   readonly nodeMonitorPeriod: Micros
-  /** --node-monitor-grace-period */
+  /**
+   * How long a node may send no heartbeat before it is marked Unknown
+   * (--node-monitor-grace-period).
+   */
   readonly nodeMonitorGracePeriod: Micros
-  /** --node-startup-grace-period */
+  /** How long a new node may take to post its first status (--node-startup-grace-period). */
   readonly nodeStartupGracePeriod: Micros
-  /** --node-eviction-rate, nodes a second; secondary: in a large zone that is mostly down. */
+  /** How many nodes per second may get a NoExecute taint in a zone (--node-eviction-rate). */
   readonly nodeEvictionRate: number
+  /** The eviction rate in a large zone that is unhealthy (--secondary-node-eviction-rate). */
   readonly secondaryNodeEvictionRate: number
-  /** --large-cluster-size-threshold */
+  /**
+   * An unhealthy zone with at most this many nodes stops evictions
+   * (--large-cluster-size-threshold).
+   */
   readonly largeClusterSizeThreshold: number
-  /** --unhealthy-zone-threshold */
+  /**
+   * The fraction of unready nodes at which a zone counts as unhealthy (--unhealthy-zone-threshold).
+   */
   readonly unhealthyZoneThreshold: number
-  /** --terminated-pod-gc-threshold */
+  /**
+   * How many terminated pods may exist before pod GC deletes some (--terminated-pod-gc-threshold).
+   */
   readonly terminatedPodThreshold: number
-  /** --cluster-cidr: one for each family; none: nodes get no range (--allocate-node-cidrs=false). */
+  /**
+   * The cluster's pod CIDRs, one per IP family (--cluster-cidr). If empty, nodes get no pod CIDR
+   * (--allocate-node-cidrs=false).
+   */
   readonly podCidrs: readonly string[]
   readonly nodeCidrMaskSize: number
   readonly nodeCidrMaskSizeIpv6: number
-  /** PEM text that the root CA publisher puts in every namespace; absent: it does not run. */
+  /**
+   * The PEM certificate that the root CA publisher puts in every namespace. If undefined, the
+   * publisher doesn't run.
+   */
   readonly rootCa?: string
-  /** Queue-less loops of the garbage collector and pod GC. */
+  /** The interval at which the garbage collector repeats discovery to find new resources. */
   readonly garbageResyncPeriod: Micros
   readonly podGcPeriod: Micros
+  /** How long a node must be missing before pod GC deletes its pods. */
   readonly podGcNodeQuarantine: Micros
-  /** --kube-api-qps and --kube-api-burst: of every client, not of the process. */
+  /**
+   * The rate limit of each client, not of the whole process (--kube-api-qps and --kube-api-burst).
+   */
   readonly clientLimit: ClientLimit
-  /** --controllers: which do not run; absent: all do. */
+  /** Whether --controllers disables a controller. If undefined, all controllers run. */
   readonly isOff?: (controller: string) => boolean
 }
 

@@ -4,13 +4,16 @@ import { type Task, wait } from '../../sim/task'
 
 export interface BatchOutcome {
   readonly successes: number
-  /** The first error; batches after it were not begun. */
+  /**
+   * The first error, after which no further batch was started. Undefined if all calls succeeded.
+   */
   readonly error?: ApiError
 }
 
 /**
- * Does `count` pieces of work in batches of 1, 2, 4 …, each batch at once, and stops after a batch
- * with an error: a manifest that the server refuses is not sent 500 times.
+ * Calls `work` `count` times, in parallel batches of 1, 2, 4 and so on, and stops after a batch
+ * with an error. This avoids sending 500 requests that the API server would all reject. Upstream's
+ * `slowStartBatch`.
  */
 export function* slowStartBatch(
   env: ProcessEnv,
@@ -28,7 +31,7 @@ export function* slowStartBatch(
   return { successes }
 }
 
-/** Runs the tasks side by side; the errors in the order of the tasks. */
+/** Runs the tasks in parallel, and returns their errors in task order. */
 export function* allAtOnce(
   env: ProcessEnv,
   tasks: readonly Task<ApiError | undefined>[],

@@ -24,7 +24,7 @@ const names = (objects: readonly KubeObject[]) =>
   objects.map(({ metadata }) => metadata.name).sort()
 
 describe('StatefulSet (CM4)', () => {
-  it('starts and updates in order, keeps names and claims', () => {
+  it('creates and updates pods in order, and keeps their names and PVCs', () => {
     const c = lab()
     c.create(STATEFULSETS, 's', {
       replicas: 3,
@@ -69,7 +69,7 @@ describe('StatefulSet (CM4)', () => {
 })
 
 describe('DaemonSet (CM5)', () => {
-  it('runs one pod per node, rolls, and survives a silent node', () => {
+  it('runs one pod per node, rolls out an update, and keeps the pod of an unreachable node', () => {
     const c = lab(3)
     c.create(DAEMONSETS, 'd', { selector: { matchLabels: labels }, template: template('a:1') })
     c.until(() => c.get(DAEMONSETS, 'd').status.numberReady === 3)
@@ -125,7 +125,7 @@ describe('Job (CM6)', () => {
     c.until(() => c.list(PODS).length === 0)
   })
 
-  it('gives up beyond its backoff limit', () => {
+  it('fails after exceeding its backoff limit', () => {
     const pod = template('false', { restartPolicy: 'Never' })
     const { job } = run({ backoffLimit: 2, template: pod })
     expect(job.status.failed).toBe(3)
@@ -135,7 +135,7 @@ describe('Job (CM6)', () => {
     })
   })
 
-  it('goes when its time after the end is over', () => {
+  it('is deleted when ttlSecondsAfterFinished has passed', () => {
     const pod = template('true', { restartPolicy: 'Never' })
     const { c } = run({ ttlSecondsAfterFinished: 20, template: pod })
     expect(c.list(JOBS)).toHaveLength(1)
@@ -143,7 +143,7 @@ describe('Job (CM6)', () => {
     expect([...c.list(JOBS), ...c.list(PODS)]).toEqual([])
   })
 
-  it('ends at its deadline', () => {
+  it('fails at its active deadline', () => {
     const pod = template('sleep', { restartPolicy: 'Never' })
     const { c, job } = run({ activeDeadlineSeconds: 10, template: pod })
     expect(condition(job, 'Failed')?.reason).toBe('DeadlineExceeded')
@@ -152,7 +152,7 @@ describe('Job (CM6)', () => {
 })
 
 describe('PodDisruptionBudget (CM10)', () => {
-  it('allows evictions down to its minimum', () => {
+  it('allows only as many disruptions as maxUnavailable permits', () => {
     const c = lab()
     c.create(PODDISRUPTIONBUDGETS, 'b', {
       maxUnavailable: '50%',
@@ -171,7 +171,7 @@ describe('PodDisruptionBudget (CM10)', () => {
 })
 
 describe('CronJob (CM7)', () => {
-  it('starts one Job a minute and keeps three', () => {
+  it('starts one Job per minute, and keeps the last three', () => {
     const c = lab()
     const pod = template('true', { restartPolicy: 'Never' })
     c.create(CRONJOBS, 'c', { schedule: '* * * * *', jobTemplate: { spec: { template: pod } } })

@@ -52,7 +52,7 @@ describe('planReplicas (CM2)', () => {
     [5, 2, { type: 'delete', count: 3 }],
     [900, 0, { type: 'delete', count: 500 }],
     [2, 2, { type: 'keep' }],
-  ])('%i active of %i', (active, wanted, plan) => {
+  ])('%i active, %i desired', (active, wanted, plan) => {
     expect(planReplicas(active, wanted)).toEqual(plan)
   })
 })
@@ -61,7 +61,7 @@ describe('podsToDelete', () => {
   const since = '2026-01-01T00:30:00Z'
   const late = '2026-01-01T00:59:59Z'
   it.each<[string, Shape, Shape]>([
-    ['unassigned before assigned', { name: 'a' }, { name: 'b', node: 'n', phase: 'Pending' }],
+    ['unscheduled before scheduled', { name: 'a' }, { name: 'b', node: 'n', phase: 'Pending' }],
     [
       'pending before running',
       { name: 'a', node: 'n', phase: 'Pending' },
@@ -69,27 +69,27 @@ describe('podsToDelete', () => {
     ],
     ['not ready before ready', { name: 'a', node: 'n' }, { name: 'b', node: 'n', ready: since }],
     [
-      'low cost first',
+      'lower deletion cost first',
       { name: 'a', node: 'n', ready: since, cost: '-5' },
       { name: 'b', node: 'n', ready: late },
     ],
     [
-      'ready for the shorter time',
+      'more recently ready first',
       { name: 'b', node: 'n', ready: late },
       { name: 'a', node: 'n', ready: since },
     ],
     [
-      'more restarts',
+      'more restarts first',
       { name: 'b', node: 'n', ready: since, restarts: 3 },
       { name: 'a', node: 'n', ready: since },
     ],
     [
-      'younger by an order of magnitude',
+      'newer by an order of magnitude first',
       { name: 'b', node: 'n', created: late },
       { name: 'a', node: 'n' },
     ],
     [
-      'else by uid, ages of one magnitude being equal',
+      'by uid if the ages have the same order of magnitude',
       { name: 'a', node: 'n', created: '2026-01-01T00:00:01Z' },
       { name: 'b', node: 'n', created: '2026-01-01T00:00:09Z' },
     ],
@@ -98,7 +98,7 @@ describe('podsToDelete', () => {
     expect(podsToDelete(pods, [], 1, wall).map((p) => p.metadata.name)).toEqual([first.name])
   })
 
-  it('takes from crowded nodes, pods of sibling ReplicaSets counted', () => {
+  it('prefers pods on crowded nodes, counting the pods of sibling ReplicaSets', () => {
     const [a, b] = [
       pod({ name: 'a', node: 'x', ready: since }),
       pod({ name: 'b', node: 'y', ready: since }),
@@ -116,7 +116,7 @@ describe('replicaSetStatus (CM1)', () => {
     pod({ name: 'c' }),
   ]
 
-  it('counts, and leaves zeros out', () => {
+  it('counts pods, and omits zero counts', () => {
     const observed = { active: pods, terminating: 0, failure: undefined, wall, now }
     expect(replicaSetStatus(spec, undefined, observed)).toEqual({
       replicas: 3,
@@ -129,7 +129,7 @@ describe('replicaSetStatus (CM1)', () => {
     expect(nextAvailability(pods, 10, wall)).toBe(5_000_000)
   })
 
-  it('keeps the first failure until a sync goes well', () => {
+  it('keeps the first ReplicaFailure condition until a sync succeeds', () => {
     const error = { code: 403, reason: 'Forbidden', message: 'exceeded quota: q' }
     const observed = { active: [], terminating: 0, failure: error, wall, now }
     const failed = replicaSetStatus(spec, undefined, observed)

@@ -6,7 +6,7 @@ import type { ApiError } from '../../../client/request'
 import type { Micros } from '../../../sim/time'
 import { isPodAvailable, isPodReady } from '../pod-state'
 
-/** Pods created or deleted in one sync at most. */
+/** The most pods that one sync creates or deletes. */
 export const burstReplicas = 500
 
 export type ReplicaPlan =
@@ -14,7 +14,10 @@ export type ReplicaPlan =
   | { readonly type: 'delete'; readonly count: number }
   | { readonly type: 'keep' }
 
-/** What brings the active pods to the wanted number, at most a burst at a time. */
+/**
+ * Decides how many pods to create or delete to reach the desired count, at most `burstReplicas`.
+ * The decision of upstream's `manageReplicas`.
+ */
 export function planReplicas(active: number, wanted: number): ReplicaPlan {
   const missing = wanted - active
   if (missing > 0) return { type: 'create', count: Math.min(missing, burstReplicas) }
@@ -22,7 +25,7 @@ export function planReplicas(active: number, wanted: number): ReplicaPlan {
   return { type: 'keep' }
 }
 
-/** The parts of a ReplicaSet or ReplicationController that decide. */
+/** The fields of a ReplicaSet or ReplicationController that its plan and status depend on. */
 export interface ReplicaSpec {
   readonly replicas: number
   readonly minReadySeconds: number
@@ -32,16 +35,21 @@ export interface ReplicaSpec {
 
 export interface ObservedPods {
   readonly active: readonly Pod[]
-  /** How many are being deleted; undefined for kinds that do not count them. */
+  /**
+   * The number of terminating pods. Undefined for ReplicationControllers, which don't report it.
+   */
   readonly terminating: number | undefined
-  /** Why creating or deleting pods failed in this sync. */
+  /** The error from creating or deleting pods in this sync. Undefined if there was none. */
   readonly failure: ApiError | undefined
   readonly wall: Micros
-  /** `wall` as a metav1.Time. */
+  /** The same time as `wall`, as a metav1.Time string. */
   readonly now: string
 }
 
-/** The status that the observed pods call for; zero counts are left out as the server stores them. */
+/**
+ * Computes a ReplicaSet's status from its pods, like upstream's `calculateStatus`. Zero counts are
+ * omitted, as in the stored object.
+ */
 export function replicaSetStatus(
   spec: ReplicaSpec,
   old: ReplicaSetStatus | undefined,
@@ -70,7 +78,7 @@ export function replicaSetStatus(
   }
 }
 
-/** Whether a status need not be written. */
+/** Whether two ReplicaSet statuses are equal, treating omitted counts as zero. */
 export function sameStatus(a: ReplicaSetStatus | undefined, b: ReplicaSetStatus): boolean {
   return (
     (a?.replicas ?? 0) === b.replicas &&

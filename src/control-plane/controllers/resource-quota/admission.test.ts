@@ -6,7 +6,7 @@ import { type Lab, lab } from '../../../testing/controller-lab'
 const containers = [{ name: 'c', image: 'sleep' }]
 const used = (c: Lab) => c.get(RESOURCEQUOTAS, 'q').status?.used
 
-it('lets nothing in beyond a quota, with the figures', () => {
+it('rejects a pod that exceeds a quota, and reports the usage', () => {
   const c = lab()
   c.create(RESOURCEQUOTAS, 'q', { hard: { pods: '1' } })
   c.until(() => used(c) !== undefined)
@@ -17,7 +17,7 @@ it('lets nothing in beyond a quota, with the figures', () => {
   )
 })
 
-it('wants containers to say what they need where it is limited', () => {
+it('requires containers to specify the resources that a quota limits', () => {
   const c = lab()
   c.create(RESOURCEQUOTAS, 'q', { hard: { 'requests.cpu': '1', 'limits.memory': '1Gi' } })
   c.until(() => used(c) !== undefined)
@@ -26,7 +26,7 @@ it('wants containers to say what they need where it is limited', () => {
   )
 })
 
-it('counts right when many come at once', () => {
+it('enforces a quota under concurrent creates, and on updates', () => {
   const c = lab()
   c.create(RESOURCEQUOTAS, 'q', { hard: { pods: '100', 'services.nodeports': '1' } })
   c.until(() => used(c) !== undefined)

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { CONFIGMAPS, PODS, RESOURCEQUOTAS } from '../../../api/resources'
 import { lab } from '../../../testing/controller-lab'
 
-it('counts what a namespace uses, and what is given back', () => {
+it("counts a namespace's usage, and lowers it when a pod is deleted", () => {
   const c = lab()
   const resources = { requests: { cpu: '100m' } }
   const run = (name: string, image: string) =>

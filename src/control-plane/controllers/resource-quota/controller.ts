@@ -15,12 +15,13 @@ import type { Controller, ControllerContext } from '../context'
 import { discover } from '../discovered'
 
 const workers = 5
-/** --resource-quota-sync-period */
+/** The interval between full recalculations of each quota (--resource-quota-sync-period). */
 const period = minutes(5)
 
 /**
- * Counts what the objects of a namespace use of its quotas, when a quota changes and when something
- * is given back. What new objects take is counted by the API server, which lets them in.
+ * Recalculates a ResourceQuota's usage periodically, when its spec changes and when an object
+ * releases resources. The API server adds the usage of new objects during admission. Upstream's
+ * `syncResourceQuota`.
  */
 export const resourceQuotaController: Controller = {
   name: 'resourcequota-controller',
@@ -35,7 +36,10 @@ class Quotas {
   readonly #client: ApiClient
   readonly #quotas: Reflector<ResourceQuota>
   readonly #queue: WorkQueue
-  /** What quotas can name, by `group/resource`; watched once a quota names it. */
+  /**
+   * The resources that quotas can count, by `group/resource`. Each is watched only once a quota
+   * refers to it.
+   */
   readonly #kinds = new Map<string, ResourceRef>()
   readonly #watched = new Map<string, Informer<KubeObject>>()
 
@@ -80,7 +84,10 @@ class Quotas {
     return { ok: true, requeueAfter: period }
   }
 
-  /** The kinds whose objects use what these names limit. */
+  /**
+   * Returns the resources whose objects count towards these quota names, running discovery if a
+   * name is unknown.
+   */
   *#kindsFor(names: readonly string[]): Task<readonly ResourceRef[]> {
     const found = () =>
       [...this.#kinds.values()].filter((ref) => names.some((n) => isCounted(ref, n)))
@@ -110,7 +117,10 @@ class Quotas {
     return informer
   }
 
-  /** An object is gone, or uses something else than before. */
+  /**
+   * Enqueues the affected quotas when an object is deleted or its usage changes. Upstream's
+   * `replenishQuota`.
+   */
   #givenBack(ref: ResourceRef, object: KubeObject, old: KubeObject | undefined): void {
     const quotas = this.#quotas.byIndex('namespace', object.metadata.namespace ?? '')
     if (quotas.length === 0) return

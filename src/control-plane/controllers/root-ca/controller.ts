@@ -14,7 +14,10 @@ const annotations = {
     'guaranteed across distributions of Kubernetes clusters.',
 }
 
-/** Puts the cluster's root certificate into every active namespace, and keeps it right there. */
+/**
+ * Maintains the ConfigMap kube-root-ca.crt, with the cluster's root certificate, in every active
+ * namespace. Upstream's pkg/controller/certificates/rootcacertpublisher.
+ */
 export const rootCaPublisher: Controller = {
   name: 'root-ca-certificate-publisher-controller',
   wire: (context) => {

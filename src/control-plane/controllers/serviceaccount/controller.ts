@@ -9,7 +9,10 @@ import { isNamespaceTerminating } from '../pod-control'
 
 const accountName = 'default'
 
-/** Sees to it that every active namespace has its `default` service account. */
+/**
+ * Ensures that every active namespace has a `default` ServiceAccount. Upstream's
+ * `ServiceAccountsController`.
+ */
 export const serviceAccountController: Controller = {
   name: 'serviceaccount-controller',
   wire: (context) => {

@@ -28,7 +28,7 @@ const remove = (c: Lab) => {
   c.runTask(c.client.delete(STATEFULSETS, { namespace: 'default', name: 's' }, options))
 }
 
-it('keeps claims or lets them go with the set or with a pod, as its policy says (CM4)', () => {
+it('retains PVCs, or deletes them with the StatefulSet or a pod, according to the retention policy (CM4)', () => {
   const kept = lab()
   create(kept, { whenScaled: 'Retain', whenDeleted: 'Retain' })
   remove(kept)
@@ -46,7 +46,7 @@ it('keeps claims or lets them go with the set or with a pod, as its policy says 
   c.until(() => names(c).length === 0)
 })
 
-it('replaces an ended pod without more words than for another', () => {
+it('replaces a failed pod without a Recreating event', () => {
   const c = lab()
   create(c, {}, 'exit:1')
   c.until(() => c.events('s').some((text) => text.includes('Delete Pod s-0')))

@@ -44,7 +44,10 @@ import { isLeftBehind, ownersByPolicy } from './retention'
 
 const workers = 5
 
-/** Gives every StatefulSet its pods with stable names and claims, in order. */
+/**
+ * Creates and deletes each StatefulSet's pods in order, with stable names and PVCs. Upstream's
+ * `UpdateStatefulSet` and `StatefulPodControl`.
+ */
 export const statefulSetController: Controller = {
   name: 'statefulset-controller',
   wire: (context) => {
@@ -83,7 +86,8 @@ class StatefulSets {
     })
     const selects = (set: StatefulSet, labels: { readonly [key: string]: string }) =>
       selectorMatches(set.spec.selector, labels)
-    // A pod may wait for the claims of its predecessor to go.
+    // A PVC's deletion triggers a sync, because a new pod may be waiting for its predecessor's PVCs
+    // to be deleted.
     this.#claims.addHandler({
       onDelete: ({ metadata }) => {
         for (const set of this.#sets.byIndex('namespace', metadata.namespace ?? '')) {
@@ -208,7 +212,10 @@ class StatefulSets {
     return error
   }
 
-  /** Claims of a pod that scaling removed are on their way out: the next pod gets new ones. */
+  /**
+   * Whether an ordinal's PVCs still belong to a pod that a scale-down removed. The new pod must
+   * wait until they are deleted, and then gets new PVCs.
+   */
   #mustWait(set: StatefulSet, ordinal: number): boolean {
     const pod = `${set.metadata.name}-${ordinal}`
     return claimsOf(set, ordinal).some((wanted) => {

@@ -9,16 +9,22 @@ export const revisionLabel = 'controller-revision-hash'
 export const hashLabel = 'controller.kubernetes.io/hash'
 const podNameLabel = 'statefulset.kubernetes.io/pod-name'
 const podIndexLabel = 'apps.kubernetes.io/pod-index'
-/** A Parallel set may ask for two billion pods. The events of the new pods cause the next sync. */
+/**
+ * The most steps in one sync, because a Parallel StatefulSet may request two billion pods. The
+ * events of the new pods trigger the next sync.
+ */
 const stepsPerSyncMax = 500
 
-/** The ordinal in a pod's name, if it is one of this set's names. */
+/**
+ * Returns the ordinal in a pod's name. Undefined if the name is not `<set>-<ordinal>` for this
+ * StatefulSet.
+ */
 export function ordinalOf(set: StatefulSet, pod: Pod): number | undefined {
   const match = /^(.*)-(0|[1-9]\d*)$/.exec(pod.metadata.name)
   return match && match[1] === set.metadata.name ? Number(match[2]) : undefined
 }
 
-/** Whether the pod's ordinal is one that the set shall have. */
+/** Whether the pod's ordinal is within the StatefulSet's desired range. */
 export function isInRange(set: StatefulSet, pod: Pod): boolean {
   const first = set.spec.ordinals?.start ?? 0
   const ordinal = ordinalOf(set, pod)
@@ -32,13 +38,14 @@ export type SetStep =
 export interface SetView {
   readonly set: StatefulSet
   readonly pods: readonly Pod[]
-  /** Names of the revisions that old and new pods have. */
+  /** The name of the current revision, which pods have until they are updated. */
   readonly current: string
+  /** The name of the update revision, which holds the StatefulSet's latest template. */
   readonly update: string
   readonly wall: Micros
 }
 
-/** Runs, is ready and is not on its way out. */
+/** Whether the pod is running, ready and not terminating. */
 const isHealthy = (pod: Pod): boolean =>
   pod.status?.phase === 'Running' && isPodReady(pod) && !pod.metadata.deletionTimestamp
 
@@ -48,9 +55,10 @@ const hasEnded = (pod: Pod): boolean =>
 const revisionOf = (pod: Pod): string => pod.metadata.labels?.[revisionLabel] ?? ''
 
 /**
- * The next steps (CM4). OrderedReady: the lowest ordinal that is missing or not available first, and
- * nothing else meanwhile; surplus pods from the highest, one at a time. Parallel: all at once. Then
- * a rolling update, from the highest ordinal down to the partition, one at a time.
+ * Plans a StatefulSet's next steps (CM4), like upstream's `updateStatefulSet`. OrderedReady handles
+ * one pod at a time: first the lowest ordinal that is missing or unavailable, then condemned pods
+ * from the highest ordinal down. Parallel handles them all at once. A rolling update then replaces
+ * one pod at a time, from the highest ordinal down to the partition.
  */
 export function planSet(view: SetView): readonly SetStep[] {
   const { set, pods, update, wall } = view
@@ -108,7 +116,10 @@ function arrange(set: StatefulSet, pods: readonly Pod[]) {
   return { first, last, byOrdinal, surplus: surplus.map(({ pod }) => pod) }
 }
 
-/** Below the partition a pod is made anew with the old revision. */
+/**
+ * Whether a new pod gets the update revision. Below the partition, pods are recreated with the
+ * current revision.
+ */
 function isForUpdate(set: StatefulSet, ordinal: number): boolean {
   if (set.spec.updateStrategy?.type === 'OnDelete') return true
   const { partition = 0 } = set.spec.updateStrategy?.rollingUpdate ?? {}
@@ -116,8 +127,8 @@ function isForUpdate(set: StatefulSet, ordinal: number): boolean {
 }
 
 /**
- * The status after the steps, where created pods do not count until the cache has them; a finished
- * rolling update makes the new revision the current one.
+ * Computes the StatefulSet's status after the steps. Created pods don't count until the cache has
+ * them. When a rolling update completes, the update revision becomes the current revision.
  */
 export function setStatus(view: SetView, steps: readonly SetStep[]): StatefulSetStatus {
   const { set, pods, current, update, wall } = view
@@ -159,7 +170,7 @@ export function setStatus(view: SetView, steps: readonly SetStep[]): StatefulSet
 const claimName = (claim: PersistentVolumeClaim, pod: string): string =>
   `${claim.metadata.name}-${pod}`
 
-/** The claims that a pod of the set mounts, to be created if they are missing. */
+/** Builds the PVCs that the pod with this ordinal mounts, from the `volumeClaimTemplates`. */
 export function claimsOf(set: StatefulSet, ordinal: number): readonly PersistentVolumeClaim[] {
   const { name, namespace } = set.metadata
   return (set.spec.volumeClaimTemplates ?? []).map((template) => ({
@@ -175,7 +186,7 @@ export function claimsOf(set: StatefulSet, ordinal: number): readonly Persistent
   }))
 }
 
-/** The pod with its identity: name, host name, labels and its own claims. */
+/** Builds the pod for an ordinal, with its stable identity: name, hostname, labels and PVCs. */
 export function statefulPod(
   set: StatefulSet,
   template: PodTemplateSpec,

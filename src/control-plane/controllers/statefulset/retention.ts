@@ -6,7 +6,10 @@ import { PODS, STATEFULSETS } from '../../../api/resources'
 import { controllerRef } from '../owners'
 import { isInRange } from './plan'
 
-/** Whether a reference names the object, be it this one or an earlier one of the name. */
+/**
+ * Returns a predicate for owner references that match the object by kind and name, regardless of
+ * uid.
+ */
 const names =
   (ref: ResourceRef, { metadata }: KubeObject) =>
   (owner: OwnerReference) =>
@@ -15,9 +18,10 @@ const names =
     owner.name === metadata.name
 
 /**
- * The owners that a pod's claim must get for the set's persistentVolumeClaimRetentionPolicy: the garbage
- * collector deletes it with the set, or with a pod that scaling removes. Undefined when nothing is to
- * be changed, or when somebody else decides about the claim.
+ * Returns the owner references that a pod's PVC needs under `persistentVolumeClaimRetentionPolicy`,
+ * so that the garbage collector deletes it with the StatefulSet or with a scaled-down pod.
+ * Undefined if they are already correct, or refer to an earlier set or pod of the same name. A PVC
+ * that has another controller gets neither owner. Upstream's `updateClaimOwnerRefForSetAndPod`.
  */
 export function ownersByPolicy(
   set: StatefulSet,
@@ -49,7 +53,10 @@ export function ownersByPolicy(
   ]
 }
 
-/** The claim belongs to a pod that scaling removed: it goes before the ordinal gets a new pod. */
+/**
+ * Whether the PVC belongs to a pod that a scale-down removed. Such a PVC must be deleted before the
+ * ordinal gets a new pod.
+ */
 export function isLeftBehind(set: StatefulSet, pod: string, claim: PersistentVolumeClaim): boolean {
   if (set.spec.persistentVolumeClaimRetentionPolicy?.whenScaled !== 'Delete') return false
   return claim.metadata.ownerReferences?.some(names(PODS, { metadata: { name: pod } })) ?? false

@@ -1,20 +1,25 @@
+// Determines which PVCs a pod uses, as upstream's pkg/controller/volume/pvcprotection does.
 import type { PersistentVolumeClaim, Pod, Volume } from '../../../api/generated/core-v1'
 import { controllerOf } from '../../../api/object'
 
-/** The claim that a volume stands for; one of an ephemeral volume is named after pod and volume. */
+/**
+ * Returns the name of a volume's PVC, which is `<pod>-<volume>` for an ephemeral volume. Undefined
+ * for other volume types.
+ */
 function claimOf(pod: Pod, volume: Volume): string | undefined {
   if (volume.ephemeral) return `${pod.metadata.name}-${volume.name}`
   return volume.persistentVolumeClaim?.claimName
 }
 
-/** Names of the claims in the pod's namespace that it refers to. */
+/** Returns the names of the PVCs that the pod refers to, all in the pod's namespace. */
 export function claimsOf(pod: Pod): readonly string[] {
   return (pod.spec.volumes ?? []).flatMap((volume) => claimOf(pod, volume) ?? [])
 }
 
 /**
- * Whether the pod keeps a claim that is being deleted. It does so from when it is bound to a node
- * until it is gone, even after its end; an ephemeral volume goes when the kubelet has done with it.
+ * Whether the pod blocks a PVC's deletion. A pod does so from when it is bound to a node until it
+ * is deleted, even in a terminal phase. The PVC of an ephemeral volume is released as soon as the
+ * kubelet has shut the pod down.
  */
 export function keepsClaim(pod: Pod, claim: PersistentVolumeClaim): boolean {
   if (!pod.spec.nodeName) return false

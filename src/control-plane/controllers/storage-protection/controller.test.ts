@@ -7,7 +7,7 @@ const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage
 const remove = (c: Lab, name: string) =>
   c.runTask(c.client.delete(PERSISTENTVOLUMECLAIMS, { namespace: 'default', name }))
 
-it('lets an unused claim go, and a used one with its last pod', () => {
+it('deletes an unused PVC immediately, and a used PVC after its last pod', () => {
   const c = lab()
   c.create(PERSISTENTVOLUMECLAIMS, 'spare', claim)
   c.create(PERSISTENTVOLUMECLAIMS, 'used', claim)
@@ -27,7 +27,7 @@ it('lets an unused claim go, and a used one with its last pod', () => {
   c.until(() => c.list(PERSISTENTVOLUMECLAIMS).length === 0)
 })
 
-it('does not hold a namespace back', () => {
+it('does not block the deletion of a namespace', () => {
   const c = lab()
   c.runTask(c.client.create(NAMESPACES, { metadata: { name: 'n' } }))
   const metadata = { name: 'c', namespace: 'n' }
@@ -36,7 +36,7 @@ it('does not hold a namespace back', () => {
   c.until(() => !c.runTask(c.client.get(NAMESPACES, { name: 'n' })).ok)
 })
 
-it('lets a volume go that no claim has', () => {
+it('deletes a PersistentVolume that is not bound', () => {
   const c = lab()
   const spec = {
     accessModes: ['ReadWriteOnce'],

@@ -15,7 +15,10 @@ import type { Task } from '../../../sim/task'
 import type { Controller, ControllerContext } from '../context'
 import { claimsOf, keepsClaim } from './claim-use'
 
-/** Keeps claims that pods use: a deleted one stays Terminating until the last of them is gone. */
+/**
+ * Keeps a deleted PVC in Terminating until no pod uses it. Upstream's
+ * pkg/controller/volume/pvcprotection.
+ */
 export const claimProtectionController: Controller = {
   name: 'persistentvolumeclaim-protection-controller',
   wire: (context) => {
@@ -45,7 +48,10 @@ export const claimProtectionController: Controller = {
   },
 }
 
-/** Keeps volumes that are bound to a claim. */
+/**
+ * Keeps a deleted PersistentVolume in Terminating while it is bound to a PVC. Upstream's
+ * pkg/controller/volume/pvprotection.
+ */
 export const volumeProtectionController: Controller = {
   name: 'persistentvolume-protection-controller',
   wire: (context) => {
@@ -58,7 +64,10 @@ export const volumeProtectionController: Controller = {
   },
 }
 
-/** Keeps classes of volume attributes that a volume or claim has or is to get. */
+/**
+ * Keeps a deleted VolumeAttributesClass in Terminating while a PersistentVolume or PVC uses it or
+ * is changing to it.
+ */
 export const attributesClassProtectionController: Controller = {
   name: 'volumeattributesclass-protection-controller',
   wire: (context) => {
@@ -87,13 +96,19 @@ export const attributesClassProtectionController: Controller = {
 interface Protected<T extends KubeObject> {
   readonly ref: ResourceRef<T>
   readonly finalizer: string
-  /** As far as the caches tell. */
+  /** Whether the object is in use, according to the informer caches. */
   isUsed(object: T): boolean
-  /** Asks the server: a user may be so new that no cache has it. */
+  /**
+   * Checks with the API server whether the object is in use, because a pod that uses it may be too
+   * new for the caches.
+   */
   isUsedAfterAll?(object: T): Task<Result<boolean>>
 }
 
-/** Holds objects by a finalizer, and lets go of deleted ones as soon as nothing uses them. */
+/**
+ * Adds a protection finalizer to objects, and removes it from deleted objects once they are no
+ * longer in use.
+ */
 class Protection<T extends KubeObject> {
   readonly #context: ControllerContext
   readonly #client: ApiClient
@@ -124,7 +139,10 @@ class Protection<T extends KubeObject> {
     for (const object of this.#store.values()) this.look(keyOf(object))
   }
 
-  /** Deleted and still held, or neither. */
+  /**
+   * Whether the finalizer may have to change: the object is being deleted and still has it, or is
+   * live and lacks it.
+   */
   #needsCare({ metadata }: T): boolean {
     const isHeld = metadata.finalizers?.includes(this.#kind.finalizer) === true
     return isHeld === (metadata.deletionTimestamp !== undefined)

@@ -19,8 +19,9 @@ const attemptsMax = 5
 const attemptDelay = millis(10)
 
 /**
- * Deletes pods from nodes with NoExecute taints that they do not tolerate, or no longer: the time
- * counts from when this controller first saw taint and pod together.
+ * Deletes pods from nodes with NoExecute taints that the pods don't tolerate, or whose
+ * `tolerationSeconds` have passed. That time counts from when this controller first observed both
+ * the taint and the pod. Upstream's `processPodOnNode`.
  */
 export const taintEvictionController: Controller = {
   name: 'taint-eviction-controller',

@@ -1,14 +1,17 @@
 import type { Node, Taint, Toleration } from '../../../api/generated/core-v1'
 import { tolerates } from '../../../api/machinery/toleration'
 
-/** What NoExecute taints mean for a pod: it may stay, must go now, or may stay so many seconds. */
+/** How long a pod tolerates a node's NoExecute taints. Zero seconds means immediate eviction. */
 export type Stay = 'forever' | { readonly seconds: number }
 
 export function noExecuteTaints(node: Node | undefined): readonly Taint[] {
   return (node?.spec.taints ?? []).filter(({ effect }) => effect === 'NoExecute')
 }
 
-/** The shortest `tolerationSeconds` counts; an untolerated taint evicts at once. */
+/**
+ * Returns the shortest `tolerationSeconds` for the taints, or zero if any taint is not tolerated.
+ * Upstream's `getMinTolerationTime`.
+ */
 export function stayOf(taints: readonly Taint[], tolerations: readonly Toleration[]): Stay {
   let shortest: number | undefined
   for (const taint of taints) {

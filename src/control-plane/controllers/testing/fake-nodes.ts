@@ -10,9 +10,10 @@ import { millis, seconds } from '../../../sim/time'
 import { isPodReady } from '../pod-state'
 
 /**
- * How a container ends at once, by its image: `true`, `false`, `exit:42`, and by its completion
- * index: `fails:1,3` fails for these and succeeds for others, `ends:1,3` goes on for the others.
- * Undefined when it goes on.
+ * Returns the exit code of a fake container that exits immediately, based on its image: `true`,
+ * `false` or `exit:42`. `fails:1,3` fails for those completion indexes and succeeds for the others;
+ * `ends:1,3` succeeds for those and keeps the others running. Undefined if the container keeps
+ * running.
  */
 function exitCodeOf({ metadata, spec }: Pod): number | undefined {
   const [program, argument = ''] = (spec.containers[0]?.image ?? '').split(':')
@@ -27,10 +28,10 @@ function exitCodeOf({ metadata, spec }: Pod): number | undefined {
 }
 
 /**
- * For tests: nodes `node-1` … that bind pending pods in turn or where their affinity says (never those with a
- * node selector),
- * make bound ones Running and, unless labelled `broken`, Ready after 100 ms, and finish deleted ones
- * after 50 ms. A silent node does nothing, as if unplugged.
+ * A fake scheduler and fake kubelets for tests, with nodes `node-1`, `node-2` and so on. Binds pods
+ * round-robin or by node affinity, but never pods with a node selector. A bound pod becomes Running
+ * after 100 ms, and Ready unless it has the label `broken`. A terminating pod is removed after 50
+ * ms. A node in `unresponsive` does nothing, as if it were unplugged.
  */
 export class FakeNodes implements Process {
   readonly silent = new Set<string>()

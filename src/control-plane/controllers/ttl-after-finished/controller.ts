@@ -10,7 +10,10 @@ import type { Controller } from '../context'
 
 const workers = 5
 
-/** Deletes finished Jobs, with their pods, `ttlSecondsAfterFinished` after their end. */
+/**
+ * Deletes a finished Job and its pods once `ttlSecondsAfterFinished` has passed. Upstream's
+ * `processJob` in pkg/controller/ttlafterfinished.
+ */
 export const ttlAfterFinishedController: Controller = {
   name: 'ttl-after-finished-controller',
   wire: (context) => {
@@ -44,7 +47,10 @@ export const ttlAfterFinishedController: Controller = {
   },
 }
 
-/** When the Job may go, microseconds since 1970; undefined while it must not. */
+/**
+ * Returns when the Job's TTL expires, in microseconds since 1970. Undefined if it has no TTL, has
+ * not finished or is already being deleted.
+ */
 function expiryOf(job: Job): Micros | undefined {
   const { ttlSecondsAfterFinished: ttl } = job.spec
   if (ttl === undefined || job.metadata.deletionTimestamp) return undefined

@@ -4,7 +4,7 @@ import { lab } from '../../../testing/controller-lab'
 
 const annotation = 'node.alpha.kubernetes.io/ttl'
 
-it('tells kubelets how long they may keep what they read', () => {
+it('sets the TTL annotation on nodes', () => {
   const c = lab()
   const ttl = () => {
     const node = c.runTask(c.client.get(NODES, { name: 'node-1' }))
@@ -13,7 +13,7 @@ it('tells kubelets how long they may keep what they read', () => {
   c.until(() => ttl() === '0')
 })
 
-it('says it again when somebody has taken it away', () => {
+it('restores the TTL annotation after it is removed', () => {
   const c = lab()
   const node = () => {
     const found = c.runTask(c.client.get(NODES, { name: 'node-1' }))

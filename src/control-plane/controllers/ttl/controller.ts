@@ -10,7 +10,10 @@ import type { Controller, ControllerContext } from '../context'
 const annotation = 'node.alpha.kubernetes.io/ttl'
 const workers = 5
 
-/** The sizes overlap, so that a cluster at a border does not change its mind with every node. */
+/**
+ * The TTL for each range of node counts. The ranges overlap, so that the TTL doesn't flap in a
+ * cluster near a boundary.
+ */
 const steps: readonly { readonly from: number; readonly to: number; readonly seconds: number }[] = [
   { from: 0, to: 100, seconds: 0 },
   { from: 90, to: 500, seconds: 15 },
@@ -19,7 +22,10 @@ const steps: readonly { readonly from: number; readonly to: number; readonly sec
   { from: 1800, to: Number.POSITIVE_INFINITY, seconds: 300 },
 ]
 
-/** Tells kubelets how long they may keep Secrets and ConfigMaps: the longer, the more nodes there are. */
+/**
+ * Annotates nodes with how long kubelets may cache Secrets and ConfigMaps. The TTL grows with the
+ * number of nodes. Upstream's pkg/controller/ttl.
+ */
 export const ttlController: Controller = {
   name: 'ttl-controller',
   wire: (context) => {
@@ -33,7 +39,10 @@ class TtlNotes {
   readonly #client: ApiClient
   readonly #nodes: Reflector<Node>
   readonly #queue: WorkQueue
-  /** By node, the resource version that the last answer had: the cache may lack it yet. */
+  /**
+   * For each node, the resource version of this controller's last patch, which the cache may not
+   * have yet.
+   */
   readonly #written = new Map<string, number>()
   #count = 0
   #step = 0
