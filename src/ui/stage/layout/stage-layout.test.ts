@@ -183,7 +183,7 @@ describe('tallGrid', () => {
     [1, 40],
     [2, 25],
     [4, 16],
-  ])('fills the card with %d cells that each have room for %d pods', (cells, pods) => {
+  ])('fills the card with %d cells that each hold %d pods', (cells, pods) => {
     const grid = tallGrid(card, { cells, pods })!
     const last = cellRect(grid, cells - 1)
     expect(last.y + last.height).toBeCloseTo(card.height - 12)

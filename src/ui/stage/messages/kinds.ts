@@ -16,8 +16,8 @@ export interface MessageKindStyle {
 
 /**
  * The marker style for each kind of message between machines. Kinds differ by shape first and color
- * second; a triangle points in its direction of travel. There is no kind for an API server's
- * requests to the etcd on its own machine, which never leave that machine.
+ * second; a triangle points in its direction of travel. The `etcd` kind has no entry, because with
+ * stacked etcd such requests stay on their machine. With external etcd they are drawn like `other`.
  */
 export const MESSAGE_KIND_STYLES: readonly MessageKindStyle[] = [
   {

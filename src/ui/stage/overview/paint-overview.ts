@@ -456,7 +456,9 @@ function paintComponents(
 
 const labels = new Map<string, CellLabel>()
 
-/** The revision while there are several, and whose pod it is. */
+/**
+ * Returns the label of a pod's cell: its owner's name, preceded by its revision during a rollout.
+ */
 function labelOf({ ownerName, revision }: StagePod): CellLabel {
   const id = revision ? `${revision.text} ${ownerName}` : ownerName
   let label = labels.get(id)

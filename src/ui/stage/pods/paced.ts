@@ -17,7 +17,7 @@ const IDLE_FRAMES = 5
 const INTERACTING_FRAMES = 6
 
 /**
- * An update in progress: `wanted` is the target state, and `present` is the state currently
+ * An update in progress: `target` is the final state, and `present` is the state currently
  * rendered.
  */
 export interface StagedUpdate {
@@ -51,7 +51,7 @@ export function retarget({ present }: StagedUpdate, wanted: readonly VisiblePlac
 }
 
 /**
- * Moves the rendered state toward `wanted` by updating the pods of at most `maxUpdates` changed
+ * Moves the rendered state toward `target` by updating the pods of at most `maxUpdates` changed
  * machines. The other changed machines keep their old pods.
  */
 export function advance(

@@ -26,7 +26,10 @@ interface TroubledPod {
 const known = new WeakMap<ObjectTable<Pod>, Derived<PodTroubles>>()
 const TROUBLES_BY_SEVERITY: readonly Trouble[] = ['failing', 'failed', 'waiting']
 
-/** The pods in trouble; of ten thousand only those that changed are looked at again. */
+/**
+ * Derives the counts and owners of failing, failed and unschedulable pods. Each update classifies
+ * only the pods that changed.
+ */
 export function podTroubles(pods: ObjectTable<Pod>): Derived<PodTroubles> {
   const source = known.get(pods) ?? followPods(pods)
   known.set(pods, source)
