@@ -18,7 +18,9 @@ export interface WorkloadProgress {
   readonly key: string
   readonly name: string
   readonly namespace?: string
+  /** The desired number of pods: `spec.replicas`, or a DaemonSet's `desiredNumberScheduled`. */
   readonly wanted: number
+  /** The number of available pods. */
   readonly ready: number
   /** The number of pods that have the latest template. */
   readonly updated: number

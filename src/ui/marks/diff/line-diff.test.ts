@@ -23,7 +23,7 @@ it('replaces the middle whole when there is too much of it', () => {
   expect(lineDiff(text('a'), text('b'))).toHaveLength(5000)
 })
 
-it('compares without what the server alone keeps, and in the order of what was written', () => {
+it("ignores server-set fields, and keeps the key order of the user's manifest", () => {
   const live = {
     kind: 'Pod',
     apiVersion: 'v1',
