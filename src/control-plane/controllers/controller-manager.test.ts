@@ -43,7 +43,7 @@ function lab(nodeCount = 4): Lab {
     if (!listed.ok) throw new Error(listed.error.message)
     return listed.value.items
   }
-  const made: Lab = {
+  const fixture: Lab = {
     ...api,
     nodes: nodes as FakeNodes,
     list,
@@ -59,8 +59,8 @@ function lab(nodeCount = 4): Lab {
         .filter((event) => event.reason === reason)
         .map(({ message }) => message ?? ''),
   }
-  made.until(() => made.get(SERVICEACCOUNTS, 'default', 'default') !== undefined)
-  return made
+  fixture.until(() => fixture.get(SERVICEACCOUNTS, 'default', 'default') !== undefined)
+  return fixture
 }
 
 function deployment(name: string, replicas: number, image: string, spec: object = {}): object {
@@ -81,7 +81,7 @@ function deployment(name: string, replicas: number, image: string, spec: object 
 const available = (c: Lab, name: string) =>
   c.get(DEPLOYMENTS, name, 'default')?.status?.availableReplicas ?? 0
 
-function rolledOut(c: Lab, name: string): boolean {
+function isRolledOut(c: Lab, name: string): boolean {
   const d = c.get(DEPLOYMENTS, name, 'default') as Deployment
   const { replicas = 1 } = d.spec
   return (
@@ -98,7 +98,7 @@ function setImage(c: Lab, name: string, image: string): void {
   c.runTask(c.client.patch(DEPLOYMENTS, where, 'strategic-merge', body))
 }
 
-const shape = (messages: readonly string[]) =>
+const maskReplicaSetNames = (messages: readonly string[]) =>
   messages.map((message) => message.replace(/replica set web-\S+/, 'rs'))
 
 describe('kube-controller-manager', () => {
@@ -109,7 +109,7 @@ describe('kube-controller-manager', () => {
       spec: { selector: { app: 'web' }, ports: [{ port: 80, targetPort: 8080, name: 'http' }] },
     })
     c.create(DEPLOYMENTS, deployment('web', 4, 'nginx:1'))
-    c.until(() => rolledOut(c, 'web'))
+    c.until(() => isRolledOut(c, 'web'))
     c.advance(seconds(3))
     const [slice] = c
       .list(ENDPOINTSLICES, 'default')
@@ -122,8 +122,8 @@ describe('kube-controller-manager', () => {
     expect(c.get(ENDPOINTS, 'web', 'default')?.subsets?.[0]?.addresses).toHaveLength(4)
 
     setImage(c, 'web', 'nginx:2')
-    c.until(() => rolledOut(c, 'web'))
-    expect(shape(c.messages('ScalingReplicaSet')).slice(0, 4)).toEqual([
+    c.until(() => isRolledOut(c, 'web'))
+    expect(maskReplicaSetNames(c.messages('ScalingReplicaSet')).slice(0, 4)).toEqual([
       'Scaled up rs from 0 to 4',
       'Scaled up rs from 0 to 1',
       'Scaled down rs from 4 to 3',
@@ -134,7 +134,7 @@ describe('kube-controller-manager', () => {
     })
 
     setImage(c, 'web', 'nginx:1')
-    c.until(() => rolledOut(c, 'web'))
+    c.until(() => isRolledOut(c, 'web'))
     const sets = c.list(REPLICASETS, 'default')
     expect(sets).toHaveLength(2)
     const current = sets.find((rs) => rs.spec.replicas === 4)
@@ -149,7 +149,7 @@ describe('kube-controller-manager', () => {
   it('writes nothing while the cluster is idle (CM14)', () => {
     const c = lab()
     c.create(DEPLOYMENTS, deployment('web', 3, 'nginx:1'))
-    c.until(() => rolledOut(c, 'web'))
+    c.until(() => isRolledOut(c, 'web'))
     c.advance(seconds(30))
     const versions = () =>
       [DEPLOYMENTS, REPLICASETS, PODS, NODES, ENDPOINTS, ENDPOINTSLICES, NAMESPACES, CONFIGMAPS]
@@ -163,7 +163,7 @@ describe('kube-controller-manager', () => {
   it('replaces the pods of an unreachable node, and the old pods are removed when it returns (CM11)', () => {
     const c = lab(3)
     c.create(DEPLOYMENTS, deployment('web', 3, 'nginx:1'))
-    c.until(() => rolledOut(c, 'web'))
+    c.until(() => isRolledOut(c, 'web'))
     c.nodes.silent.add('node-2')
     c.advance(seconds(70))
     const node = c.get(NODES, 'node-2')
@@ -207,16 +207,16 @@ describe('kube-controller-manager', () => {
     ['Orphan', 2],
   ] as const)(
     'deletes a Deployment with propagation policy %s (CM8)',
-    (propagationPolicy, left) => {
+    (propagationPolicy, remainingPods) => {
       const c = lab()
       c.create(DEPLOYMENTS, deployment('web', 2, 'nginx:1'))
-      c.until(() => rolledOut(c, 'web'))
+      c.until(() => isRolledOut(c, 'web'))
       const where = { namespace: 'default', name: 'web' }
       c.runTask(c.client.delete(DEPLOYMENTS, where, { propagationPolicy }))
       c.until(() => c.get(DEPLOYMENTS, 'web', 'default') === undefined)
       c.advance(seconds(20))
-      expect(c.list(PODS, 'default')).toHaveLength(left)
-      expect(c.list(REPLICASETS, 'default')).toHaveLength(left > 0 ? 1 : 0)
+      expect(c.list(PODS, 'default')).toHaveLength(remainingPods)
+      expect(c.list(REPLICASETS, 'default')).toHaveLength(remainingPods > 0 ? 1 : 0)
     },
   )
 

@@ -91,7 +91,7 @@ class ControllerManagerProcess implements Process {
   #wire(controller: Controller, informers: Informers): void {
     const needed: Informer<KubeObject>[] = []
     const run = controller.wire(this.#context(informers, needed))
-    this.#env.spawn(runSynced(needed, run))
+    this.#env.spawn(runWhenSynced(needed, run))
   }
 
   #context(informers: Informers, needed: Informer<KubeObject>[]): ControllerContext {
@@ -121,7 +121,7 @@ class ControllerManagerProcess implements Process {
 class Informers {
   readonly shared: InformerSet
   readonly #others: InformerSet
-  readonly #named = new Set<string>()
+  readonly #sharedResources = new Set<string>()
 
   constructor(shared: InformerSet, others: InformerSet) {
     this.shared = shared
@@ -129,17 +129,17 @@ class Informers {
   }
 
   typed<T extends KubeObject>(ref: ResourceRef<T>): Informer<T> {
-    this.#named.add(`${ref.group}/${ref.version}/${ref.resource}`)
+    this.#sharedResources.add(`${ref.group}/${ref.version}/${ref.resource}`)
     return this.shared.for(ref)
   }
 
   any(ref: ResourceRef): Informer<KubeObject> {
-    const isNamed = this.#named.has(`${ref.group}/${ref.version}/${ref.resource}`)
-    return isNamed ? this.shared.for(ref) : this.#others.for(ref)
+    const isShared = this.#sharedResources.has(`${ref.group}/${ref.version}/${ref.resource}`)
+    return isShared ? this.shared.for(ref) : this.#others.for(ref)
   }
 }
 
-function* runSynced(needed: readonly Informer<KubeObject>[], run: () => void): Task<void> {
+function* runWhenSynced(needed: readonly Informer<KubeObject>[], run: () => void): Task<void> {
   for (const informer of needed) yield* wait(informer.hasSynced)
   run()
 }

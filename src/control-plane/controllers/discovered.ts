@@ -4,7 +4,7 @@ import type { Result } from '../../client/request'
 import type { Task } from '../../sim/task'
 
 /** A resource that the API server serves, in its group's preferred version. */
-export interface Discovered {
+export interface DiscoveredResource {
   readonly ref: ResourceRef
   readonly verbs: readonly string[]
 }
@@ -27,14 +27,16 @@ interface DiscoveryList {
 const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
 
 /** What was found in the last document of each kind: they stay the same for most of the time. */
-let last: { core: DiscoveryList; groups: DiscoveryList; found: readonly Discovered[] } | undefined
+let last:
+  | { core: DiscoveryList; groups: DiscoveryList; found: readonly DiscoveredResource[] }
+  | undefined
 
 /**
  * Lists the resources that the API server serves, without subresources, using aggregated discovery.
  * Like client-go's `ServerPreferredResources`. Returns the same array as before if nothing has
  * changed.
  */
-export function* discover(client: ApiClient): Task<Result<readonly Discovered[]>> {
+export function* discover(client: ApiClient): Task<Result<readonly DiscoveredResource[]>> {
   const core = yield* client.request<DiscoveryList>({ method: 'GET', path: '/api', accept })
   if (!core.ok) return core
   const groups = yield* client.request<DiscoveryList>({ method: 'GET', path: '/apis', accept })
@@ -47,8 +49,8 @@ export function* discover(client: ApiClient): Task<Result<readonly Discovered[]>
 }
 
 /** Returns each resource of a discovery document once, in the first version that has it. */
-function resourcesIn({ items = [] }: DiscoveryList): readonly Discovered[] {
-  const found = new Map<string, Discovered>()
+function resourcesIn({ items = [] }: DiscoveryList): readonly DiscoveredResource[] {
+  const found = new Map<string, DiscoveredResource>()
   for (const { metadata, versions } of items) {
     const group = metadata?.name ?? ''
     for (const { version, resources } of versions) {

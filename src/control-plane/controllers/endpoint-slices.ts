@@ -16,7 +16,7 @@ export function sliceLabels(service: string, manager: string): { [label: string]
  * Returns the slice's Service as `namespace/name`, or '' if the slice has no Service or is not
  * managed by `manager`.
  */
-export function servedBy({ metadata }: EndpointSlice, manager: string): string {
+export function serviceKeyOfSlice({ metadata }: EndpointSlice, manager: string): string {
   const name = metadata.labels?.[serviceNameLabel]
   if (!name || metadata.labels?.[managedByLabel] !== manager) return ''
   return `${metadata.namespace ?? ''}/${name}`

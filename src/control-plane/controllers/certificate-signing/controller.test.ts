@@ -14,41 +14,42 @@ AwIDSQAwRgIhAMLxqADiLiWov9YxXq7wSjGp7dCyrU7GpDt6bjf40bCIAiEA45E2
 nIxLXmK6eaOtZvkT0C9ygTy5FRkcSQCl3S2Hx/E=
 -----END CERTIFICATE REQUEST-----`
 
-function requested(signerName: string, request = pem) {
+function createRequest(signerName: string, request = pem) {
   const c = lab()
   const metadata = { name: 'anna' }
   const usages = ['client auth']
   const spec = { request: encodeBase64(request), signerName, usages, expirationSeconds: 86_400 }
-  const made = c.runTask(c.client.create(REQUESTS, { metadata, spec }))
-  if (!made.ok) throw new Error(made.error.message)
+  const created = c.runTask(c.client.create(REQUESTS, { metadata, spec }))
+  if (!created.ok) throw new Error(created.error.message)
   const status = { conditions: [{ type: 'Approved', status: 'True', reason: 'Yes' }] }
   const certificate = () => {
     const found = c.runTask(c.client.get(REQUESTS, metadata))
     return found.ok ? found.value.status?.certificate : undefined
   }
-  const approve = () => c.runTask(c.client.update(REQUESTS, { ...made.value, status }, 'approval'))
-  return { c, certificate, approve, spec: made.value.spec }
+  const approve = () =>
+    c.runTask(c.client.update(REQUESTS, { ...created.value, status }, 'approval'))
+  return { c, certificate, approve, spec: created.value.spec }
 }
 
 it('signs an approved request, for the requested lifetime', () => {
-  const { c, certificate, approve, spec } = requested('kubernetes.io/kube-apiserver-client')
+  const { c, certificate, approve, spec } = createRequest('kubernetes.io/kube-apiserver-client')
   expect(spec.username).toBe(c.client.identity.user)
   c.advance(seconds(5))
   expect(certificate()).toBeUndefined()
   expect(approve().ok).toBe(true)
   c.until(() => certificate() !== undefined)
-  const read = new X509Certificate(decodeBase64(certificate() ?? ''))
-  expect([read.subject, read.issuer]).toEqual(['O=devs\nCN=anna', 'CN=kubernetes'])
-  expect(read.publicKey.asymmetricKeyType).toBe('ec')
-  const life = Date.parse(read.validTo) - Date.parse(read.validFrom)
-  expect(life).toBe((86_400 + 300) * 1000)
+  const parsed = new X509Certificate(decodeBase64(certificate() ?? ''))
+  expect([parsed.subject, parsed.issuer]).toEqual(['O=devs\nCN=anna', 'CN=kubernetes'])
+  expect(parsed.publicKey.asymmetricKeyType).toBe('ec')
+  const lifetime = Date.parse(parsed.validTo) - Date.parse(parsed.validFrom)
+  expect(lifetime).toBe((86_400 + 300) * 1000)
 })
 
 it.each([
   ['a request for a third-party signer', 'example.com/mine', pem],
   ['a malformed request', 'kubernetes.io/kube-apiserver-client', 'MIHa'],
 ])('does not sign %s', (_, signerName, request) => {
-  const { c, certificate, approve } = requested(signerName, request)
+  const { c, certificate, approve } = createRequest(signerName, request)
   expect(approve().ok).toBe(true)
   c.advance(seconds(5))
   expect(certificate()).toBeUndefined()

@@ -15,7 +15,7 @@ const signers: ReadonlySet<string> = new Set([
   'kubernetes.io/kubelet-serving',
   'kubernetes.io/legacy-unknown',
 ])
-const lifetimeMax = 365 * 86_400
+const lifetimeMaxSeconds = 365 * 86_400
 /** A certificate's validity starts this long before it is signed, to allow for clock skew. */
 const backdate = minutes(5)
 
@@ -23,7 +23,7 @@ const backdate = minutes(5)
  * Whether the request is approved, names a built-in signer, and has not been signed, denied or
  * marked as failed.
  */
-function isDue({ spec, status }: CertificateSigningRequest): boolean {
+function needsSigning({ spec, status }: CertificateSigningRequest): boolean {
   const has = (type: string) => status?.conditions?.some((one) => one.type === type) ?? false
   if (status?.certificate || has('Denied') || has('Failed')) return false
   return has('Approved') && signers.has(spec.signerName)
@@ -41,15 +41,15 @@ export const certificateSigningController: Controller = {
     const requests = context.informer(CERTIFICATESIGNINGREQUESTS).store
     const queue = new WorkQueue(env.clock)
     const changed = (request: CertificateSigningRequest) => {
-      if (isDue(request)) queue.add(request.metadata.name)
+      if (needsSigning(request)) queue.add(request.metadata.name)
     }
     requests.addHandler({ onAdd: changed, onUpdate: changed })
     function* sync(name: string): Task<SyncResult> {
       const request = requests.get(name)
-      if (!request || !isDue(request)) return synced
-      const { request: encoded, expirationSeconds = lifetimeMax } = request.spec
+      if (!request || !needsSigning(request)) return synced
+      const { request: encoded, expirationSeconds = lifetimeMaxSeconds } = request.spec
       const now = env.clock.wall()
-      const to = now + seconds(Math.min(expirationSeconds, lifetimeMax))
+      const to = now + seconds(Math.min(expirationSeconds, lifetimeMaxSeconds))
       // A random serial number. DER requires it to be positive and to have no leading zero byte.
       const serial = Array.from({ length: 16 }, (_, i) => 1 + env.random.below(i === 0 ? 127 : 255))
       const validity = { from: now - backdate, to }

@@ -25,7 +25,7 @@ export function aggregatedRules(
     for (const other of others) {
       if (!selectorMatches(selector, other.metadata.labels)) continue
       for (const rule of other.rules ?? []) {
-        const key = textOf(rule)
+        const key = ruleKey(rule)
         if (!rules.has(key)) rules.set(key, rule)
       }
     }
@@ -34,7 +34,7 @@ export function aggregatedRules(
 }
 
 /** Returns a key for deduplication: two rules have the same key only if they are equal. */
-function textOf(rule: PolicyRule): string {
+function ruleKey(rule: PolicyRule): string {
   const { verbs, apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] } = rule
   return JSON.stringify([verbs, apiGroups, resources, resourceNames, nonResourceURLs])
 }

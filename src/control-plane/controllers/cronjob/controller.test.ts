@@ -7,30 +7,30 @@ import { type Lab, lab } from '../../../testing/controller-lab'
 const jobTemplate = (image: string) => ({
   spec: { template: { spec: { restartPolicy: 'Never', containers: [{ name: 'c', image }] } } },
 })
-const startedAt = (c: Lab) =>
+const scheduledTimes = (c: Lab) =>
   c.list(JOBS).map(({ metadata }) => formatTime(Number(metadata.name.split('-')[1]) * minutes(1)))
 /** Advances the clock to the next multiple of ten minutes, plus `offsetSeconds`. */
-function advanceToTen(c: Lab, more: number): void {
-  const rest = minutes(10) - (c.wall() % minutes(10))
-  c.advance(rest + seconds(more))
+function advanceToTenMinuteMark(c: Lab, offsetSeconds: number): void {
+  const remaining = minutes(10) - (c.wall() % minutes(10))
+  c.advance(remaining + seconds(offsetSeconds))
 }
 
 describe('CronJob (CM7)', () => {
   it('does not backfill start times from before a schedule change', () => {
     const c = lab()
-    advanceToTen(c, -120)
+    advanceToTenMinuteMark(c, -120)
     c.create(CRONJOBS, 'c', { schedule: '0 0 1 1 *', jobTemplate: jobTemplate('true') })
-    advanceToTen(c, 300)
+    advanceToTenMinuteMark(c, 300)
     c.patch(CRONJOBS, 'c', { schedule: '*/10 * * * *' })
     c.advance(seconds(60))
-    expect(startedAt(c)).toEqual([])
-    advanceToTen(c, 5)
-    expect(startedAt(c)).toHaveLength(1)
+    expect(scheduledTimes(c)).toEqual([])
+    advanceToTenMinuteMark(c, 5)
+    expect(scheduledTimes(c)).toHaveLength(1)
   })
 
   it('starts Jobs according to its time zone', () => {
     const c = lab()
-    advanceToTen(c, 1)
+    advanceToTenMinuteMark(c, 1)
     const now = new Date(c.wall() / 1000 + 60_000)
     const time = now.toLocaleTimeString('en-GB', { timeZone: 'Asia/Kathmandu' })
     const [hour, minute] = time.split(':').map(Number)
@@ -40,7 +40,7 @@ describe('CronJob (CM7)', () => {
       jobTemplate: jobTemplate('true'),
     })
     c.advance(minutes(3))
-    expect(startedAt(c)).toHaveLength(1)
+    expect(scheduledTimes(c)).toHaveLength(1)
     expect(c.events('c').some((text) => text.includes('UnknownTimeZone'))).toBe(false)
   })
 

@@ -19,13 +19,13 @@ import { byController, controllerIndex, resolveOwner } from '../owners'
 import { isNamespaceTerminating } from '../pod-control'
 import {
   dueStart,
-  endOf,
   excessHistory,
+  finishedTypeOf,
   hasZone,
   jobFor,
   jobName,
   scheduleOf,
-  untilNext,
+  untilNextStart,
 } from './plan'
 
 const workers = 5
@@ -34,12 +34,12 @@ const workers = 5
 export const cronJobController: Controller = {
   name: 'cronjob-controller',
   wire: (context) => {
-    const crons = new CronJobs(context)
+    const crons = new CronJobController(context)
     return () => crons.run()
   },
 }
 
-class CronJobs {
+class CronJobController {
   readonly #context: ControllerContext
   readonly #client: ApiClient
   readonly #recorder: EventRecorder
@@ -85,7 +85,7 @@ class CronJobs {
       this.#recorder.event(cron, 'Warning', 'UnParseableCronJobSchedule', text)
       return
     }
-    const after = untilNext(cron, parsed, this.#context.wall())
+    const after = untilNextStart(cron, parsed, this.#context.wall())
     if (after !== undefined) this.#queue.addAfter(keyOf(cron), after)
   }
 
@@ -93,11 +93,11 @@ class CronJobs {
     const cached = this.#crons.get(key)
     if (!cached) return synced
     const jobs = this.#jobs.byIndex(byController, cached.metadata.uid ?? '')
-    const cron = yield* this.#withAllActive(cached, jobs)
+    const cron = yield* this.#checkUnexpectedJobs(cached, jobs)
     for (const job of excessHistory(cron, jobs)) yield* this.#deleteJob(cron, job)
-    const status = yield* this.#followJobs(cron, jobs)
-    const { outcome, started } = yield* this.#start(cron, status)
-    const next = started ?? status
+    const status = yield* this.#reconcileActiveJobs(cron, jobs)
+    const { outcome, newStatus } = yield* this.#startDueJob(cron, status)
+    const next = newStatus ?? status
     if (!semanticEqual(cron.status, next)) {
       const written = yield* this.#client.updateStatus(CRONJOBS, { ...cron, status: next })
       if (!written.ok && !isNotFound(written.error)) return written
@@ -110,12 +110,12 @@ class CronJobs {
    * as active. The cache may be stale, so the CronJob is first read again from the API server.
    * Returns the latest CronJob.
    */
-  *#withAllActive(cached: CronJob, jobs: readonly Job[]): Task<CronJob> {
+  *#checkUnexpectedJobs(cached: CronJob, jobs: readonly Job[]): Task<CronJob> {
     const { namespace, name } = cached.metadata
     let cron = cached
     for (const job of jobs) {
       const isActive = () => cron.status?.active?.some(({ uid }) => uid === job.metadata.uid)
-      if (endOf(job) || isActive()) continue
+      if (finishedTypeOf(job) || isActive()) continue
       const fresh = yield* this.#client.get(CRONJOBS, { namespace, name })
       if (fresh.ok) cron = fresh.value
       if (isActive()) continue
@@ -129,17 +129,17 @@ class CronJobs {
    * Returns the CronJob's status with finished and deleted Jobs removed from `active`, and with
    * `lastSuccessfulTime` updated.
    */
-  *#followJobs(cron: CronJob, jobs: readonly Job[]): Task<CronJobStatus> {
+  *#reconcileActiveJobs(cron: CronJob, jobs: readonly Job[]): Task<CronJobStatus> {
     const byUid = new Map(jobs.map((job) => [job.metadata.uid, job]))
     const active: ObjectReference[] = []
     let lastSuccessfulTime = cron.status?.lastSuccessfulTime
     for (const reference of cron.status?.active ?? []) {
       const job = byUid.get(reference.uid)
-      const end = job && endOf(job)
-      if (end) {
-        const text = `Saw completed job: ${reference.name}, condition: ${end}`
+      const finishedType = job && finishedTypeOf(job)
+      if (finishedType) {
+        const text = `Saw completed job: ${reference.name}, condition: ${finishedType}`
         this.#recorder.event(cron, 'Normal', 'SawCompletedJob', text)
-      } else if (job || !(yield* this.#isGone(reference))) active.push(reference)
+      } else if (job || !(yield* this.#isJobDeleted(reference))) active.push(reference)
       else {
         const text = `Active job went missing: ${reference.name}`
         this.#recorder.event(cron, 'Normal', 'MissingJob', text)
@@ -147,7 +147,7 @@ class CronJobs {
     }
     for (const job of jobs) {
       const { completionTime } = job.status ?? {}
-      if (endOf(job) !== 'Complete' || !completionTime) continue
+      if (finishedTypeOf(job) !== 'Complete' || !completionTime) continue
       if (!lastSuccessfulTime || completionTime > lastSuccessfulTime) {
         lastSuccessfulTime = completionTime
       }
@@ -164,17 +164,17 @@ class CronJobs {
    * Checks with the API server whether a Job was deleted. A Job that is missing from the cache may
    * just be new.
    */
-  *#isGone({ namespace, name }: ObjectReference): Task<boolean> {
+  *#isJobDeleted({ namespace, name }: ObjectReference): Task<boolean> {
     const found = yield* this.#client.get(JOBS, { namespace, name: name ?? '' })
     return !found.ok && isNotFound(found.error)
   }
 
-  *#start(cron: CronJob, status: CronJobStatus): Task<Started> {
+  *#startDueJob(cron: CronJob, status: CronJobStatus): Task<StartResult> {
     const { spec, metadata } = cron
     if (metadata.deletionTimestamp || this.#hasUnknownZone(cron) || spec.suspend) {
       return { outcome: synced }
     }
-    const schedule = this.#schedule(cron)
+    const schedule = this.#parseSchedule(cron)
     if (!schedule) return { outcome: synced }
     const wall = this.#context.wall()
     const { at, isTooMany, isImpossible } = dueStart(cron, schedule, wall)
@@ -189,7 +189,7 @@ class CronJobs {
         'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew'
       this.#recorder.event(cron, 'Warning', 'TooManyMissedTimes', text)
     }
-    const outcome: SyncResult = { ok: true, requeueAfter: untilNext(cron, schedule, wall) }
+    const outcome: SyncResult = { ok: true, requeueAfter: untilNextStart(cron, schedule, wall) }
     if (at === undefined || formatTime(at) === cron.status?.lastScheduleTime) return { outcome }
     const name = jobName(cron, at)
     let active = status.active ?? []
@@ -209,17 +209,22 @@ class CronJobs {
       active = []
     }
     const created = yield* this.#client.create(JOBS, jobFor(cron, at))
-    if (!created.ok) return yield* this.#refused(cron, created.error, name, outcome)
+    if (!created.ok) return yield* this.#handleCreateError(cron, created.error, name, outcome)
     this.#recorder.event(cron, 'Normal', 'SuccessfulCreate', `Created job ${name}`)
-    const started = { ...status, lastScheduleTime: formatTime(at) }
-    return { outcome, started: { ...started, active: [...active, referenceTo(created.value)] } }
+    const newStatus = { ...status, lastScheduleTime: formatTime(at) }
+    return { outcome, newStatus: { ...newStatus, active: [...active, referenceTo(created.value)] } }
   }
 
   /**
    * Handles a failed Job creation. If the Job already exists and belongs to the CronJob, an earlier
    * sync created it without updating the status, so it is added to the status.
    */
-  *#refused(cron: CronJob, error: ApiError, name: string, outcome: SyncResult): Task<Started> {
+  *#handleCreateError(
+    cron: CronJob,
+    error: ApiError,
+    name: string,
+    outcome: SyncResult,
+  ): Task<StartResult> {
     if (isNamespaceTerminating(error)) return { outcome: synced }
     if (!isAlreadyExists(error)) {
       const text = `Error creating job: ${error.message}`
@@ -232,8 +237,11 @@ class CronJobs {
     const { value: job } = found
     if (controllerOf(job)?.uid !== uid) return { outcome }
     const at = job.metadata.annotations?.['batch.kubernetes.io/cronjob-scheduled-timestamp']
-    const active = [...(cron.status?.active ?? []), ...(endOf(job) ? [] : [referenceTo(job)])]
-    return { outcome, started: { ...cron.status, lastScheduleTime: at, active } }
+    const active = [
+      ...(cron.status?.active ?? []),
+      ...(finishedTypeOf(job) ? [] : [referenceTo(job)]),
+    ]
+    return { outcome, newStatus: { ...cron.status, lastScheduleTime: at, active } }
   }
 
   #hasUnknownZone(cron: CronJob): boolean {
@@ -244,7 +252,7 @@ class CronJobs {
     return true
   }
 
-  #schedule(cron: CronJob): Schedule | undefined {
+  #parseSchedule(cron: CronJob): Schedule | undefined {
     const text = goQuote(cron.spec.schedule)
     if (hasZone(text)) {
       const message = `CRON_TZ or TZ used in schedule ${text} is not officially supported, see https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/ for more details`
@@ -272,10 +280,10 @@ class CronJobs {
   }
 }
 
-interface Started {
+interface StartResult {
   readonly outcome: SyncResult
   /** The CronJob's status after a Job was started. Undefined if none was started. */
-  readonly started?: CronJobStatus
+  readonly newStatus?: CronJobStatus
 }
 
 function referenceTo({ metadata }: Job): ObjectReference {

@@ -17,9 +17,9 @@ const missedMax = 100
 /**
  * A CronJob is synced this long after its scheduled time, so that the time has certainly passed.
  */
-const afterDue: Micros = millis(100)
+const nextScheduleDelta: Micros = millis(100)
 
-interface Starts {
+interface DueStarts {
   /**
    * Start times are counted from this time: the last scheduled time, the CronJob's creation or the
    * starting deadline.
@@ -37,7 +37,7 @@ interface Starts {
  * Finds the start times that have come due since the CronJob last started a Job. Upstream's
  * `mostRecentScheduleTime`.
  */
-function startsOf(cron: CronJob, schedule: Schedule, wall: Micros, from = 0): Starts {
+function findDueStarts(cron: CronJob, schedule: Schedule, wall: Micros, from = 0): DueStarts {
   const created = parseTime(cron.metadata.creationTimestamp ?? '') ?? wall
   const since = Math.max(parseTime(cron.status?.lastScheduleTime ?? '') ?? created, from)
   const first = schedule.next(since)
@@ -58,7 +58,7 @@ function startsOf(cron: CronJob, schedule: Schedule, wall: Micros, from = 0): St
   return { since, latest, count }
 }
 
-export interface Due {
+export interface DueStart {
   readonly at?: Micros
   readonly isTooMany: boolean
   readonly isImpossible: boolean
@@ -68,10 +68,10 @@ export interface Due {
  * Returns the most recent start time that is due, ignoring times older than
  * `startingDeadlineSeconds` (CM7). `at` is undefined if none is due.
  */
-export function dueStart(cron: CronJob, schedule: Schedule, wall: Micros): Due {
+export function dueStart(cron: CronJob, schedule: Schedule, wall: Micros): DueStart {
   const { startingDeadlineSeconds: deadline } = cron.spec
   const from = deadline === undefined ? undefined : wall - seconds(deadline)
-  const { latest: at, count, isImpossible = false } = startsOf(cron, schedule, wall, from)
+  const { latest: at, count, isImpossible = false } = findDueStarts(cron, schedule, wall, from)
   return { at, isTooMany: at !== undefined && count > missedMax, isImpossible }
 }
 
@@ -79,11 +79,15 @@ export function dueStart(cron: CronJob, schedule: Schedule, wall: Micros): Due {
  * Returns the delay until the CronJob must be synced for its next start time. Undefined if the
  * schedule has no next time.
  */
-export function untilNext(cron: CronJob, schedule: Schedule, wall: Micros): Micros | undefined {
-  const { since, latest, count, isImpossible } = startsOf(cron, schedule, wall)
+export function untilNextStart(
+  cron: CronJob,
+  schedule: Schedule,
+  wall: Micros,
+): Micros | undefined {
+  const { since, latest, count, isImpossible } = findDueStarts(cron, schedule, wall)
   const from = latest ?? (isImpossible || count > 0 ? wall : since)
   const next = schedule.next(from)
-  return next === undefined ? undefined : next + afterDue - wall
+  return next === undefined ? undefined : next + nextScheduleDelta - wall
 }
 
 /**
@@ -99,7 +103,7 @@ export function scheduleOf({ spec }: CronJob): Schedule | string {
 export const hasZone = (schedule: string): boolean => schedule.includes('TZ')
 
 /** Returns the type of the Job's terminal condition. Undefined if the Job has not finished. */
-export function endOf(job: Job): 'Complete' | 'Failed' | undefined {
+export function finishedTypeOf(job: Job): 'Complete' | 'Failed' | undefined {
   const end = job.status?.conditions?.find(
     ({ type, status }) => (type === 'Complete' || type === 'Failed') && status === 'True',
   )
@@ -112,10 +116,14 @@ export function endOf(job: Job): 'Complete' | 'Failed' | undefined {
  */
 export function excessHistory(cron: CronJob, jobs: readonly Job[]): readonly Job[] {
   const { successfulJobsHistoryLimit = 3, failedJobsHistoryLimit = 1 } = cron.spec
-  const oldest = (end: 'Complete' | 'Failed', limit: number) => {
-    const ended = jobs.filter((job) => endOf(job) === end && !job.metadata.deletionTimestamp)
-    ended.sort((a, b) => startOf(a) - startOf(b) || (a.metadata.name < b.metadata.name ? -1 : 1))
-    return ended.slice(0, Math.max(0, ended.length - limit))
+  const oldest = (type: 'Complete' | 'Failed', limit: number) => {
+    const finished = jobs.filter(
+      (job) => finishedTypeOf(job) === type && !job.metadata.deletionTimestamp,
+    )
+    finished.sort(
+      (a, b) => startTimeOf(a) - startTimeOf(b) || (a.metadata.name < b.metadata.name ? -1 : 1),
+    )
+    return finished.slice(0, Math.max(0, finished.length - limit))
   }
   return [
     ...oldest('Complete', successfulJobsHistoryLimit),
@@ -123,7 +131,7 @@ export function excessHistory(cron: CronJob, jobs: readonly Job[]): readonly Job
   ]
 }
 
-const startOf = (job: Job): number => parseTime(job.status?.startTime ?? '') ?? 0
+const startTimeOf = (job: Job): number => parseTime(job.status?.startTime ?? '') ?? 0
 
 /**
  * Returns the Job name for a start time. The name is deterministic, so a start time can't get two

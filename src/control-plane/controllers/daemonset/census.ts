@@ -13,34 +13,34 @@ export interface SettledPods {
  * node is settled when a sync finds nothing to do on it, and becomes dirty when it or one of its
  * daemon pods changes.
  */
-export class Census implements SettledPods {
+export class SettledNodeTracker implements SettledPods {
   /**
    * The DaemonSet's uid, generation and template hash. Any other version needs a new tracker, in
    * which all nodes are dirty.
    */
   readonly version: string
-  readonly open: Set<string>
+  readonly dirty: Set<string>
   /** For each settled node that has a daemon pod, whether that pod is ready. */
   readonly #ready = new Map<string, boolean>()
   ready = 0
 
-  constructor(version: string, open: Iterable<string>) {
+  constructor(version: string, dirty: Iterable<string>) {
     this.version = version
-    this.open = new Set(open)
+    this.dirty = new Set(dirty)
   }
 
   get pods(): number {
     return this.#ready.size
   }
 
-  reopen(node: string): void {
-    this.open.add(node)
+  markDirty(node: string): void {
+    this.dirty.add(node)
     if (this.#ready.get(node)) this.ready--
     this.#ready.delete(node)
   }
 
-  settle(node: string, pod: Pod | undefined): void {
-    this.open.delete(node)
+  markSettled(node: string, pod: Pod | undefined): void {
+    this.dirty.delete(node)
     if (!pod) return
     const isReady = isPodReady(pod)
     if (isReady) this.ready++

@@ -33,15 +33,15 @@ import { byNode, nodeIndex } from '../pod-index'
 import { isPodTerminal, nextAvailability } from '../pod-state'
 import { currentRevision, trimRevisions } from '../revisions'
 import { allAtOnce, slowStartBatch } from '../slow-start'
-import { Census } from './census'
+import { SettledNodeTracker } from './census'
 import {
-  concerns,
   type DaemonView,
   daemonPod,
   daemonSpec,
   daemonStatus,
   hashLabel,
   isSettled,
+  nodeChangeNeedsSync,
   planPlacement,
   targetNode,
 } from './plan'
@@ -53,9 +53,9 @@ const burst = 250
  * Virtual time that a sync spends per node, to model the real controller's several passes over all
  * nodes.
  */
-const lookPerNode: Micros = micros(20)
+const scanTimePerNode: Micros = micros(20)
 /** A node scan that takes no longer than this is treated as instant. */
-const lookMin: Micros = millis(2)
+const scanTimeMin: Micros = millis(2)
 const failedBackoffFirst: Micros = seconds(1)
 const failedBackoffMax: Micros = minutes(15)
 /**
@@ -68,12 +68,12 @@ const byTarget = 'target'
 export const daemonSetController: Controller = {
   name: 'daemonset-controller',
   wire: (context) => {
-    const daemons = new Daemons(context)
+    const daemons = new DaemonSetController(context)
     return () => daemons.run()
   },
 }
 
-class Daemons {
+class DaemonSetController {
   readonly #context: ControllerContext
   readonly #client: ApiClient
   readonly #recorder: EventRecorder
@@ -89,7 +89,7 @@ class Daemons {
    * The settled nodes of each DaemonSet, by `namespace/name`. An entry is created in the
    * DaemonSet's first sync.
    */
-  readonly #censuses = new Map<string, Census>()
+  readonly #trackers = new Map<string, SettledNodeTracker>()
   /**
    * The backoff for replacing failed pods, per DaemonSet and node. Upstream's `failedPodsBackoff`.
    */
@@ -127,7 +127,7 @@ class Daemons {
         if (controllerOf(old)?.uid !== controllerOf(pod)?.uid) this.#podChanged(old, false)
         this.#podChanged(pod, false)
       },
-      onDelete: (pod) => this.#podGone(pod),
+      onDelete: (pod) => this.#podDeleted(pod),
     })
     this.#nodes.addHandler({
       onAdd: (node) => this.#nodeChanged(node),
@@ -140,7 +140,7 @@ class Daemons {
       // A deleted node enqueues nothing: its pods are deleted too, and their events trigger the
       // sync.
       onDelete: ({ metadata: { name } }) => {
-        for (const census of this.#censuses.values()) census.reopen(name)
+        for (const tracker of this.#trackers.values()) tracker.markDirty(name)
       },
     })
   }
@@ -158,9 +158,9 @@ class Daemons {
     }
     for (const ds of this.#sets.values()) {
       const key = keyOf(ds)
-      this.#censuses.get(key)?.reopen(node.metadata.name)
+      this.#trackers.get(key)?.markDirty(node.metadata.name)
       const hasPod = owners.has(ds.metadata.uid ?? '')
-      if (concerns(node, ds, hasPod, before)) this.#queue.add(key)
+      if (nodeChangeNeedsSync(node, ds, hasPod, before)) this.#queue.add(key)
     }
   }
 
@@ -170,7 +170,7 @@ class Daemons {
 
   #podChanged(pod: Pod, isNew: boolean): void {
     if (pod.metadata.deletionTimestamp) {
-      this.#podGone(pod)
+      this.#podDeleted(pod)
       return
     }
     const owner = this.#ownerOf(pod)
@@ -186,11 +186,11 @@ class Daemons {
 
   #podsChanged(ds: DaemonSet, pod: Pod): void {
     const key = keyOf(ds)
-    this.#censuses.get(key)?.reopen(targetNode(pod))
+    this.#trackers.get(key)?.markDirty(targetNode(pod))
     this.#queue.add(key)
   }
 
-  #podGone(pod: Pod): void {
+  #podDeleted(pod: Pod): void {
     const owner = this.#ownerOf(pod)
     if (!owner) return
     this.#expectations.deletionObserved(keyOf(owner), keyOf(pod))
@@ -199,12 +199,13 @@ class Daemons {
 
   *#sync(key: string): Task<SyncResult> {
     if (!this.#writes.areSeen(key)) return cacheIsBehind
-    const look = this.#nodes.size * lookPerNode
-    if (look > lookMin) yield* wait(this.#context.env.clock.sleep(look, 'daemonset.look'))
+    const scanTime = this.#nodes.size * scanTimePerNode
+    if (scanTime > scanTimeMin)
+      yield* wait(this.#context.env.clock.sleep(scanTime, 'daemonset.look'))
     const ds = this.#sets.get(key)
     if (!ds) {
       this.#expectations.forget(key)
-      this.#censuses.delete(key)
+      this.#trackers.delete(key)
       return synced
     }
     if (selectsEverything(ds.spec.selector)) {
@@ -228,21 +229,21 @@ class Daemons {
     const current = yield* currentRevision(this.#client, owner, revisions)
     if (!current.ok) return current
     const hash = current.value.metadata.labels?.[hashLabel] ?? ''
-    const before = yield* this.#view(ds, hash)
+    const before = yield* this.#buildView(ds, hash)
     if ('code' in before) return { ok: false, error: before }
     if (!this.#expectations.satisfied(key)) return yield* this.#writeStatus(before, false)
     const error =
       (yield* this.#manage(key, before)) ??
-      (yield* this.#trim(ds, current.value.metadata.name, revisions))
+      (yield* this.#cleanUpHistory(ds, current.value.metadata.name, revisions))
     // The status is written even if a request failed, so that it shows the progress made.
     const isFresh = before.wall === this.#context.wall()
-    const after = isFresh ? before : yield* this.#view(ds, hash)
+    const after = isFresh ? before : yield* this.#buildView(ds, hash)
     if ('code' in after) return { ok: false, error: error ?? after }
     const written = yield* this.#writeStatus(after, true)
     return error ? { ok: false, error } : written
   }
 
-  *#trim(
+  *#cleanUpHistory(
     ds: DaemonSet,
     current: string,
     revisions: readonly ControllerRevision[],
@@ -250,8 +251,8 @@ class Daemons {
     const { revisionHistoryLimit = 10 } = ds.spec
     if (revisions.length <= revisionHistoryLimit) return undefined
     const inUse = this.#revisionsInUse(ds.metadata.uid ?? '', current, revisions)
-    const kept = inUse.size - 1
-    const limit = Math.max(0, revisionHistoryLimit - kept)
+    const oldInUse = inUse.size - 1
+    const limit = Math.max(0, revisionHistoryLimit - oldInUse)
     const trimmed = yield* trimRevisions(this.#client, revisions, inUse, limit)
     return trimmed.ok ? undefined : trimmed.error
   }
@@ -272,38 +273,38 @@ class Daemons {
    * Builds the view that a sync plans from. Adopts and releases the pods on dirty nodes, and marks
    * the nodes that need no work as settled.
    */
-  *#view(ds: DaemonSet, hash: string): Task<DaemonView | ApiError> {
+  *#buildView(ds: DaemonSet, hash: string): Task<DaemonView | ApiError> {
     const selector = selectorRequirements(ds.spec.selector)
     const matches = ({ metadata: { namespace, labels } }: Pod) =>
       selector !== undefined &&
       namespace === ds.metadata.namespace &&
       matchesLabels(selector, labels)
-    const census = this.#censusOf(ds, hash)
+    const tracker = this.#trackerOf(ds, hash)
     const version = { ds, spec: daemonSpec(ds), hash, wall: this.#context.wall() }
     const nodes: Node[] = []
     const candidates: Pod[] = []
-    for (const name of census.open) {
+    for (const name of tracker.dirty) {
       const node = this.#nodes.get(name)
-      const here = this.#pods.byIndex(byTarget, name)
-      const { owned, adopt, release } = planClaims(ds, here, matches)
-      const isKept = adopt.length === 0 && release.length === 0 && owned.length < 2
-      if (isKept && isSettled(version, node, owned[0])) {
-        census.settle(name, owned[0])
+      const podsOnNode = this.#pods.byIndex(byTarget, name)
+      const { owned, adopt, release } = planClaims(ds, podsOnNode, matches)
+      const isOwnershipSettled = adopt.length === 0 && release.length === 0 && owned.length < 2
+      if (isOwnershipSettled && isSettled(version, node, owned[0])) {
+        tracker.markSettled(name, owned[0])
         continue
       }
       if (node) nodes.push(node)
-      candidates.push(...here)
+      candidates.push(...podsOnNode)
     }
-    const settled = { pods: census.pods, ready: census.ready }
-    const kinds = { client: this.#client, ownerRef: DAEMONSETS, objectRef: PODS }
-    const claimed = yield* claim(kinds, ds, planClaims(ds, candidates, matches))
+    const settled = { pods: tracker.pods, ready: tracker.ready }
+    const claimOptions = { client: this.#client, ownerRef: DAEMONSETS, objectRef: PODS }
+    const claimed = yield* claim(claimOptions, ds, planClaims(ds, candidates, matches))
     if (!claimed.ok) return claimed.error
     const pods = new Map<string, Pod[]>()
     for (const pod of claimed.value) {
       if (isPodTerminal(pod) && pod.metadata.deletionTimestamp) continue
       const node = targetNode(pod)
-      const here = pods.get(node)
-      if (here) here.push(pod)
+      const podsOnNode = pods.get(node)
+      if (podsOnNode) podsOnNode.push(pod)
       else pods.set(node, [pod])
     }
     return { ...version, settled, nodes, pods }
@@ -313,67 +314,71 @@ class Daemons {
    * Returns the DaemonSet's tracker. A new or changed DaemonSet gets a new tracker, in which all
    * nodes are dirty.
    */
-  #censusOf(ds: DaemonSet, hash: string): Census {
+  #trackerOf(ds: DaemonSet, hash: string): SettledNodeTracker {
     const key = keyOf(ds)
     const version = `${ds.metadata.uid} ${ds.metadata.generation} ${hash}`
-    let census = this.#censuses.get(key)
-    if (census?.version !== version) {
-      const open = [...this.#nodes.values()].map(({ metadata }) => metadata.name)
-      census = new Census(version, open.concat(ownedOrOrphaned(this.#pods, ds).map(targetNode)))
-      this.#censuses.set(key, census)
+    let tracker = this.#trackers.get(key)
+    if (tracker?.version !== version) {
+      const nodeNames = [...this.#nodes.values()].map(({ metadata }) => metadata.name)
+      tracker = new SettledNodeTracker(
+        version,
+        nodeNames.concat(ownedOrOrphaned(this.#pods, ds).map(targetNode)),
+      )
+      this.#trackers.set(key, tracker)
     }
-    return census
+    return tracker
   }
 
   *#manage(key: string, view: DaemonView): Task<ApiError | undefined> {
     const { ds } = view
     const plan = planPlacement(view, allowsSurge(ds))
-    const failed = plan.failed.filter((pod) => this.#mayKill(key, pod))
-    for (const pod of failed) this.#tellEnded(ds, pod, 'Warning', 'failed', 'kill')
-    for (const pod of plan.succeeded) this.#tellEnded(ds, pod, 'Normal', 'succeeded', 'delete')
+    const failed = plan.failed.filter((pod) => this.#mayDeleteFailedPod(key, pod))
+    for (const pod of failed) this.#recordTerminalPodEvent(ds, pod, 'Warning', 'failed', 'kill')
+    for (const pod of plan.succeeded)
+      this.#recordTerminalPodEvent(ds, pod, 'Normal', 'succeeded', 'delete')
     const remove = [...plan.remove, ...failed, ...plan.succeeded]
-    const error = yield* this.#change(key, view, plan.create, remove)
+    const error = yield* this.#syncNodes(key, view, plan.create, remove)
     if (error) return error
     if (ds.spec.updateStrategy?.type === 'OnDelete' || !this.#expectations.satisfied(key)) {
       return undefined
     }
     const update = planRollingUpdate(view)
-    return yield* this.#change(key, view, update.create, update.remove)
+    return yield* this.#syncNodes(key, view, update.create, update.remove)
   }
 
   /**
    * Whether a failed pod may be deleted yet. Pods that keep failing on one node are replaced with
    * exponential backoff.
    */
-  #mayKill(key: string, pod: Pod): boolean {
+  #mayDeleteFailedPod(key: string, pod: Pod): boolean {
     const { env } = this.#context
     const now = env.clock.monotonic()
-    const place = `${key}/${pod.metadata.ownerReferences?.[0]?.uid}/${pod.spec.nodeName}`
-    const before = this.#backoff.get(place)
-    if (before && now < before.until) {
-      this.#queue.addAfter(key, before.until - now)
+    const backoffKey = `${key}/${pod.metadata.ownerReferences?.[0]?.uid}/${pod.spec.nodeName}`
+    const backoff = this.#backoff.get(backoffKey)
+    if (backoff && now < backoff.until) {
+      this.#queue.addAfter(key, backoff.until - now)
       return false
     }
-    const isOld = !before || now - before.until > 2 * failedBackoffMax
-    const delay = isOld ? failedBackoffFirst : Math.min(before.delay * 2, failedBackoffMax)
-    this.#backoff.set(place, { delay, until: now + delay })
+    const isExpired = !backoff || now - backoff.until > 2 * failedBackoffMax
+    const delay = isExpired ? failedBackoffFirst : Math.min(backoff.delay * 2, failedBackoffMax)
+    this.#backoff.set(backoffKey, { delay, until: now + delay })
     return true
   }
 
-  #tellEnded(
+  #recordTerminalPodEvent(
     ds: DaemonSet,
     pod: Pod,
     type: 'Warning' | 'Normal',
-    how: 'failed' | 'succeeded',
+    phase: 'failed' | 'succeeded',
     verb: string,
   ): void {
-    const reason = how === 'failed' ? 'FailedDaemonPod' : 'SucceededDaemonPod'
+    const reason = phase === 'failed' ? 'FailedDaemonPod' : 'SucceededDaemonPod'
     const where = `${keyOf(pod)} on node ${pod.spec.nodeName ?? ''}`
     this.#recorder.event(
       ds,
       type,
       reason,
-      `Found ${how} daemon pod ${where}, will try to ${verb} it`,
+      `Found ${phase} daemon pod ${where}, will try to ${verb} it`,
     )
   }
 
@@ -381,32 +386,32 @@ class Daemons {
    * Creates pods on the nodes in `create` and deletes the pods in `remove`, at most `burst` of
    * each. Upstream's `syncNodes`.
    */
-  *#change(
+  *#syncNodes(
     key: string,
     { ds, spec, hash }: DaemonView,
     create: readonly string[],
     remove: readonly Pod[],
   ): Task<ApiError | undefined> {
-    const wanted = create.slice(0, burst)
-    const doomed = remove.slice(0, burst)
-    if (wanted.length === 0 && doomed.length === 0) return undefined
-    this.#expectations.expect(key, wanted.length, doomed.map(keyOf))
+    const toCreate = create.slice(0, burst)
+    const toDelete = remove.slice(0, burst)
+    if (toCreate.length === 0 && toDelete.length === 0) return undefined
+    this.#expectations.expect(key, toCreate.length, toDelete.map(keyOf))
     const [control, expectations] = [this.#podControl, this.#expectations]
     let next = 0
     function* createOne(): Task<ApiError | undefined> {
-      const pod = daemonPod(ds, spec, wanted[next++] as string, hash)
+      const pod = daemonPod(ds, spec, toCreate[next++] as string, hash)
       const error = yield* control.create(pod, ds)
       return error && isNamespaceTerminating(error) ? undefined : error
     }
-    const made = yield* slowStartBatch(this.#context.env, wanted.length, createOne)
-    for (let i = made.successes; i < wanted.length; i++) expectations.creationObserved(key)
+    const batch = yield* slowStartBatch(this.#context.env, toCreate.length, createOne)
+    for (let i = batch.successes; i < toCreate.length; i++) expectations.creationObserved(key)
     function* deleteOne(pod: Pod): Task<ApiError | undefined> {
       const error = yield* control.delete(pod, ds)
       if (error) expectations.deletionObserved(key, keyOf(pod))
       return error && !isNotFound(error) ? error : undefined
     }
-    const errors = yield* allAtOnce(this.#context.env, doomed.map(deleteOne))
-    return made.error ?? errors[0]
+    const errors = yield* allAtOnce(this.#context.env, toDelete.map(deleteOne))
+    return batch.error ?? errors[0]
   }
 
   *#writeStatus(view: DaemonView, observed: boolean): Task<SyncResult> {

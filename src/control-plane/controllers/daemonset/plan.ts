@@ -26,7 +26,7 @@ const exists = (key: string, effect: string): Toleration => ({
   operator: 'Exists',
   effect,
 })
-const ownTolerations: readonly Toleration[] = [
+const daemonTolerations: readonly Toleration[] = [
   exists('not-ready', 'NoExecute'),
   exists('unreachable', 'NoExecute'),
   exists('disk-pressure', 'NoSchedule'),
@@ -45,18 +45,18 @@ const specs = new WeakMap<PodTemplateSpec, PodSpec>()
 export function daemonSpec({ spec: { template } }: DaemonSet): PodSpec {
   let spec = specs.get(template)
   if (!spec) {
-    spec = withOwnTolerations(template.spec as PodSpec)
+    spec = withDaemonTolerations(template.spec as PodSpec)
     specs.set(template, spec)
   }
   return spec
 }
 
-function withOwnTolerations(spec: PodSpec): PodSpec {
+function withDaemonTolerations(spec: PodSpec): PodSpec {
   const tolerations = [...(spec.tolerations ?? [])]
-  const own = spec.hostNetwork
-    ? [...ownTolerations, exists('network-unavailable', 'NoSchedule')]
-    : ownTolerations
-  for (const toleration of own) {
+  const defaults = spec.hostNetwork
+    ? [...daemonTolerations, exists('network-unavailable', 'NoSchedule')]
+    : daemonTolerations
+  for (const toleration of defaults) {
     if (!tolerations.some((other) => semanticEqual(other, toleration))) tolerations.push(toleration)
   }
   return { ...spec, tolerations }
@@ -116,30 +116,30 @@ export function targetNode(pod: Pod): string {
 }
 
 interface Placement {
-  readonly start: boolean
-  readonly stay: boolean
+  readonly shouldRun: boolean
+  readonly shouldContinueRunning: boolean
 }
 
-const welcome: Placement = { start: true, stay: true }
-const kept: Placement = { start: false, stay: true }
-const unwanted: Placement = { start: false, stay: false }
+const eligible: Placement = { shouldRun: true, shouldContinueRunning: true }
+const keepExistingOnly: Placement = { shouldRun: false, shouldContinueRunning: true }
+const ineligible: Placement = { shouldRun: false, shouldContinueRunning: false }
 
 /**
  * Decides whether a node should get a daemon pod, and whether an existing pod may keep running on
  * it. Upstream's `NodeShouldRunDaemonPod`.
  */
 export function placement(spec: PodSpec, node: Node): Placement {
-  if (spec.nodeName && spec.nodeName !== node.metadata.name) return unwanted
-  if ((spec.nodeSelector || spec.affinity) && !nodeFitsPod(node, spec)) return unwanted
+  if (spec.nodeName && spec.nodeName !== node.metadata.name) return ineligible
+  if ((spec.nodeSelector || spec.affinity) && !nodeFitsPod(node, spec)) return ineligible
   const { taints } = node.spec
-  if (!taints) return welcome
+  if (!taints) return eligible
   const tolerations = spec.tolerations ?? []
-  let found = welcome
+  let found = eligible
   for (const taint of taints) {
     if (taint.effect === 'PreferNoSchedule') continue
     if (tolerations.some((toleration) => tolerates(toleration, taint))) continue
-    if (taint.effect === 'NoExecute') return unwanted
-    found = kept
+    if (taint.effect === 'NoExecute') return ineligible
+    found = keepExistingOnly
   }
   return found
 }
@@ -149,13 +149,18 @@ export function placement(spec: PodSpec, node: Node): Placement {
  * pods is bound to the node. A sync is also required if the placement differs from that of
  * `before`, or if the DaemonSet has misscheduled pods, because this node's pod may be one of them.
  */
-export function concerns(node: Node, ds: DaemonSet, hasPod: boolean, before?: Node): boolean {
+export function nodeChangeNeedsSync(
+  node: Node,
+  ds: DaemonSet,
+  hasPod: boolean,
+  before?: Node,
+): boolean {
   const spec = daemonSpec(ds)
-  const now = placement(spec, node)
-  if (before && placement(spec, before) !== now) return true
-  const { start, stay } = now
-  if (!hasPod) return start
-  return !stay || (ds.status?.numberMisscheduled ?? 0) > 0
+  const current = placement(spec, node)
+  if (before && placement(spec, before) !== current) return true
+  const { shouldRun, shouldContinueRunning } = current
+  if (!hasPod) return shouldRun
+  return !shouldContinueRunning || (ds.status?.numberMisscheduled ?? 0) > 0
 }
 
 export interface DaemonView {
@@ -179,9 +184,9 @@ export function isSettled(
   node: Node | undefined,
   pod: Pod | undefined,
 ): boolean {
-  const start = node !== undefined && placement(spec, node).start
-  if (!start || !pod) return !start && !pod
-  if (!isStaying(pod) || isPodTerminal(pod) || !isCurrent(ds, pod, hash)) return false
+  const shouldRun = node !== undefined && placement(spec, node).shouldRun
+  if (!shouldRun || !pod) return !shouldRun && !pod
+  if (!isNotDeleted(pod) || isPodTerminal(pod) || !isPodUpdated(ds, pod, hash)) return false
   return !isPodReady(pod) || isPodAvailable(pod, ds.spec.minReadySeconds ?? 0, wall)
 }
 
@@ -205,30 +210,30 @@ export function planPlacement(view: DaemonView, surge: boolean): DaemonPlan {
   let nodesWithPods = 0
   for (const node of nodes) {
     const { name } = node.metadata
-    const here = pods.get(name) ?? none
-    if (here.length > 0) nodesWithPods++
-    const { start, stay } = placement(spec, node)
-    if (!stay) remove.push(...here.filter(isStaying))
-    else if (here.length === 0) {
-      if (start) create.push(name)
+    const podsOnNode = pods.get(name) ?? noPods
+    if (podsOnNode.length > 0) nodesWithPods++
+    const { shouldRun, shouldContinueRunning } = placement(spec, node)
+    if (!shouldContinueRunning) remove.push(...podsOnNode.filter(isNotDeleted))
+    else if (podsOnNode.length === 0) {
+      if (shouldRun) create.push(name)
     } else {
       const running: Pod[] = []
-      for (const pod of here.filter(isStaying)) {
+      for (const pod of podsOnNode.filter(isNotDeleted)) {
         if (pod.status?.phase === 'Failed') failed.push(pod)
         else if (pod.status?.phase === 'Succeeded') succeeded.push(pod)
         else running.push(pod)
       }
       running.sort(oldestFirst)
       if (!surge) remove.push(...running.slice(1))
-      else if (running.length > 0) remove.push(...beyondPair(view, running))
-      else if (start) create.push(name)
+      else if (running.length > 0) remove.push(...excessSurgePods(view, running))
+      else if (shouldRun) create.push(name)
     }
   }
   if (nodesWithPods === pods.size) return { create, remove, failed, succeeded }
-  const known = new Set(nodes.map(({ metadata }) => metadata.name))
+  const nodeNames = new Set(nodes.map(({ metadata }) => metadata.name))
   for (const [name, stranded] of pods) {
-    if (known.has(name)) continue
-    remove.push(...stranded.filter((pod) => !pod.spec.nodeName && isStaying(pod)))
+    if (nodeNames.has(name)) continue
+    remove.push(...stranded.filter((pod) => !pod.spec.nodeName && isNotDeleted(pod)))
   }
   return { create, remove, failed, succeeded }
 }
@@ -238,18 +243,18 @@ export function planPlacement(view: DaemonView, surge: boolean): DaemonPlan {
  * oldest updated pod. The old pod is also deleted if it is not ready, or once the updated pod is
  * available.
  */
-function beyondPair({ ds, hash, wall }: DaemonView, running: readonly Pod[]): readonly Pod[] {
-  const old = running.find((pod) => !isCurrent(ds, pod, hash))
-  const fresh = running.find((pod) => isCurrent(ds, pod, hash))
-  const excess = running.filter((pod) => pod !== old && pod !== fresh)
-  if (!old || !fresh) return excess
-  const isReplaced = isPodAvailable(fresh, ds.spec.minReadySeconds ?? 0, wall)
+function excessSurgePods({ ds, hash, wall }: DaemonView, running: readonly Pod[]): readonly Pod[] {
+  const old = running.find((pod) => !isPodUpdated(ds, pod, hash))
+  const updated = running.find((pod) => isPodUpdated(ds, pod, hash))
+  const excess = running.filter((pod) => pod !== old && pod !== updated)
+  if (!old || !updated) return excess
+  const isReplaced = isPodAvailable(updated, ds.spec.minReadySeconds ?? 0, wall)
   return isPodReady(old) && !isReplaced ? excess : [...excess, old]
 }
 
-export const isStaying = (pod: Pod): boolean => !pod.metadata.deletionTimestamp
+export const isNotDeleted = (pod: Pod): boolean => !pod.metadata.deletionTimestamp
 
-const none: readonly Pod[] = []
+const noPods: readonly Pod[] = []
 
 function oldestOf(pods: readonly Pod[]): Pod | undefined {
   let oldest = pods[0]
@@ -268,7 +273,7 @@ function oldestFirst(a: Pod, b: Pod): number {
 }
 
 /** Whether the pod was created from the DaemonSet's current template. */
-export function isCurrent(ds: DaemonSet, { metadata }: Pod, hash: string): boolean {
+export function isPodUpdated(ds: DaemonSet, { metadata }: Pod, hash: string): boolean {
   const generation = ds.metadata.annotations?.[generationAnnotation]
   const isSame = generation !== undefined && metadata.labels?.[generationLabel] === generation
   return isSame || metadata.labels?.[hashLabel] === hash
@@ -284,15 +289,15 @@ export function daemonStatus(view: DaemonView, observed: boolean): DaemonSetStat
   let available = settled.ready
   let misscheduled = 0
   for (const node of nodes) {
-    const oldest = oldestOf(pods.get(node.metadata.name) ?? none)
-    if (!placement(spec, node).start) {
+    const oldest = oldestOf(pods.get(node.metadata.name) ?? noPods)
+    if (!placement(spec, node).shouldRun) {
       if (oldest) misscheduled++
       continue
     }
     desired++
     if (!oldest) continue
     current++
-    if (isCurrent(ds, oldest, hash)) updated++
+    if (isPodUpdated(ds, oldest, hash)) updated++
     if (!isPodReady(oldest)) continue
     ready++
     if (minReady === 0 || isPodAvailable(oldest, minReady, wall)) available++

@@ -4,7 +4,7 @@ import type { Node, Pod, PodSpec } from '../../../api/generated/core-v1'
 import { CONTROLLERREVISIONS, DAEMONSETS, PODS, RESOURCEQUOTAS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
 import { lab } from '../../../testing/controller-lab'
-import { Census } from './census'
+import { SettledNodeTracker } from './census'
 import { type DaemonView, daemonStatus, hashLabel, isSettled, planPlacement } from './plan'
 import { planRollingUpdate } from './rolling-update'
 
@@ -15,7 +15,7 @@ import { planRollingUpdate } from './rolling-update'
 function view(rollingUpdate: object, ...nodes: string[]): DaemonView {
   const pods = new Map<string, Pod[]>()
   for (const [i, letters] of nodes.entries()) {
-    const here = [...letters].map((letter, at) => {
+    const podsOnNode = [...letters].map((letter, at) => {
       const isReady = letter === letter.toLowerCase() ? 'True' : 'False'
       const conditions = [
         { type: 'Ready', status: isReady, lastTransitionTime: '2026-01-01T00:00:00Z' },
@@ -25,7 +25,7 @@ function view(rollingUpdate: object, ...nodes: string[]): DaemonView {
       const metadata = { name: `${letter}${i}`, labels, creationTimestamp }
       return { metadata, spec: { nodeName: `n${i}` }, status: { phase: 'Running', conditions } }
     })
-    if (here.length > 0) pods.set(`n${i}`, here as unknown as Pod[])
+    if (podsOnNode.length > 0) pods.set(`n${i}`, podsOnNode as unknown as Pod[])
   }
   return {
     ds: {
@@ -79,30 +79,30 @@ describe('planRollingUpdate (CM5)', () => {
 
 /** Returns the view as a sync would build it, with the settled nodes reduced to counts. */
 function withoutSettled(all: DaemonView): DaemonView {
-  const census = new Census('', [])
+  const tracker = new SettledNodeTracker('', [])
   const pods = new Map(all.pods)
   const nodes = all.nodes.filter((node) => {
     const { name } = node.metadata
     const [first, second] = pods.get(name) ?? []
     if (second || !isSettled(all, node, first)) return true
-    census.settle(name, first)
+    tracker.markSettled(name, first)
     pods.delete(name)
     return false
   })
-  return { ...all, settled: { pods: census.pods, ready: census.ready }, nodes, pods }
+  return { ...all, settled: { pods: tracker.pods, ready: tracker.ready }, nodes, pods }
 }
 
 it('gives the same plans and status whether or not settled nodes are skipped', () => {
   const kinds = ['', 'o', 'O', 'n', 'N', 'on', 'oN', 'nN']
   const bounds = [{ maxUnavailable: 2 }, { maxSurge: 2, maxUnavailable: 0 }]
   for (let at = 0; at < kinds.length ** 3; at++) {
-    const letters = [1, 8, 64].map((place) => kinds[Math.floor(at / place) % 8] as string)
+    const letters = [1, 8, 64].map((divisor) => kinds[Math.floor(at / divisor) % 8] as string)
     const all = view(bounds[at % 2] as object, ...letters)
-    const few = withoutSettled(all)
+    const reduced = withoutSettled(all)
     const surge = at % 2 === 1
-    expect(planPlacement(few, surge), letters.join()).toEqual(planPlacement(all, surge))
-    expect(planRollingUpdate(few), letters.join()).toEqual(planRollingUpdate(all))
-    expect(daemonStatus(few, true), letters.join()).toEqual(daemonStatus(all, true))
+    expect(planPlacement(reduced, surge), letters.join()).toEqual(planPlacement(all, surge))
+    expect(planRollingUpdate(reduced), letters.join()).toEqual(planRollingUpdate(all))
+    expect(daemonStatus(reduced, true), letters.join()).toEqual(daemonStatus(all, true))
   }
 })
 

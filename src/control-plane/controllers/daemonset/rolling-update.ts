@@ -4,7 +4,7 @@ import type { DaemonSet } from '../../../api/generated/apps-v1'
 import type { Pod } from '../../../api/generated/core-v1'
 import { type IntOrString, scaledValue } from '../../../api/machinery/int-or-string'
 import { isPodAvailable } from '../pod-state'
-import { type DaemonView, isCurrent, isStaying, placement } from './plan'
+import { type DaemonView, isNotDeleted, isPodUpdated, placement } from './plan'
 
 /**
  * The next step of a rolling update: the old pods to delete, and the nodes that get a surge pod
@@ -15,7 +15,7 @@ export interface UpdatePlan {
   readonly create: readonly string[]
 }
 
-function scaled(
+function resolveBound(
   ds: DaemonSet,
   bound: 'maxSurge' | 'maxUnavailable',
   total: number,
@@ -30,47 +30,54 @@ function scaled(
 /**
  * Whether the DaemonSet's `maxSurge` lets a node run an old and an updated pod at the same time.
  */
-export const allowsSurge = (ds: DaemonSet): boolean => scaled(ds, 'maxSurge', 1, 0) > 0
+export const allowsSurge = (ds: DaemonSet): boolean => resolveBound(ds, 'maxSurge', 1, 0) > 0
 
 /** The old pod and the updated pod of one node. Either may be missing. */
-interface Pair {
+interface NodePods {
   readonly node: string
   readonly old?: Pod
-  readonly fresh?: Pod
+  readonly updated?: Pod
   /**
    * True if the node has several old pods or several updated pods. `planPlacement` deletes the
    * extra pods first.
    */
-  readonly isCrowded: boolean
+  readonly hasDuplicates: boolean
 }
 
 export function planRollingUpdate(view: DaemonView): UpdatePlan {
   const { ds, spec, settled, nodes, pods } = view
-  if (!hasOldPods(view)) return nothing
-  const wanted = nodes.filter((node) => placement(spec, node).start).map((n) => n.metadata.name)
-  const places = new Set([...pods.keys(), ...wanted])
-  const pairs = [...places].map((node) => pairOn(view, node))
-  const total = settled.pods + wanted.length
-  const surge = scaled(ds, 'maxSurge', total, 0)
-  if (surge > 0) return replaceBeside(view, pairs, surge, wanted)
-  const unavailable = Math.max(1, scaled(ds, 'maxUnavailable', total, 1))
-  return { remove: replaceInPlace(view, pairs, unavailable), create: [] }
+  if (!hasOldPods(view)) return emptyPlan
+  const eligibleNodes = nodes
+    .filter((node) => placement(spec, node).shouldRun)
+    .map((n) => n.metadata.name)
+  const nodeNames = new Set([...pods.keys(), ...eligibleNodes])
+  const pairs = [...nodeNames].map((node) => podsOnNode(view, node))
+  const total = settled.pods + eligibleNodes.length
+  const surge = resolveBound(ds, 'maxSurge', total, 0)
+  if (surge > 0) return planWithSurge(view, pairs, surge, eligibleNodes)
+  const unavailable = Math.max(1, resolveBound(ds, 'maxUnavailable', total, 1))
+  return { remove: planWithoutSurge(view, pairs, unavailable), create: [] }
 }
 
-const nothing: UpdatePlan = { remove: [], create: [] }
+const emptyPlan: UpdatePlan = { remove: [], create: [] }
 
 function hasOldPods({ ds, pods, hash }: DaemonView): boolean {
-  for (const here of pods.values()) {
-    for (const pod of here) if (isStaying(pod) && !isCurrent(ds, pod, hash)) return true
+  for (const nodePods of pods.values()) {
+    for (const pod of nodePods) if (isNotDeleted(pod) && !isPodUpdated(ds, pod, hash)) return true
   }
   return false
 }
 
-function pairOn({ ds, pods, hash }: DaemonView, node: string): Pair {
-  const staying = (pods.get(node) ?? []).filter(isStaying)
-  const fresh = staying.filter((pod) => isCurrent(ds, pod, hash))
-  const old = staying.filter((pod) => !isCurrent(ds, pod, hash))
-  return { node, old: old[0], fresh: fresh[0], isCrowded: fresh.length > 1 || old.length > 1 }
+function podsOnNode({ ds, pods, hash }: DaemonView, node: string): NodePods {
+  const live = (pods.get(node) ?? []).filter(isNotDeleted)
+  const updated = live.filter((pod) => isPodUpdated(ds, pod, hash))
+  const old = live.filter((pod) => !isPodUpdated(ds, pod, hash))
+  return {
+    node,
+    old: old[0],
+    updated: updated[0],
+    hasDuplicates: updated.length > 1 || old.length > 1,
+  }
 }
 
 /**
@@ -78,25 +85,25 @@ function pairOn({ ds, pods, hash }: DaemonView, node: string): Pair {
  * replacements. Unavailable pods are all deleted, and available pods only while at most
  * `maxUnavailable` nodes are left without an available pod.
  */
-function replaceInPlace(
+function planWithoutSurge(
   { ds, settled, wall }: DaemonView,
-  pairs: readonly Pair[],
+  pairs: readonly NodePods[],
   maxUnavailable: number,
 ): readonly Pod[] {
   const isAvailable = (pod: Pod) => isPodAvailable(pod, ds.spec.minReadySeconds ?? 0, wall)
-  const broken: Pod[] = []
+  const unhealthy: Pod[] = []
   const candidates: Pod[] = []
   let unavailable = settled.pods - settled.ready
-  for (const { old, fresh, isCrowded } of pairs) {
-    if (isCrowded || Boolean(old) === Boolean(fresh)) unavailable++
-    else if (fresh) unavailable += isAvailable(fresh) ? 0 : 1
+  for (const { old, updated, hasDuplicates } of pairs) {
+    if (hasDuplicates || Boolean(old) === Boolean(updated)) unavailable++
+    else if (updated) unavailable += isAvailable(updated) ? 0 : 1
     else if (old && isAvailable(old)) candidates.push(old)
     else if (old) {
-      broken.push(old)
+      unhealthy.push(old)
       unavailable++
     }
   }
-  return [...broken, ...candidates.slice(0, Math.max(0, maxUnavailable - unavailable))]
+  return [...unhealthy, ...candidates.slice(0, Math.max(0, maxUnavailable - unavailable))]
 }
 
 /**
@@ -104,37 +111,37 @@ function replaceInPlace(
  * and deletes an old pod once its replacement is available. Nodes whose old pod is unavailable
  * don't wait for `maxSurge`.
  */
-function replaceBeside(
+function planWithSurge(
   { ds, settled, wall }: DaemonView,
-  pairs: readonly Pair[],
+  pairs: readonly NodePods[],
   maxSurge: number,
-  wanted: readonly string[],
+  eligibleNodes: readonly string[],
 ): UpdatePlan {
   const isAvailable = (pod: Pod) => isPodAvailable(pod, ds.spec.minReadySeconds ?? 0, wall)
-  const runs = new Set(wanted)
+  const eligible = new Set(eligibleNodes)
   const remove: Pod[] = []
   const misplaced: Pod[] = []
-  const broken: string[] = []
+  const unhealthy: string[] = []
   const candidates: string[] = []
   let surging = 0
   let available = settled.ready
-  for (const { node, old, fresh, isCrowded } of pairs) {
-    if (isCrowded) {
+  for (const { node, old, updated, hasDuplicates } of pairs) {
+    if (hasDuplicates) {
       surging++
       continue
     }
-    const serving = old ?? fresh
+    const serving = old ?? updated
     if (serving && isAvailable(serving)) available++
     if (!old) continue
-    if (fresh) {
-      if (isAvailable(fresh)) remove.push(old)
+    if (updated) {
+      if (isAvailable(updated)) remove.push(old)
       else surging++
-    } else if (!runs.has(node)) (isAvailable(old) ? misplaced : remove).push(old)
-    else (isAvailable(old) ? candidates : broken).push(node)
+    } else if (!eligible.has(node)) (isAvailable(old) ? misplaced : remove).push(old)
+    else (isAvailable(old) ? candidates : unhealthy).push(node)
   }
   // Old pods on nodes that are no longer eligible are deleted only when enough other pods are
   // available.
-  remove.push(...misplaced.slice(0, Math.max(0, available - settled.pods - wanted.length)))
-  const room = Math.max(0, maxSurge - surging)
-  return { remove, create: [...broken, ...candidates.slice(0, room)] }
+  remove.push(...misplaced.slice(0, Math.max(0, available - settled.pods - eligibleNodes.length)))
+  const surgeLeft = Math.max(0, maxSurge - surging)
+  return { remove, create: [...unhealthy, ...candidates.slice(0, surgeLeft)] }
 }

@@ -28,7 +28,7 @@ const int64Max = 2n ** 63n - 1n
  * invalid.
  */
 export function revisionOf(rs: ReplicaSet): bigint {
-  return revisionIn(rs.metadata.annotations?.[revisionAnnotation] ?? '') ?? 0n
+  return parseRevision(rs.metadata.annotations?.[revisionAnnotation] ?? '') ?? 0n
 }
 
 export function highestRevision(sets: readonly ReplicaSet[]): bigint {
@@ -40,7 +40,7 @@ export function highestRevision(sets: readonly ReplicaSet[]): bigint {
   return highest
 }
 
-function revisionIn(text: string): bigint | undefined {
+function parseRevision(text: string): bigint | undefined {
   const revision = /^\d+$/.test(text) ? BigInt(text) : undefined
   return revision !== undefined && revision <= int64Max ? revision : undefined
 }
@@ -49,19 +49,19 @@ function revisionIn(text: string): bigint | undefined {
  * Returns the Deployment's `spec.replicas` at the time this ReplicaSet was last scaled. Undefined
  * if the annotation is missing or invalid.
  */
-export function desiredReplicas(rs: ReplicaSet): number | undefined {
-  return integer(rs.metadata.annotations?.[desiredAnnotation])
+export function annotatedDesiredReplicas(rs: ReplicaSet): number | undefined {
+  return parseInteger(rs.metadata.annotations?.[desiredAnnotation])
 }
 
 /**
  * Returns the Deployment's `replicas + maxSurge` at the time this ReplicaSet was last scaled.
  * Undefined if the annotation is missing or invalid.
  */
-export function maxReplicasBefore(rs: ReplicaSet): number | undefined {
-  return integer(rs.metadata.annotations?.[maxAnnotation])
+export function annotatedMaxReplicas(rs: ReplicaSet): number | undefined {
+  return parseInteger(rs.metadata.annotations?.[maxAnnotation])
 }
 
-function integer(text: string | undefined): number | undefined {
+function parseInteger(text: string | undefined): number | undefined {
   return text !== undefined && /^-?\d+$/.test(text) ? Number(text) : undefined
 }
 
@@ -69,19 +69,19 @@ function integer(text: string | undefined): number | undefined {
  * Sets the desired-replicas and max-replicas annotations. Returns the same object if they are
  * already correct.
  */
-export function withReplicaNotes(
+export function withReplicaAnnotations(
   annotations: Annotations | undefined,
   desired: number,
   max: number,
 ): Annotations {
-  const notes = { [desiredAnnotation]: String(desired), [maxAnnotation]: String(max) }
+  const counts = { [desiredAnnotation]: String(desired), [maxAnnotation]: String(max) }
   if (
-    annotations?.[desiredAnnotation] === notes[desiredAnnotation] &&
-    annotations?.[maxAnnotation] === notes[maxAnnotation]
+    annotations?.[desiredAnnotation] === counts[desiredAnnotation] &&
+    annotations?.[maxAnnotation] === counts[maxAnnotation]
   ) {
     return annotations
   }
-  return { ...annotations, ...notes }
+  return { ...annotations, ...counts }
 }
 
 /**
@@ -99,11 +99,11 @@ export function newReplicaSetAnnotations(
     if (!notCopied.has(key) && next?.[key] !== value) next = { ...next, [key]: value }
   }
   const old = annotations?.[revisionAnnotation]
-  const oldRevision = old ? revisionIn(old) : 0n
+  const oldRevision = old ? parseRevision(old) : 0n
   if (oldRevision === undefined || oldRevision >= revision) return next
   next = { ...next, [revisionAnnotation]: String(revision) }
   if (old === undefined) return next
-  const history = extendedHistory(annotations?.[historyAnnotation] ?? '', old)
+  const history = appendToHistory(annotations?.[historyAnnotation] ?? '', old)
   return history === undefined ? next : { ...next, [historyAnnotation]: history }
 }
 
@@ -111,7 +111,7 @@ export function newReplicaSetAnnotations(
  * Appends a revision to the comma-separated history, dropping the oldest entries to stay within the
  * length limit. Undefined if it can't fit.
  */
-function extendedHistory(history: string, revision: string): string | undefined {
+function appendToHistory(history: string, revision: string): string | undefined {
   if (history === '') return revision
   const revisions = history.split(',')
   let length = history.length + revision.length + 1

@@ -30,12 +30,12 @@ const workers = 5
 export const deploymentController: Controller = {
   name: 'deployment-controller',
   wire: (context) => {
-    const deployments = new Deployments(context)
+    const deployments = new DeploymentController(context)
     return () => deployments.run()
   },
 }
 
-class Deployments {
+class DeploymentController {
   readonly #context: ControllerContext
   readonly #client: ApiClient
   readonly #recorder: EventRecorder
@@ -78,26 +78,26 @@ class Deployments {
   *#sync(key: string): Task<SyncResult> {
     const d = this.#deployments.get(key)
     if (!d) return synced
-    if (selectsEverything(d.spec.selector)) return yield* this.#refuseSelector(d)
+    if (selectsEverything(d.spec.selector)) return yield* this.#rejectEmptySelector(d)
     const { namespace } = d.metadata
     const candidates = ownedOrOrphaned(this.#sets, d)
     const plan = planClaims(d, candidates, (rs) => selects(d, rs.metadata.labels))
-    const kinds = { client: this.#client, ownerRef: DEPLOYMENTS, objectRef: REPLICASETS }
-    const claimed = yield* claim(kinds, d, plan)
+    const claimOptions = { client: this.#client, ownerRef: DEPLOYMENTS, objectRef: REPLICASETS }
+    const claimed = yield* claim(claimOptions, d, plan)
     if (!claimed.ok) return claimed
-    const tools = {
+    const rolloutContext = {
       client: this.#client,
       recorder: this.#recorder,
       instant: { wall: this.#context.wall(), now: this.#context.now() },
       cached: (name: string) => this.#sets.get(`${namespace}/${name}`),
       podsOf: (owner: string) => this.#pods.byIndex(byController, owner),
     }
-    const outcome = yield* new Rollout(tools, d, claimed.value).sync()
+    const outcome = yield* new Rollout(rolloutContext, d, claimed.value).sync()
     if (!outcome.ok) return outcome
     return { ok: true, requeueAfter: outcome.value.after }
   }
 
-  *#refuseSelector(d: Deployment): Task<SyncResult> {
+  *#rejectEmptySelector(d: Deployment): Task<SyncResult> {
     const text = 'This deployment is selecting all pods. A non-empty selector is required.'
     this.#recorder.event(d, 'Warning', 'SelectingAll', text)
     const { generation = 0 } = d.metadata

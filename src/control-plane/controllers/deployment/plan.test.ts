@@ -22,7 +22,7 @@ const rolling = (maxSurge: number | string, maxUnavailable: number | string) => 
   strategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge, maxUnavailable } },
 })
 
-interface Set {
+interface ReplicaSetOptions {
   readonly name: string
   readonly size: number
   readonly available?: number
@@ -32,7 +32,15 @@ interface Set {
   readonly age?: number
 }
 
-function rs({ name, size, available = size, max, desired, image = 'a', age = 0 }: Set): ReplicaSet {
+function rs({
+  name,
+  size,
+  available = size,
+  max,
+  desired,
+  image = 'a',
+  age = 0,
+}: ReplicaSetOptions): ReplicaSet {
   const annotations = {
     ...(max !== undefined && { 'deployment.kubernetes.io/max-replicas': String(max) }),
     ...(desired !== undefined && { 'deployment.kubernetes.io/desired-replicas': String(desired) }),
@@ -57,7 +65,13 @@ describe('fenceposts', () => {
 })
 
 describe('planRollingUpdate (CM3)', () => {
-  const cases: [string, Deployment, Set, Set[], { name: string; to: number }[]][] = [
+  const cases: [
+    string,
+    Deployment,
+    ReplicaSetOptions,
+    ReplicaSetOptions[],
+    { name: string; to: number }[],
+  ][] = [
     [
       'scales the new ReplicaSet up first',
       deployment(4),
@@ -173,8 +187,8 @@ describe('revisions', () => {
       const annotations = { 'deployment.kubernetes.io/revision': String(revision) }
       return { ...set, metadata: { ...set.metadata, annotations } }
     })
-    const doomed = planCleanup(deployment(1, { revisionHistoryLimit: 1 }), sets, revisionOf)
-    expect(doomed.map(({ metadata }) => metadata.name)).toEqual(['r1', 'r2'])
+    const toDelete = planCleanup(deployment(1, { revisionHistoryLimit: 1 }), sets, revisionOf)
+    expect(toDelete.map(({ metadata }) => metadata.name)).toEqual(['r1', 'r2'])
   })
 })
 
@@ -216,13 +230,13 @@ describe('rolloutStatus', () => {
   })
 
   it('has no deadline after the rollout has completed, even if pods fail later', () => {
-    const over = { ...d, status: progressing('NewReplicaSetAvailable') }
-    expect(untilDeadline(over, {}, at('2026-01-01T00:00:04Z').wall)).toBeUndefined()
+    const completed = { ...d, status: progressing('NewReplicaSetAvailable') }
+    expect(untilDeadline(completed, {}, at('2026-01-01T00:00:04Z').wall)).toBeUndefined()
   })
 
   it('is complete when all pods are updated and available', () => {
-    const whole = rs({ name: 'n', size: 2, image: 'b' })
-    const status = rolloutStatus(d, [whole], whole, at('2026-01-01T00:00:05Z'))
+    const available = rs({ name: 'n', size: 2, image: 'b' })
+    const status = rolloutStatus(d, [available], available, at('2026-01-01T00:00:05Z'))
     expect(reason(status)).toBe('NewReplicaSetAvailable')
     expect(status).toMatchObject({ replicas: 2, availableReplicas: 2, terminatingReplicas: 0 })
     expect(status.unavailableReplicas).toBeUndefined()

@@ -4,7 +4,7 @@ import type { Deployment, ReplicaSet } from '../../../api/generated/apps-v1'
 import type { PodTemplateSpec } from '../../../api/generated/core-v1'
 import { type IntOrString, scaledValue } from '../../../api/machinery/int-or-string'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
-import { desiredReplicas, maxReplicasBefore, templateHashLabel } from './annotations'
+import { annotatedDesiredReplicas, annotatedMaxReplicas, templateHashLabel } from './annotations'
 
 /** Scales the ReplicaSet `name` to `to` replicas. The steps of a plan are applied in order. */
 export interface ScaleStep {
@@ -13,7 +13,7 @@ export interface ScaleStep {
 }
 
 export const replicasOf = (rs: ReplicaSet): number => rs.spec.replicas ?? 1
-export const wantedReplicas = (d: Deployment): number => d.spec.replicas ?? 1
+export const desiredReplicas = (d: Deployment): number => d.spec.replicas ?? 1
 export const isRollingUpdate = (d: Deployment): boolean => d.spec.strategy?.type !== 'Recreate'
 
 const sum = (sets: readonly ReplicaSet[], of: (rs: ReplicaSet) => number): number =>
@@ -39,10 +39,10 @@ export function fenceposts(d: Deployment): {
   readonly unavailable: number
 } {
   if (!isRollingUpdate(d)) return { surge: 0, unavailable: 0 }
-  const wanted = wantedReplicas(d)
+  const desired = desiredReplicas(d)
   const { maxSurge = '25%', maxUnavailable = '25%' } = d.spec.strategy?.rollingUpdate ?? {}
-  const surge = scaled(maxSurge, wanted, 'up')
-  const unavailable = scaled(maxUnavailable, wanted, 'down')
+  const surge = scaled(maxSurge, desired, 'up')
+  const unavailable = scaled(maxUnavailable, desired, 'down')
   if (surge === 0 && unavailable === 0) return { surge: 0, unavailable: 1 }
   return { surge, unavailable }
 }
@@ -52,7 +52,7 @@ const scaled = (value: IntOrString, total: number, round: 'up' | 'down'): number
 
 /** Returns the Deployment's resolved `maxUnavailable`, capped at its desired replicas. */
 export function maxUnavailable(d: Deployment): number {
-  return Math.min(fenceposts(d).unavailable, wantedReplicas(d))
+  return Math.min(fenceposts(d).unavailable, desiredReplicas(d))
 }
 
 /** Orders ReplicaSets oldest first, and by name if they were created in the same second. */
@@ -100,7 +100,7 @@ export function newReplicaSetSize(
   all: readonly ReplicaSet[],
   current: number,
 ): number {
-  const wanted = wantedReplicas(d)
+  const wanted = desiredReplicas(d)
   if (!isRollingUpdate(d)) return wanted
   const { maxSurge = '25%' } = d.spec.strategy?.rollingUpdate ?? {}
   const room = wanted + scaled(maxSurge, wanted, 'up') - totalReplicas(all)
@@ -117,11 +117,11 @@ export function planRollingUpdate(
   current: ReplicaSet,
   old: readonly ReplicaSet[],
 ): readonly ScaleStep[] {
-  const wanted = wantedReplicas(d)
+  const desired = desiredReplicas(d)
   const size = replicasOf(current)
   const { name } = current.metadata
-  if (size > wanted) return [{ name, to: wanted }]
-  if (size < wanted) {
+  if (size > desired) return [{ name, to: desired }]
+  if (size < desired) {
     const to = newReplicaSetSize(d, [...old, current], size)
     if (to !== size) return [{ name, to }]
   }
@@ -134,10 +134,10 @@ function planScaleDown(
   old: readonly ReplicaSet[],
 ): readonly ScaleStep[] {
   if (old.length === 0) return []
-  const minAvailable = wantedReplicas(d) - maxUnavailable(d)
+  const minAvailable = desiredReplicas(d) - maxUnavailable(d)
   const newUnavailable = replicasOf(current) - (current.status?.availableReplicas ?? 0)
-  const spare = totalReplicas([...old, current]) - minAvailable - newUnavailable
-  if (spare <= 0) return []
+  const maxScaleDown = totalReplicas([...old, current]) - minAvailable - newUnavailable
+  if (maxScaleDown <= 0) return []
   const oldest = [...old].sort(byAge)
   const sizes = new Map(oldest.map((rs) => [rs, replicasOf(rs)]))
   const steps: ScaleStep[] = []
@@ -146,7 +146,7 @@ function planScaleDown(
     sizes.set(rs, to)
     steps.push({ name: rs.metadata.name, to })
   }
-  let left = spare
+  let left = maxScaleDown
   for (const rs of oldest) {
     const unhealthy = replicasOf(rs) - (rs.status?.availableReplicas ?? 0)
     // The ReplicaSet's status lags behind its spec, so the number of available pods is not known
@@ -176,15 +176,15 @@ export function planScaling(
   current: ReplicaSet | undefined,
   old: readonly ReplicaSet[],
 ): readonly ScaleStep[] {
-  const wanted = wantedReplicas(d)
+  const desired = desiredReplicas(d)
   const single = activeOrLatest(current, old)
-  if (single) return [{ name: single.metadata.name, to: wanted }]
+  if (single) return [{ name: single.metadata.name, to: desired }]
   if (current && isSaturated(d, current)) {
     return activeSets(old).map(({ metadata }) => ({ name: metadata.name, to: 0 }))
   }
   if (!isRollingUpdate(d)) return []
   const active = activeSets(current ? [...old, current] : old)
-  const allowed = wanted > 0 ? wanted + fenceposts(d).surge : 0
+  const allowed = desired > 0 ? desired + fenceposts(d).surge : 0
   const toAdd = allowed - totalReplicas(active)
   const sorted = [...active].sort(
     (a, b) => replicasOf(b) - replicasOf(a) || (toAdd > 0 ? byAge(b, a) : byAge(a, b)),
@@ -210,11 +210,11 @@ function activeOrLatest(
 }
 
 function isSaturated(d: Deployment, current: ReplicaSet): boolean {
-  const wanted = wantedReplicas(d)
+  const desired = desiredReplicas(d)
   return (
-    replicasOf(current) === wanted &&
-    desiredReplicas(current) === wanted &&
-    (current.status?.availableReplicas ?? 0) === wanted
+    replicasOf(current) === desired &&
+    annotatedDesiredReplicas(current) === desired &&
+    (current.status?.availableReplicas ?? 0) === desired
   )
 }
 
@@ -227,12 +227,12 @@ function proportion(d: Deployment, rs: ReplicaSet, toAdd: number, added: number)
 }
 
 function fraction(d: Deployment, rs: ReplicaSet): number {
-  const wanted = wantedReplicas(d)
+  const desired = desiredReplicas(d)
   const size = replicasOf(rs)
-  if (wanted === 0) return -size
-  const before = maxReplicasBefore(rs) || (d.status?.replicas ?? 0)
-  if (before === 0) return 0
-  return roundHalfAway((size * (wanted + fenceposts(d).surge)) / before) - size
+  if (desired === 0) return -size
+  const previousMax = annotatedMaxReplicas(rs) || (d.status?.replicas ?? 0)
+  if (previousMax === 0) return 0
+  return roundHalfAway((size * (desired + fenceposts(d).surge)) / previousMax) - size
 }
 
 const roundHalfAway = (x: number): number => (x < 0 ? -Math.round(-x) : Math.round(x))
@@ -240,8 +240,8 @@ const roundHalfAway = (x: number): number => (x < 0 ? -Math.round(-x) : Math.rou
 /** Whether the Deployment's `spec.replicas` has changed since its ReplicaSets were last scaled. */
 export function isScalingEvent(d: Deployment, sets: readonly ReplicaSet[]): boolean {
   return activeSets(sets).some((rs) => {
-    const desired = desiredReplicas(rs)
-    return desired !== undefined && desired !== wantedReplicas(d)
+    const desired = annotatedDesiredReplicas(rs)
+    return desired !== undefined && desired !== desiredReplicas(d)
   })
 }
 

@@ -19,11 +19,12 @@ import {
   revisionAnnotation,
   revisionOf,
   templateHashLabel,
-  withReplicaNotes,
+  withReplicaAnnotations,
 } from './annotations'
 import {
   activeSets,
   actualReplicas,
+  desiredReplicas,
   fenceposts,
   isScalingEvent,
   newReplicaSetSize,
@@ -34,21 +35,20 @@ import {
   type ScaleStep,
   sameTemplate,
   splitReplicaSets,
-  wantedReplicas,
 } from './plan'
 import {
   condition,
   conditionOf,
-  countedStatus,
   hasProgressDeadline,
   type Instant,
   isComplete,
   rolloutStatus,
+  statusWithCounts,
   untilDeadline,
   withCondition,
 } from './status'
 
-export interface RolloutTools {
+export interface RolloutContext {
   readonly client: ApiClient
   readonly recorder: EventRecorder
   readonly instant: Instant
@@ -79,12 +79,12 @@ const objectNameMax = 253
  * `getNewReplicaSet`.
  */
 export class Rollout {
-  readonly #tools: RolloutTools
+  readonly #context: RolloutContext
   #deployment: Deployment
   #sets: readonly ReplicaSet[]
 
-  constructor(tools: RolloutTools, deployment: Deployment, sets: readonly ReplicaSet[]) {
-    this.#tools = tools
+  constructor(context: RolloutContext, deployment: Deployment, sets: readonly ReplicaSet[]) {
+    this.#context = context
     this.#deployment = deployment
     this.#sets = sets
   }
@@ -92,12 +92,12 @@ export class Rollout {
   *sync(): Task<Outcome> {
     const { metadata, spec } = this.#deployment
     if (metadata.deletionTimestamp) return yield* this.#writeCounts()
-    const noted = yield* this.#notePause()
-    if (!noted.ok) return noted
-    if (spec.paused) return yield* this.#resize()
-    const found = yield* this.#current(false)
+    const written = yield* this.#syncPausedCondition()
+    if (!written.ok) return written
+    if (spec.paused) return yield* this.#syncScale()
+    const found = yield* this.#getNewReplicaSet(false)
     if (!found.ok) return found
-    if (isScalingEvent(this.#deployment, this.#sets)) return yield* this.#resize()
+    if (isScalingEvent(this.#deployment, this.#sets)) return yield* this.#syncScale()
     if (spec.strategy?.type === 'Recreate') return yield* this.#recreate()
     return yield* this.#rollingUpdate()
   }
@@ -108,13 +108,13 @@ export class Rollout {
    */
   *#writeCounts(): Task<Outcome> {
     const { current } = splitReplicaSets(this.#deployment, this.#sets)
-    const { instant } = this.#tools
-    const status = countedStatus(this.#deployment, this.#sets, current, instant)
+    const { instant } = this.#context
+    const status = statusWithCounts(this.#deployment, this.#sets, current, instant)
     return yield* this.#writeStatus(status)
   }
 
-  *#resize(): Task<Outcome> {
-    const found = yield* this.#current(false)
+  *#syncScale(): Task<Outcome> {
+    const found = yield* this.#getNewReplicaSet(false)
     if (!found.ok) return found
     const old = this.#sets.filter((rs) => rs !== found.value)
     const scaled = yield* this.#scale(planScaling(this.#deployment, found.value, old))
@@ -127,7 +127,7 @@ export class Rollout {
   }
 
   *#rollingUpdate(): Task<Outcome> {
-    const found = yield* this.#current(true)
+    const found = yield* this.#getNewReplicaSet(true)
     if (!found.ok) return found
     const current = found.value as ReplicaSet
     const old = this.#sets.filter((rs) => rs !== current)
@@ -144,14 +144,15 @@ export class Rollout {
   *#recreate(): Task<Outcome> {
     const { current, old } = splitReplicaSets(this.#deployment, this.#sets)
     const down = activeSets(old).map(({ metadata }) => ({ name: metadata.name, to: 0 }))
-    const emptied = yield* this.#scale(down)
-    if (!emptied.ok) return emptied
-    if (down.length > 0 || this.#oldPodsRun(current, old)) return yield* this.#writeProgress()
-    const found = yield* this.#current(true)
+    const scaledDown = yield* this.#scale(down)
+    if (!scaledDown.ok) return scaledDown
+    if (down.length > 0 || this.#areOldPodsRunning(current, old))
+      return yield* this.#writeProgress()
+    const found = yield* this.#getNewReplicaSet(true)
     if (!found.ok) return found
     const { name } = (found.value as ReplicaSet).metadata
-    const filled = yield* this.#scale([{ name, to: wantedReplicas(this.#deployment) }])
-    if (!filled.ok) return filled
+    const scaledUp = yield* this.#scale([{ name, to: desiredReplicas(this.#deployment) }])
+    if (!scaledUp.ok) return scaledUp
     if (isComplete(this.#deployment, this.#deployment.status ?? {})) {
       const cleaned = yield* this.#cleanUp()
       if (!cleaned.ok) return cleaned
@@ -162,23 +163,23 @@ export class Rollout {
   /**
    * Whether any pod of an old ReplicaSet may still be running. Terminating pods count as running.
    */
-  #oldPodsRun(current: ReplicaSet | undefined, old: readonly ReplicaSet[]): boolean {
+  #areOldPodsRunning(current: ReplicaSet | undefined, old: readonly ReplicaSet[]): boolean {
     if (actualReplicas(old) > 0) return true
     return old.some(
       (rs) =>
         rs !== current &&
-        this.#tools.podsOf(rs.metadata.uid ?? '').some((pod) => !isPodTerminal(pod)),
+        this.#context.podsOf(rs.metadata.uid ?? '').some((pod) => !isPodTerminal(pod)),
     )
   }
 
-  *#notePause(): Task<Outcome> {
+  *#syncPausedCondition(): Task<Outcome> {
     const d = this.#deployment
     const progressing = conditionOf(d.status, 'Progressing')
     if (!hasProgressDeadline(d) || progressing?.reason === 'ProgressDeadlineExceeded') return done
-    const noted = progressing?.reason === 'DeploymentPaused'
-    if (noted === (d.spec.paused === true)) return done
-    const { now } = this.#tools.instant
-    const next = noted
+    const isMarkedPaused = progressing?.reason === 'DeploymentPaused'
+    if (isMarkedPaused === (d.spec.paused === true)) return done
+    const { now } = this.#context.instant
+    const next = isMarkedPaused
       ? condition(['Progressing', 'Unknown', 'DeploymentResumed', 'Deployment is resumed'], now)
       : condition(['Progressing', 'Unknown', 'DeploymentPaused', 'Deployment is paused'], now)
     return yield* this.#writeStatus(withCondition(d.status ?? {}, next))
@@ -188,42 +189,42 @@ export class Rollout {
    * Returns the ReplicaSet with the Deployment's current template, after updating its revision. If
    * there is none, creates it when `create` is true and returns undefined otherwise.
    */
-  *#current(create: boolean): Task<Result<ReplicaSet | undefined>> {
+  *#getNewReplicaSet(create: boolean): Task<Result<ReplicaSet | undefined>> {
     const { current, old } = splitReplicaSets(this.#deployment, this.#sets)
     const revision = highestRevision(old) + 1n
-    if (current) return yield* this.#upToDate(current, revision)
+    if (current) return yield* this.#updateNewReplicaSet(current, revision)
     if (!create) return { ok: true, value: undefined }
-    return yield* this.#create(revision)
+    return yield* this.#createNewReplicaSet(revision)
   }
 
-  *#upToDate(current: ReplicaSet, newest: bigint): Task<Result<ReplicaSet>> {
+  *#updateNewReplicaSet(current: ReplicaSet, newest: bigint): Task<Result<ReplicaSet>> {
     const d = this.#deployment
     const annotations = newReplicaSetAnnotations(d, current.metadata.annotations, newest)
     const minReadySeconds = d.spec.minReadySeconds ?? 0
-    const isOther = (current.spec.minReadySeconds ?? 0) !== minReadySeconds
-    if (annotations !== current.metadata.annotations || isOther) {
+    const isMinReadyChanged = (current.spec.minReadySeconds ?? 0) !== minReadySeconds
+    if (annotations !== current.metadata.annotations || isMinReadyChanged) {
       return yield* this.#updateSet({
         ...current,
         metadata: { ...current.metadata, annotations },
-        spec: isOther ? { ...current.spec, minReadySeconds } : current.spec,
+        spec: isMinReadyChanged ? { ...current.spec, minReadySeconds } : current.spec,
       })
     }
     const text = `Found new replica set "${current.metadata.name}"`
-    const noted = yield* this.#noteRevision(annotations?.[revisionAnnotation] ?? '', {
+    const written = yield* this.#writeRevision(annotations?.[revisionAnnotation] ?? '', {
       reason: 'FoundNewReplicaSet',
       text,
-      onlyFirst: true,
+      onlyIfAbsent: true,
     })
-    return noted.ok ? { ok: true, value: current } : noted
+    return written.ok ? { ok: true, value: current } : written
   }
 
   /**
    * Writes the revision annotation and a Progressing condition to the Deployment, unless it already
    * has them. With `onlyIfAbsent`, an existing Progressing condition is kept.
    */
-  *#noteRevision(
+  *#writeRevision(
     revision: string,
-    progress: { readonly reason: string; readonly text: string; readonly onlyFirst: boolean },
+    progress: { readonly reason: string; readonly text: string; readonly onlyIfAbsent: boolean },
   ): Task<Outcome> {
     const d = this.#deployment
     const annotations =
@@ -232,8 +233,8 @@ export class Rollout {
         : { ...d.metadata.annotations, [revisionAnnotation]: revision }
     const before = d.status ?? {}
     let status = before
-    if (hasProgressDeadline(d) && !(progress.onlyFirst && conditionOf(status, 'Progressing'))) {
-      const { now } = this.#tools.instant
+    if (hasProgressDeadline(d) && !(progress.onlyIfAbsent && conditionOf(status, 'Progressing'))) {
+      const { now } = this.#context.instant
       const { reason, text } = progress
       status = withCondition(status, condition(['Progressing', 'True', reason, text], now))
     }
@@ -241,28 +242,29 @@ export class Rollout {
     return yield* this.#putStatus({ ...d, metadata: { ...d.metadata, annotations }, status })
   }
 
-  *#create(revision: bigint): Task<Result<ReplicaSet>> {
-    const draft = this.#draft(revision)
-    const made = yield* this.#tools.client.create(REPLICASETS, draft)
+  *#createNewReplicaSet(revision: bigint): Task<Result<ReplicaSet>> {
+    const draft = this.#buildReplicaSet(revision)
+    const result = yield* this.#context.client.create(REPLICASETS, draft)
     let created: ReplicaSet
-    if (made.ok) {
-      created = made.value
+    if (result.ok) {
+      created = result.value
       const size = replicasOf(created)
-      if (size > 0) this.#tellScaled('up', created.metadata.name, 0, size)
-    } else if (isAlreadyExists(made.error)) {
-      const existing = this.#tools.cached(draft.metadata.name)
-      if (!existing || !this.#isOurs(existing)) return yield* this.#collided(existing, made.error)
+      if (size > 0) this.#recordScalingEvent('up', created.metadata.name, 0, size)
+    } else if (isAlreadyExists(result.error)) {
+      const existing = this.#context.cached(draft.metadata.name)
+      if (!existing || !this.#isOurs(existing))
+        return yield* this.#handleCollision(existing, result.error)
       created = existing
     } else {
-      return yield* this.#refused(draft.metadata.name, made.error)
+      return yield* this.#handleCreateError(draft.metadata.name, result.error)
     }
     this.#sets = [...this.#sets, created]
-    const noted = yield* this.#noteRevision(String(revision), {
+    const written = yield* this.#writeRevision(String(revision), {
       reason: 'NewReplicaSetCreated',
       text: `Created new replica set "${created.metadata.name}"`,
-      onlyFirst: !made.ok,
+      onlyIfAbsent: !result.ok,
     })
-    return noted.ok ? { ok: true, value: created } : noted
+    return written.ok ? { ok: true, value: created } : written
   }
 
   #isOurs(existing: ReplicaSet): boolean {
@@ -277,7 +279,7 @@ export class Rollout {
    * Handles AlreadyExists for a new ReplicaSet. If the cache shows a different ReplicaSet with that
    * name, increments `collisionCount` so that the retry gets another hash.
    */
-  *#collided(existing: ReplicaSet | undefined, error: ApiError): Task<Result<ReplicaSet>> {
+  *#handleCollision(existing: ReplicaSet | undefined, error: ApiError): Task<Result<ReplicaSet>> {
     if (existing) {
       const d = this.#deployment
       const collisionCount = (d.status?.collisionCount ?? 0) + 1
@@ -286,29 +288,29 @@ export class Rollout {
     return { ok: false, error }
   }
 
-  *#refused(name: string, error: ApiError): Task<Result<ReplicaSet>> {
+  *#handleCreateError(name: string, error: ApiError): Task<Result<ReplicaSet>> {
     if (isNamespaceTerminating(error)) return { ok: false, error }
     const d = this.#deployment
     const text = `Failed to create new replica set "${name}": ${error.message}`
     if (hasProgressDeadline(d)) {
-      const { now } = this.#tools.instant
+      const { now } = this.#context.instant
       const failed = condition(['Progressing', 'False', 'ReplicaSetCreateError', text], now)
       yield* this.#writeStatus(withCondition(d.status ?? {}, failed))
     }
-    this.#tools.recorder.event(d, 'Warning', 'ReplicaSetCreateError', text)
+    this.#context.recorder.event(d, 'Warning', 'ReplicaSetCreateError', text)
     return { ok: false, error }
   }
 
-  #draft(revision: bigint): ReplicaSet {
+  #buildReplicaSet(revision: bigint): ReplicaSet {
     const d = this.#deployment
     const { template, selector, minReadySeconds } = d.spec
     const hash = templateHash(template, d.status?.collisionCount)
     const labels = { ...template.metadata?.labels, [templateHashLabel]: hash }
-    const wanted = wantedReplicas(d)
-    const annotations = withReplicaNotes(
+    const desired = desiredReplicas(d)
+    const annotations = withReplicaAnnotations(
       newReplicaSetAnnotations(d, undefined, revision),
-      wanted,
-      wanted + fenceposts(d).surge,
+      desired,
+      desired + fenceposts(d).surge,
     )
     return {
       apiVersion: 'apps/v1',
@@ -339,14 +341,14 @@ export class Rollout {
    */
   *#scale(steps: readonly ScaleStep[]): Task<Outcome> {
     const d = this.#deployment
-    const wanted = wantedReplicas(d)
+    const desired = desiredReplicas(d)
     for (const { name, to } of steps) {
       const rs = this.#sets.find(({ metadata }) => metadata.name === name) as ReplicaSet
       const from = replicasOf(rs)
-      const annotations = withReplicaNotes(
+      const annotations = withReplicaAnnotations(
         rs.metadata.annotations,
-        wanted,
-        wanted + fenceposts(d).surge,
+        desired,
+        desired + fenceposts(d).surge,
       )
       if (from === to && annotations === rs.metadata.annotations) continue
       const updated = yield* this.#updateSet({
@@ -355,18 +357,18 @@ export class Rollout {
         spec: { ...rs.spec, replicas: to },
       })
       if (!updated.ok) return updated
-      if (from !== to) this.#tellScaled(to > from ? 'up' : 'down', name, from, to)
+      if (from !== to) this.#recordScalingEvent(to > from ? 'up' : 'down', name, from, to)
     }
     return done
   }
 
-  #tellScaled(direction: 'up' | 'down', name: string, from: number, to: number): void {
+  #recordScalingEvent(direction: 'up' | 'down', name: string, from: number, to: number): void {
     const text = `Scaled ${direction} replica set ${name} from ${from} to ${to}`
-    this.#tools.recorder.event(this.#deployment, 'Normal', 'ScalingReplicaSet', text)
+    this.#context.recorder.event(this.#deployment, 'Normal', 'ScalingReplicaSet', text)
   }
 
   *#updateSet(rs: ReplicaSet): Task<Result<ReplicaSet>> {
-    const updated = yield* this.#tools.client.update(REPLICASETS, rs)
+    const updated = yield* this.#context.client.update(REPLICASETS, rs)
     if (updated.ok) {
       const { uid } = updated.value.metadata
       this.#sets = this.#sets.map((old) => (old.metadata.uid === uid ? updated.value : old))
@@ -378,7 +380,7 @@ export class Rollout {
     const { old } = splitReplicaSets(this.#deployment, this.#sets)
     for (const { metadata } of planCleanup(this.#deployment, old, revisionOf)) {
       const { namespace, name } = metadata
-      const deleted = yield* this.#tools.client.delete(REPLICASETS, { namespace, name })
+      const deleted = yield* this.#context.client.delete(REPLICASETS, { namespace, name })
       if (!deleted.ok && !isNotFound(deleted.error)) return deleted
     }
     return done
@@ -387,7 +389,7 @@ export class Rollout {
   *#writeProgress(): Task<Outcome> {
     const { current } = splitReplicaSets(this.#deployment, this.#sets)
     const d = this.#deployment
-    const { instant } = this.#tools
+    const { instant } = this.#context
     const status = rolloutStatus(d, this.#sets, current, instant)
     if (!semanticEqual(d.status, status)) return yield* this.#writeStatus(status)
     return { ok: true, value: { after: untilDeadline(d, status, instant.wall) } }
@@ -399,7 +401,7 @@ export class Rollout {
   }
 
   *#putStatus(deployment: Deployment): Task<Outcome> {
-    const written = yield* this.#tools.client.updateStatus(DEPLOYMENTS, deployment)
+    const written = yield* this.#context.client.updateStatus(DEPLOYMENTS, deployment)
     if (!written.ok) return written
     this.#deployment = written.value
     return done

@@ -11,10 +11,10 @@ import { type Micros, seconds } from '../../../sim/time'
 import {
   actualReplicas,
   availableReplicas,
+  desiredReplicas,
   maxUnavailable,
   readyReplicas,
   totalReplicas,
-  wantedReplicas,
 } from './plan'
 
 /** The value of `progressDeadlineSeconds` that means no deadline: Go's `math.MaxInt32`. */
@@ -38,10 +38,10 @@ export function conditionOf(
   return status?.conditions?.find((condition) => condition.type === type)
 }
 
-type Verdict = readonly [type: string, status: string, reason: string, message: string]
+type ConditionFields = readonly [type: string, status: string, reason: string, message: string]
 
 export function condition(
-  [type, status, reason, message]: Verdict,
+  [type, status, reason, message]: ConditionFields,
   now: string,
 ): DeploymentCondition {
   return { type, status, lastUpdateTime: now, lastTransitionTime: now, reason, message }
@@ -57,10 +57,11 @@ export function withCondition(
 ): DeploymentStatus {
   const old = conditionOf(status, next.type)
   if (old?.status === next.status && old.reason === next.reason) return status
-  const kept = old?.status === next.status ? old.lastTransitionTime : next.lastTransitionTime
+  const transitionTime =
+    old?.status === next.status ? old.lastTransitionTime : next.lastTransitionTime
   return {
     ...status,
-    conditions: [...without(status, next.type), { ...next, lastTransitionTime: kept }],
+    conditions: [...without(status, next.type), { ...next, lastTransitionTime: transitionTime }],
   }
 }
 
@@ -77,7 +78,7 @@ function withoutCondition(status: DeploymentStatus, type: string): DeploymentSta
  * Computes a Deployment's replica counts and Available condition, without its progress. Zero counts
  * are omitted.
  */
-export function countedStatus(
+export function statusWithCounts(
   d: Deployment,
   all: readonly ReplicaSet[],
   current: ReplicaSet | undefined,
@@ -99,8 +100,8 @@ export function countedStatus(
     ...(d.status?.conditions && { conditions: d.status.conditions }),
     ...(d.status?.collisionCount !== undefined && { collisionCount: d.status.collisionCount }),
   }
-  const enough = available >= wantedReplicas(d) - maxUnavailable(d)
-  const verdict: Verdict = enough
+  const hasMinimumAvailability = available >= desiredReplicas(d) - maxUnavailable(d)
+  const fields: ConditionFields = hasMinimumAvailability
     ? ['Available', 'True', 'MinimumReplicasAvailable', 'Deployment has minimum availability.']
     : [
         'Available',
@@ -108,7 +109,7 @@ export function countedStatus(
         'MinimumReplicasUnavailable',
         'Deployment does not have minimum availability.',
       ]
-  return withCondition(status, condition(verdict, now))
+  return withCondition(status, condition(fields, now))
 }
 
 function terminatingReplicas(all: readonly ReplicaSet[]): number | undefined {
@@ -130,7 +131,7 @@ export function rolloutStatus(
   current: ReplicaSet | undefined,
   instant: Instant,
 ): DeploymentStatus {
-  let status = countedStatus(d, all, current, instant)
+  let status = statusWithCounts(d, all, current, instant)
   if (!hasProgressDeadline(d)) status = withoutCondition(status, 'Progressing')
   else status = withProgress(d, status, current, instant)
   const failure = replicaFailure(all, current)
@@ -149,17 +150,19 @@ function withProgress(
     (status.replicas ?? 0) === (status.updatedReplicas ?? 0) &&
     progressing?.reason === 'NewReplicaSetAvailable'
   if (idle) return status
-  const who = current ? `ReplicaSet "${current.metadata.name}"` : `Deployment "${d.metadata.name}"`
+  const subject = current
+    ? `ReplicaSet "${current.metadata.name}"`
+    : `Deployment "${d.metadata.name}"`
   const { now } = instant
   if (isComplete(d, status)) {
-    const text = `${who} has successfully progressed.`
+    const text = `${subject} has successfully progressed.`
     return withCondition(
       status,
       condition(['Progressing', 'True', 'NewReplicaSetAvailable', text], now),
     )
   }
   if (hasProgressed(d.status ?? {}, status)) {
-    const text = `${who} is progressing.`
+    const text = `${subject} is progressing.`
     const next = condition(['Progressing', 'True', 'ReplicaSetUpdated', text], now)
     const since = progressing?.status === 'True' ? progressing.lastTransitionTime : now
     return withCondition(withoutCondition(status, 'Progressing'), {
@@ -168,7 +171,7 @@ function withProgress(
     })
   }
   if (isTimedOut(d, status, instant.wall)) {
-    const text = `${who} has timed out progressing.`
+    const text = `${subject} has timed out progressing.`
     return withCondition(
       status,
       condition(['Progressing', 'False', 'ProgressDeadlineExceeded', text], now),
@@ -182,7 +185,7 @@ function withProgress(
  * has been observed.
  */
 export function isComplete(d: Deployment, status: DeploymentStatus): boolean {
-  const wanted = wantedReplicas(d)
+  const wanted = desiredReplicas(d)
   return (
     (status.updatedReplicas ?? 0) === wanted &&
     (status.replicas ?? 0) === wanted &&
@@ -212,7 +215,7 @@ function isTimedOut(d: Deployment, status: DeploymentStatus, wall: Micros): bool
  * Whether the rollout has completed or exceeded its deadline. After that no deadline applies, even
  * if pods fail.
  */
-function isOver({ reason }: DeploymentCondition): boolean {
+function isRolloutFinished({ reason }: DeploymentCondition): boolean {
   return reason === 'NewReplicaSetAvailable' || reason === 'ProgressDeadlineExceeded'
 }
 
@@ -232,7 +235,7 @@ export function untilDeadline(
 ): Micros | undefined {
   const progressing = conditionOf(d.status, 'Progressing')
   if (!hasProgressDeadline(d) || !progressing) return undefined
-  if (isComplete(d, status) || isOver(progressing)) return undefined
+  if (isComplete(d, status) || isRolloutFinished(progressing)) return undefined
   return Math.max(0, deadlineOf(d, progressing) - wall) + seconds(1)
 }
 

@@ -43,10 +43,10 @@ it('resets a stale DisruptionTarget condition when the pod is not deleted', () =
   const where = { namespace: 'default', name: 'p', subresource: 'status' }
   const body = { status: { conditions: [target] } }
   c.runTask(c.client.patch(PODS, where, 'strategic-merge', body))
-  const isTarget = () =>
+  const targetStatus = () =>
     c.get(PODS, 'p').status?.conditions?.find(({ type }) => type === 'DisruptionTarget')?.status
   c.advance(seconds(110))
-  expect(isTarget()).toBe('True')
+  expect(targetStatus()).toBe('True')
   c.advance(seconds(15))
-  expect(isTarget()).toBe('False')
+  expect(targetStatus()).toBe('False')
 })

@@ -15,9 +15,9 @@ import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import type { Controller, ControllerContext } from '../context'
-import { budgetStatus, countsScale, failedStatus, healthyOf } from './plan'
-import { Scales } from './scale'
-import { StaleConditions } from './stale-conditions'
+import { budgetStatus, desiredHealthyOf, failSafeStatus, usesControllerScale } from './plan'
+import { ScaleFinder } from './scale'
+import { StaleDisruptionCleaner } from './stale-conditions'
 
 /**
  * Maintains the status of each PodDisruptionBudget, including how many of its pods may be evicted.
@@ -26,19 +26,19 @@ import { StaleConditions } from './stale-conditions'
 export const disruptionController: Controller = {
   name: 'disruption-controller',
   wire: (context) => {
-    const budgets = new Budgets(context)
+    const budgets = new DisruptionController(context)
     return () => budgets.run()
   },
 }
 
-class Budgets {
+class DisruptionController {
   readonly #context: ControllerContext
   readonly #client: ApiClient
   readonly #recorder: EventRecorder
   readonly #budgets: Reflector<PodDisruptionBudget>
   readonly #pods: Reflector<Pod>
-  readonly #scales: Scales
-  readonly #staleConditions: StaleConditions
+  readonly #scales: ScaleFinder
+  readonly #staleConditions: StaleDisruptionCleaner
   readonly #queue: WorkQueue
 
   constructor(context: ControllerContext) {
@@ -48,8 +48,8 @@ class Budgets {
     this.#queue = new WorkQueue(context.env.clock)
     this.#budgets = context.informer(PODDISRUPTIONBUDGETS).store
     this.#pods = context.informer(PODS).store
-    this.#scales = new Scales(context, this.#client)
-    this.#staleConditions = new StaleConditions(context, this.#client)
+    this.#scales = new ScaleFinder(context, this.#client)
+    this.#staleConditions = new StaleDisruptionCleaner(context, this.#client)
     const add = (pdb: PodDisruptionBudget) => this.#queue.add(keyOf(pdb))
     this.#budgets.addHandler({ onAdd: add, onUpdate: add })
     const changed = (pod: Pod) => this.#podChanged(pod)
@@ -77,14 +77,15 @@ class Budgets {
       this.#recorder.event(pdb, 'Normal', 'NoPods', 'No matching pods found')
     }
     const now = this.#context.now()
-    const expected = countsScale(pdb) ? yield* this.#scales.total(pods) : pods.length
+    const expected = usesControllerScale(pdb) ? yield* this.#scales.total(pods) : pods.length
     if (typeof expected === 'string') {
       const text = `Failed to calculate the number of expected pods: ${expected}`
       this.#recorder.event(pdb, 'Warning', 'CalculateExpectedPodCountFailed', text)
-      return yield* this.#write(pdb, failedStatus(pdb, expected, now))
+      return yield* this.#writeStatus(pdb, failSafeStatus(pdb, expected, now))
     }
-    if (countsScale(pdb) && pods.some((pod) => !controllerOf(pod))) this.#tellUnmanaged(pdb)
-    const healthy = healthyOf(pdb, expected)
+    if (usesControllerScale(pdb) && pods.some((pod) => !controllerOf(pod)))
+      this.#recordUnmanagedPodsEvent(pdb)
+    const healthy = desiredHealthyOf(pdb, expected)
     const view = { pods, expected, healthy, wall: this.#context.wall(), now }
     const { status, recheck, notDeleted } = budgetStatus(pdb, view)
     for (const pod of notDeleted) {
@@ -92,17 +93,17 @@ class Budgets {
       const text = `Pod was expected by PDB ${namespace}/${namespace} to be deleted but it wasn't`
       this.#recorder.event(pod, 'Warning', 'NotDeleted', text)
     }
-    const written = yield* this.#write(pdb, status)
+    const written = yield* this.#writeStatus(pdb, status)
     return written.ok ? { ok: true, requeueAfter: recheck } : written
   }
 
-  *#write(pdb: PodDisruptionBudget, status: PodDisruptionBudgetStatus): Task<SyncResult> {
+  *#writeStatus(pdb: PodDisruptionBudget, status: PodDisruptionBudgetStatus): Task<SyncResult> {
     if (semanticEqual(pdb.status, status)) return synced
     const written = yield* this.#client.updateStatus(PODDISRUPTIONBUDGETS, { ...pdb, status })
     return written.ok || isNotFound(written.error) ? synced : written
   }
 
-  #tellUnmanaged(pdb: PodDisruptionBudget): void {
+  #recordUnmanagedPodsEvent(pdb: PodDisruptionBudget): void {
     const selector = selectorAsGo(pdb.spec.selector ?? {})
     const text = [
       `Pods selected by this PodDisruptionBudget (selector: ${selector}) were found to be unmanaged.`,

@@ -21,11 +21,11 @@ const deletionTimeout: Micros = minutes(2)
  * Whether the budget's expected pod count is the scale of the pods' controllers. Otherwise it is
  * the number of matching pods.
  */
-export const countsScale = ({ spec }: PodDisruptionBudget): boolean =>
+export const usesControllerScale = ({ spec }: PodDisruptionBudget): boolean =>
   spec.maxUnavailable !== undefined || typeof spec.minAvailable === 'string'
 
 /** Returns how many of the `expected` pods must stay healthy under the budget. */
-export function healthyOf({ spec }: PodDisruptionBudget, expected: number): number {
+export function desiredHealthyOf({ spec }: PodDisruptionBudget, expected: number): number {
   const { maxUnavailable, minAvailable } = spec
   if (maxUnavailable !== undefined) {
     return Math.max(0, expected - (scaledValue(maxUnavailable, expected, 'up') ?? 0))
@@ -60,7 +60,7 @@ export function budgetStatus(
   const notDeleted: Pod[] = []
   const disrupted: { [name: string]: string } = {}
   let recheck: Micros | undefined
-  let current = 0
+  let currentHealthy = 0
   for (const pod of pods) {
     if (pod.metadata.deletionTimestamp) continue
     const { name } = pod.metadata
@@ -72,9 +72,9 @@ export function budgetStatus(
       continue
     }
     if (since !== undefined) notDeleted.push(pod)
-    if (isPodReady(pod)) current++
+    if (isPodReady(pod)) currentHealthy++
   }
-  const allowed = expected <= 0 ? 0 : Math.max(0, current - healthy)
+  const allowed = expected <= 0 ? 0 : Math.max(0, currentHealthy - healthy)
   const { generation } = pdb.metadata
   const reason = allowed > 0 ? 'SufficientPods' : 'InsufficientPods'
   return {
@@ -84,7 +84,7 @@ export function budgetStatus(
       ...(generation && { observedGeneration: generation }),
       ...(Object.keys(disrupted).length > 0 && { disruptedPods: disrupted }),
       disruptionsAllowed: allowed,
-      currentHealthy: current,
+      currentHealthy,
       desiredHealthy: healthy,
       expectedPods: expected,
       conditions: [condition(pdb, { isAllowed: allowed > 0, reason, message: '' }, now)],
@@ -96,7 +96,7 @@ export function budgetStatus(
  * Returns the fail-safe status, which allows no disruptions. Used when the expected pod count can't
  * be determined.
  */
-export function failedStatus(
+export function failSafeStatus(
   pdb: PodDisruptionBudget,
   message: string,
   now: string,

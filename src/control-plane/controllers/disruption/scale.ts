@@ -15,7 +15,7 @@ import type { ControllerContext } from '../context'
 import { discover } from '../discovered'
 import { resolveOwner } from '../owners'
 
-interface Sized extends KubeObject {
+interface Scalable extends KubeObject {
   readonly spec: { readonly replicas?: number }
 }
 
@@ -27,33 +27,34 @@ interface Scale {
 /**
  * Finds the desired replica counts of the controllers that own pods. Upstream's `getExpectedScale`.
  */
-export class Scales {
+export class ScaleFinder {
   readonly #client: ApiClient
   readonly #cached: readonly {
-    readonly ref: ResourceRef<Sized>
-    readonly store: Reflector<Sized>
+    readonly ref: ResourceRef<Scalable>
+    readonly store: Reflector<Scalable>
   }[]
-  readonly #deployments: Reflector<Sized>
+  readonly #deployments: Reflector<Scalable>
 
   constructor(context: ControllerContext, client: ApiClient) {
     this.#client = client
-    this.#deployments = context.informer<Sized>(DEPLOYMENTS).store
+    this.#deployments = context.informer<Scalable>(DEPLOYMENTS).store
     this.#cached = [REPLICASETS, STATEFULSETS, REPLICATIONCONTROLLERS].map((ref) => ({
-      ref: ref as ResourceRef<Sized>,
-      store: context.informer(ref as ResourceRef<Sized>).store,
+      ref: ref as ResourceRef<Scalable>,
+      store: context.informer(ref as ResourceRef<Scalable>).store,
     }))
   }
 
   /** Returns the sum of the desired replicas of the pods' controllers, or an error message. */
   *total(pods: readonly Pod[]): Task<number | string> {
     const sizes = new Map<string, number>()
-    const known = new Set<string>()
+    const seen = new Set<string>()
     for (const pod of pods) {
       const owner = controllerOf(pod)
-      if (!owner || known.has(owner.uid)) continue
-      known.add(owner.uid)
+      if (!owner || seen.has(owner.uid)) continue
+      seen.add(owner.uid)
       const { namespace, name } = pod.metadata
-      const scale = this.#fromCache(owner, namespace) ?? (yield* this.#ask(owner, namespace))
+      const scale =
+        this.#fromCache(owner, namespace) ?? (yield* this.#fromScaleSubresource(owner, namespace))
       if (typeof scale === 'string') return scale
       if (!scale) return `found no controllers for pod "${name}"`
       sizes.set(scale.uid, scale.size)
@@ -67,8 +68,8 @@ export class Scales {
     for (const { ref, store } of this.#cached) {
       const found = resolveOwner(ref, store, namespace, owner)
       if (!found) continue
-      const above = controllerOf(found)
-      const top = resolveOwner(DEPLOYMENTS, this.#deployments, namespace, above) ?? found
+      const parent = controllerOf(found)
+      const top = resolveOwner(DEPLOYMENTS, this.#deployments, namespace, parent) ?? found
       return { uid: top.metadata.uid ?? '', size: top.spec.replicas ?? 1 }
     }
     return undefined
@@ -78,13 +79,16 @@ export class Scales {
    * Reads the scale subresource of an owner that is not in the caches. Returns an error message on
    * failure, and undefined if the owner doesn't exist.
    */
-  *#ask(owner: OwnerReference, namespace: string | undefined): Task<Scale | string | undefined> {
+  *#fromScaleSubresource(
+    owner: OwnerReference,
+    namespace: string | undefined,
+  ): Task<Scale | string | undefined> {
     const discovered = yield* discover(this.#client)
     if (!discovered.ok) return discovered.error.message
     const group = owner.apiVersion.includes('/') ? (owner.apiVersion.split('/')[0] ?? '') : ''
     const ref = discovered.value.find(
       (one) => one.ref.kind === owner.kind && one.ref.group === group,
-    )?.ref as ResourceRef<Sized> | undefined
+    )?.ref as ResourceRef<Scalable> | undefined
     if (!ref) return `no matches for kind "${owner.kind}" in version "${owner.apiVersion}"`
     const where = { name: owner.name, namespace: ref.namespaced ? namespace : undefined }
     const scale = yield* this.#client.get(ref, { ...where, subresource: 'scale' })

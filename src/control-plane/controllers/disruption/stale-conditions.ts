@@ -28,7 +28,7 @@ export function untilStale(pod: Pod, wall: Micros): Micros | undefined {
  * Sets DisruptionTarget back to False on pods that were marked for disruption but never deleted.
  * Upstream's `syncStalePodDisruption`.
  */
-export class StaleConditions {
+export class StaleDisruptionCleaner {
   readonly #context: ControllerContext
   readonly #client: ApiClient
   readonly #pods: Reflector<Pod>
@@ -39,11 +39,11 @@ export class StaleConditions {
     this.#client = client
     this.#queue = new WorkQueue(context.env.clock)
     this.#pods = context.informer(PODS).store
-    const look = (pod: Pod) => {
+    const enqueue = (pod: Pod) => {
       const left = untilStale(pod, context.wall())
       if (left !== undefined) this.#queue.addAfter(keyOf(pod), left)
     }
-    this.#pods.addHandler({ onAdd: look, onUpdate: look })
+    this.#pods.addHandler({ onAdd: enqueue, onUpdate: enqueue })
   }
 
   run(): void {

@@ -22,12 +22,12 @@ const workers = 5
 export const endpointsController: Controller = {
   name: 'endpoints-controller',
   wire: (context) => {
-    const writer = new EndpointsWriter(context)
+    const writer = new EndpointsController(context)
     return () => writer.run()
   },
 }
 
-class EndpointsWriter {
+class EndpointsController {
   readonly #context: ControllerContext
   readonly #client: ApiClient
   readonly #recorder: EventRecorder
@@ -36,7 +36,7 @@ class EndpointsWriter {
   readonly #pods: Reflector<Pod>
   readonly #endpoints: Reflector<Endpoints>
   readonly #triggers = new TriggerTimes()
-  readonly #memos = new Map<string, PodMemo<PodAddress>>()
+  readonly #endpointCaches = new Map<string, PodMemo<PodAddress>>()
   /**
    * The last Endpoints object written for each Service, kept until the informer cache catches up.
    */
@@ -74,7 +74,7 @@ class EndpointsWriter {
     if (!service) {
       this.#triggers.forget(key)
       this.#written.delete(key)
-      this.#memos.delete(key)
+      this.#endpointCaches.delete(key)
       if (!this.#endpoints.get(key)) return synced
       const deleted = yield* this.#client.delete(ENDPOINTS, { namespace, name })
       return deleted.ok || isNotFound(deleted.error) ? synced : deleted
@@ -83,7 +83,7 @@ class EndpointsWriter {
     const pods = this.#pods
       .byIndex('namespace', namespace)
       .filter((pod) => selectsPod(service, pod.metadata.labels))
-    const { values, fresh } = this.#memo(key).of(service, pods, () => undefined)
+    const { values, fresh } = this.#endpointCacheOf(key).of(service, pods, () => undefined)
     const triggerTime = this.#triggers.next(key, service, fresh, pods.length)
     const current = this.#latest(key)
     const next = planEndpoints(service, values, current, triggerTime)
@@ -105,13 +105,13 @@ class EndpointsWriter {
     return written
   }
 
-  #memo(key: string): PodMemo<PodAddress> {
-    let memo = this.#memos.get(key)
-    if (!memo) {
-      memo = new PodMemo(podAddress)
-      this.#memos.set(key, memo)
+  #endpointCacheOf(key: string): PodMemo<PodAddress> {
+    let cache = this.#endpointCaches.get(key)
+    if (!cache) {
+      cache = new PodMemo(podAddress)
+      this.#endpointCaches.set(key, cache)
     }
-    return memo
+    return cache
   }
 
   /**

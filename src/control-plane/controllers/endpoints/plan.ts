@@ -139,11 +139,11 @@ export function planEndpoints(
   if (triggerTime) annotations[triggerTimeAnnotation] = triggerTime
   if (truncated) annotations[overCapacityAnnotation] = 'truncated'
   const { name, namespace } = service.metadata
-  const { annotations: _old, ...kept } = current?.metadata ?? { name, namespace }
+  const { annotations: _old, ...metadata } = current?.metadata ?? { name, namespace }
   return {
     apiVersion: 'v1',
     kind: 'Endpoints',
-    metadata: { ...kept, labels, ...(Object.keys(annotations).length > 0 && { annotations }) },
+    metadata: { ...metadata, labels, ...(Object.keys(annotations).length > 0 && { annotations }) },
     ...(subsets.length > 0 && { subsets }),
   }
 }
@@ -167,12 +167,12 @@ function truncate(subsets: readonly EndpointSubset[]): {
   let notReadyLeft = capacity - readyLeft
   const kept: EndpointSubset[] = []
   for (const { addresses = [], notReadyAddresses = [], ports } of subsets) {
-    const first = addresses.slice(0, readyLeft)
-    const second = notReadyAddresses.slice(0, notReadyLeft)
-    readyLeft -= first.length
-    notReadyLeft -= second.length
-    if (first.length + second.length === 0) continue
-    kept.push(subsetOf({ ports: ports ?? [], ready: first, notReady: second }))
+    const keptReady = addresses.slice(0, readyLeft)
+    const keptNotReady = notReadyAddresses.slice(0, notReadyLeft)
+    readyLeft -= keptReady.length
+    notReadyLeft -= keptNotReady.length
+    if (keptReady.length + keptNotReady.length === 0) continue
+    kept.push(subsetOf({ ports: ports ?? [], ready: keptReady, notReady: keptNotReady }))
   }
   return { subsets: kept, truncated: true }
 }

@@ -10,7 +10,7 @@ import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../clien
 import type { Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
-import { servedBy } from '../endpoint-slices'
+import { serviceKeyOfSlice } from '../endpoint-slices'
 import { cacheIsBehind, OwnWrites } from '../own-writes'
 import { isNamespaceTerminating } from '../pod-control'
 import { isForMirror, mirrorName, planMirror } from './plan'
@@ -118,4 +118,4 @@ class SliceMirror {
   }
 }
 
-const mirroredFor = (slice: EndpointSlice): string => servedBy(slice, mirrorName)
+const mirroredFor = (slice: EndpointSlice): string => serviceKeyOfSlice(slice, mirrorName)

@@ -11,7 +11,7 @@ import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../clien
 import type { Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
-import { servedBy } from '../endpoint-slices'
+import { serviceKeyOfSlice } from '../endpoint-slices'
 import { isNamespaceTerminating } from '../pod-control'
 import { selectsPod, TriggerTimes } from '../pod-endpoints'
 import { byNode, nodeIndex } from '../pod-index'
@@ -204,4 +204,4 @@ const unknownNode: ApiError = {
   message: 'skipping Pod for Service: its Node is not found',
 }
 
-const serviceOf = (slice: EndpointSlice): string => servedBy(slice, managerName)
+const serviceOf = (slice: EndpointSlice): string => serviceKeyOfSlice(slice, managerName)

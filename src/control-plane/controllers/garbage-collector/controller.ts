@@ -8,7 +8,7 @@ import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../clien
 import { type Future, firstOf, type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
-import { type Discovered, discover } from '../discovered'
+import { type DiscoveredResource, discover } from '../discovered'
 import {
   foregroundFinalizer,
   type GraphNode,
@@ -87,7 +87,7 @@ class Collector {
   *#start(): Task<void> {
     const { env, settings } = this.#context
     let began = false
-    let known: readonly Discovered[] | undefined
+    let known: readonly DiscoveredResource[] | undefined
     for (;;) {
       const discovered = yield* discover(this.#client)
       if (discovered.ok && discovered.value !== known) {

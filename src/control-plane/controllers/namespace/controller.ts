@@ -9,7 +9,7 @@ import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../clien
 import type { Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
-import { type Discovered, discover } from '../discovered'
+import { type DiscoveredResource, discover } from '../discovered'
 import { countFinalizers, podsGraceSeconds, withDeletionConditions } from './plan'
 
 const workers = 10
@@ -108,11 +108,15 @@ class NamespaceCleaner {
   }
 
   /** Deletes the namespace's pods, and its other content only when no pods remain. */
-  *#deleteContent(namespace: Namespace, discovered: readonly Discovered[], pass: Pass): Task<void> {
+  *#deleteContent(
+    namespace: Namespace,
+    discovered: readonly DiscoveredResource[],
+    pass: Pass,
+  ): Task<void> {
     const content = discovered.filter(
       ({ ref, verbs }) => ref.namespaced && verbs.includes('delete'),
     )
-    const isPods = ({ ref }: Discovered) => ref.group === '' && ref.resource === 'pods'
+    const isPods = ({ ref }: DiscoveredResource) => ref.group === '' && ref.resource === 'pods'
     for (const resource of content.filter(isPods)) {
       yield* this.#deleteAll(namespace, resource, pass)
       if (pass.remaining.size > 0) return
@@ -122,7 +126,7 @@ class NamespaceCleaner {
     }
   }
 
-  *#deleteAll(namespace: Namespace, { ref, verbs }: Discovered, pass: Pass): Task<void> {
+  *#deleteAll(namespace: Namespace, { ref, verbs }: DiscoveredResource, pass: Pass): Task<void> {
     const { name } = namespace.metadata
     const where = `${apiVersionOf(ref).includes('/') ? ref.group : ''}/${ref.version}`
     const what = `${where}, Resource=${ref.resource}`
