@@ -18,8 +18,8 @@ function start(api: ApiFixture, client: ApiClient): void {
 
 function leader(api: ApiFixture): Machine | undefined {
   return api.masters.find((machine) => {
-    const picture = machine.process(process)?.program.inspect?.() as { leading?: boolean }
-    return machine.process(process)?.status === 'running' && picture.leading
+    const state = machine.process(process)?.program.inspect?.() as { leading?: boolean }
+    return machine.process(process)?.status === 'running' && state.leading
   })
 }
 
@@ -38,7 +38,7 @@ const isAvailable = (api: ApiFixture, client: ApiClient, name: string) => () => 
   return found.ok && found.value.status.availableReplicas === 5
 }
 
-function begin() {
+function setUp() {
   const api = apiFixture({ masters: 3 })
   const client = api.clientOf(2)
   start(api, client)
@@ -49,7 +49,7 @@ function begin() {
 
 describe('leader election of the controller manager', () => {
   it('a standby finishes a rollout after the leader dies in the middle of it', () => {
-    const { api, client } = begin()
+    const { api, client } = setUp()
     const first = leader(api)
     createDeployment(api, client, 'web')
     api.advance(seconds(1) / 50)
@@ -64,7 +64,7 @@ describe('leader election of the controller manager', () => {
   })
 
   it('a new leader rebuilds the ownership graph, and completes a foreground deletion', () => {
-    const { api, client } = begin()
+    const { api, client } = setUp()
     createDeployment(api, client, 'web')
     api.until(isAvailable(api, client, 'web'))
     leader(api)?.process(process)?.kill()
@@ -72,12 +72,12 @@ describe('leader election of the controller manager', () => {
     const where = { namespace: 'default', name: 'web' }
     api.runTask(client.delete(DEPLOYMENTS, where, { propagationPolicy: 'Foreground' }))
     api.until(() => !api.runTask(client.get(DEPLOYMENTS, where)).ok)
-    const left = api.runTask(client.list(PODS, { namespace: 'default' }))
-    expect(left.ok && left.value.items).toEqual([])
+    const remaining = api.runTask(client.list(PODS, { namespace: 'default' }))
+    expect(remaining.ok && remaining.value.items).toEqual([])
   })
 
   it('a leader that is partitioned from the other masters exits with code 1', () => {
-    const { api, client } = begin()
+    const { api, client } = setUp()
     const first = leader(api) as Machine
     const handle = first.process(process)
     for (const other of api.sim.machines) {

@@ -13,7 +13,7 @@ import type { Controller, ControllerContext } from '../context'
 import { serviceKeyOfSlice } from '../endpoint-slices'
 import { cacheIsBehind, OwnWrites } from '../own-writes'
 import { isNamespaceTerminating } from '../pod-control'
-import { isForMirror, mirrorName, planMirror } from './plan'
+import { mirroringManagerName, planMirror, shouldMirror } from './plan'
 
 const workers = 5
 const retries = { first: seconds(1), max: seconds(100) }
@@ -26,12 +26,12 @@ const byService = 'mirrored-service'
 export const endpointSliceMirroringController: Controller = {
   name: 'endpointslice-mirroring-controller',
   wire: (context) => {
-    const mirror = new SliceMirror(context)
-    return () => mirror.run()
+    const controller = new MirroringController(context)
+    return () => controller.run()
   },
 }
 
-class SliceMirror {
+class MirroringController {
   readonly #context: ControllerContext
   readonly #client: ApiClient
   readonly #recorder: EventRecorder
@@ -49,17 +49,17 @@ class SliceMirror {
     this.#endpoints = context.informer(ENDPOINTS).store
     this.#services = context.informer(SERVICES).store
     this.#slices = context.informer(ENDPOINTSLICES).store
-    this.#slices.addIndex(byService, mirroredFor)
+    this.#slices.addIndex(byService, serviceKeyOf)
     const add = (object: KubeObject) => this.#queue.add(keyOf(object))
     const changed = (endpoints: Endpoints) => {
-      if (isForMirror(endpoints) && !this.#services.get(keyOf(endpoints))?.spec.selector) {
+      if (shouldMirror(endpoints) && !this.#services.get(keyOf(endpoints))?.spec.selector) {
         add(endpoints)
       }
     }
     this.#endpoints.addHandler({
       onAdd: changed,
       onUpdate: (endpoints, old) => {
-        if (isForMirror(endpoints) === isForMirror(old)) changed(endpoints)
+        if (shouldMirror(endpoints) === shouldMirror(old)) changed(endpoints)
         else add(endpoints)
       },
       onDelete: changed,
@@ -71,11 +71,11 @@ class SliceMirror {
       },
       onDelete: (service) => service.spec.selector || add(service),
     })
-    const touched = (slice: EndpointSlice) => {
-      const key = mirroredFor(slice)
+    const sliceChanged = (slice: EndpointSlice) => {
+      const key = serviceKeyOf(slice)
       if (key) this.#queue.add(key)
     }
-    this.#slices.addHandler({ onUpdate: touched, onDelete: touched })
+    this.#slices.addHandler({ onUpdate: sliceChanged, onDelete: sliceChanged })
   }
 
   run(): void {
@@ -87,7 +87,7 @@ class SliceMirror {
     const source = this.#endpoints.get(key)
     const service = this.#services.get(key)
     const existing = this.#slices.byIndex(byService, key)
-    if (!source || !service || service.spec.selector || !isForMirror(source)) {
+    if (!source || !service || service.spec.selector || !shouldMirror(source)) {
       return yield* this.#deleteAll(existing)
     }
     const plan = planMirror(source, existing)
@@ -118,4 +118,5 @@ class SliceMirror {
   }
 }
 
-const mirroredFor = (slice: EndpointSlice): string => serviceKeyOfSlice(slice, mirrorName)
+const serviceKeyOf = (slice: EndpointSlice): string =>
+  serviceKeyOfSlice(slice, mirroringManagerName)

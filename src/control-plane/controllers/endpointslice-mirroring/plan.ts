@@ -5,7 +5,7 @@ import { ENDPOINTS } from '../../../api/resources'
 import { portsKey, sliceLabels } from '../endpoint-slices'
 import { controllerRef } from '../owners'
 
-export const mirrorName = 'endpointslicemirroring-controller.k8s.io'
+export const mirroringManagerName = 'endpointslicemirroring-controller.k8s.io'
 /**
  * The most addresses that are mirrored from one Endpoints subset
  * (--mirroring-max-endpoints-per-subset).
@@ -20,7 +20,7 @@ const notCopied = [
  * Whether the Endpoints should be mirrored: false if they have the skip-mirror label or are a
  * legacy leader election lock.
  */
-export function isForMirror({ metadata }: Endpoints): boolean {
+export function shouldMirror({ metadata }: Endpoints): boolean {
   return (
     metadata.labels?.['endpointslice.kubernetes.io/skip-mirror'] !== 'true' &&
     metadata.annotations?.['control-plane.alpha.kubernetes.io/leader'] === undefined
@@ -52,18 +52,18 @@ export function planMirror(source: Endpoints, existing: readonly EndpointSlice[]
   const spare = [...existing]
   const create: object[] = []
   const update: EndpointSlice[] = []
-  const unplaced: Group[] = []
+  const unmatched: Group[] = []
   for (const [key, group] of groups) {
     const at = spare.findIndex((slice) => groupKey(slice.addressType, slice.ports ?? []) === key)
     const slice = at < 0 ? undefined : spare.splice(at, 1)[0]
-    if (!slice) unplaced.push(group)
-    else if (!isMirror(slice, source, group)) update.push(renewed(slice, source, group))
+    if (!slice) unmatched.push(group)
+    else if (!isUpToDate(slice, source, group)) update.push(updatedSlice(slice, source, group))
   }
-  for (const group of unplaced) {
+  for (const group of unmatched) {
     const at = spare.findIndex(({ addressType }) => addressType === group.addressType)
     const slice = at < 0 ? undefined : spare.splice(at, 1)[0]
-    if (slice) update.push(renewed(slice, source, group))
-    else create.push(draft(source, group))
+    if (slice) update.push(updatedSlice(slice, source, group))
+    else create.push(newSlice(source, group))
   }
   return { create, update, delete: spare, skipped }
 }
@@ -73,8 +73,8 @@ export function planMirror(source: Endpoints, existing: readonly EndpointSlice[]
  * per-subset limit.
  */
 function addSubset(groups: Map<string, Group>, subset: EndpointSubset): number {
-  const { addresses = [], notReadyAddresses = [], ports: given = [] } = subset
-  const ports = given.map(({ name = '', port, protocol = 'TCP', appProtocol }) => ({
+  const { addresses = [], notReadyAddresses = [], ports: subsetPorts = [] } = subset
+  const ports = subsetPorts.map(({ name = '', port, protocol = 'TCP', appProtocol }) => ({
     name,
     protocol,
     port,
@@ -107,31 +107,31 @@ function endpointOf({ ip, hostname, nodeName, targetRef }: EndpointAddress, read
   }
 }
 
-function notes({ metadata }: Endpoints) {
+function mirroredMetadata({ metadata }: Endpoints) {
   const annotations = Object.entries(metadata.annotations ?? {}).filter(
     ([name]) => !notCopied.includes(name),
   )
-  const labels = { ...metadata.labels, ...sliceLabels(metadata.name, mirrorName) }
+  const labels = { ...metadata.labels, ...sliceLabels(metadata.name, mirroringManagerName) }
   return {
     labels,
     ...(annotations.length > 0 && { annotations: Object.fromEntries(annotations) }),
   }
 }
 
-function isMirror(slice: EndpointSlice, source: Endpoints, { endpoints }: Group): boolean {
+function isUpToDate(slice: EndpointSlice, source: Endpoints, { endpoints }: Group): boolean {
   const { labels, annotations } = slice.metadata
   return (
     semanticEqual(slice.endpoints, endpoints) &&
-    semanticEqual(notes(source), { labels, annotations })
+    semanticEqual(mirroredMetadata(source), { labels, annotations })
   )
 }
 
-function renewed(slice: EndpointSlice, source: Endpoints, group: Group): EndpointSlice {
+function updatedSlice(slice: EndpointSlice, source: Endpoints, group: Group): EndpointSlice {
   const { annotations: _, ...metadata } = slice.metadata
-  return { ...slice, ...group, metadata: { ...metadata, ...notes(source) } }
+  return { ...slice, ...group, metadata: { ...metadata, ...mirroredMetadata(source) } }
 }
 
-function draft(source: Endpoints, group: Group): object {
+function newSlice(source: Endpoints, group: Group): object {
   const { name, namespace } = source.metadata
   return {
     apiVersion: 'discovery.k8s.io/v1',
@@ -139,7 +139,7 @@ function draft(source: Endpoints, group: Group): object {
     metadata: {
       generateName: `${name}-`,
       namespace,
-      ...notes(source),
+      ...mirroredMetadata(source),
       ownerReferences: [controllerRef(ENDPOINTS, source)],
     },
     ...group,

@@ -43,12 +43,12 @@ const sliceChangeDelay = seconds(1)
 export const endpointSliceController: Controller = {
   name: 'endpointslice-controller',
   wire: (context) => {
-    const writer = new SliceWriter(context)
+    const writer = new EndpointSliceController(context)
     return () => writer.run()
   },
 }
 
-class SliceWriter {
+class EndpointSliceController {
   readonly #context: ControllerContext
   readonly #client: ApiClient
   readonly #recorder: EventRecorder
@@ -58,7 +58,7 @@ class SliceWriter {
   readonly #nodes: Reflector<Node>
   readonly #slices: Reflector<EndpointSlice>
   readonly #triggers = new TriggerTimes()
-  readonly #memos = new Map<string, PodMemo<PodEndpoint>>()
+  readonly #endpointCaches = new Map<string, PodMemo<PodEndpoint>>()
   readonly #tracker = new SliceTracker()
   readonly #topology: TopologyHints
 
@@ -104,12 +104,13 @@ class SliceWriter {
 
   #sliceChanged(slice: EndpointSlice): void {
     const key = serviceOf(slice)
-    if (key && this.#tracker.isForeign(key, slice)) this.#queue.addAfter(key, sliceChangeDelay)
+    if (key && this.#tracker.isExternalChange(key, slice))
+      this.#queue.addAfter(key, sliceChangeDelay)
   }
 
   #sliceDeleted(slice: EndpointSlice): void {
     const key = serviceOf(slice)
-    if (key && this.#tracker.isForeignDelete(key, slice)) this.#queue.add(key)
+    if (key && this.#tracker.handleDeletion(key, slice)) this.#queue.add(key)
   }
 
   #nodeChanged(name: string): void {
@@ -125,7 +126,7 @@ class SliceWriter {
     if (!service) {
       this.#triggers.forget(key)
       this.#tracker.forget(key)
-      this.#memos.delete(key)
+      this.#endpointCaches.delete(key)
       this.#topology.forget(key)
       return synced
     }
@@ -140,8 +141,8 @@ class SliceWriter {
       .byIndex('namespace', namespace)
       .filter((pod) => selectsPod(service, pod.metadata.labels))
     const nodeOf = (pod: Pod) => this.#nodes.get(pod.spec.nodeName ?? '')
-    const { values, fresh } = this.#memo(key).of(service, pods, nodeOf)
-    const hinted = this.#topology.give(key, service, values, existing)
+    const { values, fresh } = this.#endpointCacheOf(key).of(service, pods, nodeOf)
+    const hinted = this.#topology.addHints(key, service, values, existing)
     for (const { type, reason, message } of hinted.events) {
       this.#recorder.event(service, type, reason, message)
     }
@@ -151,43 +152,43 @@ class SliceWriter {
       existing,
       triggerTime: this.#triggers.next(key, service, fresh, pods.length),
     }
-    const error = yield* this.#carryOut(key, service, planSlices(input))
+    const error = yield* this.#applyPlan(key, service, planSlices(input))
     if (error) {
       const text = `Error updating Endpoint Slices for Service ${key}: ${error.message}`
       this.#recorder.event(service, 'Warning', 'FailedToUpdateEndpointSlices', text)
       return { ok: false, error }
     }
-    const isStranded = pods.some((pod) => isOnUnknownNode(pod, service, nodeOf(pod)))
-    return isStranded ? { ok: false, error: unknownNode } : synced
+    const hasPodOnUnknownNode = pods.some((pod) => isOnUnknownNode(pod, service, nodeOf(pod)))
+    return hasPodOnUnknownNode ? { ok: false, error: unknownNode } : synced
   }
 
-  #memo(key: string): PodMemo<PodEndpoint> {
-    let memo = this.#memos.get(key)
-    if (!memo) {
-      memo = new PodMemo(podEndpoint)
-      this.#memos.set(key, memo)
+  #endpointCacheOf(key: string): PodMemo<PodEndpoint> {
+    let cache = this.#endpointCaches.get(key)
+    if (!cache) {
+      cache = new PodMemo(podEndpoint)
+      this.#endpointCaches.set(key, cache)
     }
-    return memo
+    return cache
   }
 
-  *#carryOut(key: string, service: Service, plan: SlicePlan): Task<ApiError | undefined> {
+  *#applyPlan(key: string, service: Service, plan: SlicePlan): Task<ApiError | undefined> {
     for (const slice of plan.create) {
       if (service.metadata.deletionTimestamp) break
       const created = yield* this.#client.create(ENDPOINTSLICES, slice)
-      if (created.ok) this.#tracker.wrote(key, created.value)
+      if (created.ok) this.#tracker.recordWrite(key, created.value)
       else if (isNamespaceTerminating(created.error)) return undefined
       else return created.error
     }
     for (const slice of plan.update) {
       const updated = yield* this.#client.update(ENDPOINTSLICES, slice)
       if (!updated.ok) return updated.error
-      this.#tracker.wrote(key, updated.value)
+      this.#tracker.recordWrite(key, updated.value)
     }
     for (const slice of plan.delete) {
       const { namespace, name } = slice.metadata
       const deleted = yield* this.#client.delete(ENDPOINTSLICES, { namespace, name })
       if (!deleted.ok && !isNotFound(deleted.error)) return deleted.error
-      this.#tracker.deleted(key, slice)
+      this.#tracker.recordDeletion(key, slice)
     }
     return undefined
   }

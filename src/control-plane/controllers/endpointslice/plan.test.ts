@@ -46,9 +46,9 @@ function plan(pods: readonly Pod[], existing: readonly EndpointSlice[] = [], s =
 
 /** Plans the slices for `pods`, and returns the slices that exist after the plan is applied. */
 function apply(pods: readonly Pod[], before: readonly EndpointSlice[] = []): EndpointSlice[] {
-  const { create, update, delete: gone } = plan(pods, before)
+  const { create, update, delete: deleted } = plan(pods, before)
   const kept = before
-    .filter((slice) => !gone.includes(slice))
+    .filter((slice) => !deleted.includes(slice))
     .map((slice) => update.find(({ metadata }) => metadata.name === slice.metadata.name) ?? slice)
   return [
     ...kept,
@@ -118,31 +118,35 @@ describe('planSlices (CM9)', () => {
   })
 
   it('keeps separate slices for each IP family of a Service', () => {
-    const withSix = (i: number): Pod => {
+    const dualStackPod = (i: number): Pod => {
       const one = pod(i)
       const podIPs = [{ ip: one.status.podIP as string }, { ip: `fd00::${i}` }]
       return { ...one, status: { ...one.status, podIPs } }
     }
-    const both = service({ ipFamilies: ['IPv6', 'IPv4'] })
+    const dualStack = service({ ipFamilies: ['IPv6', 'IPv4'] })
     const found = (slices: readonly object[]) =>
       (slices as readonly EndpointSlice[]).map(({ addressType, endpoints }) => [
         addressType,
         ...(endpoints ?? []).flatMap(({ addresses }) => addresses),
       ])
     // The third pod has no IPv6 address.
-    const { create } = plan([withSix(1), withSix(2), pod(3)], [], both)
+    const { create } = plan([dualStackPod(1), dualStackPod(2), pod(3)], [], dualStack)
     expect(found(create)).toEqual([
       ['IPv6', 'fd00::1', 'fd00::2'],
       ['IPv4', '10.244.0.1', '10.244.0.2', '10.244.0.3'],
     ])
-    const after = plan([withSix(1)], create as EndpointSlice[], service({ ipFamilies: ['IPv6'] }))
+    const after = plan(
+      [dualStackPod(1)],
+      create as EndpointSlice[],
+      service({ ipFamilies: ['IPv6'] }),
+    )
     expect(found(after.update)).toEqual([['IPv6', 'fd00::1']])
     expect(found(after.delete)).toEqual([['IPv4', '10.244.0.1', '10.244.0.2', '10.244.0.3']])
   })
 
   it('publishes unready pods as ready with publishNotReadyAddresses', () => {
-    const asked = service({ publishNotReadyAddresses: true, clusterIP: 'None' })
-    const [slice] = plan([pod(1, { ready: false })], [], asked).create as EndpointSlice[]
+    const publishing = service({ publishNotReadyAddresses: true, clusterIP: 'None' })
+    const [slice] = plan([pod(1, { ready: false })], [], publishing).create as EndpointSlice[]
     expect(slice?.endpoints?.[0]?.conditions?.ready).toBe(true)
     expect(slice?.metadata.labels?.['service.kubernetes.io/headless']).toBe('')
   })

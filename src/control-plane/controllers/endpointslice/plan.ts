@@ -22,7 +22,7 @@ import {
   triggerTimeAnnotation,
 } from '../pod-endpoints'
 import { isPodReady } from '../pod-state'
-import { isProportional, zoneLabel } from './topology'
+import { hasTopologyAwareHints, zoneLabel } from './topology'
 
 export const managerName = 'endpointslice-controller.k8s.io'
 /** The most endpoints in one EndpointSlice (--max-endpoints-per-slice). */
@@ -42,7 +42,7 @@ export interface PodEndpoint {
    */
   readonly endpoint?: Endpoint | undefined
   /** The pod's endpoint in the secondary IP family of a dual-stack Service. */
-  readonly second?: Endpoint
+  readonly secondary?: Endpoint
   readonly ports: readonly EndpointPort[]
   /** A key that is equal for equal sets of ports, used to group endpoints into slices. */
   readonly portsKey: string
@@ -64,7 +64,7 @@ interface Group {
  * The desired content of a slice that must be written. `slice` is the existing slice to update, or
  * undefined for a new slice.
  */
-interface Draft {
+interface SliceDraft {
   readonly slice: EndpointSlice | undefined
   readonly ports: readonly EndpointPort[]
   readonly endpoints: Endpoint[]
@@ -77,21 +77,25 @@ interface Draft {
 export function planSlices(input: SliceInput): SlicePlan {
   const families = familiesOf(input.service)
   const [first = 'IPv4'] = families
-  const isUsual = families.length === 1 && input.existing.every((slice) => isOf(slice, first))
-  if (isUsual) return planFamily(input, first, groupsOf(input.pods))
+  const isSingleFamily =
+    families.length === 1 && input.existing.every((slice) => hasFamily(slice, first))
+  if (isSingleFamily) return planFamily(input, first, groupsOf(input.pods))
   const plans = families.map((family, i) => {
-    const existing = input.existing.filter((slice) => isOf(slice, family))
+    const existing = input.existing.filter((slice) => hasFamily(slice, family))
     return planFamily({ ...input, existing }, family, groupsOf(input.pods, i > 0))
   })
-  const left = input.existing.filter((slice) => !families.some((family) => isOf(slice, family)))
+  const obsolete = input.existing.filter(
+    (slice) => !families.some((family) => hasFamily(slice, family)),
+  )
   return {
     create: plans.flatMap((plan) => plan.create),
     update: plans.flatMap((plan) => plan.update),
-    delete: [...left, ...plans.flatMap((plan) => plan.delete)],
+    delete: [...obsolete, ...plans.flatMap((plan) => plan.delete)],
   }
 }
 
-const isOf = ({ addressType }: EndpointSlice, family: Family): boolean => addressType === family
+const hasFamily = ({ addressType }: EndpointSlice, family: Family): boolean =>
+  addressType === family
 
 /**
  * Plans the slices of one IP family. Changed endpoints are updated in place. New endpoints go first
@@ -104,29 +108,29 @@ function planFamily(
   groups: ReadonlyMap<string, Group>,
 ): SlicePlan {
   const labels = labelsOf(input.service)
-  const drafts: Draft[] = []
-  const doomed: EndpointSlice[] = []
+  const drafts: SliceDraft[] = []
+  const toDelete: EndpointSlice[] = []
   const byPorts = new Map<string, EndpointSlice[]>()
   for (const slice of input.existing) {
     const key = portsKey(slice.ports ?? [])
-    if (!groups.has(key)) doomed.push(slice)
+    if (!groups.has(key)) toDelete.push(slice)
     else byPorts.set(key, [...(byPorts.get(key) ?? []), slice])
   }
   for (const [key, group] of groups) {
-    reconcileGroup(group, byPorts.get(key) ?? [], labels, drafts, doomed)
+    reconcileGroup(group, byPorts.get(key) ?? [], labels, drafts, toDelete)
   }
-  return finish(input, family, { labels, drafts, doomed })
+  return toSlicePlan(input, family, { labels, drafts, toDelete })
 }
 
 function reconcileGroup(
   group: Group,
   slices: readonly EndpointSlice[],
   labels: Labels,
-  drafts: Draft[],
-  doomed: EndpointSlice[],
+  drafts: SliceDraft[],
+  toDelete: EndpointSlice[],
 ): void {
   const missing = new Map(group.endpoints)
-  const changed: Draft[] = []
+  const changed: SliceDraft[] = []
   const unchanged: EndpointSlice[] = []
   for (const slice of slices) {
     const endpoints: Endpoint[] = []
@@ -134,13 +138,13 @@ function reconcileGroup(
     let same = semanticEqual(slice.metadata.labels, labels)
     for (const endpoint of old) {
       const key = endpointKey(endpoint)
-      const wanted = missing.get(key)
-      if (!wanted) continue
+      const desired = missing.get(key)
+      if (!desired) continue
       missing.delete(key)
-      if (!semanticEqual(wanted, endpoint)) same = false
-      endpoints.push(wanted)
+      if (!semanticEqual(desired, endpoint)) same = false
+      endpoints.push(desired)
     }
-    if (endpoints.length === 0) doomed.push(slice)
+    if (endpoints.length === 0) toDelete.push(slice)
     else if (same && endpoints.length === old.length) unchanged.push(slice)
     else changed.push({ slice, ports: group.ports, endpoints })
   }
@@ -149,8 +153,9 @@ function reconcileGroup(
   for (const draft of changed) fill(draft, left)
   drafts.push(...changed)
   while (left.length > 0) {
-    const slice = left.length < endpointsPerSliceMax ? takeRoomy(unchanged, left.length) : undefined
-    const draft: Draft = {
+    const slice =
+      left.length < endpointsPerSliceMax ? takeBestFit(unchanged, left.length) : undefined
+    const draft: SliceDraft = {
       slice,
       ports: group.ports,
       endpoints: [...(slice?.endpoints ?? [])],
@@ -160,7 +165,7 @@ function reconcileGroup(
   }
 }
 
-function fill(draft: Draft, left: Endpoint[]): void {
+function fill(draft: SliceDraft, left: Endpoint[]): void {
   const room = endpointsPerSliceMax - draft.endpoints.length
   if (room > 0) draft.endpoints.push(...left.splice(0, room))
 }
@@ -169,7 +174,7 @@ function fill(draft: Draft, left: Endpoint[]): void {
  * Removes from `slices` and returns the slice that would be fullest after taking `count` more
  * endpoints. Undefined if none has enough space.
  */
-function takeRoomy(slices: EndpointSlice[], count: number): EndpointSlice | undefined {
+function takeBestFit(slices: EndpointSlice[], count: number): EndpointSlice | undefined {
   let best = -1
   let most = -1
   for (const [i, { endpoints = [] }] of slices.entries()) {
@@ -181,27 +186,27 @@ function takeRoomy(slices: EndpointSlice[], count: number): EndpointSlice | unde
   return best < 0 ? undefined : slices.splice(best, 1)[0]
 }
 
-function finish(
+function toSlicePlan(
   input: SliceInput,
   addressType: Family,
   found: {
     readonly labels: Labels
-    readonly drafts: Draft[]
-    readonly doomed: readonly EndpointSlice[]
+    readonly drafts: SliceDraft[]
+    readonly toDelete: readonly EndpointSlice[]
   },
 ): SlicePlan {
-  const { labels, drafts, doomed } = found
+  const { labels, drafts, toDelete } = found
   const { service, existing, triggerTime } = input
-  const emptied = [...doomed]
-  if (drafts.length === 0 && emptied.length === existing.length) {
-    const [only] = emptied
-    if (emptied.length === 1 && only && isPlaceholder(only, labels)) emptied.length = 0
+  const reusable = [...toDelete]
+  if (drafts.length === 0 && reusable.length === existing.length) {
+    const [only] = reusable
+    if (reusable.length === 1 && only && isPlaceholder(only, labels)) reusable.length = 0
     else drafts.push({ slice: undefined, ports: [], endpoints: [] })
   }
   const create: object[] = []
   const update: EndpointSlice[] = []
   for (const draft of drafts) {
-    const slice = draft.slice ?? emptied.shift()
+    const slice = draft.slice ?? reusable.shift()
     const { name, namespace } = service.metadata
     const body = {
       apiVersion: 'discovery.k8s.io/v1',
@@ -214,8 +219,9 @@ function finish(
       ...slice?.metadata.annotations,
       ...(triggerTime && { [triggerTimeAnnotation]: triggerTime }),
     }
-    const noted = Object.keys(annotations).length > 0 ? { annotations } : {}
-    if (slice) update.push({ ...body, metadata: { ...slice.metadata, labels, ...noted } })
+    const annotationFields = Object.keys(annotations).length > 0 ? { annotations } : {}
+    if (slice)
+      update.push({ ...body, metadata: { ...slice.metadata, labels, ...annotationFields } })
     else {
       create.push({
         ...body,
@@ -223,13 +229,13 @@ function finish(
           generateName: `${name}-`,
           namespace,
           labels,
-          ...noted,
+          ...annotationFields,
           ownerReferences: [controllerRef(SERVICES, service)],
         },
       })
     }
   }
-  return { create, update, delete: emptied }
+  return { create, update, delete: reusable }
 }
 
 function isPlaceholder(slice: EndpointSlice, labels: Labels): boolean {
@@ -249,11 +255,11 @@ function labelsOf(service: Service): Labels {
   return { ...labels, ...sliceLabels(service.metadata.name, managerName) }
 }
 
-function groupsOf(pods: readonly PodEndpoint[], isSecond = false): Map<string, Group> {
+function groupsOf(pods: readonly PodEndpoint[], isSecondary = false): Map<string, Group> {
   const groups = new Map<string, Group>()
   for (const pod of pods) {
     const { ports, portsKey: key } = pod
-    const endpoint = isSecond ? pod.second : pod.endpoint
+    const endpoint = isSecondary ? pod.secondary : pod.endpoint
     if (!endpoint) continue
     let group = groups.get(key)
     if (!group) {
@@ -283,8 +289,10 @@ export function podEndpoint(
   const endpoint = endpointOf(pod, service, node, address ?? '')
   const found = { endpoint, ports, portsKey: portsKey(ports) }
   if (otherAddress === undefined) return found
-  const second = { ...endpoint, addresses: [otherAddress] }
-  return address === undefined ? { ...found, endpoint: undefined, second } : { ...found, second }
+  const secondary = { ...endpoint, addresses: [otherAddress] }
+  return address === undefined
+    ? { ...found, endpoint: undefined, secondary }
+    : { ...found, secondary }
 }
 
 /** Whether a pod must be left out of the slices because its node is not in the cache. */
@@ -323,7 +331,8 @@ function endpointOf(pod: Pod, service: Service, node: Node | undefined, address:
   const { nodeName } = pod.spec
   const zone = node?.metadata.labels?.[zoneLabel]
   const hostname = hostnameOf(pod, service)
-  const hints = ready && !isProportional(service) ? hintsOf(service, zone, nodeName) : undefined
+  const hints =
+    ready && !hasTopologyAwareHints(service) ? hintsOf(service, zone, nodeName) : undefined
   return {
     addresses: [address],
     conditions: { ready, serving, terminating },

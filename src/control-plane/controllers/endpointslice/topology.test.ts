@@ -24,12 +24,12 @@ const service = (mode?: string): Service => ({
  */
 const nodesOf = (text: string): Node[] =>
   text.split(' ').map((part) => {
-    const [, zone = '', cpu = '', more = ''] = /^([a-z]?)(\d*)(\w*)$/.exec(part) ?? []
+    const [, zone = '', cpu = '', suffix = ''] = /^([a-z]?)(\d*)(\w*)$/.exec(part) ?? []
     const labels = {
       ...(zone ? { 'topology.kubernetes.io/zone': zone } : {}),
-      ...(more === 'master' ? { 'node-role.kubernetes.io/control-plane': '' } : {}),
+      ...(suffix === 'master' ? { 'node-role.kubernetes.io/control-plane': '' } : {}),
     }
-    const status = more === 'down' ? 'False' : 'True'
+    const status = suffix === 'down' ? 'False' : 'True'
     return {
       metadata: { name: part, labels },
       spec: {},
@@ -54,10 +54,10 @@ const podsIn = (zones: string): PodEndpoint[] =>
 const zonesOf = (pods: readonly PodEndpoint[]) =>
   pods.map(({ endpoint }) => endpoint?.hints?.forZones?.[0]?.name ?? '-').join('')
 
-function given(nodes: string, zones: string) {
+function computeHints(nodes: string, zones: string) {
   const hints = new TopologyHints(() => nodesOf(nodes))
-  const { pods, events } = hints.give('default/web', service('Auto'), podsIn(zones), [])
-  return { zones: zonesOf(pods), told: events.map(({ message }) => message).join() }
+  const { pods, events } = hints.addHints('default/web', service('Auto'), podsIn(zones), [])
+  return { zones: zonesOf(pods), messages: events.map(({ message }) => message).join() }
 }
 
 const enabled = 'Topology Aware Hints has been enabled, addressType: IPv4'
@@ -70,8 +70,8 @@ it.each([
   ['a8 b4', 'abbbbb', 'aaaabb'],
   ['a4 b4 c4master c4down', 'aabb', 'aabb'],
 ])('allocates endpoints to zones by CPU: nodes %s, pods in %s, hints %s', (nodes, pods, zones) => {
-  const found = given(nodes, pods)
-  expect(found.told).toBe(enabled)
+  const found = computeHints(nodes, pods)
+  expect(found.messages).toBe(enabled)
   expect([...found.zones].sort()).toEqual([...zones].sort())
 })
 
@@ -88,25 +88,25 @@ it.each([
     'aab',
     'Unable to allocate minimum required endpoints to each zone without exceeding overload threshold (3 endpoints, 2 zones)',
   ],
-])('sets no hints, and reports the reason: nodes %s, pods in %s', (nodes, pods, why) => {
-  expect(given(nodes, pods)).toEqual({
+])('sets no hints, and reports the reason: nodes %s, pods in %s', (nodes, pods, reason) => {
+  expect(computeHints(nodes, pods)).toEqual({
     zones: '-'.repeat(pods.length),
-    told: `${why}, addressType: IPv4`,
+    messages: `${reason}, addressType: IPv4`,
   })
 })
 
 it('keeps hints that are still balanced, and reports when hints are disabled', () => {
   let nodes = nodesOf('a4 b4')
   const hints = new TopologyHints(() => nodes)
-  const give = (mode: string | undefined, existing: readonly EndpointSlice[]) =>
-    hints.give('default/web', service(mode), podsIn('aaaabb'), existing)
-  const first = give('Auto', [])
+  const addHints = (mode: string | undefined, existing: readonly EndpointSlice[]) =>
+    hints.addHints('default/web', service(mode), podsIn('aaaabb'), existing)
+  const first = addHints('Auto', [])
   const endpoints = first.pods.flatMap(({ endpoint }) => endpoint ?? [])
   const slices: EndpointSlice[] = [{ metadata: { name: 's' }, addressType: 'IPv4', endpoints }]
   nodes = nodesOf('a4 b5')
   expect([...hints.nodesChanged()]).toEqual(['default/web'])
-  expect(give('Auto', slices)).toEqual({ pods: first.pods, events: [] })
-  expect(give(undefined, slices).events).toEqual([
+  expect(addHints('Auto', slices)).toEqual({ pods: first.pods, events: [] })
+  expect(addHints(undefined, slices).events).toEqual([
     {
       type: 'Warning',
       reason: 'TopologyAwareHintsDisabled',

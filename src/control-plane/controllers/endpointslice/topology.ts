@@ -7,7 +7,7 @@ import type { PodEndpoint } from './plan'
 
 export const zoneLabel = 'topology.kubernetes.io/zone'
 const annotation = 'service.kubernetes.io/topology-mode'
-const olderAnnotation = 'service.kubernetes.io/topology-aware-hints'
+const deprecatedAnnotation = 'service.kubernetes.io/topology-aware-hints'
 /**
  * The fraction by which an endpoint's expected load may exceed an even share. Upstream's
  * `overloadThreshold`.
@@ -23,7 +23,7 @@ const uneven =
   'Unable to allocate minimum required endpoints to each zone without exceeding overload threshold'
 
 /** For each zone, its fraction of the allocatable CPU of all ready workers. */
-type Shares = ReadonlyMap<string, number>
+type ZoneShares = ReadonlyMap<string, number>
 
 export interface TopologyEvent {
   readonly type: 'Normal' | 'Warning'
@@ -32,8 +32,8 @@ export interface TopologyEvent {
 }
 
 /** Whether the Service enables topology-aware hints with the annotation `topology-mode: Auto`. */
-export function isProportional({ metadata: { annotations } }: Service): boolean {
-  const mode = annotations?.[olderAnnotation] ?? annotations?.[annotation]
+export function hasTopologyAwareHints({ metadata: { annotations } }: Service): boolean {
+  const mode = annotations?.[deprecatedAnnotation] ?? annotations?.[annotation]
   return mode === 'Auto' || mode === 'auto'
 }
 
@@ -43,8 +43,8 @@ export function isProportional({ metadata: { annotations } }: Service): boolean 
  */
 export class TopologyHints {
   readonly #nodes: () => Iterable<Node>
-  #shares: Shares | undefined
-  #isKnown = false
+  #shares: ZoneShares | undefined
+  #areSharesValid = false
   /**
    * The Services that have topology-aware hints enabled, each with the IP families that currently
    * have hints.
@@ -68,7 +68,7 @@ export class TopologyHints {
    * the keys of the Services to sync.
    */
   nodesChanged(): Iterable<string> {
-    this.#isKnown = false
+    this.#areSharesValid = false
     return this.#services.keys()
   }
 
@@ -80,39 +80,39 @@ export class TopologyHints {
    * Returns the pods with zone hints added to their endpoints, and the events to record on the
    * Service.
    */
-  give(
+  addHints(
     key: string,
     service: Service,
     pods: readonly PodEndpoint[],
     existing: readonly EndpointSlice[],
   ): { readonly pods: readonly PodEndpoint[]; readonly events: readonly TopologyEvent[] } {
     const hinted = this.#services.get(key)
-    if (!isProportional(service)) {
+    if (!hasTopologyAwareHints(service)) {
       this.#services.delete(key)
       const events = [...(hinted ?? [])].map((family) =>
         warning('Topology Aware Hints has been disabled', family),
       )
       return { pods, events }
     }
-    const working = hinted ?? new Set()
-    this.#services.set(key, working)
+    const hintedFamilies = hinted ?? new Set()
+    this.#services.set(key, hintedFamilies)
     const events: TopologyEvent[] = []
     const zones = familiesOf(service).map((family, i) => {
       const ready = pods
-        .map((pod) => (i > 0 ? pod.second : pod.endpoint))
+        .map((pod) => (i > 0 ? pod.secondary : pod.endpoint))
         .filter((endpoint) => endpoint?.conditions?.ready === true) as readonly Endpoint[]
       const slices = existing.filter(({ addressType }) => addressType === family)
-      const found = allocate(ready, this.#known(), heldIn(slices))
+      const found = allocate(ready, this.#currentShares(), existingHints(slices))
       if (typeof found === 'string') {
-        working.delete(family)
+        hintedFamilies.delete(family)
         events.push(warning(found, family))
         return undefined
       }
-      if (working.size === 0) {
+      if (hintedFamilies.size === 0) {
         const message = `Topology Aware Hints has been enabled, addressType: ${family}`
         events.push({ type: 'Normal', reason: 'TopologyAwareHintsEnabled', message })
       }
-      working.add(family)
+      hintedFamilies.add(family)
       return found
     })
     const withHint = (endpoint: Endpoint | undefined, i: number): Endpoint | undefined => {
@@ -120,16 +120,16 @@ export class TopologyHints {
       const zone = zones[i]?.get(endpoint)
       return zone === undefined ? endpoint : { ...endpoint, hints: { forZones: [{ name: zone }] } }
     }
-    const given = pods.map((pod): PodEndpoint => {
-      const [endpoint, second] = [withHint(pod.endpoint, 0), withHint(pod.second, 1)]
-      return { ...pod, ...(endpoint && { endpoint }), ...(second && { second }) }
+    const withHints = pods.map((pod): PodEndpoint => {
+      const [endpoint, secondary] = [withHint(pod.endpoint, 0), withHint(pod.secondary, 1)]
+      return { ...pod, ...(endpoint && { endpoint }), ...(secondary && { secondary }) }
     })
-    return { pods: given, events }
+    return { pods: withHints, events }
   }
 
-  #known(): Shares | undefined {
-    if (!this.#isKnown) this.#shares = sharesOf(this.#nodes())
-    this.#isKnown = true
+  #currentShares(): ZoneShares | undefined {
+    if (!this.#areSharesValid) this.#shares = sharesOf(this.#nodes())
+    this.#areSharesValid = true
     return this.#shares
   }
 }
@@ -156,7 +156,7 @@ export function topologyOf(node: Node): string {
  * Computes each zone's share of the CPU. Undefined if a ready worker has no zone or no allocatable
  * CPU, or if there are fewer than two zones.
  */
-function sharesOf(nodes: Iterable<Node>): Shares | undefined {
+function sharesOf(nodes: Iterable<Node>): ZoneShares | undefined {
   const byZone = new Map<string, number>()
   let total = 0
   for (const node of nodes) {
@@ -175,7 +175,7 @@ function sharesOf(nodes: Iterable<Node>): Shares | undefined {
 const nameOf = ({ targetRef, addresses }: Endpoint): string => targetRef?.name ?? addresses[0] ?? ''
 
 /** Returns the zone hint that each endpoint has in the existing slices, by pod name. */
-function heldIn(slices: readonly EndpointSlice[]): ReadonlyMap<string, string | undefined> {
+function existingHints(slices: readonly EndpointSlice[]): ReadonlyMap<string, string | undefined> {
   const all = slices.flatMap(({ endpoints = [] }) => endpoints)
   return new Map(all.map((each) => [nameOf(each), each.hints?.forZones?.[0]?.name]))
 }
@@ -186,37 +186,37 @@ function heldIn(slices: readonly EndpointSlice[]): ReadonlyMap<string, string | 
  */
 function allocate(
   endpoints: readonly Endpoint[],
-  shares: Shares | undefined,
-  held: ReadonlyMap<string, string | undefined>,
+  shares: ZoneShares | undefined,
+  existing: ReadonlyMap<string, string | undefined>,
 ): ReadonlyMap<Endpoint, string> | string {
   const count = endpoints.length
   if (!shares) return noNodes
   const numbers = `(${count} endpoints, ${shares.size} zones)`
   if (shares.size > count) return `${tooFew} ${numbers}`
-  const least = (share: number) => Math.ceil((share * count) / (1 + overloadMax))
-  const spare = count - [...shares.values()].reduce((sum, share) => sum + least(share), 0)
+  const minEndpoints = (share: number) => Math.ceil((share * count) / (1 + overloadMax))
+  const spare = count - [...shares.values()].reduce((sum, share) => sum + minEndpoints(share), 0)
   if (spare < 0) return `${uneven} ${numbers}`
-  const kept = endpoints.map((endpoint) => [endpoint, held.get(nameOf(endpoint))] as const)
-  const isKept = kept.every(([, zone]) => zone !== undefined && shares.has(zone))
-  if (isKept) {
-    const counts = countOf(kept.map(([, zone]) => zone as string))
-    const isFair = [...shares].every(
-      ([zone, share]) => (counts.get(zone) ?? 0) <= least(share) + spare,
+  const previous = endpoints.map((endpoint) => [endpoint, existing.get(nameOf(endpoint))] as const)
+  const areAllHinted = previous.every(([, zone]) => zone !== undefined && shares.has(zone))
+  if (areAllHinted) {
+    const counts = countByZone(previous.map(([, zone]) => zone as string))
+    const isBalanced = [...shares].every(
+      ([zone, share]) => (counts.get(zone) ?? 0) <= minEndpoints(share) + spare,
     )
-    if (isFair) return new Map(kept as readonly (readonly [Endpoint, string])[])
+    if (isBalanced) return new Map(previous as readonly (readonly [Endpoint, string])[])
   }
   if (endpoints.some(({ zone }) => !zone)) return noZone
-  return spread(
+  return redistribute(
     endpoints,
     (zone) => {
       const share = shares.get(zone)
-      return share === undefined ? undefined : Math.max(share * count, least(share))
+      return share === undefined ? undefined : Math.max(share * count, minEndpoints(share))
     },
     [...shares.keys()],
   )
 }
 
-function countOf(zones: readonly string[]): Map<string, number> {
+function countByZone(zones: readonly string[]): Map<string, number> {
   const counts = new Map<string, number>()
   for (const zone of zones) counts.set(zone, (counts.get(zone) ?? 0) + 1)
   return counts
@@ -226,14 +226,14 @@ function countOf(zones: readonly string[]): Map<string, number> {
  * Hints each endpoint for its own zone, except for those that zones with a surplus give to zones
  * with too few.
  */
-function spread(
+function redistribute(
   endpoints: readonly Endpoint[],
-  wantedIn: (zone: string) => number | undefined,
+  desiredIn: (zone: string) => number | undefined,
   zones: readonly string[],
 ): ReadonlyMap<Endpoint, string> {
-  const counts = countOf(endpoints.map(({ zone = '' }) => zone))
+  const counts = countByZone(endpoints.map(({ zone = '' }) => zone))
   const surplus = new Map(
-    zones.map((zone) => [zone, (counts.get(zone) ?? 0) - (wantedIn(zone) ?? 0)]),
+    zones.map((zone) => [zone, (counts.get(zone) ?? 0) - (desiredIn(zone) ?? 0)]),
   )
   const most = (sign: 1 | -1) =>
     [...surplus].reduce((best, each) => (sign * each[1] > sign * best[1] ? each : best))

@@ -9,12 +9,12 @@ const deleted = -1
 export class SliceTracker {
   readonly #services = new Map<string, Map<string, number>>()
 
-  wrote(key: string, slice: EndpointSlice): void {
-    this.#of(key).set(slice.metadata.uid ?? '', slice.metadata.generation ?? 0)
+  recordWrite(key: string, slice: EndpointSlice): void {
+    this.#generationsOf(key).set(slice.metadata.uid ?? '', slice.metadata.generation ?? 0)
   }
 
-  deleted(key: string, slice: EndpointSlice): void {
-    this.#of(key).set(slice.metadata.uid ?? '', deleted)
+  recordDeletion(key: string, slice: EndpointSlice): void {
+    this.#generationsOf(key).set(slice.metadata.uid ?? '', deleted)
   }
 
   forget(key: string): void {
@@ -23,10 +23,10 @@ export class SliceTracker {
 
   /** Whether the cached slices of a Service lack any of this controller's writes. */
   isStale(key: string, slices: readonly EndpointSlice[]): boolean {
-    const known = this.#services.get(key)
-    if (!known) return false
+    const generations = this.#services.get(key)
+    if (!generations) return false
     const cached = new Map(slices.map(({ metadata }) => [metadata.uid, metadata.generation ?? 0]))
-    for (const [uid, generation] of known) {
+    for (const [uid, generation] of generations) {
       const seen = cached.get(uid)
       if (generation === deleted ? seen !== undefined : seen === undefined || seen < generation) {
         return true
@@ -36,25 +36,25 @@ export class SliceTracker {
   }
 
   /** Whether another client added or changed the slice. */
-  isForeign(key: string, { metadata }: EndpointSlice): boolean {
+  isExternalChange(key: string, { metadata }: EndpointSlice): boolean {
     const generation = this.#services.get(key)?.get(metadata.uid ?? '')
     return generation === undefined || (metadata.generation ?? 0) > generation
   }
 
   /** Stops tracking a deleted slice, and returns whether another client deleted it. */
-  isForeignDelete(key: string, { metadata }: EndpointSlice): boolean {
-    const known = this.#services.get(key)
-    const generation = known?.get(metadata.uid ?? '')
-    known?.delete(metadata.uid ?? '')
+  handleDeletion(key: string, { metadata }: EndpointSlice): boolean {
+    const generations = this.#services.get(key)
+    const generation = generations?.get(metadata.uid ?? '')
+    generations?.delete(metadata.uid ?? '')
     return generation !== deleted
   }
 
-  #of(key: string): Map<string, number> {
-    let known = this.#services.get(key)
-    if (!known) {
-      known = new Map()
-      this.#services.set(key, known)
+  #generationsOf(key: string): Map<string, number> {
+    let generations = this.#services.get(key)
+    if (!generations) {
+      generations = new Map()
+      this.#services.set(key, generations)
     }
-    return known
+    return generations
   }
 }

@@ -10,10 +10,10 @@ const ownedBy = (name: string, uid: string | undefined) => ({
 it('deletes an object whose owner is in another namespace, and records an event (CM8)', () => {
   const c = lab()
   c.runTask(c.client.create(NAMESPACES, { metadata: { name: 'other' } }))
-  const made = c.runTask(
+  const created = c.runTask(
     c.client.create(CONFIGMAPS, { metadata: { name: 'a', namespace: 'other' } }),
   )
-  const uid = made.ok ? made.value.metadata.uid : ''
+  const uid = created.ok ? created.value.metadata.uid : ''
   const metadata = { name: 'b', namespace: 'default', ...ownedBy('a', uid) }
   c.runTask(c.client.create(CONFIGMAPS, { metadata }))
   c.until(() => c.get(CONFIGMAPS, 'b') === undefined)
@@ -32,7 +32,7 @@ it('keeps a cluster-scoped object when its namespaced owner is deleted (CM8)', (
   c.runTask(c.client.delete(CONFIGMAPS, { namespace: 'default', name: 'a' }))
   c.advance(seconds(60))
   expect(c.runTask(c.client.get(CLUSTERROLES, { name: 'b' })).ok).toBe(true)
-  const told = c.runTask(c.client.list(EVENTS, { namespace: 'default' }))
-  const reasons = told.ok ? told.value.items.map(({ reason }) => reason) : []
+  const events = c.runTask(c.client.list(EVENTS, { namespace: 'default' }))
+  const reasons = events.ok ? events.value.items.map(({ reason }) => reason) : []
   expect(reasons).toContain('OwnerRefInvalidNamespace')
 })

@@ -12,12 +12,12 @@ import { type DiscoveredResource, discover } from '../discovered'
 import {
   foregroundFinalizer,
   type GraphNode,
-  type Identity,
-  isIrrelevant,
+  isIrrelevantUpdate,
+  type ObjectIdentity,
   OwnershipGraph,
   orphanFinalizer,
 } from './graph'
-import { judge, type OwnerState, ownerState, unlinkPatch } from './plan'
+import { type OwnerState, ownerState, planCollection, removeOwnerRefsPatch } from './plan'
 
 const workers = 20
 /**
@@ -41,12 +41,12 @@ const ignored = new Set(['/events', 'events.k8s.io/events'])
 export const garbageCollector: Controller = {
   name: 'garbage-collector-controller',
   wire: (context) => {
-    const collector = new Collector(context)
+    const collector = new GarbageCollector(context)
     return () => collector.run()
   },
 }
 
-class Collector {
+class GarbageCollector {
   readonly #context: ControllerContext
   readonly #client: ApiClient
   readonly #deletions: WorkQueue
@@ -58,7 +58,7 @@ class Collector {
    * Owners that are known not to exist, keyed by `ownerKey`. Holds at most `absentOwnersMax`,
    * evicting the oldest. Upstream's `absentOwnerCache`.
    */
-  readonly #absent = new Set<string>()
+  readonly #absentOwnerCache = new Set<string>()
 
   constructor(context: ControllerContext) {
     this.#context = context
@@ -67,10 +67,10 @@ class Collector {
     this.#orphans = new WorkQueue(context.env.clock)
     const recorder = context.recorder(this.#client, 'garbage-collector-controller')
     this.#graph = new OwnershipGraph({
-      onForeignOwner: ({ ref, namespace = '', name, uid }, owner) => {
+      onCrossNamespaceOwner: ({ ref, namespace = '', name, uid }, owner) => {
         const subject = { apiVersion: apiVersionOf(ref), kind: ref.kind }
-        const wanted = `${owner.apiVersion}/${owner.kind}, namespace: ${namespace}, name: ${owner.name}, uid: ${owner.uid}`
-        const text = `ownerRef [${wanted}] does not exist in namespace ${goQuote(namespace)}`
+        const reference = `${owner.apiVersion}/${owner.kind}, namespace: ${namespace}, name: ${owner.name}, uid: ${owner.uid}`
+        const text = `ownerRef [${reference}] does not exist in namespace ${goQuote(namespace)}`
         const metadata = { ...(namespace && { namespace }), name, uid }
         recorder.event({ ...subject, metadata }, 'Warning', 'OwnerRefInvalidNamespace', text)
       },
@@ -81,37 +81,37 @@ class Collector {
   }
 
   run(): void {
-    this.#context.env.spawn(this.#start())
+    this.#context.env.spawn(this.#discoveryLoop())
   }
 
-  *#start(): Task<void> {
+  *#discoveryLoop(): Task<void> {
     const { env, settings } = this.#context
-    let began = false
-    let known: readonly DiscoveredResource[] | undefined
+    let hasStarted = false
+    let lastDiscovered: readonly DiscoveredResource[] | undefined
     for (;;) {
       const discovered = yield* discover(this.#client)
-      if (discovered.ok && discovered.value !== known) {
-        known = discovered.value
+      if (discovered.ok && discovered.value !== lastDiscovered) {
+        lastDiscovered = discovered.value
         for (const { ref } of discovered.value) {
           this.#resources.set(`${ref.group}/${ref.kind}`, ref)
         }
-        const synced = discovered.value.flatMap(({ ref, verbs }) => {
-          const wanted = ['delete', 'list', 'watch'].every((verb) => verbs.includes(verb))
-          return wanted ? this.#monitor(ref) : []
+        const informersSynced = discovered.value.flatMap(({ ref, verbs }) => {
+          const isCollectable = ['delete', 'list', 'watch'].every((verb) => verbs.includes(verb))
+          return isCollectable ? this.#monitor(ref) : []
         })
-        if (!began) {
+        if (!hasStarted) {
           const deadline = env.clock.sleep(initialSyncTimeout, 'gc.sync')
-          for (const future of synced)
+          for (const future of informersSynced)
             yield* wait(firstOf(future as Future<unknown>, deadline as Future<unknown>))
-          this.#begin()
-          began = true
+          this.#startWorkers()
+          hasStarted = true
         }
       }
       yield* wait(env.clock.sleep(settings.garbageResyncPeriod, 'gc.discovery'))
     }
   }
 
-  #begin(): void {
+  #startWorkers(): void {
     const { env } = this.#context
     startWorkers(env, this.#deletions, workers, (uid) => this.#attemptToDelete(uid))
     startWorkers(env, this.#orphans, workers, (uid) => this.#attemptToOrphan(uid))
@@ -125,11 +125,11 @@ class Collector {
     informer.store.addHandler({
       onAdd: (object) => this.#graph.observe(ref, object),
       onUpdate: (object, old) => {
-        if (isIrrelevant(object, old)) return
+        if (isIrrelevantUpdate(object, old)) return
         if (object.metadata.uid !== old.metadata.uid) this.#graph.remove(old.metadata.uid ?? '')
         this.#graph.observe(ref, object)
       },
-      onDelete: ({ metadata }) => this.#gone(metadata.uid ?? ''),
+      onDelete: ({ metadata }) => this.#objectDeleted(metadata.uid ?? ''),
     })
     informer.start()
     return [informer.hasSynced]
@@ -140,21 +140,21 @@ class Collector {
     return this.#resources.get(`${slash < 0 ? '' : apiVersion.slice(0, slash)}/${kind}`)
   }
 
-  #gone(uid: string): void {
+  #objectDeleted(uid: string): void {
     const node = this.#graph.get(uid)
     if (node && node.dependents.size > 0) {
       const { ref, name, namespace } = node.identity
       const owner = { apiVersion: apiVersionOf(ref), kind: ref.kind, name, uid }
-      this.#noteAbsent(ownerKey(owner, namespace))
+      this.#addAbsentOwner(ownerKey(owner, namespace))
     }
     this.#graph.remove(uid)
   }
 
-  #noteAbsent(owner: string): void {
-    if (this.#absent.size >= absentOwnersMax) {
-      this.#absent.delete(this.#absent.values().next().value ?? '')
+  #addAbsentOwner(owner: string): void {
+    if (this.#absentOwnerCache.size >= absentOwnersMax) {
+      this.#absentOwnerCache.delete(this.#absentOwnerCache.values().next().value ?? '')
     }
-    this.#absent.add(owner)
+    this.#absentOwnerCache.add(owner)
   }
 
   *#attemptToDelete(uid: string): Task<SyncResult> {
@@ -165,15 +165,15 @@ class Collector {
     const found = yield* this.#client.get(node.identity.ref, whereOf(node.identity))
     if (!found.ok && !isNotFound(found.error)) return found
     if (!found.ok || found.value.metadata.uid !== uid) {
-      this.#gone(uid)
+      this.#objectDeleted(uid)
       return synced
     }
-    const outcome = yield* this.#decide(node, found.value)
+    const outcome = yield* this.#collect(node, found.value)
     if (!outcome.ok) return outcome
     return node.isVirtual && this.#graph.get(uid) === node ? unobserved : synced
   }
 
-  *#decide(node: GraphNode, object: KubeObject): Task<SyncResult> {
+  *#collect(node: GraphNode, object: KubeObject): Task<SyncResult> {
     const states: OwnerState[] = []
     for (const owner of object.metadata.ownerReferences ?? []) {
       const state = yield* this.#stateOf(owner, object.metadata.namespace)
@@ -182,29 +182,29 @@ class Collector {
       if (state === 'impossible') return synced
       states.push(state)
     }
-    const verdict = judge(object, states, node.dependents.size > 0)
-    if (verdict.type === 'keep') {
-      this.#graph.confirm(node)
+    const action = planCollection(object, states, node.dependents.size > 0)
+    if (action.type === 'keep') {
+      this.#graph.restoreOwnerLinks(node)
       return synced
     }
-    if (verdict.type === 'unlink') return yield* this.#patchOwners(node.identity, verdict.uids)
-    if (verdict.policy === 'Foreground' && states.includes('waiting')) {
-      const circle = this.#graph.dependentsOf(node).some((d) => d.isDeletingDependents)
-      if (circle) yield* this.#unblock(node, object)
+    if (action.type === 'unlink') return yield* this.#removeOwnerRefs(node.identity, action.uids)
+    if (action.policy === 'Foreground' && states.includes('waiting')) {
+      const hasCycle = this.#graph.dependentsOf(node).some((d) => d.isDeletingDependents)
+      if (hasCycle) yield* this.#unblockOwners(node, object)
     }
     const { uid, resourceVersion } = object.metadata
     const deleted = yield* this.#client.delete(node.identity.ref, whereOf(node.identity), {
-      propagationPolicy: verdict.policy,
+      propagationPolicy: action.policy,
       preconditions: { uid, resourceVersion },
     })
-    return settled(deleted)
+    return ignoreNotFound(deleted)
   }
 
   /**
    * Clears `blockOwnerDeletion` on the object's owner references, so that a cycle of foreground
    * deletions can't deadlock.
    */
-  *#unblock(node: GraphNode, object: KubeObject): Task<void> {
+  *#unblockOwners(node: GraphNode, object: KubeObject): Task<void> {
     const ownerReferences = (object.metadata.ownerReferences ?? []).map((owner) => ({
       ...owner,
       blockOwnerDeletion: false,
@@ -218,7 +218,7 @@ class Collector {
     namespace: string | undefined,
   ): Task<OwnerState | 'impossible' | ApiError> {
     const keys = [ownerKey(owner, undefined), ownerKey(owner, namespace)]
-    if (keys.some((key) => this.#absent.has(key))) return 'absent'
+    if (keys.some((key) => this.#absentOwnerCache.has(key))) return 'absent'
     const ref = this.#resourceOf(owner)
     if (!ref) {
       const message = `no matches for kind "${owner.kind}" in version "${owner.apiVersion}"`
@@ -229,13 +229,14 @@ class Collector {
     const found = yield* this.#client.get(ref, where)
     if (!found.ok && !isNotFound(found.error)) return found.error
     const state = ownerState(found.ok ? found.value : undefined, owner.uid)
-    if (state === 'absent') this.#noteAbsent(ownerKey(owner, where.namespace))
+    if (state === 'absent') this.#addAbsentOwner(ownerKey(owner, where.namespace))
     return state
   }
 
   *#finishForeground(node: GraphNode): Task<SyncResult> {
     const blocking = this.#graph.blockingDependents(node)
-    if (blocking.length === 0) return yield* this.#dropFinalizer(node.identity, foregroundFinalizer)
+    if (blocking.length === 0)
+      return yield* this.#removeFinalizer(node.identity, foregroundFinalizer)
     for (const { identity, isDeletingDependents } of blocking) {
       if (!isDeletingDependents) this.#deletions.add(identity.uid)
     }
@@ -246,30 +247,30 @@ class Collector {
     const node = this.#graph.get(uid)
     if (!node) return synced
     for (const { identity } of this.#graph.dependentsOf(node)) {
-      const patched = yield* this.#patchOwners(identity, [uid])
+      const patched = yield* this.#removeOwnerRefs(identity, [uid])
       if (!patched.ok) return patched
     }
-    return yield* this.#dropFinalizer(node.identity, orphanFinalizer)
+    return yield* this.#removeFinalizer(node.identity, orphanFinalizer)
   }
 
-  *#patchOwners(identity: Identity, owners: readonly string[]): Task<SyncResult> {
+  *#removeOwnerRefs(identity: ObjectIdentity, owners: readonly string[]): Task<SyncResult> {
     const patched = yield* this.#client.patch(
       identity.ref,
       whereOf(identity),
       'strategic-merge',
-      unlinkPatch(identity.uid, owners),
+      removeOwnerRefsPatch(identity.uid, owners),
     )
-    return settled(patched)
+    return ignoreNotFound(patched)
   }
 
-  *#dropFinalizer(identity: Identity, finalizer: string): Task<SyncResult> {
+  *#removeFinalizer(identity: ObjectIdentity, finalizer: string): Task<SyncResult> {
     for (let attempt = 1; ; attempt++) {
       const found = yield* this.#client.get(identity.ref, whereOf(identity))
-      if (!found.ok) return settled(found)
+      if (!found.ok) return ignoreNotFound(found)
       const { finalizers = [], uid, resourceVersion } = found.value.metadata
       if (uid !== identity.uid || !finalizers.includes(finalizer)) return synced
-      const kept = finalizers.filter((other) => other !== finalizer)
-      const body = { metadata: { resourceVersion, finalizers: kept } }
+      const remaining = finalizers.filter((other) => other !== finalizer)
+      const body = { metadata: { resourceVersion, finalizers: remaining } }
       const patched = yield* this.#client.patch(identity.ref, whereOf(identity), 'merge', body)
       if (patched.ok || isNotFound(patched.error)) return synced
       if (!isConflict(patched.error) || attempt === finalizerAttemptsMax) return patched
@@ -293,10 +294,10 @@ function ownerKey(
   return [apiVersion, kind, namespace, name, uid].join(' ')
 }
 
-const whereOf = ({ namespace, name }: Identity) => ({ namespace, name })
+const whereOf = ({ namespace, name }: ObjectIdentity) => ({ namespace, name })
 
 /** Treats NotFound as success, because a deleted object needs no more work. */
-function settled(
+function ignoreNotFound(
   result: { readonly ok: true } | { readonly ok: false; readonly error: ApiError },
 ): SyncResult {
   return result.ok || isNotFound(result.error) ? synced : result

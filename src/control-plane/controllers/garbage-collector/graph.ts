@@ -6,7 +6,7 @@ export const orphanFinalizer = 'orphan'
 export const foregroundFinalizer = 'foregroundDeletion'
 
 /** Identifies an object well enough for the garbage collector to send requests for it. */
-export interface Identity {
+export interface ObjectIdentity {
   readonly ref: ResourceRef
   readonly namespace: string | undefined
   readonly name: string
@@ -18,7 +18,7 @@ export interface Identity {
  * from its dependents' owner references.
  */
 export interface GraphNode {
-  readonly identity: Identity
+  readonly identity: ObjectIdentity
   owners: readonly OwnerReference[]
   dependents: ReadonlySet<string>
   isVirtual: boolean
@@ -42,7 +42,7 @@ export interface GraphSink {
    * Called when an owner reference points to an object in a different namespace than the
    * dependent's.
    */
-  onForeignOwner(dependent: Identity, owner: OwnerReference): void
+  onCrossNamespaceOwner(dependent: ObjectIdentity, owner: OwnerReference): void
   /**
    * Returns the resource for an owner reference's kind. Undefined if the API server doesn't serve
    * it.
@@ -89,21 +89,21 @@ export class OwnershipGraph {
     let node = this.#nodes.get(uid)
     if (!node || node.isVirtual) {
       const identity = { ref, namespace, name, uid }
-      node = this.#place(identity, node)
+      node = this.#insertNode(identity, node)
       this.#checkDependents(node)
       node.owners = owners
       this.#link(node, owners)
     } else {
       this.#relink(node, owners)
     }
-    this.#followDeletion(node, object)
+    this.#processDeletion(node, object)
   }
 
   /**
    * Restores the edges from a dependent to owners that still exist but were once removed from the
    * graph.
    */
-  confirm(node: GraphNode): void {
+  restoreOwnerLinks(node: GraphNode): void {
     const { uid } = node.identity
     const lost = node.owners.filter((owner) => !this.#nodes.get(owner.uid)?.dependents.has(uid))
     if (lost.length > 0 && this.#nodes.get(uid) === node) this.#link(node, lost)
@@ -126,11 +126,11 @@ export class OwnershipGraph {
     }
   }
 
-  #place(identity: Identity, before: GraphNode | undefined): GraphNode {
+  #insertNode(identity: ObjectIdentity, before: GraphNode | undefined): GraphNode {
     const node: GraphNode = {
       identity,
       owners: [],
-      dependents: before?.dependents ?? none,
+      dependents: before?.dependents ?? noDependents,
       isVirtual: false,
       isBeingDeleted: false,
       isDeletingDependents: false,
@@ -155,7 +155,10 @@ export class OwnershipGraph {
         continue
       }
       const namespace = ref.namespaced ? node.identity.namespace : undefined
-      const virtual = this.#place({ ref, namespace, name: owner.name, uid: owner.uid }, undefined)
+      const virtual = this.#insertNode(
+        { ref, namespace, name: owner.name, uid: owner.uid },
+        undefined,
+      )
       virtual.isVirtual = true
       addDependent(virtual, node.identity.uid)
       this.#sink.attemptToDelete(owner.uid)
@@ -180,11 +183,11 @@ export class OwnershipGraph {
    */
   #checkOwner(node: GraphNode, owner: OwnerReference, { identity, isVirtual }: GraphNode): void {
     const { namespace, name, ref } = identity
-    const isForeign = namespace !== undefined && namespace !== node.identity.namespace
-    const isAlike =
+    const isCrossNamespace = namespace !== undefined && namespace !== node.identity.namespace
+    const isMatch =
       owner.name === name && owner.kind === ref.kind && owner.apiVersion === apiVersionOf(ref)
-    if (!isForeign && isAlike) return
-    if (isForeign && !isVirtual) this.#sink.onForeignOwner(node.identity, owner)
+    if (!isCrossNamespace && isMatch) return
+    if (isCrossNamespace && !isVirtual) this.#sink.onCrossNamespaceOwner(node.identity, owner)
     this.#sink.attemptToDelete(node.identity.uid)
   }
 
@@ -208,7 +211,7 @@ export class OwnershipGraph {
     if (removed.length > 0) this.#sink.attemptToDelete(node.identity.uid)
   }
 
-  #followDeletion(node: GraphNode, { metadata }: KubeObject): void {
+  #processDeletion(node: GraphNode, { metadata }: KubeObject): void {
     if (!metadata.deletionTimestamp) return
     const { uid } = node.identity
     const finalizers = metadata.finalizers ?? []
@@ -224,19 +227,19 @@ export class OwnershipGraph {
 }
 
 /** The shared empty set for objects without dependents. Most objects, such as pods, have none. */
-const none: ReadonlySet<string> = new Set()
+const noDependents: ReadonlySet<string> = new Set()
 
 function addDependent(node: GraphNode, uid: string): void {
-  if (node.dependents === none) node.dependents = new Set()
+  if (node.dependents === noDependents) node.dependents = new Set()
   ;(node.dependents as Set<string>).add(uid)
 }
 
 function dropDependent({ dependents }: GraphNode, uid: string): void {
-  if (dependents !== none) (dependents as Set<string>).delete(uid)
+  if (dependents !== noDependents) (dependents as Set<string>).delete(uid)
 }
 
 /** Whether an update changes none of the fields that the ownership graph depends on. */
-export function isIrrelevant(object: KubeObject, old: KubeObject): boolean {
+export function isIrrelevantUpdate(object: KubeObject, old: KubeObject): boolean {
   const [a, b] = [object.metadata, old.metadata]
   return (
     a.uid === b.uid &&

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { KubeObject, ResourceRef } from '../../../api/object'
 import { CONFIGMAPS } from '../../../api/resources'
 import { OwnershipGraph } from './graph'
-import { judge, type OwnerState } from './plan'
+import { type OwnerState, planCollection } from './plan'
 
 const ref: ResourceRef = CONFIGMAPS
 
@@ -32,9 +32,9 @@ describe('planCollection (CM8)', () => {
     [['solid', 'waiting'], true, { type: 'unlink', uids: ['o1'] }],
     [['waiting'], true, { type: 'delete', policy: 'Foreground' }],
     [['waiting'], false, { type: 'delete', policy: 'Background' }],
-  ])('owners %j, dependents %s', (states, hasDependents, verdict) => {
+  ])('owners %j, dependents %s', (states, hasDependents, action) => {
     const owners = states.map((_, i) => `o${i}`)
-    expect(judge(object('x', owners), states, hasDependents)).toEqual(verdict)
+    expect(planCollection(object('x', owners), states, hasDependents)).toEqual(action)
   })
 })
 
@@ -42,14 +42,20 @@ describe('OwnershipGraph', () => {
   function graph() {
     const deletions: string[] = []
     const orphans: string[] = []
-    const foreign: string[] = []
-    const made = new OwnershipGraph({
+    const crossNamespace: string[] = []
+    const ownership = new OwnershipGraph({
       attemptToDelete: (uid) => void deletions.push(uid),
       attemptToOrphan: (uid) => void orphans.push(uid),
-      onForeignOwner: ({ uid }, owner) => void foreign.push(`${owner.uid} of ${uid}`),
+      onCrossNamespaceOwner: ({ uid }, owner) => void crossNamespace.push(`${owner.uid} of ${uid}`),
       resourceOf: () => ref,
     })
-    return { graph: made, deletions, orphans, foreign, drain: () => deletions.splice(0) }
+    return {
+      graph: ownership,
+      deletions,
+      orphans,
+      foreign: crossNamespace,
+      drain: () => deletions.splice(0),
+    }
   }
 
   it.each([
@@ -58,13 +64,13 @@ describe('OwnershipGraph', () => {
   ])(
     'enqueues a dependent whose owner is in another namespace, when the owner is observed %s',
     (_, order) => {
-      const { graph: g, drain, foreign } = graph()
+      const { graph: g, drain, foreign: crossNamespace } = graph()
       const objects: { readonly [uid: string]: KubeObject } = {
         a: { metadata: { ...object('a', []).metadata, namespace: 'other' } },
         b: object('b', ['a']),
       }
       for (const uid of order) g.observe(ref, objects[uid] as KubeObject)
-      expect(foreign).toEqual(['a of b'])
+      expect(crossNamespace).toEqual(['a of b'])
       expect(drain()).toContain('b')
     },
   )
@@ -115,7 +121,7 @@ describe('OwnershipGraph', () => {
     g.remove('a')
     g.observe(ref, object('a', []))
     const dependent = g.get('b')
-    if (dependent) g.confirm(dependent)
+    if (dependent) g.restoreOwnerLinks(dependent)
     expect(g.get('a')?.dependents).toEqual(new Set(['b']))
   })
 

@@ -19,7 +19,7 @@ export function ownerState(owner: KubeObject | undefined, uid: string): OwnerSta
   return deletionTimestamp && finalizers?.includes(foregroundFinalizer) ? 'waiting' : 'solid'
 }
 
-export type Verdict =
+export type CollectionAction =
   | { readonly type: 'keep' }
   /**
    * The object has a live owner and is kept, but its references to the owners in `uids` are
@@ -32,11 +32,11 @@ export type Verdict =
  * Decides whether to keep or delete an object, or to remove some of its owner references. `states`
  * is in the order of its owner references.
  */
-export function judge(
+export function planCollection(
   object: KubeObject,
   states: readonly OwnerState[],
   hasDependents: boolean,
-): Verdict {
+): CollectionAction {
   const owners: readonly OwnerReference[] = object.metadata.ownerReferences ?? []
   if (owners.length === 0) return { type: 'keep' }
   if (states.includes('solid')) {
@@ -53,7 +53,7 @@ export function judge(
 /**
  * Builds a strategic merge patch that removes an object's references to the owners with these uids.
  */
-export function unlinkPatch(uid: string, owners: readonly string[]): object {
+export function removeOwnerRefsPatch(uid: string, owners: readonly string[]): object {
   const ownerReferences = owners.map((owner) => ({ $patch: 'delete', uid: owner }))
   return { metadata: { uid, ownerReferences } }
 }

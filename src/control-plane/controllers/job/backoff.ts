@@ -10,30 +10,30 @@ const backoffMax: Micros = minutes(10)
  * The number of a Job's pod failures since its last success, and the time of the last failure in
  * microseconds since 1970. Upstream's `backoffRecord`.
  */
-export interface Failures {
+export interface BackoffRecord {
   readonly count: number
   readonly last: Micros
 }
 
-export const noFailures: Failures = { count: 0, last: 0 }
+export const noFailures: BackoffRecord = { count: 0, last: 0 }
 
 /**
  * Adds newly finished pods to a Job's backoff record. A success resets the record, so that only
  * later failures count.
  */
-export function withEnded(
-  before: Failures,
+export function withFinishedPods(
+  before: BackoffRecord,
   succeeded: readonly Pod[],
   failed: readonly Pod[],
-): Failures {
-  const ends = failed.map(endedAt)
+): BackoffRecord {
+  const failureTimes = failed.map(podFinishTime)
   if (succeeded.length === 0) {
-    return ends.length === 0
+    return failureTimes.length === 0
       ? before
-      : { count: before.count + ends.length, last: Math.max(...ends) }
+      : { count: before.count + failureTimes.length, last: Math.max(...failureTimes) }
   }
-  const success = Math.max(...succeeded.map(endedAt))
-  const since = ends.filter((end) => end > success)
+  const success = Math.max(...succeeded.map(podFinishTime))
+  const since = failureTimes.filter((end) => end > success)
   return since.length === 0 ? noFailures : { count: since.length, last: Math.max(...since) }
 }
 
@@ -41,7 +41,7 @@ export function withEnded(
  * Returns how long a Job must still wait before it replaces a failed pod. The delay doubles with
  * every failure.
  */
-export function backoffLeft({ count, last }: Failures, wall: Micros): Micros {
+export function backoffLeft({ count, last }: BackoffRecord, wall: Micros): Micros {
   if (count === 0) return 0
   const wait = Math.min(backoffFirst * 2 ** Math.min(count - 1, 20), backoffMax)
   return Math.max(0, last + wait - wall)
@@ -51,12 +51,12 @@ export function backoffLeft({ count, last }: Failures, wall: Micros): Micros {
  * Returns when a pod finished. Uses the first available of: when its last container terminated,
  * when it became unready, when it was deleted, and when it was created.
  */
-export function endedAt(pod: Pod): Micros {
+export function podFinishTime(pod: Pod): Micros {
   const { creationTimestamp, deletionTimestamp, deletionGracePeriodSeconds = 0 } = pod.metadata
   const ready = podCondition(pod, 'Ready')
   const deleted = parseTime(deletionTimestamp ?? '')
   return (
-    containersEndedAt(pod) ??
+    containersFinishTime(pod) ??
     (ready?.status === 'False' ? parseTime(ready.lastTransitionTime ?? '') : undefined) ??
     (deleted !== undefined ? deleted - seconds(deletionGracePeriodSeconds) : undefined) ??
     parseTime(creationTimestamp ?? '') ??
@@ -68,15 +68,15 @@ export function endedAt(pod: Pod): Micros {
  * Returns when the last of a pod's containers terminated, including sidecars, which stop last.
  * Undefined if any has not terminated.
  */
-function containersEndedAt({ spec, status }: Pod): Micros | undefined {
+function containersFinishTime({ spec, status }: Pod): Micros | undefined {
   const isSidecar = ({ name }: ContainerStatus) =>
     spec.initContainers?.some((c) => c.name === name && c.restartPolicy === 'Always')
-  const lasting = [
+  const statuses = [
     ...(status?.containerStatuses ?? []),
     ...(status?.initContainerStatuses ?? []).filter(isSidecar),
   ]
   let last: Micros | undefined
-  for (const { state } of lasting) {
+  for (const { state } of statuses) {
     const end = parseTime(state?.terminated?.finishedAt ?? '')
     if (end === undefined) return undefined
     last = Math.max(last ?? end, end)

@@ -22,7 +22,7 @@ import {
   planClaims,
   resolveOwner,
 } from '../owners'
-import { type Failures, noFailures, withEnded } from './backoff'
+import { type BackoffRecord, noFailures, withFinishedPods } from './backoff'
 import { ledgerOf, settled } from './ledger'
 import { planPods } from './next-pods'
 import {
@@ -71,7 +71,7 @@ class Jobs {
   readonly #orphans: WorkQueue
   readonly #expectations: Expectations
   readonly #writes = new OwnWrites()
-  readonly #failures = new Map<string, Failures>()
+  readonly #failures = new Map<string, BackoffRecord>()
 
   constructor(context: ControllerContext) {
     const { env } = context
@@ -217,7 +217,7 @@ class Jobs {
     const progress = progressOf(job, pods)
     const { active, newlySucceeded, newlyFailed } = progress
     const before = this.#failures.get(key) ?? noFailures
-    const failures = withEnded(before, newlySucceeded, newlyFailed)
+    const failures = withFinishedPods(before, newlySucceeded, newlyFailed)
     const decided = endingOf(job, pods, progress, wall)
     let attempt = nothingDone
     let after: Micros | undefined
@@ -252,7 +252,7 @@ class Jobs {
     job: Job,
     pods: readonly Pod[],
     { progress, attempt, ending, suspension }: Report,
-    failures: Failures,
+    failures: BackoffRecord,
   ): Task<ApiError | undefined> {
     const now = this.#context.now()
     const ledger = ledgerOf(job, pods, progress, ending)

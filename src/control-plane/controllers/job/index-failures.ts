@@ -2,7 +2,7 @@
 // `isIndexFailed` and `getPodsWithDelayedDeletionPerIndex`.
 import type { Job } from '../../../api/generated/batch-v1'
 import type { Pod } from '../../../api/generated/core-v1'
-import { endedAt } from './backoff'
+import { podFinishTime } from './backoff'
 import { judgeFailure } from './failure-policy'
 import { hasIndex, type Indexes, validIndexOf } from './indexes'
 
@@ -71,7 +71,8 @@ export function lastFailures(
     if (index === undefined || hasIndex(settled, index)) continue
     const other = last.get(index)
     const isLater =
-      !other || (earlierFailures(other) <= earlierFailures(pod) && endedAt(pod) >= endedAt(other))
+      !other ||
+      (earlierFailures(other) <= earlierFailures(pod) && podFinishTime(pod) >= podFinishTime(other))
     if (isLater) last.set(index, pod)
   }
   return last

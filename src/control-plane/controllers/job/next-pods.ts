@@ -2,7 +2,7 @@ import type { Job } from '../../../api/generated/batch-v1'
 import type { Pod } from '../../../api/generated/core-v1'
 import type { Micros } from '../../../sim/time'
 import { isPodTerminating } from '../pod-state'
-import { backoffLeft, endedAt, type Failures } from './backoff'
+import { type BackoffRecord, backoffLeft, podFinishTime } from './backoff'
 import { earlierFailures } from './index-failures'
 import { freeIndexes, indexesOf, isIndexed, joinIndexes } from './indexes'
 import { awaitsEnd, type Progress, wantedActive } from './plan'
@@ -26,7 +26,7 @@ export function planPods(
   job: Job,
   pods: readonly Pod[],
   progress: Progress,
-  failures: Failures,
+  failures: BackoffRecord,
   wall: Micros,
 ): PodPlan {
   const { active, succeeded, terminating } = progress
@@ -73,7 +73,7 @@ function replaceByIndex(
   let after: Micros | undefined
   for (const index of indexes) {
     const last = lastFailures.get(index)
-    const tries = last && { count: earlierFailures(last) + 1, last: endedAt(last) }
+    const tries = last && { count: earlierFailures(last) + 1, last: podFinishTime(last) }
     const left = tries ? backoffLeft(tries, wall) : 0
     if (left === 0) create.push(indexedJobPod(job, index, last))
     else after = Math.min(after ?? left, left)

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Job } from '../../../api/generated/batch-v1'
 import type { Pod } from '../../../api/generated/core-v1'
 import { seconds } from '../../../sim/time'
-import { backoffLeft, noFailures, withEnded } from './backoff'
+import { backoffLeft, noFailures, withFinishedPods } from './backoff'
 import { judgeFailure } from './failure-policy'
 import { countCommon, freeIndexes, indexesText, joinIndexes, parseIndexes } from './indexes'
 import { planPods } from './next-pods'
@@ -142,12 +142,12 @@ describe('planPods', () => {
 
   it('backs off 10 s after the first failure and 20 s after the second', () => {
     const j = job({ completions: 1, parallelism: 1 })
-    const one = withEnded(noFailures, [], [pod('a', { code: 1 })])
+    const one = withFinishedPods(noFailures, [], [pod('a', { code: 1 })])
     expect(plan(j, [], one, wall + seconds(4)).after).toBe(seconds(6))
-    const two = withEnded(one, [], [pod('b', { code: 1 })])
+    const two = withFinishedPods(one, [], [pod('b', { code: 1 })])
     expect(backoffLeft(two, wall)).toBe(seconds(20))
     expect(plan(j, [], two, wall + seconds(20)).create).toHaveLength(1)
-    expect(withEnded(two, [pod('c', { code: 0 })], [])).toEqual(noFailures)
+    expect(withFinishedPods(two, [pod('c', { code: 0 })], [])).toEqual(noFailures)
   })
 
   it('gives each index its own hostname, failure count and backoff', () => {
