@@ -20,11 +20,11 @@ export const cacheIsBehind: SyncResult = {
  * are not tracked. Upstream's `ConsistencyStore`, behind v1.36's StaleControllerConsistency feature
  * gates for ReplicaSet, DaemonSet, StatefulSet and Job.
  */
-export class OwnWrites {
+export class ConsistencyStore {
   /** For each owner's key, the highest written resource version that each cache must reach. */
   readonly #last = new Map<string, Map<Cache, number>>()
 
-  wrote(owner: KubeObject, cache: Cache, written: KubeObject): void {
+  recordWrite(owner: KubeObject, cache: Cache, written: KubeObject): void {
     const key = keyOf(owner)
     let last = this.#last.get(key)
     if (!last) {
@@ -35,7 +35,7 @@ export class OwnWrites {
     if (version > (last.get(cache) ?? 0)) last.set(cache, version)
   }
 
-  areSeen(key: string): boolean {
+  isCaughtUp(key: string): boolean {
     const last = this.#last.get(key)
     if (!last) return true
     for (const [cache, version] of last) if (Number(cache.resourceVersion) < version) return false

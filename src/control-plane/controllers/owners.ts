@@ -64,17 +64,17 @@ export function watchDependents<O extends KubeObject, T extends KubeObject>(
     readonly selects: (owner: O, labels: { readonly [key: string]: string }) => boolean
   },
   dependents: Reflector<T>,
-  tell: (owner: O) => void,
+  enqueue: (owner: O) => void,
 ): void {
   const changed = (object: T) => {
     const { namespace, labels } = object.metadata
     const controller = controllerOf(object)
     if (controller) {
       const owner = resolveOwner(owners.ref, owners.store, namespace, controller)
-      if (owner) tell(owner)
+      if (owner) enqueue(owner)
     } else if (labels) {
       for (const owner of owners.store.byIndex('namespace', namespace ?? '')) {
-        if (owners.selects(owner, labels)) tell(owner)
+        if (owners.selects(owner, labels)) enqueue(owner)
       }
     }
   }
@@ -120,7 +120,7 @@ export function planClaims<T extends KubeObject>(
   return { owned, adopt, release }
 }
 
-export interface ClaimKinds<O extends KubeObject, T extends KubeObject> {
+export interface ClaimOptions<O extends KubeObject, T extends KubeObject> {
   readonly client: ApiClient
   readonly ownerRef: ResourceRef<O>
   readonly objectRef: ResourceRef<T>
@@ -133,7 +133,7 @@ export interface ClaimKinds<O extends KubeObject, T extends KubeObject> {
  * releases objects that no longer match. Returns all owned objects, including those just adopted.
  */
 export function* claim<O extends KubeObject, T extends KubeObject>(
-  kinds: ClaimKinds<O, T>,
+  options: ClaimOptions<O, T>,
   owner: O,
   plan: ClaimPlan<T>,
 ): Task<Result<readonly T[]>> {
@@ -141,28 +141,28 @@ export function* claim<O extends KubeObject, T extends KubeObject>(
   if (adopt.length === 0 && release.length === 0) return { ok: true, value: owned }
   const all = [...owned]
   if (adopt.length > 0) {
-    const refusal = yield* mayAdopt(kinds, owner)
-    if (refusal) return { ok: false, error: refusal }
+    const error = yield* checkCanAdopt(options, owner)
+    if (error) return { ok: false, error }
   }
-  const reference = controllerRef(kinds.ownerRef, owner)
-  const { finalizer } = kinds
-  const held = finalizer === undefined ? undefined : { finalizers: [finalizer] }
-  const free =
+  const reference = controllerRef(options.ownerRef, owner)
+  const { finalizer } = options
+  const addFinalizer = finalizer === undefined ? undefined : { finalizers: [finalizer] }
+  const removeFinalizer =
     finalizer === undefined ? undefined : { '$deleteFromPrimitiveList/finalizers': [finalizer] }
   for (const object of adopt) {
     const { name, namespace, uid } = object.metadata
-    const body = { metadata: { ownerReferences: [reference], uid, ...held } }
+    const body = { metadata: { ownerReferences: [reference], uid, ...addFinalizer } }
     const where = { namespace, name }
-    const patched = yield* kinds.client.patch(kinds.objectRef, where, 'strategic-merge', body)
+    const patched = yield* options.client.patch(options.objectRef, where, 'strategic-merge', body)
     if (patched.ok) all.push(patched.value)
     else if (!isNotFound(patched.error)) return patched
   }
   for (const object of release) {
     const { name, namespace, uid } = object.metadata
     const dropped = { $patch: 'delete', uid: owner.metadata.uid }
-    const body = { metadata: { ownerReferences: [dropped], uid, ...free } }
+    const body = { metadata: { ownerReferences: [dropped], uid, ...removeFinalizer } }
     const where = { namespace, name }
-    const patched = yield* kinds.client.patch(kinds.objectRef, where, 'strategic-merge', body)
+    const patched = yield* options.client.patch(options.objectRef, where, 'strategic-merge', body)
     if (patched.ok) continue
     const { reason } = patched.error
     if (reason !== 'NotFound' && reason !== 'Invalid') return patched
@@ -174,26 +174,28 @@ export function* claim<O extends KubeObject, T extends KubeObject>(
  * Reads the owner from the API server, and returns an error if it was deleted or replaced.
  * Undefined if it may adopt.
  */
-function* mayAdopt<O extends KubeObject, T extends KubeObject>(
-  kinds: ClaimKinds<O, T>,
+function* checkCanAdopt<O extends KubeObject, T extends KubeObject>(
+  options: ClaimOptions<O, T>,
   owner: O,
 ): Task<ApiError | undefined> {
   const { namespace, name, uid } = owner.metadata
-  const fresh = yield* kinds.client.get(kinds.ownerRef, { namespace, name })
+  const fresh = yield* options.client.get(options.ownerRef, { namespace, name })
   if (!fresh.ok) return fresh.error
   const { metadata } = fresh.value
   if (metadata.uid !== uid) {
-    return refused(
-      `original ${kinds.ownerRef.kind} ${namespace}/${name} is gone: got uid ${metadata.uid}, wanted ${uid}`,
+    return adoptionError(
+      `original ${options.ownerRef.kind} ${namespace}/${name} is gone: got uid ${metadata.uid}, wanted ${uid}`,
     )
   }
   if (metadata.deletionTimestamp) {
-    return refused(`${namespace}/${name} has just been deleted at ${metadata.deletionTimestamp}`)
+    return adoptionError(
+      `${namespace}/${name} has just been deleted at ${metadata.deletionTimestamp}`,
+    )
   }
   return undefined
 }
 
-const refused = (message: string): ApiError => ({ code: 0, reason: '', message })
+const adoptionError = (message: string): ApiError => ({ code: 0, reason: '', message })
 
 /**
  * Whether the selector is empty and therefore matches every object, which is never intended for a

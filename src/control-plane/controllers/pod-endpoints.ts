@@ -22,15 +22,15 @@ export function isEndpoint(pod: Pod, includeTerminating: boolean): boolean {
 
 /** Returns a Service's IP families, with the primary family first. */
 export const familiesOf = ({ spec }: Service): readonly Family[] =>
-  (spec.ipFamilies as readonly Family[] | undefined) ?? usualFamilies
-const usualFamilies: readonly Family[] = ['IPv4']
+  (spec.ipFamilies as readonly Family[] | undefined) ?? defaultFamilies
+const defaultFamilies: readonly Family[] = ['IPv4']
 
 /** Returns the pod's IP in this family. Undefined if it has none. */
 export function podAddressOf({ status }: Pod, family: Family): string | undefined {
-  const isSix = family === 'IPv6'
+  const isIpv6 = family === 'IPv6'
   const { podIP = '', podIPs = [] } = status
-  if (podIP.includes(':') === isSix) return podIP
-  return podIPs.find(({ ip }) => ip.includes(':') === isSix)?.ip
+  if (podIP.includes(':') === isIpv6) return podIP
+  return podIPs.find(({ ip }) => ip.includes(':') === isIpv6)?.ip
 }
 
 export function selectsPod(service: Service, labels: Labels | undefined): boolean {
@@ -97,7 +97,7 @@ export function endpointChanged(pod: Pod, old: Pod): boolean {
  * Computes the last-change-trigger-time annotation, by tracking which changes of each Service and
  * its pods earlier syncs have handled. Upstream's `TriggerTimeTracker`.
  */
-export class TriggerTimes {
+export class TriggerTimeTracker {
   readonly #seen = new Map<string, { service: string; readonly pods: Map<string, string> }>()
 
   /**
@@ -105,7 +105,12 @@ export class TriggerTimes {
    * Undefined if there is none. `changedPods` are the pods that changed since the last call, and
    * `count` is the Service's number of pods.
    */
-  next(key: string, service: Service, fresh: readonly Pod[], count: number): string | undefined {
+  next(
+    key: string,
+    service: Service,
+    changedPods: readonly Pod[],
+    count: number,
+  ): string | undefined {
     let seen = this.#seen.get(key)
     if (!seen || seen.pods.size > 2 * count + 100) {
       seen = { service: seen?.service ?? '', pods: new Map() }
@@ -115,12 +120,12 @@ export class TriggerTimes {
     const created = service.metadata.creationTimestamp ?? ''
     if (created > seen.service) oldest = created
     seen.service = created
-    for (const pod of fresh) {
+    for (const pod of changedPods) {
       const changed = podCondition(pod, 'Ready')?.lastTransitionTime
       if (!changed) continue
       const { name } = pod.metadata
-      const isNews = changed > (seen.pods.get(name) ?? '')
-      if (isNews && (oldest === undefined || changed < oldest)) oldest = changed
+      const isNew = changed > (seen.pods.get(name) ?? '')
+      if (isNew && (oldest === undefined || changed < oldest)) oldest = changed
       seen.pods.set(name, changed)
     }
     return oldest

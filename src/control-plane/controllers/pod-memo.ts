@@ -7,10 +7,10 @@ type Derive<T> = (pod: Pod, service: Service, node: Node | undefined) => T | und
  * that endpoint. Keyed weakly by pod object, and invalidated when the Service or the node's labels
  * change. With 1,000 pods behind one Service, it cut CPU time from 16.6 s to 4.9 s.
  */
-export class PodMemo<T> {
+export class PodEndpointCache<T> {
   readonly #derive: Derive<T>
   #service: Service | undefined
-  #known = new WeakMap<Pod, { readonly node: Node | undefined; readonly value: T | undefined }>()
+  #entries = new WeakMap<Pod, { readonly node: Node | undefined; readonly value: T | undefined }>()
 
   constructor(derive: Derive<T>) {
     this.#derive = derive
@@ -20,27 +20,27 @@ export class PodMemo<T> {
    * Returns the pods' endpoints in `values`, and in `changedPods` the pods whose current version
    * was not cached.
    */
-  of(
+  resolve(
     service: Service,
     pods: readonly Pod[],
     nodeOf: (pod: Pod) => Node | undefined,
-  ): { readonly values: readonly T[]; readonly fresh: readonly Pod[] } {
+  ): { readonly values: readonly T[]; readonly changedPods: readonly Pod[] } {
     if (this.#service !== service) {
       this.#service = service
-      this.#known = new WeakMap()
+      this.#entries = new WeakMap()
     }
     const values: T[] = []
-    const fresh: Pod[] = []
+    const changedPods: Pod[] = []
     for (const pod of pods) {
       const node = nodeOf(pod)
-      let known = this.#known.get(pod)
-      if (!known || known.node?.metadata.labels !== node?.metadata.labels) {
-        if (!known) fresh.push(pod)
-        known = { node, value: this.#derive(pod, service, node) }
-        this.#known.set(pod, known)
+      let entry = this.#entries.get(pod)
+      if (!entry || entry.node?.metadata.labels !== node?.metadata.labels) {
+        if (!entry) changedPods.push(pod)
+        entry = { node, value: this.#derive(pod, service, node) }
+        this.#entries.set(pod, entry)
       }
-      if (known.value !== undefined) values.push(known.value)
+      if (entry.value !== undefined) values.push(entry.value)
     }
-    return { values, fresh }
+    return { values, changedPods }
   }
 }

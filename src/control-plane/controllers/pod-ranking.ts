@@ -24,13 +24,13 @@ export function podsToDelete(
   for (const { spec } of related) {
     if (spec.nodeName) onNode.set(spec.nodeName, (onNode.get(spec.nodeName) ?? 0) + 1)
   }
-  const crowd = (pod: Pod) => onNode.get(pod.spec.nodeName ?? '') ?? 0
+  const relatedOnNode = (pod: Pod) => onNode.get(pod.spec.nodeName ?? '') ?? 0
   const readyAt = (pod: Pod) => readySince(pod) ?? 0
   const ranked = [...pods].sort(
     (a, b) =>
-      byUse(a, b) ||
+      byReadiness(a, b) ||
       deletionCost(a) - deletionCost(b) ||
-      crowd(b) - crowd(a) ||
+      relatedOnNode(b) - relatedOnNode(a) ||
       (byAge(a, b, readyAt, now) ?? (byRestarts(a, b) || (byAge(a, b, createdAt, now) ?? 0))),
   )
   return ranked.slice(0, count)
@@ -42,14 +42,14 @@ export function podsToDelete(
  */
 export function leastUsefulFirst(a: Pod, b: Pod): number {
   return (
-    byUse(a, b) ||
+    byReadiness(a, b) ||
     (readySince(b) ?? 0) - (readySince(a) ?? 0) ||
     byRestarts(a, b) ||
     createdAt(b) - createdAt(a)
   )
 }
 
-function byUse(a: Pod, b: Pod): number {
+function byReadiness(a: Pod, b: Pod): number {
   const phase = (pod: Pod) => phaseOrder[pod.status?.phase ?? ''] ?? 0
   return (
     Number(Boolean(a.spec.nodeName)) - Number(Boolean(b.spec.nodeName)) ||

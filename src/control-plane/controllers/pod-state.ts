@@ -100,9 +100,9 @@ export function withPodCondition(
   const at = list.findIndex((condition) => condition.type === next.type)
   if (at < 0) return [...list, next]
   const old = list[at] as PodCondition
-  const kept =
+  const merged =
     old.status === next.status && old.lastTransitionTime
       ? { ...next, lastTransitionTime: old.lastTransitionTime }
       : next
-  return list.map((condition, i) => (i === at ? kept : condition))
+  return list.map((condition, i) => (i === at ? merged : condition))
 }

@@ -18,7 +18,7 @@ import { type Task, wait } from '../../../sim/task'
 import { type Micros, micros, millis, minutes, seconds } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
 import { Expectations } from '../expectations'
-import { cacheIsBehind, OwnWrites } from '../own-writes'
+import { ConsistencyStore, cacheIsBehind } from '../own-writes'
 import {
   byController,
   claim,
@@ -84,7 +84,7 @@ class DaemonSetController {
   readonly #nodes: Reflector<Node>
   readonly #queue: WorkQueue
   readonly #expectations: Expectations
-  readonly #writes = new OwnWrites()
+  readonly #writes = new ConsistencyStore()
   /**
    * The settled nodes of each DaemonSet, by `namespace/name`. An entry is created in the
    * DaemonSet's first sync.
@@ -100,7 +100,7 @@ class DaemonSetController {
     this.#client = context.client('daemon-set-controller')
     this.#recorder = context.recorder(this.#client, 'daemonset-controller')
     this.#podControl = new PodControl(this.#client, this.#recorder, (pod, ds) =>
-      this.#writes.wrote(ds, this.#pods, pod),
+      this.#writes.recordWrite(ds, this.#pods, pod),
     )
     this.#queue = new WorkQueue(context.env.clock)
     this.#expectations = new Expectations(context.env.clock)
@@ -198,7 +198,7 @@ class DaemonSetController {
   }
 
   *#sync(key: string): Task<SyncResult> {
-    if (!this.#writes.areSeen(key)) return cacheIsBehind
+    if (!this.#writes.isCaughtUp(key)) return cacheIsBehind
     const scanTime = this.#nodes.size * scanTimePerNode
     if (scanTime > scanTimeMin)
       yield* wait(this.#context.env.clock.sleep(scanTime, 'daemonset.look'))
@@ -420,7 +420,7 @@ class DaemonSetController {
     if (!semanticEqual(ds.status, status)) {
       const written = yield* this.#client.updateStatus(DAEMONSETS, { ...ds, status })
       if (!written.ok) return isNotFound(written.error) ? synced : written
-      this.#writes.wrote(ds, this.#sets, written.value)
+      this.#writes.recordWrite(ds, this.#sets, written.value)
     }
     const { minReadySeconds } = ds.spec
     if (!minReadySeconds) return synced

@@ -8,8 +8,8 @@ import { isAlreadyExists, isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import type { Controller, ControllerContext } from '../context'
-import { selectsPod, TriggerTimes } from '../pod-endpoints'
-import { PodMemo } from '../pod-memo'
+import { selectsPod, TriggerTimeTracker } from '../pod-endpoints'
+import { PodEndpointCache } from '../pod-memo'
 import { enqueueServicesOfPods } from '../pod-services'
 import { type PodAddress, planEndpoints, podAddress } from './plan'
 
@@ -35,8 +35,8 @@ class EndpointsController {
   readonly #services: Reflector<Service>
   readonly #pods: Reflector<Pod>
   readonly #endpoints: Reflector<Endpoints>
-  readonly #triggers = new TriggerTimes()
-  readonly #endpointCaches = new Map<string, PodMemo<PodAddress>>()
+  readonly #triggers = new TriggerTimeTracker()
+  readonly #endpointCaches = new Map<string, PodEndpointCache<PodAddress>>()
   /**
    * The last Endpoints object written for each Service, kept until the informer cache catches up.
    */
@@ -83,8 +83,12 @@ class EndpointsController {
     const pods = this.#pods
       .byIndex('namespace', namespace)
       .filter((pod) => selectsPod(service, pod.metadata.labels))
-    const { values, fresh } = this.#endpointCacheOf(key).of(service, pods, () => undefined)
-    const triggerTime = this.#triggers.next(key, service, fresh, pods.length)
+    const { values, changedPods } = this.#endpointCacheOf(key).resolve(
+      service,
+      pods,
+      () => undefined,
+    )
+    const triggerTime = this.#triggers.next(key, service, changedPods, pods.length)
     const current = this.#latest(key)
     const next = planEndpoints(service, values, current, triggerTime)
     if (!next) return synced
@@ -105,10 +109,10 @@ class EndpointsController {
     return written
   }
 
-  #endpointCacheOf(key: string): PodMemo<PodAddress> {
+  #endpointCacheOf(key: string): PodEndpointCache<PodAddress> {
     let cache = this.#endpointCaches.get(key)
     if (!cache) {
-      cache = new PodMemo(podAddress)
+      cache = new PodEndpointCache(podAddress)
       this.#endpointCaches.set(key, cache)
     }
     return cache

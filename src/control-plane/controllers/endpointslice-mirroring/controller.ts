@@ -11,7 +11,7 @@ import type { Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
 import { serviceKeyOfSlice } from '../endpoint-slices'
-import { cacheIsBehind, OwnWrites } from '../own-writes'
+import { ConsistencyStore, cacheIsBehind } from '../own-writes'
 import { isNamespaceTerminating } from '../pod-control'
 import { mirroringManagerName, planMirror, shouldMirror } from './plan'
 
@@ -39,7 +39,7 @@ class MirroringController {
   readonly #endpoints: Reflector<Endpoints>
   readonly #services: Reflector<Service>
   readonly #slices: Reflector<EndpointSlice>
-  readonly #writes = new OwnWrites()
+  readonly #writes = new ConsistencyStore()
 
   constructor(context: ControllerContext) {
     this.#context = context
@@ -83,7 +83,7 @@ class MirroringController {
   }
 
   *#sync(key: string): Task<SyncResult> {
-    if (!this.#writes.areSeen(key)) return cacheIsBehind
+    if (!this.#writes.isCaughtUp(key)) return cacheIsBehind
     const source = this.#endpoints.get(key)
     const service = this.#services.get(key)
     const existing = this.#slices.byIndex(byService, key)
@@ -98,12 +98,12 @@ class MirroringController {
     for (const draft of source.metadata.deletionTimestamp ? [] : plan.create) {
       const created = yield* this.#client.create(ENDPOINTSLICES, draft)
       if (!created.ok) return isNamespaceTerminating(created.error) ? synced : created
-      this.#writes.wrote(source, this.#slices, created.value)
+      this.#writes.recordWrite(source, this.#slices, created.value)
     }
     for (const slice of plan.update) {
       const updated = yield* this.#client.update(ENDPOINTSLICES, slice)
       if (!updated.ok) return updated
-      this.#writes.wrote(source, this.#slices, updated.value)
+      this.#writes.recordWrite(source, this.#slices, updated.value)
     }
     return yield* this.#deleteAll(plan.delete)
   }

@@ -13,9 +13,9 @@ import { seconds } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
 import { serviceKeyOfSlice } from '../endpoint-slices'
 import { isNamespaceTerminating } from '../pod-control'
-import { selectsPod, TriggerTimes } from '../pod-endpoints'
+import { selectsPod, TriggerTimeTracker } from '../pod-endpoints'
 import { byNode, nodeIndex } from '../pod-index'
-import { PodMemo } from '../pod-memo'
+import { PodEndpointCache } from '../pod-memo'
 import { enqueueServicesOfPods } from '../pod-services'
 import {
   isOnUnknownNode,
@@ -57,8 +57,8 @@ class EndpointSliceController {
   readonly #pods: Reflector<Pod>
   readonly #nodes: Reflector<Node>
   readonly #slices: Reflector<EndpointSlice>
-  readonly #triggers = new TriggerTimes()
-  readonly #endpointCaches = new Map<string, PodMemo<PodEndpoint>>()
+  readonly #triggers = new TriggerTimeTracker()
+  readonly #endpointCaches = new Map<string, PodEndpointCache<PodEndpoint>>()
   readonly #tracker = new SliceTracker()
   readonly #topology: TopologyHints
 
@@ -141,7 +141,7 @@ class EndpointSliceController {
       .byIndex('namespace', namespace)
       .filter((pod) => selectsPod(service, pod.metadata.labels))
     const nodeOf = (pod: Pod) => this.#nodes.get(pod.spec.nodeName ?? '')
-    const { values, fresh } = this.#endpointCacheOf(key).of(service, pods, nodeOf)
+    const { values, changedPods } = this.#endpointCacheOf(key).resolve(service, pods, nodeOf)
     const hinted = this.#topology.addHints(key, service, values, existing)
     for (const { type, reason, message } of hinted.events) {
       this.#recorder.event(service, type, reason, message)
@@ -150,7 +150,7 @@ class EndpointSliceController {
       service,
       pods: hinted.pods,
       existing,
-      triggerTime: this.#triggers.next(key, service, fresh, pods.length),
+      triggerTime: this.#triggers.next(key, service, changedPods, pods.length),
     }
     const error = yield* this.#applyPlan(key, service, planSlices(input))
     if (error) {
@@ -162,10 +162,10 @@ class EndpointSliceController {
     return hasPodOnUnknownNode ? { ok: false, error: unknownNode } : synced
   }
 
-  #endpointCacheOf(key: string): PodMemo<PodEndpoint> {
+  #endpointCacheOf(key: string): PodEndpointCache<PodEndpoint> {
     let cache = this.#endpointCaches.get(key)
     if (!cache) {
-      cache = new PodMemo(podEndpoint)
+      cache = new PodEndpointCache(podEndpoint)
       this.#endpointCaches.set(key, cache)
     }
     return cache

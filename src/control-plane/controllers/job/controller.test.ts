@@ -9,17 +9,18 @@ const template = (image: string) => ({
 })
 const typesOf = (job: Job) => job.status.conditions?.map(({ type }) => type)
 
-function ended(c: Lab, spec: object): Job {
+function runToFinish(c: Lab, spec: object): Job {
   c.create(JOBS, 'j', spec)
-  const isOver = () => typesOf(c.get(JOBS, 'j'))?.some((type) => /^(Complete|Failed)$/.test(type))
-  c.until(() => isOver() ?? false, seconds(600))
+  const isFinished = () =>
+    typesOf(c.get(JOBS, 'j'))?.some((type) => /^(Complete|Failed)$/.test(type))
+  c.until(() => isFinished() ?? false, seconds(600))
   return c.get(JOBS, 'j')
 }
 
 describe('Job (CM6)', () => {
   it('sets SuccessCriteriaMet before Complete', () => {
     const c = lab()
-    expect(typesOf(ended(c, { template: template('true') }))).toEqual([
+    expect(typesOf(runToFinish(c, { template: template('true') }))).toEqual([
       'SuccessCriteriaMet',
       'Complete',
     ])
@@ -29,7 +30,7 @@ describe('Job (CM6)', () => {
     const c = lab()
     const onExitCodes = { containerName: 'c', operator: 'In', values: [42] }
     const podFailurePolicy = { rules: [{ action: 'FailJob', onExitCodes }] }
-    const job = ended(c, { backoffLimit: 4, podFailurePolicy, template: template('exit:42') })
+    const job = runToFinish(c, { backoffLimit: 4, podFailurePolicy, template: template('exit:42') })
     expect(job.status.failed).toBe(1)
     expect(typesOf(job)).toEqual(['FailureTarget', 'Failed'])
     expect(job.status.conditions?.[1]?.reason).toBe('PodFailurePolicy')
@@ -40,7 +41,7 @@ describe('Job (CM6)', () => {
 
   it('continues with the other indexes when one exceeds backoffLimitPerIndex', () => {
     const c = lab()
-    const job = ended(c, {
+    const job = runToFinish(c, {
       completions: 4,
       parallelism: 2,
       completionMode: 'Indexed',
@@ -53,7 +54,7 @@ describe('Job (CM6)', () => {
 
   it('completes when the success policy is met, and stops the other indexes', () => {
     const c = lab()
-    const job = ended(c, {
+    const job = runToFinish(c, {
       completions: 3,
       parallelism: 3,
       completionMode: 'Indexed',
@@ -68,7 +69,7 @@ describe('Job (CM6)', () => {
   it('counts the failures of all its pods against backoffLimit', () => {
     const c = lab()
     const spec = { parallelism: 2, completions: 2, backoffLimit: 3, template: template('false') }
-    const job = ended(c, spec)
+    const job = runToFinish(c, spec)
     expect(job.status.failed).toBe(4)
     expect(job.status.conditions?.at(-1)?.reason).toBe('BackoffLimitExceeded')
   })

@@ -12,7 +12,7 @@ const actions: readonly Action[] = ['Count', 'FailIndex', 'FailJob', 'Ignore']
  * The result of matching one failed pod against a Job's `podFailurePolicy`. Upstream's
  * `matchPodFailurePolicy`.
  */
-export interface Verdict {
+export interface FailurePolicyMatch {
   /**
    * The action of the first matching rule. Undefined if no rule matches, in which case the failure
    * counts.
@@ -22,9 +22,12 @@ export interface Verdict {
   readonly message?: string
 }
 
-export function judgeFailure(policy: PodFailurePolicy | undefined, pod: Pod): Verdict {
+export function matchFailurePolicy(
+  policy: PodFailurePolicy | undefined,
+  pod: Pod,
+): FailurePolicyMatch {
   for (const [at, rule] of (policy?.rules ?? []).entries()) {
-    const found = matched(rule, pod)
+    const found = describeMatch(rule, pod)
     if (found === undefined) continue
     const { action } = rule
     if (action === 'FailJob') {
@@ -39,10 +42,10 @@ export function judgeFailure(policy: PodFailurePolicy | undefined, pod: Pod): Ve
  * Describes what the rule matched in the pod, as the start of a condition message. Undefined if the
  * rule doesn't match.
  */
-function matched(rule: PodFailurePolicyRule, pod: Pod): string | undefined {
+function describeMatch(rule: PodFailurePolicyRule, pod: Pod): string | undefined {
   const { namespace, name } = pod.metadata
   if (rule.onExitCodes) {
-    const container = endedWith(pod, rule.onExitCodes)
+    const container = findByExitCode(pod, rule.onExitCodes)
     const code = container?.state?.terminated?.exitCode
     return container
       ? `Container ${container.name} for pod ${namespace}/${name} failed with exit code ${code}`
@@ -60,7 +63,7 @@ function matched(rule: PodFailurePolicyRule, pod: Pod): string | undefined {
  * Returns the first container whose exit code meets the requirement. Exit code 0 never matches, not
  * even with NotIn.
  */
-function endedWith(
+function findByExitCode(
   { status }: Pod,
   { containerName, operator, values }: PodFailurePolicyOnExitCodesRequirement,
 ): ContainerStatus | undefined {

@@ -3,7 +3,7 @@
 import type { Job } from '../../../api/generated/batch-v1'
 import type { Pod } from '../../../api/generated/core-v1'
 import { podFinishTime } from './backoff'
-import { judgeFailure } from './failure-policy'
+import { matchFailurePolicy } from './failure-policy'
 import { hasIndex, type Indexes, validIndexOf } from './indexes'
 
 /**
@@ -13,7 +13,7 @@ const failuresAnnotation = 'batch.kubernetes.io/job-index-failure-count'
 const ignoredAnnotation = 'batch.kubernetes.io/job-index-ignored-failure-count'
 const int32Max = 0x7fff_ffff
 
-function countIn(pod: Pod, annotation: string): number {
+function parseCountAnnotation(pod: Pod, annotation: string): number {
   const text = pod.metadata.annotations?.[annotation] ?? ''
   const count = /^\d+$/.test(text) ? Number(text) : 0
   return count <= int32Max ? count : 0
@@ -24,7 +24,9 @@ function countIn(pod: Pod, annotation: string): number {
  * policy ignored.
  */
 export function earlierFailures(pod: Pod): number {
-  return countIn(pod, failuresAnnotation) + countIn(pod, ignoredAnnotation)
+  return (
+    parseCountAnnotation(pod, failuresAnnotation) + parseCountAnnotation(pod, ignoredAnnotation)
+  )
 }
 
 /**
@@ -32,10 +34,10 @@ export function earlierFailures(pod: Pod): number {
  * `backoffLimitPerIndex`.
  */
 export function failsIndex(job: Job, pod: Pod): boolean {
-  const { action } = judgeFailure(job.spec.podFailurePolicy, pod)
+  const { action } = matchFailurePolicy(job.spec.podFailurePolicy, pod)
   if (action === 'FailIndex') return true
   const limit = job.spec.backoffLimitPerIndex ?? 0
-  return action !== 'Ignore' && countIn(pod, failuresAnnotation) >= limit
+  return action !== 'Ignore' && parseCountAnnotation(pod, failuresAnnotation) >= limit
 }
 
 /**
@@ -47,9 +49,9 @@ export function failureAnnotations(
   last: Pod | undefined,
 ): { readonly [name: string]: string } {
   if (!last) return { [failuresAnnotation]: '0' }
-  const isIgnored = judgeFailure(job.spec.podFailurePolicy, last).action === 'Ignore'
-  const failures = countIn(last, failuresAnnotation) + (isIgnored ? 0 : 1)
-  const ignored = countIn(last, ignoredAnnotation) + (isIgnored ? 1 : 0)
+  const isIgnored = matchFailurePolicy(job.spec.podFailurePolicy, last).action === 'Ignore'
+  const failures = parseCountAnnotation(last, failuresAnnotation) + (isIgnored ? 0 : 1)
+  const ignored = parseCountAnnotation(last, ignoredAnnotation) + (isIgnored ? 1 : 0)
   return {
     [failuresAnnotation]: String(failures),
     ...(ignored > 0 && { [ignoredAnnotation]: String(ignored) }),
@@ -63,12 +65,12 @@ export function failureAnnotations(
 export function lastFailures(
   job: Job,
   failed: readonly Pod[],
-  settled: Indexes,
+  excluded: Indexes,
 ): ReadonlyMap<number, Pod> {
   const last = new Map<number, Pod>()
   for (const pod of failed) {
     const index = validIndexOf(pod, job)
-    if (index === undefined || hasIndex(settled, index)) continue
+    if (index === undefined || hasIndex(excluded, index)) continue
     const other = last.get(index)
     const isLater =
       !other ||

@@ -39,7 +39,7 @@ export function parseIndexes(text: string | undefined, completions: number): Ind
     if (Number(first) >= completions) break
     ranges.push({ first: Number(first), last: Math.min(Number(last), completions - 1) })
   }
-  return joined(ranges)
+  return mergeRanges(ranges)
 }
 
 export function indexesOf(pods: readonly Pod[]): Indexes {
@@ -48,14 +48,14 @@ export function indexesOf(pods: readonly Pod[]): Indexes {
     const index = indexOf(pod)
     if (index !== undefined) found.push({ first: index, last: index })
   }
-  return joined(found)
+  return mergeRanges(found)
 }
 
 export function joinIndexes(...sets: readonly Indexes[]): Indexes {
-  return joined(sets.flat())
+  return mergeRanges(sets.flat())
 }
 
-function joined(ranges: readonly Range[]): Indexes {
+function mergeRanges(ranges: readonly Range[]): Indexes {
   const result: Range[] = []
   for (const range of [...ranges].sort((a, b) => a.first - b.first)) {
     const before = result.at(-1)
@@ -88,10 +88,10 @@ export function hasIndex(indexes: Indexes, index: number): boolean {
   return indexes.some(({ first, last }) => first <= index && index <= last)
 }
 
-export function indexesText(indexes: Indexes): string {
-  const text = ({ first, last }: Range) =>
+export function formatIndexes(indexes: Indexes): string {
+  const formatRange = ({ first, last }: Range) =>
     first === last ? `${first}` : `${first}${last === first + 1 ? ',' : '-'}${last}`
-  return indexes.map(text).join(',')
+  return indexes.map(formatRange).join(',')
 }
 
 /** Returns the lowest `count` completion indexes below `completions` that are not in `taken`. */

@@ -1,8 +1,8 @@
 import type { Job } from '../../../api/generated/batch-v1'
 import type { Pod } from '../../../api/generated/core-v1'
-import { judgeFailure } from './failure-policy'
+import { matchFailurePolicy } from './failure-policy'
 import { isIndexed, validIndexOf } from './indexes'
-import { type Ending, hasFailed, isTracked, type Progress } from './plan'
+import { type FinishCondition, hasFailed, isTracked, type JobProgress } from './plan'
 
 /**
  * The most pods that one sync counts, so that their uids fit in the Job's status. Upstream's
@@ -16,7 +16,7 @@ const uncountedMax = 500
  * uid dropped. A succeeded pod of an Indexed Job needs no uid, because adding to `completedIndexes`
  * is idempotent.
  */
-export interface Ledger {
+export interface PodAccounting {
   /** The number of succeeded pods that are fully counted, with their finalizers removed. */
   readonly succeeded: number
   readonly failed: number
@@ -25,34 +25,34 @@ export interface Ledger {
   /** The pods whose finalizers may be removed once the uncounted uids are in the Job's status. */
   readonly release: readonly Pod[]
   /** False if more pods have finished than one sync can count. */
-  readonly isWhole: boolean
+  readonly isComplete: boolean
 }
 
-export function ledgerOf(
+export function accountForPods(
   job: Job,
   pods: readonly Pod[],
-  progress: Progress,
-  ending: Ending | undefined,
-): Ledger {
+  progress: JobProgress,
+  finish: FinishCondition | undefined,
+): PodAccounting {
   const { succeeded = 0, failed = 0, uncountedTerminatedPods } = job.status ?? {}
   const tracked = pods.filter(isTracked)
-  const held = new Set(tracked.map(({ metadata }) => metadata.uid ?? ''))
+  const trackedUids = new Set(tracked.map(({ metadata }) => metadata.uid ?? ''))
   const listed = {
     succeeded: uncountedTerminatedPods?.succeeded ?? [],
     failed: uncountedTerminatedPods?.failed ?? [],
   }
-  const uncountedSucceeded = listed.succeeded.filter((uid) => held.has(uid))
-  const uncountedFailed = listed.failed.filter((uid) => held.has(uid))
+  const uncountedSucceeded = listed.succeeded.filter((uid) => trackedUids.has(uid))
+  const uncountedFailed = listed.failed.filter((uid) => trackedUids.has(uid))
   const counters = {
     succeeded: succeeded + listed.succeeded.length - uncountedSucceeded.length,
     failed: failed + listed.failed.length - uncountedFailed.length,
   }
   const release: Pod[] = []
-  let isWhole = true
+  let isComplete = true
   for (const pod of tracked) {
-    if (!mayGo(job, pod, progress, ending)) continue
+    if (!canRemoveFinalizer(job, pod, progress, finish)) continue
     if (release.length >= uncountedMax) {
-      isWhole = false
+      isComplete = false
       break
     }
     release.push(pod)
@@ -60,33 +60,33 @@ export function ledgerOf(
     if (uncountedSucceeded.includes(uid) || uncountedFailed.includes(uid)) continue
     if (pod.status?.phase === 'Succeeded') {
       if (!isIndexed(job)) uncountedSucceeded.push(uid)
-    } else if (countsAsFailed(job, pod, ending)) uncountedFailed.push(uid)
+    } else if (countsAsFailed(job, pod, finish)) uncountedFailed.push(uid)
   }
-  return { ...counters, uncountedSucceeded, uncountedFailed, release, isWhole }
+  return { ...counters, uncountedSucceeded, uncountedFailed, release, isComplete }
 }
 
 /**
  * Returns the accounting after the finalizers have been removed, with the uncounted pods moved into
  * the counters.
  */
-export function settled(ledger: Ledger): Ledger {
+export function afterFinalizerRemoval(accounting: PodAccounting): PodAccounting {
   return {
-    succeeded: ledger.succeeded + ledger.uncountedSucceeded.length,
-    failed: ledger.failed + ledger.uncountedFailed.length,
+    succeeded: accounting.succeeded + accounting.uncountedSucceeded.length,
+    failed: accounting.failed + accounting.uncountedFailed.length,
     uncountedSucceeded: [],
     uncountedFailed: [],
     release: [],
-    isWhole: ledger.isWhole,
+    isComplete: accounting.isComplete,
   }
 }
 
-function mayGo(
+function canRemoveFinalizer(
   job: Job,
   pod: Pod,
-  { lastFailures }: Progress,
-  ending: Ending | undefined,
+  { lastFailures }: JobProgress,
+  finish: FinishCondition | undefined,
 ): boolean {
-  if (job.metadata.deletionTimestamp || ending || pod.status?.phase === 'Succeeded') return true
+  if (job.metadata.deletionTimestamp || finish || pod.status?.phase === 'Succeeded') return true
   if (!hasFailed(pod, job)) return false
   const index = validIndexOf(pod, job)
   return index === undefined || lastFailures.get(index) !== pod
@@ -95,8 +95,8 @@ function mayGo(
 /**
  * Whether a pod adds to `status.failed`. When a Job fails, its unfinished pods count as failed too.
  */
-function countsAsFailed(job: Job, pod: Pod, ending: Ending | undefined): boolean {
-  if (!hasFailed(pod, job) && ending?.type !== 'Failed') return false
+function countsAsFailed(job: Job, pod: Pod, finish: FinishCondition | undefined): boolean {
+  if (!hasFailed(pod, job) && finish?.type !== 'Failed') return false
   if (isIndexed(job) && validIndexOf(pod, job) === undefined) return false
-  return judgeFailure(job.spec.podFailurePolicy, pod).action !== 'Ignore'
+  return matchFailurePolicy(job.spec.podFailurePolicy, pod).action !== 'Ignore'
 }

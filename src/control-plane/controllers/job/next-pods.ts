@@ -5,7 +5,7 @@ import { isPodTerminating } from '../pod-state'
 import { type BackoffRecord, backoffLeft, podFinishTime } from './backoff'
 import { earlierFailures } from './index-failures'
 import { freeIndexes, indexesOf, isIndexed, joinIndexes } from './indexes'
-import { awaitsEnd, type Progress, wantedActive } from './plan'
+import { desiredActive, type JobProgress, onlyReplacesFailedPods } from './plan'
 import { indexedJobPod, jobPod } from './pod'
 import { surplusPods } from './surplus'
 
@@ -13,37 +13,37 @@ const podsPerSyncMax = 500
 
 /** The pods that a Job's sync deletes or creates. A sync does only one of the two. */
 export interface PodPlan {
-  readonly dismiss: readonly Pod[]
+  readonly remove: readonly Pod[]
   readonly create: readonly object[]
   /** The remaining backoff, if it delays all new pods. */
   readonly after?: Micros
 }
 
-const nothing: PodPlan = { dismiss: [], create: [] }
+const emptyPlan: PodPlan = { remove: [], create: [] }
 
 /** Decides which of a Job's pods to delete or create. Upstream's `manageJob`. */
 export function planPods(
   job: Job,
   pods: readonly Pod[],
-  progress: Progress,
-  failures: BackoffRecord,
+  progress: JobProgress,
+  backoff: BackoffRecord,
   wall: Micros,
 ): PodPlan {
   const { active, succeeded, terminating } = progress
-  const wanted = wantedActive(job, succeeded, active.length)
-  const surplus = surplusPods(job, active, Math.max(0, active.length - wanted))
-  if (surplus.length > 0) return { ...nothing, dismiss: surplus.slice(0, podsPerSyncMax) }
-  const missing = wanted - active.length - (awaitsEnd(job) ? terminating : 0)
-  if (missing <= 0) return nothing
+  const desired = desiredActive(job, succeeded, active.length)
+  const surplus = surplusPods(job, active, Math.max(0, active.length - desired))
+  if (surplus.length > 0) return { ...emptyPlan, remove: surplus.slice(0, podsPerSyncMax) }
+  const missing = desired - active.length - (onlyReplacesFailedPods(job) ? terminating : 0)
+  if (missing <= 0) return emptyPlan
   const count = Math.min(missing, podsPerSyncMax)
   if (job.spec.backoffLimitPerIndex !== undefined) {
     return replaceByIndex(job, progress, pendingIndexes(job, pods, progress, count), wall)
   }
-  const after = backoffLeft(failures, wall)
-  if (after > 0) return { ...nothing, after }
-  if (!isIndexed(job)) return { ...nothing, create: Array<object>(count).fill(jobPod(job)) }
+  const after = backoffLeft(backoff, wall)
+  if (after > 0) return { ...emptyPlan, after }
+  if (!isIndexed(job)) return { ...emptyPlan, create: Array<object>(count).fill(jobPod(job)) }
   const indexes = pendingIndexes(job, pods, progress, count)
-  return { ...nothing, create: indexes.map((index) => indexedJobPod(job, index, undefined)) }
+  return { ...emptyPlan, create: indexes.map((index) => indexedJobPod(job, index, undefined)) }
 }
 
 /**
@@ -52,11 +52,16 @@ export function planPods(
 function pendingIndexes(
   job: Job,
   pods: readonly Pod[],
-  { active, succeededIndexes, failedIndexes = [] }: Progress,
+  { active, succeededIndexes, failedIndexes = [] }: JobProgress,
   count: number,
 ): readonly number[] {
-  const ending = awaitsEnd(job) ? pods.filter(isPodTerminating) : []
-  const taken = joinIndexes(succeededIndexes, failedIndexes, indexesOf(active), indexesOf(ending))
+  const terminating = onlyReplacesFailedPods(job) ? pods.filter(isPodTerminating) : []
+  const taken = joinIndexes(
+    succeededIndexes,
+    failedIndexes,
+    indexesOf(active),
+    indexesOf(terminating),
+  )
   return freeIndexes(taken, job.spec.completions ?? 0, count)
 }
 
@@ -65,7 +70,7 @@ function pendingIndexes(
  */
 function replaceByIndex(
   job: Job,
-  { lastFailures }: Progress,
+  { lastFailures }: JobProgress,
   indexes: readonly number[],
   wall: Micros,
 ): PodPlan {
@@ -73,10 +78,10 @@ function replaceByIndex(
   let after: Micros | undefined
   for (const index of indexes) {
     const last = lastFailures.get(index)
-    const tries = last && { count: earlierFailures(last) + 1, last: podFinishTime(last) }
-    const left = tries ? backoffLeft(tries, wall) : 0
+    const record = last && { count: earlierFailures(last) + 1, last: podFinishTime(last) }
+    const left = record ? backoffLeft(record, wall) : 0
     if (left === 0) create.push(indexedJobPod(job, index, last))
     else after = Math.min(after ?? left, left)
   }
-  return create.length > 0 ? { ...nothing, create } : { ...nothing, after }
+  return create.length > 0 ? { ...emptyPlan, create } : { ...emptyPlan, after }
 }

@@ -3,11 +3,11 @@ import type { Job } from '../../../api/generated/batch-v1'
 import type { Pod } from '../../../api/generated/core-v1'
 import { seconds } from '../../../sim/time'
 import { backoffLeft, noFailures, withFinishedPods } from './backoff'
-import { judgeFailure } from './failure-policy'
-import { countCommon, freeIndexes, indexesText, joinIndexes, parseIndexes } from './indexes'
+import { matchFailurePolicy } from './failure-policy'
+import { countCommon, formatIndexes, freeIndexes, joinIndexes, parseIndexes } from './indexes'
 import { planPods } from './next-pods'
-import { endingOf, progressOf, trackingFinalizer } from './plan'
-import { successByPolicy } from './success-policy'
+import { earlyFinishOf, progressOf, trackingFinalizer } from './plan'
+import { matchSuccessPolicy } from './success-policy'
 
 const at = (second: number) => `2026-01-01T00:00:${String(second).padStart(2, '0')}Z`
 const wall = Date.UTC(2026, 0, 1) * 1000
@@ -45,9 +45,9 @@ function job(spec: object, status: object = {}): Job {
 
 describe('indexes', () => {
   it('parses, formats and joins ranges', () => {
-    expect(indexesText(parseIndexes('0,1,3-5,7,8', 100))).toBe('0,1,3-5,7,8')
-    expect(indexesText(parseIndexes('0,1,2,6-9', 8))).toBe('0-2,6,7')
-    expect(indexesText(joinIndexes(parseIndexes('0-3,9', 10), parseIndexes('4,5', 10)))).toBe(
+    expect(formatIndexes(parseIndexes('0,1,3-5,7,8', 100))).toBe('0,1,3-5,7,8')
+    expect(formatIndexes(parseIndexes('0,1,2,6-9', 8))).toBe('0-2,6,7')
+    expect(formatIndexes(joinIndexes(parseIndexes('0-3,9', 10), parseIndexes('4,5', 10)))).toBe(
       '0-5,9',
     )
     expect(countCommon(parseIndexes('0-4,8-9', 10), parseIndexes('3-8', 10))).toBe(3)
@@ -69,8 +69,8 @@ describe('matchFailurePolicy', () => {
     [{ operator: 'NotIn', values: [42] }, 42, undefined],
     [{ operator: 'In', values: [1], containerName: 'other' }, 1, undefined],
   ])('%j with exit code %i', (onExitCodes, code, action) => {
-    const verdict = judgeFailure(rules({ action: 'FailJob', onExitCodes }), pod('p', { code }))
-    expect(verdict.action).toBe(action)
+    const match = matchFailurePolicy(rules({ action: 'FailJob', onExitCodes }), pod('p', { code }))
+    expect(match.action).toBe(action)
   })
 
   it('names the pod, container and rule in the message', () => {
@@ -81,39 +81,39 @@ describe('matchFailurePolicy', () => {
         { action: 'FailJob', onExitCodes },
       ],
     }
-    expect(judgeFailure(policy as never, pod('p', { code: 3 })).message).toBe(
+    expect(matchFailurePolicy(policy as never, pod('p', { code: 3 })).message).toBe(
       'Container c for pod n/p failed with exit code 3 matching FailJob rule at index 1',
     )
     const conditions = [{ type: 'DisruptionTarget', status: 'True' }]
     const onPodConditions = [{ type: 'DisruptionTarget' }]
     const evicted = pod('p', { code: 137, status: { conditions } })
-    expect(judgeFailure(rules({ action: 'FailJob', onPodConditions }), evicted).message).toBe(
+    expect(matchFailurePolicy(rules({ action: 'FailJob', onPodConditions }), evicted).message).toBe(
       'Pod n/p has condition DisruptionTarget matching FailJob rule at index 0',
     )
   })
 })
 
 describe('earlyFinishOf', () => {
-  const ending = (j: Job, pods: readonly Pod[]) =>
-    endingOf(j, pods, progressOf(j, pods), wall)?.reason
+  const finishReason = (j: Job, pods: readonly Pod[]) =>
+    earlyFinishOf(j, pods, progressOf(j, pods), wall)?.reason
   const indexed = { completionMode: 'Indexed', completions: 4, parallelism: 4, backoffLimit: 99 }
   const pods = (...codes: (number | undefined)[]) =>
     codes.map((code, index) => pod(`p${index}`, { code, index }))
 
   it('fails the Job for failed indexes only when all indexes have finished, or beyond maxFailedIndexes', () => {
     const j = job({ ...indexed, backoffLimitPerIndex: 0 })
-    expect(ending(j, pods(0, 1, 0, undefined))).toBeUndefined()
-    expect(ending(j, pods(0, 1, 0, 0))).toBe('FailedIndexes')
-    expect(ending(job({ ...j.spec, maxFailedIndexes: 1 }), pods(1, 1, undefined, undefined))).toBe(
-      'MaxFailedIndexesExceeded',
-    )
+    expect(finishReason(j, pods(0, 1, 0, undefined))).toBeUndefined()
+    expect(finishReason(j, pods(0, 1, 0, 0))).toBe('FailedIndexes')
+    expect(
+      finishReason(job({ ...j.spec, maxFailedIndexes: 1 }), pods(1, 1, undefined, undefined)),
+    ).toBe('MaxFailedIndexesExceeded')
   })
 
   it('fails an index immediately on a FailIndex rule', () => {
     const onExitCodes = { operator: 'In', values: [42] }
     const podFailurePolicy = { rules: [{ action: 'FailIndex', onExitCodes }] }
     const j = job({ ...indexed, backoffLimitPerIndex: 5, podFailurePolicy })
-    expect(indexesText(progressOf(j, pods(42, 1, 0)).failedIndexes ?? [])).toBe('0')
+    expect(formatIndexes(progressOf(j, pods(42, 1, 0)).failedIndexes ?? [])).toBe('0')
   })
 
   it('does not count failures that the policy ignores', () => {
@@ -121,8 +121,8 @@ describe('earlyFinishOf', () => {
     const podFailurePolicy = { rules: [{ action: 'Ignore', onPodConditions }] }
     const evicted = pod('p', { code: 137, status: { conditions: onPodConditions } })
     const limited = { backoffLimit: 0, completions: 1 }
-    expect(ending(job({ ...limited, podFailurePolicy }), [evicted])).toBeUndefined()
-    expect(ending(job(limited), [evicted])).toBe('BackoffLimitExceeded')
+    expect(finishReason(job({ ...limited, podFailurePolicy }), [evicted])).toBeUndefined()
+    expect(finishReason(job(limited), [evicted])).toBe('BackoffLimitExceeded')
   })
 
   it.each([
@@ -132,7 +132,7 @@ describe('earlyFinishOf', () => {
     [{ succeededCount: 3 }, undefined],
   ])('evaluates the success policy rule %j', (rule, message) => {
     const j = job({ ...indexed, successPolicy: { rules: [rule] } })
-    expect(successByPolicy(j, parseIndexes('0,2', 4))).toBe(message)
+    expect(matchSuccessPolicy(j, parseIndexes('0,2', 4))).toBe(message)
   })
 })
 
@@ -169,15 +169,15 @@ describe('planPods', () => {
   it('replaces terminating pods immediately, unless podReplacementPolicy is Failed', () => {
     const deleted = pod('a', { meta: { deletionTimestamp: at(1) } })
     const spec = { completions: 1, parallelism: 1 }
-    const much = wall + seconds(60)
-    expect(plan(job(spec), [deleted], noFailures, much).create).toHaveLength(1)
-    const patient = job({ ...spec, podReplacementPolicy: 'Failed' })
-    expect(plan(patient, [deleted], noFailures, much).create).toHaveLength(0)
+    const later = wall + seconds(60)
+    expect(plan(job(spec), [deleted], noFailures, later).create).toHaveLength(1)
+    const replacingFailedOnly = job({ ...spec, podReplacementPolicy: 'Failed' })
+    expect(plan(replacingFailedOnly, [deleted], noFailures, later).create).toHaveLength(0)
   })
 
   it('deletes duplicate pods of an index, and pods without an index', () => {
     const j = job({ completionMode: 'Indexed', completions: 2, parallelism: 2 })
-    const twins = [pod('a', { index: 0 }), pod('b', { index: 0 }), pod('c', {})]
-    expect(plan(j, twins).dismiss.map(({ metadata }) => metadata.name)).toHaveLength(2)
+    const duplicates = [pod('a', { index: 0 }), pod('b', { index: 0 }), pod('c', {})]
+    expect(plan(j, duplicates).remove.map(({ metadata }) => metadata.name)).toHaveLength(2)
   })
 })

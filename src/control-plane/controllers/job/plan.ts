@@ -5,7 +5,7 @@ import type { Pod } from '../../../api/generated/core-v1'
 import { parseTime } from '../../../api/machinery/time'
 import { type Micros, seconds } from '../../../sim/time'
 import { isPodActive, isPodReady, isPodTerminating } from '../pod-state'
-import { judgeFailure } from './failure-policy'
+import { matchFailurePolicy } from './failure-policy'
 import { failsIndex, lastFailures } from './index-failures'
 import {
   countIndexes,
@@ -16,7 +16,7 @@ import {
   parseIndexes,
   validIndexOf,
 } from './indexes'
-import { successByPolicy } from './success-policy'
+import { matchSuccessPolicy } from './success-policy'
 
 export const trackingFinalizer = 'batch.kubernetes.io/job-tracking'
 
@@ -34,17 +34,21 @@ export const isFinished = (job: Job): boolean =>
  * Whether the Job replaces a terminating pod only after it reaches a terminal phase. Upstream's
  * `onlyReplaceFailedPods`.
  */
-export const awaitsEnd = ({ spec }: Job): boolean =>
+export const onlyReplacesFailedPods = ({ spec }: Job): boolean =>
   spec.podReplacementPolicy === 'Failed' || spec.podFailurePolicy !== undefined
 
 export function hasFailed(pod: Pod, job: Job): boolean {
   const phase = pod.status?.phase
   if (phase === 'Failed') return true
-  return !awaitsEnd(job) && phase !== 'Succeeded' && pod.metadata.deletionTimestamp !== undefined
+  return (
+    !onlyReplacesFailedPods(job) &&
+    phase !== 'Succeeded' &&
+    pod.metadata.deletionTimestamp !== undefined
+  )
 }
 
 /** A Job's progress: the counters in its status, combined with the current state of its pods. */
-export interface Progress {
+export interface JobProgress {
   readonly active: readonly Pod[]
   readonly ready: number
   readonly terminating: number
@@ -66,20 +70,20 @@ export interface Progress {
   readonly lastFailures: ReadonlyMap<number, Pod>
 }
 
-export function progressOf(job: Job, pods: readonly Pod[]): Progress {
+export function progressOf(job: Job, pods: readonly Pod[]): JobProgress {
   const { status = {}, spec } = job
   const { completions = 0, podFailurePolicy } = spec
   const { succeeded = [], failed = [] } = status.uncountedTerminatedPods ?? {}
   const listed = new Set([...succeeded, ...failed])
   const tracked = pods.filter(isTracked)
-  const counting = isIndexed(job)
+  const countable = isIndexed(job)
     ? tracked.filter((pod) => validIndexOf(pod, job) !== undefined)
     : tracked
-  const fresh = counting.filter(({ metadata }) => !listed.has(metadata.uid ?? ''))
-  const newlySucceeded = fresh.filter((pod) => pod.status?.phase === 'Succeeded')
-  const newlyFailed = fresh.filter((pod) => hasFailed(pod, job))
+  const unlisted = countable.filter(({ metadata }) => !listed.has(metadata.uid ?? ''))
+  const newlySucceeded = unlisted.filter((pod) => pod.status?.phase === 'Succeeded')
+  const newlyFailed = unlisted.filter((pod) => hasFailed(pod, job))
   const counted = newlyFailed.filter(
-    (pod) => judgeFailure(podFailurePolicy, pod).action !== 'Ignore',
+    (pod) => matchFailurePolicy(podFailurePolicy, pod).action !== 'Ignore',
   )
   const active = pods.filter(isPodActive)
   const base = {
@@ -95,67 +99,71 @@ export function progressOf(job: Job, pods: readonly Pod[]): Progress {
     const none = { succeededIndexes: [], failedIndexes: undefined, lastFailures: new Map() }
     return { ...base, ...none, succeeded: total }
   }
-  const ended = counting.filter((pod) => pod.status?.phase === 'Succeeded')
+  const succeededPods = countable.filter((pod) => pod.status?.phase === 'Succeeded')
   const succeededIndexes = joinIndexes(
     parseIndexes(status.completedIndexes, completions),
-    indexesOf(ended),
+    indexesOf(succeededPods),
   )
   const common = { ...base, succeededIndexes, succeeded: countIndexes(succeededIndexes) }
   if (spec.backoffLimitPerIndex === undefined) {
     return { ...common, failedIndexes: undefined, lastFailures: new Map() }
   }
-  const allFailed = counting.filter((pod) => hasFailed(pod, job))
+  const allFailed = countable.filter((pod) => hasFailed(pod, job))
   const failedIndexes = joinIndexes(
     parseIndexes(status.failedIndexes, completions),
     indexesOf(allFailed.filter((pod) => failsIndex(job, pod))),
   )
-  const settled = joinIndexes(succeededIndexes, failedIndexes, indexesOf(active))
-  return { ...common, failedIndexes, lastFailures: lastFailures(job, allFailed, settled) }
+  const excluded = joinIndexes(succeededIndexes, failedIndexes, indexesOf(active))
+  return { ...common, failedIndexes, lastFailures: lastFailures(job, allFailed, excluded) }
 }
 
 /** The type, reason and message of the terminal condition that a Job is to get. */
-export interface Ending {
+export interface FinishCondition {
   readonly type: 'Failed' | 'Complete'
   readonly reason: string
   readonly message: string
 }
 
-const failure = (reason: string, message: string): Ending => ({ type: 'Failed', reason, message })
+const failure = (reason: string, message: string): FinishCondition => ({
+  type: 'Failed',
+  reason,
+  message,
+})
 
 /**
  * Decides whether a Job must finish although pods may still be running, because of a policy, a
  * limit or its deadline. An existing SuccessCriteriaMet or FailureTarget condition takes
  * precedence. Undefined if the Job continues.
  */
-export function endingOf(
+export function earlyFinishOf(
   job: Job,
   pods: readonly Pod[],
-  progress: Progress,
+  progress: JobProgress,
   wall: Micros,
-): Ending | undefined {
+): FinishCondition | undefined {
   const met = conditionOf(job, 'SuccessCriteriaMet')
   if (met) return { type: 'Complete', reason: met.reason ?? '', message: met.message ?? '' }
   const target = conditionOf(job, 'FailureTarget')
   if (target) return failure(target.reason ?? '', target.message ?? '')
   return failureByPolicy(job, pods) ?? failureByLimit(job, pods, progress, wall) ?? byIndexes()
 
-  function byIndexes(): Ending | undefined {
+  function byIndexes(): FinishCondition | undefined {
     if (!isIndexed(job)) return undefined
     const failed = failureByIndexes(job, progress)
     if (failed) return failed
-    const message = successByPolicy(job, progress.succeededIndexes)
+    const message = matchSuccessPolicy(job, progress.succeededIndexes)
     return message === undefined
       ? undefined
       : { type: 'Complete', reason: 'SuccessPolicy', message }
   }
 }
 
-function failureByPolicy(job: Job, pods: readonly Pod[]): Ending | undefined {
+function failureByPolicy(job: Job, pods: readonly Pod[]): FinishCondition | undefined {
   const { podFailurePolicy } = job.spec
   if (!podFailurePolicy) return undefined
   for (const pod of pods) {
     if (!hasFailed(pod, job)) continue
-    const { message } = judgeFailure(podFailurePolicy, pod)
+    const { message } = matchFailurePolicy(podFailurePolicy, pod)
     if (message !== undefined) return failure('PodFailurePolicy', message)
   }
   return undefined
@@ -164,10 +172,10 @@ function failureByPolicy(job: Job, pods: readonly Pod[]): Ending | undefined {
 function failureByLimit(
   job: Job,
   pods: readonly Pod[],
-  { failed }: Progress,
+  { failed }: JobProgress,
   wall: Micros,
-): Ending | undefined {
-  if (failed > (job.spec.backoffLimit ?? 6) || restartsExceed(job, pods)) {
+): FinishCondition | undefined {
+  if (failed > (job.spec.backoffLimit ?? 6) || restartsExceedLimit(job, pods)) {
     return failure('BackoffLimitExceeded', 'Job has reached the specified backoff limit')
   }
   const left = untilDeadline(job, wall)
@@ -177,8 +185,8 @@ function failureByLimit(
 
 function failureByIndexes(
   { spec }: Job,
-  { failedIndexes, succeeded }: Progress,
-): Ending | undefined {
+  { failedIndexes, succeeded }: JobProgress,
+): FinishCondition | undefined {
   const failed = countIndexes(failedIndexes ?? [])
   if (spec.maxFailedIndexes !== undefined && failed > spec.maxFailedIndexes) {
     const message = 'Job has exceeded the specified maximal number of failed indexes'
@@ -192,7 +200,11 @@ function failureByIndexes(
  * Returns the Complete condition if the Job has enough successes and no active pods, and undefined
  * otherwise.
  */
-export function completionOf(job: Job, succeeded: number, active: number): Ending | undefined {
+export function completionOf(
+  job: Job,
+  succeeded: number,
+  active: number,
+): FinishCondition | undefined {
   const { completions } = job.spec
   const isDone = completions === undefined ? succeeded > 0 : succeeded >= completions
   if (!isDone || active > 0) return undefined
@@ -204,7 +216,7 @@ export function completionOf(job: Job, succeeded: number, active: number): Endin
  * Whether container restarts have reached `backoffLimit`. Applies only with restartPolicy
  * OnFailure.
  */
-function restartsExceed(job: Job, pods: readonly Pod[]): boolean {
+function restartsExceedLimit(job: Job, pods: readonly Pod[]): boolean {
   if (job.spec.template.spec?.restartPolicy !== 'OnFailure') return false
   let restarts = 0
   for (const { status } of pods) {
@@ -231,7 +243,7 @@ export function untilDeadline(job: Job, wall: Micros): Micros | undefined {
 }
 
 /** Returns the number of pods that the Job should currently have running. */
-export function wantedActive(job: Job, succeeded: number, active: number): number {
+export function desiredActive(job: Job, succeeded: number, active: number): number {
   if (job.spec.suspend) return 0
   const { parallelism = 1, completions } = job.spec
   if (completions === undefined) return succeeded > 0 ? active : parallelism

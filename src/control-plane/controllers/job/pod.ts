@@ -16,7 +16,7 @@ const generatedNameMax = 58
 
 /** Builds a pod for a NonIndexed Job. */
 export function jobPod(job: Job): object {
-  return draft(job, `${job.metadata.name}-`, {}, job.spec.template.spec as PodSpec)
+  return buildPod(job, `${job.metadata.name}-`, {}, job.spec.template.spec as PodSpec)
 }
 
 /**
@@ -27,36 +27,41 @@ export function indexedJobPod(job: Job, index: number, last: Pod | undefined): o
   const { name } = job.metadata
   const spec = job.spec.template.spec as PodSpec
   const { initContainers } = spec
-  const end = `-${index}-`
-  const own = { [indexAnnotation]: String(index) }
+  const suffix = `-${index}-`
+  const indexMetadata = { [indexAnnotation]: String(index) }
   const indexed = {
     ...spec,
-    containers: spec.containers.map(withIndex),
-    ...(initContainers && { initContainers: initContainers.map(withIndex) }),
+    containers: spec.containers.map(withIndexVariable),
+    ...(initContainers && { initContainers: initContainers.map(withIndexVariable) }),
     hostname: `${name}-${index}`,
   }
-  const pod = draft(job, name.slice(0, generatedNameMax - end.length) + end, own, indexed)
+  const pod = buildPod(
+    job,
+    name.slice(0, generatedNameMax - suffix.length) + suffix,
+    indexMetadata,
+    indexed,
+  )
   if (job.spec.backoffLimitPerIndex === undefined) return pod
   const annotations = { ...pod.metadata.annotations, ...failureAnnotations(job, last) }
   return { ...pod, metadata: { ...pod.metadata, annotations } }
 }
 
-function draft(
+function buildPod(
   job: Job,
   generateName: string,
-  own: { readonly [name: string]: string },
+  indexMetadata: { readonly [name: string]: string },
   spec: PodSpec,
 ) {
   const { labels, annotations, finalizers = [] } = job.spec.template.metadata ?? {}
-  const hasAnnotations = annotations !== undefined || Object.keys(own).length > 0
+  const hasAnnotations = annotations !== undefined || Object.keys(indexMetadata).length > 0
   return {
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: {
       generateName,
       namespace: job.metadata.namespace,
-      labels: { ...labels, ...own },
-      ...(hasAnnotations && { annotations: { ...annotations, ...own } }),
+      labels: { ...labels, ...indexMetadata },
+      ...(hasAnnotations && { annotations: { ...annotations, ...indexMetadata } }),
       finalizers: finalizers.includes(trackingFinalizer)
         ? finalizers
         : [...finalizers, trackingFinalizer],
@@ -66,7 +71,7 @@ function draft(
   }
 }
 
-function withIndex(container: Container): Container {
+function withIndexVariable(container: Container): Container {
   const { env = [] } = container
   if (env.some(({ name }) => name === indexVariable)) return container
   const fieldPath = `metadata.labels['${indexAnnotation}']`

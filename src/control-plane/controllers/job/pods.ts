@@ -13,19 +13,19 @@ import { isNamespaceTerminating, PodControl } from '../pod-control'
 import { isPodReady } from '../pod-state'
 import { allAtOnce, slowStartBatch } from '../slow-start'
 import { isTracked, trackingFinalizer } from './plan'
-import type { Managed } from './status'
+import type { PodChanges } from './status'
 
-export interface Attempt extends Managed {
+export interface PodChangeResult extends PodChanges {
   readonly error?: ApiError
 }
 
-export const nothingDone: Attempt = { created: 0, deleted: 0, deletedReady: 0 }
+export const noPodChanges: PodChangeResult = { created: 0, deleted: 0, deletedReady: 0 }
 
 /**
  * Creates and deletes the pods of Jobs, and removes their tracking finalizers. Upstream's
  * `deleteJobPods`, `deleteActivePods` and `removeTrackingFinalizerFromPods`.
  */
-export class JobPods {
+export class JobPodControl {
   readonly #env: ProcessEnv
   readonly #client: ApiClient
   readonly #control: PodControl
@@ -46,7 +46,7 @@ export class JobPods {
     this.#control = new PodControl(client, recorder, (pod, job) => onWritten(job as Job, pod))
   }
 
-  *create(job: Job, drafts: readonly object[]): Task<Attempt> {
+  *create(job: Job, drafts: readonly object[]): Task<PodChangeResult> {
     const key = keyOf(job)
     this.#expectations.expect(key, drafts.length, [])
     const control = this.#control
@@ -55,26 +55,26 @@ export class JobPods {
       const error = yield* control.create(drafts[next++] as object, job)
       return error && isNamespaceTerminating(error) ? undefined : error
     }
-    const made = yield* slowStartBatch(this.#env, drafts.length, createOne)
-    for (let i = made.successes; i < drafts.length; i++) this.#expectations.creationObserved(key)
-    return { ...nothingDone, created: made.successes, error: made.error }
+    const batch = yield* slowStartBatch(this.#env, drafts.length, createOne)
+    for (let i = batch.successes; i < drafts.length; i++) this.#expectations.creationObserved(key)
+    return { ...noPodChanges, created: batch.successes, error: batch.error }
   }
 
   /**
    * Deletes a Job's surplus pods. Their finalizers are removed first, so that they count as neither
    * succeeded nor failed.
    */
-  *dismiss(job: Job, pods: readonly Pod[]): Task<Attempt> {
+  *deleteSurplus(job: Job, pods: readonly Pod[]): Task<PodChangeResult> {
     const key = keyOf(job)
     this.#expectations.expect(key, 0, pods.map(keyOf))
-    return yield* this.#deleteAll(pods, (pod) => this.#dismissOne(job, pod))
+    return yield* this.#deleteAll(pods, (pod) => this.#deleteSurplusPod(job, pod))
   }
 
   /**
    * Deletes the active pods of a Job that is finishing. The pods keep their finalizers until they
    * are counted.
    */
-  *stop(job: Job, pods: readonly Pod[]): Task<Attempt> {
+  *deleteActive(job: Job, pods: readonly Pod[]): Task<PodChangeResult> {
     return yield* this.#deleteAll(pods, (pod) => this.#delete(job, pod))
   }
 
@@ -82,14 +82,14 @@ export class JobPods {
    * Removes the tracking finalizers from the pods in parallel. Returns the first error, or
    * undefined on success.
    */
-  *release(job: Job, pods: readonly Pod[]): Task<ApiError | undefined> {
+  *removeFinalizers(job: Job, pods: readonly Pod[]): Task<ApiError | undefined> {
     return (yield* allAtOnce(
       this.#env,
-      pods.map((pod) => this.untrack(pod, job)),
+      pods.map((pod) => this.removeFinalizer(pod, job)),
     ))[0]
   }
 
-  *untrack(pod: Pod, job?: Job): Task<ApiError | undefined> {
+  *removeFinalizer(pod: Pod, job?: Job): Task<ApiError | undefined> {
     if (!isTracked(pod)) return undefined
     const { namespace, name, uid } = pod.metadata
     const body = { metadata: { uid, '$deleteFromPrimitiveList/finalizers': [trackingFinalizer] } }
@@ -99,27 +99,27 @@ export class JobPods {
       if (job) this.#onWritten(job, patched.value)
       return undefined
     }
-    const isGone = isNotFound(patched.error) || patched.error.reason === 'Conflict'
-    return isGone ? undefined : patched.error
+    const isDeleted = isNotFound(patched.error) || patched.error.reason === 'Conflict'
+    return isDeleted ? undefined : patched.error
   }
 
   *#deleteAll(
     pods: readonly Pod[],
     remove: (pod: Pod) => Task<ApiError | undefined>,
-  ): Task<Attempt> {
-    const gone: Pod[] = []
+  ): Task<PodChangeResult> {
+    const deleted: Pod[] = []
     function* removeOne(pod: Pod): Task<ApiError | undefined> {
       const error = yield* remove(pod)
-      if (!error) gone.push(pod)
+      if (!error) deleted.push(pod)
       return error
     }
     const [error] = yield* allAtOnce(this.#env, pods.map(removeOne))
-    const deletedReady = gone.filter(isPodReady).length
-    return { ...nothingDone, deleted: gone.length, deletedReady, error }
+    const deletedReady = deleted.filter(isPodReady).length
+    return { ...noPodChanges, deleted: deleted.length, deletedReady, error }
   }
 
-  *#dismissOne(job: Job, pod: Pod): Task<ApiError | undefined> {
-    const error = (yield* this.untrack(pod, job)) ?? (yield* this.#delete(job, pod))
+  *#deleteSurplusPod(job: Job, pod: Pod): Task<ApiError | undefined> {
+    const error = (yield* this.removeFinalizer(pod, job)) ?? (yield* this.#delete(job, pod))
     if (error) this.#expectations.deletionObserved(keyOf(job), keyOf(pod))
     return error
   }

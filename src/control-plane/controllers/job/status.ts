@@ -1,14 +1,14 @@
 // Builds the status that upstream's `syncJob` writes: counters, indexes and conditions.
 import type { Job, JobStatus } from '../../../api/generated/batch-v1'
-import { countIndexes, indexesText, isIndexed } from './indexes'
-import type { Ledger } from './ledger'
-import { type Ending, type Progress, withJobCondition } from './plan'
+import { countIndexes, formatIndexes, isIndexed } from './indexes'
+import type { PodAccounting } from './ledger'
+import { type FinishCondition, type JobProgress, withJobCondition } from './plan'
 
 /**
  * The numbers of pods that the current sync has created and deleted, which the cache doesn't show
  * yet.
  */
-export interface Managed {
+export interface PodChanges {
   readonly created: number
   readonly deleted: number
   readonly deletedReady: number
@@ -18,28 +18,33 @@ export interface Managed {
  * Builds a Job's status from its progress and the pod changes of this sync. The conditions are left
  * unchanged.
  */
-export function statusOf(job: Job, progress: Progress, ledger: Ledger, done: Managed): JobStatus {
+export function statusOf(
+  job: Job,
+  progress: JobProgress,
+  accounting: PodAccounting,
+  changes: PodChanges,
+): JobStatus {
   const { conditions, startTime, completionTime } = job.status ?? {}
   const { succeededIndexes, failedIndexes } = progress
-  const active = progress.active.length + done.created - done.deleted
-  const succeeded = isIndexed(job) ? countIndexes(succeededIndexes) : ledger.succeeded
-  const completed = indexesText(succeededIndexes)
-  const { uncountedSucceeded, uncountedFailed } = ledger
+  const active = progress.active.length + changes.created - changes.deleted
+  const succeeded = isIndexed(job) ? countIndexes(succeededIndexes) : accounting.succeeded
+  const completed = formatIndexes(succeededIndexes)
+  const { uncountedSucceeded, uncountedFailed } = accounting
   return {
     ...(conditions && { conditions }),
     ...(startTime && { startTime }),
     ...(completionTime && { completionTime }),
     ...(active > 0 && { active }),
     ...(succeeded > 0 && { succeeded }),
-    ...(ledger.failed > 0 && { failed: ledger.failed }),
-    terminating: progress.terminating + done.deleted,
+    ...(accounting.failed > 0 && { failed: accounting.failed }),
+    terminating: progress.terminating + changes.deleted,
     ...(completed && { completedIndexes: completed }),
-    ...(failedIndexes && { failedIndexes: indexesText(failedIndexes) }),
+    ...(failedIndexes && { failedIndexes: formatIndexes(failedIndexes) }),
     uncountedTerminatedPods: {
       ...(uncountedSucceeded.length > 0 && { succeeded: uncountedSucceeded }),
       ...(uncountedFailed.length > 0 && { failed: uncountedFailed }),
     },
-    ready: progress.ready - done.deletedReady,
+    ready: progress.ready - changes.deletedReady,
   }
 }
 
@@ -47,8 +52,9 @@ export function statusOf(job: Job, progress: Progress, ledger: Ledger, done: Man
  * Sets the Job's Suspended condition. Suspending clears `startTime`, and resuming sets it to `now`.
  */
 export function withSuspension(status: JobStatus, isSuspended: boolean, now: string): JobStatus {
-  const was = status.conditions?.find(({ type }) => type === 'Suspended')?.status === 'True'
-  if (was === isSuspended) return status
+  const wasSuspended =
+    status.conditions?.find(({ type }) => type === 'Suspended')?.status === 'True'
+  if (wasSuspended === isSuspended) return status
   if (isSuspended) {
     const { startTime: _, ...rest } = status
     return withJobCondition(rest, ['Suspended', 'True', 'JobSuspended', 'Job suspended'], now)
@@ -61,14 +67,22 @@ export function withSuspension(status: JobStatus, isSuspended: boolean, now: str
  * Adds the interim condition FailureTarget or SuccessCriteriaMet, which shows the Job's outcome
  * before its last pods have terminated.
  */
-export function withIntent(status: JobStatus, ending: Ending, now: string): JobStatus {
-  const { type, reason, message } = ending
-  const intent = type === 'Failed' ? 'FailureTarget' : 'SuccessCriteriaMet'
-  return withJobCondition(status, [intent, 'True', reason, message], now)
+export function withInterimCondition(
+  status: JobStatus,
+  finish: FinishCondition,
+  now: string,
+): JobStatus {
+  const { type, reason, message } = finish
+  const interimType = type === 'Failed' ? 'FailureTarget' : 'SuccessCriteriaMet'
+  return withJobCondition(status, [interimType, 'True', reason, message], now)
 }
 
-export function withEnd(status: JobStatus, ending: Ending, now: string): JobStatus {
-  const { type, reason, message } = ending
-  const ended = withJobCondition(status, [type, 'True', reason, message], now)
-  return type === 'Complete' ? { ...ended, completionTime: now } : ended
+export function withTerminalCondition(
+  status: JobStatus,
+  finish: FinishCondition,
+  now: string,
+): JobStatus {
+  const { type, reason, message } = finish
+  const finished = withJobCondition(status, [type, 'True', reason, message], now)
+  return type === 'Complete' ? { ...finished, completionTime: now } : finished
 }

@@ -5,7 +5,7 @@ import { countCommon, countIndexes, type Indexes, parseIndexes } from './indexes
  * Returns the condition message for the first rule of the Job's `successPolicy` that is met.
  * Undefined if none is met. Upstream's `matchSuccessPolicy`.
  */
-export function successByPolicy(job: Job, succeeded: Indexes): string | undefined {
+export function matchSuccessPolicy(job: Job, succeeded: Indexes): string | undefined {
   if (succeeded.length === 0) return undefined
   const rules = job.spec.successPolicy?.rules ?? []
   const met = rules.findIndex(({ succeededIndexes, succeededCount }) => {

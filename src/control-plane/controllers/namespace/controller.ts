@@ -42,7 +42,7 @@ export const namespaceController: Controller = {
   },
 }
 
-interface Pass {
+interface DeletionPass {
   readonly errors: string[]
   readonly remaining: Map<string, number>
   readonly finalizers: Map<string, number>
@@ -78,22 +78,27 @@ class NamespaceCleaner {
       return synced
     }
     const discovered = yield* discover(this.#client)
-    const pass: Pass = { errors: [], remaining: new Map(), finalizers: new Map(), estimate: 0 }
+    const pass: DeletionPass = {
+      errors: [],
+      remaining: new Map(),
+      finalizers: new Map(),
+      estimate: 0,
+    }
     if (discovered.ok) yield* this.#deleteContent(namespace, discovered.value, pass)
     const discoveryError = discovered.ok ? undefined : discovered.error.message
-    const noted = withDeletionConditions(
+    const withConditions = withDeletionConditions(
       namespace,
       { ...pass, discoveryError },
       this.#context.now(),
     )
     let latest = namespace
-    if (noted !== namespace) {
-      const written = yield* this.#client.updateStatus(NAMESPACES, noted)
+    if (withConditions !== namespace) {
+      const written = yield* this.#client.updateStatus(NAMESPACES, withConditions)
       if (!written.ok) return isNotFound(written.error) ? synced : written
       latest = written.value
     }
     if (!discovered.ok) return discovered
-    if (pass.errors.length > 0) return { ok: false, error: incomplete(pass.errors.join(', ')) }
+    if (pass.errors.length > 0) return { ok: false, error: incompleteError(pass.errors.join(', ')) }
     if (pass.estimate > 0) {
       return { ok: true, requeueAfter: seconds(Math.floor(pass.estimate / 2) + 1) }
     }
@@ -111,7 +116,7 @@ class NamespaceCleaner {
   *#deleteContent(
     namespace: Namespace,
     discovered: readonly DiscoveredResource[],
-    pass: Pass,
+    pass: DeletionPass,
   ): Task<void> {
     const content = discovered.filter(
       ({ ref, verbs }) => ref.namespaced && verbs.includes('delete'),
@@ -126,10 +131,14 @@ class NamespaceCleaner {
     }
   }
 
-  *#deleteAll(namespace: Namespace, { ref, verbs }: DiscoveredResource, pass: Pass): Task<void> {
+  *#deleteAll(
+    namespace: Namespace,
+    { ref, verbs }: DiscoveredResource,
+    pass: DeletionPass,
+  ): Task<void> {
     const { name } = namespace.metadata
-    const where = `${apiVersionOf(ref).includes('/') ? ref.group : ''}/${ref.version}`
-    const what = `${where}, Resource=${ref.resource}`
+    const groupVersion = `${apiVersionOf(ref).includes('/') ? ref.group : ''}/${ref.version}`
+    const gvr = `${groupVersion}, Resource=${ref.resource}`
     let grace = 0
     if (ref.group === '' && ref.resource === 'pods') {
       const pods = yield* this.#client.list(ref as ResourceRef<Pod>, { namespace: name })
@@ -141,11 +150,11 @@ class NamespaceCleaner {
       grace = podsGraceSeconds(pods.value.items, deletedAt, this.#context.wall())
     }
     pass.estimate = Math.max(pass.estimate, grace)
-    const failed = verbs.includes('deletecollection')
+    const error = verbs.includes('deletecollection')
       ? yield* this.#deleteCollection(ref, name)
       : yield* this.#deleteEach(ref, name)
-    if (failed) {
-      pass.errors.push(failed.message)
+    if (error) {
+      pass.errors.push(error.message)
       return
     }
     if (!verbs.includes('list')) return
@@ -157,10 +166,10 @@ class NamespaceCleaner {
     const { items } = left.value
     if (items.length === 0) return
     pass.remaining.set(`${ref.resource}.${ref.group}`, items.length)
-    const finalized = countFinalizers(items, pass.finalizers)
+    const hasFinalizers = countFinalizers(items, pass.finalizers)
     if (grace > 0) return
-    if (finalized) pass.estimate = Math.max(pass.estimate, finalizerEstimateSeconds)
-    else pass.errors.push(`unexpected items still remain in namespace: ${name} for gvr: ${what}`)
+    if (hasFinalizers) pass.estimate = Math.max(pass.estimate, finalizerEstimateSeconds)
+    else pass.errors.push(`unexpected items still remain in namespace: ${name} for gvr: ${gvr}`)
   }
 
   *#deleteCollection(ref: ResourceRef, namespace: string): Task<ApiError | undefined> {
@@ -187,4 +196,4 @@ class NamespaceCleaner {
 const isUnsupported = (error: ApiError): boolean =>
   error.reason === 'MethodNotAllowed' || isNotFound(error)
 
-const incomplete = (message: string): ApiError => ({ code: 0, reason: '', message })
+const incompleteError = (message: string): ApiError => ({ code: 0, reason: '', message })

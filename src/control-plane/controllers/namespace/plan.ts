@@ -16,16 +16,16 @@ export interface ContentReport {
   readonly discoveryError?: string
 }
 
-interface Rule {
+interface ConditionRule {
   readonly type: string
-  readonly fine: readonly [reason: string, message: string]
+  readonly success: readonly [reason: string, message: string]
   readonly failed: (report: ContentReport) => readonly [reason: string, message: string] | undefined
 }
 
-const rules: readonly Rule[] = [
+const rules: readonly ConditionRule[] = [
   {
     type: 'NamespaceDeletionDiscoveryFailure',
-    fine: ['ResourcesDiscovered', 'All resources successfully discovered'],
+    success: ['ResourcesDiscovered', 'All resources successfully discovered'],
     failed: ({ discoveryError }) =>
       discoveryError === undefined
         ? undefined
@@ -33,12 +33,12 @@ const rules: readonly Rule[] = [
   },
   {
     type: 'NamespaceDeletionGroupVersionParsingFailure',
-    fine: ['ParsedGroupVersions', 'All legacy kube types successfully parsed'],
+    success: ['ParsedGroupVersions', 'All legacy kube types successfully parsed'],
     failed: () => undefined,
   },
   {
     type: 'NamespaceDeletionContentFailure',
-    fine: ['ContentDeleted', 'All content successfully deleted, may be waiting on finalization'],
+    success: ['ContentDeleted', 'All content successfully deleted, may be waiting on finalization'],
     failed: ({ errors }) =>
       errors.length === 0
         ? undefined
@@ -49,30 +49,30 @@ const rules: readonly Rule[] = [
   },
   {
     type: 'NamespaceContentRemaining',
-    fine: ['ContentRemoved', 'All content successfully removed'],
+    success: ['ContentRemoved', 'All content successfully removed'],
     failed: ({ remaining }) =>
       remaining.size === 0
         ? undefined
         : [
             'SomeResourcesRemain',
-            `Some resources are remaining: ${counted(remaining, 'has', 'resource instances')}`,
+            `Some resources are remaining: ${formatCounts(remaining, 'has', 'resource instances')}`,
           ],
   },
   {
     type: 'NamespaceFinalizersRemaining',
-    fine: ['ContentHasNoFinalizers', 'All content-preserving finalizers finished'],
+    success: ['ContentHasNoFinalizers', 'All content-preserving finalizers finished'],
     failed: ({ finalizers }) =>
       finalizers.size === 0
         ? undefined
         : [
             'SomeFinalizersRemain',
             'Some content in the namespace has finalizers remaining: ' +
-              counted(finalizers, 'in', 'resource instances'),
+              formatCounts(finalizers, 'in', 'resource instances'),
           ],
   },
 ]
 
-function counted(counts: ReadonlyMap<string, number>, word: string, unit: string): string {
+function formatCounts(counts: ReadonlyMap<string, number>, word: string, unit: string): string {
   return [...counts]
     .map(([name, count]) => `${name} ${word} ${count} ${unit}`)
     .sort()
@@ -91,10 +91,10 @@ export function withDeletionConditions(
   const old = namespace.status?.conditions ?? []
   const next: NamespaceCondition[] = [...old]
   let changed = false
-  for (const { type, fine, failed } of rules) {
+  for (const { type, success, failed } of rules) {
     const failure = failed(report)
     const status = failure ? 'True' : 'False'
-    const [reason, message] = failure ?? fine
+    const [reason, message] = failure ?? success
     const at = next.findIndex((condition) => condition.type === type)
     const before = next[at]
     if (before?.status === status && before.reason === reason && before.message === message) {

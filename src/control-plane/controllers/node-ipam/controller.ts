@@ -7,7 +7,7 @@ import type { ApiError } from '../../../client/request'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import type { Controller, ControllerContext } from '../context'
-import { CidrRanges } from './plan'
+import { CidrSet } from './plan'
 
 const workers = 30
 
@@ -25,7 +25,7 @@ export const nodeIpamController: Controller = {
   },
 }
 
-const noneLeft: ApiError = {
+const cidrsExhausted: ApiError = {
   code: 0,
   reason: '',
   message:
@@ -39,7 +39,7 @@ class RangeAllocator {
   readonly #recorder: EventRecorder
   readonly #nodes: Reflector<Node>
   readonly #queue: WorkQueue
-  readonly #ranges: readonly CidrRanges[]
+  readonly #ranges: readonly CidrSet[]
   /** The CIDRs reserved for each node, by uid, until the cache shows them in the node's spec. */
   readonly #reserved = new Map<string, { readonly cidrs: readonly string[]; isWritten: boolean }>()
 
@@ -50,7 +50,7 @@ class RangeAllocator {
     this.#queue = new WorkQueue(context.env.clock)
     const { nodeCidrMaskSize, nodeCidrMaskSizeIpv6 } = context.settings
     this.#ranges = podCidrs.map((cidr) => {
-      return new CidrRanges(cidr, cidr.includes(':') ? nodeCidrMaskSizeIpv6 : nodeCidrMaskSize)
+      return new CidrSet(cidr, cidr.includes(':') ? nodeCidrMaskSizeIpv6 : nodeCidrMaskSize)
     })
     this.#nodes = context.informer(NODES).store
     const add = (node: Node) => this.#queue.add(node.metadata.name)
@@ -91,8 +91,8 @@ class RangeAllocator {
     if (before?.isWritten) return synced
     const cidrs = before?.cidrs ?? this.#allocate()
     if (cidrs === undefined) {
-      this.#tell(node, 'CIDRNotAvailable')
-      return { ok: false, error: noneLeft }
+      this.#recordStatusEvent(node, 'CIDRNotAvailable')
+      return { ok: false, error: cidrsExhausted }
     }
     const reserved = { cidrs, isWritten: false }
     this.#reserved.set(uid, reserved)
@@ -102,7 +102,7 @@ class RangeAllocator {
     else if (patched.error.code !== 0) {
       this.#release(cidrs)
       this.#reserved.delete(uid)
-      this.#tell(node, 'CIDRAssignmentFailed')
+      this.#recordStatusEvent(node, 'CIDRAssignmentFailed')
     }
     return patched.ok ? synced : patched
   }
@@ -126,7 +126,7 @@ class RangeAllocator {
     for (const cidr of cidrs) for (const ranges of this.#ranges) ranges.release(cidr)
   }
 
-  #tell(node: Node, status: string): void {
+  #recordStatusEvent(node: Node, status: string): void {
     const { name, uid } = node.metadata
     const subject = { apiVersion: 'v1', kind: 'Node', metadata: { name, uid } }
     this.#recorder.event(subject, 'Normal', status, `Node ${name} status is now: ${status}`)

@@ -4,14 +4,14 @@ import { type AddressRange, addressAt, parseRange } from '../../../api/machinery
  * Splits a cluster CIDR into equal node subnets, and allocates them in order, wrapping around at
  * the end. Upstream's `CidrSet`.
  */
-export class CidrRanges {
-  readonly #whole: AddressRange | undefined
+export class CidrSet {
+  readonly #clusterRange: AddressRange | undefined
   readonly #maskSize: number
   /**
    * The number of addresses in one subnet. It is a power of two, so its multiples are exact in
    * floating point even for IPv6.
    */
-  readonly #partSize: number
+  readonly #subnetSize: number
   readonly #count: number
   readonly #used = new Set<number>()
   #next = 0
@@ -21,20 +21,20 @@ export class CidrRanges {
    * 24 give 256 subnets.
    */
   constructor(cidr: string, maskSize: number) {
-    this.#whole = parseRange(cidr)
+    this.#clusterRange = parseRange(cidr)
     this.#maskSize = maskSize
-    this.#partSize = 2 ** ((cidr.includes(':') ? 128 : 32) - maskSize)
-    this.#count = Math.floor(Number(this.#whole?.size ?? 0) / this.#partSize)
+    this.#subnetSize = 2 ** ((cidr.includes(':') ? 128 : 32) - maskSize)
+    this.#count = Math.floor(Number(this.#clusterRange?.size ?? 0) / this.#subnetSize)
   }
 
   /** Allocates the next free subnet. Undefined if all are in use. */
   allocate(): string | undefined {
-    if (!this.#whole || this.#used.size >= this.#count) return undefined
+    if (!this.#clusterRange || this.#used.size >= this.#count) return undefined
     while (this.#used.has(this.#next)) this.#next = (this.#next + 1) % this.#count
     const index = this.#next
     this.#used.add(index)
     this.#next = (index + 1) % this.#count
-    return `${addressAt(this.#whole, index * this.#partSize)}/${this.#maskSize}`
+    return `${addressAt(this.#clusterRange, index * this.#subnetSize)}/${this.#maskSize}`
   }
 
   /** Marks a subnet that a node already has as used. */
@@ -54,10 +54,10 @@ export class CidrRanges {
    */
   #indexOf(cidr: string): number | undefined {
     const first = parseRange(cidr)?.first
-    const base = this.#whole?.first
+    const base = this.#clusterRange?.first
     if (first === undefined || typeof first !== typeof base) return undefined
     const offset = typeof first === 'bigint' ? first - BigInt(base ?? 0) : first - Number(base)
-    const index = Number(offset) / this.#partSize
+    const index = Number(offset) / this.#subnetSize
     return Number.isInteger(index) && index >= 0 && index < this.#count ? index : undefined
   }
 }

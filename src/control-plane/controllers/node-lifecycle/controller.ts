@@ -20,7 +20,7 @@ import {
   notReadyTaint,
   observeHealth,
   readyCondition,
-  silentConditions,
+  unknownConditions,
   unreachableTaint,
   type ZoneCount,
   type ZoneState,
@@ -43,13 +43,13 @@ const excludedLabel = 'node.kubernetes.io/exclude-disruption'
 export const nodeLifecycleController: Controller = {
   name: 'node-lifecycle-controller',
   wire: (context) => {
-    const monitor = new NodeMonitor(context)
+    const monitor = new NodeLifecycleController(context)
     return () => monitor.run()
   },
 }
 
 /** A node for which the RegisteredNode event was recorded, as last seen. */
-interface Known {
+interface KnownNode {
   node: Node
   zone: string
 }
@@ -59,7 +59,7 @@ interface Zone {
   readonly tainter: ZoneTainter
 }
 
-class NodeMonitor {
+class NodeLifecycleController {
   readonly #context: ControllerContext
   readonly #client: ApiClient
   readonly #recorder: EventRecorder
@@ -68,10 +68,10 @@ class NodeMonitor {
   readonly #pods: Reflector<Pod>
   readonly #taintQueue: WorkQueue
   readonly #health = new Map<string, NodeHealth>()
-  readonly #known = new Map<string, Known>()
+  readonly #knownNodes = new Map<string, KnownNode>()
   readonly #zones = new Map<string, Zone>()
   /** Nodes with pods that could not be marked as not ready. The next pass retries them. */
-  readonly #retry = new Set<string>()
+  readonly #nodesToRetry = new Set<string>()
 
   constructor(context: ControllerContext) {
     this.#context = context
@@ -100,30 +100,32 @@ class NodeMonitor {
   run(): void {
     const { env } = this.#context
     startWorkers(env, this.#taintQueue, taintWorkers, (name) => this.#syncTaints(name))
-    env.spawn(this.#watchOver())
+    env.spawn(this.#monitorLoop())
   }
 
-  *#watchOver(): Task<void> {
+  *#monitorLoop(): Task<void> {
     const { env, settings } = this.#context
     for (;;) {
-      yield* this.#pass()
+      yield* this.#monitorNodeHealth()
       yield* wait(env.clock.sleep(settings.nodeMonitorPeriod, 'node.monitor'))
     }
   }
 
-  *#pass(): Task<void> {
+  *#monitorNodeHealth(): Task<void> {
     const nodes = [...this.#nodes.values()]
-    this.#noteArrivals(nodes)
+    this.#syncKnownNodes(nodes)
     const counts = new Map<string, { ready: number; notReady: number }>()
-    const judged: (Future<string | undefined> | undefined)[] = []
+    const checks: (Future<string | undefined> | undefined)[] = []
     for (const node of nodes) {
-      judged.push(this.#isWell(node) ? undefined : this.#context.env.spawn(this.#judge(node)))
+      checks.push(
+        this.#isHealthy(node) ? undefined : this.#context.env.spawn(this.#updateNodeHealth(node)),
+      )
     }
     for (let i = 0; i < nodes.length; i++) {
-      const [node, future] = [nodes[i] as Node, judged[i]]
+      const [node, future] = [nodes[i] as Node, checks[i]]
       const status = future ? yield* wait(future) : 'True'
       if (status === undefined || node.metadata.labels?.[excludedLabel] !== undefined) continue
-      const zone = this.#known.get(node.metadata.name)?.zone ?? ''
+      const zone = this.#knownNodes.get(node.metadata.name)?.zone ?? ''
       let count = counts.get(zone)
       if (!count) {
         count = { ready: 0, notReady: 0 }
@@ -135,34 +137,34 @@ class NodeMonitor {
     yield* this.#handleDisruption(counts, nodes)
   }
 
-  #noteArrivals(nodes: readonly Node[]): void {
+  #syncKnownNodes(nodes: readonly Node[]): void {
     for (const node of nodes) {
       const { name, uid } = node.metadata
-      const known = this.#known.get(name)
+      const known = this.#knownNodes.get(name)
       if (known?.node === node) continue
       const zone = zoneOf(node)
-      this.#zone(zone)
-      this.#known.set(name, { node, zone })
+      this.#zoneNamed(zone)
+      this.#knownNodes.set(name, { node, zone })
       if (known?.node.metadata.uid === uid) continue
-      this.#tellOf(node, 'RegisteredNode', `Registered Node ${name} in Controller`)
+      this.#recordNodeEvent(node, 'RegisteredNode', `Registered Node ${name} in Controller`)
     }
-    if (this.#known.size === nodes.length) return
+    if (this.#knownNodes.size === nodes.length) return
     const present = new Set(nodes.map(({ metadata }) => metadata.name))
-    for (const [name, { node }] of this.#known) {
+    for (const [name, { node }] of this.#knownNodes) {
       if (present.has(name)) continue
-      this.#tellOf(node, 'RemovingNode', `Removing Node ${name} from Controller`)
-      this.#known.delete(name)
+      this.#recordNodeEvent(node, 'RemovingNode', `Removing Node ${name} from Controller`)
+      this.#knownNodes.delete(name)
       this.#health.delete(name)
-      this.#retry.delete(name)
+      this.#nodesToRetry.delete(name)
     }
   }
 
-  #tellOf(node: Node, reason: string, text: string): void {
+  #recordNodeEvent(node: Node, reason: string, text: string): void {
     const { name } = node.metadata
     this.#recorder.event(subjectOf(node), 'Normal', reason, `Node ${name} event: ${text}`)
   }
 
-  #zone(name: string): Zone {
+  #zoneNamed(name: string): Zone {
     let zone = this.#zones.get(name)
     if (!zone) {
       const { env, settings } = this.#context
@@ -178,12 +180,16 @@ class NodeMonitor {
    * The fast path for nearly all nodes: true if the node is Ready, has a recent heartbeat, and has
    * no NoExecute taint to remove or pods to retry. Also cancels a pending taint for such a node.
    */
-  #isWell(node: Node): boolean {
-    if (readyCondition(node)?.status !== 'True' || this.#isSilent(node)) return false
+  #isHealthy(node: Node): boolean {
+    if (readyCondition(node)?.status !== 'True' || this.#isHeartbeatOverdue(node)) return false
     const { name } = node.metadata
-    if (this.#retry.has(name) || hasTaint(node, notReadyTaint) || hasTaint(node, unreachableTaint))
+    if (
+      this.#nodesToRetry.has(name) ||
+      hasTaint(node, notReadyTaint) ||
+      hasTaint(node, unreachableTaint)
+    )
       return false
-    this.#zone(this.#known.get(name)?.zone ?? '').tainter.remove(name)
+    this.#zoneNamed(this.#knownNodes.get(name)?.zone ?? '').tainter.remove(name)
     return true
   }
 
@@ -192,20 +198,22 @@ class NodeMonitor {
    * status. Returns that status, or undefined if the node has no Ready condition. Upstream's
    * `tryUpdateNodeHealth`.
    */
-  *#judge(listed: Node): Task<string | undefined> {
+  *#updateNodeHealth(listed: Node): Task<string | undefined> {
     let node = listed
     const { name } = node.metadata
     for (let attempt = 1; ; attempt++) {
       const observed = readyCondition(node)
-      const silent = this.#isSilent(node) ? silentConditions(node, this.#context.now()) : undefined
-      if (!silent) {
-        yield* this.#follow(node, observed?.status ?? 'Unknown', observed?.status)
+      const conditions = this.#isHeartbeatOverdue(node)
+        ? unknownConditions(node, this.#context.now())
+        : undefined
+      if (!conditions) {
+        yield* this.#handleReadyStatus(node, observed?.status ?? 'Unknown', observed?.status)
         return observed?.status
       }
-      const status = { ...node.status, conditions: silent }
+      const status = { ...node.status, conditions }
       const written = yield* this.#client.updateStatus(NODES, { ...node, status })
       if (written.ok) {
-        yield* this.#follow(written.value, observed?.status ?? 'Unknown', 'Unknown')
+        yield* this.#handleReadyStatus(written.value, observed?.status ?? 'Unknown', 'Unknown')
         return 'Unknown'
       }
       if (isNotFound(written.error) || attempt === writeAttemptsMax) return observed?.status
@@ -216,7 +224,7 @@ class NodeMonitor {
     }
   }
 
-  #isSilent(node: Node): boolean {
+  #isHeartbeatOverdue(node: Node): boolean {
     const { env, settings } = this.#context
     const { name } = node.metadata
     const now = env.clock.monotonic()
@@ -236,22 +244,22 @@ class NodeMonitor {
    * Updates a node's taints and pods, given its Ready status before (`observed`) and after
    * (`current`) the health check.
    */
-  *#follow(node: Node, observed: string, current: string | undefined): Task<void> {
+  *#handleReadyStatus(node: Node, observed: string, current: string | undefined): Task<void> {
     if (current === undefined) return
     const { name } = node.metadata
     yield* this.#markForEviction(node, current)
-    const turned = current !== 'True' && observed === 'True'
-    if (turned) {
+    const becameNotReady = current !== 'True' && observed === 'True'
+    if (becameNotReady) {
       const text = `Node ${name} status is now: NodeNotReady`
       this.#recorder.event(subjectOf(node), 'Normal', 'NodeNotReady', text)
     }
-    if (!turned && !(this.#retry.has(name) && observed !== 'True')) {
-      if (observed === 'True') this.#retry.delete(name)
+    if (!becameNotReady && !(this.#nodesToRetry.has(name) && observed !== 'True')) {
+      if (observed === 'True') this.#nodesToRetry.delete(name)
       return
     }
-    const marked = yield* this.#markPods(this.#pods.byIndex(byNode, name))
-    if (marked) this.#retry.delete(name)
-    else this.#retry.add(name)
+    const marked = yield* this.#markPodsNotReady(this.#pods.byIndex(byNode, name))
+    if (marked) this.#nodesToRetry.delete(name)
+    else this.#nodesToRetry.add(name)
   }
 
   *#markForEviction(node: Node, ready: string): Task<void> {
@@ -259,23 +267,23 @@ class NodeMonitor {
       yield* this.#markReachable(node)
       return
     }
-    const [wanted, other] =
+    const [desired, other] =
       ready === 'False' ? [notReadyTaint, unreachableTaint] : [unreachableTaint, notReadyTaint]
-    if (hasTaint(node, other)) yield* this.#swap(node, wanted, other)
-    else if (!hasTaint(node, wanted)) {
-      this.#zone(zoneOf(node)).tainter.add(node.metadata.name)
+    if (hasTaint(node, other)) yield* this.#swapTaint(node, desired, other)
+    else if (!hasTaint(node, desired)) {
+      this.#zoneNamed(zoneOf(node)).tainter.add(node.metadata.name)
     }
   }
 
   *#markReachable(node: Node): Task<void> {
-    this.#zone(zoneOf(node)).tainter.remove(node.metadata.name)
+    this.#zoneNamed(zoneOf(node)).tainter.remove(node.metadata.name)
     if (!hasTaint(node, notReadyTaint) && !hasTaint(node, unreachableTaint)) return
     yield* swapTaints(this.#client, node, [], [notReadyTaint, unreachableTaint])
   }
 
-  *#swap(node: Node, add: Taint, remove: Taint): Task<boolean> {
-    const dated = { ...add, timeAdded: this.#context.now() }
-    return (yield* swapTaints(this.#client, node, [dated], [remove])) === undefined
+  *#swapTaint(node: Node, add: Taint, remove: Taint): Task<boolean> {
+    const timestamped = { ...add, timeAdded: this.#context.now() }
+    return (yield* swapTaints(this.#client, node, [timestamped], [remove])) === undefined
   }
 
   *#taintNoExecute(name: string): Task<boolean> {
@@ -283,8 +291,8 @@ class NodeMonitor {
     const ready = node && readyCondition(node)
     if (!node || !ready || ready.status === 'True') return true
     return ready.status === 'False'
-      ? yield* this.#swap(node, notReadyTaint, unreachableTaint)
-      : yield* this.#swap(node, unreachableTaint, notReadyTaint)
+      ? yield* this.#swapTaint(node, notReadyTaint, unreachableTaint)
+      : yield* this.#swapTaint(node, unreachableTaint, notReadyTaint)
   }
 
   *#syncTaints(name: string): Task<SyncResult> {
@@ -301,8 +309,8 @@ class NodeMonitor {
     const ready = node && readyCondition(node)
     if (!ready || ready.status === 'True' || !this.#health.has(node.metadata.name)) return
     const { name } = node.metadata
-    this.#context.env.spawn(this.#markPods([pod])).onDone((marked) => {
-      if (!marked) this.#retry.add(name)
+    this.#context.env.spawn(this.#markPodsNotReady([pod])).onDone((marked) => {
+      if (!marked) this.#nodesToRetry.add(name)
     })
   }
 
@@ -310,8 +318,8 @@ class NodeMonitor {
    * Sets Ready=False on the pods of a node that is not ready. Returns false if any update must be
    * retried.
    */
-  *#markPods(pods: readonly Pod[]): Task<boolean> {
-    let all = true
+  *#markPodsNotReady(pods: readonly Pod[]): Task<boolean> {
+    let areAllMarked = true
     for (const pod of pods) {
       const ready = podCondition(pod, 'Ready')
       if (!ready || ready.status === 'False') continue
@@ -325,9 +333,9 @@ class NodeMonitor {
       const status = { ...pod.status, conditions }
       const written = yield* this.#client.updateStatus(PODS, { ...pod, status })
       if (written.ok) this.#recorder.event(pod, 'Warning', 'NodeNotReady', 'Node is not ready')
-      else if (!isNotFound(written.error)) all = false
+      else if (!isNotFound(written.error)) areAllMarked = false
     }
-    return all
+    return areAllMarked
   }
 
   *#handleDisruption(counts: ReadonlyMap<string, ZoneCount>, nodes: readonly Node[]): Task<void> {
@@ -336,14 +344,14 @@ class NodeMonitor {
     for (const [name, count] of counts) {
       after.set(name, zoneState(count, settings.unhealthyZoneThreshold))
     }
-    const before = [...after.keys()].map((name) => this.#zone(name).state)
+    const before = [...after.keys()].map((name) => this.#zoneNamed(name).state)
     const change = disruptionChange(before, [...after.values()])
     if (change === 'none') return
     if (change === 'stop') {
       env.note('node.disruption', 'no node is ready: evictions stop')
       for (const node of nodes) yield* this.#markReachable(node)
       for (const [name] of after) {
-        const zone = this.#zone(name)
+        const zone = this.#zoneNamed(name)
         zone.state = 'FullDisruption'
         zone.tainter.setRate(0)
       }
@@ -361,7 +369,7 @@ class NodeMonitor {
       largeZone: settings.largeClusterSizeThreshold,
     }
     for (const [name, state] of after) {
-      const zone = this.#zone(name)
+      const zone = this.#zoneNamed(name)
       if (change === 'zones' && zone.state === state) continue
       zone.state = state
       zone.tainter.setRate(evictionRate(state, counts.get(name) as ZoneCount, rates))

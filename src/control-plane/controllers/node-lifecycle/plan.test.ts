@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import type { Node } from '../../../api/generated/core-v1'
 import { seconds } from '../../../sim/time'
-import { CidrRanges } from '../node-ipam/plan'
+import { CidrSet } from '../node-ipam/plan'
 import { stayOf } from '../taint-eviction/plan'
 import {
   conditionTaints,
   disruptionChange,
   observeHealth,
-  silentConditions,
+  unknownConditions,
   zoneState,
 } from './plan'
 
@@ -34,14 +34,14 @@ describe('observeHealth (CM11)', () => {
 
 describe('unknownConditions', () => {
   it('sets existing conditions to Unknown, and adds the missing ones', () => {
-    const conditions = silentConditions(node('True'), 'now')
+    const conditions = unknownConditions(node('True'), 'now')
     expect(conditions?.map(({ type, status, reason }) => [type, status, reason])).toEqual([
       ['Ready', 'Unknown', 'NodeStatusUnknown'],
       ['MemoryPressure', 'Unknown', 'NodeStatusNeverUpdated'],
       ['DiskPressure', 'Unknown', 'NodeStatusNeverUpdated'],
       ['PIDPressure', 'Unknown', 'NodeStatusNeverUpdated'],
     ])
-    expect(silentConditions(node('Unknown'), 'now')).toBeUndefined()
+    expect(unknownConditions(node('Unknown'), 'now')).toBeUndefined()
   })
 })
 
@@ -100,14 +100,14 @@ describe('toleratedTime', () => {
     [[{ key: 'k', operator: 'Exists', effect: 'NoSchedule' }], { seconds: 0 }],
     [[{ operator: 'Exists', tolerationSeconds: 300 }], { seconds: 300 }],
     [[{ key: 'k', value: 'v', tolerationSeconds: -1 }], { seconds: 0 }],
-  ])('%j', (tolerations, stay) => {
-    expect(stayOf([taint], tolerations)).toEqual(stay)
+  ])('%j', (tolerations, tolerated) => {
+    expect(stayOf([taint], tolerations)).toEqual(tolerated)
   })
 })
 
 describe('CidrSet', () => {
   it('allocates each subnet once, and again after it is released', () => {
-    const ranges = new CidrRanges('10.244.0.0/23', 24)
+    const ranges = new CidrSet('10.244.0.0/23', 24)
     ranges.occupy('10.244.0.0/24')
     expect(ranges.allocate()).toBe('10.244.1.0/24')
     expect(ranges.allocate()).toBeUndefined()

@@ -53,10 +53,10 @@ export function observeHealth(
   return {
     heartbeat,
     renewTime: renewed ? renewTime : before?.renewTime,
-    probedAt: renewed || (before && before.heartbeat !== heartbeat) ? now : quietSince(),
+    probedAt: renewed || (before && before.heartbeat !== heartbeat) ? now : lastProbeTime(),
   }
 
-  function quietSince(): Micros {
+  function lastProbeTime(): Micros {
     if (before) return before.probedAt
     if (ready) return now
     return now - (wall - (parseTime(node.metadata.creationTimestamp ?? '') ?? wall))
@@ -69,7 +69,7 @@ const watchedConditions = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressu
  * Returns the conditions for a node whose heartbeats have stopped, set to Unknown. Undefined if
  * Ready is already Unknown.
  */
-export function silentConditions(node: Node, now: string): readonly NodeCondition[] | undefined {
+export function unknownConditions(node: Node, now: string): readonly NodeCondition[] | undefined {
   if (readyCondition(node)?.status === 'Unknown') return undefined
   const conditions = [...(node.status?.conditions ?? [])]
   for (const type of watchedConditions) {
@@ -109,7 +109,7 @@ const taintKeys: { readonly [type: string]: { readonly [status: string]: string 
   PIDPressure: { True: 'node.kubernetes.io/pid-pressure' },
 }
 const unschedulableKey = 'node.kubernetes.io/unschedulable'
-const ownKeys = new Set([
+const managedTaintKeys = new Set([
   unschedulableKey,
   ...Object.values(taintKeys).flatMap((keys) => Object.values(keys)),
 ])
@@ -122,19 +122,19 @@ export function conditionTaints(
   node: Node,
   now: string,
 ): { readonly add: readonly Taint[]; readonly remove: readonly Taint[] } {
-  const wanted: Taint[] = []
-  const want = (key: string) => wanted.push({ key, effect: 'NoSchedule', timeAdded: now })
+  const desired: Taint[] = []
+  const addDesired = (key: string) => desired.push({ key, effect: 'NoSchedule', timeAdded: now })
   for (const { type, status } of node.status?.conditions ?? []) {
     const key = taintKeys[type]?.[status]
-    if (key) want(key)
+    if (key) addDesired(key)
   }
-  if (node.spec.unschedulable) want(unschedulableKey)
+  if (node.spec.unschedulable) addDesired(unschedulableKey)
   const present = (node.spec.taints ?? []).filter(
-    ({ key, effect }) => effect === 'NoSchedule' && ownKeys.has(key),
+    ({ key, effect }) => effect === 'NoSchedule' && managedTaintKeys.has(key),
   )
   return {
-    add: wanted.filter((taint) => !present.some((old) => sameTaint(old, taint))),
-    remove: present.filter((taint) => !wanted.some((next) => sameTaint(next, taint))),
+    add: desired.filter((taint) => !present.some((old) => sameTaint(old, taint))),
+    remove: present.filter((taint) => !desired.some((next) => sameTaint(next, taint))),
   }
 }
 

@@ -47,10 +47,10 @@ export class ZoneTainter {
   #schedule(): void {
     if (this.#timer || this.#waiting.size === 0 || this.#interval === 0) return
     const delay = Math.max(period, this.#nextAt - this.#clock.monotonic())
-    this.#timer = this.#clock.after(delay, () => this.#letOne(), 'node.taint')
+    this.#timer = this.#clock.after(delay, () => this.#taintNext(), 'node.taint')
   }
 
-  #letOne(): void {
+  #taintNext(): void {
     this.#timer = undefined
     const { value: node } = this.#waiting.values().next()
     if (node === undefined) return

@@ -26,7 +26,7 @@ const workers = 5
 /** The interval between syncs of each autoscaler (--horizontal-pod-autoscaler-sync-period). */
 const period = seconds(15)
 const targets = [DEPLOYMENTS, REPLICASETS, STATEFULSETS, REPLICATIONCONTROLLERS]
-const again: SyncResult = { ok: true, requeueAfter: period }
+const requeue: SyncResult = { ok: true, requeueAfter: period }
 
 /**
  * Keeps each HorizontalPodAutoscaler's target between its minimum and maximum replicas. Upstream's
@@ -67,11 +67,11 @@ class PodAutoscaler {
     if (!hpa) return synced
     const { kind, name } = hpa.spec.scaleTargetRef
     const ref = targets.find((target) => target.kind === kind)
-    if (!ref) return yield* this.#unscalable(hpa, `no matches for kind "${kind}"`)
+    if (!ref) return yield* this.#reportGetScaleError(hpa, `no matches for kind "${kind}"`)
     const { namespace } = hpa.metadata
     const path = resourcePath(ref, { namespace, name, subresource: 'scale' })
     const scale = yield* this.#client.request<Scale>({ method: 'GET', path })
-    if (!scale.ok) return yield* this.#unscalable(hpa, scale.error.message)
+    if (!scale.ok) return yield* this.#reportGetScaleError(hpa, scale.error.message)
     const current = scale.value.spec?.replicas ?? 0
     const now = this.#context.now()
     const text = "the HPA controller was able to get the target's current scale"
@@ -81,57 +81,60 @@ class PodAutoscaler {
       now,
     )
     const plan = planSize(hpa, current)
-    if (plan.type === 'measure') return yield* this.#measure(hpa, status, current)
+    if (plan.type === 'measure') return yield* this.#fetchMetrics(hpa, status, current)
     if (plan.type === 'disabled') {
-      const why = 'scaling is disabled since the replica count of the target is zero'
-      const off = ['ScalingActive', 'False', 'ScalingDisabled', why] as const
-      const next = { ...withScalingCondition(status, off, now), currentReplicas: current }
-      return yield* this.#write(hpa, { ...next, desiredReplicas: 0 })
+      const message = 'scaling is disabled since the replica count of the target is zero'
+      const disabled = ['ScalingActive', 'False', 'ScalingDisabled', message] as const
+      const next = { ...withScalingCondition(status, disabled, now), currentReplicas: current }
+      return yield* this.#writeStatus(hpa, { ...next, desiredReplicas: 0 })
     }
     const { to, reason } = plan
     const body = { ...scale.value, spec: { replicas: to } }
     const resized = yield* this.#client.request<Scale>({ method: 'PUT', path, body })
     if (!resized.ok)
-      return yield* this.#notResized(
+      return yield* this.#reportRescaleError(
         hpa,
         status,
         `New size: ${to}; reason: ${reason}`,
         resized.error.message,
       )
     this.#recorder.event(hpa, 'Normal', 'SuccessfulRescale', `New size: ${to}; reason: ${reason}`)
-    const done = `the HPA controller was able to update the target scale to ${to}`
+    const rescaleMessage = `the HPA controller was able to update the target scale to ${to}`
     const scaled = withScalingCondition(
       status,
-      ['AbleToScale', 'True', 'SucceededRescale', done],
+      ['AbleToScale', 'True', 'SucceededRescale', rescaleMessage],
       now,
     )
     const sizes = { currentReplicas: current, desiredReplicas: to, lastScaleTime: now }
-    return yield* this.#write(hpa, { ...scaled, ...sizes })
+    return yield* this.#writeStatus(hpa, { ...scaled, ...sizes })
   }
 
-  *#unscalable(hpa: HorizontalPodAutoscaler, message: string): Task<SyncResult> {
+  *#reportGetScaleError(hpa: HorizontalPodAutoscaler, message: string): Task<SyncResult> {
     this.#recorder.event(hpa, 'Warning', 'FailedGetScale', message)
     const text = `the HPA controller was unable to get the target's current scale: ${message}`
-    const verdict = ['AbleToScale', 'False', 'FailedGetScale', text] as const
-    return yield* this.#write(
+    const condition = ['AbleToScale', 'False', 'FailedGetScale', text] as const
+    return yield* this.#writeStatus(
       hpa,
-      withScalingCondition(hpa.status ?? {}, verdict, this.#context.now()),
+      withScalingCondition(hpa.status ?? {}, condition, this.#context.now()),
     )
   }
 
-  *#notResized(
+  *#reportRescaleError(
     hpa: HorizontalPodAutoscaler,
     status: HorizontalPodAutoscalerStatus,
-    what: string,
+    description: string,
     message: string,
   ): Task<SyncResult> {
-    this.#recorder.event(hpa, 'Warning', 'FailedRescale', `${what}; error: ${message}`)
+    this.#recorder.event(hpa, 'Warning', 'FailedRescale', `${description}; error: ${message}`)
     const text = `the HPA controller was unable to update the target scale: ${message}`
-    const verdict = ['AbleToScale', 'False', 'FailedUpdateScale', text] as const
-    return yield* this.#write(hpa, withScalingCondition(status, verdict, this.#context.now()))
+    const condition = ['AbleToScale', 'False', 'FailedUpdateScale', text] as const
+    return yield* this.#writeStatus(
+      hpa,
+      withScalingCondition(status, condition, this.#context.now()),
+    )
   }
 
-  *#measure(
+  *#fetchMetrics(
     hpa: HorizontalPodAutoscaler,
     status: HorizontalPodAutoscalerStatus,
     current: number,
@@ -139,30 +142,33 @@ class PodAutoscaler {
     const { metrics = [] } = hpa.spec
     const { namespace = '' } = hpa.metadata
     const path = `/apis/metrics.k8s.io/v1beta1/namespaces/${namespace}/pods`
-    const answer = yield* this.#client.request({ method: 'GET', path })
-    if (answer.ok || metrics.length === 0) return again
-    const told = `${answer.error.message} (get pods.metrics.k8s.io)`
-    const failures = metrics.map((metric) => metricFailure(metric, namespace, told))
+    const response = yield* this.#client.request({ method: 'GET', path })
+    if (response.ok || metrics.length === 0) return requeue
+    const errorMessage = `${response.error.message} (get pods.metrics.k8s.io)`
+    const failures = metrics.map((metric) => metricFailure(metric, namespace, errorMessage))
     for (const { reason, message } of failures) {
       this.#recorder.event(hpa, 'Warning', reason, message)
     }
     const [first] = failures
-    if (!first) return again
+    if (!first) return requeue
     const { length } = failures
     const summary = `invalid metrics (${length} invalid out of ${length}), first error is: ${first.summary}`
     this.#recorder.event(hpa, 'Warning', 'FailedComputeMetricsReplicas', summary)
     const text = `the HPA was unable to compute the replica count: ${first.message}`
-    const verdict = ['ScalingActive', 'False', first.reason, text] as const
-    const next = withScalingCondition(status, verdict, this.#context.now())
+    const condition = ['ScalingActive', 'False', first.reason, text] as const
+    const next = withScalingCondition(status, condition, this.#context.now())
     // Each metric that could not be fetched gets an empty entry in `currentMetrics`.
     const currentMetrics = metrics.map(() => ({ type: '' }))
-    return yield* this.#write(hpa, { ...next, currentReplicas: current, currentMetrics })
+    return yield* this.#writeStatus(hpa, { ...next, currentReplicas: current, currentMetrics })
   }
 
-  *#write(hpa: HorizontalPodAutoscaler, status: HorizontalPodAutoscalerStatus): Task<SyncResult> {
-    if (semanticEqual(hpa.status, status)) return again
+  *#writeStatus(
+    hpa: HorizontalPodAutoscaler,
+    status: HorizontalPodAutoscalerStatus,
+  ): Task<SyncResult> {
+    if (semanticEqual(hpa.status, status)) return requeue
     const next = { ...hpa, status }
     const written = yield* this.#client.updateStatus(HORIZONTALPODAUTOSCALERS, next)
-    return written.ok || isNotFound(written.error) ? again : written
+    return written.ok || isNotFound(written.error) ? requeue : written
   }
 }

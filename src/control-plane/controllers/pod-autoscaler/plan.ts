@@ -46,43 +46,45 @@ const noCustomMetrics =
 export function metricFailure(
   metric: MetricSpec,
   namespace: string,
-  answer: string,
+  apiError: string,
 ): MetricFailure {
   const reason = `FailedGet${metric.type}Metric`
   const resource = metric.resource ?? metric.containerResource
   if (resource) {
-    const what = resource.target.type === 'Utilization' ? 'utilization' : 'usage'
-    const why = `unable to get metrics for resource ${resource.name}: unable to fetch metrics from resource metrics API: ${answer}`
-    const message = `failed to get ${resource.name} ${what}: ${why}`
+    const measure = resource.target.type === 'Utilization' ? 'utilization' : 'usage'
+    const cause = `unable to get metrics for resource ${resource.name}: unable to fetch metrics from resource metrics API: ${apiError}`
+    const message = `failed to get ${resource.name} ${measure}: ${cause}`
     const { containerResource } = metric
-    const whose = containerResource
+    const source = containerResource
       ? `${containerResource.container} container`
       : `${resource.name} resource`
-    return { reason, message, summary: `failed to get ${whose} metric value: ${message}` }
+    return { reason, message, summary: `failed to get ${source} metric value: ${message}` }
   }
   if (metric.object) {
-    const { metric: wanted, describedObject, target } = metric.object
+    const { metric: objectMetric, describedObject, target } = metric.object
     const { kind, name } = describedObject
-    const message = `unable to get metric ${wanted.name}: ${kind} on ${namespace} ${name}/${noCustomMetrics}`
+    const message = `unable to get metric ${objectMetric.name}: ${kind} on ${namespace} ${name}/${noCustomMetrics}`
     const isValue = target.type === 'Value'
-    const told = isValue ? message : `failed to get ${wanted.name} object metric: ${message}`
-    return { reason, message, summary: `failed to get object metric value: ${told}` }
+    const detail = isValue
+      ? message
+      : `failed to get ${objectMetric.name} object metric: ${message}`
+    return { reason, message, summary: `failed to get object metric value: ${detail}` }
   }
   if (metric.external) {
     const { name, selector } = metric.external.metric
-    const which = selector ? selectorAsGo(selector) : 'nil'
-    const why = `the server could not find the requested resource (get ${name}.external.metrics.k8s.io)`
-    const message = `unable to get external metric ${namespace}/${name}/${which}: unable to fetch metrics from external metrics API: ${why}`
-    const told = metric.external.target.averageValue
+    const selectorText = selector ? selectorAsGo(selector) : 'nil'
+    const cause = `the server could not find the requested resource (get ${name}.external.metrics.k8s.io)`
+    const message = `unable to get external metric ${namespace}/${name}/${selectorText}: unable to fetch metrics from external metrics API: ${cause}`
+    const detail = metric.external.target.averageValue
       ? `failed to get ${name} external metric: ${message}`
       : `failed to get external metric ${name}: ${message}`
-    return { reason, message, summary: `failed to get ${name} external metric value: ${told}` }
+    return { reason, message, summary: `failed to get ${name} external metric value: ${detail}` }
   }
   const message = `unable to get metric ${metric.pods?.metric.name}: ${noCustomMetrics}`
   return { reason, message, summary: `failed to get pods metric value: ${message}` }
 }
 
-type Verdict = readonly [type: string, status: string, reason: string, message: string]
+type ConditionFields = readonly [type: string, status: string, reason: string, message: string]
 
 /**
  * Returns the autoscaler status with one condition set. The condition keeps its transition time if
@@ -90,7 +92,7 @@ type Verdict = readonly [type: string, status: string, reason: string, message: 
  */
 export function withScalingCondition(
   status: HorizontalPodAutoscalerStatus,
-  [type, value, reason, message]: Verdict,
+  [type, value, reason, message]: ConditionFields,
   now: string,
 ): HorizontalPodAutoscalerStatus {
   const conditions = status.conditions ?? []

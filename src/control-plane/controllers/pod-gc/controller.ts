@@ -58,30 +58,30 @@ class PodCollector {
   }
 
   /** The fast path: one pass over the pods almost always shows that there is nothing to collect. */
-  #isTidy(): boolean {
+  #hasNothingToCollect(): boolean {
     if (this.#missing.size > 0) return false
     const { terminatedPodThreshold } = this.#context.settings
-    let ended = 0
+    let terminated = 0
     for (const pod of this.#pods.values()) {
       if (pod.metadata.deletionTimestamp) return false
       const { nodeName } = pod.spec
       if (nodeName && !this.#nodes.get(nodeName)) return false
-      if (isPodTerminal(pod)) ended++
+      if (isPodTerminal(pod)) terminated++
     }
-    return terminatedPodThreshold <= 0 || ended <= terminatedPodThreshold
+    return terminatedPodThreshold <= 0 || terminated <= terminatedPodThreshold
   }
 
   *#collect(): Task<void> {
-    if (this.#isTidy()) return
+    if (this.#hasNothingToCollect()) return
     const pods = [...this.#pods.values()]
     const { terminatedPodThreshold } = this.#context.settings
-    for (const pod of excessTerminated(pods, terminatedPodThreshold)) yield* this.#remove(pod)
-    for (const pod of outOfService(pods, (name) => this.#view(name))) yield* this.#remove(pod)
-    const gone = yield* this.#vanishedNodes(pods)
+    for (const pod of excessTerminated(pods, terminatedPodThreshold)) yield* this.#forceDelete(pod)
+    for (const pod of outOfService(pods, (name) => this.#view(name))) yield* this.#forceDelete(pod)
+    const deletedNodes = yield* this.#findDeletedNodes(pods)
     for (const pod of pods) {
-      if (gone.has(pod.spec.nodeName ?? '')) yield* this.#remove(pod, orphaned)
+      if (deletedNodes.has(pod.spec.nodeName ?? '')) yield* this.#forceDelete(pod, orphaned)
     }
-    for (const pod of unscheduledTerminating(pods)) yield* this.#remove(pod)
+    for (const pod of unscheduledTerminating(pods)) yield* this.#forceDelete(pod)
   }
 
   #view(name: string): NodeView | undefined {
@@ -95,28 +95,28 @@ class PodCollector {
    * Returns the nodes that have been missing from the cache for the quarantine period and that the
    * API server confirms are deleted.
    */
-  *#vanishedNodes(pods: readonly Pod[]): Task<ReadonlySet<string>> {
+  *#findDeletedNodes(pods: readonly Pod[]): Task<ReadonlySet<string>> {
     const now = this.#context.env.clock.monotonic()
-    const named = new Set<string>()
+    const missingNodes = new Set<string>()
     for (const { spec } of pods) {
-      if (spec.nodeName && !this.#nodes.get(spec.nodeName)) named.add(spec.nodeName)
+      if (spec.nodeName && !this.#nodes.get(spec.nodeName)) missingNodes.add(spec.nodeName)
     }
-    for (const name of this.#missing.keys()) if (!named.has(name)) this.#missing.delete(name)
-    const gone = new Set<string>()
-    for (const name of named) {
+    for (const name of this.#missing.keys()) if (!missingNodes.has(name)) this.#missing.delete(name)
+    const deletedNodes = new Set<string>()
+    for (const name of missingNodes) {
       const since = this.#missing.get(name)
       if (since === undefined) this.#missing.set(name, now)
       else if (now - since >= this.#context.settings.podGcNodeQuarantine) {
         const found = yield* this.#client.get(NODES, { name })
-        if (!found.ok && isNotFound(found.error)) gone.add(name)
+        if (!found.ok && isNotFound(found.error)) deletedNodes.add(name)
       }
     }
-    return gone
+    return deletedNodes
   }
 
-  *#remove(pod: Pod, why?: typeof orphaned): Task<void> {
+  *#forceDelete(pod: Pod, disruption?: typeof orphaned): Task<void> {
     const { namespace, name, uid } = pod.metadata
-    const status = failedStatus(pod, this.#context.now(), why)
+    const status = failedStatus(pod, this.#context.now(), disruption)
     if (status) {
       const written = yield* this.#client.updateStatus(PODS, { ...pod, status })
       if (!written.ok) return

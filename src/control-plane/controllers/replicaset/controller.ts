@@ -11,7 +11,7 @@ import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../clien
 import type { Task } from '../../../sim/task'
 import type { Controller, ControllerContext } from '../context'
 import { Expectations } from '../expectations'
-import { cacheIsBehind, OwnWrites } from '../own-writes'
+import { ConsistencyStore, cacheIsBehind } from '../own-writes'
 import {
   byController,
   claim,
@@ -37,7 +37,7 @@ function controllerFor<T extends KubeObject>(kind: ReplicaKind<T>): Controller {
   return {
     name: kind.name,
     wire: (context) => {
-      const replicas = new Replicas(context, kind)
+      const replicas = new ReplicaController(context, kind)
       return () => replicas.run()
     },
   }
@@ -47,7 +47,7 @@ function controllerFor<T extends KubeObject>(kind: ReplicaKind<T>): Controller {
  * Keeps the desired number of pods running for each ReplicaSet or ReplicationController. Upstream's
  * `syncReplicaSet` and `manageReplicas`.
  */
-class Replicas<T extends KubeObject> {
+class ReplicaController<T extends KubeObject> {
   readonly #context: ControllerContext
   readonly #kind: ReplicaKind<T>
   readonly #client: ApiClient
@@ -56,7 +56,7 @@ class Replicas<T extends KubeObject> {
   readonly #pods: Reflector<Pod>
   readonly #queue: WorkQueue
   readonly #expectations: Expectations
-  readonly #writes = new OwnWrites()
+  readonly #writes = new ConsistencyStore()
 
   constructor(context: ControllerContext, kind: ReplicaKind<T>) {
     this.#context = context
@@ -69,7 +69,7 @@ class Replicas<T extends KubeObject> {
     this.#podControl = new PodControl(
       this.#client,
       context.recorder(this.#client, kind.account),
-      (pod, owner) => this.#wrote(owner, this.#pods, pod),
+      (pod, owner) => this.#recordWrite(owner, this.#pods, pod),
     )
     this.#objects.addIndex(byController, controllerIndex)
     this.#pods.addIndex(byController, controllerIndex)
@@ -129,7 +129,7 @@ class Replicas<T extends KubeObject> {
     }
     const owner = this.#ownerOf(pod)
     if (owner) this.#queue.addBatchedIfFailing(keyOf(owner))
-    else if (!controllerOf(pod) && !sameClaims(pod, old)) this.#enqueueMatching(pod)
+    else if (!controllerOf(pod) && !sameLabelsAndController(pod, old)) this.#enqueueMatching(pod)
   }
 
   #podDeleted(pod: Pod): void {
@@ -147,12 +147,12 @@ class Replicas<T extends KubeObject> {
     }
   }
 
-  #wrote(owner: KubeObject, cache: Reflector<Pod> | Reflector<T>, written: KubeObject): void {
-    if (this.#kind.readsOwnWrites) this.#writes.wrote(owner, cache, written)
+  #recordWrite(owner: KubeObject, cache: Reflector<Pod> | Reflector<T>, written: KubeObject): void {
+    if (this.#kind.readsOwnWrites) this.#writes.recordWrite(owner, cache, written)
   }
 
   *#sync(key: string): Task<SyncResult> {
-    if (!this.#writes.areSeen(key)) return cacheIsBehind
+    if (!this.#writes.isCaughtUp(key)) return cacheIsBehind
     const object = this.#objects.get(key)
     if (!object) {
       this.#expectations.forget(key)
@@ -163,14 +163,16 @@ class Replicas<T extends KubeObject> {
     const mayManage = this.#expectations.satisfied(key)
     const { uid = '', deletionTimestamp } = object.metadata
     const candidates = ownedOrOrphaned(this.#pods, object)
-    const ending = this.#kind.countsTerminating ? candidates.filter(isPodTerminating) : undefined
+    const terminatingPods = this.#kind.countsTerminating
+      ? candidates.filter(isPodTerminating)
+      : undefined
     const claimed = yield* this.#claim(object, selector, candidates.filter(isPodActive))
     if (!claimed.ok) return claimed
     let failure: ApiError | undefined
     if (mayManage && !deletionTimestamp) {
-      failure = yield* this.#manage(key, object, claimed.value)
+      failure = yield* this.#manageReplicas(key, object, claimed.value)
     }
-    const terminating = ending?.filter(
+    const terminating = terminatingPods?.filter(
       (pod) => controllerOf(pod)?.uid === uid && matchesLabels(selector, pod.metadata.labels),
     ).length
     const wall = this.#context.wall()
@@ -182,8 +184,8 @@ class Replicas<T extends KubeObject> {
       wall,
       now: this.#context.now(),
     })
-    const written = yield* this.#writeStatus(object, status)
-    if (written) return { ok: false, error: written }
+    const statusError = yield* this.#writeStatus(object, status)
+    if (statusError) return { ok: false, error: statusError }
     if (failure) return { ok: false, error: failure }
     const requeueAfter = nextAvailability(claimed.value, spec.minReadySeconds, wall)
     return { ok: true, requeueAfter }
@@ -191,18 +193,18 @@ class Replicas<T extends KubeObject> {
 
   #claim(object: T, selector: Requirements, pods: readonly Pod[]) {
     const plan = planClaims(object, pods, (pod) => matchesLabels(selector, pod.metadata.labels))
-    const kinds = { client: this.#client, ownerRef: this.#kind.ref, objectRef: PODS }
-    return claim(kinds, object, plan)
+    const claimOptions = { client: this.#client, ownerRef: this.#kind.ref, objectRef: PODS }
+    return claim(claimOptions, object, plan)
   }
 
-  *#manage(key: string, object: T, active: readonly Pod[]): Task<ApiError | undefined> {
+  *#manageReplicas(key: string, object: T, active: readonly Pod[]): Task<ApiError | undefined> {
     const plan = planReplicas(active.length, this.#kind.spec(object).replicas)
-    if (plan.type === 'create') return yield* this.#create(key, object, plan.count)
-    if (plan.type === 'delete') return yield* this.#delete(key, object, active, plan.count)
+    if (plan.type === 'create') return yield* this.#createPods(key, object, plan.count)
+    if (plan.type === 'delete') return yield* this.#deletePods(key, object, active, plan.count)
     return undefined
   }
 
-  *#create(key: string, object: T, count: number): Task<ApiError | undefined> {
+  *#createPods(key: string, object: T, count: number): Task<ApiError | undefined> {
     const template = this.#kind.template(object)
     if (!template) return undefined
     const pod = podFromTemplate(template, object, controllerRef(this.#kind.ref, object))
@@ -217,13 +219,13 @@ class Replicas<T extends KubeObject> {
     return error
   }
 
-  *#delete(
+  *#deletePods(
     key: string,
     object: T,
     active: readonly Pod[],
     count: number,
   ): Task<ApiError | undefined> {
-    const chosen = podsToDelete(active, this.#related(object), count, this.#context.wall())
+    const chosen = podsToDelete(active, this.#relatedPods(object), count, this.#context.wall())
     this.#expectations.expect(key, 0, chosen.map(keyOf))
     const [control, expectations] = [this.#podControl, this.#expectations]
     function* deleteOne(pod: Pod): Task<ApiError | undefined> {
@@ -239,10 +241,10 @@ class Replicas<T extends KubeObject> {
    * Returns the active pods of all objects with the same controller, such as all ReplicaSets of a
    * Deployment.
    */
-  #related(object: T): readonly Pod[] {
+  #relatedPods(object: T): readonly Pod[] {
     const controller = controllerOf(object)
-    const family = controller ? this.#objects.byIndex(byController, controller.uid) : [object]
-    return family
+    const siblings = controller ? this.#objects.byIndex(byController, controller.uid) : [object]
+    return siblings
       .flatMap(({ metadata }) => this.#pods.byIndex(byController, metadata.uid ?? ''))
       .filter(isPodActive)
   }
@@ -255,7 +257,7 @@ class Replicas<T extends KubeObject> {
     if (sameStatus(this.#kind.status(object), status)) return undefined
     const first = yield* this.#client.updateStatus(ref, this.#kind.withStatus(object, status))
     if (first.ok) {
-      this.#wrote(object, this.#objects, first.value)
+      this.#recordWrite(object, this.#objects, first.value)
       return undefined
     }
     const { namespace, name, uid } = object.metadata
@@ -264,12 +266,12 @@ class Replicas<T extends KubeObject> {
     if (fresh.value.metadata.uid !== uid) return undefined
     const second = yield* this.#client.updateStatus(ref, this.#kind.withStatus(fresh.value, status))
     if (!second.ok) return second.error
-    this.#wrote(object, this.#objects, second.value)
+    this.#recordWrite(object, this.#objects, second.value)
     return undefined
   }
 }
 
-function sameClaims(a: Pod, b: Pod): boolean {
+function sameLabelsAndController(a: Pod, b: Pod): boolean {
   return (
     semanticEqual(a.metadata.labels, b.metadata.labels) &&
     controllerOf(a)?.uid === controllerOf(b)?.uid

@@ -17,7 +17,7 @@ import { isAlreadyExists, isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import type { Controller, ControllerContext } from '../context'
-import { cacheIsBehind, OwnWrites } from '../own-writes'
+import { ConsistencyStore, cacheIsBehind } from '../own-writes'
 import {
   byController,
   claim,
@@ -65,7 +65,7 @@ class StatefulSets {
   readonly #pods: Reflector<Pod>
   readonly #claims: Reflector<PersistentVolumeClaim>
   readonly #queue: WorkQueue
-  readonly #writes = new OwnWrites()
+  readonly #writes = new ConsistencyStore()
 
   constructor(context: ControllerContext) {
     this.#context = context
@@ -105,7 +105,7 @@ class StatefulSets {
   }
 
   *#sync(key: string): Task<SyncResult> {
-    if (!this.#writes.areSeen(key)) return cacheIsBehind
+    if (!this.#writes.isCaughtUp(key)) return cacheIsBehind
     const set = this.#sets.get(key)
     if (!set || selectsEverything(set.spec.selector)) return synced
     const { uid = '' } = set.metadata
@@ -161,7 +161,7 @@ class StatefulSets {
     if (!semanticEqual(set.status, status)) {
       const written = yield* this.#client.updateStatus(STATEFULSETS, { ...set, status })
       if (!written.ok) return isNotFound(written.error) ? synced : written
-      this.#writes.wrote(set, this.#sets, written.value)
+      this.#writes.recordWrite(set, this.#sets, written.value)
     }
     if (failure) return { ok: false, error: failure }
     const used = view.pods.map(({ metadata }) => metadata.labels?.[revisionLabel] ?? '')
@@ -193,7 +193,7 @@ class StatefulSets {
     const pod = statefulPod(set, template, step.ordinal, revision)
     const created = yield* this.#client.create(PODS, pod)
     if (!created.ok && isAlreadyExists(created.error)) return created.error
-    if (created.ok) this.#writes.wrote(set, this.#pods, created.value)
+    if (created.ok) this.#writes.recordWrite(set, this.#pods, created.value)
     const what = `Pod ${set.metadata.name}-${step.ordinal}`
     return this.#tell(set, 'Create', what, created.ok ? undefined : created.error)
   }
@@ -232,7 +232,7 @@ class StatefulSets {
       const changed = { ...claim, metadata: { ...claim.metadata, ownerReferences } }
       const written = yield* this.#client.update(PERSISTENTVOLUMECLAIMS, changed)
       if (!written.ok && !isNotFound(written.error)) return written.error
-      if (written.ok) this.#writes.wrote(set, this.#claims, written.value)
+      if (written.ok) this.#writes.recordWrite(set, this.#claims, written.value)
     }
     return undefined
   }
@@ -249,7 +249,7 @@ class StatefulSets {
         this.#recorder.event(set, 'Warning', 'FailedCreate', text)
         return created.error
       }
-      this.#writes.wrote(set, this.#claims, created.value)
+      this.#writes.recordWrite(set, this.#claims, created.value)
       this.#recorder.event(set, 'Normal', 'SuccessfulCreate', `Create ${what} success`)
     }
     return undefined
