@@ -114,7 +114,7 @@ export function controllerSettings(flags: Flags, spec: ClusterSpec): Partial<Con
     ...Object.fromEntries(named),
     clientLimit: limit,
     podCidrs,
-    isOff: isOff(flags.list('controllers')),
+    isDisabled: isOff(flags.list('controllers')),
   }
 }
 

@@ -164,7 +164,7 @@ describe('kube-controller-manager', () => {
     const c = lab(3)
     c.create(DEPLOYMENTS, deployment('web', 3, 'nginx:1'))
     c.until(() => isRolledOut(c, 'web'))
-    c.nodes.silent.add('node-2')
+    c.nodes.unresponsive.add('node-2')
     c.advance(seconds(70))
     const node = c.get(NODES, 'node-2')
     expect(node?.status.conditions?.find(({ type }) => type === 'Ready')).toMatchObject({
@@ -182,7 +182,7 @@ describe('kube-controller-manager', () => {
     expect(c.messages('TaintManagerEviction')).toHaveLength(1)
     expect(available(c, 'web')).toBe(3)
     expect(c.list(PODS, 'default')).toHaveLength(4)
-    c.nodes.wake('node-2')
+    c.nodes.resume('node-2')
     c.advance(seconds(30))
     expect(c.list(PODS, 'default')).toHaveLength(3)
     expect(c.get(NODES, 'node-2')?.spec.taints ?? []).toEqual([])

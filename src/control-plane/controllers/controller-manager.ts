@@ -81,9 +81,9 @@ class ControllerManagerProcess implements Process {
       new InformerSet(this.#env, this.#client('shared-informers')),
       new InformerSet(this.#env, this.#client('metadata-informers')),
     )
-    const { isOff } = this.#settings
+    const { isDisabled } = this.#settings
     for (const controller of controllers) {
-      if (!isOff?.(controller.name)) this.#wire(controller, informers)
+      if (!isDisabled?.(controller.name)) this.#wire(controller, informers)
     }
     informers.shared.start()
   }

@@ -38,15 +38,15 @@ function records(revision: ControllerRevision, template: PodTemplateSpec): boole
  * sorted, because clients compare the patch byte for byte with Go's serialization.
  */
 function revisionData(template: PodTemplateSpec): object {
-  return { spec: { template: inOrder({ $patch: 'replace', ...template }) } }
+  return { spec: { template: withSortedKeys({ $patch: 'replace', ...template }) } }
 }
 
-function inOrder(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(inOrder)
+function withSortedKeys(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withSortedKeys)
   if (typeof value !== 'object' || value === null) return value
   const entries = Object.entries(value).filter(([, inner]) => inner !== undefined)
   entries.sort(([a], [b]) => compareText(a, b))
-  return Object.fromEntries(entries.map(([key, inner]) => [key, inOrder(inner)]))
+  return Object.fromEntries(entries.map(([key, inner]) => [key, withSortedKeys(inner)]))
 }
 
 /** Returns the pod template that a ControllerRevision holds. Undefined if it has none. */
@@ -129,8 +129,8 @@ export function* trimRevisions(
   inUse: ReadonlySet<string>,
   limit: number,
 ): Task<Result<unknown>> {
-  const idle = revisions.filter(({ metadata }) => !inUse.has(metadata.name)).sort(byRevision)
-  for (const { metadata } of idle.slice(0, Math.max(0, idle.length - limit))) {
+  const unused = revisions.filter(({ metadata }) => !inUse.has(metadata.name)).sort(byRevision)
+  for (const { metadata } of unused.slice(0, Math.max(0, unused.length - limit))) {
     const { namespace, name } = metadata
     const deleted = yield* client.delete(CONTROLLERREVISIONS, { namespace, name })
     if (!deleted.ok && !isNotFound(deleted.error)) return deleted

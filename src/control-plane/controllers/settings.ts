@@ -54,7 +54,7 @@ export interface ControllerSettings {
    */
   readonly clientLimit: ClientLimit
   /** Whether --controllers disables a controller. If undefined, all controllers run. */
-  readonly isOff?: (controller: string) => boolean
+  readonly isDisabled?: (controller: string) => boolean
 }
 
 export const defaultSettings: ControllerSettings = {

@@ -23,7 +23,7 @@ export function* slowStartBatch(
   let successes = 0
   let left = count
   for (let batch = Math.min(1, left); batch > 0; batch = Math.min(batch * 2, left)) {
-    const errors = yield* allAtOnce(env, Array.from({ length: batch }, work))
+    const errors = yield* runInParallel(env, Array.from({ length: batch }, work))
     successes += batch - errors.length
     if (errors.length > 0) return { successes, error: errors[0] }
     left -= batch
@@ -32,7 +32,7 @@ export function* slowStartBatch(
 }
 
 /** Runs the tasks in parallel, and returns their errors in task order. */
-export function* allAtOnce(
+export function* runInParallel(
   env: ProcessEnv,
   tasks: readonly Task<ApiError | undefined>[],
 ): Task<ApiError[]> {

@@ -38,13 +38,16 @@ describe('StatefulSet (CM4)', () => {
         },
       ],
     })
-    let most = 0
+    let maxNotRunning = 0
     c.until(() => {
       const pods = c.list(PODS)
-      most = Math.max(most, pods.filter((pod) => pod.status.phase !== 'Running').length)
+      maxNotRunning = Math.max(
+        maxNotRunning,
+        pods.filter((pod) => pod.status.phase !== 'Running').length,
+      )
       return pods.length === 3 && c.get(STATEFULSETS, 's').status.readyReplicas === 3
     })
-    expect(most).toBeLessThanOrEqual(1)
+    expect(maxNotRunning).toBeLessThanOrEqual(1)
     expect(names(c.list(PODS))).toEqual(['s-0', 's-1', 's-2'])
     expect(names(c.list(PERSISTENTVOLUMECLAIMS))).toEqual(['data-s-0', 'data-s-1', 'data-s-2'])
     c.patch(STATEFULSETS, 's', {
@@ -81,7 +84,7 @@ describe('DaemonSet (CM5)', () => {
     expect(onNodes()).toEqual(['node-1', 'node-2', 'node-3'])
     c.patch(DAEMONSETS, 'd', { template: { spec: { containers: [{ name: 'c', image: 'a:2' }] } } })
     c.until(() => c.get(DAEMONSETS, 'd').status.updatedNumberScheduled === 3)
-    c.nodes.silent.add('node-3')
+    c.nodes.unresponsive.add('node-3')
     c.advance(seconds(400))
     expect(onNodes()).toEqual(['node-1', 'node-2', 'node-3'])
   })

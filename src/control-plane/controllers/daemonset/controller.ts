@@ -32,7 +32,7 @@ import { isNamespaceTerminating, PodControl } from '../pod-control'
 import { byNode, nodeIndex } from '../pod-index'
 import { isPodTerminal, nextAvailability } from '../pod-state'
 import { currentRevision, trimRevisions } from '../revisions'
-import { allAtOnce, slowStartBatch } from '../slow-start'
+import { runInParallel, slowStartBatch } from '../slow-start'
 import { SettledNodeTracker } from './census'
 import {
   type DaemonView,
@@ -410,7 +410,7 @@ class DaemonSetController {
       if (error) expectations.deletionObserved(key, keyOf(pod))
       return error && !isNotFound(error) ? error : undefined
     }
-    const errors = yield* allAtOnce(this.#context.env, toDelete.map(deleteOne))
+    const errors = yield* runInParallel(this.#context.env, toDelete.map(deleteOne))
     return batch.error ?? errors[0]
   }
 

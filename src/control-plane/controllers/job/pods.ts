@@ -11,7 +11,7 @@ import type { Task } from '../../../sim/task'
 import type { Expectations } from '../expectations'
 import { isNamespaceTerminating, PodControl } from '../pod-control'
 import { isPodReady } from '../pod-state'
-import { allAtOnce, slowStartBatch } from '../slow-start'
+import { runInParallel, slowStartBatch } from '../slow-start'
 import { isTracked, trackingFinalizer } from './plan'
 import type { PodChanges } from './status'
 
@@ -83,7 +83,7 @@ export class JobPodControl {
    * undefined on success.
    */
   *removeFinalizers(job: Job, pods: readonly Pod[]): Task<ApiError | undefined> {
-    return (yield* allAtOnce(
+    return (yield* runInParallel(
       this.#env,
       pods.map((pod) => this.removeFinalizer(pod, job)),
     ))[0]
@@ -113,7 +113,7 @@ export class JobPodControl {
       if (!error) deleted.push(pod)
       return error
     }
-    const [error] = yield* allAtOnce(this.#env, pods.map(removeOne))
+    const [error] = yield* runInParallel(this.#env, pods.map(removeOne))
     const deletedReady = deleted.filter(isPodReady).length
     return { ...noPodChanges, deleted: deleted.length, deletedReady, error }
   }

@@ -5,7 +5,7 @@ import { lab } from '../../../testing/controller-lab'
 
 it('adds the NoSchedule and NoExecute taints to an unreachable node within one second of each other', () => {
   const c = lab()
-  c.nodes.silent.add('node-2')
+  c.nodes.unresponsive.add('node-2')
   c.advance(seconds(30))
   const taints = () => {
     const node = c.runTask(c.client.get(NODES, { name: 'node-2' }))

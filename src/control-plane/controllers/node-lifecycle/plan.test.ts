@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Node } from '../../../api/generated/core-v1'
 import { seconds } from '../../../sim/time'
 import { CidrSet } from '../node-ipam/plan'
-import { stayOf } from '../taint-eviction/plan'
+import { toleratedTime } from '../taint-eviction/plan'
 import {
   conditionTaints,
   disruptionChange,
@@ -101,7 +101,7 @@ describe('toleratedTime', () => {
     [[{ operator: 'Exists', tolerationSeconds: 300 }], { seconds: 300 }],
     [[{ key: 'k', value: 'v', tolerationSeconds: -1 }], { seconds: 0 }],
   ])('%j', (tolerations, tolerated) => {
-    expect(stayOf([taint], tolerations)).toEqual(tolerated)
+    expect(toleratedTime([taint], tolerations)).toEqual(tolerated)
   })
 })
 

@@ -24,7 +24,7 @@ import {
 import { isNamespaceTerminating, PodControl, podFromTemplate } from '../pod-control'
 import { podsToDelete } from '../pod-ranking'
 import { isPodActive, isPodTerminating, nextAvailability } from '../pod-state'
-import { allAtOnce, slowStartBatch } from '../slow-start'
+import { runInParallel, slowStartBatch } from '../slow-start'
 import { type ReplicaKind, replicaSetKind, replicationControllerKind } from './kinds'
 import { planReplicas, replicaSetStatus, sameStatus } from './plan'
 
@@ -233,7 +233,7 @@ class ReplicaController<T extends KubeObject> {
       if (error) expectations.deletionObserved(key, keyOf(pod))
       return error && !isNotFound(error) ? error : undefined
     }
-    const errors = yield* allAtOnce(this.#context.env, chosen.map(deleteOne))
+    const errors = yield* runInParallel(this.#context.env, chosen.map(deleteOne))
     return errors[0]
   }
 

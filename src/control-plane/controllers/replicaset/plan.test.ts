@@ -8,7 +8,7 @@ import { planReplicas, replicaSetStatus } from './plan'
 const wall = parseTime('2026-01-01T01:00:00Z') as number
 const now = '2026-01-01T01:00:00Z'
 
-interface Shape {
+interface PodOptions {
   readonly name: string
   readonly node?: string
   readonly phase?: string
@@ -18,15 +18,15 @@ interface Shape {
   readonly restarts?: number
 }
 
-function pod(shape: Shape): Pod {
-  const { name, node, phase = 'Running', ready, created = '2026-01-01T00:00:00Z' } = shape
-  const annotations = shape.cost && { 'controller.kubernetes.io/pod-deletion-cost': shape.cost }
+function pod(options: PodOptions): Pod {
+  const { name, node, phase = 'Running', ready, created = '2026-01-01T00:00:00Z' } = options
+  const annotations = options.cost && { 'controller.kubernetes.io/pod-deletion-cost': options.cost }
   const restarts = {
     name: 'c',
     ready: true,
     image: '',
     imageID: '',
-    restartCount: shape.restarts ?? 0,
+    restartCount: options.restarts ?? 0,
   }
   return {
     metadata: {
@@ -52,15 +52,15 @@ describe('planReplicas (CM2)', () => {
     [5, 2, { type: 'delete', count: 3 }],
     [900, 0, { type: 'delete', count: 500 }],
     [2, 2, { type: 'keep' }],
-  ])('%i active, %i desired', (active, wanted, plan) => {
-    expect(planReplicas(active, wanted)).toEqual(plan)
+  ])('%i active, %i desired', (active, desired, plan) => {
+    expect(planReplicas(active, desired)).toEqual(plan)
   })
 })
 
 describe('podsToDelete', () => {
   const since = '2026-01-01T00:30:00Z'
   const late = '2026-01-01T00:59:59Z'
-  it.each<[string, Shape, Shape]>([
+  it.each<[string, PodOptions, PodOptions]>([
     ['unscheduled before scheduled', { name: 'a' }, { name: 'b', node: 'n', phase: 'Pending' }],
     [
       'pending before running',
@@ -142,9 +142,9 @@ describe('replicaSetStatus (CM1)', () => {
         message: 'exceeded quota: q',
       },
     ])
-    const again = { ...observed, failure: { ...error, message: 'another' } }
-    expect(replicaSetStatus(spec, failed, again).conditions).toEqual(failed.conditions)
-    const well = { ...observed, failure: undefined }
-    expect(replicaSetStatus(spec, failed, well).conditions).toBeUndefined()
+    const failedAgain = { ...observed, failure: { ...error, message: 'another' } }
+    expect(replicaSetStatus(spec, failed, failedAgain).conditions).toEqual(failed.conditions)
+    const succeeded = { ...observed, failure: undefined }
+    expect(replicaSetStatus(spec, failed, succeeded).conditions).toBeUndefined()
   })
 })

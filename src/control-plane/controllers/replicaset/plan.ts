@@ -18,8 +18,8 @@ export type ReplicaPlan =
  * Decides how many pods to create or delete to reach the desired count, at most `burstReplicas`.
  * The decision of upstream's `manageReplicas`.
  */
-export function planReplicas(active: number, wanted: number): ReplicaPlan {
-  const missing = wanted - active
+export function planReplicas(active: number, desired: number): ReplicaPlan {
+  const missing = desired - active
   if (missing > 0) return { type: 'create', count: Math.min(missing, burstReplicas) }
   if (missing < 0) return { type: 'delete', count: Math.min(-missing, burstReplicas) }
   return { type: 'keep' }
@@ -114,7 +114,7 @@ function failureConditions(
   ]
 }
 
-function hasLabels(labels: Labels | undefined, wanted: Labels | undefined): boolean {
-  for (const key in wanted) if (labels?.[key] !== wanted[key]) return false
+function hasLabels(labels: Labels | undefined, required: Labels | undefined): boolean {
+  for (const key in required) if (labels?.[key] !== required[key]) return false
   return true
 }

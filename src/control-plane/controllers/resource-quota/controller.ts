@@ -26,12 +26,12 @@ const period = minutes(5)
 export const resourceQuotaController: Controller = {
   name: 'resourcequota-controller',
   wire: (context) => {
-    const quotas = new Quotas(context)
+    const quotas = new ResourceQuotaController(context)
     return () => quotas.run()
   },
 }
 
-class Quotas {
+class ResourceQuotaController {
   readonly #context: ControllerContext
   readonly #client: ApiClient
   readonly #quotas: Reflector<ResourceQuota>
@@ -67,16 +67,16 @@ class Quotas {
     const { hard = {} } = quota.spec
     const names = Object.keys(hard)
     const usages: Amounts[] = []
-    const known = new Set<string>()
+    const countedNames = new Set<string>()
     for (const ref of yield* this.#kindsFor(names)) {
-      for (const name of names) if (isCounted(ref, name)) known.add(name)
+      for (const name of names) if (isCounted(ref, name)) countedNames.add(name)
       const informer = this.#watch(ref)
       yield* wait(informer.hasSynced)
       for (const object of informer.store.byIndex('namespace', quota.metadata.namespace ?? '')) {
         if (isInScope(quota, ref, object)) usages.push(usageOf(ref, object, this.#context.wall()))
       }
     }
-    const status = { hard, used: totalUsage([...known], usages) }
+    const status = { hard, used: totalUsage([...countedNames], usages) }
     if (!semanticEqual(quota.status, status)) {
       const written = yield* this.#client.updateStatus(RESOURCEQUOTAS, { ...quota, status })
       if (!written.ok && !isNotFound(written.error)) return written
@@ -91,8 +91,8 @@ class Quotas {
   *#kindsFor(names: readonly string[]): Task<readonly ResourceRef[]> {
     const found = () =>
       [...this.#kinds.values()].filter((ref) => names.some((n) => isCounted(ref, n)))
-    const isKnown = names.every((name) => found().some((ref) => isCounted(ref, name)))
-    if (isKnown) return found()
+    const areAllResolved = names.every((name) => found().some((ref) => isCounted(ref, name)))
+    if (areAllResolved) return found()
     const discovered = yield* discover(this.#client)
     for (const { ref, verbs } of discovered.ok ? discovered.value : []) {
       const isCountable =
@@ -105,13 +105,13 @@ class Quotas {
 
   #watch(ref: ResourceRef): Informer<KubeObject> {
     const name = `${ref.group}/${ref.resource}`
-    const before = this.#watched.get(name)
-    if (before) return before
+    const existing = this.#watched.get(name)
+    if (existing) return existing
     const informer = this.#context.metadataInformer(ref)
     this.#watched.set(name, informer)
     informer.store.addHandler({
-      onUpdate: (object, old) => this.#givenBack(ref, object, old),
-      onDelete: (object) => this.#givenBack(ref, object, undefined),
+      onUpdate: (object, old) => this.#replenish(ref, object, old),
+      onDelete: (object) => this.#replenish(ref, object, undefined),
     })
     informer.start()
     return informer
@@ -121,7 +121,7 @@ class Quotas {
    * Enqueues the affected quotas when an object is deleted or its usage changes. Upstream's
    * `replenishQuota`.
    */
-  #givenBack(ref: ResourceRef, object: KubeObject, old: KubeObject | undefined): void {
+  #replenish(ref: ResourceRef, object: KubeObject, old: KubeObject | undefined): void {
     const quotas = this.#quotas.byIndex('namespace', object.metadata.namespace ?? '')
     if (quotas.length === 0) return
     const wall = this.#context.wall()

@@ -33,11 +33,11 @@ function wirePublisher(context: ControllerContext, rootCa: string): () => void {
   const maps = context.informer(CONFIGMAPS).store
   const data = { 'ca.crt': rootCa }
   const add = (namespace: Namespace) => queue.add(namespace.metadata.name)
-  const touched = ({ metadata }: ConfigMap) => {
+  const configMapChanged = ({ metadata }: ConfigMap) => {
     if (metadata.name === mapName) queue.add(metadata.namespace ?? '')
   }
   namespaces.addHandler({ onAdd: add, onUpdate: add })
-  maps.addHandler({ onUpdate: touched, onDelete: touched })
+  maps.addHandler({ onUpdate: configMapChanged, onDelete: configMapChanged })
   function* sync(namespace: string): Task<SyncResult> {
     if (namespaces.get(namespace)?.status?.phase !== 'Active') return synced
     const current = maps.get(`${namespace}/${mapName}`)
@@ -47,10 +47,10 @@ function wirePublisher(context: ControllerContext, rootCa: string): () => void {
       const created = yield* client.create(CONFIGMAPS, draft)
       return created.ok || isNamespaceTerminating(created.error) ? synced : created
     }
-    const noted = Object.entries(annotations).every(
+    const hasAnnotations = Object.entries(annotations).every(
       ([key, value]) => current.metadata.annotations?.[key] === value,
     )
-    if (noted && semanticEqual(current.data, data)) return synced
+    if (hasAnnotations && semanticEqual(current.data, data)) return synced
     const metadata = {
       ...current.metadata,
       annotations: { ...current.metadata.annotations, ...annotations },

@@ -29,11 +29,11 @@ const remove = (c: Lab) => {
 }
 
 it('retains PVCs, or deletes them with the StatefulSet or a pod, according to the retention policy (CM4)', () => {
-  const kept = lab()
-  create(kept, { whenScaled: 'Retain', whenDeleted: 'Retain' })
-  remove(kept)
-  kept.advance(seconds(30))
-  expect(names(kept)).toEqual(['data-s-0', 'data-s-1'])
+  const retaining = lab()
+  create(retaining, { whenScaled: 'Retain', whenDeleted: 'Retain' })
+  remove(retaining)
+  retaining.advance(seconds(30))
+  expect(names(retaining)).toEqual(['data-s-0', 'data-s-1'])
 
   const c = lab()
   create(c, { whenScaled: 'Delete', whenDeleted: 'Delete' })

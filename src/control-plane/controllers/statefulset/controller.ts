@@ -33,14 +33,14 @@ import {
   claimsOf,
   hashLabel,
   ordinalOf,
-  planSet,
+  planStatefulSet,
   revisionLabel,
-  type SetStep,
-  type SetView,
-  setStatus,
+  type StatefulSetStep,
+  type StatefulSetView,
   statefulPod,
+  statefulSetStatus,
 } from './plan'
-import { isLeftBehind, ownersByPolicy } from './retention'
+import { isClaimStale, ownersByPolicy } from './retention'
 
 const workers = 5
 
@@ -51,12 +51,12 @@ const workers = 5
 export const statefulSetController: Controller = {
   name: 'statefulset-controller',
   wire: (context) => {
-    const sets = new StatefulSets(context)
+    const sets = new StatefulSetController(context)
     return () => sets.run()
   },
 }
 
-class StatefulSets {
+class StatefulSetController {
   readonly #context: ControllerContext
   readonly #client: ApiClient
   readonly #recorder: EventRecorder
@@ -116,8 +116,8 @@ class StatefulSets {
         selectorMatches(set.spec.selector, pod.metadata.labels) &&
         ordinalOf(set, pod) !== undefined,
     )
-    const kinds = { client: this.#client, ownerRef: STATEFULSETS, objectRef: PODS }
-    const claimed = yield* claim(kinds, set, plan)
+    const claimOptions = { client: this.#client, ownerRef: STATEFULSETS, objectRef: PODS }
+    const claimed = yield* claim(claimOptions, set, plan)
     if (!claimed.ok) return claimed
     const revisions = this.#revisions.byIndex(byController, uid)
     const { labels = {} } = set.spec.template.metadata ?? {}
@@ -125,9 +125,9 @@ class StatefulSets {
     const owner = { ref: STATEFULSETS, object: set, template, labels, hashLabel }
     const update = yield* currentRevision(this.#client, owner, revisions)
     if (!update.ok) return update
-    const known = revisions.find(({ metadata }) => metadata.name === set.status?.currentRevision)
-    const current = known ?? update.value
-    const view: SetView = {
+    const recorded = revisions.find(({ metadata }) => metadata.name === set.status?.currentRevision)
+    const current = recorded ?? update.value
+    const view: StatefulSetView = {
       set,
       pods: claimed.value,
       current: current.metadata.name,
@@ -138,26 +138,26 @@ class StatefulSets {
   }
 
   *#apply(
-    view: SetView,
+    view: StatefulSetView,
     current: ControllerRevision,
     revisions: readonly ControllerRevision[],
   ): Task<SyncResult> {
     const { set } = view
-    const done: SetStep[] = []
+    const done: StatefulSetStep[] = []
     let failure: ApiError | undefined
     if (!set.metadata.deletionTimestamp) {
-      for (const pod of view.pods) failure ??= yield* this.#followPolicy(set, pod)
-      for (const step of failure ? [] : planSet(view)) {
-        if (step.type === 'create' && this.#mustWait(set, step.ordinal)) {
+      for (const pod of view.pods) failure ??= yield* this.#applyRetentionPolicy(set, pod)
+      for (const step of failure ? [] : planStatefulSet(view)) {
+        if (step.type === 'create' && this.#hasStaleClaims(set, step.ordinal)) {
           if (set.spec.podManagementPolicy === 'Parallel') continue
           break
         }
-        failure = yield* this.#carryOut(view, step, current)
+        failure = yield* this.#applyStep(view, step, current)
         if (failure) break
         done.push(step)
       }
     }
-    const status = setStatus(view, done)
+    const status = statefulSetStatus(view, done)
     if (!semanticEqual(set.status, status)) {
       const written = yield* this.#client.updateStatus(STATEFULSETS, { ...set, status })
       if (!written.ok) return isNotFound(written.error) ? synced : written
@@ -173,9 +173,9 @@ class StatefulSets {
     return { ok: true, requeueAfter: nextAvailability(view.pods, minReady, view.wall) }
   }
 
-  *#carryOut(
-    view: SetView,
-    step: SetStep,
+  *#applyStep(
+    view: StatefulSetView,
+    step: StatefulSetStep,
     current: ControllerRevision,
   ): Task<ApiError | undefined> {
     const { set } = view
@@ -184,7 +184,12 @@ class StatefulSets {
       const options = { preconditions: { uid } }
       const deleted = yield* this.#client.delete(PODS, { namespace, name }, options)
       if (!deleted.ok && isNotFound(deleted.error)) return undefined
-      return this.#tell(set, 'Delete', `Pod ${name}`, deleted.ok ? undefined : deleted.error)
+      return this.#recordPodEvent(
+        set,
+        'Delete',
+        `Pod ${name}`,
+        deleted.ok ? undefined : deleted.error,
+      )
     }
     const failed = yield* this.#createClaims(set, step.ordinal)
     if (failed) return failed
@@ -194,21 +199,21 @@ class StatefulSets {
     const created = yield* this.#client.create(PODS, pod)
     if (!created.ok && isAlreadyExists(created.error)) return created.error
     if (created.ok) this.#writes.recordWrite(set, this.#pods, created.value)
-    const what = `Pod ${set.metadata.name}-${step.ordinal}`
-    return this.#tell(set, 'Create', what, created.ok ? undefined : created.error)
+    const subject = `Pod ${set.metadata.name}-${step.ordinal}`
+    return this.#recordPodEvent(set, 'Create', subject, created.ok ? undefined : created.error)
   }
 
-  #tell(
+  #recordPodEvent(
     set: StatefulSet,
     verb: 'Create' | 'Delete',
-    what: string,
+    subject: string,
     error: ApiError | undefined,
   ): ApiError | undefined {
-    const where = `${verb} ${what} in StatefulSet ${set.metadata.name}`
+    const action = `${verb} ${subject} in StatefulSet ${set.metadata.name}`
     if (error) {
-      const text = `${where} failed error: ${error.message}`
+      const text = `${action} failed error: ${error.message}`
       this.#recorder.event(set, 'Warning', `Failed${verb}`, text)
-    } else this.#recorder.event(set, 'Normal', `Successful${verb}`, `${where} successful`)
+    } else this.#recorder.event(set, 'Normal', `Successful${verb}`, `${action} successful`)
     return error
   }
 
@@ -216,15 +221,15 @@ class StatefulSets {
    * Whether an ordinal's PVCs still belong to a pod that a scale-down removed. The new pod must
    * wait until they are deleted, and then gets new PVCs.
    */
-  #mustWait(set: StatefulSet, ordinal: number): boolean {
+  #hasStaleClaims(set: StatefulSet, ordinal: number): boolean {
     const pod = `${set.metadata.name}-${ordinal}`
-    return claimsOf(set, ordinal).some((wanted) => {
-      const claim = this.#claims.get(keyOf(wanted))
-      return claim !== undefined && isLeftBehind(set, pod, claim)
+    return claimsOf(set, ordinal).some((desired) => {
+      const claim = this.#claims.get(keyOf(desired))
+      return claim !== undefined && isClaimStale(set, pod, claim)
     })
   }
 
-  *#followPolicy(set: StatefulSet, pod: Pod): Task<ApiError | undefined> {
+  *#applyRetentionPolicy(set: StatefulSet, pod: Pod): Task<ApiError | undefined> {
     for (const { metadata } of claimsOf(set, ordinalOf(set, pod) ?? 0)) {
       const claim = this.#claims.get(`${metadata.namespace}/${metadata.name}`)
       const ownerReferences = claim && ownersByPolicy(set, pod, claim)
@@ -239,18 +244,18 @@ class StatefulSets {
 
   *#createClaims(set: StatefulSet, ordinal: number): Task<ApiError | undefined> {
     const pod = `${set.metadata.name}-${ordinal}`
-    for (const wanted of claimsOf(set, ordinal)) {
-      if (this.#claims.get(keyOf(wanted))) continue
-      const created = yield* this.#client.create(PERSISTENTVOLUMECLAIMS, wanted)
+    for (const desired of claimsOf(set, ordinal)) {
+      if (this.#claims.get(keyOf(desired))) continue
+      const created = yield* this.#client.create(PERSISTENTVOLUMECLAIMS, desired)
       if (!created.ok && isAlreadyExists(created.error)) continue
-      const what = `Claim ${wanted.metadata.name} Pod ${pod} in StatefulSet ${set.metadata.name}`
+      const subject = `Claim ${desired.metadata.name} Pod ${pod} in StatefulSet ${set.metadata.name}`
       if (!created.ok) {
-        const text = `Create ${what} failed error: ${created.error.message}`
+        const text = `Create ${subject} failed error: ${created.error.message}`
         this.#recorder.event(set, 'Warning', 'FailedCreate', text)
         return created.error
       }
       this.#writes.recordWrite(set, this.#claims, created.value)
-      this.#recorder.event(set, 'Normal', 'SuccessfulCreate', `Create ${what} success`)
+      this.#recorder.event(set, 'Normal', 'SuccessfulCreate', `Create ${subject} success`)
     }
     return undefined
   }

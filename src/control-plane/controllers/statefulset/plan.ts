@@ -31,11 +31,11 @@ export function isInRange(set: StatefulSet, pod: Pod): boolean {
   return ordinal !== undefined && ordinal >= first && ordinal < first + (set.spec.replicas ?? 1)
 }
 
-export type SetStep =
+export type StatefulSetStep =
   | { readonly type: 'create'; readonly ordinal: number; readonly isUpdate: boolean }
   | { readonly type: 'delete'; readonly pod: Pod; readonly isUpdate: boolean }
 
-export interface SetView {
+export interface StatefulSetView {
   readonly set: StatefulSet
   readonly pods: readonly Pod[]
   /** The name of the current revision, which pods have until they are updated. */
@@ -49,7 +49,7 @@ export interface SetView {
 const isHealthy = (pod: Pod): boolean =>
   pod.status?.phase === 'Running' && isPodReady(pod) && !pod.metadata.deletionTimestamp
 
-const hasEnded = (pod: Pod): boolean =>
+const isTerminal = (pod: Pod): boolean =>
   pod.status?.phase === 'Failed' || pod.status?.phase === 'Succeeded'
 
 const revisionOf = (pod: Pod): string => pod.metadata.labels?.[revisionLabel] ?? ''
@@ -60,31 +60,31 @@ const revisionOf = (pod: Pod): string => pod.metadata.labels?.[revisionLabel] ??
  * from the highest ordinal down. Parallel handles them all at once. A rolling update then replaces
  * one pod at a time, from the highest ordinal down to the partition.
  */
-export function planSet(view: SetView): readonly SetStep[] {
+export function planStatefulSet(view: StatefulSetView): readonly StatefulSetStep[] {
   const { set, pods, update, wall } = view
   const isOrdered = set.spec.podManagementPolicy !== 'Parallel'
   const minReady = set.spec.minReadySeconds ?? 0
-  const isFit = (pod: Pod) => isHealthy(pod) && isPodAvailable(pod, minReady, wall)
-  const { first, last, byOrdinal, surplus } = arrange(set, pods)
-  const steps: SetStep[] = []
+  const isAvailable = (pod: Pod) => isHealthy(pod) && isPodAvailable(pod, minReady, wall)
+  const { first, last, byOrdinal, surplus: condemned } = groupByOrdinal(set, pods)
+  const steps: StatefulSetStep[] = []
   for (let ordinal = first; ordinal <= last; ordinal++) {
     if (steps.length >= stepsPerSyncMax) return steps
     const pod = byOrdinal.get(ordinal)
     if (!pod) {
-      steps.push({ type: 'create', ordinal, isUpdate: isForUpdate(set, ordinal) })
+      steps.push({ type: 'create', ordinal, isUpdate: usesUpdateRevision(set, ordinal) })
       if (isOrdered) return steps
-    } else if (hasEnded(pod)) {
+    } else if (isTerminal(pod)) {
       if (!pod.metadata.deletionTimestamp) steps.push({ type: 'delete', pod, isUpdate: false })
       if (isOrdered) return steps
-    } else if (isOrdered && !isFit(pod)) return steps
+    } else if (isOrdered && !isAvailable(pod)) return steps
   }
-  const sick = surplus.filter((pod) => !isFit(pod)).at(-1)
-  for (const pod of surplus) {
+  const firstUnavailable = condemned.filter((pod) => !isAvailable(pod)).at(-1)
+  for (const pod of condemned) {
     if (pod.metadata.deletionTimestamp) {
       if (isOrdered) return steps
       continue
     }
-    if (isOrdered && !isFit(pod) && pod !== sick) return steps
+    if (isOrdered && !isAvailable(pod) && pod !== firstUnavailable) return steps
     steps.push({ type: 'delete', pod, isUpdate: false })
     if (isOrdered) return steps
   }
@@ -96,31 +96,31 @@ export function planSet(view: SetView): readonly SetStep[] {
     if (revisionOf(pod) !== update && !pod.metadata.deletionTimestamp) {
       return [...steps, { type: 'delete', pod, isUpdate: true }]
     }
-    if (!isFit(pod)) return steps
+    if (!isAvailable(pod)) return steps
   }
   return steps
 }
 
-function arrange(set: StatefulSet, pods: readonly Pod[]) {
+function groupByOrdinal(set: StatefulSet, pods: readonly Pod[]) {
   const first = set.spec.ordinals?.start ?? 0
   const last = first + (set.spec.replicas ?? 1) - 1
   const byOrdinal = new Map<number, Pod>()
-  const surplus: { readonly ordinal: number; readonly pod: Pod }[] = []
+  const condemned: { readonly ordinal: number; readonly pod: Pod }[] = []
   for (const pod of pods) {
     const ordinal = ordinalOf(set, pod)
     if (ordinal === undefined) continue
-    if (ordinal < first || ordinal > last) surplus.push({ ordinal, pod })
+    if (ordinal < first || ordinal > last) condemned.push({ ordinal, pod })
     else byOrdinal.set(ordinal, pod)
   }
-  surplus.sort((a, b) => b.ordinal - a.ordinal)
-  return { first, last, byOrdinal, surplus: surplus.map(({ pod }) => pod) }
+  condemned.sort((a, b) => b.ordinal - a.ordinal)
+  return { first, last, byOrdinal, surplus: condemned.map(({ pod }) => pod) }
 }
 
 /**
  * Whether a new pod gets the update revision. Below the partition, pods are recreated with the
  * current revision.
  */
-function isForUpdate(set: StatefulSet, ordinal: number): boolean {
+function usesUpdateRevision(set: StatefulSet, ordinal: number): boolean {
   if (set.spec.updateStrategy?.type === 'OnDelete') return true
   const { partition = 0 } = set.spec.updateStrategy?.rollingUpdate ?? {}
   return ordinal >= (set.spec.ordinals?.start ?? 0) + partition
@@ -130,7 +130,10 @@ function isForUpdate(set: StatefulSet, ordinal: number): boolean {
  * Computes the StatefulSet's status after the steps. Created pods don't count until the cache has
  * them. When a rolling update completes, the update revision becomes the current revision.
  */
-export function setStatus(view: SetView, steps: readonly SetStep[]): StatefulSetStatus {
+export function statefulSetStatus(
+  view: StatefulSetView,
+  steps: readonly StatefulSetStep[],
+): StatefulSetStatus {
   const { set, pods, current, update, wall } = view
   const minReady = set.spec.minReadySeconds ?? 0
   let [replicas, ready, available, onCurrent, onUpdate] = [0, 0, 0, 0, 0]
@@ -145,19 +148,19 @@ export function setStatus(view: SetView, steps: readonly SetStep[]): StatefulSet
     if (revisionOf(pod) === update) onUpdate++
   }
   if (steps.some((step) => step.type === 'delete' && step.isUpdate)) onCurrent--
-  const wanted = set.spec.replicas ?? 1
+  const desired = set.spec.replicas ?? 1
   const isDone =
     set.spec.updateStrategy?.type !== 'OnDelete' &&
-    onUpdate === wanted &&
-    ready === wanted &&
-    replicas === wanted
+    onUpdate === desired &&
+    ready === desired &&
+    replicas === desired
   const { conditions, collisionCount = 0 } = set.status ?? {}
-  const settled = isDone ? onUpdate : onCurrent
+  const currentReplicas = isDone ? onUpdate : onCurrent
   return {
     observedGeneration: set.metadata.generation,
     replicas,
     ...(ready > 0 && { readyReplicas: ready }),
-    ...(settled > 0 && { currentReplicas: settled }),
+    ...(currentReplicas > 0 && { currentReplicas }),
     ...(onUpdate > 0 && { updatedReplicas: onUpdate }),
     currentRevision: isDone ? update : current,
     updateRevision: update,

@@ -10,7 +10,7 @@ import { isInRange } from './plan'
  * Returns a predicate for owner references that match the object by kind and name, regardless of
  * uid.
  */
-const names =
+const refersTo =
   (ref: ResourceRef, { metadata }: KubeObject) =>
   (owner: OwnerReference) =>
     owner.kind === ref.kind &&
@@ -30,26 +30,26 @@ export function ownersByPolicy(
 ): readonly OwnerReference[] | undefined {
   const { whenScaled, whenDeleted } = set.spec.persistentVolumeClaimRetentionPolicy ?? {}
   const present = claim.metadata.ownerReferences ?? []
-  const ofSet = present.find(names(STATEFULSETS, set))
-  const ofPod = present.find(names(PODS, pod))
+  const setRef = present.find(refersTo(STATEFULSETS, set))
+  const podRef = present.find(refersTo(PODS, pod))
   const isStale =
-    (ofSet && ofSet.uid !== set.metadata.uid) || (ofPod && ofPod.uid !== pod.metadata.uid)
+    (setRef && setRef.uid !== set.metadata.uid) || (podRef && podRef.uid !== pod.metadata.uid)
   if (isStale) return undefined
-  const others = present.filter((owner) => owner !== ofSet && owner !== ofPod)
+  const others = present.filter((owner) => owner !== setRef && owner !== podRef)
   const isRetained = whenScaled !== 'Delete' && whenDeleted !== 'Delete'
-  const isForeign = !isRetained && others.some(({ controller }) => controller)
-  const goesWithPod = !isForeign && whenScaled === 'Delete' && !isInRange(set, pod)
-  const goesWithSet = !isForeign && whenDeleted === 'Delete' && !goesWithPod
-  const isRight =
-    Boolean(ofSet?.controller) === goesWithSet &&
-    Boolean(ofPod?.controller) === goesWithPod &&
-    Boolean(ofSet) === goesWithSet &&
-    Boolean(ofPod) === goesWithPod
-  if (isRight) return undefined
+  const hasOtherController = !isRetained && others.some(({ controller }) => controller)
+  const isOwnedByPod = !hasOtherController && whenScaled === 'Delete' && !isInRange(set, pod)
+  const isOwnedBySet = !hasOtherController && whenDeleted === 'Delete' && !isOwnedByPod
+  const isUpToDate =
+    Boolean(setRef?.controller) === isOwnedBySet &&
+    Boolean(podRef?.controller) === isOwnedByPod &&
+    Boolean(setRef) === isOwnedBySet &&
+    Boolean(podRef) === isOwnedByPod
+  if (isUpToDate) return undefined
   return [
     ...others,
-    ...(goesWithSet ? [controllerRef(STATEFULSETS, set)] : []),
-    ...(goesWithPod ? [controllerRef(PODS, pod)] : []),
+    ...(isOwnedBySet ? [controllerRef(STATEFULSETS, set)] : []),
+    ...(isOwnedByPod ? [controllerRef(PODS, pod)] : []),
   ]
 }
 
@@ -57,7 +57,7 @@ export function ownersByPolicy(
  * Whether the PVC belongs to a pod that a scale-down removed. Such a PVC must be deleted before the
  * ordinal gets a new pod.
  */
-export function isLeftBehind(set: StatefulSet, pod: string, claim: PersistentVolumeClaim): boolean {
+export function isClaimStale(set: StatefulSet, pod: string, claim: PersistentVolumeClaim): boolean {
   if (set.spec.persistentVolumeClaimRetentionPolicy?.whenScaled !== 'Delete') return false
-  return claim.metadata.ownerReferences?.some(names(PODS, { metadata: { name: pod } })) ?? false
+  return claim.metadata.ownerReferences?.some(refersTo(PODS, { metadata: { name: pod } })) ?? false
 }

@@ -6,14 +6,14 @@ import { controllerOf } from '../../../api/object'
  * Returns the name of a volume's PVC, which is `<pod>-<volume>` for an ephemeral volume. Undefined
  * for other volume types.
  */
-function claimOf(pod: Pod, volume: Volume): string | undefined {
+function claimNameOf(pod: Pod, volume: Volume): string | undefined {
   if (volume.ephemeral) return `${pod.metadata.name}-${volume.name}`
   return volume.persistentVolumeClaim?.claimName
 }
 
 /** Returns the names of the PVCs that the pod refers to, all in the pod's namespace. */
-export function claimsOf(pod: Pod): readonly string[] {
-  return (pod.spec.volumes ?? []).flatMap((volume) => claimOf(pod, volume) ?? [])
+export function claimNamesOf(pod: Pod): readonly string[] {
+  return (pod.spec.volumes ?? []).flatMap((volume) => claimNameOf(pod, volume) ?? [])
 }
 
 /**
@@ -21,12 +21,12 @@ export function claimsOf(pod: Pod): readonly string[] {
  * is deleted, even in a terminal phase. The PVC of an ephemeral volume is released as soon as the
  * kubelet has shut the pod down.
  */
-export function keepsClaim(pod: Pod, claim: PersistentVolumeClaim): boolean {
+export function podUsesClaim(pod: Pod, claim: PersistentVolumeClaim): boolean {
   if (!pod.spec.nodeName) return false
   const { deletionTimestamp, deletionGracePeriodSeconds, uid } = pod.metadata
   const isShutDown = deletionTimestamp !== undefined && deletionGracePeriodSeconds === 0
   return (pod.spec.volumes ?? []).some((volume) => {
-    if (claimOf(pod, volume) !== claim.metadata.name) return false
+    if (claimNameOf(pod, volume) !== claim.metadata.name) return false
     return !volume.ephemeral || (!isShutDown && controllerOf(claim)?.uid === uid)
   })
 }

@@ -20,9 +20,9 @@ it('deletes an unused PVC immediately, and a used PVC after its last pod', () =>
   remove(c, 'spare')
   remove(c, 'used')
   c.advance(seconds(5))
-  const [left, ...others] = c.list(PERSISTENTVOLUMECLAIMS)
+  const [remaining, ...others] = c.list(PERSISTENTVOLUMECLAIMS)
   expect(others).toEqual([])
-  expect(left?.metadata).toMatchObject({ name: 'used', deletionTimestamp: expect.any(String) })
+  expect(remaining?.metadata).toMatchObject({ name: 'used', deletionTimestamp: expect.any(String) })
   c.runTask(c.client.delete(PODS, { namespace: 'default', name: 'p' }))
   c.until(() => c.list(PERSISTENTVOLUMECLAIMS).length === 0)
 })
@@ -43,8 +43,8 @@ it('deletes a PersistentVolume that is not bound', () => {
     capacity: { storage: '1Gi' },
     hostPath: { path: '/x' },
   }
-  const made = c.runTask(c.client.create(PERSISTENTVOLUMES, { metadata: { name: 'v' }, spec }))
-  expect(made.ok && made.value.metadata.finalizers).toEqual(['kubernetes.io/pv-protection'])
+  const created = c.runTask(c.client.create(PERSISTENTVOLUMES, { metadata: { name: 'v' }, spec }))
+  expect(created.ok && created.value.metadata.finalizers).toEqual(['kubernetes.io/pv-protection'])
   c.runTask(c.client.delete(PERSISTENTVOLUMES, { name: 'v' }))
   c.until(() => !c.runTask(c.client.get(PERSISTENTVOLUMES, { name: 'v' })).ok)
 })

@@ -13,7 +13,7 @@ import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import type { Controller, ControllerContext } from '../context'
-import { claimsOf, keepsClaim } from './claim-use'
+import { claimNamesOf, podUsesClaim } from './claim-use'
 
 /**
  * Keeps a deleted PVC in Terminating until no pod uses it. Upstream's
@@ -24,25 +24,27 @@ export const claimProtectionController: Controller = {
   wire: (context) => {
     const client = context.client('pvc-protection-controller')
     const pods = context.informer(PODS).store
-    const protection = new Protection(context, client, {
+    const protection = new ProtectionController(context, client, {
       ref: PERSISTENTVOLUMECLAIMS,
       finalizer: 'kubernetes.io/pvc-protection',
       isUsed: (claim) =>
-        pods.byIndex('namespace', claim.metadata.namespace ?? '').some((p) => keepsClaim(p, claim)),
-      *isUsedAfterAll(claim) {
+        pods
+          .byIndex('namespace', claim.metadata.namespace ?? '')
+          .some((p) => podUsesClaim(p, claim)),
+      *isUsedOnServer(claim) {
         const { namespace } = claim.metadata
         const listed = yield* client.list(PODS, { namespace })
         if (!listed.ok) return listed
-        return { ok: true, value: listed.value.items.some((pod) => keepsClaim(pod, claim)) }
+        return { ok: true, value: listed.value.items.some((pod) => podUsesClaim(pod, claim)) }
       },
     })
-    const lookAgain = (pod: Pod) => {
-      for (const name of claimsOf(pod)) protection.look(`${pod.metadata.namespace}/${name}`)
+    const recheck = (pod: Pod) => {
+      for (const name of claimNamesOf(pod)) protection.enqueue(`${pod.metadata.namespace}/${name}`)
     }
-    const hasEnded = (pod: Pod) => pod.metadata.deletionGracePeriodSeconds === 0
+    const isShutDown = (pod: Pod) => pod.metadata.deletionGracePeriodSeconds === 0
     pods.addHandler({
-      onUpdate: (pod) => hasEnded(pod) && lookAgain(pod),
-      onDelete: lookAgain,
+      onUpdate: (pod) => isShutDown(pod) && recheck(pod),
+      onDelete: recheck,
     })
     return () => protection.run()
   },
@@ -55,11 +57,15 @@ export const claimProtectionController: Controller = {
 export const volumeProtectionController: Controller = {
   name: 'persistentvolume-protection-controller',
   wire: (context) => {
-    const protection = new Protection(context, context.client('pv-protection-controller'), {
-      ref: PERSISTENTVOLUMES,
-      finalizer: 'kubernetes.io/pv-protection',
-      isUsed: ({ status }) => status?.phase === 'Bound',
-    })
+    const protection = new ProtectionController(
+      context,
+      context.client('pv-protection-controller'),
+      {
+        ref: PERSISTENTVOLUMES,
+        finalizer: 'kubernetes.io/pv-protection',
+        isUsed: ({ status }) => status?.phase === 'Bound',
+      },
+    )
     return () => protection.run()
   },
 }
@@ -74,7 +80,7 @@ export const attributesClassProtectionController: Controller = {
     const client = context.client('volumeattributesclass-protection-controller')
     const volumes = context.informer(PERSISTENTVOLUMES).store
     const claims = context.informer(PERSISTENTVOLUMECLAIMS).store
-    const protection = new Protection(context, client, {
+    const protection = new ProtectionController(context, client, {
       ref: VOLUMEATTRIBUTESCLASSES,
       finalizer: 'kubernetes.io/vac-protection',
       isUsed: ({ metadata: { name } }) =>
@@ -86,14 +92,14 @@ export const attributesClassProtectionController: Controller = {
             status?.modifyVolumeStatus?.targetVolumeAttributesClassName === name,
         ),
     })
-    const lookAgain = () => protection.lookAtAll()
-    volumes.addHandler({ onUpdate: lookAgain, onDelete: lookAgain })
-    claims.addHandler({ onUpdate: lookAgain, onDelete: lookAgain })
+    const recheck = () => protection.enqueueAll()
+    volumes.addHandler({ onUpdate: recheck, onDelete: recheck })
+    claims.addHandler({ onUpdate: recheck, onDelete: recheck })
     return () => protection.run()
   },
 }
 
-interface Protected<T extends KubeObject> {
+interface ProtectedKind<T extends KubeObject> {
   readonly ref: ResourceRef<T>
   readonly finalizer: string
   /** Whether the object is in use, according to the informer caches. */
@@ -102,27 +108,27 @@ interface Protected<T extends KubeObject> {
    * Checks with the API server whether the object is in use, because a pod that uses it may be too
    * new for the caches.
    */
-  isUsedAfterAll?(object: T): Task<Result<boolean>>
+  isUsedOnServer?(object: T): Task<Result<boolean>>
 }
 
 /**
  * Adds a protection finalizer to objects, and removes it from deleted objects once they are no
  * longer in use.
  */
-class Protection<T extends KubeObject> {
+class ProtectionController<T extends KubeObject> {
   readonly #context: ControllerContext
   readonly #client: ApiClient
-  readonly #kind: Protected<T>
+  readonly #kind: ProtectedKind<T>
   readonly #store: Reflector<T>
   readonly #queue: WorkQueue
 
-  constructor(context: ControllerContext, client: ApiClient, kind: Protected<T>) {
+  constructor(context: ControllerContext, client: ApiClient, kind: ProtectedKind<T>) {
     this.#context = context
     this.#client = client
     this.#kind = kind
     this.#queue = new WorkQueue(context.env.clock)
     this.#store = context.informer(kind.ref).store
-    const changed = (object: T) => this.look(keyOf(object))
+    const changed = (object: T) => this.enqueue(keyOf(object))
     this.#store.addHandler({ onAdd: changed, onUpdate: changed })
   }
 
@@ -130,41 +136,41 @@ class Protection<T extends KubeObject> {
     startWorkers(this.#context.env, this.#queue, 1, (key) => this.#sync(key))
   }
 
-  look(key: string): void {
+  enqueue(key: string): void {
     const object = this.#store.get(key)
-    if (object && this.#needsCare(object)) this.#queue.add(key)
+    if (object && this.#needsSync(object)) this.#queue.add(key)
   }
 
-  lookAtAll(): void {
-    for (const object of this.#store.values()) this.look(keyOf(object))
+  enqueueAll(): void {
+    for (const object of this.#store.values()) this.enqueue(keyOf(object))
   }
 
   /**
    * Whether the finalizer may have to change: the object is being deleted and still has it, or is
    * live and lacks it.
    */
-  #needsCare({ metadata }: T): boolean {
-    const isHeld = metadata.finalizers?.includes(this.#kind.finalizer) === true
-    return isHeld === (metadata.deletionTimestamp !== undefined)
+  #needsSync({ metadata }: T): boolean {
+    const hasFinalizer = metadata.finalizers?.includes(this.#kind.finalizer) === true
+    return hasFinalizer === (metadata.deletionTimestamp !== undefined)
   }
 
   *#sync(key: string): Task<SyncResult> {
     const object = this.#store.get(key)
-    if (!object || !this.#needsCare(object)) return synced
+    if (!object || !this.#needsSync(object)) return synced
     const { finalizer } = this.#kind
     const { finalizers = [], deletionTimestamp } = object.metadata
-    if (!deletionTimestamp) return yield* this.#write(object, [...finalizers, finalizer])
+    if (!deletionTimestamp) return yield* this.#writeFinalizers(object, [...finalizers, finalizer])
     if (this.#kind.isUsed(object)) return synced
-    if (this.#kind.isUsedAfterAll) {
-      const used = yield* this.#kind.isUsedAfterAll(object)
+    if (this.#kind.isUsedOnServer) {
+      const used = yield* this.#kind.isUsedOnServer(object)
       if (!used.ok) return used
       if (used.value) return synced
     }
     const others = finalizers.filter((other) => other !== finalizer)
-    return yield* this.#write(object, others)
+    return yield* this.#writeFinalizers(object, others)
   }
 
-  *#write(object: T, finalizers: readonly string[]): Task<SyncResult> {
+  *#writeFinalizers(object: T, finalizers: readonly string[]): Task<SyncResult> {
     const metadata = { ...object.metadata, finalizers }
     const written = yield* this.#client.update(this.#kind.ref, { ...object, metadata })
     return written.ok || isNotFound(written.error) ? synced : written

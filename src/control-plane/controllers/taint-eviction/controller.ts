@@ -13,7 +13,7 @@ import { type Micros, millis, seconds } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
 import { byNode, nodeIndex } from '../pod-index'
 import { withPodCondition } from '../pod-state'
-import { noExecuteTaints, stayOf } from './plan'
+import { noExecuteTaints, toleratedTime } from './plan'
 
 const attemptsMax = 5
 const attemptDelay = millis(10)
@@ -31,7 +31,7 @@ export const taintEvictionController: Controller = {
   },
 }
 
-interface Scheduled {
+interface ScheduledEviction {
   readonly since: Micros
   readonly at: Micros
   readonly timer: Timer
@@ -44,7 +44,7 @@ class TaintEvictor {
   readonly #nodes: Reflector<Node>
   readonly #pods: Reflector<Pod>
   readonly #taints = new Map<string, readonly Taint[]>()
-  readonly #scheduled = new Map<string, Scheduled>()
+  readonly #scheduled = new Map<string, ScheduledEviction>()
   #running = false
 
   constructor(context: ControllerContext) {
@@ -82,30 +82,34 @@ class TaintEvictor {
     if (semanticEqual(taints, this.#taints.get(name))) return
     if (taints.length === 0) this.#taints.delete(name)
     else this.#taints.set(name, taints)
-    for (const pod of this.#pods.byIndex(byNode, name)) this.#decide(pod, taints)
+    for (const pod of this.#pods.byIndex(byNode, name)) this.#processPod(pod, taints)
   }
 
   #podChanged(pod: Pod): void {
     const { nodeName } = pod.spec
     if (!this.#running || !nodeName) return
-    this.#decide(pod, this.#taints.get(nodeName) ?? [])
+    this.#processPod(pod, this.#taints.get(nodeName) ?? [])
   }
 
-  #decide(pod: Pod, taints: readonly Taint[]): void {
+  #processPod(pod: Pod, taints: readonly Taint[]): void {
     const key = keyOf(pod)
-    const stay = stayOf(taints, pod.spec.tolerations ?? [])
-    if (stay === 'forever') {
+    const tolerated = toleratedTime(taints, pod.spec.tolerations ?? [])
+    if (tolerated === 'forever') {
       this.#cancel(key)
       return
     }
     const now = this.#context.env.clock.monotonic()
     const before = this.#scheduled.get(key)
-    const since = stay.seconds === 0 ? now : (before?.since ?? now)
-    const at = since + seconds(stay.seconds)
-    if (before && stay.seconds > 0 && at < now + seconds(stay.seconds)) return
+    const since = tolerated.seconds === 0 ? now : (before?.since ?? now)
+    const at = since + seconds(tolerated.seconds)
+    if (before && tolerated.seconds > 0 && at < now + seconds(tolerated.seconds)) return
     this.#cancel(key)
     const delay = Math.max(0, at - now)
-    const timer = this.#context.env.clock.after(delay, () => this.#due(key), 'taint.eviction')
+    const timer = this.#context.env.clock.after(
+      delay,
+      () => this.#startEviction(key),
+      'taint.eviction',
+    )
     this.#scheduled.set(key, { since, at, timer })
   }
 
@@ -114,16 +118,16 @@ class TaintEvictor {
     if (!scheduled) return
     scheduled.timer.cancel()
     this.#scheduled.delete(key)
-    this.#tell(key, `Cancelling deletion of Pod ${key}`)
+    this.#recordEvent(key, `Cancelling deletion of Pod ${key}`)
   }
 
-  #due(key: string): void {
+  #startEviction(key: string): void {
     this.#scheduled.delete(key)
-    this.#tell(key, `Marking for deletion Pod ${key}`)
+    this.#recordEvent(key, `Marking for deletion Pod ${key}`)
     this.#context.env.spawn(this.#evict(key))
   }
 
-  #tell(key: string, text: string): void {
+  #recordEvent(key: string, text: string): void {
     const subject = { apiVersion: 'v1', kind: 'Pod', metadata: splitKey(key) }
     this.#recorder.event(subject, 'Normal', 'TaintManagerEviction', text)
   }

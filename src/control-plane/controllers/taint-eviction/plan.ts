@@ -2,7 +2,7 @@ import type { Node, Taint, Toleration } from '../../../api/generated/core-v1'
 import { tolerates } from '../../../api/machinery/toleration'
 
 /** How long a pod tolerates a node's NoExecute taints. Zero seconds means immediate eviction. */
-export type Stay = 'forever' | { readonly seconds: number }
+export type ToleratedTime = 'forever' | { readonly seconds: number }
 
 export function noExecuteTaints(node: Node | undefined): readonly Taint[] {
   return (node?.spec.taints ?? []).filter(({ effect }) => effect === 'NoExecute')
@@ -12,7 +12,10 @@ export function noExecuteTaints(node: Node | undefined): readonly Taint[] {
  * Returns the shortest `tolerationSeconds` for the taints, or zero if any taint is not tolerated.
  * Upstream's `getMinTolerationTime`.
  */
-export function stayOf(taints: readonly Taint[], tolerations: readonly Toleration[]): Stay {
+export function toleratedTime(
+  taints: readonly Taint[],
+  tolerations: readonly Toleration[],
+): ToleratedTime {
   let shortest: number | undefined
   for (const taint of taints) {
     const toleration = tolerations.find((candidate) => tolerates(candidate, taint))

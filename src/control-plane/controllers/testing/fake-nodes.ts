@@ -22,9 +22,9 @@ function exitCodeOf({ metadata, spec }: Pod): number | undefined {
   if (program === 'exit') return Number(argument)
   if (program !== 'fails' && program !== 'ends') return undefined
   const index = metadata.annotations?.['batch.kubernetes.io/job-completion-index'] ?? ''
-  const isMeant = argument.split(',').includes(index)
-  if (program === 'ends') return isMeant ? 0 : undefined
-  return isMeant ? 1 : 0
+  const isListed = argument.split(',').includes(index)
+  if (program === 'ends') return isListed ? 0 : undefined
+  return isListed ? 1 : 0
 }
 
 /**
@@ -34,14 +34,14 @@ function exitCodeOf({ metadata, spec }: Pod): number | undefined {
  * ms. A node in `unresponsive` does nothing, as if it were unplugged.
  */
 export class FakeNodes implements Process {
-  readonly silent = new Set<string>()
+  readonly unresponsive = new Set<string>()
   readonly #env: ProcessEnv
   readonly #client: ApiClient
   readonly #count: number
   readonly #pods: Informer<Pod>
   readonly #busy = new Set<string>()
-  #turn = 0
-  #address = 1
+  #nextNode = 0
+  #nextAddress = 1
 
   constructor(env: ProcessEnv, client: ApiClient, count: number) {
     this.#env = env
@@ -51,18 +51,18 @@ export class FakeNodes implements Process {
   }
 
   start(): void {
-    for (let i = 1; i <= this.#count; i++) this.#env.spawn(this.#live(`node-${i}`, i))
-    const look = (pod: Pod) => this.#look(pod)
-    this.#pods.store.addHandler({ onAdd: look, onUpdate: look })
+    for (let i = 1; i <= this.#count; i++) this.#env.spawn(this.#runNode(`node-${i}`, i))
+    const syncPod = (pod: Pod) => this.#syncPod(pod)
+    this.#pods.store.addHandler({ onAdd: syncPod, onUpdate: syncPod })
     this.#pods.start()
   }
 
-  wake(name: string): void {
-    this.silent.delete(name)
-    for (const pod of this.#pods.store.values()) this.#look(pod)
+  resume(name: string): void {
+    this.unresponsive.delete(name)
+    for (const pod of this.#pods.store.values()) this.#syncPod(pod)
   }
 
-  *#live(name: string, index: number): Task<void> {
+  *#runNode(name: string, index: number): Task<void> {
     const now = () => formatTime(this.#env.clock.wall())
     const zone = `zone-${index % 2}`
     const labels = { 'kubernetes.io/hostname': name, 'topology.kubernetes.io/zone': zone }
@@ -72,11 +72,11 @@ export class FakeNodes implements Process {
       ...lease,
       spec: { holderIdentity: name, renewTime: formatMicroTime(this.#env.clock.wall()) },
     })
-    let wasSilent = true
+    let wasUnresponsive = true
     for (;;) {
-      const silent = this.silent.has(name)
-      if (!silent) {
-        if (wasSilent) {
+      const unresponsive = this.unresponsive.has(name)
+      if (!unresponsive) {
+        if (wasUnresponsive) {
           const time = { lastHeartbeatTime: now(), lastTransitionTime: now() }
           const ready = { type: 'Ready', status: 'True', reason: 'KubeletReady', ...time }
           const body = { status: { conditions: [ready] } }
@@ -87,55 +87,55 @@ export class FakeNodes implements Process {
         const where = { namespace: 'kube-node-lease', name }
         yield* this.#client.patch(LEASES, where, 'merge', { spec: { renewTime } })
       }
-      wasSilent = silent
+      wasUnresponsive = unresponsive
       yield* wait(this.#env.clock.sleep(seconds(10), 'fake.heartbeat'))
     }
   }
 
-  #look(pod: Pod): void {
+  #syncPod(pod: Pod): void {
     const { nodeName } = pod.spec
     const key = `${keyOf(pod)}/${pod.metadata.uid}`
-    if (this.#busy.has(key) || (nodeName && this.silent.has(nodeName))) return
+    if (this.#busy.has(key) || (nodeName && this.unresponsive.has(nodeName))) return
     const work = this.#workFor(pod)
     if (!work) return
     this.#busy.add(key)
     this.#env.spawn(work).onDone((done) => {
       this.#busy.delete(key)
-      const again = () => {
+      const resync = () => {
         const latest = this.#pods.store.get(keyOf(pod))
-        if (latest) this.#look(latest)
+        if (latest) this.#syncPod(latest)
       }
       const isNewer =
         this.#pods.store.get(keyOf(pod))?.metadata.resourceVersion !== pod.metadata.resourceVersion
-      if (isNewer) again()
-      else if (!done) this.#env.clock.after(seconds(1), again, 'fake.retry')
+      if (isNewer) resync()
+      else if (!done) this.#env.clock.after(seconds(1), resync, 'fake.retry')
     })
   }
 
   #workFor(pod: Pod): Task<boolean> | undefined {
     if (!pod.spec.nodeName) return pod.spec.nodeSelector ? undefined : this.#bind(pod)
     if (pod.metadata.deletionTimestamp) return this.#finish(pod)
-    const wasMarked =
+    const wasMarkedNotReady =
       pod.status?.phase === 'Running' && !isPodReady(pod) && !pod.metadata.labels?.broken
-    return pod.status?.phase === 'Pending' || wasMarked ? this.#run(pod) : undefined
+    return pod.status?.phase === 'Pending' || wasMarkedNotReady ? this.#runPod(pod) : undefined
   }
 
   *#bind({ metadata, spec }: Pod): Task<boolean> {
     const { namespace, name } = metadata
     const live: string[] = []
     for (let i = 1; i <= this.#count; i++) {
-      if (!this.silent.has(`node-${i}`)) live.push(`node-${i}`)
+      if (!this.unresponsive.has(`node-${i}`)) live.push(`node-${i}`)
     }
     const [term] =
       spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
         ?.nodeSelectorTerms ?? []
-    const chosen = term?.matchFields?.[0]?.values?.[0] ?? live[this.#turn++ % live.length]
+    const chosen = term?.matchFields?.[0]?.values?.[0] ?? live[this.#nextNode++ % live.length]
     const target = { kind: 'Node', name: chosen }
     const where = { namespace, name, subresource: 'binding' }
     return (yield* this.#client.createSubresource(PODS, where, { metadata, target })).ok
   }
 
-  *#run(pod: Pod): Task<boolean> {
+  *#runPod(pod: Pod): Task<boolean> {
     const { metadata, spec, status: before } = pod
     yield* wait(this.#env.clock.sleep(millis(100), 'fake.run'))
     const now = formatTime(this.#env.clock.wall())
@@ -143,7 +143,7 @@ export class FakeNodes implements Process {
     const isRunning = exitCode === undefined
     const isReady = metadata.labels?.broken === undefined && isRunning ? 'True' : 'False'
     const conditions = [{ type: 'Ready', status: isReady, lastTransitionTime: now }]
-    const podIP = before?.podIP ?? `10.244.${this.#address >> 8}.${this.#address++ & 255}`
+    const podIP = before?.podIP ?? `10.244.${this.#nextAddress >> 8}.${this.#nextAddress++ & 255}`
     const observedGeneration = metadata.generation
     const status = {
       observedGeneration,

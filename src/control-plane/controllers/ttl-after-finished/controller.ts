@@ -33,9 +33,10 @@ export const ttlAfterFinishedController: Controller = {
       const where = splitKey(key)
       const fresh = yield* client.get(JOBS, where)
       if (!fresh.ok) return isNotFound(fresh.error) ? synced : fresh
-      const late = expiryOf(fresh.value)
-      if (late === undefined) return synced
-      if (late > context.wall()) return { ok: true, requeueAfter: late - context.wall() }
+      const freshExpiry = expiryOf(fresh.value)
+      if (freshExpiry === undefined) return synced
+      if (freshExpiry > context.wall())
+        return { ok: true, requeueAfter: freshExpiry - context.wall() }
       const { uid, resourceVersion } = fresh.value.metadata
       const deleted = yield* client.delete(JOBS, where, {
         propagationPolicy: 'Foreground',
@@ -54,9 +55,9 @@ export const ttlAfterFinishedController: Controller = {
 function expiryOf(job: Job): Micros | undefined {
   const { ttlSecondsAfterFinished: ttl } = job.spec
   if (ttl === undefined || job.metadata.deletionTimestamp) return undefined
-  const end = job.status?.conditions?.find(
+  const finished = job.status?.conditions?.find(
     ({ type, status }) => (type === 'Complete' || type === 'Failed') && status === 'True',
   )
-  const at = end && parseTime(end.lastTransitionTime ?? '')
+  const at = finished && parseTime(finished.lastTransitionTime ?? '')
   return at === undefined ? undefined : at + seconds(ttl)
 }

@@ -19,9 +19,9 @@ it('restores the TTL annotation after it is removed', () => {
     const found = c.runTask(c.client.get(NODES, { name: 'node-1' }))
     return found.ok ? found.value.metadata : undefined
   }
-  const isTold = () => node()?.annotations?.[annotation] === '0'
-  c.until(isTold)
+  const isAnnotated = () => node()?.annotations?.[annotation] === '0'
+  c.until(isAnnotated)
   const body = { metadata: { annotations: { [annotation]: null } } }
   c.runTask(c.client.patch(NODES, { name: 'node-1' }, 'merge', body))
-  c.until(isTold)
+  c.until(isAnnotated)
 })

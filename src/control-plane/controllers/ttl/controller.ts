@@ -14,7 +14,11 @@ const workers = 5
  * The TTL for each range of node counts. The ranges overlap, so that the TTL doesn't flap in a
  * cluster near a boundary.
  */
-const steps: readonly { readonly from: number; readonly to: number; readonly seconds: number }[] = [
+const ttlBoundaries: readonly {
+  readonly from: number
+  readonly to: number
+  readonly seconds: number
+}[] = [
   { from: 0, to: 100, seconds: 0 },
   { from: 90, to: 500, seconds: 15 },
   { from: 450, to: 1000, seconds: 30 },
@@ -29,12 +33,12 @@ const steps: readonly { readonly from: number; readonly to: number; readonly sec
 export const ttlController: Controller = {
   name: 'ttl-controller',
   wire: (context) => {
-    const notes = new TtlNotes(context)
-    return () => notes.run()
+    const controller = new TtlController(context)
+    return () => controller.run()
   },
 }
 
-class TtlNotes {
+class TtlController {
   readonly #context: ControllerContext
   readonly #client: ApiClient
   readonly #nodes: Reflector<Node>
@@ -44,8 +48,8 @@ class TtlNotes {
    * have yet.
    */
   readonly #written = new Map<string, number>()
-  #count = 0
-  #step = 0
+  #nodeCount = 0
+  #boundaryIndex = 0
 
   constructor(context: ControllerContext) {
     this.#context = context
@@ -54,13 +58,13 @@ class TtlNotes {
     this.#nodes = context.informer(NODES).store
     this.#nodes.addHandler({
       onAdd: (node) => {
-        this.#counted(1)
-        this.#look(node)
+        this.#adjustNodeCount(1)
+        this.#enqueueIfOutdated(node)
       },
-      onUpdate: (node) => this.#look(node),
+      onUpdate: (node) => this.#enqueueIfOutdated(node),
       onDelete: ({ metadata }) => {
         this.#written.delete(metadata.name)
-        this.#counted(-1)
+        this.#adjustNodeCount(-1)
       },
     })
   }
@@ -70,17 +74,17 @@ class TtlNotes {
   }
 
   get #seconds(): string {
-    return String(steps[this.#step]?.seconds)
+    return String(ttlBoundaries[this.#boundaryIndex]?.seconds)
   }
 
-  #counted(by: number): void {
-    this.#count += by
-    const { from, to } = steps[this.#step] as (typeof steps)[number]
-    if (this.#count > to) this.#step++
-    else if (this.#count < from) this.#step--
+  #adjustNodeCount(by: number): void {
+    this.#nodeCount += by
+    const { from, to } = ttlBoundaries[this.#boundaryIndex] as (typeof ttlBoundaries)[number]
+    if (this.#nodeCount > to) this.#boundaryIndex++
+    else if (this.#nodeCount < from) this.#boundaryIndex--
   }
 
-  #look({ metadata }: Node): void {
+  #enqueueIfOutdated({ metadata }: Node): void {
     if (metadata.annotations?.[annotation] !== this.#seconds) this.#queue.add(metadata.name)
   }
 
