@@ -143,13 +143,13 @@ describe('ownerTrees', () => {
 
   it('keeps a workload if the filter matches the workload or one of its pods', () => {
     const set = replicaSet('web', 1, 3)
-    const trees = (wanted: OwnerInput['wanted']) =>
+    const trees = (matcher: OwnerInput['matcher']) =>
       ownerTrees(
         input({
           deployments: [deployment('web', 0), deployment('db', 1)],
           replicaSets: [set],
           pods: pods(set, 3),
-          wanted,
+          matcher,
         }),
       )
     const byPod = trees({ pod: (pod) => pod.metadata.name.endsWith('-1'), object: () => false })
@@ -425,8 +425,8 @@ describe('layOutTraffic', () => {
       leads: [{ service: 'default/web', open: false }],
       urls: [],
     }))
-    const places = { client: 'client', balancers: ['lb-1'], masters, services, gates }
-    const layout = layOutTraffic(places, width)
+    const layoutInput = { client: 'client', balancers: ['lb-1'], masters, services, gates }
+    const layout = layOutTraffic(layoutInput, width)
     const { client, entry, machines, services: cards, rows } = layout
     expectNoOverlap(
       [client, entry, ...[machines, cards, layout.gates, rows].flatMap((all) => [...all.values()])],

@@ -24,7 +24,7 @@ export function useEmptyText(): string {
     [api, views],
   )
   const ready = useValue(source)
-  const { count } = useCells().board
+  const { count } = useCells().podIndex
   if (count > 0 || !ready) return 'No pending pods'
   if (spec.workers === 0) return 'No workers, so pods stay Pending. Start a new cluster with some.'
   return editorOpen

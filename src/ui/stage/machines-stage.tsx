@@ -88,10 +88,10 @@ const EXPAND_DELAY_MS = 700
 const COLLAPSE_DELAY_MS = 4000
 
 /** Returns whether the cluster has pods and none of them has been pending recently. */
-function useIsIdle({ board, waiting }: StageViews): boolean {
+function useIsIdle({ podIndex, waiting }: StageViews): boolean {
   const source = useMemo(
-    () => derive([board, waiting], () => board.get().count > 0 && waiting.get().length === 0),
-    [board, waiting],
+    () => derive([podIndex, waiting], () => podIndex.get().count > 0 && waiting.get().length === 0),
+    [podIndex, waiting],
   )
   const isIdleNow = useValue(source)
   const [isIdle, setIdle] = useState(isIdleNow)

@@ -25,12 +25,12 @@ export function useStageContext(): StageContextValue {
 }
 
 export function cellsOf({ views, model, layout }: StageContextValue): Cells {
-  return views.cellAllocator.arrange(views.board.get(), layout, model.masters)
+  return views.cellAllocator.arrange(views.podIndex.get(), layout, model.masters)
 }
 
 /** Returns the cells of all pods, and re-renders whenever any pod changes. */
 export function useCells(): Cells {
   const stage = useStageContext()
-  useValue(stage.views.board)
+  useValue(stage.views.podIndex)
   return cellsOf(stage)
 }

@@ -33,7 +33,7 @@ type MachinesModel = Omit<StageModel, 'services' | 'dns' | 'gates'>
 
 export interface StageViews {
   readonly model: Derived<StageModel>
-  readonly board: PodIndexSource
+  readonly podIndex: PodIndexSource
   readonly cellAllocator: CellAllocator
   /** The number of pod rows that master cards need, from 0 to 2. */
   readonly masterLines: Derived<number>
@@ -119,18 +119,18 @@ function openViews(session: Session, showSystem: boolean): StageViews {
     dns: dns.get(),
     gates: gates.get(),
   }))
-  const board = podIndexSource(session, showSystem)
-  const masterLines = derive<number>([model, board], () => {
-    const { places } = board.get()
+  const podIndex = podIndexSource(session, showSystem)
+  const masterLines = derive<number>([model, podIndex], () => {
+    const { places } = podIndex.get()
     const counts = model.get().masters.map((id) => places.get(id)?.pods.length ?? 0)
     return Math.min(MASTER_ROWS_MAX, Math.ceil(Math.max(0, ...counts) / MASTER_ROW))
   })
-  const created = (key: string) => board.get().pod(key)?.pod.metadata.creationTimestamp ?? ''
-  const waiting = derive<readonly string[]>([board], () => {
-    const pods = board.get().places.get(WAITING)?.pods ?? []
+  const created = (key: string) => podIndex.get().pod(key)?.pod.metadata.creationTimestamp ?? ''
+  const waiting = derive<readonly string[]>([podIndex], () => {
+    const pods = podIndex.get().places.get(WAITING)?.pods ?? []
     return pods.map(({ key }) => key).sort((a, b) => (created(a) < created(b) ? -1 : 1))
   })
-  return { model, board, masterLines, waiting, cellAllocator: new CellAllocator() }
+  return { model, podIndex, masterLines, waiting, cellAllocator: new CellAllocator() }
 }
 
 function machinesOf(machines: readonly MachineState[]): MachinesModel {

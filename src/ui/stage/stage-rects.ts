@@ -52,8 +52,8 @@ export function stageRectOf(stage: StageContextValue, subject: Subject): Rect | 
       return layout.services.get(subject.key)
     case 'pod': {
       const cells = cellsOf(stage)
-      const pod = cells.board.pod(subject.key)
-      const place = pod && cells.board.places.get(pod.place)
+      const pod = cells.podIndex.pod(subject.key)
+      const place = pod && cells.podIndex.places.get(pod.place)
       if (!pod || !place) return undefined
       const grids = overviewGrids(cells, layout, model.masters)
       return cells.of(subject.key)?.rect ?? grids.rectOf(pod, place.slots[place.pods.indexOf(pod)]!)

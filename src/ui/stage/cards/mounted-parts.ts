@@ -46,7 +46,7 @@ const FULLY_MOUNTED: MountProgress = { hasBaseParts: true, complete: true, canUn
 export const useMountProgress = sessionStore<MountProgress>(() => FULLY_MOUNTED)
 
 interface MountState extends MountProgress {
-  readonly shown: MountedParts
+  readonly mounted: MountedParts
 }
 
 /**
@@ -73,7 +73,7 @@ const MOUNT_MARGIN = 0.15
 /** Cards beyond this distance from the viewport, as a fraction of its size, are unmounted. */
 const UNMOUNT_MARGIN = 0.35
 const NOTHING_MOUNTED: MountState = {
-  shown: new Map(),
+  mounted: new Map(),
   hasBaseParts: false,
   complete: false,
   canUnmount: true,
@@ -109,10 +109,10 @@ export function useMountedParts(): MountedParts {
     for (const id of model.etcd) mounted.set(id, 1)
     for (const id of model.workers) mounted.set(id, detail).set(podsPartId(id), detail)
     for (const key of serviceRowKeys(model)) mounted.set(`${SERVICE_PREFIX}${key}`, detail)
-    return { shown: mounted, ...FULLY_MOUNTED }
+    return { mounted, ...FULLY_MOUNTED }
   }, [model, detail])
   const incremental = useIncrementalMount(!mountsAll)
-  const { shown: mounted, hasBaseParts, complete, canUnmount } = mountsAll ? all : incremental
+  const { mounted, hasBaseParts, complete, canUnmount } = mountsAll ? all : incremental
   useEffect(
     () => useMountProgress.setState({ hasBaseParts, complete, canUnmount }),
     [hasBaseParts, complete, canUnmount],
@@ -124,7 +124,7 @@ function useIncrementalMount(enabled: boolean): MountState {
   const store = useStoreApi()
   const { layout, model } = useStageContext()
   const [state, setState] = useState<MountState>(NOTHING_MOUNTED)
-  const mountedRef = useRef<MountedParts>(NOTHING_MOUNTED.shown)
+  const mountedRef = useRef<MountedParts>(NOTHING_MOUNTED.mounted)
   useEffect(() => {
     if (!enabled) return
     const rects = new Map<string, Rect>()
@@ -135,34 +135,34 @@ function useIncrementalMount(enabled: boolean): MountState {
     for (const id of model.etcd) rects.set(id, layout.machines.get(id)!)
     for (const [key, rect] of layout.services) rects.set(`${SERVICE_PREFIX}${key}`, rect)
     const masters = new Set([...model.etcd, ...model.masters.flatMap((id) => [id, podsPartId(id)])])
-    let shown = mountedRef.current
+    let mounted = mountedRef.current
     let frame = 0
     let timer: ReturnType<typeof setTimeout> | undefined
     let publishedComplete: boolean | undefined
     const publish = (next: MountedParts, complete: boolean) => {
-      shown = next
+      mounted = next
       publishedComplete = complete
       mountedRef.current = next
       setState({
-        shown: next,
+        mounted: next,
         hasBaseParts: !missingPart(next),
         complete,
         canUnmount: next.size === 0,
       })
     }
     const setComplete = (complete: boolean) => {
-      if (publishedComplete !== complete) publish(shown, complete)
+      if (publishedComplete !== complete) publish(mounted, complete)
     }
     const onFrame = () => {
       frame = 0
       const state = store.getState()
       if (zoomLevelOf(state.transform[2], undefined) === 'overview') {
-        if (shown.size === 0) return
-        publish(new Map([...shown].slice(UNMOUNTS_PER_FRAME)), false)
+        if (mounted.size === 0) return
+        publish(new Map([...mounted].slice(UNMOUNTS_PER_FRAME)), false)
         frame = requestAnimationFrame(onFrame)
         return
       }
-      const next = nextMountedParts(shown, rects, masters, state)
+      const next = nextMountedParts(mounted, rects, masters, state)
       if (!next) {
         setComplete(true)
         return
@@ -180,7 +180,7 @@ function useIncrementalMount(enabled: boolean): MountState {
       ;({ transform, width, height } = now)
       cancelAnimationFrame(frame)
       frame = 0
-      setComplete(covers(shown, rects, now))
+      setComplete(covers(mounted, rects, now))
       clearTimeout(timer)
       timer = setTimeout(start, IDLE_MS)
     })

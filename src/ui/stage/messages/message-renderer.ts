@@ -21,7 +21,7 @@ interface Point {
 /** The inputs for drawing messages. Each may change during an animation. */
 interface MessageRenderOptions {
   readonly palette: Palette
-  readonly places: Pick<StageContextValue, 'model' | 'layout'>
+  readonly stage: Pick<StageContextValue, 'model' | 'layout'>
   readonly hidden: ReadonlySet<MessageKind>
 }
 
@@ -101,7 +101,7 @@ export class MessageRenderer {
     const [x, y, zoom] = transform
     const ratio = resize(canvas, width, height)
     ctx.setTransform(ratio, 0, 0, ratio, 0, 0)
-    const { model, layout } = options.places
+    const { model, layout } = options.stage
     this.#routed = this.#inFlight.messages
       .filter(({ message }) => !options.hidden.has(message.kind))
       .map((drawn) => {

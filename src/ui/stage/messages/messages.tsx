@@ -113,7 +113,7 @@ function useMessageAnimation({
   const session = useSession()
   const store = useStoreApi()
   const palette = usePalette()
-  const places = useStageContext()
+  const stage = useStageContext()
   const rendererRef = useRef<MessageRenderer>(undefined)
   const [tooltip, setTooltip] = useState<Tooltip>()
   useEffect(() => {
@@ -152,7 +152,7 @@ function useMessageAnimation({
     }
   }, [session, store, frame, canvas, setLatest])
   useEffect(() => {
-    if (rendererRef.current) rendererRef.current.options = { palette, places, hidden }
+    if (rendererRef.current) rendererRef.current.options = { palette, stage, hidden }
   })
   return tooltip
 }

@@ -16,8 +16,8 @@ const model = {
 }
 const rest = { width: 900, height: 500, zones: new Map(), services: [], masterLines: 0 }
 const layout = layOutStage({ ...model, ...rest })
-const board = { places: new Map(), pod: () => undefined, count: 0 } as unknown as PodIndex
-const cells = new CellAllocator().arrange(board, layout, model.masters)
+const podIndex = { places: new Map(), pod: () => undefined, count: 0 } as unknown as PodIndex
+const cells = new CellAllocator().arrange(podIndex, layout, model.masters)
 const grids = overviewGrids(cells, layout, model.masters)
 
 function scene(power: string, runs: boolean): OverviewScene {
@@ -29,7 +29,7 @@ function scene(power: string, runs: boolean): OverviewScene {
       { id, role, view, leads: false, running: [runs] } as unknown as MachineSummary,
     ] as const
   })
-  const all = { model: { ...model, services: [] }, layout, cells, grids, signs: new Map(signs) }
+  const all = { model: { ...model, services: [] }, layout, cells, grids, summaries: new Map(signs) }
   return { ...all, services: new Map(), emptyText: '', stale: false } as unknown as OverviewScene
 }
 

@@ -96,12 +96,12 @@ export class OverviewCanvas {
 function changedPlaces(before: OverviewScene, now: OverviewScene): ReadonlySet<string> {
   const changed = new Set<string>()
   if (before === now) return changed
-  const old = before.cells.board.places
-  const { places } = now.cells.board
+  const old = before.cells.podIndex.places
+  const { places } = now.cells.podIndex
   for (const [place, pods] of places) if (old.get(place) !== pods) changed.add(place)
   for (const place of old.keys()) if (!places.has(place)) changed.add(place)
   for (const id of [...now.model.masters, ...now.model.etcd, ...now.model.workers]) {
-    if (before.signs.get(id) !== now.signs.get(id)) changed.add(id)
+    if (before.summaries.get(id) !== now.summaries.get(id)) changed.add(id)
   }
   return changed
 }

@@ -186,7 +186,7 @@ export class OverviewRenderer {
       if (this.#moving && isThrottled) return
       overview.update(
         scene,
-        Math.max(MACHINES_PER_FRAME, scene.signs.size * MACHINES_PER_FRAME_FRACTION),
+        Math.max(MACHINES_PER_FRAME, scene.summaries.size * MACHINES_PER_FRAME_FRACTION),
       )
       if (!overview.isComplete) this.#schedule()
     } else {

@@ -30,7 +30,7 @@ export interface OverviewScene {
   readonly model: StageModel
   readonly layout: StageLayout
   readonly cells: Cells
-  readonly signs: ReadonlyMap<string, MachineSummary>
+  readonly summaries: ReadonlyMap<string, MachineSummary>
   readonly services: ReadonlyMap<string, OverviewService>
   /** The text of the waiting area while no pod is pending. */
   readonly emptyText: string
@@ -94,17 +94,17 @@ function areLegible({ places }: Cells, scale: number, isMaster: ReadonlySet<stri
 }
 
 function fineGrids(
-  { board }: Cells,
+  { podIndex }: Cells,
   layout: StageLayout,
   isMaster: ReadonlySet<string>,
 ): Pick<OverviewGrids, 'id' | 'rectOf'> {
   let maxSlots = 1
-  for (const [place, { slots }] of board.places) {
+  for (const [place, { slots }] of podIndex.places) {
     if (place !== WAITING && !isMaster.has(place))
       maxSlots = Math.max(maxSlots, (slots.at(-1) ?? 0) + 1)
   }
   const slots = roundUpToStep(maxSlots)
-  const waiting = board.places.get(WAITING)?.slots.at(-1) ?? 0
+  const waiting = podIndex.places.get(WAITING)?.slots.at(-1) ?? 0
   const waitingSlots = Math.max(WAITING_SLOTS_MIN, roundUpToStep(waiting + 1))
   const gridCache = new Map<string, FineGrid>()
   return {
@@ -162,7 +162,7 @@ export function overviewIdAt(scene: OverviewScene, x: number, y: number): string
     ? WAITING
     : [...layout.machines].find(([, rect]) => contains(rect, x, y))?.[0]
   if (place === undefined) return undefined
-  const pods = cells.board.places.get(place)
+  const pods = cells.podIndex.places.get(place)
   const index = pods?.pods.findIndex((pod, at) => {
     return contains(grids.rectOf(pod, pods.slots[at]!), x, y)
   })
@@ -180,8 +180,8 @@ export function overviewRect(scene: OverviewScene, id: string): Rect | undefined
   if (id.startsWith('machine:')) return layout.machines.get(key)
   if (/^(service|object):/.test(id)) return layout.services.get(key)
   if (id === subjectId(providerSubject)) return layout.provider
-  const pod = cells.board.pod(key)
-  const place = pod && cells.board.places.get(pod.place)
+  const pod = cells.podIndex.pod(key)
+  const place = pod && cells.podIndex.places.get(pod.place)
   const index = place?.pods.indexOf(pod!) ?? -1
   return pod && place && index >= 0 ? grids.rectOf(pod, place.slots[index]!) : undefined
 }
@@ -197,7 +197,7 @@ export function overviewRects(scene: OverviewScene): ReadonlyMap<string, Rect> {
     const rect = layout.machines.get(id)
     if (rect) rects.set(`machine:${id}`, { ...rect, height: Math.min(rect.height, grids.head) })
   }
-  for (const { pods, slots } of cells.board.places.values()) {
+  for (const { pods, slots } of cells.podIndex.places.values()) {
     pods.forEach((pod, index) => {
       const rect = grids.rectOf(pod, slots[index]!)
       if (rect) rects.set(`pod:${pod.key}`, rect)
@@ -212,8 +212,8 @@ export function overviewRects(scene: OverviewScene): ReadonlyMap<string, Rect> {
 export function describeOverviewItem(scene: OverviewScene, id: string): string {
   const key = id.slice(id.indexOf(':') + 1)
   if (id.startsWith('machine:')) {
-    const summary = scene.signs.get(key)
-    const count = scene.cells.board.places.get(key)?.pods.length ?? 0
+    const summary = scene.summaries.get(key)
+    const count = scene.cells.podIndex.places.get(key)?.pods.length ?? 0
     const pods = summary?.role === 'worker' ? ` ${count} pods.` : ''
     return summary
       ? `Machine ${key}, ${summary.role}. ${summary.view.sentence}${pods}`
@@ -228,6 +228,6 @@ export function describeOverviewItem(scene: OverviewScene, id: string): string {
     const service = scene.services.get(key)
     return `Service ${key}, ${service?.ready ?? 0} of ${service?.total ?? 0} endpoints ready`
   }
-  const pod = scene.cells.board.pod(key)
+  const pod = scene.cells.podIndex.pod(key)
   return pod ? `Pod ${key}, ${pod.view.word}. ${pod.view.sentence}` : `Pod ${key}`
 }

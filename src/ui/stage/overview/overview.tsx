@@ -140,8 +140,8 @@ export function Overview({ ref, role }: Props) {
         : { 'aria-hidden': true })}
       className="overview"
       data-role={role}
-      data-machines={scene.signs.size}
-      data-pods={scene.cells.board.count}
+      data-machines={scene.summaries.size}
+      data-pods={scene.cells.podIndex.count}
       data-current={focusId}
       onKeyDown={onKeyDown}
       onFocus={() => setFocused(true)}

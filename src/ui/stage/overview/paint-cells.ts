@@ -100,9 +100,9 @@ export class CellBatches {
 
   paint(ctx: CanvasRenderingContext2D, palette: Palette, size: number): void {
     for (const [name, batch] of this.#batches) {
-      const lit = !name.endsWith('-')
-      const state = (lit ? name : name.slice(0, -1)) as PodState
-      ctx.globalAlpha = lit ? 1 : DIMMED_ALPHA
+      const matchesFilter = !name.endsWith('-')
+      const state = (matchesFilter ? name : name.slice(0, -1)) as PodState
+      ctx.globalAlpha = matchesFilter ? 1 : DIMMED_ALPHA
       if (size < TINY) {
         const { icon } = CELL_STYLES[state]
         paintTiny(ctx, batch.cells, palette[icon === 'surface' ? 'red' : icon])
@@ -204,7 +204,7 @@ function paintBatch(
   ctx.beginPath()
   for (let i = 0; i < cells.length; i += CELL_STRIDE) {
     const r = Math.min(7, Math.min(cells[i + 2]!, cells[i + 3]!) * 0.26)
-    sign(ctx, state, cells[i + 4]!, cells[i + 5]!, r)
+    traceIcon(ctx, state, cells[i + 4]!, cells[i + 5]!, r)
   }
   ctx.stroke()
 }
@@ -230,7 +230,7 @@ function traceOutlines(
 }
 
 /** Adds the icon of a pod state to the current path, centered on x, y with radius r. */
-function sign(
+function traceIcon(
   ctx: CanvasRenderingContext2D,
   state: PodState,
   x: number,

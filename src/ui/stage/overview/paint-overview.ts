@@ -168,9 +168,9 @@ function paintLanes(target: PaintTarget, { layout }: OverviewScene): void {
  * Returns a key that lists which clients, load balancers, masters and etcd machines are serving.
  * The wires between them are only painted in a full repaint, so a changed key requires one.
  */
-export function servingKey({ model, signs }: OverviewScene): string {
+export function servingKey({ model, summaries }: OverviewScene): string {
   const ids = [...model.clients, ...model.balancers, ...model.masters, ...model.etcd]
-  return ids.filter((id) => isServing(signs.get(id))).join()
+  return ids.filter((id) => isServing(summaries.get(id))).join()
 }
 
 /**
@@ -185,12 +185,12 @@ function isServing(summary: MachineSummary | undefined): boolean {
 
 function paintEntrance(target: PaintTarget, scene: OverviewScene): void {
   const { ctx, palette, view } = target
-  const { model, layout, signs } = scene
+  const { model, layout, summaries } = scene
   ctx.lineWidth = 1.25
   const connect = (from: string, to: string, route: typeof entranceWire) => {
     const [start, end] = [layout.machines.get(from), layout.machines.get(to)]
     if (!start || !end) return
-    const serves = isServing(signs.get(from)) && isServing(signs.get(to))
+    const serves = isServing(summaries.get(from)) && isServing(summaries.get(to))
     ctx.strokeStyle = serves ? palette.wire : palette.lineStrong
     ctx.setLineDash(serves ? [] : [4, 4])
     ctx.beginPath()
@@ -213,7 +213,7 @@ function paintEntrance(target: PaintTarget, scene: OverviewScene): void {
     traceBox(target, at, 10 * view.zoom)
     ctx.fillStyle = palette.surface
     ctx.fill()
-    const isOn = isServing(signs.get(id))
+    const isOn = isServing(summaries.get(id))
     ctx.strokeStyle = isOn ? palette.line : palette.lineStrong
     ctx.setLineDash(isOn ? [] : [4, 3])
     ctx.stroke()
@@ -251,7 +251,7 @@ function paintWaiting(target: PaintTarget, scene: OverviewScene): void {
   const { ctx, palette, view } = target
   const { waiting, magnification, isWaitingFolded } = scene.layout
   if (isWaitingFolded) return
-  const count = scene.cells.board.places.get(WAITING)?.pods.length ?? 0
+  const count = scene.cells.podIndex.places.get(WAITING)?.pods.length ?? 0
   const at = toScreen(view, waiting)
   traceBox(target, at, 10 * view.zoom)
   if (count > 0) {
@@ -296,9 +296,9 @@ function paintServices(target: PaintTarget, scene: OverviewScene): void {
 
 function paintMachine(target: PaintTarget, scene: OverviewScene, id: string): void {
   const { ctx, palette, view } = target
-  const { layout, signs, grids } = scene
+  const { layout, summaries, grids } = scene
   const rect = layout.machines.get(id)
-  const summary = signs.get(id)
+  const summary = summaries.get(id)
   if (!rect || !summary) return
   const at = toScreen(view, rect)
   if (!isVisible(view, at)) return
@@ -489,7 +489,7 @@ function paintPods(target: PaintTarget, scene: OverviewScene, places: Iterable<s
   const batches = new CellBatches()
   let smallest = Number.POSITIVE_INFINITY
   for (const place of places) {
-    const { pods, slots } = cells.board.places.get(place) ?? NO_PODS
+    const { pods, slots } = cells.podIndex.places.get(place) ?? NO_PODS
     const card = place === WAITING ? layout.waiting : layout.machines.get(place)
     if (!card || !isVisible(view, toScreen(view, card))) continue
     for (let i = 0; i < pods.length; i += 1) {

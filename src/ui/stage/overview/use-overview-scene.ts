@@ -16,7 +16,7 @@ export function useOverviewScene(): OverviewScene {
   const sources = useMemo(() => {
     const views = viewsOf(session)
     return {
-      signs: machineSummaries(session),
+      summaries: machineSummaries(session),
       services: derive([views.endpoints, views.gates, session.cluster.services], () => {
         const serviceEntries = [...views.endpoints.get()].map(([key, all]): OverviewService => {
           return { key, total: all.length, ready: all.filter((e) => e.ready).length }
@@ -30,7 +30,7 @@ export function useOverviewScene(): OverviewScene {
       }),
     }
   }, [session])
-  const summaries = useValue(sources.signs)
+  const summaries = useValue(sources.summaries)
   const services = useValue(sources.services)
   const stale = useValue(session.api).state === 'silent'
   const emptyText = useEmptyText()
@@ -39,7 +39,7 @@ export function useOverviewScene(): OverviewScene {
     [cells, layout, model.masters],
   )
   return useMemo(
-    () => ({ model, layout, cells, signs: summaries, services, emptyText, stale, grids }),
+    () => ({ model, layout, cells, summaries, services, emptyText, stale, grids }),
     [model, layout, cells, summaries, services, emptyText, stale, grids],
   )
 }

@@ -83,7 +83,7 @@ export interface OwnerInput {
    * Predicates for the pods and objects that match the user's filter. Undefined if no filter is
    * set.
    */
-  readonly wanted?: {
+  readonly matcher?: {
     pod(pod: Pod): boolean
     object(object: KubeObject, kind: string): boolean
   }
@@ -131,12 +131,12 @@ class TreeBuilder {
 
   build(): readonly OwnerTree[] {
     const drafts = [...this.#buildOwned(), ...this.#buildOwnerless()]
-    const { wanted } = this.#input
+    const { matcher } = this.#input
     return drafts
       .filter(({ object, tree, pods }) => {
-        if (!wanted) return true
-        if (pods.some((pod) => wanted.pod(pod))) return true
-        return object !== undefined && wanted.object(object, tree.root.kind)
+        if (!matcher) return true
+        if (pods.some((pod) => matcher.pod(pod))) return true
+        return object !== undefined && matcher.object(object, tree.root.kind)
       })
       .map(({ tree, pods }) => ({ ...tree, services: this.#servicesOf(pods) }))
   }
@@ -267,8 +267,8 @@ class TreeBuilder {
   }
 
   #group(id: string, pods: readonly Pod[]): PodGroup {
-    const { wanted, toggled } = this.#input
-    const matching = wanted ? pods.filter((pod) => wanted.pod(pod)) : pods
+    const { matcher, toggled } = this.#input
+    const matching = matcher ? pods.filter((pod) => matcher.pod(pod)) : pods
     const stackable = matching.length > this.#stackAbove
     const stacked = stackable && !toggled.has(id)
     return {
@@ -299,7 +299,7 @@ class TreeBuilder {
       for (const [name, value] of Object.entries(metadata.labels ?? {})) {
         for (const { key, rest } of this.#selectors.get(`${metadata.namespace}|${name}=${value}`) ??
           []) {
-          if (!rest.every(([other, wanted]) => metadata.labels?.[other] === wanted)) continue
+          if (!rest.every(([other, expected]) => metadata.labels?.[other] === expected)) continue
           counts.set(key, (counts.get(key) ?? 0) + 1)
         }
       }

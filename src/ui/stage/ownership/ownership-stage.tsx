@@ -61,7 +61,7 @@ function Ownership({ frameSize }: { readonly frameSize: FrameSize }) {
   const tiles = useMemo(() => (isOverview ? ownershipTiles(trees) : []), [isOverview, trees])
   const painted = useRef<PaintedStage>(null)
   const first = trees.find((tree) => tree.root.subject)?.root.subject
-  const bringOut = useCallback(
+  const expandTo = useCallback(
     (subject: Subject) => expandStackOf(session, trees, subject),
     [session, trees],
   )
@@ -88,7 +88,7 @@ function Ownership({ frameSize }: { readonly frameSize: FrameSize }) {
           />
         </>
       }
-      expandTo={bringOut}
+      expandTo={expandTo}
     >
       {!isOverview && <Trees layout={layout} geometry={geometry} />}
     </Surface>

@@ -38,7 +38,7 @@ export function ownershipTrees(
   const views = viewsOf(session)
   const stateOf = podStates(session)
   const matches = podMatcher(filter)
-  const wanted = isFiltering(filter)
+  const matcher = isFiltering(filter)
     ? { pod: (pod: Pod) => matches(pod, { state: stateOf(pod) }), object: objectMatcher(filter) }
     : undefined
   const visible = <T extends { readonly metadata: { readonly namespace?: string } }>(
@@ -67,7 +67,7 @@ export function ownershipTrees(
       services: visible(cluster.services.all()),
       epochMs: lab.get()?.epochMs ?? 0,
       stateOf,
-      wanted,
+      matcher,
       toggled,
     }),
   )

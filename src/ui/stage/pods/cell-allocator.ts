@@ -48,7 +48,7 @@ export interface Cells {
   readonly places: ReadonlyMap<string, PlaceCells>
   /** True if any machine has stacked pods. */
   readonly stacked: boolean
-  readonly board: PodIndex
+  readonly podIndex: PodIndex
   /** Returns the cell that contains a pod. Undefined if the pod has no cell. */
   of(podKey: string): Cell | undefined
 }
@@ -130,7 +130,7 @@ export class CellAllocator {
     this.#layout = layout
     const of = (key: string) => places.get(podIndex.pod(key)?.place ?? '')?.byPod.get(key)
     const stacked = all.some((one) => one.stacked.hasStacks && one.place !== WAITING)
-    this.#cells = { places, stacked, board: podIndex, of }
+    this.#cells = { places, stacked, podIndex, of }
     return this.#cells
   }
 

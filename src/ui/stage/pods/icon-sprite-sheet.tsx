@@ -26,7 +26,7 @@ const PODS_MIN = 75
 export function IconSpriteSheet() {
   const theme = useTheme()
   const sheet = useSpriteSheets((sheets) => sheets[theme])
-  const isNeeded = useCells().board.count >= PODS_MIN
+  const isNeeded = useCells().podIndex.count >= PODS_MIN
   if (sheet) return <style>{`.sign-picture{background-image:url(${sheet})}`}</style>
   return isNeeded ? <SpriteSheetGenerator key={theme} theme={theme} /> : null
 }

@@ -10,11 +10,11 @@ const place = (name: string, x = 0): VisiblePlace => {
 
 describe('advance', () => {
   it('updates a limited number of changed machines per call, and eventually all', () => {
-    const shown = [place('a'), place('b'), place('c')]
-    const wanted = [place('a'), shown[1]!, place('c')]
-    const first = advance(shown, wanted, 1)
-    expect(first).toEqual([wanted[0], wanted[1], shown[2]])
-    expect(first[2]).toBe(shown[2])
+    const rendered = [place('a'), place('b'), place('c')]
+    const wanted = [place('a'), rendered[1]!, place('c')]
+    const first = advance(rendered, wanted, 1)
+    expect(first).toEqual([wanted[0], wanted[1], rendered[2]])
+    expect(first[2]).toBe(rendered[2])
     expect(advance(first, wanted, 1)).toBe(wanted)
   })
 
@@ -26,10 +26,10 @@ describe('advance', () => {
 
 describe('retarget', () => {
   it('also paces updates to machines that were added after the first render', () => {
-    const wanted = [place('a')]
-    const { present } = retarget({ wanted: [], present: [] }, wanted)
-    expect(present).toBe(wanted)
+    const target = [place('a')]
+    const { present } = retarget({ target: [], present: [] }, target)
+    expect(present).toBe(target)
     const update = [place('a')]
-    expect(retarget({ wanted, present }, update).present[0]).toBe(wanted[0])
+    expect(retarget({ target, present }, update).present[0]).toBe(target[0])
   })
 })

@@ -21,7 +21,7 @@ const INTERACTING_FRAMES = 6
  * rendered.
  */
 export interface StagedUpdate {
-  readonly wanted: readonly VisiblePlace[]
+  readonly target: readonly VisiblePlace[]
   readonly present: readonly VisiblePlace[]
 }
 
@@ -29,25 +29,25 @@ export interface StagedUpdate {
  * Applies pod changes to a few machines per frame, so that no frame takes long. Machines that
  * appear, disappear or move are updated immediately.
  */
-export function usePaced(wanted: readonly VisiblePlace[]): readonly VisiblePlace[] {
-  const [pace, setPace] = useState<StagedUpdate>({ wanted, present: wanted })
+export function usePaced(target: readonly VisiblePlace[]): readonly VisiblePlace[] {
+  const [pace, setPace] = useState<StagedUpdate>({ target, present: target })
   const { present } = pace
-  if (pace.wanted !== wanted) setPace(retarget(pace, wanted))
+  if (pace.target !== target) setPace(retarget(pace, target))
   useEffect(() => {
-    if (present === wanted) return
-    const changed = wanted.filter((place, i) => place !== present[i]).length
+    if (present === target) return
+    const changed = target.filter((place, i) => place !== present[i]).length
     const maxUpdates = Math.ceil(changed / (isInteracting() ? INTERACTING_FRAMES : IDLE_FRAMES))
     const frame = requestAnimationFrame(() =>
-      setPace((now) => ({ ...now, present: advance(now.present, now.wanted, maxUpdates) })),
+      setPace((now) => ({ ...now, present: advance(now.present, now.target, maxUpdates) })),
     )
     return () => cancelAnimationFrame(frame)
-  }, [present, wanted])
+  }, [present, target])
   return present
 }
 
 /** Sets a new target state, and applies only the changes that must not be delayed. */
-export function retarget({ present }: StagedUpdate, wanted: readonly VisiblePlace[]): StagedUpdate {
-  return { wanted, present: advance(present, wanted, 0) }
+export function retarget({ present }: StagedUpdate, target: readonly VisiblePlace[]): StagedUpdate {
+  return { target, present: advance(present, target, 0) }
 }
 
 /**
@@ -56,14 +56,14 @@ export function retarget({ present }: StagedUpdate, wanted: readonly VisiblePlac
  */
 export function advance(
   rendered: readonly VisiblePlace[],
-  wanted: readonly VisiblePlace[],
+  target: readonly VisiblePlace[],
   maxUpdates: number,
 ): readonly VisiblePlace[] {
-  if (rendered === wanted) return wanted
+  if (rendered === target) return target
   const before = new Map(rendered.map((place) => [place.place, place]))
   let remaining = maxUpdates
   let complete = true
-  const next = wanted.map((place) => {
+  const next = target.map((place) => {
     const old = before.get(place.place)
     if (!old || old.cells === place.cells || old.detail !== place.detail) return place
     if (!sameGrid(old.cells.grid, place.cells.grid)) return place
@@ -74,5 +74,5 @@ export function advance(
     complete = false
     return old
   })
-  return complete ? wanted : next
+  return complete ? target : next
 }

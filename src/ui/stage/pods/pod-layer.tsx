@@ -22,7 +22,7 @@ export function PodLayer({ mounted }: { readonly mounted: MountedParts }) {
   const timers = useTimers()
   return (
     <div className="pod-layer">
-      {cells.board.count <= MOVING_PODS_MAX ? (
+      {cells.podIndex.count <= MOVING_PODS_MAX ? (
         <MovingPods cells={cells} visible={visible} timers={timers} />
       ) : (
         <ManyPods visible={visible} timers={timers} />
@@ -125,7 +125,7 @@ function useGhosts(cells: Cells, visible: readonly VisibleCell[]): readonly Ghos
   const next = useRef(0)
   useEffect(() => {
     const deleted = before.current.filter(
-      ({ cell: { name, pods } }) => name === undefined && !cells.board.pod(pods[0]!.key),
+      ({ cell: { name, pods } }) => name === undefined && !cells.podIndex.pod(pods[0]!.key),
     )
     before.current = visible
     if (deleted.length === 0) return

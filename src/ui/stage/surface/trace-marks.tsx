@@ -22,7 +22,7 @@ export function TraceMarks({ geometry }: { readonly geometry: SurfaceGeometry })
   const stops = useConnectionTest((state) => state.stops)
   if (!isOpen) return null
   return [...marksOf(stops, geometry)].map(([id, { rect, steps, isFault }]) => {
-    const place = {
+    const style = {
       left: rect.x - GAP,
       top: rect.y - GAP,
       width: rect.width + 2 * GAP,
@@ -32,7 +32,7 @@ export function TraceMarks({ geometry }: { readonly geometry: SurfaceGeometry })
       <div
         key={id}
         className="way-mark"
-        style={place}
+        style={style}
         aria-hidden
         data-testid="way-mark"
         data-stop={id}

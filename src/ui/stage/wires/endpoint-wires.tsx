@@ -39,7 +39,7 @@ export function EndpointWires({ shown: mounted }: { readonly shown: MountedParts
       ))}
     </svg>
   )
-  return useFrozenWhileMoving(wires, layout, cells.board.count > MOVING_PODS_MAX)
+  return useFrozenWhileMoving(wires, layout, cells.podIndex.count > MOVING_PODS_MAX)
 }
 
 /**
@@ -147,8 +147,8 @@ function Bundles({ service, lane, cells, pill, inView, dim }: BundlesProps) {
 }
 
 /** Returns whether a pod matches the user's filter. */
-function podMatchesFilter({ board }: Cells, pod: string): boolean {
-  return board.pod(pod)?.matchesFilter !== false
+function podMatchesFilter({ podIndex }: Cells, pod: string): boolean {
+  return podIndex.pod(pod)?.matchesFilter !== false
 }
 
 /** The maximum number of individual wires per Service, even if the Service is selected. */
@@ -230,12 +230,12 @@ const EndpointWire = memo(function EndpointWire(props: WireProps) {
   const { layout } = useStageContext()
   const path = roundedPath(endpointWire(layout, from, pill, lane))
   const subject = { kind: 'wire', key: `endpoint:${service}>${pod}` } as const
-  const lit = useUi((state) => sameSubject(state.selection, subject))
+  const isSelected = useUi((state) => sameSubject(state.selection, subject))
   return (
     <>
       <path
         d={path}
-        className={`wire ${ready ? 'wire-ready' : 'wire-not-ready'} ${lit ? 'wire-lit' : focus}`}
+        className={`wire ${ready ? 'wire-ready' : 'wire-not-ready'} ${isSelected ? 'wire-lit' : focus}`}
         data-testid="wire"
         data-kind="endpoint"
         data-ready={ready}
