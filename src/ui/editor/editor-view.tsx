@@ -70,7 +70,7 @@ export function EditorView({ editor, ...callbacks }: Props) {
   useEffect(() => {
     const element = container.current
     if (!loaded || !element) return
-    const { keep, keepSoon, cancel } = createPersister(editor)
+    const { persistNow, persistSoon, cancel } = createPersister(editor)
     const tab = activeTab(useTabs.getState())
     shownTabId.current = tab.id
     const created = loaded.create({
@@ -81,7 +81,7 @@ export function EditorView({ editor, ...callbacks }: Props) {
       onSelect: () => handlers.current.onSelect(),
       onChange: (id, text) => {
         useTabs.getState().edit(id, { text })
-        keepSoon(id)
+        persistSoon(id)
         if (editor.current) handlers.current.onChecked(editor.current.isChecked())
       },
     })
@@ -89,12 +89,12 @@ export function EditorView({ editor, ...callbacks }: Props) {
     const stopRepairing = repairPastes(element, created)
     handlers.current.onChecked(created.isChecked())
     handlers.current.onReady()
-    addEventListener('pagehide', keep)
+    addEventListener('pagehide', persistNow)
     return () => {
       cancel()
-      keep()
+      persistNow()
       stopRepairing()
-      removeEventListener('pagehide', keep)
+      removeEventListener('pagehide', persistNow)
       editor.current = undefined
       created.dispose()
     }
@@ -144,14 +144,14 @@ function createPersister(editor: RefObject<TextEditor | undefined>) {
     /**
      * Throttled rather than debounced, so that the tab is also persisted during continuous typing.
      */
-    keepSoon(tab: string) {
+    persistSoon(tab: string) {
       changedTabId = tab
       timer ??= setTimeout(() => {
         timer = undefined
         useTabs.getState().persist(changedTabId)
       }, PERSIST_DELAY_MS)
     },
-    keep() {
+    persistNow() {
       const { active, edit, persist } = useTabs.getState()
       const cursor = editor.current?.cursor()
       if (cursor) edit(active, { cursor })

@@ -95,10 +95,10 @@ function PodCount({ filter }: { readonly filter: FilterValues }) {
         if (matches(pod, podView(pod, { nodeReady: ready[pod.spec?.nodeName ?? ''] })))
           matching += 1
       }
-      return { all, taken: matching }
+      return { all, matching }
     })
   }, [filter, cluster, views, showSystem])
-  const { all, taken: matching } = useValue(source)
+  const { all, matching } = useValue(source)
   return (
     <span
       className="text-[12.5px] font-semibold whitespace-nowrap tabular-nums"

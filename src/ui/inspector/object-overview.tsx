@@ -25,14 +25,14 @@ interface Props {
   readonly subject: Subject
   readonly object: KubeObject
   /** Whether the object has been deleted, in which case its last known state is shown. */
-  readonly gone: boolean
+  readonly isDeleted: boolean
 }
 
 /**
  * The Overview tab for an object of any kind: its status, next steps, desired and observed state,
  * and related objects.
  */
-export function ObjectOverview({ subject, object, gone: isDeleted }: Props) {
+export function ObjectOverview({ subject, object, isDeleted }: Props) {
   const session = useSession()
   const source = useMemo(
     () =>

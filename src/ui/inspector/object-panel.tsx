@@ -85,7 +85,7 @@ export function ObjectPanel({ subject }: { readonly subject: Subject }) {
           id: 'overview',
           label: 'Overview',
           content: () => (
-            <ObjectOverview subject={subject} object={object} gone={live.state === 'gone'} />
+            <ObjectOverview subject={subject} object={object} isDeleted={live.state === 'gone'} />
           ),
         },
         yaml,
@@ -155,7 +155,12 @@ function PodPanel({ subject, pod, live, yaml }: PodPanelProps) {
           id: 'overview',
           label: 'Overview',
           content: () => (
-            <PodOverview subject={subject} pod={pod} gone={isDeleted} inspection={inspection} />
+            <PodOverview
+              subject={subject}
+              pod={pod}
+              isDeleted={isDeleted}
+              inspection={inspection}
+            />
           ),
         },
         { id: 'logs', label: 'Logs', content: () => <Logs pod={pod} /> },

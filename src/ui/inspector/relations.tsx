@@ -17,12 +17,12 @@ export function Relations({ object }: { readonly object: KubeObject }) {
   const source = useMemo(
     () =>
       derive(relatedSources(session), () => ({
-        up: ownerChain(object, (path) => findObject(session, path)),
-        down: byKind(ownedDirectly(session, object)),
+        owners: ownerChain(object, (path) => findObject(session, path)),
+        dependents: byKind(ownedDirectly(session, object)),
       })),
     [session, object],
   )
-  const { up: owners, down: dependents } = useValue(source)
+  const { owners, dependents } = useValue(source)
   const chain = [...owners].reverse()
   return (
     <Section title="Owners">

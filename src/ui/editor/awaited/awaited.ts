@@ -13,7 +13,7 @@ export interface AwaitedTab extends AwaitedText {
   /** The text to restore on discard. Undefined if the tab was opened only for the command. */
   readonly before?: string
   /** The id of the tab that was active before the command opened its file. */
-  readonly back: string
+  readonly previousTab: string
 }
 
 export const useAwaited = pageStore<{ readonly awaited: readonly AwaitedTab[] }>(() => ({
@@ -49,7 +49,7 @@ export function showAwaited(text: AwaitedText): () => void {
   // user edits it.
   if (!text.isFile) removeStoredTab(tab.id)
   const before = existing ? { before: text.text } : {}
-  const added = { ...rest, ...goTo, ...before, tab: tab.id, back: tabs.active }
+  const added = { ...rest, ...goTo, ...before, tab: tab.id, previousTab: tabs.active }
   useAwaited.setState(({ awaited }) => ({ awaited: [...awaited, added] }))
   requestEditorAction('focus')
   return () => {
@@ -88,10 +88,11 @@ function stopAwaiting({ tab }: AwaitedTab): void {
   useAwaited.setState(({ awaited }) => ({ awaited: awaited.filter((one) => one.tab !== tab) }))
 }
 
-function closeAndGoBack({ tab, back }: AwaitedTab): void {
+function closeAndGoBack({ tab, previousTab }: AwaitedTab): void {
   const { active, close, show } = useTabs.getState()
   close(tab)
-  if (active === tab && useTabs.getState().tabs.some(({ id }) => id === back)) show(back)
+  if (active === tab && useTabs.getState().tabs.some(({ id }) => id === previousTab))
+    show(previousTab)
 }
 
 // Closing a tab that a command is waiting for counts as a discard.

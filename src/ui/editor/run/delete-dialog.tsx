@@ -13,10 +13,10 @@ const LISTED_MAX = 40
 
 /** A confirmation dialog that lists the objects that Delete would remove, with their dependents. */
 export function DeleteDialog({ targets, onConfirm, onDone }: Props) {
-  const existing = targets.filter((one) => one.there)
+  const existing = targets.filter((one) => one.exists)
   const missingCount = targets.length - existing.length
   const dependentCount = existing
-    .flatMap((one) => one.along)
+    .flatMap((one) => one.dependents)
     .reduce((sum, { count }) => sum + count, 0)
   const objects = existing.length === 1 ? '1 object' : `${existing.length} objects`
   return (
@@ -34,7 +34,7 @@ export function DeleteDialog({ targets, onConfirm, onDone }: Props) {
             The manifest stays, so you can apply it again.
           </p>
           <ul className="my-3 min-h-0 overflow-auto text-[13px]" data-testid="delete-preview">
-            {existing.slice(0, LISTED_MAX).map(({ name, along: owned }) => (
+            {existing.slice(0, LISTED_MAX).map(({ name, dependents: owned }) => (
               <li key={name} className="border-t border-line py-1.5 first:border-t-0">
                 <span className="font-medium">{name}</span>
                 {owned.length > 0 && (

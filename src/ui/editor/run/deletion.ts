@@ -8,9 +8,9 @@ import type { Session } from '../../session/session'
  */
 export interface DeletionTarget {
   readonly name: string
-  readonly there: boolean
+  readonly exists: boolean
   /** The object's dependents, counted by kind. For a Namespace, the objects in it. */
-  readonly along: readonly { readonly kind: string; readonly count: number }[]
+  readonly dependents: readonly { readonly kind: string; readonly count: number }[]
 }
 
 /** Fetches the live objects that a dry-run delete found, keyed by API path. */
@@ -41,10 +41,10 @@ export function previewDeletion(
   const watched = watchedObjects(session)
   return outcomes.map(({ name = '', path = '' }) => {
     const live = found.get(path)
-    if (!live) return { name, there: false, along: [] }
+    if (!live) return { name, exists: false, dependents: [] }
     const removed =
       live.kind === 'Namespace' ? objectsInNamespace(live, watched) : dependentsOf(live, watched)
-    return { name, there: true, along: countByKind(removed) }
+    return { name, exists: true, dependents: countByKind(removed) }
   })
 }
 
@@ -88,7 +88,7 @@ function objectsInNamespace(namespace: KubeObject, watched: WatchedObjects): Wat
   return watched.filter(({ object }) => object.metadata.namespace === namespace.metadata.name)
 }
 
-function countByKind(entries: WatchedObjects): DeletionTarget['along'] {
+function countByKind(entries: WatchedObjects): DeletionTarget['dependents'] {
   const counts = new Map<string, number>()
   for (const { kind } of entries) counts.set(kind, (counts.get(kind) ?? 0) + 1)
   return [...counts].map(([kind, count]) => ({ kind, count }))

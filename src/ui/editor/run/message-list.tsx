@@ -69,7 +69,7 @@ export function MessageList({ messages, onGoTo, onDismiss, onDifferences }: Prop
       >
         {messages.slice(0, SHOWN_MAX).map((message, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the list is always replaced as a whole
-          <MessageItem key={index} message={message} onGo={onGoTo} />
+          <MessageItem key={index} message={message} onGoTo={onGoTo} />
         ))}
         {messages.length > SHOWN_MAX && (
           <li className="text-muted">{messages.length - SHOWN_MAX} more</li>
@@ -79,13 +79,7 @@ export function MessageList({ messages, onGoTo, onDismiss, onDifferences }: Prop
   )
 }
 
-function MessageItem({
-  message,
-  onGo: onGoTo,
-}: {
-  readonly message: Message
-  onGo: Props['onGoTo']
-}) {
+function MessageItem({ message, onGoTo }: { readonly message: Message; onGoTo: Props['onGoTo'] }) {
   const { tone, text, range, subject } = message
   const select = useUi((state) => state.select)
   const Icon = ICONS[tone]

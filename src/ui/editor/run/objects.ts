@@ -7,7 +7,7 @@ import type { Message } from './message'
 export interface LocatedObject {
   readonly document: number
   /** The object's path inside its YAML document: empty, or the path to an item of a List. */
-  readonly at: readonly (string | number)[]
+  readonly itemPath: readonly (string | number)[]
   readonly value: { readonly [field: string]: unknown }
   readonly range: TextRange
 }
@@ -42,7 +42,7 @@ export async function parseManifestObjects(
     ({ lines }) => !span || (lines.first <= span.last && lines.last >= span.first),
   )
   const objects = documents.flatMap(({ index, value, range }) =>
-    flattenLists(value, { document: index, at: [], range }),
+    flattenLists(value, { document: index, itemPath: [], range }),
   )
   const [first] = documents
   if (!first || objects.length === 0) {
@@ -64,6 +64,6 @@ function flattenLists(
   if (!String(kind).endsWith('List') || !Array.isArray(items))
     return [{ ...location, value: fields }]
   return items.flatMap((item: unknown, number) =>
-    flattenLists(item, { ...location, at: [...location.at, 'items', number] }),
+    flattenLists(item, { ...location, itemPath: [...location.itemPath, 'items', number] }),
   )
 }

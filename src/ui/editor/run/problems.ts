@@ -8,7 +8,7 @@ import type { LocatedObject } from './objects'
 interface Problem {
   readonly text: string
   /** The field that caused the error. `NO_LOCATION` if no line of the manifest is at fault. */
-  readonly place: Place
+  readonly location: Place
   /**
    * The label to count in the summary. Only an object's first problem has it, so that each object
    * counts once.
@@ -26,7 +26,7 @@ export async function problemsOf(
   if (failed.length === 0) return []
   const schema = await loadSchema()
   return failed.flatMap(({ index, name, failure = {} }): readonly Problem[] => {
-    const { document = -1, at = [], value = {} } = objects[index] ?? {}
+    const { document = -1, itemPath = [], value = {} } = objects[index] ?? {}
     const label = name ?? (value.metadata as { readonly name?: unknown } | undefined)?.name
     const withLabel = (message: string) => (label ? `${label}: ${message}` : message)
     if (failure.code === 0) {
@@ -34,12 +34,16 @@ export async function problemsOf(
       const text = withLabel(
         `The API server didn't respond: ${reason}. The change may not be applied.`,
       )
-      return [{ text, place: NO_LOCATION, word: 'unanswered' }]
+      return [{ text, location: NO_LOCATION, word: 'unanswered' }]
     }
     return fieldProblems(failure, value).map((problem: FieldProblem, position) => {
       const { path, message } = withHint(problem, value, schema)
       const word = position === 0 ? { word: 'refused' } : {}
-      return { text: withLabel(message), place: { document, path: [...at, ...path] }, ...word }
+      return {
+        text: withLabel(message),
+        location: { document, path: [...itemPath, ...path] },
+        ...word,
+      }
     })
   })
 }

@@ -135,8 +135,8 @@ describe('the editor', () => {
     expect(messages.map(({ text: one }) => one)).toContain('configmap/never not found')
     const deleted = await fetchLiveObjects(session, outcomes)
     expect(previewDeletion(session, outcomes, deleted)).toEqual([
-      { name: 'configmap/gone', there: true, along: [] },
-      { name: 'configmap/never', there: false, along: [] },
+      { name: 'configmap/gone', exists: true, dependents: [] },
+      { name: 'configmap/never', exists: false, dependents: [] },
     ])
     expect(await stored('gone')).toEqual({ a: 'x' })
     expect(await runForMessages('delete', text, { deleted })).toEqual([

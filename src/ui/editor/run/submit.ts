@@ -70,7 +70,7 @@ export async function submit(
     failed.filter((outcome) => !isAlreadyDeleted(outcome)),
     objects,
   )
-  const ranges = await client.locate(problems.map(({ place }) => place))
+  const ranges = await client.locate(problems.map(({ location }) => location))
   const isCancelled = signal.aborted && outcomes.length < objects.length
   return {
     messages: [

@@ -28,17 +28,23 @@ interface Props {
   readonly subject: Subject
   readonly pod: Pod
   /** Whether the pod has been deleted, in which case its last known state is shown. */
-  readonly gone: boolean
+  readonly isDeleted: boolean
   readonly inspection?: PodInspection
 }
 
 /** A pod's Overview tab: its status, next steps, containers, tolerations and volumes. */
-export function PodOverview({ subject, pod, gone, inspection }: Props) {
+export function PodOverview({ subject, pod, isDeleted, inspection }: Props) {
   const views = viewsOf(useSession())
   const nodeReady = useValue(views.nodeReady)[pod.spec?.nodeName ?? '']
   const machine = useMachine(pod.spec?.nodeName ?? '')
   const view = podView(pod, { nodeReady })
-  const mismatch = podMismatch({ pod, gone, nodeReady, machine: machine?.machine, inspection })
+  const mismatch = podMismatch({
+    pod,
+    gone: isDeleted,
+    nodeReady,
+    machine: machine?.machine,
+    inspection,
+  })
   return (
     <>
       <StatusSummary
@@ -50,7 +56,7 @@ export function PodOverview({ subject, pod, gone, inspection }: Props) {
         }
       >
         {withoutPreemption(view.sentence)}
-        {view.countdown && !gone && (
+        {view.countdown && !isDeleted && (
           <>
             {' '}
             <CountdownText countdown={view.countdown} />
@@ -58,13 +64,13 @@ export function PodOverview({ subject, pod, gone, inspection }: Props) {
         )}
       </StatusSummary>
       <ApiMismatch mismatch={mismatch} />
-      {!gone && <Actions subject={subject} />}
-      {!gone && <PodNext subject={subject} pod={pod} inspection={inspection} />}
+      {!isDeleted && <Actions subject={subject} />}
+      {!isDeleted && <PodNext subject={subject} pod={pod} inspection={inspection} />}
       {inspection?.decision && !pod.spec?.nodeName && (
         <NeededChanges pod={pod} decision={inspection.decision} />
       )}
       <ComparisonTable rows={podKind.comparison(pod)} />
-      <Containers pod={pod} inspection={gone ? undefined : inspection} />
+      <Containers pod={pod} inspection={isDeleted ? undefined : inspection} />
       <PodFacts pod={pod} />
       <Tolerations pod={pod} />
       <Volumes pod={pod} />

@@ -9,11 +9,11 @@ import { editableText, yamlText } from './yaml-text'
 
 interface Props {
   readonly object: KubeObject
-  readonly gone: boolean
+  readonly isDeleted: boolean
   onEdit(text: string): void
 }
 
-export function YamlReader({ object, gone: isDeleted, onEdit }: Props) {
+export function YamlReader({ object, isDeleted, onEdit }: Props) {
   const edit = useRef<HTMLButtonElement>(null)
   useEffect(() => focusIfLost(edit.current), [])
   const { main, status } = useMemo(() => yamlText(object), [object])

@@ -25,7 +25,7 @@ export default function YamlTab({ path, live }: Props) {
   return (
     <YamlReader
       object={live.object}
-      gone={live.state === 'gone'}
+      isDeleted={live.state === 'gone'}
       onEdit={(text) => keep(key, { text, base: live.object })}
     />
   )
