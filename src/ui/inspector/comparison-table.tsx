@@ -21,12 +21,12 @@ export function ComparisonTable({ rows }: { readonly rows: readonly Comparison[]
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ label, wanted, observed, matches }) => (
+          {rows.map(({ label, desired, observed, matches }) => (
             <tr key={label} className="border-t border-line align-baseline">
               <th scope="row" className="py-1 pr-2 text-left font-normal text-muted">
                 {label}
               </th>
-              <td className="py-1 pr-2 tabular-nums">{wanted}</td>
+              <td className="py-1 pr-2 tabular-nums">{desired}</td>
               <td className="py-1 font-medium tabular-nums">
                 <span className="flex items-center gap-1">
                   <span className="wrap-anywhere">{observed}</span>

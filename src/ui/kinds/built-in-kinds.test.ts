@@ -575,8 +575,8 @@ describe('every built-in kind', () => {
           for (const related of [noRelated, { ...noRelated, pods: [crashing] }]) {
             const { word, sentence } = statusOf(one, related)
             const steps = plannedSteps(one, related)
-            const rows = comparisonOf(one, related).flatMap(({ wanted, observed }) => [
-              wanted,
+            const rows = comparisonOf(one, related).flatMap(({ desired, observed }) => [
+              desired,
               observed,
             ])
             const facts =

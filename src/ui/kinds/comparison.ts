@@ -9,7 +9,7 @@ export function equalityRow(
 ): Comparison {
   return {
     label,
-    wanted: String(desired),
+    desired: String(desired),
     observed: String(observed),
     matches: desired === observed,
   }
@@ -17,7 +17,7 @@ export function equalityRow(
 
 /** Builds a comparison row that shows a value next to its limit, without a match indicator. */
 export function limitRow(label: string, desired: string, observed: number | string): Comparison {
-  return { label, wanted: desired, observed: String(observed) }
+  return { label, desired, observed: String(observed) }
 }
 
 /**

@@ -8,7 +8,7 @@ export const daemonSet = {
   icon: 'radar',
   status: statusOf,
   next(set) {
-    const { wanted: desired, current, updated, available } = countsOf(set)
+    const { desired, current, updated, available } = countsOf(set)
     const missing = desired - current
     if (missing > 0) return [`The DaemonSet controller creates ${counted(missing, 'more pod')}.`]
     if (updated < desired && !isOnDelete(set)) {
@@ -24,11 +24,11 @@ export const daemonSet = {
       : []
   },
   comparison(set) {
-    const { wanted: desired, current, ready, updated, available, misplaced } = countsOf(set)
+    const { desired, current, ready, updated, available, misplaced } = countsOf(set)
     return [
       equalityRow('On nodes', desired, current),
       isOnDelete(set)
-        ? { label: 'Up to date', wanted: 'OnDelete', observed: String(updated) }
+        ? { label: 'Up to date', desired: 'OnDelete', observed: String(updated) }
         : equalityRow('Up to date', desired, updated),
       equalityRow('Ready', desired, ready),
       equalityRow('Available', desired, available),
@@ -37,10 +37,10 @@ export const daemonSet = {
   },
   progress({ status }) {
     const { numberReady: done = 0, desiredNumberScheduled: desired = 0 } = status ?? {}
-    return { done, wanted: desired, label: 'ready' }
+    return { done, desired, label: 'ready' }
   },
   figures(set) {
-    const { wanted: desired, current, ready, updated } = countsOf(set)
+    const { desired, current, ready, updated } = countsOf(set)
     return [
       ['desired', desired],
       ['current', current],
@@ -61,7 +61,7 @@ function isOnDelete({ spec }: DaemonSet): boolean {
 
 function countsOf({ status }: DaemonSet) {
   return {
-    wanted: status?.desiredNumberScheduled ?? 0,
+    desired: status?.desiredNumberScheduled ?? 0,
     current: status?.currentNumberScheduled ?? 0,
     ready: status?.numberReady ?? 0,
     updated: status?.updatedNumberScheduled ?? 0,
@@ -71,7 +71,7 @@ function countsOf({ status }: DaemonSet) {
 }
 
 function statusOf(set: DaemonSet, { pods }: RelatedObjects): Status {
-  const { wanted: desired, current, ready, updated, misplaced } = countsOf(set)
+  const { desired, current, ready, updated, misplaced } = countsOf(set)
   const misplacedText =
     misplaced > 0 ? ` ${counted(misplaced, 'pod')} on nodes that need none.` : ''
   if (desired === 0) {

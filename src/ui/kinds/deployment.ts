@@ -17,17 +17,17 @@ export const deployment = {
   status: statusOf,
   next: nextSteps,
   comparison({ spec, status = {} }) {
-    const wanted = spec?.replicas ?? 1
+    const desired = spec?.replicas ?? 1
     return [
-      equalityRow('Replicas', wanted, status.replicas ?? 0),
-      equalityRow('Up to date', wanted, status.updatedReplicas ?? 0),
-      equalityRow('Ready', wanted, status.readyReplicas ?? 0),
-      equalityRow('Available', wanted, status.availableReplicas ?? 0),
+      equalityRow('Replicas', desired, status.replicas ?? 0),
+      equalityRow('Up to date', desired, status.updatedReplicas ?? 0),
+      equalityRow('Ready', desired, status.readyReplicas ?? 0),
+      equalityRow('Available', desired, status.availableReplicas ?? 0),
     ]
   },
   progress: ({ spec, status }) => ({
     done: status?.readyReplicas ?? 0,
-    wanted: spec?.replicas ?? 1,
+    desired: spec?.replicas ?? 1,
     label: 'ready',
   }),
   figures: ({ spec, status }) => [
@@ -63,7 +63,7 @@ export const deployment = {
 } satisfies Kind<Deployment>
 
 interface Counts {
-  readonly wanted: number
+  readonly desired: number
   readonly replicas: number
   readonly updated: number
   readonly available: number
@@ -71,7 +71,7 @@ interface Counts {
 
 function countsOf({ spec, status = {} }: Deployment): Counts {
   return {
-    wanted: spec?.replicas ?? 1,
+    desired: spec?.replicas ?? 1,
     replicas: status.replicas ?? 0,
     updated: status.updatedReplicas ?? 0,
     available: status.availableReplicas ?? 0,
@@ -83,8 +83,8 @@ function countsOf({ spec, status = {} }: Deployment): Counts {
  * available yet.
  */
 export function isRollingOut(deployment: Deployment): boolean {
-  const { wanted, replicas, updated, available } = countsOf(deployment)
-  return updated < wanted || replicas > updated || available < wanted
+  const { desired, replicas, updated, available } = countsOf(deployment)
+  return updated < desired || replicas > updated || available < desired
 }
 
 function deadlineText({ spec }: Deployment): string {
@@ -97,7 +97,7 @@ function deadlineText({ spec }: Deployment): string {
  */
 function statusOf(deployment: Deployment, { pods }: RelatedObjects): Status {
   const counts = countsOf(deployment)
-  const { wanted, available } = counts
+  const { desired, available } = counts
   const failure = trueCondition(deployment, 'ReplicaFailure')
   if (failure) {
     const reason = failure.reason || 'ReplicaFailure'
@@ -110,33 +110,33 @@ function statusOf(deployment: Deployment, { pods }: RelatedObjects): Status {
     return {
       tone: 'red',
       word: 'ProgressDeadlineExceeded',
-      sentence: `The rollout is ${stuck}. ${availableText(available, wanted)}${troublesText(pods)}`,
+      sentence: `The rollout is ${stuck}. ${availableText(available, desired)}${troublesText(pods)}`,
       brief: stuck,
     }
   }
   if (deployment.spec?.paused) {
-    const sentence = `Paused. Template changes roll out when you resume it. ${availableText(available, wanted)}`
+    const sentence = `Paused. Template changes roll out when you resume it. ${availableText(available, desired)}`
     return { tone: 'amber', word: 'Paused', sentence, brief: 'paused' }
   }
-  return progressingStatus(counts, troublesText(pods)) ?? settledStatus(wanted)
+  return progressingStatus(counts, troublesText(pods)) ?? settledStatus(desired)
 }
 
-function availableText(available: number, wanted: number): string {
-  return `${available} of ${counted(wanted, 'replica')} ${worded(wanted, 'is')} available.`
+function availableText(available: number, desired: number): string {
+  return `${available} of ${counted(desired, 'replica')} ${worded(desired, 'is')} available.`
 }
 
 /**
  * Returns the status of a rollout or scaling in progress. Undefined if the Deployment has settled.
  */
 function progressingStatus(counts: Counts, troubles: string): Status | undefined {
-  const { wanted, replicas, updated, available } = counts
+  const { desired, replicas, updated, available } = counts
   const old = replicas - updated
-  if (updated < wanted && old > 0) {
+  if (updated < desired && old > 0) {
     return {
       tone: 'blue',
       word: 'Progressing',
-      sentence: `Rolling out. ${updated} of ${counted(wanted, 'pod')} ${worded(wanted, 'has')} the latest template.${troubles}`,
-      brief: `rolling out, ${updated} of ${wanted} updated`,
+      sentence: `Rolling out. ${updated} of ${counted(desired, 'pod')} ${worded(desired, 'has')} the latest template.${troubles}`,
+      brief: `rolling out, ${updated} of ${desired} updated`,
     }
   }
   if (old > 0) {
@@ -144,33 +144,33 @@ function progressingStatus(counts: Counts, troubles: string): Status | undefined
     const sentence = `Rolling out. All new pods exist, ${left} to delete.${troubles}`
     return { tone: 'blue', word: 'Progressing', sentence, brief: `rolling out, ${left}` }
   }
-  if (updated < wanted) {
-    const brief = `creating pods, ${updated} of ${wanted} so far`
-    const sentence = `Creating pods, ${updated} of ${wanted} so far.${troubles}`
+  if (updated < desired) {
+    const brief = `creating pods, ${updated} of ${desired} so far`
+    const sentence = `Creating pods, ${updated} of ${desired} so far.${troubles}`
     return { tone: 'blue', word: 'Progressing', sentence, brief }
   }
-  if (updated > wanted) {
-    const sentence = `Scaling down from ${updated} to ${counted(wanted, 'pod')}.`
-    const brief = `scaling down, ${updated} → ${wanted}`
+  if (updated > desired) {
+    const sentence = `Scaling down from ${updated} to ${counted(desired, 'pod')}.`
+    const brief = `scaling down, ${updated} → ${desired}`
     return { tone: 'blue', word: 'Scaling down', sentence, brief }
   }
-  if (available >= wanted) return undefined
+  if (available >= desired) return undefined
   const tone = available === 0 ? 'amber' : 'blue'
-  const sentence = `Waiting for pods. ${availableText(available, wanted)}${troubles}`
-  return { tone, word: 'Progressing', sentence, brief: `${available} of ${wanted} available` }
+  const sentence = `Waiting for pods. ${availableText(available, desired)}${troubles}`
+  return { tone, word: 'Progressing', sentence, brief: `${available} of ${desired} available` }
 }
 
-function settledStatus(wanted: number): Status {
-  if (wanted === 0) {
+function settledStatus(desired: number): Status {
+  if (desired === 0) {
     const sentence = 'Scaled to 0, so it has no pods.'
     return { tone: 'grey', word: 'Scaled to 0', sentence, brief: 'scaled to 0' }
   }
-  const all = wanted === 1 ? 'Its replica is' : `All ${wanted} replicas are`
+  const all = desired === 1 ? 'Its replica is' : `All ${desired} replicas are`
   return {
     tone: 'green',
     word: 'Available',
     sentence: `${all} available and up to date.`,
-    brief: `${wanted === 1 ? '' : 'all '}${wanted} available, up to date`,
+    brief: `${desired === 1 ? '' : 'all '}${desired} available, up to date`,
   }
 }
 
@@ -186,16 +186,16 @@ function total(sets: readonly ReplicaSet[], of: (set: ReplicaSet) => number): nu
  * Resolves `maxSurge` and `maxUnavailable` to pod counts, like the Deployment controller's
  * `ResolveFenceposts`.
  */
-function fenceposts({ spec }: Deployment, wanted: number) {
+function fenceposts({ spec }: Deployment, desired: number) {
   const { maxSurge = '25%', maxUnavailable = '25%' } = spec?.strategy?.rollingUpdate ?? {}
-  const surge = scaledValue(maxSurge, wanted, 'up') ?? 0
-  const unavailable = scaledValue(maxUnavailable, wanted, 'down') ?? 0
+  const surge = scaledValue(maxSurge, desired, 'up') ?? 0
+  const unavailable = scaledValue(maxUnavailable, desired, 'down') ?? 0
   return { surge, unavailable: surge === 0 && unavailable === 0 ? 1 : unavailable }
 }
 
 /** Predicts the Deployment controller's next step, using the arithmetic of its `rolloutRolling`. */
 function nextSteps(deployment: Deployment, { owned }: RelatedObjects): readonly string[] {
-  const wanted = deployment.spec?.replicas ?? 1
+  const desired = deployment.spec?.replicas ?? 1
   const sets = owned.filter((object): object is ReplicaSet => object.kind === 'ReplicaSet')
   const current = sets.find((set) => revisionOf(set) === revisionOf(deployment))
   const { generation = 0 } = deployment.metadata
@@ -204,18 +204,18 @@ function nextSteps(deployment: Deployment, { owned }: RelatedObjects): readonly 
   }
   if (deployment.spec?.paused) {
     const currentSize = total(sets, sizeOf)
-    return currentSize === wanted
+    return currentSize === desired
       ? ['No rollout until you resume it.']
-      : [`The Deployment controller scales it from ${currentSize} to ${counted(wanted, 'pod')}.`]
+      : [`The Deployment controller scales it from ${currentSize} to ${counted(desired, 'pod')}.`]
   }
   const old = sets.filter((set) => set !== current && sizeOf(set) > 0)
   if (old.length > 0) return [rolloutStep(deployment, { sets, current, old })]
-  const more = wanted - sizeOf(current)
+  const more = desired - sizeOf(current)
   if (more !== 0) {
     const verb = more > 0 ? 'creates' : 'deletes'
     return [`The Deployment controller ${verb} ${counted(Math.abs(more), 'pod')}.`]
   }
-  const missing = wanted - (deployment.status?.availableReplicas ?? 0)
+  const missing = desired - (deployment.status?.availableReplicas ?? 0)
   if (missing <= 0) return []
   return [
     `The rollout is complete when ${counted(missing, 'more pod')} ${worded(missing, 'is')} available.`,
@@ -230,22 +230,22 @@ interface Rollout {
 }
 
 function rolloutStep(deployment: Deployment, { sets, current, old }: Rollout): string {
-  const wanted = deployment.spec?.replicas ?? 1
+  const desired = deployment.spec?.replicas ?? 1
   const newest = `revision ${revisionOf(current) || '?'}`
   const oldest = `revision ${revisionOf(old[0]!) || '?'}`
   if (deployment.spec?.strategy?.type === 'Recreate') {
-    return `The Deployment controller deletes all pods of ${oldest}, then creates ${counted(wanted, 'pod')} of ${newest}.`
+    return `The Deployment controller deletes all pods of ${oldest}, then creates ${counted(desired, 'pod')} of ${newest}.`
   }
   const size = sizeOf(current)
-  const { surge, unavailable } = fenceposts(deployment, wanted)
-  const more = Math.min(wanted + surge - total(sets, sizeOf), wanted - size)
+  const { surge, unavailable } = fenceposts(deployment, desired)
+  const more = Math.min(desired + surge - total(sets, sizeOf), desired - size)
   if (more > 0) {
     return `The Deployment controller creates ${counted(more, 'more pod')} of ${newest}. As they become available, it deletes pods of ${oldest}.`
   }
-  const spare = total(sets, (set) => set.status?.availableReplicas ?? 0) - (wanted - unavailable)
+  const spare = total(sets, (set) => set.status?.availableReplicas ?? 0) - (desired - unavailable)
   const next = Math.min(Math.max(1, spare), total(old, sizeOf))
   const down = `deletes ${counted(next, 'pod')} of ${oldest}`
-  const missing = Math.min(next, wanted - size)
+  const missing = Math.min(next, desired - size)
   const up = missing > 0 ? `, then creates ${counted(missing, 'more pod')} of ${newest}` : ''
   return spare > 0
     ? `The Deployment controller ${down}${up}.`

@@ -18,14 +18,14 @@ describe('gatesOf', () => {
     const ingress = (status: object) => ({ metadata, spec, status }) as unknown as Ingress
     const [closed] = gatesOf({ ...none, ingresses: [ingress({})] })
     expect(closed!.address).toBe('')
-    expect(closed!.leads).toEqual(
+    expect(closed!.backends).toEqual(
       ['web', 'api', 'rest'].map((name) => ({ service: `shop/${name}`, open: false })),
     )
     const [open] = gatesOf({
       ...none,
       ingresses: [ingress({ loadBalancer: { ingress: [{ ip: '192.168.0.21' }] } })],
     })
-    expect(open).toMatchObject({ address: '192.168.0.21', leads: [{ open: true }, {}, {}] })
+    expect(open).toMatchObject({ address: '192.168.0.21', backends: [{ open: true }, {}, {}] })
     expect(closed!.urls).toEqual([])
     expect(open!.urls).toEqual(['192.168.0.21/web', '192.168.0.21/api'])
   })
@@ -48,7 +48,7 @@ describe('gatesOf', () => {
       route('refused', [{ type: 'Accepted', status: 'False' }]),
     ]
     const [gate] = gatesOf({ ...none, gateways: [gateway], routes })
-    expect(gate!.leads).toEqual([
+    expect(gate!.backends).toEqual([
       { service: 'shop/web', open: true },
       { service: 'shop/gone', open: false },
     ])

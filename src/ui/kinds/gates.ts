@@ -16,7 +16,7 @@ export interface Gate {
   readonly name: string
   /** The external address of the Ingress or Gateway. Empty until a controller assigns one. */
   readonly address: string
-  readonly leads: readonly GateBackend[]
+  readonly backends: readonly GateBackend[]
   /**
    * Distinct example URLs that match the rules, without a scheme, such as `shop.example.com/api`.
    */
@@ -68,7 +68,7 @@ function urlOf(host: string | undefined, address: string, path = '/'): readonly 
 function ingressGate(object: Ingress): Gate {
   const { namespace = '', name = '' } = object.metadata
   const [address = ''] = ingressAddresses(object)
-  const leads = ingressServices(object).map((service) => {
+  const backends = ingressServices(object).map((service) => {
     return { service: `${namespace}/${service}`, open: address !== '' }
   })
   const rules = (object.spec?.rules ?? []).flatMap(({ host, http }) =>
@@ -76,14 +76,14 @@ function ingressGate(object: Ingress): Gate {
   )
   const urls = [...new Set(rules.length > 0 ? rules : urlOf(undefined, address, '/'))]
   const path = gatePath('Ingress', object)
-  return { path, kind: 'Ingress', namespace, name, address, leads, urls }
+  return { path, kind: 'Ingress', namespace, name, address, backends, urls }
 }
 
 function gatewayGate(object: Gateway, routes: GateObjects['routes']): Gate {
   const { namespace = '', name = '' } = object.metadata
   const [address = ''] = gatewayAddresses(object)
   const isProgrammed = conditionOf(object, 'Programmed')?.status === 'True'
-  const leads = new Map<string, boolean>()
+  const backends = new Map<string, boolean>()
   const urls = new Set<string>()
   for (const route of routes) {
     const parents = (route.status?.parents ?? []).filter(
@@ -101,7 +101,7 @@ function gatewayGate(object: Gateway, routes: GateObjects['routes']): Gate {
       for (const url of urlOf(host, address, path)) urls.add(url)
     }
     for (const service of routeServices(route)) {
-      leads.set(service, leads.get(service) || (isProgrammed && hasCondition('ResolvedRefs')))
+      backends.set(service, backends.get(service) || (isProgrammed && hasCondition('ResolvedRefs')))
     }
   }
   return {
@@ -110,7 +110,7 @@ function gatewayGate(object: Gateway, routes: GateObjects['routes']): Gate {
     namespace,
     name,
     address,
-    leads: [...leads].map(([service, open]) => ({ service, open })),
+    backends: [...backends].map(([service, open]) => ({ service, open })),
     urls: [...urls],
   }
 }

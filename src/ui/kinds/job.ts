@@ -18,7 +18,7 @@ export const job = {
   comparison: comparisonOf,
   progress: (object) => ({
     done: object.status?.succeeded ?? 0,
-    wanted: successesNeeded(object),
+    desired: successesNeeded(object),
     label: 'succeeded',
   }),
   figures: (object) => [
@@ -119,7 +119,7 @@ function comparisonOf(object: Job): readonly Comparison[] {
   const rows: Comparison[] = [
     {
       label: 'Succeeded',
-      wanted: isWorkQueue(object) ? 'at least 1' : String(needed),
+      desired: isWorkQueue(object) ? 'at least 1' : String(needed),
       observed: String(succeeded),
       matches: isDone,
     },

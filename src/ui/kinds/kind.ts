@@ -86,7 +86,7 @@ export interface RelatedObjects {
 /** One row of the inspector's table of desired and observed state. */
 export interface Comparison {
   readonly label: string
-  readonly wanted: string
+  readonly desired: string
   readonly observed: string
   /**
    * Whether the observed value meets the desired one. Undefined for rows that are only
@@ -97,7 +97,7 @@ export interface Comparison {
 
 export interface Progress {
   readonly done: number
-  readonly wanted: number
+  readonly desired: number
   readonly label: 'ready' | 'succeeded'
 }
 

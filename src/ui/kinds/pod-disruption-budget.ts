@@ -16,7 +16,7 @@ export const podDisruptionBudget = {
     return [
       {
         label: 'Healthy pods',
-        wanted: `at least ${desired}`,
+        desired: `at least ${desired}`,
         observed: String(healthy),
         matches: healthy >= desired,
       },

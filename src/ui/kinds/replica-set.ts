@@ -34,7 +34,7 @@ export const replicaSet = {
   },
   progress: ({ spec, status }) => ({
     done: status?.readyReplicas ?? 0,
-    wanted: spec?.replicas ?? 1,
+    desired: spec?.replicas ?? 1,
     label: 'ready',
   }),
   figures: ({ spec, status }) => [

@@ -20,7 +20,7 @@ export const statefulSet = {
         ? equalityRow('Up to date', desired, updated)
         : {
             label: 'Up to date',
-            wanted: `at least ${updateTarget}`,
+            desired: `at least ${updateTarget}`,
             observed: String(updated),
             matches: updated >= updateTarget,
           },
@@ -30,7 +30,7 @@ export const statefulSet = {
   },
   progress: ({ spec, status }) => ({
     done: status?.readyReplicas ?? 0,
-    wanted: spec?.replicas ?? 1,
+    desired: spec?.replicas ?? 1,
     label: 'ready',
   }),
   figures: ({ spec, status }) => [

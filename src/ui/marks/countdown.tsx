@@ -113,10 +113,10 @@ export function CountdownText({ countdown }: Props) {
   const state = useValue(lab)
   if (!state) return null
   const end = (countdown.endMs - state.epochMs) * 1000
-  if (end <= state.time) return <>{countdown.what} due now.</>
+  if (end <= state.time) return <>{countdown.label} due now.</>
   return (
     <span className="tabular-nums">
-      {countdown.what} in {durationText(end - state.time)}, at {clockText(end, 0)}.
+      {countdown.label} in {durationText(end - state.time)}, at {clockText(end, 0)}.
     </span>
   )
 }

@@ -367,7 +367,7 @@ describe('trafficServices', () => {
     expect(tile).toMatchObject({ name: 'web', count: '2/4', tone: 'red' })
     const states = ['unreachable', 'not ready', 'terminating', 'ready']
     expect(tile!.parts.map(({ state }) => state)).toEqual(states)
-    expect(web!.endpoints[3]!.truth).toBe('worker-2 is off. The API still lists it as ready.')
+    expect(web!.endpoints[3]!.faultText).toBe('worker-2 is off. The API still lists it as ready.')
     expect(web!.ports).toEqual(['80 → 8080'])
   })
 
@@ -422,7 +422,7 @@ describe('layOutTraffic', () => {
     const gates = ['a', 'b', 'c'].map((path) => ({
       ...gate,
       path,
-      leads: [{ service: 'default/web', open: false }],
+      backends: [{ service: 'default/web', open: false }],
       urls: [],
     }))
     const layoutInput = { client: 'client', balancers: ['lb-1'], masters, services, gates }

@@ -14,12 +14,12 @@ function timestamp(second: number): string {
 }
 
 interface PodTimes {
-  readonly made: number
+  readonly created: number
   readonly deleted?: number
 }
 
-function pod(name: string, nodeName: string, { made, deleted }: PodTimes, kind = 'ReplicaSet') {
-  const ready = { type: 'Ready', status: 'True', lastTransitionTime: timestamp(made) }
+function pod(name: string, nodeName: string, { created, deleted }: PodTimes, kind = 'ReplicaSet') {
+  const ready = { type: 'Ready', status: 'True', lastTransitionTime: timestamp(created) }
   const lost = { type: 'DisruptionTarget', status: 'True', reason: 'DeletionByTaintManager' }
   const deletion = deleted === undefined ? {} : { deletionTimestamp: timestamp(deleted) }
   const owner = { apiVersion: 'apps/v1', kind, name: 'web', uid: 'web', controller: true }
@@ -27,9 +27,9 @@ function pod(name: string, nodeName: string, { made, deleted }: PodTimes, kind =
     kind: 'Pod',
     metadata: {
       name,
-      uid: `${name} ${made}`,
+      uid: `${name} ${created}`,
       namespace: 'default',
-      creationTimestamp: timestamp(made),
+      creationTimestamp: timestamp(created),
       ...deletion,
       ownerReferences: [owner],
     },
@@ -59,18 +59,18 @@ function setup() {
       conditions: [{ type: 'Ready', status: 'Unknown', lastTransitionTime: timestamp(100) }],
     },
   } as Node)
-  return { look: sync, tables }
+  return { sync, tables }
 }
 
-const old = { made: 10 }
+const old = { created: 10 }
 const metadata = { name: 'web', namespace: 'default', uid: 'web' }
 
 it('reports all pods of a lost node in one caption, however late the log syncs', () => {
-  const { look: sync, tables } = setup()
+  const { sync, tables } = setup()
   tables.replicaSets.put({ kind: 'ReplicaSet', metadata } as ReplicaSet)
   sync(100, [pod('web-a', 'worker-1', old), pod('web-b', 'worker-1', old)])
   const lost = ['web-a', 'web-b'].map((name) => pod(name, 'worker-1', { ...old, deleted: 400 }))
-  const fresh = ['web-c', 'web-d'].map((name) => pod(name, 'worker-2', { made: 401 }))
+  const fresh = ['web-c', 'web-d'].map((name) => pod(name, 'worker-2', { created: 401 }))
   expect(sync(900, [...lost, ...fresh])).toEqual([
     BOOT,
     'worker-1 has been NotReady for 5 min, so its 2 pods were replaced on worker-2.',
@@ -78,7 +78,7 @@ it('reports all pods of a lost node in one caption, however late the log syncs',
 })
 
 it('does not wait for a replacement that the workload no longer needs', () => {
-  const { look: sync, tables } = setup()
+  const { sync, tables } = setup()
   const owner = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web', uid: 'web' }
   const owned = { ...metadata, ownerReferences: [{ ...owner, controller: true }] }
   tables.replicaSets.put({ kind: 'ReplicaSet', metadata: owned } as KubeObject as ReplicaSet)
@@ -94,7 +94,7 @@ it('does not wait for a replacement that the workload no longer needs', () => {
 })
 
 it('reports a manually deleted StatefulSet pod once', () => {
-  const { look: sync, tables } = setup()
+  const { sync, tables } = setup()
   tables.statefulSets.put({
     kind: 'StatefulSet',
     metadata,
@@ -106,7 +106,7 @@ it('reports a manually deleted StatefulSet pod once', () => {
   sync(100, [made(old)])
   const deleted = made({ ...old, deleted: 200 })
   sync(200, [{ ...deleted, status: { phase: 'Running' } }])
-  expect(sync(203, [made({ made: 201 })]).slice(1)).toEqual([
+  expect(sync(203, [made({ created: 201 })]).slice(1)).toEqual([
     'web-0 was deleted, so a new pod started on worker-2.',
   ])
 })

@@ -98,7 +98,7 @@ describe('a pod with init containers', () => {
     expect(kind.comparison(one)).toContainEqual(
       expect.objectContaining({
         label: 'Ready containers',
-        wanted: '2',
+        desired: '2',
         observed: '1',
         matches: false,
       }),

@@ -77,7 +77,7 @@ function comparisonOf(object: Pod): readonly Comparison[] {
   return [
     {
       label: 'Phase',
-      wanted: spec?.restartPolicy === 'Always' ? 'Running' : 'Succeeded',
+      desired: spec?.restartPolicy === 'Always' ? 'Running' : 'Succeeded',
       observed: phase,
       matches: phase === 'Running' || hasSucceeded,
     },
@@ -92,7 +92,7 @@ function comparisonOf(object: Pod): readonly Comparison[] {
       : []),
     {
       label: 'Ready containers',
-      wanted: String(total),
+      desired: String(total),
       observed: String(ready),
       matches: hasSucceeded || ready === total,
     },

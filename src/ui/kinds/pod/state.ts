@@ -53,7 +53,7 @@ export interface Countdown {
   readonly startMs: number
   readonly endMs: number
   /** The label for what happens when the countdown ends, such as `Next try`. */
-  readonly what: string
+  readonly label: string
 }
 
 export interface PodViewContext {
@@ -128,7 +128,7 @@ function terminatingSummary(pod: Pod, context: PodViewContext): StateSummary | u
   const endMs = Date.parse(pod.metadata.deletionTimestamp)
   const isNodeLost = context.nodeReady !== undefined && context.nodeReady !== 'True'
   const countdown =
-    grace > 0 && !isNodeLost ? { startMs: endMs - grace * 1000, endMs, what: 'Killed' } : undefined
+    grace > 0 && !isNodeLost ? { startMs: endMs - grace * 1000, endMs, label: 'Killed' } : undefined
   return { state: 'terminating', word: 'Terminating', sentence, countdown }
 }
 
@@ -271,7 +271,7 @@ function nextTry(finishedAt: string | undefined, backOff: string): Countdown | u
   const parts = /^(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?$/.exec(backOff)
   const [hours, minutes, seconds] = (parts ?? []).slice(1).map((part) => Number(part ?? 0))
   const lengthMs = (((hours ?? 0) * 60 + (minutes ?? 0)) * 60 + (seconds ?? 0)) * 1000
-  return { startMs, endMs: startMs + lengthMs, what: 'Next try' }
+  return { startMs, endMs: startMs + lengthMs, label: 'Next try' }
 }
 
 function restartsText(count: number): string {

@@ -49,7 +49,7 @@ function isBackingOff(container: {
 function countdownTimer(pod: Pod, { epochMs, nodeReady }: PodTimerContext): LabTimer | undefined {
   const { countdown } = podView(pod, { nodeReady: nodeReady[pod.spec?.nodeName ?? ''] })
   if (!countdown) return undefined
-  const killed = countdown.what === 'Killed'
+  const killed = countdown.label === 'Killed'
   const name = podName(pod)
   return podTimer(pod, killed ? 'grace' : 'back-off', {
     description: killed ? `${name} is killed unless it has exited` : `the kubelet restarts ${name}`,

@@ -22,7 +22,7 @@ export interface TrafficEndpoint {
    * A sentence about a fault that makes the endpoint's machine partly or fully unreachable.
    * Undefined if there is none.
    */
-  readonly truth?: string
+  readonly faultText?: string
 }
 
 export interface TrafficStack {
@@ -59,7 +59,7 @@ export interface TrafficInput {
   readonly endpoints: ReadonlyMap<string, readonly ServiceEndpoint[]>
   readonly machines: readonly MachineState[]
   readonly toggled: ReadonlySet<string>
-  readonly wanted?: {
+  readonly matchers?: {
     pod(key: string): boolean
     object(object: KubeObject, kind: string): boolean
     /**
@@ -102,12 +102,12 @@ function trafficService(
 ): TrafficService | undefined {
   const key = keyOf(service)
   const allEndpoints = input.endpoints.get(key) ?? []
-  const { wanted } = input
-  const matching = wanted
-    ? allEndpoints.filter(({ pod }) => pod !== '' && wanted.pod(pod))
+  const { matchers } = input
+  const matching = matchers
+    ? allEndpoints.filter(({ pod }) => pod !== '' && matchers.pod(pod))
     : allEndpoints
-  const matchesService = wanted && !wanted.podsOnly && wanted.object(service, 'Service')
-  if (wanted && matching.length === 0 && !matchesService) return undefined
+  const matchesService = matchers && !matchers.podsOnly && matchers.object(service, 'Service')
+  if (matchers && matching.length === 0 && !matchesService) return undefined
   const endpoints = matching.map((endpoint) => trafficEndpoint(endpoint, faultOf))
   const stackable = endpoints.length > stackAbove
   const stacked = stackable && !input.toggled.has(`traffic:${key}`)
@@ -153,16 +153,16 @@ function trafficEndpoint(
   faultOf: (node: string) => MachineFault | undefined,
 ): TrafficEndpoint {
   const { pod, address, node = '' } = endpoint
-  const truth = faultOf(node)
+  const fault = faultOf(node)
   const listed: EndpointState = endpoint.terminating
     ? 'terminating'
     : endpoint.ready
       ? 'ready'
       : 'not ready'
-  const state = truth?.unreachable ? 'unreachable' : listed
+  const state = fault?.unreachable ? 'unreachable' : listed
   const still = listed === 'ready' ? ' The API still lists it as ready.' : ''
-  const sentence = truth && `${truth.sentence}${truth.unreachable ? still : ''}`
-  return { id: pod || address, pod, address, node, state, truth: sentence }
+  const sentence = fault && `${fault.sentence}${fault.unreachable ? still : ''}`
+  return { id: pod || address, pod, address, node, state, faultText: sentence }
 }
 
 interface MachineFault {

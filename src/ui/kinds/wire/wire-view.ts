@@ -238,7 +238,7 @@ function entryView(session: Session, path: string): WireView {
 
 function gateView(session: Session, path: string, service: string): WireView {
   const gate = viewsOf(session).gates.get().get(path)
-  const backend = gate?.leads.find((one) => one.service === service)
+  const backend = gate?.backends.find((one) => one.service === service)
   const ends = [endOf(subjectOfPath(path)), endOf({ kind: 'service', key: service })]
   const title = ends.map(({ label }) => label).join(' → ')
   const sub = 'Requests by host and path'
@@ -299,11 +299,11 @@ function endpointView(session: Session, serviceKey: string, to: string): WireVie
     ready: `${name} sends ${share} here, because ${rule} and it is ready.`,
     'not ready': `${name} sends no requests here. ${capitalize(rule)}, but it isn't ready.${notReadyReason(session, pod)}`,
     terminating: `${name} sends no new requests here, because the pod is terminating. Terminating endpoints are used only when no endpoint is ready.`,
-    unreachable: `Requests to this endpoint fail. ${endpoint.truth ?? ''}`,
+    unreachable: `Requests to this endpoint fail. ${endpoint.faultText ?? ''}`,
   }
   const tones = { ready: 'tone-green', unreachable: 'tone-red' } as const
   const tone = tones[endpoint.state as 'ready' | 'unreachable'] ?? 'tone-amber'
-  const partialFault = endpoint.state === 'ready' ? endpoint.truth : undefined
+  const partialFault = endpoint.state === 'ready' ? endpoint.faultText : undefined
   const condition = pod?.status?.conditions?.find(({ type }) => type === 'Ready')
   const changed = clockTextOf(session, condition?.lastTransitionTime)
   const word = condition?.status === 'True' ? 'Ready since' : 'Not ready since'
@@ -336,7 +336,7 @@ function stackedEndpoint(session: Session, serviceKey: string, id: string) {
     ?.find(({ pod, address }) => pod === id || address === id)
   if (!found) return undefined
   const state = found.terminating ? 'terminating' : found.ready ? 'ready' : 'not ready'
-  return { ...found, id, node: found.node ?? '', state, truth: undefined } as const
+  return { ...found, id, node: found.node ?? '', state, faultText: undefined } as const
 }
 
 function capitalize(text: string): string {

@@ -24,9 +24,10 @@ export const GateNode = memo(function GateNode({ path }: { readonly path: string
   )
   const gate = useValue(source)
   if (!gate) return null
-  const { kind, namespace, name, address, leads } = gate
+  const { kind, namespace, name, address, backends } = gate
   const Icon = ICONS[kind]
-  const backendNames = leads.map(({ service }) => splitKey(service).name).join(', ') || 'no Service'
+  const backendNames =
+    backends.map(({ service }) => splitKey(service).name).join(', ') || 'no Service'
   return (
     <Magnified rect={rect}>
       <StageItem

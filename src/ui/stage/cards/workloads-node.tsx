@@ -30,7 +30,7 @@ export const WorkloadsNode = memo(function WorkloadsNode() {
         .map((d) => ({
           at: keyOf(d),
           name: d.metadata.name,
-          wanted: deployment.progress(d).wanted,
+          wanted: deployment.progress(d).desired,
           ready: deployment.progress(d).done,
           trouble: troubles.get().owners[keyOf(d)],
         })),

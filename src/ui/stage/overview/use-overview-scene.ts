@@ -22,8 +22,8 @@ export function useOverviewScene(): OverviewScene {
           return { key, total: all.length, ready: all.filter((e) => e.ready).length }
         })
         const gates = [...views.gates.get().values()].map(
-          ({ path, leads, address }): OverviewService => {
-            return { key: path, total: leads.length, ready: address ? leads.length : 0 }
+          ({ path, backends, address }): OverviewService => {
+            return { key: path, total: backends.length, ready: address ? backends.length : 0 }
           },
         )
         return new Map([...serviceEntries, ...gates].map((entry) => [entry.key, entry]))

@@ -41,7 +41,7 @@ export function podDetailLines(entry: StagePod): readonly string[] {
   const { pod, view } = entry
   return [
     `${entry.revision?.text ?? ''} ${podName(pod)} ${view.word}`,
-    ...(view.countdown ? [`${view.countdown.what} in 10 s, at 00:00:00.`] : []),
+    ...(view.countdown ? [`${view.countdown.label} in 10 s, at 00:00:00.`] : []),
     ...containerViews(pod).map((one) => {
       const { container, word, probes } = one
       return `${container.name} ${word} ${restartsText(one)} ${probes.join(' · ')}`

@@ -170,7 +170,7 @@ function placeGates(
   let y = entry.y + GATES_BELOW
   const sorted = (services.size > 0 ? gates : [])
     .map((gate) => {
-      const cards = gate.leads.flatMap(({ service }) => services.get(service) ?? [])
+      const cards = gate.backends.flatMap(({ service }) => services.get(service) ?? [])
       return { gate, first: Math.min(...cards.map((card) => card.y)) }
     })
     .sort((a, b) => a.first - b.first || 0)
@@ -181,7 +181,7 @@ function placeGates(
     wires.push(entryToGateWire(`gate:client>${gate.path}`, entry, rect))
     below = y + GATE
     y = below + 10
-    for (const { service } of gate.leads) {
+    for (const { service } of gate.backends) {
       const card = services.get(service)
       if (!card) continue
       const line = wiresPerService.get(service) ?? 0

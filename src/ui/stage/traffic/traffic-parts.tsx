@@ -252,7 +252,7 @@ const PURPOSE_MIN_WIDTH = 230
  */
 export const EndpointRow = memo(
   function EndpointRow({ endpoint, service, rect, chipWidth }: RowProps) {
-    const { pod, address, node, state, truth } = endpoint
+    const { pod, address, node, state, faultText } = endpoint
     const [Icon, tone] = STATE_ICONS[state]
     const x = rect.x + (pod ? chipWidth + 10 : 0)
     const availableWidth = rect.x + rect.width - x
@@ -262,19 +262,19 @@ export const EndpointRow = memo(
         <p
           className="flow-endpoint"
           style={{ left: x, top: rect.y, width: availableWidth, height: rect.height }}
-          title={[state, address, node, truth].filter((part) => part).join('\n')}
+          title={[state, address, node, faultText].filter((part) => part).join('\n')}
           data-testid="endpoint-row"
           data-service={service}
           data-pod={pod}
           data-state={state}
         >
           <Icon size={14} aria-hidden className={`shrink-0 ${tone}`} />
-          {truth && (
+          {faultText && (
             <span className="flow-truth">
-              <b className={`font-medium ${tone}`}>{state}</b>: {truth}
+              <b className={`font-medium ${tone}`}>{state}</b>: {faultText}
             </span>
           )}
-          {!truth && (
+          {!faultText && (
             <>
               <span className={`shrink-0 font-medium ${tone}`}>{state}</span>
               {availableWidth >= NODE_MIN_WIDTH && (

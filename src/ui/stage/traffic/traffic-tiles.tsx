@@ -32,7 +32,7 @@ export function trafficTiles(
   return [...gates.map(gateTile), ...services.map(serviceTile)]
 }
 
-function gateTile({ path, kind, namespace, name, address, leads }: Gate): Tile {
+function gateTile({ path, kind, namespace, name, address, backends }: Gate): Tile {
   return {
     id: path,
     kind,
@@ -41,7 +41,7 @@ function gateTile({ path, kind, namespace, name, address, leads }: Gate): Tile {
     icon: icons[kind],
     parts: [],
     subject: { kind: 'object', key: path },
-    count: counted(leads.length, 'Service'),
+    count: counted(backends.length, 'Service'),
     tone: address ? 'green' : 'amber',
     word: address || 'no address',
   }

@@ -24,7 +24,7 @@ export function trafficView(
   const stateOf = podStates(session)
   const matches = podMatcher(filter)
   const matchesPod = (pod: Pod | undefined) => !!pod && matches(pod, { state: stateOf(pod) })
-  const wanted = isFiltering(filter)
+  const matchers = isFiltering(filter)
     ? {
         pod: (key: string) => matchesPod(cluster.pods.get(key)),
         object: objectMatcher(filter),
@@ -40,7 +40,7 @@ export function trafficView(
       endpoints: views.endpoints.get(),
       machines: machines.get(),
       toggled,
-      wanted,
+      matchers,
     }),
   )
 }

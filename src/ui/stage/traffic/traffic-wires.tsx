@@ -65,9 +65,9 @@ function useTones(
       for (const { id, state } of endpoints) tones.set(`endpoint:${key}>${id}`, TONES[state])
       for (const { state } of stacks) tones.set(`endpoint:${key}>*${state}`, TONES[state])
     }
-    for (const { path, address, leads } of gates) {
+    for (const { path, address, backends } of gates) {
       tones.set(`gate:client>${path}`, address ? 'calm' : 'warn')
-      for (const { service, open } of leads) {
+      for (const { service, open } of backends) {
         tones.set(`gate:${path}>${service}`, open ? 'calm' : 'warn')
       }
     }
