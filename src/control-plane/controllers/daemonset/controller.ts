@@ -33,7 +33,6 @@ import { byNode, nodeIndex } from '../pod-index'
 import { isPodTerminal, nextAvailability } from '../pod-state'
 import { currentRevision, trimRevisions } from '../revisions'
 import { runInParallel, slowStartBatch } from '../slow-start'
-import { SettledNodeTracker } from './census'
 import {
   type DaemonView,
   daemonPod,
@@ -46,6 +45,7 @@ import {
   targetNode,
 } from './plan'
 import { allowsSurge, planRollingUpdate } from './rolling-update'
+import { SettledNodeTracker } from './settled-nodes'
 
 const workers = 2
 const burst = 250

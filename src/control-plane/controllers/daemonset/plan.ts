@@ -15,7 +15,7 @@ import { DAEMONSETS } from '../../../api/resources'
 import type { Micros } from '../../../sim/time'
 import { controllerRef } from '../owners'
 import { isPodAvailable, isPodReady, isPodTerminal } from '../pod-state'
-import type { SettledPods } from './census'
+import type { SettledPods } from './settled-nodes'
 
 export const hashLabel = 'controller-revision-hash'
 const generationLabel = 'pod-template-generation'

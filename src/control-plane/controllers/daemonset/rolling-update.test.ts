@@ -4,9 +4,9 @@ import type { Node, Pod, PodSpec } from '../../../api/generated/core-v1'
 import { CONTROLLERREVISIONS, DAEMONSETS, PODS, RESOURCEQUOTAS } from '../../../api/resources'
 import { seconds } from '../../../sim/time'
 import { lab } from '../../../testing/controller-lab'
-import { SettledNodeTracker } from './census'
 import { type DaemonView, daemonStatus, hashLabel, isSettled, planPlacement } from './plan'
 import { planRollingUpdate } from './rolling-update'
+import { SettledNodeTracker } from './settled-nodes'
 
 /**
  * Builds a view from one string per node. `o` is an available old pod and `n` an available new pod;

@@ -12,7 +12,7 @@ import type { Reflector } from '../../../client/reflector'
 import { isNotFound } from '../../../client/result'
 import type { Task } from '../../../sim/task'
 import type { ControllerContext } from '../context'
-import { discover } from '../discovered'
+import { discover } from '../discovery'
 import { resolveOwner } from '../owners'
 
 interface Scalable extends KubeObject {

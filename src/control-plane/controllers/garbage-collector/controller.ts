@@ -8,7 +8,7 @@ import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../clien
 import { type Future, firstOf, type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
-import { type DiscoveredResource, discover } from '../discovered'
+import { type DiscoveredResource, discover } from '../discovery'
 import {
   foregroundFinalizer,
   type GraphNode,

@@ -9,7 +9,7 @@ import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../clien
 import type { Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
-import { type DiscoveredResource, discover } from '../discovered'
+import { type DiscoveredResource, discover } from '../discovery'
 import { countFinalizers, podsGraceSeconds, withDeletionConditions } from './plan'
 
 const workers = 10

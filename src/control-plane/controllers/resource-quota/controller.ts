@@ -12,7 +12,7 @@ import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../clien
 import { type Task, wait } from '../../../sim/task'
 import { minutes } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
-import { discover } from '../discovered'
+import { discover } from '../discovery'
 
 const workers = 5
 /** The interval between full recalculations of each quota (--resource-quota-sync-period). */
