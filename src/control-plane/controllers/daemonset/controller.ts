@@ -16,9 +16,9 @@ import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, micros, millis, minutes, seconds } from '../../../sim/time'
+import { ConsistencyStore, cacheIsBehind } from '../consistency-store'
 import type { Controller, ControllerContext } from '../context'
 import { Expectations } from '../expectations'
-import { ConsistencyStore, cacheIsBehind } from '../own-writes'
 import {
   byController,
   claim,

@@ -13,9 +13,9 @@ import { seconds } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
 import { serviceKeyOfSlice } from '../endpoint-slices'
 import { isNamespaceTerminating } from '../pod-control'
+import { PodEndpointCache } from '../pod-endpoint-cache'
 import { selectsPod, TriggerTimeTracker } from '../pod-endpoints'
 import { byNode, nodeIndex } from '../pod-index'
-import { PodEndpointCache } from '../pod-memo'
 import { enqueueServicesOfPods } from '../pod-services'
 import {
   isOnUnknownNode,

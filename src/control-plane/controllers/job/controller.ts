@@ -11,9 +11,9 @@ import type { ApiError, Result } from '../../../client/request'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
 import { type Micros, minutes, seconds } from '../../../sim/time'
+import { ConsistencyStore, cacheIsBehind } from '../consistency-store'
 import type { Controller, ControllerContext } from '../context'
 import { Expectations } from '../expectations'
-import { ConsistencyStore, cacheIsBehind } from '../own-writes'
 import {
   byController,
   claim,
@@ -22,8 +22,8 @@ import {
   planClaims,
   resolveOwner,
 } from '../owners'
+import { accountForPods, afterFinalizerRemoval } from './accounting'
 import { type BackoffRecord, noFailures, withFinishedPods } from './backoff'
-import { accountForPods, afterFinalizerRemoval } from './ledger'
 import { planPods } from './next-pods'
 import {
   completionOf,
@@ -36,7 +36,7 @@ import {
   trackingFinalizer,
   untilDeadline,
 } from './plan'
-import { JobPodControl, noPodChanges, type PodChangeResult } from './pods'
+import { JobPodControl, noPodChanges, type PodChangeResult } from './pod-control'
 import { statusOf, withInterimCondition, withSuspension, withTerminalCondition } from './status'
 
 const workers = 5

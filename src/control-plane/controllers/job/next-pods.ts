@@ -6,7 +6,7 @@ import { type BackoffRecord, backoffLeft, podFinishTime } from './backoff'
 import { earlierFailures } from './index-failures'
 import { freeIndexes, indexesOf, isIndexed, joinIndexes } from './indexes'
 import { desiredActive, type JobProgress, onlyReplacesFailedPods } from './plan'
-import { indexedJobPod, jobPod } from './pod'
+import { indexedJobPod, jobPod } from './pod-template'
 import { surplusPods } from './surplus'
 
 const podsPerSyncMax = 500

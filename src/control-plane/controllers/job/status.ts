@@ -1,7 +1,7 @@
 // Builds the status that upstream's `syncJob` writes: counters, indexes and conditions.
 import type { Job, JobStatus } from '../../../api/generated/batch-v1'
+import type { PodAccounting } from './accounting'
 import { countIndexes, formatIndexes, isIndexed } from './indexes'
-import type { PodAccounting } from './ledger'
 import { type FinishCondition, type JobProgress, withJobCondition } from './plan'
 
 /**

@@ -9,9 +9,9 @@ import type { ApiError } from '../../../client/request'
 import { isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
+import { ConsistencyStore, cacheIsBehind } from '../consistency-store'
 import type { Controller, ControllerContext } from '../context'
 import { Expectations } from '../expectations'
-import { ConsistencyStore, cacheIsBehind } from '../own-writes'
 import {
   byController,
   claim,

@@ -16,8 +16,8 @@ import type { ApiError } from '../../../client/request'
 import { isAlreadyExists, isNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
 import type { Task } from '../../../sim/task'
+import { ConsistencyStore, cacheIsBehind } from '../consistency-store'
 import type { Controller, ControllerContext } from '../context'
-import { ConsistencyStore, cacheIsBehind } from '../own-writes'
 import {
   byController,
   claim,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { ConsistencyStore } from './own-writes'
+import { ConsistencyStore } from './consistency-store'
 
 const object = (name: string, resourceVersion = '1') => ({
   metadata: { namespace: 'default', name, resourceVersion },
