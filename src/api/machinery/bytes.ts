@@ -38,7 +38,7 @@ function codeOf(sequence: Bytes): number | undefined {
   return code < least || isHalf || code > 0x10ffff ? undefined : code
 }
 
-export function toByteArray(bytes: Bytes): Uint8Array {
+export function toByteArray(bytes: Bytes): Uint8Array<ArrayBuffer> {
   const array = new Uint8Array(bytes.length)
   for (let i = 0; i < bytes.length; i++) array[i] = bytes.charCodeAt(i)
   return array

@@ -1,5 +1,7 @@
+import { sha256 } from '@noble/hashes/sha2.js'
 import type { Lease } from '../../api/generated/coordination-v1'
-import { sha256 } from '../../api/machinery/sha256'
+import { encodeBase32 } from '../../api/machinery/base32'
+import { fromByteArray } from '../../api/machinery/bytes'
 import { formatMicroTime, formatTime, parseTime } from '../../api/machinery/time'
 import type { KubeObject } from '../../api/object'
 import { type Task, wait } from '../../sim/task'
@@ -133,18 +135,6 @@ export function serverIdentity(hostname: string): string {
     text.length & 0xff,
     ...Array.from(text, (char) => char.charCodeAt(0)),
   ])
-  return `apiserver-${base32(sha256(Uint8Array.from(bytes)).subarray(0, 16))}`
-}
-
-const alphabet = 'abcdefghijklmnopqrstuvwxyz234567'
-
-function base32(bytes: Uint8Array): string {
-  let text = ''
-  let bits = 0
-  let held = 0
-  for (const byte of bytes) {
-    held = ((held << 8) | byte) & 0xfff
-    for (bits += 8; bits >= 5; bits -= 5) text += alphabet[(held >> (bits - 5)) & 31]
-  }
-  return bits > 0 ? text + alphabet[(held << (5 - bits)) & 31] : text
+  const hash = fromByteArray(sha256(Uint8Array.from(bytes)).subarray(0, 16))
+  return `apiserver-${encodeBase32(hash).toLowerCase()}`
 }

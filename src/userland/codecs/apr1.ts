@@ -1,5 +1,5 @@
 import { md5 } from '@noble/hashes/legacy.js'
-import { type Bytes, bytesOf } from '../files/bytes'
+import { type Bytes, bytesOf, toByteArray } from '../files/bytes'
 
 const digits = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
 const rounds = 1_000
@@ -13,7 +13,7 @@ const order = [
 ] as const
 
 function hash(bytes: Bytes): Bytes {
-  return String.fromCharCode(...md5(Uint8Array.from(bytes, (char) => char.charCodeAt(0))))
+  return String.fromCharCode(...md5(toByteArray(bytes)))
 }
 
 /** A password as `htpasswd` and `openssl passwd` keep it; `magic` is `apr1`, or `1` for `/etc/shadow`. */

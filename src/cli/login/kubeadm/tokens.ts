@@ -1,8 +1,9 @@
+import { sha256 } from '@noble/hashes/sha2.js'
+import { bytesToHex } from '@noble/hashes/utils.js'
 import type { Secret } from '../../../api/generated/core-v1'
 import { decodeBase64, encodeBase64 } from '../../../api/machinery/base64'
 import { toByteArray } from '../../../api/machinery/bytes'
 import { parseGoDuration } from '../../../api/machinery/go-duration'
-import { sha256 } from '../../../api/machinery/sha256'
 import { formatTime, humanDuration, parseTime } from '../../../api/machinery/time'
 import { SECRETS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
@@ -98,9 +99,7 @@ export function* create(call: Call): Task<number> {
 function caHash({ process }: Call): string {
   const text = worked(process.files.read(caFile), caFile)
   const body = text.replace(/-----.*?-----|\s/g, '')
-  return Array.from(sha256(toByteArray(decodeBase64(body))), (byte) =>
-    byte.toString(16).padStart(2, '0'),
-  ).join('')
+  return bytesToHex(sha256(toByteArray(decodeBase64(body))))
 }
 
 export function* remove(call: Call): Task<number> {

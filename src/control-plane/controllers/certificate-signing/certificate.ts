@@ -1,6 +1,6 @@
+import { sha256 } from '@noble/hashes/sha2.js'
 import { decodeBase64, encodeBase64 } from '../../../api/machinery/base64'
 import { fromByteArray, toByteArray } from '../../../api/machinery/bytes'
-import { sha256 } from '../../../api/machinery/sha256'
 import { formatTime } from '../../../api/machinery/time'
 import type { Micros } from '../../../sim/time'
 import {

@@ -1,6 +1,6 @@
 import { Gunzip, Gzip } from 'fflate'
 import { type Task, wait } from '../../../../sim/task'
-import { type Bytes, bytesOf } from '../../../files/bytes'
+import { type Bytes, bytesOf, fromByteArray, toByteArray } from '../../../files/bytes'
 import { errorText } from '../../../files/errno'
 import type { Options } from '../../getopt'
 import type { Process } from '../../process'
@@ -137,9 +137,7 @@ function* through(process: Process, input: Input, { name, write, packing }: Way)
   const level = Number(options.given.findLast(({ name: given }) => /\d/.test(given))?.name ?? 6)
   let made = ''
   const take = (chunk: Uint8Array) => {
-    for (let at = 0; at < chunk.length; at += chunkMax) {
-      made += String.fromCharCode(...chunk.subarray(at, at + chunkMax))
-    }
+    made += fromByteArray(chunk)
   }
   const stream = isUnpacking ? new Gunzip(take) : new Gzip({ level: level as 6, mtime: 0 }, take)
   let isFirst = true
@@ -156,10 +154,7 @@ function* through(process: Process, input: Input, { name, write, packing }: Way)
     }
     isFirst = false
     try {
-      stream.push(
-        Uint8Array.from(part, (byte) => byte.charCodeAt(0)),
-        part === '',
-      )
+      stream.push(toByteArray(part), part === '')
     } catch {
       // The library tells only that the data is none.
       if (isGnu) yield* process.errors.write('\n')
@@ -176,5 +171,4 @@ function* through(process: Process, input: Input, { name, write, packing }: Way)
   }
 }
 
-const chunkMax = 4_096
 const partMax = 16_384

@@ -1,7 +1,8 @@
 import { md5, sha1 } from '@noble/hashes/legacy.js'
 import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js'
+import { bytesToHex } from '@noble/hashes/utils.js'
 import { type Task, wait } from '../../../../sim/task'
-import { type Bytes, textOf } from '../../../files/bytes'
+import { type Bytes, textOf, toByteArray } from '../../../files/bytes'
 import type { Options } from '../../getopt'
 import type { Process, Program } from '../../process'
 import type { Input } from '../../streams'
@@ -74,15 +75,11 @@ export const sha512sum = sums('SHA512')
 function* sumOf(process: Process, kind: Kind, input: Input): Task<string> {
   const digest = digests[kind].create()
   for (let part = yield* input.read(); part !== ''; part = yield* input.read()) {
-    digest.update(arrayOf(part))
+    digest.update(toByteArray(part))
     const rest = process.busy(1 + (part.length >> 4))
     if (rest) yield* wait(rest)
   }
-  return Array.from(digest.digest(), (byte) => byte.toString(16).padStart(2, '0')).join('')
-}
-
-function arrayOf(bytes: Bytes): Uint8Array {
-  return Uint8Array.from(bytes, (byte) => byte.charCodeAt(0))
+  return bytesToHex(digest.digest())
 }
 
 interface Checked {

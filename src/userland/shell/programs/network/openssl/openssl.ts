@@ -6,7 +6,7 @@ import { seconds } from '../../../../../sim/time'
 import { hashedPassword } from '../../../../codecs/apr1'
 import { pem } from '../../../../codecs/pem'
 import { nameText, readCertificate, type X509 } from '../../../../codecs/x509'
-import { type Bytes, textOf } from '../../../../files/bytes'
+import { type Bytes, textOf, toByteArray } from '../../../../files/bytes'
 import type { Process } from '../../../process'
 import { readAll } from '../../../streams'
 import { certificateFault } from '../trust'
@@ -191,9 +191,7 @@ const x509: Command = function* (tool) {
 function factsOf({ flags }: OpensslTool, certificate: X509, text: string): readonly string[] {
   const { subject, issuer, serial, from, to, names, key } = certificate
   const hash = flags.has('sha256') ? sha256 : sha1
-  const raw = Uint8Array.from(decodeBase64(text.replace(/-----[^-]+-----/g, '')), (char) =>
-    char.charCodeAt(0),
-  )
+  const raw = toByteArray(decodeBase64(text.replace(/-----[^-]+-----/g, '')))
   const facts: readonly (readonly [flag: string, text: () => string])[] = [
     ['text', () => certificateText(certificate)],
     ['serial', () => `serial=${colons(serial, '')}\n`],
@@ -347,7 +345,7 @@ const dgst: Command = function* (tool) {
   for (const path of flags.rest.length > 0 ? flags.rest : [undefined]) {
     const text = yield* tool.read(path, 'input')
     if (text === undefined) return 1
-    const hash = hashes[kind](Uint8Array.from(text, (char) => char.charCodeAt(0)))
+    const hash = hashes[kind](toByteArray(text))
     const digits = colons(String.fromCharCode(...hash), '').toLowerCase()
     yield* tool.process.print(
       flags.has('r')

@@ -1,7 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { der, derOid, partsOf, readDer } from '../../../../codecs/der'
 import { fromPem } from '../../../../codecs/pem'
-import type { Bytes } from '../../../../files/bytes'
+import { type Bytes, toByteArray } from '../../../../files/bytes'
 import { primes } from './primes'
 
 const exponent = 65_537n
@@ -101,7 +101,7 @@ export function modulusOf(key: Bytes): bigint {
 }
 
 function padded(bytes: Bytes): bigint {
-  const hash = String.fromCharCode(...sha256(Uint8Array.from(bytes, (char) => char.charCodeAt(0))))
+  const hash = String.fromCharCode(...sha256(toByteArray(bytes)))
   const tail = `\0${hashHead}${hash}`
   return numberOf(`\0\x01${'\xff'.repeat(keyBytes - 2 - tail.length)}${tail}`)
 }

@@ -1,3 +1,4 @@
+import { encodeBase32 } from '../../../../../api/machinery/base32'
 import { decodeBase64, encodeBase64 } from '../../../../../api/machinery/base64'
 import { bytesOf, textOf } from '../../../../files/bytes'
 import { isArray, isObject, JqError, type Json, numberText, shown, written } from './json'
@@ -80,12 +81,7 @@ function decoded(text: string, value: Json): string {
   return textOf(decodeBase64(digits))
 }
 
-const digits32 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'
-
 function base32(text: string): string {
-  let bits = ''
-  for (const byte of bytesOf(text)) bits += byte.charCodeAt(0).toString(2).padStart(8, '0')
-  const groups = bits.match(/.{1,5}/g) ?? []
-  const digits = groups.map((group) => digits32[Number.parseInt(group.padEnd(5, '0'), 2)])
-  return digits.join('').padEnd(Math.ceil(digits.length / 8) * 8, '=')
+  const digits = encodeBase32(bytesOf(text))
+  return digits.padEnd(Math.ceil(digits.length / 8) * 8, '=')
 }
