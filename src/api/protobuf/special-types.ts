@@ -1,10 +1,10 @@
 import { decodeBase64, encodeBase64 } from '../machinery/base64'
 import { fromByteArray, toByteArray } from '../machinery/bytes'
+import { formatGoDuration, parseGoDuration } from '../machinery/go-duration'
 import { parseJson } from '../machinery/json'
 import { formatMicroTime, formatTime, parseTime } from '../machinery/time'
 import { type Codec, int32, int64, string, wrapped } from './codec'
 import { WireFault } from './fault'
-import { formatDuration, parseDuration } from './go-duration'
 import { BYTES, FIXED64, utf8, VARINT, type WireReader } from './reader'
 import type { WireWriter } from './writer'
 
@@ -82,9 +82,11 @@ const intOrString = wrapped(
 )
 
 const duration = wrapped(
-  (reader) => formatDuration((readParts(reader, [int64])[0] as number | undefined) ?? 0),
-  (writer, value) =>
-    writePart(writer, 1, int64, typeof value === 'string' ? parseDuration(value) : 0),
+  (reader) => formatGoDuration((readParts(reader, [int64])[0] as number | undefined) ?? 0),
+  (writer, value) => {
+    const micros = typeof value === 'string' ? parseGoDuration(value) : 0
+    writePart(writer, 1, int64, typeof micros === 'number' ? Math.round(micros * 1000) : 0)
+  },
   '0s',
 )
 

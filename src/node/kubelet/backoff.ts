@@ -1,3 +1,4 @@
+import { formatGoDuration } from '../../api/machinery/go-duration'
 import type { Random } from '../../sim/random'
 import { type Micros, minutes, seconds } from '../../sim/time'
 
@@ -65,22 +66,10 @@ export class Backoff {
 
 /** `10s`, `1m20s`, `5m0s`: Go's way to print a duration of whole seconds. */
 export function goSeconds(delay: Micros): string {
-  const total = Math.round(delay / 1_000_000)
-  if (total < 60) return `${total}s`
-  return `${Math.floor(total / 60)}m${total % 60}s`
+  return formatGoDuration(Math.round(delay / 1e6) * 1e9)
 }
 
 /** `1.234s`, `432ms`: how long a pull took, as the kubelet prints it (whole milliseconds). */
 export function goMillis(took: Micros): string {
-  const ms = Math.round(took / 1000)
-  if (ms < 1000) return `${ms}ms`
-  const seconds = Math.floor(ms / 1000)
-  const fraction =
-    ms % 1000 === 0
-      ? ''
-      : `.${String(ms % 1000)
-          .padStart(3, '0')
-          .replace(/0+$/, '')}`
-  if (seconds < 60) return `${seconds}${fraction}s`
-  return `${Math.floor(seconds / 60)}m${seconds % 60}${fraction}s`
+  return formatGoDuration(Math.round(took / 1e3) * 1e6)
 }

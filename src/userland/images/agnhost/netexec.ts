@@ -1,5 +1,6 @@
+import { parseGoDuration } from '../../../api/machinery/go-duration'
 import { Future, type Task } from '../../../sim/task'
-import { millis, seconds } from '../../../sim/time'
+import { seconds } from '../../../sim/time'
 import type { HttpAnswer, Network, Outcome } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { certificateIn } from '../servers/certificate'
@@ -140,15 +141,10 @@ function exit(server: Server, query: ReadonlyMap<string, string>): HttpAnswer {
   return textAnswer('')
 }
 
-const units: { readonly [unit: string]: number } = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 }
-
-/** `1m30s`, in microseconds. */
+/** A Go duration in whole microseconds; 0 if it is missing, invalid or negative. */
 export function durationOf(text: string): number {
-  let total = 0
-  for (const [, number, unit] of text.matchAll(/([\d.]+)(ms|s|m|h)/g)) {
-    total += millis(Number(number) * (units[unit as string] as number))
-  }
-  return total
+  const micros = parseGoDuration(text)
+  return typeof micros === 'number' ? Math.max(0, Math.round(micros)) : 0
 }
 
 /** Asks another server so many times, and tells all answers. */
