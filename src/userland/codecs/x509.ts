@@ -1,6 +1,6 @@
+import { type Der, oidOf, partsOf, readDer } from '../../api/machinery/der'
+import { fromPem } from '../../api/machinery/pem'
 import { type Bytes, textOf } from '../files/bytes'
-import { type Der, oidOf, partsOf, readDer } from './der'
-import { fromPem } from './pem'
 
 /** A certificate as people read it. */
 export interface X509 {

@@ -1,42 +1,28 @@
 import { sha256 } from '@noble/hashes/sha2.js'
-import { decodeBase64, encodeBase64 } from '../../../api/machinery/base64'
-import { fromByteArray, toByteArray } from '../../../api/machinery/bytes'
+import { decodeBase64 } from '../../../api/machinery/base64'
+import { type Bytes, fromByteArray, toByteArray } from '../../../api/machinery/bytes'
+import { type Der, der, derOid, partsOf, readDer } from '../../../api/machinery/der'
+import { pem } from '../../../api/machinery/pem'
 import { formatTime } from '../../../api/machinery/time'
 import type { Micros } from '../../../sim/time'
-import {
-  ascii,
-  type Bytes,
-  commonName,
-  der,
-  identifier,
-  integer,
-  octets,
-  type Piece,
-  piecesOf,
-  sequence,
-  setOf,
-} from './der'
 
-const authority = 'kubernetes'
+const sequence = (...parts: readonly Bytes[]) => der(0x30, ...parts)
+const set = (...parts: readonly Bytes[]) => der(0x31, ...parts)
+const integer = (content: Bytes) => der(0x02, content)
+const octetString = (content: Bytes) => der(0x04, content)
+
 const signatureBytes = 256
-const sha256WithRsa = der(
-  sequence,
-  identifier(0x2a, 0x86, 0x48, 0x86, 0xf7, 13, 1, 1, 11),
-  der(0x05),
-)
-const isTrue = der(0x01, [0xff])
-/** Of a client: digital signature and key encipherment, client authentication, no authority. */
+const sha256WithRsa = sequence(derOid('1.2.840.113549.1.1.11'), der(0x05))
+/** `CN=kubernetes`. */
+const issuer = sequence(set(sequence(derOid('2.5.4.3'), der(0x13, 'kubernetes'))))
+const critical = der(0x01, '\xff')
+/** A client certificate's key usage (signing, key encipherment), `clientAuth`, and `CA:FALSE`. */
 const extensions = der(
   0xa3,
-  der(
-    sequence,
-    der(sequence, identifier(0x55, 0x1d, 15), isTrue, octets(der(0x03, [5, 0xa0]))),
-    der(
-      sequence,
-      identifier(0x55, 0x1d, 37),
-      octets(der(sequence, identifier(0x2b, 6, 1, 5, 5, 7, 3, 2))),
-    ),
-    der(sequence, identifier(0x55, 0x1d, 19), isTrue, octets(der(sequence))),
+  sequence(
+    sequence(derOid('2.5.29.15'), critical, octetString(der(0x03, '\x05\xa0'))),
+    sequence(derOid('2.5.29.37'), octetString(sequence(derOid('1.3.6.1.5.5.7.3.2')))),
+    sequence(derOid('2.5.29.19'), critical, octetString(sequence())),
   ),
 )
 
@@ -46,57 +32,47 @@ export interface Validity {
 }
 
 /**
- * An X.509 certificate (PEM) for the subject and the key of a request (PEM, PKCS #10); undefined for
- * anything else. There is no authority with a key here: its signature is only a hash.
+ * Issues an X.509 certificate (PEM) for the subject and key of a PKCS #10 request (PEM). Undefined
+ * if the request is invalid. The simulated CA has no private key, so the signature is only a hash.
  */
 export function certificateFor(
   request: string,
   { from, to }: Validity,
-  serial: Bytes,
+  serial: readonly number[],
 ): string | undefined {
-  const bytes = [...toByteArray(decodeBase64(request.replace(/-----[^-]+-----/g, '')))]
-  const [whole] = piecesOf(bytes, 0, bytes.length) ?? []
-  const [info] = (whole && piecesOf(bytes, whole.from, whole.to)) ?? []
-  const [version, subject, key] = (info && piecesOf(bytes, info.from, info.to)) ?? []
+  const [whole] = readDer(decodeBase64(request.replace(/-----[^-]+-----/g, ''))) ?? []
+  const [version, subject, key] = partsOf(partsOf(whole)[0])
   if (!version || !subject || !key) return undefined
-  const signed = der(
-    sequence,
-    der(0xa0, integer(2)),
-    integer(...serial),
+  const signed = sequence(
+    der(0xa0, integer('\x02')),
+    integer(fromByteArray(serial)),
     sha256WithRsa,
-    commonName(authority),
-    der(sequence, moment(from), moment(to)),
-    inOrder(bytes, subject),
-    // With its tag and length, as it is in the request.
-    bytes.slice(subject.to, key.to),
+    issuer,
+    sequence(encodeTime(from), encodeTime(to)),
+    sortAttributes(subject),
+    key.whole,
     extensions,
   )
-  const hash = [...sha256(Uint8Array.from(signed))]
-  const signature = Array.from({ length: signatureBytes }, (_, i) => hash[i % hash.length] ?? 0)
-  const certificate = der(sequence, signed, sha256WithRsa, der(0x03, [0], signature))
-  const lines = encodeBase64(fromByteArray(certificate)).match(/.{1,64}/g) ?? []
-  return `-----BEGIN CERTIFICATE-----\n${lines.join('\n')}\n-----END CERTIFICATE-----\n`
+  const signature = ''.padEnd(signatureBytes, fromByteArray(sha256(toByteArray(signed))))
+  return pem('CERTIFICATE', sequence(signed, sha256WithRsa, der(0x03, '\0', signature)))
 }
 
-/** Country, organization, unit, place, … and the common name, as Go writes a name. */
-const attributes: Bytes = [6, 10, 11, 7, 8, 9, 17, 3, 5]
+/** The last number of each attribute's OID: C, O, OU, L, ST, street, postal code, CN, serial. */
+const attributeOrder = [6, 10, 11, 7, 8, 9, 17, 3, 5]
 
-/** Values of one attribute stand together. */
-function inOrder(bytes: Bytes, name: Piece): Bytes {
-  const parts = new Map<number, Bytes[]>(attributes.map((attribute) => [attribute, []]))
-  for (const set of piecesOf(bytes, name.from, name.to) ?? []) {
-    for (const { from, to } of piecesOf(bytes, set.from, set.to) ?? []) {
-      const [identifier] = piecesOf(bytes, from, to) ?? []
-      const attribute = bytes[(identifier?.to ?? 0) - 1] ?? 0
-      parts.set(attribute, [...(parts.get(attribute) ?? []), der(sequence, bytes.slice(from, to))])
-    }
+/** Orders a name's attributes as Go writes them, with all values of an attribute in one set. */
+function sortAttributes(name: Der): Bytes {
+  const groups = new Map<number, Bytes[]>(attributeOrder.map((attribute) => [attribute, []]))
+  for (const pair of partsOf(name).flatMap(partsOf)) {
+    const attribute = partsOf(pair)[0]?.content.at(-1)?.charCodeAt(0) ?? 0
+    groups.set(attribute, [...(groups.get(attribute) ?? []), sequence(pair.content)])
   }
-  const sets = [...parts.values()].filter((values) => values.length > 0)
-  return der(sequence, ...sets.map((values) => der(setOf, ...values)))
+  const present = [...groups.values()].filter((values) => values.length > 0)
+  return sequence(...present.map((values) => set(...values)))
 }
 
-/** `20260101000000Z`; with two digits for the year before 2050. */
-function moment(time: Micros): Bytes {
+/** UTCTime (`260101000000Z`) before 2050, and GeneralizedTime from then on. */
+function encodeTime(time: Micros): Bytes {
   const digits = formatTime(time).replace(/[-:T]/g, '')
-  return digits < '2050' ? der(0x17, ascii(digits.slice(2))) : der(0x18, ascii(digits))
+  return digits < '2050' ? der(0x17, digits.slice(2)) : der(0x18, digits)
 }

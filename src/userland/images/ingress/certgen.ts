@@ -1,6 +1,6 @@
 import { encodeBase64 } from '../../../api/machinery/base64'
+import { pem } from '../../../api/machinery/pem'
 import { type Task, wait } from '../../../sim/task'
-import { pem } from '../../codecs/pem'
 import type { Attribute } from '../../codecs/x509'
 import { textOf } from '../../files/bytes'
 import type { Process } from '../../shell/process'

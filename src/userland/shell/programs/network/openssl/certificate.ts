@@ -1,6 +1,6 @@
+import { der, derOid, partsOf, readDer } from '../../../../../api/machinery/der'
+import { fromPem } from '../../../../../api/machinery/pem'
 import type { Micros } from '../../../../../sim/time'
-import { der, derOid, partsOf, readDer } from '../../../../codecs/der'
-import { fromPem } from '../../../../codecs/pem'
 import { type Attribute, nameOf, readCertificate, type X509 } from '../../../../codecs/x509'
 import type { Bytes } from '../../../../files/bytes'
 import { momentOf } from '../clock'

@@ -1,4 +1,4 @@
-import { der, derOid } from '../../../../codecs/der'
+import { der, derOid } from '../../../../../api/machinery/der'
 import { type Attribute, attributeOids } from '../../../../codecs/x509'
 import { type Bytes, bytesOf } from '../../../../files/bytes'
 

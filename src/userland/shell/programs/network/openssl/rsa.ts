@@ -1,6 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js'
-import { der, derOid, partsOf, readDer } from '../../../../codecs/der'
-import { fromPem } from '../../../../codecs/pem'
+import { der, derOid, partsOf, readDer } from '../../../../../api/machinery/der'
+import { fromPem } from '../../../../../api/machinery/pem'
 import { type Bytes, toByteArray } from '../../../../files/bytes'
 import { primes } from './primes'
 

@@ -1,4 +1,5 @@
-import type { Bytes } from '../files/bytes'
+// ASN.1 DER (ITU-T X.690) on binary strings, as far as X.509 certificates and RSA keys need it.
+import type { Bytes } from './bytes'
 
 /** One value of DER: its tag, and what is in it. */
 export interface Der {

@@ -1,5 +1,5 @@
-import { decodeBase64, encodeBase64 } from '../../api/machinery/base64'
-import type { Bytes } from '../files/bytes'
+import { decodeBase64, encodeBase64 } from './base64'
+import type { Bytes } from './bytes'
 
 /** `-----BEGIN CERTIFICATE-----` and so on, with lines of 64 characters. */
 export function pem(label: string, bytes: Bytes): string {
