@@ -1,12 +1,21 @@
 import type { KubeObject } from '../object'
 import { controllerRevisionStrategy } from './apps/controller-revision'
 import { daemonSetStrategy } from './apps/daemon-set'
+import { deploymentStrategy, replicaSetStrategy } from './apps/deployment'
+import { statefulSetStrategy } from './apps/stateful-set'
+import { cronJobStrategy, jobStrategy } from './batch/strategies'
+import { admissionPolicyBindingStrategy, admissionPolicyStrategy } from './cluster/admission-policy'
+import { definitionStrategy } from './cluster/definition'
+import { apiServiceStrategy, signingRequestStrategy } from './cluster/extensions'
+import { flowSchemaStrategy, priorityLevelStrategy } from './cluster/flow-control'
 import {
   clusterRoleBindingStrategy,
   clusterRoleStrategy,
   roleBindingStrategy,
   roleStrategy,
 } from './cluster/rbac'
+import { runtimeClassStrategy } from './cluster/runtime-class'
+import { mutatingWebhookStrategy, validatingWebhookStrategy } from './cluster/webhooks'
 import {
   leaseStrategy,
   namespaceStrategy,
@@ -14,16 +23,53 @@ import {
   replicationControllerStrategy,
 } from './core/cluster'
 import { configMapStrategy, secretStrategy, serviceAccountStrategy } from './core/configuration'
+import { endpointSliceStrategy, endpointsStrategy } from './core/endpoints'
 import { eventStrategy, newEventStrategy } from './core/events'
-import { laterStrategies } from './later-kinds'
+import {
+  gatewayClassStrategy,
+  gatewayStrategy,
+  grpcRouteStrategy,
+  httpRouteStrategy,
+  referenceGrantStrategy,
+} from './gateway/strategies'
+import { ipAddressStrategy, serviceCidrStrategy } from './networking/addresses'
+import {
+  ingressClassStrategy,
+  ingressStrategy,
+  networkPolicyStrategy,
+} from './networking/strategies'
 import { podStrategy } from './pod/strategy'
 import { ephemeralContainersStrategy, resizeStrategy } from './pod/subresources'
+import { autoscalerStrategy } from './policy/autoscaler'
+import {
+  disruptionBudgetStrategy,
+  limitRangeStrategy,
+  podTemplateStrategy,
+  priorityClassStrategy,
+  resourceQuotaStrategy,
+} from './policy/quotas'
+import { serviceStrategy } from './service/strategy'
+import {
+  csiNodeStrategy,
+  storageCapacityStrategy,
+  volumeAttachmentStrategy,
+  volumeAttributesClassStrategy,
+} from './storage/drivers'
+import {
+  claimStrategy,
+  csiDriverStrategy,
+  storageClassStrategy,
+  volumeStrategy,
+} from './storage/strategies'
 import { type KindStrategy, strategyMap, strategyOf } from './strategy'
 
-/**
- * Strategies of resources with rules of their own, by `group/resource`: what is written while a cluster
- * comes up. The others are in `later-kinds.ts`.
- */
+/** The common rules for kinds whose changes are not counted. */
+const countless = {
+  claims: strategyOf<KubeObject>({ hasStatus: true }),
+  templates: strategyOf<KubeObject>({}),
+}
+
+/** The strategy of each resource that has rules of its own, by `group/resource`. */
 const STRATEGIES = strategyMap({
   '/pods': podStrategy,
   '/namespaces': namespaceStrategy,
@@ -33,14 +79,58 @@ const STRATEGIES = strategyMap({
   '/serviceaccounts': serviceAccountStrategy,
   '/replicationcontrollers': replicationControllerStrategy,
   '/events': eventStrategy,
+  '/services': serviceStrategy,
+  '/endpoints': endpointsStrategy,
+  '/persistentvolumeclaims': claimStrategy,
+  '/persistentvolumes': volumeStrategy,
+  '/resourcequotas': resourceQuotaStrategy,
+  '/limitranges': limitRangeStrategy,
+  '/podtemplates': podTemplateStrategy,
+  'admissionregistration.k8s.io/validatingwebhookconfigurations': validatingWebhookStrategy,
+  'admissionregistration.k8s.io/mutatingwebhookconfigurations': mutatingWebhookStrategy,
+  'admissionregistration.k8s.io/validatingadmissionpolicies': admissionPolicyStrategy,
+  'admissionregistration.k8s.io/validatingadmissionpolicybindings': admissionPolicyBindingStrategy,
+  'apiextensions.k8s.io/customresourcedefinitions': definitionStrategy,
+  'apiregistration.k8s.io/apiservices': apiServiceStrategy,
   'apps/daemonsets': daemonSetStrategy,
   'apps/controllerrevisions': controllerRevisionStrategy,
+  'apps/deployments': deploymentStrategy,
+  'apps/replicasets': replicaSetStrategy,
+  'apps/statefulsets': statefulSetStrategy,
+  'autoscaling/horizontalpodautoscalers': autoscalerStrategy,
+  'batch/jobs': jobStrategy,
+  'batch/cronjobs': cronJobStrategy,
+  'certificates.k8s.io/certificatesigningrequests': signingRequestStrategy,
   'coordination.k8s.io/leases': leaseStrategy,
+  'discovery.k8s.io/endpointslices': endpointSliceStrategy,
   'events.k8s.io/events': newEventStrategy,
+  'flowcontrol.apiserver.k8s.io/flowschemas': flowSchemaStrategy,
+  'flowcontrol.apiserver.k8s.io/prioritylevelconfigurations': priorityLevelStrategy,
+  'gateway.networking.k8s.io/gatewayclasses': gatewayClassStrategy,
+  'gateway.networking.k8s.io/gateways': gatewayStrategy,
+  'gateway.networking.k8s.io/httproutes': httpRouteStrategy,
+  'gateway.networking.k8s.io/grpcroutes': grpcRouteStrategy,
+  'gateway.networking.k8s.io/referencegrants': referenceGrantStrategy,
+  'networking.k8s.io/ingresses': ingressStrategy,
+  'networking.k8s.io/ingressclasses': ingressClassStrategy,
+  'networking.k8s.io/networkpolicies': networkPolicyStrategy,
+  'networking.k8s.io/ipaddresses': ipAddressStrategy,
+  'networking.k8s.io/servicecidrs': serviceCidrStrategy,
+  'node.k8s.io/runtimeclasses': runtimeClassStrategy,
+  'policy/poddisruptionbudgets': disruptionBudgetStrategy,
   'rbac.authorization.k8s.io/roles': roleStrategy,
   'rbac.authorization.k8s.io/clusterroles': clusterRoleStrategy,
   'rbac.authorization.k8s.io/rolebindings': roleBindingStrategy,
   'rbac.authorization.k8s.io/clusterrolebindings': clusterRoleBindingStrategy,
+  'resource.k8s.io/resourceclaims': countless.claims,
+  'resource.k8s.io/resourceclaimtemplates': countless.templates,
+  'scheduling.k8s.io/priorityclasses': priorityClassStrategy,
+  'storage.k8s.io/storageclasses': storageClassStrategy,
+  'storage.k8s.io/csidrivers': csiDriverStrategy,
+  'storage.k8s.io/csinodes': csiNodeStrategy,
+  'storage.k8s.io/csistoragecapacities': storageCapacityStrategy,
+  'storage.k8s.io/volumeattachments': volumeAttachmentStrategy,
+  'storage.k8s.io/volumeattributesclasses': volumeAttributesClassStrategy,
 })
 
 const generic = {
@@ -56,7 +146,7 @@ export function strategyFor(group: string, resource: string, namespaced = true):
   const last = lastStrategies.get(resource)
   if (last?.group === group) return last.own
   const key = `${group}/${resource}`
-  const own = STRATEGIES.get(key) ?? laterStrategies.get(key)
+  const own = STRATEGIES.get(key)
   if (!own) return namespaced ? generic.namespaced : generic.cluster
   lastStrategies.set(resource, { group, own })
   return own
