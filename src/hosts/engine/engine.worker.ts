@@ -1,9 +1,11 @@
 /// <reference lib="webworker" />
+
 import descriptionsAddress from 'virtual:kubernetes-descriptions'
 import { type Descriptions, readDescriptionsWith } from '../../api/machinery/descriptions'
 import { PageEnd } from './page-end'
 import type { FromEngine, ToEngine } from './protocol'
 import { Session } from './session'
+import { Standby } from './standby'
 
 /** A worker that ends with its page is the page's wire itself; one that outlives it has one for each page. */
 declare const self: DedicatedWorkerGlobalScope | SharedWorkerGlobalScope
@@ -22,7 +24,7 @@ readDescriptionsWith(() => {
 })
 
 /** The cluster that this worker runs, and the page that sees it. */
-let session: Session | undefined
+let standby: Standby | undefined
 let page: PageEnd | undefined
 let tell: Post = () => {}
 
@@ -31,12 +33,13 @@ function welcome(start: Extract<ToEngine, { readonly type: 'start' }>, post: Pos
   const { spec, speed, past } = start
   leave()
   tell = post
-  if (session && past && session.continues(past)) session.wake()
+  if (past && standby?.canResume(past)) standby.resume()
   else {
-    session?.close()
-    session = new Session({ spec, speed, past, onFailure, catchesProgramErrors: true })
+    standby?.session.close()
+    const session = new Session({ spec, speed, past, onFailure, catchesProgramErrors: true })
+    standby = new Standby(session)
   }
-  page = new PageEnd(session, post)
+  page = new PageEnd(standby.session, post)
 }
 
 /** The lock is free once the page is gone. */
@@ -52,17 +55,17 @@ function leave(): void {
   if (!page) return
   page.close()
   page = undefined
-  session?.rest()
+  standby?.suspend()
 }
 
 async function onFailure(message: string): Promise<void> {
-  const run = await session?.run()
-  session = undefined
+  const run = await standby?.session.run()
+  standby = undefined
   tell({ type: 'failed', message, ...(run ? { run } : {}) })
 }
 
 function end(): void {
-  session?.close()
+  standby?.session.close()
   self.close()
 }
 

@@ -4,6 +4,7 @@ import type { WireMessage } from '../../lab/inspection'
 import { type ClusterSpec, defaultSpec } from '../../lab/spec'
 import { seconds } from '../../sim/time'
 import { Session } from './session'
+import { Standby } from './standby'
 
 const open: Session[] = []
 
@@ -163,21 +164,22 @@ describe('a session', () => {
     await session.command([{ type: 'speed', speed: 0.5 }])
     const path = '/api/v1/namespaces/kube-system/pods/etcd-master-1/attach'
     session.transport.connect({ method: 'POST', path, query: { stdin: 'true' } }, () => {})
-    await session.rest()
+    const standby = new Standby(session)
+    await standby.suspend()
     const left = await session.state()
     await new Promise((resolve) => setTimeout(resolve, 50))
     expect((await session.state()).time).toBe(left.time)
-    await session.wake()
+    await standby.resume()
     expect((await session.state()).speed).toBe(0.5)
 
     await session.command([{ type: 'speed', speed: 0 }])
     const run = await session.run()
     expect(run.inputs).toContainEqual(expect.objectContaining({ said: { type: 'hangUp' } }))
-    expect(session.continues(run)).toBe(true)
+    expect(standby.canResume(run)).toBe(true)
     const again = new Session({ spec: run.spec, speed: 0, past: run, onFailure: () => {} })
     open.push(again)
     await again.command([{ type: 'speed', speed: 0 }])
-    expect(session.continues(await again.run())).toBe(false)
+    expect(standby.canResume(await again.run())).toBe(false)
     expect((await again.run()).traceHash).toBe(run.traceHash)
   })
 

@@ -1,0 +1,46 @@
+import type { Connection, ConnectionFrame } from '../../client/connection'
+import type { ApiRequest, ApiResponse } from '../../client/request'
+import type { Transport, WatchHandle, WatchSink } from '../../client/transport'
+import { isLook } from '../../cluster/looks'
+import type { Driver } from './driver'
+import { stopped } from './stopped'
+
+/** The cluster's Kubernetes API for the host. Reads run in the mirror; all else is an input of the run. */
+export class ClusterTransport implements Transport {
+  readonly #driver: Driver
+
+  constructor(driver: Driver) {
+    this.#driver = driver
+  }
+
+  send<T>(request: ApiRequest): Promise<ApiResponse<T>> {
+    const driver = this.#driver
+    const { cluster, pendingRequests } = driver
+    const isRead = isLook(request)
+    return new Promise((resolve) => {
+      const fail = () => resolve(stopped)
+      const send = () => {
+        pendingRequests.add(fail)
+        const sender = isRead ? cluster.outside : cluster
+        sender.send<T>(request).onDone((response) => {
+          pendingRequests.delete(fail)
+          resolve(response)
+        })
+        return true
+      }
+      const isSent = isRead ? driver.read(send) : driver.enter({ request }, send)
+      if (!isSent) fail()
+    })
+  }
+
+  watch<T>(request: ApiRequest, sink: WatchSink<T>): WatchHandle {
+    const driver = this.#driver
+    const handle = driver.read(() => driver.cluster.outside.watch(request, sink as WatchSink))
+    if (!handle) sink.onClose(stopped)
+    return { close: () => driver.read(() => handle?.close()) }
+  }
+
+  connect(request: ApiRequest, onFrame: (frame: ConnectionFrame) => void): Connection {
+    return this.#driver.connections.open(request, onFrame)
+  }
+}

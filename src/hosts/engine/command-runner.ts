@@ -1,0 +1,196 @@
+import type { Cluster } from '../../cluster/cluster'
+import type { CommandResult, LabCommand } from '../../lab/commands'
+import { durationMax, parseDuration } from '../../lab/duration'
+import { parseCommand } from '../../lab/parse-command'
+import { type Micros, minutes, seconds } from '../../sim/time'
+import type { Driver } from './driver'
+import type { Towards } from './pacer'
+import {
+  answerEvery,
+  answerPausedMax,
+  apiWriteMax,
+  buildMax,
+  checkEvery,
+  requestMax,
+  settleDefault,
+  typedMax,
+} from './patience'
+import { stopped } from './stopped'
+
+/** Runs lab commands one at a time, in the order in which they arrive. */
+export class CommandRunner {
+  readonly #driver: Driver
+  readonly #cluster: Cluster
+  #queue: Promise<unknown>
+  /** Whether a command is running the clock. Only such a command can be cancelled. */
+  #isUsingClock = false
+  #isCancelled = false
+
+  /** No command runs before `ready` resolves. */
+  constructor(driver: Driver, ready: Promise<unknown> | undefined) {
+    this.#driver = driver
+    this.#cluster = driver.cluster
+    this.#queue = Promise.resolve(ready)
+  }
+
+  run(commands: readonly LabCommand[]): Promise<readonly CommandResult[]> {
+    const driver = this.#driver
+    return this.#enqueue(async () => {
+      const results: CommandResult[] = []
+      for (const command of commands) {
+        results.push(await this.#perform(command))
+        driver.messages.tell(this.#cluster.tap.take())
+        driver.wake()
+      }
+      driver.states.tell('anew')
+      return results
+    })
+  }
+
+  /** See `LabChannel.cancel`. */
+  cancel(): void {
+    if (!this.#isUsingClock) return
+    this.#isCancelled = true
+    this.#driver.abandon()
+  }
+
+  /** While the clock is paused, gives a terminal's shell a little virtual time to handle its input. */
+  letShellRespond(connection: number): void {
+    const driver = this.#driver
+    const reached = () => driver.connections.isWaiting(connection)
+    if (driver.speed !== 0 || reached()) return
+    void this.#enqueue(() => driver.runFor(answerPausedMax, { reached, every: answerEvery }))
+  }
+
+  #enqueue<T>(job: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(job)
+    this.#queue = result.catch(() => {})
+    return result
+  }
+
+  async #perform(command: LabCommand): Promise<CommandResult> {
+    if (this.#driver.isStopped) return this.#failed(stopped.body.message)
+    // The journal must hold nothing that a run file can't.
+    const parsed = parseCommand(command)
+    if (!parsed.ok) return this.#failed(parsed.error)
+    switch (command.type) {
+      case 'speed':
+        this.#driver.recordSpeed(command.speed)
+        return this.#done()
+      case 'advance':
+        return this.#run('advancing', parseDuration(command.by) ?? 0)
+      case 'advanceTo': {
+        const by = Math.max(0, command.time - this.#cluster.sim.now)
+        if (by > durationMax) return this.#failed('that moment is more than 30 days away')
+        return this.#run('advancing', by)
+      }
+      case 'settle':
+        return this.#settle(command.within)
+      case 'step':
+        return this.#step(command.to ?? 'event')
+      case 'request':
+        return this.#request(command)
+      case 'typeLine':
+        return this.#type(command)
+      case 'buildImage':
+        return this.#build(command)
+      default: {
+        const error = this.#driver.enter({ command }, () => this.#cluster.perform(command))
+        return error ? this.#failed(error) : this.#done()
+      }
+    }
+  }
+
+  #settle(within = ''): Promise<CommandResult> {
+    const limit = parseDuration(within) ?? settleDefault
+    const judge = this.#cluster.judge()
+    return this.#run('settling', limit, {
+      reached: () => judge.settled(),
+      every: checkEvery,
+      late: `not settled within ${limit / seconds(1)} s`,
+    })
+  }
+
+  #step(to: 'event' | 'apiWrite'): CommandResult | Promise<CommandResult> {
+    if (to === 'event') {
+      return this.#driver.guard(() => this.#cluster.sim.step())
+        ? this.#done()
+        : this.#failed(stopped.body.message)
+    }
+    return this.#stepToWrite()
+  }
+
+  async #stepToWrite(): Promise<CommandResult> {
+    const before = this.#cluster.revision
+    const result = await this.#run('stepping', apiWriteMax, {
+      reached: () => this.#cluster.revision > before,
+      every: 'event',
+      late: `nothing was written within ${apiWriteMax / seconds(1)} s`,
+    })
+    return result.ok ? { ...result, written: this.#cluster.writtenSince(before) } : result
+  }
+
+  async #request(command: Extract<LabCommand, { type: 'request' }>): Promise<CommandResult> {
+    const { from, url } = command
+    const answer = this.#driver.enter({ command }, () => this.#cluster.request(from, url))
+    if (!answer) return this.#failed(stopped.body.message)
+    if (typeof answer === 'string') return this.#failed(answer)
+    await this.#driver.runFor(requestMax, { reached: () => answer.done, every: answerEvery })
+    const response = answer.value
+    return response ? { ...this.#done(), response } : this.#failed('no answer')
+  }
+
+  async #type(command: Extract<LabCommand, { type: 'typeLine' }>): Promise<CommandResult> {
+    const answer = this.#driver.enter({ command }, () => this.#cluster.type(command))
+    if (!answer) return this.#failed(stopped.body.message)
+    if (typeof answer === 'string') return this.#failed(answer)
+    const result = await this.#run('advancing', typedMax, {
+      reached: () => answer.done,
+      every: answerEvery,
+      late: `the line still runs after ${typedMax / minutes(1)} minutes: Ctrl+C ends it`,
+    })
+    const typed = answer.value
+    return result.ok && typed ? { ...result, typed } : result
+  }
+
+  async #build(command: Extract<LabCommand, { type: 'buildImage' }>): Promise<CommandResult> {
+    const report = this.#driver.enter({ command }, () => this.#cluster.build(command))
+    if (!report) return this.#failed(stopped.body.message)
+    const result = await this.#run('advancing', buildMax, {
+      reached: () => report.done,
+      every: answerEvery,
+      late: `the build still runs after ${buildMax / minutes(1)} minutes`,
+    })
+    if (!result.ok || !report.value) return result
+    const { fault, notes = [] } = report.value
+    if (!fault) return { ...result, notes }
+    const error = `Dockerfile, line ${fault.line}: ${fault.text}`
+    return { ok: false, time: this.#cluster.sim.now, error, line: fault.line }
+  }
+
+  /** Runs the clock for a command until its condition holds, the time is up, or the user cancels. */
+  async #run(
+    activity: 'advancing' | 'settling' | 'stepping',
+    by: Micros,
+    towards?: Towards,
+  ): Promise<CommandResult> {
+    const driver = this.#driver
+    driver.activity = activity
+    this.#isUsingClock = true
+    this.#isCancelled = false
+    const inTime = await driver.runFor(by, towards)
+    this.#isUsingClock = false
+    driver.activity = 'steady'
+    if (driver.isStopped) return this.#failed(stopped.body.message)
+    if (this.#isCancelled) return this.#failed('cancelled')
+    return inTime ? this.#done() : this.#failed(towards?.late ?? 'cancelled')
+  }
+
+  #done(): CommandResult & { ok: true } {
+    return { ok: true, time: this.#cluster.sim.now }
+  }
+
+  #failed(error: string): CommandResult {
+    return { ok: false, time: this.#cluster.sim.now, error }
+  }
+}

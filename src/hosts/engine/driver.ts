@@ -1,0 +1,210 @@
+import { Cluster } from '../../cluster/cluster'
+import type { Extras } from '../../cluster/extras'
+import type { Action } from '../../lab/run'
+import type { LabState } from '../../lab/state'
+import { assert } from '../../sim/assert'
+import type { Micros } from '../../sim/time'
+import { Connections } from './connections'
+import { Journal } from './journal'
+import { createTaskLoop } from './macrotasks'
+import { MessageFeed } from './message-feed'
+import { type Goal, Pacer, type Speed } from './pacer'
+import { attentiveMs, messageSpeedMax } from './patience'
+import type { SessionOptions } from './session-options'
+import { type Activity, StateFeed, shownAs } from './state-feed'
+import { stopped } from './stopped'
+
+/**
+ * Runs a cluster on the host's event loop, in short slices. Inputs and reads reach the cluster between
+ * two slices, and an exception from the cluster stops the driver for good.
+ */
+export class Driver {
+  readonly cluster: Cluster
+  readonly journal: Journal
+  readonly connections: Connections
+  readonly states = new StateFeed(() => this.state())
+  readonly messages = new MessageFeed()
+  /** For each API request without a response yet, the callback that fails it if the driver stops. */
+  readonly pendingRequests = new Set<() => void>()
+  readonly #options: SessionOptions
+  readonly #pacer: Pacer
+  readonly #taskLoop = createTaskLoop(() => this.#runSlice())
+  #timer: ReturnType<typeof setTimeout> | undefined
+  #isSliceScheduled = false
+  #isStopped = false
+  #activity: Activity = 'booting'
+  #lastTerminalInputMs = Number.NEGATIVE_INFINITY
+  /** The second script's exports. Undefined until `loadExtras` has finished. */
+  #extras: Extras | undefined
+  #isLoadingExtras = false
+
+  /** `onTerminalInput` is called with the id of a connection that has just received input. */
+  constructor(options: SessionOptions, onTerminalInput: (connection: number) => void) {
+    const { spec, catchesProgramErrors } = options
+    const extras = () => {
+      assert(this.#extras, 'the extras were used before they were loaded')
+      return this.#extras
+    }
+    this.#options = options
+    this.cluster = new Cluster(spec, extras, { catchesProgramErrors })
+    this.#pacer = new Pacer(this.cluster.sim, () => performance.now())
+    this.connections = new Connections(
+      this.cluster,
+      (input, action) => this.enter(input, action),
+      (id) => {
+        this.#lastTerminalInputMs = performance.now()
+        onTerminalInput(id)
+      },
+    )
+    this.journal = new Journal(this.cluster, this.connections)
+  }
+
+  get isStopped(): boolean {
+    return this.#isStopped
+  }
+
+  get speed(): Speed {
+    return this.#pacer.speed
+  }
+
+  /** Changes the speed without recording it in the journal. `recordSpeed` does both. */
+  set speed(speed: Speed) {
+    this.#pacer.speed = speed
+    this.updateTap()
+  }
+
+  set activity(activity: Activity) {
+    this.#activity = activity
+    this.updateTap()
+  }
+
+  recordSpeed(speed: Speed): void {
+    if (speed !== 0) this.connections.hangUpForgotten()
+    this.speed = speed
+    this.journal.record({ command: { type: 'speed', speed } })
+  }
+
+  state(): LabState {
+    const { speed } = this.#pacer
+    return { ...this.cluster.physicalState(), speed, activity: shownAs(this.#activity, speed) }
+  }
+
+  /** Records network messages only if the user wants them and the run is slow enough to follow them. */
+  updateTap(): void {
+    const { speed } = this.#pacer
+    const isWatchable = this.#activity === 'steady' || this.#activity === 'stepping'
+    const isSlow = speed !== 'max' && speed <= messageSpeedMax
+    this.cluster.tap.open = isWatchable && isSlow && this.cluster.observation.messages === true
+  }
+
+  /** Loads the second script. Virtual time stands still meanwhile, so the download can't affect a run. */
+  async loadExtras(): Promise<void> {
+    if (this.#extras) return
+    const { loadExtras = () => import('../../cluster/extras') } = this.#options
+    this.#isLoadingExtras = true
+    try {
+      this.#extras = (await loadExtras()).extras
+    } catch (error) {
+      this.fail(`a part of the engine could not be loaded: ${error}`)
+    }
+    this.#isLoadingExtras = false
+  }
+
+  /**
+   * Runs the clock as fast as possible for `duration`, or until a condition holds. Resolves to false if
+   * the condition never held, or if the run was abandoned.
+   */
+  runFor(duration: Micros, until?: Pick<Goal, 'reached' | 'every'>): Promise<boolean> {
+    if (this.#isStopped) return Promise.resolve(false)
+    return new Promise((done) => {
+      this.#pacer.runTo({ latest: this.cluster.sim.now + duration, ...until, done })
+      this.wake()
+    })
+  }
+
+  /** Ends the current `runFor` early. */
+  abandon(): void {
+    this.#pacer.abandon()
+    this.wake()
+  }
+
+  /**
+   * Performs an input of the run. The input is journaled first, so that a run it crashes can be replayed.
+   * Undefined if the driver has stopped.
+   */
+  enter<T>(input: Action, action: () => T): T | undefined {
+    let result: T | undefined
+    this.guard(() => {
+      this.journal.record(input)
+      this.cluster.sim.enter('command' in input ? 'lab.command' : 'client.request', () => {
+        result = action()
+      })
+    })
+    this.wake()
+    return result
+  }
+
+  /** Performs a read-only action in the mirror, outside the run. Undefined if the driver has stopped. */
+  read<T>(action: () => T): T | undefined {
+    let result: T | undefined
+    this.guard(() =>
+      this.cluster.sim.look(() => {
+        result = action()
+      }),
+    )
+    this.wake()
+    return result
+  }
+
+  /** Calls into the simulation, and fails the driver if that throws. False if the driver has stopped. */
+  guard(action: () => void): boolean {
+    if (this.#isStopped) return false
+    try {
+      action()
+      return true
+    } catch (error) {
+      this.fail(error instanceof Error ? error.message : String(error))
+      return false
+    }
+  }
+
+  fail(message: string): void {
+    this.stop()
+    this.#options.onFailure(message)
+  }
+
+  /** Stops for good, and fails all pending requests and open connections. */
+  stop(): void {
+    this.#isStopped = true
+    clearTimeout(this.#timer)
+    this.#taskLoop.close()
+    this.#pacer.abandon()
+    for (const failRequest of this.pendingRequests) failRequest()
+    this.pendingRequests.clear()
+    this.connections.end(stopped)
+  }
+
+  /** Schedules the next slice now, instead of when the next event is due. */
+  wake(): void {
+    clearTimeout(this.#timer)
+    if (this.#isSliceScheduled || this.#isStopped) return
+    this.#isSliceScheduled = true
+    this.#taskLoop.next()
+  }
+
+  #runSlice(): void {
+    this.#isSliceScheduled = false
+    if (this.#isLoadingExtras) return
+    clearTimeout(this.#timer)
+    const isUserWaiting =
+      this.pendingRequests.size > 0 || performance.now() - this.#lastTerminalInputMs < attentiveMs
+    let waitMs = 0
+    if (!this.guard(() => (waitMs = this.#pacer.slice(isUserWaiting)))) return
+    this.messages.tell(this.cluster.tap.take())
+    this.states.tell(this.#activity === 'booting' ? 'seldom' : undefined)
+    if (waitMs === 0) this.wake()
+    else if (waitMs !== Number.POSITIVE_INFINITY) {
+      this.#timer = setTimeout(() => this.#runSlice(), waitMs)
+    }
+  }
+}

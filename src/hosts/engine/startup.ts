@@ -1,0 +1,66 @@
+import type { RestoreReport } from '../../lab/outcome'
+import { hasBooted, isSpeed, type Past } from '../../lab/run'
+import type { Driver } from './driver'
+import type { Speed } from './pacer'
+import { bootCheckEvery, bootMax } from './patience'
+import { type Player, replayExactly } from './player'
+import { restore } from './restore/restore'
+
+/**
+ * Plays a stored run as fast as possible. Returns a report if another engine recorded the run and it
+ * had to be restored, and undefined if it was replayed exactly.
+ */
+export async function replay(driver: Driver, past: Past): Promise<RestoreReport | undefined> {
+  const { cluster, journal } = driver
+  driver.activity = 'replaying'
+  await driver.loadExtras()
+  const player: Player = {
+    cluster,
+    play: (input) =>
+      isSpeed(input)
+        ? void journal.record(input)
+        : driver.enter(input, () => journal.perform(input)),
+    runFor: (duration, reached) =>
+      driver.runFor(duration, reached && { reached, every: bootCheckEvery }),
+    runningCommands: () => journal.runningCommands(),
+  }
+  try {
+    if (past.restore) return await restore(player, past, past.restore)
+    await replayExactly(player, past)
+  } catch (error) {
+    driver.fail(`the run could not be restored: ${error}`)
+  }
+  return undefined
+}
+
+/**
+ * Boots the cluster, unless a replay has done that, and lets it run at `speed`. Resolves to false if
+ * the nodes were not Ready in time.
+ */
+export async function start(driver: Driver, speed: Speed): Promise<boolean> {
+  const isReady = hasBooted(driver.journal) || (await boot(driver, speed))
+  driver.activity = 'steady'
+  driver.recordSpeed(speed)
+  driver.states.tell('anew')
+  driver.wake()
+  return isReady
+}
+
+/** Shows the cluster as soon as its nodes are Ready, and then waits for its add-ons. */
+async function boot(driver: Driver, speed: Speed): Promise<boolean> {
+  const { cluster } = driver
+  const runUntil = async (reached: () => boolean, timeout = bootMax) =>
+    reached() || driver.runFor(timeout, { reached, every: bootCheckEvery })
+  const deadline = cluster.sim.now + bootMax
+  driver.activity = 'booting'
+  await runUntil(() => cluster.ready() || cluster.needsExtras())
+  // kubeadm doesn't wait long for slow nodes, so add-ons can start before the cluster is ready.
+  if (!cluster.ready()) await driver.loadExtras()
+  const isReady = await runUntil(() => cluster.ready(), deadline - cluster.sim.now)
+  driver.activity = 'steady'
+  driver.speed = speed
+  driver.states.tell('anew')
+  await driver.loadExtras()
+  await runUntil(() => cluster.hasAddOns())
+  return isReady
+}
