@@ -9,7 +9,7 @@ const path = require('node:path')
  * A row may name only rows below it, so components can't form a cycle.
  */
 const table = {
-  ui: ['engine/(client|guest|protocol)', 'lab', 'client', 'api'],
+  ui: ['engine/(client|protocol|request-handler)', 'lab', 'client', 'api'],
 
   'hosts/server': ['engine', 'cluster', 'lab', 'client', 'api', 'sim'],
   'hosts/engine': ['cluster', 'lab', 'client', 'api', 'sim'],

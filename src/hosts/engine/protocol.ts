@@ -19,6 +19,10 @@ export type ToEngine =
   /** The page holds this lock for as long as it is there: for workers that do not end with it. */
   | { readonly type: 'present'; readonly lock: string }
   | { readonly type: 'end' }
+  | ClientRequest
+
+/** A request to a running engine. Its responses and watch events carry the same `id`. */
+export type ClientRequest =
   | { readonly type: 'send'; readonly id: number; readonly request: ApiRequest }
   | { readonly type: 'watch'; readonly id: number; readonly request: ApiRequest }
   | { readonly type: 'unwatch'; readonly id: number }

@@ -6,8 +6,8 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { WebSocket } from 'ws'
 import { doorMetaName, doorPath } from '../../lab/door'
 import { defaultSpec } from '../../lab/spec'
-import { Guest } from '../engine/guest'
-import type { ToEngine } from '../engine/protocol'
+import type { ClientRequest } from '../engine/protocol'
+import { RequestHandler } from '../engine/request-handler'
 import { Session } from '../engine/session'
 import { createPlayground } from './playground'
 
@@ -35,12 +35,12 @@ afterAll(() => {
 function tab(): Promise<{ socket: WebSocket; greeting: unknown }> {
   const socket = new WebSocket(url.replace('http', 'ws') + doorPath)
   const host = { transport: session.transport, lab: session }
-  const guest = new Guest(host, (message) => socket.send(JSON.stringify(message)))
+  const handler = new RequestHandler(host, (message) => socket.send(JSON.stringify(message)))
   return new Promise((resolve) => {
     socket.on('message', (data) => {
       const message = JSON.parse(data.toString())
       if (message.type === 'door') resolve({ socket, greeting: message })
-      else void guest.receive(message as ToEngine)
+      else void handler.handle(message as ClientRequest)
     })
   })
 }

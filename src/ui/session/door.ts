@@ -1,5 +1,5 @@
-import { Guest } from '../../hosts/engine/guest'
-import type { ToEngine } from '../../hosts/engine/protocol'
+import type { ClientRequest } from '../../hosts/engine/protocol'
+import { RequestHandler } from '../../hosts/engine/request-handler'
 import { type DoorGreeting, doorMetaName, doorPath } from '../../lab/door'
 import { isLoopback } from '../base/loopback'
 import { pageStore } from '../base/stores'
@@ -37,19 +37,20 @@ export function openDoor({ engine }: Session): () => void {
   const open = () => {
     const own = new WebSocket(url)
     socket = own
-    const guest = new Guest(engine, (message) => {
+    const handler = new RequestHandler(engine, (message) => {
       if (own.readyState === WebSocket.OPEN) own.send(JSON.stringify(message))
     })
     own.onopen = () => {
       hasConnected = true
     }
     own.onmessage = ({ data }: MessageEvent<string>) => {
-      const message = JSON.parse(data) as ToEngine | DoorGreeting
+      const message = JSON.parse(data) as ClientRequest | DoorGreeting
       if (message.type === 'door') useDoor.setState({ line: message.line || undefined })
-      else guest.receive(message).catch(() => own.close())
+      else handler.handle(message)?.catch(() => own.close())
     }
     own.onclose = () => {
-      guest.close()
+      handler.closeWatches()
+      handler.hangUpConnections()
       if (isShut) return
       useDoor.setState({ line: undefined })
       if (hasConnected) timer = setTimeout(open, tryAgainMs)

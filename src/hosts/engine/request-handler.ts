@@ -1,0 +1,111 @@
+import type { Connection } from '../../client/connection'
+import type { ApiRequest } from '../../client/request'
+import type { Transport, WatchHandle } from '../../client/transport'
+import type { LabChannel } from '../../lab/lab'
+import type { ClientRequest, FromEngine } from './protocol'
+
+interface Engine {
+  readonly transport: Transport
+  readonly lab: LabChannel
+}
+
+/**
+ * The serving side of the protocol, for one client. The worker uses it to serve the page, and the page
+ * uses it to serve the `kubarium` command, through which the user's real kubectl connects.
+ */
+export class RequestHandler {
+  readonly #engine: Engine
+  readonly #post: (message: FromEngine) => void
+  readonly #watches = new Map<number, WatchHandle>()
+  readonly #connections = new Map<number, Connection>()
+
+  constructor(engine: Engine, post: (message: FromEngine) => void) {
+    this.#engine = engine
+    this.#post = post
+  }
+
+  /** Returns a promise if the request has a single response. It rejects if the engine has failed. */
+  handle(message: ClientRequest): Promise<void> | undefined {
+    switch (message.type) {
+      case 'watch':
+        return void this.#watch(message.id, message.request)
+      case 'unwatch':
+        this.#watches.get(message.id)?.close()
+        return void this.#watches.delete(message.id)
+      case 'connect':
+        return void this.#connect(message.id, message.request)
+      case 'say':
+        return void this.#connections.get(message.id)?.send(message.said)
+      case 'cancel':
+        return void this.#engine.lab.cancel()
+      case 'observe':
+        return void this.#engine.lab.observe(message.what)
+      default:
+        return this.#call(message)?.then(this.#post)
+    }
+  }
+
+  closeWatches(): void {
+    for (const watch of this.#watches.values()) watch.close()
+    this.#watches.clear()
+  }
+
+  hangUpConnections(): void {
+    for (const connection of this.#connections.values()) connection.send({ type: 'hangUp' })
+    this.#connections.clear()
+  }
+
+  /** Undefined for a message that has no single response. */
+  #call(message: Extract<ClientRequest, { readonly id: number }>): Promise<FromEngine> | undefined {
+    const { transport, lab } = this.#engine
+    const { id } = message
+    switch (message.type) {
+      case 'send':
+        return transport
+          .send(message.request)
+          .then((response) => ({ type: 'answer', id, response }))
+      case 'command':
+        return lab.command(message.commands).then((results) => ({ type: 'commanded', id, results }))
+      case 'state':
+        return lab.state().then((state) => ({ type: 'state', id, state }))
+      case 'trace':
+        return lab
+          .trace(message.from, message.limit)
+          .then((records) => ({ type: 'trace', id, records }))
+      case 'run':
+        return lab.run(message.from).then((run) => ({ type: 'run', id, run }))
+      case 'restoreReport':
+        return lab.restoreReport().then((report) => ({ type: 'restoreReport', id, report }))
+      case 'objects':
+        return lab.objects(message.kinds).then((objects) => ({ type: 'objects', id, objects }))
+      case 'inspect':
+        return lab
+          .inspect(message.request)
+          .then((inspection) => ({ type: 'inspected', id, inspection }))
+      default:
+        return undefined
+    }
+  }
+
+  #watch(id: number, request: ApiRequest): void {
+    const post = this.#post
+    const handle = this.#engine.transport.watch(request, {
+      onOpen: () => post({ type: 'opened', id }),
+      onEvent: (event) => post({ type: 'events', batches: [{ id, events: [event] }] }),
+      onText: (text) => post({ type: 'text', id, text }),
+      onClose: (end) => {
+        this.#watches.delete(id)
+        post({ type: 'closed', id, end })
+      },
+    })
+    this.#watches.set(id, handle)
+  }
+
+  #connect(id: number, request: ApiRequest): void {
+    const connection = this.#engine.transport.connect(request, (frame) => {
+      if (frame.type === 'done') this.#connections.delete(id)
+      this.#post({ type: 'heard', id, frame })
+    })
+    this.#connections.set(id, connection)
+  }
+}
