@@ -99,7 +99,7 @@ export class Driver {
 
   /** Loads the second script. Virtual time stands still meanwhile, so the download can't affect a run. */
   async loadExtras(): Promise<void> {
-    if (this.#extras) return
+    if (this.#extras || this.#isStopped) return
     const { loadExtras = () => import('../../cluster/extras') } = this.#options
     this.#isLoadingExtras = true
     try {
