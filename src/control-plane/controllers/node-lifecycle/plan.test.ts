@@ -22,7 +22,7 @@ function node(status: string | undefined, heartbeat = 't1', spec: Node['spec'] =
 
 describe('observeHealth (CM11)', () => {
   const at = (n: number) => ({ now: seconds(n), wall: seconds(n) })
-  it("treats a changed heartbeat or a renewed Lease as a heartbeat, timed by the controller's clock", () => {
+  it("counts a new lastHeartbeatTime or a renewed Lease as a heartbeat, timed by the controller's clock", () => {
     const first = observeHealth(undefined, node('True'), '1', at(100))
     expect(first.probedAt).toBe(seconds(100))
     expect(observeHealth(first, node('True'), '1', at(110)).probedAt).toBe(seconds(100))
