@@ -53,7 +53,7 @@ export default function MachinesStage() {
   )
 }
 
-function useStageContextValue({ width, height, type }: FrameSize) {
+function useStageContextValue({ width, height, typeScale }: FrameSize) {
   const session = useSession()
   const showSystem = useView(({ showSystem }) => showSystem)
   const views = useMemo(() => stageViews(session, showSystem), [session, showSystem])
@@ -61,22 +61,22 @@ function useStageContextValue({ width, height, type }: FrameSize) {
   const isHidden = useMastersHidden(session)
   const model = useMemo(() => (isHidden ? { ...all, masters: [] } : all), [all, isHidden])
   const masterLines = useValue(views.masterLines)
-  const isWaitingFolded = useIsIdle(views) && type > 1
+  const isWaitingFolded = useIsIdle(views) && typeScale > 1
   const layout = useMemo(() => {
-    const available = { width: width / type, height: (height - FOOTER_HEIGHT) / type }
+    const available = { width: width / typeScale, height: (height - FOOTER_HEIGHT) / typeScale }
     const computed = layOutStage({
       ...model,
       zones: new Map(model.zones),
       ...available,
       masterLines,
       isWaitingFolded,
-      isPresented: type > 1,
+      isPresented: typeScale > 1,
       hasProvider: session.spec.provider === 'cloud',
       hasCurtain: session.spec.hosted,
     })
-    const scale = computed.scale * type
-    return { ...computed, scale, minTextSize: minTextSize(type, scale) }
-  }, [session, model, width, height, masterLines, isWaitingFolded, type])
+    const scale = computed.scale * typeScale
+    return { ...computed, scale, minTextSize: minTextSize(typeScale, scale) }
+  }, [session, model, width, height, masterLines, isWaitingFolded, typeScale])
   return useMemo(() => ({ views, model, layout }), [views, model, layout])
 }
 

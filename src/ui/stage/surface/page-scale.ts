@@ -10,9 +10,9 @@ const COMFORT_HEIGHT = 560
  */
 export function pageScale(
   comfortWidth: number | undefined,
-  { width, height, type }: FrameSize,
+  { width, height, typeScale }: FrameSize,
 ): number {
-  if (comfortWidth === undefined) return type
-  const fitting = Math.min(width / type / comfortWidth, height / type / COMFORT_HEIGHT)
-  return type * Math.min(SCALE_MAX, Math.max(1, fitting))
+  if (comfortWidth === undefined) return typeScale
+  const fitting = Math.min(width / typeScale / comfortWidth, height / typeScale / COMFORT_HEIGHT)
+  return typeScale * Math.min(SCALE_MAX, Math.max(1, fitting))
 }

@@ -24,7 +24,7 @@ export interface FrameSize {
   readonly width: number
   readonly height: number
   /** The factor by which presenter mode enlarges text. 1 outside presenter mode. */
-  readonly type: number
+  readonly typeScale: number
 }
 
 /** Returns the id of a subject as used in `data-subject`, such as `pod:default/web`. */

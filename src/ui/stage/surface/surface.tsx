@@ -57,7 +57,7 @@ export function SurfaceFrame({ label, footerHeight = 0, children }: FrameProps) 
   const size = useElementSize(frame)
   const typeScale = useTypeScale()
   const frameSize = useMemo(
-    () => size && { width: size.width, height: size.height - footerHeight, type: typeScale },
+    () => size && { width: size.width, height: size.height - footerHeight, typeScale },
     [size, footerHeight, typeScale],
   )
   return (

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { clampViewport, shiftInto } from './viewport'
 
-const frameSize = { width: 1000, height: 500, type: 1 }
+const frameSize = { width: 1000, height: 500, typeScale: 1 }
 
 describe('clampViewport', () => {
   const long = { width: 1000, height: 2000, scale: 1 }

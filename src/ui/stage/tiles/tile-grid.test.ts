@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { tileGrid, tileRect } from './tile-grid'
 
-const frameSize = { width: 860, height: 560, type: 1 }
+const frameSize = { width: 860, height: 560, typeScale: 1 }
 
 it('uses large tiles if they all fit, and dense tiles otherwise', () => {
   const few = tileGrid(20, frameSize)

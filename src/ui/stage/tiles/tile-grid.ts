@@ -28,24 +28,24 @@ const WIDTH_MAX = 300
  * Returns a grid of large tiles if they all fit in the viewport, and otherwise a grid of the
  * smallest readable tiles.
  */
-export function tileGrid(count: number, { width, height, type }: FrameSize): TileGrid {
-  const roomy = gridOf(count, width, { ...ROOMY, type })
+export function tileGrid(count: number, { width, height, typeScale }: FrameSize): TileGrid {
+  const roomy = gridOf(count, width, { ...ROOMY, typeScale })
   if (roomy.length <= height) return { ...roomy, isDense: false }
-  return { ...gridOf(count, width, { ...DENSE, type }), isDense: true }
+  return { ...gridOf(count, width, { ...DENSE, typeScale }), isDense: true }
 }
 
 function gridOf(
   count: number,
   frameWidth: number,
-  minSize: { readonly width: number; readonly height: number; readonly type: number },
+  minSize: { readonly width: number; readonly height: number; readonly typeScale: number },
 ): Omit<TileGrid, 'isDense'> {
-  const { type } = minSize
+  const { typeScale } = minSize
   const inner = frameWidth - 2 * MARGIN
-  const columns = Math.max(1, Math.floor((inner + GAP) / (minSize.width * type + GAP)))
-  const width = Math.min(WIDTH_MAX * type, (inner + GAP) / columns - GAP)
-  const height = minSize.height * type
+  const columns = Math.max(1, Math.floor((inner + GAP) / (minSize.width * typeScale + GAP)))
+  const width = Math.min(WIDTH_MAX * typeScale, (inner + GAP) / columns - GAP)
+  const height = minSize.height * typeScale
   const rows = Math.ceil(count / columns)
-  return { columns, width, height, length: HEAD * type + rows * (height + GAP) + FOOT }
+  return { columns, width, height, length: HEAD * typeScale + rows * (height + GAP) + FOOT }
 }
 
 export function tileRect(

@@ -65,9 +65,9 @@ function TileList({ ref, frameSize, tiles, summary }: Props) {
     () =>
       tiles.map((tile, index) => {
         const id = tile.subject ? subjectId(tile.subject) : tile.id
-        return { tile, id, rect: tileRect(grid, index, frameSize.type) }
+        return { tile, id, rect: tileRect(grid, index, frameSize.typeScale) }
       }),
-    [tiles, grid, frameSize.type],
+    [tiles, grid, frameSize.typeScale],
   )
   useImperativeHandle(
     ref,
@@ -117,7 +117,7 @@ function TileList({ ref, frameSize, tiles, summary }: Props) {
       onClick={() => useUi.getState().select(undefined)}
     >
       <p className="tiles-sum">{summary}</p>
-      <div style={{ height: grid.length - SUMMARY_HEIGHT * frameSize.type }} />
+      <div style={{ height: grid.length - SUMMARY_HEIGHT * frameSize.typeScale }} />
       {entries.map(({ tile, id, rect }) =>
         isNear(rect.y) || id === focusedId ? (
           <TileView key={id} tile={tile} rect={rect} isDense={grid.isDense} />
