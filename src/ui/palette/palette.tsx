@@ -179,7 +179,7 @@ function Results({ id, found, current, onHover, onRun }: ResultsProps) {
           No results. Try a name, or an action such as “scale” or “power off”.
         </p>
       )}
-      {sectionsOf(found).map(({ heading, from, members }) => (
+      {sectionsOf(found).map(({ heading, startIndex, members }) => (
         // biome-ignore lint/a11y/useSemanticElements: this groups options, not form fields
         <div key={heading} role="group" aria-labelledby={`${id}-${heading}`}>
           <div
@@ -192,11 +192,11 @@ function Results({ id, found, current, onHover, onRun }: ResultsProps) {
           {members.map(({ command }, offset) => (
             <Option
               key={command.id}
-              id={`${id}-${from + offset}`}
+              id={`${id}-${startIndex + offset}`}
               command={command}
-              selected={from + offset === current}
-              onHover={() => onHover(from + offset)}
-              onRun={() => onRun(from + offset)}
+              selected={startIndex + offset === current}
+              onHover={() => onHover(startIndex + offset)}
+              onRun={() => onRun(startIndex + offset)}
             />
           ))}
         </div>
@@ -208,7 +208,7 @@ function Results({ id, found, current, onHover, onRun }: ResultsProps) {
 interface ResultSection {
   readonly heading: string
   /** The index of the section's first command among all results. */
-  readonly from: number
+  readonly startIndex: number
   readonly members: PaletteResult[]
 }
 
@@ -217,7 +217,7 @@ function sectionsOf(found: readonly PaletteResult[]): readonly ResultSection[] {
   for (const [index, one] of found.entries()) {
     const last = sections.at(-1)
     if (last?.heading === one.heading) last.members.push(one)
-    else sections.push({ heading: one.heading, from: index, members: [one] })
+    else sections.push({ heading: one.heading, startIndex: index, members: [one] })
   }
   return sections
 }

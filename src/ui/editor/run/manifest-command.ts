@@ -57,7 +57,7 @@ export interface KubectlResult {
   readonly outcomes: readonly ObjectOutcome[]
   readonly warnings: readonly string[]
   /** kubectl's error output. Undefined unless it failed without an error for a specific object. */
-  readonly fault?: string
+  readonly error?: string
 }
 
 interface RunManifestOptions {
@@ -93,7 +93,7 @@ export async function runManifest(
   const warnings = lines.filter((one) => one.startsWith(WARNING_PREFIX))
   const isExplained = code === 0 || signal.aborted || outcomes.some(({ failure }) => failure)
   const errorOutput = lines.filter((one) => !one.startsWith(WARNING_PREFIX)).join('\n')
-  const errorField = isExplained ? {} : { fault: withoutPrefix(errorOutput) }
+  const errorField = isExplained ? {} : { error: withoutPrefix(errorOutput) }
   return {
     outcomes,
     warnings: warnings.map((one) => one.slice(WARNING_PREFIX.length)),

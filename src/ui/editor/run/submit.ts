@@ -55,7 +55,7 @@ export async function submit(
 ): Promise<Submission> {
   const { action, manifest, objects, signal } = options
   const since = session.lab.get()?.time
-  const { outcomes, warnings, fault } = await runManifest(session, action, manifest, {
+  const { outcomes, warnings, error } = await runManifest(session, action, manifest, {
     signal,
     onOutcome: options.onProgress,
   })
@@ -75,7 +75,7 @@ export async function submit(
   return {
     messages: [
       ...(isCancelled ? [canceledMessage(outcomes.length, objects.length)] : []),
-      ...(fault === undefined ? [] : [{ tone: 'bad', text: fault } as const]),
+      ...(error === undefined ? [] : [{ tone: 'bad', text: error } as const]),
       ...problems.map(
         ({ text, word }, at): Message => ({ tone: 'bad', text, word, range: ranges[at] }),
       ),
