@@ -185,11 +185,11 @@ function withProgress(
  * has been observed.
  */
 export function isComplete(d: Deployment, status: DeploymentStatus): boolean {
-  const wanted = desiredReplicas(d)
+  const desired = desiredReplicas(d)
   return (
-    (status.updatedReplicas ?? 0) === wanted &&
-    (status.replicas ?? 0) === wanted &&
-    (status.availableReplicas ?? 0) === wanted &&
+    (status.updatedReplicas ?? 0) === desired &&
+    (status.replicas ?? 0) === desired &&
+    (status.availableReplicas ?? 0) === desired &&
     (status.observedGeneration ?? 0) >= (d.metadata.generation ?? 0)
   )
 }

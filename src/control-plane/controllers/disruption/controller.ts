@@ -85,8 +85,8 @@ class DisruptionController {
     }
     if (usesControllerScale(pdb) && pods.some((pod) => !controllerOf(pod)))
       this.#recordUnmanagedPodsEvent(pdb)
-    const healthy = desiredHealthyOf(pdb, expected)
-    const view = { pods, expected, healthy, wall: this.#context.wall(), now }
+    const desiredHealthy = desiredHealthyOf(pdb, expected)
+    const view = { pods, expected, desiredHealthy, wall: this.#context.wall(), now }
     const { status, recheck, notDeleted } = budgetStatus(pdb, view)
     for (const pod of notDeleted) {
       const { namespace } = pdb.metadata

@@ -39,7 +39,7 @@ export interface BudgetView {
   readonly pods: readonly Pod[]
   readonly expected: number
   /** The number of pods that must stay healthy. */
-  readonly healthy: number
+  readonly desiredHealthy: number
   readonly wall: Micros
   readonly now: string
 }
@@ -50,7 +50,7 @@ export interface BudgetView {
  */
 export function budgetStatus(
   pdb: PodDisruptionBudget,
-  { pods, expected, healthy, wall, now }: BudgetView,
+  { pods, expected, desiredHealthy, wall, now }: BudgetView,
 ): {
   readonly status: PodDisruptionBudgetStatus
   readonly recheck: Micros | undefined
@@ -74,7 +74,7 @@ export function budgetStatus(
     if (since !== undefined) notDeleted.push(pod)
     if (isPodReady(pod)) currentHealthy++
   }
-  const allowed = expected <= 0 ? 0 : Math.max(0, currentHealthy - healthy)
+  const allowed = expected <= 0 ? 0 : Math.max(0, currentHealthy - desiredHealthy)
   const { generation } = pdb.metadata
   const reason = allowed > 0 ? 'SufficientPods' : 'InsufficientPods'
   return {
@@ -85,7 +85,7 @@ export function budgetStatus(
       ...(Object.keys(disrupted).length > 0 && { disruptedPods: disrupted }),
       disruptionsAllowed: allowed,
       currentHealthy,
-      desiredHealthy: healthy,
+      desiredHealthy,
       expectedPods: expected,
       conditions: [condition(pdb, { isAllowed: allowed > 0, reason, message: '' }, now)],
     },

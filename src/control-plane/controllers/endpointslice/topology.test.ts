@@ -132,6 +132,6 @@ it('writes hints into the slices of a Service with topology-mode Auto', () => {
       .flatMap(({ endpoints = [] }) => endpoints)
       .map(({ hints, zone }) => zone !== undefined && hints?.forZones?.[0]?.name === zone)
   expect(hintsOf()).toEqual([true, true, true, true])
-  const told = lab.list(EVENTS, 'default').map(({ reason }) => reason)
-  expect(told).toContain('TopologyAwareHintsEnabled')
+  const reasons = lab.list(EVENTS, 'default').map(({ reason }) => reason)
+  expect(reasons).toContain('TopologyAwareHintsEnabled')
 }, 60_000)

@@ -227,26 +227,26 @@ class JobController {
     const before = this.#backoffRecords.get(key) ?? noFailures
     const backoff = withFinishedPods(before, newlySucceeded, newlyFailed)
     const earlyFinish = earlyFinishOf(job, pods, progress, wall)
-    let attempt = noPodChanges
+    let changes = noPodChanges
     let after: Micros | undefined
-    let ending: FinishCondition | undefined
+    let finish: FinishCondition | undefined
     const isManaged = !earlyFinish && isSatisfied && !job.metadata.deletionTimestamp
     if (earlyFinish) {
-      attempt = yield* this.#jobPods.deleteActive(job, active)
-      if (attempt.deleted === active.length && isSatisfied) ending = earlyFinish
+      changes = yield* this.#jobPods.deleteActive(job, active)
+      if (changes.deleted === active.length && isSatisfied) finish = earlyFinish
     } else {
       if (isManaged) {
         const plan = planPods(job, pods, progress, backoff, wall)
         after = plan.after && Math.max(plan.after, batchPeriod)
-        if (plan.remove.length > 0) attempt = yield* this.#jobPods.deleteSurplus(job, plan.remove)
-        else if (plan.create.length > 0) attempt = yield* this.#jobPods.create(job, plan.create)
+        if (plan.remove.length > 0) changes = yield* this.#jobPods.deleteSurplus(job, plan.remove)
+        else if (plan.create.length > 0) changes = yield* this.#jobPods.create(job, plan.create)
       }
-      const activeCount = active.length + attempt.created - attempt.deleted
-      ending = completionOf(job, progress.succeeded, activeCount)
+      const activeCount = active.length + changes.created - changes.deleted
+      finish = completionOf(job, progress.succeeded, activeCount)
     }
-    const suspension = isManaged && !ending
-    const update = { progress, attempt, ending, suspension }
-    const error = (yield* this.#updateStatus(job, pods, update, backoff)) ?? attempt.error
+    const shouldSyncSuspension = isManaged && !finish
+    const update = { progress, changes, finish, shouldSyncSuspension }
+    const error = (yield* this.#updateStatus(job, pods, update, backoff)) ?? changes.error
     if (error) return { ok: false, error }
     const waits = [after, untilDeadline(job, wall)].filter((wait) => wait !== undefined && wait > 0)
     return waits.length > 0 ? { ok: true, requeueAfter: Math.min(...(waits as Micros[])) } : synced
@@ -259,29 +259,29 @@ class JobController {
   *#updateStatus(
     job: Job,
     pods: readonly Pod[],
-    { progress, attempt, ending, suspension }: StatusUpdate,
+    { progress, changes, finish, shouldSyncSuspension }: StatusUpdate,
     backoff: BackoffRecord,
   ): Task<ApiError | undefined> {
     const now = this.#context.now()
-    const accounting = accountForPods(job, pods, progress, ending)
-    let status = statusOf(job, progress, accounting, attempt)
-    if (suspension) {
+    const accounting = accountForPods(job, pods, progress, finish)
+    let status = statusOf(job, progress, accounting, changes)
+    if (shouldSyncSuspension) {
       const suspended = withSuspension(status, job.spec.suspend === true, now)
       if (suspended !== status) this.#recordSuspensionEvent(job)
       status = suspended
     }
-    if (ending) status = withInterimCondition(status, ending, now)
+    if (finish) status = withInterimCondition(status, finish, now)
     const firstWrite = yield* this.#writeStatus(job, status)
     if (!firstWrite.ok) return firstWrite.error
     this.#backoffRecords.set(keyOf(job), backoff)
     const error = yield* this.#jobPods.removeFinalizers(job, accounting.release)
     if (error) return error
-    status = statusOf(firstWrite.value, progress, afterFinalizerRemoval(accounting), attempt)
-    const isDone = ending && accounting.isComplete && status.terminating === 0
-    if (ending && isDone) status = withTerminalCondition(status, ending, now)
+    status = statusOf(firstWrite.value, progress, afterFinalizerRemoval(accounting), changes)
+    const isDone = finish && accounting.isComplete && status.terminating === 0
+    if (finish && isDone) status = withTerminalCondition(status, finish, now)
     const written = yield* this.#writeStatus(firstWrite.value, status)
     if (!written.ok) return written.error
-    if (ending && isDone) this.#recordFinishEvent(written.value, ending)
+    if (finish && isDone) this.#recordFinishEvent(written.value, finish)
     return undefined
   }
 
@@ -312,10 +312,10 @@ class JobController {
 
 interface StatusUpdate {
   readonly progress: JobProgress
-  readonly attempt: PodChangeResult
-  readonly ending: FinishCondition | undefined
+  readonly changes: PodChangeResult
+  readonly finish: FinishCondition | undefined
   /** Whether to update the Job's Suspended condition. */
-  readonly suspension: boolean
+  readonly shouldSyncSuspension: boolean
 }
 
 /** Sets the Job's `startTime` on its first sync, unless the Job is suspended. */

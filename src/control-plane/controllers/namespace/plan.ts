@@ -72,9 +72,13 @@ const rules: readonly ConditionRule[] = [
   },
 ]
 
-function formatCounts(counts: ReadonlyMap<string, number>, word: string, unit: string): string {
+function formatCounts(
+  counts: ReadonlyMap<string, number>,
+  separator: string,
+  unit: string,
+): string {
   return [...counts]
-    .map(([name, count]) => `${name} ${word} ${count} ${unit}`)
+    .map(([name, count]) => `${name} ${separator} ${count} ${unit}`)
     .sort()
     .join(', ')
 }

@@ -36,7 +36,7 @@ class PodCollector {
   readonly #pods: Reflector<Pod>
   readonly #nodes: Reflector<Node>
   /** For each node that has pods but is not in the cache, when it was first found missing. */
-  readonly #missing = new Map<string, Micros>()
+  readonly #missingSince = new Map<string, Micros>()
 
   constructor(context: ControllerContext) {
     this.#context = context
@@ -59,7 +59,7 @@ class PodCollector {
 
   /** The fast path: one pass over the pods almost always shows that there is nothing to collect. */
   #hasNothingToCollect(): boolean {
-    if (this.#missing.size > 0) return false
+    if (this.#missingSince.size > 0) return false
     const { terminatedPodThreshold } = this.#context.settings
     let terminated = 0
     for (const pod of this.#pods.values()) {
@@ -101,11 +101,12 @@ class PodCollector {
     for (const { spec } of pods) {
       if (spec.nodeName && !this.#nodes.get(spec.nodeName)) missingNodes.add(spec.nodeName)
     }
-    for (const name of this.#missing.keys()) if (!missingNodes.has(name)) this.#missing.delete(name)
+    for (const name of this.#missingSince.keys())
+      if (!missingNodes.has(name)) this.#missingSince.delete(name)
     const deletedNodes = new Set<string>()
     for (const name of missingNodes) {
-      const since = this.#missing.get(name)
-      if (since === undefined) this.#missing.set(name, now)
+      const since = this.#missingSince.get(name)
+      if (since === undefined) this.#missingSince.set(name, now)
       else if (now - since >= this.#context.settings.podGcNodeQuarantine) {
         const found = yield* this.#client.get(NODES, { name })
         if (!found.ok && isNotFound(found.error)) deletedNodes.add(name)

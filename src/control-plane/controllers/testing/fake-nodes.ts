@@ -114,7 +114,7 @@ export class FakeNodes implements Process {
 
   #workFor(pod: Pod): Task<boolean> | undefined {
     if (!pod.spec.nodeName) return pod.spec.nodeSelector ? undefined : this.#bind(pod)
-    if (pod.metadata.deletionTimestamp) return this.#finish(pod)
+    if (pod.metadata.deletionTimestamp) return this.#finishDeletion(pod)
     const wasMarkedNotReady =
       pod.status?.phase === 'Running' && !isPodReady(pod) && !pod.metadata.labels?.broken
     return pod.status?.phase === 'Pending' || wasMarkedNotReady ? this.#runPod(pod) : undefined
@@ -168,7 +168,7 @@ export class FakeNodes implements Process {
     return (yield* this.#client.patch(PODS, where, 'strategic-merge', { status })).ok
   }
 
-  *#finish({ metadata }: Pod): Task<boolean> {
+  *#finishDeletion({ metadata }: Pod): Task<boolean> {
     yield* wait(this.#env.clock.sleep(millis(50), 'fake.finish'))
     const { namespace, name, uid } = metadata
     const options = { gracePeriodSeconds: 0, preconditions: { uid } }
