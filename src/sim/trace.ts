@@ -12,17 +12,6 @@ export interface TraceEntry {
   readonly detail: string
 }
 
-const kindHashes = new Map<string, number>()
-
-function kindHash(kind: string): number {
-  let hash = kindHashes.get(kind)
-  if (hash === undefined) {
-    hash = hash32(kind)
-    kindHashes.set(kind, hash)
-  }
-  return hash
-}
-
 function mix(hash: number, word: number): number {
   const k = Math.imul(Math.imul(word, 0xcc9e2d51) ^ (hash >>> 15), 0x1b873593)
   return (Math.imul(hash ^ k ^ (k >>> 13), 5) + 0xe6546b64) | 0
@@ -35,7 +24,7 @@ export class TraceDigest {
 
   fold(time: Micros, source: number, sequence: number, kind: string): void {
     this.#a = mix(mix(this.#a, time | 0), sequence)
-    this.#b = mix(mix(this.#b, kindHash(kind)), (source << 20) ^ Math.floor(time / 0x1_0000_0000))
+    this.#b = mix(mix(this.#b, hash32(kind)), (source << 20) ^ Math.floor(time / 0x1_0000_0000))
   }
 
   /** Takes in what another one has seen. */

@@ -143,17 +143,9 @@ const generic = {
  * checked, a status cannot be written through the spec, the generation counts changes.
  */
 export function strategyFor(group: string, resource: string, namespaced = true): KindStrategy {
-  const last = lastStrategies.get(resource)
-  if (last?.group === group) return last.own
-  const key = `${group}/${resource}`
-  const own = STRATEGIES.get(key)
-  if (!own) return namespaced ? generic.namespaced : generic.cluster
-  lastStrategies.set(resource, { group, own })
-  return own
+  const own = STRATEGIES.get(`${group}/${resource}`)
+  return own ?? (namespaced ? generic.namespaced : generic.cluster)
 }
-
-/** Every write asks, and hardly any resource has a namesake: its name alone leads to the rules. */
-const lastStrategies = new Map<string, { readonly group: string; readonly own: KindStrategy }>()
 
 /** Subresources, besides the status, that write a part of the object. */
 const PARTS = strategyMap({

@@ -131,16 +131,9 @@ function apiVersions(serverAddress: string): object {
   }
 }
 
-const groupLists = new Map<string | undefined, object>()
-
 function apiGroupList(without: string | undefined): object {
-  let list = groupLists.get(without)
-  if (!list) {
-    const groups = API_GROUPS.slice(1).filter(({ name }) => name !== without)
-    list = { kind: 'APIGroupList', apiVersion: 'v1', groups: groups.map(groupEntry) }
-    groupLists.set(without, list)
-  }
-  return list
+  const groups = API_GROUPS.slice(1).filter(({ name }) => name !== without)
+  return { kind: 'APIGroupList', apiVersion: 'v1', groups: groups.map(groupEntry) }
 }
 
 function groupEntry(group: ApiGroup): object {
@@ -151,12 +144,8 @@ function groupEntry(group: ApiGroup): object {
   return { name: group.name, versions, preferredVersion: versions[0] }
 }
 
-const resourceLists = new Map<string, object>()
-
 function resourceList(group: string, version: string): object | undefined {
   const groupVersion = group === '' ? version : `${group}/${version}`
-  const known = resourceLists.get(groupVersion)
-  if (known !== undefined) return known
   const found = API_GROUPS.find((candidate) => candidate.name === group)?.versions.find(
     (candidate) => candidate.version === version,
   )
@@ -168,14 +157,12 @@ function resourceList(group: string, version: string): object | undefined {
       list.push(resourceEntry(sub, `${resource.name}/${sub.name}`))
     }
   }
-  const answer = {
+  return {
     kind: 'APIResourceList',
     ...(group === '' ? undefined : { apiVersion: 'v1' }),
     groupVersion,
     resources: list,
   }
-  resourceLists.set(groupVersion, answer)
-  return answer
 }
 
 function resourceEntry(resource: ApiResource, name: string): object {
@@ -183,18 +170,12 @@ function resourceEntry(resource: ApiResource, name: string): object {
   return { name, singularName: '', ...rest }
 }
 
-const aggregatedLists = new Map<string, object>()
-
-/** The same object each time: who asks again knows at a glance that nothing has changed. */
 function aggregatedList(
   isCore: boolean,
   version: 'v2' | 'v2beta1',
   without: string | undefined,
 ): object {
-  const key = `${isCore}/${version}/${without}`
-  const known = aggregatedLists.get(key)
-  if (known) return known
-  const list = {
+  return {
     kind: 'APIGroupDiscoveryList',
     apiVersion: `apidiscovery.k8s.io/${version}`,
     metadata: {},
@@ -209,8 +190,6 @@ function aggregatedList(
       }),
     ),
   }
-  aggregatedLists.set(key, list)
-  return list
 }
 
 function aggregatedResource(resource: ApiResource): object {

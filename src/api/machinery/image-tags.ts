@@ -25,8 +25,6 @@ interface Words {
 /** An image with so many major versions is known by them. */
 const majorsMany = 6
 
-const read = new Map<string, Words>()
-
 /** One-word image names exist only in this list: `nginx` does, `ngnix` does not. */
 export function isOfficialImage(name: string): boolean {
   return Object.hasOwn(facts, name)
@@ -84,7 +82,7 @@ function shortVersions(text: string): string[] {
 }
 
 function allVersions(text: string): string[] {
-  const { plain, ranges } = wordsOf(text)
+  const { plain, ranges } = readWords(text)
   const versions = [...plain].filter((word) => /^\d+(\.\d+)*$/.test(word))
   for (const [prefix, spans] of ranges) {
     if (!/^(\d+\.)*$/.test(prefix)) continue
@@ -102,21 +100,12 @@ function newestFirst(a: string, b: string): number {
 }
 
 function covers(text: string, word: string): boolean {
-  const { plain, ranges } = wordsOf(text)
+  const { plain, ranges } = readWords(text)
   if (plain.has(word) || plain.has(word.replace(/\d{5,}/g, '#'))) return true
   const number = /(?<!\d)(0|[1-9]\d*)$/.exec(word)?.[0]
   if (number === undefined) return false
   const spans = ranges.get(word.slice(0, -number.length)) ?? []
   return spans.some(([first, last]) => first <= Number(number) && Number(number) <= last)
-}
-
-function wordsOf(text: string): Words {
-  let words = read.get(text)
-  if (!words) {
-    words = readWords(text)
-    read.set(text, words)
-  }
-  return words
 }
 
 function readWords(text: string): Words {

@@ -122,20 +122,6 @@ export function isWildcardDNS1123Subdomain(text: string): Messages {
 
 /** Keys of labels, annotations, taints and node selectors: `example.com/name`. */
 export function isQualifiedName(text: string): Messages {
-  if (qualifiedNames.has(text)) return FINE
-  const messages = qualifiedNameFaults(text)
-  if (messages === FINE) {
-    if (qualifiedNames.size >= qualifiedNamesMax) qualifiedNames.clear()
-    qualifiedNames.add(text)
-  }
-  return messages
-}
-
-/** The same few keys of labels and conditions come again and again: those found to be fine. */
-const qualifiedNames = new Set<string>()
-const qualifiedNamesMax = 1_024
-
-function qualifiedNameFaults(text: string): Messages {
   const slash = text.indexOf('/')
   const messages: string[] = []
   let name = text

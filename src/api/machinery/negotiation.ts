@@ -38,9 +38,6 @@ interface Clause {
 }
 
 const json: Negotiated = { format: 'json' }
-const known = new Map<string, Negotiated | undefined>()
-/** Few different headers come again and again. */
-const knownMax = 64
 
 /** What the answer is written in; undefined when the client accepts nothing that there is. */
 export function negotiate(
@@ -48,14 +45,6 @@ export function negotiate(
   endpoint: Endpoint = 'resource',
 ): Negotiated | undefined {
   if (!accept) return json
-  const key = `${endpoint} ${accept}`
-  if (known.has(key)) return known.get(key)
-  const negotiated = firstAcceptable(accept, endpoint)
-  if (known.size < knownMax) known.set(key, negotiated)
-  return negotiated
-}
-
-function firstAcceptable(accept: string, endpoint: Endpoint): Negotiated | undefined {
   for (const clause of clausesOf(accept)) {
     for (const format of formats) {
       const [type, subtype] = mediaTypes[format].split('/')

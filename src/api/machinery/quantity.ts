@@ -158,20 +158,10 @@ function formatDecimal(
   return `${m}${SUFFIX_OF_EXPONENT[e]}`
 }
 
-const canonical = new Map<string, string>()
-const CANONICAL_MAX = 4096
-
-/** The canonical text of a quantity's text, or undefined when it is none. Remembers what it saw. */
+/** The canonical form of a quantity: `0.5` is `500m`. Undefined if the value is not a quantity. */
 export function canonicalQuantity(value: string | number): string | undefined {
-  const key = String(value)
-  const known = canonical.get(key)
-  if (known !== undefined) return known
-  const parsed = parseQuantity(key)
-  if (!parsed.ok) return undefined
-  const text = formatQuantity(parsed.quantity)
-  if (canonical.size >= CANONICAL_MAX) canonical.clear()
-  canonical.set(key, text)
-  return text
+  const parsed = parseQuantity(String(value))
+  return parsed.ok ? formatQuantity(parsed.quantity) : undefined
 }
 
 /** Parses text that validation has already seen; throws on anything else. */

@@ -38,26 +38,6 @@ const VERBS: { readonly [method: string]: string } = {
  * `fieldSelector=metadata.name=x` on a list gives the name, as the real server's authorizer sees it.
  */
 export function requestInfo(method: string, path: string, query: Query = {}): RequestInfo {
-  const known = remembered.get(method)?.get(path)
-  if (known) return known
-  const info = readRequest(method, path, query)
-  if (!PLAIN_VERBS.has(info.verb) || !info.isResource) return info
-  let paths = remembered.get(method)
-  if (!paths || paths.size >= rememberedMax) {
-    paths = new Map()
-    remembered.set(method, paths)
-  }
-  paths.set(path, info)
-  return info
-}
-
-/** Components ask for the same again and again. What a query has a say in is not remembered. */
-const remembered = new Map<string, Map<string, RequestInfo>>()
-/** Paths of one method. */
-const rememberedMax = 4_096
-const PLAIN_VERBS = new Set(['get', 'create', 'update', 'patch', 'delete'])
-
-function readRequest(method: string, path: string, query: Query): RequestInfo {
   const parts = segments(path)
   const [prefix] = parts
   const isCore = prefix === 'api'

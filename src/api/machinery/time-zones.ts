@@ -5,17 +5,13 @@ import { forEver, type TimeZone, UTC } from './time-zone'
 const DAY = 86_400
 const HALF_HOUR = 1800
 
+/** The lines of the time zone table by zone name. Undefined until the first lookup. */
 let lines: ReadonlyMap<string, string> | undefined
-const known = new Map<string, TimeZone>([
-  ['', UTC],
-  ['UTC', UTC],
-  ['Local', UTC],
-])
+const utcNames = ['', 'UTC', 'Local']
 
 /** Finds a zone by its exact name, as Go's LoadLocation does; undefined when there is none. */
 export function timeZone(name: string): TimeZone | undefined {
-  const before = known.get(name)
-  if (before) return before
+  if (utcNames.includes(name)) return UTC
   lines ??= new Map(
     timeZones
       .trim()
@@ -26,9 +22,7 @@ export function timeZone(name: string): TimeZone | undefined {
   if (line === undefined) return undefined
   const [rule = '', changes = ''] = line.split('|')
   const byRule = ruleOf(rule)
-  const zone = { name, offsetAt: changes ? listed(changes, byRule) : byRule }
-  known.set(name, zone)
-  return zone
+  return { name, offsetAt: changes ? listed(changes, byRule) : byRule }
 }
 
 type OffsetAt = TimeZone['offsetAt']

@@ -42,22 +42,16 @@ function pad(value: number, width: number): string {
   return String(value).padStart(width, '0')
 }
 
-let lastSecond = Number.NaN
-let lastTime = ''
-
 /**
- * Times come in bunches of the same second. Joined, for V8 keeps the parts of what is put together
- * with `+`, and objects keep many times.
+ * Formats a time as RFC 3339, in whole seconds. `join` makes a flat string: V8 would keep the parts of
+ * a concatenation in memory, and objects hold many timestamps.
  */
 function dateTime(epochSeconds: number): string {
-  if (epochSeconds === lastSecond) return lastTime
   const days = Math.floor(epochSeconds / SECONDS_PER_DAY)
   const rest = epochSeconds - days * SECONDS_PER_DAY
   const { year, month, day } = dateOf(days)
   const clock = `${pad(Math.floor(rest / 3600), 2)}:${pad(Math.floor(rest / 60) % 60, 2)}:${pad(rest % 60, 2)}`
-  lastSecond = epochSeconds
-  lastTime = [pad(year, 4), pad(month, 2), `${pad(day, 2)}T${clock}Z`].join('-')
-  return lastTime
+  return [pad(year, 4), pad(month, 2), `${pad(day, 2)}T${clock}Z`].join('-')
 }
 
 /** Go's RFC3339 in a zone that is `offset` seconds ahead of UTC: `2026-11-20T09:52:13+01:00`. */
@@ -80,23 +74,13 @@ export function formatMicroTime(epochMicros: number): string {
   return `${dateTime(seconds).slice(0, -1)}.${pad(epochMicros - seconds * 1_000_000, 6)}Z`
 }
 
-/** Microseconds since 1970 of an RFC 3339 time, or undefined. Finer fractions are cut off. */
-export function parseTime(text: string): number | undefined {
-  if (text === lastParsed) return lastMicros
-  const micros = readTime(text)
-  if (micros === undefined) return undefined
-  lastParsed = text
-  lastMicros = micros
-  return micros
-}
-
-let lastParsed = ''
-let lastMicros = 0
-
 const fractionDigits = 6
 
-/** By hand: every write of a component tells times, and a pattern would make nine texts of each. */
-function readTime(text: string): number | undefined {
+/**
+ * Parses an RFC 3339 time into microseconds since 1970, truncating finer fractions. Undefined if the
+ * string is invalid. Uses no regular expression, which would allocate nine strings on every write.
+ */
+export function parseTime(text: string): number | undefined {
   const separators = text[4] === '-' && text[7] === '-' && text[10] === 'T'
   if (!separators || text[13] !== ':' || text[16] !== ':') return undefined
   const year = digitsAt(text, 0, 4)

@@ -26,26 +26,16 @@ interface DiscoveryList {
 
 const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
 
-/** What was found in the last document of each kind: they stay the same for most of the time. */
-let last:
-  | { core: DiscoveryList; groups: DiscoveryList; found: readonly DiscoveredResource[] }
-  | undefined
-
 /**
  * Lists the resources that the API server serves, without subresources, using aggregated discovery.
- * Like client-go's `ServerPreferredResources`. Returns the same array as before if nothing has
- * changed.
+ * Like client-go's `ServerPreferredResources`.
  */
 export function* discover(client: ApiClient): Task<Result<readonly DiscoveredResource[]>> {
   const core = yield* client.request<DiscoveryList>({ method: 'GET', path: '/api', accept })
   if (!core.ok) return core
   const groups = yield* client.request<DiscoveryList>({ method: 'GET', path: '/apis', accept })
   if (!groups.ok) return groups
-  if (last?.core !== core.value || last.groups !== groups.value) {
-    const found = [core.value, groups.value].flatMap(resourcesIn)
-    last = { core: core.value, groups: groups.value, found }
-  }
-  return { ok: true, value: last.found }
+  return { ok: true, value: [core.value, groups.value].flatMap(resourcesIn) }
 }
 
 /** Returns each resource of a discovery document once, in the first version that has it. */

@@ -41,16 +41,7 @@ function isRepository(name: string): boolean {
   return full.length <= nameLengthMax && PATH.test(path)
 }
 
-const policies = new Map<string, 'Always' | 'IfNotPresent'>()
-const policiesMax = 2048
-
-/** The pull policy of an image that says nothing: Always for `latest`. Remembers what it saw. */
+/** The default `imagePullPolicy`: Always for the tag `latest`, otherwise IfNotPresent. */
 export function defaultPullPolicy(image: string): 'Always' | 'IfNotPresent' {
-  let policy = policies.get(image)
-  if (policy === undefined) {
-    policy = imageTag(image) === 'latest' ? 'Always' : 'IfNotPresent'
-    if (policies.size >= policiesMax) policies.clear()
-    policies.set(image, policy)
-  }
-  return policy
+  return imageTag(image) === 'latest' ? 'Always' : 'IfNotPresent'
 }

@@ -8,7 +8,7 @@ import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../clien
 import { type Future, firstOf, type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
-import { type DiscoveredResource, discover } from '../discovery'
+import { discover } from '../discovery'
 import {
   foregroundFinalizer,
   type GraphNode,
@@ -87,11 +87,9 @@ class GarbageCollector {
   *#discoveryLoop(): Task<void> {
     const { env, settings } = this.#context
     let hasStarted = false
-    let lastDiscovered: readonly DiscoveredResource[] | undefined
     for (;;) {
       const discovered = yield* discover(this.#client)
-      if (discovered.ok && discovered.value !== lastDiscovered) {
-        lastDiscovered = discovered.value
+      if (discovered.ok) {
         for (const { ref } of discovered.value) {
           this.#resources.set(`${ref.group}/${ref.kind}`, ref)
         }
