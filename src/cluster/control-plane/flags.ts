@@ -42,27 +42,20 @@ export type ParsedFlags =
   | { readonly ok: true; readonly flags: Flags }
   | { readonly ok: false; readonly error: string }
 
-const kinds = new Map<string, ReadonlyMap<string, FlagKind>>()
-
 const common = [
   ['v', 'integer'],
   ['version', 'boolean'],
 ] as const
 
 function kindsOf(program: string): ReadonlyMap<string, FlagKind> {
-  let found = kinds.get(program)
-  if (!found) {
-    const lists = Object.entries(knownFlags[program] ?? {}) as [FlagKind, string][]
-    const named = lists.flatMap(([kind, names]) =>
-      names
-        .trim()
-        .split(/\s+/)
-        .map((name) => [name, kind] as const),
-    )
-    found = new Map([...named, ...(program === 'etcd' ? [] : common)])
-    kinds.set(program, found)
-  }
-  return found
+  const lists = Object.entries(knownFlags[program] ?? {}) as [FlagKind, string][]
+  const named = lists.flatMap(([kind, names]) =>
+    names
+      .trim()
+      .split(/\s+/)
+      .map((name) => [name, kind] as const),
+  )
+  return new Map([...named, ...(program === 'etcd' ? [] : common)])
 }
 
 /** Reads the words after the program's name as Go's flag libraries do, with their messages. */

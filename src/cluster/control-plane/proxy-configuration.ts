@@ -20,9 +20,6 @@ const fieldsOf = (value: unknown): Fields =>
   typeof value === 'object' && value !== null ? (value as Fields) : {}
 const textOf = (value: unknown): string => (typeof value === 'string' ? value : '')
 
-/** All nodes read the same file. */
-let last: { readonly text: string; readonly settings: ProxySettings | Refusal } | undefined
-
 /** What a kube-proxy shall do: as its configuration file says or, without one, its flags. */
 export function proxySettings(flags: Flags, read: ReadFile): ProxySettings | Refusal {
   const path = flags.text('config')
@@ -31,8 +28,7 @@ export function proxySettings(flags: Flags, read: ReadFile): ProxySettings | Ref
   if (text === undefined) {
     return commandFailed(`failed complete: open ${path}: no such file or directory`)
   }
-  if (last?.text !== text) last = { text, settings: settingsIn(text) }
-  return last.settings
+  return settingsIn(text)
 }
 
 function settingsIn(text: string): ProxySettings | Refusal {

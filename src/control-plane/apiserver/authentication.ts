@@ -5,7 +5,6 @@ import type { WireRequest } from '../../client/wire'
 
 const anonymous: Identity = { user: 'system:anonymous', groups: ['system:unauthenticated'] }
 const authenticatedGroup = 'system:authenticated'
-const complete = new WeakMap<Identity, Identity>()
 
 /**
  * Who is asking: whose token the request bears, else whom the connection proves, or whom that one
@@ -35,13 +34,7 @@ export function authenticated(
 
 function withAuthenticated(identity: Identity | undefined): Identity {
   if (!identity?.user || identity.user === anonymous.user) return anonymous
-  let full = complete.get(identity)
-  if (!full) {
-    const { user, groups } = identity
-    full = groups.includes(authenticatedGroup)
-      ? identity
-      : { user, groups: [...groups, authenticatedGroup] }
-    complete.set(identity, full)
-  }
-  return full
+  const { user, groups } = identity
+  if (groups.includes(authenticatedGroup)) return identity
+  return { user, groups: [...groups, authenticatedGroup] }
 }

@@ -1,4 +1,4 @@
-import { API_GROUPS, type ApiResource, findResource } from '../../api/machinery/discovery'
+import { API_GROUPS, type ApiResource } from '../../api/machinery/discovery'
 import type { GroupName } from '../../api/machinery/status'
 import { type Conversion, conversionOf } from './conversion'
 import { storagePrefix } from './storage/keys'
@@ -22,7 +22,19 @@ export interface ServedResource {
   readonly conversion: Conversion | undefined
 }
 
-const served = new Map<string, ServedResource>()
+/** Every built-in resource, in each of its versions. */
+const builtInResources = API_GROUPS.flatMap(({ name, versions }) =>
+  versions.flatMap(({ version, resources }) =>
+    resources.map((resource) => servedAs(name, version, resource)),
+  ),
+)
+
+const byPath = new Map(
+  builtInResources.map((served) => [
+    `${served.group}/${served.version}/${served.resource}`,
+    served,
+  ]),
+)
 
 /** The resource of a path, or undefined when no such one is served. */
 export function servedResource(
@@ -30,14 +42,7 @@ export function servedResource(
   version: string,
   resource: string,
 ): ServedResource | undefined {
-  const key = `${group}/${version}/${resource}`
-  const known = served.get(key)
-  if (known) return known
-  const found = findResource(group, version, resource)
-  if (!found) return undefined
-  const made = servedAs(group, version, found)
-  served.set(key, made)
-  return made
+  return byPath.get(`${group}/${version}/${resource}`)
 }
 
 function servedAs(group: string, version: string, resource: ApiResource): ServedResource {
@@ -70,20 +75,13 @@ export function addressOf(
   return { prefix: resource.prefix, namespace: resource.namespaced ? namespace : '', name }
 }
 
-const byKind = new Map<string, ServedResource>()
+const byKind = new Map(
+  builtInResources
+    .filter(({ verbs }) => verbs.has('list'))
+    .map((served) => [`${served.apiVersion} ${served.kind}`, served]),
+)
 
 /** The resource that stores objects of a kind. */
 export function resourceOfKind(apiVersion: string, kind: string): ServedResource | undefined {
-  if (byKind.size === 0) {
-    for (const group of API_GROUPS) {
-      for (const { version, resources } of group.versions) {
-        for (const { name, verbs } of resources) {
-          const resource = servedResource(group.name, version, name)
-          if (!resource || !verbs.includes('list')) continue
-          byKind.set(`${resource.apiVersion} ${resource.kind}`, resource)
-        }
-      }
-    }
-  }
   return byKind.get(`${apiVersion} ${kind}`)
 }

@@ -14,23 +14,9 @@ import { isAlreadyExists, isNotFound } from '../../client/result'
 import type { Task } from '../../sim/task'
 import { controllerRef } from './owners'
 
-/** What the last sync of a workload found out about the same template and revision. */
-const dataOf = new WeakMap<PodTemplateSpec, object>()
-const templateIn = new WeakMap<object, PodTemplateSpec>()
-
 /** Whether the ControllerRevision holds this pod template. */
 function records(revision: ControllerRevision, template: PodTemplateSpec): boolean {
-  const data = revision.data as object | undefined
-  if (!data) return false
-  if (templateIn.get(data) === template) return true
-  let wanted = dataOf.get(template)
-  if (!wanted) {
-    wanted = revisionData(template)
-    dataOf.set(template, wanted)
-  }
-  if (!semanticEqual(data, wanted)) return false
-  templateIn.set(data, template)
-  return true
+  return semanticEqual(revision.data, revisionData(template))
 }
 
 /**

@@ -14,20 +14,11 @@ type Amounts = { readonly [name: string]: string | number } | undefined
 /** Asked for in scoring when a container names none (as kube-scheduler does). */
 const milliCpuAssumed = 100
 const memoryBytesAssumed = 200 * 1024 * 1024
-const parsedMax = 10_000
-const parsed = new Map<string, number>()
 
-/** Parsing is the costly part and the same few texts come again and again. */
+/** A quantity as a number: millicores for `cpu`, otherwise the resource's base unit. */
 function amount(name: string, value: string | number): number {
-  const key = `${name === 'cpu' ? 'm' : 'v'}${value}`
-  let number = parsed.get(key)
-  if (number === undefined) {
-    const quantity = mustQuantity(value)
-    number = name === 'cpu' ? quantityMilliValue(quantity) : quantityValue(quantity)
-    if (parsed.size >= parsedMax) parsed.clear()
-    parsed.set(key, number)
-  }
-  return number
+  const quantity = mustQuantity(value)
+  return name === 'cpu' ? quantityMilliValue(quantity) : quantityValue(quantity)
 }
 
 /** Most pods ask for nothing else, and each is remembered: all of them share this. */

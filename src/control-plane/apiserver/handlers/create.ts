@@ -211,18 +211,10 @@ function namespaceGuard(backend: Backend, request: ResourceRequest): Companions 
   const { namespace } = request.info
   const found = backend.cache.resource(namespacesPrefix).objects.get('', namespace)
   if (!found) return undefined
-  let guard = guards.get(found)
-  if (!guard) {
-    const value = Number(found.metadata.resourceVersion)
-    const key = namespacesPrefix + namespace
-    guard = { compare: [{ key, target: 'mod', result: '=', value }], ops: [] }
-    guards.set(found, guard)
-  }
-  return guard
+  const value = Number(found.metadata.resourceVersion)
+  const key = namespacesPrefix + namespace
+  return { compare: [{ key, target: 'mod', result: '=', value }], ops: [] }
 }
-
-/** By the namespace as it was. */
-const guards = new WeakMap<KubeObject, Companions>()
 
 /** Keys that change together with an object: a Service's addresses and ports. */
 export function companionsFor(

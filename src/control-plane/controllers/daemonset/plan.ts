@@ -1,13 +1,7 @@
 // Decides which nodes run a DaemonSet's pods, and computes its status. Upstream's
 // `podsShouldBeOnNode` and `updateDaemonSetStatus`.
 import type { DaemonSet, DaemonSetStatus } from '../../../api/generated/apps-v1'
-import type {
-  Node,
-  Pod,
-  PodSpec,
-  PodTemplateSpec,
-  Toleration,
-} from '../../../api/generated/core-v1'
+import type { Node, Pod, PodSpec, Toleration } from '../../../api/generated/core-v1'
 import { nodeFitsPod } from '../../../api/machinery/node-selector'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { tolerates } from '../../../api/machinery/toleration'
@@ -35,20 +29,12 @@ const daemonTolerations: readonly Toleration[] = [
   exists('unschedulable', 'NoSchedule'),
 ]
 
-/** By template: each change of a node asks for them again. */
-const specs = new WeakMap<PodTemplateSpec, PodSpec>()
-
 /**
  * Returns the pod spec that all of a DaemonSet's pods share: its template plus the default daemon
  * tolerations, without the per-node affinity.
  */
 export function daemonSpec({ spec: { template } }: DaemonSet): PodSpec {
-  let spec = specs.get(template)
-  if (!spec) {
-    spec = withDaemonTolerations(template.spec as PodSpec)
-    specs.set(template, spec)
-  }
-  return spec
+  return withDaemonTolerations(template.spec as PodSpec)
 }
 
 function withDaemonTolerations(spec: PodSpec): PodSpec {

@@ -5,19 +5,6 @@ import { type Resources, resourcesOf } from '../resources'
 
 const name = 'NodeResourcesFit'
 
-/** Full nodes are many and their reasons few: each combination is made once. */
-const rejections = new Map<string, Rejection>()
-
-function rejectionFor(reasons: readonly string[], unresolvable: boolean): Rejection {
-  const key = `${reasons.join()}${unresolvable}`
-  let rejection = rejections.get(key)
-  if (!rejection) {
-    rejection = { plugin: name, reasons, unresolvable }
-    rejections.set(key, rejection)
-  }
-  return rejection
-}
-
 interface Shortage {
   readonly reasons: string[]
   unresolvable: boolean
@@ -60,7 +47,7 @@ function reject(pod: PodInfo, node: NodeInfo): Rejection | undefined {
   if (!full && fits(pod.requests, node.requested, node.allocatable)) return undefined
   const { reasons, unresolvable } = shortages(pod, node)
   if (full) reasons.unshift('Too many pods')
-  return reasons.length > 0 ? rejectionFor(reasons, unresolvable) : undefined
+  return reasons.length > 0 ? { plugin: name, reasons, unresolvable } : undefined
 }
 
 function freeShare(wanted: number, used: number, offered: number): number {

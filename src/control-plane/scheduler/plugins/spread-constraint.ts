@@ -110,15 +110,6 @@ function isAmong(selector: Labels, labels: Labels | undefined): boolean {
   return keys.length > 0 && keys.every((key) => labels?.[key] === selector[key])
 }
 
-function isSameKin(a: Kin, b: Kin): boolean {
-  return (
-    a.workload === b.workload &&
-    a.namespace === b.namespace &&
-    a.labels.length === b.labels.length &&
-    a.labels.every((selector, i) => selector === b.labels[i])
-  )
-}
-
 const none: readonly Constraint[] = []
 
 function spreadOf({ namespace, labels, workload }: Kin): readonly Constraint[] {
@@ -140,23 +131,15 @@ function spreadOf({ namespace, labels, workload }: Kin): readonly Constraint[] {
   ]
 }
 
-let lastKin: Kin | undefined
-let lastSpread = none
-
 /**
  * What the system asks for a pod without constraints of its own: a soft spread over hosts and
- * zones. Pods of one workload come in a row: theirs is worked out once.
+ * zones.
  */
 export function defaultConstraints(
   pod: Pod,
   surroundings: SchedulingSnapshot,
 ): readonly Constraint[] {
-  const kin = kinOf(pod, surroundings)
-  if (!lastKin || !isSameKin(lastKin, kin)) {
-    lastSpread = spreadOf(kin)
-    lastKin = kin
-  }
-  return lastSpread
+  return spreadOf(kinOf(pod, surroundings))
 }
 
 export function hasEveryKey(node: NodeInfo, constraints: readonly Constraint[]): boolean {
