@@ -86,17 +86,9 @@ interface Room {
   readonly demand: Demand
 }
 
-/** Heartbeats leave a node's amounts as they are: they are parsed once. */
-const rooms = new WeakMap<Amounts, Room>()
-
 function roomOf(allocatable: Amounts): Room {
-  let room = rooms.get(allocatable)
-  if (!room) {
-    const pods = quantityValue(mustQuantity(allocatable.pods ?? '110'))
-    room = { pods, demand: demandOf(allocatable) }
-    rooms.set(allocatable, room)
-  }
-  return room
+  const pods = quantityValue(mustQuantity(allocatable.pods ?? '110'))
+  return { pods, demand: demandOf(allocatable) }
 }
 
 /** Why this node cannot run a pod that was bound to it, or undefined: the kubelet's canAdmitPod. */

@@ -90,87 +90,44 @@ export function nodeStatus(
   facts: NodeFacts,
   before: NodeStatus | undefined,
 ): NodeStatus {
-  const { capacity, allocatable, addresses, daemonEndpoints, nodeInfo } = lastingOf(options, facts)
+  const { nodeName, ip, secondIp } = options
+  const capacity = capacityOf(options)
+  const addresses = [
+    { type: 'InternalIP', address: ip },
+    ...(secondIp ? [{ type: 'InternalIP', address: secondIp }] : []),
+    { type: 'Hostname', address: nodeName },
+  ]
   return {
     capacity,
-    allocatable,
-    conditions: conditionsOf(facts, before?.conditions ?? []),
+    allocatable: allocatableOf(capacity),
+    conditions: conditionsAt(formatTime(facts.now), facts.problem, before?.conditions ?? []),
     addresses: options.cloudProvider ? (before?.addresses ?? addresses) : addresses,
-    daemonEndpoints,
-    nodeInfo,
-    images: imagesOf(facts.images),
-  }
-}
-
-type Lasting = Omit<NodeStatus, 'conditions' | 'images'>
-
-interface Known {
-  readonly bootCount: number
-  readonly runtimeVersion: string
-  readonly status: Lasting
-}
-
-const known = new WeakMap<KubeletOptions, Known>()
-
-/** What stays until the machine boots again: kept, for kubelets look at it every 10 s. */
-function lastingOf(options: KubeletOptions, { bootCount, runtimeVersion }: NodeFacts): Lasting {
-  const last = known.get(options)
-  if (last?.bootCount === bootCount && last.runtimeVersion === runtimeVersion) return last.status
-  const { nodeName, ip, secondIp } = options
-  const status: Lasting = {
-    ...resourcesOf(options),
-    addresses: [
-      { type: 'InternalIP', address: ip },
-      ...(secondIp ? [{ type: 'InternalIP', address: secondIp }] : []),
-      { type: 'Hostname', address: nodeName },
-    ],
     daemonEndpoints: { kubeletEndpoint: { Port: kubeletPort } },
     nodeInfo: {
       machineID: hex(`machine ${nodeName}`, 32),
       systemUUID: uuid(`system ${nodeName}`),
-      bootID: uuid(`boot ${nodeName} ${bootCount}`),
+      bootID: uuid(`boot ${nodeName} ${facts.bootCount}`),
       kernelVersion: '6.12.0',
       osImage: options.osImage ?? 'Debian GNU/Linux 13 (trixie)',
-      containerRuntimeVersion: runtimeVersion,
+      containerRuntimeVersion: facts.runtimeVersion,
       kubeletVersion: `${kubeletVersion}${options.release ?? ''}`,
       kubeProxyVersion: '',
       operatingSystem: 'linux',
       architecture: 'amd64',
     },
+    images: imagesOf(facts.images),
   }
-  known.set(options, { bootCount, runtimeVersion, status })
-  return status
 }
 
-const namesOfImages = new WeakMap<readonly ImageStatus[], NodeStatus['images']>()
-
-/** The same for the same images: a node is looked at again and again. */
+/** The images that the Node's status lists, largest first. */
 function imagesOf(images: readonly ImageStatus[]): NodeStatus['images'] {
-  let found = namesOfImages.get(images)
-  if (!found) {
-    found = [...images]
-      .sort((a, b) => b.sizeBytes - a.sizeBytes || (a.id < b.id ? -1 : 1))
-      .slice(0, imagesMax)
-      .map(({ id, names, sizeBytes }) => ({ names: [id, ...names], sizeBytes }))
-    namesOfImages.set(images, found)
-  }
-  return found
+  return [...images]
+    .sort((a, b) => b.sizeBytes - a.sizeBytes || (a.id < b.id ? -1 : 1))
+    .slice(0, imagesMax)
+    .map(({ id, names, sizeBytes }) => ({ names: [id, ...names], sizeBytes }))
 }
 
 type Resources = Required<Pick<NodeStatus, 'capacity' | 'allocatable'>>
-
-/** Most machines of a cluster have the same size. */
-let lastSize: { readonly size: string; readonly resources: Resources } | undefined
-
-function resourcesOf(options: KubeletOptions): Resources {
-  const { cpu, memory, ephemeralStorage } = options.capacity
-  const size = `${cpu} ${memory} ${ephemeralStorage} ${options.maxPods}`
-  if (lastSize?.size !== size) {
-    const capacity = capacityOf(options)
-    lastSize = { size, resources: { capacity, allocatable: allocatableOf(capacity) } }
-  }
-  return lastSize.resources
-}
 
 function capacityOf(options: KubeletOptions): Resources['capacity'] {
   const { cpu, memory, ephemeralStorage = '100Gi' } = options.capacity
@@ -192,20 +149,6 @@ function allocatableOf(capacity: Resources['capacity']): Resources['allocatable'
     'ephemeral-storage': formatQuantity(quantityOf(Math.floor(storage * 0.9))),
     memory: formatQuantity(memory),
   }
-}
-
-/** Of a node without a past, which many that boot together are. */
-let lastFirst: { readonly of: string; readonly conditions: readonly NodeCondition[] } | undefined
-
-function conditionsOf(
-  facts: NodeFacts,
-  before: readonly NodeCondition[],
-): readonly NodeCondition[] {
-  const now = formatTime(facts.now)
-  if (before.length > 0) return conditionsAt(now, facts.problem, before)
-  const of = `${now} ${facts.problem}`
-  if (lastFirst?.of !== of) lastFirst = { of, conditions: conditionsAt(now, facts.problem, before) }
-  return lastFirst.conditions
 }
 
 function conditionsAt(

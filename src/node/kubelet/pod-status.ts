@@ -116,7 +116,7 @@ function containerStatus(
       state: removed?.state ?? { waiting: compact(waiting) },
       restartCount,
       lastState,
-      ...(container.volumeMounts && { volumeMounts: mountStatuses(container.volumeMounts) }),
+      ...(container.volumeMounts && { volumeMounts: container.volumeMounts.map(mountStatus) }),
     }
   }
   const probe = view.probe(status.id)
@@ -147,7 +147,7 @@ function containerStatus(
     ...resourcesOf(container),
   }
   const { volumeMounts } = container
-  return volumeMounts ? extended(told, { volumeMounts: mountStatuses(volumeMounts) }) : told
+  return volumeMounts ? extended(told, { volumeMounts: volumeMounts.map(mountStatus) }) : told
 }
 
 const nothingGiven = { resources: {} }
@@ -160,18 +160,6 @@ function resourcesOf({ resources }: Container): Partial<ApiContainerStatus> {
     ...(requests ? { allocatedResources: requests } : {}),
     resources: { ...(limits ? { limits } : {}), ...(requests ? { requests } : {}) },
   }
-}
-
-/** A pod's spec stays as it is while its status changes: each list is made once. */
-const mountsTold = new WeakMap<readonly VolumeMount[], readonly VolumeMountStatus[]>()
-
-function mountStatuses(mounts: readonly VolumeMount[]): readonly VolumeMountStatus[] {
-  let statuses = mountsTold.get(mounts)
-  if (!statuses) {
-    statuses = mounts.map(mountStatus)
-    mountsTold.set(mounts, statuses)
-  }
-  return statuses
 }
 
 function mountStatus({ name, mountPath, readOnly }: VolumeMount): VolumeMountStatus {

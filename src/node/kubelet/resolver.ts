@@ -11,24 +11,11 @@ const usualDns = '10.96.0.10'
 const clusterDomain = 'cluster.local'
 const nothing: Resolver = { nameservers: [], searches: [], options: [] }
 
-/** Most pods of a namespace have the same: they keep it once. */
-const usual = new Map<string, string>()
-const usualMax = 1_000
-
 /** The text of a pod's `/etc/resolv.conf`, by its dnsPolicy and dnsConfig; `machine` has its node's. */
 export function resolverText(pod: Pod, machine: () => string, clusterDns = usualDns): string {
   const { namespace = 'default' } = pod.metadata
   const { dnsConfig, dnsPolicy = 'ClusterFirst', hostNetwork } = pod.spec
   const isMachines = dnsPolicy === 'Default' || (dnsPolicy === 'ClusterFirst' && hostNetwork)
-  const isUsual = clusterDns === usualDns && !dnsConfig
-  if (!isMachines && dnsPolicy !== 'None' && isUsual) {
-    const known = usual.get(namespace)
-    if (known !== undefined) return known
-    if (usual.size >= usualMax) usual.clear()
-    const text = textOf(clusterResolver(namespace, clusterDns))
-    usual.set(namespace, text)
-    return text
-  }
   const base =
     dnsPolicy === 'None'
       ? nothing

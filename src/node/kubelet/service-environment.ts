@@ -42,25 +42,11 @@ export function serviceVariables(services: Iterable<Service>, namespace: string)
     const isMaster = metadata.namespace === 'default' && metadata.name === 'kubernetes'
     if (!isMaster && metadata.namespace !== namespace) continue
     if (!spec?.clusterIP || spec.clusterIP === 'None') continue
-    own.push(variablesOf(service))
+    own.push(readVariables(service))
   }
-  // Often there is the API server's alone.
-  if (own.length === 1) return own[0] as Environment
   const environment: { [name: string]: string } = {}
   for (const variables of own) Object.assign(environment, variables)
   return environment
-}
-
-/** Every node tells its containers of the same Services. */
-const known = new WeakMap<Service, Environment>()
-
-function variablesOf(service: Service): Environment {
-  let variables = known.get(service)
-  if (!variables) {
-    variables = readVariables(service)
-    known.set(service, variables)
-  }
-  return variables
 }
 
 function readVariables({ metadata, spec }: Service): Environment {

@@ -67,19 +67,7 @@ export interface Policy {
   readonly egress?: readonly Rule[]
 }
 
-/** All nodes read the same objects: each policy is read once. */
-const read = new WeakMap<NetworkPolicy, Policy>()
-
-export function policyOf(object: NetworkPolicy): Policy {
-  let policy = read.get(object)
-  if (!policy) {
-    policy = readPolicy(object)
-    read.set(object, policy)
-  }
-  return policy
-}
-
-function readPolicy({ metadata, spec }: NetworkPolicy): Policy {
+export function policyOf({ metadata, spec }: NetworkPolicy): Policy {
   const { namespace = '', name } = metadata
   const { ingress = [], egress = [] } = spec
   const types = spec.policyTypes ?? ['Ingress', ...(egress.length > 0 ? ['Egress'] : [])]

@@ -33,17 +33,13 @@ const disk = '/dev/sda1'
 /** Where something is mounted in every container. */
 const usualFolders = ['/proc', '/dev', '/sys', '/var/run/secrets/kubernetes.io/serviceaccount']
 const usualFiles = ['/etc/hosts', '/etc/hostname', '/etc/resolv.conf']
-const prepared = new WeakMap<Folder, Folder>()
 
-/** The files of an image with places for what is mounted: one tree for all its containers. */
+/** The image's file tree, with the mount points that every container has. */
 function preparedImage(image: Folder): Folder {
-  const known = prepared.get(image)
-  if (known) return known
   const tree = new FileTree(image)
   const files = new FileSystem([{ at: '', tree }], () => 0).for(root)
   for (const path of usualFolders) makePath(files, path)
   for (const path of usualFiles) makePath(files, path, true)
-  prepared.set(image, tree.root)
   return tree.root
 }
 

@@ -25,21 +25,9 @@ const linesMax = 1_000
 /** Kept of all running containers of a machine. */
 const machineLinesMax = 4_000
 
-/** Containers of one image say the same when they begin: a thousand of them keep it once. */
-const latest = new Map<string, string>()
-const latestMax = 256
-
-function known(text: string): string {
-  const same = latest.get(text)
-  if (same !== undefined) return same
-  if (latest.size >= latestMax) latest.clear()
-  latest.set(text, text)
-  return text
-}
-
 function lineOf(at: Micros, text: LineText, isPartial: boolean): LogLine {
   if (typeof text !== 'string') return new UntoldLine(at, text)
-  return isPartial ? { at, text: known(text), isPartial } : { at, text: known(text) }
+  return isPartial ? { at, text, isPartial } : { at, text }
 }
 
 const stateName = 'container-logs'

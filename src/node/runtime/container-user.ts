@@ -20,8 +20,6 @@ interface Group {
 interface Accounts {
   readonly accounts: readonly Account[]
   readonly groups: readonly Group[]
-  /** Whom a container belongs to that says nothing of it. */
-  usual?: Owner
 }
 
 /** Whom the first process of a container belongs to, or why nobody knows. */
@@ -29,14 +27,9 @@ export type Owner =
   | { readonly ok: true; readonly user: User; readonly home: string }
   | { readonly ok: false; readonly error: string }
 
-const known = new WeakMap<Image, Accounts>()
-
 /** The pod's word, then the image's; names and further groups are in the image's own files. */
 export function ownerOf(config: ContainerConfig, image: Image): Owner {
-  const accounts = accountsOf(image)
-  if (config.user || config.capabilities) return ownerIn(accounts, config, image.user)
-  accounts.usual ??= ownerIn(accounts, config, image.user)
-  return accounts.usual
+  return ownerIn(accountsOf(image), config, image.user)
 }
 
 function ownerIn(
@@ -68,8 +61,6 @@ function ownerIn(
 }
 
 function accountsOf(image: Image): Accounts {
-  const found = known.get(image)
-  if (found) return found
   const tree = new FileTree(image.files())
   const files = new FileSystem([{ at: '', tree }], () => 0).for(root)
   const fieldsOf = (path: string): string[][] => {
@@ -77,7 +68,7 @@ function accountsOf(image: Image): Accounts {
     const lines = read.ok ? read.value.split('\n') : []
     return lines.flatMap((line) => (line.includes(':') ? [line.split(':')] : []))
   }
-  const made: Accounts = {
+  return {
     accounts: fieldsOf('/etc/passwd').map(([name = '', , uid, gid, , home = '/']) => ({
       name,
       home,
@@ -90,6 +81,4 @@ function accountsOf(image: Image): Accounts {
       members: members.split(','),
     })),
   }
-  known.set(image, made)
-  return made
 }

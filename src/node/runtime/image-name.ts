@@ -10,23 +10,7 @@ export interface ImageName {
 
 const defaultHost = 'docker.io'
 
-/** Thousands of pods and machines spell the same few. */
-const parsed = new Map<string, ImageName>()
-const fullNames = new WeakMap<ImageName, string>()
-const parsedMax = 1_000
-
 export function parseImageName(image: string): ImageName {
-  let name = parsed.get(image)
-  if (!name) {
-    if (parsed.size >= parsedMax) parsed.clear()
-    name = readImageName(image)
-    parsed.set(image, name)
-  }
-  return name
-}
-
-/** Docker's rules: the first part is a host when it has a dot, a colon, or is `localhost`. */
-function readImageName(image: string): ImageName {
   let rest = image
   let digest = ''
   const at = rest.indexOf('@')
@@ -57,14 +41,9 @@ export function repositoryOf(name: ImageName): string {
 
 /** `docker.io/library/nginx:1.27`: the name with all defaults filled in. */
 export function fullImageName(name: ImageName): string {
-  let full = fullNames.get(name)
-  if (full === undefined) {
-    const tag = name.tag ? `:${name.tag}` : ''
-    const digest = name.digest ? `@${name.digest}` : ''
-    full = repositoryOf(name) + tag + digest
-    fullNames.set(name, full)
-  }
-  return full
+  const tag = name.tag ? `:${name.tag}` : ''
+  const digest = name.digest ? `@${name.digest}` : ''
+  return repositoryOf(name) + tag + digest
 }
 
 /** A made-up but stable digest: the same text gives the same 64 digits. */

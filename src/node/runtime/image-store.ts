@@ -144,15 +144,6 @@ export class ImageStore {
   }
 }
 
-/** Thousands of machines have the same images, each under one name. */
-const statuses = new WeakMap<ImageManifest, ImageStatus>()
-
-function statusOf(name: string, manifest: ImageManifest): ImageStatus {
-  let status = statuses.get(manifest)
-  if (!status) {
-    const { id, sizeBytes, image } = manifest
-    status = { names: [name], id, sizeBytes, user: image.user }
-    statuses.set(manifest, status)
-  }
-  return status
+function statusOf(name: string, { id, sizeBytes, image }: ImageManifest): ImageStatus {
+  return { names: [name], id, sizeBytes, user: image.user }
 }

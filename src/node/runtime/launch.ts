@@ -21,7 +21,6 @@ export type Launch =
 /** What every image keeps its programs in. */
 const usualPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 const guess = 'guess'
-const imageFiles = new WeakMap<Image, FileSystem>()
 
 export interface LaunchPlace {
   readonly computer: Pick<Computer, 'program' | 'files'>
@@ -71,12 +70,7 @@ function searched(place: LaunchPlace, name: string, path: string): UserFiles {
 }
 
 function filesOf(image: Image): FileSystem {
-  let files = imageFiles.get(image)
-  if (!files) {
-    files = new FileSystem([{ at: '', tree: new FileTree(image.files()) }], () => 0)
-    imageFiles.set(image, files)
-  }
-  return files
+  return new FileSystem([{ at: '', tree: new FileTree(image.files()) }], () => 0)
 }
 
 function isWithin(path: string, folder: string): boolean {

@@ -47,23 +47,11 @@ export type Resolution =
   | { readonly ok: true; readonly manifest: ImageManifest }
   | { readonly ok: false; readonly fault: PullFault }
 
-/** They answer each machine the same. */
-const answers = new WeakMap<ImageName, Resolution>()
-
 /**
  * What the registries of the world answer. A host outside the list does not resolve; what the others
  * have is for the catalogue to say.
  */
 export function resolveImage(name: ImageName, userland: () => Userland): Resolution {
-  let answer = answers.get(name)
-  if (!answer) {
-    answer = lookUp(name, userland)
-    answers.set(name, answer)
-  }
-  return answer
-}
-
-function lookUp(name: ImageName, userland: () => Userland): Resolution {
   const full = fullImageName(name)
   const refuse = (why: string, kind: PullFault['kind'] = 'unreachable'): Resolution => ({
     ok: false,
