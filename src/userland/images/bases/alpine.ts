@@ -58,21 +58,15 @@ nogroup:x:65533:
 nobody:x:65534:
 `
 
-const releases = new Map<string, Base>()
-
 /** Of a release such as `3.22`. */
 export function alpine(release = '3.22'): Base {
-  const known = releases.get(release)
-  if (known) return known
-  const base: Base = {
+  return {
     name: `alpine-${release}`,
     files: once(() => imageTree(filesOf(release))),
     passwd,
     group,
     system: 'alpine',
   }
-  releases.set(release, base)
-  return base
 }
 
 function filesOf(release: string) {

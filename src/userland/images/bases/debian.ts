@@ -76,22 +76,13 @@ const ubuntuReleases: { readonly [version: string]: readonly [name: string, poin
 
 export const debianCodenames = Object.keys(debianReleases)
 
-const made = new Map<string, Base>()
-
-function kept(name: string, make: () => Base): Base {
-  const base = made.get(name) ?? make()
-  made.set(name, base)
-  return base
-}
-
 export function debian(codename = 'trixie'): Base {
-  return kept(codename, () => {
-    const [major, version] = debianReleases[codename] ?? ['13', '13.2']
-    const release = {
-      'etc/debian_version': `${version}\n`,
-      'etc/issue': `Debian GNU/Linux ${major} \\n \\l\n\n`,
-      'etc/os-release': newLink('../usr/lib/os-release'),
-      'usr/lib/os-release': `PRETTY_NAME="Debian GNU/Linux ${major} (${codename})"
+  const [major, version] = debianReleases[codename] ?? ['13', '13.2']
+  const release = {
+    'etc/debian_version': `${version}\n`,
+    'etc/issue': `Debian GNU/Linux ${major} \\n \\l\n\n`,
+    'etc/os-release': newLink('../usr/lib/os-release'),
+    'usr/lib/os-release': `PRETTY_NAME="Debian GNU/Linux ${major} (${codename})"
 NAME="Debian GNU/Linux"
 VERSION_ID="${major}"
 VERSION="${major} (${codename})"
@@ -101,27 +92,25 @@ HOME_URL="https://www.debian.org/"
 SUPPORT_URL="https://www.debian.org/support"
 BUG_REPORT_URL="https://bugs.debian.org/"
 `,
-    }
-    return {
-      name: `debian-${codename}`,
-      files: once(() => imageTree({ ...files, ...release })),
-      passwd,
-      group,
-      system: 'debian',
-    }
-  })
+  }
+  return {
+    name: `debian-${codename}`,
+    files: once(() => imageTree({ ...files, ...release })),
+    passwd,
+    group,
+    system: 'debian',
+  }
 }
 
 /** Beside what Debian's has, it can look at processes. */
 export function ubuntu(version = '24.04'): Base {
-  return kept(version, () => {
-    const [name, point] = ubuntuReleases[version] ?? ['Noble Numbat', '24.04.3']
-    const codename = name.split(' ')[0]?.toLowerCase()
-    const release = {
-      'etc/debian_version': 'trixie/sid\n',
-      'etc/lsb-release': `DISTRIB_ID=Ubuntu\nDISTRIB_RELEASE=${version}\nDISTRIB_CODENAME=${codename}\nDISTRIB_DESCRIPTION="Ubuntu ${point} LTS"\n`,
-      'etc/os-release': newLink('../usr/lib/os-release'),
-      'usr/lib/os-release': `PRETTY_NAME="Ubuntu ${point} LTS"
+  const [name, point] = ubuntuReleases[version] ?? ['Noble Numbat', '24.04.3']
+  const codename = name.split(' ')[0]?.toLowerCase()
+  const release = {
+    'etc/debian_version': 'trixie/sid\n',
+    'etc/lsb-release': `DISTRIB_ID=Ubuntu\nDISTRIB_RELEASE=${version}\nDISTRIB_CODENAME=${codename}\nDISTRIB_DESCRIPTION="Ubuntu ${point} LTS"\n`,
+    'etc/os-release': newLink('../usr/lib/os-release'),
+    'usr/lib/os-release': `PRETTY_NAME="Ubuntu ${point} LTS"
 NAME="Ubuntu"
 VERSION_ID="${version}"
 VERSION="${point} LTS (${name})"
@@ -133,17 +122,16 @@ SUPPORT_URL="https://help.ubuntu.com/"
 BUG_REPORT_URL="https://bugs.launchpad.net/ubuntu/"
 UBUNTU_CODENAME=${codename}
 `,
-    }
-    return {
-      name: `ubuntu-${version}`,
-      files: once(() =>
-        imageTree({ ...files, ...programsIn('usr/bin', procps, 'gnu/'), ...release }),
-      ),
-      passwd,
-      group,
-      system: 'debian',
-    }
-  })
+  }
+  return {
+    name: `ubuntu-${version}`,
+    files: once(() =>
+      imageTree({ ...files, ...programsIn('usr/bin', procps, 'gnu/'), ...release }),
+    ),
+    passwd,
+    group,
+    system: 'debian',
+  }
 }
 
 export const debianPrograms = imageFolder(() => ({

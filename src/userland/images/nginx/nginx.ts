@@ -390,14 +390,9 @@ function logAccess(server: Server, exchange: Exchange, status: number, bytes: nu
 const splitFormat = (text: string): readonly string[] => text.split(/\$\{?(\w+)\}?/)
 
 const combinedParts = splitFormat(combined)
-const formats = new WeakMap<Directive, readonly string[]>()
 
-/** Of a `log_format`, which many requests are written by. */
+/** Splits a `log_format` directive into its literal parts and variables. */
 function partsOf(format: Directive): readonly string[] {
-  const known = formats.get(format)
-  if (known) return known
   const texts = format.args.slice(1).filter((arg) => !arg.startsWith('escape='))
-  const parts = splitFormat(texts.join(''))
-  formats.set(format, parts)
-  return parts
+  return splitFormat(texts.join(''))
 }

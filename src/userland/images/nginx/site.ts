@@ -36,8 +36,6 @@ export interface Site {
   readonly sources: readonly { readonly path: string; readonly text: string }[]
 }
 
-const sitesMax = 64
-const sites = new Map<string, Site>()
 const folder = '/etc/nginx/'
 
 /** Reads the files and what they include; throws what is wrong with them. */
@@ -47,13 +45,7 @@ export function loadSite(files: UserFiles, path: string, globals: string): Site 
     ...readConfiguration(globals, 'command line').map((directive) => ({ ...directive, line: 0 })),
     ...readFile(files, path, undefined, { sources, depth: 0 }),
   ]
-  const key = [globals, ...sources.flatMap((source) => [source.path, source.text])].join('\0')
-  const known = sites.get(key)
-  if (known) return known
-  const site = siteOf(main, sources)
-  if (sites.size >= sitesMax) sites.clear()
-  sites.set(key, site)
-  return site
+  return siteOf(main, sources)
 }
 
 type Sources = { path: string; text: string }[]

@@ -47,24 +47,8 @@ function tokensOf(text: string, file: string): readonly Token[] {
   return tokens
 }
 
-/** What was read last, by its text: a thousand containers begin with the same. */
-const known = new Map<
-  string,
-  { readonly file: string; readonly directives: readonly Directive[] }
->()
-const knownMax = 64
-
 /** Reads directives as they stand, whatever they mean. */
 export function readConfiguration(text: string, file: string): readonly Directive[] {
-  const same = known.get(text)
-  if (same?.file === file) return same.directives
-  const directives = directivesOf(text, file)
-  if (known.size >= knownMax) known.clear()
-  known.set(text, { file, directives })
-  return directives
-}
-
-function directivesOf(text: string, file: string): readonly Directive[] {
   const tokens = tokensOf(text, file)
   const lastLine = text.split('\n').length
   let at = 0

@@ -37,25 +37,16 @@ export function matches(input: Json, pattern: Json, flags: Json, isTest: Json): 
 const widthAt = (bytes: string, at: number) =>
   /^[\xc0-\xff]?[\x80-\xbf]*/.exec(bytes.slice(at, at + 4))?.[0].length || 1
 
-const known = new Map<string, Expression>()
-const knownMax = 64
-
 function expressionOf(source: string, flags: string): Expression {
-  const key = `${flags}/${source}`
-  const old = known.get(key)
-  if (old) return old
   const plain = flags.includes('x') ? `(?x)${source}` : source
   try {
     const ignoreCase = flags.includes('i')
-    const expression = new Expression(plain, {
+    return new Expression(plain, {
       kind: 'perl',
       ignoreCase,
       isMultiline: true,
       dotAll: /[mp]/.test(flags),
     })
-    if (known.size >= knownMax) known.clear()
-    known.set(key, expression)
-    return expression
   } catch (error) {
     if (!(error instanceof BadExpression)) throw error
     const isOpen = error.message === 'missing closing parenthesis'
