@@ -77,19 +77,12 @@ export function paletteTargets(session: Session): readonly PaletteTarget[] {
   ]
 }
 
-const subjects = new WeakMap<KubeObject, Subject>()
-
 function subjectFor(object: KubeObject, kind: string, apiVersion: string): Subject {
-  let found = subjects.get(object)
-  if (!found) {
-    const common = { Pod: 'pod', Service: 'service', Deployment: 'deployment' } as const
-    const short = common[kind as keyof typeof common]
-    found = short
-      ? { kind: short, key: keyOf(object) }
-      : subjectOfPath(pathOf({ ...object, kind, apiVersion }))
-    subjects.set(object, found)
-  }
-  return found
+  const common = { Pod: 'pod', Service: 'service', Deployment: 'deployment' } as const
+  const short = common[kind as keyof typeof common]
+  return short
+    ? { kind: short, key: keyOf(object) }
+    : subjectOfPath(pathOf({ ...object, kind, apiVersion }))
 }
 
 function go(subject: Subject): void {

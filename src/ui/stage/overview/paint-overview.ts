@@ -454,19 +454,12 @@ function paintComponents(
   })
 }
 
-const labels = new Map<string, CellLabel>()
-
 /**
  * Returns the label of a pod's cell: its owner's name, preceded by its revision during a rollout.
  */
 function labelOf({ ownerName, revision }: StagePod): CellLabel {
-  const id = revision ? `${revision.text} ${ownerName}` : ownerName
-  let label = labels.get(id)
-  if (!label) {
-    label = { long: id, short: revision?.text ?? initialsOf(ownerName) }
-    labels.set(id, label)
-  }
-  return label
+  if (revision) return { long: `${revision.text} ${ownerName}`, short: revision.text }
+  return { long: ownerName, short: initialsOf(ownerName) }
 }
 
 /** Abbreviates a name: `sf` for `shop-front`, `a1` for `app-1`, `we` for `web`. */
