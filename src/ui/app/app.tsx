@@ -74,7 +74,7 @@ export function App({ begun, engine, startEngine }: Props) {
 
 /** Brings back the task and the selection, and reports on a run that wasn't replayed exactly. */
 function showAgain(session: Session, run: Beginning): () => void {
-  const { selection, note, outcome, texts = [] } = run
+  const { selection, note, isHistorySkipped, unopenedTabs = [] } = run
   if (note) useTask.setState({ note })
   return whenUp(session, async () => {
     const { lab } = session.engine
@@ -85,8 +85,8 @@ function showAgain(session: Session, run: Beginning): () => void {
       text.replace(/[a-z0-9-]+/g, (name) => renamed.get(name) ?? name)
     if (selection) useUi.getState().select({ ...selection, key: rename(selection.key) })
     if (report) useTask.setState((task) => ({ note: rename(task.note) }))
-    const skippedTo = outcome ? undefined : run.past?.restore
-    showRestoreReport({ report, skippedTo, unopenedTabs: texts })
+    const skippedTo = isHistorySkipped ? run.past?.restore : undefined
+    showRestoreReport({ report, skippedTo, unopenedTabs })
   })
 }
 

@@ -23,8 +23,12 @@ export interface Beginning {
   readonly told?: readonly unknown[] | undefined
   /** What the past came to, for restoring it without its history. */
   readonly outcome?: Outcome | undefined
+  /** Whether `past` restores only the outcome, without the inputs that led to it. */
+  readonly isHistorySkipped?: boolean
   /** The editor's tabs that a link or a file brings. */
   readonly texts?: readonly { readonly name: string; readonly text: string }[] | undefined
+  /** The tabs of `texts` that the editor had no room for. */
+  readonly unopenedTabs?: readonly { readonly name: string }[] | undefined
   readonly arrangement?: Arrangement | undefined
 }
 
@@ -102,7 +106,7 @@ export function adapted(begun: Beginning): Beginning {
 /** The beginning that restores only the end of a run. */
 export function skipped(begun: Beginning): Beginning {
   const past = withoutHistory(begun.past ?? noPast, targetOf(begun))
-  return { ...begun, past, told: undefined, outcome: undefined }
+  return { ...begun, past, told: undefined, outcome: undefined, isHistorySkipped: true }
 }
 
 const noPast: Past = { inputs: [], time: 0 }
