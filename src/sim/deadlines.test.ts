@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import type { Action } from './action'
 import { Deadlines, type Pending } from './deadlines'
 import type { Ground, Station } from './station'
+import type { KernelTime } from './time'
 
 const patience = 10
 
@@ -9,9 +10,9 @@ const patience = 10
 function setUp() {
   const events: { readonly at: number; readonly action: Action }[] = []
   const ground = {
-    clock: 0,
+    kernelTime: 0,
     schedule: (_source: unknown, _owner: unknown, delay: number, _kind: string, action: Action) =>
-      events.push({ at: ground.clock + delay, action }),
+      events.push({ at: ground.kernelTime + delay, action }),
   }
   const owner = { machine: 'm', process: 'p', index: 1, alive: true }
   const deadlines = new Deadlines(ground as unknown as Ground, {} as Station, owner, patience)
@@ -19,10 +20,10 @@ function setUp() {
   const begin = (name: string, onGivenUp = () => {}) => {
     const pending: Pending & { done: boolean } = {
       done: false,
-      deadline: ground.clock + patience,
+      deadline: (ground.kernelTime + patience) as KernelTime,
       giveUp() {
         pending.done = true
-        given.push(`${name} ${ground.clock}`)
+        given.push(`${name} ${ground.kernelTime}`)
         onGivenUp()
       },
     }
@@ -31,7 +32,7 @@ function setUp() {
   }
   const next = () => {
     const event = events.shift()
-    if (event) ground.clock = event.at
+    if (event) ground.kernelTime = event.at
     event?.action.run()
   }
   return { ground, owner, events, given, begin, next }
@@ -40,7 +41,7 @@ function setUp() {
 it('gives up each at its own time, with one event at a time', () => {
   const { ground, events, given, begin, next } = setUp()
   begin('a')
-  ground.clock = 3
+  ground.kernelTime = 3
   begin('b').done = true
   begin('c', () => begin('d'))
   begin('e')

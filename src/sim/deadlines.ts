@@ -1,12 +1,12 @@
 import type { Action } from './action'
 import type { Owner } from './simulation'
 import type { Ground, Station } from './station'
-import type { Micros } from './time'
+import type { KernelTime, Micros } from './time'
 
 /** What is given up at its deadline unless it is done by then. */
 export interface Pending {
   readonly done: boolean
-  readonly deadline: Micros
+  readonly deadline: KernelTime
   giveUp(): void
 }
 
@@ -43,14 +43,14 @@ export class Deadlines implements Action {
   }
 
   run(): void {
-    const { clock } = this.#ground
+    const { kernelTime } = this.#ground
     // Who is told may begin anew or end the process at once.
     while (this.#owner.alive) {
       this.#skipDone()
       const oldest = this.#pending[this.#head]
       if (!oldest) break
-      if (oldest.deadline > clock) {
-        this.#arm(oldest.deadline - clock)
+      if (oldest.deadline > kernelTime) {
+        this.#arm(oldest.deadline - kernelTime)
         return
       }
       oldest.giveUp()

@@ -1,8 +1,8 @@
-import type { Micros } from './time'
+import type { KernelTime } from './time'
 
 /** One thing that will happen. Ordered by time, then source machine, then the source's own count. */
 export interface QueuedEvent {
-  readonly time: Micros
+  readonly time: KernelTime
   readonly source: number
   readonly sequence: number
   /** Place in the heap, −1 when not queued: kept by the queue. */

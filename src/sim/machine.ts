@@ -87,7 +87,7 @@ export class Machine implements Station {
     this.wireRandom = sim.random(`${spec.id}/wires`)
     this.disk = new VirtualDisk({
       random: sim.random(`${spec.id}/disk`),
-      now: () => sim.clock,
+      now: () => sim.kernelTime,
       after: (delay, action) => void sim.schedule(this, this.life, delay, 'disk.io', action),
     })
     this.card = new NetworkCard(sim, this)

@@ -6,8 +6,10 @@ import { Continuation, drain, type Resumable, runAction, TaskRunner } from './ru
 import type { Owner, SimEvent, Simulation } from './simulation'
 import type { Ground, Station } from './station'
 import type { Future, Task } from './task'
-import type { Micros } from './time'
+import { addDelay, type KernelTime, type Micros, toKernelTime, toVirtualTime } from './time'
 import type { Flight } from './wires'
+
+const never = toKernelTime(Number.POSITIVE_INFINITY)
 
 /**
  * Where the run is looked at from outside. Every machine has its reflection here, with the same
@@ -21,9 +23,9 @@ export class Mirror implements Ground {
   readonly #ready: Resumable[] = []
   readonly wires: MirrorWires
   /** Of the last thing done here. */
-  #time: Micros = 0
+  #time = toKernelTime(0)
   /** When the next thing is to be done. */
-  #due: Micros = Number.POSITIVE_INFINITY
+  #due = never
   #runs = false
 
   constructor(sim: Simulation, crash: (owner: Owner, kind: string, error: unknown) => Error) {
@@ -33,15 +35,15 @@ export class Mirror implements Ground {
   }
 
   get now(): Micros {
-    return this.#sim.timeAt(this.clock)
+    return toVirtualTime(this.kernelTime)
   }
 
   /** The run's; while it goes from one event to the next, a moment in between. */
-  get clock(): Micros {
-    return Math.max(this.#time, this.#sim.clock)
+  get kernelTime(): KernelTime {
+    return Math.max(this.#time, this.#sim.kernelTime) as KernelTime
   }
 
-  isDue(time: Micros): boolean {
+  isDue(time: KernelTime): boolean {
     return this.#due <= time || this.#ready.length > 0
   }
 
@@ -54,7 +56,7 @@ export class Mirror implements Ground {
   }
 
   schedule(source: Station, owner: Owner, delay: Micros, kind: string, action: Action): SimEvent {
-    const time = this.clock + delay
+    const time = addDelay(this.kernelTime, delay)
     const { index } = source
     const sequence = source.nextSequence++
     const event = { time, source: index, sequence, position: -1, owner, kind, cause: 0, action }
@@ -79,7 +81,7 @@ export class Mirror implements Ground {
   }
 
   /** Does all that is due up to and including `time`; only between two events of the run. */
-  run(time: Micros): void {
+  run(time: KernelTime): void {
     if (this.#runs || !this.isDue(time)) return
     this.#runs = true
     try {
@@ -89,7 +91,7 @@ export class Mirror implements Ground {
         this.#handle(event)
         event = this.#queue.peek()
       }
-      this.#due = event ? event.time : Number.POSITIVE_INFINITY
+      this.#due = event ? event.time : never
     } finally {
       this.#runs = false
     }

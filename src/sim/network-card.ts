@@ -7,7 +7,7 @@ import type { Owner } from './simulation'
 import type { Ground, Station } from './station'
 import { StreamSide } from './stream'
 import { Future } from './task'
-import { type Micros, millis } from './time'
+import { addDelay, type KernelTime, type Micros, millis } from './time'
 import { Datagram, Segment } from './wires'
 
 /** Asking for a host that nobody has answers after this long. */
@@ -17,11 +17,11 @@ const noRouteDelay: Micros = millis(1)
 class PendingCall extends Future<CallResult> implements Pending {
   readonly caller: PortSet
   readonly from: Station
-  readonly deadline: Micros
+  readonly deadline: KernelTime
   /** Its place among the calls that its server has not answered yet; −1: none. */
   place = -1
 
-  constructor(caller: PortSet, deadline: Micros) {
+  constructor(caller: PortSet, deadline: KernelTime) {
     super()
     this.caller = caller
     this.from = caller.card.machine
@@ -243,7 +243,7 @@ export class PortSet implements Network {
     const { sim, machine } = this.card
     sim.release(request)
     const target = this.#resolve(to)
-    const call = new PendingCall(this, sim.clock + timeout)
+    const call = new PendingCall(this, addDelay(sim.kernelTime, timeout))
     if (target) {
       this.#deadlinesAfter(timeout).add(call)
       sim.wires.send(new CallRequest(call, target, request, kind))

@@ -5,7 +5,7 @@ import type { Aside, MachineHost, Process, ProcessEnv, ProcessFactory } from './
 import { randomStream } from './random'
 import { Simulation } from './simulation'
 import { type Task, wait } from './task'
-import { millis, seconds } from './time'
+import { millis, minutes, seconds, toKernelTime } from './time'
 
 class Echo implements Process {
   readonly env: ProcessEnv
@@ -73,6 +73,16 @@ describe('the kernel', () => {
     expect(a.log).toEqual(b.log)
     expect(a.sim.traceHash()).not.toBe(c.sim.traceHash())
     expect(a.log.slice(0, 4)).toEqual(['echo 0', 's0', 's1', 'echo 1'])
+  })
+
+  it('K25 keeps kernel time outside the range of small integers, and reports only virtual time', () => {
+    const { sim } = pair()
+    expect(sim.kernelTime).toBeGreaterThan(2 ** 32)
+    expect(sim.nextEventTime).toBeLessThan(seconds(1))
+    sim.runUntil(seconds(3))
+    expect(sim.now).toBe(seconds(3))
+    expect(sim.kernelTime).toBe(seconds(3) + minutes(120))
+    for (const { time } of sim.trace(0, 100)) expect(time).toBeLessThanOrEqual(seconds(3))
   })
 
   it('K6 a dead machine is silence, and its peers find out by time-outs', () => {
@@ -230,7 +240,7 @@ describe('the kernel', () => {
     const queue = new EventQueue<QueuedEvent>()
     const random = randomStream(3, 'queue')
     const events = Array.from({ length: 500 }, (_, sequence) => ({
-      time: random.below(50),
+      time: toKernelTime(random.below(50)),
       source: random.below(3),
       sequence,
       position: -1,

@@ -7,7 +7,7 @@ import { Mirror } from './mirror'
 import { type Random, randomStream, SharedStreams } from './random'
 import { Continuation, drain, type Resumable, runAction, TaskRunner } from './runners'
 import type { Future, Task } from './task'
-import { type Micros, minutes } from './time'
+import { addDelay, type KernelTime, type Micros, toKernelTime, toVirtualTime } from './time'
 import { TraceDigest, type TraceEntry, TraceLog } from './trace'
 import { Wires } from './wires'
 
@@ -44,12 +44,6 @@ export class SimulationCrash extends Error {
   override readonly name = 'SimulationCrash'
 }
 
-/**
- * What the kernel's clock shows at virtual time 0: more than V8 keeps as a small integer. A clock that
- * outgrows one in the middle of a run makes it throw away all code that has seen the time.
- */
-const clockStart: Micros = minutes(120)
-
 /** The kernel: owns time, chance, wires and disks; hands the machines one event at a time. */
 export class Simulation {
   readonly seed: number
@@ -69,7 +63,7 @@ export class Simulation {
   readonly #queue = new EventQueue<SimEvent>()
   readonly #log = new TraceLog()
   readonly #ready: Resumable[] = []
-  #clock: Micros = clockStart
+  #kernelTime = toKernelTime(0)
   #executing = 0
   #world = new WorldClock()
   #eventsHandled = 0
@@ -87,17 +81,11 @@ export class Simulation {
 
   /** Virtual time: what has passed since the start. */
   get now(): Micros {
-    return this.#clock - clockStart
+    return toVirtualTime(this.#kernelTime)
   }
 
-  /** The time as the kernel keeps it: that of its events. */
-  get clock(): Micros {
-    return this.#clock
-  }
-
-  /** Virtual time when the clock showed this. */
-  timeAt(clock: Micros): Micros {
-    return clock - clockStart
+  get kernelTime(): KernelTime {
+    return this.#kernelTime
   }
 
   get eventsHandled(): number {
@@ -151,7 +139,7 @@ export class Simulation {
   ): SimEvent {
     if (!(delay >= 0 && Number.isInteger(delay))) assert(false, `delay of ${kind} is ${delay} µs`)
     const event: SimEvent = {
-      time: this.#clock + delay,
+      time: addDelay(this.#kernelTime, delay),
       source: source.index,
       sequence: source.nextSequence++,
       position: -1,
@@ -173,13 +161,13 @@ export class Simulation {
   inject(kind: string, action: () => void): void {
     assert(this.#executing === 0, 'inject is for the host, not for processes')
     this.#run(0, this.#world, this.#world.nextSequence++, kind, 0, new Callback(action))
-    this.mirror.run(this.#clock)
+    this.mirror.run(this.#kernelTime)
   }
 
   /** Something that is only looked at from outside: answered beside the run, no part of it. */
   look(action: () => void): void {
     action()
-    if (this.#executing === 0) this.mirror.run(this.#clock)
+    if (this.#executing === 0) this.mirror.run(this.#kernelTime)
   }
 
   /**
@@ -188,7 +176,7 @@ export class Simulation {
    */
   enter(kind: string, action: () => void): void {
     this.runUntil(this.now)
-    this.#clock++
+    this.#kernelTime = addDelay(this.#kernelTime, 1)
     this.inject(kind, action)
   }
 
@@ -199,7 +187,7 @@ export class Simulation {
 
   get nextEventTime(): Micros | undefined {
     const next = this.#queue.peek()
-    return next && this.timeAt(next.time)
+    return next && toVirtualTime(next.time)
   }
 
   /** What leaves a process is read-only from then on: enforced where the simulation freezes. */
@@ -215,14 +203,14 @@ export class Simulation {
     const event = this.#queue.peek()
     if (!event) return false
     this.#handle(event)
-    mirror.run(this.#clock)
+    mirror.run(this.#kernelTime)
     return true
   }
 
   /** Handles every event up to and including `time`, at most `eventsMax`; true when all are done. */
   runUntil(time: Micros, eventsMax = Number.MAX_SAFE_INTEGER): boolean {
     const { mirror } = this
-    const end = clockStart + time
+    const end = toKernelTime(time)
     for (let handled = 0; ; handled++) {
       let next = this.#queue.peek()
       const until = next && next.time < end ? next.time : end
@@ -231,7 +219,7 @@ export class Simulation {
         next = this.#queue.peek()
       }
       if (!next || next.time > end) {
-        if (end > this.#clock) this.#clock = end
+        if (end > this.#kernelTime) this.#kernelTime = end
         return true
       }
       if (handled >= eventsMax) return false
@@ -280,8 +268,8 @@ export class Simulation {
 
   #handle(event: SimEvent): void {
     this.#queue.remove(event)
-    assert(event.time >= this.#clock, 'time went back')
-    this.#clock = event.time
+    assert(event.time >= this.#kernelTime, 'time went back')
+    this.#kernelTime = event.time
     const { action, owner } = event
     if (!action || !owner.alive) return
     event.action = undefined

@@ -3,7 +3,7 @@ import type { Beat } from './beat'
 import type { NetworkCard } from './network-card'
 import type { Random } from './random'
 import type { Owner, SimEvent } from './simulation'
-import type { Micros } from './time'
+import type { KernelTime, Micros } from './time'
 import type { Flight } from './wires'
 
 /** Where wires end: a machine, or its reflection. */
@@ -28,8 +28,7 @@ export interface Station {
 /** What stations stand on: the run itself, or the mirror beside it. */
 export interface Ground {
   readonly now: Micros
-  /** The time as the kernel keeps it. */
-  readonly clock: Micros
+  readonly kernelTime: KernelTime
   readonly wires: {
     delivered: number
     lost: number

@@ -183,7 +183,7 @@ export class Wires {
     if (from === to) return loopbackLatencyMicros
     const jitter = from.wireRandom.below(this.#jitter)
     const link = from.linkTo(to)
-    const now = this.#sim.clock
+    const now = this.#sim.kernelTime
     const usual = this.latency + from.remoteMicros + to.remoteMicros
     const earliest = now + usual + jitter + link.extraLatencyMicros
     link.lastArrival = Math.max(earliest, link.lastArrival)
