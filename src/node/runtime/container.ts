@@ -78,6 +78,19 @@ type Begun =
   | { readonly ok: true; readonly process: RunningProcess; readonly streams: OpenStreams }
   | { readonly ok: false; readonly why: string }
 
+/**
+ * Whether a container's programs exist in memory. Thousands of identical servers that only wait for
+ * requests don't need to: they are started again, and fast-forwarded, when something needs them.
+ */
+type State =
+  | { readonly kind: 'running'; readonly computer: ContainerComputer }
+  /** The programs of an idle container are repeating their startup, whose output is already logged. */
+  | { readonly kind: 'replaying'; readonly computer: ContainerComputer }
+  /** The programs have never run, and the log is empty. The ports open as in an identical container. */
+  | { readonly kind: 'deferred'; readonly computer?: undefined; readonly arePortsOpen: boolean }
+  /** The programs have started, and were discarded while they waited for their first request. */
+  | { readonly kind: 'idle'; readonly computer?: undefined }
+
 const logLineMax = 4_096
 /** By then most servers have begun. */
 const restAfter: Micros = seconds(5)
@@ -95,19 +108,13 @@ export class RunningContainer implements ComputerOwner, Example {
   /** Wall clock; 0 while it runs. */
   endedAt: Micros = 0
   #place: ContainerPlace
-  /** Undefined while its programs rest. */
-  #own: ContainerComputer | undefined
+  #state: State
   #startedAt: Micros = 0
   /** The same moment, since the simulation began. */
   #begunAt: Micros = 0
   #quietStart: QuietStart | undefined
-  /** It did what others did before it, and its log does not know yet. */
-  #isUntold = false
-  #isSettled = false
   /** Folders that have changed since. */
   #renewed: Map<string, GivenFiles> | undefined
-  /** Its programs do again what they did: nobody is to hear it twice. */
-  #isWaking = false
   /** Somebody has run a command in it, and may have left something. */
   #isVisited = false
   #isGuess = false
@@ -122,7 +129,12 @@ export class RunningContainer implements ComputerOwner, Example {
 
   constructor(place: ContainerPlace) {
     this.#place = place
-    this.#own = new ContainerComputer(place, this)
+    this.#state = { kind: 'running', computer: new ContainerComputer(place, this) }
+  }
+
+  /** Undefined while the container is deferred or idle. */
+  get #own(): ContainerComputer | undefined {
+    return this.#state.computer
   }
 
   get #computer(): ContainerComputer {
@@ -164,14 +176,13 @@ export class RunningContainer implements ComputerOwner, Example {
     const { sockets, host } = this.#place
     sockets.close(({ owner }) => owner === this)
     const left = host.env.clock.monotonic() - this.#begunAt
-    this.#own = new ContainerComputer(this.#place, this, { now: this.#startedAt, left })
-    this.#isWaking = !this.#isUntold
-    this.#isUntold = false
+    const computer = new ContainerComputer(this.#place, this, { now: this.#startedAt, left })
+    this.#state = { kind: this.#state.kind === 'idle' ? 'replaying' : 'running', computer }
     this.#launch()
-    this.#isWaking = false
-    this.#own.goOn()
+    this.#state = { kind: 'running', computer }
+    computer.goOn()
     // What a program has read when it began was the older text.
-    for (const [path, given] of this.#renewed ?? []) this.#own.renewFolder(path, given)
+    for (const [path, given] of this.#renewed ?? []) computer.renewFolder(path, given)
     this.#renewed = undefined
   }
 
@@ -180,7 +191,7 @@ export class RunningContainer implements ComputerOwner, Example {
     if (this.exited.done || this.#isVisited || !this.#own?.isResting) return
     this.#quietStart = this.quietStart
     this.#place.sockets.rest(this)
-    this.#own = undefined
+    this.#state = { kind: 'idle' }
     this.#first = undefined
   }
 
@@ -202,22 +213,22 @@ export class RunningContainer implements ComputerOwner, Example {
   #startAtRest({ after, ports }: QuietStart): void {
     const { host, sockets, sandbox, id } = this.#place
     const { id: sandboxId, ip: address } = sandbox
-    this.#own = undefined
-    this.#isUntold = true
+    this.#state = { kind: 'deferred', arePortsOpen: false }
     const open = () => {
-      if (this.#own || this.exited.done) return
+      if (this.#state.kind !== 'deferred' || this.exited.done) return
       const own = ports.map(({ port, protocol, pid }) => {
         return { protocol, address, port, pid, owner: this, sandboxId }
       })
-      this.#isSettled = sockets.openAtRest(own)
-      if (!this.#isSettled || host.logs.isFollowed(id)) this.wake()
+      const arePortsOpen = sockets.openAtRest(own)
+      this.#state = { kind: 'deferred', arePortsOpen }
+      if (!arePortsOpen || host.logs.isFollowed(id)) this.wake()
     }
     host.env.clock.after(after, open, 'container.ports')
   }
 
   /** Somebody reads its log. */
   tell(): void {
-    if (this.#isUntold && this.#isSettled) this.wake()
+    if (this.#state.kind === 'deferred' && this.#state.arePortsOpen) this.wake()
   }
 
   /** Starts the first process; what cannot start says why. */
@@ -467,7 +478,7 @@ export class RunningContainer implements ComputerOwner, Example {
 
   /** What the first process writes: to the log, and to whoever is attached. */
   show(stream: StreamName, bytes: Bytes): void {
-    if (this.#isWaking) return
+    if (this.#state.kind === 'replaying') return
     if (this.#attached) for (const session of this.#attached) session.show(stream, bytes)
     const { id, host } = this.#place
     host.logs.batch(id, () => this.#logOutput(stream, bytes))
@@ -510,7 +521,7 @@ export class RunningContainer implements ComputerOwner, Example {
 
   #end(exit: ContainerExit): void {
     if (this.exited.done || this.endedAt > 0) return
-    if (this.#isUntold) this.wake()
+    if (this.#state.kind === 'deferred') this.wake()
     const { id, host } = this.#place
     this.endedAt = host.env.clock.wall()
     for (const line of [this.#line, this.#errorLine]) {
