@@ -1,9 +1,10 @@
+// MD5-crypt password hashes: Apache's `apr_md5_encode`.
 import { md5 } from '@noble/hashes/legacy.js'
 import { type Bytes, bytesOf, toByteArray } from '../files/bytes'
 
 const digits = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
 const rounds = 1_000
-/** In which order the bytes of the last hash are written: three at a time. */
+/** The order in which the bytes of the final digest are encoded, three at a time. */
 const order = [
   [0, 6, 12],
   [1, 7, 13],
@@ -16,7 +17,10 @@ function hash(bytes: Bytes): Bytes {
   return String.fromCharCode(...md5(toByteArray(bytes)))
 }
 
-/** A password as `htpasswd` and `openssl passwd` keep it; `magic` is `apr1`, or `1` for `/etc/shadow`. */
+/**
+ * Hashes a password as `htpasswd` and `openssl passwd` do. `magic` is `apr1` for Apache's variant,
+ * or `1` for the variant in `/etc/shadow`.
+ */
 export function hashedPassword(text: string, salt: string, magic: 'apr1' | '1' = 'apr1'): string {
   const password = bytesOf(text)
   const inner = hash(password + salt + password)
@@ -41,7 +45,7 @@ function written(value: number, count: number): string {
   return Array.from({ length: count }, (_, i) => digits[(value >> (6 * i)) & 63]).join('')
 }
 
-/** Whether the password is the one that a line of `htpasswd` keeps. */
+/** Whether a password matches the hash, or the plain text, that an `htpasswd` line stores. */
 export function isPassword(text: string, kept: string): boolean {
   const [, magic, salt = ''] = /^\$(apr1|1)\$([^$]*)\$/.exec(kept) ?? []
   if (magic) return hashedPassword(text, salt, magic as 'apr1' | '1') === kept

@@ -1,9 +1,9 @@
 import { type Micros, seconds } from '../../sim/time'
 import { type Bytes, bytesOf, textOf } from '../files/bytes'
 
-/** One entry of an archive. */
+/** One entry of a tar archive. */
 export interface Member {
-  /** A folder's ends with a slash. */
+  /** The member's path in the archive. A directory's path ends with a slash. */
   readonly path: string
   readonly type: 'file' | 'folder' | 'link' | 'hard link' | 'other'
   readonly mode: number
@@ -12,7 +12,7 @@ export interface Member {
   readonly user: string
   readonly group: string
   readonly modified: Micros
-  /** Where a link leads. */
+  /** The target of a symbolic or hard link. Empty for other members. */
   readonly target: string
   readonly content: Bytes
 }
@@ -21,7 +21,11 @@ export const blockBytes = 512
 const nameMax = 100
 const flags = { file: '0', 'hard link': '1', link: '2', folder: '5', other: '3' }
 
-/** What is too long for a header stands in a member before it, which busybox leaves to nobody. */
+/**
+ * Encodes a member as its header and padded content. A path or link target that is too long for the
+ * header goes into a preceding `././@LongLink` member, which is owned by `root` in GNU tar and has
+ * no owner name in busybox.
+ */
 export function writeMember(member: Member, isGnu: boolean): Bytes {
   const path = bytesOf(member.path)
   const target = bytesOf(member.target)
@@ -67,10 +71,13 @@ function headerOf(head: Head, size: number, flag: string): Bytes {
   return `${start}${sum.toString(8).padStart(6, '0')}\0 ${end}`
 }
 
-/** What is wrong with an archive. */
+/** The reason why a tar archive could not be parsed to its end. */
 export type TarFault = 'no archive' | 'cut off'
 
-/** All members, and what ends the archive before its time. Reads old, GNU's and POSIX's headers. */
+/**
+ * Parses a tar archive with V7, GNU or POSIX headers. For a damaged archive, returns the members
+ * before the damage together with the error.
+ */
 export function readMembers(archive: Bytes): { members: readonly Member[]; fault?: TarFault } {
   const members: Member[] = []
   let longer: { path?: string; target?: string; size?: number; modified?: Micros } = {}
@@ -129,7 +136,7 @@ const types: { readonly [flag: string]: Member['type'] } = {
   6: 'other',
 }
 
-/** `27 path=a/very/long/name\n`, one after the other. */
+/** Parses the records of a pax extended header, each of the form `LENGTH key=value\n`. */
 function recordsOf(content: Bytes) {
   const longer: { path?: string; target?: string; size?: number; modified?: Micros } = {}
   for (let at = 0; at < content.length; ) {
@@ -157,7 +164,10 @@ function untilZero(bytes: Bytes): string {
   return textOf(end < 0 ? bytes : bytes.slice(0, end))
 }
 
-/** In octal digits, or for large ones as a binary number behind a byte with its highest bit set. */
+/**
+ * Parses a numeric header field: octal digits or, for large values, a binary number after a byte
+ * with its highest bit set.
+ */
 function numberAt(header: Bytes, at: number, width: number): number {
   const field = header.slice(at, at + width)
   if (field.charCodeAt(0) < 128) return Number.parseInt(field.replace(/\0/g, ' ').trim() || '0', 8)

@@ -2,20 +2,24 @@ import { type Der, oidOf, partsOf, readDer } from '../../api/machinery/der'
 import { fromPem } from '../../api/machinery/pem'
 import { type Bytes, textOf } from '../files/bytes'
 
-/** A certificate as people read it. */
+/** The parsed fields of an X.509 certificate. */
 export interface X509 {
-  /** Attributes in their order: `CN`, `O` … with their values. */
+  /**
+   * The attributes of the subject's distinguished name, such as `CN` and `O`, in their original
+   * order.
+   */
   readonly subject: readonly Attribute[]
   readonly issuer: readonly Attribute[]
-  /** Of the number, big end first. */
+  /** The serial number, as big-endian bytes. */
   readonly serial: Bytes
-  /** `20260101000000Z`. */
+  /** The start of the validity period (`notBefore`), such as `20260101000000Z`. */
   readonly from: string
+  /** The end of the validity period (`notAfter`), in the same format as `from`. */
   readonly to: string
-  /** Names and addresses that it is good for. */
+  /** The subject alternative names: DNS names and IP addresses. */
   readonly names: readonly string[]
   readonly isAuthority: boolean
-  /** The public key's whole value. */
+  /** The DER encoding of the public key (`SubjectPublicKeyInfo`). */
   readonly key: Bytes
 }
 
@@ -36,7 +40,7 @@ export const attributeOids = Object.fromEntries(
   Object.entries(attributeNames).map(([oid, name]) => [name, oid]),
 )
 
-/** Undefined when the text holds none. */
+/** Parses a PEM certificate. Undefined if the string contains no valid certificate. */
 export function readCertificate(text: string): X509 | undefined {
   const bytes = fromPem(text, 'CERTIFICATE')
   const [whole] = readDer(bytes ?? '') ?? []
@@ -78,12 +82,12 @@ export function nameOf(value: Der): readonly Attribute[] {
     })
 }
 
-/** Both of its forms with four digits for the year. */
+/** Converts an ASN.1 UTCTime or GeneralizedTime to a timestamp with a four-digit year. */
 function timeOf({ tag, content }: Der): string {
   return tag === 0x17 ? (content < '50' ? '20' : '19') + content : content
 }
 
-/** `C = DE, CN = web`, as openssl 3 prints a name. */
+/** Formats a distinguished name as OpenSSL 3 prints it: `C = DE, CN = web`. */
 export function nameText(name: readonly Attribute[], sign = ' = '): string {
   return name.map(([key, value]) => `${key}${sign}${value}`).join(', ')
 }

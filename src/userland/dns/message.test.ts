@@ -10,7 +10,7 @@ it.each([
   ['MX', '10 mail.example.'],
   ['TXT', '"1.1.0" "and more"'],
   ['SOA', 'ns.dns.cluster.local. hostmaster.cluster.local. 1767225610 7200 1800 86400 30'],
-])('a record of type %s comes as it went', (type, data) => {
+])('round-trips a record of type %s', (type, data) => {
   const record = { name: 'a.example.', type, ttl: 4_000_000, data }
   const question = questionOf('a.example.', type, 65_535, { udpSize: 1_232, cookie: '00ff10ab' })
   const bits = headerBits.qr | headerBits.aa
@@ -21,7 +21,7 @@ it.each([
   ])
 })
 
-it('is as long as a real one', () => {
+it('encodes messages to the same length as real DNS messages', () => {
   const name = 'kubernetes.default.svc.cluster.local.'
   const question = questionOf(name, 'A', 1)
   expect(encodeMessage(question)).toHaveLength(54)
@@ -34,7 +34,7 @@ it.each([
   'hello\n',
   'GET / HTTP/1.1\r\n\r\n',
   encodeMessage(questionOf('a.', 'A', 1)).slice(0, -3),
-])('no DNS: %j', (text) => {
+])('rejects %j as not a DNS message', (text) => {
   expect(decodeMessages(text)).toBeUndefined()
 })
 
@@ -44,7 +44,7 @@ it.each([
   ['2001:db8::', '2001:db8::'],
   ['1:2:3', undefined],
   ['::1::', undefined],
-])('reads %s', (text, shown) => {
+])('parses and formats the IPv6 address %s', (text, shown) => {
   const read = parseIpv6(text)
   expect(read && formatIpv6(read)).toBe(shown)
 })

@@ -1,18 +1,19 @@
+// The wire format of DNS messages (RFC 1035), with EDNS.
 import { type RecordData, readRecordData, recordTypes, writeRecordData } from './record-data'
 
 export type ResponseCode = 'NOERROR' | 'FORMERR' | 'SERVFAIL' | 'NXDOMAIN' | 'NOTIMP' | 'REFUSED'
 
-/** One record. Names end with a dot; `data` is written as in a zone file. */
+/** A DNS resource record. Names end with a dot, and `data` has the syntax of a zone file. */
 export interface DnsRecord {
   readonly name: string
-  /** `A`, `SRV` … */
+  /** The record type, such as `A` or `SRV`. */
   readonly type: string
-  /** Seconds. */
+  /** The record's time to live, in seconds. */
   readonly ttl: number
   readonly data: string
 }
 
-/** The bits of a header. */
+/** The flag bits of a DNS header. */
 export const headerBits = {
   qr: 0x8000,
   aa: 0x0400,
@@ -23,10 +24,10 @@ export const headerBits = {
   cd: 0x0010,
 } as const
 
-/** A question, or an answer to one. */
+/** A DNS query or response, with exactly one question. */
 export interface DnsMessage {
   readonly id: number
-  /** Sums of `headerBits`. */
+  /** The header flags: a bitwise OR of `headerBits` values. */
   readonly bits: number
   readonly code: ResponseCode
   readonly name: string
@@ -34,9 +35,12 @@ export interface DnsMessage {
   readonly answers: readonly DnsRecord[]
   readonly authority: readonly DnsRecord[]
   readonly additional: readonly DnsRecord[]
-  /** EDNS: the longest answer that may come in one packet. Missing: 512 bytes, without EDNS. */
+  /**
+   * The EDNS UDP payload size: the largest response that the sender accepts in one packet.
+   * Undefined without EDNS, where the limit is 512 bytes.
+   */
   readonly udpSize?: number
-  /** A cookie of EDNS, in hexadecimal digits. */
+  /** The EDNS cookie, in hexadecimal. Undefined if the message has none. */
   readonly cookie?: string
 }
 
@@ -53,7 +57,7 @@ const typeOpt = 41
 const optionCookie = 10
 const none: readonly DnsRecord[] = []
 
-/** A question as a program asks it. */
+/** Builds a DNS query with the "recursion desired" flag, as a stub resolver sends it. */
 export function questionOf(
   name: string,
   type: string,
@@ -70,7 +74,7 @@ export const hasBit = ({ bits }: DnsMessage, name: keyof typeof headerBits): boo
 const short = (value: number) => String.fromCharCode((value >>> 8) & 255, value & 255)
 const long = (value: number) => short(value >>> 16) + short(value)
 
-/** As it goes over the wire: each character is a byte. Names are not compressed. */
+/** Encodes a DNS message in wire format, one byte per character. Names are not compressed. */
 export function encodeMessage(message: DnsMessage): string {
   const { answers, authority, additional, udpSize } = message
   const extra = additional.length + (udpSize === undefined ? 0 : 1)
@@ -116,7 +120,7 @@ const numberOfType = (type: string): number =>
 const typesByNumber = new Map([...recordTypes].map(([name, number]) => [number, name]))
 const nameOfType = (number: number) => typesByNumber.get(number) ?? `TYPE${number}`
 
-/** Reads bytes one after the other; what lies behind the end is 0, and noticed. */
+/** Reads a DNS packet sequentially. A read past the end returns 0 and makes `isInBounds` false. */
 class Reader implements RecordData {
   readonly #text: string
   at: number
@@ -163,8 +167,9 @@ class Reader implements RecordData {
 }
 
 /**
- * The messages of a packet. A program asks for addresses of both families at once, from one socket:
- * the two questions travel together here, and so do their answers. Undefined: that is no DNS.
+ * Decodes the DNS messages of a packet. A resolver sends its A and AAAA queries at once from one
+ * socket, so the simulation puts both queries in one packet, and both responses in another.
+ * Undefined if the packet is not valid DNS.
  */
 export function decodeMessages(text: string): readonly DnsMessage[] | undefined {
   const found: DnsMessage[] = []

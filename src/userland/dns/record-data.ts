@@ -1,6 +1,6 @@
 import { formatIpv6, parseIpv6 } from '../../api/machinery/ipv6'
 
-/** What record types are called, and their numbers. */
+/** The numbers of DNS record types, by name. */
 export const recordTypes: ReadonlyMap<string, number> = new Map([
   ['A', 1],
   ['NS', 2],
@@ -22,7 +22,7 @@ export const recordTypes: ReadonlyMap<string, number> = new Map([
   ['CAA', 257],
 ])
 
-/** Where the bytes of a record's data come from. */
+/** A sequential reader for the data (RDATA) of a DNS record. */
 export interface RecordData {
   byte(): number
   short(): number
@@ -34,7 +34,7 @@ export interface RecordData {
 const short = (value = 0) => String.fromCharCode((value >>> 8) & 255, value & 255)
 const long = (value = 0) => short(value >>> 16) + short(value)
 
-/** The bytes of what a zone file says. */
+/** Encodes a record's data from zone file syntax to wire format. */
 export function writeRecordData(
   type: string,
   data: string,
@@ -68,10 +68,11 @@ export function writeRecordData(
   }
 }
 
-/** `"a b" c`: texts in quotes, or single words. */
+/** Splits record data into quoted strings and bare tokens: `"a b" c` has two. */
 const stringsOf = (data: string): string[] =>
   (data.match(/"[^"]*"|\S+/g) ?? []).map((text) => text.replace(/^"|"$/g, ''))
 
+/** Decodes a record's data from wire format to zone file syntax. */
 export function readRecordData(type: string, reader: RecordData, length: number): string {
   switch (type) {
     case 'A':

@@ -10,7 +10,7 @@ nameserver 10.96.0.11
 options ndots:5 timeout:2 attempts:1`)
 
 describe('resolv.conf', () => {
-  it('has servers, a search list and options', () => {
+  it('is parsed into servers, a search list and options', () => {
     expect(pod).toEqual({
       servers: ['10.96.0.10', '10.96.0.11'],
       search: ['a.svc.cluster.local', 'svc.cluster.local'],
@@ -25,12 +25,15 @@ describe('resolv.conf', () => {
     ['web', ['web.a.svc.cluster.local.', 'web.svc.cluster.local.', 'web.']],
     ['web.', ['web.']],
     ['a.b.c.d.e.f', ['a.b.c.d.e.f.', 'a.b.c.d.e.f.a.svc.cluster.local.']],
-  ])('%s is asked for in order', (name, names) => {
+  ])('%s is expanded with the search list in the right order', (name, names) => {
     expect(namesToAsk(name, pod).slice(0, names.length)).toEqual(names)
   })
 })
 
-/** What each server says to each name: an address, a code, `long` or nothing. */
+/**
+ * Resolves a name against fake servers. For each name and server, `respond` returns an address, a
+ * response code, `long` for a truncated UDP response, or undefined for no response.
+ */
 function find(name: string, said: (name: string, server: string) => string | undefined) {
   const asked: string[] = []
   const ask = (server: string, protocol: string, packet: string) => {
@@ -58,8 +61,8 @@ function find(name: string, said: (name: string, server: string) => string | und
   return { found: found.value, asked }
 }
 
-describe('a name', () => {
-  it('is found with the search list', () => {
+describe('name resolution', () => {
+  it('finds a name through the search list', () => {
     const { found, asked } = find('web', (name) =>
       name === 'web.svc.cluster.local.' ? '10.0.0.1' : 'NXDOMAIN',
     )
@@ -67,11 +70,11 @@ describe('a name', () => {
     expect(asked).toEqual(['web.a.svc.cluster.local.0', 'web.svc.cluster.local.0'])
   })
 
-  it('that nobody knows is no name', () => {
+  it('fails permanently if every candidate gets NXDOMAIN', () => {
     expect(find('web', () => 'NXDOMAIN').found).toEqual({ ok: false, fault: 'name' })
   })
 
-  it('may be known by the next server', () => {
+  it('tries the next server if one does not respond', () => {
     const { found, asked } = find('web', (_, server) =>
       server.endsWith('1') ? '10.0.0.1' : undefined,
     )
@@ -79,11 +82,11 @@ describe('a name', () => {
     expect(asked).toEqual(['web.a.svc.cluster.local.0', 'web.a.svc.cluster.local.1'])
   })
 
-  it.each([undefined, 'SERVFAIL'])('may be known later, when servers say %s', (said) => {
+  it.each([undefined, 'SERVFAIL'])('fails temporarily if all servers return %s', (said) => {
     expect(find('web', () => said).found).toEqual({ ok: false, fault: 'again' })
   })
 
-  it('with too many addresses for a packet is asked for by TCP', () => {
+  it('retries over TCP if the UDP response is truncated', () => {
     const { found, asked } = find('web.', () => 'long')
     expect(found).toEqual({ ok: true, value: ['10.0.0.9'] })
     expect(asked).toEqual(['web.0', 'web.0 tcp'])

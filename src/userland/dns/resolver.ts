@@ -1,21 +1,22 @@
+// The C library's stub resolver: glibc's `res_search`, as `getaddrinfo` uses it.
 import { Future } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 import { type DnsMessage, decodeMessages, encodeMessage, hasBit, questionOf } from './message'
 
-/** What `/etc/resolv.conf` says. */
+/** The settings in `/etc/resolv.conf`. */
 export interface ResolverSettings {
   readonly servers: readonly string[]
   readonly search: readonly string[]
-  /** A name with fewer dots is looked for in the search list first. */
+  /** The `ndots` option: a name with fewer dots is tried with the search list first. */
   readonly dots: number
-  /** For one answer. */
+  /** How long the resolver waits for one response. */
   readonly patience: Micros
   readonly attempts: number
-  /** Who asks has addresses of both families: those of IPv6 count, too. */
+  /** Whether the client is dual-stack, so that lookups also return IPv6 addresses. */
   readonly isDual?: boolean
 }
 
-/** What the C library reads at most. */
+/** The most `nameserver` lines that the C library uses (`MAXNS`). */
 const serversMax = 3
 
 export function readResolver(text: string): ResolverSettings {
@@ -40,7 +41,9 @@ export function readResolver(text: string): ResolverSettings {
   }
 }
 
-/** The whole names that a program asks for, one after the other; each ends with a dot. */
+/**
+ * The fully qualified names that the resolver queries for a name, in order. Each ends with a dot.
+ */
 export function namesToAsk(name: string, { search, dots }: ResolverSettings): readonly string[] {
   if (name.endsWith('.')) return [name]
   const own = `${name}.`
@@ -48,12 +51,18 @@ export function namesToAsk(name: string, { search, dots }: ResolverSettings): re
   return name.split('.').length - 1 >= dots ? [own, ...found] : [...found, own]
 }
 
-/** `name`: there is no such one. `again`: no server could tell, and a later one may. */
+/**
+ * The addresses of a name, or an error: `name` if the name does not exist (`EAI_NONAME`), or
+ * `again` if the servers failed and a retry may succeed (`EAI_AGAIN`).
+ */
 export type Found =
   | { readonly ok: true; readonly value: readonly string[] }
   | { readonly ok: false; readonly fault: 'name' | 'again' }
 
-/** One packet to a name server and back. Undefined: nobody answered, or nobody was there. */
+/**
+ * Sends one packet to a name server and resolves with its response. Undefined if the server is
+ * unreachable or does not respond in time.
+ */
 export type AskServer = (
   server: string,
   protocol: 'udp' | 'tcp',
@@ -61,7 +70,10 @@ export type AskServer = (
   patience: Micros,
 ) => Future<string | undefined>
 
-/** Looks a name up as the C library does: it asks for both families, and takes what it can use. */
+/**
+ * Resolves a name as the C library does: queries for both A and AAAA records, and returns the
+ * addresses that the client can use.
+ */
 export function lookUp(
   name: string,
   settings: ResolverSettings,
@@ -101,7 +113,10 @@ class Search {
     this.#found.resolve(found)
   }
 
-  /** Undefined when no server has answered, after all attempts with each of them. */
+  /**
+   * Queries one fully qualified name and passes its addresses to `onResult`, or undefined if no
+   * server has responded after all attempts.
+   */
   #try(name: string, turn: number, tell: (found: readonly string[] | undefined) => void): void {
     const { servers, attempts, patience, isDual = false } = this.#settings
     const server = servers[turn % servers.length] as string
@@ -127,7 +142,7 @@ class Search {
         tell([...addressesOf(first), ...six])
       } else if (turn + 1 < servers.length) this.#try(name, turn + 1, tell)
       else {
-        // It goes on with the search list, and remembers.
+        // // placeholder
         this.#hasFailed = true
         tell([])
       }
@@ -139,6 +154,9 @@ class Search {
 
 const none: readonly string[] = []
 
-/** Of the type that was asked for: an alias leads there. */
+/**
+ * The addresses in a DNS response: its answers of the queried type, without the CNAME records that
+ * lead to them.
+ */
 const addressesOf = ({ type, answers }: DnsMessage): readonly string[] =>
   answers.filter((record) => record.type === type).map(({ data }) => data)

@@ -2,13 +2,16 @@ import type { Micros } from '../../sim/time'
 import { type Bytes, bytesOf } from './bytes'
 import { type FileNode, type Folder, newFile, newFolder } from './node'
 
-/** Files by their path from the root, as an image or a volume lists them. */
+/** Files by their path from the root, as listed by an image or a volume. */
 export type FileList = { readonly [path: string]: Bytes | FileNode }
 
-/** A tree of files, on top of another one that it leaves as it is. A text is a file of that text. */
+/**
+ * Builds a directory tree from `files` on top of `base`, without modifying `base`. A string value
+ * becomes a regular file with that content.
+ */
 export function treeOf(files: FileList, base?: Folder, modified: Micros = 0): Folder {
   const root = copyOf(base, modified)
-  /** Folders made or copied here: they may be changed. */
+  /** The directories that this call created or copied, and may therefore modify. */
   const own = new Set<Folder>([root])
   for (const [path, given] of Object.entries(files)) {
     const steps = path.split('/').filter((step) => step !== '')

@@ -1,4 +1,4 @@
-/** Why a call to the kernel failed, and how programs say it. */
+/** The errno codes of failed system calls, with their `strerror` messages. */
 const messages = {
   EACCES: 'Permission denied',
   EBUSY: 'Device or resource busy',

@@ -21,8 +21,8 @@ function filesOf(user = root): UserFiles {
 
 const someone = { uid: 1000, gid: 1000 }
 
-describe('files of a container', () => {
-  it('leave the image as it is', () => {
+describe("a container's files", () => {
+  it('can be changed without affecting the image', () => {
     const one = filesOf()
     const other = filesOf()
     one.write('/etc/motd', 'changed\n')
@@ -37,7 +37,7 @@ describe('files of a container', () => {
     expect(other.exists('/bin/ls')).toBe(true)
   })
 
-  it('are found through links, dots and folders that are links', () => {
+  it('are resolved through symbolic links, dots and linked directories', () => {
     const files = filesOf()
     expect(files.read('/etc/os')).toMatchObject({ value: 'busybox\n' })
     expect(files.realPath('/etc/../etc/./os')).toMatchObject({ value: '/usr/lib/os' })
@@ -48,7 +48,7 @@ describe('files of a container', () => {
     expect(files.read('/loop')).toMatchObject({ error: 'ELOOP' })
   })
 
-  it('fail as the kernel says', () => {
+  it("fail with Linux's error codes", () => {
     const files = filesOf()
     expect(files.read('/no/such')).toMatchObject({ error: 'ENOENT' })
     expect(files.read('/etc/motd/x')).toMatchObject({ error: 'ENOTDIR' })
@@ -60,7 +60,7 @@ describe('files of a container', () => {
     expect(files.remove('/')).toMatchObject({ error: 'EBUSY' })
   })
 
-  it('are kept from those who may not', () => {
+  it('are protected from users without permission', () => {
     const files = filesOf(someone)
     expect(files.write('/etc/motd', 'x')).toMatchObject({ error: 'EACCES' })
     expect(files.write('/etc/mine', 'x')).toMatchObject({ error: 'EACCES' })
@@ -73,7 +73,7 @@ describe('files of a container', () => {
     expect(files.copy(root).read('/tmp/mine')).toMatchObject({ value: 'x' })
   })
 
-  it('keep a file that is open when its name goes', () => {
+  it('stay usable while open after their name is removed', () => {
     const files = filesOf()
     const opened = files.open('/tmp/log', 'append')
     if (!opened.ok) throw new Error(opened.error)
@@ -86,7 +86,7 @@ describe('files of a container', () => {
   })
 })
 
-it('counts the names of a file, and knows it by its number', () => {
+it('counts the hard links of a file and keeps its inode number', () => {
   const tree = new FileTree(image)
   const files = new FileSystem([{ at: '', tree }], () => 5).for(root)
   const node = (path: string) => {
@@ -103,7 +103,7 @@ it('counts the names of a file, and knows it by its number', () => {
 })
 
 describe('mounts', () => {
-  it('share a volume, and hide what lies below them', () => {
+  it('share a volume and hide the files under the mount point', () => {
     const volume = new FileTree()
     const given = new FileTree(treeOf({ page: 'given' }))
     const mounts = [
@@ -122,7 +122,7 @@ describe('mounts', () => {
     expect(one.remove('/etc/page')).toMatchObject({ error: 'EBUSY' })
   })
 
-  it('end where they are full, and have room again', () => {
+  it('fail with ENOSPC when full, and accept writes again after a removal', () => {
     const files = new FileSystem([{ at: '', tree: new FileTree(image, 10) }], () => 5).for(root)
     expect(files.write('/a', '12345678')).toMatchObject({ ok: true })
     expect(files.write('/b', '12345678')).toMatchObject({ error: 'ENOSPC' })
@@ -131,7 +131,7 @@ describe('mounts', () => {
   })
 })
 
-it('writes text as UTF-8', () => {
+it('encodes text as UTF-8', () => {
   const text = 'Grüße, 世界 👋'
   expect(bytesOf(text)).toHaveLength(20)
   expect(textOf(bytesOf(text))).toBe(text)

@@ -10,7 +10,10 @@ import { absolute, type Mount, type Mounts, type Place, walk } from './walk'
 
 export type OpenMode = 'read' | 'write' | 'append'
 
-/** What all processes of a container, or of a machine, see as their files. */
+/**
+ * The mounted file trees that all processes of a container or a machine share, like a Linux mount
+ * namespace.
+ */
 export class FileSystem {
   readonly #mounts = new Map<string, Mount>()
   readonly #now: () => Micros
@@ -32,12 +35,14 @@ export class FileSystem {
     this.#mounts.delete(at)
   }
 
-  /** For who looks at them from outside. */
+  /** The mount table by mount point, for access from outside, such as through `/proc/PID/root`. */
   get table(): Mounts {
     return this.#mounts
   }
 
-  /** The same files as seen by who takes a folder for the root of all. */
+  /**
+   * Returns a view of the same files with the given directory as the root, like Linux's `chroot`.
+   */
   below({ path: seen, mount, steps, beyond }: Place): FileSystem {
     const path = beyond?.path ?? seen
     const root = { ...mount, tree: mount.tree, at: '', part: steps }
@@ -47,20 +52,25 @@ export class FileSystem {
     return new FileSystem([root, ...moved], this.#now)
   }
 
-  /** The same files for one process: what it may, and from where its paths begin. */
+  /**
+   * Returns one process's view of the files, with the user's permissions and a working directory.
+   */
   for(user: User, folder = '/'): UserFiles {
     return new UserFiles(this.#mounts, this.#now, user, folder)
   }
 }
 
-/** Files as one process sees them. Nothing here takes time. */
+/**
+ * The file system calls of one process, with its user, working directory and umask. No call takes
+ * virtual time.
+ */
 export class UserFiles {
   readonly #mounts: ReadonlyMap<string, Mount>
   readonly #now: () => Micros
   readonly user: User
-  /** Where relative paths begin. */
+  /** The working directory, against which relative paths are resolved. */
   folder: string
-  /** What nobody may do with what is made here, if its maker says nothing of it. */
+  /** The permission bits to clear on new files and directories, unless the caller passes a mode. */
   umask = 0o022
 
   constructor(mounts: ReadonlyMap<string, Mount>, now: () => Micros, user: User, folder: string) {
@@ -70,20 +80,25 @@ export class UserFiles {
     this.folder = folder
   }
 
-  /** For a child of the process: the same files, a folder of its own. */
+  /**
+   * Copies the view for a child process: the same files, with a separate working directory and
+   * umask.
+   */
   copy(user = this.user): UserFiles {
     const files = new UserFiles(this.#mounts, this.#now, user, this.folder)
     files.umask = this.umask
     return files
   }
 
-  /** Where a path leads; its `node` is missing when only its folder exists. */
+  /** Resolves a path. The result's `node` is undefined if only the parent directory exists. */
   find(path: string, follow = true): FileResult<Place> {
     const begun = path === '' ? '' : absolute(this.folder, path)
     return walk(this.#mounts, begun, this.user, follow)
   }
 
-  /** What is at the path, without reading it: that needs no right to the file itself. */
+  /**
+   * Returns the node at a path without reading it, which needs no permission on the file itself.
+   */
   stat(path: string, follow = true): FileResult<FileNode> {
     const found = this.find(path, follow)
     if (!found.ok) return found
@@ -95,13 +110,14 @@ export class UserFiles {
     return this.stat(path).ok
   }
 
-  /** Without links, `.` and `..`. */
+  /** Returns the canonical path, without symbolic links, `.` and `..`. */
   realPath(path: string): FileResult<string> {
     const found = this.find(path)
     if (!found.ok) return found
     return found.value.node ? { ok: true, value: found.value.path || '/' } : fail('ENOENT')
   }
 
+  /** Whether the user has the given permission bits on a path, like `access(2)`. */
   may(path: string, wanted: number): boolean {
     const found = this.find(path)
     if (!found.ok || !found.value.node) return false
@@ -110,14 +126,16 @@ export class UserFiles {
     return may(this.user, node, wanted, node.type === 'folder')
   }
 
-  /** Resolves when anything is next written to the disk, or the volume, that a path leads to. */
+  /** Resolves on the next write to the disk or volume that contains the path. */
   nextWrite(path: string): Future<void> {
     const found = this.find(path)
     const mount = found.ok ? found.value.mount : (this.#mounts.get('') as Mount)
     return mount.tree.nextChange()
   }
 
-  /** All of a file that ends; of a device, what it gives at once. */
+  /**
+   * Reads a whole file. For a device, returns only the bytes that are available without waiting.
+   */
   read(path: string): FileResult<Bytes> {
     const opened = this.open(path, 'read')
     if (!opened.ok) return opened
@@ -126,7 +144,7 @@ export class UserFiles {
     return { ok: true, value: opened.value.read(max) }
   }
 
-  /** The names in a folder, sorted by their bytes. */
+  /** Returns the names in a directory, sorted bytewise. */
   list(path: string): FileResult<readonly string[]> {
     const found = this.stat(path)
     if (!found.ok) return found
@@ -135,14 +153,16 @@ export class UserFiles {
     return { ok: true, value: [...found.value.entries.keys()].sort() }
   }
 
-  /** Makes the file, or replaces what is in it. */
+  /** Creates a file, or replaces its content. */
   write(path: string, content: Bytes, mode?: number): FileResult {
     const opened = this.open(path, 'write', mode)
     if (!opened.ok) return opened
     return opened.value.write(content)
   }
 
-  /** `write` empties the file; both ways to write make it when there is none. */
+  /**
+   * Opens a file. `write` truncates it, and both `write` and `append` create it if it is missing.
+   */
   open(path: string, how: OpenMode, mode = 0o666 & ~this.umask): FileResult<OpenFile> {
     const found = this.find(path)
     if (!found.ok) return found
@@ -181,7 +201,7 @@ export class UserFiles {
     return this.#add(found.value, newFolder(this.#born(mode)))
   }
 
-  /** `target` is kept as it is written, whether it leads somewhere or not. */
+  /** Creates a symbolic link. `target` is stored verbatim and need not exist. */
   makeLink(target: string, path: string): FileResult {
     const found = this.find(path, false)
     if (!found.ok) return found
@@ -189,7 +209,7 @@ export class UserFiles {
     return this.#add(found.value, newLink(target, this.#born(0o777)))
   }
 
-  /** A second name of the same file. */
+  /** Creates a hard link to an existing file. */
   linkTo(existing: string, path: string): FileResult {
     const from = this.find(existing, false)
     if (!from.ok) return from
@@ -206,7 +226,7 @@ export class UserFiles {
     return linked
   }
 
-  /** A file, a link or an empty folder. */
+  /** Removes a file, a link or an empty directory. */
   remove(path: string): FileResult {
     const found = this.find(path, false)
     if (!found.ok) return found
@@ -219,7 +239,10 @@ export class UserFiles {
     return removed
   }
 
-  /** Takes the place of a file that is there; a folder only that of an empty one. */
+  /**
+   * Moves a node, replacing an existing file at the destination. A directory can replace only an
+   * empty directory.
+   */
   rename(from: string, to: string): FileResult {
     const source = this.find(from, false)
     if (!source.ok) return source
@@ -241,13 +264,16 @@ export class UserFiles {
     return this.#add(target.value, node)
   }
 
-  /** Only the owner and root may; giving away is root's. */
+  /** Sets a file's mode. Only the owner and root may do this. */
   changeMode(path: string, mode: number): FileResult {
     return this.#change(path, false, (node) => {
       node.mode = mode & 0o7777
     })
   }
 
+  /**
+   * Sets a file's owner and group. Only root may set the owner, or a group that the user is not in.
+   */
   changeOwner(
     path: string,
     uid: number | undefined,
@@ -258,13 +284,14 @@ export class UserFiles {
     const change = (node: FileNode) => {
       node.uid = uid ?? node.uid
       node.gid = gid ?? node.gid
-      // Nobody gets a program that runs as somebody else by this.
+      // Like Linux, clear setuid and setgid, so that chown cannot create a program that runs as
+      // another user.
       if (node.type === 'file') node.mode &= (node.mode & 0o010) === 0 ? ~0o4000 : ~0o6000
     }
     return this.#change(path, uid !== undefined || !isOwnGroup, change, follow)
   }
 
-  /** Sets when it was changed; makes an empty file where there is none. */
+  /** Sets the modification time, and creates an empty file if the path does not exist. */
   touch(path: string, modified = this.#now(), follow = true): FileResult {
     if (!this.stat(path, follow).ok) {
       const made = this.open(path, 'append')
@@ -302,7 +329,7 @@ export class UserFiles {
     const { mount, steps } = place
     const folder = steps.slice(0, -1)
     const parent = mount.tree.ownNode(folder)
-    // What is new in a folder with the bit set belongs to the folder's group.
+    // A new entry in a setgid directory inherits the directory's group.
     if (parent && (parent.mode & setGid) !== 0 && !place.node) {
       node.gid = parent.gid
       if (node.type === 'folder') node.mode |= setGid
@@ -323,7 +350,10 @@ export class UserFiles {
     return done
   }
 
-  /** Why nothing may be put at a place or taken away there. */
+  /**
+   * Checks that an entry may be created or removed at a path. Returns the failure, or undefined if
+   * the change is allowed.
+   */
   #mayChange({ mount, steps, node }: Place): FileResult | undefined {
     if (steps.length === (mount.part ?? []).length) return fail('EBUSY')
     if (mount.readOnly) return fail('EROFS')
@@ -341,5 +371,5 @@ export class UserFiles {
 
 const setGid = 0o2000
 const sticky = 0o1000
-/** Of a device without end. */
+/** The most bytes that `read` returns from an endless device such as `/dev/zero`. */
 const deviceReadMax = 1 << 20

@@ -1,3 +1,4 @@
+// The file system of a machine, which is created lazily from the installed system on first use.
 import type { MachineHost, ProcessEnv } from '../../sim/process'
 import { Future } from '../../sim/task'
 import { type FileList, treeOf } from './build'
@@ -13,14 +14,17 @@ const neededName = 'needed files'
 const touchName = 'first touch'
 const record = '/'
 
-/** Says what system a machine was installed with. Whoever knows one does it before others look. */
+/**
+ * Registers the base system that a machine was installed with. Must be called before any process
+ * accesses the machine's files.
+ */
 export function installSystem({ kernelState }: MachineHost, files: () => Folder): void {
   kernelState.set(systemName, files)
 }
 
 /**
- * Says what else lies on a machine from the day of its installation, and whether its services read any
- * of that at every start.
+ * Registers additional files that a machine has had since its installation. `isNeeded` is true if
+ * the machine's services read any of them at every start.
  */
 export function installFiles(
   { kernelState }: MachineHost,
@@ -31,7 +35,10 @@ export function installFiles(
   if (isNeeded) kernelState.set(neededName, true)
 }
 
-/** The same as `machineFiles` unless nothing lies there yet but the system: then nobody needs them. */
+/**
+ * Like `machineFiles`, but undefined if the disk is still in its installed state and has no files
+ * that services need. The file tree then does not have to be built.
+ */
 export function touchedFiles(env: ProcessEnv): FileSystem | undefined {
   const { kernelState } = env.host
   const isTouched =
@@ -40,8 +47,8 @@ export function touchedFiles(env: ProcessEnv): FileSystem | undefined {
 }
 
 /**
- * Resolves when something in a folder is next made, changed or taken away; `/` is the whole disk. Where
- * nothing was touched yet, that comes first.
+ * Resolves the next time an entry under a directory is created, changed or removed; `/` covers the
+ * whole disk. If the machine's file system does not exist yet, resolves when it is created.
  */
 export function nextChange(env: ProcessEnv, folder: string): Future<void> {
   const tree = touchedFiles(env)?.table.get('')?.tree
@@ -52,7 +59,10 @@ export function nextChange(env: ProcessEnv, folder: string): Future<void> {
   return touch
 }
 
-/** What a file holds that every installer writes; `''` when it is gone. Only reading makes no tree. */
+/**
+ * Reads a file that every installer writes, without forcing the machine's file tree to be built.
+ * Returns `''` if the file was deleted.
+ */
 export function installedText(env: ProcessEnv, path: '/etc/hosts' | '/etc/resolv.conf'): string {
   const files = touchedFiles(env)
   if (!files) return textsOf(env.self.machine)[path]
@@ -61,8 +71,8 @@ export function installedText(env: ProcessEnv, path: '/etc/hosts' | '/etc/resolv
 }
 
 /**
- * The files of a machine, one tree for all its processes. What is written there outlives the power at
- * once, as the disk does; what is mounted does not.
+ * Returns a machine's file system, one tree shared by all its processes. Writes are durable at once
+ * and survive a power loss; mounts do not.
  */
 export function machineFiles({ host, disk, clock, self }: ProcessEnv): FileSystem {
   const known = host.kernelState.get(stateName) as FileSystem | undefined
@@ -80,7 +90,7 @@ export function machineFiles({ host, disk, clock, self }: ProcessEnv): FileSyste
   return files
 }
 
-/** As Debian's installer writes it. */
+/** The content of `/etc/hosts`, as Debian's installer writes it. */
 const hostsText = (hostname: string) => `127.0.0.1\tlocalhost
 127.0.1.1\t${hostname}
 

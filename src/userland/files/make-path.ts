@@ -1,6 +1,9 @@
 import type { UserFiles } from './file-system'
 
-/** Makes what is missing of a path: folders, and at its end perhaps a file. Tells it without links. */
+/**
+ * Creates the missing directories of a path, like `mkdir -p`. With `isFile`, the last segment
+ * becomes a file. Returns the path with symbolic links resolved.
+ */
 export function makePath(files: UserFiles, path: string, isFile = false): string {
   const found = files.find(path)
   if (found.ok && found.value.node) return found.value.path

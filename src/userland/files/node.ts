@@ -4,17 +4,17 @@ import type { Bytes } from './bytes'
 import type { Errno } from './errno'
 import type { Mounts } from './walk'
 
-/** Who it belongs to, and who may do what. */
+/** The inode metadata of a file: its owner, permissions and modification time. */
 export interface Ownership {
   uid: number
   gid: number
-  /** The twelve lower bits: `0o644`, `0o1777`. */
+  /** The lower twelve bits of the file mode, such as `0o644` or `0o1777`. */
   mode: number
-  /** By the wall clock. */
+  /** The modification time, by the wall clock. */
   modified: Micros
   /**
-   * It is made anew whenever somebody looks, as in `/proc`: nobody copies it, and nothing can be put
-   * into such a folder or taken out of it.
+   * Whether the content is generated on every access, as in `/proc`. Such a node is never copied,
+   * and such a directory allows no entries to be added or removed.
    */
   readonly isAlive?: boolean
 }
@@ -22,7 +22,7 @@ export interface Ownership {
 export interface RegularFile extends Ownership {
   readonly type: 'file'
   content: Bytes
-  /** How many names it has; missing: one. */
+  /** The number of hard links. Undefined means one. */
   links?: number
 }
 
@@ -34,32 +34,43 @@ export interface Folder extends Ownership {
 export interface SymbolicLink extends Ownership {
   readonly type: 'link'
   readonly target: string
-  /** What is there instead of the target: `/proc/1/fd/0` leads to what no path leads to. */
+  /**
+   * The node that the link resolves to instead of `target`, for magic links such as `/proc/1/fd/0`,
+   * whose target has no path.
+   */
   readonly opens?: FileNode
-  /** Where the files of another container, or of the machine, begin: `/proc/1/root`. */
+  /**
+   * Returns the mounts of the other container or machine whose root the link points to, for
+   * `/proc/PID/root`.
+   */
   readonly leadsTo?: () => Mounts
 }
 
-/** What is no file on a disk: `/dev/null`, a terminal, a socket. */
+/** A special file that has no content on disk: `/dev/null`, a terminal, a socket. */
 export interface DeviceFile extends Ownership {
   readonly type: 'device'
   readonly device: Device
 }
 
 export interface Device {
-  /** `''`: the end. */
+  /** Reads up to `max` bytes without waiting. Returns `''` at end of file. */
   read(max: number): Bytes
   write(bytes: Bytes): void
-  /** The same for who can wait; missing: it never has to. */
+  /**
+   * Blocking variants of `read` and `write`, for callers that run in a task. Undefined if the
+   * device never blocks.
+   */
   readonly waiting?: {
     read(max: number): Task<Bytes>
     write(bytes: Bytes): Task<boolean>
   }
-  /** Nothing can be written to it: there is no room left. */
+  /** Whether every write fails with ENOSPC, as on `/dev/full`. */
   readonly isFull?: boolean
-  /** Why it cannot be opened now. */
+  /**
+   * Returns the error with which `open` currently fails, or undefined if the device can be opened.
+   */
   refusal?(): Errno | undefined
-  /** Major and minor, as `ls` shows them. */
+  /** The major and minor device numbers, which `ls -l` prints. */
   readonly numbers?: readonly [number, number]
 }
 
@@ -79,12 +90,18 @@ export function newFile(content: Bytes, own: Some = {}): RegularFile {
   return { type: 'file', content, ...owned(own, fileMode) }
 }
 
-/** A file that runs the program of that name, and so does every copy of it. */
+/**
+ * Creates a simulated binary. Its content names the program to run, so every copy of the file runs
+ * that program too.
+ */
 export function newProgram(program: string, own: Some = {}): RegularFile {
   return { type: 'file', content: `${binaryHead}${program}\0`, ...owned(own, 0o755) }
 }
 
-/** What a binary runs; undefined for what is none. */
+/**
+ * Returns the name of the program in a simulated binary. Undefined if the content is not such a
+ * binary.
+ */
 export function programIn(content: Bytes): string | undefined {
   if (!content.startsWith(binaryHead)) return undefined
   return content.slice(binaryHead.length, content.indexOf('\0', binaryHead.length))
@@ -96,7 +113,7 @@ export function newLink(target: string, own: Some = {}): SymbolicLink {
   return { type: 'link', target, ...owned(own, 0o777) }
 }
 
-/** A file whose content is made when it is read. */
+/** Creates a file whose content is generated on every read. */
 export function newLiveFile(read: () => Bytes, own: Some = {}, write = (_: Bytes) => {}) {
   const file: RegularFile = {
     type: 'file',
@@ -112,7 +129,7 @@ export function newLiveFile(read: () => Bytes, own: Some = {}, write = (_: Bytes
   return file
 }
 
-/** A folder that is filled when somebody first looks into it. */
+/** Creates a directory whose entries are generated once, on first access. */
 export function newLateFolder(
   list: () => Iterable<readonly [string, FileNode]>,
   own: Some = {},
@@ -128,7 +145,7 @@ export function newLateFolder(
   }
 }
 
-/** A folder whose entries are made whenever somebody looks. */
+/** Creates a directory whose entries are generated on every access. */
 export function newLiveFolder(list: () => ReadonlyMap<string, FileNode>, own: Some = {}): Folder {
   return {
     type: 'folder',

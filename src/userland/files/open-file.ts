@@ -4,10 +4,13 @@ import { done, type FileResult, fail } from './errno'
 import type { FileNode } from './node'
 import type { FileTree } from './tree'
 
-/** A JavaScript text can be little longer. */
+/** The largest file size, just below the maximum length of a JavaScript string. */
 const sizeMax = 2 ** 29 - 2 ** 20
 
-/** A file that a process has open: it stays the same file when its name goes or leads elsewhere. */
+/**
+ * An open file with its position. It keeps referring to the same file if the path is removed or
+ * replaced.
+ */
 export class OpenFile {
   readonly node: FileNode
   readonly #tree: FileTree
@@ -21,7 +24,7 @@ export class OpenFile {
     this.#now = now
   }
 
-  /** `''` at the end. */
+  /** Reads up to `max` bytes from the current position. Returns `''` at end of file. */
   read(max: number): Bytes {
     const { node } = this
     if (node.type === 'device') return node.device.read(max)
@@ -42,7 +45,7 @@ export class OpenFile {
     if (at + bytes.length > sizeMax) return fail('EFBIG')
     const grown = Math.max(0, at + bytes.length - content.length)
     if (!this.#tree.grow(grown)) return fail('ENOSPC')
-    // What is added at the end is joined without a copy of all before.
+    // An append uses plain concatenation, which does not copy the existing content.
     node.content =
       at >= content.length
         ? content + gap + bytes
@@ -56,7 +59,7 @@ export class OpenFile {
     return this.node.type === 'file' ? this.node.content.length : 0
   }
 
-  /** Cuts it off, or fills it up with zeros. */
+  /** Sets the file's size, by cutting off the content or padding it with zeros. */
   truncate(size = 0): FileResult {
     const { node } = this
     if (node.type !== 'file') return done
@@ -69,13 +72,13 @@ export class OpenFile {
     return done
   }
 
-  /** Where the next bytes are read or written. */
+  /** Sets the position of the next read or write, and leaves append mode. */
   seek(position: number): void {
     this.#position = position
     this.#appends = false
   }
 
-  /** All that is written goes to the end, wherever that is by then. */
+  /** Switches to append mode (`O_APPEND`): every write goes to the current end of the file. */
   toEnd(): void {
     this.#appends = true
   }

@@ -2,24 +2,24 @@ import { Future } from '../../sim/task'
 import type { FileNode, Folder } from './node'
 import { newFolder } from './node'
 
-/** Names from the root of a tree to a node in it. */
+/** The names on the path from the root of a tree to one of its nodes. */
 export type Steps = readonly string[]
 
 /**
- * The files of one place: a container's own, a volume, a machine's disk. It begins as a shared tree,
- * such as an image, and copies of it what is about to be changed, so that a thousand containers of an
- * image cost what they write.
+ * A copy-on-write file tree: a container's root file system, a volume or a machine's disk. It
+ * starts from a shared base, such as an image, and copies a node only before changing it, so that a
+ * thousand containers of one image use memory only for what they write.
  */
 export class FileTree {
   #root: Folder
-  /** What is not shared: made or copied by this tree. */
+  /** The nodes that this tree created or copied, and does not share with other trees. */
   readonly #own = new WeakSet<FileNode>()
-  /** Bytes that it may hold beyond those it began with. */
+  /** The most bytes that the tree may hold in addition to its base. */
   readonly bytesMax: number
-  /** By the paths of folders: who waits for a change there. */
+  /** The pending `nextChange` futures, by directory path. Undefined until the first watch. */
   #watched: Map<string, Future<void>> | undefined
   #written = 0
-  /** Only of those that somebody asked for. */
+  /** The inode numbers assigned so far. A node gets its number on first request. */
   #numbers: WeakMap<FileNode, number> | undefined
   #lastNumber = 1
 
@@ -32,12 +32,12 @@ export class FileTree {
     return this.#root
   }
 
-  /** Bytes that were written into it and are still there. */
+  /** The number of bytes that were written to the tree and are still stored in it. */
   get written(): number {
     return this.#written
   }
 
-  /** Puts another tree in the place of all that is here: a ConfigMap has changed. */
+  /** Replaces the whole content of the tree, such as when a mounted ConfigMap has changed. */
   replace(base: Folder): void {
     this.#root = base
     this.#written = 0
@@ -45,8 +45,9 @@ export class FileTree {
   }
 
   /**
-   * Resolves when something in a folder is next made, changed or taken away: the kernel's inotify. Who
-   * watches the whole tree is also told when it is replaced, and of writes to files that are open.
+   * Resolves the next time an entry under a directory is created, changed or removed, like Linux's
+   * inotify. A watch on the root also fires when the tree is replaced and when an open file is
+   * written.
    */
   nextChange(folder: Steps = []): Future<void> {
     const path = folder.join('/')
@@ -68,7 +69,10 @@ export class FileTree {
     }
   }
 
-  /** The inode's number: the same for all names of a file, and for as long as it is there. */
+  /**
+   * Returns a node's inode number, which is the same for all its hard links and stable while the
+   * node exists.
+   */
   numberOf(node: FileNode): number {
     this.#numbers ??= new WeakMap()
     const known = this.#numbers.get(node)
@@ -77,14 +81,20 @@ export class FileTree {
     return this.#lastNumber
   }
 
-  /** As it is now; not to be changed. */
+  /**
+   * Returns the node at a path, or undefined if there is none. The node may be shared, so the
+   * caller must not modify it.
+   */
   node(steps: Steps): FileNode | undefined {
     let node: FileNode | undefined = this.#root
     for (const name of steps) node = node?.type === 'folder' ? node.entries.get(name) : undefined
     return node
   }
 
-  /** The same node, free to be changed: nobody else sees it. */
+  /**
+   * Returns the node at a path for modification, after copying it and its ancestors if they are
+   * shared. Undefined if there is no such node.
+   */
   ownNode(steps: Steps): FileNode | undefined {
     this.#tellOfChange(steps)
     this.#root = this.#ownOf(this.#root) as Folder
@@ -100,7 +110,7 @@ export class FileTree {
     return node
   }
 
-  /** Puts a node into a folder that exists. */
+  /** Adds or replaces an entry in an existing directory. */
   put(folder: Steps, name: string, node: FileNode): void {
     const parent = this.ownNode(folder)
     if (parent?.type !== 'folder') return
@@ -117,7 +127,7 @@ export class FileTree {
     parent.entries.delete(name)
   }
 
-  /** False when there is no room for so many bytes more. */
+  /** Accounts for a change in file size. Returns false if the additional bytes do not fit. */
   grow(bytes: number): boolean {
     if (bytes > 0 && this.#written + bytes > this.bytesMax) return false
     this.#tellOfChange([])

@@ -1,12 +1,12 @@
 import type { Ownership } from './node'
 
-/** Whom a process belongs to, as the kernel sees it. */
+/** The credentials of a process, which Linux checks on file access. */
 export interface User {
   readonly uid: number
   readonly gid: number
-  /** Further groups. */
+  /** The supplementary group IDs. */
   readonly groups?: readonly number[]
-  /** Root that may not pass over modes: it has lost CAP_DAC_OVERRIDE. */
+  /** Whether the process has lost CAP_DAC_OVERRIDE, so that file modes apply even to root. */
   readonly isBound?: boolean
 }
 
@@ -16,7 +16,10 @@ export const reads = 4
 export const writes = 2
 export const executes = 1
 
-/** Root may read and write all, and execute what anybody may. */
+/**
+ * Linux's permission check, `generic_permission`. Root may read and write every file, and execute
+ * every file that has an execute bit.
+ */
 export function may(user: User, own: Ownership, wanted: number, isFolder = false): boolean {
   if (user.uid === 0 && !user.isBound) {
     return (wanted & executes) === 0 || isFolder || (own.mode & 0o111) !== 0

@@ -3,45 +3,57 @@ import type { FileNode } from './node'
 import type { FileTree, Steps } from './tree'
 import { executes, may, type User } from './user'
 
-/** A tree, or a part of it, that stands at a path. */
+/** A file tree, or one of its subtrees, attached at a mount point. */
 export interface Mount {
-  /** Absolute, without a slash at its end; the root's is `''`. */
+  /** The mount point: an absolute path without a trailing slash, and `''` for the root. */
   readonly at: string
   readonly tree: FileTree
-  /** The part of the tree that is seen; missing: all of it. */
+  /**
+   * The path of the mounted subtree within `tree`, as in a bind mount. Undefined for the whole
+   * tree.
+   */
   readonly part?: Steps
   readonly readOnly?: boolean
-  /** As `mount` prints it: `tmpfs`, `overlay`, `/dev/sda1`. */
+  /** The source that `mount` prints, such as `tmpfs`, `overlay` or `/dev/sda1`. */
   readonly source?: string
 }
 
 export type Mounts = ReadonlyMap<string, Mount>
 
-/** Where a path leads, whether or not something is there. */
+/** The location that a path resolves to, whether or not a node exists there. */
 export interface Place {
-  /** The path without links, `.` and `..`. */
+  /** The canonical path, without symbolic links, `.` and `..`. */
   readonly path: string
   readonly mount: Mount
   readonly steps: Steps
-  /** Missing: the folder exists, the name in it does not. */
+  /** The node at the path. Undefined if the parent directory exists but has no such entry. */
   readonly node: FileNode | undefined
-  /** The mounts of somebody else, where the path has led out of its own, and what it is there. */
+  /**
+   * Set if the path led into another container's or the machine's root through `/proc/PID/root`:
+   * the mounts of that root, and the path relative to it.
+   */
   readonly beyond?: { readonly mounts: Mounts; readonly path: string }
 }
 
 const linksMax = 40
 const nameMax = 255
 
-/** A path from a folder, with all its parts: `/a/./b/../c` stays so, for links decide where `..` leads. */
+/**
+ * Makes a path absolute without normalizing it: `/a/./b/../c` stays as it is, because symbolic
+ * links determine where `..` leads.
+ */
 export function absolute(folder: string, path: string): string {
   return path.startsWith('/') ? path : `${folder}/${path}`
 }
 
-/** Follows a path as the kernel does; the last link only if asked. */
+/**
+ * Resolves a path like Linux's `link_path_walk`. A symbolic link in the last segment is followed
+ * only if `follow` is true.
+ */
 export function walk(own: Mounts, path: string, user: User, follow: boolean): FileResult<Place> {
   if (path === '') return fail('ENOENT')
   let mounts = own
-  /** How the root of the mounts is reached. */
+  /** The path through which the root of `mounts` was reached. Empty for the process's own root. */
   let way = ''
   const todo = path.split('/').reverse()
   const mustBeFolder = path.endsWith('/')
@@ -96,7 +108,10 @@ export function walk(own: Mounts, path: string, user: User, follow: boolean): Fi
   }
 }
 
-/** The mount that stands at the path, or else the name in the folder before it. */
+/**
+ * Resolves one segment: to the mount at `path` if there is one, otherwise to the entry in the
+ * parent directory.
+ */
 function placeOf(mounts: Mounts, path: string, folder: Place | undefined): Place {
   const mount = mounts.get(path)
   if (mount) {

@@ -1,3 +1,5 @@
+// The network as programs use it: HTTP requests and responses, other protocols' messages, and
+// listening ports.
 import type { Witness } from '../../lab/hops'
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
@@ -6,16 +8,25 @@ import type { RequestChain } from './request-chain'
 
 export interface HttpRequest {
   readonly method: string
-  /** With its query. */
+  /** The request's path, including the query string. */
   readonly path: string
-  /** Names in lower case. */
+  /** The request headers, with names in lower case. */
   readonly headers: { readonly [name: string]: string }
   readonly body: Bytes
-  /** It comes over TLS, for this server name. A server without TLS answers as if it did not. */
+  /**
+   * The TLS server name (SNI) if the request is sent over TLS. A server without TLS ignores the
+   * field and responds normally.
+   */
   readonly tls?: string
-  /** Of a request whose way somebody wants to see: a proxy hands it on. */
+  /**
+   * Records the hops of a traced request. A proxy passes it on to the request that it forwards.
+   * Undefined if the request is not traced.
+   */
   readonly way?: Witness
-  /** Set by the sender's network. A proxy that forwards from a task copies it from the incoming request. */
+  /**
+   * The request chain, set by the sender's network. A proxy that forwards from a task copies it
+   * from the incoming request.
+   */
   readonly chain?: RequestChain | undefined
 }
 
@@ -23,65 +34,85 @@ export interface HttpAnswer {
   readonly status: number
   readonly headers?: { readonly [name: string]: string }
   readonly body: Bytes
-  /** What the server showed over TLS. Missing: it has no TLS, and the handshake failed. */
+  /**
+   * The certificate that the server presented. Undefined if the server has no TLS, which makes a
+   * TLS handshake fail.
+   */
   readonly certificate?: Certificate
 }
 
 export interface Certificate {
-  /** `CN = kubernetes`. */
+  /** The certificate's subject, such as `CN = kubernetes`. */
   readonly subject: string
   readonly issuer: string
-  /** Names and addresses that it is good for; a name may begin with `*.`. */
+  /**
+   * The DNS names and IP addresses that the certificate is valid for. A name may start with `*.`.
+   */
   readonly names: readonly string[]
-  /** Its authority's certificate, as a client names it with `--cacert`. Missing: all know it. */
+  /**
+   * The issuing CA's certificate, which a client passes with `--cacert`. Undefined for a CA that
+   * every client trusts.
+   */
   readonly authority?: string
 }
 
-/** Why nobody answered. */
+/** The reason why a network request got no response. */
 export type NetworkFault =
   | 'refused'
   | 'timeout'
   | 'reset'
   | 'unreachable'
-  /** There is no such name. */
+  /** The host name does not exist (`EAI_NONAME`). */
   | 'name'
-  /** No name server could tell: a later question may have an answer. */
+  /** Name resolution failed temporarily, and a retry may succeed (`EAI_AGAIN`). */
   | 'again'
 
 export type Outcome<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly fault: NetworkFault }
 
-/** What a server says to one line or statement of a client of its own: `redis`, `mysql`. */
+/**
+ * A client's message in a protocol other than HTTP, such as a `redis` command or a `mysql`
+ * statement.
+ */
 export interface Talk {
   /**
-   * `text`: lines as `nc` sends them; `udp`: one packet; `sctp`: one message; `dns`: a packet for a name
-   * server over a connection.
+   * The message's protocol. Besides application protocols, there are `text` for lines as `nc` sends
+   * them, `udp` for one datagram, `sctp` for one message, and `dns` for a DNS packet over TCP.
    */
   readonly protocol: string
-  /** One for all that is said over a connection. */
+  /** Identifies the connection: all messages sent over one connection have the same value. */
   readonly session: string
   readonly text: string
-  /** Set by the sender's network. */
+  /** The request chain, set by the sender's network. */
   readonly chain?: RequestChain | undefined
 }
 
-/** What a port is of: the same number may be taken once for each. */
+/** A transport protocol. Each has its own space of port numbers. */
 export type Transport = 'tcp' | 'udp' | 'sctp'
 
 export const transportOf = ({ talk }: Question): Transport =>
   talk?.protocol === 'udp' || talk?.protocol === 'sctp' ? talk.protocol : 'tcp'
 
-/** What listens at a port. A question that it does not understand is answered by closing. */
+/**
+ * The handlers of a listening port. The connection is closed if a request has no matching handler.
+ */
 export interface PortService {
   readonly name: string
-  /** Missing: TCP. Both may be taken at the same port. */
+  /**
+   * The transport protocol, TCP by default. Services with different protocols can share a port
+   * number.
+   */
   readonly protocol?: Transport
   http?(request: HttpRequest, from: string): Future<HttpAnswer> | HttpAnswer
+  /** Handles a message of a protocol other than HTTP, and returns the reply. */
   talk?(talk: Talk, from: string): Future<string> | string
 }
 
-/** What goes over a connection: a request, something in another language, or just the connection. */
+/**
+ * The data sent over a connection: an HTTP request (`http`), a message of another protocol
+ * (`talk`), or neither for a bare connection attempt.
+ */
 export interface Question {
   readonly http?: HttpRequest
   readonly talk?: Talk
@@ -91,24 +122,24 @@ export interface Socket {
   readonly protocol: Transport
   readonly address: string
   readonly port: number
-  /** 0: of a service beyond the shell's processes. */
+  /** The listening process, or 0 for a daemon that is not in the process table. */
   readonly pid: number
-  /** The name of such a service. */
+  /** The name of the listening daemon, if `pid` is 0. */
   readonly daemon?: string
 }
 
-/** The network of a pod or a machine, as its processes see it. */
+/** The network of a pod or a machine, as its processes use it. */
 export interface Network {
-  /** Its own address. */
+  /** The primary IP address of the pod or machine. */
   readonly address: string
-  /** Its address of IPv6, where it has one beside. */
+  /** The additional IPv6 address of the pod or machine. Undefined if it has none. */
   readonly address6?: string | undefined
   /**
-   * Addresses of a name, one at least: from `/etc/hosts`, or else from the name servers of
-   * `/etc/resolv.conf`, with its search list.
+   * Resolves a host name to at least one address: from `/etc/hosts`, or else through the name
+   * servers and search list of `/etc/resolv.conf`.
    */
   resolve(name: string, timeout: Micros): Future<Outcome<readonly string[]>>
-  /** Whether something accepts connections there. `host` is a name or an address. */
+  /** Checks whether a port accepts connections. `host` is a name or an address. */
   connect(host: string, port: number, timeout: Micros): Future<Outcome<undefined>>
   http(
     host: string,
@@ -116,8 +147,9 @@ export interface Network {
     request: HttpRequest,
     timeout: Micros,
   ): Future<Outcome<HttpAnswer>>
+  /** Sends a message of a protocol other than HTTP, and resolves with the reply. */
   talk(host: string, port: number, talk: Talk, timeout: Micros): Future<Outcome<string>>
-  /** False when the port is taken. */
+  /** Starts listening on a port. Returns false if the port is already in use. */
   listen(port: number, pid: number, service: PortService): boolean
   close(port: number, protocol?: Transport): void
   readonly sockets: readonly Socket[]

@@ -1,8 +1,12 @@
+// HTTP/1.1 requests and responses in wire format, for programs such as `nc` that send and receive
+// raw bytes.
 import type { Bytes } from '../files/bytes'
 import type { HttpAnswer, HttpRequest } from './network'
 import { reasons } from './statuses'
 
-/** A request as somebody typed it; undefined when the text is none, or not all of it. */
+/**
+ * Parses a raw HTTP request. Undefined if the text is not a request, or its headers are incomplete.
+ */
 export function parseRequest(text: Bytes): HttpRequest | undefined {
   const [, method = '', path = '', lines = '', body = ''] =
     /^([A-Z]+) (\S+) HTTP\/[\d.]+\r?\n((?:[^\r\n]+\r?\n)*)\r?\n([\s\S]*)$/.exec(text) ?? []
@@ -22,7 +26,7 @@ export function requestText({ method, path, headers, body }: HttpRequest): Bytes
   return `${method} ${path} HTTP/1.1\r\n${lines.join('')}\r\n${body}`
 }
 
-/** An answer as somebody wrote it; text that is none is taken for the body of one. */
+/** Parses a raw HTTP response. Text without a status line becomes the body of a 200 response. */
 export function parseAnswer(text: Bytes): HttpAnswer {
   const [, status, lines = '', body = ''] =
     /^HTTP\/[\d.]+ (\d{3})[^\r\n]*\r?\n((?:[^\r\n]+\r?\n)*)(?:\r?\n([\s\S]*))?$/.exec(text) ?? []

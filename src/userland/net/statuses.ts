@@ -1,4 +1,4 @@
-/** The words of a status line. */
+/** The reason phrases of HTTP status lines, by status code. */
 export const reasons: { readonly [status: number]: string } = {
   100: 'Continue',
   101: 'Switching Protocols',
