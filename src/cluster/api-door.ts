@@ -3,7 +3,7 @@ import { apiServerPort, type WireRequest } from '../client/wire'
 import type { ProcessEnv } from '../sim/process'
 import { Future } from '../sim/task'
 import { seconds } from '../sim/time'
-import type { HttpAnswer, HttpRequest } from '../userland/net/network'
+import type { HttpRequest, HttpResponse } from '../userland/net/network'
 import { rootCa } from './control-plane/root-ca'
 
 const patience = seconds(60)
@@ -26,7 +26,10 @@ const certificateFor = (host: string) => ({
 })
 
 /** The API server of this machine, as programs in pods ask it over HTTP. */
-export function apiDoor(env: ProcessEnv, request: HttpRequest): Future<HttpAnswer> | HttpAnswer {
+export function apiDoor(
+  env: ProcessEnv,
+  request: HttpRequest,
+): Future<HttpResponse> | HttpResponse {
   if (request.tls === undefined) {
     return { status: 400, body: 'Client sent an HTTP request to an HTTPS server.\n' }
   }
@@ -41,7 +44,7 @@ export function apiDoor(env: ProcessEnv, request: HttpRequest): Future<HttpAnswe
     }
   }
   if (!methods.test(request.method)) return { status: 405, body: '', certificate }
-  const answer = new Future<HttpAnswer>()
+  const answer = new Future<HttpResponse>()
   const wire: WireRequest = { request: apiRequest(request), identity: anonymous }
   const server = `localhost:${apiServerPort}`
   env.network.call(server, wire, patience, 'api.request').onDone((result) => {
@@ -84,7 +87,7 @@ function decoded(text: string): string {
 }
 
 /** Readable, as the API server writes for curl. */
-function answerOf({ status, body }: ApiResponse): HttpAnswer {
+function answerOf({ status, body }: ApiResponse): HttpResponse {
   const isText = typeof body === 'string'
   const type = isText ? 'text/plain; charset=utf-8' : 'application/json'
   const text = isText ? body : JSON.stringify(body, null, 2)

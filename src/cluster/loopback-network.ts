@@ -4,7 +4,7 @@ import { answerOf, ContainerNetwork, type NetworkPlace } from '../node/runtime/c
 import type { ProcessEnv } from '../sim/process'
 import { Future } from '../sim/task'
 import type { Micros } from '../sim/time'
-import type { HttpAnswer, HttpRequest, Outcome, Socket } from '../userland/net/network'
+import type { HttpRequest, HttpResponse, NetworkResult, Socket } from '../userland/net/network'
 
 const loopback = /^(localhost|127\.\d+\.\d+\.\d+|\[?::1\]?)$/
 
@@ -33,11 +33,11 @@ export class LoopbackNetwork extends ContainerNetwork {
     return [...services.sort((a, b) => a.port - b.port), ...super.sockets]
   }
 
-  override connect(host: string, port: number, timeout: Micros): Future<Outcome<undefined>> {
+  override connect(host: string, port: number, timeout: Micros): Future<NetworkResult<undefined>> {
     if (!loopback.test(host)) return super.connect(host, port, timeout)
     const isOpen = this.#place.sockets.at(port, 'tcp') !== undefined
     if (!isOpen && this.#hasKernel) return super.connect(host, port, timeout)
-    const result = new Future<Outcome<undefined>>()
+    const result = new Future<NetworkResult<undefined>>()
     result.resolve(isOpen ? { ok: true, value: undefined } : { ok: false, fault: 'refused' })
     return result
   }
@@ -47,11 +47,11 @@ export class LoopbackNetwork extends ContainerNetwork {
     port: number,
     request: HttpRequest,
     timeout: Micros,
-  ): Future<Outcome<HttpAnswer>> {
+  ): Future<NetworkResult<HttpResponse>> {
     if (!loopback.test(host)) return super.http(host, port, request, timeout)
     const service = this.#place.sockets.service(port, 'tcp', this.#place.sandboxId)
     if (!service && this.#hasKernel) return super.http(host, port, request, timeout)
-    const result = new Future<Outcome<HttpAnswer>>()
+    const result = new Future<NetworkResult<HttpResponse>>()
     const answer = service && answerOf(service, { http: request }, '127.0.0.1')
     if (!service) result.resolve({ ok: false, fault: 'refused' })
     else if (!answer) result.resolve({ ok: false, fault: 'reset' })

@@ -8,7 +8,7 @@ import type { EtcdRequest, EtcdResult, WatchMessage, WatchRequest } from '../con
 import type { Message } from '../control-plane/raft'
 import type { MessageKind } from '../lab/inspection'
 import type { CallResult } from '../sim/network'
-import type { Question } from '../userland/net/network'
+import type { NetworkPayload } from '../userland/net/network'
 
 /** What a conversation began with: its kind, and its label for the answers. */
 export interface Topic {
@@ -79,7 +79,7 @@ function etcdLabel(request: EtcdRequest): string {
 /** What goes between machines for a pod or by a gateway: see the network's datapath. */
 function trafficLabel(content: unknown): string {
   const { question, tunnelled, ip, port } = content as {
-    readonly question?: Question
+    readonly question?: NetworkPayload
     readonly tunnelled?: { readonly host: string; readonly port: number }
     readonly ip?: string
     readonly port?: number

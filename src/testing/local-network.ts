@@ -2,11 +2,11 @@ import { Future } from '../sim/task'
 import {
   type HttpRequest,
   type Network,
-  type NetworkFault,
-  type Outcome,
+  type NetworkError,
+  type NetworkResult,
   type PortService,
+  type ProtocolMessage,
   type Socket,
-  type Talk,
   type Transport,
   transportOf,
 } from '../userland/net/network'
@@ -20,14 +20,14 @@ type Protocol = Transport
  */
 export class LocalNetwork implements Network {
   readonly address: string
-  readonly #others: { readonly [name: string]: LocalNetwork | NetworkFault }
+  readonly #others: { readonly [name: string]: LocalNetwork | NetworkError }
   readonly #services = new Map<string, { readonly pid: number; readonly service: PortService }>()
   /** The chain of the current request, which ends proxy loops. Undefined between requests. */
   #chain: RequestChain | undefined
 
   constructor(
     address = '10.0.0.1',
-    others: { readonly [name: string]: LocalNetwork | NetworkFault } = {},
+    others: { readonly [name: string]: LocalNetwork | NetworkError } = {},
   ) {
     this.address = address
     this.#others = others
@@ -66,7 +66,7 @@ export class LocalNetwork implements Network {
     return outcomeOf(response)
   }
 
-  talk(host: string, port: number, talk: Talk) {
+  talk(host: string, port: number, talk: ProtocolMessage) {
     const found = this.#service(host, port, transportOf({ talk }))
     if (typeof found === 'string') return failed<never>(found)
     if (!found.talk) return failed<never>('reset')
@@ -84,7 +84,7 @@ export class LocalNetwork implements Network {
     this.#services.delete(`${protocol}/${port}`)
   }
 
-  #other(host: string): LocalNetwork | NetworkFault {
+  #other(host: string): LocalNetwork | NetworkError {
     if (host === 'localhost' || host.startsWith('127.') || host === this.address) return this
     const named = this.#others[host]
     if (named) return named
@@ -93,28 +93,28 @@ export class LocalNetwork implements Network {
     return found ?? (/^[\d.]+$/.test(host) ? 'timeout' : 'name')
   }
 
-  #service(host: string, port: number, protocol: Protocol): PortService | NetworkFault {
+  #service(host: string, port: number, protocol: Protocol): PortService | NetworkError {
     const other = this.#other(host)
     if (typeof other === 'string') return other
     return other.#services.get(`${protocol}/${port}`)?.service ?? 'refused'
   }
 }
 
-function done<T>(value: T): Future<Outcome<T>> {
-  const future = new Future<Outcome<T>>()
+function done<T>(value: T): Future<NetworkResult<T>> {
+  const future = new Future<NetworkResult<T>>()
   future.resolve({ ok: true, value })
   return future
 }
 
-function failed<T>(fault: NetworkFault): Future<Outcome<T>> {
-  const future = new Future<Outcome<T>>()
+function failed<T>(fault: NetworkError): Future<NetworkResult<T>> {
+  const future = new Future<NetworkResult<T>>()
   future.resolve({ ok: false, fault })
   return future
 }
 
-function outcomeOf<T>(answer: Future<T> | T): Future<Outcome<T>> {
+function outcomeOf<T>(answer: Future<T> | T): Future<NetworkResult<T>> {
   if (!(answer instanceof Future)) return done(answer)
-  const outcome = new Future<Outcome<T>>()
+  const outcome = new Future<NetworkResult<T>>()
   answer.onDone((value) => outcome.resolve({ ok: true, value }))
   return outcome
 }

@@ -13,7 +13,13 @@ import { podPort, type TestNode, type World } from '../node/network/testing/worl
 import type { ProcessEnv } from '../sim/process'
 import { Future } from '../sim/task'
 import type { Micros } from '../sim/time'
-import type { HttpAnswer, HttpRequest, Network, Outcome, Question } from '../userland/net/network'
+import type {
+  HttpRequest,
+  HttpResponse,
+  Network,
+  NetworkPayload,
+  NetworkResult,
+} from '../userland/net/network'
 
 /** What both of them know of the cluster. */
 interface Backing {
@@ -104,7 +110,10 @@ export class ProxyPods {
     return `10.244.${at}.${which === 'ingress' ? 251 : 252}`
   }
 
-  #pod(name: string, answer: (request: HttpRequest, from: string) => Future<HttpAnswer>): PodPort {
+  #pod(
+    name: string,
+    answer: (request: HttpRequest, from: string) => Future<HttpResponse>,
+  ): PodPort {
     return {
       namespace: 'proxies',
       name,
@@ -124,8 +133,8 @@ export class ProxyPods {
 
   /** As much of a pod's network as a proxy uses. */
   #network(which: 'ingress' | 'gateway'): Network {
-    const ask = (host: string, port: number, question: Question, timeout: Micros) => {
-      const outcome = new Future<Outcome<HttpAnswer>>()
+    const ask = (host: string, port: number, question: NetworkPayload, timeout: Micros) => {
+      const outcome = new Future<NetworkResult<HttpResponse>>()
       const from = { ip: this.address(which) }
       const asked = this.#world.datapathOf(this.#node).ask(from, { host, port }, question, timeout)
       asked.onDone((given) => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { Future } from '../../sim/task'
 import { seconds } from '../../sim/time'
-import { type DnsMessage, headerBits, questionOf } from '../../userland/dns/message'
+import { type DnsMessage, headerBits, newDnsQuery } from '../../userland/dns/message'
 import type { ClusterRecords } from './cluster-records'
 import { answerAt, configure } from './configuration'
 import { parseCorefile } from './corefile'
@@ -51,7 +51,7 @@ function server(text: string) {
   const blocks = parseCorefile({ ...source, read: around.read })
   const { servers, starts } = configure(blocks, around, 53)
   const ask = (name: string, type = 'A'): Reply => {
-    const message = questionOf(name, type, 7)
+    const message = newDnsQuery(name, type, 7)
     const client = { client: '10.244.0.5', port: 4_000, protocol: 'udp', size: 40 } as const
     const reply = answerAt(servers, 53)({ message, name, type, ...client })
     return reply instanceof Future ? (reply.value as Reply) : reply

@@ -6,7 +6,12 @@ import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { Future, firstOf, type Task, wait } from '../../sim/task'
 import { type Micros, millis, seconds } from '../../sim/time'
 import { type DnsMessage, decodeMessages, encodeMessage } from '../../userland/dns/message'
-import type { HttpAnswer, HttpRequest, NetworkFault, Talk } from '../../userland/net/network'
+import type {
+  HttpRequest,
+  HttpResponse,
+  NetworkError,
+  ProtocolMessage,
+} from '../../userland/net/network'
 import { ClusterRecords } from './cluster-records'
 import { answerAt, type Configuration, configure } from './configuration'
 import { parseCorefile, type ServerBlock } from './corefile'
@@ -161,9 +166,9 @@ class CoreDns implements Process {
 
   #serveHttp({ health, ready, metrics }: Configuration): void {
     const isKnown = () => !this.#running?.isForCluster || this.#around.cluster.hasSynced
-    const serve = (port: number | undefined, path: string, answer: () => HttpAnswer) => {
+    const serve = (port: number | undefined, path: string, answer: () => HttpResponse) => {
       if (port === undefined) return
-      const http = (request: HttpRequest): HttpAnswer =>
+      const http = (request: HttpRequest): HttpResponse =>
         request.path.split('?')[0] === path
           ? answer()
           : { status: 404, body: '404 page not found\n' }
@@ -184,7 +189,8 @@ class CoreDns implements Process {
     const { network } = this.#place
     for (const port of servers.keys()) {
       for (const protocol of ['udp', 'tcp'] as const) {
-        const talk = (said: Talk, from: string) => this.#answer(said, from, port, protocol)
+        const talk = (said: ProtocolMessage, from: string) =>
+          this.#answer(said, from, port, protocol)
         if (network.listen(port, 1, { name: 'coredns', protocol, talk })) continue
         this.#fail(`listen ${protocol} :${port}: bind: address already in use`, failsAfter)
         return false
@@ -195,7 +201,7 @@ class CoreDns implements Process {
   }
 
   /** Silence is the answer to what is no question. */
-  #answer({ text }: Talk, client: string, port: number, protocol: 'udp' | 'tcp') {
+  #answer({ text }: ProtocolMessage, client: string, port: number, protocol: 'udp' | 'tcp') {
     const questions = decodeMessages(text)
     const result = new Future<string>()
     const servers = this.#running?.servers
@@ -316,7 +322,7 @@ function queryOf(message: DnsMessage, client: string, protocol: 'udp' | 'tcp'): 
 }
 
 /** Why another server has not answered, as Go tells it. */
-const faults: { readonly [fault in NetworkFault]: (way: string, to: string) => string } = {
+const faults: { readonly [fault in NetworkError]: (way: string, to: string) => string } = {
   timeout: (way) => `read ${way}: i/o timeout`,
   refused: (way) => `read ${way}: read: connection refused`,
   reset: (way) => `read ${way}: read: connection reset by peer`,

@@ -1,7 +1,7 @@
 import type { Clock } from '../../sim/process'
 import { Future, firstOf, type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
-import type { HttpAnswer, HttpRequest, Network, Outcome } from '../../userland/net/network'
+import type { HttpRequest, HttpResponse, Network, NetworkResult } from '../../userland/net/network'
 import type { Endpoint } from './endpoints'
 
 export interface Patience {
@@ -18,7 +18,7 @@ export function* forward(
   { host, port }: Endpoint,
   request: HttpRequest,
   patience: Patience,
-): Task<Outcome<HttpAnswer>> {
+): Task<NetworkResult<HttpResponse>> {
   const { network, clock } = place
   const answer = network.http(host, port, request, patience.read)
   const doubt = new Future<void>()
@@ -38,7 +38,7 @@ const ofConnection =
 
 /** What a server said, as a proxy hands it on. */
 export function handedOn(
-  headers: HttpAnswer['headers'] = {},
+  headers: HttpResponse['headers'] = {},
   isHidden?: (name: string) => boolean,
 ): { [name: string]: string } {
   const kept = Object.entries(headers).filter(

@@ -5,7 +5,7 @@ import { type KubeObject, keyOf } from '../../api/object'
 import { ENDPOINTSLICES, SECRETS, SERVICES } from '../../api/resources'
 import type { InformerSet } from '../../client/informer'
 import type { Reflector } from '../../client/reflector'
-import { readCertificate } from '../../userland/codecs/x509'
+import { parseCertificate } from '../../userland/codecs/x509'
 import { certificateIn } from '../../userland/images/servers/certificate'
 import type { Certificate } from '../../userland/net/network'
 import type { Backends } from './endpoints'
@@ -71,6 +71,6 @@ export class Surroundings implements Backends {
   /** Undefined when a Secret holds none that can be read. */
   certificate(key: string): Certificate | undefined {
     const pem = this.secret(key)?.['tls.crt'] ?? ''
-    return readCertificate(pem) && certificateIn(pem, '')
+    return parseCertificate(pem) && certificateIn(pem, '')
   }
 }

@@ -1,7 +1,7 @@
 import { withPort } from '../../api/machinery/address-range'
 import type { RuleHop, ServiceHop, Witness } from '../../lab/hops'
 import { pathOf } from '../../userland/images/servers/http'
-import type { HttpAnswer, HttpRequest } from '../../userland/net/network'
+import type { HttpRequest, HttpResponse } from '../../userland/net/network'
 import { type Endpoint, endpointName } from './endpoints'
 import { hostOf } from './host-names'
 
@@ -79,7 +79,7 @@ export class Teller {
 }
 
 /** What a proxy answers by a rule, without asking anybody. */
-export function ownAnswer({ status, headers = {} }: HttpAnswer): Partial<RuleHop> {
+export function ownAnswer({ status, headers = {} }: HttpResponse): Partial<RuleHop> {
   const { Location: location } = headers
   if (location !== undefined) return { status, location }
   return status < 400 ? { status } : { status, fault: 'refused' }

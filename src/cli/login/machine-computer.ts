@@ -42,7 +42,7 @@ function install(computer: HostComputer, names: readonly string[]): void {
   for (const name of new Set(names)) {
     const found = files.find(`/usr/bin/${name}`)
     if (!found.ok || found.value.node || !computer.program(name)) continue
-    const { mount, steps } = found.value
-    mount.tree.put(steps.slice(0, -1), name, newProgram(`gnu/${name}`))
+    const { mount, segments } = found.value
+    mount.tree.put(segments.slice(0, -1), name, newProgram(`gnu/${name}`))
   }
 }

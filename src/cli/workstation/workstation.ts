@@ -2,7 +2,7 @@ import { programs } from '../../node/runtime/programs'
 import type { ProcessEnv } from '../../sim/process'
 import { type FileList, treeOf } from '../../userland/files/build'
 import { installSystem } from '../../userland/files/machine-files'
-import { newFile, newFolder, newProgram } from '../../userland/files/node'
+import { newDirectory, newFile, newProgram } from '../../userland/files/node'
 import type { User } from '../../userland/files/user'
 import { programsIn } from '../../userland/images/bases/base'
 import { debian } from '../../userland/images/bases/debian'
@@ -60,8 +60,8 @@ function installed(server: string): FileList {
     ...programsIn('usr/bin', editorNames.join(' ')),
     'usr/local/bin/kubectl': newProgram('kubectl'),
     'usr/bin/ssh': newProgram('ssh'),
-    'home/user': newFolder(owner),
-    'home/user/.kube': newFolder(owner),
+    'home/user': newDirectory(owner),
+    'home/user/.kube': newDirectory(owner),
     'home/user/.kube/config': newFile(kubeconfigOf(server), { ...owner, mode: 0o600 }),
     'etc/passwd': `${passwd}user:x:1000:1000::${home}:/bin/bash\n`,
     'etc/group': `${group.replace(/^sudo:.*/m, '$&user')}user:x:1000:\n`,

@@ -2,7 +2,7 @@ import { encodeBase64 } from '../../api/machinery/base64'
 import type { ClusterSpec } from '../../lab/spec'
 import { type Micros, millis } from '../../sim/time'
 import type { FileList } from '../../userland/files/build'
-import { newFile, newFolder } from '../../userland/files/node'
+import { newDirectory, newFile } from '../../userland/files/node'
 import { kubeconfig } from './kubeconfig'
 import { masterManifests } from './manifests'
 import { rootCa } from './root-ca'
@@ -30,7 +30,7 @@ export function masterFiles(spec: ClusterSpec, master: number): FileList {
   const secret = { mode: 0o600, modified }
   const add = (path: string, text: string, isSecret = true) =>
     files.push([`etc/kubernetes/${path}`, newFile(text, isSecret ? secret : { modified })])
-  files.push(['etc/kubernetes/manifests', newFolder({ mode: 0o700 })])
+  files.push(['etc/kubernetes/manifests', newDirectory({ mode: 0o700 })])
   for (const [name, text] of Object.entries(masterManifests(spec, master))) {
     add(`manifests/${name}.yaml`, text)
   }

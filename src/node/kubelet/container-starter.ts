@@ -9,7 +9,7 @@ import type { ResourceRef } from '../../api/object'
 import { CONFIGMAPS, SECRETS } from '../../api/resources'
 import type { Future, Task } from '../../sim/task'
 import type { Micros } from '../../sim/time'
-import { installedText, machineFiles } from '../../userland/files/machine-files'
+import { machineFiles, readInstalledFile } from '../../userland/files/machine-files'
 import type {
   ContainerConfig,
   ContainerStatus,
@@ -106,7 +106,7 @@ export class ContainerStarter {
     if (typeof placed === 'string') return fail('CreateContainerConfigError', placed)
     const mounts = mountsOf(pod, placed, given, () => machineFiles(this.#context.env))
     const { hostname } = sandbox.config
-    const machineHosts = () => installedText(this.#context.env, '/etc/hosts')
+    const machineHosts = () => readInstalledFile(this.#context.env, '/etc/hosts')
     const hosts = hostsFile(pod, { ips: addressesOf(sandbox), hostname }, machineHosts)
     const { targetContainerName } = container as EphemeralContainer
     const running = cri.pod(pod.metadata.uid ?? '')

@@ -8,8 +8,8 @@ import type { ProcessEnv } from '../../sim/process'
 import type { Future } from '../../sim/task'
 import { type Bytes, textOf } from '../../userland/files/bytes'
 import type { UserFiles } from '../../userland/files/file-system'
-import { nextChange, touchedFiles } from '../../userland/files/machine-files'
-import type { Folder } from '../../userland/files/node'
+import { machineFilesIfUsed, nextChange } from '../../userland/files/machine-files'
+import type { Directory } from '../../userland/files/node'
 import { root } from '../../userland/files/user'
 import { referencedKind } from './api-references'
 import { staticPod } from './static-pods'
@@ -18,7 +18,7 @@ const usualFolder = '/etc/kubernetes/manifests'
 const configuration = '/var/lib/kubelet/config.yaml'
 
 const textsMax = 32
-const noEntries: Folder['entries'] = new Map()
+const noEntries: Directory['entries'] = new Map()
 
 interface Manifest {
   readonly content: Bytes
@@ -55,7 +55,7 @@ export class ManifestFolder {
 
   /** Reads what has changed since the last look. What is broken is told at every look. */
   look(): void {
-    const files = touchedFiles(this.#env)?.for(root)
+    const files = machineFilesIfUsed(this.#env)?.for(root)
     if (files) this.#folder ??= folderOf(files)
     const found = this.#folder ? files?.stat(this.#folder) : undefined
     const entries = found?.ok && found.value.type === 'folder' ? found.value.entries : noEntries
@@ -79,7 +79,7 @@ export class ManifestFolder {
   }
 
   /** Nearly every look ends here. */
-  #isKnown(entries: Folder['entries']): boolean {
+  #isKnown(entries: Directory['entries']): boolean {
     if (entries.size !== this.#manifests.size) return false
     for (const [name, node] of entries) {
       const known = this.#manifests.get(name)

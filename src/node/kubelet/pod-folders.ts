@@ -2,7 +2,7 @@ import type { Container, HostPathVolumeSource, Pod, Volume } from '../../api/gen
 import { mustQuantity, quantityValue } from '../../api/machinery/quantity'
 import type { FileSystem } from '../../userland/files/file-system'
 import { makePath } from '../../userland/files/make-path'
-import { newFolder } from '../../userland/files/node'
+import { newDirectory } from '../../userland/files/node'
 import { FileTree } from '../../userland/files/tree'
 import { root } from '../../userland/files/user'
 import type { Mount } from '../runtime/cri'
@@ -49,7 +49,7 @@ function makeEmptyFolder(pod: Pod, { name, emptyDir }: Volume, machine: FileSyst
   if (inMemory) {
     const limit = emptyDir?.sizeLimit
     const bytesMax = limit ? quantityValue(mustQuantity(limit)) : memoryMax
-    const tree = new FileTree(newFolder({ gid, mode }), bytesMax)
+    const tree = new FileTree(newDirectory({ gid, mode }), bytesMax)
     machine.mount({ at: path, tree, source: 'tmpfs' })
   } else {
     files.changeMode(path, mode)
@@ -115,6 +115,6 @@ export function removeFolders(machine: FileSystem, podUid: string): void {
   for (const { at } of machine.mounts) if (at.startsWith(`${own}/`)) machine.unmount(at)
   const found = machine.for(root).find(own)
   if (!found.ok || !found.value.node) return
-  const { mount, steps } = found.value
-  mount.tree.remove(steps.slice(0, -1), podUid)
+  const { mount, segments } = found.value
+  mount.tree.remove(segments.slice(0, -1), podUid)
 }

@@ -1,5 +1,5 @@
 import type { Pod } from '../../api/generated/core-v1'
-import { installedText } from '../../userland/files/machine-files'
+import { readInstalledFile } from '../../userland/files/machine-files'
 import type { HostPort, SandboxConfig } from '../runtime/cri'
 import type { PodContext } from './pod-context'
 import { containersOf } from './pod-view'
@@ -53,7 +53,7 @@ export function sandboxConfig(
     hostname: ownName(pod, nodeName),
     hostNetwork,
     handler,
-    resolver: resolverText(pod, () => installedText(env, '/etc/resolv.conf'), clusterDns),
+    resolver: resolverText(pod, () => readInstalledFile(env, '/etc/resolv.conf'), clusterDns),
     sharesProcesses: shareProcessNamespace,
     hostPorts: hostNetwork ? noPorts : hostPortsOf(pod),
   }

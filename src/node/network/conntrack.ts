@@ -1,5 +1,5 @@
 import { type Micros, minutes, seconds } from '../../sim/time'
-import { type Question, transportOf } from '../../userland/net/network'
+import { type NetworkPayload, transportOf } from '../../userland/net/network'
 import type { Backend } from './endpoints'
 import type { Packet } from './packet'
 import type { Connection } from './virtual-servers'
@@ -16,7 +16,7 @@ const speaksWithin = seconds(1)
 const silenceMax = minutes(15)
 const flowsMax = 4096
 
-const isBare = ({ http, talk }: Question): boolean => http === undefined && talk === undefined
+const isBare = ({ http, talk }: NetworkPayload): boolean => http === undefined && talk === undefined
 
 /**
  * The kernel's connection tracking. What programs say over one connection comes in several messages:

@@ -3,7 +3,7 @@ import type { CallFailure, Peer } from '../../sim/network'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { Future } from '../../sim/task'
 import { type Micros, micros, millis, minutes, seconds } from '../../sim/time'
-import { type HttpAnswer, type Question, transportOf } from '../../userland/net/network'
+import { type HttpResponse, type NetworkPayload, transportOf } from '../../userland/net/network'
 import { Gatekeeper } from './gatekeeper'
 import { healthAnswer } from './health'
 import { hostPortKey, type KernelNetwork, kernelNetwork, type PodPort } from './kernel'
@@ -31,8 +31,8 @@ export const datapathServiceName = machineHttpName
 /** How one simulated HTTP request ended. `status` 0: no answer; `error` says why, as curl does. */
 export interface HttpOutcome {
   readonly status: number
-  readonly headers?: HttpAnswer['headers']
-  readonly certificate?: HttpAnswer['certificate']
+  readonly headers?: HttpResponse['headers']
+  readonly certificate?: HttpResponse['certificate']
   /** Each character is a byte. */
   readonly body: string
   /** `namespace/name` of the pod that answered. */
@@ -53,7 +53,7 @@ export interface Target {
 
 /** A question, and how it is sent. */
 interface Sending {
-  readonly question: Question
+  readonly question: NetworkPayload
   readonly patience: Micros
   readonly way?: Way
 }
@@ -168,7 +168,7 @@ export class Datapath implements Process, MachineHttp {
   ask(
     from: HttpSource,
     target: Target,
-    question: Question,
+    question: NetworkPayload,
     timeout: Micros,
     ownWay?: Way,
   ): Future<HttpOutcome> {
@@ -516,7 +516,7 @@ export class Datapath implements Process, MachineHttp {
     way?.take(hop)
     const http = way && question.http && { ...question.http, way }
     const answer = pod.answer(port, http ? { http } : question, packet.loopback ?? source)
-    const reply = (given: HttpAnswer) => {
+    const reply = (given: HttpResponse) => {
       way?.answer(given.status)
       const send = () => result.resolve({ type: 'answer', given, pod: name, node: this.#name })
       this.#env.clock.after(serveTime, send, 'http.serve')

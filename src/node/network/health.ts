@@ -1,7 +1,7 @@
-import type { HttpAnswer } from '../../userland/net/network'
+import type { HttpResponse } from '../../userland/net/network'
 
 /** What kube-proxy tells balancers at a service's `healthCheckNodePort`. */
-export function healthAnswer(service: string, localEndpoints: number): HttpAnswer {
+export function healthAnswer(service: string, localEndpoints: number): HttpResponse {
   const [namespace, name] = service.split('/')
   const told = { service: { namespace, name }, localEndpoints, serviceProxyHealthy: true }
   return {

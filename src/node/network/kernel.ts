@@ -1,7 +1,7 @@
 import type { Labels } from '../../api/machinery/selectors'
 import type { MachineHost } from '../../sim/process'
 import type { Future } from '../../sim/task'
-import type { HttpAnswer, Question, Transport } from '../../userland/net/network'
+import type { HttpResponse, NetworkPayload, Transport } from '../../userland/net/network'
 import type { Place } from './endpoints'
 import { PolicyTable } from './policy-table'
 import { type ProxyMode, type ProxySettings, usualSettings } from './proxy-settings'
@@ -25,9 +25,9 @@ export interface PodPort {
   /** Undefined: connected, but the question is not understood. */
   answer(
     port: number,
-    question: Question,
+    question: NetworkPayload,
     from: string,
-  ): Future<HttpAnswer> | HttpAnswer | undefined
+  ): Future<HttpResponse> | HttpResponse | undefined
   readonly names?: PodNames
 }
 

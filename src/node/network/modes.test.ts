@@ -3,7 +3,7 @@ import type { Service } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import { parseRange } from '../../api/machinery/address-range'
 import { Future } from '../../sim/task'
-import type { HttpAnswer } from '../../userland/net/network'
+import type { HttpResponse } from '../../userland/net/network'
 import { type ProxySettings, usualSettings } from './proxy-settings'
 import { serviceRules } from './rules'
 import { podPort, type TestPod, World } from './testing/world'
@@ -102,7 +102,7 @@ describe('what differs by the mode of kube-proxy', () => {
       let requests = 0
       const answer = () => {
         requests++
-        return new Future<HttpAnswer>()
+        return new Future<HttpResponse>()
       }
       const { namespace, name } = slow
       slow.node.kernel.pods.set(slow.ip, { namespace, name, listens: () => true, answer })

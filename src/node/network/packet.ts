@@ -1,5 +1,5 @@
 import type { Micros } from '../../sim/time'
-import { type HttpAnswer, type Question, transportOf } from '../../userland/net/network'
+import { type HttpResponse, type NetworkPayload, transportOf } from '../../userland/net/network'
 import type { PodIdentity } from './policies'
 import type { Way } from './way'
 
@@ -10,7 +10,7 @@ export interface Packet {
   readonly port: number
   /** The source that the server sees, if a pod sent the packet to its own loopback address. */
   readonly loopback?: string
-  readonly question: Question
+  readonly question: NetworkPayload
   /** How long the sender waits for an answer. */
   readonly patience: Micros
   /** The destination was rewritten already: no service rule applies twice. */
@@ -36,7 +36,7 @@ export interface Packet {
 export type Reply =
   | {
       readonly type: 'answer'
-      readonly given: HttpAnswer
+      readonly given: HttpResponse
       /** Missing: the machine itself. */
       readonly pod?: string
       readonly node: string
@@ -44,7 +44,7 @@ export type Reply =
   | { readonly type: 'failed'; readonly error: string }
 
 /** The transport as API objects spell it. */
-export const protocolNameOf = (question: Question): 'TCP' | 'UDP' | 'SCTP' =>
+export const protocolNameOf = (question: NetworkPayload): 'TCP' | 'UDP' | 'SCTP' =>
   names[transportOf(question)]
 
 const names = { tcp: 'TCP', udp: 'UDP', sctp: 'SCTP' } as const

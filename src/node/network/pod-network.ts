@@ -2,7 +2,7 @@ import { type AddressRange, addressAt, parseRange } from '../../api/machinery/ad
 import type { ProcessEnv } from '../../sim/process'
 import { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
-import type { Question } from '../../userland/net/network'
+import type { NetworkPayload } from '../../userland/net/network'
 import { type Datapath, datapathServiceName, type HttpOutcome, type Target } from './datapath'
 import {
   type HostPort,
@@ -112,7 +112,7 @@ export class PodNetwork {
   }
 
   /** What a pod's program asks a server. */
-  ask(fromIp: string, to: Target, question: Question, timeout: Micros): Future<HttpOutcome> {
+  ask(fromIp: string, to: Target, question: NetworkPayload, timeout: Micros): Future<HttpOutcome> {
     const datapath = this.#datapath
     if (datapath) return datapath.ask({ ip: fromIp }, to, question, timeout)
     const none = new Future<HttpOutcome>()

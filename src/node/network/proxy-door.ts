@@ -1,14 +1,14 @@
 import { formatMicroTime } from '../../api/machinery/time'
 import type { ProcessEnv } from '../../sim/process'
-import type { HttpAnswer, HttpRequest } from '../../userland/net/network'
+import type { HttpRequest, HttpResponse } from '../../userland/net/network'
 import { kernelNetwork } from './kernel'
 
 const plain = { 'Content-Type': 'text/plain; charset=utf-8' }
 const metricsPort = ':10249'
-const notFound: HttpAnswer = { status: 404, headers: plain, body: '404 page not found\n' }
+const notFound: HttpResponse = { status: 404, headers: plain, body: '404 page not found\n' }
 
 /** What a machine's kube-proxy tells those who ask it: balancers, and people who look for its mode. */
-export function proxyDoor(env: ProcessEnv, { path, headers }: HttpRequest): HttpAnswer {
+export function proxyDoor(env: ProcessEnv, { path, headers }: HttpRequest): HttpResponse {
   const [asked = ''] = path.split('?')
   const { proxy, isLeaving = false } = kernelNetwork(env.host)
   if (asked === '/proxyMode') return { status: 200, headers: plain, body: proxy.mode }

@@ -1,6 +1,6 @@
 import { canonicalAddress, parseAddress } from '../../api/machinery/address-range'
 import { parseIpv4 } from '../../api/machinery/ipv4'
-import type { Question, Transport } from '../../userland/net/network'
+import type { NetworkPayload, Transport } from '../../userland/net/network'
 
 /** Somebody on the internet. */
 export const internetIp = '198.51.100.7'
@@ -63,7 +63,7 @@ export interface Arrival {
   readonly port: number
   readonly protocol: Transport
   /** For balancers that read HTTP. */
-  readonly question: Question
+  readonly question: NetworkPayload
 }
 
 /** Where it goes on. */

@@ -1,6 +1,6 @@
 import type { ProcessEnv, ProcessFactory, ProcessHandle } from '../../sim/process'
 import type { Future } from '../../sim/task'
-import type { HttpAnswer, HttpRequest, PortService } from '../../userland/net/network'
+import type { HttpRequest, HttpResponse, PortService } from '../../userland/net/network'
 import { componentLine } from './component-log'
 import type { LineText } from './container-logs'
 import type { ContainerConfig, SandboxConfig } from './cri'
@@ -15,7 +15,7 @@ export type ProcessProgramFactory = (
 export type ProcessService = (
   env: ProcessEnv,
   request: HttpRequest,
-) => Future<HttpAnswer> | HttpAnswer
+) => Future<HttpResponse> | HttpResponse
 
 interface ComponentPlace {
   readonly env: ProcessEnv

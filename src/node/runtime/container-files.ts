@@ -1,7 +1,7 @@
 import { treeOf } from '../../userland/files/build'
 import { FileSystem } from '../../userland/files/file-system'
 import { makePath } from '../../userland/files/make-path'
-import { type Folder, newFile, newFolder } from '../../userland/files/node'
+import { type Directory, newDirectory, newFile } from '../../userland/files/node'
 import { FileTree } from '../../userland/files/tree'
 import { root } from '../../userland/files/user'
 import type { Mount } from '../../userland/files/walk'
@@ -13,7 +13,7 @@ import { givenFolder } from './given-folder'
 /** What a container's files are made of. */
 export interface FilesSource {
   readonly computer: Computer
-  readonly image: () => Folder
+  readonly image: () => Directory
   readonly config: ContainerConfig
   /** Where its first process begins: made if need be. */
   readonly folder: string
@@ -22,7 +22,7 @@ export interface FilesSource {
   /** The machine's own files, of which it sees what is mounted. */
   readonly machine: () => FileSystem
   /** The files of another image; undefined when it is not on the machine. */
-  readonly imageFiles: (name: string) => Folder | undefined
+  readonly imageFiles: (name: string) => Directory | undefined
   /** Somebody looks at what not every container has like this. */
   readonly onLook: (path: string) => void
 }
@@ -35,7 +35,7 @@ const usualFolders = ['/proc', '/dev', '/sys', '/var/run/secrets/kubernetes.io/s
 const usualFiles = ['/etc/hosts', '/etc/hostname', '/etc/resolv.conf']
 
 /** The image's file tree, with the mount points that every container has. */
-function preparedImage(image: Folder): Folder {
+function preparedImage(image: Directory): Directory {
   const tree = new FileTree(image)
   const files = new FileSystem([{ at: '', tree }], () => 0).for(root)
   for (const path of usualFolders) makePath(files, path)
@@ -123,7 +123,7 @@ function mountVolume(from: FilesSource, system: FileSystem, mount: GivenMount): 
   const { path, readOnly, hostPath, given, image, part } = mount
   const files = system.for(root)
   if (image !== undefined) {
-    const tree = new FileTree(from.imageFiles(image) ?? newFolder())
+    const tree = new FileTree(from.imageFiles(image) ?? newDirectory())
     const steps = stepsOf(part)
     const at = makePath(files, path, tree.node(steps)?.type === 'file')
     system.mount({ at, tree, part: steps, readOnly: true, source: 'overlay' })
@@ -141,16 +141,16 @@ function mountVolume(from: FilesSource, system: FileSystem, mount: GivenMount): 
   }
   if (hostPath === undefined) {
     // A volume that nobody can make yet: an empty folder of its own.
-    const empty = new FileTree(newFolder({ mode: 0o777 }), layerBytesMax)
+    const empty = new FileTree(newDirectory({ mode: 0o777 }), layerBytesMax)
     system.mount({ at: makePath(files, path), tree: empty, readOnly, source: disk })
     return
   }
   const machine = from.machine()
   const found = machine.for(root).find(hostPath || '/')
   if (!found.ok) return
-  const { mount: own, steps, node } = found.value
+  const { mount: own, segments, node } = found.value
   const at = makePath(files, path, node !== undefined && node.type !== 'folder')
-  system.mount({ at, tree: own.tree, part: steps, readOnly, source: own.source ?? disk })
+  system.mount({ at, tree: own.tree, part: segments, readOnly, source: own.source ?? disk })
   // What the machine has mounted further down comes along.
   const below = `${hostPath}/`
   for (const inner of machine.mounts) {

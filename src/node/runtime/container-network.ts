@@ -3,15 +3,15 @@ import { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import { bytesOf, textOf } from '../../userland/files/bytes'
 import type {
-  HttpAnswer,
   HttpRequest,
+  HttpResponse,
   Network,
-  NetworkFault,
-  Outcome,
+  NetworkError,
+  NetworkPayload,
+  NetworkResult,
   PortService,
-  Question,
+  ProtocolMessage,
   Socket,
-  Talk,
 } from '../../userland/net/network'
 import { RequestChain } from '../../userland/net/request-chain'
 import { NameClient, type NamePlace } from './name-client'
@@ -65,18 +65,18 @@ export class ContainerNetwork implements Network {
     return this.#place.sockets.all
   }
 
-  resolve(name: string, timeout: Micros): Future<Outcome<readonly string[]>> {
+  resolve(name: string, timeout: Micros): Future<NetworkResult<readonly string[]>> {
     this.hasAsked = true
     this.#names ??= new NameClient({
       ...this.#place,
       isDual: this.#place.plugin.otherFamily(this.#place.address) !== undefined,
     })
-    const result = new Future<Outcome<readonly string[]>>()
+    const result = new Future<NetworkResult<readonly string[]>>()
     this.#names.resolve(name, timeout).onDone(this.#resolver(result))
     return result
   }
 
-  connect(host: string, port: number, timeout: Micros): Future<Outcome<undefined>> {
+  connect(host: string, port: number, timeout: Micros): Future<NetworkResult<undefined>> {
     return this.#ask(host, port, {}, timeout, () => undefined)
   }
 
@@ -85,8 +85,8 @@ export class ContainerNetwork implements Network {
     port: number,
     request: HttpRequest,
     timeout: Micros,
-  ): Future<Outcome<HttpAnswer>> {
-    const read = ({ status, headers, certificate, body }: HttpOutcome): HttpAnswer => ({
+  ): Future<NetworkResult<HttpResponse>> {
+    const read = ({ status, headers, certificate, body }: HttpOutcome): HttpResponse => ({
       status,
       body,
       ...(headers ? { headers } : {}),
@@ -97,7 +97,12 @@ export class ContainerNetwork implements Network {
     return this.#ask(host, port, { http: { ...request, chain } }, timeout, read)
   }
 
-  talk(host: string, port: number, talk: Talk, timeout: Micros): Future<Outcome<string>> {
+  talk(
+    host: string,
+    port: number,
+    talk: ProtocolMessage,
+    timeout: Micros,
+  ): Future<NetworkResult<string>> {
     const read = isPacket(talk) ? ({ body }: HttpOutcome) => body : textOfAnswer
     const chain = this.#extendChain(talk.chain)
     if (!chain) return this.#dropLoop(isPacket(talk) ? 'timeout' : 'reset')
@@ -134,9 +139,9 @@ export class ContainerNetwork implements Network {
     return parent ? parent.extend() : new RequestChain()
   }
 
-  #dropLoop<T>(fault: NetworkFault): Future<Outcome<T>> {
+  #dropLoop<T>(fault: NetworkError): Future<NetworkResult<T>> {
     this.#place.owner.log(loopMessage)
-    const result = new Future<Outcome<T>>()
+    const result = new Future<NetworkResult<T>>()
     result.resolve({ ok: false, fault })
     return result
   }
@@ -186,11 +191,11 @@ export class ContainerNetwork implements Network {
   #ask<T>(
     host: string,
     port: number,
-    question: Question,
+    question: NetworkPayload,
     timeout: Micros,
     read: (outcome: HttpOutcome) => T,
-  ): Future<Outcome<T>> {
-    const result = new Future<Outcome<T>>()
+  ): Future<NetworkResult<T>> {
+    const result = new Future<NetworkResult<T>>()
     this.hasAsked = true
     const resolve = this.#resolver(result)
     const { plugin, now } = this.#place
@@ -213,7 +218,7 @@ export class ContainerNetwork implements Network {
   }
 }
 
-const internalError = (message: string): HttpAnswer => ({
+const internalError = (message: string): HttpResponse => ({
   status: 500,
   body: bytesOf(`${message}\n`),
 })
@@ -221,16 +226,16 @@ const internalError = (message: string): HttpAnswer => ({
 const textOfAnswer = ({ body }: HttpOutcome) => textOf(body)
 
 /** Packets are bytes, whatever is in them. */
-const isPacket = ({ protocol }: Talk) => protocol === 'udp' || protocol === 'dns'
+const isPacket = ({ protocol }: ProtocolMessage) => protocol === 'udp' || protocol === 'dns'
 
-const faults: readonly (readonly [RegExp, NetworkFault])[] = [
+const faults: readonly (readonly [RegExp, NetworkError])[] = [
   [/refused/, 'refused'],
   [/timed out/, 'timeout'],
   [/reset|Empty reply/, 'reset'],
   [/resolve host/, 'name'],
 ]
 
-function faultOf(error: string): NetworkFault {
+function faultOf(error: string): NetworkError {
   return faults.find(([pattern]) => pattern.test(error))?.[1] ?? 'unreachable'
 }
 
@@ -241,13 +246,13 @@ const notHttp =
 /** What a service answers to a question, if it understands it. */
 export function answerOf(
   service: PortService,
-  { http, talk }: Question,
+  { http, talk }: NetworkPayload,
   from: string,
-): Future<HttpAnswer> | HttpAnswer | undefined {
+): Future<HttpResponse> | HttpResponse | undefined {
   if (http) return service.http?.(http, from)
   if (!talk) return { status: 200, body: '' }
   const said = service.talk?.(talk, from)
-  const answer = (text: string): HttpAnswer => {
+  const answer = (text: string): HttpResponse => {
     return { status: 200, body: isPacket(talk) ? text : bytesOf(text) }
   }
   if (said === undefined) {
@@ -256,7 +261,7 @@ export function answerOf(
       : undefined
   }
   if (typeof said === 'string') return answer(said)
-  const later = new Future<HttpAnswer>()
+  const later = new Future<HttpResponse>()
   said.onDone((text) => later.resolve(answer(text)))
   return later
 }

@@ -3,7 +3,7 @@ import { Future, type Task } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 import { type Bytes, textOf } from '../../userland/files/bytes'
 import type { FileSystem } from '../../userland/files/file-system'
-import type { Folder } from '../../userland/files/node'
+import type { Directory } from '../../userland/files/node'
 import { root } from '../../userland/files/user'
 import type { Image } from '../../userland/images/image'
 import type { TypedPlace } from '../../userland/shell/language/typing/place'
@@ -62,7 +62,7 @@ export interface ContainerPlace {
   readonly id: string
   readonly config: ContainerConfig
   readonly image: Image
-  readonly imageFiles: (name: string) => Folder | undefined
+  readonly imageFiles: (name: string) => Directory | undefined
   /** Undefined for nearly all images. */
   readonly real: RealPrograms | undefined
   readonly sandbox: SandboxStatus

@@ -1,7 +1,7 @@
 import { formatMicroTime } from '../../api/machinery/time'
 import type { Micros } from '../../sim/time'
 import type { Bytes } from '../../userland/files/bytes'
-import { type Folder, newFile, newFolder, newLink } from '../../userland/files/node'
+import { type Directory, newDirectory, newFile, newLink } from '../../userland/files/node'
 import type { GivenFiles } from './cri'
 
 const usualMode = 0o644
@@ -10,13 +10,13 @@ const usualMode = 0o644
  * The folder of a ConfigMap, a Secret or the like, as a kubelet writes it: what is seen are links into
  * `..data`, which leads to all files of one moment, so that a change comes to all at once.
  */
-export function givenFolder(given: GivenFiles, isLinked: boolean, now: Micros): Folder {
+export function givenFolder(given: GivenFiles, isLinked: boolean, now: Micros): Directory {
   const { files, group: gid = 0 } = given
   const mode = gid === 0 ? 0o755 : 0o2775
-  const moment = newFolder({ gid, mode, modified: now })
+  const moment = newDirectory({ gid, mode, modified: now })
   for (const path of Object.keys(files)) put(moment, path, files[path] as Bytes, given)
   if (!isLinked) return moment
-  const folder = newFolder({ gid, mode: gid === 0 ? 0o1777 : 0o3777 })
+  const folder = newDirectory({ gid, mode: gid === 0 ? 0o1777 : 0o3777 })
   const name = `..${formatMicroTime(now).replace('Z', '').replace(/[-:T]/g, '_')}`
   folder.entries.set(name, moment)
   folder.entries.set('..data', newLink(name))
@@ -26,7 +26,7 @@ export function givenFolder(given: GivenFiles, isLinked: boolean, now: Micros): 
   return folder
 }
 
-function put(folder: Folder, path: string, content: Bytes, given: GivenFiles): void {
+function put(folder: Directory, path: string, content: Bytes, given: GivenFiles): void {
   const { group: gid = 0, mode = usualMode, modes } = given
   const steps = path.split('/').filter((step) => step !== '')
   const name = steps.pop()
@@ -36,7 +36,7 @@ function put(folder: Folder, path: string, content: Bytes, given: GivenFiles): v
     const next = at.entries.get(step)
     if (next?.type === 'folder') at = next
     else {
-      const made = newFolder({ gid, mode: folder.mode })
+      const made = newDirectory({ gid, mode: folder.mode })
       at.entries.set(step, made)
       at = made
     }

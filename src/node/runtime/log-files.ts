@@ -1,7 +1,7 @@
 import type { ProcessEnv } from '../../sim/process'
 import { bytesOf } from '../../userland/files/bytes'
 import type { FileSystem } from '../../userland/files/file-system'
-import { type FileNode, newLink, newLiveFile, newLiveFolder } from '../../userland/files/node'
+import { type FileNode, newLink, newLiveDirectory, newLiveFile } from '../../userland/files/node'
 import { FileTree } from '../../userland/files/tree'
 import { isoTime } from '../../userland/images/servers/times'
 import type { ContainerLogs } from './container-logs'
@@ -17,7 +17,7 @@ export function showLogs(machine: FileSystem, env: ProcessEnv, logs: ContainerLo
   const show = (at: string, list: () => Map<string, FileNode>) =>
     machine.mount({
       at,
-      tree: new FileTree(newLiveFolder(list, { mode: 0o755 })),
+      tree: new FileTree(newLiveDirectory(list, { mode: 0o755 })),
       source: '/dev/sda1',
     })
   show(podLogs, () => byPod(env, logs))
@@ -38,7 +38,8 @@ function byPod(env: ProcessEnv, logs: ContainerLogs): Map<string, FileNode> {
       newLiveFile(() => bytesOf(text()), { mode: 0o640 }),
     )
   }
-  const folder = (entries: Map<string, FileNode>) => newLiveFolder(() => entries, { mode: 0o755 })
+  const folder = (entries: Map<string, FileNode>) =>
+    newLiveDirectory(() => entries, { mode: 0o755 })
   const whole = (containers: Map<string, Map<string, FileNode>>) =>
     folder(new Map([...containers].map(([name, files]) => [name, folder(files)])))
   return new Map([...pods].map(([name, containers]) => [name, whole(containers)]))

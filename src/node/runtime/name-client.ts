@@ -2,8 +2,12 @@ import { canonicalAddress, parseAddress } from '../../api/machinery/address-rang
 import { parseIpv4 } from '../../api/machinery/ipv4'
 import { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
-import { lookUp, type ResolverSettings, readResolver } from '../../userland/dns/resolver'
-import type { Outcome } from '../../userland/net/network'
+import {
+  parseResolvConf,
+  type ResolverSettings,
+  resolveHostName,
+} from '../../userland/dns/resolver'
+import type { NetworkResult } from '../../userland/net/network'
 import type { PodNetworkPlugin } from './pod-network'
 
 export interface NamePlace {
@@ -32,8 +36,8 @@ export class NameClient {
     this.#place = place
   }
 
-  resolve(name: string, timeout: Micros): Future<Outcome<readonly string[]>> {
-    const result = new Future<Outcome<readonly string[]>>()
+  resolve(name: string, timeout: Micros): Future<NetworkResult<readonly string[]>> {
+    const result = new Future<NetworkResult<readonly string[]>>()
     const known = parseAddress(name) === undefined ? this.#known(name) : [canonicalAddress(name)]
     if (known.length > 0) {
       result.resolve({ ok: true, value: known })
@@ -56,9 +60,9 @@ export class NameClient {
       return answer
     }
     const settings = this.#place.isDual ? { ...this.#read(), isDual: true } : this.#read()
-    lookUp(name, settings, ask, () => this.#newId()).onDone((found) => {
+    resolveHostName(name, settings, ask, () => this.#newId()).onDone((found) => {
       if (found.ok) result.resolve(found)
-      else result.resolve({ ok: false, fault: now() < until ? found.fault : 'timeout' })
+      else result.resolve({ ok: false, fault: now() < until ? found.error : 'timeout' })
     })
     return result
   }
@@ -66,7 +70,7 @@ export class NameClient {
   /** Read again when it has changed. */
   #read(): ResolverSettings {
     const text = this.#place.resolver()
-    if (!this.#settings || text !== this.#text) this.#settings = readResolver(text)
+    if (!this.#settings || text !== this.#text) this.#settings = parseResolvConf(text)
     this.#text = text
     return this.#settings
   }

@@ -1,14 +1,14 @@
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { Bytes } from '../../userland/files/bytes'
-import type { HttpAnswer, Question, Transport } from '../../userland/net/network'
+import type { HttpResponse, NetworkPayload, Transport } from '../../userland/net/network'
 import type { HostPort } from './cri'
 
 /** How a question asked inside a pod ended; status 0 with a reason when no answer came. */
 export interface HttpOutcome {
   readonly status: number
-  readonly headers?: HttpAnswer['headers']
-  readonly certificate?: HttpAnswer['certificate']
+  readonly headers?: HttpResponse['headers']
+  readonly certificate?: HttpResponse['certificate']
   readonly body: Bytes
   readonly error?: string
   readonly pod?: string
@@ -26,9 +26,9 @@ export interface PodPort {
   /** Undefined: the connection is taken, and the question is not understood there. */
   answer(
     port: number,
-    question: Question,
+    question: NetworkPayload,
     from: string,
-  ): Future<HttpAnswer> | HttpAnswer | undefined
+  ): Future<HttpResponse> | HttpResponse | undefined
   /** Where it looks for names: its `/etc/resolv.conf`, and what it has in `/etc/hosts`. */
   readonly names: { readonly resolver: string; aliases(): string }
 }
@@ -57,7 +57,7 @@ export interface PodNetworkPlugin {
   ask(
     fromIp: string,
     to: { readonly host: string; readonly port: number },
-    question: Question,
+    question: NetworkPayload,
     timeout: Micros,
   ): Future<HttpOutcome>
 }

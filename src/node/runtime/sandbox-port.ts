@@ -1,4 +1,4 @@
-import type { Question } from '../../userland/net/network'
+import type { NetworkPayload } from '../../userland/net/network'
 import type { SandboxConfig } from './cri'
 import type { PodPort } from './pod-network'
 import type { Shim } from './shim'
@@ -44,7 +44,7 @@ export class SandboxPort implements PodPort {
     return this.#shim.listens(this.#id, port, protocol)
   }
 
-  answer(port: number, question: Question, from: string): ReturnType<PodPort['answer']> {
+  answer(port: number, question: NetworkPayload, from: string): ReturnType<PodPort['answer']> {
     return this.#shim.answer(this.#id, port, question, from)
   }
 }

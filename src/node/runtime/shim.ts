@@ -3,9 +3,9 @@ import type { Future } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 import { installSystem, machineFiles } from '../../userland/files/machine-files'
 import {
-  type HttpAnswer,
+  type HttpResponse,
+  type NetworkPayload,
   type PortService,
-  type Question,
   transportOf,
 } from '../../userland/net/network'
 import type { Component } from './component'
@@ -174,9 +174,9 @@ export class Shim implements Process {
   answer(
     sandboxId: string,
     port: number,
-    question: Question,
+    question: NetworkPayload,
     from: string,
-  ): Future<HttpAnswer> | HttpAnswer | undefined {
+  ): Future<HttpResponse> | HttpResponse | undefined {
     const protocol = transportOf(question)
     const service = this.service(sandboxId, port, protocol)
     return service && answerOf(service, question, from)

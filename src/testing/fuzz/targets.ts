@@ -21,7 +21,7 @@ import type { ProcessFactory } from '../../sim/process'
 import { Simulation } from '../../sim/simulation'
 import { Future } from '../../sim/task'
 import { minutes } from '../../sim/time'
-import { questionOf } from '../../userland/dns/message'
+import { newDnsQuery } from '../../userland/dns/message'
 import { root } from '../../userland/files/user'
 import { findImage } from '../../userland/images/catalogue'
 import { Expression } from '../../userland/regex/expression'
@@ -71,7 +71,7 @@ function serveNames(text: string, zone: string): void {
   // The kubernetes plugin needs an API server to respond.
   for (const name of isForCluster ? [] : names) {
     for (const type of ['A', 'ANY']) {
-      const message = questionOf(name, type, 7)
+      const message = newDnsQuery(name, type, 7)
       const query: Query = {
         message,
         name,

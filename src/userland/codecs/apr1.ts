@@ -21,7 +21,7 @@ function hash(bytes: Bytes): Bytes {
  * Hashes a password as `htpasswd` and `openssl passwd` do. `magic` is `apr1` for Apache's variant,
  * or `1` for the variant in `/etc/shadow`.
  */
-export function hashedPassword(text: string, salt: string, magic: 'apr1' | '1' = 'apr1'): string {
+export function hashPassword(text: string, salt: string, magic: 'apr1' | '1' = 'apr1'): string {
   const password = bytesOf(text)
   const inner = hash(password + salt + password)
   let mixed = `${password}$${magic}$${salt}`
@@ -37,17 +37,17 @@ export function hashedPassword(text: string, salt: string, magic: 'apr1' | '1' =
     last = hash(next + (isOdd ? last : password))
   }
   const at = (i: number) => last.charCodeAt(i)
-  const groups = order.map(([a, b, c]) => written((at(a) << 16) | (at(b) << 8) | at(c), 4))
-  return `$${magic}$${salt}$${groups.join('')}${written(at(11), 2)}`
+  const groups = order.map(([a, b, c]) => encodeDigits((at(a) << 16) | (at(b) << 8) | at(c), 4))
+  return `$${magic}$${salt}$${groups.join('')}${encodeDigits(at(11), 2)}`
 }
 
-function written(value: number, count: number): string {
+function encodeDigits(value: number, count: number): string {
   return Array.from({ length: count }, (_, i) => digits[(value >> (6 * i)) & 63]).join('')
 }
 
 /** Whether a password matches the hash, or the plain text, that an `htpasswd` line stores. */
-export function isPassword(text: string, kept: string): boolean {
-  const [, magic, salt = ''] = /^\$(apr1|1)\$([^$]*)\$/.exec(kept) ?? []
-  if (magic) return hashedPassword(text, salt, magic as 'apr1' | '1') === kept
-  return kept.replace(/^\{PLAIN\}/, '') === text
+export function verifyPassword(text: string, stored: string): boolean {
+  const [, magic, salt = ''] = /^\$(apr1|1)\$([^$]*)\$/.exec(stored) ?? []
+  if (magic) return hashPassword(text, salt, magic as 'apr1' | '1') === stored
+  return stored.replace(/^\{PLAIN\}/, '') === text
 }

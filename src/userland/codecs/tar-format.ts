@@ -2,7 +2,7 @@ import { type Micros, seconds } from '../../sim/time'
 import { type Bytes, bytesOf, textOf } from '../files/bytes'
 
 /** One entry of a tar archive. */
-export interface Member {
+export interface TarMember {
   /** The member's path in the archive. A directory's path ends with a slash. */
   readonly path: string
   readonly type: 'file' | 'folder' | 'link' | 'hard link' | 'other'
@@ -26,31 +26,31 @@ const flags = { file: '0', 'hard link': '1', link: '2', folder: '5', other: '3' 
  * header goes into a preceding `././@LongLink` member, which is owned by `root` in GNU tar and has
  * no owner name in busybox.
  */
-export function writeMember(member: Member, isGnu: boolean): Bytes {
+export function encodeTarMember(member: TarMember, isGnu: boolean): Bytes {
   const path = bytesOf(member.path)
   const target = bytesOf(member.target)
   const before =
-    (target.length > nameMax ? longText('K', target, isGnu) : '') +
-    (path.length > nameMax ? longText('L', path, isGnu) : '')
+    (target.length > nameMax ? longLinkMember('K', target, isGnu) : '') +
+    (path.length > nameMax ? longLinkMember('L', path, isGnu) : '')
   const header = headerOf({ ...member, path, target }, member.content.length, flags[member.type])
-  return before + header + padded(member.content)
+  return before + header + padToBlock(member.content)
 }
 
-type Head = Omit<Member, 'content' | 'type'>
+type HeaderFields = Omit<TarMember, 'content' | 'type'>
 
-function longText(flag: string, text: Bytes, isGnu: boolean): Bytes {
+function longLinkMember(flag: string, text: Bytes, isGnu: boolean): Bytes {
   const owner = isGnu ? 'root' : ''
-  const nobody = { uid: 0, gid: 0, user: owner, group: owner, modified: 0, target: '' }
-  const head = { ...nobody, mode: isGnu ? 0o644 : 0, path: '././@LongLink' }
+  const metadata = { uid: 0, gid: 0, user: owner, group: owner, modified: 0, target: '' }
+  const head = { ...metadata, mode: isGnu ? 0o644 : 0, path: '././@LongLink' }
   const content = `${text}\0`
-  return headerOf(head, content.length, flag) + padded(content)
+  return headerOf(head, content.length, flag) + padToBlock(content)
 }
 
-function padded(content: Bytes): Bytes {
+function padToBlock(content: Bytes): Bytes {
   return content + '\0'.repeat((blockBytes - (content.length % blockBytes)) % blockBytes)
 }
 
-function headerOf(head: Head, size: number, flag: string): Bytes {
+function headerOf(head: HeaderFields, size: number, flag: string): Bytes {
   const text = (value: string, width: number) => value.slice(0, width).padEnd(width, '\0')
   const octal = (value: number, width: number) => `${value.toString(8).padStart(width - 1, '0')}\0`
   const { path, mode, uid, gid, user, group, modified, target } = head
@@ -72,32 +72,35 @@ function headerOf(head: Head, size: number, flag: string): Bytes {
 }
 
 /** The reason why a tar archive could not be parsed to its end. */
-export type TarFault = 'no archive' | 'cut off'
+export type TarError = 'no archive' | 'cut off'
 
 /**
  * Parses a tar archive with V7, GNU or POSIX headers. For a damaged archive, returns the members
  * before the damage together with the error.
  */
-export function readMembers(archive: Bytes): { members: readonly Member[]; fault?: TarFault } {
-  const members: Member[] = []
-  let longer: { path?: string; target?: string; size?: number; modified?: Micros } = {}
+export function parseTarArchive(archive: Bytes): {
+  members: readonly TarMember[]
+  error?: TarError
+} {
+  const members: TarMember[] = []
+  let overrides: { path?: string; target?: string; size?: number; modified?: Micros } = {}
   for (let at = 0; at < archive.length; ) {
     const header = archive.slice(at, at + blockBytes)
     if (/^\0*$/.test(header)) return { members }
-    if (header.length < blockBytes) return { members, fault: at === 0 ? 'no archive' : 'cut off' }
-    if (!isWhole(header)) return { members, fault: 'no archive' }
-    const size = longer.size ?? numberAt(header, 124, 12)
+    if (header.length < blockBytes) return { members, error: at === 0 ? 'no archive' : 'cut off' }
+    if (!hasValidChecksum(header)) return { members, error: 'no archive' }
+    const size = overrides.size ?? numberAt(header, 124, 12)
     const flag = header[156] as string
     const from = at + blockBytes
     const content = archive.slice(from, from + size)
-    if (content.length < size) return { members, fault: 'cut off' }
+    if (content.length < size) return { members, error: 'cut off' }
     at = from + Math.ceil(size / blockBytes) * blockBytes
-    if (flag === 'L') longer = { ...longer, path: untilZero(content) }
-    else if (flag === 'K') longer = { ...longer, target: untilZero(content) }
-    else if (flag === 'x') longer = { ...longer, ...recordsOf(content) }
+    if (flag === 'L') overrides = { ...overrides, path: untilZero(content) }
+    else if (flag === 'K') overrides = { ...overrides, target: untilZero(content) }
+    else if (flag === 'x') overrides = { ...overrides, ...parsePaxRecords(content) }
     else if (flag !== 'g') {
-      members.push(memberOf(header, content, longer))
-      longer = {}
+      members.push(memberOf(header, content, overrides))
+      overrides = {}
     }
   }
   return { members }
@@ -106,11 +109,11 @@ export function readMembers(archive: Bytes): { members: readonly Member[]; fault
 function memberOf(
   header: Bytes,
   content: Bytes,
-  longer: { path?: string; target?: string; modified?: Micros },
-): Member {
+  overrides: { path?: string; target?: string; modified?: Micros },
+): TarMember {
   const textAt = (at: number, width: number) => untilZero(header.slice(at, at + width))
   const prefix = header.slice(257, 263) === 'ustar\0' ? textAt(345, 155) : ''
-  const path = longer.path ?? (prefix ? `${prefix}/` : '') + textAt(0, nameMax)
+  const path = overrides.path ?? (prefix ? `${prefix}/` : '') + textAt(0, nameMax)
   const flag = header[156] as string
   const type = types[flag] ?? (path.endsWith('/') ? 'folder' : 'file')
   return {
@@ -121,13 +124,13 @@ function memberOf(
     gid: numberAt(header, 116, 8),
     user: textAt(265, 32),
     group: textAt(297, 32),
-    modified: longer.modified ?? seconds(numberAt(header, 136, 12)),
-    target: longer.target ?? textAt(157, nameMax),
+    modified: overrides.modified ?? seconds(numberAt(header, 136, 12)),
+    target: overrides.target ?? textAt(157, nameMax),
     content: type === 'file' ? content : '',
   }
 }
 
-const types: { readonly [flag: string]: Member['type'] } = {
+const types: { readonly [flag: string]: TarMember['type'] } = {
   1: 'hard link',
   2: 'link',
   3: 'other',
@@ -137,23 +140,23 @@ const types: { readonly [flag: string]: Member['type'] } = {
 }
 
 /** Parses the records of a pax extended header, each of the form `LENGTH key=value\n`. */
-function recordsOf(content: Bytes) {
-  const longer: { path?: string; target?: string; size?: number; modified?: Micros } = {}
+function parsePaxRecords(content: Bytes) {
+  const overrides: { path?: string; target?: string; size?: number; modified?: Micros } = {}
   for (let at = 0; at < content.length; ) {
     const length = Number.parseInt(content.slice(at), 10)
     if (!(length > 0)) break
     const [, key, value = ''] =
       /^\d+ ([^=]+)=([\s\S]*)\n$/.exec(content.slice(at, at + length)) ?? []
-    if (key === 'path') longer.path = textOf(value)
-    if (key === 'linkpath') longer.target = textOf(value)
-    if (key === 'size') longer.size = Number(value)
-    if (key === 'mtime') longer.modified = Math.floor(seconds(Number(value)))
+    if (key === 'path') overrides.path = textOf(value)
+    if (key === 'linkpath') overrides.target = textOf(value)
+    if (key === 'size') overrides.size = Number(value)
+    if (key === 'mtime') overrides.modified = Math.floor(seconds(Number(value)))
     at += length
   }
-  return longer
+  return overrides
 }
 
-function isWhole(header: Bytes): boolean {
+function hasValidChecksum(header: Bytes): boolean {
   let sum = 8 * 32
   for (let i = 0; i < blockBytes; i++) if (i < 148 || i > 155) sum += header.charCodeAt(i)
   return sum === numberAt(header, 148, 8)

@@ -41,10 +41,10 @@ export const attributeOids = Object.fromEntries(
 )
 
 /** Parses a PEM certificate. Undefined if the string contains no valid certificate. */
-export function readCertificate(text: string): X509 | undefined {
+export function parseCertificate(text: string): X509 | undefined {
   const bytes = fromPem(text, 'CERTIFICATE')
-  const [whole] = readDer(bytes ?? '') ?? []
-  const [info] = partsOf(whole)
+  const [certificate] = readDer(bytes ?? '') ?? []
+  const [info] = partsOf(certificate)
   const parts = partsOf(info)
   const at = parts[0]?.tag === 0xa0 ? 1 : 0
   const [serial, , issuer, validity, subject, key] = parts.slice(at)
@@ -59,8 +59,8 @@ export function readCertificate(text: string): X509 | undefined {
   const [constraints] = readDer(extension('2.5.29.19') ?? '') ?? []
   const [alternatives] = readDer(extension('2.5.29.17') ?? '') ?? []
   return {
-    subject: nameOf(subject),
-    issuer: nameOf(issuer),
+    subject: parseDistinguishedName(subject),
+    issuer: parseDistinguishedName(issuer),
     serial: serial.content,
     from,
     to,
@@ -72,7 +72,7 @@ export function readCertificate(text: string): X509 | undefined {
   }
 }
 
-export function nameOf(value: Der): readonly Attribute[] {
+export function parseDistinguishedName(value: Der): readonly Attribute[] {
   return partsOf(value)
     .flatMap(partsOf)
     .map((attribute) => {
@@ -88,6 +88,6 @@ function timeOf({ tag, content }: Der): string {
 }
 
 /** Formats a distinguished name as OpenSSL 3 prints it: `C = DE, CN = web`. */
-export function nameText(name: readonly Attribute[], sign = ' = '): string {
-  return name.map(([key, value]) => `${key}${sign}${value}`).join(', ')
+export function formatDistinguishedName(name: readonly Attribute[], separator = ' = '): string {
+  return name.map(([key, value]) => `${key}${separator}${value}`).join(', ')
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { formatIpv6, parseIpv6 } from '../../api/machinery/ipv6'
-import { decodeMessages, encodeMessage, headerBits, questionOf } from './message'
+import { decodeMessages, encodeMessage, headerBits, newDnsQuery } from './message'
 
 it.each([
   ['A', '10.96.0.10'],
@@ -12,28 +12,25 @@ it.each([
   ['SOA', 'ns.dns.cluster.local. hostmaster.cluster.local. 1767225610 7200 1800 86400 30'],
 ])('round-trips a record of type %s', (type, data) => {
   const record = { name: 'a.example.', type, ttl: 4_000_000, data }
-  const question = questionOf('a.example.', type, 65_535, { udpSize: 1_232, cookie: '00ff10ab' })
+  const query = newDnsQuery('a.example.', type, 65_535, { udpSize: 1_232, cookie: '00ff10ab' })
   const bits = headerBits.qr | headerBits.aa
-  const answer = { ...question, bits, answers: [record], additional: [record] }
-  expect(decodeMessages(encodeMessage(answer) + encodeMessage(question))).toEqual([
-    answer,
-    question,
-  ])
+  const response = { ...query, bits, answers: [record], additional: [record] }
+  expect(decodeMessages(encodeMessage(response) + encodeMessage(query))).toEqual([response, query])
 })
 
 it('encodes messages to the same length as real DNS messages', () => {
   const name = 'kubernetes.default.svc.cluster.local.'
-  const question = questionOf(name, 'A', 1)
-  expect(encodeMessage(question)).toHaveLength(54)
+  const query = newDnsQuery(name, 'A', 1)
+  expect(encodeMessage(query)).toHaveLength(54)
   const answers = [{ name, type: 'A', ttl: 30, data: '10.96.0.1' }]
-  expect(encodeMessage({ ...question, answers })).toHaveLength(106)
+  expect(encodeMessage({ ...query, answers })).toHaveLength(106)
 })
 
 it.each([
   '',
   'hello\n',
   'GET / HTTP/1.1\r\n\r\n',
-  encodeMessage(questionOf('a.', 'A', 1)).slice(0, -3),
+  encodeMessage(newDnsQuery('a.', 'A', 1)).slice(0, -3),
 ])('rejects %j as not a DNS message', (text) => {
   expect(decodeMessages(text)).toBeUndefined()
 })
@@ -44,7 +41,7 @@ it.each([
   ['2001:db8::', '2001:db8::'],
   ['1:2:3', undefined],
   ['::1::', undefined],
-])('parses and formats the IPv6 address %s', (text, shown) => {
-  const read = parseIpv6(text)
-  expect(read && formatIpv6(read)).toBe(shown)
+])('parses and formats the IPv6 address %s', (text, formatted) => {
+  const parsed = parseIpv6(text)
+  expect(parsed && formatIpv6(parsed)).toBe(formatted)
 })

@@ -1,5 +1,10 @@
 // The wire format of DNS messages (RFC 1035), with EDNS.
-import { type RecordData, readRecordData, recordTypes, writeRecordData } from './record-data'
+import {
+  decodeRecordData,
+  encodeRecordData,
+  type RecordDataReader,
+  recordTypes,
+} from './record-data'
 
 export type ResponseCode = 'NOERROR' | 'FORMERR' | 'SERVFAIL' | 'NXDOMAIN' | 'NOTIMP' | 'REFUSED'
 
@@ -58,14 +63,14 @@ const optionCookie = 10
 const none: readonly DnsRecord[] = []
 
 /** Builds a DNS query with the "recursion desired" flag, as a stub resolver sends it. */
-export function questionOf(
+export function newDnsQuery(
   name: string,
   type: string,
   id: number,
-  more: Pick<DnsMessage, 'udpSize' | 'cookie'> = {},
+  edns: Pick<DnsMessage, 'udpSize' | 'cookie'> = {},
 ): DnsMessage {
-  const question = { id, bits: headerBits.rd, code: 'NOERROR', name, type } as const
-  return { ...question, answers: none, authority: none, additional: none, ...more }
+  const query = { id, bits: headerBits.rd, code: 'NOERROR', name, type } as const
+  return { ...query, answers: none, authority: none, additional: none, ...edns }
 }
 
 export const hasBit = ({ bits }: DnsMessage, name: keyof typeof headerBits): boolean =>
@@ -94,7 +99,7 @@ export function encodeMessage(message: DnsMessage): string {
 }
 
 function encodeRecord({ name, type, ttl, data }: DnsRecord): string {
-  const bytes = writeRecordData(type, data, encodeName)
+  const bytes = encodeRecordData(type, data, encodeName)
   const head = `${encodeName(name)}${short(numberOfType(type))}${short(classIn)}${long(ttl)}`
   return `${head}${short(bytes.length)}${bytes}`
 }
@@ -121,7 +126,7 @@ const typesByNumber = new Map([...recordTypes].map(([name, number]) => [number, 
 const nameOfType = (number: number) => typesByNumber.get(number) ?? `TYPE${number}`
 
 /** Reads a DNS packet sequentially. A read past the end returns 0 and makes `isInBounds` false. */
-class Reader implements RecordData {
+class Reader implements RecordDataReader {
   readonly #text: string
   at: number
 
@@ -130,7 +135,7 @@ class Reader implements RecordData {
     this.at = at
   }
 
-  get isWhole(): boolean {
+  get isInBounds(): boolean {
     return this.at <= this.#text.length
   }
 
@@ -172,14 +177,14 @@ class Reader implements RecordData {
  * Undefined if the packet is not valid DNS.
  */
 export function decodeMessages(text: string): readonly DnsMessage[] | undefined {
-  const found: DnsMessage[] = []
+  const messages: DnsMessage[] = []
   const reader = new Reader(text, 0)
   while (reader.at < text.length) {
     const message = decodeMessage(reader)
-    if (!message || !reader.isWhole) return undefined
-    found.push(message)
+    if (!message || !reader.isInBounds) return undefined
+    messages.push(message)
   }
-  return found.length > 0 ? found : undefined
+  return messages.length > 0 ? messages : undefined
 }
 
 function decodeMessage(reader: Reader): DnsMessage | undefined {
@@ -193,7 +198,7 @@ function decodeMessage(reader: Reader): DnsMessage | undefined {
   let options: Pick<DnsMessage, 'udpSize' | 'cookie'> = {}
   const [answers = none, authority = none, additional = none] = counts.map((count) => {
     const records: DnsRecord[] = []
-    for (let i = 0; i < count && reader.isWhole; i++) {
+    for (let i = 0; i < count && reader.isInBounds; i++) {
       const owner = reader.name()
       const number = reader.short()
       if (number === typeOpt) options = decodeOptions(reader)
@@ -210,7 +215,7 @@ function decodeRecord(reader: Reader, name: string, type: string): DnsRecord {
   const ttl = reader.long()
   const length = reader.short()
   const end = reader.at + length
-  const data = readRecordData(type, reader, length)
+  const data = decodeRecordData(type, reader, length)
   reader.at = Math.max(reader.at, end)
   return { name, type, ttl, data }
 }
@@ -220,7 +225,7 @@ function decodeOptions(reader: Reader): Pick<DnsMessage, 'udpSize' | 'cookie'> {
   reader.long()
   const end = reader.short() + reader.at
   let cookie = ''
-  while (reader.at < end && reader.isWhole) {
+  while (reader.at < end && reader.isInBounds) {
     const code = reader.short()
     const bytes = reader.text(reader.short())
     if (code === optionCookie) cookie = hexOf(bytes)

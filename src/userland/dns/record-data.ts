@@ -23,7 +23,7 @@ export const recordTypes: ReadonlyMap<string, number> = new Map([
 ])
 
 /** A sequential reader for the data (RDATA) of a DNS record. */
-export interface RecordData {
+export interface RecordDataReader {
   byte(): number
   short(): number
   long(): number
@@ -35,13 +35,13 @@ const short = (value = 0) => String.fromCharCode((value >>> 8) & 255, value & 25
 const long = (value = 0) => short(value >>> 16) + short(value)
 
 /** Encodes a record's data from zone file syntax to wire format. */
-export function writeRecordData(
+export function encodeRecordData(
   type: string,
   data: string,
-  nameOf: (name: string) => string,
+  encodeName: (name: string) => string,
 ): string {
-  const words = data.split(' ')
-  const number = (at: number) => Number(words[at] ?? 0)
+  const fields = data.split(' ')
+  const number = (at: number) => Number(fields[at] ?? 0)
   switch (type) {
     case 'A':
       return String.fromCharCode(...data.split('.').map(Number))
@@ -50,15 +50,15 @@ export function writeRecordData(
     case 'NS':
     case 'CNAME':
     case 'PTR':
-      return nameOf(data)
+      return encodeName(data)
     case 'MX':
-      return short(number(0)) + nameOf(words[1] ?? '.')
+      return short(number(0)) + encodeName(fields[1] ?? '.')
     case 'SRV':
-      return short(number(0)) + short(number(1)) + short(number(2)) + nameOf(words[3] ?? '.')
+      return short(number(0)) + short(number(1)) + short(number(2)) + encodeName(fields[3] ?? '.')
     case 'SOA':
       return (
-        nameOf(words[0] ?? '.') +
-        nameOf(words[1] ?? '.') +
+        encodeName(fields[0] ?? '.') +
+        encodeName(fields[1] ?? '.') +
         [2, 3, 4, 5, 6].map((at) => long(number(at))).join('')
       )
     default:
@@ -73,7 +73,7 @@ const stringsOf = (data: string): string[] =>
   (data.match(/"[^"]*"|\S+/g) ?? []).map((text) => text.replace(/^"|"$/g, ''))
 
 /** Decodes a record's data from wire format to zone file syntax. */
-export function readRecordData(type: string, reader: RecordData, length: number): string {
+export function decodeRecordData(type: string, reader: RecordDataReader, length: number): string {
   switch (type) {
     case 'A':
       return `${reader.byte()}.${reader.byte()}.${reader.byte()}.${reader.byte()}`
@@ -92,13 +92,13 @@ export function readRecordData(type: string, reader: RecordData, length: number)
         ' ',
       )
     default: {
-      const texts: string[] = []
+      const strings: string[] = []
       for (let left = length; left > 0; ) {
         const text = reader.text(reader.byte())
-        texts.push(`"${text}"`)
+        strings.push(`"${text}"`)
         left -= text.length + 1
       }
-      return texts.join(' ')
+      return strings.join(' ')
     }
   }
 }

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import { Future } from '../../sim/task'
 import { seconds } from '../../sim/time'
 import { decodeMessages, encodeMessage, headerBits, type ResponseCode } from './message'
-import { lookUp, namesToAsk, readResolver } from './resolver'
+import { candidateNames, parseResolvConf, resolveHostName } from './resolver'
 
-const pod = readResolver(`search a.svc.cluster.local svc.cluster.local
+const pod = parseResolvConf(`search a.svc.cluster.local svc.cluster.local
 nameserver 10.96.0.10
 nameserver 10.96.0.11
 options ndots:5 timeout:2 attempts:1`)
@@ -14,11 +14,11 @@ describe('resolv.conf', () => {
     expect(pod).toEqual({
       servers: ['10.96.0.10', '10.96.0.11'],
       search: ['a.svc.cluster.local', 'svc.cluster.local'],
-      dots: 5,
-      patience: seconds(2),
+      ndots: 5,
+      timeout: seconds(2),
       attempts: 1,
     })
-    expect(readResolver('')).toMatchObject({ servers: ['127.0.0.1'], dots: 1, attempts: 2 })
+    expect(parseResolvConf('')).toMatchObject({ servers: ['127.0.0.1'], ndots: 1, attempts: 2 })
   })
 
   it.each([
@@ -26,7 +26,7 @@ describe('resolv.conf', () => {
     ['web.', ['web.']],
     ['a.b.c.d.e.f', ['a.b.c.d.e.f.', 'a.b.c.d.e.f.a.svc.cluster.local.']],
   ])('%s is expanded with the search list in the right order', (name, names) => {
-    expect(namesToAsk(name, pod).slice(0, names.length)).toEqual(names)
+    expect(candidateNames(name, pod).slice(0, names.length)).toEqual(names)
   })
 })
 
@@ -34,18 +34,18 @@ describe('resolv.conf', () => {
  * Resolves a name against fake servers. For each name and server, `respond` returns an address, a
  * response code, `long` for a truncated UDP response, or undefined for no response.
  */
-function find(name: string, said: (name: string, server: string) => string | undefined) {
-  const asked: string[] = []
-  const ask = (server: string, protocol: string, packet: string) => {
-    const answer = new Future<string | undefined>()
-    const questions = decodeMessages(packet) ?? []
-    const [question] = questions
-    asked.push(`${question?.name}${server.slice(-1)}${protocol === 'tcp' ? ' tcp' : ''}`)
-    const text = said(question?.name ?? '', server)
+function resolveName(name: string, respond: (name: string, server: string) => string | undefined) {
+  const queried: string[] = []
+  const queryServer = (server: string, protocol: string, packet: string) => {
+    const response = new Future<string | undefined>()
+    const queries = decodeMessages(packet) ?? []
+    const [query] = queries
+    queried.push(`${query?.name}${server.slice(-1)}${protocol === 'tcp' ? ' tcp' : ''}`)
+    const text = respond(query?.name ?? '', server)
     const isLong = text === 'long' && protocol === 'udp'
     const isCode = /^[A-Z]+$/.test(text ?? '')
     const address = text === 'long' ? '10.0.0.9' : text
-    const told = questions.map((one) => ({
+    const responses = queries.map((one) => ({
       ...one,
       bits: headerBits.qr | (isLong ? headerBits.tc : 0),
       code: (isCode ? text : 'NOERROR') as ResponseCode,
@@ -54,41 +54,41 @@ function find(name: string, said: (name: string, server: string) => string | und
           ? []
           : [{ name: one.name, type: 'A', ttl: 1, data: address as string }],
     }))
-    answer.resolve(text === undefined ? undefined : told.map(encodeMessage).join(''))
-    return answer
+    response.resolve(text === undefined ? undefined : responses.map(encodeMessage).join(''))
+    return response
   }
-  const found = lookUp(name, pod, ask, () => 2)
-  return { found: found.value, asked }
+  const found = resolveHostName(name, pod, queryServer, () => 2)
+  return { found: found.value, asked: queried }
 }
 
 describe('name resolution', () => {
   it('finds a name through the search list', () => {
-    const { found, asked } = find('web', (name) =>
+    const { found, asked: queried } = resolveName('web', (name) =>
       name === 'web.svc.cluster.local.' ? '10.0.0.1' : 'NXDOMAIN',
     )
     expect(found).toEqual({ ok: true, value: ['10.0.0.1'] })
-    expect(asked).toEqual(['web.a.svc.cluster.local.0', 'web.svc.cluster.local.0'])
+    expect(queried).toEqual(['web.a.svc.cluster.local.0', 'web.svc.cluster.local.0'])
   })
 
   it('fails permanently if every candidate gets NXDOMAIN', () => {
-    expect(find('web', () => 'NXDOMAIN').found).toEqual({ ok: false, fault: 'name' })
+    expect(resolveName('web', () => 'NXDOMAIN').found).toEqual({ ok: false, error: 'name' })
   })
 
   it('tries the next server if one does not respond', () => {
-    const { found, asked } = find('web', (_, server) =>
+    const { found, asked: queried } = resolveName('web', (_, server) =>
       server.endsWith('1') ? '10.0.0.1' : undefined,
     )
     expect(found).toMatchObject({ ok: true })
-    expect(asked).toEqual(['web.a.svc.cluster.local.0', 'web.a.svc.cluster.local.1'])
+    expect(queried).toEqual(['web.a.svc.cluster.local.0', 'web.a.svc.cluster.local.1'])
   })
 
-  it.each([undefined, 'SERVFAIL'])('fails temporarily if all servers return %s', (said) => {
-    expect(find('web', () => said).found).toEqual({ ok: false, fault: 'again' })
+  it.each([undefined, 'SERVFAIL'])('fails temporarily if all servers return %s', (respond) => {
+    expect(resolveName('web', () => respond).found).toEqual({ ok: false, error: 'again' })
   })
 
   it('retries over TCP if the UDP response is truncated', () => {
-    const { found, asked } = find('web.', () => 'long')
+    const { found, asked: queried } = resolveName('web.', () => 'long')
     expect(found).toEqual({ ok: true, value: ['10.0.0.9'] })
-    expect(asked).toEqual(['web.0', 'web.0 tcp'])
+    expect(queried).toEqual(['web.0', 'web.0 tcp'])
   })
 })

@@ -1,16 +1,16 @@
 // The C library's stub resolver: glibc's `res_search`, as `getaddrinfo` uses it.
 import { Future } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
-import { type DnsMessage, decodeMessages, encodeMessage, hasBit, questionOf } from './message'
+import { type DnsMessage, decodeMessages, encodeMessage, hasBit, newDnsQuery } from './message'
 
 /** The settings in `/etc/resolv.conf`. */
 export interface ResolverSettings {
   readonly servers: readonly string[]
   readonly search: readonly string[]
   /** The `ndots` option: a name with fewer dots is tried with the search list first. */
-  readonly dots: number
+  readonly ndots: number
   /** How long the resolver waits for one response. */
-  readonly patience: Micros
+  readonly timeout: Micros
   readonly attempts: number
   /** Whether the client is dual-stack, so that lookups also return IPv6 addresses. */
   readonly isDual?: boolean
@@ -19,24 +19,24 @@ export interface ResolverSettings {
 /** The most `nameserver` lines that the C library uses (`MAXNS`). */
 const serversMax = 3
 
-export function readResolver(text: string): ResolverSettings {
+export function parseResolvConf(text: string): ResolverSettings {
   const values = (key: string) =>
     text.split('\n').flatMap((line) => {
-      const [name, ...words] = line.trim().split(/\s+/)
-      return name === key && words.length > 0 ? [words] : []
+      const [name, ...fields] = line.trim().split(/\s+/)
+      return name === key && fields.length > 0 ? [fields] : []
     })
   const options = values('options').flat()
-  const option = (name: string, usual: number, most: number) => {
-    const given = options.find((word) => word.startsWith(`${name}:`))
-    const value = Number(given?.slice(name.length + 1))
-    return given && Number.isInteger(value) ? Math.min(Math.max(0, value), most) : usual
+  const option = (name: string, fallback: number, max: number) => {
+    const token = options.find((word) => word.startsWith(`${name}:`))
+    const value = Number(token?.slice(name.length + 1))
+    return token && Number.isInteger(value) ? Math.min(Math.max(0, value), max) : fallback
   }
   const servers = values('nameserver').map(([address = '']) => address)
   return {
     servers: servers.length > 0 ? servers.slice(0, serversMax) : ['127.0.0.1'],
     search: values('search').at(-1) ?? [],
-    dots: option('ndots', 1, 15),
-    patience: seconds(Math.max(1, option('timeout', 5, 30))),
+    ndots: option('ndots', 1, 15),
+    timeout: seconds(Math.max(1, option('timeout', 5, 30))),
     attempts: Math.max(1, option('attempts', 2, 5)),
   }
 }
@@ -44,111 +44,120 @@ export function readResolver(text: string): ResolverSettings {
 /**
  * The fully qualified names that the resolver queries for a name, in order. Each ends with a dot.
  */
-export function namesToAsk(name: string, { search, dots }: ResolverSettings): readonly string[] {
+export function candidateNames(
+  name: string,
+  { search, ndots }: ResolverSettings,
+): readonly string[] {
   if (name.endsWith('.')) return [name]
-  const own = `${name}.`
-  const found = search.map((domain) => `${name}.${domain.replace(/\.$/, '')}.`)
-  return name.split('.').length - 1 >= dots ? [own, ...found] : [...found, own]
+  const absolute = `${name}.`
+  const searched = search.map((domain) => `${name}.${domain.replace(/\.$/, '')}.`)
+  return name.split('.').length - 1 >= ndots ? [absolute, ...searched] : [...searched, absolute]
 }
 
 /**
  * The addresses of a name, or an error: `name` if the name does not exist (`EAI_NONAME`), or
  * `again` if the servers failed and a retry may succeed (`EAI_AGAIN`).
  */
-export type Found =
+export type LookupResult =
   | { readonly ok: true; readonly value: readonly string[] }
-  | { readonly ok: false; readonly fault: 'name' | 'again' }
+  | { readonly ok: false; readonly error: 'name' | 'again' }
 
 /**
  * Sends one packet to a name server and resolves with its response. Undefined if the server is
  * unreachable or does not respond in time.
  */
-export type AskServer = (
+export type QueryServer = (
   server: string,
   protocol: 'udp' | 'tcp',
   packet: string,
-  patience: Micros,
+  timeout: Micros,
 ) => Future<string | undefined>
 
 /**
  * Resolves a name as the C library does: queries for both A and AAAA records, and returns the
  * addresses that the client can use.
  */
-export function lookUp(
+export function resolveHostName(
   name: string,
   settings: ResolverSettings,
-  ask: AskServer,
+  queryServer: QueryServer,
   newId: () => number,
-): Future<Found> {
-  return new Search(settings, ask, newId).find(namesToAsk(name, settings))
+): Future<LookupResult> {
+  return new Search(settings, queryServer, newId).find(candidateNames(name, settings))
 }
 
 class Search {
   readonly #settings: ResolverSettings
-  readonly #ask: AskServer
+  readonly #queryServer: QueryServer
   readonly #newId: () => number
-  readonly #found = new Future<Found>()
+  readonly #result = new Future<LookupResult>()
   #hasFailed = false
 
-  constructor(settings: ResolverSettings, ask: AskServer, newId: () => number) {
+  constructor(settings: ResolverSettings, queryServer: QueryServer, newId: () => number) {
     this.#settings = settings
-    this.#ask = ask
+    this.#queryServer = queryServer
     this.#newId = newId
   }
 
-  find(names: readonly string[]): Future<Found> {
+  find(names: readonly string[]): Future<LookupResult> {
     const [name, ...others] = names
-    if (name === undefined) this.#end({ ok: false, fault: this.#hasFailed ? 'again' : 'name' })
+    if (name === undefined) this.#end({ ok: false, error: this.#hasFailed ? 'again' : 'name' })
     else {
-      this.#try(name, 0, (addresses) => {
-        if (addresses === undefined) this.#end({ ok: false, fault: 'again' })
+      this.#query(name, 0, (addresses) => {
+        if (addresses === undefined) this.#end({ ok: false, error: 'again' })
         else if (addresses.length > 0) this.#end({ ok: true, value: addresses })
         else this.find(others)
       })
     }
-    return this.#found
+    return this.#result
   }
 
-  #end(found: Found): void {
-    this.#found.resolve(found)
+  #end(found: LookupResult): void {
+    this.#result.resolve(found)
   }
 
   /**
    * Queries one fully qualified name and passes its addresses to `onResult`, or undefined if no
    * server has responded after all attempts.
    */
-  #try(name: string, turn: number, tell: (found: readonly string[] | undefined) => void): void {
-    const { servers, attempts, patience, isDual = false } = this.#settings
-    const server = servers[turn % servers.length] as string
+  #query(
+    name: string,
+    attempt: number,
+    onResult: (found: readonly string[] | undefined) => void,
+  ): void {
+    const { servers, attempts, timeout, isDual = false } = this.#settings
+    const server = servers[attempt % servers.length] as string
     const id = this.#newId()
-    const questions = [questionOf(name, 'A', id), questionOf(name, 'AAAA', (id + 1) & 0xffff)]
+    const queries = [newDnsQuery(name, 'A', id), newDnsQuery(name, 'AAAA', (id + 1) & 0xffff)]
     const next = () => {
-      const isLast = turn + 1 >= servers.length * attempts
-      if (isLast) tell(undefined)
-      else this.#try(name, turn + 1, tell)
+      const isLast = attempt + 1 >= servers.length * attempts
+      if (isLast) onResult(undefined)
+      else this.#query(name, attempt + 1, onResult)
     }
-    const read = (packet: string | undefined, mayBeShort: boolean, others = none) => {
+    const onResponse = (packet: string | undefined, mayBeTruncated: boolean, others = none) => {
       const answers = packet === undefined ? undefined : decodeMessages(packet)
       const first = answers?.find(({ type }) => type === 'A')
       const second = isDual ? answers?.find(({ type }) => type === 'AAAA') : undefined
-      const six = second ? addressesOf(second) : others
+      const ipv6 = second ? addressesOf(second) : others
       if (!answers || !first) next()
-      else if (mayBeShort && hasBit(first, 'tc')) {
-        const isWhole = !second || !hasBit(second, 'tc')
-        const again = questions.slice(0, isWhole ? 1 : 2).map(encodeMessage)
-        const ended = this.#ask(server, 'tcp', again.join(''), patience)
-        ended.onDone((whole) => read(whole, false, six))
+      else if (mayBeTruncated && hasBit(first, 'tc')) {
+        const isIpv6Complete = !second || !hasBit(second, 'tc')
+        const retries = queries.slice(0, isIpv6Complete ? 1 : 2).map(encodeMessage)
+        const tcpResponse = this.#queryServer(server, 'tcp', retries.join(''), timeout)
+        tcpResponse.onDone((response) => onResponse(response, false, ipv6))
       } else if (first.code === 'NOERROR' || first.code === 'NXDOMAIN') {
-        tell([...addressesOf(first), ...six])
-      } else if (turn + 1 < servers.length) this.#try(name, turn + 1, tell)
+        onResult([...addressesOf(first), ...ipv6])
+      } else if (attempt + 1 < servers.length) this.#query(name, attempt + 1, onResult)
       else {
         // // placeholder
         this.#hasFailed = true
-        tell([])
+        onResult([])
       }
     }
-    const packet = questions.map(encodeMessage).join('')
-    this.#ask(server, 'udp', packet, patience).onDone((answer) => read(answer, true))
+    const packet = queries.map(encodeMessage).join('')
+    this.#queryServer(server, 'udp', packet, timeout).onDone((response) =>
+      onResponse(response, true),
+    )
   }
 }
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { treeOf } from './build'
 import { bytesOf, textOf } from './bytes'
 import { FileSystem, type UserFiles } from './file-system'
-import { newFolder, newLink, newProgram } from './node'
+import { newDirectory, newLink, newProgram } from './node'
 import { FileTree } from './tree'
 import { root } from './user'
 
@@ -12,14 +12,14 @@ const image = treeOf({
   'usr/lib/os': 'busybox\n',
   'etc/os': newLink('../usr/lib/os'),
   loop: newLink('loop'),
-  tmp: newFolder({ mode: 0o1777 }),
+  tmp: newDirectory({ mode: 0o1777 }),
 })
 
 function filesOf(user = root): UserFiles {
   return new FileSystem([{ at: '', tree: new FileTree(image) }], () => 5).for(user)
 }
 
-const someone = { uid: 1000, gid: 1000 }
+const unprivileged = { uid: 1000, gid: 1000 }
 
 describe("a container's files", () => {
   it('can be changed without affecting the image', () => {
@@ -30,7 +30,7 @@ describe("a container's files", () => {
     one.write('/tmp/large', 'x'.repeat(3_000_000))
     const large = one.read('/tmp/large')
     expect(large.ok && large.value.length).toBe(3_000_000)
-    one.makeFolder('/etc/new')
+    one.makeDirectory('/etc/new')
     expect(one.read('/etc/motd')).toEqual({ ok: true, value: 'changed\n' })
     expect(one.list('/etc')).toEqual({ ok: true, value: ['motd', 'new', 'os'] })
     expect(other.read('/etc/motd')).toEqual({ ok: true, value: 'hello\n' })
@@ -41,9 +41,9 @@ describe("a container's files", () => {
     const files = filesOf()
     expect(files.read('/etc/os')).toMatchObject({ value: 'busybox\n' })
     expect(files.realPath('/etc/../etc/./os')).toMatchObject({ value: '/usr/lib/os' })
-    files.makeLink('/usr/lib', '/lib')
+    files.makeSymlink('/usr/lib', '/lib')
     expect(files.realPath('/lib/../lib')).toMatchObject({ value: '/usr/lib' })
-    files.folder = '/usr'
+    files.cwd = '/usr'
     expect(files.read('lib/os')).toMatchObject({ ok: true })
     expect(files.read('/loop')).toMatchObject({ error: 'ELOOP' })
   })
@@ -55,13 +55,13 @@ describe("a container's files", () => {
     expect(files.read('/etc/motd/')).toMatchObject({ error: 'ENOTDIR' })
     expect(files.read('/etc')).toMatchObject({ error: 'EISDIR' })
     expect(files.remove('/etc')).toMatchObject({ error: 'ENOTEMPTY' })
-    expect(files.makeFolder('/etc')).toMatchObject({ error: 'EEXIST' })
+    expect(files.makeDirectory('/etc')).toMatchObject({ error: 'EEXIST' })
     expect(files.rename('/usr', '/usr/lib/usr')).toMatchObject({ error: 'EINVAL' })
     expect(files.remove('/')).toMatchObject({ error: 'EBUSY' })
   })
 
   it('are protected from users without permission', () => {
-    const files = filesOf(someone)
+    const files = filesOf(unprivileged)
     expect(files.write('/etc/motd', 'x')).toMatchObject({ error: 'EACCES' })
     expect(files.write('/etc/mine', 'x')).toMatchObject({ error: 'EACCES' })
     expect(files.write('/tmp/mine', 'x')).toMatchObject({ ok: true })
@@ -78,7 +78,7 @@ describe("a container's files", () => {
     const opened = files.open('/tmp/log', 'append')
     if (!opened.ok) throw new Error(opened.error)
     opened.value.write('one\n')
-    files.linkTo('/tmp/log', '/tmp/kept')
+    files.makeHardLink('/tmp/log', '/tmp/kept')
     files.remove('/tmp/log')
     opened.value.write('two\n')
     expect(files.exists('/tmp/log')).toBe(false)
@@ -94,9 +94,9 @@ it('counts the hard links of a file and keeps its inode number', () => {
     if (!found.ok || found.value.type !== 'file') throw new Error(path)
     return found.value
   }
-  const number = tree.numberOf(node('/etc/motd'))
-  files.linkTo('/etc/motd', '/etc/second')
-  expect(tree.numberOf(node('/etc/second'))).toBe(number)
+  const number = tree.inodeNumber(node('/etc/motd'))
+  files.makeHardLink('/etc/motd', '/etc/second')
+  expect(tree.inodeNumber(node('/etc/second'))).toBe(number)
   expect(node('/etc/motd').links).toBe(2)
   files.remove('/etc/motd')
   expect(node('/etc/second').links).toBe(1)
@@ -105,11 +105,11 @@ it('counts the hard links of a file and keeps its inode number', () => {
 describe('mounts', () => {
   it('share a volume and hide the files under the mount point', () => {
     const volume = new FileTree()
-    const given = new FileTree(treeOf({ page: 'given' }))
+    const configVolume = new FileTree(treeOf({ page: 'given' }))
     const mounts = [
       { at: '', tree: new FileTree(image) },
       { at: '/etc', tree: volume },
-      { at: '/etc/page', tree: given, part: ['page'], readOnly: true },
+      { at: '/etc/page', tree: configVolume, part: ['page'], readOnly: true },
     ]
     const one = new FileSystem(mounts, () => 5).for(root)
     const other = new FileSystem([{ at: '', tree: volume }], () => 5).for(root)

@@ -2,11 +2,11 @@ import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { Bytes } from './bytes'
 import { done, type FileResult, fail } from './errno'
-import { type FileNode, newFile, newFolder, newLink } from './node'
+import { type FileNode, newDirectory, newFile, newLink } from './node'
 import { OpenFile } from './open-file'
-import type { Steps } from './tree'
-import { may, reads, type User, writes } from './user'
-import { absolute, type Mount, type Mounts, type Place, walk } from './walk'
+import type { PathSegments } from './tree'
+import { hasPermission, readAccess, type User, writeAccess } from './user'
+import { absolute, type Mount, type Mounts, type ResolvedPath, walk } from './walk'
 
 export type OpenMode = 'read' | 'write' | 'append'
 
@@ -43,10 +43,10 @@ export class FileSystem {
   /**
    * Returns a view of the same files with the given directory as the root, like Linux's `chroot`.
    */
-  below({ path: seen, mount, steps, beyond }: Place): FileSystem {
-    const path = beyond?.path ?? seen
-    const root = { ...mount, tree: mount.tree, at: '', part: steps }
-    const all = beyond ? [...beyond.mounts.values()] : this.mounts
+  chroot({ path: outerPath, mount, segments, otherRoot }: ResolvedPath): FileSystem {
+    const path = otherRoot?.path ?? outerPath
+    const root = { ...mount, tree: mount.tree, at: '', part: segments }
+    const all = otherRoot ? [...otherRoot.mounts.values()] : this.mounts
     const inside = all.filter(({ at }) => at.startsWith(`${path}/`))
     const moved = inside.map((one) => ({ ...one, tree: one.tree, at: one.at.slice(path.length) }))
     return new FileSystem([root, ...moved], this.#now)
@@ -55,8 +55,8 @@ export class FileSystem {
   /**
    * Returns one process's view of the files, with the user's permissions and a working directory.
    */
-  for(user: User, folder = '/'): UserFiles {
-    return new UserFiles(this.#mounts, this.#now, user, folder)
+  for(user: User, cwd = '/'): UserFiles {
+    return new UserFiles(this.#mounts, this.#now, user, cwd)
   }
 }
 
@@ -69,15 +69,15 @@ export class UserFiles {
   readonly #now: () => Micros
   readonly user: User
   /** The working directory, against which relative paths are resolved. */
-  folder: string
+  cwd: string
   /** The permission bits to clear on new files and directories, unless the caller passes a mode. */
   umask = 0o022
 
-  constructor(mounts: ReadonlyMap<string, Mount>, now: () => Micros, user: User, folder: string) {
+  constructor(mounts: ReadonlyMap<string, Mount>, now: () => Micros, user: User, cwd: string) {
     this.#mounts = mounts
     this.#now = now
     this.user = user
-    this.folder = folder
+    this.cwd = cwd
   }
 
   /**
@@ -85,15 +85,15 @@ export class UserFiles {
    * umask.
    */
   copy(user = this.user): UserFiles {
-    const files = new UserFiles(this.#mounts, this.#now, user, this.folder)
+    const files = new UserFiles(this.#mounts, this.#now, user, this.cwd)
     files.umask = this.umask
     return files
   }
 
   /** Resolves a path. The result's `node` is undefined if only the parent directory exists. */
-  find(path: string, follow = true): FileResult<Place> {
-    const begun = path === '' ? '' : absolute(this.folder, path)
-    return walk(this.#mounts, begun, this.user, follow)
+  find(path: string, follow = true): FileResult<ResolvedPath> {
+    const absolutePath = path === '' ? '' : absolute(this.cwd, path)
+    return walk(this.#mounts, absolutePath, this.user, follow)
   }
 
   /**
@@ -118,12 +118,12 @@ export class UserFiles {
   }
 
   /** Whether the user has the given permission bits on a path, like `access(2)`. */
-  may(path: string, wanted: number): boolean {
+  canAccess(path: string, access: number): boolean {
     const found = this.find(path)
     if (!found.ok || !found.value.node) return false
     const { mount, node } = found.value
-    if ((wanted & writes) !== 0 && mount.readOnly) return false
-    return may(this.user, node, wanted, node.type === 'folder')
+    if ((access & writeAccess) !== 0 && mount.readOnly) return false
+    return hasPermission(this.user, node, access, node.type === 'folder')
   }
 
   /** Resolves on the next write to the disk or volume that contains the path. */
@@ -149,7 +149,7 @@ export class UserFiles {
     const found = this.stat(path)
     if (!found.ok) return found
     if (found.value.type !== 'folder') return fail('ENOTDIR')
-    if (!may(this.user, found.value, reads, true)) return fail('EACCES')
+    if (!hasPermission(this.user, found.value, readAccess, true)) return fail('EACCES')
     return { ok: true, value: [...found.value.entries.keys()].sort() }
   }
 
@@ -163,66 +163,67 @@ export class UserFiles {
   /**
    * Opens a file. `write` truncates it, and both `write` and `append` create it if it is missing.
    */
-  open(path: string, how: OpenMode, mode = 0o666 & ~this.umask): FileResult<OpenFile> {
+  open(path: string, openMode: OpenMode, mode = 0o666 & ~this.umask): FileResult<OpenFile> {
     const found = this.find(path)
     if (!found.ok) return found
-    const { mount, node, steps } = found.value
-    const refusal = node?.type === 'device' && node.device.refusal?.()
-    if (refusal) return fail(refusal)
-    if (how === 'read') {
+    const { mount, node, segments } = found.value
+    const openError = node?.type === 'device' && node.device.openError?.()
+    if (openError) return fail(openError)
+    if (openMode === 'read') {
       if (!node) return fail('ENOENT')
       if (node.type === 'folder') return fail('EISDIR')
-      if (!may(this.user, node, reads)) return fail('EACCES')
+      if (!hasPermission(this.user, node, readAccess)) return fail('EACCES')
       return { ok: true, value: new OpenFile(node, mount.tree, this.#now) }
     }
     if (node?.type === 'folder') return fail('EISDIR')
     if (node?.type === 'device') {
-      if (!may(this.user, node, writes)) return fail('EACCES')
+      if (!hasPermission(this.user, node, writeAccess)) return fail('EACCES')
       return { ok: true, value: new OpenFile(node, mount.tree, this.#now) }
     }
     if (node) {
       if (mount.readOnly) return fail('EROFS')
-      if (!may(this.user, node, writes)) return fail('EACCES')
+      if (!hasPermission(this.user, node, writeAccess)) return fail('EACCES')
     } else {
-      const made = this.#add(found.value, newFile('', this.#born(mode)))
-      if (!made.ok) return made
+      const created = this.#add(found.value, newFile('', this.#newMetadata(mode)))
+      if (!created.ok) return created
     }
-    const own = mount.tree.ownNode(steps) as FileNode
-    const file = new OpenFile(own, mount.tree, this.#now)
-    if (how === 'write') file.truncate()
-    else file.toEnd()
+    const writableNode = mount.tree.writableNode(segments) as FileNode
+    const file = new OpenFile(writableNode, mount.tree, this.#now)
+    if (openMode === 'write') file.truncate()
+    else file.enableAppend()
     return { ok: true, value: file }
   }
 
-  makeFolder(path: string, mode = 0o777 & ~this.umask): FileResult {
+  makeDirectory(path: string, mode = 0o777 & ~this.umask): FileResult {
     const found = this.find(path, false)
     if (!found.ok) return found
     if (found.value.node) return fail('EEXIST')
-    return this.#add(found.value, newFolder(this.#born(mode)))
+    return this.#add(found.value, newDirectory(this.#newMetadata(mode)))
   }
 
   /** Creates a symbolic link. `target` is stored verbatim and need not exist. */
-  makeLink(target: string, path: string): FileResult {
+  makeSymlink(target: string, path: string): FileResult {
     const found = this.find(path, false)
     if (!found.ok) return found
     if (found.value.node) return fail('EEXIST')
-    return this.#add(found.value, newLink(target, this.#born(0o777)))
+    return this.#add(found.value, newLink(target, this.#newMetadata(0o777)))
   }
 
   /** Creates a hard link to an existing file. */
-  linkTo(existing: string, path: string): FileResult {
+  makeHardLink(existing: string, path: string): FileResult {
     const from = this.find(existing, false)
     if (!from.ok) return from
-    const { node, mount, steps } = from.value
+    const { node, mount, segments } = from.value
     if (!node) return fail('ENOENT')
     if (node.type === 'folder') return fail('EPERM')
     const to = this.find(path, false)
     if (!to.ok) return to
     if (to.value.node) return fail('EEXIST')
     if (to.value.mount.tree !== mount.tree) return fail('EXDEV')
-    const own = mount.tree.ownNode(steps) as FileNode
-    const linked = this.#add(to.value, own)
-    if (linked.ok && own.type === 'file') own.links = (own.links ?? 1) + 1
+    const writableNode = mount.tree.writableNode(segments) as FileNode
+    const linked = this.#add(to.value, writableNode)
+    if (linked.ok && writableNode.type === 'file')
+      writableNode.links = (writableNode.links ?? 1) + 1
     return linked
   }
 
@@ -234,7 +235,7 @@ export class UserFiles {
     if (!node) return fail('ENOENT')
     if (mount.at === real) return fail('EBUSY')
     if (node.type === 'folder' && node.entries.size > 0) return fail('ENOTEMPTY')
-    const removed = this.#drop(found.value)
+    const removed = this.#unlink(found.value)
     if (removed.ok && node.type === 'file' && node.links) node.links--
     return removed
   }
@@ -250,17 +251,17 @@ export class UserFiles {
     if (!target.ok) return target
     const { node, mount } = source.value
     if (!node) return fail('ENOENT')
-    const { node: before } = target.value
-    if (before === node) return done
+    const { node: replaced } = target.value
+    if (replaced === node) return done
     if (target.value.mount.tree !== mount.tree) return fail('EXDEV')
     if (node.type === 'folder') {
       if (`${target.value.path}/`.startsWith(`${source.value.path}/`)) return fail('EINVAL')
-      if (before && before.type !== 'folder') return fail('ENOTDIR')
-      if (before && before.entries.size > 0) return fail('ENOTEMPTY')
-    } else if (before?.type === 'folder') return fail('EISDIR')
-    const refused = this.#mayChange(source.value) ?? this.#mayChange(target.value)
-    if (refused) return refused
-    this.#drop(source.value)
+      if (replaced && replaced.type !== 'folder') return fail('ENOTDIR')
+      if (replaced && replaced.entries.size > 0) return fail('ENOTEMPTY')
+    } else if (replaced?.type === 'folder') return fail('EISDIR')
+    const denied = this.#checkEntryChange(source.value) ?? this.#checkEntryChange(target.value)
+    if (denied) return denied
+    this.#unlink(source.value)
     return this.#add(target.value, node)
   }
 
@@ -294,8 +295,8 @@ export class UserFiles {
   /** Sets the modification time, and creates an empty file if the path does not exist. */
   touch(path: string, modified = this.#now(), follow = true): FileResult {
     if (!this.stat(path, follow).ok) {
-      const made = this.open(path, 'append')
-      if (!made.ok) return made
+      const created = this.open(path, 'append')
+      if (!created.ok) return created
     }
     const change = (node: FileNode) => {
       node.modified = modified
@@ -305,48 +306,48 @@ export class UserFiles {
 
   #change(
     path: string,
-    byRoot: boolean,
+    requiresRoot: boolean,
     change: (node: FileNode) => void,
     follow = true,
   ): FileResult {
     const found = this.find(path, follow)
     if (!found.ok) return found
-    const { node, mount, steps } = found.value
+    const { node, mount, segments } = found.value
     if (!node) return fail('ENOENT')
     if (mount.readOnly) return fail('EROFS')
-    if (this.user.uid !== 0 && (byRoot || this.user.uid !== node.uid)) return fail('EPERM')
-    change(mount.tree.ownNode(steps) as FileNode)
+    if (this.user.uid !== 0 && (requiresRoot || this.user.uid !== node.uid)) return fail('EPERM')
+    change(mount.tree.writableNode(segments) as FileNode)
     return done
   }
 
-  #born(mode: number) {
+  #newMetadata(mode: number) {
     return { uid: this.user.uid, gid: this.user.gid, mode, modified: this.#now() }
   }
 
-  #add(place: Place, node: FileNode): FileResult {
-    const refused = this.#mayChange(place)
-    if (refused) return refused
-    const { mount, steps } = place
-    const folder = steps.slice(0, -1)
-    const parent = mount.tree.ownNode(folder)
+  #add(resolved: ResolvedPath, node: FileNode): FileResult {
+    const denied = this.#checkEntryChange(resolved)
+    if (denied) return denied
+    const { mount, segments } = resolved
+    const cwd = segments.slice(0, -1)
+    const parent = mount.tree.writableNode(cwd)
     // A new entry in a setgid directory inherits the directory's group.
-    if (parent && (parent.mode & setGid) !== 0 && !place.node) {
+    if (parent && (parent.mode & setGid) !== 0 && !resolved.node) {
       node.gid = parent.gid
       if (node.type === 'folder') node.mode |= setGid
     }
     if (parent) parent.modified = this.#now()
-    mount.tree.put(folder, steps.at(-1) as string, node)
+    mount.tree.put(cwd, segments.at(-1) as string, node)
     return done
   }
 
-  #drop(place: Place): FileResult {
-    const refused = this.#mayChange(place)
-    if (refused) return refused
-    const { mount, steps } = place
-    const folder = steps.slice(0, -1)
-    const parent = mount.tree.ownNode(folder)
+  #unlink(resolved: ResolvedPath): FileResult {
+    const denied = this.#checkEntryChange(resolved)
+    if (denied) return denied
+    const { mount, segments } = resolved
+    const cwd = segments.slice(0, -1)
+    const parent = mount.tree.writableNode(cwd)
     if (parent) parent.modified = this.#now()
-    mount.tree.remove(folder, steps.at(-1) as string)
+    mount.tree.remove(cwd, segments.at(-1) as string)
     return done
   }
 
@@ -354,15 +355,15 @@ export class UserFiles {
    * Checks that an entry may be created or removed at a path. Returns the failure, or undefined if
    * the change is allowed.
    */
-  #mayChange({ mount, steps, node }: Place): FileResult | undefined {
-    if (steps.length === (mount.part ?? []).length) return fail('EBUSY')
+  #checkEntryChange({ mount, segments, node }: ResolvedPath): FileResult | undefined {
+    if (segments.length === (mount.part ?? []).length) return fail('EBUSY')
     if (mount.readOnly) return fail('EROFS')
-    const parent = mount.tree.node(steps.slice(0, -1) as Steps)
+    const parent = mount.tree.node(segments.slice(0, -1) as PathSegments)
     if (parent?.type !== 'folder') return fail('ENOENT')
-    if (parent.isAlive) return fail(node ? 'EPERM' : 'ENOENT')
-    if (!may(this.user, parent, writes, true)) return fail('EACCES')
-    const isOthers = node && this.user.uid !== 0 && node.uid !== this.user.uid
-    if ((parent.mode & sticky) !== 0 && isOthers && parent.uid !== this.user.uid) {
+    if (parent.isLive) return fail(node ? 'EPERM' : 'ENOENT')
+    if (!hasPermission(this.user, parent, writeAccess, true)) return fail('EACCES')
+    const isOwnedByOther = node && this.user.uid !== 0 && node.uid !== this.user.uid
+    if ((parent.mode & sticky) !== 0 && isOwnedByOther && parent.uid !== this.user.uid) {
       return fail('EPERM')
     }
     return undefined

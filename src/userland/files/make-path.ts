@@ -9,9 +9,9 @@ export function makePath(files: UserFiles, path: string, isFile = false): string
   if (found.ok && found.value.node) return found.value.path
   const bare = path.replace(/\/+$/, '')
   const end = bare.lastIndexOf('/')
-  const folder = end <= 0 ? '' : makePath(files, bare.slice(0, end))
-  const at = `${folder}${bare.slice(end)}`
-  if (isFile) files.touch(at)
-  else files.makeFolder(at)
-  return at
+  const parent = end <= 0 ? '' : makePath(files, bare.slice(0, end))
+  const target = `${parent}${bare.slice(end)}`
+  if (isFile) files.touch(target)
+  else files.makeDirectory(target)
+  return target
 }

@@ -5,7 +5,7 @@ import type { Errno } from './errno'
 import type { Mounts } from './walk'
 
 /** The inode metadata of a file: its owner, permissions and modification time. */
-export interface Ownership {
+export interface FileMetadata {
   uid: number
   gid: number
   /** The lower twelve bits of the file mode, such as `0o644` or `0o1777`. */
@@ -16,22 +16,22 @@ export interface Ownership {
    * Whether the content is generated on every access, as in `/proc`. Such a node is never copied,
    * and such a directory allows no entries to be added or removed.
    */
-  readonly isAlive?: boolean
+  readonly isLive?: boolean
 }
 
-export interface RegularFile extends Ownership {
+export interface RegularFile extends FileMetadata {
   readonly type: 'file'
   content: Bytes
   /** The number of hard links. Undefined means one. */
   links?: number
 }
 
-export interface Folder extends Ownership {
+export interface Directory extends FileMetadata {
   readonly type: 'folder'
   readonly entries: Map<string, FileNode>
 }
 
-export interface SymbolicLink extends Ownership {
+export interface SymbolicLink extends FileMetadata {
   readonly type: 'link'
   readonly target: string
   /**
@@ -43,11 +43,11 @@ export interface SymbolicLink extends Ownership {
    * Returns the mounts of the other container or machine whose root the link points to, for
    * `/proc/PID/root`.
    */
-  readonly leadsTo?: () => Mounts
+  readonly rootMounts?: () => Mounts
 }
 
 /** A special file that has no content on disk: `/dev/null`, a terminal, a socket. */
-export interface DeviceFile extends Ownership {
+export interface DeviceFile extends FileMetadata {
   readonly type: 'device'
   readonly device: Device
 }
@@ -69,33 +69,40 @@ export interface Device {
   /**
    * Returns the error with which `open` currently fails, or undefined if the device can be opened.
    */
-  refusal?(): Errno | undefined
+  openError?(): Errno | undefined
   /** The major and minor device numbers, which `ls -l` prints. */
   readonly numbers?: readonly [number, number]
 }
 
-export type FileNode = RegularFile | Folder | SymbolicLink | DeviceFile
+export type FileNode = RegularFile | Directory | SymbolicLink | DeviceFile
 
-export const folderMode = 0o755
+export const directoryMode = 0o755
 export const fileMode = 0o644
 
-type Some = Partial<Ownership>
+type MetadataOverrides = Partial<FileMetadata>
 
-export function newFolder(own: Some = {}, entries: Iterable<readonly [string, FileNode]> = []) {
-  const folder: Folder = { type: 'folder', entries: new Map(entries), ...owned(own, folderMode) }
-  return folder
+export function newDirectory(
+  metadata: MetadataOverrides = {},
+  entries: Iterable<readonly [string, FileNode]> = [],
+) {
+  const directory: Directory = {
+    type: 'folder',
+    entries: new Map(entries),
+    ...withDefaults(metadata, directoryMode),
+  }
+  return directory
 }
 
-export function newFile(content: Bytes, own: Some = {}): RegularFile {
-  return { type: 'file', content, ...owned(own, fileMode) }
+export function newFile(content: Bytes, metadata: MetadataOverrides = {}): RegularFile {
+  return { type: 'file', content, ...withDefaults(metadata, fileMode) }
 }
 
 /**
  * Creates a simulated binary. Its content names the program to run, so every copy of the file runs
  * that program too.
  */
-export function newProgram(program: string, own: Some = {}): RegularFile {
-  return { type: 'file', content: `${binaryHead}${program}\0`, ...owned(own, 0o755) }
+export function newProgram(program: string, metadata: MetadataOverrides = {}): RegularFile {
+  return { type: 'file', content: `${elfHeader}${program}\0`, ...withDefaults(metadata, 0o755) }
 }
 
 /**
@@ -103,64 +110,74 @@ export function newProgram(program: string, own: Some = {}): RegularFile {
  * binary.
  */
 export function programIn(content: Bytes): string | undefined {
-  if (!content.startsWith(binaryHead)) return undefined
-  return content.slice(binaryHead.length, content.indexOf('\0', binaryHead.length))
+  if (!content.startsWith(elfHeader)) return undefined
+  return content.slice(elfHeader.length, content.indexOf('\0', elfHeader.length))
 }
 
-const binaryHead: Bytes = '\x7fELF\x02\x01\x01\0\0\0\0\0\0\0\0\0'
+const elfHeader: Bytes = '\x7fELF\x02\x01\x01\0\0\0\0\0\0\0\0\0'
 
-export function newLink(target: string, own: Some = {}): SymbolicLink {
-  return { type: 'link', target, ...owned(own, 0o777) }
+export function newLink(target: string, metadata: MetadataOverrides = {}): SymbolicLink {
+  return { type: 'link', target, ...withDefaults(metadata, 0o777) }
 }
 
 /** Creates a file whose content is generated on every read. */
-export function newLiveFile(read: () => Bytes, own: Some = {}, write = (_: Bytes) => {}) {
+export function newLiveFile(
+  read: () => Bytes,
+  metadata: MetadataOverrides = {},
+  write = (_: Bytes) => {},
+) {
   const file: RegularFile = {
     type: 'file',
-    isAlive: true,
+    isLive: true,
     get content() {
       return read()
     },
     set content(bytes) {
       write(bytes)
     },
-    ...owned(own, 0o444),
+    ...withDefaults(metadata, 0o444),
   }
   return file
 }
 
 /** Creates a directory whose entries are generated once, on first access. */
-export function newLateFolder(
+export function newLazyDirectory(
   list: () => Iterable<readonly [string, FileNode]>,
-  own: Some = {},
-): Folder {
-  let made: Map<string, FileNode> | undefined
+  metadata: MetadataOverrides = {},
+): Directory {
+  let cached: Map<string, FileNode> | undefined
   return {
     type: 'folder',
     get entries() {
-      made ??= new Map(list())
-      return made
+      cached ??= new Map(list())
+      return cached
     },
-    ...owned(own, folderMode),
+    ...withDefaults(metadata, directoryMode),
   }
 }
 
 /** Creates a directory whose entries are generated on every access. */
-export function newLiveFolder(list: () => ReadonlyMap<string, FileNode>, own: Some = {}): Folder {
+export function newLiveDirectory(
+  list: () => ReadonlyMap<string, FileNode>,
+  metadata: MetadataOverrides = {},
+): Directory {
   return {
     type: 'folder',
-    isAlive: true,
+    isLive: true,
     get entries() {
       return list() as Map<string, FileNode>
     },
-    ...owned(own, 0o555),
+    ...withDefaults(metadata, 0o555),
   }
 }
 
-export function newDevice(device: Device, own: Some = {}): DeviceFile {
-  return { type: 'device', device, ...owned(own, 0o666) }
+export function newDevice(device: Device, metadata: MetadataOverrides = {}): DeviceFile {
+  return { type: 'device', device, ...withDefaults(metadata, 0o666) }
 }
 
-function owned({ uid = 0, gid = 0, mode, modified = 0 }: Some, usual: number): Ownership {
-  return { uid, gid, mode: mode ?? usual, modified }
+function withDefaults(
+  { uid = 0, gid = 0, mode, modified = 0 }: MetadataOverrides,
+  defaultMode: number,
+): FileMetadata {
+  return { uid, gid, mode: mode ?? defaultMode, modified }
 }

@@ -79,7 +79,7 @@ export class OpenFile {
   }
 
   /** Switches to append mode (`O_APPEND`): every write goes to the current end of the file. */
-  toEnd(): void {
+  enableAppend(): void {
     this.#appends = true
   }
 }

@@ -1,9 +1,9 @@
 import { Future } from '../../sim/task'
-import type { FileNode, Folder } from './node'
-import { newFolder } from './node'
+import type { Directory, FileNode } from './node'
+import { newDirectory } from './node'
 
 /** The names on the path from the root of a tree to one of its nodes. */
-export type Steps = readonly string[]
+export type PathSegments = readonly string[]
 
 /**
  * A copy-on-write file tree: a container's root file system, a volume or a machine's disk. It
@@ -11,9 +11,9 @@ export type Steps = readonly string[]
  * thousand containers of one image use memory only for what they write.
  */
 export class FileTree {
-  #root: Folder
+  #root: Directory
   /** The nodes that this tree created or copied, and does not share with other trees. */
-  readonly #own = new WeakSet<FileNode>()
+  readonly #unshared = new WeakSet<FileNode>()
   /** The most bytes that the tree may hold in addition to its base. */
   readonly bytesMax: number
   /** The pending `nextChange` futures, by directory path. Undefined until the first watch. */
@@ -23,12 +23,12 @@ export class FileTree {
   #numbers: WeakMap<FileNode, number> | undefined
   #lastNumber = 1
 
-  constructor(base: Folder = newFolder(), bytesMax = Number.POSITIVE_INFINITY) {
+  constructor(base: Directory = newDirectory(), bytesMax = Number.POSITIVE_INFINITY) {
     this.#root = base
     this.bytesMax = bytesMax
   }
 
-  get root(): Folder {
+  get root(): Directory {
     return this.#root
   }
 
@@ -38,10 +38,10 @@ export class FileTree {
   }
 
   /** Replaces the whole content of the tree, such as when a mounted ConfigMap has changed. */
-  replace(base: Folder): void {
+  replace(base: Directory): void {
     this.#root = base
     this.#written = 0
-    this.#tellOfChange([])
+    this.#notifyWatchers([])
   }
 
   /**
@@ -49,22 +49,22 @@ export class FileTree {
    * inotify. A watch on the root also fires when the tree is replaced and when an open file is
    * written.
    */
-  nextChange(folder: Steps = []): Future<void> {
-    const path = folder.join('/')
+  nextChange(directory: PathSegments = []): Future<void> {
+    const path = directory.join('/')
     this.#watched ??= new Map()
-    const known = this.#watched.get(path)
-    if (known) return known
+    const existing = this.#watched.get(path)
+    if (existing) return existing
     const change = new Future<void>()
     this.#watched.set(path, change)
     return change
   }
 
-  #tellOfChange(steps: Steps): void {
+  #notifyWatchers(segments: PathSegments): void {
     if (!this.#watched?.size) return
-    const changed = `${steps.join('/')}/`
-    for (const [folder, change] of this.#watched) {
-      if (folder !== '' && !changed.startsWith(`${folder}/`)) continue
-      this.#watched.delete(folder)
+    const changed = `${segments.join('/')}/`
+    for (const [directory, change] of this.#watched) {
+      if (directory !== '' && !changed.startsWith(`${directory}/`)) continue
+      this.#watched.delete(directory)
       change.resolve()
     }
   }
@@ -73,10 +73,10 @@ export class FileTree {
    * Returns a node's inode number, which is the same for all its hard links and stable while the
    * node exists.
    */
-  numberOf(node: FileNode): number {
+  inodeNumber(node: FileNode): number {
     this.#numbers ??= new WeakMap()
-    const known = this.#numbers.get(node)
-    if (known !== undefined) return known
+    const existing = this.#numbers.get(node)
+    if (existing !== undefined) return existing
     this.#numbers.set(node, ++this.#lastNumber)
     return this.#lastNumber
   }
@@ -85,9 +85,9 @@ export class FileTree {
    * Returns the node at a path, or undefined if there is none. The node may be shared, so the
    * caller must not modify it.
    */
-  node(steps: Steps): FileNode | undefined {
+  node(segments: PathSegments): FileNode | undefined {
     let node: FileNode | undefined = this.#root
-    for (const name of steps) node = node?.type === 'folder' ? node.entries.get(name) : undefined
+    for (const name of segments) node = node?.type === 'folder' ? node.entries.get(name) : undefined
     return node
   }
 
@@ -95,33 +95,33 @@ export class FileTree {
    * Returns the node at a path for modification, after copying it and its ancestors if they are
    * shared. Undefined if there is no such node.
    */
-  ownNode(steps: Steps): FileNode | undefined {
-    this.#tellOfChange(steps)
-    this.#root = this.#ownOf(this.#root) as Folder
+  writableNode(segments: PathSegments): FileNode | undefined {
+    this.#notifyWatchers(segments)
+    this.#root = this.#unshare(this.#root) as Directory
     let node: FileNode = this.#root
-    for (const name of steps) {
+    for (const name of segments) {
       if (node.type !== 'folder') return undefined
       const child = node.entries.get(name)
       if (!child) return undefined
-      const own = this.#ownOf(child)
-      if (own !== child) node.entries.set(name, own)
-      node = own
+      const writable = this.#unshare(child)
+      if (writable !== child) node.entries.set(name, writable)
+      node = writable
     }
     return node
   }
 
   /** Adds or replaces an entry in an existing directory. */
-  put(folder: Steps, name: string, node: FileNode): void {
-    const parent = this.ownNode(folder)
+  put(directory: PathSegments, name: string, node: FileNode): void {
+    const parent = this.writableNode(directory)
     if (parent?.type !== 'folder') return
     this.#count(parent.entries.get(name), -1)
     this.#count(node, 1)
     parent.entries.set(name, node)
-    this.#own.add(node)
+    this.#unshared.add(node)
   }
 
-  remove(folder: Steps, name: string): void {
-    const parent = this.ownNode(folder)
+  remove(directory: PathSegments, name: string): void {
+    const parent = this.writableNode(directory)
     if (parent?.type !== 'folder') return
     this.#count(parent.entries.get(name), -1)
     parent.entries.delete(name)
@@ -130,16 +130,16 @@ export class FileTree {
   /** Accounts for a change in file size. Returns false if the additional bytes do not fit. */
   grow(bytes: number): boolean {
     if (bytes > 0 && this.#written + bytes > this.bytesMax) return false
-    this.#tellOfChange([])
+    this.#notifyWatchers([])
     this.#written += bytes
     return true
   }
 
-  #ownOf(node: FileNode): FileNode {
-    if (this.#own.has(node) || node.isAlive) return node
+  #unshare(node: FileNode): FileNode {
+    if (this.#unshared.has(node) || node.isLive) return node
     const copy: FileNode =
       node.type === 'folder' ? { ...node, entries: new Map(node.entries) } : { ...node }
-    this.#own.add(copy)
+    this.#unshared.add(copy)
     const number = this.#numbers?.get(node)
     if (number !== undefined) this.#numbers?.set(copy, number)
     if (copy.type === 'file') this.#count(copy, 1)
@@ -147,7 +147,7 @@ export class FileTree {
   }
 
   #count(node: FileNode | undefined, sign: 1 | -1): void {
-    if (!node || (sign < 0 && !this.#own.has(node))) return
+    if (!node || (sign < 0 && !this.#unshared.has(node))) return
     if (node.type === 'file') this.#written += sign * node.content.length
     else if (node.type === 'folder') {
       for (const child of node.entries.values()) this.#count(child, sign)

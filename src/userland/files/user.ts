@@ -1,4 +1,4 @@
-import type { Ownership } from './node'
+import type { FileMetadata } from './node'
 
 /** The credentials of a process, which Linux checks on file access. */
 export interface User {
@@ -12,19 +12,24 @@ export interface User {
 
 export const root: User = { uid: 0, gid: 0 }
 
-export const reads = 4
-export const writes = 2
-export const executes = 1
+export const readAccess = 4
+export const writeAccess = 2
+export const executeAccess = 1
 
 /**
  * Linux's permission check, `generic_permission`. Root may read and write every file, and execute
  * every file that has an execute bit.
  */
-export function may(user: User, own: Ownership, wanted: number, isFolder = false): boolean {
+export function hasPermission(
+  user: User,
+  metadata: FileMetadata,
+  access: number,
+  isDirectory = false,
+): boolean {
   if (user.uid === 0 && !user.isBound) {
-    return (wanted & executes) === 0 || isFolder || (own.mode & 0o111) !== 0
+    return (access & executeAccess) === 0 || isDirectory || (metadata.mode & 0o111) !== 0
   }
-  const isInGroup = user.gid === own.gid || user.groups?.includes(own.gid)
-  const shift = user.uid === own.uid ? 6 : isInGroup ? 3 : 0
-  return ((own.mode >> shift) & wanted) === wanted
+  const isInGroup = user.gid === metadata.gid || user.groups?.includes(metadata.gid)
+  const shift = user.uid === metadata.uid ? 6 : isInGroup ? 3 : 0
+  return ((metadata.mode >> shift) & access) === access
 }

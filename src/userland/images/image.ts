@@ -1,4 +1,4 @@
-import type { Folder } from '../files/node'
+import type { Directory } from '../files/node'
 import type { Program } from '../shell/process'
 import type { System } from './bases/base'
 
@@ -28,7 +28,7 @@ export interface Image {
   /** Missing: `SIGTERM`. */
   readonly stopSignal?: string
   /** Made when first looked at, then shared by all its containers. */
-  readonly files: () => Folder
+  readonly files: () => Directory
   /** What it is built on: what its files name may be a program of that. */
   readonly system?: System
   /** What its files name and no other image has. The others are those of `src/userland/shell/programs`. */

@@ -30,7 +30,7 @@ export interface HttpRequest {
   readonly chain?: RequestChain | undefined
 }
 
-export interface HttpAnswer {
+export interface HttpResponse {
   readonly status: number
   readonly headers?: { readonly [name: string]: string }
   readonly body: Bytes
@@ -57,7 +57,7 @@ export interface Certificate {
 }
 
 /** The reason why a network request got no response. */
-export type NetworkFault =
+export type NetworkError =
   | 'refused'
   | 'timeout'
   | 'reset'
@@ -67,15 +67,15 @@ export type NetworkFault =
   /** Name resolution failed temporarily, and a retry may succeed (`EAI_AGAIN`). */
   | 'again'
 
-export type Outcome<T> =
+export type NetworkResult<T> =
   | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly fault: NetworkFault }
+  | { readonly ok: false; readonly fault: NetworkError }
 
 /**
  * A client's message in a protocol other than HTTP, such as a `redis` command or a `mysql`
  * statement.
  */
-export interface Talk {
+export interface ProtocolMessage {
   /**
    * The message's protocol. Besides application protocols, there are `text` for lines as `nc` sends
    * them, `udp` for one datagram, `sctp` for one message, and `dns` for a DNS packet over TCP.
@@ -91,7 +91,7 @@ export interface Talk {
 /** A transport protocol. Each has its own space of port numbers. */
 export type Transport = 'tcp' | 'udp' | 'sctp'
 
-export const transportOf = ({ talk }: Question): Transport =>
+export const transportOf = ({ talk }: NetworkPayload): Transport =>
   talk?.protocol === 'udp' || talk?.protocol === 'sctp' ? talk.protocol : 'tcp'
 
 /**
@@ -104,18 +104,18 @@ export interface PortService {
    * number.
    */
   readonly protocol?: Transport
-  http?(request: HttpRequest, from: string): Future<HttpAnswer> | HttpAnswer
+  http?(request: HttpRequest, from: string): Future<HttpResponse> | HttpResponse
   /** Handles a message of a protocol other than HTTP, and returns the reply. */
-  talk?(talk: Talk, from: string): Future<string> | string
+  talk?(talk: ProtocolMessage, from: string): Future<string> | string
 }
 
 /**
  * The data sent over a connection: an HTTP request (`http`), a message of another protocol
  * (`talk`), or neither for a bare connection attempt.
  */
-export interface Question {
+export interface NetworkPayload {
   readonly http?: HttpRequest
-  readonly talk?: Talk
+  readonly talk?: ProtocolMessage
 }
 
 export interface Socket {
@@ -138,17 +138,22 @@ export interface Network {
    * Resolves a host name to at least one address: from `/etc/hosts`, or else through the name
    * servers and search list of `/etc/resolv.conf`.
    */
-  resolve(name: string, timeout: Micros): Future<Outcome<readonly string[]>>
+  resolve(name: string, timeout: Micros): Future<NetworkResult<readonly string[]>>
   /** Checks whether a port accepts connections. `host` is a name or an address. */
-  connect(host: string, port: number, timeout: Micros): Future<Outcome<undefined>>
+  connect(host: string, port: number, timeout: Micros): Future<NetworkResult<undefined>>
   http(
     host: string,
     port: number,
     request: HttpRequest,
     timeout: Micros,
-  ): Future<Outcome<HttpAnswer>>
+  ): Future<NetworkResult<HttpResponse>>
   /** Sends a message of a protocol other than HTTP, and resolves with the reply. */
-  talk(host: string, port: number, talk: Talk, timeout: Micros): Future<Outcome<string>>
+  talk(
+    host: string,
+    port: number,
+    talk: ProtocolMessage,
+    timeout: Micros,
+  ): Future<NetworkResult<string>>
   /** Starts listening on a port. Returns false if the port is already in use. */
   listen(port: number, pid: number, service: PortService): boolean
   close(port: number, protocol?: Transport): void

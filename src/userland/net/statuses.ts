@@ -1,5 +1,5 @@
 /** The reason phrases of HTTP status lines, by status code. */
-export const reasons: { readonly [status: number]: string } = {
+export const reasonPhrases: { readonly [status: number]: string } = {
   100: 'Continue',
   101: 'Switching Protocols',
   200: 'OK',

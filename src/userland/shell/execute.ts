@@ -1,6 +1,6 @@
 import type { UserFiles } from '../files/file-system'
 import { programIn, type RegularFile } from '../files/node'
-import { executes } from '../files/user'
+import { executeAccess } from '../files/user'
 import type { Computer, Program, Style } from './process'
 
 /** What runs when a command is given. */
@@ -62,7 +62,7 @@ function executableAt(
   }
   const node = found.value
   if (node.type === 'folder') return { ok: false, code: 126, why: 'Is a directory' }
-  if (node.type !== 'file' || !files.may(path, executes)) {
+  if (node.type !== 'file' || !files.canAccess(path, executeAccess)) {
     return { ok: false, code: 126, why: 'Permission denied' }
   }
   const program = programIn(node.content)

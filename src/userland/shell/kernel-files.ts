@@ -1,10 +1,10 @@
 import { type FileList, treeOf } from '../files/build'
-import { type Folder, newLiveFile } from '../files/node'
+import { type Directory, newLiveFile } from '../files/node'
 import { type Hardware, hardwareOf, kernelBuild } from './hardware'
 import type { Computer } from './process'
 
 /** Files of `/proc` that tell of the kernel and the machine, one line or more each. */
-export function kernelFiles(computer: Computer): Folder {
+export function kernelFiles(computer: Computer): Directory {
   const kernel = () => hardwareOf(computer)
   const age = () => (computer.now() - kernel().bootedAt) / 1_000_000
   return liveTree({
@@ -29,7 +29,7 @@ export function kernelFiles(computer: Computer): Folder {
 }
 
 /** `/proc/sys`: what `sysctl` reads and sets. */
-export function settingFiles(computer: Computer): Folder {
+export function settingFiles(computer: Computer): Directory {
   const live = liveTree({
     'kernel/hostname': () => computer.hostname,
     'kernel/osrelease': () => hardwareOf(computer).kernel,
@@ -72,7 +72,7 @@ const settings: FileList = {
   'vm/swappiness': '60\n',
 }
 
-export function liveTree(texts: { readonly [path: string]: () => string }): Folder {
+export function liveTree(texts: { readonly [path: string]: () => string }): Directory {
   const files = Object.entries(texts).map(([path, text]) => [
     path,
     newLiveFile(() => `${text()}\n`),

@@ -1,5 +1,5 @@
 import { bytesOf } from '../files/bytes'
-import { type FileNode, newDevice, newLink, newLiveFile, newLiveFolder } from '../files/node'
+import { type FileNode, newDevice, newLink, newLiveDirectory, newLiveFile } from '../files/node'
 import { hardwareOf } from './hardware'
 import { mountLines } from './mount-lines'
 import type { RunningProcess } from './running-process'
@@ -18,19 +18,19 @@ export function processFolder(process: RunningProcess): FileNode {
       ['cgroup', file(() => '0::/\n')],
       ['cmdline', file(() => lines(process.args))],
       ['comm', file(() => `${commandOf(process)}\n`, 0o644)],
-      ['cwd', link(files.folder)],
+      ['cwd', link(files.cwd)],
       ['environ', file(() => lines(variables()), 0o400)],
       ['exe', link(programOf(process))],
-      ['fd', newLiveFolder(() => descriptorsOf(process), { ...own, mode: 0o500 })],
+      ['fd', newLiveDirectory(() => descriptorsOf(process), { ...own, mode: 0o500 })],
       ['limits', file(() => limits)],
       ['mounts', file(() => mountLines(process.computer.files.mounts))],
       ['oom_score', file(() => '0\n')],
       ['oom_score_adj', file(() => '0\n', 0o644)],
-      ['root', { ...link('/'), leadsTo: () => process.computer.files.table }],
+      ['root', { ...link('/'), rootMounts: () => process.computer.files.table }],
       ['stat', file(() => statOf(process))],
       ['status', file(() => statusOf(process))],
     ])
-  return newLiveFolder(list, own)
+  return newLiveDirectory(list, own)
 }
 
 /** The name that the kernel keeps: at most 15 letters. */

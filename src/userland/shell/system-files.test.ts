@@ -48,7 +48,7 @@ it('tells of processes as they are', () => {
   const files = computer.computer.files.for({ uid: 0, gid: 0 })
   expect(files.realPath('/proc/1')).toMatchObject({ error: 'ENOENT' })
   expect(files.remove('/proc/meminfo')).toMatchObject({ error: 'EPERM' })
-  expect(files.makeFolder('/proc/new')).toMatchObject({ error: 'ENOENT' })
+  expect(files.makeDirectory('/proc/new')).toMatchObject({ error: 'ENOENT' })
 })
 
 it('tells of the machine', () => {

@@ -3,9 +3,9 @@ import {
   type Device,
   type FileNode,
   newDevice,
-  newFolder,
+  newDirectory,
   newLink,
-  newLiveFolder,
+  newLiveDirectory,
 } from '../files/node'
 import { FileTree } from '../files/tree'
 import type { Mount } from '../files/walk'
@@ -41,9 +41,9 @@ function processes(computer: Computer) {
   const fixed = new Map<string, FileNode>([
     ...kernel.entries,
     ['mounts', newLink('self/mounts')],
-    ['sys', newFolder({ mode: 0o555 })],
+    ['sys', newDirectory({ mode: 0o555 })],
   ])
-  return newLiveFolder(() => {
+  return newLiveDirectory(() => {
     const { all, current } = computer.processes
     const folders = all.map((process) => [String(process.pid), processFolder(process)] as const)
     const self = newLink(String(current?.pid ?? 1))
@@ -63,9 +63,9 @@ function devices(computer: Computer) {
     fd: newLink('/proc/self/fd'),
     full: device(7, { read: zeros, isFull: true }),
     null: device(3, {}),
-    pts: newFolder(),
+    pts: newDirectory(),
     random: device(8, random),
-    shm: newFolder({ mode: 0o1777 }),
+    shm: newDirectory({ mode: 0o1777 }),
     stderr: newLink('/proc/self/fd/2'),
     stdin: newLink('/proc/self/fd/0'),
     stdout: newLink('/proc/self/fd/1'),
@@ -79,7 +79,7 @@ function devices(computer: Computer) {
 function terminalOf({ processes }: Computer): Partial<Device> {
   return {
     numbers: [5, 0],
-    refusal: () => (processes.current?.terminal ? undefined : 'ENXIO'),
+    openError: () => (processes.current?.terminal ? undefined : 'ENXIO'),
     waiting: {
       read: (max) => (processes.current ?? noProcess).input.read(max),
       write: (bytes) => (processes.current ?? noProcess).output.write(bytes),

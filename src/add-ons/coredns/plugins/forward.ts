@@ -1,7 +1,7 @@
 import { Future } from '../../../sim/task'
 import { millis, seconds } from '../../../sim/time'
-import { type DnsMessage, questionOf } from '../../../userland/dns/message'
-import { readResolver } from '../../../userland/dns/resolver'
+import { type DnsMessage, newDnsQuery } from '../../../userland/dns/message'
+import { parseResolvConf } from '../../../userland/dns/resolver'
 import type { Directive } from '../corefile'
 import {
   type Plugin,
@@ -115,7 +115,7 @@ function upstreamsOf(text: string, read: Surroundings['read'], isTcp: boolean): 
     const why = rest.startsWith('/') ? `open ${rest}: no such file or directory` : undefined
     throw new CorefileFault(`not an IP address or file: ${why ? `"${rest}": ${why}` : `"${rest}"`}`)
   }
-  return readResolver(file).servers.map((server) => ({ address: server, port: 53, protocol }))
+  return parseResolvConf(file).servers.map((server) => ({ address: server, port: 53, protocol }))
 }
 
 class Forwarder {
@@ -143,7 +143,7 @@ class Forwarder {
       this.#open--
     })
     const { name, type } = message
-    const question = questionOf(name, type, this.#around.random(65_536), { udpSize: 2_048 })
+    const question = newDnsQuery(name, type, this.#around.random(65_536), { udpSize: 2_048 })
     this.#try(question, this.#order(), this.#around.monotonic() + patience, result)
     return result
   }

@@ -1,5 +1,5 @@
 import { Future } from '../../../sim/task'
-import { questionOf } from '../../../userland/dns/message'
+import { newDnsQuery } from '../../../userland/dns/message'
 import { once, type Plugin, type Reply, wrongCount } from '../plugin'
 
 /** So often a question of one's own may come back. */
@@ -16,7 +16,7 @@ export const loop: Plugin = (lines, { keys, around, ask, onStart }, next) => {
   let seen = 0
   let isOver = false
   onStart(() => {
-    const message = questionOf(own, 'HINFO', around.random(65_536))
+    const message = newDnsQuery(own, 'HINFO', around.random(65_536))
     const client = {
       client: '127.0.0.1',
       port: 32_768 + around.random(28_000),

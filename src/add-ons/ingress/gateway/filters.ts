@@ -5,7 +5,7 @@ import type {
   HTTPRequestRedirectFilter,
   HTTPRouteFilter,
 } from '../../../api/generated/gateway-v1'
-import type { HttpAnswer, HttpRequest } from '../../../userland/net/network'
+import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
 import { hostOf } from '../host-names'
 import type { Candidate } from './match'
 
@@ -45,7 +45,7 @@ export function redirected(
   request: HttpRequest,
   candidate: Candidate,
   listener: { readonly port: number; readonly isSecure: boolean },
-): HttpAnswer {
+): HttpResponse {
   const own = listener.isSecure ? 'https' : 'http'
   const scheme = filter.scheme ?? own
   const host = filter.hostname ?? hostOf(request.headers.host)

@@ -5,7 +5,7 @@ import type { ProcessEnv } from '../../../sim/process'
 import type { Future, Task } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import { accessTime, httpTime } from '../../../userland/images/servers/times'
-import type { Certificate, HttpAnswer, HttpRequest, Network } from '../../../userland/net/network'
+import type { Certificate, HttpRequest, HttpResponse, Network } from '../../../userland/net/network'
 import { type Endpoint, readyEndpoints } from '../endpoints'
 import { forward, handedOn } from '../forward'
 import { hostOf, isNameFor } from '../host-names'
@@ -46,7 +46,7 @@ const triesMax = 3
 const connectPatience: Micros = seconds(5)
 const usualPatience: Micros = seconds(15)
 
-const plain = (status: number, text: string): HttpAnswer => ({
+const plain = (status: number, text: string): HttpResponse => ({
   status,
   headers: { 'Content-Type': 'text/plain' },
   body: `${text}\n`,
@@ -65,11 +65,11 @@ export class Gate {
     this.#place = place
   }
 
-  answer(visit: Visit): Future<HttpAnswer> {
+  answer(visit: Visit): Future<HttpResponse> {
     return this.#place.env.spawn(this.#answer(visit))
   }
 
-  *#answer(visit: Visit): Task<HttpAnswer> {
+  *#answer(visit: Visit): Task<HttpResponse> {
     const { gateway, port, request, from } = visit
     const { clock } = this.#place.env
     const name = request.tls ?? hostOf(request.headers.host)
@@ -118,9 +118,9 @@ export class Gate {
     return new GatewayTeller({ machine: env.self.machine, pod }, request, way, { gateway, world })
   }
 
-  *#byRoute(candidate: Candidate, { request, from }: Visit, about: About): Task<HttpAnswer> {
+  *#byRoute(candidate: Candidate, { request, from }: Visit, about: About): Task<HttpResponse> {
     const { teller, sent, ...listener } = about
-    const said = (answer: HttpAnswer) => {
+    const said = (answer: HttpResponse) => {
       teller?.matched(candidate, undefined, { answer })
       return answer
     }
@@ -167,7 +167,7 @@ export class Gate {
     request: HttpRequest,
     read: Micros,
     { sent, teller }: About,
-  ): Task<HttpAnswer> {
+  ): Task<HttpResponse> {
     const { endpoints } = backend
     const { network, env } = this.#place
     const patience = { connect: Math.min(connectPatience, read), read }

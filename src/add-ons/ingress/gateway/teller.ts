@@ -1,5 +1,5 @@
 import type { Witness } from '../../../lab/hops'
-import type { HttpAnswer, HttpRequest } from '../../../userland/net/network'
+import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
 import { ownAnswer, type ProxyPlace, Teller } from '../teller'
 import { covers, planOf } from './attach'
 import type { Candidate } from './match'
@@ -25,7 +25,7 @@ export class GatewayTeller extends Teller {
   matched(
     { route, match, hostname }: Candidate,
     service: string | undefined,
-    { answer, reason }: { readonly answer?: HttpAnswer; readonly reason?: string } = {},
+    { answer, reason }: { readonly answer?: HttpResponse; readonly reason?: string } = {},
   ): void {
     this.rule({
       object: `${route.kind} ${route.object.metadata.namespace}/${route.object.metadata.name}`,

@@ -15,7 +15,7 @@ import { type Task, wait } from '../../../sim/task'
 import { type Micros, millis, seconds } from '../../../sim/time'
 import { textOf } from '../../../userland/files/bytes'
 import { klogTime } from '../../../userland/images/servers/times'
-import type { HttpAnswer, PortService } from '../../../userland/net/network'
+import type { HttpResponse, PortService } from '../../../userland/net/network'
 import { inClusterClient } from '../in-cluster'
 import { Surroundings } from '../surroundings'
 import { type ClassRule, classOf, classRuleOf } from './classes'
@@ -267,7 +267,7 @@ class IngressNginx implements Process {
     network.listen(this.#flags.number('http-port', 80), nginxPid, serve(false))
     network.listen(this.#flags.number('https-port', 443), nginxPid, serve(true))
     const health = this.#flags.text('health-check-path', '/healthz')
-    const answer = (status: number, body: string): HttpAnswer => ({ status, body })
+    const answer = (status: number, body: string): HttpResponse => ({ status, body })
     network.listen(this.#flags.number('healthz-port', 10_254), ownPid, {
       name: 'nginx-ingress-controller',
       http: ({ path }) =>

@@ -1,13 +1,13 @@
 import { decodeBase64 } from '../../../api/machinery/base64'
 import { type Cidr, parseIpv4 } from '../../../api/machinery/ipv4'
-import { isPassword } from '../../../userland/codecs/apr1'
+import { verifyPassword } from '../../../userland/codecs/apr1'
 import { textOf } from '../../../userland/files/bytes'
 import { nginxPage } from '../../../userland/images/nginx/pages'
-import type { HttpAnswer, HttpRequest } from '../../../userland/net/network'
+import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
 import { hostOf } from '../host-names'
 import type { BasicAuth, Cors, Settings } from './settings'
 
-export const page = (status: number, headers?: { readonly [name: string]: string }): HttpAnswer =>
+export const page = (status: number, headers?: { readonly [name: string]: string }): HttpResponse =>
   nginxPage(status, 'nginx', headers)
 
 const redirected = (status: number, location: string) => page(status, { Location: location })
@@ -32,7 +32,7 @@ export interface Guarded {
 }
 
 /** What is answered before any endpoint is asked, in nginx's order; undefined: the request goes on. */
-export function guard(visit: Visit, place: Guarded): HttpAnswer | undefined {
+export function guard(visit: Visit, place: Guarded): HttpResponse | undefined {
   const { request, from, isSecure } = visit
   const { settings } = place
   const { redirect, appRoot, bodyBytesMax, cors } = settings
@@ -81,7 +81,7 @@ function isKnown(auth: BasicAuth, { headers }: HttpRequest, place: Guarded): boo
   const [user = '', ...rest] = textOf(decodeBase64(given)).split(':')
   const line = place.users(auth)?.find((one) => one.startsWith(`${user}:`))
   return (
-    user !== '' && line !== undefined && isPassword(rest.join(':'), line.slice(user.length + 1))
+    user !== '' && line !== undefined && verifyPassword(rest.join(':'), line.slice(user.length + 1))
   )
 }
 

@@ -5,11 +5,11 @@ import { minutes, seconds } from '../../../sim/time'
 import { MatchLimitError } from '../../../userland/images/nginx/pcre'
 import { accessTime, httpTime, slashTime } from '../../../userland/images/servers/times'
 import type {
-  HttpAnswer,
   HttpRequest,
+  HttpResponse,
   Network,
-  NetworkFault,
-  Outcome,
+  NetworkError,
+  NetworkResult,
 } from '../../../userland/net/network'
 import type { Endpoint } from '../endpoints'
 import { forward, handedOn } from '../forward'
@@ -44,7 +44,7 @@ const hsts = 'max-age=31536000; includeSubDomains'
 const mayRetry = /^(GET|HEAD|PUT|DELETE|OPTIONS|TRACE)$/
 
 /** The errors of nginx by how a connection broke. */
-const faults: { readonly [fault in NetworkFault]: readonly [string, number] } = {
+const faults: { readonly [fault in NetworkError]: readonly [string, number] } = {
   refused: ['connect() failed (111: Connection refused) while connecting to upstream', 502],
   reset: [
     'upstream prematurely closed connection while reading response header from upstream',
@@ -71,11 +71,11 @@ export class Nginx {
     this.#balancer = new Balancer(place.env.random)
   }
 
-  answer(visit: Visit): Future<HttpAnswer> {
+  answer(visit: Visit): Future<HttpResponse> {
     return this.#place.env.spawn(this.#answer(visit))
   }
 
-  *#answer(visit: Visit): Task<HttpAnswer> {
+  *#answer(visit: Visit): Task<HttpResponse> {
     const { request, isSecure } = visit
     if (isSecure !== (request.tls !== undefined)) {
       // Nobody can speak TLS with port 80, and who forgets it at port 443 is told so.
@@ -100,7 +100,7 @@ export class Nginx {
       host: server.host,
       ...(teller ? { teller } : {}),
     }
-    let given: HttpAnswer
+    let given: HttpResponse
     try {
       if (error) throw error
       given = yield* this.#given(about, server.certificate !== undefined)
@@ -115,7 +115,7 @@ export class Nginx {
     return this.#dressed(visit, location.settings, { ...given, body })
   }
 
-  *#given(about: About, hasTls: boolean): Task<HttpAnswer> {
+  *#given(about: About, hasTls: boolean): Task<HttpResponse> {
     const { visit, location, server, teller } = about
     const { request } = visit
     const host = hostOf(request.headers.host)
@@ -165,7 +165,7 @@ export class Nginx {
   }
 
   /** Asks one endpoint after the other until one can be reached. */
-  *#pass(about: About, { upstream, endpoints }: Choice): Task<HttpAnswer> {
+  *#pass(about: About, { upstream, endpoints }: Choice): Task<HttpResponse> {
     const { visit, location, tried, teller } = about
     const { settings } = location
     const request = passed(about)
@@ -207,7 +207,7 @@ export class Nginx {
     return true
   }
 
-  #dressed({ request, isSecure }: Visit, { cors }: Settings, answer: HttpAnswer): HttpAnswer {
+  #dressed({ request, isSecure }: Visit, { cors }: Settings, answer: HttpResponse): HttpResponse {
     const { status, headers = {}, body } = answer
     const hasLength = status !== 204 && status !== 304
     const own: { [name: string]: string } = {
@@ -223,7 +223,7 @@ export class Nginx {
     return { status, headers: own, body, certificate: server?.certificate ?? fakeCertificate }
   }
 
-  #log({ visit, location, id, tried }: About, given: HttpAnswer, took: number): void {
+  #log({ visit, location, id, tried }: About, given: HttpResponse, took: number): void {
     const { request, from } = visit
     const { method, path, headers, body } = request
     const time = accessTime(this.#place.env.clock.wall())
@@ -243,7 +243,7 @@ export class Nginx {
     this.#place.print(parts.join(' '))
   }
 
-  #internalError(about: About, message: string): HttpAnswer {
+  #internalError(about: About, message: string): HttpResponse {
     this.#complain(about, message, undefined, 'alert')
     return page(500)
   }
@@ -310,7 +310,10 @@ function passed({ visit, location, id }: About): HttpRequest {
 }
 
 /** Over TLS, a server that shows no certificate has broken off the handshake. */
-function withoutTls(outcome: Outcome<HttpAnswer>, { tls }: HttpRequest): Outcome<HttpAnswer> {
+function withoutTls(
+  outcome: NetworkResult<HttpResponse>,
+  { tls }: HttpRequest,
+): NetworkResult<HttpResponse> {
   const isBroken = outcome.ok && tls !== undefined && !outcome.value.certificate
   return isBroken ? { ok: false, fault: 'reset' } : outcome
 }

@@ -1,5 +1,5 @@
 import type { Witness } from '../../../lab/hops'
-import type { HttpAnswer, HttpRequest } from '../../../userland/net/network'
+import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
 import { ownAnswer, type ProxyPlace, Teller } from '../teller'
 import type { PassedOver } from './passed-over'
 import { everybody, type Location, type Server } from './site'
@@ -24,7 +24,7 @@ export class NginxTeller extends Teller {
   }
 
   /** `answer` is what nginx says itself, if it does. */
-  located(server: Server, location: Location, upstream?: Upstream, answer?: HttpAnswer): void {
+  located(server: Server, location: Location, upstream?: Upstream, answer?: HttpResponse): void {
     const { ingress, rulePath, isDefault } = location
     if (ingress === undefined || (!upstream && !answer)) {
       this.#lost(server)

@@ -2,7 +2,7 @@ import type { Ingress } from '../../../api/generated/networking-v1'
 import { textOf } from '../../../userland/files/bytes'
 import { certificateIn } from '../../../userland/images/servers/certificate'
 import { jsonAnswer, textAnswer } from '../../../userland/images/servers/http'
-import type { HttpAnswer, HttpRequest } from '../../../userland/net/network'
+import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
 import type { ClassRule } from './classes'
 
 interface Review {
@@ -55,7 +55,7 @@ export function reviewed(
   pem: string,
   others: readonly Ingress[],
   rule: ClassRule,
-): HttpAnswer {
+): HttpResponse {
   const certificate = certificateIn(pem, 'ingress-nginx-controller-admission')
   let review: Review
   try {

@@ -2,7 +2,11 @@ import type { Pod } from '../../../api/generated/core-v1'
 import { resourcePath } from '../../../api/object'
 import { PODS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
-import { type Member, readMembers, writeMember } from '../../../userland/codecs/tar-format'
+import {
+  encodeTarMember,
+  parseTarArchive,
+  type TarMember,
+} from '../../../userland/codecs/tar-format'
 import type { Bytes } from '../../../userland/files/bytes'
 import type { FileNode } from '../../../userland/files/node'
 import { inputOf, type Output, outputTo } from '../../../userland/shell/streams'
@@ -106,17 +110,17 @@ function archiveOf(call: Call, path: string, name: string): Bytes {
   const member = memberOf(node, name)
   if (node.type !== 'folder') {
     const content = node.type === 'file' ? files.read(path) : undefined
-    return writeMember({ ...member, content: content?.ok ? content.value : '' }, true)
+    return encodeTarMember({ ...member, content: content?.ok ? content.value : '' }, true)
   }
   const names = files.list(path)
   const inside = names.ok ? names.value : []
   return (
-    writeMember(member, true) +
+    encodeTarMember(member, true) +
     inside.map((one) => archiveOf(call, `${path}/${one}`, `${name}/${one}`)).join('')
   )
 }
 
-function memberOf(node: FileNode, name: string): Member {
+function memberOf(node: FileNode, name: string): TarMember {
   const { mode, uid, gid, modified } = node
   return {
     mode,
@@ -149,10 +153,10 @@ function* copyFromPod(call: Call, from: FileSpec, local: string): Task<void> {
   const isFolder = stat.ok && stat.value.type === 'folder'
   const target = isFolder ? `${local.replace(/\/+$/, '')}/${baseOf(from.path)}` : local
   const prefix = from.path.replace(/^\/+|\/+$/g, '')
-  for (const member of readMembers(archive).members) {
+  for (const member of parseTarArchive(archive).members) {
     const rest = member.path.replace(/^\/+/, '').slice(prefix.length).replace(/\/$/, '')
     const path = target + rest
-    if (member.type === 'folder') files.makeFolder(path)
+    if (member.type === 'folder') files.makeDirectory(path)
     else if (member.type === 'file') {
       const written = files.write(path, member.content, member.mode)
       if (!written.ok) throw new Failure(`open ${path}: ${written.error}`)

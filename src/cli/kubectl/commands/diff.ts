@@ -38,7 +38,7 @@ function* compare(call: Call): Task<number> {
     throw new Failure('--force-conflicts only works with --server-side')
   }
   const folders = [temporaryName(env, 'LIVE-'), temporaryName(env, 'MERGED-')] as const
-  for (const folder of folders) env.files.makeFolder(folder, 0o700)
+  for (const folder of folders) env.files.makeDirectory(folder, 0o700)
   try {
     for (const target of yield* writtenTargets(call, files)) {
       const { live, merged } = yield* bothSides(call, target)

@@ -62,7 +62,7 @@ const view: Command = {
 function* save(call: Call, path: string, preferences: Preferences): Task<void> {
   const { files } = call.env
   const folder = path.slice(0, path.lastIndexOf('/'))
-  if (folder && !files.stat(folder).ok) files.makeFolder(folder)
+  if (folder && !files.stat(folder).ok) files.makeDirectory(folder)
   const written = files.write(path, bytesOf(yamlText(preferences)))
   if (!written.ok) throw new Failure(`open ${path}: ${written.error}`)
   yield* call.print(`Updated ${path}\n`)

@@ -4,8 +4,8 @@ import { PODS } from '../../../api/resources'
 import type { Connection, ConnectionFrame } from '../../../client/connection'
 import { Channel, Future, type Task, wait } from '../../../sim/task'
 import type { Bytes } from '../../../userland/files/bytes'
-import type { HttpAnswer, HttpRequest } from '../../../userland/net/network'
-import { parseAnswer, requestText } from '../../../userland/net/raw-http'
+import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
+import { formatHttpRequest, parseHttpResponse } from '../../../userland/net/raw-http'
 import type { Call } from '../call'
 import type { Command } from '../command'
 import { Failure } from '../failure'
@@ -111,16 +111,16 @@ function* serve(call: Call, pod: Pod, forwarded: readonly Forwarded[]): Task<voi
 /** All requests go over one connection to the pod, each on a channel of its own. */
 class Tunnel {
   readonly #connection: Connection
-  readonly #answers = new Map<number, { bytes: Bytes; readonly answer: Future<HttpAnswer> }>()
+  readonly #answers = new Map<number, { bytes: Bytes; readonly answer: Future<HttpResponse> }>()
   #last = 0
 
   constructor(connect: (hear: (frame: ConnectionFrame) => void) => Connection) {
     this.#connection = connect((frame) => this.#hear(frame))
   }
 
-  ask(port: number, request: HttpRequest): Future<HttpAnswer> {
+  ask(port: number, request: HttpRequest): Future<HttpResponse> {
     const channel = ++this.#last
-    const answer = new Future<HttpAnswer>()
+    const answer = new Future<HttpResponse>()
     this.#answers.set(channel, { bytes: '', answer })
     const headers = {
       ...request.headers,
@@ -131,7 +131,7 @@ class Tunnel {
     this.#connection.send({
       type: 'bytes',
       channel,
-      bytes: requestText({ ...request, headers }),
+      bytes: formatHttpRequest({ ...request, headers }),
     })
     return answer
   }
@@ -145,7 +145,7 @@ class Tunnel {
       this.#answers.delete(frame.channel)
       const isRefused = waiting.bytes === ''
       waiting.answer.resolve(
-        isRefused ? { status: 502, body: frame.error ?? '' } : parseAnswer(waiting.bytes),
+        isRefused ? { status: 502, body: frame.error ?? '' } : parseHttpResponse(waiting.bytes),
       )
     }
   }

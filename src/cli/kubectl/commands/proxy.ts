@@ -1,7 +1,7 @@
 import type { ApiRequest } from '../../../client/request'
 import { Future, wait } from '../../../sim/task'
 import { bytesOf, textOf } from '../../../userland/files/bytes'
-import type { HttpAnswer, HttpRequest } from '../../../userland/net/network'
+import type { HttpRequest, HttpResponse } from '../../../userland/net/network'
 import type { Command } from '../command'
 import type { Server } from '../environment'
 import { Failure } from '../failure'
@@ -24,7 +24,7 @@ export const proxy: Command = {
   },
 }
 
-function pass(server: Server, request: HttpRequest): Future<HttpAnswer> {
+function pass(server: Server, request: HttpRequest): Future<HttpResponse> {
   const [path = '/', search = ''] = request.path.split('?')
   const pairs = search.split('&').filter((pair) => pair !== '')
   const query = Object.fromEntries(
@@ -33,7 +33,7 @@ function pass(server: Server, request: HttpRequest): Future<HttpAnswer> {
       return [decodeURIComponent(name), decodeURIComponent(value)]
     }),
   )
-  const answer = new Future<HttpAnswer>()
+  const answer = new Future<HttpResponse>()
   const asked: ApiRequest = {
     method: request.method as ApiRequest['method'],
     path,

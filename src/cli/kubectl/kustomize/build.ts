@@ -30,7 +30,7 @@ export function* buildFolder(call: Call, folder: string): Task<readonly KubeObje
   const { files } = call.env
   const real = files.realPath(folder)
   if (!real.ok) {
-    const path = folder.startsWith('/') ? folder : `${files.folder}/${folder}`
+    const path = folder.startsWith('/') ? folder : `${files.cwd}/${folder}`
     throw new Failure(
       `must build at directory: not a valid directory: evalsymlink failure on '${folder}' : lstat ${path}: no such file or directory`,
     )

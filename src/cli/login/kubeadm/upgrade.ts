@@ -97,7 +97,7 @@ function* upgradeMaster(call: Call, version: string): Task<void> {
 const stampOf = ({ process }: Call) => formatDate(process.computer.now(), '%Y-%m-%d-%H-%M-%S')
 
 function keep({ process: { files } }: Call, folder: string, name: string, content: string): void {
-  files.makeFolder('/etc/kubernetes/tmp', 0o700)
-  files.makeFolder(folder, 0o700)
+  files.makeDirectory('/etc/kubernetes/tmp', 0o700)
+  files.makeDirectory(folder, 0o700)
   worked(files.write(`${folder}/${name}`, content, 0o600), `${folder}/${name}`)
 }

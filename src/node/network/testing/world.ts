@@ -3,7 +3,7 @@ import type { Machine } from '../../../sim/machine'
 import type { ProcessEnv } from '../../../sim/process'
 import { Simulation } from '../../../sim/simulation'
 import { seconds } from '../../../sim/time'
-import type { Question, Transport } from '../../../userland/net/network'
+import type { NetworkPayload, Transport } from '../../../userland/net/network'
 import { type Datapath, datapath, datapathServiceName, type HttpOutcome } from '../datapath'
 import { type KernelNetwork, kernelNetwork, type PodPort } from '../kernel'
 import { ipv6OfMachine } from '../machine-ipv6'
@@ -150,7 +150,7 @@ export class World {
     protocol: Transport = 'tcp',
   ): HttpOutcome {
     const headers = { host }
-    const question: Question =
+    const question: NetworkPayload =
       protocol !== 'tcp'
         ? { talk: { protocol, session: '', text: 'x' } }
         : { http: { method: 'GET', path: '/', headers, body: '' } }

@@ -7,7 +7,7 @@ import { newProgram } from '../../../userland/files/node'
 import type { FileTree } from '../../../userland/files/tree'
 import type { Image } from '../../../userland/images/image'
 import { toldName } from '../../../userland/images/servers/guess'
-import type { Network, Outcome } from '../../../userland/net/network'
+import type { Network, NetworkResult } from '../../../userland/net/network'
 import type { Computer, Process, Program } from '../../../userland/shell/process'
 import { ProcessTable } from '../../../userland/shell/process-table'
 import { containerFiles } from '../container-files'
@@ -95,8 +95,8 @@ export class BuildComputer implements Computer {
   }
 }
 
-function refused<T>(): Future<Outcome<T>> {
-  const future = new Future<Outcome<T>>()
+function refused<T>(): Future<NetworkResult<T>> {
+  const future = new Future<NetworkResult<T>>()
   future.resolve({ ok: false, fault: 'name' })
   return future
 }

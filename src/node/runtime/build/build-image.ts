@@ -4,7 +4,7 @@ import type { Task } from '../../../sim/task'
 import { treeOf } from '../../../userland/files/build'
 import { bytesOf } from '../../../userland/files/bytes'
 import { FileSystem } from '../../../userland/files/file-system'
-import { type FileNode, type Folder, newFile } from '../../../userland/files/node'
+import { type Directory, type FileNode, newFile } from '../../../userland/files/node'
 import { FileTree } from '../../../userland/files/tree'
 import { scratch } from '../../../userland/images/bases/base'
 import type { Image } from '../../../userland/images/image'
@@ -196,7 +196,10 @@ function fileOf(text: string): FileNode {
 function startFault(image: Image): string | undefined {
   const args = argvOf(image, plainConfig)
   if (args.length === 0) return 'it has neither CMD nor ENTRYPOINT.'
-  const files = new FileSystem([{ at: '', tree: new FileTree(image.files() as Folder) }], () => 0)
+  const files = new FileSystem(
+    [{ at: '', tree: new FileTree(image.files() as Directory) }],
+    () => 0,
+  )
   const computer = { program: (name: string) => findProgram(image, name), files }
   const user = { uid: 0, gid: 0 }
   const place = { computer, image, config: plainConfig, user, folder: image.folder ?? '/' }

@@ -2,10 +2,10 @@ import type { Micros } from '../../../sim/time'
 import { FileSystem, type UserFiles } from '../../../userland/files/file-system'
 import { makePath } from '../../../userland/files/make-path'
 import {
+  type Directory,
   type FileNode,
-  type Folder,
+  newDirectory,
   newFile,
-  newFolder,
   newProgram,
 } from '../../../userland/files/node'
 import { FileTree } from '../../../userland/files/tree'
@@ -16,7 +16,7 @@ import type { Stage } from './stage'
 
 /** Where files are copied from: what lies beside the Dockerfile, or another image. */
 export interface Source {
-  readonly files: Folder
+  readonly files: Directory
   /** Of another stage: what ran there may have made more than is known. */
   readonly unknownTools?: ReadonlySet<string>
   /** Files from an editor have no folders: `src/app.py` may be there as `app.py`. */
@@ -110,7 +110,7 @@ function namedIn(files: UserFiles, folder: string, matches: TextTest): readonly 
 function madeByTools(name: string, isFolder: boolean, tools: ReadonlySet<string>): FileNode {
   if (!isFolder && !folderNames.test(name)) return newProgram('guess')
   const page = `<p>Simulated: this page stands for what ${[...tools].join(', ')} made.</p>\n`
-  return newFolder({}, [['index.html', newFile(page)]])
+  return newDirectory({}, [['index.html', newFile(page)]])
 }
 
 type Named = readonly [name: string, node: FileNode]
@@ -119,7 +119,7 @@ function putFolder(
   tree: FileTree,
   system: FileSystem,
   path: string,
-  folder: Folder,
+  folder: Directory,
   copying: Copying,
 ): void {
   for (const [name, node] of folder.entries) {
@@ -142,5 +142,5 @@ function putNode(
   if (!found.ok || node.type === 'device') return
   const { uid = 0, gid = 0 } = owner ?? {}
   const own = { uid, gid, mode: mode ?? node.mode, modified: now }
-  tree.put(found.value.steps, name, { ...node, ...own } as FileNode)
+  tree.put(found.value.segments, name, { ...node, ...own } as FileNode)
 }

@@ -1,4 +1,4 @@
-import type { Folder } from '../../../userland/files/node'
+import type { Directory } from '../../../userland/files/node'
 import type { User } from '../../../userland/files/user'
 import type { Image } from '../../../userland/images/image'
 import { guess } from '../../../userland/images/servers/guess'
@@ -38,7 +38,7 @@ export class Stage {
     this.image = { ...this.image, ...changes }
   }
 
-  setFiles(root: Folder, addedBytes: number): void {
+  setFiles(root: Directory, addedBytes: number): void {
     this.change({ files: () => root })
     this.addedBytes += addedBytes
   }

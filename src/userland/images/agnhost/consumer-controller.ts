@@ -1,6 +1,6 @@
 import { Future, type Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import type { HttpAnswer, HttpRequest } from '../../net/network'
+import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { resolverOf } from '../../shell/programs/network/addresses'
 import { bindFault, dialFault, GoFlags } from '../servers/go'
@@ -43,7 +43,7 @@ const consumptions: { readonly [path: string]: Consumption } = {
   },
 }
 
-const fault = (text: string, status = 400): HttpAnswer => textAnswer(`${text}\n`, status)
+const fault = (text: string, status = 400): HttpResponse => textAnswer(`${text}\n`, status)
 
 /** Spreads a wish for load over the pods of a Service. */
 export function* consumerController(process: Process, args: readonly string[]): Task<number> {
@@ -67,7 +67,7 @@ function spread(
   { computer }: Process,
   request: HttpRequest,
   { host, port }: { readonly host: string; readonly port: number },
-): HttpAnswer | Future<HttpAnswer> {
+): HttpResponse | Future<HttpResponse> {
   if (request.method !== 'POST') return fault('Bad request. Not a POST request')
   const path = pathOf(request)
   const consumption = consumptions[path]
@@ -89,7 +89,7 @@ function spread(
   const rest = amount - count * portion
   const amounts = [...Array<number>(count).fill(portion), ...(rest > 0 ? [rest] : [])]
   let text = `RC manager: ${consumption.plan(count, portion, rest)}\n`
-  const answer = new Future<HttpAnswer>()
+  const answer = new Future<HttpResponse>()
   let left = amounts.length
   const finish = () => {
     if (left === 0) answer.resolve(textAnswer(text))

@@ -1,6 +1,6 @@
 import { Future, type Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import type { HttpAnswer, HttpRequest } from '../../net/network'
+import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { bindFault, dialFault, GoFlags, goLog, routed } from '../servers/go'
 import { jsonAnswer, queryOf, textAnswer } from '../servers/http'
@@ -72,7 +72,7 @@ export function* guestbook(process: Process, args: readonly string[]): Task<numb
       if (command !== 'get' && command !== 'set')
         return textAnswer(`unsupported cmd: '${command}'\n`, 400)
       if (command === 'set' && key === '') return textAnswer('cannot set with empty key.\n', 400)
-      const passed = new Future<HttpAnswer>()
+      const passed = new Future<HttpResponse>()
       const host = command === 'get' ? 'agnhost-replica' : 'agnhost-primary'
       ask(host, `/${command}?key=${key}&value=${value}`, (text, why) => {
         passed.resolve(
@@ -94,7 +94,7 @@ export function* guestbook(process: Process, args: readonly string[]): Task<numb
       goLog(server, `GET /set?key=${key}&value=${value}`)
       if (key === '') return textAnswer('cannot set with empty key.\n', 400)
       store[key] = value
-      const passed = new Future<HttpAnswer>()
+      const passed = new Future<HttpResponse>()
       const pass = (position: number): void => {
         const replica = replicas[position]
         if (replica === undefined) {

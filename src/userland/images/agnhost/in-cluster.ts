@@ -1,7 +1,7 @@
 import type { Future } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { bytesOf } from '../../files/bytes'
-import type { HttpAnswer, Outcome } from '../../net/network'
+import type { HttpResponse, NetworkResult } from '../../net/network'
 import type { Process } from '../../shell/process'
 
 const patience = seconds(10)
@@ -18,7 +18,7 @@ export function askApi(
   process: Process,
   path: string,
   write?: { readonly method: 'POST' | 'PUT'; readonly object: object },
-): Future<Outcome<HttpAnswer>> {
+): Future<NetworkResult<HttpResponse>> {
   const host = process.variables.get('KUBERNETES_SERVICE_HOST') ?? 'kubernetes.default.svc'
   const token = ownToken(process)
   const headers = {

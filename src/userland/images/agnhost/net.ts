@@ -1,7 +1,7 @@
 import { Future, type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { textOf } from '../../files/bytes'
-import type { HttpAnswer } from '../../net/network'
+import type { HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { bindFault, dialFault, GoFlags, goLog } from '../servers/go'
 import { goNotFound, pathOf, textAnswer } from '../servers/http'
@@ -115,7 +115,7 @@ export function* net(process: Process, args: readonly string[]): Task<number> {
     http: (request) => {
       const [, run, name = ''] = pathOf(request).split('/')
       if (run !== 'run') return goNotFound
-      const answer = new Future<HttpAnswer>()
+      const answer = new Future<HttpResponse>()
       server.do(function* () {
         const { log, fault } = yield* execute(server, name, textOf(request.body))
         const text = fault === undefined ? 'ok' : `Error from runner: ${fault}`

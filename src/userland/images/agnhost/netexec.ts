@@ -1,7 +1,7 @@
 import { parseGoDuration } from '../../../api/machinery/go-duration'
 import { Future, type Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import type { HttpAnswer, Network, Outcome } from '../../net/network'
+import type { HttpResponse, Network, NetworkResult } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { certificateIn } from '../servers/certificate'
 import { captured } from '../servers/execute'
@@ -103,7 +103,7 @@ function routesOf(server: Server): Routes {
       const [, content] = /\r\n\r\n([\s\S]*)\r\n--/.exec(request.body) ?? []
       if (content === undefined) return jsonAnswer({ error: 'Unable to upload file.' })
       const path = `/uploads/upload${computer.random(1_000_000_000)}`
-      process.files.makeFolder('/uploads')
+      process.files.makeDirectory('/uploads')
       return process.files.write(path, content, 0o777).ok
         ? jsonAnswer({ output: path })
         : jsonAnswer({ error: 'Unable to open file for write' })
@@ -111,10 +111,10 @@ function routesOf(server: Server): Routes {
   }
 }
 
-function shell(server: Server, query: ReadonlyMap<string, string>): Future<HttpAnswer> {
+function shell(server: Server, query: ReadonlyMap<string, string>): Future<HttpResponse> {
   const command = query.get('shellCommand') || query.get('cmd') || ''
   goLog(server, `GET /shell?cmd=${command}`)
-  const answer = new Future<HttpAnswer>()
+  const answer = new Future<HttpResponse>()
   captured(server.process, ['/bin/sh', '-c', command]).onDone(({ output, code }) => {
     const result = {
       ...(code === 0 ? {} : { error: `exit status ${code}` }),
@@ -127,7 +127,7 @@ function shell(server: Server, query: ReadonlyMap<string, string>): Future<HttpA
   return answer
 }
 
-function exit(server: Server, query: ReadonlyMap<string, string>): HttpAnswer {
+function exit(server: Server, query: ReadonlyMap<string, string>): HttpResponse {
   const [code = '', timeout = '', wait = ''] = ['code', 'timeout', 'wait'].map(
     (name) => query.get(name) ?? '',
   )
@@ -148,7 +148,10 @@ export function durationOf(text: string): number {
 }
 
 /** Asks another server so many times, and tells all answers. */
-function dial(server: Server, query: ReadonlyMap<string, string>): HttpAnswer | Future<HttpAnswer> {
+function dial(
+  server: Server,
+  query: ReadonlyMap<string, string>,
+): HttpResponse | Future<HttpResponse> {
   const value = (name: string) => query.get(name) ?? ''
   const [host, port, request, protocol] = [
     value('host'),
@@ -164,7 +167,7 @@ function dial(server: Server, query: ReadonlyMap<string, string>): HttpAnswer | 
   if (!/^(http|udp|sctp|)$/.test(protocol))
     return textAnswer(`unsupported protocol. ${protocol}\n`, 400)
   const tries = Math.min(triesMax, value('tries') === '' ? 1 : Number(value('tries')))
-  const answer = new Future<HttpAnswer>()
+  const answer = new Future<HttpResponse>()
   const responses: string[] = []
   const errors: string[] = []
   const { network } = server.process.computer
@@ -197,11 +200,11 @@ function said(
   network: Network,
   protocol: string,
   { host, port, request }: { host: string; port: number; request: string },
-): Future<Outcome<string>> {
+): Future<NetworkResult<string>> {
   if (protocol === 'udp' || protocol === 'sctp') {
     return network.talk(host, port, { protocol, session: '', text: request }, patience)
   }
-  const text = new Future<Outcome<string>>()
+  const text = new Future<NetworkResult<string>>()
   const headers = { host: `${host}:${port}`, 'user-agent': 'Go-http-client/1.1' }
   network
     .http(host, port, { method: 'GET', path: `/${request}`, headers, body: '' }, patience)

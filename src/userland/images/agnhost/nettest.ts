@@ -1,7 +1,7 @@
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, minutes, seconds } from '../../../sim/time'
 import { textOf } from '../../files/bytes'
-import type { HttpAnswer } from '../../net/network'
+import type { HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { bindFault, GoFlags, goLog, routed } from '../servers/go'
 import { textAnswer } from '../servers/http'
@@ -72,7 +72,7 @@ export function* nettest(process: Process, args: readonly string[]): Task<number
   return yield* server.run()
 }
 
-function write(state: State, body: string): HttpAnswer {
+function write(state: State, body: string): HttpResponse {
   let source: unknown
   try {
     source = (JSON.parse(body) as { readonly Source?: unknown }).Source

@@ -2,7 +2,7 @@ import { encodeBase64 } from '../../../api/machinery/base64'
 import { Future, type Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { textOf } from '../../files/bytes'
-import type { HttpAnswer, HttpRequest } from '../../net/network'
+import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { certificateIn } from '../servers/certificate'
 import { bindFault, GoFlags, type Routes, routed } from '../servers/go'
@@ -119,7 +119,7 @@ function judgeAttach({ name, object }: Review): Verdict {
   return isMeant ? refused("attaching to pod 'to-be-attached-pod' is not allowed") : allowed
 }
 
-const never = new Future<HttpAnswer>()
+const never = new Future<HttpResponse>()
 
 /** Answers an AdmissionReview of either version with a verdict; undefined: with nothing, ever. */
 function reviewed(request: HttpRequest, judge: (review: Review) => Verdict | undefined) {
@@ -159,10 +159,10 @@ export function* webhook(process: Process, args: readonly string[]): Task<number
   return yield* serveTls(process, flags, port, {
     '/add-label': by(addLabel),
     '/always-allow-delay-5s': (asked) => {
-      const late = new Future<HttpAnswer>()
+      const late = new Future<HttpResponse>()
       process.computer
         .sleep(seconds(5))
-        .onDone(() => late.resolve(by(() => allowed)(asked) as HttpAnswer))
+        .onDone(() => late.resolve(by(() => allowed)(asked) as HttpResponse))
       return late
     },
     '/always-deny': by(() => refused('this webhook denies all requests')),
@@ -194,7 +194,7 @@ function* serveTls(process: Process, flags: GoFlags, port: number, routes: Route
     http: (request, from) => {
       const given = answer(request, from)
       if (!(given instanceof Future)) return { ...given, certificate }
-      const shown = new Future<HttpAnswer>()
+      const shown = new Future<HttpResponse>()
       given.onDone((value) => shown.resolve({ ...value, certificate }))
       return shown
     },

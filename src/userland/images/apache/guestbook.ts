@@ -1,6 +1,6 @@
 import { Future } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import type { HttpAnswer } from '../../net/network'
+import type { HttpResponse } from '../../net/network'
 import { decode } from '../redis/resp'
 import { queryOf } from '../servers/http'
 import { type PhpScript, phpPage, socketFault } from './script'
@@ -23,7 +23,7 @@ export const guestbookOf =
     const host = (variables.get('GET_HOSTS_FROM') === 'env' && named) || `redis-${role}`
     const words = isWriting ? ['set', key, query.get('value') ?? ''] : ['get', key]
     const talk = { protocol: 'redis', session: '', text: JSON.stringify(words) }
-    const given = new Future<HttpAnswer>()
+    const given = new Future<HttpResponse>()
     computer.network.talk(host, 6379, talk, patience).onDone((outcome) => {
       const fatal = (why: string) =>
         phpPage(`<br />\n<b>Fatal error</b>:  Uncaught Predis\\${why} in /var/www/html/vendor\n`)

@@ -1,7 +1,7 @@
 import { Future } from '../../../sim/task'
 import { textOf } from '../../files/bytes'
-import { writes } from '../../files/user'
-import type { HttpAnswer, HttpRequest } from '../../net/network'
+import { writeAccess } from '../../files/user'
+import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Process, Program } from '../../shell/process'
 import { pathOf } from '../servers/http'
 import { mimeType } from '../servers/mime'
@@ -30,7 +30,7 @@ const titles: { readonly [status: number]: readonly [title: string, text: string
   405: ['Method Not Allowed', 'The requested method is not allowed for this URL.'],
 }
 
-function page(status: number, headers: { readonly [name: string]: string } = {}): HttpAnswer {
+function page(status: number, headers: { readonly [name: string]: string } = {}): HttpResponse {
   const [title, text] = titles[status] ?? ['Error', '']
   const body = `<!DOCTYPE HTML PUBLIC "-//IETF//DTD HTML 2.0//EN">\n<html><head>\n<title>${status} ${title}</title>\n</head><body>\n<h1>${title}</h1>\n<p>${text}</p>\n</body></html>\n`
   return { status, headers: { ...headers, 'Content-Type': 'text/html; charset=iso-8859-1' }, body }
@@ -71,13 +71,13 @@ export function httpdOf(about: Apache): Program {
     const server = new Server(process)
     const log = (module: string, line: string) =>
       `[${apacheTime(computer.now())}] [${module}] [pid ${pid}:tid ${pid}] ${line}\n`
-    const answer = (request: HttpRequest): HttpAnswer | Future<HttpAnswer> => {
+    const answer = (request: HttpRequest): HttpResponse | Future<HttpResponse> => {
       const [path, { method }] = [pathOf(request), request]
       const file = path.endsWith('/') ? `${path}index.php` : path
       const script = files.exists(root + file) ? about.scripts?.[file] : undefined
       return script?.(process, request) ?? serveFile(process, about, { root, method, path })
     }
-    const finished = (given: HttpAnswer, request: HttpRequest, from: string): HttpAnswer => {
+    const finished = (given: HttpResponse, request: HttpRequest, from: string): HttpResponse => {
       const size = given.body.length === 0 ? '-' : given.body.length
       server.print(
         `${from} - - [${accessTime(computer.now())}] "${request.method} ${request.path} HTTP/1.1" ${given.status} ${size}\n`,
@@ -93,10 +93,10 @@ export function httpdOf(about: Apache): Program {
     const isFree = server.listen(port, {
       name: 'httpd',
       http: (request, from) => {
-        const finish = (given: HttpAnswer) => finished(given, request, from)
+        const finish = (given: HttpResponse) => finished(given, request, from)
         const given = answer(request)
         if (!(given instanceof Future)) return finish(given)
-        const whole = new Future<HttpAnswer>()
+        const whole = new Future<HttpResponse>()
         given.onDone((value) => whole.resolve(finish(value)))
         return whole
       },
@@ -126,7 +126,7 @@ export function httpdOf(about: Apache): Program {
 }
 
 function pidFault({ files }: Process, folder: string): string | undefined {
-  if (files.may(folder, writes)) return undefined
+  if (files.canAccess(folder, writeAccess)) return undefined
   const found = files.find(folder)
   const why =
     found.ok && found.value.mount.readOnly ? '(30)Read-only file system' : '(13)Permission denied'
@@ -139,7 +139,7 @@ interface Wanted {
   readonly path: string
 }
 
-function serveFile(process: Process, about: Apache, { root, method, path }: Wanted): HttpAnswer {
+function serveFile(process: Process, about: Apache, { root, method, path }: Wanted): HttpResponse {
   const { files } = process
   const full = root + path
   const found = files.stat(full.replace(/(.)\/$/, '$1'))

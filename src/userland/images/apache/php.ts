@@ -1,11 +1,11 @@
 import { bytesOf } from '../../files/bytes'
-import type { HttpAnswer } from '../../net/network'
+import type { HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
 
 const turnsAStep = 20
 
 /** The parts of a page between its scripts, and what the simple ones print. */
-export function answerOfPhp(process: Process, text: string, version: string): HttpAnswer {
+export function answerOfPhp(process: Process, text: string, version: string): HttpResponse {
   const { computer, variables } = process
   // A long loop is work, which others measure.
   process.busy(Math.floor(Number(/<=?\s*(\d{5,})\s*;/.exec(text)?.[1] ?? 0) / turnsAStep))

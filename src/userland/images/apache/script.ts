@@ -1,16 +1,23 @@
 import type { Future } from '../../../sim/task'
-import type { HttpAnswer, HttpRequest, NetworkFault } from '../../net/network'
+import type { HttpRequest, HttpResponse, NetworkError } from '../../net/network'
 import type { Process } from '../../shell/process'
 
 /** What a script of PHP does that is written anew: too much for a page with a few words of code. */
-export type PhpScript = (process: Process, request: HttpRequest) => Future<HttpAnswer> | HttpAnswer
+export type PhpScript = (
+  process: Process,
+  request: HttpRequest,
+) => Future<HttpResponse> | HttpResponse
 
-export function phpPage(body: string, status = 200, more: HttpAnswer['headers'] = {}): HttpAnswer {
+export function phpPage(
+  body: string,
+  status = 200,
+  more: HttpResponse['headers'] = {},
+): HttpResponse {
   return { status, headers: { 'Content-Type': 'text/html; charset=UTF-8', ...more }, body }
 }
 
 /** Why a script has not reached another server, in PHP's words. */
-export function socketFault(fault: NetworkFault): string {
+export function socketFault(fault: NetworkError): string {
   if (fault === 'name' || fault === 'again') {
     const why =
       fault === 'name' ? 'Name or service not known' : 'Temporary failure in name resolution'

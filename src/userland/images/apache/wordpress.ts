@@ -1,6 +1,6 @@
 import { Future } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import type { HttpAnswer } from '../../net/network'
+import type { HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { secretOf } from '../servers/secret'
 import type { SqlAnswer, SqlQuestion } from '../sql/server'
@@ -18,7 +18,7 @@ const noDatabase = page('Database Error', '<h1>Error establishing a database con
 
 /** A script that needs the database, as all of WordPress does. */
 const withDatabase =
-  (answer: (host: string) => HttpAnswer): PhpScript =>
+  (answer: (host: string) => HttpResponse): PhpScript =>
   (process, { headers }) => {
     const [host = '', port = '3306'] = setting(process, 'HOST', 'mysql').split(':')
     const question: SqlQuestion = {
@@ -28,7 +28,7 @@ const withDatabase =
       sql: 'SELECT 1',
     }
     const talk = { protocol: 'mysql', session: '', text: JSON.stringify(question) }
-    const given = new Future<HttpAnswer>()
+    const given = new Future<HttpResponse>()
     const { network } = process.computer
     network.talk(host, Number(port), talk, patience).onDone((outcome) => {
       const told = outcome.ok && outcome.value !== '' ? outcome.value : undefined

@@ -1,4 +1,4 @@
-import { newFile, newFolder, newLink, newProgram } from '../../files/node'
+import { newDirectory, newFile, newLink, newProgram } from '../../files/node'
 import { applets } from './applet-names'
 import { type Base, foldersOf, imageTree, mountPoints, once, programsIn, temporary } from './base'
 
@@ -95,12 +95,12 @@ function filesOf(release: string) {
     'etc/nsswitch.conf': 'hosts: files dns\n',
     'etc/os-release': osRelease(release),
     'etc/passwd': passwd,
-    'etc/profile.d': newFolder(),
+    'etc/profile.d': newDirectory(),
     'etc/shadow': newFile('root:*::0:::::\nnobody:!::0:::::\n', { mode: 0o640, gid: 42 }),
     'etc/shells': '/bin/ash\n/bin/sh\n',
     'etc/ssl/certs/ca-certificates.crt': '',
     'lib/ld-musl-x86_64.so.1': '',
-    root: newFolder({ mode: 0o700 }),
+    root: newDirectory({ mode: 0o700 }),
     'sbin/apk': newProgram('apk'),
     tmp: temporary,
     'usr/bin/getent': newProgram('getent'),

@@ -1,5 +1,11 @@
 import { type FileList, treeOf } from '../../files/build'
-import { type FileNode, type Folder, newFolder, newLateFolder, newProgram } from '../../files/node'
+import {
+  type Directory,
+  type FileNode,
+  newDirectory,
+  newLazyDirectory,
+  newProgram,
+} from '../../files/node'
 
 /** Whose programs an image has, beside those of every shell. */
 export type System = 'alpine' | 'busybox' | 'debian'
@@ -8,7 +14,7 @@ export type System = 'alpine' | 'busybox' | 'debian'
 export interface Base {
   /** Of the layers that its images share. */
   readonly name: string
-  readonly files: () => Folder
+  readonly files: () => Directory
   /** `/etc/passwd` and `/etc/group`, for images that add users of their own. */
   readonly passwd: string
   readonly group: string
@@ -29,7 +35,7 @@ export function once<T>(make: () => T): () => T {
 const builtAt = 1_764_547_200_000_000
 
 /** A tree of an image's files on top of its base's, none of them older than the image. */
-export function imageTree(files: FileList, base?: Folder): Folder {
+export function imageTree(files: FileList, base?: Directory): Directory {
   const tree = treeOf(files, base, builtAt)
   const given = Object.values(files)
   while (given.length > 0) {
@@ -42,8 +48,8 @@ export function imageTree(files: FileList, base?: Folder): Folder {
 }
 
 /** A folder of an image, filled when somebody first looks into it: one of programs holds hundreds. */
-export function imageFolder(files: () => FileList, base?: Folder): Folder {
-  return newLateFolder(() => imageTree(files(), base).entries, { modified: builtAt })
+export function imageFolder(files: () => FileList, base?: Directory): Directory {
+  return newLazyDirectory(() => imageTree(files(), base).entries, { modified: builtAt })
 }
 
 /** `owner` is `gnu/` for programs of GNU and others that complain alike. */
@@ -54,7 +60,7 @@ export function programsIn(folder: string, names: string, owner = ''): FileList 
 
 export function foldersOf(paths: string): FileList {
   const list = paths.trim().split(/\s+/)
-  return Object.fromEntries(list.map((path) => [path, newFolder()]))
+  return Object.fromEntries(list.map((path) => [path, newDirectory()]))
 }
 
 /** What the runtime finds or makes in every root: places for its own mounts. */
@@ -65,7 +71,7 @@ export const mountPoints: FileList = {
   'etc/resolv.conf': '',
 }
 
-export const temporary: FileNode = newFolder({ mode: 0o1777 })
+export const temporary: FileNode = newDirectory({ mode: 0o1777 })
 
 export const scratch: Base = {
   name: 'scratch',

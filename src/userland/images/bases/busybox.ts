@@ -1,5 +1,5 @@
 import type { FileList } from '../../files/build'
-import { newFolder, newLink } from '../../files/node'
+import { newDirectory, newLink } from '../../files/node'
 import { applets } from './applet-names'
 import { type Base, foldersOf, imageTree, mountPoints, once, programsIn, temporary } from './base'
 
@@ -56,10 +56,10 @@ const files: FileList = {
   'etc/group': group,
   'etc/passwd': passwd,
   'etc/localtime': 'TZif2\nUTC0\n',
-  'etc/network/if-up.d': newFolder(),
+  'etc/network/if-up.d': newDirectory(),
   'etc/nsswitch.conf': 'passwd: files\ngroup: files\nhosts: files dns\n',
   'etc/shadow': 'root:*:10933:0:99999:7:::\n',
-  root: newFolder({ mode: 0o700 }),
+  root: newDirectory({ mode: 0o700 }),
   tmp: temporary,
   'usr/bin/env': newLink('../../bin/env'),
 }

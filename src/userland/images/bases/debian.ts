@@ -1,5 +1,5 @@
 import type { FileList } from '../../files/build'
-import { newFile, newFolder, newLink } from '../../files/node'
+import { newDirectory, newFile, newLink } from '../../files/node'
 import {
   type Base,
   foldersOf,
@@ -165,7 +165,7 @@ const files: FileList = {
   'etc/shells':
     '# /etc/shells: valid login shells\n/bin/sh\n/usr/bin/sh\n/bin/bash\n/usr/bin/bash\n',
   'etc/timezone': 'Etc/UTC\n',
-  root: newFolder({ mode: 0o700 }),
+  root: newDirectory({ mode: 0o700 }),
   'root/.bashrc': '# ~/.bashrc: executed by bash(1) for non-login shells.\n',
   'root/.profile': '# ~/.profile: executed by Bourne-compatible login shells.\n',
   tmp: temporary,

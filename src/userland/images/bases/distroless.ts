@@ -1,4 +1,4 @@
-import { newFolder } from '../../files/node'
+import { newDirectory } from '../../files/node'
 import { type Base, foldersOf, imageTree, mountPoints, once, temporary } from './base'
 
 const passwd = `root:x:0:0:root:/root:/sbin/nologin
@@ -23,8 +23,8 @@ export const distroless: Base = {
         'PRETTY_NAME="Distroless"\nNAME="Debian GNU/Linux"\nID="debian"\nVERSION_ID="12"\nVERSION="Debian GNU/Linux 12 (bookworm)"\nHOME_URL="https://github.com/GoogleContainerTools/distroless"\nSUPPORT_URL="https://github.com/GoogleContainerTools/distroless/blob/master/README.md"\nBUG_REPORT_URL="https://github.com/GoogleContainerTools/distroless/issues/new"\n',
       'etc/passwd': passwd,
       'etc/ssl/certs/ca-certificates.crt': '',
-      'home/nonroot': newFolder({ uid: 65_532, gid: 65_532, mode: 0o700 }),
-      root: newFolder({ mode: 0o700 }),
+      'home/nonroot': newDirectory({ uid: 65_532, gid: 65_532, mode: 0o700 }),
+      root: newDirectory({ mode: 0o700 }),
       tmp: temporary,
     }),
   ),

@@ -1,7 +1,7 @@
 import { Future } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { textOf } from '../../files/bytes'
-import type { HttpAnswer } from '../../net/network'
+import type { HttpResponse } from '../../net/network'
 import type { Program } from '../../shell/process'
 import { fileServer } from '../servers/file-server'
 import { begin, Server } from '../servers/server'
@@ -61,7 +61,7 @@ export function caddyOf(version: string): Program {
       const isFree = server.listen(site.port, {
         name: 'caddy',
         http: (request) => {
-          const named = (answer: HttpAnswer): HttpAnswer => ({
+          const named = (answer: HttpResponse): HttpResponse => ({
             ...answer,
             headers: { ...answer.headers, Server: 'Caddy' },
           })
@@ -77,7 +77,7 @@ export function caddyOf(version: string): Program {
             return named(answer.status === 404 ? { status: 404, body: '' } : answer)
           }
           const [host = '', port] = site.upstream.replace(/^https?:\/\//, '').split(':')
-          const passed = new Future<HttpAnswer>()
+          const passed = new Future<HttpResponse>()
           computer.network
             .http(host, Number(port ?? 80), request, seconds(30))
             .onDone((outcome) => {

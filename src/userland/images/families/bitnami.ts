@@ -1,5 +1,5 @@
 import type { FileList } from '../../files/build'
-import { newFolder, newProgram } from '../../files/node'
+import { newDirectory, newProgram } from '../../files/node'
 import { programsIn } from '../bases/base'
 import { debian } from '../bases/debian'
 import type { Contents, Tag } from '../define'
@@ -16,7 +16,7 @@ import { plainServer } from '../servers/plain'
 function bitnami(name: string, program: string, more: Partial<Contents>): Contents {
   const bin = `opt/bitnami/${name}/bin`
   const files: FileList = {
-    bitnami: newFolder({ mode: 0o1777 }),
+    bitnami: newDirectory({ mode: 0o1777 }),
     [`opt/bitnami/scripts/${name}/entrypoint.sh`]: newProgram('entrypoint'),
     [`opt/bitnami/scripts/${name}/run.sh`]: newProgram(program),
     ...programsIn(bin, [program, ...Object.keys(more.programs ?? {})].join(' ')),
@@ -60,7 +60,7 @@ const both = (name: string) => `bitnami/${name} bitnamilegacy/${name}`
 
 function nginx(tag: Tag): Contents {
   return bitnami('nginx', 'nginx', {
-    files: { ...nginxFiles(8080), 'run/nginx.pid': '1\n', tmp: newFolder({ mode: 0o1777 }) },
+    files: { ...nginxFiles(8080), 'run/nginx.pid': '1\n', tmp: newDirectory({ mode: 0o1777 }) },
     ports: [8080],
     programs: {
       'nginx-entrypoint': nginxEntrypoint,

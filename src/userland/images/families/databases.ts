@@ -1,5 +1,5 @@
 import type { FileList } from '../../files/build'
-import { newFolder, newLink, newProgram } from '../../files/node'
+import { newDirectory, newLink, newProgram } from '../../files/node'
 import { programsIn } from '../bases/base'
 import { debian } from '../bases/debian'
 import { baseOf, type Contents, image, images, type Tag } from '../define'
@@ -23,11 +23,11 @@ function postgresContents(tag: Tag): Contents {
     files: {
       ...entry,
       ...programsIn(bin, 'postgres psql pg_isready'),
-      'docker-entrypoint-initdb.d': newFolder(),
+      'docker-entrypoint-initdb.d': newDirectory(),
       'usr/bin/psql': newLink(`/${bin}/psql`),
       'usr/bin/pg_isready': newLink(`/${bin}/pg_isready`),
-      'var/lib/postgresql': newFolder({ ...own, mode: 0o1777 }),
-      'run/postgresql': newFolder({ ...own, mode: 0o3777 }),
+      'var/lib/postgresql': newDirectory({ ...own, mode: 0o1777 }),
+      'run/postgresql': newDirectory({ ...own, mode: 0o3777 }),
     },
     users: ['postgres:x:999:999::/var/lib/postgresql:/bin/bash'],
     entrypoint: ['docker-entrypoint.sh'],
@@ -52,7 +52,7 @@ export function redisContents(tag: Tag): Contents {
     files: {
       ...entry,
       ...programsIn('usr/local/bin', 'redis-server redis-cli'),
-      data: newFolder(own),
+      data: newDirectory(own),
     },
     users: ['redis:x:999:999::/home/redis:/bin/sh'],
     entrypoint: ['docker-entrypoint.sh'],
@@ -71,11 +71,11 @@ export function redisContents(tag: Tag): Contents {
 
 const mysqlFiles: FileList = {
   ...entry,
-  'docker-entrypoint-initdb.d': newFolder(),
+  'docker-entrypoint-initdb.d': newDirectory(),
   'etc/mysql/my.cnf':
     '[mysqld]\nskip-name-resolve\ndatadir=/var/lib/mysql\nsocket=/var/run/mysqld/mysqld.sock\n',
-  'run/mysqld': newFolder({ ...own, mode: 0o1777 }),
-  'var/lib/mysql': newFolder({ ...own, mode: 0o1777 }),
+  'run/mysqld': newDirectory({ ...own, mode: 0o1777 }),
+  'var/lib/mysql': newDirectory({ ...own, mode: 0o1777 }),
 }
 
 function mysqlContents(name: MysqlProduct['name'], tag: Tag): Contents {

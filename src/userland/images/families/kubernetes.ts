@@ -1,6 +1,6 @@
 import type { Task } from '../../../sim/task'
 import type { FileList } from '../../files/build'
-import { newFolder, newProgram } from '../../files/node'
+import { newDirectory, newProgram } from '../../files/node'
 import { hardwareOf } from '../../shell/hardware'
 import type { Process } from '../../shell/process'
 import { agnhost } from '../agnhost/agnhost'
@@ -18,7 +18,7 @@ const agnhostFiles: FileList = {
   'agnhost-2': newProgram('agnhost'),
   'localhost.crt': '',
   'localhost.key': '',
-  uploads: newFolder(),
+  uploads: newDirectory(),
   // A user with a group of its own, which a pod may add to or replace.
   'etc/group': `${alpine().group}${testUser}:x:1000:\n${testGroup}:x:50000:${testUser}\n`,
   ...programsIn('bin', 'bash'),

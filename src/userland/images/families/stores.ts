@@ -1,4 +1,4 @@
-import { newFolder, newProgram } from '../../files/node'
+import { newDirectory, newProgram } from '../../files/node'
 import type { Program } from '../../shell/process'
 import { foldersOf, programsIn } from '../bases/base'
 import { debian, ubuntu } from '../bases/debian'
@@ -77,8 +77,8 @@ export const storeImages = [
     files: {
       'usr/local/bin/docker-entrypoint.sh': newProgram('entrypoint'),
       ...programsIn('usr/bin', 'mongod mongosh mongo mongodump mongorestore'),
-      'data/db': newFolder({ mode: 0o1777 }),
-      'docker-entrypoint-initdb.d': newFolder(),
+      'data/db': newDirectory({ mode: 0o1777 }),
+      'docker-entrypoint-initdb.d': newDirectory(),
     },
     users: ['mongodb:x:999:999::/data/db:/bin/false'],
     entrypoint: ['docker-entrypoint.sh'],

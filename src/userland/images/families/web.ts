@@ -1,5 +1,5 @@
 import type { FileList } from '../../files/build'
-import { newFolder, newProgram } from '../../files/node'
+import { newDirectory, newProgram } from '../../files/node'
 import { httpdOf } from '../apache/httpd'
 import type { PhpScript } from '../apache/script'
 import { wordpressScripts } from '../apache/wordpress'
@@ -84,8 +84,8 @@ export function php(
       ...programsIn('usr/sbin', 'apache2 apache2ctl a2enmod'),
       ...programsIn('usr/bin', 'curl', 'gnu/'),
       'etc/apache2/ports.conf': 'Listen 80\n',
-      'run/apache2': newFolder({ mode: 0o1777 }),
-      'var/www/html': newFolder({ uid: 33, gid: 33, mode: 0o1777 }),
+      'run/apache2': newDirectory({ mode: 0o1777 }),
+      'var/www/html': newDirectory({ uid: 33, gid: 33, mode: 0o1777 }),
       ...files,
     },
     entrypoint: ['docker-php-entrypoint'],

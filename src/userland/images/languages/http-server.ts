@@ -1,6 +1,6 @@
 import type { Task } from '../../../sim/task'
 import { bytesOf } from '../../files/bytes'
-import type { HttpAnswer } from '../../net/network'
+import type { HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { pathOf } from '../servers/http'
 import { mimeType } from '../servers/mime'
@@ -14,7 +14,7 @@ export function* fileServerOfPython(process: Process, args: readonly string[]): 
     args[args.findIndex((arg) => names.includes(arg)) + 1]
   const has = (...names: readonly string[]) => args.some((arg) => names.includes(arg))
   const port = Number(args.find((arg) => /^\d+$/.test(arg)) ?? 8000)
-  if (has('-d', '--directory')) files.folder = value('-d', '--directory') ?? files.folder
+  if (has('-d', '--directory')) files.cwd = value('-d', '--directory') ?? files.cwd
   yield* begin(process, 12, 150)
   const server = new Server(process)
   const isFree = server.listen(port, {
@@ -50,7 +50,7 @@ export function* fileServerOfPython(process: Process, args: readonly string[]): 
   return yield* server.run()
 }
 
-function answerFor({ files }: Process, method: string, path: string): HttpAnswer {
+function answerFor({ files }: Process, method: string, path: string): HttpResponse {
   if (method !== 'GET' && method !== 'HEAD') {
     return errorPage(
       501,
@@ -83,7 +83,7 @@ function answerFor({ files }: Process, method: string, path: string): HttpAnswer
   }
 }
 
-function fileAnswer(name: string, read: ReturnType<Process['files']['read']>): HttpAnswer {
+function fileAnswer(name: string, read: ReturnType<Process['files']['read']>): HttpResponse {
   if (!read.ok) return errorPage(404, 'File not found', 'Nothing matches the given URI.')
   const headers = {
     'Content-type': mimeType(name) ?? 'application/octet-stream',
@@ -92,7 +92,7 @@ function fileAnswer(name: string, read: ReturnType<Process['files']['read']>): H
   return { status: 200, headers, body: read.value }
 }
 
-function errorPage(status: number, message: string, why: string): HttpAnswer {
+function errorPage(status: number, message: string, why: string): HttpResponse {
   const body = `<!DOCTYPE HTML>
 <html lang="en">
     <head>

@@ -1,7 +1,7 @@
 import { encodeBase64 } from '../../../api/machinery/base64'
 import { Future, type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import type { HttpAnswer } from '../../net/network'
+import type { HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { jsonAnswer, pathOf, textAnswer } from '../servers/http'
 import { secretOf } from '../servers/secret'
@@ -55,8 +55,8 @@ export function* mongoExpress(process: Process): Task<number> {
   }
   const server = new Server(process)
   const login = loginOf(process)
-  const page = (): Future<HttpAnswer> => {
-    const answer = new Future<HttpAnswer>()
+  const page = (): Future<HttpResponse> => {
+    const answer = new Future<HttpResponse>()
     ask('show dbs').onDone((outcome) => {
       const reply = outcome.ok ? (JSON.parse(outcome.value) as MongoReply) : undefined
       answer.resolve(reply && 'text' in reply ? homePage(reply.text) : textAnswer('', 500))
@@ -92,7 +92,7 @@ function loginOf(process: Process): string | undefined {
   return encodeBase64(`${user}:${secretOf(process, 'ME_CONFIG_BASICAUTH_PASSWORD') || 'pass'}`)
 }
 
-function homePage(databases: string): HttpAnswer {
+function homePage(databases: string): HttpResponse {
   const names = databases.match(/^\S+/gm) ?? []
   const rows = names.map((name) => `<li><a href="/db/${name}/">${name}</a></li>\n`).join('')
   const type = { 'Content-Type': 'text/html; charset=utf-8' }

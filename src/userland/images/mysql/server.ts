@@ -55,7 +55,7 @@ export function mysqlEntrypoint({ name, version, daemon }: MysqlProduct): Progra
       return 1
     }
     yield* note('Initializing database files')
-    if (!files.makeFolder(`${folder}/mysql`).ok) {
+    if (!files.makeDirectory(`${folder}/mysql`).ok) {
       yield* process.errors.write(
         `mkdir: cannot create directory '${folder}/mysql': Permission denied\n`,
       )

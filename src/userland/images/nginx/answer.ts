@@ -1,8 +1,8 @@
 import { decodeBase64 } from '../../../api/machinery/base64'
 import { Future } from '../../../sim/task'
-import { isPassword } from '../../codecs/apr1'
+import { verifyPassword } from '../../codecs/apr1'
 import { bytesOf, textOf } from '../../files/bytes'
-import type { HttpAnswer } from '../../net/network'
+import type { HttpResponse } from '../../net/network'
 import { httpTime } from '../servers/times'
 import type { Answering, Exchange } from './exchange'
 import { statusPage } from './pages'
@@ -33,17 +33,17 @@ function catchMatchLimit(exchange: Exchange, respond: () => Answering): Answerin
   }
 }
 
-export function matchLimitPage(exchange: Exchange, error: MatchLimitError): HttpAnswer {
+export function matchLimitPage(exchange: Exchange, error: MatchLimitError): HttpResponse {
   exchange.complain(error.message, 'alert')
   return statusPage(exchange, 500)
 }
 
 export function afterwards(
   answering: Answering,
-  next: (answer: HttpAnswer) => Answering,
+  next: (answer: HttpResponse) => Answering,
 ): Answering {
   if (!(answering instanceof Future)) return next(answering)
-  const last = new Future<HttpAnswer>()
+  const last = new Future<HttpResponse>()
   answering.onDone((value) => {
     const following = next(value)
     if (following instanceof Future) following.onDone((end) => last.resolve(end))
@@ -144,7 +144,7 @@ function holds(exchange: Exchange, args: readonly string[]): boolean {
 }
 
 /** `return 200 "text"`, `return 301 https://…`, `return 404`. */
-function returned(exchange: Exchange, [first = '', text]: readonly string[]): HttpAnswer {
+function returned(exchange: Exchange, [first = '', text]: readonly string[]): HttpResponse {
   const status = /^\d{3}$/.test(first) ? Number(first) : 302
   const value = exchange.expand(status === 302 && text === undefined ? first : (text ?? ''))
   if ([301, 302, 303, 307, 308].includes(status)) {
@@ -157,7 +157,7 @@ function returned(exchange: Exchange, [first = '', text]: readonly string[]): Ht
 }
 
 /** `allow`, `deny` and `auth_basic`. */
-function refusal(exchange: Exchange): HttpAnswer | undefined {
+function refusal(exchange: Exchange): HttpResponse | undefined {
   const rules = exchange.scopes.findLast((scope) => scope.some(isRule))?.filter(isRule) ?? []
   const rule = rules.find(({ args }) => args[0] === 'all' || covers(args[0] ?? '', exchange.from))
   if (rule?.name === 'deny') {
@@ -178,7 +178,7 @@ function isKnown(exchange: Exchange): boolean {
   const [, user = '', password = ''] = /^([^:]*):([\s\S]*)$/.exec(textOf(decodeBase64(given))) ?? []
   const line = read.value.split('\n').find((one) => one.startsWith(`${user}:`))
   if (line === undefined) exchange.complain(`user "${user}" was not found in "${path}"`)
-  else if (isPassword(password, line.slice(user.length + 1).trim())) return true
+  else if (verifyPassword(password, line.slice(user.length + 1).trim())) return true
   else exchange.complain(`user "${user}": password mismatch`)
   return false
 }
@@ -252,14 +252,14 @@ function named(exchange: Exchange, name: string, round: number): Answering {
   return content(exchange, found.block, round)
 }
 
-function stubStatus({ worker }: Exchange): HttpAnswer {
+function stubStatus({ worker }: Exchange): HttpResponse {
   const { served } = worker
   const body = `Active connections: 1 \nserver accepts handled requests\n ${served} ${served} ${served} \nReading: 0 Writing: 1 Waiting: 0 \n`
   return { status: 200, headers: { 'Content-Type': 'text/plain' }, body }
 }
 
 /** `error_page 404 /404.html;`. */
-function errorPage(exchange: Exchange, given: HttpAnswer): Answering {
+function errorPage(exchange: Exchange, given: HttpResponse): Answering {
   const { status } = given
   if (status < 400) return given
   const rule = exchange.settings('error_page').find(({ args }) => args.includes(String(status)))
@@ -286,7 +286,7 @@ function pageAt(exchange: Exchange, target: string): Answering {
 
 const usualStatuses = new Set([200, 201, 204, 206, 301, 302, 303, 304, 307, 308])
 
-function withHeaders(exchange: Exchange, given: HttpAnswer): HttpAnswer {
+function withHeaders(exchange: Exchange, given: HttpResponse): HttpResponse {
   const { worker, request } = exchange
   const added = exchange
     .settings('add_header')

@@ -1,6 +1,6 @@
 import { type Task, wait } from '../../../sim/task'
 import { millis } from '../../../sim/time'
-import { writes } from '../../files/user'
+import { writeAccess } from '../../files/user'
 import type { Process } from '../../shell/process'
 import { goOnAs, runChild } from '../servers/execute'
 
@@ -30,7 +30,7 @@ export function* nginxEntrypoint(process: Process): Task<number> {
         const path = `${scripts}/${name}`
         if (name.endsWith('.envsh')) yield* say(`/docker-entrypoint.sh: Sourcing ${path}`)
         else if (!name.endsWith('.sh')) yield* say(`/docker-entrypoint.sh: Ignoring ${path}`)
-        else if (!files.may(path, 1))
+        else if (!files.canAccess(path, 1))
           yield* say(`/docker-entrypoint.sh: Ignoring ${path}, not executable`)
         else {
           yield* say(`/docker-entrypoint.sh: Launching ${path}`)
@@ -57,7 +57,7 @@ const prepare: { readonly [script: string]: Step } = {
     const name = '10-listen-on-ipv6-by-default.sh'
     const read = files.read(site)
     if (!read.ok) yield* say(`${name}: info: ${site.slice(1)} is not a file or does not exist`)
-    else if (!files.may(site, writes)) {
+    else if (!files.canAccess(site, writeAccess)) {
       yield* say(`${name}: info: can not modify ${site} (read-only file system?)`)
     } else {
       yield* say(`${name}: info: Getting the checksum of ${site}`)

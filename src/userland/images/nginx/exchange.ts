@@ -1,7 +1,7 @@
 import type { Future } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import type { UserFiles } from '../../files/file-system'
-import type { HttpAnswer, HttpRequest, Network } from '../../net/network'
+import type { HttpRequest, HttpResponse, Network } from '../../net/network'
 import { queryOf } from '../servers/http'
 import { accessTime, isoTime } from '../servers/times'
 import { MatchLimitError, prefixedPattern } from './pcre'
@@ -25,7 +25,7 @@ export interface Worker {
   served: number
 }
 
-export type Answering = HttpAnswer | Future<HttpAnswer>
+export type Answering = HttpResponse | Future<HttpResponse>
 
 /** One request on its way through the configuration. */
 export class Exchange {

@@ -1,5 +1,5 @@
 import type { FileList } from '../../files/build'
-import { newFile, newFolder, newLink, newProgram } from '../../files/node'
+import { newDirectory, newFile, newLink, newProgram } from '../../files/node'
 
 const configuration = `
 user  nginx;
@@ -126,7 +126,7 @@ export function nginxFiles(port = 80): FileList {
     'usr/sbin/nginx': newProgram('nginx'),
     'usr/share/nginx/html/50x.html': failed,
     'usr/share/nginx/html/index.html': welcome,
-    'var/cache/nginx': newFolder(),
+    'var/cache/nginx': newDirectory(),
     'var/log/nginx/access.log': newLink('/dev/stdout'),
     'var/log/nginx/error.log': newLink('/dev/stderr'),
   }

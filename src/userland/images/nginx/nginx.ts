@@ -1,7 +1,7 @@
 import { type Task, wait } from '../../../sim/task'
 import { millis, seconds } from '../../../sim/time'
 import { textOf } from '../../files/bytes'
-import { writes } from '../../files/user'
+import { writeAccess } from '../../files/user'
 import type { HttpRequest } from '../../net/network'
 import type { Process, Program } from '../../shell/process'
 import { certificateIn } from '../servers/certificate'
@@ -301,7 +301,7 @@ function startLines(version: string, pid: number): readonly string[] {
 function missingRight({ files }: Process, variant: NginxVariant): string | undefined {
   const { temporary = temporaryFolder, pid = pidFile } = variant
   const whyNot = (path: string) => {
-    if (files.may(path, writes)) return undefined
+    if (files.canAccess(path, writeAccess)) return undefined
     const found = files.find(path)
     return found.ok && found.value.mount.readOnly
       ? '30: Read-only file system'

@@ -1,5 +1,5 @@
-import type { HttpAnswer } from '../../net/network'
-import { reasons } from '../../net/statuses'
+import type { HttpResponse } from '../../net/network'
+import { reasonPhrases } from '../../net/statuses'
 import type { Exchange } from './exchange'
 
 /** Its own words where they are not the usual ones. */
@@ -18,7 +18,7 @@ export function statusPage(
   exchange: Exchange,
   status: number,
   headers: { readonly [name: string]: string } = {},
-): HttpAnswer {
+): HttpResponse {
   const hides = exchange.setting('server_tokens')?.[0] === 'off'
   return nginxPage(status, hides ? 'nginx' : `nginx/${exchange.worker.version}`, headers)
 }
@@ -28,8 +28,8 @@ export function nginxPage(
   status: number,
   product: string,
   headers: { readonly [name: string]: string } = {},
-): HttpAnswer {
-  const title = `${status} ${titles[status] ?? reasons[status] ?? ''}`.trim()
+): HttpResponse {
+  const title = `${status} ${titles[status] ?? reasonPhrases[status] ?? ''}`.trim()
   const body = [
     '<html>',
     `<head><title>${title}</title></head>`,

@@ -1,6 +1,6 @@
 import { Future } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import type { HttpAnswer, HttpRequest } from '../../net/network'
+import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Exchange } from './exchange'
 import { statusPage } from './pages'
 
@@ -22,12 +22,12 @@ const faults = {
 } as const
 
 /** `proxy_pass`: asks the servers of the upstream in turn until one answers. */
-export function passOn(exchange: Exchange, url: string): Future<HttpAnswer> {
+export function passOn(exchange: Exchange, url: string): Future<HttpResponse> {
   const [, scheme = 'http', authority = '', path] =
     /^(https?):\/\/([^/]+)(\/.*)?$/.exec(exchange.expand(url)) ?? []
   const targets = targetsOf(exchange, authority, scheme === 'https' ? 443 : 80)
   const request = passedRequest(exchange, authority, path, scheme === 'https')
-  const answer = new Future<HttpAnswer>()
+  const answer = new Future<HttpResponse>()
   const patience = timeOf(exchange.setting('proxy_connect_timeout')?.[0] ?? '60s')
   const ask = (position: number): void => {
     const target = targets[position]
@@ -111,7 +111,7 @@ function passedRequest(
   return isSecure ? { ...plain, tls: authority } : plain
 }
 
-function passedAnswer(exchange: Exchange, answer: HttpAnswer): HttpAnswer {
+function passedAnswer(exchange: Exchange, answer: HttpResponse): HttpResponse {
   if (answer.status >= 400 && exchange.setting('proxy_intercept_errors')?.[0] === 'on') {
     return statusPage(exchange, answer.status)
   }

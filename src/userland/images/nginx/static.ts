@@ -1,7 +1,7 @@
 import { bytesOf } from '../../files/bytes'
 import type { FileResult } from '../../files/errno'
 import type { FileNode } from '../../files/node'
-import type { HttpAnswer } from '../../net/network'
+import type { HttpResponse } from '../../net/network'
 import { mimeType } from '../servers/mime'
 import { accessTime, httpTime } from '../servers/times'
 import type { Exchange } from './exchange'
@@ -19,13 +19,13 @@ export function filePath(exchange: Exchange, uri = exchange.uri): string {
 }
 
 /** Answers with the file that lies there. */
-export function staticAnswer(exchange: Exchange): HttpAnswer {
+export function staticAnswer(exchange: Exchange): HttpResponse {
   if (exchange.uri.endsWith('/')) return folderAnswer(exchange)
   const path = filePath(exchange)
   return fileAnswer(exchange, path, exchange.worker.files.stat(path))
 }
 
-function fileAnswer(exchange: Exchange, path: string, found: FileResult<FileNode>): HttpAnswer {
+function fileAnswer(exchange: Exchange, path: string, found: FileResult<FileNode>): HttpResponse {
   const { request, worker, uri } = exchange
   if (request.method !== 'GET' && request.method !== 'HEAD') return statusPage(exchange, 405)
   if (found.ok && found.value.type === 'folder') {
@@ -66,7 +66,7 @@ export function typeOf(exchange: Exchange, uri: string): string {
   return charset && type.startsWith('text/') ? `${type}; charset=${charset}` : type
 }
 
-function folderAnswer(exchange: Exchange): HttpAnswer {
+function folderAnswer(exchange: Exchange): HttpResponse {
   const { worker, uri } = exchange
   const path = filePath(exchange)
   for (const name of exchange.setting('index') ?? ['index.html']) {

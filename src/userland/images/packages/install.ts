@@ -14,8 +14,12 @@ export function install(
     const path = `${folder}/${name}`
     const found = files.find(path)
     if (!found.ok) return false
-    const { mount, steps } = found.value
-    mount.tree.put(steps.slice(0, -1), name, newProgram(owner + name, { modified: computer.now() }))
+    const { mount, segments } = found.value
+    mount.tree.put(
+      segments.slice(0, -1),
+      name,
+      newProgram(owner + name, { modified: computer.now() }),
+    )
   }
   return true
 }

@@ -1,6 +1,6 @@
 import { type Task, wait } from '../../../sim/task'
 import { millis } from '../../../sim/time'
-import { writes } from '../../files/user'
+import { writeAccess } from '../../files/user'
 import type { Process } from '../../shell/process'
 import { goOnAs, runChild } from '../servers/execute'
 import { secretOf } from '../servers/secret'
@@ -32,7 +32,7 @@ export function* postgresEntrypoint(process: Process): Task<number> {
   const folder = variables.get('PGDATA') ?? '/var/lib/postgresql/data'
   if (files.user.uid === 0) {
     const folders = folder.split('/').slice(1)
-    for (const i of folders.keys()) files.makeFolder(`/${folders.slice(0, i + 1).join('/')}`)
+    for (const i of folders.keys()) files.makeDirectory(`/${folders.slice(0, i + 1).join('/')}`)
     files.changeOwner(folder, postgresUser.uid, postgresUser.gid)
     return yield* goOnAs(process, [args[0] as string, ...command], postgresUser)
   }
@@ -50,7 +50,7 @@ export function* postgresEntrypoint(process: Process): Task<number> {
   yield* process.print(
     'The files belonging to this database system will be owned by user "postgres".\nThis user must also own the server process.\n\n',
   )
-  if (!files.may(folder, writes)) {
+  if (!files.canAccess(folder, writeAccess)) {
     yield* process.errors.write(
       `initdb: error: could not change permissions of directory "${folder}": Operation not permitted\n`,
     )
@@ -74,7 +74,7 @@ export function* postgresEntrypoint(process: Process): Task<number> {
     `${folder}/pg_hba.conf`,
     'local   all   all                 trust\nhost    all   all   127.0.0.1/32  trust\nhost    all   all   all           scram-sha-256\n',
   )
-  files.makeFolder(`${folder}/base`)
+  files.makeDirectory(`${folder}/base`)
   yield* process.print(
     'Success. You can now start the database server using:\n\n    pg_ctl -D /var/lib/postgresql/data -l logfile start\n\n',
   )
@@ -189,7 +189,7 @@ export function* postgres(process: Process): Task<number> {
     )
     return 1
   }
-  if (!files.may(socket, writes)) {
+  if (!files.canAccess(socket, writeAccess)) {
     const found = files.find(socket)
     const why =
       found.ok && found.value.mount.readOnly ? 'Read-only file system' : 'Permission denied'

@@ -1,6 +1,6 @@
 import type { Task } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
-import type { HttpAnswer, HttpRequest } from '../../net/network'
+import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Process, Program } from '../../shell/process'
 import { pathOf, textAnswer } from './http'
 import { begin, Server } from './server'
@@ -55,7 +55,7 @@ function answerOf(
   process: Process,
   request: HttpRequest,
   port: number,
-): HttpAnswer {
+): HttpResponse {
   const asked = pathOf(request)
   const paths = Object.keys(answers)
   const [path] = paths.filter((one) => isWithin(asked, one)).sort((a, b) => b.length - a.length)

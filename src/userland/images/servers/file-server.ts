@@ -1,13 +1,13 @@
 import { bytesOf } from '../../files/bytes'
 import type { UserFiles } from '../../files/file-system'
-import type { HttpAnswer, HttpRequest } from '../../net/network'
+import type { HttpRequest, HttpResponse } from '../../net/network'
 import { goNotFound, pathOf, textAnswer } from './http'
 import { mimeType } from './mime'
 import { httpTime } from './times'
 
 /** Serves a folder as `http.FileServer` of Go does. */
 export function fileServer(files: UserFiles, root: string) {
-  return (request: HttpRequest): HttpAnswer => {
+  return (request: HttpRequest): HttpResponse => {
     const path = pathOf(request)
     const full = `${root}${path}`.replace(/\/+/g, '/')
     if (path.endsWith('/index.html')) return textAnswer('', 301, { Location: './' })
@@ -39,7 +39,7 @@ export function fileServer(files: UserFiles, root: string) {
   }
 }
 
-function fileAnswer(name: string, body: string, modified: number): HttpAnswer {
+function fileAnswer(name: string, body: string, modified: number): HttpResponse {
   const type = mimeType(name)
   const text = type === undefined || type.startsWith('text/') ? '; charset=utf-8' : ''
   const headers = {

@@ -1,6 +1,6 @@
 import { encodeBase64 } from '../../../api/machinery/base64'
 import type { Task } from '../../../sim/task'
-import { hashedPassword } from '../../codecs/apr1'
+import { hashPassword } from '../../codecs/apr1'
 import { bytesOf } from '../../files/bytes'
 import type { Process } from '../../shell/process'
 import { readAll } from '../../shell/streams'
@@ -33,7 +33,7 @@ export function* htpasswd(process: Process): Task<number> {
     return 2
   }
   const bytes = Array.from({ length: 6 }, () => String.fromCharCode(computer.random(256))).join('')
-  const line = `${user}:${hashedPassword(password, encodeBase64(bytes).replaceAll('+', '.'))}\n`
+  const line = `${user}:${hashPassword(password, encodeBase64(bytes).replaceAll('+', '.'))}\n`
   if (path === undefined) {
     yield* process.print(`${line}\n`)
     return 0

@@ -1,5 +1,5 @@
 import type { Future, Task } from '../../../sim/task'
-import type { HttpAnswer, HttpRequest, NetworkFault } from '../../net/network'
+import type { HttpRequest, HttpResponse, NetworkError } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { goNotFound, pathOf } from './http'
 import type { Server } from './server'
@@ -45,7 +45,7 @@ export interface Asked {
 
 /** Answers by path; one that ends with a slash takes all below it, as Go's own server has it. */
 export type Routes = {
-  readonly [path: string]: (asked: Asked) => HttpAnswer | Future<HttpAnswer>
+  readonly [path: string]: (asked: Asked) => HttpResponse | Future<HttpResponse>
 }
 
 export function routed(routes: Routes) {
@@ -71,7 +71,7 @@ export function* bindFault(process: Process, port: number): Task<number> {
   return 1
 }
 
-export function dialFault(fault: NetworkFault, host: string, port: number, address = host): string {
+export function dialFault(fault: NetworkError, host: string, port: number, address = host): string {
   const place = `dial tcp ${address}:${port}`
   if (fault === 'name') return `dial tcp: lookup ${host}: no such host`
   if (fault === 'again') return `dial tcp: lookup ${host}: i/o timeout`

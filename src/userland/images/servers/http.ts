@@ -1,5 +1,5 @@
 import { bytesOf, textOf } from '../../files/bytes'
-import type { HttpAnswer, HttpRequest } from '../../net/network'
+import type { HttpRequest, HttpResponse } from '../../net/network'
 
 type Headers = { readonly [name: string]: string }
 
@@ -7,19 +7,19 @@ type Headers = { readonly [name: string]: string }
 const page =
   /^\s*<(!doctype html|html|head|script|iframe|h1|div|font|table|a|style|title|b|body|br|p|!--)[\s>]/i
 
-export function textAnswer(body: string, status = 200, headers: Headers = {}): HttpAnswer {
+export function textAnswer(body: string, status = 200, headers: Headers = {}): HttpResponse {
   const kind = page.test(body) ? 'html' : 'plain'
   const type = { 'Content-Type': `text/${kind}; charset=utf-8` }
   return { status, headers: { ...type, ...headers }, body: bytesOf(body) }
 }
 
-export function jsonAnswer(value: unknown, status = 200): HttpAnswer {
+export function jsonAnswer(value: unknown, status = 200): HttpResponse {
   const headers = { 'Content-Type': 'application/json' }
   return { status, headers, body: bytesOf(JSON.stringify(value)) }
 }
 
 /** What Go's own server says of a path that nobody serves. */
-export const goNotFound: HttpAnswer = textAnswer('404 page not found\n', 404, {
+export const goNotFound: HttpResponse = textAnswer('404 page not found\n', 404, {
   'X-Content-Type-Options': 'nosniff',
 })
 

@@ -1,5 +1,5 @@
 import { textOf } from '../../files/bytes'
-import type { HttpAnswer, HttpRequest } from '../../net/network'
+import type { HttpRequest, HttpResponse } from '../../net/network'
 import { jsonAnswer, pathOf, textAnswer } from './http'
 
 type Fields = { readonly [name: string]: unknown }
@@ -18,7 +18,7 @@ export function searchIndex(version: string, hostname: string, cluster: string) 
     active_primary_shards: indices.size,
     active_shards: indices.size,
   })
-  const missing = (index: string): HttpAnswer =>
+  const missing = (index: string): HttpResponse =>
     jsonAnswer(
       {
         error: { type: 'index_not_found_exception', reason: `no such index [${index}]`, index },
@@ -27,7 +27,7 @@ export function searchIndex(version: string, hostname: string, cluster: string) 
       404,
     )
 
-  return (request: HttpRequest): HttpAnswer => {
+  return (request: HttpRequest): HttpResponse => {
     const { method } = request
     const [index = '', kind, id] = pathOf(request).split('/').slice(1)
     if (index === '') {

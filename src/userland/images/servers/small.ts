@@ -1,5 +1,5 @@
 import type { Task } from '../../../sim/task'
-import type { HttpAnswer, HttpRequest } from '../../net/network'
+import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Process, Program } from '../../shell/process'
 import { bindFault, GoFlags } from './go'
 import { clientPort, textAnswer } from './http'
@@ -31,7 +31,7 @@ export interface TextServer {
   /** Of a flag, or of a variable, that gives another port. */
   readonly portFlag?: string
   readonly portVariable?: string
-  readonly text: (visit: Visit) => string | HttpAnswer
+  readonly text: (visit: Visit) => string | HttpResponse
   readonly type?: string
   /** What it says when it serves; `PORT` stands for the port. */
   readonly started?: string

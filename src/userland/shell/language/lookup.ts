@@ -1,4 +1,4 @@
-import { executes } from '../../files/user'
+import { executeAccess } from '../../files/user'
 import type { Shell } from './shell'
 
 /** Where the file of a command lies, as `command -v` and `type` say it. */
@@ -6,7 +6,7 @@ export function pathOf(shell: Shell, name: string): string | undefined {
   const { files } = shell
   const runs = (path: string) => {
     const found = files.stat(path)
-    return found.ok && found.value.type === 'file' && files.may(path, executes)
+    return found.ok && found.value.type === 'file' && files.canAccess(path, executeAccess)
   }
   if (name === '') return undefined
   if (name.includes('/')) return runs(name) ? name : undefined

@@ -50,7 +50,7 @@ export function userName(shell: Shell): string {
 
 function shownFolder(shell: Shell): string {
   const home = shell.variables.text('HOME')
-  const here = shell.variables.text('PWD') ?? shell.files.folder
+  const here = shell.variables.text('PWD') ?? shell.files.cwd
   if (!home || home === '/') return here
   return here === home || here.startsWith(`${home}/`) ? `~${here.slice(home.length)}` : here
 }

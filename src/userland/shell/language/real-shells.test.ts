@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { TestComputer } from '../../../testing/computer'
-import { newFolder, newProgram } from '../../files/node'
+import { newDirectory, newProgram } from '../../files/node'
 import { FileTree } from '../../files/tree'
 import { root } from '../../files/user'
 import type { Program } from '../process'
@@ -53,12 +53,12 @@ function computerOf(): TestComputer {
     {
       ...Object.fromEntries(files),
       'etc/passwd': 'root:x:0:0:root:/root:/bin/sh\n',
-      root: newFolder(),
-      tmp: newFolder(),
-      work: newFolder(),
-      dev: newFolder(),
-      proc: newFolder(),
-      sys: newFolder(),
+      root: newDirectory(),
+      tmp: newDirectory(),
+      work: newDirectory(),
+      dev: newDirectory(),
+      proc: newDirectory(),
+      sys: newDirectory(),
     },
     programs,
   )

@@ -114,7 +114,7 @@ function newShell(process: Process, dialect: Dialect): Shell {
   variables.own('IFS').value = ' \t\n'
   const here = variables.text('PWD')
   const real = here?.startsWith('/') ? files.realPath(here) : undefined
-  const known = real?.ok && real.value === files.folder ? here : files.folder
+  const known = real?.ok && real.value === files.cwd ? here : files.cwd
   Object.assign(variables.own('PWD'), { value: known, isExported: true })
   variables.own('OPTIND').value = '1'
   variables.own('PATH').value ??= usualPath

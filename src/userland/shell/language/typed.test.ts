@@ -3,7 +3,7 @@ import { wait } from '../../../sim/task'
 import { millis, seconds } from '../../../sim/time'
 import { TestComputer } from '../../../testing/computer'
 import { textOf } from '../../files/bytes'
-import { newFolder, newProgram } from '../../files/node'
+import { newDirectory, newProgram } from '../../files/node'
 import { root } from '../../files/user'
 import type { Program, Terminal } from '../process'
 import { filePrograms } from '../programs/files'
@@ -34,7 +34,7 @@ interface Typing {
 /** Types a line each second, and gives all that is seen. */
 function typed({ program, hasTerminal, isBound }: Typing, lines: readonly string[]) {
   const files = Object.keys(programs).map((name) => [`bin/${name}`, newProgram(name)])
-  const made = new TestComputer({ ...Object.fromEntries(files), tmp: newFolder() }, programs)
+  const made = new TestComputer({ ...Object.fromEntries(files), tmp: newDirectory() }, programs)
   const { computer } = made
   const keys = new Pipe()
   const terminal: Terminal = { columns: 80, rows: 24, foreground: 1, isRaw: false }

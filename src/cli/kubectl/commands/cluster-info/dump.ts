@@ -110,7 +110,7 @@ class DumpWriter {
     let path = ''
     for (const part of `${this.#folder}/${folder}`.split('/')) {
       path += path === '' && part !== '' ? part : `/${part}`
-      if (part !== '' && !files.stat(path).ok) files.makeFolder(path)
+      if (part !== '' && !files.stat(path).ok) files.makeDirectory(path)
     }
     const written = files.write(`${path.replace(/\/$/, '')}/${name}`, bytesOf(text))
     if (!written.ok) throw new Failure(`open ${path}/${name}: ${written.error}`)

@@ -51,7 +51,7 @@ function changesOf(call: Call, names: readonly string[]): { [name: string]: unkn
       changes[`${name}-data`] = embedded(call, value)
       changes[name] = undefined
     } else {
-      changes[name] = absolute(call.env.files.folder, value)
+      changes[name] = absolute(call.env.files.cwd, value)
       changes[`${name}-data`] = undefined
     }
   }

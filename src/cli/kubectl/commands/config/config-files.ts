@@ -165,7 +165,7 @@ export class ConfigFiles {
     const folder = folderOf(path)
     const { files } = this.#call.env
     if (folder === '' || files.stat(folder).ok) return
-    const made = files.makeFolder(folder)
+    const made = files.makeDirectory(folder)
     if (!made.ok) throw new Failure(`mkdir ${folder}: ${made.error}`)
   }
 

@@ -16,7 +16,7 @@ function tidied(from: string, path: string): string {
 
 function* enter(shell: Shell, process: Applet, path: string, isPhysical = false): Task<number> {
   const { files, variables, dialect } = shell
-  const here = variables.text('PWD') ?? files.folder
+  const here = variables.text('PWD') ?? files.cwd
   const wanted = isPhysical ? path : tidied(here, path)
   const found = files.realPath(wanted)
   const node = files.stat(wanted)
@@ -25,7 +25,7 @@ function* enter(shell: Shell, process: Applet, path: string, isPhysical = false)
     : node.ok && node.value.type !== 'folder'
       ? 'ENOTDIR'
       : undefined
-  const isSecret = !fault && !files.may(wanted, 1)
+  const isSecret = !fault && !files.canAccess(wanted, 1)
   if (!found.ok || fault || isSecret) {
     const why = errorText(fault ?? 'EACCES')
     const words = {
@@ -36,7 +36,7 @@ function* enter(shell: Shell, process: Applet, path: string, isPhysical = false)
     yield* shell.complain(words[dialect], process.args[0])
     return dialect === 'bash' ? 1 : 2
   }
-  files.folder = found.value
+  files.cwd = found.value
   variables.own('OLDPWD').value = here
   variables.own('PWD').value = isPhysical ? found.value : wanted
   return 0
@@ -68,13 +68,13 @@ export const folders: { readonly [name: string]: Builtin } = {
     const { letters } = lettersOf(process.args.slice(1))
     const logical = shell.variables.text('PWD')
     const isTrue = logical !== undefined && shell.files.realPath(logical).ok
-    yield* process.print(`${letters.has('P') || !isTrue ? shell.files.folder : logical}\n`)
+    yield* process.print(`${letters.has('P') || !isTrue ? shell.files.cwd : logical}\n`)
     return 0
   },
 
   *pushd(shell, process) {
     const [, path] = process.args
-    const here = shell.variables.text('PWD') ?? shell.files.folder
+    const here = shell.variables.text('PWD') ?? shell.files.cwd
     const target = path ?? shell.folders[0]
     if (target === undefined) {
       yield* shell.complain('no other directory', 'pushd')
@@ -103,7 +103,7 @@ export const folders: { readonly [name: string]: Builtin } = {
 
 function* list(shell: Shell, process: Applet): Task<number> {
   const home = shell.variables.text('HOME')
-  const all = [shell.variables.text('PWD') ?? shell.files.folder, ...shell.folders]
+  const all = [shell.variables.text('PWD') ?? shell.files.cwd, ...shell.folders]
   const shown = all.map((path) =>
     home && home !== '/' && (path === home || path.startsWith(`${home}/`))
       ? `~${path.slice(home.length)}`

@@ -95,7 +95,7 @@ export class Copying {
       yield* process.complain(text)
       return false
     }
-    const made = before ? undefined : files.makeFolder(to)
+    const made = before ? undefined : files.makeDirectory(to)
     if (made && !made.ok) return !(yield* cannot(process, 'create directory', to, made.error))
     if (this.#isGnu && made) yield* this.#tell(from, to)
     const names = files.list(from)
@@ -148,7 +148,7 @@ export class Copying {
     if (as || node.type === 'link') {
       if (isForced || node.type === 'link') files.remove(to)
       const target = node.type === 'link' ? node.target : from
-      const made = as === 'hard link' ? files.linkTo(from, to) : files.makeLink(target, to)
+      const made = as === 'hard link' ? files.makeHardLink(from, to) : files.makeSymlink(target, to)
       return made.ok ? undefined : { at: to, error: made.error }
     }
     const content = files.read(from)

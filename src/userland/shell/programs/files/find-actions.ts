@@ -101,7 +101,7 @@ function* run(process: Process, args: readonly string[]): Task<boolean> {
 function listed({ files, computer }: Process, { path, node }: Found): string {
   const accounts = new Accounts(files)
   const place = files.find(path, false)
-  const inode = place.ok ? place.value.mount.tree.numberOf(node) : 0
+  const inode = place.ok ? place.value.mount.tree.inodeNumber(node) : 0
   const parts = [
     String(inode).padStart(9),
     String(diskKb(node)).padStart(6),

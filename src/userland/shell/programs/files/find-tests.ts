@@ -1,5 +1,5 @@
 import { type Micros, seconds } from '../../../../sim/time'
-import { executes, reads, writes } from '../../../files/user'
+import { executeAccess, readAccess, writeAccess } from '../../../files/user'
 import { Expression } from '../../../regex/expression'
 import { Accounts } from '../../accounts'
 import { matches } from '../../language/pattern'
@@ -62,15 +62,15 @@ const tests: { readonly [word: string]: (words: Words, word: string) => Check | 
   '-readable':
     ({ process }) =>
     ({ path }) =>
-      process.files.may(path, reads),
+      process.files.canAccess(path, readAccess),
   '-writable':
     ({ process }) =>
     ({ path }) =>
-      process.files.may(path, writes),
+      process.files.canAccess(path, writeAccess),
   '-executable':
     ({ process }) =>
     ({ path }) =>
-      process.files.may(path, executes),
+      process.files.canAccess(path, executeAccess),
   '-true': () => undefined,
   '-false': () => () => false,
   '-maxdepth': (words, word) => {

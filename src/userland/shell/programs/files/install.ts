@@ -65,6 +65,6 @@ export function* install(process: Process): Task<number> {
 function* makeFolders(process: Process, path: string): Task<boolean> {
   if (path === '.' || path === '/' || process.files.exists(path)) return true
   if (!(yield* makeFolders(process, folderName(path)))) return false
-  const made = process.files.makeFolder(path)
+  const made = process.files.makeDirectory(path)
   return made.ok || !(yield* cannot(process, 'create directory', path, made.error))
 }

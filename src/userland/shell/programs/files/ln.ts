@@ -48,7 +48,7 @@ export function* ln(process: Process): Task<number> {
       why = `${target}: hard link not allowed for directory`
     } else {
       if (options.has('f')) files.remove(name)
-      const made = isSoft ? files.makeLink(target, name) : files.linkTo(target, name)
+      const made = isSoft ? files.makeSymlink(target, name) : files.makeHardLink(target, name)
       const kind = isSoft ? 'symbolic' : 'hard'
       const arrow = isSoft ? '' : ` => '${target}'`
       const what = isGnu ? `failed to create ${kind} link '${name}'${arrow}` : name

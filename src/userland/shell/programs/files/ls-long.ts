@@ -65,7 +65,7 @@ export class LongFormat {
   #inode = ({ path }: Entry): string => {
     const found = this.#process.files.find(path, this.#options.has('L'))
     if (!found.ok || !found.value.node) return '?'
-    return String(found.value.mount.tree.numberOf(found.value.node))
+    return String(found.value.mount.tree.inodeNumber(found.value.node))
   }
 
   #busyboxRows(entries: readonly Entry[]): readonly string[] {

@@ -29,7 +29,7 @@ export function* mkdir(process: Process): Task<number> {
     const makes = options.has('p') ? withParents(process.files, path) : [path]
     for (const folder of makes) {
       const isLast = folder === path
-      const made = process.files.makeFolder(folder, isLast ? mode?.(0o777, true) : undefined)
+      const made = process.files.makeDirectory(folder, isLast ? mode?.(0o777, true) : undefined)
       const shown = isLast || isGnu ? folder : `${folder}/`
       if (!made.ok) {
         const error = isLast || made.error !== 'EEXIST' ? made.error : 'ENOTDIR'

@@ -36,7 +36,7 @@ export function* mktemp(process: Process): Task<number> {
   const path = head.slice(0, -marks) + random.join('') + suffix
   if (!options.has('u')) {
     const isFolder = options.has('d')
-    const made = isFolder ? files.makeFolder(path, 0o700) : files.write(path, '', 0o600)
+    const made = isFolder ? files.makeDirectory(path, 0o700) : files.write(path, '', 0o600)
     if (!made.ok) {
       const what = `failed to create ${isFolder ? 'directory' : 'file'} via template '${full}'`
       const told = isGnu ? what : '(null)'

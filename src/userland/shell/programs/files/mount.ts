@@ -62,8 +62,13 @@ export function* mount(process: Process): Task<number> {
   }
   const to = { at: place.value.path, readOnly }
   if (from?.ok) {
-    const { mount: same, steps } = from.value
-    computer.files.mount({ ...to, tree: same.tree, part: steps, source: same.source ?? 'overlay' })
+    const { mount: same, segments } = from.value
+    computer.files.mount({
+      ...to,
+      tree: same.tree,
+      part: segments,
+      source: same.source ?? 'overlay',
+    })
     return 0
   }
   const kind = options.value('t') ?? 'ext4'

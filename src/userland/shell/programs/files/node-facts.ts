@@ -2,7 +2,7 @@ import type { FileNode } from '../../../files/node'
 
 /** What `stat` says of its size. */
 export function sizeOf(node: FileNode): number {
-  if (node.isAlive || node.type === 'device') return 0
+  if (node.isLive || node.type === 'device') return 0
   if (node.type === 'folder') return 4_096
   return node.type === 'link' ? node.target.length : node.content.length
 }

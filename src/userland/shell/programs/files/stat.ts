@@ -2,7 +2,7 @@ import type { Task } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import { errorText } from '../../../files/errno'
 import type { FileNode } from '../../../files/node'
-import type { Place } from '../../../files/walk'
+import type { ResolvedPath } from '../../../files/walk'
 import { Accounts } from '../../accounts'
 import { formatDate } from '../../dates'
 import { kindOfMount } from '../../mount-lines'
@@ -89,7 +89,7 @@ export class Facts {
   readonly #values: { readonly [letter: string]: string | number }
   readonly #isGnu: boolean
 
-  constructor({ files, style }: Process, path: string, { mount }: Place, node: FileNode) {
+  constructor({ files, style }: Process, path: string, { mount }: ResolvedPath, node: FileNode) {
     const accounts = new Accounts(files)
     const isGnu = style === 'gnu'
     this.#isGnu = isGnu
@@ -113,7 +113,7 @@ export class Facts {
       G: accounts.groupName(node.gid),
       u: node.uid,
       U: accounts.userName(node.uid),
-      i: mount.tree.numberOf(node),
+      i: mount.tree.inodeNumber(node),
       l: target,
       m: mount.at || '/',
       n: path,

@@ -1,5 +1,5 @@
 import { type Task, wait } from '../../../../sim/task'
-import { blockBytes, type Member, writeMember } from '../../../codecs/tar-format'
+import { blockBytes, encodeTarMember, type TarMember } from '../../../codecs/tar-format'
 import { errorText } from '../../../files/errno'
 import type { FileNode } from '../../../files/node'
 import { Accounts } from '../../accounts'
@@ -95,7 +95,7 @@ class NewArchive {
         node,
         content?.ok ? content.value : '',
       )
-      yield* this.#write(writeMember(member, this.#isGnu))
+      yield* this.#write(encodeTarMember(member, this.#isGnu))
       if (options.has('v')) yield* this.#tell(member)
     }
     if (!isFolder || options.has('no-recursion')) return
@@ -141,7 +141,7 @@ class NewArchive {
     return name
   }
 
-  #memberOf(path: string, node: FileNode, content: string): Member {
+  #memberOf(path: string, node: FileNode, content: string): TarMember {
     const { mode, uid, gid, modified } = node
     const first = this.#names.get(node)
     if (node.type === 'file' && (node.links ?? 1) > 1) this.#names.set(node, first ?? path)
@@ -159,7 +159,7 @@ class NewArchive {
     }
   }
 
-  *#tell(member: Member): Task<void> {
+  *#tell(member: TarMember): Task<void> {
     const line = memberLine(
       member,
       this.#options.given.filter(({ name }) => name === 'v').length > 1,

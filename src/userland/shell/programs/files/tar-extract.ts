@@ -1,6 +1,6 @@
 import { type Task, wait } from '../../../../sim/task'
 import type { Micros } from '../../../../sim/time'
-import { type Member, readMembers } from '../../../codecs/tar-format'
+import { parseTarArchive, type TarMember } from '../../../codecs/tar-format'
 import { type Errno, errorText, type FileResult } from '../../../files/errno'
 import { Accounts } from '../../accounts'
 import type { Options } from '../../getopt'
@@ -27,7 +27,7 @@ export function* extractArchive(process: Process, options: Options, isList: bool
       return isGnu ? 2 : 1
     }
   }
-  const { members, fault } = readMembers(archive)
+  const { members, error } = parseTarArchive(archive)
   const wanted = options.operands.map((path) => path.replace(/\/+$/, ''))
   const missing = new Set(wanted)
   const extraction = new Extraction(process, options, folder ?? '.')
@@ -53,11 +53,11 @@ export function* extractArchive(process: Process, options: Options, isList: bool
   }
   extraction.finish()
   let hasFailed = extraction.hasFailed || missing.size > 0
-  if (fault) {
+  if (error) {
     hasFailed = true
     const gnu =
-      fault === 'no archive' ? 'This does not look like a tar archive' : 'Unexpected EOF in archive'
-    const isShort = fault === 'cut off' || archive.length < 512
+      error === 'no archive' ? 'This does not look like a tar archive' : 'Unexpected EOF in archive'
+    const isShort = error === 'cut off' || archive.length < 512
     yield* process.complain(isGnu ? gnu : isShort ? 'short read' : 'invalid tar magic')
   }
   for (const path of missing) {
@@ -108,7 +108,7 @@ class Extraction {
     this.#accounts = new Accounts(process.files)
   }
 
-  *extract(member: Member): Task<void> {
+  *extract(member: TarMember): Task<void> {
     const strip = Number(this.#options.value('strip-components') ?? 0)
     const parts = member.path.split('/').filter((part) => part !== '' && part !== '..')
     const isInPlace = parts.every((part) => part === '.')
@@ -152,19 +152,20 @@ class Extraction {
       this.#process.files.touch(path, modified)
   }
 
-  #make(member: Member, to: string): FileResult {
+  #make(member: TarMember, to: string): FileResult {
     const { files } = this.#process
     const before = files.stat(to, false)
     if (member.type === 'folder') {
-      return before.ok && before.value.type === 'folder' ? before2 : files.makeFolder(to)
+      return before.ok && before.value.type === 'folder' ? before2 : files.makeDirectory(to)
     }
     if (before.ok && this.#options.has('k')) return { ok: false, error: 'EEXIST' }
     if (before.ok && before.value.type !== 'device') {
       const removed = files.remove(to)
       if (!removed.ok) return { ok: false, error: removed.error as Errno }
     }
-    if (member.type === 'link') return files.makeLink(member.target, to)
-    if (member.type === 'hard link') return files.linkTo(joined(this.#folder, member.target), to)
+    if (member.type === 'link') return files.makeSymlink(member.target, to)
+    if (member.type === 'hard link')
+      return files.makeHardLink(joined(this.#folder, member.target), to)
     return files.write(to, member.content, 0o600)
   }
 
@@ -172,7 +173,7 @@ class Extraction {
     const { files } = this.#process
     if (path === '.' || path === '/' || files.exists(path)) return
     this.#makeFolders(folderName(path))
-    files.makeFolder(path)
+    files.makeDirectory(path)
   }
 }
 

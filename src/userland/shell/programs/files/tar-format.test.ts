@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readMembers } from '../../../codecs/tar-format'
+import { parseTarArchive } from '../../../codecs/tar-format'
 import { unzipped } from '../../gzip'
 
 /** By Python's tarfile, as kubectl writes them too: long names stand in records, or are parted. */
@@ -10,8 +10,8 @@ const archives = {
 }
 
 it.each(Object.entries(archives))('reads archives of the kind %s', (_, zipped) => {
-  const { members, fault } = readMembers(unzipped(atob(zipped)) ?? '')
-  expect(fault).toBeUndefined()
+  const { members, error } = parseTarArchive(unzipped(atob(zipped)) ?? '')
+  expect(error).toBeUndefined()
   expect(members.map(({ path, type, content }) => [path, type, content.length])).toEqual([
     ['site/', 'folder', 0],
     ['site/grüße.txt', 'file', 6],
@@ -26,6 +26,6 @@ it.each(Object.entries(archives))('reads archives of the kind %s', (_, zipped) =
 
 it('says what is no archive, or only a part of one', () => {
   const whole = unzipped(atob(archives.ustar)) ?? ''
-  expect(readMembers('x'.repeat(600))).toMatchObject({ fault: 'no archive' })
-  expect(readMembers(whole.slice(0, 1_026))).toMatchObject({ fault: 'cut off' })
+  expect(parseTarArchive('x'.repeat(600))).toMatchObject({ error: 'no archive' })
+  expect(parseTarArchive(whole.slice(0, 1_026))).toMatchObject({ error: 'cut off' })
 })

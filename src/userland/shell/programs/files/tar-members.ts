@@ -1,4 +1,4 @@
-import type { Member } from '../../../codecs/tar-format'
+import type { TarMember } from '../../../codecs/tar-format'
 import { formatDate } from '../../dates'
 import { matches } from '../../language/pattern'
 import { rightsText } from './node-facts'
@@ -15,7 +15,7 @@ export function isExcluded(path: string, patterns: readonly string[]): boolean {
 const letters = { file: '-', folder: 'd', link: 'l', 'hard link': 'h', other: 'c' }
 
 /** A line of `tar t`; with `isLong` as `ls -l` shows it. */
-export function memberLine(member: Member, isLong: boolean, isGnu: boolean): string {
+export function memberLine(member: TarMember, isLong: boolean, isGnu: boolean): string {
   const { path, type, mode, user, uid, group, gid, content, modified, target } = member
   if (!isLong) return `${path}\n`
   const owner = `${user || uid}/${group || gid}`

@@ -1,5 +1,5 @@
 import type { Task } from '../../../../sim/task'
-import { executes } from '../../../files/user'
+import { executeAccess } from '../../../files/user'
 import { misuse, type OptionRules, readOptions } from '../../options'
 import type { Process } from '../../process'
 import { joined } from './paths'
@@ -17,7 +17,7 @@ export function* which(process: Process): Task<number> {
     const paths = name.includes('/') ? [name] : folders.map((folder) => joined(folder || '.', name))
     const found = paths.filter((path) => {
       const there = files.stat(path)
-      return there.ok && there.value.type === 'file' && files.may(path, executes)
+      return there.ok && there.value.type === 'file' && files.canAccess(path, executeAccess)
     })
     if (found.length === 0) code = 1
     const shown = options.has('a') ? found : found.slice(0, 1)

@@ -2,10 +2,10 @@ import { parseIpv6 } from '../../../../api/machinery/ipv6'
 import { type Task, wait } from '../../../../sim/task'
 import { type Micros, seconds } from '../../../../sim/time'
 import { type DnsMessage, decodeMessages, encodeMessage, hasBit } from '../../../dns/message'
-import { type ResolverSettings, readResolver } from '../../../dns/resolver'
+import { parseResolvConf, type ResolverSettings } from '../../../dns/resolver'
 import { textOf } from '../../../files/bytes'
 import type { UserFiles } from '../../../files/file-system'
-import type { NetworkFault } from '../../../net/network'
+import type { NetworkError } from '../../../net/network'
 import type { Process } from '../../process'
 
 const usualPatience = seconds(30)
@@ -14,7 +14,7 @@ const namePort = 53
 /** What `/etc/resolv.conf` says. */
 export function resolverOf(files: UserFiles): ResolverSettings {
   const read = files.read('/etc/resolv.conf')
-  return readResolver(read.ok ? textOf(read.value) : '')
+  return parseResolvConf(read.ok ? textOf(read.value) : '')
 }
 
 export const isAddress = (text: string) =>
@@ -71,7 +71,7 @@ export interface ServerQuestion {
 export function* askServer(
   process: Process,
   question: ServerQuestion,
-): Task<DnsMessage | NetworkFault> {
+): Task<DnsMessage | NetworkError> {
   const { server, port = namePort, isTcp = false, patience, message } = question
   const protocol = isTcp ? 'dns' : 'udp'
   const talk = { protocol, session: `${message.id}`, text: encodeMessage(message) }

@@ -1,6 +1,6 @@
 import { type Task, wait } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
-import { answerText, parseRequest } from '../../../net/raw-http'
+import { formatHttpResponse, parseHttpRequest } from '../../../net/raw-http'
 import type { Process } from '../../process'
 
 const patience = seconds(30)
@@ -21,10 +21,10 @@ export function* converse(
   for (;;) {
     const part = yield* process.input.read()
     text += part
-    const request = /^[A-Z]+ \S+ HTTP\//.test(text) ? parseRequest(text) : undefined
+    const request = /^[A-Z]+ \S+ HTTP\//.test(text) ? parseHttpRequest(text) : undefined
     if (request) {
       const outcome = yield* wait(network.http(address, port, request, patience))
-      if (outcome.ok) yield* process.write(answerText(outcome.value))
+      if (outcome.ok) yield* process.write(formatHttpResponse(outcome.value))
       return
     }
     const isRequest = /^[A-Z]+ \S+ HTTP\//.test(text)

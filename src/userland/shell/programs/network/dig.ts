@@ -6,11 +6,11 @@ import {
   encodeMessage,
   hasBit,
   headerBits,
-  questionOf,
+  newDnsQuery,
 } from '../../../dns/message'
 import { recordTypes } from '../../../dns/record-data'
-import { namesToAsk } from '../../../dns/resolver'
-import type { NetworkFault } from '../../../net/network'
+import { candidateNames } from '../../../dns/resolver'
+import type { NetworkError } from '../../../net/network'
 import type { Process } from '../../process'
 import { askServer, findAddress, isAddress, resolverOf, reverseName } from './addresses'
 import { clock } from './clock'
@@ -61,19 +61,24 @@ function* ask(
   process: Process,
   { name, type, server, port, flags }: Question,
   names: readonly string[],
-): Task<DnsMessage | readonly NetworkFault[]> {
+): Task<DnsMessage | readonly NetworkError[]> {
   const { computer } = process
   const attempts = Number(flags.get('tries') ?? Number(flags.get('retry') ?? 2) + 1) || 1
   const patience = seconds(Number(flags.get('time') ?? flags.get('timeout') ?? 5) || 5)
   const isPlain = flags.has('noedns')
   let answer: DnsMessage | undefined
   for (const full of names) {
-    const faults: NetworkFault[] = []
+    const faults: NetworkError[] = []
     while (faults.length < attempts) {
       const id = computer.random(65_536)
       const cookie = `${hex(computer.random(2 ** 32))}${hex(computer.random(2 ** 32))}`
       const options = { udpSize: packetMax, ...(flags.has('nocookie') ? {} : { cookie }) }
-      const asked = questionOf(full, type || (name === '' ? 'NS' : 'A'), id, isPlain ? {} : options)
+      const asked = newDnsQuery(
+        full,
+        type || (name === '' ? 'NS' : 'A'),
+        id,
+        isPlain ? {} : options,
+      )
       const message = flags.has('norecurse') || flags.has('norec') ? { ...asked, bits: 0 } : asked
       const isTcp = flags.has('tcp') || flags.has('vc')
       const told = yield* askServer(process, { server, port, isTcp, patience, message })
@@ -91,7 +96,7 @@ function* ask(
 
 const hex = (number: number) => number.toString(16).padStart(8, '0')
 
-const faultWords: { readonly [fault in NetworkFault]: string } = {
+const faultWords: { readonly [fault in NetworkError]: string } = {
   refused: 'connection refused',
   timeout: 'timed out',
   reset: 'end of file',
@@ -141,7 +146,7 @@ export function* dig(process: Process): Task<number> {
   const began = process.computer.now()
   const isSearching = flags.has('search') && question.name !== ''
   const names = isSearching
-    ? namesToAsk(question.name, resolverOf(process.files))
+    ? candidateNames(question.name, resolverOf(process.files))
     : [`${question.name.replace(/\.$/, '')}.`]
   const answer = yield* ask(process, question, names)
   if (!('code' in answer)) {
@@ -244,7 +249,7 @@ export function* host(process: Process): Task<number> {
     flags: new Map([['retry', '1']]),
     server: server ?? (settings.servers[0] as string),
   }
-  const names = isReverse ? [`${reverseName(name)}.`] : namesToAsk(name, settings)
+  const names = isReverse ? [`${reverseName(name)}.`] : candidateNames(name, settings)
   const answer = yield* ask(process, question, names)
   if (!('code' in answer)) {
     const lost = answer.map(

@@ -1,5 +1,5 @@
 import { Future, type Task, wait } from '../../../../sim/task'
-import type { HttpAnswer } from '../../../net/network'
+import type { HttpResponse } from '../../../net/network'
 import { readOptions } from '../../options'
 import type { Process } from '../../process'
 
@@ -20,7 +20,7 @@ const types: { readonly [ending: string]: string } = {
   txt: 'text/plain',
 }
 
-function page(status: number, title: string, text: string): HttpAnswer {
+function page(status: number, title: string, text: string): HttpResponse {
   const body = `<HTML><HEAD><TITLE>${status} ${title}</TITLE></HEAD>\n<BODY><H1>${status} ${title}</H1>\n${text}\n</BODY></HTML>\n`
   return { status, headers: { 'Content-type': 'text/html', Connection: 'close' }, body }
 }
@@ -32,7 +32,7 @@ export function* httpd(process: Process): Task<number> {
   const { network } = process.computer
   const port = Number(/\d+$/.exec(options.value('p') ?? '80')?.[0])
   const files = process.files.copy()
-  files.folder = absoluteOf(files.folder, options.value('h') ?? '.')
+  files.cwd = absoluteOf(files.cwd, options.value('h') ?? '.')
   const program = function* (own: Process): Task<number> {
     const isFree = network.listen(port, own.pid, {
       name: 'httpd',
@@ -51,7 +51,7 @@ export function* httpd(process: Process): Task<number> {
       network.close(port)
     }
   }
-  const answer = (asked: string): HttpAnswer => {
+  const answer = (asked: string): HttpResponse => {
     const path = decoded(asked.split('?')[0] ?? '/')
     const local = `.${path}${path.endsWith('/') ? 'index.html' : ''}`
     const found = files.stat(local)

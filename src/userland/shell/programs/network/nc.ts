@@ -1,8 +1,8 @@
 import { Channel, Future, type Task, wait } from '../../../../sim/task'
 import { millis, seconds } from '../../../../sim/time'
 import type { Bytes } from '../../../files/bytes'
-import type { HttpAnswer, NetworkFault } from '../../../net/network'
-import { parseAnswer, requestText } from '../../../net/raw-http'
+import type { HttpResponse, NetworkError } from '../../../net/network'
+import { formatHttpRequest, parseHttpResponse } from '../../../net/raw-http'
 import type { Options } from '../../getopt'
 import { misuse, readOptions } from '../../options'
 import type { Process } from '../../process'
@@ -32,7 +32,7 @@ nc [OPTIONS] -l -p PORT [HOST] [PORT]  - listen
 	-z	Zero-I/O mode (scanning)`,
 }
 
-const faults: { readonly [fault in NetworkFault]: string } = {
+const faults: { readonly [fault in NetworkError]: string } = {
   refused: 'Connection refused',
   reset: 'Connection reset by peer',
   unreachable: 'Host is unreachable',
@@ -127,8 +127,8 @@ function* listen(process: Process, options: Options): Task<number> {
     name: 'nc',
     protocol: isUdp ? 'udp' : 'tcp',
     http: (request) => {
-      const answer = new Future<HttpAnswer>()
-      take(requestText(request)).onDone((text) => answer.resolve(parseAnswer(text)))
+      const answer = new Future<HttpResponse>()
+      take(formatHttpRequest(request)).onDone((text) => answer.resolve(parseHttpResponse(text)))
       return answer
     },
     talk: ({ text }) => take(text),

@@ -1,8 +1,8 @@
 import type { Task } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
-import { type DnsMessage, type DnsRecord, questionOf } from '../../../dns/message'
-import { namesToAsk } from '../../../dns/resolver'
-import type { NetworkFault } from '../../../net/network'
+import { type DnsMessage, type DnsRecord, newDnsQuery } from '../../../dns/message'
+import { candidateNames } from '../../../dns/resolver'
+import type { NetworkError } from '../../../net/network'
 import type { Process, Program } from '../../process'
 import { addressOf, askServer, findAddress, isAddress, resolverOf, reverseName } from './addresses'
 
@@ -57,9 +57,9 @@ function* ask(
 ): Task<DnsMessage | undefined> {
   const isGnu = process.style === 'gnu'
   const whole = name.endsWith('.') ? name : `${name}.`
-  const faults: NetworkFault[] = []
+  const faults: NetworkError[] = []
   while (faults.length < attempts) {
-    const message = questionOf(whole, type, process.computer.random(65_536))
+    const message = newDnsQuery(whole, type, process.computer.random(65_536))
     const answer = yield* askServer(process, { server, patience, message })
     if (typeof answer !== 'string') return answer
     faults.push(answer)
@@ -121,7 +121,7 @@ const asksBoth = ({ computer }: Process, { type }: Lookup): boolean =>
 function* bindLookup(process: Process, lookup: Lookup): Task<number> {
   const { name, type = 'A', head } = lookup
   let last: DnsMessage | undefined
-  for (const full of namesToAsk(name, resolverOf(process.files))) {
+  for (const full of candidateNames(name, resolverOf(process.files))) {
     last = yield* ask(process, lookup, full, type)
     if (!last) return 1
     const six = asksBoth(process, lookup) ? yield* ask(process, lookup, full, 'AAAA') : undefined
@@ -181,7 +181,7 @@ export const oldNslookup: Program = function* (process) {
 }
 
 function* nameBehind(process: Process, server: string, address: string): Task<string> {
-  const message = questionOf(`${reverseName(address)}.`, 'PTR', process.computer.random(65_536))
+  const message = newDnsQuery(`${reverseName(address)}.`, 'PTR', process.computer.random(65_536))
   const answer = yield* askServer(process, { server, patience, message })
   const [record] = typeof answer === 'string' ? [] : answer.answers
   return record ? ` ${bare(record.data)}` : ''

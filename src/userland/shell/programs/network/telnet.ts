@@ -1,11 +1,11 @@
 import { type Task, wait } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
-import type { NetworkFault } from '../../../net/network'
+import type { NetworkError } from '../../../net/network'
 import type { Process } from '../../process'
 import { addressOf, findAddress } from './addresses'
 import { converse } from './converse'
 
-const faults: { readonly [fault in NetworkFault]: string } = {
+const faults: { readonly [fault in NetworkError]: string } = {
   refused: 'Connection refused',
   reset: 'Connection reset by peer',
   unreachable: 'No route to host',

@@ -1,4 +1,4 @@
-import { nameText, readCertificate } from '../../../codecs/x509'
+import { formatDistinguishedName, parseCertificate } from '../../../codecs/x509'
 import { textOf } from '../../../files/bytes'
 import type { Certificate } from '../../../net/network'
 import type { Process } from '../../process'
@@ -18,10 +18,11 @@ export function certificateFault(
   if (authority !== undefined) {
     const read = file === undefined ? undefined : files.read(file)
     const text = read?.ok ? textOf(read.value) : ''
-    const trusted = readCertificate(text)
+    const trusted = parseCertificate(text)
     const isKnown =
       text.trim() !== '' &&
-      (text.includes(authority.trim()) || (trusted && nameText(trusted.subject) === authority))
+      (text.includes(authority.trim()) ||
+        (trusted && formatDistinguishedName(trusted.subject) === authority))
     if (!isKnown) {
       return subject === issuer
         ? 'self-signed certificate'

@@ -1,5 +1,5 @@
 import type { FileNode } from '../../../files/node'
-import { executes, reads, writes } from '../../../files/user'
+import { executeAccess, readAccess, writeAccess } from '../../../files/user'
 import type { Process } from '../../process'
 
 /** `-f FILE`, `-z TEXT`; undefined for what is no operator. */
@@ -8,8 +8,8 @@ export function unaryHolds(process: Process, operator: string, text: string): bo
   if (operator === '-n') return text !== ''
   if (operator === '-t') return process.terminal !== undefined && /^[012]$/.test(text)
   const { files } = process
-  const right = { '-r': reads, '-w': writes, '-x': executes }[operator]
-  if (right !== undefined) return files.may(text, right)
+  const right = { '-r': readAccess, '-w': writeAccess, '-x': executeAccess }[operator]
+  if (right !== undefined) return files.canAccess(text, right)
   const ask = ofFile[operator]
   if (!ask) return undefined
   const found = files.stat(text, operator !== '-L' && operator !== '-h')

@@ -19,7 +19,7 @@ export function* pwd(process: Process): Task<number> {
   if (style === 'gnu' && args.slice(1).some((word) => !word.startsWith('-'))) {
     yield* process.complain('ignoring non-option arguments')
   }
-  yield* process.print(`${files.folder}\n`)
+  yield* process.print(`${files.cwd}\n`)
   return 0
 }
 

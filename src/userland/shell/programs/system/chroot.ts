@@ -28,7 +28,7 @@ export function* chroot(process: Process): Task<number> {
     return isGnu ? 125 : 1
   }
   const command = given.length > 0 ? given : [variables.get('SHELL') ?? '/bin/sh', '-i']
-  const inside = computer.files.below(found.value).for(files.user)
+  const inside = computer.files.chroot(found.value).for(files.user)
   const ended = yield* become(process, command, { files: inside })
   if (typeof ended === 'number') return ended
   return yield* cannotRun(process, command[0] as string, ended, true)

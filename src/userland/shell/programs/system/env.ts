@@ -38,7 +38,7 @@ export function* env(process: Process): Task<number> {
       yield* process.complain(`cannot change directory to '${folder}': No such file or directory`)
       return 125
     }
-    files.folder = real.value
+    files.cwd = real.value
   }
   const ended = yield* become(process, words, { variables, files })
   return typeof ended === 'number' ? ended : yield* cannotRun(process, words[0] as string, ended)

@@ -1,7 +1,7 @@
 import { type Task, wait } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
-import { questionOf } from '../../../dns/message'
-import { namesToAsk } from '../../../dns/resolver'
+import { newDnsQuery } from '../../../dns/message'
+import { candidateNames } from '../../../dns/resolver'
 import type { Process } from '../../process'
 import { askServer, familyOf, isAddress, resolverOf } from '../network/addresses'
 
@@ -79,8 +79,8 @@ function* wholeName(process: Process, key: string): Task<string> {
   const hosts = process.files.read('/etc/hosts')
   const isNear = isAddress(key) || (hosts.ok && hosts.value.split(/\s+/).includes(key))
   const settings = resolverOf(process.files)
-  for (const name of isNear ? [] : namesToAsk(key, settings)) {
-    const message = questionOf(name, 'A', process.computer.random(65_536))
+  for (const name of isNear ? [] : candidateNames(key, settings)) {
+    const message = newDnsQuery(name, 'A', process.computer.random(65_536))
     const server = settings.servers[0] as string
     const answer = yield* askServer(process, { server, patience: seconds(5), message })
     if (typeof answer === 'string') break

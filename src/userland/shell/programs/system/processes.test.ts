@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { TestComputer } from '../../../../testing/computer'
-import { newFolder, newProgram } from '../../../files/node'
+import { newDirectory, newProgram } from '../../../files/node'
 import { systemMounts } from '../../system-files'
 import { filePrograms } from '../files'
 import { shellPrograms } from '../shell'
@@ -18,8 +18,8 @@ const computer = new TestComputer(
     'etc/passwd':
       'root:x:0:0::/root:/bin/sh\nann:x:1000:1000::/home/ann:/bin/sh\nno:x:9:9::/:/nologin\n',
     'etc/group': 'root:x:0:\nann:x:1000:\nstaff:x:50:ann\n',
-    tmp: newFolder({ mode: 0o1777 }),
-    mnt: newFolder(),
+    tmp: newDirectory({ mode: 0o1777 }),
+    mnt: newDirectory(),
     'home/ann/hello': 'hello\n',
   },
   programs,

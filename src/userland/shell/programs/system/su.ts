@@ -81,7 +81,7 @@ function* enter(process: Process, account: Account, entry: Entry): Task<number> 
   }
   if (entry.isLogin) {
     const place = files.stat(account.home)
-    files.folder = place.ok && place.value.type === 'folder' ? account.home : '/'
+    files.cwd = place.ok && place.value.type === 'folder' ? account.home : '/'
     const usual =
       account.uid === 0
         ? '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'

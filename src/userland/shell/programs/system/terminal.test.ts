@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { TestComputer } from '../../../../testing/computer'
-import { newFolder, newProgram } from '../../../files/node'
+import { newDirectory, newProgram } from '../../../files/node'
 import { root } from '../../../files/user'
 import { outputTo, Pipe } from '../../streams'
 import { filePrograms } from '../files'
@@ -11,7 +11,7 @@ const programs = { ...filePrograms, ...systemPrograms }
 /** A program on a terminal of 8 rows, with keys and pauses in between. */
 function onTerminal(args: readonly [keyof typeof programs, ...string[]], ...keys: string[]) {
   const test = new TestComputer(
-    { 'bin/sleep': newProgram('sleep'), hello: 'one\ntwo\n', box: newFolder(), x: '' },
+    { 'bin/sleep': newProgram('sleep'), hello: 'one\ntwo\n', box: newDirectory(), x: '' },
     programs,
   )
   const { processes, files } = test.computer

@@ -2,8 +2,8 @@ import { encodeBase64 } from '../../../../../api/machinery/base64'
 import { type Task, wait } from '../../../../../sim/task'
 import { seconds } from '../../../../../sim/time'
 import { type Bytes, bytesOf } from '../../../../files/bytes'
-import type { HttpAnswer } from '../../../../net/network'
-import { reasons } from '../../../../net/statuses'
+import type { HttpResponse } from '../../../../net/network'
+import { reasonPhrases } from '../../../../net/statuses'
 import type { Process } from '../../../process'
 import { follow, parseUrl, type WebAddress } from '../url'
 import { type Body, readBody } from './body'
@@ -202,7 +202,7 @@ class Download {
     }
   }
 
-  *#tellHead(answer: HttpAnswer, address: WebAddress): Task<void> {
+  *#tellHead(answer: HttpResponse, address: WebAddress): Task<void> {
     const head = headText(answer, address)
     const dump = this.#options.value('dump-header')
     if (dump === '-') yield* this.#process.write(head)
@@ -213,7 +213,7 @@ class Download {
   }
 
   *#finish(
-    answer: HttpAnswer,
+    answer: HttpResponse,
     address: WebAddress,
     remote: string,
     began: number,
@@ -257,14 +257,14 @@ class Download {
     const target = folder ? `${folder}/${path}` : path
     if (options.has('create-dirs')) {
       const parts = target.split('/').slice(0, -1)
-      for (const i of parts.keys()) files.makeFolder(parts.slice(0, i + 1).join('/') || '/')
+      for (const i of parts.keys()) files.makeDirectory(parts.slice(0, i + 1).join('/') || '/')
     }
     if (files.write(target, bytes).ok) return undefined
     return { code: 23, text: 'Failure writing output to destination' }
   }
 
   *#writeOut(
-    answer: HttpAnswer | undefined,
+    answer: HttpResponse | undefined,
     about: { address: WebAddress; remote: string; took: number } | undefined,
     fault: CurlFault | undefined,
   ): Task<void> {
@@ -310,13 +310,13 @@ class Download {
   }
 }
 
-function headerOf({ headers = {} }: HttpAnswer, name: string): string | undefined {
+function headerOf({ headers = {} }: HttpResponse, name: string): string | undefined {
   return Object.entries(headers).find(([other]) => other.toLowerCase() === name)?.[1]
 }
 
-function headText({ status, headers = {} }: HttpAnswer, { scheme }: WebAddress): string {
+function headText({ status, headers = {} }: HttpResponse, { scheme }: WebAddress): string {
   const isNew = scheme === 'https'
-  const first = isNew ? `HTTP/2 ${status} ` : `HTTP/1.1 ${status} ${reasons[status] ?? ''}`
+  const first = isNew ? `HTTP/2 ${status} ` : `HTTP/1.1 ${status} ${reasonPhrases[status] ?? ''}`
   const lines = Object.entries(headers).map(([name, value]) => {
     return `${isNew ? name.toLowerCase() : name}: ${value}\r\n`
   })

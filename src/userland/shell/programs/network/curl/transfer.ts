@@ -1,6 +1,6 @@
 import { type Task, wait } from '../../../../../sim/task'
 import { type Micros, seconds } from '../../../../../sim/time'
-import type { HttpAnswer, HttpRequest, Network, NetworkFault } from '../../../../net/network'
+import type { HttpRequest, HttpResponse, Network, NetworkError } from '../../../../net/network'
 import type { Process } from '../../../process'
 import { familyOf } from '../addresses'
 import { certificateFault } from '../trust'
@@ -8,7 +8,7 @@ import { hostHeader, type WebAddress } from '../url'
 import type { CurlOptions } from './options'
 
 export interface Transfer {
-  readonly answer: HttpAnswer
+  readonly answer: HttpResponse
   readonly address: string
 }
 
@@ -108,7 +108,7 @@ function resolvedTo(options: CurlOptions, to: WebAddress): { host: string; port:
   return to
 }
 
-const why: { readonly [fault in NetworkFault]: string } = {
+const why: { readonly [fault in NetworkError]: string } = {
   refused: 'Connection refused',
   timeout: 'Connection timed out',
   reset: 'Connection reset by peer',
@@ -118,7 +118,7 @@ const why: { readonly [fault in NetworkFault]: string } = {
 }
 
 function connectFault(
-  fault: NetworkFault,
+  fault: NetworkError,
   { host, port }: WebAddress,
   spent: Micros,
   isLimited: boolean,
@@ -130,7 +130,7 @@ function connectFault(
   return { code: fault === 'timeout' ? 28 : 7, text, isRefused: fault === 'refused' }
 }
 
-function answerFault(fault: NetworkFault, spent: Micros): CurlFault {
+function answerFault(fault: NetworkError, spent: Micros): CurlFault {
   if (fault === 'timeout') {
     const text = `Operation timed out after ${millisOf(spent)} milliseconds with 0 bytes received`
     return { code: 28, text }
@@ -140,7 +140,7 @@ function answerFault(fault: NetworkFault, spent: Micros): CurlFault {
     : { code: 52, text: 'Empty reply from server' }
 }
 
-function tlsText({ certificate }: HttpAnswer, isTrusted: boolean, fault?: string): string {
+function tlsText({ certificate }: HttpResponse, isTrusted: boolean, fault?: string): string {
   if (!certificate) return ''
   return [
     '* SSL connection using TLSv1.3 / TLS_AES_256_GCM_SHA384 / X25519 / RSASSA-PSS',

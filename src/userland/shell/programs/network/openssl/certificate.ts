@@ -1,7 +1,12 @@
 import { der, derOid, partsOf, readDer } from '../../../../../api/machinery/der'
 import { fromPem } from '../../../../../api/machinery/pem'
 import type { Micros } from '../../../../../sim/time'
-import { type Attribute, nameOf, readCertificate, type X509 } from '../../../../codecs/x509'
+import {
+  type Attribute,
+  parseCertificate,
+  parseDistinguishedName,
+  type X509,
+} from '../../../../codecs/x509'
 import type { Bytes } from '../../../../files/bytes'
 import { momentOf } from '../clock'
 import { derName, derNames } from './names'
@@ -87,14 +92,14 @@ export function readRequest(text: string): Request | undefined {
   const [, subject, key] = partsOf(info)
   if (!info || !subject || !key || !signature) return undefined
   const isSigned = isSignedBy(info.whole, signature.content.slice(1), key.whole)
-  return { subject: nameOf(subject), key: key.whole, isSigned }
+  return { subject: parseDistinguishedName(subject), key: key.whole, isSigned }
 }
 
 /** Whether the authority's key has signed the certificate. */
 export function isIssuedBy(text: string, authority: X509): boolean {
   const [whole] = readDer(fromPem(text, 'CERTIFICATE') ?? '') ?? []
   const [info, , signature] = partsOf(whole)
-  const read = readCertificate(text)
+  const read = parseCertificate(text)
   if (!info || !signature || !read) return false
   const isNamed = JSON.stringify(read.issuer) === JSON.stringify(authority.subject)
   return isNamed && isSignedBy(info.whole, signature.content.slice(1), authority.key)

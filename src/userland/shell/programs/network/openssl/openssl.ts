@@ -4,8 +4,8 @@ import { decodeBase64, encodeBase64 } from '../../../../../api/machinery/base64'
 import { pem } from '../../../../../api/machinery/pem'
 import { type Task, wait } from '../../../../../sim/task'
 import { seconds } from '../../../../../sim/time'
-import { hashedPassword } from '../../../../codecs/apr1'
-import { nameText, readCertificate, type X509 } from '../../../../codecs/x509'
+import { hashPassword } from '../../../../codecs/apr1'
+import { formatDistinguishedName, parseCertificate, type X509 } from '../../../../codecs/x509'
 import { type Bytes, textOf, toByteArray } from '../../../../files/bytes'
 import type { Process } from '../../../process'
 import { readAll } from '../../../streams'
@@ -162,7 +162,7 @@ function* showRequest(tool: OpensslTool): Task<number> {
     )
   const lines = [
     flags.has('text') ? requestText(request.subject, modulusOf(request.key)) : '',
-    flags.has('subject') ? `subject=${nameText(request.subject)}\n` : '',
+    flags.has('subject') ? `subject=${formatDistinguishedName(request.subject)}\n` : '',
     flags.has('noout') ? '' : text,
   ]
   return yield* tool.write(lines.join(''))
@@ -173,7 +173,7 @@ const x509: Command = function* (tool) {
   if (flags.has('req')) return yield* issue(tool)
   const path = flags.text('in')
   const text = yield* tool.read(path, 'certificate')
-  const certificate = text === undefined ? undefined : readCertificate(text)
+  const certificate = text === undefined ? undefined : parseCertificate(text)
   if (!certificate || text === undefined) {
     if (text !== undefined)
       yield* tool.process.errors.write(`Could not read certificate from ${path ?? '<stdin>'}\n`)
@@ -195,8 +195,8 @@ function factsOf({ flags }: OpensslTool, certificate: X509, text: string): reado
   const facts: readonly (readonly [flag: string, text: () => string])[] = [
     ['text', () => certificateText(certificate)],
     ['serial', () => `serial=${colons(serial, '')}\n`],
-    ['subject', () => `subject=${nameText(subject)}\n`],
-    ['issuer', () => `issuer=${nameText(issuer)}\n`],
+    ['subject', () => `subject=${formatDistinguishedName(subject)}\n`],
+    ['issuer', () => `issuer=${formatDistinguishedName(issuer)}\n`],
     ['dates', () => `notBefore=${dateText(from)}\nnotAfter=${dateText(to)}\n`],
     ['startdate', () => `notBefore=${dateText(from)}\n`],
     ['enddate', () => `notAfter=${dateText(to)}\n`],
@@ -236,14 +236,14 @@ function* issue(tool: OpensslTool): Task<number> {
   const request = text === undefined ? undefined : readRequest(text)
   if (!request) return yield* tool.complain('Unable to load certificate request')
   yield* process.errors.write(
-    `Certificate request self-signature ${request.isSigned ? 'ok' : 'did not match the contents'}\nsubject=${nameText(request.subject)}\n`,
+    `Certificate request self-signature ${request.isSigned ? 'ok' : 'did not match the contents'}\nsubject=${formatDistinguishedName(request.subject)}\n`,
   )
   const own = flags.text('signkey') ?? flags.text('key')
   const keyPath = flags.text('CAkey') ?? own ?? flags.text('CA')
   const keyText = yield* tool.read(keyPath, 'CA private key')
   const signer = readKey(keyText ?? '')
   const caText = own ? '' : yield* tool.read(flags.text('CA'), 'CA certificate')
-  const authority = readCertificate(caText ?? '')
+  const authority = parseCertificate(caText ?? '')
   if (!signer || (!own && !authority))
     return yield* tool.complain('Unable to load CA certificate or key')
   const certificate = newCertificate({
@@ -264,11 +264,11 @@ function* issue(tool: OpensslTool): Task<number> {
 
 const verify: Command = function* (tool) {
   const { flags, process } = tool
-  const authority = readCertificate(fileText(tool, flags.text('CAfile')))
+  const authority = parseCertificate(fileText(tool, flags.text('CAfile')))
   let code = 0
   for (const path of flags.rest) {
     const text = yield* tool.read(path, 'certificate file')
-    const certificate = text === undefined ? undefined : readCertificate(text)
+    const certificate = text === undefined ? undefined : parseCertificate(text)
     if (!certificate || text === undefined)
       return yield* tool.complain('Unable to load certificate file')
     const isOld = secondsOf(certificate.to) < process.computer.now() / 1_000_000
@@ -283,7 +283,7 @@ const verify: Command = function* (tool) {
         ? [18, 'self-signed certificate']
         : [20, 'unable to get local issuer certificate']
     yield* process.errors.write(
-      `${nameText(certificate.subject)}\nerror ${why[0]} at 0 depth lookup: ${why[1]}\nerror ${path}: verification failed\n`,
+      `${formatDistinguishedName(certificate.subject)}\nerror ${why[0]} at 0 depth lookup: ${why[1]}\nerror ${path}: verification failed\n`,
     )
     code = 2
   }
@@ -330,7 +330,7 @@ const passwd: Command = function* (tool) {
   const given =
     flags.rest.length > 0 ? flags.rest : [(yield* readAll(tool.process.input)).replace(/\n$/, '')]
   const magic = flags.has('1') ? '1' : 'apr1'
-  return yield* tool.write(given.map((text) => `${hashedPassword(text, salt, magic)}\n`).join(''))
+  return yield* tool.write(given.map((text) => `${hashPassword(text, salt, magic)}\n`).join(''))
 }
 
 const hashes = { md5, sha1, sha256, sha512 } as const

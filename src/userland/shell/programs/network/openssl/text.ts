@@ -1,4 +1,4 @@
-import { type Attribute, nameText, type X509 } from '../../../../codecs/x509'
+import { type Attribute, formatDistinguishedName, type X509 } from '../../../../codecs/x509'
 import type { Bytes } from '../../../../files/bytes'
 import { monthName } from '../clock'
 import { bytesOfNumber, modulusOf } from './rsa'
@@ -43,7 +43,7 @@ export function requestText(subject: readonly Attribute[], modulus: bigint): str
   return `Certificate Request:
     Data:
         Version: 1 (0x0)
-        Subject: ${nameText(subject)}
+        Subject: ${formatDistinguishedName(subject)}
 ${keyText(modulus, '        ')}        Attributes:
             (none)
             Requested Extensions:
@@ -63,11 +63,11 @@ export function certificateText(certificate: X509): string {
         Serial Number:
             ${colons(serial).toLowerCase()}
         Signature Algorithm: sha256WithRSAEncryption
-        Issuer: ${nameText(issuer)}
+        Issuer: ${formatDistinguishedName(issuer)}
         Validity
             Not Before: ${dateText(from)}
             Not After : ${dateText(to)}
-        Subject: ${nameText(subject)}
+        Subject: ${formatDistinguishedName(subject)}
 ${keyText(modulusOf(key), '        ')}${rules.length > 0 ? `        X509v3 extensions:\n${rules.join('')}` : ''}    Signature Algorithm: sha256WithRSAEncryption
 `
 }

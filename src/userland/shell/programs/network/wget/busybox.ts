@@ -1,7 +1,7 @@
 import type { Task } from '../../../../../sim/task'
 import { type Micros, seconds } from '../../../../../sim/time'
 import { errorText } from '../../../../files/errno'
-import type { NetworkFault } from '../../../../net/network'
+import type { NetworkError } from '../../../../net/network'
 import { misuse, readOptions } from '../../../options'
 import type { Process } from '../../../process'
 import { addressOf } from '../addresses'
@@ -33,7 +33,7 @@ const redirectsMax = 5
 /** Without `-T` it waits so long. */
 const usualTimeout = 900
 
-const faults: { readonly [fault in NetworkFault]: string } = {
+const faults: { readonly [fault in NetworkError]: string } = {
   refused: 'Connection refused',
   reset: 'Connection reset by peer',
   unreachable: 'Host is unreachable',

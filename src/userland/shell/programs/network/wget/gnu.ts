@@ -1,8 +1,8 @@
 import { type Task, wait } from '../../../../../sim/task'
 import { seconds } from '../../../../../sim/time'
 import { errorText } from '../../../../files/errno'
-import type { HttpAnswer, NetworkFault } from '../../../../net/network'
-import { reasons } from '../../../../net/statuses'
+import type { HttpResponse, NetworkError } from '../../../../net/network'
+import { reasonPhrases } from '../../../../net/statuses'
 import type { Options } from '../../../getopt'
 import { readOptions } from '../../../options'
 import type { Process } from '../../../process'
@@ -54,7 +54,7 @@ const rules = {
   usage: '[OPTION]... [URL]...',
 }
 
-const faults: { readonly [fault in NetworkFault]: string } = {
+const faults: { readonly [fault in NetworkError]: string } = {
   refused: 'Connection refused',
   reset: 'Connection reset by peer',
   unreachable: 'No route to host',
@@ -135,7 +135,7 @@ function* fetchOne(process: Process, options: Options, url: string): Task<number
       return 5
     }
     yield* say('HTTP request sent, awaiting response... ')
-    const reason = reasons[answer.status] ?? ''
+    const reason = reasonPhrases[answer.status] ?? ''
     if (options.has('S')) {
       const lines = Object.entries(answer.headers ?? {}).map(
         ([name, value]) => `  ${name}: ${value}\n`,
@@ -170,7 +170,7 @@ function isUsual({ scheme, port }: WebAddress): boolean {
 
 interface Arrived {
   readonly to: WebAddress
-  readonly answer: HttpAnswer
+  readonly answer: HttpResponse
   readonly say: (text: string) => Task<unknown>
 }
 

@@ -2,8 +2,8 @@ import { encodeBase64 } from '../../../../../api/machinery/base64'
 import { type Task, wait } from '../../../../../sim/task'
 import type { Micros } from '../../../../../sim/time'
 import { type Bytes, bytesOf } from '../../../../files/bytes'
-import type { HttpAnswer, NetworkFault } from '../../../../net/network'
-import { reasons } from '../../../../net/statuses'
+import type { HttpResponse, NetworkError } from '../../../../net/network'
+import { reasonPhrases } from '../../../../net/statuses'
 import type { Options } from '../../../getopt'
 import type { Process } from '../../../process'
 import { hostHeader, type WebAddress } from '../url'
@@ -14,7 +14,7 @@ export function* ask(
   to: WebAddress,
   options: Options,
   about: { readonly agent: string; readonly patience: Micros; readonly method?: string },
-): Task<HttpAnswer | NetworkFault> {
+): Task<HttpResponse | NetworkError> {
   const file = options.value('post-file') ?? options.value('body-file')
   const read = file === undefined ? undefined : files.read(file)
   const text = options.value('post-data') ?? options.value('body-data')
@@ -45,12 +45,12 @@ export function* ask(
   return outcome.ok ? outcome.value : outcome.fault
 }
 
-export function headerOf({ headers = {} }: HttpAnswer, name: string): string | undefined {
+export function headerOf({ headers = {} }: HttpResponse, name: string): string | undefined {
   return Object.entries(headers).find(([other]) => other.toLowerCase() === name)?.[1]
 }
 
-export function statusLine({ status }: HttpAnswer): string {
-  return `HTTP/1.1 ${status} ${reasons[status] ?? ''}`
+export function statusLine({ status }: HttpResponse): string {
+  return `HTTP/1.1 ${status} ${reasonPhrases[status] ?? ''}`
 }
 
 /** What a file is called when nobody says it. */
