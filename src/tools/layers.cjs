@@ -109,7 +109,7 @@ const table = {
     'codecs',
     'regex',
     'files',
-    'api/machinery/(base32|base64|der|pem|time|ipv6)',
+    'api/machinery/(base32|base64|der|diff|pem|time|ipv6)',
     'sim',
   ],
   'userland/net': ['files/bytes', 'lab/hops', 'sim'],

@@ -1,3 +1,4 @@
+import { changesBetween } from '../../../../../api/machinery/diff'
 import { type Task, wait } from '../../../../../sim/task'
 import { type Bytes, bytesOf } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
@@ -10,7 +11,6 @@ import { readAll } from '../../../streams'
 import { type Flags, readFlags } from '../flags'
 import { notNumber, sizeOf } from '../numbers'
 import { openQuietly } from '../sources'
-import { changesBetween } from './changes'
 import { plain, sideBySide, unified } from './formats'
 
 const flags: Flags = {

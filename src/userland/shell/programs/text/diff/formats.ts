@@ -1,5 +1,5 @@
+import type { Change } from '../../../../../api/machinery/diff'
 import type { Bytes } from '../../../../files/bytes'
-import type { Change } from './changes'
 
 /** The lines of a file, each with its end; the last may lack it. */
 export type FileLines = readonly Bytes[]

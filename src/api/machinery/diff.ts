@@ -1,35 +1,47 @@
-/** Lines of the first file that have become others of the second: `[from, to)` in each. */
+/** A range of lines in the first file, and the range that replaces it in the second: `[from, to)`. */
 export interface Change {
   readonly first: readonly [number, number]
   readonly second: readonly [number, number]
 }
 
-/** Files that differ in more places are told to differ as a whole. */
-const editsMax = 1_500
-
-/** The fewest lines that must go and come to make one text of the other (Myers, 1986). */
-export function changesBetween(a: readonly string[], b: readonly string[]): Change[] {
+/**
+ * The shortest edit script from `a` to `b` (Myers, 1986). Time and memory grow with the square of the
+ * number of edits, so beyond `editsMax` everything between the common prefix and suffix is one change.
+ */
+export function changesBetween(
+  a: readonly string[],
+  b: readonly string[],
+  editsMax = 1_500,
+): Change[] {
   let head = 0
   while (head < a.length && head < b.length && a[head] === b[head]) head++
   let tail = 0
   const most = Math.min(a.length, b.length) - head
   while (tail < most && a[a.length - 1 - tail] === b[b.length - 1 - tail]) tail++
   const middle = [a.slice(head, a.length - tail), b.slice(head, b.length - tail)] as const
-  const [gone, come] = flagsOf(...middle)
-  const removed = [...new Array(head).fill(false), ...gone, ...new Array(tail).fill(false)]
-  const added = [...new Array(head).fill(false), ...come, ...new Array(tail).fill(false)]
+  const [removedInMiddle, addedInMiddle] = markChanges(...middle, editsMax)
+  const removed = [
+    ...new Array(head).fill(false),
+    ...removedInMiddle,
+    ...new Array(tail).fill(false),
+  ]
+  const added = [...new Array(head).fill(false), ...addedInMiddle, ...new Array(tail).fill(false)]
   slide(a, removed, added)
   slide(b, added, removed)
   return runsOf(removed, added)
 }
 
-/** Which lines of each are not in the other. */
-function flagsOf(a: readonly string[], b: readonly string[]): readonly [boolean[], boolean[]] {
-  const gone: boolean[] = new Array(a.length).fill(true)
-  const come: boolean[] = new Array(b.length).fill(true)
+/** Marks the lines removed from `a` and the lines added to `b`. */
+function markChanges(
+  a: readonly string[],
+  b: readonly string[],
+  editsMax: number,
+): readonly [boolean[], boolean[]] {
+  const removed: boolean[] = new Array(a.length).fill(true)
+  const added: boolean[] = new Array(b.length).fill(true)
   const middle = a.length + b.length
-  /** How far each diagonal leads after so many edits. */
-  const ways: Int32Array[] = []
+  /** For each number of edits, the furthest x reached on each diagonal. */
+  const history: Int32Array[] = []
   let reached = new Int32Array(3)
   const end = a.length - b.length
   for (let edits = 0; edits <= Math.min(middle, editsMax); edits++) {
@@ -41,44 +53,44 @@ function flagsOf(a: readonly string[], b: readonly string[]): readonly [boolean[
       while (x < a.length && x - k < b.length && a[x] === b[x - k]) x++
       next[k + edits + 1] = x
       if (k === end && x >= a.length) {
-        ways.push(next)
-        return trace(ways, gone, come)
+        history.push(next)
+        return backtrack(history, removed, added)
       }
     }
-    ways.push(next)
+    history.push(next)
     reached = next
   }
-  return [gone, come]
+  return [removed, added]
 }
 
-/** Walks the way back and takes the flags from the lines that stayed. */
-function trace(
-  ways: readonly Int32Array[],
-  gone: boolean[],
-  come: boolean[],
+/** Backtracks along the shortest path, and unmarks the lines that both files share. */
+function backtrack(
+  history: readonly Int32Array[],
+  removed: boolean[],
+  added: boolean[],
 ): readonly [boolean[], boolean[]] {
-  let x = gone.length
-  let y = come.length
-  for (let edits = ways.length - 1; edits >= 0; edits--) {
+  let x = removed.length
+  let y = added.length
+  for (let edits = history.length - 1; edits >= 0; edits--) {
     const k = x - y
-    const before = ways[edits - 1]
+    const before = history[edits - 1]
     const at = (diagonal: number) => before?.[diagonal + edits] ?? 0
     const isDown = k === -edits || (k !== edits && at(k - 1) < at(k + 1))
     const beginX = edits === 0 ? 0 : isDown ? at(k + 1) : at(k - 1) + 1
     while (x > beginX) {
       x--
       y--
-      gone[x] = false
-      come[y] = false
+      removed[x] = false
+      added[y] = false
     }
     if (edits === 0) break
     if (isDown) y--
     else x--
   }
-  return [gone, come]
+  return [removed, added]
 }
 
-/** Where a run of changed lines could stand as well a little later, it does. */
+/** Shifts each run of changed lines as far down as it can go, like GNU diff's `shift_boundaries`. */
 function slide(lines: readonly string[], changed: boolean[], other: readonly boolean[]): void {
   let j = 0
   for (let i = 0; i < lines.length; i++) {
@@ -89,7 +101,7 @@ function slide(lines: readonly string[], changed: boolean[], other: readonly boo
     }
     let begin = i
     while (changed[i]) i++
-    // Lines that have changed on both sides stay where they stand together.
+    // A run that is aligned with a change in the other file stays in place.
     while (!other[j] && i < lines.length && lines[begin] === lines[i]) {
       changed[begin++] = false
       changed[i++] = true
