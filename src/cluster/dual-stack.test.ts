@@ -1,8 +1,9 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { Node } from '../api/generated/core-v1'
+import { isReady } from '../api/machinery/conditions'
 import { NODES, PODS } from '../api/resources'
 import { seconds } from '../sim/time'
-import { availablePods, isReady } from '../testing/scenario/questions'
+import { availablePods } from '../testing/scenario/questions'
 import { type Scenario, scenario } from '../testing/scenario/scenario'
 import { workstationAt } from '../testing/workstation/workstation'
 

@@ -1,4 +1,4 @@
-import type { Node } from '../api/generated/core-v1'
+import { isReady } from '../api/machinery/conditions'
 import { type KubeObject, type ResourceRef, resourcePath } from '../api/object'
 import {
   CLUSTERROLEBINDINGS,
@@ -180,9 +180,6 @@ class Kubeadm {
     yield* wait(this.#env.clock.sleep(retryDelay, 'kubeadm.retry'))
   }
 }
-
-const isReady = ({ status }: Node) =>
-  status.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True')
 
 /** What is done once for a machine, whatever becomes of it later: its disk remembers. */
 function job(work: (kubeadm: Kubeadm) => Task<void>): ProcessFactory {

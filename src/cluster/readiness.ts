@@ -1,4 +1,5 @@
-import type { Node, Pod } from '../api/generated/core-v1'
+import type { Pod } from '../api/generated/core-v1'
+import { isReady } from '../api/machinery/conditions'
 import type { EtcdMember } from '../control-plane/etcd/member'
 import type { ClusterSpec } from '../lab/spec'
 import type { Machine } from '../sim/machine'
@@ -13,9 +14,6 @@ const quietMin: Micros = seconds(5)
 const stuckMin: Micros = seconds(60)
 /** A machine whose Node isn't Ready this long after its boot has a fault. */
 const joinMax: Micros = seconds(30)
-
-const condition = (node: Node, type: string) =>
-  node.status.conditions?.find((c) => c.type === type)?.status
 
 /**
  * Judges from outside whether the cluster has come to rest: compares what etcd holds with what the
@@ -41,7 +39,7 @@ export class Readiness {
     const ready = this.#nodeMachines().every((machine) => {
       const node = nodes.get(machine.id)
       const routed = machine.process('kube-proxy')?.status === 'running'
-      return machine.power === 'on' && routed && !!node && condition(node, 'Ready') === 'True'
+      return machine.power === 'on' && routed && isReady(node)
     })
     return (
       ready &&
@@ -84,7 +82,7 @@ export class Readiness {
     for (const { id, power, powerSince } of this.#nodeMachines()) {
       const isNew = power === 'on' && this.#sim.now - powerSince < joinMax
       const node = isNew ? nodes.get(id) : undefined
-      const isJoining = isNew && (!node || condition(node, 'Ready') !== 'True')
+      const isJoining = isNew && !isReady(node)
       if (power === 'booting' || isJoining) keys.push(id)
     }
     return keys
@@ -152,7 +150,7 @@ export class Readiness {
       const answers = !machine || !balancer || this.#sim.wires.passes(balancer, machine)
       const kubelet = machine?.process('kubelet')?.status === 'running'
       const alive = machine ? machine.power === 'on' && kubelet && reaches && answers : undefined
-      const ready = condition(node, 'Ready') === 'True'
+      const ready = isReady(node)
       if (alive !== undefined && alive !== ready) return false
       if (!ready) lost.push(name)
     }
@@ -164,7 +162,7 @@ export class Readiness {
     if (busyObjects.size > 0) return true
     for (const pod of busyPods) {
       const node = nodes.get(pod.spec.nodeName ?? '')
-      if (!node || condition(node, 'Ready') === 'True') return true
+      if (!node || isReady(node)) return true
     }
     return false
   }

@@ -1,5 +1,6 @@
 import type { Deployment } from '../api/generated/apps-v1'
 import type { Node, Pod } from '../api/generated/core-v1'
+import { isReady } from '../api/machinery/conditions'
 import type { KeyValue } from '../control-plane/etcd/rpc'
 import type { ClusterSpec } from '../lab/spec'
 import type { Simulation } from '../sim/simulation'
@@ -125,7 +126,7 @@ function atRest(pod: Pod): boolean {
   if (pod.metadata.deletionTimestamp) return false
   if (phase === 'Succeeded' || phase === 'Failed') return true
   if (!pod.spec.nodeName) return conditions.some((c) => c.type === 'PodScheduled')
-  if (conditions.some((c) => c.type === 'Ready' && c.status === 'True')) return true
+  if (isReady(pod)) return true
   return [...initContainerStatuses, ...containerStatuses].some(({ state }) =>
     backOffReasons.has(state?.waiting?.reason ?? ''),
   )

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest'
+import { isReady } from '../api/machinery/conditions'
 import { CONFIGMAPS, GATEWAYCLASSES, GATEWAYS, PODS } from '../api/resources'
 import { minutes, seconds } from '../sim/time'
-import { isReady } from '../testing/scenario/questions'
 import { type Scenario, scenario } from '../testing/scenario/scenario'
 import { workstationAt } from '../testing/workstation/workstation'
 

@@ -1,4 +1,5 @@
 import type { Event, Node, Pod } from '../api/generated/core-v1'
+import { isReady } from '../api/machinery/conditions'
 import { EVENTS, NODES, PODS } from '../api/resources'
 import { kubelet } from '../node/kubelet/kubelet'
 import type { KubeletOptions } from '../node/kubelet/options'
@@ -72,11 +73,6 @@ export function get<T extends Node | Pod>(
 }
 
 export const pod = (api: ApiFixture, name: string) => get<Pod>(api, PODS, name)
-
-export function isReady(object: Node | Pod | undefined): boolean {
-  const conditions = object?.status?.conditions as { type: string; status: string }[] | undefined
-  return conditions?.some((c) => c.type === 'Ready' && c.status === 'True') ?? false
-}
 
 export function run(api: ApiFixture, name: string, spec: object): void {
   const body = {

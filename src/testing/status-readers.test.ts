@@ -36,10 +36,17 @@ function isOfKind(property: ts.Symbol | undefined): boolean {
   })
 }
 
+/** The functions of api/machinery/conditions read the status for their caller. */
+function importsConditions(node: ts.Node): boolean {
+  return (
+    ts.isImportDeclaration(node) && node.moduleSpecifier.getText().includes('/machinery/conditions')
+  )
+}
+
 function readingsIn(file: ts.SourceFile, checker: ts.TypeChecker): readonly string[] {
   const found: string[] = []
   const look = (node: ts.Node): void => {
-    if (isOfKind(statusRead(node, checker))) {
+    if (isOfKind(statusRead(node, checker)) || importsConditions(node)) {
       const { line } = file.getLineAndCharacterOfPosition(node.getStart())
       found.push(`${path.relative(src, file.fileName)}:${line + 1}: ${node.getText()}`)
     }

@@ -2,8 +2,9 @@
 // k8s.io/endpointslice/util.
 import type { ObjectReference, Pod, Service, ServicePort } from '../../api/generated/core-v1'
 import type { Family } from '../../api/machinery/address-range'
+import { readyCondition } from '../../api/machinery/conditions'
 import type { Labels } from '../../api/machinery/selectors'
-import { isPodTerminal, podCondition } from './pod-state'
+import { isPodTerminal } from './pod-state'
 
 /**
  * The annotation that holds the time of the pod or Service change that caused an endpoints update.
@@ -89,7 +90,7 @@ export function endpointChanged(pod: Pod, old: Pod): boolean {
     pod.status?.podIPs !== old.status?.podIPs ||
     pod.spec.nodeName !== old.spec.nodeName ||
     pod.status?.phase !== old.status?.phase ||
-    podCondition(pod, 'Ready')?.status !== podCondition(old, 'Ready')?.status
+    readyCondition(pod)?.status !== readyCondition(old)?.status
   )
 }
 
@@ -121,7 +122,7 @@ export class TriggerTimeTracker {
     if (created > seen.service) oldest = created
     seen.service = created
     for (const pod of changedPods) {
-      const changed = podCondition(pod, 'Ready')?.lastTransitionTime
+      const changed = readyCondition(pod)?.lastTransitionTime
       if (!changed) continue
       const { name } = pod.metadata
       const isNew = changed > (seen.pods.get(name) ?? '')

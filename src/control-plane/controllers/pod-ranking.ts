@@ -1,7 +1,8 @@
 import type { Pod } from '../../api/generated/core-v1'
+import { isReady } from '../../api/machinery/conditions'
 import { parseTime } from '../../api/machinery/time'
 import type { Micros } from '../../sim/time'
-import { isPodReady, maxRestarts, readySince } from './pod-state'
+import { maxRestarts, readySince } from './pod-state'
 
 const deletionCostAnnotation = 'controller.kubernetes.io/pod-deletion-cost'
 const phaseOrder: { readonly [phase: string]: number } = { Pending: 0, Unknown: 1, Running: 2 }
@@ -54,7 +55,7 @@ function byReadiness(a: Pod, b: Pod): number {
   return (
     Number(Boolean(a.spec.nodeName)) - Number(Boolean(b.spec.nodeName)) ||
     phase(a) - phase(b) ||
-    Number(isPodReady(a)) - Number(isPodReady(b))
+    Number(isReady(a)) - Number(isReady(b))
   )
 }
 

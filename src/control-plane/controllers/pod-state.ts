@@ -1,18 +1,8 @@
 // Helpers for the phase, conditions and availability of pods. Upstream's pkg/api/v1/pod.
 import type { Pod, PodCondition } from '../../api/generated/core-v1'
+import { readyCondition } from '../../api/machinery/conditions'
 import { parseTime } from '../../api/machinery/time'
 import { type Micros, seconds } from '../../sim/time'
-
-export function podCondition(pod: Pod, type: string): PodCondition | undefined {
-  for (const condition of pod.status?.conditions ?? []) {
-    if (condition.type === type) return condition
-  }
-  return undefined
-}
-
-export function isPodReady(pod: Pod): boolean {
-  return podCondition(pod, 'Ready')?.status === 'True'
-}
 
 /** Whether the pod's phase is Succeeded or Failed, so that its containers will never run again. */
 export function isPodTerminal(pod: Pod): boolean {
@@ -31,7 +21,7 @@ export function isPodTerminating(pod: Pod): boolean {
 
 /** Returns when the pod became ready, in microseconds since 1970. Undefined if it is not ready. */
 export function readySince(pod: Pod): Micros | undefined {
-  const ready = podCondition(pod, 'Ready')
+  const ready = readyCondition(pod)
   if (ready?.status !== 'True') return undefined
   return parseTime(ready.lastTransitionTime ?? '') ?? 0
 }

@@ -1,18 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { Container, Service } from '../../api/generated/core-v1'
+import { isReady } from '../../api/machinery/conditions'
 import { SERVICES } from '../../api/resources'
 import { minutes, seconds } from '../../sim/time'
 import type { ApiFixture } from '../../testing/api-fixture'
-import {
-  cluster,
-  events,
-  eventsOf,
-  isReady,
-  logOf,
-  pod,
-  run,
-  state,
-} from '../../testing/node-fixture'
+import { cluster, events, eventsOf, logOf, pod, run, state } from '../../testing/node-fixture'
 
 /** Runs one container and gives its status after a while. */
 function runOne(container: Partial<Container>, more: object = {}, after = seconds(20)) {

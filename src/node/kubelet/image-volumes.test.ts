@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import { isReady } from '../../api/machinery/conditions'
 import { seconds } from '../../sim/time'
-import { cluster, events, execIn, isReady, pod, run, state } from '../../testing/node-fixture'
+import { cluster, events, execIn, pod, run, state } from '../../testing/node-fixture'
 
 /** A pod that mounts an image, or a part of it, at /v. */
 function spec(image: object, mount: object = {}) {

@@ -1,17 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { Container, PodSpec } from '../../api/generated/core-v1'
+import { isReady } from '../../api/machinery/conditions'
 import { CONFIGMAPS } from '../../api/resources'
 import { seconds } from '../../sim/time'
-import {
-  cluster,
-  events,
-  execIn,
-  isReady,
-  logOf,
-  pod,
-  run,
-  state,
-} from '../../testing/node-fixture'
+import { cluster, events, execIn, logOf, pod, run, state } from '../../testing/node-fixture'
 
 /** What a command shows in a container like this. */
 function look(command: string, container: Partial<Container> = {}, spec: Partial<PodSpec> = {}) {

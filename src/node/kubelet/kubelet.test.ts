@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Node } from '../../api/generated/core-v1'
+import { isReady } from '../../api/machinery/conditions'
 import { NODES, PODS, RUNTIMECLASSES } from '../../api/resources'
 import { minutes, seconds } from '../../sim/time'
 import {
@@ -7,7 +8,6 @@ import {
   events,
   eventsOf,
   get,
-  isReady,
   nodeName,
   pod,
   run,

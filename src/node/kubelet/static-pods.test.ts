@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { Pod } from '../../api/generated/core-v1'
+import { isReady } from '../../api/machinery/conditions'
 import { PODS } from '../../api/resources'
 import { seconds } from '../../sim/time'
 import { onDisk } from '../../testing/machine-disk'
-import { cluster, execIn, isReady, pod, run } from '../../testing/node-fixture'
+import { cluster, execIn, pod, run } from '../../testing/node-fixture'
 
 const folder = 'etc/kubernetes/manifests'
 const scheduler = `apiVersion: v1

@@ -1,4 +1,5 @@
 import type { Pod } from '../../api/generated/core-v1'
+import { isReady } from '../../api/machinery/conditions'
 import { resourcePath } from '../../api/object'
 import { PODS } from '../../api/resources'
 import type { ApiResponse } from '../../client/request'
@@ -26,9 +27,6 @@ function runUntil(cluster: Cluster, reached: () => boolean, within = patience): 
     cluster.sim.runUntil(cluster.sim.now + step)
   }
 }
-
-const isReady = (pod: Pod) =>
-  pod.status.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')
 
 /** From apply until a client's watch has seen every pod Ready, three Raft masters included. */
 export function ownFleet(pods: number, workers: number): Promise<Measurement[]> {

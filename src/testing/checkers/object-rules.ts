@@ -1,6 +1,7 @@
 import type { Deployment, ReplicaSet } from '../../api/generated/apps-v1'
 import type { Lease } from '../../api/generated/coordination-v1'
 import type { Node, Pod, Service } from '../../api/generated/core-v1'
+import { readyCondition } from '../../api/machinery/conditions'
 import { controllerOf, type KubeObject } from '../../api/object'
 import type { KeyValue, WatchEvent } from '../../control-plane/etcd/client'
 import { type Micros, seconds } from '../../sim/time'
@@ -236,8 +237,7 @@ export class ObjectRules {
   }
 
   #node(before: Node | undefined, after: Node): void {
-    const ready = (node: Node | undefined) =>
-      node?.status.conditions?.find(({ type }) => type === 'Ready')?.status
+    const ready = (node: Node | undefined) => readyCondition(node)?.status
     if (ready(before) === 'True' && ready(after) !== 'True') {
       this.#ledger.sometimes('a node became NotReady')
     }

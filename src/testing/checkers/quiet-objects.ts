@@ -1,6 +1,7 @@
 import type { Deployment, ReplicaSet } from '../../api/generated/apps-v1'
 import type { Endpoints, Node, Pod, Service } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
+import { isReady } from '../../api/machinery/conditions'
 import { controllerOf, type KubeObject } from '../../api/object'
 
 /** The state of everything stored, by kind, for rules that hold once nothing is under way. */
@@ -49,11 +50,6 @@ export class QuietObjects {
   #below<T extends KubeObject>(prefix: string): T[] {
     return [...this.all].flatMap(([key, object]) => (key.startsWith(prefix) ? [object as T] : []))
   }
-}
-
-export function isReady({ status }: Pod | Node): boolean {
-  const conditions: readonly { type: string; status: string }[] = status.conditions ?? []
-  return conditions.some((c) => c.type === 'Ready' && c.status === 'True')
 }
 
 export const nameOf = ({ metadata }: KubeObject): string =>

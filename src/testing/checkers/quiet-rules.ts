@@ -1,8 +1,9 @@
 import type { Deployment, ReplicaSet } from '../../api/generated/apps-v1'
 import type { Pod, Service } from '../../api/generated/core-v1'
+import { isReady } from '../../api/machinery/conditions'
 import type { Simulation } from '../../sim/simulation'
 import { runtimePods } from './physical-rules'
-import { isReady, nameOf, type QuietObjects } from './quiet-objects'
+import { nameOf, type QuietObjects } from './quiet-objects'
 
 type Finding = string | undefined
 const same = (a: readonly string[], b: readonly string[]): boolean =>

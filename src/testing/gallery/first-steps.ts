@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
+import { isReady } from '../../api/machinery/conditions'
 import { NAMESPACES, PODS } from '../../api/resources'
 import { minutes, seconds } from '../../sim/time'
-import { isReady } from '../scenario/questions'
 import { nameOf } from './learner'
 import type { Promises } from './promise'
 

@@ -1,7 +1,8 @@
 import { expect } from 'vitest'
+import { isReady } from '../../api/machinery/conditions'
 import { DEPLOYMENTS } from '../../api/resources'
 import { type Micros, seconds } from '../../sim/time'
-import { availablePods, imageOf, isReady, isRolledOut } from '../scenario/questions'
+import { availablePods, imageOf, isRolledOut } from '../scenario/questions'
 import { type Learner, nameOf } from './learner'
 import type { Promises } from './promise'
 

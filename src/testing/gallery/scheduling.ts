@@ -1,8 +1,9 @@
 import { expect } from 'vitest'
 import type { Pod } from '../../api/generated/core-v1'
+import { isReady } from '../../api/machinery/conditions'
 import { minutes, seconds } from '../../sim/time'
 import { capacityOf } from '../../ui/kinds/machine/capacity'
-import { isReady, nodeOf } from '../scenario/questions'
+import { nodeOf } from '../scenario/questions'
 import type { Learner } from './learner'
 import type { Promises } from './promise'
 

@@ -1,8 +1,9 @@
 import { expect } from 'vitest'
 import type { Pod } from '../../api/generated/core-v1'
+import { isReady } from '../../api/machinery/conditions'
 import { CRONJOBS, JOBS, PODDISRUPTIONBUDGETS, PODS } from '../../api/resources'
 import { minutes, seconds } from '../../sim/time'
-import { availablePods, imageOf, isReady, nodeOf } from '../scenario/questions'
+import { availablePods, imageOf, nodeOf } from '../scenario/questions'
 import { nameOf } from './learner'
 import type { Promises } from './promise'
 

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { Node, Pod } from '../../api/generated/core-v1'
+import { isReady } from '../../api/machinery/conditions'
 import { CONFIGMAPS, DEPLOYMENTS, NODES, PODS, SERVICES } from '../../api/resources'
 import { minutes, seconds } from '../../sim/time'
-import { availablePods, endpointsOf, isReady } from './questions'
+import { availablePods, endpointsOf } from './questions'
 import { type Scenario, scenario } from './scenario'
 
 // What requests meet while something is down: a zone, an instance, the name servers, a release.

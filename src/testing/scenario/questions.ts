@@ -1,12 +1,8 @@
 import type { Deployment } from '../../api/generated/apps-v1'
-import type { Node, Pod } from '../../api/generated/core-v1'
+import type { Pod } from '../../api/generated/core-v1'
+import { isReady } from '../../api/machinery/conditions'
 import { ENDPOINTSLICES, NODES, PODS } from '../../api/resources'
 import type { Scenario } from './scenario'
-
-export function isReady({ status }: Pod | Node): boolean {
-  const conditions: readonly { type: string; status: string }[] = status.conditions ?? []
-  return conditions.some(({ type, status: value }) => type === 'Ready' && value === 'True')
-}
 
 /** Counts for a Service: ready and not on its way out. */
 export const isAvailable = (pod: Pod): boolean => isReady(pod) && !pod.metadata.deletionTimestamp

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { isReady } from '../../api/machinery/conditions'
 import { DEPLOYMENTS, NODES, PODS, REPLICASETS } from '../../api/resources'
 import { minutes, seconds } from '../../sim/time'
 import { webDeployment } from './manifest'
@@ -7,7 +8,6 @@ import {
   endpointsOf,
   imageOf,
   isAvailable,
-  isReady,
   isRolledOut,
   nodeIsReady,
   nodeOf,

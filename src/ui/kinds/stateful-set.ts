@@ -1,5 +1,6 @@
 import type { StatefulSet } from '../../api/generated/apps-v1'
 import type { Pod } from '../../api/generated/core-v1'
+import { isReady } from '../../api/machinery/conditions'
 import { counted, worded } from '../base/words'
 import { equalityRow } from './comparison'
 import type { Details, Kind, RelatedObjects, Status } from './kind'
@@ -153,10 +154,6 @@ function nextSteps(set: StatefulSet, { pods }: RelatedObjects): readonly string[
   return isOnDelete(set) && pods.some(isOld)
     ? ['Pods keep their template until you delete them. New ones get the latest.']
     : []
-}
-
-function isReady({ status }: Pod): boolean {
-  return status?.conditions?.some((c) => c.type === 'Ready' && c.status === 'True') === true
 }
 
 function detailsOf({ spec }: StatefulSet): Details {

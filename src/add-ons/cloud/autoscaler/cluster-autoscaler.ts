@@ -1,5 +1,6 @@
 import type { Node, Pod } from '../../../api/generated/core-v1'
 import type { PodDisruptionBudget } from '../../../api/generated/policy-v1'
+import { isReady } from '../../../api/machinery/conditions'
 import { controllerOf } from '../../../api/object'
 import { NODES, PODDISRUPTIONBUDGETS, PODS } from '../../../api/resources'
 import { ApiClient } from '../../../client/api-client'
@@ -388,9 +389,6 @@ function movesAll(
   }
   return true
 }
-
-const isReady = ({ status }: Node): boolean =>
-  status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True') ?? false
 
 function isUnschedulable({ metadata, spec, status }: Pod): boolean {
   if (spec.nodeName || metadata.deletionTimestamp || (spec.priority ?? 0) < expendableBelow) {

@@ -1,4 +1,5 @@
 import type { Node, Taint } from '../../../api/generated/core-v1'
+import { isReady } from '../../../api/machinery/conditions'
 import { parseTime } from '../../../api/machinery/time'
 import { NODES } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
@@ -84,6 +85,3 @@ class CloudNodeLifecycle {
     this.#recorder.event(subject, 'Warning', 'DeletingNodeFailed', failure)
   }
 }
-
-const isReady = ({ status }: Node): boolean =>
-  status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True') ?? false

@@ -1,5 +1,6 @@
 import type { Node, Service } from '../../../api/generated/core-v1'
 import type { EndpointSlice } from '../../../api/generated/discovery-v1'
+import { isReady } from '../../../api/machinery/conditions'
 import { goQuote } from '../../../api/machinery/go-text'
 import { keyOf } from '../../../api/object'
 import { ENDPOINTSLICES, NODES, SERVICES } from '../../../api/resources'
@@ -126,7 +127,6 @@ class MetallbSpeaker implements Process {
 const serviceOf = ({ metadata }: EndpointSlice) =>
   `${metadata.namespace}/${metadata.labels?.[serviceLabel] ?? ''}`
 
-function maySpeak({ metadata, status }: Node): boolean {
-  const isReady = status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True')
-  return isReady === true && metadata.labels?.[excludeLabel] === undefined
+function maySpeak(node: Node): boolean {
+  return isReady(node) && node.metadata.labels?.[excludeLabel] === undefined
 }

@@ -1,5 +1,6 @@
 import type { Node, Pod, Service } from '../../../api/generated/core-v1'
 import type { Ingress } from '../../../api/generated/networking-v1'
+import { isReady } from '../../../api/machinery/conditions'
 import { INGRESSES, NODES, PODS, SERVICES } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import type { Task } from '../../../sim/task'
@@ -40,9 +41,9 @@ export function* addresses(place: StatusPlace): Task<readonly Place[] | undefine
   })
   if (!listed.ok) return undefined
   const found = new Set<string>()
-  for (const { spec, status } of listed.value.items) {
-    const isReady = status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True')
-    if (status?.phase !== 'Running' || !isReady || !spec.nodeName) continue
+  for (const pod of listed.value.items) {
+    const { spec, status } = pod
+    if (status?.phase !== 'Running' || !isReady(pod) || !spec.nodeName) continue
     const node = yield* client.get<Node>(NODES, { name: spec.nodeName })
     const address = node.ok && nodeAddress(node.value, flags.is('report-node-internal-ip-address'))
     if (address) found.add(address)

@@ -1,4 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
+import { isReady } from '../../../api/machinery/conditions'
 import { resourcePath } from '../../../api/object'
 import { PODS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
@@ -39,11 +40,7 @@ export function* runAttached(call: Call, writing: Writing, pod: Pod): Task<numbe
 
 const hasSucceeded = ({ status }: Pod) => status.phase === 'Succeeded'
 const isOver = (pod: Pod) => hasSucceeded(pod) || pod.status.phase === 'Failed'
-const hasBegun = (pod: Pod) =>
-  isOver(pod) ||
-  (pod.status.phase === 'Running' &&
-    pod.status.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ===
-      true)
+const hasBegun = (pod: Pod) => isOver(pod) || (pod.status.phase === 'Running' && isReady(pod))
 
 function* untilPod(call: Call, target: Target, isMeant: (pod: Pod) => boolean): Task<Pod> {
   const timeout = call.flags.duration('pod-running-timeout') || undefined

@@ -1,5 +1,6 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import type { LabelSelector } from '../../../api/generated/meta-v1'
+import { readyCondition } from '../../../api/machinery/conditions'
 import { requirementsText, selectorRequirements } from '../../../api/machinery/selectors'
 import { parseTime } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
@@ -74,8 +75,8 @@ function comparisonFor(order: 'logs' | 'attach') {
       (parseTime(b.metadata.creationTimestamp ?? '') ?? 0)
 }
 
-function readySince({ status }: Pod): number | undefined {
-  const ready = status.conditions?.find(({ type }) => type === 'Ready')
+function readySince(pod: Pod): number | undefined {
+  const ready = readyCondition(pod)
   return ready?.status === 'True' ? parseTime(ready.lastTransitionTime ?? '') : undefined
 }
 

@@ -1,4 +1,5 @@
 import type { Node } from '../../../api/generated/core-v1'
+import { isReady } from '../../../api/machinery/conditions'
 import { NODES } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
 import { formatDate } from '../../../userland/shell/dates'
@@ -7,9 +8,6 @@ import { answered, type Call, isMaster, KubeadmFailure, readConfiguration, worke
 const masterLabel = 'node-role.kubernetes.io/control-plane'
 const kubeletFile = '/var/lib/kubelet/config.yaml'
 const manifests = '/etc/kubernetes/manifests'
-
-const isReady = ({ status }: Node) =>
-  status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True') === true
 
 /** `kubeadm upgrade plan`: nothing newer than what runs can be had here. */
 export function* plan(call: Call): Task<number> {

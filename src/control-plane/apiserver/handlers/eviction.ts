@@ -1,6 +1,7 @@
 import type { Pod, PodCondition } from '../../../api/generated/core-v1'
 import type { Status } from '../../../api/generated/meta-v1'
 import type { Eviction, PodDisruptionBudget } from '../../../api/generated/policy-v1'
+import { isReady } from '../../../api/machinery/conditions'
 import { selectorMatches } from '../../../api/machinery/selectors'
 import { failure, notFoundStatus, tooManyRequestsStatus } from '../../../api/machinery/status'
 import { formatTime } from '../../../api/machinery/time'
@@ -80,10 +81,6 @@ function* spend(backend: Backend, request: ResourceRequest, pod: Pod): Task<Stat
     return isDryRun(request) ? { type: 'answer', object } : { type: 'put', object }
   })
   return spent.ok ? undefined : spent.status
-}
-
-function isReady(pod: Pod): boolean {
-  return pod.status?.conditions?.some((c) => c.type === 'Ready' && c.status === 'True') ?? false
 }
 
 function mayGoUnready({ spec, status }: PodDisruptionBudget): boolean {

@@ -2,13 +2,14 @@
 // `podsShouldBeOnNode` and `updateDaemonSetStatus`.
 import type { DaemonSet, DaemonSetStatus } from '../../../api/generated/apps-v1'
 import type { Node, Pod, PodSpec, Toleration } from '../../../api/generated/core-v1'
+import { isReady } from '../../../api/machinery/conditions'
 import { nodeFitsPod } from '../../../api/machinery/node-selector'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { tolerates } from '../../../api/machinery/toleration'
 import { DAEMONSETS } from '../../../api/resources'
 import type { Micros } from '../../../sim/time'
 import { controllerRef } from '../owners'
-import { isPodAvailable, isPodReady, isPodTerminal } from '../pod-state'
+import { isPodAvailable, isPodTerminal } from '../pod-state'
 import type { SettledPods } from './settled-nodes'
 
 export const hashLabel = 'controller-revision-hash'
@@ -173,7 +174,7 @@ export function isSettled(
   const shouldRun = node !== undefined && placement(spec, node).shouldRun
   if (!shouldRun || !pod) return !shouldRun && !pod
   if (!isNotDeleted(pod) || isPodTerminal(pod) || !isPodUpdated(ds, pod, hash)) return false
-  return !isPodReady(pod) || isPodAvailable(pod, ds.spec.minReadySeconds ?? 0, wall)
+  return !isReady(pod) || isPodAvailable(pod, ds.spec.minReadySeconds ?? 0, wall)
 }
 
 export interface DaemonPlan {
@@ -235,7 +236,7 @@ function excessSurgePods({ ds, hash, wall }: DaemonView, running: readonly Pod[]
   const excess = running.filter((pod) => pod !== old && pod !== updated)
   if (!old || !updated) return excess
   const isReplaced = isPodAvailable(updated, ds.spec.minReadySeconds ?? 0, wall)
-  return isPodReady(old) && !isReplaced ? excess : [...excess, old]
+  return isReady(old) && !isReplaced ? excess : [...excess, old]
 }
 
 export const isNotDeleted = (pod: Pod): boolean => !pod.metadata.deletionTimestamp
@@ -284,7 +285,7 @@ export function daemonStatus(view: DaemonView, observed: boolean): DaemonSetStat
     if (!oldest) continue
     current++
     if (isPodUpdated(ds, oldest, hash)) updated++
-    if (!isPodReady(oldest)) continue
+    if (!isReady(oldest)) continue
     ready++
     if (minReady === 0 || isPodAvailable(oldest, minReady, wall)) available++
   }

@@ -1,5 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
-import { isPodReady } from '../pod-state'
+import { isReady } from '../../../api/machinery/conditions'
 
 /** Counts of a DaemonSet's pods on settled nodes, which are the nodes that need no work. */
 export interface SettledPods {
@@ -42,8 +42,8 @@ export class SettledNodeTracker implements SettledPods {
   markSettled(node: string, pod: Pod | undefined): void {
     this.dirty.delete(node)
     if (!pod) return
-    const isReady = isPodReady(pod)
-    if (isReady) this.ready++
-    this.#ready.set(node, isReady)
+    const ready = isReady(pod)
+    if (ready) this.ready++
+    this.#ready.set(node, ready)
   }
 }

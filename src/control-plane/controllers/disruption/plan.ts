@@ -6,10 +6,10 @@ import type {
   PodDisruptionBudget,
   PodDisruptionBudgetStatus,
 } from '../../../api/generated/policy-v1'
+import { isReady } from '../../../api/machinery/conditions'
 import { scaledValue } from '../../../api/machinery/int-or-string'
 import { parseTime } from '../../../api/machinery/time'
 import { type Micros, minutes } from '../../../sim/time'
-import { isPodReady } from '../pod-state'
 
 /**
  * If a pod is not deleted within this time after its eviction was admitted, it no longer counts as
@@ -72,7 +72,7 @@ export function budgetStatus(
       continue
     }
     if (since !== undefined) notDeleted.push(pod)
-    if (isPodReady(pod)) currentHealthy++
+    if (isReady(pod)) currentHealthy++
   }
   const allowed = expected <= 0 ? 0 : Math.max(0, currentHealthy - desiredHealthy)
   const { generation } = pdb.metadata

@@ -1,4 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
+import { findCondition } from '../../../api/machinery/conditions'
 import { parseTime } from '../../../api/machinery/time'
 import { keyOf } from '../../../api/object'
 import { PODS } from '../../../api/resources'
@@ -9,7 +10,7 @@ import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../clien
 import type { Task } from '../../../sim/task'
 import { type Micros, minutes } from '../../../sim/time'
 import type { ControllerContext } from '../context'
-import { isPodTerminal, podCondition, withPodCondition } from '../pod-state'
+import { isPodTerminal, withPodCondition } from '../pod-state'
 
 const staleAfter: Micros = minutes(2)
 
@@ -19,7 +20,7 @@ const staleAfter: Micros = minutes(2)
  */
 export function untilStale(pod: Pod, wall: Micros): Micros | undefined {
   if (pod.metadata.deletionTimestamp || isPodTerminal(pod)) return undefined
-  const target = podCondition(pod, 'DisruptionTarget')
+  const target = findCondition(pod, 'DisruptionTarget')
   if (target?.status !== 'True' || target.reason === 'TerminationByKubelet') return undefined
   return Math.max(0, (parseTime(target.lastTransitionTime ?? '') ?? 0) + staleAfter - wall)
 }

@@ -8,6 +8,7 @@ import type {
   Pod,
   Service,
 } from '../../../api/generated/core-v1'
+import { isReady } from '../../../api/machinery/conditions'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import {
   familiesOf,
@@ -20,7 +21,6 @@ import {
   targetPortOf,
   triggerTimeAnnotation,
 } from '../pod-endpoints'
-import { isPodReady } from '../pod-state'
 
 const managedByLabel = 'endpoints.kubernetes.io/managed-by'
 const overCapacityAnnotation = 'endpoints.kubernetes.io/over-capacity'
@@ -53,7 +53,7 @@ export function podAddress(pod: Pod, service: Service): PodAddress | undefined {
   if (ip === undefined) return undefined
   return {
     address: addressOf(pod, service, ip),
-    isReady: publishNotReadyAddresses || isPodReady(pod),
+    isReady: publishNotReadyAddresses || isReady(pod),
     ports: found,
     portsKey: JSON.stringify(found),
   }

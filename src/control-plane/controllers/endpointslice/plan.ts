@@ -6,6 +6,7 @@ import type {
   EndpointSlice,
 } from '../../../api/generated/discovery-v1'
 import type { Family } from '../../../api/machinery/address-range'
+import { isReady } from '../../../api/machinery/conditions'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { SERVICES } from '../../../api/resources'
 import { portsKey, sliceLabels } from '../endpoint-slices'
@@ -21,7 +22,6 @@ import {
   targetPortOf,
   triggerTimeAnnotation,
 } from '../pod-endpoints'
-import { isPodReady } from '../pod-state'
 import { hasTopologyAwareHints, zoneLabel } from './topology'
 
 export const managerName = 'endpointslice-controller.k8s.io'
@@ -325,7 +325,7 @@ function endpointKey({ addresses, targetRef }: Endpoint): string {
 }
 
 function endpointOf(pod: Pod, service: Service, node: Node | undefined, address: string): Endpoint {
-  const serving = isPodReady(pod)
+  const serving = isReady(pod)
   const terminating = pod.metadata.deletionTimestamp !== undefined
   const ready = service.spec.publishNotReadyAddresses === true || (serving && !terminating)
   const { nodeName } = pod.spec

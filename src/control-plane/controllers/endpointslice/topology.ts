@@ -1,6 +1,7 @@
 import type { Node, Service } from '../../../api/generated/core-v1'
 import type { Endpoint, EndpointSlice } from '../../../api/generated/discovery-v1'
 import type { Family } from '../../../api/machinery/address-range'
+import { isReady } from '../../../api/machinery/conditions'
 import { mustQuantity, quantityMilliValue } from '../../../api/machinery/quantity'
 import { familiesOf } from '../pod-endpoints'
 import type { PodEndpoint } from './plan'
@@ -139,9 +140,6 @@ const warning = (text: string, family: Family): TopologyEvent => ({
   reason: disabled,
   message: `${text}, addressType: ${family}`,
 })
-
-const isReady = ({ status }: Node): boolean =>
-  status?.conditions?.some((each) => each.type === 'Ready' && each.status === 'True') === true
 
 /**
  * Returns a key of the node fields that affect the zone shares: readiness, zone and allocatable

@@ -1,7 +1,7 @@
 import type { ContainerStatus, Pod } from '../../../api/generated/core-v1'
+import { readyCondition } from '../../../api/machinery/conditions'
 import { parseTime } from '../../../api/machinery/time'
 import { type Micros, minutes, seconds } from '../../../sim/time'
-import { podCondition } from '../pod-state'
 
 const backoffFirst: Micros = seconds(10)
 const backoffMax: Micros = minutes(10)
@@ -53,7 +53,7 @@ export function backoffLeft({ count, last }: BackoffRecord, wall: Micros): Micro
  */
 export function podFinishTime(pod: Pod): Micros {
   const { creationTimestamp, deletionTimestamp, deletionGracePeriodSeconds = 0 } = pod.metadata
-  const ready = podCondition(pod, 'Ready')
+  const ready = readyCondition(pod)
   const deleted = parseTime(deletionTimestamp ?? '')
   return (
     containersFinishTime(pod) ??

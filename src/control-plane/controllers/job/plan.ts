@@ -2,9 +2,10 @@
 // decisions of upstream's `syncJob`.
 import type { Job, JobCondition, JobStatus } from '../../../api/generated/batch-v1'
 import type { Pod } from '../../../api/generated/core-v1'
+import { isReady } from '../../../api/machinery/conditions'
 import { parseTime } from '../../../api/machinery/time'
 import { type Micros, seconds } from '../../../sim/time'
-import { isPodActive, isPodReady, isPodTerminating } from '../pod-state'
+import { isPodActive, isPodTerminating } from '../pod-state'
 import { matchFailurePolicy } from './failure-policy'
 import { failsIndex, lastFailures } from './index-failures'
 import {
@@ -88,7 +89,7 @@ export function progressOf(job: Job, pods: readonly Pod[]): JobProgress {
   const active = pods.filter(isPodActive)
   const base = {
     active,
-    ready: active.filter(isPodReady).length,
+    ready: active.filter(isReady).length,
     terminating: pods.filter(isPodTerminating).length,
     newlySucceeded,
     newlyFailed,

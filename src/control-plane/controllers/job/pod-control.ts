@@ -1,5 +1,6 @@
 import type { Job } from '../../../api/generated/batch-v1'
 import type { Pod } from '../../../api/generated/core-v1'
+import { isReady } from '../../../api/machinery/conditions'
 import { keyOf } from '../../../api/object'
 import { PODS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
@@ -10,7 +11,6 @@ import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import type { Expectations } from '../expectations'
 import { isNamespaceTerminating, PodControl } from '../pod-control'
-import { isPodReady } from '../pod-state'
 import { runInParallel, slowStartBatch } from '../slow-start'
 import { isTracked, trackingFinalizer } from './plan'
 import type { PodChanges } from './status'
@@ -114,7 +114,7 @@ export class JobPodControl {
       return error
     }
     const [error] = yield* runInParallel(this.#env, pods.map(removeOne))
-    const deletedReady = deleted.filter(isPodReady).length
+    const deletedReady = deleted.filter(isReady).length
     return { ...noPodChanges, deleted: deleted.length, deletedReady, error }
   }
 

@@ -1,5 +1,6 @@
 import type { Lease } from '../../../api/generated/coordination-v1'
 import type { Node, Pod, Taint } from '../../../api/generated/core-v1'
+import { readyCondition } from '../../../api/machinery/conditions'
 import { LEASES, NODES, PODS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import type { EventRecorder } from '../../../client/event-recorder'
@@ -11,7 +12,7 @@ import { type Future, type Task, wait } from '../../../sim/task'
 import { millis } from '../../../sim/time'
 import type { Controller, ControllerContext } from '../context'
 import { byNode, nodeIndex } from '../pod-index'
-import { podCondition, withPodCondition } from '../pod-state'
+import { withPodCondition } from '../pod-state'
 import {
   conditionTaints,
   disruptionChange,
@@ -19,7 +20,6 @@ import {
   type NodeHealth,
   notReadyTaint,
   observeHealth,
-  readyCondition,
   unknownConditions,
   unreachableTaint,
   type ZoneCount,
@@ -321,7 +321,7 @@ class NodeLifecycleController {
   *#markPodsNotReady(pods: readonly Pod[]): Task<boolean> {
     let areAllMarked = true
     for (const pod of pods) {
-      const ready = podCondition(pod, 'Ready')
+      const ready = readyCondition(pod)
       if (!ready || ready.status === 'False') continue
       const { generation } = pod.metadata
       const conditions = withPodCondition(pod.status.conditions, {

@@ -1,6 +1,7 @@
 // The decisions of the node lifecycle controller: node health, taints for conditions, and zone
 // states. Upstream's `doNoScheduleTaintingPass`, `ComputeZoneState` and `handleDisruption`.
 import type { Node, NodeCondition, Taint } from '../../../api/generated/core-v1'
+import { readyCondition } from '../../../api/machinery/conditions'
 import { parseTime } from '../../../api/machinery/time'
 import { sameTaint } from '../../../client/node-taints'
 import type { Micros } from '../../../sim/time'
@@ -9,13 +10,6 @@ export const notReadyTaint: Taint = { key: 'node.kubernetes.io/not-ready', effec
 export const unreachableTaint: Taint = {
   key: 'node.kubernetes.io/unreachable',
   effect: 'NoExecute',
-}
-
-export function readyCondition(node: Node): NodeCondition | undefined {
-  for (const condition of node.status?.conditions ?? []) {
-    if (condition.type === 'Ready') return condition
-  }
-  return undefined
 }
 
 /** A node's last observed heartbeats. Upstream's `nodeHealthData`. */

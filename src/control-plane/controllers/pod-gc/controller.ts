@@ -1,4 +1,5 @@
 import type { Node, Pod } from '../../../api/generated/core-v1'
+import { isReady } from '../../../api/machinery/conditions'
 import { NODES, PODS } from '../../../api/resources'
 import type { ApiClient } from '../../../client/api-client'
 import type { Reflector } from '../../../client/reflector'
@@ -87,7 +88,7 @@ class PodCollector {
   #view(name: string): NodeView | undefined {
     const node = this.#nodes.get(name)
     if (!node) return undefined
-    const ready = node.status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True'
+    const ready = isReady(node)
     return { ready, taints: (node.spec.taints ?? []).map(({ key }) => key) }
   }
 

@@ -1,10 +1,11 @@
 import type { ReplicaSetCondition, ReplicaSetStatus } from '../../../api/generated/apps-v1'
 import type { Pod } from '../../../api/generated/core-v1'
+import { isReady } from '../../../api/machinery/conditions'
 import type { Labels } from '../../../api/machinery/selectors'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import type { ApiError } from '../../../client/request'
 import type { Micros } from '../../../sim/time'
-import { isPodAvailable, isPodReady } from '../pod-state'
+import { isPodAvailable } from '../pod-state'
 
 /** The most pods that one sync creates or deletes. */
 export const burstReplicas = 500
@@ -60,7 +61,7 @@ export function replicaSetStatus(
   let available = 0
   for (const pod of observed.active) {
     if (hasLabels(pod.metadata.labels, spec.templateLabels)) fullyLabeled++
-    if (!isPodReady(pod)) continue
+    if (!isReady(pod)) continue
     ready++
     if (spec.minReadySeconds === 0 || isPodAvailable(pod, spec.minReadySeconds, observed.wall)) {
       available++

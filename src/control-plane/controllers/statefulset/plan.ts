@@ -1,9 +1,10 @@
 import type { StatefulSet, StatefulSetStatus } from '../../../api/generated/apps-v1'
 import type { PersistentVolumeClaim, Pod, PodTemplateSpec } from '../../../api/generated/core-v1'
+import { isReady } from '../../../api/machinery/conditions'
 import { STATEFULSETS } from '../../../api/resources'
 import type { Micros } from '../../../sim/time'
 import { controllerRef } from '../owners'
-import { isPodAvailable, isPodReady } from '../pod-state'
+import { isPodAvailable } from '../pod-state'
 
 export const revisionLabel = 'controller-revision-hash'
 export const hashLabel = 'controller.kubernetes.io/hash'
@@ -47,7 +48,7 @@ export interface StatefulSetView {
 
 /** Whether the pod is running, ready and not terminating. */
 const isHealthy = (pod: Pod): boolean =>
-  pod.status?.phase === 'Running' && isPodReady(pod) && !pod.metadata.deletionTimestamp
+  pod.status?.phase === 'Running' && isReady(pod) && !pod.metadata.deletionTimestamp
 
 const isTerminal = (pod: Pod): boolean =>
   pod.status?.phase === 'Failed' || pod.status?.phase === 'Succeeded'
@@ -139,7 +140,7 @@ export function statefulSetStatus(
   let [replicas, ready, available, onCurrent, onUpdate] = [0, 0, 0, 0, 0]
   for (const pod of pods) {
     replicas++
-    if (pod.status?.phase === 'Running' && isPodReady(pod)) {
+    if (pod.status?.phase === 'Running' && isReady(pod)) {
       ready++
       if (isPodAvailable(pod, minReady, wall)) available++
     }

@@ -1,4 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
+import { isReady } from '../../../api/machinery/conditions'
 import { formatMicroTime, formatTime } from '../../../api/machinery/time'
 import { keyOf } from '../../../api/object'
 import { LEASES, NODES, PODS } from '../../../api/resources'
@@ -7,7 +8,6 @@ import { Informer } from '../../../client/informer'
 import type { Process, ProcessEnv } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { millis, seconds } from '../../../sim/time'
-import { isPodReady } from '../pod-state'
 
 /**
  * Returns the exit code of a fake container that exits immediately, based on its image: `true`,
@@ -116,7 +116,7 @@ export class FakeNodes implements Process {
     if (!pod.spec.nodeName) return pod.spec.nodeSelector ? undefined : this.#bind(pod)
     if (pod.metadata.deletionTimestamp) return this.#finishDeletion(pod)
     const wasMarkedNotReady =
-      pod.status?.phase === 'Running' && !isPodReady(pod) && !pod.metadata.labels?.broken
+      pod.status?.phase === 'Running' && !isReady(pod) && !pod.metadata.labels?.broken
     return pod.status?.phase === 'Pending' || wasMarkedNotReady ? this.#runPod(pod) : undefined
   }
 

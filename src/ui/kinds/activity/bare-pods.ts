@@ -1,4 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
+import { isReady } from '../../../api/machinery/conditions'
 import { controllerOf, keyOf } from '../../../api/object'
 import { subjectOf } from '../../session/object-path'
 import { imagesOf, shortImage } from '../pod/names'
@@ -6,7 +7,7 @@ import type { ActivityContext, TableChanges } from './activity-context'
 import type { Caption } from './caption'
 import type { Narrator } from './narrator'
 import { troubleOf } from './pod-trouble'
-import { isReady, readyTime } from './ready-pods'
+import { readyTime } from './ready-pods'
 import { TROUBLE_REASONS } from './workloads'
 
 /**

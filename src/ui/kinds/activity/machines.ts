@@ -1,4 +1,5 @@
 import type { Node } from '../../../api/generated/core-v1'
+import { readyCondition } from '../../../api/machinery/conditions'
 import type { LabState, MachineState } from '../../../lab/state'
 import { counted, listed, worded } from '../../base/words'
 import { isUp } from '../../session/lab-store'
@@ -129,7 +130,7 @@ export class MachineNarrator implements Narrator {
     const base = { topic, subjects: [machineSubject(id)], tone: 'good' } as const
     if (machine?.power === 'on' && isReady) {
       this.#returns.delete(id)
-      const ready = node?.status?.conditions?.find(({ type }) => type === 'Ready')
+      const ready = readyCondition(node)
       const readyAt = context.timeOf(ready?.lastTransitionTime)
       const time = isNode
         ? Math.min(context.now, readyAt > since ? readyAt : heartbeatAt)

@@ -1,4 +1,5 @@
 import type { Node, Pod } from '../../../api/generated/core-v1'
+import { readyCondition } from '../../../api/machinery/conditions'
 import { controllerOf } from '../../../api/object'
 import { durationText, microsOf } from '../../base/time'
 import { counted, worded } from '../../base/words'
@@ -68,7 +69,7 @@ export class NotReadyNodes {
 
   #open(node: Node, context: ActivityContext): void {
     const { name } = node.metadata
-    const { status, message, lastTransitionTime } = readyOf(node) ?? {}
+    const { status, message, lastTransitionTime } = readyCondition(node) ?? {}
     this.#close(name)
     const time = context.timeOfChange(lastTransitionTime)
     const why = status === 'Unknown' ? undefined : message
@@ -99,16 +100,12 @@ export class NotReadyNodes {
   }
 
   #readyAgainCaption(node: Node, context: ActivityContext): Caption {
-    const time = context.timeOfChange(readyOf(node)?.lastTransitionTime)
+    const time = context.timeOfChange(readyCondition(node)?.lastTransitionTime)
     const { topic, names } = this.#backGrouper.add('ready', node.metadata.name, time)
     const text = `${namesOrCount(names, 'node')} ${worded(names.length, 'is')} Ready again.`
     const subjects = names.map(machineSubject)
     return { topic, time, tone: 'good', reason: 'Ready', text, subjects, mark: 'recovery' }
   }
-}
-
-function readyOf(node: Node | undefined) {
-  return node?.status?.conditions?.find(({ type }) => type === 'Ready')
 }
 
 /** Returns the virtual time at which a Node's Lease was last renewed, or 0 if it has no Lease. */
@@ -181,7 +178,7 @@ function evictionsOn(name: string, context: ActivityContext): readonly number[] 
   const { tables, lab } = context
   const node = tables.nodes.get(name)
   const taints = node?.spec?.taints?.filter(({ effect }) => effect === 'NoExecute') ?? []
-  const noticed = taints[0]?.timeAdded ?? readyOf(node)?.lastTransitionTime
+  const noticed = taints[0]?.timeAdded ?? readyCondition(node)?.lastTransitionTime
   const added = microsOf(noticed, lab.epochMs) ?? lab.time
   // A newly elected controller manager restarts the toleration timers.
   const start = Math.max(added, controllersActiveFrom(tables.leases, lab))

@@ -1,4 +1,5 @@
 import type { ContainerStatus, Pod } from '../../../api/generated/core-v1'
+import { readyCondition } from '../../../api/machinery/conditions'
 import { microsOf } from '../../base/time'
 import { counted, listed } from '../../base/words'
 import { shortImage } from '../pod/names'
@@ -190,7 +191,7 @@ function whyUnschedulable(message: string): string {
 
 function unreadyTrouble(pod: Pod, context: ActivityContext): Trouble | undefined {
   if (!context.hints.unready.has(pod.metadata.uid ?? '')) return undefined
-  const ready = pod.status?.conditions?.find(({ type }) => type === 'Ready')
+  const ready = readyCondition(pod)
   const since = microsOf(ready?.lastTransitionTime, context.lab.epochMs) ?? context.now
   const isRunning = pod.status?.phase === 'Running' && ready?.status === 'False'
   if (!isRunning || context.now - since < UNREADY_MIN) return undefined

@@ -1,5 +1,6 @@
 import type { Deployment } from '../../../api/generated/apps-v1'
 import type { Pod } from '../../../api/generated/core-v1'
+import { isReady, readyCondition } from '../../../api/machinery/conditions'
 import { controllerOf, type KubeObject, keyOf } from '../../../api/object'
 import { microsOf } from '../../base/time'
 import { subjectOf } from '../../session/object-path'
@@ -14,7 +15,7 @@ import {
 import type { Caption } from './caption'
 import { type LostPod, lossText, type PodLoss } from './loss-text'
 import { machineSubject, type Narrator } from './narrator'
-import { isReady, readyTime } from './ready-pods'
+import { readyTime } from './ready-pods'
 import { workloadProgress } from './workload-progress'
 
 const SECOND = 1_000_000
@@ -113,8 +114,7 @@ export class ReplacedPodsNarrator implements Narrator {
  */
 function notReadyDuration(name: string, pod: Pod, context: ActivityContext): number {
   const { tables, lab } = context
-  const conditions = tables.nodes.get(name)?.status?.conditions
-  const ready = conditions?.find(({ type }) => type === 'Ready')
+  const ready = readyCondition(tables.nodes.get(name))
   const since = microsOf(ready?.lastTransitionTime, lab.epochMs) ?? 0
   return Math.round((deletedAt(pod, context) - since) / (5 * SECOND)) * 5 * SECOND
 }

@@ -1,4 +1,5 @@
 import type { Pod, Service } from '../../../api/generated/core-v1'
+import { isReady } from '../../../api/machinery/conditions'
 import { keyOf } from '../../../api/object'
 import { counted } from '../../base/words'
 import { subjectOf } from '../../session/object-path'
@@ -6,7 +7,6 @@ import { selectorText } from '../relations'
 import type { ActivityContext, TableChanges } from './activity-context'
 import type { Caption } from './caption'
 import type { Narrator } from './narrator'
-import { isReady } from './ready-pods'
 
 /** How long a Service may select no pods before it gets a caption, in microseconds. */
 const EMPTY_GRACE_PERIOD = 3_000_000

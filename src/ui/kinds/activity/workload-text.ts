@@ -1,7 +1,7 @@
 import type { Pod } from '../../../api/generated/core-v1'
+import { isReady } from '../../../api/machinery/conditions'
 import { counted, listed } from '../../base/words'
 import type { Trouble } from './pod-trouble'
-import { isReady } from './ready-pods'
 import type { WorkloadProgress } from './workload-progress'
 
 /**

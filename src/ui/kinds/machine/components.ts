@@ -1,4 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
+import { isReady } from '../../../api/machinery/conditions'
 import { controllerOf } from '../../../api/object'
 import type { MachineState } from '../../../lab/state'
 
@@ -63,7 +64,7 @@ export function componentViews(
   return componentNames.map((name) => {
     const process = machine.processes.find((p) => p.name === name || p.name.endsWith(`/${name}`))
     const pod = pods[name]
-    const ready = pod?.status?.conditions?.find((c) => c.type === 'Ready')?.status === 'True'
+    const ready = isReady(pod)
     const runs = machine.power === 'on' && process?.state === 'running'
     const state = !runs ? 'down' : ready || !pod ? 'running' : 'starting'
     const active = leaders.holders[name] === machine.id

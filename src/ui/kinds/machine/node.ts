@@ -1,4 +1,5 @@
 import type { Node } from '../../../api/generated/core-v1'
+import { readyCondition } from '../../../api/machinery/conditions'
 import type { Kind } from '../kind'
 import { isUninitialized, readyStatusOf } from './state'
 
@@ -11,7 +12,7 @@ export const node = {
   status(object) {
     const isReady = readyStatusOf(object) === 'True'
     const word = isReady ? 'Ready' : 'NotReady'
-    const message = object.status?.conditions?.find((c) => c.type === 'Ready')?.message
+    const message = readyCondition(object)?.message
     if (!isReady) return { tone: 'red', word, sentence: message ?? 'Its kubelet has not reported.' }
     if (object.spec?.unschedulable) {
       return {

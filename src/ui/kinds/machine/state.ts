@@ -1,4 +1,5 @@
 import type { Node } from '../../../api/generated/core-v1'
+import { readyCondition } from '../../../api/machinery/conditions'
 import type { MachineState } from '../../../lab/state'
 import { listed } from '../../base/words'
 import { type Reach, reachOf, slowLinkOf } from './reach'
@@ -40,7 +41,7 @@ export interface MachineView {
 
 export function readyStatusOf(node: Node | undefined): MachineView['ready'] {
   if (!node) return 'missing'
-  const status = node.status?.conditions?.find((c) => c.type === 'Ready')?.status
+  const status = readyCondition(node)?.status
   return status === 'True' || status === 'False' ? status : 'Unknown'
 }
 
@@ -57,7 +58,7 @@ export const isUninitialized = (node: Node | undefined): boolean =>
  * kubelet set at registration.
  */
 export function isNotReadyYet(node: Node): boolean {
-  const ready = node.status?.conditions?.find((c) => c.type === 'Ready')
+  const ready = readyCondition(node)
   const since = Date.parse(ready?.lastTransitionTime ?? '')
   const created = Date.parse(node.metadata.creationTimestamp ?? '')
   return ready?.status === 'False' && since - created <= registrationMs
@@ -167,6 +168,6 @@ function plainSentence(
       ? `${id} is on and Ready. Its provider hasn't initialized it, so it gets no pods yet.`
       : `${id} is on and Ready.`
   }
-  const message = node?.status?.conditions?.find((c) => c.type === 'Ready')?.message
+  const message = readyCondition(node)?.message
   return `${id} is on, but its Node is NotReady${message ? `: ${message}` : ''}.`
 }

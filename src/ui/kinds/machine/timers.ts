@@ -1,5 +1,6 @@
 import type { Lease } from '../../../api/generated/coordination-v1'
 import type { Node } from '../../../api/generated/core-v1'
+import { readyCondition } from '../../../api/machinery/conditions'
 import type { LabState, MachineState } from '../../../lab/state'
 import { microsOf } from '../../base/time'
 import type { ObjectTable } from '../../session/table'
@@ -108,7 +109,7 @@ export function notReadyTime(renewed: number, activeFrom: number): number {
  * Undefined if it has sent none.
  */
 export function lastHeartbeatTime(lease: Lease | undefined, node: Node, epochMs: number) {
-  const ready = node.status?.conditions?.find(({ type }) => type === 'Ready')
+  const ready = readyCondition(node)
   const timestamps = [lease?.spec?.renewTime, ready?.lastHeartbeatTime]
   const times = timestamps.flatMap((stamp) => microsOf(stamp, epochMs) ?? [])
   return times.length > 0 ? Math.max(...times) : undefined

@@ -1,4 +1,5 @@
 import type { ContainerStatus, Pod } from '../../../api/generated/core-v1'
+import { readyCondition } from '../../../api/machinery/conditions'
 import { isSidecar, readyContainers, restartsOf } from './containers'
 
 /** The display states of a pod. `marks/pod-icon.tsx` gives each its icon and tone. */
@@ -290,7 +291,7 @@ function goDuration(text: string): string {
 }
 
 function runningSummary(pod: Pod): StateSummary {
-  const ready = pod.status?.conditions?.find((c) => c.type === 'Ready')
+  const ready = readyCondition(pod)
   const count = readyContainers(pod)
   if (ready?.status === 'True') {
     const all = count.total === 1 ? 'Its container is' : `All ${count.total} containers are`

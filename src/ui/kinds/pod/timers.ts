@@ -1,4 +1,5 @@
 import type { Node, Pod, Taint, Toleration } from '../../../api/generated/core-v1'
+import { readyCondition } from '../../../api/machinery/conditions'
 import { keyOf } from '../../../api/object'
 import type { LabState } from '../../../lab/state'
 import { microsOf } from '../../base/time'
@@ -115,8 +116,12 @@ const TAINT_DELAY = 5 * SECOND
  * their pods.
  */
 export function taintTimers(nodes: readonly Node[], epochMs: number): LabTimer[] {
-  return nodes.flatMap(({ metadata: { name }, spec, status }): LabTimer[] => {
-    const ready = status?.conditions?.find(({ type }) => type === 'Ready')
+  return nodes.flatMap((node): LabTimer[] => {
+    const {
+      metadata: { name },
+      spec,
+    } = node
+    const ready = readyCondition(node)
     if (ready?.status !== 'Unknown') return []
     const isTainted = spec?.taints?.some(({ effect }) => effect === 'NoExecute')
     const start = microsOf(ready.lastTransitionTime, epochMs)

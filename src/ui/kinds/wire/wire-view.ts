@@ -1,4 +1,5 @@
 import type { Pod, Service } from '../../../api/generated/core-v1'
+import { readyCondition } from '../../../api/machinery/conditions'
 import type { KubeObject } from '../../../api/object'
 import { splitKey } from '../../../api/object'
 import { clockText, microsOf } from '../../base/time'
@@ -304,7 +305,7 @@ function endpointView(session: Session, serviceKey: string, to: string): WireVie
   const tones = { ready: 'tone-green', unreachable: 'tone-red' } as const
   const tone = tones[endpoint.state as 'ready' | 'unreachable'] ?? 'tone-amber'
   const partialFault = endpoint.state === 'ready' ? endpoint.faultText : undefined
-  const condition = pod?.status?.conditions?.find(({ type }) => type === 'Ready')
+  const condition = readyCondition(pod)
   const changed = clockTextOf(session, condition?.lastTransitionTime)
   const word = condition?.status === 'True' ? 'Ready since' : 'Not ready since'
   return {

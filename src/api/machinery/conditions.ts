@@ -1,0 +1,31 @@
+interface Condition {
+  readonly type: string
+  readonly status: string
+}
+
+/** An object with `status.conditions`, such as a Node or a Pod. */
+interface WithConditions<C extends Condition = Condition> {
+  readonly status?: { readonly conditions?: readonly C[] | undefined } | undefined
+}
+
+/** apimachinery's `FindStatusCondition`. Undefined if the object or the condition is missing. */
+export function findCondition<C extends Condition>(
+  object: WithConditions<C> | undefined,
+  type: string,
+): C | undefined {
+  for (const condition of object?.status?.conditions ?? []) {
+    if (condition.type === type) return condition
+  }
+  return undefined
+}
+
+export function readyCondition<C extends Condition>(
+  object: WithConditions<C> | undefined,
+): C | undefined {
+  return findCondition(object, 'Ready')
+}
+
+/** Kubernetes' `IsNodeReady` and `IsPodReady`: the Ready condition exists and is True. */
+export function isReady(object: WithConditions | undefined): boolean {
+  return readyCondition(object)?.status === 'True'
+}
