@@ -1,5 +1,6 @@
 import type { Namespace, Pod, Service } from '../../api/generated/core-v1'
 import type { Endpoint, EndpointSlice } from '../../api/generated/discovery-v1'
+import { owningServiceKey } from '../../api/machinery/endpoint-slice'
 import { type KubeObject, keyOf } from '../../api/object'
 import { ENDPOINTSLICES, NAMESPACES, PODS, SERVICES } from '../../api/resources'
 import type { ApiClient } from '../../client/api-client'
@@ -12,10 +13,6 @@ import { seconds } from '../../sim/time'
 const byService = 'service'
 const byAddress = 'address'
 const bySecondAddress = 'second address'
-const serviceLabel = 'kubernetes.io/service-name'
-
-const serviceOf = ({ metadata }: EndpointSlice) =>
-  `${metadata.namespace}/${metadata.labels?.[serviceLabel] ?? ''}`
 
 /** An endpoint by its Service. */
 export interface NamedEndpoint {
@@ -43,7 +40,7 @@ export class ClusterRecords {
     this.#namespaces = this.#informers.for<Namespace>(NAMESPACES).store
     this.#services.addIndex(byAddress, ({ spec }) => spec.clusterIP ?? '')
     this.#services.addIndex(bySecondAddress, ({ spec }) => spec.clusterIPs?.[1] ?? '')
-    this.#slices.addIndex(byService, serviceOf)
+    this.#slices.addIndex(byService, owningServiceKey)
     const note = () => {
       this.serial = Math.floor(env.clock.wall() / seconds(1))
     }
@@ -101,7 +98,7 @@ export class ClusterRecords {
     for (const slice of this.#slices.values()) {
       for (const endpoint of slice.endpoints ?? []) {
         if (endpoint.addresses[0] !== address || !isServed(endpoint)) continue
-        found.push({ service: serviceOf(slice), endpoint })
+        found.push({ service: owningServiceKey(slice), endpoint })
       }
     }
     return found

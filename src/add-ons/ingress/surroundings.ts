@@ -1,6 +1,7 @@
 import type { Secret, Service } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import { decodeBase64 } from '../../api/machinery/base64'
+import { owningServiceKey } from '../../api/machinery/endpoint-slice'
 import { type KubeObject, keyOf } from '../../api/object'
 import { ENDPOINTSLICES, SECRETS, SERVICES } from '../../api/resources'
 import type { InformerSet } from '../../client/informer'
@@ -11,10 +12,6 @@ import type { Certificate } from '../../userland/net/network'
 import type { Backends } from './endpoints'
 
 const byService = 'service'
-const serviceLabel = 'kubernetes.io/service-name'
-
-const serviceOf = ({ metadata }: EndpointSlice) =>
-  `${metadata.namespace}/${metadata.labels?.[serviceLabel] ?? ''}`
 
 /**
  * Services, endpoints and Secrets, as far as rules name them: only changes of what was looked up since
@@ -30,7 +27,7 @@ export class Surroundings implements Backends {
     this.#services = informers.for<Service>(SERVICES).store
     this.#slices = informers.for<EndpointSlice>(ENDPOINTSLICES).store
     this.#secrets = informers.for<Secret>(SECRETS).store
-    this.#slices.addIndex(byService, serviceOf)
+    this.#slices.addIndex(byService, owningServiceKey)
     const tell = (name: string) => {
       if (this.#used.has(name)) onChange()
     }
@@ -39,7 +36,7 @@ export class Surroundings implements Backends {
       store.addHandler({ onAdd: changed, onUpdate: changed, onDelete: changed })
     }
     on(this.#services, (service) => `service ${keyOf(service)}`)
-    on(this.#slices, (slice) => `service ${serviceOf(slice)}`)
+    on(this.#slices, (slice) => `service ${owningServiceKey(slice)}`)
     on(this.#secrets, (secret) => `secret ${keyOf(secret)}`)
   }
 

@@ -1,5 +1,6 @@
 import type { Endpoints, Service } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
+import { serviceNameLabel } from '../../api/machinery/endpoint-slice'
 import { formatTime } from '../../api/machinery/time'
 import { type KubeObject, splitKey } from '../../api/object'
 import { type Task, wait } from '../../sim/task'
@@ -204,7 +205,7 @@ export class MasterEndpoints {
       metadata: {
         ...old?.metadata,
         generation: (old?.metadata.generation ?? 0) + 1,
-        labels: { 'kubernetes.io/service-name': 'kubernetes' },
+        labels: { [serviceNameLabel]: 'kubernetes' },
       },
       addressType: 'IPv4',
       endpoints: addresses.map((ip) => ({ addresses: [ip], conditions: { ready: true } })),

@@ -1,7 +1,7 @@
 // Labels and keys that the EndpointSlice controller and the mirroring controller share.
 import type { EndpointPort, EndpointSlice } from '../../api/generated/discovery-v1'
+import { serviceNameLabel } from '../../api/machinery/endpoint-slice'
 
-const serviceNameLabel = 'kubernetes.io/service-name'
 const managedByLabel = 'endpointslice.kubernetes.io/managed-by'
 
 /**

@@ -1,5 +1,6 @@
 import type { Node, Service } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
+import { owningServiceKey } from '../../api/machinery/endpoint-slice'
 import { keyOf } from '../../api/object'
 import { ENDPOINTSLICES, NODES, SERVICES } from '../../api/resources'
 import { ApiClient } from '../../client/api-client'
@@ -25,7 +26,6 @@ export interface KubeProxyOptions {
 }
 
 const serviceIndex = 'service'
-const serviceLabel = 'kubernetes.io/service-name'
 /** Whose value is another proxy's name leaves a service to that one. */
 const otherProxyLabel = 'service.kubernetes.io/service-proxy-name'
 const zoneLabel = 'topology.kubernetes.io/zone'
@@ -90,10 +90,10 @@ export class KubeProxy implements Process {
       recorder.event(node, 'Warning', 'IPVSDeprecation', deprecation)
     }
     this.#cleanUp()
-    this.#slices.addIndex(serviceIndex, (slice) => serviceOf(slice))
+    this.#slices.addIndex(serviceIndex, (slice) => owningServiceKey(slice))
     const service = (object: Service) => this.#touch(keyOf(object))
     this.#services.addHandler({ onAdd: service, onUpdate: service, onDelete: service })
-    const slice = (object: EndpointSlice) => this.#touch(serviceOf(object))
+    const slice = (object: EndpointSlice) => this.#touch(owningServiceKey(object))
     this.#slices.addHandler({ onAdd: slice, onUpdate: slice, onDelete: slice })
     const locate = (object: Node) => this.#locate(object)
     const fieldSelector = `metadata.name=${this.#options.nodeName}`
@@ -185,8 +185,4 @@ export class KubeProxy implements Process {
     const zone = labels?.[zoneLabel]
     this.#kernel.place = { node: name, ...(zone ? { zone } : {}) }
   }
-}
-
-function serviceOf(slice: EndpointSlice): string {
-  return `${slice.metadata.namespace}/${slice.metadata.labels?.[serviceLabel] ?? ''}`
 }

@@ -1,3 +1,4 @@
+import { serviceNameLabel } from '../../api/machinery/endpoint-slice'
 import type { ApiRequest } from '../../client/request'
 import { createCluster } from '../../cluster/create-cluster'
 import { defaultSpec } from '../../lab/spec'
@@ -132,7 +133,7 @@ const serviceOf = (n: number) => ({
 })
 
 const sliceOf = (n: number) => ({
-  metadata: { name: nameOf(n), labels: { 'kubernetes.io/service-name': nameOf(n) } },
+  metadata: { name: nameOf(n), labels: { [serviceNameLabel]: nameOf(n) } },
   addressType: 'IPv4',
   ports: [{ name: '', port: 8080 }],
   endpoints: Array.from({ length: endpointsPerService }, (_, i) => ({

@@ -1,6 +1,7 @@
 import type { Deployment, ReplicaSet } from '../../api/generated/apps-v1'
 import type { Pod, Service } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
+import { serviceNameLabel } from '../../api/machinery/endpoint-slice'
 import type { Simulation } from '../../sim/simulation'
 import { runtimePods } from './physical-rules'
 import { nameOf, type QuietObjects } from './quiet-objects'
@@ -84,7 +85,7 @@ function serviceFindings(objects: QuietObjects, service: Service): Finding[] {
   const { name, namespace } = service.metadata
   const inSlices = objects.slices
     .filter(({ metadata }) => {
-      const label = metadata.labels?.['kubernetes.io/service-name']
+      const label = metadata.labels?.[serviceNameLabel]
       return label === name && metadata.namespace === namespace
     })
     .flatMap(({ endpoints }) => endpoints ?? [])

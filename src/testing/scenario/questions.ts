@@ -1,6 +1,7 @@
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
+import { serviceNameLabel } from '../../api/machinery/endpoint-slice'
 import { ENDPOINTSLICES, NODES, PODS } from '../../api/resources'
 import type { Scenario } from './scenario'
 
@@ -23,7 +24,7 @@ export function nodeIsReady(c: Scenario, name: string): boolean {
 export function endpointsOf(c: Scenario, service: string): readonly string[] {
   return c
     .view(ENDPOINTSLICES)
-    .all.filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === service)
+    .all.filter(({ metadata }) => metadata.labels?.[serviceNameLabel] === service)
     .flatMap(({ endpoints }) => endpoints ?? [])
     .filter(({ conditions }) => conditions?.ready !== false)
     .map(({ targetRef }) => targetRef?.name ?? '')

@@ -1,10 +1,11 @@
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
+import { serviceNameLabel } from '../../api/machinery/endpoint-slice'
 import { counted, worded } from '../base/words'
 import type { Detail, Kind } from './kind'
 
 export const endpointSlice = {
   status({ endpoints = [], metadata }) {
-    const service = metadata.labels?.['kubernetes.io/service-name']
+    const service = metadata.labels?.[serviceNameLabel]
     const endpointsPhrase = service ? `the endpoints of Service ${service}` : 'endpoints'
     if (endpoints.length === 0) {
       const sentence = `It lists ${endpointsPhrase}. There are none, because no pod matches.`

@@ -1,6 +1,7 @@
 import type { Node, Service } from '../../../api/generated/core-v1'
 import type { EndpointSlice } from '../../../api/generated/discovery-v1'
 import { isReady } from '../../../api/machinery/conditions'
+import { owningServiceKey } from '../../../api/machinery/endpoint-slice'
 import { goQuote } from '../../../api/machinery/go-text'
 import { keyOf } from '../../../api/object'
 import { ENDPOINTSLICES, NODES, SERVICES } from '../../../api/resources'
@@ -16,7 +17,6 @@ import type { PublicRoutes } from '../provider/account'
 import { metallbAccount } from './account'
 
 const serviceIndex = 'service'
-const serviceLabel = 'kubernetes.io/service-name'
 const excludeLabel = 'node.kubernetes.io/exclude-from-external-load-balancers'
 
 /** Answers for the addresses of Services, one node for each, as MetalLB does in layer 2 mode. */
@@ -49,10 +49,10 @@ class MetallbSpeaker implements Process {
   }
 
   start(): void {
-    this.#slices.addIndex(serviceIndex, serviceOf)
+    this.#slices.addIndex(serviceIndex, owningServiceKey)
     const service = (one: Service) => this.#look(keyOf(one))
     this.#services.addHandler({ onAdd: service, onUpdate: service, onDelete: service })
-    const slice = (one: EndpointSlice) => this.#look(serviceOf(one))
+    const slice = (one: EndpointSlice) => this.#look(owningServiceKey(one))
     this.#slices.addHandler({ onAdd: slice, onUpdate: slice, onDelete: slice })
     this.#nodes.addHandler({
       onAdd: () => this.#lookAtAll(),
@@ -123,9 +123,6 @@ class MetallbSpeaker implements Process {
     return first?.name
   }
 }
-
-const serviceOf = ({ metadata }: EndpointSlice) =>
-  `${metadata.namespace}/${metadata.labels?.[serviceLabel] ?? ''}`
 
 function maySpeak(node: Node): boolean {
   return isReady(node) && node.metadata.labels?.[excludeLabel] === undefined

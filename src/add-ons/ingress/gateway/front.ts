@@ -2,6 +2,7 @@ import { gatewayGroup } from '../../../api/gateway-group'
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import type { EndpointSlice } from '../../../api/generated/discovery-v1'
 import type { Gateway } from '../../../api/generated/gateway-v1'
+import { serviceNameLabel } from '../../../api/machinery/endpoint-slice'
 import { type Cidr, formatIpv4, parseIpv4 } from '../../../api/machinery/ipv4'
 import type { Reached } from './status'
 import { verdict } from './world'
@@ -59,7 +60,7 @@ export function frontSlice(
       ...rest,
       labels: {
         ...labels,
-        'kubernetes.io/service-name': rest.name,
+        [serviceNameLabel]: rest.name,
         [managedBy]: 'gateway-controller',
       },
     },

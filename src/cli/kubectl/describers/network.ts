@@ -7,6 +7,7 @@ import type {
   IPAddress,
   ServiceCIDR,
 } from '../../../api/generated/networking-v1'
+import { serviceNameLabel } from '../../../api/machinery/endpoint-slice'
 import { compareText } from '../../../api/machinery/go-text'
 import { ENDPOINTSLICES, SERVICES } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
@@ -21,7 +22,7 @@ const unset = '<unset>'
 
 const slicesOf = (call: Call, namespace: string | undefined, service: string) =>
   call.client.list(ENDPOINTSLICES, namespace, {
-    labelSelector: `kubernetes.io/service-name=${service}`,
+    labelSelector: `${serviceNameLabel}=${service}`,
   })
 
 export function* addService(to: Description, service: Service, call: Call): Task<void> {

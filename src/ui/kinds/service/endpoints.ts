@@ -1,5 +1,6 @@
 import type { Service } from '../../../api/generated/core-v1'
 import type { EndpointSlice } from '../../../api/generated/discovery-v1'
+import { serviceNameLabel } from '../../../api/machinery/endpoint-slice'
 
 export interface ServiceEndpoint {
   /** The endpoint's pod, as `namespace/name`. Empty if the endpoint doesn't refer to a pod. */
@@ -12,8 +13,6 @@ export interface ServiceEndpoint {
   /** Whether the endpoint's pod is being deleted. */
   readonly terminating: boolean
 }
-
-const SERVICE_LABEL = 'kubernetes.io/service-name'
 
 /** Returns the IP addresses of a Service's load balancers. */
 export const balancerIps = ({ status }: Service): readonly string[] =>
@@ -28,7 +27,7 @@ export function endpointsByService(
 ): ReadonlyMap<string, readonly ServiceEndpoint[]> {
   const byService = new Map<string, EndpointSlice[]>()
   for (const slice of slices) {
-    const service = slice.metadata.labels?.[SERVICE_LABEL]
+    const service = slice.metadata.labels?.[serviceNameLabel]
     if (!service) continue
     const key = `${slice.metadata.namespace}/${service}`
     const serviceSlices = byService.get(key)
