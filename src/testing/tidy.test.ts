@@ -60,8 +60,9 @@ const isComment = (line: string) => /^\s*(\/\/|\/?\*)/.test(line)
 describe('the source', () => {
   it('has no unfinished business', () => {
     const others = all.filter((file) => file !== import.meta.filename)
-    const unfinished = /\b(TODO|FIXME|XXX|HACK)\b|@ts-ignore|\bas any\b|\.(skip|only|todo)\(/
+    const unfinished = /\b(TODO|FIXME|XXX|HACK)\b|@ts-ignore|\.(skip|only|todo)\(/
     expect(findings(others, (line) => unfinished.test(line))).toEqual([])
+    expect(findings(others, (line) => !isComment(line) && /\bas any\b/.test(line))).toEqual([])
   })
 
   it('spreads no literal', () => {
