@@ -6,25 +6,30 @@ import { lastingEngine, ownEngine } from './engine-port'
 import { EngineLink, labOver, type OnFailure, transportOver } from './link'
 import type { FromEngine } from './protocol'
 
-/** The page's end of an engine worker. */
+/** The page's handle on an engine that runs in a worker. */
 export interface EngineClient {
   readonly transport: Transport
   readonly lab: LabChannel
-  /** The worker threw or could not load: nothing more will come from it. */
+  /**
+   * Registers a listener for a worker that threw or failed to load. No message follows a failure.
+   */
   onFailure(listener: OnFailure): void
   close(): void
 }
 
 export interface EngineOptions {
-  /** Of virtual time, once the cluster has booted; 1 unless given. */
+  /** The speed of virtual time once the cluster has booted. Defaults to 1. */
   readonly speed?: number | 'max'
-  /** Where the cluster has been already: it goes on from there. */
+  /** A stored run to replay first. Undefined for a new cluster. */
   readonly past?: Past | undefined
-  /** By which the page finds the same engine when it is loaded again; none: it ends with the page. */
+  /**
+   * The name of a shared worker, by which the page finds the same engine after a reload. Undefined
+   * for a dedicated worker, which ends with the page.
+   */
   readonly name?: string | undefined
 }
 
-/** Starts a cluster in a worker of its own. It boots at once. */
+/** Starts a cluster in a Web Worker. The cluster boots immediately. */
 export function startEngine(spec: ClusterSpec, options: EngineOptions = {}): EngineClient {
   const { name, past, speed = 1 } = options
   const start = { type: 'start', spec, speed, past } as const

@@ -5,7 +5,10 @@ import { isLook } from '../../cluster/looks'
 import type { Driver } from './driver'
 import { stopped } from './stopped'
 
-/** The cluster's Kubernetes API for the host. Reads run in the mirror; all else is an input of the run. */
+/**
+ * The cluster's Kubernetes API, as the host calls it. Read-only requests run in the mirror, and any
+ * other request is a journaled input of the run.
+ */
 export class ClusterTransport implements Transport {
   readonly #driver: Driver
 

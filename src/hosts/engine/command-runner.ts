@@ -47,7 +47,7 @@ export class CommandRunner {
     })
   }
 
-  /** See `LabChannel.cancel`. */
+  /** Ends the command that is running the clock, if any. Queued commands still run. */
   cancel(): void {
     if (!this.#isUsingClock) return
     this.#isCancelled = true
@@ -70,7 +70,7 @@ export class CommandRunner {
 
   async #perform(command: LabCommand): Promise<CommandResult> {
     if (this.#driver.isStopped) return this.#failed(stopped.body.message)
-    // The journal must hold nothing that a run file can't.
+    // Validate as a run file is validated, so that the journal can always be saved and read back.
     const parsed = parseCommand(command)
     if (!parsed.ok) return this.#failed(parsed.error)
     switch (command.type) {

@@ -29,7 +29,7 @@ const advance = (by: string, ...first: readonly LabCommand[]) =>
 
 interface Call extends Connection {
   readonly frames: readonly ConnectionFrame[]
-  /** All bytes of a channel. */
+  /** All bytes received on a channel. */
   text(channel: number): string
   end(): Partial<Status> & { readonly code?: number }
 }
@@ -54,7 +54,7 @@ function call(path: string, command?: readonly string[], query: object = {}): Ca
   }
 }
 
-it('runs a command, and tells how it ended', async () => {
+it('runs a command and reports its exit status', async () => {
   const good = call('web/exec', ['hostname'])
   const bad = call('web/exec', ['sh', '-c', 'exit 3'])
   await advance('1s')
@@ -66,7 +66,7 @@ it('runs a command, and tells how it ended', async () => {
   })
 })
 
-it('keeps what a command has left, and ends one that nobody reads', async () => {
+it('keeps the files that a command wrote, and ends a command whose client hung up', async () => {
   const body = { metadata: { name: 'new' }, spec: { containers } }
   const sent = session.transport.send({ method: 'POST', path: pods, body })
   await advance('4s')
@@ -90,14 +90,14 @@ it.each([
     ['nothing'],
     /^Internal error occurred: Internal error occurred: error executing command in container: failed to exec in container: failed to start exec "\w+": OCI runtime exec failed: .* "nothing": executable file not found in \$PATH/,
   ],
-])('P16 says why %s leads nowhere', async (path, command, message) => {
+])('P16 explains why %s fails', async (path, command, message) => {
   const [where = '', container = ''] = path.split('?')
   const refused = call(where, command, { container })
   await advance('1s')
   expect(refused.end().message).toMatch(message)
 })
 
-it('carries connections to a port', async () => {
+it('forwards connections to a port', async () => {
   const forward = call('web/portforward')
   await advance('1s')
   expect(forward.frames).toEqual([{ type: 'open' }])
@@ -113,7 +113,7 @@ it('carries connections to a port', async () => {
   forward.send({ type: 'hangUp' })
 })
 
-it('P16 breaks with the machine that it leads to', async () => {
+it('P16 closes a connection when its kubelet or machine fails', async () => {
   const shell = call('web/exec', ['sleep', '1000'])
   await advance('1s')
   await advance('30s', { type: 'crashProcess', machine: 'worker-1', process: 'kubelet' })

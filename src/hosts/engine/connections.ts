@@ -8,19 +8,22 @@ type ConnectionEntry = Extract<Action, { readonly connection: number }>
 
 interface Open {
   readonly connection: Connection
-  /** Undefined where the past is lived through again: nobody is there to listen. */
+  /** The client's callback. Undefined if the connection was replayed, or its page has closed. */
   readonly hear: Hear | undefined
 }
 
-/** The connections from outside to programs, by the numbers that the journal gives them. */
+/**
+ * The open streaming connections from clients (shells, exec, attach and port-forward), by their ids
+ * in the journal.
+ */
 export class Connections {
   readonly #cluster: Pick<Cluster, 'connect'>
-  /** Makes what is said an input of the run. */
+  /** Journals a connection's input and performs it as an input of the run. */
   readonly #enter: (entry: ConnectionEntry, action: () => void) => void
   readonly #open = new Map<number, Open>()
   #last = 0
   readonly #onSaid: (id: number) => void
-  /** What everybody hears once the simulation has stopped. */
+  /** The response that ends every connection. Undefined until the simulation has stopped. */
   #over: ApiResponse | undefined
 
   constructor(
@@ -38,11 +41,12 @@ export class Connections {
     this.#enter({ connection: id, open: request }, () => this.#dial(id, request, hear))
     const over = this.#over
     if (over) queueMicrotask(() => hear({ type: 'done', response: over }))
-    // A program that is started has all that it needs.
+    // A single command gets no further input, so opening its connection counts as input.
     if (request.command) this.#onSaid(id)
     return { send: (said) => this.#say(id, said) }
   }
 
+  /** Opens a connection or delivers input as a stored run recorded it. */
   repeat(input: ConnectionEntry): void {
     const { connection: id } = input
     this.#last = Math.max(this.#last, id)
@@ -50,18 +54,21 @@ export class Connections {
     else this.#pass(id, input.said)
   }
 
-  /** Who began them is gone, and hears nothing more. */
+  /**
+   * Disconnects all clients' callbacks, because their page has closed. The connections stay open.
+   */
   forget(): void {
     for (const [id, { connection }] of this.#open) {
       this.#open.set(id, { connection, hear: undefined })
     }
   }
 
-  /** Those that a past left open have lost their clients. */
+  /** Hangs up the connections that have no client: those left open by a replay or a closed page. */
   hangUpForgotten(): void {
     for (const [id, { hear }] of this.#open) if (!hear) this.#say(id, { type: 'hangUp' })
   }
 
+  /** Ends all connections with this response, including those opened later. */
   end(response: ApiResponse): void {
     this.#over = response
     const open = [...this.#open.values()]
@@ -72,25 +79,28 @@ export class Connections {
   #dial(id: number, request: ApiRequest, hear: Hear | undefined): void {
     const connection = this.#cluster.connect(request, (frame) => {
       if (frame.type === 'done') this.#open.delete(id)
-      // Not in the middle of an event: who hears it may answer.
+      // Deliver after the current event, because the client may send input from its callback.
       if (hear) queueMicrotask(() => hear(frame))
     })
     this.#open.set(id, { connection, hear })
   }
 
-  /** What is said to nobody is no input. */
+  /** Journals and delivers a client's input. Input to a closed connection is dropped. */
   #say(id: number, said: ConnectionInput): void {
     if (!this.#open.has(id)) return
     this.#enter({ connection: id, said }, () => this.#pass(id, said))
     this.#onSaid(id)
   }
 
-  /** Those who typed at a shell wait until it waits for them. */
+  /**
+   * Whether a connection's shell is waiting for input. Also true if the connection is closed or has
+   * no shell.
+   */
   isWaiting(id: number): boolean {
     return this.#open.get(id)?.connection.isWaiting?.() ?? true
   }
 
-  /** The connections whose program or shell is working on a command. */
+  /** The ids of the connections whose shell or program is running a command. */
   get busy(): readonly number[] {
     return [...this.#open.keys()].filter((id) => !this.isWaiting(id))
   }

@@ -34,7 +34,7 @@ export class Driver {
   #isStopped = false
   #activity: Activity = 'booting'
   #lastTerminalInputMs = Number.NEGATIVE_INFINITY
-  /** The second script's exports. Undefined until `loadExtras` has finished. */
+  /** The exports of the engine's second script. Undefined until `loadExtras` has finished. */
   #extras: Extras | undefined
   #isLoadingExtras = false
 
@@ -122,7 +122,7 @@ export class Driver {
     })
   }
 
-  /** Ends the current `runFor` early. */
+  /** Ends the current `runFor` early, as if its condition had never held. */
   abandon(): void {
     this.#pacer.abandon()
     this.wake()

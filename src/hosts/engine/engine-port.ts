@@ -8,7 +8,7 @@ interface Ears {
   readonly fail: (reason: string) => void
 }
 
-/** An engine in a worker that ends with the page. */
+/** Starts an engine in a dedicated worker, which ends with the page. */
 export function ownEngine(start: Start, { hear, fail }: Ears): EnginePort {
   const worker = new Worker(new URL('./engine.worker.ts', import.meta.url), { type: 'module' })
   worker.onmessage = ({ data }: MessageEvent<FromEngine>) => hear(data)
@@ -22,14 +22,17 @@ export function ownEngine(start: Start, { hear, fail }: Ears): EnginePort {
 }
 
 /**
- * An engine that stays for a while when its page goes: by `name` the page finds it again when it is loaded
- * anew, with the cluster as it was. Browsers that cannot do that give it one of its own.
+ * Starts an engine in a shared worker that outlives its page for a while, so that a reloaded page
+ * finds its cluster by `name`. Falls back to a dedicated worker in browsers that can't do this.
  */
 export function lastingEngine(name: string, start: Start, ears: Ears): EnginePort {
   return canOutlive() ? new LastingEngine(name, start, ears) : ownEngine(start, ears)
 }
 
-/** Whether a shared worker may outlive the last page that uses it. */
+/**
+ * Whether the browser supports `extendedLifetime`, with which a shared worker outlives its last
+ * page.
+ */
 function canOutlive(): boolean {
   let isKnown = false
   const options = {
@@ -39,13 +42,16 @@ function canOutlive(): boolean {
     },
   }
   try {
-    // Browsers read the options that they know before the address, which is none.
+    // Browsers read the options that they support before they reject the invalid URL.
     new SharedWorker('http://[', options as WorkerOptions)
   } catch {}
   return isKnown && 'locks' in navigator
 }
 
-/** One that says nothing for this long hangs, or was never loaded. */
+/**
+ * A shared worker that sends no message for this long is taken to be hung, or to have failed to
+ * load.
+ */
 const silenceMs = 10_000
 
 class LastingEngine implements EnginePort {
@@ -53,11 +59,13 @@ class LastingEngine implements EnginePort {
   readonly #start: Start
   readonly #ears: Ears
   readonly #patience = setTimeout(() => this.#replace(), silenceMs)
-  /** What was said before the engine answered; undefined from then on. */
+  /**
+   * The messages to resend to the fallback worker. Undefined once the shared worker has responded.
+   */
   #unheard: ToEngine[] | undefined = []
-  /** The engine of the page's own that took over, because this one never answered. */
+  /** The dedicated worker that took over because the shared worker never responded. */
   #successor: EnginePort | undefined
-  /** Lets go of the lock by which the engine knows that the page is there. */
+  /** Releases the Web Lock by which the shared worker detects that the page is still open. */
   #leave: (() => void) | undefined
 
   constructor(name: string, start: Start, ears: Ears) {

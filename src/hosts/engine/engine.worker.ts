@@ -7,7 +7,10 @@ import type { FromEngine, ToEngine } from './protocol'
 import { Session } from './session'
 import { Standby } from './standby'
 
-/** A worker that ends with its page is the page's wire itself; one that outlives it has one for each page. */
+/**
+ * The worker's global scope. A dedicated worker is itself the port to its page, and a shared worker
+ * gets a port for each page.
+ */
 declare const self: DedicatedWorkerGlobalScope | SharedWorkerGlobalScope
 type Wire = Pick<MessagePort, 'postMessage' | 'onmessage'>
 type Post = (message: FromEngine) => void
@@ -23,12 +26,12 @@ readDescriptionsWith(() => {
   }
 })
 
-/** The cluster that this worker runs, and the page that sees it. */
+/** The session that this worker runs. Undefined before the first page, and after a failure. */
 let standby: Standby | undefined
 let page: PageEnd | undefined
 let tell: Post = () => {}
 
-/** A page comes: to a new cluster, or to the one that it left when it was loaded again. */
+/** Attaches a page to the session that it left before a reload, or else to a new one. */
 function welcome(start: Extract<ToEngine, { readonly type: 'start' }>, post: Post): void {
   const { spec, speed, past } = start
   leave()
@@ -42,7 +45,7 @@ function welcome(start: Extract<ToEngine, { readonly type: 'start' }>, post: Pos
   page = new PageEnd(standby.session, post)
 }
 
-/** The lock is free once the page is gone. */
+/** Detaches the current page when its Web Lock becomes free, which happens when the page closes. */
 function leaveWith(lock: string): void {
   const seen = page
   navigator.locks.request(lock, () => {
@@ -50,7 +53,7 @@ function leaveWith(lock: string): void {
   })
 }
 
-/** No page sees it any more, or another one from now on. */
+/** Detaches the current page, if any, and suspends the session. */
 function leave(): void {
   if (!page) return
   page.close()

@@ -3,7 +3,7 @@ import { shellPath } from '../../lab/lab'
 import { defaultSpec } from '../../lab/spec'
 import { Session } from './session'
 
-it('shares the files of the home folder', async () => {
+it('shares the files of the home directory with the page', async () => {
   const session = new Session({
     spec: { ...defaultSpec, masters: 1, workers: 1 },
     speed: 0,
@@ -39,7 +39,7 @@ const onFailure = (message: string) => {
   throw new Error(message)
 }
 
-/** What kubectl prints when a button applies a ConfigMap. */
+/** Applies a ConfigMap as a button on the page does, and returns kubectl's output. */
 function applied({ transport }: Session, name: string): Promise<string> {
   const command = ['kubectl', 'apply', '-f', 'tea.yaml']
   const text = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`
@@ -54,7 +54,7 @@ function applied({ transport }: Session, name: string): Promise<string> {
   })
 }
 
-it('runs what a button asks for while the clock stands still, and again in a replay', async () => {
+it("runs a button's command while the clock is paused, and again in a replay", async () => {
   const first = new Session({ spec, speed: 0, onFailure })
   await first.booted
   expect(await applied(first, 'tea')).toBe('configmap/tea created\n')
@@ -64,7 +64,7 @@ it('runs what a button asks for while the clock stands still, and again in a rep
 
   const past = JSON.parse(JSON.stringify(run))
   const second = new Session({ spec, speed: 0, past, onFailure })
-  // Who is quick presses a button before the past is over.
+  // A user can press a button before the replay has finished.
   expect(await applied(second, 'milk')).toBe('configmap/milk created\n')
   expect(await applied(first, 'milk')).toBe('configmap/milk created\n')
   expect((await second.run()).traceHash).toBe((await first.run()).traceHash)

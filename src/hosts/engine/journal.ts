@@ -4,7 +4,7 @@ import { type Action, type Input, isSpeed } from '../../lab/run'
 import type { Future } from '../../sim/task'
 import type { Connections } from './connections'
 
-/** The inputs of a run, in order: records them, and performs those of a stored run again. */
+/** The inputs of a run, in order. Records new inputs, and performs those of a stored run again. */
 export class Journal {
   readonly #cluster: Cluster
   readonly #connections: Connections
@@ -19,7 +19,10 @@ export class Journal {
     return this.#inputs
   }
 
-  /** Adds an input just before it acts. One that is replayed keeps what was recorded with it. */
+  /**
+   * Appends an input just before it is performed. A replayed input keeps its recorded time and
+   * `pending` counts.
+   */
   record(input: Action | Input): void {
     const { now } = this.#cluster.sim
     if ('at' in input) this.#inputs.push(input)
@@ -31,7 +34,10 @@ export class Journal {
     }
   }
 
-  /** Performs a stored input, inside `sim.enter`. Returns the result of one that takes time. */
+  /**
+   * Performs a stored input; call it inside `sim.enter`. Returns the future result of an API
+   * request, build or typed line, and undefined for any other input.
+   */
   perform(action: Action): Future<unknown> | undefined {
     const cluster = this.#cluster
     if ('connection' in action) return void this.#connections.repeat(action)
@@ -44,11 +50,15 @@ export class Journal {
     return typeof result === 'string' ? undefined : result
   }
 
-  /** A key for each command that is running: a connection's number, or a result to come. */
+  /** A key for each running command: the id of its connection, or its future result. */
   runningCommands(): readonly (number | object)[] {
     return [...this.#connections.busy, ...this.#cluster.actions.running]
   }
 
+  /**
+   * Counts the unfinished objects and commands. A restore waits for the same counts before it plays
+   * an input.
+   */
   pending(): Pending {
     const objects = this.#cluster.pendingObjects().length
     return { objects, commands: this.runningCommands().length }

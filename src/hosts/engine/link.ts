@@ -11,10 +11,13 @@ import type { LabState, TraceRecord } from '../../lab/state'
 import type { FromEngine, ToEngine } from './protocol'
 import { withChange } from './state-changes'
 
-/** `run`: what led to it, where the simulation itself failed. */
+/**
+ * Receives the error of a failed engine. If the simulation itself crashed, `run` reproduces the
+ * crash.
+ */
 export type OnFailure = (message: string, run?: Run) => void
 
-/** What carries messages to an engine, wherever it is. */
+/** A message channel to an engine: a worker's port, or a WebSocket to a page. */
 export interface EnginePort {
   post(message: ToEngine): void
   close(): void
@@ -60,7 +63,7 @@ interface Waiting {
   fail(reason: string): void
 }
 
-/** The asking end of an engine: ties answers to what was asked. */
+/** The client side of the engine protocol. Matches responses and watch events to requests by id. */
 export class EngineLink {
   readonly #port: EnginePort
   readonly #waiting = new Map<number, Waiting>()
@@ -82,6 +85,7 @@ export class EngineLink {
     this.#port.post(message)
   }
 
+  /** Sends a request and resolves to its result. Rejects if the engine has failed or was closed. */
   ask<T>(message: (id: number) => ToEngine): Promise<T> {
     return new Promise((resolve, reject) => {
       if (this.#failure) {

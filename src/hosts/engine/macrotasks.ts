@@ -1,13 +1,16 @@
-/** Asks the host for a turn, after what else it has to do. */
+/** Schedules a callback as a macrotask, so that the host can handle its other events first. */
 export interface TaskLoop {
   next(): void
   close(): void
 }
 
-/** Node's own; its message ports would keep timers and sockets waiting for a thousand turns. */
+/**
+ * Node's `setImmediate`. A MessageChannel in Node would starve timers and sockets for 1,000
+ * messages at a time.
+ */
 type SetImmediate = (action: () => void) => unknown
 
-/** Turns at once, where timers would wait for milliseconds. */
+/** Creates a task loop that calls `action` without the minimum delay of `setTimeout`. */
 export function createTaskLoop(action: () => void): TaskLoop {
   const { setImmediate } = globalThis as { setImmediate?: SetImmediate }
   if (setImmediate) {

@@ -2,7 +2,7 @@ import type { WireMessage } from '../../lab/inspection'
 
 type Listener = (messages: readonly WireMessage[]) => void
 
-/** Tells whoever listens what has passed on the wires. */
+/** Publishes the network messages between machines to subscribers. */
 export class MessageFeed {
   readonly #listeners = new Set<Listener>()
 

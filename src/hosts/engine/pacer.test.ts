@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { type Micros, millis, seconds } from '../../sim/time'
 import { type Paced, Pacer, sliceMs } from './pacer'
 
-/** Virtual time with an event every `every`, each of which takes the host `costMs`. */
+/** A fake simulation with periodic events, each of which costs `costMs` of wall time. */
 class Host implements Paced {
   now: Micros = 0
   wallMs = 1000
@@ -39,7 +39,7 @@ class Host implements Paced {
 
 function begin(host: Host) {
   const pacer = new Pacer(host, () => host.wallMs)
-  /** Lets the host work and sleep as the pacer asks, for a stretch of wall time. */
+  /** Runs slices, and sleeps between them as the pacer requests, for `forMs` of wall time. */
   const live = (forMs: number) => {
     const until = host.wallMs + forMs
     while (host.wallMs < until) {
@@ -65,7 +65,7 @@ describe('pacer', () => {
     expect(host.now).toBe(seconds(2) * speed + seconds(1))
   })
 
-  it('stands still while paused, and asks for no turn', () => {
+  it('stands still while paused, and requests no further slice', () => {
     const host = new Host(millis(1))
     const { pacer, live } = begin(host)
     expect(pacer.slice()).toBe(Number.POSITIVE_INFINITY)
@@ -76,7 +76,7 @@ describe('pacer', () => {
     expect(host.now).toBe(millis(100))
   })
 
-  it('wakes the host for many events at once, unless somebody waits for an answer', () => {
+  it('handles many events per wake-up, unless the user is waiting for a response', () => {
     const host = new Host(millis(2))
     const { pacer } = begin(host)
     pacer.speed = 1
@@ -84,7 +84,7 @@ describe('pacer', () => {
     expect(pacer.slice(true)).toBe(2)
   })
 
-  it('slips behind what the host cannot do, and does not catch up', () => {
+  it('falls behind on a slow host, and does not catch up', () => {
     const host = new Host(millis(1), 0.1)
     const { pacer, live } = begin(host)
     pacer.speed = 60
@@ -96,7 +96,7 @@ describe('pacer', () => {
     expect(host.now - before).toBeLessThanOrEqual(seconds(8))
   })
 
-  it('a host that was frozen goes on, at most a slice of work ahead', () => {
+  it('skips the time for which the host was frozen, apart from one slice', () => {
     const host = new Host(millis(1), 0.01)
     const { pacer, live } = begin(host)
     pacer.speed = 1
@@ -107,7 +107,7 @@ describe('pacer', () => {
     expect(host.now - before).toBeLessThan(seconds(3))
   })
 
-  it('asks to be woken when the next event is due, at least every 100 ms', () => {
+  it('sleeps until the next event is due, but for at most 100 ms', () => {
     const rare = begin(new Host(millis(40)))
     rare.pacer.speed = 2
     expect(rare.pacer.slice()).toBe(20)
@@ -116,7 +116,7 @@ describe('pacer', () => {
     expect(never.pacer.slice()).toBe(100)
   })
 
-  it('flat out, goes as fast as the host can, and no further than a second past the last event', () => {
+  it('at max speed, runs as fast as possible and stops within a second of the last event', () => {
     const host = new Host(millis(1), 0.001, seconds(30))
     const { pacer, live } = begin(host)
     pacer.speed = 'max'
@@ -126,7 +126,7 @@ describe('pacer', () => {
   })
 
   it.each([0, 1, 'max'] as const)(
-    'runs a goal flat out at speed %s, then keeps that speed',
+    'runs to a goal as fast as possible at speed %s, then returns to that speed',
     (speed) => {
       const host = new Host(millis(1), 0.01, seconds(3600))
       const { pacer, live } = begin(host)
@@ -144,7 +144,7 @@ describe('pacer', () => {
   )
 
   it.each([0, 0.02, 0.9, 3])(
-    'ends a goal at the same time on a host that needs %f ms',
+    'ends a goal at the same virtual time when an event costs %f ms',
     (costMs) => {
       const host = new Host(700, costMs)
       const { pacer } = begin(host)
@@ -161,7 +161,7 @@ describe('pacer', () => {
     },
   )
 
-  it.each([0, 3])('looks after each event, on a host that needs %f ms', (costMs) => {
+  it.each([0, 3])('checks a goal after each event when an event costs %f ms', (costMs) => {
     const host = new Host(700, costMs)
     const { pacer } = begin(host)
     const ends: boolean[] = []
@@ -176,7 +176,7 @@ describe('pacer', () => {
     expect(host.now).toBe(1234 * 700)
   })
 
-  it('ends where it is when the goal is abandoned, or no event is left', () => {
+  it('fails a goal that is abandoned, or when no event is left', () => {
     const host = new Host(millis(1), 0.1, seconds(20))
     const { pacer } = begin(host)
     const ends: boolean[] = []
@@ -198,7 +198,7 @@ describe('pacer', () => {
     expect(host.now).toBe(seconds(30))
   })
 
-  it('gives a goal up at its latest time, and for another goal', () => {
+  it('fails a goal at its deadline, or when another goal replaces it', () => {
     const host = new Host(millis(7))
     const { pacer } = begin(host)
     const results: string[] = []

@@ -1,26 +1,26 @@
 import { type Micros, seconds } from '../../sim/time'
 
-/** What the pacer drives: virtual time that can be let run. */
+/** The part of the simulation that the pacer drives. */
 export interface Paced {
   readonly now: Micros
   readonly nextEventTime: Micros | undefined
-  /** Handles events up to `time`, at most `eventsMax`; true when it got there. */
+  /** Handles at most `eventsMax` events up to `time`. Returns true if the clock reached `time`. */
   runUntil(time: Micros, eventsMax: number): boolean
 }
 
-/** Somewhere to get to as fast as the host can, whatever the speed. */
+/** A virtual time or a condition to run to as fast as possible, regardless of the speed. */
 export interface Goal {
   readonly latest: Micros
   /**
-   * Asked every `every` microseconds of virtual time, counted from the start: when a run ends never
-   * depends on the host's slices. `event`: after each event. True ends the run early.
+   * Returns true to end the goal before its deadline. It is checked at fixed intervals of virtual
+   * time (`every`), or after each event, so the end never depends on the host's slices.
    */
   readonly reached?: () => boolean
   readonly every?: Micros | 'event'
   done(inTime: boolean): void
 }
 
-/** What a run waits for, and the sentence for when it has not come. */
+/** A condition that a command waits for, with the error message for a timeout. */
 export interface Towards {
   readonly reached: () => boolean
   readonly every: Micros | 'event'
@@ -29,22 +29,25 @@ export interface Towards {
 
 export type Speed = number | 'max'
 
-/** A slice of work gives the host its turn back after this long. */
+/** The wall time after which a slice of work yields to the host's event loop. */
 export const sliceMs = 8
-/** An idle host is woken at least this often. */
+/** The longest sleep between two slices. */
 const idleMs = 100
-/** And no more often than so, for nobody could see the difference: to sleep and wake costs time. */
+/** The shortest sleep between two slices: about one frame, because waking up has a cost. */
 const restMs = 16
-/** Who waits for an answer could. */
+/** The shortest sleep between two slices while the user is waiting for a response. */
 const hurryMs = 1
-/** Events between two reads of the wall clock. An event of a busy program can take milliseconds. */
+/**
+ * The number of events between two reads of the wall clock. One event of a busy program can take
+ * milliseconds.
+ */
 const chunkEvents = 50
-/** Flat out, time passes the last event by this much at most. */
+/** At max speed, virtual time advances at most this far past the last event. */
 const strideMax = seconds(1)
 
 /**
- * Lets virtual time follow the wall clock at a speed, or run flat out. A host that cannot keep up,
- * or was frozen, slips: what it missed is not caught up, but for a moment.
+ * Advances virtual time at a multiple of the wall clock, or as fast as possible. A host that is too
+ * slow, or was frozen, falls behind and catches up on at most one sleep.
  */
 export class Pacer {
   readonly #paced: Paced
@@ -53,7 +56,7 @@ export class Pacer {
   #anchorWallMs = 0
   #anchorTime: Micros = 0
   #goal: Goal | undefined
-  /** Where the goal is asked next. */
+  /** The virtual time at which the goal's condition is checked next. */
   #stop: Micros = 0
 
   constructor(paced: Paced, wallMs: () => number) {
@@ -76,14 +79,14 @@ export class Pacer {
     this.#aim(goal)
   }
 
-  /** Ends the goal where it is, as not reached. */
+  /** Ends the current goal, if any, as not reached. */
   abandon(): void {
     if (this.#goal) this.#finish(this.#goal, false)
   }
 
   /**
-   * Works for at most `sliceMs`; returns the milliseconds until it wants to work again. In a hurry
-   * that is as soon as the next event is due.
+   * Works for at most `sliceMs`, and returns the milliseconds to sleep before the next slice. If
+   * `isUserWaiting`, the sleep ends when the next event is due.
    */
   slice(hurry = false): number {
     const deadline = this.#wallMs() + sliceMs
@@ -97,7 +100,8 @@ export class Pacer {
     const elapsedMs = this.#wallMs() - this.#anchorWallMs
     const target = this.#anchorTime + Math.floor(elapsedMs * 1000 * this.#speed)
     if (!this.#run(target, deadline)) {
-      // What was missed during a rest is caught up: who has too much to do never rests.
+      // Catch up on the time of one sleep and drop the rest, because an overloaded host never
+      // sleeps.
       if (target - this.#paced.now > restMs * 1000 * this.#speed) this.#anchor(restMs)
       return 0
     }
@@ -107,7 +111,10 @@ export class Pacer {
     return Math.min(idleMs, Math.max(hurry ? hurryMs : restMs, wait))
   }
 
-  /** Goes from event to event, so that time does not run away when there are none. */
+  /**
+   * Runs at max speed. Time moves from event to event, so that it doesn't race ahead when there are
+   * none.
+   */
   #flatOut(deadline: number): number {
     do {
       const next = this.#paced.nextEventTime
@@ -132,7 +139,7 @@ export class Pacer {
     } while (this.#wallMs() < deadline)
   }
 
-  /** One event at a time. */
+  /** Runs toward a goal one event at a time, checking its condition after each. */
   #stepAlong(goal: Goal, deadline: number): void {
     do {
       for (let n = 0; n < chunkEvents; n++) {
@@ -168,7 +175,10 @@ export class Pacer {
     return true
   }
 
-  /** Virtual time goes on from here, as if the clock had stood here so long ago. */
+  /**
+   * Pairs the current virtual time with the wall time of `agoMs` ago. The pacer measures elapsed
+   * time from that pair.
+   */
   #anchor(agoMs = 0): void {
     this.#anchorWallMs = this.#wallMs() - agoMs
     this.#anchorTime = this.#paced.now

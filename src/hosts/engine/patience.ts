@@ -1,25 +1,42 @@
-// How long a session waits for what is asked of it, and how often it looks: virtual time, and of the host
-// what ends in Ms.
+// The timeouts and polling intervals of a session. Names that end in `Ms` are wall time, and the
+// other durations are virtual time.
 import { millis, minutes, seconds } from '../../sim/time'
 
 export const bootMax = minutes(10)
-/** Must be shorter than the time that `Cluster.needsExtras` allows for loading the extras. */
+/**
+ * How often a boot or a restore checks its progress. This must be shorter than the margin of
+ * `Cluster.needsExtras`.
+ */
 export const bootCheckEvery = millis(100)
 export const settleDefault = minutes(10)
-/** With nothing written for so long, nothing will be. */
+/** How long a step to the next API write waits for one. */
 export const apiWriteMax = minutes(10)
 export const checkEvery = seconds(1)
+/** How often a command checks whether its result has arrived. */
 export const answerEvery = millis(1)
-/** What takes longer waits for the cluster, which stands still. */
+/**
+ * The virtual time that a shell gets for its input while the clock is paused. A slower command must
+ * wait for the user to resume.
+ */
 export const answerPausedMax = seconds(2)
 export const publishEveryMs = 100
+/** The interval between state updates during the boot, which drawing would slow down. */
 export const publishSeldomMs = 300
-/** Who has typed something looks for what comes of it. */
+/**
+ * For this long after terminal input, the engine sleeps as little as possible, so that the output
+ * appears promptly.
+ */
 export const attentiveMs = 100
 export const requestMax = minutes(2)
-/** A line that waits for the cluster may take long; one that waits for ever must not. */
+/**
+ * The timeout of a typed line. It is long because a line such as `kubectl wait` may wait for the
+ * cluster.
+ */
 export const typedMax = minutes(30)
-/** A Dockerfile has many lines, and each may take minutes. */
+/** The timeout of an image build. Each of a Dockerfile's many instructions may take minutes. */
 export const buildMax = minutes(600)
-/** Faster than this nobody could follow a message on its way. */
+/**
+ * The highest speed at which the page shows network messages. Above it, the user couldn't follow
+ * them.
+ */
 export const messageSpeedMax = 0.1

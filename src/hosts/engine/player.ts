@@ -3,18 +3,18 @@ import { type Action, isSpeed, type Past } from '../../lab/run'
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 
-/** The part of a session that plays a stored run. */
+/** The operations on a cluster that replaying or restoring a stored run needs. */
 export interface Player {
   readonly cluster: Cluster
-  /** Enters an input and journals it. Returns the result of one that takes time. */
+  /** Journals and performs an input. Returns its future result, or undefined if it has none. */
   play(action: Action): Future<unknown> | undefined
   /** Runs the clock for a duration, or until a condition holds. */
   runFor(duration: Micros, until?: () => boolean): Promise<unknown>
-  /** A key for each command that is running: a connection's number, or a result to come. */
+  /** A key for each running command: the id of its connection, or its future result. */
   runningCommands(): readonly (number | object)[]
 }
 
-/** Plays the inputs that this engine recorded, each at its microsecond. */
+/** Replays a run that this engine version recorded, with each input at its exact microsecond. */
 export async function replayExactly(player: Player, { inputs, time }: Past): Promise<void> {
   const { sim } = player.cluster
   for (const input of inputs) {

@@ -8,7 +8,7 @@ import type { Past, Run } from '../../lab/run'
 import type { ClusterSpec } from '../../lab/spec'
 import type { LabState, MachineState, TraceRecord } from '../../lab/state'
 
-/** From the page to its engine worker. `id` ties answers and watch events to what was asked. */
+/** A message from the page to its engine worker. */
 export type ToEngine =
   | {
       readonly type: 'start'
@@ -16,12 +16,18 @@ export type ToEngine =
       readonly speed: number | 'max'
       readonly past?: Past | undefined
     }
-  /** The page holds this lock for as long as it is there: for workers that do not end with it. */
+  /**
+   * Names a Web Lock that the page holds while it is open, so that a shared worker can detect when
+   * it closes.
+   */
   | { readonly type: 'present'; readonly lock: string }
   | { readonly type: 'end' }
   | ClientRequest
 
-/** A request to a running engine. Its responses and watch events carry the same `id`. */
+/**
+ * A request to a running engine. Responses and watch events carry the request's `id`. `say` sends
+ * input to a connection.
+ */
 export type ClientRequest =
   | { readonly type: 'send'; readonly id: number; readonly request: ApiRequest }
   | { readonly type: 'watch'; readonly id: number; readonly request: ApiRequest }
@@ -38,21 +44,28 @@ export type ClientRequest =
   | { readonly type: 'inspect'; readonly id: number; readonly request: InspectRequest }
   | { readonly type: 'observe'; readonly what: Observation }
 
-/** One key's change since the last batch; what happened in between has been folded together. */
+/** The events of one watch since the last batch, coalesced to one per object. */
 export interface WatchBatch {
   readonly id: number
   readonly events: readonly WatchEvent[]
 }
 
-/** The state since the last one sent. */
+/** The difference between the lab's state and the state that was last sent. */
 export interface StateChange {
   readonly state: Omit<LabState, 'machines'>
-  /** Machines that look different now. */
+  /** The machines that are new or have changed. */
   readonly machines: readonly MachineState[]
-  /** All names in order, when machines came or went. */
+  /**
+   * The names of all machines, in order. Undefined unless machines were added, removed or
+   * reordered.
+   */
   readonly names?: readonly string[]
 }
 
+/**
+ * A response or notification from an engine. `answer` is the response to `send`, and `heard` is a
+ * frame from a connection.
+ */
 export type FromEngine =
   | { readonly type: 'answer'; readonly id: number; readonly response: ApiResponse }
   | { readonly type: 'opened'; readonly id: number }

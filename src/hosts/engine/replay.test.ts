@@ -47,8 +47,8 @@ const evening: readonly LabCommand[] = [
   { type: 'step' },
 ]
 
-describe('a past', () => {
-  it('K20 leads to the same present', async () => {
+describe('a replayed run', () => {
+  it('K20 reaches the same state', async () => {
     const first = await begin()
     const sent = first.transport.send({ method: 'POST', path, body: web })
     await first.command(evening)
@@ -63,7 +63,7 @@ describe('a past', () => {
     expect((await second.run()).traceHash).toBe((await first.run()).traceHash)
   })
 
-  it('K20 has in it the images that somebody built and described', async () => {
+  it('K20 includes the images that the user built and described', async () => {
     const first = await begin()
     const dockerfile = 'FROM alpine\nRUN apk add curl\nCOPY a.txt /\nCMD cat /a.txt'
     const results = await first.command([
@@ -95,7 +95,7 @@ describe('a past', () => {
     expect((await second.transport.send({ method: 'GET', path })).body).toBe('listening\n')
   })
 
-  it('K20 has in it what was typed into a container', async () => {
+  it('K20 includes the input to a container', async () => {
     const first = await begin()
     const sent = first.transport.send({ method: 'POST', path, body: web })
     await first.command([{ type: 'advance', by: '30s' }])
@@ -120,12 +120,12 @@ describe('a past', () => {
     const run = await first.run()
     const second = await begin(JSON.parse(JSON.stringify(run)))
     expect((await second.run()).traceHash).toBe(run.traceHash)
-    // Whoever typed is not there any more, which shows once time goes on.
+    // The exec client no longer exists, so its connection is hung up when the clock resumes.
     await second.command([{ type: 'speed', speed: 'max' }])
     expect((await second.run()).inputs.at(-2)).toMatchObject({ said: { type: 'hangUp' } })
   })
 
-  it('K21 is the same whether a page was open or not', async () => {
+  it('K21 is the same whether or not a page was reading the API', async () => {
     const first = await begin()
     let [events, answers] = [0, 0]
     const watches = ['/api/v1/pods', '/api/v1/nodes', '/api/v1/events'].map((watched) =>
@@ -134,7 +134,7 @@ describe('a past', () => {
         { onEvent: () => events++, onClose: () => {} },
       ),
     )
-    // At moments that the host decides, so that they differ from run to run.
+    // A wall-clock timer sends these reads, so their virtual times differ from run to run.
     const reading = setInterval(async () => {
       const query = { dryRun: 'All' }
       const tried = { ...web, metadata: { generateName: 'tried-' } }

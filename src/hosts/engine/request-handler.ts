@@ -24,7 +24,10 @@ export class RequestHandler {
     this.#post = post
   }
 
-  /** Returns a promise if the request has a single response. It rejects if the engine has failed. */
+  /**
+   * Handles a request. If the request has a single response, returns a promise that rejects when
+   * the engine has failed.
+   */
   handle(message: ClientRequest): Promise<void> | undefined {
     switch (message.type) {
       case 'watch':
@@ -55,7 +58,9 @@ export class RequestHandler {
     this.#connections.clear()
   }
 
-  /** Undefined for a message that has no single response. */
+  /**
+   * Calls the engine and wraps the result as a response. Undefined for an unknown type of message.
+   */
   #call(message: Extract<ClientRequest, { readonly id: number }>): Promise<FromEngine> | undefined {
     const { transport, lab } = this.#engine
     const { id } = message

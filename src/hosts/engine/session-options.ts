@@ -3,17 +3,23 @@ import type { Past } from '../../lab/run'
 import type { ClusterSpec } from '../../lab/spec'
 import type { Speed } from './pacer'
 
-/** What a session is told by its host. */
+/** The settings that a host passes to a `Session`. */
 export interface SessionOptions {
   readonly spec: ClusterSpec
-  /** Speed once the cluster has booted. */
+  /** The speed of virtual time once the cluster has booted. */
   readonly speed: Speed
-  /** Lived through again first, as fast as the host can. */
+  /** A stored run to replay first, as fast as possible. Undefined for a new cluster. */
   readonly past?: Past | undefined
   /** Replaces the `import()` of the second script, so that tests can delay it or make it fail. */
   readonly loadExtras?: () => Promise<{ readonly extras: Extras }>
-  /** An exception in a simulated program ends only that program. On for users, off in tests. */
+  /**
+   * Whether an exception in a simulated program ends only that program. True for users, and false
+   * in tests.
+   */
   readonly catchesProgramErrors?: boolean
-  /** The simulation broke an invariant, or a handler threw: nothing runs any more. */
+  /**
+   * Called when the session stops because an invariant broke, a handler threw, or the extras failed
+   * to load.
+   */
   readonly onFailure: (message: string) => void
 }

@@ -27,7 +27,7 @@ afterEach(() => {
 })
 
 describe('a session', () => {
-  it('advances to a moment, and stays where it is when that has passed', async () => {
+  it('advances to a time, and stays put if that time has passed', async () => {
     const session = await begin()
     const { time } = await session.state()
     const moments = [time + seconds(5), time, time + 40 * 24 * 3_600_000_000]
@@ -41,7 +41,7 @@ describe('a session', () => {
     ])
   })
 
-  it('steps to the very event that writes, at the same time on every run', async () => {
+  it('steps to the exact event of an API write, at the same time on every run', async () => {
     const times: number[] = []
     for (let run = 0; run < 2; run++) {
       const session = await begin()
@@ -56,7 +56,7 @@ describe('a session', () => {
     expect(times[0]).toBe(times[1])
   })
 
-  it('gives up waiting for a write when nobody can write', async () => {
+  it('times out waiting for an API write when etcd has no quorum', async () => {
     const session = await begin({ masters: 3 })
     const results = await session.command([
       { type: 'powerOff', machine: 'master-1' },
@@ -67,7 +67,7 @@ describe('a session', () => {
     expect(results.at(-1)).toMatchObject({ ok: false, error: 'nothing was written within 600 s' })
   })
 
-  it('cancels what runs, and that alone', async () => {
+  it('cancels only the running command', async () => {
     const session = await begin()
     const { time } = await session.state()
     const answers = session.command([
@@ -84,7 +84,7 @@ describe('a session', () => {
     expect(await session.command([{ type: 'advance', by: '1s' }])).toMatchObject([{ ok: true }])
   })
 
-  it('tells of messages between machines while they could be followed', async () => {
+  it('publishes messages between machines only while the user could follow them', async () => {
     const session = await begin({ masters: 3 })
     const heard: WireMessage[] = []
     const stop = session.subscribeMessages((messages) => void heard.push(...messages))
@@ -130,7 +130,7 @@ describe('a session', () => {
     expect(heard).toEqual([])
   })
 
-  it('refuses a request that nobody could send', async () => {
+  it('rejects a request from a machine or pod that does not exist', async () => {
     const session = await begin()
     const url = 'http://kubernetes.default'
     const [machine, pod] = await session.command([
@@ -144,7 +144,7 @@ describe('a session', () => {
     expect(pod).toMatchObject({ ok: false, error: 'pod "default/ghost" runs on no machine' })
   })
 
-  it('K21 answers who looks while it is paused, and is the same for it', async () => {
+  it('K21 serves reads while paused, without changing its state', async () => {
     const session = await begin()
     const before = await session.state()
     const events: string[] = []
@@ -159,7 +159,7 @@ describe('a session', () => {
     expect(await session.state()).toEqual(before)
   })
 
-  it('rests while nobody is there, and goes on as it was left, also when it is replayed', async () => {
+  it('pauses on standby, resumes at the same speed, and replays to the same hash', async () => {
     const session = await begin()
     await session.command([{ type: 'speed', speed: 0.5 }])
     const path = '/api/v1/namespaces/kube-system/pods/etcd-master-1/attach'
@@ -183,7 +183,7 @@ describe('a session', () => {
     expect((await again.run()).traceHash).toBe(run.traceHash)
   })
 
-  it('answers everybody when it closes', async () => {
+  it('fails all pending commands and requests when it closes', async () => {
     const session = await begin()
     const running = session.command([{ type: 'advance', by: '720h' }, { type: 'step' }])
     const waiting = session.command([{ type: 'settle' }])

@@ -11,7 +11,9 @@ export class StartupGate {
   #whenReadable: Promise<unknown> | undefined
   #whenWritable: Promise<unknown> | undefined
 
-  /** `replayed` is undefined for a new cluster. */
+  /**
+   * `replayed` resolves when the stored run has been replayed, and is undefined for a new cluster.
+   */
   constructor(replayed: Promise<unknown> | undefined, booted: Promise<unknown>) {
     this.#whenReadable = replayed?.then(() => {
       this.#whenReadable = undefined

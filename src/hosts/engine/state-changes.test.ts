@@ -5,7 +5,7 @@ import { StateChanges, withChange } from './state-changes'
 const machine = (id: string, since = 0) => ({ id, since }) as MachineState
 const state = (...machines: MachineState[]) => ({ time: 1, machines }) as unknown as LabState
 
-describe('changes of the state', () => {
+describe('state changes', () => {
   const [a, b, c] = [machine('a'), machine('b'), machine('c')]
   const b2 = machine('b', 5)
 
@@ -17,7 +17,7 @@ describe('changes of the state', () => {
     ['one gone, another here', state(a, b), state(a, c), ['c']],
     ['another order', state(a, b), state(b, a), []],
     ['none left', state(a), state(), []],
-  ])('tell of %s, and put together again keep what is the same', (_, first, second, sent) => {
+  ])('carry only the difference, and reuse unchanged machines: %s', (_, first, second, sent) => {
     const changes = new StateChanges()
     const before = withChange(undefined, changes.since(first))
     expect(before).toEqual(first)
@@ -28,7 +28,7 @@ describe('changes of the state', () => {
     expect(after.machines.every((each) => second.machines.includes(each))).toBe(true)
   })
 
-  it('keep the list itself when no machine has changed', () => {
+  it('reuse the list of machines when no machine has changed', () => {
     const changes = new StateChanges()
     const both = state(a, b)
     const before = withChange(undefined, changes.since(both))

@@ -1,7 +1,10 @@
 import type { LabState, MachineState } from '../../lab/state'
 import type { StateChange } from './protocol'
 
-/** Tells of each state only the machines that look different than in the one before. */
+/**
+ * Computes the difference between successive lab states, so that only changed machines are sent to
+ * the page.
+ */
 export class StateChanges {
   #sent: readonly MachineState[] = []
 
@@ -18,7 +21,7 @@ export class StateChanges {
   }
 }
 
-/** The state after a change: what has not changed is the same object as before. */
+/** Applies a change to the previous lab state. Unchanged machines keep their object identity. */
 export function withChange(before: LabState | undefined, change: StateChange): LabState {
   const old = before?.machines ?? []
   if (change.machines.length === 0 && !change.names) return { ...change.state, machines: old }

@@ -1,7 +1,9 @@
 import type { LabState } from '../../lab/state'
 import { publishEveryMs, publishSeldomMs } from './patience'
 
-/** What a session does. */
+/**
+ * What a session is doing. `steady` means that the clock follows the chosen speed, or is paused.
+ */
 export type Activity = 'booting' | 'replaying' | 'advancing' | 'settling' | 'stepping' | 'steady'
 
 export function shownAs(activity: Activity, speed: number | 'max'): LabState['activity'] {
@@ -11,7 +13,7 @@ export function shownAs(activity: Activity, speed: number | 'max'): LabState['ac
 
 type Listener = (state: LabState) => void
 
-/** Tells whoever listens how the lab is, as often as somebody could see it. */
+/** Publishes the lab's state to subscribers, at a limited rate. */
 export class StateFeed {
   readonly #state: () => LabState
   readonly #listeners = new Set<Listener>()

@@ -1,4 +1,4 @@
-/** What everybody is answered once nothing runs any more. */
+/** The response to every request once the simulation has stopped. */
 export const stopped = {
   status: 0,
   body: {

@@ -33,14 +33,14 @@ async function type(line: string, session = 'a') {
 }
 
 describe('a typed line', () => {
-  it('keeps its folder, variables and aliases in its session alone', async () => {
+  it('keeps the working directory, variables and aliases per shell session', async () => {
     await type('mkdir /tmp/own; cd /tmp/own; export WHAT=this; alias hello="echo hi"; false')
     const answer = { stdout: '1 /tmp/own this\nhi\n', stderr: '', exitCode: 0 }
     expect(await type('echo $? $PWD $WHAT\nhello')).toEqual(answer)
     expect(await type('echo $PWD $WHAT', 'b')).toMatchObject({ stdout: '/home/user\n' })
   })
 
-  it('gives what follows to the program that reads, then to the shell', async () => {
+  it('passes further lines to a program that reads stdin, then to the shell', async () => {
     expect(await type('cat\none\ntwo')).toMatchObject({ stdout: 'one\ntwo\n' })
     expect(await type('head -n 1 <<END\nhere\nEND\necho after')).toMatchObject({
       stdout: 'here\nafter\n',
@@ -48,7 +48,7 @@ describe('a typed line', () => {
     expect(await type('bash\necho $SHLVL\nexit 4')).toMatchObject({ stdout: '2\n', exitCode: 4 })
   })
 
-  it('presses Ctrl+C once the program is silent', async () => {
+  it('sends Ctrl+C once the program stops printing', async () => {
     expect(await type('for i in 1 2; do echo $i; done; sleep 1000\n\x03')).toEqual({
       stdout: '1\n2\n',
       stderr: '',
@@ -58,19 +58,19 @@ describe('a typed line', () => {
     expect(await type('echo still here')).toMatchObject({ stdout: 'still here\n' })
   })
 
-  it('ends with the shell, and the next one begins anew', async () => {
+  it('starts a new shell after the previous one has exited', async () => {
     expect(await type('LOST=1; exit 3')).toMatchObject({ exitCode: 3 })
     expect(await type('echo "<$LOST>"')).toMatchObject({ stdout: '<>\n', exitCode: 0 })
   })
 
-  it('is part of the run', async () => {
+  it('is replayed with the run', async () => {
     await type('kubectl get nodes > nodes; date')
     const run = await first.run()
     const again = await (await begin(JSON.parse(JSON.stringify(run)))).run()
     expect(again.traceHash).toBe(run.traceHash)
   })
 
-  it('is part of the run with what was edited for it', async () => {
+  it('is replayed with the text that the user saved in an editor', async () => {
     const frames: ConnectionFrame[] = []
     const terminal = first.transport.connect({ method: 'POST', path: shellPath }, (frame) =>
       frames.push(frame),
@@ -97,7 +97,7 @@ describe('a typed line', () => {
     expect((await second.run()).traceHash).toBe(run.traceHash)
   })
 
-  it('names a machine that has no shell', async () => {
+  it('fails for a machine that has no shell', async () => {
     const line = { type: 'typeLine', session: 'a', line: 'ls', machine: 'moon' } as const
     expect(await first.command([line])).toMatchObject([
       { ok: false, error: 'there is no shell on "moon"' },

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { WatchEvent } from '../../client/request'
 import { WatchBatches } from './watch-batches'
 
-/** `ADDED web/1@5`: type, name, uid and resourceVersion; the uid may be absent. */
+/** Parses an event from `TYPE name/uid@resourceVersion`. The uid is optional. */
 function event(text: string): WatchEvent {
   const [type, object = ''] = text.split(' ') as [WatchEvent['type'], string | undefined]
   const [identity = '', resourceVersion] = object.split('@')
@@ -19,35 +19,43 @@ function text({ type, object }: WatchEvent): string {
 describe('watch batches', () => {
   it.each([
     [
-      'changes of one object become the last',
+      'keeps only the last change of an object',
       ['MODIFIED a/1@2', 'MODIFIED a/1@3'],
       ['MODIFIED a/1@3'],
     ],
-    ['a new object stays new', ['ADDED a/1@1', 'MODIFIED a/1@2'], ['ADDED a/1@2']],
-    ['a deletion wins', ['MODIFIED a/1@2', 'DELETED a/1@3'], ['DELETED a/1@3']],
-    ['what came and went is told as deleted', ['ADDED a/1@1', 'DELETED a/1@2'], ['DELETED a/1@2']],
     [
-      'an object made again is another one',
+      'reports an added and modified object as added',
+      ['ADDED a/1@1', 'MODIFIED a/1@2'],
+      ['ADDED a/1@2'],
+    ],
+    ['a deletion wins', ['MODIFIED a/1@2', 'DELETED a/1@3'], ['DELETED a/1@3']],
+    [
+      'reports an added and deleted object as deleted',
+      ['ADDED a/1@1', 'DELETED a/1@2'],
+      ['DELETED a/1@2'],
+    ],
+    [
+      'treats a recreated object as another object',
       ['MODIFIED a/1@2', 'DELETED a/1@3', 'ADDED a/2@4', 'MODIFIED a/2@5'],
       ['DELETED a/1@3', 'ADDED a/2@5'],
     ],
     [
-      'made again and deleted again: both went',
+      'reports both deletions of a recreated object',
       ['DELETED a/1@3', 'ADDED a/2@4', 'DELETED a/2@5'],
       ['DELETED a/1@3', 'DELETED a/2@5'],
     ],
     [
-      'the order is that of the last events',
+      'orders objects by their last event',
       ['MODIFIED a/1@1', 'MODIFIED b/2@2', 'MODIFIED a/1@3'],
       ['MODIFIED b/2@2', 'MODIFIED a/1@3'],
     ],
     [
-      'the last bookmark is told, in its place',
+      'keeps only the last bookmark, in its position',
       ['BOOKMARK @1', 'ADDED a/1@2', 'BOOKMARK @3', 'ADDED b/2@4'],
       ['ADDED a/1@2', 'BOOKMARK @3', 'ADDED b/2@4'],
     ],
     [
-      'without a uid the name tells',
+      'identifies an object without a uid by its name',
       ['ADDED a@1', 'MODIFIED a@2', 'ADDED b@3'],
       ['ADDED a@2', 'ADDED b@3'],
     ],
@@ -58,7 +66,7 @@ describe('watch batches', () => {
     expect(batches.empty).toBe(true)
   })
 
-  it('keeps watches apart, and gives the rest of one that ends', () => {
+  it('keeps watches separate, and returns the remaining events of a watch that ends', () => {
     const batches = new WatchBatches()
     batches.add(1, event('ADDED a/1@1'))
     batches.add(2, event('DELETED a/1@2'))

@@ -3,9 +3,10 @@ import type { WatchEvent } from '../../client/request'
 import type { WatchBatch } from './protocol'
 
 /**
- * Folds the events of many watches so that the page gets each changed object once per flush. An
- * object that came and went between two flushes is still told as deleted; one that was made again
- * under the same name is another object, told after the deletion of the first.
+ * Coalesces the events of many watches, so that the page receives each changed object once per
+ * flush. An object that was added and deleted between two flushes is still reported as deleted. An
+ * object recreated under the same name is a different object, reported after the first one's
+ * deletion.
  */
 export class WatchBatches {
   readonly #pending = new Map<number, Map<string, WatchEvent>>()
@@ -22,13 +23,14 @@ export class WatchBatches {
     }
     const key = identityOf(event)
     const before = watch.get(key)
-    // A later event must also be later in the batch: the last resourceVersion counts.
+    // Reinsert the key to keep events in order, because a client resumes from the last
+    // resourceVersion.
     watch.delete(key)
     const added = before?.type === 'ADDED' && event.type === 'MODIFIED'
     watch.set(key, added ? { type: 'ADDED', object: event.object } : event)
   }
 
-  /** What is left of a watch that ends. */
+  /** Removes and returns the unsent events of one watch. Undefined if there are none. */
   take(id: number): WatchBatch | undefined {
     const watch = this.#pending.get(id)
     this.#pending.delete(id)
@@ -42,7 +44,9 @@ export class WatchBatches {
   }
 }
 
-/** A uid names one object for ever; kinds that are computed have none. */
+/**
+ * The key by which events are coalesced: the uid, or the name for computed kinds that have no uid.
+ */
 function identityOf({ type, object }: WatchEvent): string {
   if (type === 'BOOKMARK' || type === 'ERROR') return ` ${type}`
   const { metadata } = object as KubeObject

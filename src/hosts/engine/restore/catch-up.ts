@@ -3,27 +3,37 @@ import type { Action } from '../../../lab/run'
 import { type Micros, seconds } from '../../../sim/time'
 import type { Player } from '../player'
 
-/** Longer than a pull of a large image, and than a pod's grace period. */
+/**
+ * The longest wait for one unfinished object or command. It exceeds a large image's pull and a
+ * pod's grace period.
+ */
 const waitMax = seconds(60)
-/** Enough for any command that doesn't wait for the cluster. A watch would never finish. */
+/**
+ * The wait for a command that may never finish, such as a watch. It suffices for any command that
+ * doesn't wait for the cluster.
+ */
 const graceMax = seconds(5)
 
 export const nothingPending: Pending = { objects: 0, commands: 0 }
 
 /**
- * Holds an input back until the cluster is as far as it was when the input first came. Runs of format 1
- * don't record that, so their inputs wait for all that is unfinished, but only once for the same thing.
+ * Delays a restored input until the cluster has progressed as far as when the input was recorded.
+ * Runs of format 1 don't record that progress, so their inputs wait for all unfinished work, but
+ * only once for each item.
  */
 export class CatchUp {
   readonly #player: Player
-  /** How long each unfinished thing has been waited for. */
+  /** How long the restore has waited for each unfinished object or command. */
   #waited = new Map<unknown, Micros>()
 
   constructor(player: Player) {
     this.#player = player
   }
 
-  /** `next`: the input that is held back. Undefined at the end of the run. */
+  /**
+   * Waits until no more work is unfinished than `pending` allows. `next` is the delayed input, or
+   * undefined at the end of the run.
+   */
   async wait(pending: Pending, next?: Action): Promise<void> {
     const { cluster } = this.#player
     const objects = () => cluster.pendingObjects()
@@ -58,14 +68,17 @@ export class CatchUp {
   }
 }
 
-/** Whether an input's effect doesn't depend on how far the cluster is. */
+/** Whether an input has the same effect regardless of the cluster's progress. */
 function isPassive(action: Action): boolean {
   if ('command' in action) return ['speed', 'describeImage'].includes(action.command.type)
   if ('open' in action) return action.open.query?.shell !== undefined
   return 'said' in action && action.said.type === 'resize'
 }
 
-/** Ctrl+C, or closing a terminal: the user didn't wait for the command to finish. */
+/**
+ * Whether an input is Ctrl+C or a closed terminal, which means that the user didn't wait for the
+ * command to finish.
+ */
 function isInterruption(action: Action): boolean {
   if (!('said' in action)) return false
   const { said } = action

@@ -16,7 +16,7 @@ function renamed(objects: readonly KubeObject[], ...texts: readonly string[]): r
   })
 }
 
-it('gives each name a counterpart of its own, and keeps it', () => {
+it('maps each name to a distinct counterpart, and keeps the mapping', () => {
   const pods = [pod('web-6667559c97-bbbbb'), pod('web-6667559c97-ccccc')]
   const [first, second] = ['web-6667559c97-rbs4f', 'web-6667559c97-x2k9q']
   expect(renamed(pods, `logs ${first}`, `delete pod/${second} ${first}`)).toEqual([

@@ -6,14 +6,14 @@ import type { KubeObject } from '../../../api/object'
 const randomSuffix = /-[bcdfghjklmnpqrstvwxz2456789]{5}$/
 /** A `pod-template-hash`, or the scheduled minute that ends the name of a CronJob's Job. */
 const hashSuffix = /-(?:[bcdf4-9]{6,10}|\d{8})$/
-/** Words that users put at the end of names, and that look random for their lack of vowels. */
+/** Suffixes that users choose, but that look random because they have no vowels. */
 const words = /-(?:grpcs|httpd|https|mssql|pgsql|smtps)$/
 const nameToken = /[a-z0-9][a-z0-9-]*/g
 const generatedKinds = new Set(['Pod', 'ReplicaSet', 'Job', 'ControllerRevision'])
 
 /**
- * What stays the same when a name is generated again: `web-#-*` for `web-6667559c97-rbs4f`. Undefined
- * for a name that doesn't look generated.
+ * The pattern that a name shares with its regenerated forms: `web-#-*` for `web-6667559c97-rbs4f`.
+ * Undefined for a name that doesn't look generated.
  */
 export function familyOf(name: string): string | undefined {
   const hasSuffix = randomSuffix.test(name) && !words.test(name)
@@ -22,28 +22,34 @@ export function familyOf(name: string): string | undefined {
   return family === name ? undefined : family
 }
 
-/** Where a name is used. It decides between objects that could each be the counterpart. */
+/**
+ * The context in which a generated name is used, which decides between several possible
+ * counterparts.
+ */
 export interface Usage {
   /** The input that contains the name. */
   readonly text: string
-  /** Whether a later input names a machine, and so may take it down. */
+  /** Whether a later input mentions a machine, and so might power it off or remove it. */
   isMentionedLater(machine: string): boolean
 }
 
 /** Maps the generated names of a stored run to the objects that play their part in its replay. */
 export class Counterparts {
   readonly #objects: () => readonly KubeObject[]
-  /** A name that exists in the replay too maps to itself. */
+  /** Maps each stored name to its name in the replay. A name that exists in both maps to itself. */
   readonly #names = new Map<string, string>()
   readonly #taken = new Set<string>()
 
-  /** `chosen`: names that the user chose, whatever they look like. */
+  /**
+   * `chosen` lists the names that the user chose. They are never mapped, even if they look
+   * generated.
+   */
   constructor(objects: () => readonly KubeObject[], chosen: readonly string[]) {
     this.#objects = objects
     for (const name of chosen) this.set(name, name)
   }
 
-  /** The names that changed. */
+  /** The stored names that map to a different name in the replay. */
   get renamed(): { readonly [name: string]: string } {
     return Object.fromEntries([...this.#names].filter(([old, name]) => old !== name))
   }
@@ -53,7 +59,7 @@ export class Counterparts {
     this.#taken.add(name)
   }
 
-  /** Finds counterparts for the generated names in a text that have none yet. */
+  /** Finds counterparts for the generated names in an input that aren't mapped yet. */
   learn(usage: Usage): void {
     const tokens = new Set(usage.text.match(nameToken))
     const unknown = [...tokens].filter((token) => !this.#names.has(token) && familyOf(token))
@@ -72,7 +78,7 @@ export class Counterparts {
     }
   }
 
-  /** Replaces the names that have counterparts. */
+  /** Replaces each mapped name in a string with its counterpart. */
   rename(text: string): string {
     return text.replace(nameToken, (token) => this.#names.get(token) ?? token)
   }
@@ -80,14 +86,14 @@ export class Counterparts {
   #candidates(name: string, objects: readonly KubeObject[], existing: ReadonlySet<string>) {
     const family = familyOf(name)
     const owner = this.rename(ownerOf(name))
-    // The pods of a ReplicaSet that exists in the replay can only stand for each other.
+    // If a pod's ReplicaSet exists in the replay, only pods of that ReplicaSet are candidates.
     const prefix = owner !== name && existing.has(owner) ? `${owner}-` : ''
     return objects.filter(({ metadata: { name: other } }) => {
       return other.startsWith(prefix) && !this.#taken.has(other) && familyOf(other) === family
     })
   }
 
-  /** A pod's counterpart also decides those of its ReplicaSet and of its `pod-template-hash`. */
+  /** Maps a name. Mapping a pod also maps its ReplicaSet and its `pod-template-hash`. */
   #adopt(old: string, name: string): void {
     this.set(old, name)
     const [oldOwner, owner] = [ownerOf(old), ownerOf(name)]
@@ -100,7 +106,7 @@ export class Counterparts {
 
 const ownerOf = (name: string) => name.replace(randomSuffix, '')
 
-/** The candidate that the user most likely meant. `tokens`: the words of the input. */
+/** The candidate that the user most likely meant. `tokens` holds the words of the input. */
 function likeliest(
   candidates: readonly KubeObject[],
   tokens: ReadonlySet<string>,
@@ -113,7 +119,8 @@ function likeliest(
     const { namespace = '', deletionTimestamp } = object.metadata
     const pod = object.kind === 'Pod' ? (object as Pod) : undefined
     const node = pod?.spec.nodeName
-    // In order of weight. The last keeps what the user did to a pod from being lost with its machine.
+    // The criteria, most important first. The last one avoids a pod whose machine may go down,
+    // taking the user's changes with it.
     const merits = [
       tokens.has(namespace),
       namespace === 'default',

@@ -25,7 +25,9 @@ export function joinTypedNames(inputs: readonly Input[]): readonly Input[] {
   return joined
 }
 
-/** Undefined unless the input types only characters of a name. */
+/**
+ * The characters that an input types. Undefined unless all of them can occur in an object's name.
+ */
 function keysOf(input: Input): string | undefined {
   if (!('said' in input) || input.said.type !== 'bytes' || input.said.channel !== 0)
     return undefined

@@ -3,7 +3,7 @@ import type { Action } from '../../../lab/run'
 import { minutes } from '../../../sim/time'
 import type { Player } from '../player'
 
-/** Longer than the API server's own timeout. */
+/** The wait for an input's result, which is longer than the API server's request timeout. */
 const resultTimeout = minutes(2)
 
 /** Plays an input and waits for its result. Undefined if it has none, or none came in time. */
@@ -19,5 +19,5 @@ export function typeLine(player: Player, line: string): Promise<unknown> {
   return resultOf(player, { command })
 }
 
-/** Makes any text one word for the shell. */
+/** Quotes a string as a single shell word. */
 export const shellQuote = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`

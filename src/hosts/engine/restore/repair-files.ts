@@ -3,7 +3,10 @@ import type { HomeFile, RestoreProblem } from '../../../lab/outcome'
 import type { Player } from '../player'
 import { shellQuote, typeLine } from './play-and-wait'
 
-/** Writes the files of the home folder that are missing or differ. Returns those that still do. */
+/**
+ * Writes the files of the home directory that are missing or differ. Returns a problem for each
+ * file that still differs.
+ */
 export async function repairFiles(
   player: Player,
   wanted: readonly HomeFile[],

@@ -6,7 +6,10 @@ import type { Player } from '../player'
 import { nothingPending } from './catch-up'
 import { shellQuote, typeLine } from './play-and-wait'
 
-/** Adds and removes workers as the user did. It comes before objects, which may refer to their Nodes. */
+/**
+ * Adds and removes workers as the user did. Call this before repairing objects, which may refer to
+ * their Nodes.
+ */
 export function repairFleet({ cluster, play }: Player, wanted: readonly MachineChanges[]): void {
   for (const { name, addedBy, isRemoved } of wanted) {
     const hasExisted = cluster.sim.everyMachine.some(({ id }) => id === name)
@@ -16,7 +19,10 @@ export function repairFleet({ cluster, play }: Player, wanted: readonly MachineC
   }
 }
 
-/** Stops units, cuts links and powers off as the user did. Returns what still differs. */
+/**
+ * Stops systemd units, cuts links and powers off machines as the user did. Returns the remaining
+ * differences.
+ */
 export async function repairFaults(
   player: Player,
   wanted: readonly MachineChanges[],
@@ -42,7 +48,7 @@ export async function repairFaults(
   ]
 }
 
-/** The stored and the live faults of each existing machine that has either. */
+/** Pairs the stored faults with the live faults, for each existing machine that has either. */
 function pairs(cluster: Cluster, wanted: readonly MachineChanges[]) {
   const byName = (list: readonly MachineChanges[]) => new Map(list.map((one) => [one.name, one]))
   const stored = byName(wanted)
@@ -63,7 +69,10 @@ function unitChanges(stored: MachineChanges, live: MachineChanges) {
   ]
 }
 
-/** The links of one machine that another lacks, or has in another state. */
+/**
+ * The faulty links in the first record of a machine that the second record lacks, or has in another
+ * state.
+ */
 function linksOnlyIn(one: MachineChanges, other: MachineChanges): readonly LinkState[] {
   const states = new Map(other.links?.map(({ to, state }) => [to, state]))
   return one.links?.filter(({ to, state }) => states.get(to) !== state) ?? []

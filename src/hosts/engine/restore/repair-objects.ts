@@ -11,18 +11,24 @@ import type { Player } from '../player'
 import { findObject } from './find-object'
 import { resultOf } from './play-and-wait'
 
-/** An object may need another that comes later, such as its namespace or a service account. */
+/**
+ * Repairs take several rounds, because an object may depend on a later one, such as its namespace
+ * or service account.
+ */
 const roundsMax = 3
 const roundDelay = seconds(1)
 
 /** A difference between the stored outcome and the replay. */
 interface Difference {
   readonly object: KubeObject
-  /** The request that repairs it, or why there is none. */
+  /** The request that repairs the difference, or the reason why none can. */
   readonly repair: ApiRequest | string
 }
 
-/** Creates, patches and deletes objects until they are as the user left them. Returns what still differs. */
+/**
+ * Creates, patches and deletes objects until they are as the user left them. Returns the remaining
+ * differences.
+ */
 export async function repairObjects(player: Player, outcome: Outcome): Promise<RestoreProblem[]> {
   const errors = new Map<string, string>()
   let isApiDown = false
@@ -91,10 +97,13 @@ const volatile: Fields = {
   },
 }
 
-/** Undefined if the live object has all that the user wrote. */
+/**
+ * The request that patches the user's fields into the live object. Undefined if the live object
+ * already has them.
+ */
 function patchFor(wanted: KubeObject, live: KubeObject): Difference['repair'] | undefined {
   const { apiVersion: _, ...fields } = wanted
-  // A pod's spec can't be changed, and admission adds to its lists.
+  // Compare only a pod's metadata: its spec is immutable, and admission adds to its lists.
   const comparable = wanted.kind === 'Pod' ? { metadata: wanted.metadata } : fields
   let patch = select(manifestOf(live), compose(comparable, volatile), false)
   if (isEmpty(patch)) return undefined

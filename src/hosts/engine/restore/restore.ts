@@ -22,9 +22,10 @@ import { repairObjects } from './repair-objects'
 import { Translator } from './translate'
 
 /**
- * Brings a new cluster to where a stored run ended, when its inputs can't be replayed exactly. It plays
- * them at their times, later where the cluster isn't ready for them, and with generated names mapped.
- * Then it repairs what differs from the stored outcome. All of that is journaled like any other input.
+ * Brings a new cluster to the end state of a stored run whose inputs can't be replayed exactly.
+ * Plays the inputs at their times, or later if the cluster isn't ready for them, with generated
+ * names mapped. Then repairs the differences from the stored outcome. Every step is journaled like
+ * any other input.
  */
 export async function restore(
   player: Player,
@@ -57,7 +58,10 @@ export async function restore(
   return { problems: [...missing, ...refused, ...failed], renamed: names.renamed }
 }
 
-/** Translating a file that came back byte for byte could only make it differ. */
+/**
+ * Omits the files that the replay reproduced byte for byte, which translating names could only make
+ * differ.
+ */
 function withoutIntactFiles(target: RestoreTarget, { cluster }: Player): RestoreTarget {
   if (!target.state) return target
   const files = target.state.files.filter(({ path, content }) => {
@@ -66,7 +70,9 @@ function withoutIntactFiles(target: RestoreTarget, { cluster }: Player): Restore
   return { ...target, state: { ...target.state, files } }
 }
 
-/** Separates the inputs that this version can't read. */
+/**
+ * Splits stored inputs into those that this version can read, and a problem for each of the others.
+ */
 function validate(all: readonly Input[]) {
   const inputs: Input[] = []
   const refused: RestoreProblem[] = []
@@ -93,7 +99,8 @@ async function playInputs(
   /** How far the replay lags behind the stored times. */
   let delay = 0
   for (const [index, { at, pending, ...stored }] of inputs.entries()) {
-    // An input is the first event of its microsecond. A speed is no event.
+    // An input happens in the microsecond after it is entered, except for a speed change, which is
+    // not an event.
     const due = at + delay - (isSpeed(stored) ? 0 : 1)
     if (due > sim.now) await player.runFor(due - sim.now)
     await catchUp.wait(pending ?? nothingPending, stored)
@@ -103,7 +110,7 @@ async function playInputs(
   await player.runFor(Math.max(0, time + delay - sim.now))
 }
 
-/** Returns the index of the last input that names a machine, or -1. */
+/** Returns a function that finds the index of the last input that mentions a machine, or -1. */
 function lastMentions(inputs: readonly Input[]): (machine: string) => number {
   const indexes = new Map<string, number>()
   return (machine) => {
@@ -123,14 +130,18 @@ function translate(
   if (!('request' in action) || !isPlainObject(action.request.body)) {
     return translator.translate(action, isMentionedLater)
   }
-  // Preconditions are those of the first cluster. The body is translated as one manifest.
+  // Drop the preconditions, which refer to the original cluster, and translate the body as one
+  // manifest.
   const { preconditions: _, ...body } = action.request.body
   const whole = { ...action.request, body: JSON.stringify(body) }
   const request = translator.translate(whole, isMentionedLater)
   return { request: { ...request, body: JSON.parse(request.body) } }
 }
 
-/** Faults come last: the cluster may not work with them. */
+/**
+ * Repairs machines, objects, files and faults. Faults come last, because they may keep the cluster
+ * from working.
+ */
 async function repair(
   player: Player,
   { objects, state }: Outcome,

@@ -5,13 +5,16 @@ import { isPlainObject } from '../../../lab/checks'
 import type { Counterparts, Usage } from './counterparts'
 import { findObject } from './find-object'
 
-/** Fields whose values the first cluster assigned, and that are too short to replace on their own. */
+/**
+ * Matches fields whose values the original cluster assigned, and that are too short to replace
+ * without their key.
+ */
 const assignedField = /\b(resourceVersion|nodeName)("?: ?"?)([\w.-]+)/g
 const address = /[0-9a-f.:]{7,}/g
 
 /**
- * Rewrites the values that the first cluster assigned, and that the user's inputs repeat: generated
- * names, and in exported manifests also uids, resourceVersions, nodes and cluster IPs.
+ * Rewrites the values that the original cluster assigned and the user's inputs repeat: generated
+ * names, and in exported manifests also uids, resourceVersions, node names and cluster IPs.
  */
 export class Translator {
   readonly #objects: () => readonly KubeObject[]
@@ -45,7 +48,10 @@ export class Translator {
     })
   }
 
-  /** Pairs the manifests of a text with live objects. Returns new values by field and old value. */
+  /**
+   * Pairs the manifests in a string with live objects. Returns the new values, keyed by field name
+   * and old value.
+   */
   #learnExported(text: string): ReadonlyMap<string, string> {
     const fields = new Map<string, string>()
     const parsed = parseYamlDocuments(this.#names.rename(text))
@@ -71,7 +77,8 @@ export class Translator {
   }
 
   #pairNames(old: unknown, name: string | undefined): void {
-    // Anything shorter isn't a uid or a volume's name, and could be a word of the user's.
+    // A short string isn't a uid or a generated volume name, and could be a word that the user
+    // chose.
     if (typeof old === 'string' && old.length > 20 && name) this.#names.set(old, name)
   }
 
@@ -89,14 +96,16 @@ function mapStrings(value: unknown, map: (text: string) => string): unknown {
   return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, mapStrings(one, map)]))
 }
 
-/** The document itself, or the items of a List. */
+/** The manifests in a YAML document: the document itself, or the items of a List. */
 function manifestsOf(document: unknown): readonly KubeObject[] {
   if (!isPlainObject(document)) return []
   if (Array.isArray(document.items)) return document.items.flatMap(manifestsOf)
   return isPlainObject(document.metadata) ? [document as unknown as KubeObject] : []
 }
 
-/** A manifest from a user's file may have anything where a list belongs. */
+/**
+ * Reads a list field defensively, because a manifest from a user's file may have any value there.
+ */
 function listOf<T>(list: readonly T[] | undefined): readonly T[] {
   return Array.isArray(list) ? list.filter((item) => item !== null) : []
 }
