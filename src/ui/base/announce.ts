@@ -8,13 +8,13 @@ type Listener = (announcement: Announcement) => void
 const listeners = new Set<Listener>()
 let count = 0
 
-/** Has a screen reader say a plain sentence once it has ended the one before. */
+/** Queues a plain sentence for screen readers, which read it after the previous announcement. */
 export function announce(text: string): void {
   count += 1
   for (const listener of [...listeners]) listener({ id: count, text })
 }
 
-/** Calls back for each announcement from now on; the answer ends it. */
+/** Subscribes to future announcements. Returns the function that unsubscribes. */
 export function onAnnounce(listener: Listener): () => void {
   listeners.add(listener)
   return () => listeners.delete(listener)

@@ -1,10 +1,16 @@
 import { useEffect, useState } from 'react'
 import { type Announcement, onAnnounce } from './announce'
 
-/** A screen reader reads what is added: what came just before must not be gone by then. */
+/**
+ * How many announcements stay in the DOM. A screen reader reads added nodes with a delay, so the
+ * next announcement must not remove them.
+ */
 const KEPT_MAX = 4
 
-/** The live region that a screen reader listens to; there before anything is said. */
+/**
+ * The ARIA live region for announcements. Screen readers need it in the DOM before the first
+ * announcement.
+ */
 export function Announcer() {
   const [said, setSaid] = useState<readonly Announcement[]>([])
   useEffect(() => onAnnounce((one) => setSaid((old) => [...old, one].slice(-KEPT_MAX))), [])

@@ -1,6 +1,9 @@
 import { isEmbedded } from './embedded'
 
-/** What this browser keeps. Throws where it is closed to the page, and always in an embedded one. */
+/**
+ * Returns `localStorage`. Throws if the browser denies access to it, and always in an embedded
+ * page.
+ */
 export function browserStorage(): Storage {
   if (isEmbedded) throw new Error('an embedded page keeps nothing')
   return localStorage

@@ -7,7 +7,7 @@ import { Modal, ModalOverlay } from 'react-aria-components/Modal'
 interface Props {
   readonly title: string
   readonly children: ReactNode
-  /** `full` takes nearly the whole width of the window. */
+  /** Makes the dialog wider. With `full` it takes nearly the whole width of the window. */
   readonly wide?: boolean | 'full'
   onClose(): void
 }
@@ -18,7 +18,7 @@ const WIDTHS: { readonly [wide: string]: string } = {
   full: 'w-[min(1180px,96vw)]',
 }
 
-/** A dialog in the middle of the page; Esc and a click outside close it. */
+/** A centered modal dialog. Esc or a click outside closes it. */
 export function DialogFrame({ title, children, wide = false, onClose }: Props) {
   return (
     <ModalOverlay

@@ -2,12 +2,14 @@ import { Component, type ReactNode } from 'react'
 import { retryFailedParts } from './lazy-part'
 
 interface Props {
-  /** What failed, as the start of a sentence: `The stage`. */
+  /** The name of the wrapped component, as the subject of the error message: `The stage`. */
   readonly what: string
   readonly children: ReactNode
 }
 
-/** A part of the page that fails leaves the others alone and can be tried again. */
+/**
+ * Keeps a render error from crashing the rest of the page, and shows it with a Try again button.
+ */
 export class ErrorBoundary extends Component<Props, { readonly message?: string }> {
   override state: { readonly message?: string } = {}
 

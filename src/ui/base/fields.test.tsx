@@ -4,7 +4,7 @@ import { createRoot } from 'react-dom/client'
 import { expect, it, vi } from 'vitest'
 import { Amount } from './fields'
 
-it('selects the number it starts with, so that typing replaces it', async () => {
+it('selects the initial number on focus, so that typing replaces it', async () => {
   vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true)
   const box = document.body.appendChild(document.createElement('div'))
   const field = <Amount label="Replicas" value={35} min={0} max={99} onChange={() => undefined} />

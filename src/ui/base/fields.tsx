@@ -19,7 +19,7 @@ interface AmountProps {
   onChange(value: number): void
 }
 
-/** A whole number with a button on either side. */
+/** An integer input with decrement and increment buttons. */
 export function Amount(props: AmountProps) {
   const { label, value, min, max, step = 1, autoFocus, disabled, onChange } = props
   return (
@@ -52,7 +52,7 @@ interface TextFieldProps {
   readonly label: string
   readonly value: string
   readonly hint: string
-  /** What is wrong with it. */
+  /** The validation error to show below the input. Undefined if the value is valid. */
   readonly fault?: string
   readonly disabled?: boolean
   readonly autoFocus?: boolean
@@ -70,7 +70,7 @@ export function TextField(props: TextFieldProps) {
         className={`${FIELD} ${fault ? 'border-red' : ''}`}
         value={value}
         disabled={disabled}
-        // biome-ignore lint/a11y/noAutofocus: the first field of a dialog that was asked for
+        // biome-ignore lint/a11y/noAutofocus: the first field of a dialog that the user opened
         autoFocus={autoFocus}
         aria-invalid={fault !== undefined}
         onChange={(event) => onChange(event.target.value)}
@@ -92,7 +92,7 @@ interface ChoiceProps<T> {
   onChange(value: T): void
 }
 
-/** One of a few, side by side. */
+/** A radio group whose few options are shown as a row of buttons. */
 export function Choice<T extends string | number>(props: ChoiceProps<T>) {
   const { label, value, choices, autoFocus = false, onChange } = props
   return (

@@ -1,16 +1,17 @@
+// Decides whether a key press triggers a page shortcut or belongs to the focused element.
 import { isFocusedByPointer } from './modality'
 
 const TYPING = 'input, textarea, select, [contenteditable], .monaco-editor'
 const LAYERS = '[role="dialog"], [role="alertdialog"], [role="menu"]'
 
-/** Whether this is in a dialog or menu, which has the keys to itself. */
+/** Whether the event target is inside a dialog or menu, which handles all keys itself. */
 export function isInLayer(target: EventTarget | null): boolean {
   return target instanceof Element && target.closest(LAYERS) !== null
 }
 
 /**
- * A key belongs to the page unless somebody types or a layer is open. Space belongs to the control
- * that was reached by key; one that was clicked lets it go.
+ * Whether a key press may trigger a page shortcut: not while the user types, or inside a dialog or
+ * menu. Space goes to a button that was focused by keyboard, but not to one that was clicked.
  */
 export function isFree(event: KeyboardEvent): boolean {
   const target = event.target
@@ -20,7 +21,7 @@ export function isFree(event: KeyboardEvent): boolean {
   return event.key !== ' ' || isFocusedByPointer() || !target.closest('button, [role="button"]')
 }
 
-/** An action for a key that does nothing where the key belongs to something else. */
+/** Wraps an action in a key handler that ignores key presses meant for the focused element. */
 export function free(action: () => void): (event: KeyboardEvent) => void {
   return (event) => {
     if (!isFree(event)) return

@@ -4,15 +4,15 @@ import { Tip } from './tip'
 
 interface Props extends Omit<ComponentProps<'button'>, 'children' | 'title'> {
   readonly icon: LucideIcon
-  /** Accessible name, and what the tooltip says unless `tip` does. */
+  /** The button's accessible name. Also its tooltip, unless `tip` is set. */
   readonly label: string
   readonly tip?: string
   readonly keys?: string
-  /** For a switch: whether it is on. */
+  /** Whether a toggle button is on. Undefined for an ordinary button. */
   readonly pressed?: boolean
 }
 
-/** A square button with a sign; its name and its key stand in the tooltip. */
+/** A square button with an icon. Its name and keyboard shortcut appear in the tooltip. */
 export function IconButton(props: Props) {
   const { icon: Icon, label, tip = label, keys, pressed, className = '', ...rest } = props
   return (

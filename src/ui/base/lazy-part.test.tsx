@@ -5,7 +5,7 @@ import { expect, it, vi } from 'vitest'
 import { ErrorBoundary } from './error-boundary'
 import { lazyPart } from './lazy-part'
 
-it('asks once for a part, and once more when a person tries again', async () => {
+it('loads a component once, and once more when the user clicks Try again', async () => {
   vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true)
   vi.spyOn(console, 'error').mockReturnValue()
   let asked = 0
@@ -28,7 +28,7 @@ it('asks once for a part, and once more when a person tries again', async () => 
   expect([asked, box.textContent]).toEqual([2, 'here'])
 })
 
-it('draws a part that was loaded before at once', async () => {
+it('renders a preloaded component without suspending', async () => {
   vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true)
   const Part = lazyPart(async () => ({ default: () => <p>here</p> }))
   await Part.preload()

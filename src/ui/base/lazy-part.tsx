@@ -1,9 +1,9 @@
 import { type ComponentType, createElement, lazy, useState } from 'react'
 
-/** How to begin anew with each part that could not be loaded. */
+/** A reset callback for each lazy component that failed to load. */
 const failed = new Set<() => void>()
 
-/** The next time that they are drawn, parts that could not be loaded are asked for again. */
+/** Makes the lazy components that failed to load try again on their next render. */
 export function retryFailedParts(): void {
   for (const retry of failed) retry()
   failed.clear()
@@ -15,15 +15,15 @@ interface Part<P> {
 
 type LazyPart<P> = ComponentType<P> & {
   /**
-   * Loads it before somebody asks for it. What is there is drawn at once; what comes later has to wait
-   * until React has time for it, and a page that follows a busy cluster may have none for a long while.
+   * Loads the component before its first render, so that it renders synchronously. A suspended
+   * component must wait until React is idle, which can take long while the cluster is busy.
    */
   preload(): Promise<void>
 }
 
 /**
- * Like React's `lazy`, which never asks again for what could not be loaded once. Nor do browsers, of
- * the same address: they name it in what they say of the failure.
+ * Like React's `lazy`, but a failed load can be retried. Browsers also cache a failed import by
+ * URL, so the retry takes the URL from the error message and adds a query string.
  */
 export function lazyPart<P extends object>(load: () => Promise<Part<P>>): LazyPart<P> {
   let tries = 0
@@ -44,7 +44,7 @@ export function lazyPart<P extends object>(load: () => Promise<Part<P>>): LazyPa
       }),
     ) as unknown as ComponentType<P>
   let current = fresh(load)
-  // biome-ignore lint/correctness/noComponentHookFactories: called once for a part, at module level
+  // biome-ignore lint/correctness/noComponentHookFactories: called once per component, at module level
   const LazyPart = (props: P) => {
     const [Part] = useState(() => loaded ?? current)
     return createElement(Part, props)

@@ -4,13 +4,13 @@ import { lazyPart } from './lazy-part'
 
 const MenuList = lazyPart(() => import('./menu-list'))
 
-/** An entry of a menu of the page itself. */
+/** An item in the menu of a `MenuButton`. */
 export interface MenuEntry {
   readonly id: string
   readonly label: string
   readonly icon: LucideIcon
   readonly keys?: string
-  /** For a switch: whether it is on. */
+  /** Whether a toggle item is on. Undefined for an ordinary item. */
   readonly pressed?: boolean
   run(): void
 }
@@ -21,7 +21,7 @@ interface Props {
   readonly testId?: string
 }
 
-/** A button with a menu; the menu's code is loaded with its first use. */
+/** A button that opens a menu. The menu's code is loaded lazily, on first use. */
 export function MenuButton({ label, entries, testId }: Props) {
   const [open, setOpen] = useState(false)
   const button = useRef<HTMLButtonElement>(null)

@@ -1,6 +1,6 @@
 /**
- * Whether the element in focus got it from the pointer. `:focus-visible` cannot tell: it changes as
- * soon as a key is pressed, and the key is what is being asked about.
+ * Whether the focused element received focus from the pointer. `:focus-visible` is no help in a key
+ * handler, because the key press itself turns it on.
  */
 let byPointer = false
 let pointerLast = false

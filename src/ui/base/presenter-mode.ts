@@ -1,7 +1,10 @@
 import { useEffect, useSyncExternalStore } from 'react'
 import { pageStore } from './stores'
 
-/** Presenter mode: large type, the stage alone, captions. A reload leaves it. */
+/**
+ * Presenter mode shows only the stage and captions, in large type. The mode does not survive a
+ * reload.
+ */
 export interface PresenterState {
   readonly on: boolean
   toggle(): void
@@ -16,8 +19,8 @@ const TYPE_MIN = 1.5
 const TYPE_MAX = 4
 
 /**
- * How much larger a presenter's page is written. A projector makes every window as large as its
- * wall: what has more pixels needs larger letters to be read from the last row.
+ * The factor by which presenter mode enlarges text. A projector fills the same screen at any
+ * resolution, so a window with more pixels needs larger text to be legible from the back row.
  */
 export function presenterType(width: number, height: number): number {
   const type = Math.min(width / 960, height / 540)
@@ -29,7 +32,10 @@ function onResize(listener: () => void): () => void {
   return () => removeEventListener('resize', listener)
 }
 
-/** The factor for what lays itself out in pixels of its own, as the stage does. */
+/**
+ * The current text enlargement, for components that compute their own pixel layout, such as the
+ * stage. 1 outside presenter mode.
+ */
 export function typeScale(): number {
   return usePresenter.getState().on ? presenterType(innerWidth, innerHeight) : 1
 }
@@ -39,14 +45,14 @@ export function useTypeScale(): number {
   return useSyncExternalStore(onResize, typeScale)
 }
 
-/** The window's width in pixels of enlarged type; without a presenter all the room in the world. */
+/** The window's width in pixels, divided by the type scale. Infinity outside presenter mode. */
 export function usePresentedWidth(): number {
   const on = usePresenter((state) => state.on)
   const width = useSyncExternalStore(onResize, () => innerWidth / typeScale())
   return on ? width : Number.POSITIVE_INFINITY
 }
 
-/** Writes the mode, and its type as `--type`, where the style sheets look for it. */
+/** Sets `data-presenter` and the type scale `--type` on the root element, for the style sheets. */
 export function usePresenterAttribute(): void {
   const on = usePresenter((state) => state.on)
   const type = useTypeScale()

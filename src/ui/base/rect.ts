@@ -1,4 +1,4 @@
-/** Stage pixels at zoom 1; x to the right, y down. */
+/** A rectangle in stage pixels at zoom 1. x grows to the right and y downward. */
 export interface Rect {
   readonly x: number
   readonly y: number

@@ -2,7 +2,10 @@ import { browserStorage } from './browser-storage'
 
 const PREFIX = 'kubarium.'
 
-/** A setting kept in this browser; the fallback when there is none or storage is closed to us. */
+/**
+ * Reads a setting from `localStorage`. Returns `fallback` if the setting is missing or storage is
+ * unavailable.
+ */
 export function readSetting<T>(name: string, fallback: T): T {
   try {
     const text = browserStorage().getItem(PREFIX + name)
@@ -12,7 +15,7 @@ export function readSetting<T>(name: string, fallback: T): T {
   }
 }
 
-/** Answers whether the value was kept: storage may be full or closed. */
+/** Writes a setting to `localStorage`. Returns false if storage is full or unavailable. */
 export function writeSetting(name: string, value: unknown): boolean {
   try {
     browserStorage().setItem(PREFIX + name, JSON.stringify(value))
@@ -22,13 +25,13 @@ export function writeSetting(name: string, value: unknown): boolean {
   }
 }
 
-/** Forgets every setting. What is open keeps what it has read. */
+/** Removes every setting from `localStorage`. Values that were already read stay in effect. */
 export function clearSettings(): void {
   try {
     const storage = browserStorage()
     const names = Object.keys(storage).filter((name) => name.startsWith(PREFIX))
     for (const name of names) storage.removeItem(name)
   } catch {
-    // Storage is closed to us: nothing was kept.
+    // Storage is unavailable, so there is nothing to clear.
   }
 }

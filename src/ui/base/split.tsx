@@ -2,30 +2,31 @@ import { type KeyboardEvent, type PointerEvent, type ReactNode, useRef, useState
 
 export interface SidePanel {
   readonly id: string
-  /** What the separator resizes, for its name: `Width of the manifest`. */
+  /** The accessible name of the panel's separator: `Manifest width`. */
   readonly label: string
-  /** Pixels, until a person moves the separator. */
+  /** The panel's width in pixels until the user moves the separator. */
   readonly width: number
   readonly min: number
   readonly content: ReactNode
-  /** A person has chosen this width. */
+  /** Called when the user has finished resizing the panel, so that the width can be saved. */
   onKeep(width: number): unknown
 }
 
 interface Props {
   readonly left?: SidePanel | false
   readonly right?: SidePanel | false
-  /** Takes what is left. */
+  /** The center content, which takes the remaining width. */
   readonly children: ReactNode
 }
 
-/** Pixels that the middle always keeps. */
+/** The minimum width of the center content, in pixels. */
 const MIDDLE_MIN = 320
 const STEP = 16
 
 /**
- * A middle between two panels that can be put away. Their widths are kept when the window changes,
- * as far as the middle keeps its room; the separators are moved by pointer and by arrow keys.
+ * Center content between two optional side panels. The panels keep their widths when the window is
+ * resized, as long as the center keeps its minimum. Separators move by dragging or with the arrow
+ * keys.
  */
 export function Split({ left, right, children }: Props) {
   const [chosen, setChosen] = useState<{ readonly [id: string]: number }>({})
@@ -71,7 +72,10 @@ export function Split({ left, right, children }: Props) {
 interface SeparatorProps {
   readonly panel: SidePanel
   readonly width: number
-  /** 1 when the panel grows to the right, -1 when to the left. */
+  /**
+   * 1 if the panel grows when the separator moves right, -1 if it grows when the separator moves
+   * left.
+   */
   readonly sign: 1 | -1
   onResize(panel: SidePanel, width: number): void
 }
@@ -110,7 +114,7 @@ function Separator({ panel, width, sign, onResize }: SeparatorProps) {
     drag.current = undefined
   }
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a separator that can be moved is no hr
+    // biome-ignore lint/a11y/useSemanticElements: an hr cannot be a draggable separator
     <div
       role="separator"
       tabIndex={0}

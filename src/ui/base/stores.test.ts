@@ -7,7 +7,7 @@ interface Counter {
 
 const start = (): Counter => ({ count: 0 })
 
-it('ends with its cluster, lasts as long as the page, or is saved', () => {
+it('resets session stores, keeps page stores, and writes saved stores to localStorage', () => {
   const saved = new Map<string, string>()
   vi.stubGlobal('localStorage', {
     getItem: (key: string) => saved.get(key) ?? null,

@@ -1,12 +1,16 @@
+// Zustand stores with three lifetimes: the session, the page, and across reloads.
 import { create, type StateCreator, type StoreApi, type UseBoundStore } from 'zustand'
 import { writeSetting } from './settings'
 
 type Store<T> = UseBoundStore<StoreApi<T>>
 
-/** Each ends its part of the session, and answers how to bring it back. */
+/**
+ * One callback per session store. Each resets its store and returns a function that restores the
+ * previous state.
+ */
 const ofSession = new Set<() => () => void>()
 
-/** Ends with its cluster: the next one finds the store as it was made. */
+/** Creates a store that is reset to its initial state when the session ends. */
 export function sessionStore<T>(init: StateCreator<T>): Store<T> {
   const store = create<T>()(init)
   ofSession.add(() => {
@@ -18,8 +22,8 @@ export function sessionStore<T>(init: StateCreator<T>): Store<T> {
 }
 
 /**
- * A cluster has ended: nothing of it is left for the next. Call the answer when the cluster is shown
- * again after all.
+ * Resets every session store for the next cluster. Returns a function that restores their state, in
+ * case the previous cluster is shown again.
  */
 export function endSession(): () => void {
   const waysBack = [...ofSession].map((end) => end())
@@ -28,14 +32,14 @@ export function endSession(): () => void {
   }
 }
 
-/** Lives as long as the page is open, whichever cluster it shows. */
+/** Creates a store that lives as long as the page, across sessions. */
 export function pageStore<T>(init: StateCreator<T>): Store<T> {
   return create<T>()(init)
 }
 
 /**
- * Outlives the page: `kept` names what of it this browser saves, each time that it changes. What was
- * saved is read where the store is made, by `readSetting`.
+ * Creates a store that survives a reload. `toSettings` selects the values that are written to
+ * `localStorage` when they change. `init` must read them back with `readSetting`.
  */
 export function savedStore<T>(
   kept: (state: T) => { readonly [setting: string]: unknown },

@@ -1,4 +1,4 @@
-/** The page's font, for what is drawn and measured. */
+/** The page's font family, for drawing and measuring text on a canvas. */
 export const FONT = '"Inter Variable", system-ui, sans-serif'
 
 const SAMPLE_PIXELS = 100
@@ -7,7 +7,9 @@ const WIDTHS_MAX = 5000
 const widths = new Map<string, number>()
 let ruler: OffscreenCanvasRenderingContext2D | undefined
 
-/** The width of words at a size of one pixel. */
+/**
+ * The width of a string in the page's font at a font size of 1 px. Multiply it by the actual size.
+ */
 export function widthOf(words: string, weight: number): number {
   const key = `${weight} ${words}`
   let width = widths.get(key)

@@ -1,4 +1,7 @@
-/** `00:07:42.3` from virtual microseconds; days in front when there are any. */
+/**
+ * Formats virtual microseconds as `00:07:42.3`, prefixed with the days if there are any. `digits`
+ * is the number of decimal places.
+ */
 export function clockText(micros: number, digits = 1): string {
   const total = Math.max(0, Math.floor(micros / 1000))
   const days = Math.floor(total / 86_400_000)
@@ -13,14 +16,17 @@ export function clockText(micros: number, digits = 1): string {
   return `${days > 0 ? `${days} d ` : ''}${text}${digits > 0 ? `.${fraction}` : ''}`
 }
 
-/** Virtual microseconds of a timestamp in an object; undefined when it has none. */
+/**
+ * Converts an API object's timestamp to virtual microseconds. Undefined if the timestamp is missing
+ * or invalid.
+ */
 export function microsOf(timestamp: string | undefined, epochMs: number): number | undefined {
   if (!timestamp) return undefined
   const ms = Date.parse(timestamp)
   return Number.isNaN(ms) ? undefined : (ms - epochMs) * 1000
 }
 
-/** `3 s`, `4 min 5 s`, `2 h 3 min`, `1 d 4 h`: two units at most. */
+/** Formats a duration with at most two units: `3 s`, `4 min 5 s`, `2 h 3 min`, `1 d 4 h`. */
 export function durationText(micros: number): string {
   const seconds = Math.max(0, Math.round(micros / 1_000_000))
   if (seconds < 60) return `${seconds} s`

@@ -1,22 +1,31 @@
 import { useEffect, useRef, useState } from 'react'
 import { Tooltip, TooltipTriggerStateContext } from 'react-aria-components/Tooltip'
 
-/** Real milliseconds that the pointer rests before the first tooltip comes; the next come at once. */
+/**
+ * How long the pointer must hover before a tooltip opens, in real milliseconds. Once one is open,
+ * the next follows after `SWITCH_DELAY_MS`.
+ */
 const REST_MS = 500
 const LEAVE_MS = 100
 
-/** The last press, which may have brought another cluster, and this layer anew with it. */
+/**
+ * The position of the last pointer press. Module-level, because that press may have started another
+ * cluster and remounted `TipLayer`.
+ */
 let pressed: { readonly x: number; readonly y: number } | undefined
 
-/** Opened and closed by what is here, not by a trigger of its own. */
+/**
+ * An always-open tooltip state for React Aria. `TipLayer` opens and closes tooltips itself, without
+ * a `TooltipTrigger`.
+ */
 const OPEN = { isOpen: true, shouldSkipAnimation: true, open() {}, close() {} }
 
-/** Shows what `Tip` says of the element under the pointer, or of the one reached by key. */
+/** Shows the `Tip` of the element that is hovered or has keyboard focus. */
 export function TipLayer() {
   const target = useTipTarget()
   const trigger = useRef<Element | null>(null)
   trigger.current = target ?? null
-  // All that is on the page stands in a landmark, tooltips too.
+  // For accessibility, all content must be inside an ARIA landmark, including tooltips.
   const [landmark, setLandmark] = useState<HTMLElement | null>(null)
   if (!target) return null
   const { tip, keys } = target.dataset
@@ -51,7 +60,10 @@ function tipAt(target: EventTarget | null): HTMLElement | undefined {
   return element ?? undefined
 }
 
-/** The element whose tooltip is open. Esc, a press and any other key than Tab close it. */
+/**
+ * Returns the element whose tooltip is open. A pointer press or any key closes the tooltip; Tab
+ * then opens that of the next element.
+ */
 function useTipTarget(): HTMLElement | undefined {
   const [target, setTarget] = useState<HTMLElement>()
   useEffect(() => {
@@ -70,7 +82,7 @@ function useTipTarget(): HTMLElement | undefined {
       listener: (event: WindowEventMap[T]) => void,
     ) => addEventListener(type, listener, { capture: true, signal: listeners.signal })
     on('pointerover', ({ target, clientX: x, clientY: y }) => {
-      // What a press has brought under a pointer that rests was not pointed at.
+      // An element that a press brought under a stationary pointer does not count as hovered.
       const isBrought = pressed && Math.hypot(x - pressed.x, y - pressed.y) < 1
       const element = isBrought ? undefined : tipAt(target)
       if (element === open) clearTimeout(timer)

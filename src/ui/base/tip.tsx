@@ -2,15 +2,15 @@ import { cloneElement, type ReactElement } from 'react'
 
 interface Props {
   readonly text: string
-  /** The key that does the same. */
+  /** The control's keyboard shortcut, shown in the tooltip. */
   readonly keys?: string
-  /** One native element that can have the focus. */
+  /** The control: a single focusable DOM element. */
   readonly children: ReactElement
 }
 
 /**
- * Says what a control is for when it is pointed at or reached by key: `TipLayer` shows it, whose
- * code is loaded after the first paint.
+ * Gives a control a tooltip for hover and keyboard focus. This only sets attributes; `TipLayer`,
+ * which loads after the first paint, shows the tooltip.
  */
 export function Tip({ text, keys, children }: Props) {
   const name = (children.props as { readonly 'aria-label'?: string })['aria-label']

@@ -1,6 +1,9 @@
 import { useSyncExternalStore } from 'react'
 
-/** Without a window, as in unit tests, there is all the room in the world. */
+/**
+ * A media query for windows narrower than `pixels`. It never matches without a window, as in unit
+ * tests.
+ */
 function belowWidth(pixels: number) {
   const query = globalThis.matchMedia?.(`(max-width: ${pixels - 1}px)`)
   const subscribe = (listener: () => void) => {
@@ -11,8 +14,11 @@ function belowWidth(pixels: number) {
   return { matches, use: () => useSyncExternalStore(subscribe, matches) }
 }
 
-/** Manifest, stage and inspector side by side would leave the stage unreadable. */
+/**
+ * Matches a window in which editor, stage and inspector side by side would make the stage
+ * unreadable.
+ */
 export const narrow = belowWidth(1100)
 
-/** There is room for the stage alone: a phone, or a page much enlarged. */
+/** Matches a window that fits only the stage: a phone, or a page at high zoom. */
 export const small = belowWidth(720)

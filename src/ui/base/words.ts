@@ -1,4 +1,4 @@
-/** Plurals that are not made by adding an s. */
+/** Irregular plurals. All other words get an s. */
 const PLURALS: { readonly [word: string]: string } = {
   recovery: 'recoveries',
   Recovery: 'Recoveries',
@@ -9,17 +9,17 @@ const PLURALS: { readonly [word: string]: string } = {
   Its: 'Their',
 }
 
-/** The word for one thing as it stands beside so many of them. */
+/** Returns the singular or the plural of a word, to agree with `count`. */
 export function worded(count: number, word: string): string {
   return count === 1 ? word : (PLURALS[word] ?? `${word}s`)
 }
 
-/** `1 pod`, `3 pods`. */
+/** Formats a count with its noun: `1 pod`, `3 pods`. */
 export function counted(count: number, word: string): string {
   return `${count} ${worded(count, word)}`
 }
 
-/** `a`, `a and b`, `a, b, and c`. */
+/** Formats a list as prose: `a`, `a and b`, `a, b, and c`. */
 export function listed(words: readonly string[]): string {
   if (words.length < 3) return words.join(' and ')
   return `${words.slice(0, -1).join(', ')}, and ${words.at(-1)}`

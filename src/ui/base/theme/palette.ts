@@ -1,6 +1,9 @@
 import { type Theme, useTheme } from './theme'
 
-/** The colours of theme.css by name, for what is not styled by a sheet: canvases and the editor. */
+/**
+ * The CSS custom properties for the colors in theme.css. Canvases and the editor need them as
+ * values.
+ */
 const TOKENS = {
   stage: '--stage',
   surface: '--surface',
@@ -25,12 +28,12 @@ const TOKENS = {
   greySoft: '--grey-soft',
 } as const
 
-/** Each as `rgb(r, g, b)`. */
+/** The colors of a theme, each as `rgb(r, g, b)`. */
 export type Palette = { readonly [name in keyof typeof TOKENS]: string }
 
 const known = new Map<Theme, Palette>()
 
-/** The colours of a theme, whichever is in force. */
+/** The colors of the given theme, whether or not it is active. */
 export function paletteOf(theme: Theme): Palette {
   let palette = known.get(theme)
   if (!palette) {
@@ -40,12 +43,15 @@ export function paletteOf(theme: Theme): Palette {
   return palette
 }
 
-/** The colours of the theme in force. */
+/** The colors of the active theme. */
 export function usePalette(): Palette {
   return paletteOf(useTheme())
 }
 
-/** Asks the page: tokens say `light-dark(…)`, which only a computed colour resolves. */
+/**
+ * Reads a theme's colors from a temporary element. The tokens use `light-dark(…)`, which only a
+ * computed style resolves.
+ */
 function readPalette(theme: Theme): Palette {
   const probe = document.createElement('span')
   probe.dataset.theme = theme

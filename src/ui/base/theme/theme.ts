@@ -12,20 +12,20 @@ function subscribeToSystem(notify: () => void): () => void {
   return () => query.removeEventListener('change', notify)
 }
 
-/** The theme in force: the person's choice, or else the system's. */
+/** The active theme: the user's choice, or else the system's. */
 export function useTheme(): Theme {
   const choice = useThemeChoice((state) => state.theme)
   const system = useSyncExternalStore(subscribeToSystem, () => matchMedia(darkQuery).matches)
   return choice === 'system' ? (system ? 'dark' : 'light') : choice
 }
 
-/** Writes the theme where the style sheets look for it. */
+/** Sets `data-theme` on the root element, for the style sheets. */
 export function useThemeAttribute(): void {
   const theme = useTheme()
   useEffect(() => {
     const root = document.documentElement
     root.dataset.theme = theme
-    // Whatever fades from one state to the next would fade between the themes too, each at its pace.
+    // Disable CSS transitions briefly, or elements would fade to the new theme at different speeds.
     root.dataset.still = 'true'
     const timer = setTimeout(() => delete root.dataset.still, STILL_MS)
     return () => clearTimeout(timer)
