@@ -11,7 +11,7 @@ export const SPEED_KEYS: ReadonlyMap<Speed, string> = new Map<Speed, string>([
   [60, '3'],
 ])
 
-/** What can be done with time. */
+/** The page actions that control virtual time: pause, speed, fast-forward and step. */
 export function clockActions(session: Session): readonly PageAction[] {
   const mode = clockModeOf(session.lab.get())
   const timer = timersOf(session).get()[0]

@@ -12,11 +12,12 @@ import { type Session, useSession } from '../session/session'
 import { cancelRun, settle, step, toNextTimer, useRun } from './run'
 import { setSpeed, speedText, togglePause } from './speed'
 
-/** Below these widths a presenter's clock goes without single steps, and without slow motion. */
+/** In presenter mode, the step buttons are hidden below this width, in scaled pixels. */
 const STEPS_MIN = 760
+/** In presenter mode, the slow-motion speeds are hidden below this width, in scaled pixels. */
 const SLOW_MIN = 660
 
-/** Pause, speeds, runs to somewhere, and the virtual time. */
+/** The clock in the top bar: pause, speed buttons, Run to buttons and the virtual time. */
 export function ClockControls() {
   const session = useSession()
   const lab = useValue(session.lab)
@@ -74,7 +75,7 @@ interface SpeedsProps {
   readonly pace: unknown
 }
 
-/** One of the speeds is in force: the buttons stand together. */
+/** The button group for choosing the clock speed. */
 function Speeds({ session, speeds, pace }: SpeedsProps) {
   return (
     <fieldset className="flex" aria-label="Speed">
@@ -98,7 +99,7 @@ interface JoinedProps extends ComponentProps<'button'> {
   readonly keys?: string
 }
 
-/** One of several buttons that stand together, with a word on it. */
+/** A text button inside a button group, with a tooltip. */
 function Joined({ tip, keys, ...rest }: JoinedProps) {
   return (
     <Tip text={tip} keys={keys}>
@@ -116,7 +117,9 @@ interface RunsProps {
   readonly hasSteps: boolean
 }
 
-/** Runs to somewhere; while one is on its way, how far it is and the way to stop it. */
+/**
+ * The Run to buttons. During a long fast-forward, a Stop button with a progress bar replaces them.
+ */
 function Runs({ session, hasSteps }: RunsProps) {
   const isLong = useLongRun()
   return (
@@ -173,7 +176,10 @@ function StepButtons({ session }: { readonly session: Session }) {
 
 const LONG_MS = 250
 
-/** Whether a run takes so long that it needs a way out: short ones do not flicker. */
+/**
+ * Whether a fast-forward has lasted long enough to need a Stop button. The delay keeps short ones
+ * from flickering.
+ */
 function useLongRun(): boolean {
   const run = useRun((state) => state.run)
   const [long, setLong] = useState<typeof run>()

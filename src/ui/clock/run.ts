@@ -1,3 +1,4 @@
+// The clock's Run to commands, which advance virtual time as fast as possible up to a target.
 import type { CommandResult, LabCommand } from '../../lab/commands'
 import { sessionStore } from '../base/stores'
 import { clockText } from '../base/time'
@@ -8,11 +9,11 @@ import { useUi } from '../session/ui-state'
 import { stopClock } from './speed'
 import { describeStep, describeWrite } from './step'
 
-/** A run to somewhere that is on its way. Times are virtual microseconds. */
+/** A fast-forward in progress. Times are virtual microseconds. */
 export interface Run {
   readonly what: string
   readonly from: number
-  /** Absent when nobody can say how far it is. */
+  /** The target time. Undefined if the end is not known in advance. */
   readonly to?: number
 }
 
@@ -24,7 +25,10 @@ export const useRun = sessionStore<RunState>(() => ({}))
 
 const SETTLE_MINUTES = 10
 
-/** Lets time run; answers how it ended, or nothing when the engine has ended. */
+/**
+ * Sends a lab command that advances time, and publishes it as the active fast-forward. Returns its
+ * result, or undefined if the engine has stopped.
+ */
 async function go(
   session: Session,
   command: LabCommand,
@@ -45,12 +49,12 @@ function stoppedText(time: number): string {
   return `Stopped at ${clockText(time, 1)}.`
 }
 
-/** Ends the run; time is where it got to. */
+/** Cancels the active fast-forward. Virtual time stays at the point that it has reached. */
 export function cancelRun({ engine }: Session): void {
   engine.lab.cancel()
 }
 
-/** Runs as fast as the machine can until nothing is in motion, ten virtual minutes at most. */
+/** Fast-forwards until the cluster is idle, for at most ten virtual minutes. */
 export async function settle(session: Session): Promise<void> {
   const command = { type: 'settle', within: `${SETTLE_MINUTES}m` } as const
   const result = await go(session, command, { what: 'Until idle' })
@@ -63,7 +67,9 @@ export async function settle(session: Session): Promise<void> {
   }
 }
 
-/** Runs to the end of the earliest timer, and says which it was. */
+/**
+ * Fast-forwards until the earliest pending timer expires, and shows a notice that names the timer.
+ */
 export async function toNextTimer(session: Session): Promise<void> {
   const timer = timersOf(session).get()[0]
   if (!timer) {
@@ -80,7 +86,7 @@ export async function toNextTimer(session: Session): Promise<void> {
   }
 }
 
-/** Pauses and handles the simulation's next event, or goes on to the next write of the API. */
+/** Pauses the clock, then advances by one simulation event or to the next API write. */
 export async function step(session: Session, to: 'event' | 'apiWrite'): Promise<void> {
   await stopClock(session)
   const what = to === 'event' ? 'Next event' : 'Next API write'

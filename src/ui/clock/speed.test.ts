@@ -5,7 +5,7 @@ import type { Speed } from '../session/clock-mode'
 import type { Session } from '../session/session'
 import { stopClock, togglePause } from './speed'
 
-/** A cluster whose clock runs as fast as it was told last. */
+/** A fake session whose lab state follows the last `speed` command. */
 function clockAt(start: Speed) {
   const state = { speed: start, activity: start === 0 ? 'paused' : 'playing' }
   const command = async ([first]: readonly LabCommand[]) => {
@@ -17,7 +17,7 @@ function clockAt(start: Speed) {
   return { session, state }
 }
 
-it('goes on as fast as it ran, however it was stopped, but not as a cluster before it', async () => {
+it('resumes at the speed before the pause, but not at the speed of a previous cluster', async () => {
   const { session, state } = clockAt(10)
   await stopClock(session)
   expect(state.speed).toBe(0)

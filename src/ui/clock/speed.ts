@@ -3,7 +3,7 @@ import { runLab } from '../commands/lab'
 import { allSpeeds, isRunning, type Speed } from '../session/clock-mode'
 import type { Session } from '../session/session'
 
-/** `1/100×`, `10×`, `max`. */
+/** Formats a clock speed: `1/100×`, `10×`, `max`. */
 export function speedText(speed: Speed): string {
   if (speed === 'max') return 'max'
   return speed > 0 && speed < 1 ? `1/${Math.round(1 / speed)}×` : `${speed}×`
@@ -15,7 +15,9 @@ export function setSpeed(session: Session, speed: Speed): void {
   void runLab(session, [{ type: 'speed', speed }])
 }
 
-/** One step slower or faster; what lies beyond the ends stays where it is. */
+/**
+ * Switches to the next slower or faster speed. The slowest and the fastest speed are the limits.
+ */
 export function changeSpeed(session: Session, by: 1 | -1): void {
   const speed = session.lab.get()?.speed ?? 1
   const at = allSpeeds.indexOf(speed === 0 ? useRunningSpeed.getState().speed : speed)
@@ -23,10 +25,10 @@ export function changeSpeed(session: Session, by: 1 | -1): void {
   if (next !== undefined) setSpeed(session, next)
 }
 
-/** How fast the clock ran before it was stopped. */
+/** The speed at which the clock ran before it was paused. */
 const useRunningSpeed = sessionStore<{ readonly speed: Speed }>(() => ({ speed: 1 }))
 
-/** Stops the clock; it goes on as fast as it ran. */
+/** Pauses the clock, and records its speed for resuming. */
 export async function stopClock({ engine, lab }: Session): Promise<void> {
   const speed = lab.get()?.speed ?? 0
   if (speed === 0) return
@@ -34,7 +36,7 @@ export async function stopClock({ engine, lab }: Session): Promise<void> {
   await engine.lab.command([{ type: 'speed', speed: 0 }]).catch(() => [])
 }
 
-/** Stops the clock, or lets it run as fast as it did before. */
+/** Pauses the clock, or resumes it at its previous speed. */
 export function togglePause(session: Session): void {
   const lab = session.lab.get()
   if (!lab) return

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { eventText, objectOfKey } from './step'
 
-describe('a step', () => {
+describe('describing a step', () => {
   it.each([
     ['/registry/pods/default/web-1', 'Pod default/web-1'],
     ['/registry/apps/deployments/default/web', 'Deployment default/web'],
@@ -12,9 +12,9 @@ describe('a step', () => {
     ],
     ['/registry/events/default/web-1.1886725494cbe92d', 'An Event about default/web-1'],
     ['/registry/masterleases/192.168.0.11', '/registry/masterleases/192.168.0.11'],
-  ])('names what the key %s holds', (key, name) => expect(objectOfKey(key)).toBe(name))
+  ])('names the object at the etcd key %s', (key, name) => expect(objectOfKey(key)).toBe(name))
 
-  it('tells an event in plain words, or by its name', () => {
+  it('describes a common event in plain words, and any other by its kind', () => {
     const record = { id: 1, cause: 0, time: 0, machine: 'master-1', process: '', detail: '' }
     expect(eventText({ ...record, kind: 'raft.MsgVote' })).toBe(
       'master-1: a vote request arrives (raft.MsgVote)',

@@ -1,10 +1,14 @@
+// Builds the notice that describes a step to the next event or API write.
 import type { TraceRecord } from '../../lab/state'
 import { kindOfPlural } from '../session/object-path'
 import type { Session } from '../session/session'
 
 const lastSeen = new WeakMap<Session, number>()
 
-/** The newest event that the simulation remembers: nobody tells its number, so it is sought. */
+/**
+ * Finds the newest record of the simulation's trace. The lab does not expose its id, so this does
+ * an exponential search and then a binary search.
+ */
 async function latestRecord(session: Session): Promise<TraceRecord | undefined> {
   const { lab } = session.engine
   const after = async (id: number) => (await lab.trace(id, 1).catch(() => []))[0]
@@ -28,7 +32,7 @@ async function latestRecord(session: Session): Promise<TraceRecord | undefined> 
   return newest
 }
 
-/** Kinds of events that come often, in plain words; the others are told by their names. */
+/** Plain descriptions of frequent event kinds. Any other event is shown by its kind alone. */
 const EVENTS: { readonly [kind: string]: string } = {
   'api.request': 'a request to the API arrives',
   'api.watch': 'a watch event arrives',
@@ -60,7 +64,10 @@ const EVENTS: { readonly [kind: string]: string } = {
   'raft.MsgVoteResp': 'a vote response arrives',
 }
 
-/** What the simulation's latest event was: where, in plain words, and by its name. */
+/**
+ * Describes the simulation's latest event: its machine and process, a plain description and its
+ * kind.
+ */
 export async function describeStep(session: Session): Promise<string> {
   const record = await latestRecord(session)
   return record ? eventText(record) : 'Stepped one event.'
@@ -73,7 +80,7 @@ export function eventText({ machine, process, kind, detail }: TraceRecord): stri
   return where === '' ? what : `${where}: ${what}`
 }
 
-/** Which objects a step to the next write has written, by their keys in etcd. */
+/** Describes the objects that a step to the next API write has written, given their etcd keys. */
 export async function describeWrite(session: Session, keys: readonly string[]): Promise<string> {
   const state = await session.engine.lab.state().catch(() => undefined)
   const revision = (state?.etcd ?? []).reduce((most, member) => Math.max(most, member.revision), 0)
@@ -83,11 +90,14 @@ export async function describeWrite(session: Session, keys: readonly string[]): 
   return `${objectOfKey(first)}${who} written, revision ${revision}.`
 }
 
-/** `/registry/apps/deployments/default/web` → `Deployment default/web`. */
+/**
+ * Names the object at an etcd key: `/registry/apps/deployments/default/web` → `Deployment
+ * default/web`.
+ */
 export function objectOfKey(key: string): string {
   const [resource = '', ...rest] = key.split('/').slice(2)
   const kind = kindOfPlural(resource)
-  // Groups other than the core stand before the resource.
+  // Outside the core API group, the key has the group before the resource.
   const [type, path] = kind ? [kind, rest] : [kindOfPlural(rest[0] ?? ''), rest.slice(1)]
   const name = path.join('/')
   if (!type) return key
