@@ -149,7 +149,7 @@ class Search {
         onResult([...addressesOf(first), ...ipv6])
       } else if (attempt + 1 < servers.length) this.#query(name, attempt + 1, onResult)
       else {
-        // // placeholder
+        // Every server has been tried. Remember the failure and continue with the search list.
         this.#hasFailed = true
         onResult([])
       }
