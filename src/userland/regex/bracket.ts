@@ -1,9 +1,9 @@
 import { isWordCode, otherCase } from './characters'
 
-/** Which characters an expression in brackets takes. */
+/** The set of characters that a bracket expression such as `[^a-z]` matches. */
 export interface CharacterSet {
   readonly isNegated: boolean
-  /** Pairs of first and last. */
+  /** The set's code point ranges, as inclusive pairs of first and last. */
   readonly ranges: readonly (readonly [number, number])[]
   readonly classes: readonly ((code: number) => boolean)[]
 }
@@ -49,7 +49,7 @@ export const characterClasses: ReadonlyMap<string, (code: number) => boolean> = 
 
 interface Bracket {
   readonly set: CharacterSet
-  /** Behind its closing bracket. */
+  /** The index after the closing bracket. */
   readonly end: number
 }
 
@@ -57,11 +57,14 @@ const unmatched = 'Unmatched [, [^, [:, [., or [='
 
 interface BracketRules {
   readonly ignoreCase: boolean
-  /** What awk and sed add: a backslash quotes there too. */
+  /** The backslash escapes that apply inside brackets, as in awk and sed. POSIX has none there. */
   readonly escapes: Readonly<Record<string, string>>
 }
 
-/** Reads from behind `[`. */
+/**
+ * Parses a POSIX bracket expression, starting after its `[`. Returns an error message if it is
+ * malformed.
+ */
 export function readBracket(
   source: readonly string[],
   start: number,
@@ -102,7 +105,10 @@ export function readBracket(
   return { set: { isNegated, ranges: all, classes }, end: at + 1 }
 }
 
-/** One character, `[.x.]` or `[=x=]`. */
+/**
+ * Parses one member of a bracket expression: a character, `[.x.]` or `[=x=]`. Undefined if it is
+ * not closed.
+ */
 function readMember(
   source: readonly string[],
   at: number,

@@ -1,9 +1,9 @@
 import type { Bytes } from '../files/bytes'
 
-/** What a byte that begins no UTF-8 sequence counts as: beyond all characters. */
+/** The base of the codes for bytes that are invalid UTF-8. It is above all Unicode code points. */
 const stray = 0x200000
 
-/** The character at a position, as its code point. */
+/** Decodes the UTF-8 character at a byte offset to its code point. */
 export function characterAt(bytes: Bytes, at: number): number {
   const first = bytes.charCodeAt(at)
   if (first < 0x80) return first
@@ -18,7 +18,7 @@ export function characterAt(bytes: Bytes, at: number): number {
   return code
 }
 
-/** How many bytes a character takes that `characterAt` gave. */
+/** The length in bytes of a character that `characterAt` returned. */
 export function widthOf(code: number): number {
   if (code < 0x80 || code >= stray) return 1
   return code < 0x800 ? 2 : code < 0x10000 ? 3 : 4
@@ -36,7 +36,7 @@ export function isWordCode(code: number): boolean {
 
 const letter = /[\p{L}\p{N}]/u
 
-/** The same letter in its other case, or itself. */
+/** Returns the code point of the same letter in the other case, or the input if there is none. */
 export function otherCase(code: number): number {
   if (code > 0x10ffff) return code
   const text = String.fromCodePoint(code)

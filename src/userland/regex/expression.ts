@@ -7,32 +7,36 @@ import { BadExpression, type Border, type Part, PosixParser, type Syntax, sequen
 export { BadExpression } from './syntax'
 
 export interface ExpressionOptions extends Syntax {
-  /** What a match must be: a whole word or a whole line. */
+  /** Restricts matches to whole words or whole lines, like `grep -w` and `grep -x`. */
   readonly whole?: 'word' | 'line' | undefined
 }
 
-/** Begins and ends of the match and its groups, in pairs; -1 where a group took no part. */
+/**
+ * The start and end offsets of a match and of its groups, in pairs. Both are -1 for a group that
+ * did not participate.
+ */
 export type Match = readonly number[]
 
-/** A match as strings. */
+/** A regular expression match and its groups, as strings. */
 export interface Captures {
-  /** Where the match begins, in bytes. */
+  /** The byte offset at which the match starts. */
   readonly index: number
-  /** The whole match, then each group. Undefined for a group that took no part. */
+  /** The whole match, then each group. Undefined for a group that did not participate. */
   readonly groups: readonly (string | undefined)[]
   readonly named: ReadonlyMap<string, string>
 }
 
 /**
- * A user's regular expression, on UTF-8 text. The POSIX kinds find the leftmost longest match, the others
- * the leftmost first. A search takes time in proportion to text and expression, and has a limit of steps.
- * The native `RegExp` has neither bound, so users' patterns must never reach it.
+ * A user's regular expression, matched against UTF-8 text. The POSIX kinds find the leftmost
+ * longest match, the others the leftmost first. A search takes time proportional to the sizes of
+ * the text and the expression, and has a step limit. The native `RegExp` has neither bound, so
+ * users' patterns must never reach it.
  */
 export class Expression {
   readonly #plan: Plan
-  /** What a match begins with, when that is certain. */
+  /** The literal prefix of every match; empty if there is none. */
   readonly #head: Bytes
-  /** A match begins where the text does. */
+  /** Whether a match can start only at the start of the text. */
   readonly #isAnchored: boolean
   /** The last literal that every match contains; empty if there is none. */
   readonly #required: Bytes
@@ -49,7 +53,7 @@ export class Expression {
     }
   }
 
-  /** Throws `BadExpression`. */
+  /** Compiles a pattern. Throws `BadExpression` if it is invalid. */
   constructor(source: string, options: ExpressionOptions) {
     const { ignoreCase = false, kind, whole } = options
     const isPosix = kind !== 'perl' && kind !== 're2'
@@ -73,7 +77,9 @@ export class Expression {
     return this.search(text, 0) !== undefined
   }
 
-  /** The first match that begins at `from` or later. */
+  /**
+   * Returns the first match that starts at byte offset `from` or later. Undefined if there is none.
+   */
   search(text: Bytes, from: number): Match | undefined {
     if (this.#isAnchored && from > 0) return undefined
     return this.#search(new Matcher(this.#plan, text, from), text, from)
@@ -114,7 +120,7 @@ export class Expression {
       }
       const found = matcher.matchAt(at)
       if (found || this.#isAnchored) return found
-      // No match begins within a character.
+      // Skip UTF-8 continuation bytes: a match cannot start inside a character.
       while ((text.charCodeAt(at + 1) & 0xc0) === 0x80) at++
     }
     return undefined

@@ -2,7 +2,7 @@ import { Expression } from './expression'
 
 export type TextTest = (text: string) => boolean
 
-/** Escapes every character that has a meaning in a regular expression of Perl's syntax. */
+/** Escapes the metacharacters of Perl-style regular expressions, like Go's `regexp.QuoteMeta`. */
 export function quoteMeta(text: string): string {
   return text.replace(/[\\^$.|?*+()[\]{}]/g, '\\$&')
 }

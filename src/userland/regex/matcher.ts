@@ -4,20 +4,29 @@ import { characterAt, isWordCode, widthOf } from './characters'
 import type { Step } from './steps'
 import type { Border } from './syntax'
 
-/** What one search remembers at most: beyond so many places it sees a part of the text only. */
+/**
+ * The most (fork, position) states that one search memoizes. A search that would need more covers
+ * only a prefix of the text.
+ */
 const placesMax = 1 << 24
-/** Where places cannot be remembered, a search gives up after so many steps. */
+/**
+ * The most forks and submatches that a search tries when it cannot memoize states, as with back
+ * references.
+ */
 const attemptsMax = 1 << 20
-/** Any search gives up after so many steps, about a second of CPU time. */
+/** Any search gives up after this many steps, which is about a second of CPU time. */
 const stepsMax = 1 << 26
 /** PCRE2's default match limit: the backtracking points that one starting position may use. */
 const matchLimit = 10_000_000
-/** Marks an entry of the backtracking stack as the end of a fork: `forkEnd - place`. */
+/** Marks an entry of the backtracking stack as the end of a fork: `forkEnd - state`. */
 const forkEnd = -(1 << 20)
-/** How far `(?<=x)` looks back. */
+/** How many bytes a lookbehind such as `(?<=x)` can span. */
 const behindMax = 255
 
-/** Stamps in place of erasing: all searches share the memory, one after the other. */
+/**
+ * The visited states, in one buffer that all searches share in turn. Each search marks its states
+ * with a new stamp, so the buffer does not have to be cleared.
+ */
 let visited = new Uint32Array(1 << 12)
 let stamp = 0
 
@@ -26,9 +35,12 @@ export interface Plan {
   readonly forks: number
   readonly groups: number
   readonly isMultiline: boolean
-  /** The longest match counts, as POSIX wants it; else the one that is found first. */
+  /** Whether the longest match wins, as POSIX requires, rather than the first one found. */
   readonly isLongest: boolean
-  /** Whether what follows a place depends on how it was reached: back references. */
+  /**
+   * Whether the outcome of a state depends on how it was reached, as with back references,
+   * lookarounds and atomic groups. Such states cannot be memoized.
+   */
   readonly hasPast: boolean
 }
 
@@ -40,7 +52,10 @@ interface Submatch {
   readonly end?: number
 }
 
-/** One search in one text: backtracking that tries each fork at each position once. */
+/**
+ * One search in one text: a backtracker that tries each fork at each position only once, like RE2's
+ * `BitState`.
+ */
 export class Matcher {
   readonly #plan: Plan
   readonly #text: Bytes
@@ -50,10 +65,14 @@ export class Matcher {
   #steps = 0
   /** The forks that plain backtracking would have taken from the current starting position. */
   #backtracks = 0
-  /** How many of those each failed fork accounts for, by place. Undefined without a match limit. */
+  /**
+   * How many backtracks each failed fork accounts for, by state. Undefined without a match limit.
+   */
   readonly #costs: Map<number, number> | undefined
 
-  /** `hasMatchLimit`: gives up where PCRE would, without doing all of PCRE's work. */
+  /**
+   * With `hasMatchLimit`, the search gives up where PCRE would, without doing all of PCRE's work.
+   */
   constructor(plan: Plan, text: Bytes, from: number, hasMatchLimit = false) {
     this.#costs = hasMatchLimit ? new Map() : undefined
     this.#plan = plan
@@ -76,7 +95,7 @@ export class Matcher {
     return this.#attempts > attemptsMax || this.#steps > stepsMax || this.#backtracks > matchLimit
   }
 
-  /** The match that begins at a position. */
+  /** Returns the match that starts exactly at `start`. Undefined if there is none. */
   matchAt(begin: number, sub?: Submatch): number[] | undefined {
     if (sub && ++this.#attempts > attemptsMax) return undefined
     const costs = this.#costs
@@ -89,7 +108,10 @@ export class Matcher {
     this.#steps += saved.length
     if (sub) for (let slot = 2; slot < loops; slot++) saved[slot] = sub.captures[slot] as number
     saved[0] = begin
-    /** What remains to be tried: a step and a place, or `~slot` and what it held. */
+    /**
+     * The backtracking stack, in pairs: a step and a text position to try, or `~slot` and the value
+     * to restore.
+     */
     const todo: number[] = [sub?.step ?? 0, begin]
     let longest: number[] | undefined
     while (todo.length > 0) {
@@ -165,7 +187,7 @@ export class Matcher {
               if (++this.#attempts > attemptsMax) return longest
               const slot = loops + step.number
               if (step.isLoop) {
-                // What was repeated took nothing: it will not take more now.
+                // The last iteration matched the empty string, so leave the loop.
                 if (saved[slot] === at) {
                   next = Math.max(step.to, step.or)
                   break

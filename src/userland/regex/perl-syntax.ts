@@ -2,11 +2,11 @@ import { type CharacterSet, characterClasses, isSpace, otherCases } from './brac
 import { isWordCode, unicodeProperty } from './characters'
 import { BadExpression, type Border, nestingMax, type Part, type Syntax, sequence } from './syntax'
 
-/** What `(?imsxU)` switches, until the end of the enclosing group. */
+/** The flags that `(?imsxU)` sets until the end of the enclosing group. */
 type Flags = ReadonlySet<string>
 type CharacterClass = (code: number) => boolean
 
-/** Syntax errors as PCRE2 and as Go's `regexp/syntax` word them. */
+/** The syntax error messages of PCRE2 and of Go's `regexp/syntax`, in that order. */
 const messages = {
   open: ['missing closing parenthesis', 'missing closing )'],
   close: ['unmatched closing parenthesis', 'unexpected )'],
@@ -29,7 +29,10 @@ const messages = {
 } as const
 
 const countMax = { perl: 65_535, re2: 1_000 }
-/** Enough for the longest construct that is recognized at once: a group's name, a count. */
+/**
+ * How many characters the parser reads ahead: enough for the longest token, such as a group name or
+ * a repeat count.
+ */
 const lookaheadLength = 140
 const newline = 10
 
@@ -61,10 +64,10 @@ export class PerlParser {
   #flags: Flags
   #at = 0
   #depth = 0
-  /** Inside `\Q…\E`. */
+  /** Whether the parser is inside `\Q…\E`. */
   #isQuoted = false
   groups = 0
-  /** By group number. */
+  /** The names of the capture groups, by group number. */
   readonly names = new Map<number, string>()
 
   constructor(source: string, { kind, ignoreCase, isMultiline, dotAll }: Syntax) {
@@ -88,7 +91,10 @@ export class PerlParser {
     return true
   }
 
-  /** Consumes what an anchored ASCII pattern matches. Undefined if it doesn't match here. */
+  /**
+   * Consumes the input that an anchored ASCII pattern matches. Undefined if the pattern doesn't
+   * match at the current position.
+   */
   #read(pattern: RegExp): readonly (string | undefined)[] | undefined {
     const found = pattern.exec(this.#source.slice(this.#at, this.#at + lookaheadLength).join(''))
     this.#at += found?.[0].length ?? 0
@@ -210,7 +216,7 @@ export class PerlParser {
     return { is: 'group', part: this.#body(), number }
   }
 
-  /** Parses up to and including the closing parenthesis. */
+  /** Parses the body of a group, up to and including its closing parenthesis. */
   #body(flags = this.#flags): Part {
     if (++this.#depth > nestingMax) this.#fail('depth')
     const outer = this.#flags

@@ -4,12 +4,15 @@ import { BadExpression, type Border, nestingMax, type Part } from './syntax'
 
 interface Fork {
   readonly do: 'fork'
-  /** Tried first. */
+  /** The index of the step to try first. The matcher backtracks to `or`. */
   to: number
   or: number
-  /** Counts the forks: where they were taken is remembered. */
+  /**
+   * The fork's serial number, under which the matcher memoizes the positions where it took the
+   * fork.
+   */
   readonly number: number
-  /** It decides whether a part is repeated once more. */
+  /** Whether the fork decides on another iteration of an unbounded repetition. */
   readonly isLoop: boolean
 }
 
@@ -17,17 +20,20 @@ interface Look {
   readonly do: 'look'
   readonly isBehind: boolean
   readonly isNegated: boolean
-  /** Behind what is looked for. */
+  /** The index of the step after the lookaround's body. */
   to: number
 }
 
 interface Atomic {
   readonly do: 'atomic'
-  /** The step after the group. */
+  /** The index of the step after the atomic group. */
   to: number
 }
 
-/** What the matcher does, one after the other; `to` and `or` are places in the list. */
+/**
+ * One instruction of a compiled regular expression. `to` and `or` are indexes into the list of
+ * steps.
+ */
 export type Step =
   | { readonly do: 'character'; readonly code: number; readonly other: number }
   | { readonly do: 'any' }
@@ -45,10 +51,13 @@ export type Step =
 const stepsMax = 50_000
 /** Bounds repetitions of empty parts, which add no steps: `(?:(?:){9999}){9999}`. */
 const partsMax = 4 * stepsMax
-/** Each level of parentheses is at most a repetition, an atomic group, a group, a choice and a sequence. */
+/**
+ * The deepest syntax tree that is compiled. Each level of parentheses adds at most a repetition, an
+ * atomic group, a group, a choice and a sequence.
+ */
 const depthMax = 6 * nestingMax
 
-/** Lays an expression's parts out as steps. */
+/** Compiles the syntax tree of a regular expression to the matcher's steps. */
 export class Layout {
   readonly steps: Step[] = []
   readonly #ignoreCase: boolean

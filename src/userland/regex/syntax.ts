@@ -1,7 +1,7 @@
 import { type CharacterSet, isSpace, readBracket } from './bracket'
 import { isWordCode } from './characters'
 
-/** What holds between two characters. */
+/** A zero-width assertion about the position between two characters. */
 export type Border =
   | 'line begin'
   | 'line end'
@@ -16,6 +16,10 @@ export type Border =
   | 'no word before'
   | 'no word after'
 
+/**
+ * A node of a regular expression's syntax tree. `same` is a back reference, and `look` is a
+ * lookahead or lookbehind.
+ */
 export type Part =
   | { readonly is: 'character'; readonly code: number; readonly ignoreCase?: boolean }
   | { readonly is: 'any' }
@@ -30,7 +34,7 @@ export type Part =
       readonly part: Part
       readonly min: number
       readonly max: number
-      /** As few as will do. */
+      /** Whether the repetition matches as few times as possible. */
       readonly isLazy?: boolean
     }
   | {
@@ -41,24 +45,30 @@ export type Part =
     }
   /** `(?>…)`: the matcher doesn't backtrack into the part once it has matched. */
   | { readonly is: 'atomic'; readonly part: Part }
-  /** `\K`: the match begins here. */
+  /** PCRE's `\K`, which resets the start of the match to the current position. */
   | { readonly is: 'keep' }
 
 export interface Syntax {
-  /** `fixed`: every character stands for itself; `perl`: PCRE; `re2`: Go's `regexp`. */
+  /**
+   * The dialect: `basic` and `extended` are POSIX, `fixed` is a literal string, `perl` is PCRE, and
+   * `re2` is Go's `regexp`.
+   */
   readonly kind: 'basic' | 'extended' | 'fixed' | 'perl' | 're2'
   readonly ignoreCase?: boolean
   /** `^` and `$` match at each line of the text. */
   readonly isMultiline?: boolean
   /** `.` matches a newline in `perl` and `re2`, as it always does in the other kinds. */
   readonly dotAll?: boolean
-  /** Further escapes for single characters: `{ n: '\n' }`. */
+  /** Additional backslash escapes for single characters, such as `{ n: '\n' }`. */
   readonly escapes?: Readonly<Record<string, string>>
-  /** As awk reads them: escapes hold in brackets too, and there are no back references. */
+  /**
+   * Whether to parse as awk does: escapes also apply inside brackets, and there are no back
+   * references.
+   */
   readonly isAwk?: boolean
 }
 
-/** An expression that is none; its text is what the programs print. */
+/** The error for an invalid regular expression. Its message is the text that programs print. */
 export class BadExpression extends Error {
   /** How many characters of the pattern were parsed. Undefined if the error has no position. */
   readonly offset: number | undefined
@@ -98,7 +108,7 @@ export class PosixParser {
   #at = 0
   #depth = 0
   groups = 0
-  /** Groups that are closed: only they can be referred to. */
+  /** The numbers of the groups closed so far. A back reference may refer only to those. */
   readonly #closed = new Set<number>()
 
   constructor(source: string, syntax: Syntax) {
@@ -134,7 +144,10 @@ export class PosixParser {
     return sequence(parts)
   }
 
-  /** An operator has a backslash in basic expressions and none in extended ones. */
+  /**
+   * Whether the given operator comes next. An operator has a backslash in basic expressions and
+   * none in extended ones.
+   */
   #sees(operator: string): boolean {
     const here = this.#source[this.#at]
     if (this.#isExtended) return here === operator
@@ -159,7 +172,9 @@ export class PosixParser {
     }
   }
 
-  /** How often what stands before is repeated, if that is said. */
+  /**
+   * Parses a quantifier into its minimum and maximum counts. Undefined if no quantifier follows.
+   */
   #times(): readonly [number, number] | undefined {
     if (this.#source[this.#at] === '*') {
       this.#at++
@@ -170,7 +185,7 @@ export class PosixParser {
     return this.#sees('{') ? this.#counted() : undefined
   }
 
-  /** `{2}`, `{2,}`, `{,5}`, `{2,5}`. */
+  /** Parses an interval quantifier: `{2}`, `{2,}`, `{,5}` or `{2,5}`. */
   #counted(): readonly [number, number] | undefined {
     const rest = this.#source.slice(this.#at, this.#at + 20).join('')
     const found = (this.#isExtended ? /^\{(\d*)(,?)(\d*)\}/ : /^\\\{(\d*)(,?)(\d*)\\\}/).exec(rest)
@@ -210,7 +225,7 @@ export class PosixParser {
       case '*':
       case '+':
       case '?':
-        // Nothing to repeat: awk and grep take an operator at the beginning as it stands.
+        // With nothing to repeat, awk and grep treat a leading quantifier as a literal.
         return character(here)
       default:
         return character(here)

@@ -17,7 +17,7 @@ export interface Group {
   readonly members: readonly string[]
 }
 
-/** The lines of `/etc/passwd` and `/etc/group`, as they are now. */
+/** A snapshot of the users and groups in `/etc/passwd` and `/etc/group`. */
 export class Accounts {
   readonly users: readonly Account[]
   readonly groups: readonly Group[]
@@ -49,7 +49,7 @@ export class Accounts {
     return this.groups.find((group) => group.name === name)
   }
 
-  /** The number itself when nobody has it. */
+  /** Returns the name of a user, or the UID as a string if no account has it. */
   userName(uid: number): string {
     return this.user(uid)?.name ?? String(uid)
   }
@@ -58,7 +58,7 @@ export class Accounts {
     return this.group(gid)?.name ?? String(gid)
   }
 
-  /** Who somebody is after a login. */
+  /** Returns the credentials of an account after login, including its supplementary groups. */
   login({ name, uid, gid }: Account): User {
     const groups = this.groups.filter(({ members }) => members.includes(name)).map((one) => one.gid)
     return { uid, gid, groups }

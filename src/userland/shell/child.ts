@@ -5,18 +5,24 @@ import type { Process } from './process'
 import type { RunningProcess } from './running-process'
 import type { Input, Output } from './streams'
 
-/** What a child has of its own; all else is its parent's. */
+/** The settings in which a child process differs from its parent. It inherits all others. */
 interface Changes {
   readonly input?: Input
   readonly output?: Output
   readonly errors?: Output
   readonly variables?: ReadonlyMap<string, string>
   readonly files?: UserFiles
-  /** A job of its own: it does not get what is typed for its parent. */
+  /**
+   * Whether the child gets its own process group, so that terminal signals for the parent do not
+   * reach it.
+   */
   readonly isApart?: boolean
 }
 
-/** Why a program did not begin, as the kernel says it, and the usual exit code for that. */
+/**
+ * Why a program could not be started: the kernel's error message, and the conventional exit code
+ * for it.
+ */
 export interface Refusal {
   readonly code: 126 | 127
   readonly why: string
@@ -35,7 +41,7 @@ function find(process: Process, args: readonly string[], changes: Changes) {
   return refusal
 }
 
-/** Begins another program, found in PATH, as a child of this process. */
+/** Starts a program, looked up in PATH, as a child of the process. */
 export function startChild(
   process: Process,
   args: readonly string[],
@@ -59,7 +65,7 @@ export function startChild(
   return child ?? { code: 126, why: 'Resource temporarily unavailable' }
 }
 
-/** Goes on as another program. */
+/** Replaces the process's program with another one, like `execvp`. */
 export function* become(
   process: Process,
   args: readonly string[],
@@ -71,7 +77,7 @@ export function* become(
   return yield* process.become({ input, output, errors, ...changes, ...found })
 }
 
-/** Runs another program to its end. */
+/** Runs a program as a child of the process and waits for its exit code. */
 export function* runChild(
   process: Process,
   args: readonly string[],

@@ -26,11 +26,11 @@ interface Moment {
   readonly second: number
   readonly micro: number
   readonly weekday: number
-  /** Days since New Year's Day. */
+  /** The number of days since January 1. */
   readonly yearDay: number
 }
 
-/** In UTC, which is the time of all computers here. */
+/** Splits a time into calendar fields in UTC, the time zone of every simulated computer. */
 function momentOf(time: Micros): Moment {
   const dayCount = Math.floor(time / seconds(86_400))
   const rest = time - dayCount * seconds(86_400)
@@ -49,7 +49,10 @@ function momentOf(time: Micros): Moment {
   }
 }
 
-/** As `strftime` does in the C locale: `%Y-%m-%d`. GNU's flags stand after the percent: `%-d`. */
+/**
+ * Formats a time like `strftime` in the C locale, with a format such as `%Y-%m-%d`. Supports GNU's
+ * flags after the percent sign, as in `%-d`.
+ */
 export function formatDate(time: Micros, format: string): string {
   const at = momentOf(time)
   return format.replace(
@@ -68,7 +71,7 @@ export function formatDate(time: Micros, format: string): string {
 
 type Part = readonly [value: number | string, digits?: number, fill?: string]
 
-/** What stands for several others. */
+/** The `strftime` conversions that are shorthand for a sequence of others. */
 const joint: { readonly [kind: string]: string } = {
   c: '%a %b %e %H:%M:%S %Y',
   D: '%m/%d/%y',
@@ -130,7 +133,7 @@ function partOf(at: Moment, time: Micros, kind: string): Part | undefined {
   return parts[kind]
 }
 
-/** The week of a Thursday decides which year it belongs to. */
+/** Returns the ISO 8601 week of a date. A week belongs to the year that contains its Thursday. */
 function isoWeek({ year, weekday, yearDay }: Moment): { year: number; number: number } {
   const thursday = yearDay - ((weekday + 6) % 7) + 3
   const length = daysOf(year + 1, 1, 1) - daysOf(year, 1, 1)

@@ -3,15 +3,20 @@ import { programIn, type RegularFile } from '../files/node'
 import { executeAccess } from '../files/user'
 import type { Computer, Program, Style } from './process'
 
-/** What runs when a command is given. */
+/** The program that a command resolves to, with its arguments. */
 export interface Executable {
   readonly program: Program
-  /** The words it gets: those of a script begin with its interpreter's. */
+  /**
+   * The program's argv. For a script, it starts with the interpreter and the interpreter's option.
+   */
   readonly args: readonly string[]
   readonly style: Style
 }
 
-/** 127: there is none; 126: it is there and cannot be run. */
+/**
+ * The result of resolving a command. On failure, the code is 127 if the command does not exist and
+ * 126 if it cannot be executed.
+ */
 export type Found =
   | { readonly ok: true; readonly value: Executable }
   | {
@@ -22,10 +27,12 @@ export type Found =
 
 const usualPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 const interpretersMax = 4
-/** The program of a file may say whose it is: `gnu/ls`. */
+/** The prefix that marks a binary as the GNU variant of a program, as in `gnu/ls`. */
 const gnu = 'gnu/'
 
-/** Finds what a command runs, as `execvp` does: a name without a slash is looked for in PATH. */
+/**
+ * Resolves a command to a program as `execvp` does: a name without a slash is searched for in PATH.
+ */
 export function findExecutable(
   computer: Computer,
   files: UserFiles,
@@ -84,7 +91,10 @@ interface Script {
   readonly depth: number
 }
 
-/** `#!/usr/bin/env python3`: the interpreter gets the script's path and its words. */
+/**
+ * Resolves a script with a shebang line such as `#!/usr/bin/env python3`. The interpreter receives
+ * the script's path and arguments.
+ */
 function scriptAt(computer: Computer, files: UserFiles, script: Script): Found {
   const { path, node, args, depth } = script
   const [, interpreter, option] = /^#![ \t]*([^\s]+)[ \t]*([^\r\n]*)/.exec(node.content) ?? []

@@ -1,21 +1,25 @@
+// Command-line option parsing: `getopt_long`, with the error messages of glibc and musl.
 import type { Style } from './process'
 
 export interface OptionNames {
   /**
-   * As for `getopt`: `an:c::` is -a, -n VALUE, -c[VALUE]. After a `+` at its front the first operand
-   * ends the options.
+   * The short options in `getopt` syntax: `an:c::` means -a, -n VALUE and -c[VALUE]. With a leading
+   * `+`, the first operand ends the options.
    */
   readonly short: string
   /**
-   * What a long name stands for: a letter, or by itself `''` (a flag), `':'` (with a value), `'::'`
-   * (perhaps after `=`).
+   * The long options. Each maps to the equivalent short option or, if there is none, to `''` (a
+   * flag), `':'` (requires a value) or `'::'` (optional value after `=`).
    */
   readonly long?: { readonly [name: string]: string }
 }
 
-/** What a command line says: `options.has('l')`, `options.value('n')`, `options.operands`. */
+/** A parsed command line: `options.has('l')`, `options.value('n')`, `options.operands`. */
 export class Options {
-  /** In their order; a name is the letter, or the long name of what has none. */
+  /**
+   * The options in command-line order. Each is named by its short form, or by its long name if it
+   * has no short form.
+   */
   readonly given: { readonly name: string; readonly value?: string | undefined }[] = []
   readonly operands: string[] = []
 
@@ -23,7 +27,10 @@ export class Options {
     return this.given.some((option) => option.name === name)
   }
 
-  /** The last one counts. */
+  /**
+   * Returns the value of an option's last occurrence. Undefined if the option is absent or has no
+   * value.
+   */
   value(name: string): string | undefined {
     return this.given.findLast((option) => option.name === name)?.value
   }
@@ -32,7 +39,10 @@ export class Options {
     return this.given.flatMap((option) => (option.name === name ? (option.value ?? []) : []))
   }
 
-  /** Which counts of some options that undo each other. */
+  /**
+   * Returns the last one on the command line among options that override each other. Undefined if
+   * none is present.
+   */
   last(...names: readonly string[]): string | undefined {
     return this.given.findLast((option) => names.includes(option.name))?.name
   }
@@ -40,7 +50,10 @@ export class Options {
 
 type Fault = { readonly [style in Style]: string }
 
-/** The first thing that is wrong, as glibc says it for GNU and musl for busybox. */
+/**
+ * Parses arguments into `options`. Returns the first error, in the wording of glibc for GNU and of
+ * musl for busybox, or undefined on success.
+ */
 export function readInto(
   to: Options,
   args: readonly string[],
@@ -100,7 +113,7 @@ function readLong(
   }
   const letterOf = (other: string) => /^[^:]/.exec(long[other] ?? '')?.[0]
   const letter = letterOf(name)
-  // Names that mean the same may begin alike.
+  // A prefix is not ambiguous if all the long options that it matches are aliases of each other.
   const isSure = similar.every((other) => other === name || (letter && letterOf(other) === letter))
   if (name !== begun && !isSure) {
     const all = similar.map((other) => ` '--${other}'`).join('')
@@ -127,7 +140,10 @@ function readLong(
   return undefined
 }
 
-/** `''`: a flag; `':'`: it has a value; `'::'`: it may have one; undefined: unknown. */
+/**
+ * Returns the kind of a short option: `''` for a flag, `':'` if it requires a value, `'::'` if the
+ * value is optional. Undefined for an unknown option.
+ */
 function kindOf(letter: string, short: string): string | undefined {
   const at = /[:+]/.test(letter) ? -1 : short.indexOf(letter)
   return at < 0 ? undefined : /^:*/.exec(short.slice(at + 1))?.[0]

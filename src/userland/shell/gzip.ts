@@ -5,12 +5,15 @@ export function isZipped(bytes: Bytes): boolean {
   return bytes.startsWith('\x1f\x8b')
 }
 
-/** Without a name or a time: the same bytes give the same archive. */
+/**
+ * Compresses bytes with gzip. The header has no file name or time, so equal input gives equal
+ * output.
+ */
 export function zipped(bytes: Bytes): Bytes {
   return fromByteArray(gzipSync(toByteArray(bytes), { mtime: 0 }))
 }
 
-/** Undefined for what is damaged. */
+/** Decompresses gzip data. Undefined if the data is corrupt. */
 export function unzipped(bytes: Bytes): Bytes | undefined {
   try {
     return fromByteArray(gunzipSync(toByteArray(bytes)))

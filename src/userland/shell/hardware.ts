@@ -1,35 +1,43 @@
 import type { Micros } from '../../sim/time'
 import type { Computer } from './process'
 
-/** The machine as its kernel tells of it. A container is told the same as its machine. */
+/**
+ * The facts that Linux reports about a machine. A container gets the same facts as its machine,
+ * plus its own limits.
+ */
 export interface Hardware {
-  /** `6.12.0` */
+  /** The Linux kernel release, such as `6.12.0`. */
   readonly kernel: string
-  /** As `uname -m` says it. */
+  /** The CPU architecture, as `uname -m` prints it. */
   readonly architecture: 'x86_64' | 'aarch64'
   readonly cpus: number
   readonly memoryBytes: number
-  /** What all processes of the machine hold now. */
+  /** The memory that all processes of the machine currently use. */
   readonly heldBytes: number
   readonly diskBytes: number
-  /** By the wall clock. */
+  /** The boot time, by the wall clock. */
   readonly bootedAt: Micros
-  /** Processes that want to work, on average. */
+  /** The load average: the mean number of runnable processes. */
   readonly load: number
-  /** What this container may use at most. */
+  /** The container's cgroup limits. Undefined if there are none. */
   readonly limits?: {
     readonly memoryBytes?: number
     readonly milliCpu?: number
-    /** Its part when others work too: 1024 for a whole CPU. */
+    /** The container's relative CPU share under contention; 1024 stands for one CPU. */
     readonly cpuShares?: number
   }
-  /** What is set in `/proc/sys` for it alone: `kernel.shm_rmid_forced`. */
+  /** The sysctls set for this container only, by name, such as `kernel.shm_rmid_forced`. */
   readonly settings?: { readonly [name: string]: string }
-  /** Its programs may become more than who began them. Missing: they may. */
+  /**
+   * Whether programs may gain privileges, as through setuid: the opposite of `no_new_privs`. True
+   * by default.
+   */
   readonly mayGainRights?: boolean
-  /** Its calls to the kernel are filtered. */
+  /** Whether a seccomp filter applies to the container's system calls. */
   readonly isFiltered?: boolean
-  /** What root may here: a bit for each capability. Missing: what a container's root may. */
+  /**
+   * The capabilities of root, as a bit mask. Undefined means the container runtime's default set.
+   */
   readonly capabilities?: number
 }
 

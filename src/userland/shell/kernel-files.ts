@@ -3,7 +3,9 @@ import { type Directory, newLiveFile } from '../files/node'
 import { type Hardware, hardwareOf, kernelBuild } from './hardware'
 import type { Computer } from './process'
 
-/** Files of `/proc` that tell of the kernel and the machine, one line or more each. */
+/**
+ * The files in `/proc` that describe the kernel and the machine, such as `cpuinfo` and `meminfo`.
+ */
 export function kernelFiles(computer: Computer): Directory {
   const kernel = () => hardwareOf(computer)
   const age = () => (computer.now() - kernel().bootedAt) / 1_000_000
@@ -28,7 +30,7 @@ export function kernelFiles(computer: Computer): Directory {
   })
 }
 
-/** `/proc/sys`: what `sysctl` reads and sets. */
+/** The `/proc/sys` tree, which `sysctl` reads and writes. */
 export function settingFiles(computer: Computer): Directory {
   const live = liveTree({
     'kernel/hostname': () => computer.hostname,
@@ -72,6 +74,7 @@ const settings: FileList = {
   'vm/swappiness': '60\n',
 }
 
+/** Builds a tree of files whose content is generated on every read, with a newline appended. */
 export function liveTree(texts: { readonly [path: string]: () => string }): Directory {
   const files = Object.entries(texts).map(([path, text]) => [
     path,
@@ -99,7 +102,10 @@ function cpuLines(cpu: number): string {
   return rows.map((row) => row.join(': ')).join('\n')
 }
 
-/** In kB. What no process holds is free, but for what the kernel keeps of the disk. */
+/**
+ * The machine's memory figures, in kB. Memory that no process uses is free, except for a quarter
+ * that counts as page cache.
+ */
 export function memoryOf({ memoryBytes, heldBytes }: Hardware) {
   const total = Math.floor(memoryBytes / 1024)
   const used = Math.min(total, Math.floor(heldBytes / 1024))

@@ -3,7 +3,10 @@ import type { Task } from '../../../sim/task'
 import type { Shell } from './shell'
 import { Source } from './source'
 
-/** The command again, with what an alias puts in the place of its name. */
+/**
+ * Returns a task that runs a command with its alias substituted for its name. Undefined if no alias
+ * applies.
+ */
 export function aliasOf(shell: Shell, node: Command): Task<number> | undefined {
   const { name } = node
   if (!name || name.parts || name.text !== name.value || shell.aliases.size === 0) return undefined
@@ -14,7 +17,7 @@ export function aliasOf(shell: Shell, node: Command): Task<number> | undefined {
   if (!alias || shell.expanding.has(name.value)) return undefined
   if (alias.source === shell.source && alias.line >= shell.line) return undefined
   const { text } = shell.source
-  // After a blank at its end the next word may be an alias as well.
+  // If an alias ends with a blank, the next word is checked for an alias too.
   const next = /\s$/.test(alias.text) ? node.args[0] : undefined
   const second = next?.type === 'Word' ? shell.aliases.get(next.text) : undefined
   const after =
