@@ -46,7 +46,7 @@ const owned = ({ managers }: State) =>
   )
 
 describe('server-side apply', () => {
-  it('keeps who applied which field, items of lists by their keys', () => {
+  it('records the manager of each applied field, and identifies list items by their keys', () => {
     const state = apply(none, 'a', containers({ name: 'web', image: 'nginx' }))
     expect(owned(state)).toEqual({
       'a Apply': [
@@ -57,7 +57,7 @@ describe('server-side apply', () => {
     })
   })
 
-  it('takes back what a manager names no more, but for what others own', () => {
+  it('removes fields that a manager no longer applies, unless another manager owns them', () => {
     const first = {
       ...containers({ name: 'web', image: 'nginx', tty: true }),
       replicas: 2,
@@ -68,7 +68,7 @@ describe('server-side apply', () => {
     expect(specOf(next)).toEqual({ ...containers({ name: 'web', image: 'nginx' }), paused: true })
   })
 
-  it('removes a whole item that its only owner leaves out, with what the server added to it', () => {
+  it('removes a list item that its only owner omits, including its defaulted fields', () => {
     const two = apply(none, 'a', containers({ name: 'web' }, { name: 'log' }))
     const defaulted = {
       ...two,
@@ -78,7 +78,7 @@ describe('server-side apply', () => {
     expect(specOf(one)).toEqual(containers({ name: 'web', tty: false }))
   })
 
-  it('names every field that another manager wants otherwise, unless it is forced', () => {
+  it('reports every field that conflicts with another manager, unless the apply is forced', () => {
     const state = update(apply(none, 'a', { replicas: 2, paused: false }), 'kubectl-edit', {
       spec: { replicas: 5, paused: false },
     })
@@ -99,19 +99,19 @@ describe('server-side apply', () => {
     })
   })
 
-  it('lets several own what they agree on', () => {
+  it('shares ownership between managers that apply the same value', () => {
     const state = apply(apply(none, 'a', { replicas: 2 }), 'b', { replicas: 2 })
     expect(owned(state)).toEqual({ 'a Apply': ['.spec.replicas'], 'b Apply': ['.spec.replicas'] })
   })
 
-  it('puts items in the order of the configuration, those of others where they stood', () => {
+  it('orders list items as in the configuration, and keeps other items in their positions', () => {
     const live = { spec: containers({ name: 'x' }, { name: 'a' }, { name: 'y' }, { name: 'b' }) }
     const state = apply({ live, managers: [] }, 'a', containers({ name: 'b' }, { name: 'a' }))
     const names = JSON.stringify(specOf(state)).match(/"name":"."/g)
     expect(names?.map((text) => text.at(-2)).join('')).toBe('xbya')
   })
 
-  it('writes nothing when nothing changes', () => {
+  it('leaves the object and its managers unchanged when the same configuration is applied again', () => {
     const state = apply(none, 'a', { replicas: 2 })
     const again = applied(
       type,

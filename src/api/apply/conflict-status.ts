@@ -4,13 +4,19 @@ import { failure } from '../machinery/status'
 import { pathsOf } from './field-set'
 import type { Conflict } from './managers'
 
-/** `"kubectl-edit" using apps/v1`; who applied is known by name alone. */
+/**
+ * Formats a manager for a conflict message: `"kubectl-edit" using apps/v1`. An Apply manager is
+ * printed without its API version.
+ */
 function managerText({ manager = '', operation, apiVersion, subresource }: ManagedFieldsEntry) {
   const name = goQuote(manager) + (subresource ? ` with subresource ${goQuote(subresource)}` : '')
   return operation === 'Update' ? `${name} using ${apiVersion}` : name
 }
 
-/** The 409 that names every field in conflict and who owns it. */
+/**
+ * The 409 Status that lists every conflicting field and its manager: apimachinery's `managedfields`
+ * function `NewConflictError`.
+ */
 export function applyConflictStatus(conflicts: readonly Conflict[]): Status {
   const found = conflicts.flatMap(({ entry, fields }) =>
     pathsOf(fields).map((path) => ({ manager: managerText(entry), path })),

@@ -4,20 +4,26 @@ import type { FieldNode, TypeNode } from '../machinery/schema'
 
 export type Plain = { readonly [key: string]: unknown }
 
-/** One part of a value that can be owned by itself. */
+/**
+ * A child of a value that a manager can own separately: a struct field, a map entry or a list item.
+ * Its key is structured-merge-diff's `PathElement`.
+ */
 export interface Element {
   readonly type: TypeNode
   readonly field: FieldNode | undefined
   readonly value: unknown
-  /** Items of lists and maps are members of a set beside what they hold; fields of structs are not. */
+  /**
+   * True for list items and map entries, which are members of a field set in addition to their
+   * children. False for struct fields.
+   */
   readonly isItem: boolean
 }
 
 export type Elements = ReadonlyMap<string, Element>
 
 /**
- * The parts of a value by their keys in a field set, in its own order; undefined for what is owned as
- * one: scalars, atomic lists and maps, and what the schema does not know.
+ * The children of a value by their field set keys, in the value's order. Undefined for values that
+ * are owned as a whole: scalars, atomic lists and maps, and values without a schema.
  */
 export function elementsOf(
   type: TypeNode,
@@ -59,7 +65,7 @@ function keyText(type: TypeNode, names: readonly string[], item: unknown): strin
   return goJson(key)
 }
 
-/** The value that has these parts. */
+/** Builds a list or an object from its children: the inverse of `elementsOf`. */
 export function joinedParts(type: TypeNode, parts: ReadonlyMap<string, unknown>): unknown {
   if (type.kind === 'list') return [...parts.values()]
   const value: { [name: string]: unknown } = {}

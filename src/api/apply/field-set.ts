@@ -1,9 +1,9 @@
 import { compareText } from '../machinery/go-text'
 
 /**
- * A set of fields as `fieldsV1` writes it. Keys are `f:name`, `k:{"name":"web"}` (an item of a list by
- * its keys) and `v:"text"` (an item of a set). What has nothing below it is in the set; what has is
- * only where `.` says so.
+ * A set of fields in the `fieldsV1` encoding: structured-merge-diff's `fieldpath.Set`. Keys are
+ * `f:name` (a field), `k:{"name":"web"}` (a list item by its keys) and `v:"text"` (a set item). A
+ * leaf is always a member; a node with children is a member only if it has the key `.`.
  */
 export interface FieldSet {
   readonly [element: string]: FieldSet
@@ -19,7 +19,10 @@ export function isEmpty(set: FieldSet): boolean {
 
 type Keeps = (inA: boolean, inB: boolean) => boolean
 
-/** Members of a node that was found below another one. */
+/**
+ * Whether a node is itself in the set: it is a leaf or has the key `.`. Not valid for the root,
+ * where empty means no fields.
+ */
 function isMember(node: FieldSet | undefined): boolean {
   return node !== undefined && (isEmpty(node) || Object.hasOwn(node, SELF))
 }
@@ -51,7 +54,7 @@ export function intersection(a: FieldSet, b: FieldSet): FieldSet {
   return combined(a, b, (inA, inB) => inA && inB)
 }
 
-/** `.spec.containers[name="web"].image`, one for each member. */
+/** The path of each member of a field set, such as `.spec.containers[name="web"].image`. */
 export function pathsOf(set: FieldSet, above = ''): string[] {
   return Object.keys(set).flatMap((key) => {
     if (key === SELF) return []

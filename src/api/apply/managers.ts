@@ -1,3 +1,5 @@
+// Tracks field ownership in `managedFields`: apimachinery's `FieldManager`, built on
+// structured-merge-diff's `Updater`.
 import type { ManagedFieldsEntry } from '../generated/meta-v1'
 import { compareText } from '../machinery/go-text'
 import type { StructType } from '../machinery/schema'
@@ -7,14 +9,17 @@ import { type Changes, changedFields, fieldsOf } from './owned-fields'
 
 export type Managers = readonly ManagedFieldsEntry[]
 
-/** Who writes, and how. */
+/** The field manager that makes a write, and the details of its request. */
 export interface Writer {
   readonly manager: string
   readonly apiVersion: string
   readonly subresource: string
-  /** As the API writes a time. */
+  /** The time of the write, in RFC 3339. */
   readonly now: string
-  /** What this address cannot write: `status` of most kinds, or `spec` through their status. */
+  /**
+   * The top-level field that this endpoint cannot write: `status` on the main resource, `spec` on a
+   * subresource. Undefined if the kind has no status subresource.
+   */
   readonly foreign: string | undefined
 }
 
@@ -31,7 +36,10 @@ function isOf(entry: ManagedFieldsEntry, writer: Writer, operation: Operation): 
   )
 }
 
-/** The managers after a create, update or patch: who writes a field owns it, and alone. */
+/**
+ * The `managedFields` after a create, update or patch. The writer becomes the only owner of the
+ * fields that it changed.
+ */
 export function afterUpdate(
   type: StructType,
   change: { readonly before: object; readonly after: object; readonly managers: Managers },
@@ -53,15 +61,15 @@ export type Applied =
   | { readonly ok: true; readonly object: object; readonly managers: Managers }
   | { readonly ok: false; readonly conflicts: readonly Conflict[] }
 
-/** Fields that another manager owns and that the configuration wants otherwise. */
+/** Fields that another manager owns and that the applied configuration would change. */
 export interface Conflict {
   readonly entry: ManagedFieldsEntry
   readonly fields: FieldSet
 }
 
 /**
- * Server-side apply: the live object becomes what the configuration says in the fields that it
- * names, and loses those that this manager applied before, names no more and nobody else owns.
+ * Server-side apply: merges the configuration into the live object. Removes the fields that this
+ * manager applied before and now omits, unless another manager owns them.
  */
 export function applied(
   type: StructType,
@@ -96,7 +104,10 @@ export function applied(
   }
 }
 
-/** What the others keep; an entry that has lost all its fields goes. */
+/**
+ * The entries of the other managers, without the `lost` fields. An entry that loses all its fields
+ * is dropped.
+ */
 function without(
   managers: Managers,
   own: ManagedFieldsEntry | undefined,
@@ -137,7 +148,9 @@ function isSame(a: FieldSet, b: FieldSet): boolean {
   return JSON.stringify(a) === JSON.stringify(b)
 }
 
-/** Who applied stands first, then who wrote first. */
+/**
+ * Orders `managedFields` entries as the API server does: Apply before Update, then oldest first.
+ */
 function byAge(a: ManagedFieldsEntry, b: ManagedFieldsEntry): number {
   const keys = ['operation', 'time', 'manager', 'apiVersion', 'subresource'] as const
   for (const key of keys) {
@@ -147,13 +160,20 @@ function byAge(a: ManagedFieldsEntry, b: ManagedFieldsEntry): number {
   return 0
 }
 
-/** Nobody owns what says which object it is, and what only the server writes. */
+/**
+ * Metadata fields that no manager can own: they identify the object, or only the server writes
+ * them.
+ */
 const ownerless = new Set(
   ['name', 'namespace', 'creationTimestamp', 'selfLink', 'uid', 'generation']
     .concat(['managedFields', 'resourceVersion'])
     .map((name) => `f:${name}`),
 )
 
+/**
+ * Removes the fields that the writer cannot own: `apiVersion`, `kind`, its `resetField` and
+ * `unownableMetadata`.
+ */
 function ownable({ written, removed }: Changes, { foreign }: Writer): Changes {
   const kept = (set: FieldSet): FieldSet => {
     const rest = Object.entries(set).flatMap(([key, node]) => {

@@ -3,7 +3,10 @@ import { semanticEqual } from '../machinery/semantic-equal'
 import { elementsOf, joinedParts } from './elements'
 import type { FieldSet } from './field-set'
 
-/** The live value with what a configuration says; live parts stay by reference. */
+/**
+ * Merges an applied configuration into a live value: structured-merge-diff's `TypedValue.Merge`.
+ * Unchanged parts are shared with the live value.
+ */
 export function merged(
   type: TypeNode,
   field: FieldNode | undefined,
@@ -23,7 +26,10 @@ export function merged(
   return semanticEqual(value, live) ? live : value
 }
 
-/** All keys: those wanted in their order, the others where they stood between them. */
+/**
+ * The keys of a merged value: the applied keys in the configuration's order, with the other live
+ * keys kept in their positions between them.
+ */
 function inOrder(before: readonly string[], wanted: readonly string[]): readonly string[] {
   const [isOld, isWanted] = [new Set(before), new Set(wanted)]
   const order: string[] = []
@@ -41,7 +47,10 @@ function inOrder(before: readonly string[], wanted: readonly string[]): readonly
   return order
 }
 
-/** The value without what was applied `last` and is now owned by nobody. */
+/**
+ * Removes the fields that the manager applied last time and that are no longer in `owned`, the
+ * union of all managers' fields.
+ */
 export function pruned(
   part: { readonly type: TypeNode; readonly field: FieldNode | undefined; readonly value: unknown },
   last: FieldSet,

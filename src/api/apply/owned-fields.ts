@@ -5,12 +5,17 @@ import { type FieldSet, isEmpty, nothing, SELF } from './field-set'
 
 type Part = Pick<Element, 'type' | 'field' | 'value'>
 
-/** The fields that an applied configuration names. */
+/**
+ * The fields that an applied configuration sets: structured-merge-diff's `TypedValue.ToFieldSet`.
+ */
 export function fieldsOf(type: TypeNode, value: unknown): FieldSet {
   return below({ type, field: undefined, value }, false) ?? nothing
 }
 
-/** Undefined for what says nothing: null, a list without items. `all`: what holds others is in, too. */
+/**
+ * The fields inside a value. With `includeParents`, fields that have children are members too.
+ * Undefined for null, and for an empty list unless `includeParents` is set.
+ */
 function below({ type, field, value }: Part, all: boolean): FieldSet | undefined {
   if (value === null) return undefined
   const elements = elementsOf(type, field, value)
@@ -26,19 +31,22 @@ function below({ type, field, value }: Part, all: boolean): FieldSet | undefined
 }
 
 export interface Changes {
-  /** Added, or with another value. */
+  /** Fields that were added or whose value changed. */
   readonly written: FieldSet
   readonly removed: FieldSet
 }
 
-/** What differs between two values of a type. */
+/** The fields that differ between two values of one type. */
 export function changedFields(type: TypeNode, before: unknown, after: unknown): Changes {
   return (
     compare({ type, field: undefined }, before, after) ?? { written: nothing, removed: nothing }
   )
 }
 
-/** Undefined when nothing differs; empty sets stand for the value itself. */
+/**
+ * Compares two values recursively. Undefined if they are equal; two empty sets mean that the value
+ * changed as a whole.
+ */
 function compare(
   { type, field }: { readonly type: TypeNode; readonly field: FieldNode | undefined },
   before: unknown,
@@ -69,7 +77,7 @@ function compare(
   return isEmpty(written) && isEmpty(removed) ? undefined : { written, removed }
 }
 
-/** All of a part that was not there before, or is not any more. */
+/** The field set of an added or removed element: the element itself and everything inside it. */
 function whole(element: Element): FieldSet {
   const node = below(element, true) ?? nothing
   return isEmpty(node) ? nothing : { [SELF]: nothing, ...node }

@@ -9,9 +9,9 @@ import {
   withPort,
 } from './address-range'
 
-describe('addresses of both families', () => {
+describe('IPv4 and IPv6 addresses', () => {
   it.each(['0.0.0.0', '10.244.1.2', '255.255.255.255', '::', '::1', 'fd00:10:244:1::2', 'ff::'])(
-    '%s is a number and back',
+    '%s round-trips through a number',
     (text) => {
       const value = parseAddress(text)
       expect(value === undefined ? undefined : formatAddress(value)).toBe(text)
@@ -19,7 +19,7 @@ describe('addresses of both families', () => {
   )
 
   it.each(['', '10.0.0', '10.0.0.256', 'fd00', '1:2:3', 'fd00::1::2', 'fd00::g', '10.0.0.1:80'])(
-    '%j is none',
+    '%j is not an address',
     (text) => expect(parseAddress(text)).toBeUndefined(),
   )
 
@@ -28,10 +28,10 @@ describe('addresses of both families', () => {
     ['1:0:0:2:0:0:3:4', '1::2:0:0:3:4'],
     ['1:0:2:3:4:5:6:7', '1:0:2:3:4:5:6:7'],
     ['10.0.0.1', '10.0.0.1'],
-  ])('%s is written %s', (text, short) => expect(canonicalAddress(text)).toBe(short))
+  ])('the canonical form of %s is %s', (text, short) => expect(canonicalAddress(text)).toBe(short))
 })
 
-describe('ranges of both families', () => {
+describe('IPv4 and IPv6 ranges', () => {
   it.each([
     ['10.244.0.0/16', '10.244.255.255', true],
     ['10.244.0.0/16', '10.245.0.0', false],
@@ -40,17 +40,17 @@ describe('ranges of both families', () => {
     ['fd00:10:244::/56', 'fd00:10:244:100::', false],
     ['::/0', 'fd00::1', true],
     ['::/0', '10.0.0.1', false],
-  ])('%s has %s: %s', (range, address, isIn) => {
+  ])('%s contains %s: %s', (range, address, isIn) => {
     const parsed = parseRange(range)
     expect(parsed && isInRange(parsed, address)).toBe(isIn)
   })
 
-  it('take a port behind them', () => {
+  it('joins an address and a port', () => {
     expect(withPort('10.96.0.1', 53)).toBe('10.96.0.1:53')
     expect(withPort('fd00:10:96::a', 53)).toBe('[fd00:10:96::a]:53')
   })
 
-  it('tell the addresses in them', () => {
+  it('returns the address at an offset in a range', () => {
     const at = (range: string, offset: number) => {
       const parsed = parseRange(range)
       return parsed && addressAt(parsed, offset)

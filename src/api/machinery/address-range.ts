@@ -1,21 +1,22 @@
+// IP addresses and CIDR ranges of both families. IPv4 values are numbers; IPv6 values are bigints.
 import { type Cidr, formatIpv4, parseCidr, parseIpv4 } from './ipv4'
 import { formatIpv6, parseIpv6 } from './ipv6'
 
-/** As Services and EndpointSlices name it. */
+/** An IP family, spelled as in Services and EndpointSlices. */
 export type Family = 'IPv4' | 'IPv6'
 
-/** A range of IPv6: the same as `Cidr`, in numbers that are large enough. */
+/** An IPv6 range: like `Cidr`, with bigints. */
 interface LargeCidr {
   readonly first: bigint
   readonly size: bigint
 }
 
-/** A range of either family. */
+/** An IPv4 or IPv6 CIDR range. */
 export type AddressRange = Cidr | LargeCidr
 
 const groupSize = 0x1_00_00n
 
-/** The address as a number, a large one for IPv6; undefined when the text is none. */
+/** Parses an IPv4 address into a number, or an IPv6 address into a bigint. Undefined if invalid. */
 export function parseAddress(text: string): number | bigint | undefined {
   if (!text.includes(':')) return parseIpv4(text)
   return parseIpv6(text)?.reduce((sum, group) => sum * groupSize + BigInt(group), 0n)
@@ -27,7 +28,7 @@ export function formatAddress(value: number | bigint): string {
   return formatIpv6(Array.from({ length: 8 }, group))
 }
 
-/** `10.244.0.0/16`, `fd00:10:244::/56`. */
+/** Parses a CIDR such as `10.244.0.0/16` or `fd00:10:244::/56`. Undefined if invalid. */
 export function parseRange(text: string): AddressRange | undefined {
   if (!text.includes(':')) return parseCidr(text)
   const [address = '', bits = ''] = text.split('/')
@@ -37,7 +38,7 @@ export function parseRange(text: string): AddressRange | undefined {
   return { first: (value / size) * size, size }
 }
 
-/** `10.96.0.0/16` again. */
+/** Formats a range in CIDR notation: `10.96.0.0/16`. */
 export function rangeText({ first, size }: AddressRange): string {
   const isSix = typeof size === 'bigint'
   const bits = isSix ? 128 - (size.toString(2).length - 1) : 32 - Math.log2(size)
@@ -53,16 +54,16 @@ export function isInRange({ first, size }: AddressRange, address: string): boole
   return value >= first && value < first + (size as bigint)
 }
 
-/** The address that comes so many places after the range's first. */
+/** The address at `offset` from the start of a range. */
 export function addressAt({ first }: AddressRange, offset: number): string {
   return formatAddress(typeof first === 'bigint' ? first + BigInt(offset) : first + offset)
 }
 
-/** `10.96.0.10:53`, `[fd00:10:96::a]:53` */
+/** Go's `net.JoinHostPort`: `10.96.0.10:53`, `[fd00:10:96::a]:53`. */
 export const withPort = (address: string, port: number): string =>
   address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`
 
-/** An address in the one form that tables know it by. */
+/** The canonical form of an address, for use as a lookup key. Only valid IPv6 addresses change. */
 export function canonicalAddress(text: string): string {
   if (!text.includes(':')) return text
   const numbers = parseIpv6(text)

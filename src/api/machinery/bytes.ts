@@ -7,7 +7,7 @@ const halfPairs = /\p{Surrogate}/gu
 /** Encodes a string as UTF-8. An ASCII string is returned as it is. */
 export function bytesOf(text: string): Bytes {
   if (!beyondAscii.test(text)) return text
-  // Each escape is one byte, whatever else of it a URI would keep.
+  // `encodeURIComponent` encodes as UTF-8: each `%XX` escape is one byte, and the rest is ASCII.
   return encodeURIComponent(text.replace(halfPairs, '\ufffd')).replace(
     /%([0-9A-F]{2})/g,
     (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)),
@@ -23,11 +23,16 @@ export function textOf(bytes: Bytes): string {
   })
 }
 
-/** A whole sequence, or one byte that begins none. */
+/**
+ * Matches a complete multi-byte UTF-8 sequence, or a single non-ASCII byte that does not start one.
+ */
 const sequences =
   /[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3}|[\x80-\xff]/g
 
-/** Undefined for what UTF-8 forbids: more bytes than needed, halves of pairs, too large numbers. */
+/**
+ * The code point of a UTF-8 sequence. Undefined for stray bytes, overlong encodings, surrogates and
+ * values above U+10FFFF.
+ */
 function codeOf(sequence: Bytes): number | undefined {
   const { length } = sequence
   if (length === 1) return undefined

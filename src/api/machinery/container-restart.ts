@@ -3,8 +3,8 @@ import type { Container, ContainerRestartRule, PodSpec } from '../generated/core
 export const restartAllContainers = 'RestartAllContainers'
 
 /**
- * Whether a container that has ended starts again: a rule for its exit code comes first, then its own
- * policy, then the pod's.
+ * Whether a terminated container restarts: Kubernetes' `ContainerShouldRestart`. A rule that
+ * matches the exit code takes precedence, then the container's restart policy, then the pod's.
  */
 export function isRestarted(spec: PodSpec | undefined, container: Container, exitCode: number) {
   if (container.restartPolicy && restartRule(container, exitCode)) return true
@@ -12,7 +12,7 @@ export function isRestarted(spec: PodSpec | undefined, container: Container, exi
   return policy === 'Always' || (policy === 'OnFailure' && exitCode !== 0)
 }
 
-/** The first rule of a container that an exit code matches. */
+/** The container's first restart rule that matches an exit code. Undefined if none does. */
 export function restartRule(
   { restartPolicyRules }: Container,
   exitCode: number,
@@ -24,7 +24,10 @@ export function restartRule(
   })
 }
 
-/** With such a rule every container may begin anew, whatever its own policy. */
+/**
+ * Whether a pod has a `RestartAllContainers` rule, which can restart every container regardless of
+ * its own restart policy.
+ */
 export function mayRestartAll({ initContainers = [], containers = [] }: PodSpec): boolean {
   const hasRule = ({ restartPolicyRules }: Container) =>
     restartPolicyRules?.some(({ action }) => action === restartAllContainers) ?? false

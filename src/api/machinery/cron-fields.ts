@@ -16,10 +16,13 @@ const MONTHS: Bounds = {
 }
 const WEEKDAYS: Bounds = { low: 0, high: 6, names: 'sun mon tue wed thu fri sat'.split(' ') }
 
-/** What one field of a cron expression allows. */
+/** The values that one field of a cron expression matches. */
 export interface CronField {
   readonly values: ReadonlySet<number>
-  /** Written as `*`, `?` or with a step of one: the other day field decides alone. */
+  /**
+   * True for `*` or `?`, with no step or a step of 1. If one of the two day fields is a star, only
+   * the other one restricts the day.
+   */
   readonly isStar: boolean
 }
 
@@ -31,7 +34,10 @@ export interface CronFields {
   readonly weekdays: CronField
 }
 
-/** Reads five fields, or tells what is wrong in the words of robfig/cron, which Kubernetes uses. */
+/**
+ * Parses the five fields of a cron expression. On failure, returns the error message of
+ * robfig/cron, the library that Kubernetes uses.
+ */
 export function parseCronFields(text: string): CronFields | string {
   const parts = text.split(/\s+/).filter(Boolean)
   if (parts.length !== 5) {

@@ -28,7 +28,7 @@ describe('a schedule', () => {
     ['@every 1.5h', '2026-01-01T00:00:00Z', '2026-01-01T01:30:00Z'],
   ])('%s after %s', (text, from, next) => expect(startsOf(text, from)).toEqual([next]))
 
-  it('takes a step in a day field for a choice of its own, not for any day', () => {
+  it('treats a step in a day field as a restriction, not as a wildcard', () => {
     expect(startsOf('0 0 */2 * 1', '2026-01-01T00:00:00Z', 4)).toEqual([
       '2026-01-03T00:00:00Z',
       '2026-01-05T00:00:00Z',
@@ -38,7 +38,7 @@ describe('a schedule', () => {
     expect(startsOf('0 0 */1 * 1', '2026-01-01T00:00:00Z')).toEqual(['2026-01-05T00:00:00Z'])
   })
 
-  it('knows that 30 February never comes', () => {
+  it('has no next time for 30 February', () => {
     expect(startsOf('0 0 30 2 *', '2026-01-01T00:00:00Z')).toEqual([undefined])
   })
 
@@ -55,13 +55,11 @@ describe('a schedule', () => {
       'TZ=Mars/Olympus * * * * *',
       'provided bad location Mars/Olympus: unknown time zone Mars/Olympus',
     ],
-  ])('says what is wrong with %j', (text, problem) =>
-    expect(parseZonedSchedule(text)).toBe(problem),
-  )
+  ])('reports the error in %j', (text, problem) => expect(parseZonedSchedule(text)).toBe(problem))
 })
 
 describe('a schedule with a time zone', () => {
-  it('moves with daylight saving', () => {
+  it('follows daylight saving time', () => {
     expect(startsOf('TZ=Europe/Berlin 0 8 * * *', '2026-03-28T00:00:00Z', 2)).toEqual([
       '2026-03-28T07:00:00Z',
       '2026-03-29T06:00:00Z',
@@ -71,7 +69,7 @@ describe('a schedule with a time zone', () => {
     ])
   })
 
-  it('skips an hour that does not exist and takes a repeated one twice', () => {
+  it('skips an hour that does not exist, and runs twice in a repeated hour', () => {
     expect(startsOf('TZ=Europe/Berlin 30 2 * * *', '2026-03-28T12:00:00Z')).toEqual([
       '2026-03-30T00:30:00Z',
     ])
@@ -82,7 +80,7 @@ describe('a schedule with a time zone', () => {
     ])
   })
 
-  it('has an end where daylight saving skips midnight', () => {
+  it('terminates when daylight saving time skips midnight', () => {
     expect(startsOf('TZ=Asia/Beirut 0 5 * * 1', '2026-03-25T00:00:00Z')).toEqual([
       '2026-03-30T02:00:00Z',
     ])
@@ -102,12 +100,12 @@ describe('timeZone', () => {
     ['Europe/Dublin', '2026-07-01T00:00:00Z', 1],
     ['America/Nuuk', '2026-03-29T00:59:59Z', -2],
     ['America/Nuuk', '2026-03-29T01:00:00Z', -1],
-    // Morocco's clocks follow the moon.
+    // Morocco changes its offset for Ramadan, which follows the lunar calendar.
     ['Africa/Casablanca', '2026-03-01T00:00:00Z', 0],
     ['Africa/Casablanca', '2026-04-01T00:00:00Z', 1],
   ])('%s at %s', (name, time, offset) => expect(hours(name, time)).toBe(offset))
 
-  it('knows names exactly', () => {
+  it('matches zone names exactly, including case', () => {
     expect(timeZone('europe/berlin')).toBeUndefined()
     expect(timeZone('Europe/Atlantis')).toBeUndefined()
   })

@@ -9,12 +9,15 @@ const SECOND: Micros = 1_000_000
 const MINUTE = 60
 const HOUR = 3600
 const DAY = 86_400
-/** A date like 30 February never comes. */
+/** How far ahead to search for the next time. A date such as 30 February never occurs. */
 const yearsAheadMax = 5
 
-/** When a cron expression is due. */
+/** A parsed cron expression: robfig/cron's `Schedule`. */
 export interface Schedule {
-  /** The first due time after `time`, microseconds since 1970; undefined when there is none soon. */
+  /**
+   * The first scheduled time after `time`, in microseconds since 1970. Undefined if there is none
+   * within five years.
+   */
   next(time: Micros): Micros | undefined
 }
 
@@ -29,8 +32,8 @@ const descriptors: { readonly [name: string]: string } = {
 }
 
 /**
- * Five fields, a name such as `@daily`, or `@every 1h30m`, read as robfig/cron does; a text says what
- * is wrong.
+ * Parses five cron fields, a descriptor such as `@daily`, or `@every 1h30m`. Returns an error
+ * message if the schedule is invalid.
  */
 export function parseSchedule(text: string, zone: TimeZone = UTC): Schedule | string {
   if (text === '') return 'empty spec string'
@@ -58,16 +61,19 @@ function intervalSchedule(interval: Micros): Schedule {
 }
 
 /**
- * Looks for the next time that all fields allow, from the month down to the minute, and starts over
- * when a field wraps around. Hours go by on the clock of UTC: an hour that daylight saving skips is
- * not due, and one that it repeats is due twice.
+ * Finds the next time that matches all fields, from the month down to the minute, and restarts when
+ * a field wraps around. Hours advance in UTC, so an hour that daylight saving time skips never
+ * matches, and a repeated hour matches twice.
  */
 class Search {
   readonly #fields: CronFields
   readonly #zone: TimeZone
   #time: number
   #stretch: Stretch
-  /** Smaller fields are at their beginning once a larger one was moved. */
+  /**
+   * True once the search has advanced. The first advance resets all smaller fields to their lowest
+   * values.
+   */
   #isMoved = false
 
   constructor(fields: CronFields, zone: TimeZone, time: number) {
@@ -87,7 +93,7 @@ class Search {
     return undefined
   }
 
-  /** The local clock as seconds since 1970. */
+  /** The current candidate as local wall-clock time, in seconds since 1970. */
   #local(): number {
     const { start, end } = this.#stretch
     if (this.#time < start || this.#time >= end) this.#stretch = this.#zone.offsetAt(this.#time)
@@ -102,7 +108,10 @@ class Search {
     return Math.floor((((this.#local() % DAY) + DAY) % DAY) / HOUR)
   }
 
-  /** Goes to a local time; one that does not exist becomes another near it, as in Go's Date. */
+  /**
+   * Moves the candidate to a local time. A time that daylight saving skips resolves to a nearby
+   * one, as in Go's `time.Date`.
+   */
   #goTo(local: number): void {
     const { offset, start, end } = this.#zone.offsetAt(local)
     const guess = local - offset
@@ -110,6 +119,10 @@ class Search {
     this.#time = isRight ? guess : local - this.#zone.offsetAt(guess).offset
   }
 
+  /**
+   * Advances to a matching month. Like the other `find` methods, returns false if the field wraps
+   * around, and the search must restart.
+   */
   #findMonth(): boolean {
     for (;;) {
       const { year, month } = this.#date()
@@ -128,7 +141,7 @@ class Search {
       if (!this.#isMoved) this.#goTo(Math.floor(this.#local() / DAY) * DAY)
       this.#isMoved = true
       this.#goTo(this.#local() + DAY)
-      // Where daylight saving skips midnight, that day can be left out, as robfig/cron does.
+      // If daylight saving time skips midnight, the search can miss that day, as robfig/cron does.
       const hour = this.#hour()
       if (hour !== 0) this.#time += (hour > 12 ? 24 - hour : -hour) * HOUR
       if (this.#date().day === 1) return false

@@ -1,3 +1,5 @@
+// Decodes plain JSON data against a Go type, with the errors of Go's `encoding/json` and the strict
+// errors of sigs.k8s.io/json.
 import { invalidBase64Offset } from './base64'
 import { goQuote } from './go-text'
 import { setOwn } from './json'
@@ -12,11 +14,17 @@ import {
   timeError,
 } from './time'
 
-/** A value read into a Go type. `error` is the one that Go would return; strict ones are listed. */
+/**
+ * The result of decoding a value into a Go type. `error` is the error that Go would return;
+ * `strict` lists the unknown fields.
+ */
 interface TypedValue {
   readonly value: unknown
   readonly error: string | undefined
-  /** The same in the words of Go's converter from unstructured data, which patches go through. */
+  /**
+   * The error as `runtime.DefaultUnstructuredConverter` would report it. Strategic merge patches go
+   * through that converter.
+   */
   readonly conversionError: string | undefined
   readonly strict: readonly string[]
 }
@@ -25,7 +33,7 @@ type Plain = { readonly [key: string]: unknown }
 
 const NOTHING: Plain = {}
 
-/** What JSON calls a value; absent counts as null. */
+/** The type of a JSON value, as Go's error messages name it. Undefined counts as null. */
 export type JsonType = 'null' | 'string' | 'number' | 'bool' | 'array' | 'object'
 
 export function jsonType(value: unknown): JsonType {
@@ -36,8 +44,8 @@ export function jsonType(value: unknown): JsonType {
 }
 
 /**
- * Reads plain data into a type: the core of `decodeBody`, for patches and parts of objects. What
- * `known` shares with the value was read before and is not looked at again.
+ * Decodes plain data into a type: the core of `decodeBody`, also used for patches and parts of
+ * objects. `baseline` is already decoded, so subtrees that the value shares with it are skipped.
  */
 export function decodeValue(type: TypeNode, value: unknown, known?: unknown): TypedValue {
   if (isRead(type, value, known)) {
@@ -59,10 +67,13 @@ export function decodeValue(type: TypeNode, value: unknown, known?: unknown): Ty
 
 const noFaults: readonly string[] = []
 
-/** Whether reading would give back the very value without a word: most data of components is so. */
+/**
+ * Whether decoding would return the value unchanged and without errors. This is the fast path for
+ * most objects that components send.
+ */
 function isRead(type: TypeNode, value: unknown, known: unknown): boolean {
   if (value === undefined) return true
-  // A time that is nothing is stored as null: only then it may stay.
+  // A zero time is stored as null. A null can stay only where the baseline has such a time.
   if (value === null) return known === null && type.kind === 'time'
   if (value === known) return true
   switch (type.kind) {
@@ -78,8 +89,8 @@ function isRead(type: TypeNode, value: unknown, known: unknown): boolean {
 }
 
 /**
- * A table, for V8 compiles a function anew when one of its branches is taken for the first time, and
- * some types are rare.
+ * Checks by scalar kind. A table instead of a switch, because V8 recompiles a function when one of
+ * its branches first runs, and some kinds are rare.
  */
 const isReadScalar: {
   readonly [kind in Exclude<TypeNode['kind'], 'struct' | 'list' | 'map'>]: (
@@ -100,7 +111,9 @@ const isReadScalar: {
   raw: () => true,
 }
 
-/** Keys as a list: V8 compiles what reads by a `for … in` key again for every other key. */
+/**
+ * Iterates over `Object.keys`: in a `for … in` loop, V8 recompiles the lookup as the keys change.
+ */
 function isReadMap(values: TypeNode, value: unknown): boolean {
   if (typeof value !== 'object' || Array.isArray(value)) return false
   const map = value as Plain
@@ -144,12 +157,15 @@ function isCanonicalTime(text: string): boolean {
   return true
 }
 
-/** As `formatMicroTime` writes it: in UTC, with six digits after the point. */
+/**
+ * Whether a MicroTime has the form that `formatMicroTime` produces: UTC, with six fractional
+ * digits.
+ */
 function isCanonicalMicroTime(text: string): boolean {
   return text.length === 27 && text[19] === '.' && text[26] === 'Z' && parseTime(text) !== undefined
 }
 
-/** An error that ends decoding at once, as errors of Go's own `UnmarshalJSON` methods do. */
+/** An error that aborts decoding, as an error from an `UnmarshalJSON` method does in Go. */
 class DecodeFault {
   readonly message: string
   constructor(message: string) {
@@ -158,17 +174,23 @@ class DecodeFault {
 }
 
 class Decoder {
-  /** The first type error; Go goes on reading after it but returns it in the end. */
+  /** The first type error. Go continues decoding after a type error, and returns it at the end. */
   error: string | undefined
   conversionError: string | undefined
   readonly strict: string[] = []
-  /** Where we are, as strict errors print it. */
+  /** The path of the current value, for strict decoding errors. */
   readonly #path: (string | number)[] = []
-  /** Where we are, as type errors print it: embedded structs, no indices, no map keys. */
+  /**
+   * The path of the current value, for type errors: with embedded structs, without list indexes and
+   * map keys.
+   */
   readonly #fields: string[] = []
+  /** The Go name of the innermost struct being decoded, for type errors. Empty at the top level. */
   #struct = ''
 
-  /** `undefined` means Go's zero value: the field is left out. */
+  /**
+   * Decodes one value. Returns undefined for Go's zero value, and the caller then omits the field.
+   */
   read(type: TypeNode, value: unknown, known?: unknown): unknown {
     if (value === null || value === undefined) return undefined
     if (value === known) return value
@@ -370,13 +392,14 @@ function conversionText(what: string, type: TypeNode): string {
   }
 }
 
+/** Copies the first `count` of an object's keys. */
 function copyOf(object: Plain, keys: readonly string[], count: number): { [key: string]: unknown } {
   const out: { [key: string]: unknown } = {}
   for (let i = 0; i < count; i++) setOwn(out, keys[i]!, object[keys[i]!])
   return out
 }
 
-/** What a `null` in a list or map becomes. */
+/** Go's zero value of a type, which replaces a `null` in a list or map. */
 function zeroOf(type: TypeNode): unknown {
   switch (type.kind) {
     case 'struct':

@@ -1,3 +1,5 @@
+// Decodes request bodies: apimachinery's JSON serializer, with the messages of the API server's
+// `transformDecodeError`.
 import type { Status } from '../generated/meta-v1'
 import type { KubeObject } from '../object'
 import { decodeValue, jsonType } from './decode-value'
@@ -8,20 +10,20 @@ import { badRequestStatus, requestEntityTooLargeStatus } from './status'
 
 export { decodeValue }
 
-/** What to do about unknown and duplicate fields; the server's default is Warn. */
+/** How a request treats unknown and duplicate fields. The API server's default is `Warn`. */
 export type FieldValidation = 'Strict' | 'Warn' | 'Ignore'
 
 export interface DecodeRequest {
-  /** Raw JSON text, or plain data. */
+  /** The request body, as a JSON string or as plain data. */
   readonly body: unknown
-  /** The kind that the path expects. */
+  /** The group, version and kind that the request path expects. */
   readonly group: string
   readonly version: string
   readonly kind: string
   readonly fieldValidation?: FieldValidation | undefined
-  /** What the body shares with this was read before. */
+  /** An object that is already decoded. Subtrees that the body shares with it are skipped. */
   readonly known?: unknown
-  /** Bytes of text accepted; 3 MiB when left out. */
+  /** The maximum length of a body that is a string. Defaults to 3 MiB. */
   readonly lengthMax?: number
 }
 
@@ -32,9 +34,10 @@ export type Decoded =
 type Plain = { readonly [key: string]: unknown }
 
 /**
- * Reads a request body as the real server does: checks kind and version, types, unknown and
- * duplicate fields; drops nulls and unknown fields, writes quantities and times canonically. Plain
- * data that needs no change comes back by reference. Defaults and Go's zero values are not its job.
+ * Decodes a request body as the API server does. Checks the kind, the version, field types, and
+ * unknown and duplicate fields. Drops nulls and unknown fields, and canonicalizes quantities and
+ * times. Plain data that needs no change is returned by reference. Does not apply defaults or Go's
+ * zero values.
  */
 export function decodeBody(request: DecodeRequest): Decoded {
   const text = typeof request.body === 'string' ? request.body : undefined
@@ -122,14 +125,14 @@ function readHead(
   }
 }
 
-/** What the server says of a body in another encoding than JSON that it could not decode. */
+/** The API server's error message for a body that is not JSON and cannot be decoded. */
 export function undecodable(body: {
-  /** The kind that the path expects. */
+  /** The kind that the request path expects. */
   readonly expected: string
   readonly error: string
-  /** What the body says it is, if that much could be read. */
+  /** The `apiVersion` and `kind` that the body declares. Undefined if they could not be decoded. */
   readonly found: { readonly apiVersion: string; readonly kind: string } | undefined
-  /** One character a byte. */
+  /** The raw body, one character per byte. */
   readonly body: string
 }): string {
   const { expected, error, found } = body
@@ -178,7 +181,10 @@ function refuse(message: string): Decoded {
   return { ok: false, status: badRequestStatus(message) }
 }
 
-/** The first 30 bytes of a body, as the server quotes it back: hexadecimal unless it is an object. */
+/**
+ * The first 30 bytes of a body, as the API server quotes them in errors: hexadecimal unless the
+ * body starts with `{`.
+ */
 function summary(text: string | undefined, body: unknown): string {
   const shown = text ?? JSON.stringify(body) ?? ''
   if (shown.length === 0) return '<empty>'

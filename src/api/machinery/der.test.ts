@@ -36,7 +36,7 @@ it.each([
 it.each([
   ['a SEQUENCE', 0x30, [0x02, 0x05]],
   ['an OCTET STRING', 0x04, []],
-])('reads the parts of %s', (_name, tag, expected) => {
+])('parses the children of %s', (_name, tag, expected) => {
   const [value] = readDer(der(tag, der(0x02, '\x01'), der(0x05))) ?? []
   expect(partsOf(value).map((part) => part.tag)).toEqual(expected)
 })

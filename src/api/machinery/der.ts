@@ -1,17 +1,17 @@
 // ASN.1 DER (ITU-T X.690) on binary strings, as far as X.509 certificates and RSA keys need it.
 import type { Bytes } from './bytes'
 
-/** One value of DER: its tag, and what is in it. */
+/** One DER value: its tag and its content. Go's `asn1.RawValue`. */
 export interface Der {
   readonly tag: number
   readonly content: Bytes
-  /** With tag and length. */
+  /** The complete encoding of the value, including its tag and length. */
   readonly whole: Bytes
 }
 
 const constructed = 0x20
 
-/** The values that stand one after the other; undefined when the bytes are no DER. */
+/** Parses a series of consecutive DER values. Undefined if the bytes are not valid DER. */
 export function readDer(bytes: Bytes): readonly Der[] | undefined {
   const values: Der[] = []
   for (let at = 0; at < bytes.length; ) {
@@ -32,11 +32,12 @@ export function readDer(bytes: Bytes): readonly Der[] | undefined {
   return values
 }
 
-/** Those inside a value that has parts. */
+/** The children of a constructed value, such as a SEQUENCE. Empty for any other value. */
 export function partsOf(value: Der | undefined): readonly Der[] {
   return value && (value.tag & constructed) !== 0 ? (readDer(value.content) ?? []) : []
 }
 
+/** Encodes one value from its tag and the concatenated contents. */
 export function der(tag: number, ...contents: readonly Bytes[]): Bytes {
   const content = contents.join('')
   return String.fromCharCode(tag) + lengthOf(content.length) + content
@@ -49,7 +50,7 @@ function lengthOf(length: number): Bytes {
   return String.fromCharCode(0x80 | digits.length, ...digits)
 }
 
-/** `2.5.4.3`. */
+/** Decodes the content of an OBJECT IDENTIFIER into dotted notation: `2.5.4.3`. */
 export function oidOf(content: Bytes): string {
   const numbers: number[] = []
   let number = 0

@@ -1,4 +1,7 @@
-/** What the API says of its types, by definition and field; the empty field is the type itself. */
+/**
+ * The OpenAPI descriptions, by definition and field name. The empty field name holds the
+ * description of the type itself.
+ */
 export type Descriptions = {
   readonly [definition: string]: { readonly [field: string]: string } | undefined
 }
@@ -8,15 +11,18 @@ let read: () => Descriptions | undefined = () => undefined
 let known: Descriptions | undefined
 
 /**
- * Tells where the descriptions are; whoever hosts the engine does. They are read when they are first
- * asked for, at once and not by a promise: what `kubectl explain` prints depends on no clock.
+ * Sets the function that loads the descriptions; the engine's host calls this. Loading is lazy and
+ * synchronous, so that the output of `kubectl explain` does not depend on timing.
  */
 export function readDescriptionsWith(reader: () => Descriptions | undefined): void {
   read = reader
   known = undefined
 }
 
-/** None where nobody has any, or where they could not be read: then the next to ask tries again. */
+/**
+ * The descriptions, loaded on first use. Empty if no loader is set or loading fails; the next call
+ * then retries.
+ */
 export function descriptions(): Descriptions {
   known ??= read()
   return known ?? none
