@@ -1,12 +1,17 @@
+// The API server's discovery documents, legacy and aggregated: k8s.io/apiserver's
+// `endpoints/discovery`.
 import discoveryData from '../data/discovery.json'
 import { type Endpoint, negotiate } from './negotiation'
 import type { RequestInfo } from './request-info'
 
-/** One served resource, as discovery tells it. */
+/** One served resource, as discovery lists it: `metav1.APIResource`. */
 export interface ApiResource {
   readonly name: string
   readonly kind: string
-  /** Of the kind, where it is not the resource's own: `autoscaling/v1` for scale. */
+  /**
+   * The group and version of the kind, if they differ from the resource's: `autoscaling/v1` for the
+   * scale subresource.
+   */
   readonly group?: string
   readonly version?: string
   readonly singularName?: string
@@ -24,9 +29,9 @@ interface ApiGroupVersion {
 }
 
 export interface ApiGroup {
-  /** `''` is the core group. */
+  /** The group's name. The empty string is the core group. */
   readonly name: string
-  /** The preferred version first. */
+  /** The group's versions, with the preferred version first. */
   readonly versions: readonly ApiGroupVersion[]
 }
 
@@ -38,7 +43,7 @@ const data = discoveryData as {
 /** Every built-in group, the core group first, then in the server's order of preference. */
 export const API_GROUPS: readonly ApiGroup[] = data.groups
 
-/** The answer of `/version`. */
+/** The response body of `/version`. */
 export const VERSION_INFO = data.version
 
 const resources = new Map<string, ApiResource>()
@@ -53,7 +58,7 @@ for (const group of API_GROUPS) {
   }
 }
 
-/** A built-in resource, or one of its subresources; undefined when it is not served. */
+/** Finds a built-in resource or subresource. Undefined if it is not served. */
 export function findResource(
   group: string,
   version: string,
@@ -64,7 +69,10 @@ export function findResource(
   return resources.get(subresource === '' ? key : `${key}/${subresource}`)
 }
 
-/** Only what can be read has columns: reviews, bindings and evictions are answered as they are. */
+/**
+ * Classifies a request for content negotiation. Only resources with the verb `get` can be returned
+ * as a Table or as partial metadata; reviews, bindings and evictions cannot.
+ */
 export function endpointOf(info: RequestInfo): Endpoint {
   if (!info.isResource) return 'discovery'
   const found = findResource(info.group, info.version, info.resource, info.subresource)
@@ -74,15 +82,16 @@ export function endpointOf(info: RequestInfo): Endpoint {
 interface DiscoveryRequest {
   readonly path: string
   readonly accept?: string
-  /** `host:port` at which clients reach this server. */
+  /** The `host:port` at which clients reach this API server. */
   readonly serverAddress: string
-  /** A group that this server does not have. */
+  /** An API group to leave out, because this server does not serve it. */
   readonly without?: string | undefined
 }
 
 /**
- * Answers `/api`, `/api/v1`, `/apis`, `/apis/G`, `/apis/G/V` (plain or aggregated) and `/version`.
- * Undefined for any other path. A trailing slash is allowed.
+ * The response to `/api`, `/api/v1`, `/apis`, `/apis/GROUP`, `/apis/GROUP/VERSION` or `/version`.
+ * The two roots also have an aggregated form. Undefined for any other path. A trailing slash is
+ * allowed.
  */
 export function discoveryAnswer(
   request: DiscoveryRequest,

@@ -1,9 +1,10 @@
+// Field paths and validation errors: apimachinery's `util/validation/field`.
 import type { Status, StatusCause } from '../generated/meta-v1'
 import { goJson, goQuote } from './go-text'
 
-/** A place in an object, printed as Kubernetes does: `spec.containers[0].image`. Immutable. */
+/** An immutable path to a field, printed as Kubernetes does: `spec.containers[0].image`. */
 export class Path {
-  /** The object itself; its children carry no leading dot. */
+  /** The path of the object itself. Its children are printed without a leading dot. */
   static readonly root: Path = new Path(undefined, '')
 
   readonly #parent: Path | undefined
@@ -19,19 +20,19 @@ export class Path {
     return Path.root.child(...names)
   }
 
-  /** A field below: `.name`. */
+  /** The path of a child field: appends `.name`. */
   child(...names: readonly string[]): Path {
     let path: Path = this
     for (const name of names) path = new Path(path, name)
     return path
   }
 
-  /** A list item: `[3]`. */
+  /** The path of a list item: appends `[3]`. */
   index(position: number): Path {
     return new Path(this, `[${position}]`)
   }
 
-  /** A map entry: `[app.kubernetes.io/name]`. */
+  /** The path of a map entry: appends `[app.kubernetes.io/name]`. */
   key(name: string): Path {
     return new Path(this, `[${name}]`)
   }
@@ -45,7 +46,7 @@ export class Path {
   }
 }
 
-/** What errors name that are about no field but the object as a whole. */
+/** The field path in errors that concern the whole object instead of one field. */
 export const wholeObject = '[]'
 
 type FieldErrorType =
@@ -73,16 +74,22 @@ const HEADINGS: { readonly [type in FieldErrorType]: string } = {
   FieldValueTypeInvalid: 'Invalid value',
 }
 
-/** One thing wrong with one field; the shape of Go's `field.Error`. `type` is the cause's reason. */
+/**
+ * A validation error for one field: Go's `field.Error`. `type` becomes the reason of the Status
+ * cause.
+ */
 export interface FieldError {
   readonly type: FieldErrorType
   readonly field: string
-  /** Missing for the types that print no value. `null` and `undefined` print as `null`. */
+  /**
+   * The rejected value. Undefined for error types that print no value; for the other types, `null`
+   * and `undefined` print as `null`.
+   */
   readonly badValue?: unknown
   readonly detail: string
 }
 
-/** A path, or the text of one. */
+/** A field path, as a `Path` or as its string form. */
 export type FieldPath = Path | string
 
 function fieldError(
@@ -94,17 +101,20 @@ function fieldError(
   return { type, field: path.toString(), badValue, detail }
 }
 
-/** `spec.x: Required value`, with the detail after a colon when there is one. */
+/** A missing field: `spec.x: Required value`, followed by the detail if there is one. */
 export function required(path: FieldPath, detail = ''): FieldError {
   return fieldError('FieldValueRequired', path, detail)
 }
 
-/** `spec.x: Invalid value: "y": detail`. */
+/** An invalid value: `spec.x: Invalid value: "y": detail`. */
 export function invalid(path: FieldPath, badValue: unknown, detail: string): FieldError {
   return fieldError('FieldValueInvalid', path, detail, badValue)
 }
 
-/** `Unsupported value: "x": supported values: "A", "B"`; the values keep the caller's order. */
+/**
+ * A value outside an enumeration: `Unsupported value: "x": supported values: "A", "B"`. The
+ * supported values keep the caller's order.
+ */
 export function notSupported(
   path: FieldPath,
   badValue: unknown,
@@ -115,35 +125,38 @@ export function notSupported(
   return fieldError('FieldValueNotSupported', path, detail, badValue)
 }
 
-/** `Duplicate value: "x"`. */
+/** A value that must be unique and is not: `Duplicate value: "x"`. */
 export function duplicate(path: FieldPath, badValue: unknown): FieldError {
   return fieldError('FieldValueDuplicate', path, '', badValue)
 }
 
-/** `Not found: "x"`. */
+/** A reference to something that does not exist: `Not found: "x"`. */
 export function notFound(path: FieldPath, badValue: unknown): FieldError {
   return fieldError('FieldValueNotFound', path, '', badValue)
 }
 
-/** `Forbidden: detail`. */
+/** A well-formed value that is not allowed here: `Forbidden: detail`. */
 export function forbidden(path: FieldPath, detail: string): FieldError {
   return fieldError('FieldValueForbidden', path, detail)
 }
 
-/** `Too long: may not be more than 63 bytes`; the value itself is never printed. */
+/**
+ * A value that exceeds its length limit: `Too long: may not be more than 63 bytes`. The value is
+ * not printed.
+ */
 export function tooLong(path: FieldPath, maxBytes: number, unit = 'bytes'): FieldError {
   const detail = maxBytes >= 0 ? `may not be more than ${maxBytes} ${unit}` : 'value is too long'
   return fieldError('FieldValueTooLong', path, detail)
 }
 
-/** `Too many: 5: must have at most 3 items`. */
+/** A list that exceeds its size limit: `Too many: 5: must have at most 3 items`. */
 export function tooMany(path: FieldPath, actual: number, max: number): FieldError {
   const detail =
     max >= 0 ? `must have at most ${max} ${max === 1 ? 'item' : 'items'}` : 'has too many items'
   return fieldError('FieldValueTooMany', path, detail, actual)
 }
 
-/** The message without the field's name, as it stands in a Status cause. */
+/** The message of a field error without its path, as it appears in a Status cause. */
 function fieldErrorBody(error: FieldError): string {
   let text = HEADINGS[error.type]
   switch (error.type) {
@@ -162,18 +175,21 @@ function badValueText(value: unknown): string {
   return typeof value === 'string' ? goQuote(value) : goJson(value)
 }
 
-/** `spec.x: Invalid value: "y": detail`. */
+/** The full message of a field error: `spec.x: Invalid value: "y": detail`. */
 export function fieldErrorText(error: FieldError): string {
   return `${error.field}: ${fieldErrorBody(error)}`
 }
 
-/** One message as it is, several as `[a, b]`; equal ones once. Go's aggregate error. */
+/**
+ * Joins messages as `errors.NewAggregate` does: duplicates are dropped, and more than one is
+ * printed as `[a, b]`.
+ */
 function aggregateText(messages: readonly string[]): string {
   const unique = [...new Set(messages)]
   return unique.length === 1 ? unique[0]! : `[${unique.join(', ')}]`
 }
 
-/** The 422 Status `Kind.group "name" is invalid: …` of a list of field errors. */
+/** The 422 Status for a list of field errors: `Kind.group "name" is invalid: …`. */
 export function invalidStatus(
   kind: { readonly group: string; readonly kind: string },
   name: string,

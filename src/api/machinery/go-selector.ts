@@ -1,7 +1,7 @@
 import type { LabelSelector } from '../generated/meta-v1'
 import { compareText } from './go-text'
 
-/** A selector as Go prints the struct. */
+/** Formats a label selector as the generated `String` method of `metav1.LabelSelector` does. */
 export function selectorAsGo({ matchLabels, matchExpressions }: LabelSelector): string {
   const labels = Object.entries(matchLabels ?? {})
     .sort((a, b) => compareText(a[0], b[0]))

@@ -1,3 +1,5 @@
+// Formats and compares values as Go does, so that messages match Kubernetes' exactly.
+
 const UNPRINTABLE = /[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/u
 
 const ESCAPES: { readonly [char: string]: string } = {
@@ -12,7 +14,10 @@ const ESCAPES: { readonly [char: string]: string } = {
   '"': '\\"',
 }
 
-/** A string as Go's `%q` prints it: double quotes, Go escapes, printable Unicode as it is. */
+/**
+ * Quotes a string as Go's `%q` does: double quotes and Go's escapes, with printable Unicode
+ * unescaped.
+ */
 export function goQuote(text: string): string {
   if (/^[ !#-[\]-~]*$/.test(text)) return `"${text}"`
   let out = '"'
@@ -31,14 +36,18 @@ function escapeCode(code: number): string {
   return `\\U${code.toString(16).padStart(8, '0')}`
 }
 
-/** Byte order of strings, as Go sorts map keys: never the host's locale. */
+/**
+ * Compares strings by UTF-16 code unit, independent of the host's locale. For ASCII, this is the
+ * byte order in which Go sorts map keys.
+ */
 export function compareText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0
 }
 
 /**
- * A value as Go's `json.Marshal` writes it: `<`, `>` and `&` escaped, keys of string maps sorted.
- * Objects whose values are not all strings count as structs and keep their order.
+ * Serializes a value as Go's `json.Marshal` does: `<`, `>` and `&` are escaped, and the keys of
+ * string maps are sorted. An object with any non-string value counts as a struct and keeps its key
+ * order.
  */
 export function goJson(value: unknown): string {
   if (value === undefined || value === null) return 'null'
@@ -60,7 +69,7 @@ function escapeHtml(text: string): string {
   )
 }
 
-/** A plain value as Go's `%v` prints it: `map[a:1 b:2]`, `[x y]`, `<nil>`. */
+/** Formats a plain value as Go's `%v` does: `map[a:1 b:2]`, `[x y]`, `<nil>`. */
 export function goValue(value: unknown): string {
   if (value === undefined || value === null) return '<nil>'
   if (Array.isArray(value)) return `[${value.map(goValue).join(' ')}]`

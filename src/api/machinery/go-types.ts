@@ -1,10 +1,13 @@
 /**
- * What Go's struct definitions know and OpenAPI does not, as far as error messages print it: the
- * embedded structs and the names of string types. (Which zero values vanish on encoding is known to
- * `kinds/go-shape.ts`.) Source: the field declarations in k8s.io/api v0.36 (Apache-2.0).
+ * Facts about the Go types that OpenAPI omits and error messages print: embedded structs and the
+ * names of string types. `kinds/go-shape.ts` covers which zero values are omitted in JSON.
+ * Source: the field declarations in k8s.io/api v0.36 (Apache-2.0).
  */
 
-/** Embedded structs: type, the embedded field's Go name, and its fields (`*`: all but those listed). */
+/**
+ * The embedded struct of each type that has one. `goName` is the name of the embedded struct; `own`
+ * lists the fields that the outer type declares itself. All its other fields are embedded.
+ */
 export const EMBEDDED: {
   readonly [type: string]: { readonly goName: string; readonly own: ReadonlySet<string> }
 } = {
@@ -64,7 +67,10 @@ export const EMBEDDED: {
   'admissionregistration.v1.RuleWithOperations': { goName: 'Rule', own: new Set(['operations']) },
 }
 
-/** Fields of a named string type, or list of one (`[]` in front), or named map: for messages. */
+/**
+ * The fields that have a named Go string or map type, one struct per line, as `field=Type`. A `[]`
+ * prefix marks a list.
+ */
 const NAMED = `
 admissionregistration.v1.MutatingWebhook: failurePolicy=FailurePolicyType matchPolicy=MatchPolicyType sideEffects=SideEffectClass reinvocationPolicy=ReinvocationPolicyType
 admissionregistration.v1.ValidatingWebhook: failurePolicy=FailurePolicyType matchPolicy=MatchPolicyType sideEffects=SideEffectClass
@@ -161,7 +167,10 @@ meta.v1.ObjectMeta: uid=types.UID
 meta.v1.OwnerReference: uid=types.UID
 `
 
-/** `core.v1.PodSpec` → field → Go type, `[]` in front of a list; the package is left off when it is the type's own. */
+/**
+ * Named Go types, by struct (`core.v1.PodSpec`) and field. A `[]` prefix marks a list. The package
+ * is omitted if it is the struct's own.
+ */
 export const NAMED_TYPES: { readonly [type: string]: { readonly [field: string]: string } } =
   Object.fromEntries(
     NAMED.trim()

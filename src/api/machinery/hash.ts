@@ -1,6 +1,9 @@
 import { compareText } from './go-text'
 
-/** FNV-1a, 32 bit, over the UTF-16 units of a text (the low byte, then the high one if any). */
+/**
+ * The 32-bit FNV-1a hash of a string's UTF-16 code units: the low byte of each, then the high byte
+ * if it is not zero.
+ */
 export function fnv1a32(text: string, seed = 0x811c9dc5): number {
   let hash = seed
   for (let i = 0; i < text.length; i++) {
@@ -13,7 +16,10 @@ export function fnv1a32(text: string, seed = 0x811c9dc5): number {
 
 const SAFE = 'bcdfghjklmnpqrstvwxz2456789'
 
-/** A number's decimal digits in Kubernetes' alphabet without vowels: the end of a ReplicaSet's name. */
+/**
+ * Maps the decimal digits of a number to Kubernetes' vowel-free alphabet, as in the suffix of a
+ * ReplicaSet's name: apimachinery's `rand.SafeEncodeString`.
+ */
 export function safeEncode(value: number): string {
   let out = ''
   for (const digit of String(value)) out += SAFE[digit.charCodeAt(0) % SAFE.length]
@@ -21,9 +27,9 @@ export function safeEncode(value: number): string {
 }
 
 /**
- * The `pod-template-hash` of a template: equal templates give equal hashes whatever the order of
- * their keys; `undefined` counts as absent. The rendering is our own, so the value differs from the
- * real controller's. A collision count changes it.
+ * The `pod-template-hash` of a template: Kubernetes' `controller.ComputeHash`. Key order does not
+ * matter, and `undefined` counts as absent. A collision count changes the hash. The serialization
+ * is not Go's, so the value differs from that of a real cluster.
  */
 export function templateHash(template: unknown, collisionCount?: number): string {
   const parts: string[] = []

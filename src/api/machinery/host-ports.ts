@@ -1,6 +1,9 @@
 import type { PodSpec } from '../generated/core-v1'
 
-/** `protocol/ip/port` of every port of the machine that a pod takes for as long as it runs. */
+/**
+ * The host ports that a pod holds while it runs, as `protocol/ip/port`. Counts containers and
+ * sidecars, but not other init containers.
+ */
 export function hostPortsOf({ initContainers, containers }: PodSpec): string[] {
   const ports: string[] = []
   const take = (container: (typeof containers)[number]) => {
@@ -18,7 +21,10 @@ export function hostPortsOf({ initContainers, containers }: PodSpec): string[] {
 
 const anyAddress = '0.0.0.0'
 
-/** The same port may be taken at several addresses; the wildcard conflicts with each of them. */
+/**
+ * Whether two host ports conflict, as in the scheduler's `HostPortInfo.CheckConflict`. One port can
+ * be bound on several addresses, but `0.0.0.0` conflicts with all of them.
+ */
 export function hostPortsConflict(wanted: string, used: string): boolean {
   const [protocol, ip, port] = wanted.split('/')
   const [usedProtocol, usedIp, usedPort] = used.split('/')

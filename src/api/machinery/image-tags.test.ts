@@ -2,15 +2,21 @@ import { describe, expect, it } from 'vitest'
 import { hasTag, isOfficialImage, offeredTags } from './image-tags'
 
 describe('official images', () => {
-  it.each(['nginx', 'busybox', 'postgres', 'hello-world', 'centos'])('%s is one', (name) => {
-    expect(isOfficialImage(name)).toBe(true)
-  })
+  it.each(['nginx', 'busybox', 'postgres', 'hello-world', 'centos'])(
+    '%s is an official image',
+    (name) => {
+      expect(isOfficialImage(name)).toBe(true)
+    },
+  )
 
-  it.each(['ngnix', 'webserver', 'my-app', 'constructor', ''])('%s is none', (name) => {
-    expect(isOfficialImage(name)).toBe(false)
-    expect(hasTag(name, 'latest')).toBe(false)
-    expect(offeredTags(name)).toEqual([])
-  })
+  it.each(['ngnix', 'webserver', 'my-app', 'constructor', ''])(
+    '%s is not an official image',
+    (name) => {
+      expect(isOfficialImage(name)).toBe(false)
+      expect(hasTag(name, 'latest')).toBe(false)
+      expect(offeredTags(name)).toEqual([])
+    },
+  )
 
   it.each([
     [
@@ -23,7 +29,7 @@ describe('official images', () => {
     ['openjdk', '17-jdk-slim 8-jre-alpine 11'],
     ['postgres', '16 16.2-alpine 9.6'],
     ['mysql', '8 8.0 5.7 8.4'],
-  ])('%s has %s', (name, tags) => {
+  ])('%s has the tags %s', (name, tags) => {
     for (const tag of tags.split(' ')) expect([tag, hasTag(name, tag)]).toEqual([tag, true])
   })
 
@@ -32,11 +38,11 @@ describe('official images', () => {
     ['ubuntu', '24.4 25 nobel'],
     ['elasticsearch', '99.0.0'],
     ['postgres', '99 16.99'],
-  ])('%s lacks %s', (name, tags) => {
+  ])('%s lacks the tags %s', (name, tags) => {
     for (const tag of tags.split(' ')) expect([tag, hasTag(name, tag)]).toEqual([tag, false])
   })
 
-  it('offers tags that exist, newest first', () => {
+  it('suggests tags that exist, newest first', () => {
     expect(offeredTags('nginx', 5)).toEqual(['latest', '1.31', '1.30', '1.29', '1.31-alpine'])
     expect(offeredTags('node', 5)).toEqual(['latest', '26', '25', '26-alpine', '26-slim'])
     expect(offeredTags('ubuntu', 3)).toEqual(['latest', '26.10', '26.04'])

@@ -1,20 +1,20 @@
 import officialImages from '../data/official-images.json'
 
 /**
- * Docker Hub's official images and the tags they ever had, as facts: what a tag begins with
- * (`versions`) and what may follow after hyphens (`flavours`). `1.27.0~5` stands for 1.27.0 to 1.27.5,
- * `3~5,8` for 3, 4, 5 and 8, and `#` for a date or a build number.
+ * All tags that one of Docker Hub's official images has had. A tag starts with one of the
+ * `versions`, and `flavours` can follow after hyphens. `1.27.0~5` means 1.27.0 to 1.27.5, `3~5,8`
+ * means 3, 4, 5 and 8, and `#` matches a date or a build number.
  */
 interface TagFacts {
   readonly versions: string
   readonly flavours?: string
-  /** Flavours that the newest version has, of those that people choose for their size. */
+  /** The small flavours, such as `alpine` and `slim`, in which the newest version is available. */
   readonly small?: string
 }
 
 const facts = officialImages as { readonly [image: string]: TagFacts }
 
-/** The part before a last number, and the numbers that may follow it. */
+/** Ranges of a trailing number, keyed by the prefix before that number: `1.27.` for `1.27.0~5`. */
 type Ranges = ReadonlyMap<string, readonly (readonly [first: number, last: number])[]>
 
 interface Words {
@@ -22,15 +22,21 @@ interface Words {
   readonly ranges: Ranges
 }
 
-/** An image with so many major versions is known by them. */
+/** An image with at least this many major versions is usually tagged by its major version alone. */
 const majorsMany = 6
 
-/** One-word image names exist only in this list: `nginx` does, `ngnix` does not. */
+/**
+ * Whether a name is one of Docker Hub's official images, the only images without a namespace:
+ * `nginx` is, `ngnix` is not.
+ */
 export function isOfficialImage(name: string): boolean {
   return Object.hasOwn(facts, name)
 }
 
-/** Whether an official image has such a tag. Flavours are not held against versions one by one. */
+/**
+ * Whether an official image has a tag. The version and the flavours are checked separately, so
+ * every combination of them is accepted.
+ */
 export function hasTag(name: string, tag: string): boolean {
   const known = isOfficialImage(name) ? facts[name] : undefined
   if (!known) return false
@@ -40,8 +46,8 @@ export function hasTag(name: string, tag: string): boolean {
 }
 
 /**
- * Tags to offer for an official image, newest first: `latest` if there is one, its newest versions in
- * their short form, and the smaller flavours of the newest one. Empty for images that nobody lists.
+ * The tags to suggest for an official image: `latest` if it exists, the newest versions in short
+ * form, then the small flavours of the newest version. Empty if the image is not official.
  */
 export function offeredTags(name: string, max = 12): string[] {
   const known = isOfficialImage(name) ? facts[name] : undefined
@@ -56,8 +62,9 @@ export function offeredTags(name: string, max = 12): string[] {
 }
 
 /**
- * The version that a tag of an official image stands for: 1.27.5 for `1.27-alpine`, the newest one for
- * `latest`. Undefined where no version is listed.
+ * The full version that a tag of an official image points to: 1.27.5 for `1.27-alpine`, the newest
+ * for `latest`. Falls back to the version in the tag. Undefined if the image is not official or no
+ * version is found.
  */
 export function versionOf(name: string, tag: string): string | undefined {
   const known = isOfficialImage(name) ? facts[name] : undefined
@@ -68,7 +75,10 @@ export function versionOf(name: string, tag: string): string | undefined {
   return meant.sort((a, b) => newestFirst(a, b) || b.length - a.length)[0] ?? asked
 }
 
-/** `1.31`, `1.30` …; `22`, `21` … where there are many major versions; `9.4.5` where there is no `9.4`. */
+/**
+ * An image's versions in their usual short form, newest first: `1.31`, `1.30`, or `22`, `21` if
+ * there are many major versions. `9.4.5` is used if the tag `9.4` does not exist.
+ */
 function shortVersions(text: string): string[] {
   const versions = allVersions(text).sort(newestFirst)
   const majors = versions.filter((version) => !version.includes('.'))
@@ -113,7 +123,7 @@ function readWords(text: string): Words {
   const ranges = new Map<string, (readonly [number, number])[]>()
   for (const word of text.split(' ')) {
     const match = /^(.*?)((?:\d+(?:~\d+)?,)*\d+(?:~\d+)?)$/.exec(word)
-    // `24.04` is a word: its last number is not one to count from.
+    // A trailing number with a leading zero, as in `24.04`, is a literal and not a range.
     if (!match || /^0\d/.test(match[2] as string)) {
       plain.add(word)
       continue

@@ -1,17 +1,19 @@
-/** A number or text: ports, percentages. The types' own alias is `number | string`. */
+/**
+ * apimachinery's `intstr.IntOrString`, used for ports and percentages. The generated API types
+ * write it as `number | string`.
+ */
 export type IntOrString = number | string
 
 const PERCENT = /^[0-9]+%$/
 
-/** True for `25%`. */
+/** Whether a value is a percentage, such as `25%`. */
 export function isPercent(value: IntOrString): boolean {
   return typeof value === 'string' && PERCENT.test(value)
 }
 
 /**
- * The number that a value stands for, percentages taken of `total` and rounded as asked. Undefined
- * for text that is no percentage (Go: `invalid value for IntOrString: invalid type: string is not
- * a percentage`).
+ * Resolves a number, or a percentage of `total`, as `GetScaledValueFromIntOrPercent` does.
+ * Undefined for a string that is not a percentage, where Go returns an error.
  */
 export function scaledValue(
   value: IntOrString,

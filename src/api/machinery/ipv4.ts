@@ -1,4 +1,4 @@
-/** The address as a number, or undefined when the text is none. */
+/** Parses an IPv4 address into a number. Undefined if the string is not a valid address. */
 export function parseIpv4(text: string): number | undefined {
   const match = /^(\d{1,3})\.(\d{1,3})\.(\d{1,3})\.(\d{1,3})$/.exec(text)
   if (!match) return undefined
@@ -16,7 +16,7 @@ export function formatIpv4(value: number): string {
   return `${part(0x1_00_00_00)}.${part(0x1_00_00)}.${part(0x1_00)}.${part(1)}`
 }
 
-/** A range of addresses: its first one and how many there are. */
+/** An IPv4 CIDR range: its first address and the number of addresses in it. */
 export interface Cidr {
   readonly first: number
   readonly size: number

@@ -1,4 +1,7 @@
-/** The eight numbers of an address; undefined when the text is none. */
+/**
+ * Parses an IPv6 address into its eight 16-bit groups. Undefined if the string is not a valid
+ * address.
+ */
 export function parseIpv6(text: string): readonly number[] | undefined {
   if (!/^[\da-f:]+$/i.test(text)) return undefined
   const halves = text.split('::')
@@ -13,7 +16,10 @@ export function parseIpv6(text: string): readonly number[] | undefined {
   return all.map((group) => Number.parseInt(group, 16))
 }
 
-/** The shortest text: the first of the longest runs of zeros is left out. */
+/**
+ * Formats an IPv6 address as in RFC 5952: the first of the longest runs of zero groups becomes
+ * `::`.
+ */
 export function formatIpv6(numbers: readonly number[]): string {
   let [from, length] = [0, 1]
   for (let at = 0; at < numbers.length; at++) {

@@ -1,3 +1,4 @@
+// JSON Patch, with the error messages of evanphx/json-patch, the library that the API server uses.
 import { applyPatch, type Operation } from 'rfc6902'
 
 type Container = { [key: string]: unknown } | unknown[]
@@ -6,15 +7,18 @@ const OPERATIONS = new Set(['add', 'remove', 'replace', 'move', 'copy', 'test'])
 
 type JsonPatched =
   | { readonly ok: true; readonly value: unknown }
-  /** `malformed`: no JSON patch at all (400). `inapplicable`: it does not fit the document (422). */
+  /**
+   * `malformed`: the body is not a JSON patch (400). `inapplicable`: an operation cannot be applied
+   * to the document (422).
+   */
   | { readonly ok: false; readonly fault: 'malformed' | 'inapplicable'; readonly error: string }
 
-/** The most operations that the real server takes in one patch. */
+/** The maximum number of operations that the API server accepts in one JSON patch. */
 export const JSON_PATCH_OPERATIONS_MAX = 10_000
 
 /**
- * Applies an RFC 6902 patch without touching the document: what the operations change is copied
- * along their paths, the rest is shared. Only own properties can be addressed.
+ * Applies an RFC 6902 patch without mutating the document. Containers along the changed paths are
+ * copied, and the rest is shared. A pointer can address only own properties.
  */
 export function applyJsonPatch(document: unknown, patch: unknown): JsonPatched {
   if (!Array.isArray(patch)) {
@@ -106,7 +110,10 @@ function hasOwnToken(value: unknown, token: string): boolean {
   return Object.hasOwn(value, token)
 }
 
-/** Copies every container on the way to a place; undefined when the way is not there. */
+/**
+ * Copies every container on the path to a JSON pointer's target. Undefined if the target's parent
+ * does not exist.
+ */
 function copyAlong(document: unknown, pointer: string): unknown {
   if (typeof document !== 'object' || document === null) return undefined
   const tokens = tokensOf(pointer)

@@ -1,6 +1,6 @@
 import { goQuote } from './go-text'
 
-/** Bounds for text from outside; bytes are counted as UTF-16 units. */
+/** Limits for parsing untrusted JSON. The length is counted in UTF-16 code units, not in bytes. */
 interface JsonLimits {
   readonly depthMax?: number
   readonly lengthMax?: number
@@ -10,13 +10,13 @@ export type ParsedJson =
   | {
       readonly ok: true
       readonly value: unknown
-      /** Paths of keys that occur twice in one object: `spec.replicas`, `spec.ports[0].name`. */
+      /** The paths of duplicate keys, such as `spec.replicas` or `spec.ports[0].name`. */
       readonly duplicates: readonly string[]
     }
   | {
       readonly ok: false
       readonly error: string
-      /** The limit that the text exceeds; absent for text that is not JSON. */
+      /** The length limit that the input exceeds. Undefined for a syntax error. */
       readonly tooLarge?: number
     }
 
@@ -26,7 +26,7 @@ export type ParsedJson =
  */
 export const DEPTH_MAX = 256
 
-/** The real server's default for request bodies: 3 MiB. */
+/** The API server's default size limit for request bodies: 3 MiB. */
 export const BODY_LENGTH_MAX = 3 * 1024 * 1024
 
 class SyntaxFault {
@@ -37,8 +37,8 @@ class SyntaxFault {
 }
 
 /**
- * Parses JSON text with the error texts of Go's `encoding/json`. Objects carry own properties only,
- * `__proto__` included; of duplicate keys the last wins and each is reported.
+ * Parses JSON with the error messages of Go's `encoding/json`. Every key becomes an own property,
+ * including `__proto__`. Duplicate keys are reported, and the last one wins.
  */
 export function parseJson(text: string, limits: JsonLimits = {}): ParsedJson {
   const lengthMax = limits.lengthMax ?? BODY_LENGTH_MAX

@@ -21,7 +21,10 @@ export interface Token {
 
 const SYMBOLS = new Set(['(', ')', ',', '!', '!=', '=', '==', '>', '<'])
 
-/** Splits a label selector into tokens; the last one is `end`. */
+/**
+ * Splits a label selector into tokens: apimachinery's `labels.Lexer`. The last token is always
+ * `end`.
+ */
 export function labelTokens(text: string): readonly Token[] {
   const tokens: Token[] = []
   let at = 0
@@ -47,7 +50,10 @@ export function labelTokens(text: string): readonly Token[] {
   return tokens
 }
 
-/** The end of the longest symbol at a place; `(a` must not swallow what is no symbol with it. */
+/**
+ * The index after the longest symbol that starts at a position: two characters for `!=` and `==`,
+ * otherwise one.
+ */
 function symbolEnd(text: string, at: number): number {
   const two = text.slice(at, at + 2)
   return two.length === 2 && SYMBOLS.has(two) ? at + 2 : at + 1

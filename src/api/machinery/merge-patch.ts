@@ -7,8 +7,9 @@ function isPlain(value: unknown): value is Plain {
 }
 
 /**
- * Applies an RFC 7386 merge patch: `null` removes, objects merge, all else replaces. The target is
- * not touched; what the patch does not name is shared, and a patch without effect gives the target.
+ * Applies an RFC 7386 JSON merge patch: `null` deletes a field, objects are merged, and other
+ * values replace. The target is not mutated. Unchanged parts are shared, and a patch without effect
+ * returns the target itself.
  */
 export function applyMergePatch(target: unknown, patch: unknown): unknown {
   if (!isPlain(patch)) return patch

@@ -2,8 +2,8 @@ import ipaddr from 'ipaddr.js'
 import { formatIpv4, parseCidr } from './ipv4'
 
 /*
- * Go's validation of names. Every function gives the list of what is wrong, in Kubernetes' words;
- * the empty list is approval.
+ * Validation of names, ports and IP addresses: apimachinery's `util/validation`. As in Go, each
+ * validator returns a list of error messages, which is empty if the value is valid.
  */
 
 type Messages = readonly string[]
@@ -65,19 +65,25 @@ const LABEL_VALUE_MESSAGE = regexMessage(
   ['MyValue', 'my_value', '12345'],
 )
 
-/** `<message> (e.g. 'a',  or 'b', regex used for validation is '<pattern>')`. */
+/**
+ * The error message for a value that does not match a pattern: `<message> (e.g. 'a', or 'b', regex
+ * used for validation is '<pattern>')`.
+ */
 export function regexMessage(message: string, pattern: string, examples: Messages): string {
   const regex = `regex used for validation is '${pattern}')`
   if (examples.length === 0) return `${message} (${regex}`
   return `${message} (e.g. ${examples.map((example) => `'${example}', `).join(' or ')}${regex}`
 }
 
-/** `must be no more than 63 characters`; label keys and values say `bytes`. */
+/**
+ * The error message for a value that is too long: `must be no more than 63 characters`. Label keys
+ * and values use the unit `bytes`.
+ */
 export function maxLengthMessage(max: number, unit: 'characters' | 'bytes' = 'characters'): string {
   return `must be no more than ${max} ${unit}`
 }
 
-/** Bytes of a string in UTF-8, which is how Go counts. */
+/** The length of a string in UTF-8 bytes, like Go's `len`. */
 export function byteLength(text: string): number {
   let bytes = text.length
   for (let i = 0; i < text.length; i++) {
@@ -88,7 +94,10 @@ export function byteLength(text: string): number {
   return bytes
 }
 
-/** `pattern` allows nothing beyond ASCII. */
+/**
+ * Validates a string's length and format. `pattern` must match only ASCII, so that the length of a
+ * match equals its length in bytes.
+ */
 function check(text: string, max: number, pattern: RegExp, message: string): Messages {
   const matches = pattern.test(text)
   if (matches && text.length <= max) return FINE
@@ -96,22 +105,30 @@ function check(text: string, max: number, pattern: RegExp, message: string): Mes
   return [...(tooLong ? [maxLengthMessage(max)] : []), ...(matches ? [] : [message])]
 }
 
-/** Names of containers, volumes, namespaces: at most 63 characters. */
+/**
+ * Validates an RFC 1123 label of at most 63 characters, as used for the names of containers,
+ * volumes and namespaces.
+ */
 export function isDNS1123Label(text: string): Messages {
   return check(text, 63, LABEL_PATTERN, LABEL_MESSAGE)
 }
 
-/** Names of most objects: at most 253 characters. */
+/**
+ * Validates an RFC 1123 subdomain of at most 253 characters, as used for the names of most objects.
+ */
 export function isDNS1123Subdomain(text: string): Messages {
   return check(text, 253, SUBDOMAIN_PATTERN, SUBDOMAIN_MESSAGE)
 }
 
-/** Names of services before RelaxedServiceNameValidation: starts with a letter. */
+/**
+ * Validates an RFC 1035 label, which starts with a letter. Service names have this form without the
+ * feature gate `RelaxedServiceNameValidation`.
+ */
 export function isDNS1035Label(text: string): Messages {
   return check(text, 63, LABEL_1035_PATTERN, LABEL_1035_MESSAGE)
 }
 
-/** `*.example.com`. */
+/** Validates a wildcard subdomain, such as `*.example.com`. */
 export function isWildcardDNS1123Subdomain(text: string): Messages {
   const message =
     "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, " +
@@ -120,7 +137,7 @@ export function isWildcardDNS1123Subdomain(text: string): Messages {
   return check(text, 253, WILDCARD_PATTERN, regexMessage(message, WILDCARD, ['*.example.com']))
 }
 
-/** Keys of labels, annotations, taints and node selectors: `example.com/name`. */
+/** Validates the key of a label, annotation, taint or node selector, such as `example.com/name`. */
 export function isQualifiedName(text: string): Messages {
   const slash = text.indexOf('/')
   const messages: string[] = []
@@ -146,7 +163,7 @@ export function isQualifiedName(text: string): Messages {
   return messages.length === 0 ? FINE : messages
 }
 
-/** Values of labels; the empty string is one. */
+/** Validates a label value. The empty string is valid. */
 export function isValidLabelValue(text: string): Messages {
   const matches = LABEL_VALUE_PATTERN.test(text)
   if (matches && text.length <= 63) return FINE
@@ -157,7 +174,7 @@ export function isValidLabelValue(text: string): Messages {
   ]
 }
 
-/** `must be between 1 and 65535, inclusive`. */
+/** Validates a port number, which must be between 1 and 65535. */
 export function isValidPortNum(port: number): Messages {
   return isInRange(port, 1, 65_535)
 }
@@ -166,7 +183,10 @@ export function isInRange(value: number, min: number, max: number): Messages {
   return value >= min && value <= max ? FINE : [`must be between ${min} and ${max}, inclusive`]
 }
 
-/** IANA service names: at most 15 characters, one letter, no double hyphens. */
+/**
+ * Validates a port name as an IANA service name: at most 15 characters, at least one letter, and no
+ * consecutive hyphens.
+ */
 export function isValidPortName(text: string): Messages {
   const messages: string[] = []
   if (byteLength(text) > 15) messages.push(maxLengthMessage(15))
@@ -181,13 +201,16 @@ export function isValidPortName(text: string): Messages {
   return messages
 }
 
-/** 4, 6, or undefined when the text is no IP address. Leading zeros and zones are refused. */
+/**
+ * The family of an IP address. Undefined if the string is not a valid address; leading zeros in
+ * IPv4 and zones in IPv6 are rejected.
+ */
 export function ipFamily(text: string): 4 | 6 | undefined {
   if (!text.includes(':')) return isFourPartDecimal(text) ? 4 : undefined
   return !text.includes('%') && ipaddr.IPv6.isValid(text) ? 6 : undefined
 }
 
-/** Four numbers of 0 to 255 without leading zeros. */
+/** Whether a string is an IPv4 address: four numbers from 0 to 255, without leading zeros. */
 function isFourPartDecimal(text: string): boolean {
   let parts = 1
   let value = -1
@@ -207,7 +230,10 @@ function isFourPartDecimal(text: string): boolean {
 const NO_IP = ['must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)']
 const NO_CIDR = ['must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)']
 
-/** What Go's older parsers took and v1.36 refuses: `010.9.8.7`. */
+/**
+ * Detects an IPv4 address such as `010.9.8.7`, which Go's older parsers accepted and v1.36 rejects.
+ * Call it only for strings that `ipFamily` rejected.
+ */
 function hasLeadingZeros(text: string): boolean {
   return /^\d+(?:\.\d+){3}$/.test(text) && text.split('.').every((part) => Number(part) <= 255)
 }
@@ -223,7 +249,7 @@ function isMapped(text: string): boolean {
   return ipaddr.IPv6.parse(text).isIPv4MappedAddress()
 }
 
-/** `10.9.8.0/24`, with no bits set outside the mask. */
+/** Validates a CIDR such as `10.9.8.0/24`. No bits may be set beyond the prefix length. */
 export function isValidCIDR(text: string): Messages {
   const [address = '', bits = '', ...rest] = text.split('/')
   const family = ipFamily(address)
@@ -239,19 +265,21 @@ export function isValidCIDR(text: string): Messages {
   return ['must not have bits set beyond the prefix length']
 }
 
-/** The first address of a valid CIDR. */
+/** The network address of a valid CIDR. */
 function networkOf(cidr: string): string {
   const { first } = parseCidr(cidr) ?? {}
   if (first !== undefined) return formatIpv4(first)
   return ipaddr.IPv6.networkAddressFromCIDR(cidr).toRFC5952String()
 }
 
-/** A valid address as RFC 5952 has it; only those of IPv6 can be written in several ways. */
+/**
+ * The canonical form (RFC 5952) of a valid IP address. Only IPv6 addresses have more than one form.
+ */
 export function canonicalIP(text: string): string {
   return text.includes(':') ? ipaddr.IPv6.parse(text).toRFC5952String() : text
 }
 
-/** A valid CIDR in the same form. */
+/** The canonical form (RFC 5952) of a valid CIDR. */
 export function canonicalCIDR(text: string): string {
   const [address = '', bits] = text.split('/')
   return `${canonicalIP(address)}/${bits}`
@@ -279,7 +307,7 @@ export function isHTTPHeaderName(text: string): Messages {
   ]
 }
 
-/** The form that `env[].name` is checked against: printable ASCII except `=`. */
+/** Validates the name of an environment variable: any printable ASCII characters except `=`. */
 export function isRelaxedEnvVarName(text: string): Messages {
   if (text === '') return ['environment variable name must be non-empty']
   if (/^[ -<>-~]+$/.test(text)) return FINE
@@ -289,7 +317,7 @@ export function isRelaxedEnvVarName(text: string): Messages {
   ]
 }
 
-/** Keys of ConfigMaps and Secrets. */
+/** Validates a key of a ConfigMap or Secret. */
 export function isConfigMapKey(text: string): Messages {
   const messages = check(
     text,

@@ -28,7 +28,7 @@ describe('content negotiation', () => {
     else expect(negotiate(accept)).toMatchObject(wanted)
   })
 
-  it('transforms neither failures nor reviews', () => {
+  it('does not transform the responses of plain endpoints, such as errors and reviews', () => {
     const accept = `application/json;${table},application/yaml`
     expect(negotiate(accept, 'plain')).toMatchObject({ format: 'yaml' })
     expect(acceptRefusal(`application/json;${table}`, 'other', 'plain')).toMatchObject({
@@ -37,7 +37,7 @@ describe('content negotiation', () => {
     })
   })
 
-  it('says what a watch can be written in', () => {
+  it('lists the streaming media types when it rejects a watch', () => {
     const streams = `application/json;stream=watch, ${protobuf};stream=watch`
     expect(acceptRefusal('application/yaml', 'watch', 'resource')?.message).toBe(
       `only the following media types are accepted: ${streams}`,
@@ -45,7 +45,7 @@ describe('content negotiation', () => {
     expect(acceptRefusal(`${protobuf};stream=watch`, 'watch', 'resource')).toBeUndefined()
   })
 
-  it('knows what bodies are written in', () => {
+  it('derives the body format from the content type', () => {
     expect(bodyFormat(undefined)).toBe('json')
     expect(bodyFormat('application/YAML; charset=utf-8')).toBe('yaml')
     expect(bodyFormat('application/x-www-form-urlencoded')).toBeUndefined()

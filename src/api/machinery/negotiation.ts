@@ -1,7 +1,8 @@
+// Content negotiation: k8s.io/apiserver's `endpoints/handlers/negotiation`.
 import type { Status } from '../generated/meta-v1'
 import { failure } from './status'
 
-/** The encodings of objects, the server's favourite first. */
+/** The media types of API objects, in the API server's order of preference. */
 export const mediaTypes = {
   json: 'application/json',
   yaml: 'application/yaml',
@@ -10,24 +11,30 @@ export const mediaTypes = {
 
 export type Format = keyof typeof mediaTypes
 const formats = Object.keys(mediaTypes) as Format[]
-/** What a watch can be written in. */
+/** The formats in which a watch can be streamed. */
 const streamFormats: readonly Format[] = ['json', 'protobuf']
 
-/** What the Accept header wants an answer turned into. */
+/** A conversion of the response that the client requests with `as=` in the Accept header. */
 export type Transform = 'Table' | 'PartialObjectMetadata' | 'PartialObjectMetadataList'
 
 export interface Negotiated {
   readonly format: Format
-  /** Undefined for the object as it is. */
+  /** The requested conversion. Undefined if the object is returned unconverted. */
   readonly transform?: Transform
-  /** In which version of `meta.k8s.io` the transformed object is. */
+  /** The `meta.k8s.io` version of the converted object. */
   readonly version?: 'v1' | 'v1beta1'
-  /** Discovery of all groups in one document. */
+  /**
+   * The version of aggregated discovery, which lists all groups in one document. Undefined if not
+   * requested.
+   */
   readonly aggregated?: 'v2' | 'v2beta1'
   readonly isPretty?: boolean
 }
 
-/** What an address answers: objects and their transformations, discovery, or things as they are. */
+/**
+ * The conversions that an endpoint supports: Tables and partial metadata (`resource`), aggregated
+ * discovery (`discovery`), or none (`plain`).
+ */
 export type Endpoint = 'resource' | 'discovery' | 'plain'
 
 interface Clause {
@@ -39,7 +46,10 @@ interface Clause {
 
 const json: Negotiated = { format: 'json' }
 
-/** What the answer is written in; undefined when the client accepts nothing that there is. */
+/**
+ * Chooses the response format from an Accept header. Undefined if the client accepts none that the
+ * endpoint supports.
+ */
 export function negotiate(
   accept: string | undefined,
   endpoint: Endpoint = 'resource',
@@ -79,7 +89,10 @@ function accepted(format: Format, clause: Clause, endpoint: Endpoint): Negotiate
   return isPartial ? { format, isPretty, transform: kind, version } : undefined
 }
 
-/** The first of these types that the client likes best; undefined when it accepts none. */
+/**
+ * The media type among `types` that the client prefers; ties go to the first. Undefined if it
+ * accepts none.
+ */
 export function preferredType<T extends string>(
   accept: string | undefined,
   types: readonly T[],
@@ -94,7 +107,10 @@ export function preferredType<T extends string>(
   return undefined
 }
 
-/** By preference: quality first, then the definite before the indefinite. */
+/**
+ * Parses an Accept header into clauses, sorted by preference: higher quality first, and specific
+ * types before wildcards.
+ */
 function clausesOf(accept: string): Clause[] {
   const clauses: Clause[] = []
   for (const part of accept.split(',')) {
@@ -120,14 +136,17 @@ function isPreferred(a: Clause, b: Clause): boolean {
   return (a.type !== '*' && b.type === '*') || (a.subtype !== '*' && b.subtype === '*')
 }
 
-/** What a request's body is written in; undefined for what the server does not read. */
+/** The format of a request body. Undefined if the API server does not support the content type. */
 export function bodyFormat(contentType: string | undefined): Format | undefined {
   if (!contentType) return 'json'
   const type = mediaType(contentType)
   return formats.find((format) => mediaTypes[format] === type)
 }
 
-/** Without its parameters: `application/json` of `application/json; charset=utf-8`. */
+/**
+ * Strips the parameters from a content type: `application/json; charset=utf-8` becomes
+ * `application/json`.
+ */
 export function mediaType(contentType: string): string {
   return contentType.split(';', 1)[0]!.trim().toLowerCase()
 }
@@ -136,8 +155,9 @@ const all = Object.values(mediaTypes)
 const streams = streamFormats.map((format) => `${mediaTypes[format]};stream=watch`)
 
 /**
- * Why a request for a resource cannot be answered as its headers ask (406). Routes first want a type
- * of theirs by name, or anything; then the parameters count.
+ * The 406 Status for a resource request whose Accept header cannot be satisfied; undefined if it
+ * can. As in the API server, the route first needs one of its media types by name, or the full
+ * wildcard. Only then are the parameters checked.
  */
 export function acceptRefusal(
   accept: string,
@@ -157,7 +177,7 @@ export function acceptRefusal(
   return failure(406, 'NotAcceptable', `only the following media types are accepted: ${list}`)
 }
 
-/** The 415 of a body that the server does not read. */
+/** The 415 Status for a request body with an unsupported content type. */
 export function unsupportedBodyStatus(): Status {
   const list = all.join(', ')
   const message = `the body of the request was in an unknown format - accepted media types include: ${list}`

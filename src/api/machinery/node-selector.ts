@@ -1,3 +1,5 @@
+// Matches nodes against node selectors and node affinity: the `nodeaffinity` package of
+// k8s.io/component-helpers.
 import type { Node, NodeSelectorRequirement, NodeSelectorTerm, PodSpec } from '../generated/core-v1'
 
 const integer = /^-?\d+$/
@@ -28,7 +30,7 @@ function requirementHolds(
   }
 }
 
-/** A term without any requirement matches nothing. */
+/** Whether a node matches a node selector term. A term without requirements matches no node. */
 export function nodeMatchesTerm(node: Node, term: NodeSelectorTerm): boolean {
   const { matchExpressions = [], matchFields = [] } = term
   if (matchExpressions.length + matchFields.length === 0) return false
@@ -40,7 +42,7 @@ export function nodeMatchesTerm(node: Node, term: NodeSelectorTerm): boolean {
   )
 }
 
-/** Whether a pod's node selector and required node affinity allow a node. */
+/** Whether a node matches a pod's `nodeSelector` and its required node affinity. */
 export function nodeFitsPod(node: Node, spec: PodSpec): boolean {
   const labels = node.metadata.labels ?? {}
   for (const [key, value] of Object.entries(spec.nodeSelector ?? {})) {
