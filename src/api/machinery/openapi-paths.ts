@@ -1,3 +1,4 @@
+// Builds the `paths` section of the OpenAPI documents from discovery data.
 import type { ApiResource } from './discovery'
 import { definitionOfKind } from './schema'
 
@@ -72,7 +73,7 @@ const DELETE = [
 interface Verb {
   readonly verb: string
   readonly method: string
-  /** `x-kubernetes-action`. */
+  /** The value of the operation's `x-kubernetes-action` extension. */
   readonly action: string
   readonly parameters: readonly OpenApiParameter[]
   readonly onCollection: boolean
@@ -107,7 +108,7 @@ const PATCH_TYPES = [
   'application/strategic-merge-patch+json',
 ]
 
-/** The paths of one API version; `prefix` is where references point. */
+/** The OpenAPI paths of one group version. `prefix` is prepended to definition names in `$ref`. */
 export function pathsOf(version: Version, prefix: string): { readonly [path: string]: PathItem } {
   const paths: { [path: string]: PathItem } = {}
   for (const resource of version.resources) {
@@ -140,7 +141,7 @@ export function pathsOf(version: Version, prefix: string): { readonly [path: str
   return paths
 }
 
-/** Subresources that are created below a name: bindings, evictions, tokens. */
+/** Adds the POST operation of a subresource, such as a binding, an eviction or a token. */
 function addCreation(
   paths: { [path: string]: PathItem },
   version: Version,

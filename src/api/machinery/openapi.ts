@@ -1,10 +1,12 @@
+// The documents that the API server serves at `/openapi/v2` and `/openapi/v3`. Kubernetes builds
+// them with kube-openapi.
 import { type Descriptions, descriptions } from './descriptions'
 import { API_GROUPS, type ApiResource, VERSION_INFO } from './discovery'
 import { fnv1a32 } from './hash'
 import { type OpenApiOperation, pathsOf } from './openapi-paths'
 import { type DefinitionSchema, definition, definitionNames, type PropertySchema } from './schema'
 
-/** A document of one API version, as OpenAPI 3 writes it. */
+/** The OpenAPI 3 document of one group version. */
 export interface OpenApiDocument {
   readonly openapi: '3.0.0'
   readonly info: { readonly title: string; readonly version: string }
@@ -17,7 +19,7 @@ const V2_PREFIX = '#/definitions/'
 const V3_PREFIX = '#/components/schemas/'
 
 interface GroupVersion {
-  /** `api/v1` or `apis/apps/v1`. */
+  /** The path of the group version, such as `api/v1` or `apis/apps/v1`. */
   readonly path: string
   readonly group: string
   readonly version: string
@@ -33,7 +35,10 @@ const GROUP_VERSIONS: readonly GroupVersion[] = API_GROUPS.flatMap((group) =>
   })),
 )
 
-/** `/openapi/v3`: where the document of each API version is; the hash changes with the release. */
+/**
+ * The index at `/openapi/v3`, with the URL of each group version's document. The hash in a URL
+ * changes with the Kubernetes version.
+ */
 export function openApiIndex(): {
   readonly paths: { readonly [path: string]: { readonly serverRelativeURL: string } }
 } {
@@ -47,7 +52,7 @@ export function openApiIndex(): {
   }
 }
 
-/** What was made of one set of descriptions. */
+/** The OpenAPI documents for one set of descriptions. Each is built on first use. */
 class Documents {
   readonly #texts: Descriptions
   readonly #ofVersions = new Map<string, OpenApiDocument>()
@@ -134,13 +139,13 @@ function documents(): Documents {
   return latest
 }
 
-/** The document at `/openapi/v3/<path>`; undefined when there is no such API version. */
+/** The document at `/openapi/v3/<path>`. Undefined if that group version does not exist. */
 export function openApiDocument(path: string): OpenApiDocument | undefined {
   const found = GROUP_VERSIONS.find((candidate) => candidate.path === path)
   return found && documents().get(found)
 }
 
-/** `/openapi/v2` as JSON: all kinds in one document. */
+/** The JSON document at `/openapi/v2`, which covers all kinds. */
 export function swaggerDocument(): object {
   return documents().swagger
 }
@@ -166,7 +171,7 @@ function v2Parameter(parameter: { readonly schema: object }): object {
   return { ...rest, ...schema }
 }
 
-/** Every definition that a value refers to, directly or through others, in order of name. */
+/** The sorted names of all definitions that a value references, directly or transitively. */
 function referenced(paths: unknown): string[] {
   const found = new Set<string>()
   const visit = (value: unknown): void => {
@@ -197,7 +202,10 @@ function withV3References(schema: DefinitionSchema): unknown {
   }
 }
 
-/** Beside a reference nothing else counts in this version, so that one with more is wrapped. */
+/**
+ * Converts a property to OpenAPI 3. That version ignores the siblings of `$ref`, so a reference
+ * that has siblings is wrapped in `allOf`.
+ */
 function v3Property(property: PropertySchema): PropertySchema {
   const { $ref, items, additionalProperties, ...rest } = property
   const reference = $ref && { $ref: V3_PREFIX + $ref.slice(V2_PREFIX.length) }

@@ -1,7 +1,7 @@
 import type { ObjectMeta } from '../generated/meta-v1'
 import type { KubeObject } from '../object'
 
-/** An object's metadata alone, as a PartialObjectMetadata. */
+/** Reduces an object to its metadata: apimachinery's `meta.AsPartialObjectMetadata`. */
 export function partial(object: KubeObject): {
   readonly kind: 'PartialObjectMetadata'
   readonly apiVersion: 'meta.k8s.io/v1'

@@ -49,13 +49,13 @@ function containers(change: readonly object[], more: object = {}) {
 }
 
 describe('strategic merge patch', () => {
-  it('merges lists by key and shares the rest', () => {
+  it('merges lists by their merge key, and shares unchanged items', () => {
     const after = containers([{ name: 'web', image: 'nginx:2' }])
     expect(after[0]).toEqual({ ...original.spec.template.spec.containers[0], image: 'nginx:2' })
     expect(after[1]).toBe(original.spec.template.spec.containers[1])
   })
 
-  it('puts new items where the patch wants them, before those it does not name', () => {
+  it('inserts new items before the items that the patch does not mention', () => {
     expect(containers([{ name: 'new', image: 'i' }]).map((c) => c.name)).toEqual([
       'new',
       'web',
@@ -66,18 +66,18 @@ describe('strategic merge patch', () => {
   it.each([
     ['delete', [{ $patch: 'delete', name: 'side' }], ['web']],
     ['replace', [{ $patch: 'replace' }, { name: 'only', image: 'i' }], ['only']],
-  ])('obeys $patch: %s', (_, change, names) => {
+  ])('applies $patch: %s', (_, change, names) => {
     expect(containers(change).map((c) => c.name)).toEqual(names)
   })
 
-  it('obeys $setElementOrder', () => {
+  it('applies $setElementOrder', () => {
     const order = { '$setElementOrder/containers': [{ name: 'side' }, { name: 'web' }] }
     const spec = { template: { spec: order } }
     const after = patched(STRATEGIC_MERGE_PATCH, { spec }).spec!.template.spec!.containers
     expect(after.map((c) => c.name)).toEqual(['side', 'web'])
   })
 
-  it('obeys $retainKeys and $deleteFromPrimitiveList', () => {
+  it('applies $retainKeys and $deleteFromPrimitiveList', () => {
     const strategy = { $retainKeys: ['type'], type: 'Recreate' }
     const metadata = { '$deleteFromPrimitiveList/finalizers': ['x/one'] }
     const after = patched(STRATEGIC_MERGE_PATCH, { metadata, spec: { strategy } })
@@ -90,7 +90,7 @@ describe('strategic merge patch', () => {
     expect(patched(STRATEGIC_MERGE_PATCH, body)).toBe(original)
   })
 
-  it('refuses in the words of the real server', () => {
+  it('rejects an item without its merge key, with the message of the real API server', () => {
     const spec = { template: { spec: { containers: [{ image: 'noname' }] } } }
     const result = patch(STRATEGIC_MERGE_PATCH, { spec })
     expect(result).toMatchObject({
@@ -104,19 +104,19 @@ describe('strategic merge patch', () => {
 })
 
 describe('merge patch', () => {
-  it('removes with null, replaces lists', () => {
+  it('deletes fields that are null, and replaces lists', () => {
     const after = patched(MERGE_PATCH, { metadata: { labels: { a: null }, finalizers: ['y/z'] } })
     expect(after.metadata).toEqual({ name: 'd', labels: { b: '2' }, finalizers: ['y/z'] })
     expect(after.spec).toBe(original.spec)
   })
 
-  it('cannot reach a prototype', () => {
+  it('does not allow prototype pollution', () => {
     const after = patched(MERGE_PATCH, '{"metadata":{"labels":{"__proto__":"x"}}}')
     expect(Object.keys(after.metadata.labels!)).toEqual(['a', 'b', '__proto__'])
     expect(({} as { x?: unknown }).x).toBeUndefined()
   })
 
-  it('tells unknown fields', () => {
+  it('rejects unknown fields under strict validation', () => {
     const result = patch(MERGE_PATCH, { spec: { foo: 1 } }, 'Strict')
     expect(result.ok === false && result.status.message).toMatch(
       /^ "" is invalid: patch: Invalid value: ".*": strict decoding error: unknown field "spec.foo"$/,
@@ -125,7 +125,7 @@ describe('merge patch', () => {
 })
 
 describe('JSON patch', () => {
-  it('adds, replaces, moves and leaves the original alone', () => {
+  it('applies test, add, move and remove without mutating the original', () => {
     const after = patched(JSON_PATCH, [
       { op: 'test', path: '/metadata/name', value: 'd' },
       { op: 'add', path: '/metadata/labels/x~1y', value: 'z' },
@@ -142,7 +142,7 @@ describe('JSON patch', () => {
     [{ op: 'remove', path: '/metadata/zzz' }],
     [{ op: 'replace', path: '/metadata/toString', value: 'x' }],
     [{ op: 'add', path: '/constructor/prototype/x', value: 'x' }],
-  ])('refuses %j', (operation) => {
+  ])('rejects %j', (operation) => {
     const message = 'the server rejected our request due to an error in our request'
     expect(patch(JSON_PATCH, [operation])).toMatchObject({
       ok: false,

@@ -1,3 +1,4 @@
+// Applies the body of a PATCH request: the API server's `jsonPatcher` and `smpPatcher`.
 import type { Status } from '../generated/meta-v1'
 import type { KubeObject } from '../object'
 import type { FieldValidation } from './decode'
@@ -23,9 +24,9 @@ export const MERGE_PATCH = 'application/merge-patch+json'
 export const STRATEGIC_MERGE_PATCH = 'application/strategic-merge-patch+json'
 
 export interface PatchRequest {
-  /** The content type; parameters after a semicolon are ignored. */
+  /** The request's content type. Parameters after a semicolon are ignored. */
   readonly contentType: string
-  /** Raw text or plain data. */
+  /** The patch, as a JSON string or as plain data. */
   readonly patch: unknown
   readonly original: KubeObject
   readonly type: StructType
@@ -37,9 +38,9 @@ export type Patched =
   | { readonly ok: false; readonly status: Status }
 
 /**
- * Applies a JSON, merge or strategic merge patch and reads the result back into the type, with the
- * real server's refusals. The original is not touched and is returned when nothing changes. The
- * patch is applied to a versioned object, so `apiVersion` and `kind` must be part of `original`.
+ * Applies a JSON, merge or strategic merge patch and decodes the result, with the API server's
+ * errors. The original is not mutated, and is returned if nothing changes. Patches apply to the
+ * versioned object, so `original` must include `apiVersion` and `kind`.
  */
 export function applyPatch(request: PatchRequest): Patched {
   const contentType = request.contentType.split(';')[0]!.trim()
@@ -141,7 +142,7 @@ function patchInvalid(shown: string, why: string): Status {
   return invalidStatus({ group: '', kind: '' }, '', [invalid(Path.of('patch'), shown, why)])
 }
 
-/** JSON with sorted keys, as Go marshals maps. */
+/** Serializes a value as JSON with sorted keys, as Go marshals maps. */
 function sortedJson(value: unknown): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null'
   if (Array.isArray(value)) return `[${value.map(sortedJson).join(',')}]`

@@ -15,7 +15,7 @@ function whole(text: string): unknown {
 }
 
 describe('plain YAML', () => {
-  it('is read as the whole parser reads it', () => {
+  it('parses to the same value as with the full parser', () => {
     const line = fc
       .tuple(
         fc.integer({ min: 0, max: 3 }),
@@ -77,7 +77,7 @@ describe('plain YAML', () => {
     )
   })
 
-  it('covers what a program writes of an object', () => {
+  it('accepts objects as a YAML serializer prints them', () => {
     const leaf = fc.oneof(fc.nat(), fc.boolean(), fc.constantFrom('web', '/a/b', '--x=1,2', 'a b'))
     const key = fc.constantFrom('name', 'spec', 'app.kubernetes.io/name', 'x-y')
     const { tree } = fc.letrec((tie) => ({

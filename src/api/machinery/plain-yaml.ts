@@ -10,15 +10,18 @@ type Plain = { [key: string]: unknown }
 
 const entry = /^([A-Za-z][\w./-]*):(?: (.+))?$/
 const integer = /^(0|[1-9]\d{0,14})$/
-/** Texts that no version of YAML takes for anything else. */
+/**
+ * Matches unquoted scalars that every YAML version parses as strings, provided that they are not
+ * `reservedWords`.
+ */
 const text =
   /^(?:[A-Za-z/]|--[A-Za-z])(?:[\w./=*,@-]|:(?=\S)| (?=[\w./=*-]))*$|^\d+(?:m|s|Ki|Mi|Gi)$|^\d+(?:\.\d+){3}(?:[:/]\d+)?$/
 const quoted = /^"([\w./:, -]*)"$/
 const words = /^(?:true|false|yes|no|on|off|y|n|null)$/i
 
 /**
- * Reads YAML that holds nothing but nested keys, lists and plain values, as programs write it: many
- * times as quickly as a parser of the whole language. Undefined for any other text.
+ * A fast path for machine-written YAML that has only block mappings, block lists and simple
+ * scalars. Many times faster than the full parser. Undefined for any other input.
  */
 export function parsePlainYaml(source: string): Plain | undefined {
   const lines: Line[] = []
@@ -28,7 +31,8 @@ export function parsePlainYaml(source: string): Plain | undefined {
     if (line.includes('\t') || line.includes('\r')) return undefined
     const isItem = bare === '-' || bare.startsWith('- ')
     const indent = line.length - bare.length
-    // The full parser enforces the depth limit, which less indentation cannot reach.
+    // Leaves deep nesting to the full parser, which enforces the depth limit. Input with less
+    // indentation cannot reach that limit.
     if (indent > DEPTH_MAX / 2) return undefined
     lines.push({ indent, text: bare, isItem })
   }
@@ -38,7 +42,7 @@ export function parsePlainYaml(source: string): Plain | undefined {
 }
 
 class PlainReader {
-  /** Something was found that needs a whole parser. */
+  /** True once the input contains syntax that needs the full parser. */
   isOdd = false
   readonly #lines: Line[]
   #at = 0
@@ -66,7 +70,7 @@ class PlainReader {
     }
   }
 
-  /** What a key leads to: a list may stand as far left as the key itself. */
+  /** Parses the block value of a key. A list may have the same indentation as its key. */
   #below(indent: number): unknown {
     const next = this.#lines[this.#at]
     if (next?.isItem && next.indent >= indent) return this.#list(next.indent)

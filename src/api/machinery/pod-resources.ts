@@ -1,7 +1,7 @@
 import type { Container, PodSpec, ResourceRequirements } from '../generated/core-v1'
 import { addQuantity, compareQuantity, mustQuantity, type Quantity } from './quantity'
 
-/** Quantities by resource name. */
+/** Quantities by resource name: a parsed `ResourceList`. */
 export type Amounts = ReadonlyMap<string, Quantity>
 
 export function amountsOf(list: { readonly [name: string]: string | number } = {}): Amounts {
@@ -30,8 +30,9 @@ const ofWholePod = (name: string): boolean =>
   name === 'cpu' || name === 'memory' || name.startsWith('hugepages-')
 
 /**
- * What a pod requests or is limited to as a whole: the sum of its containers and sidecars, or what an init
- * container needs at its time; what the pod says for itself stands for the sum.
+ * A pod's effective requests or limits: `PodRequests` and `PodLimits` of k8s.io/component-helpers.
+ * This is the sum of its containers and sidecars, or the peak during initialization if that is
+ * higher. Pod-level resources override that value, and the pod's overhead is added.
  */
 export function podAmounts(spec: PodSpec, kind: 'requests' | 'limits'): Amounts {
   const of = (resources: ResourceRequirements | undefined) => amountsOf(resources?.[kind])

@@ -1,16 +1,16 @@
 /**
- * Kubernetes quantities (`100m`, `1.5Gi`, `2e3`), exact. A value is `mantissa × 10^exponent10`
- * units; the mantissa is a bigint because memory in nano-units leaves 2^53 quickly. The canonical
- * text follows Go's `resource.Quantity`: the largest suffix that leaves no fraction.
+ * An exact quantity, such as `100m`, `1.5Gi` or `2e3`: apimachinery's `resource.Quantity`. Its
+ * value is `mantissa × 10^exponent10`. The mantissa is a bigint, because memory in nano-units
+ * quickly exceeds 2^53.
  */
 export interface Quantity {
   readonly mantissa: bigint
-  /** 0 or negative, at least -9: finer parts are rounded up at parsing. */
+  /** The decimal exponent, from -9 to 0. Parsing rounds finer fractions up. */
   readonly exponent10: number
   readonly format: 'DecimalSI' | 'BinarySI' | 'DecimalExponent'
 }
 
-/** The one message that Go has for text that is no quantity. */
+/** The message of `resource.ErrFormatWrong`, for a string that is not a quantity. */
 const QUANTITY_FORMAT_MESSAGE =
   "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"
 
@@ -59,7 +59,7 @@ type ParsedQuantity =
   | { readonly ok: true; readonly quantity: Quantity }
   | { readonly ok: false; readonly error: string }
 
-/** Parses text or a JSON number; whitespace is not trimmed. */
+/** Parses a quantity from a string or a JSON number. Whitespace is not trimmed. */
 export function parseQuantity(value: string | number): ParsedQuantity {
   const text = String(value)
   const match = PATTERN.exec(text)
@@ -119,7 +119,7 @@ function reduce(mantissa: bigint, exponent10: number, format: Quantity['format']
   return { mantissa: m, exponent10: m === 0n ? 0 : e, format }
 }
 
-/** The canonical text. */
+/** Formats a quantity in canonical form, with the largest suffix that leaves no fraction. */
 export function formatQuantity(quantity: Quantity): string {
   const { mantissa, exponent10, format } = quantity
   if (mantissa === 0n) return '0'
@@ -164,26 +164,28 @@ export function canonicalQuantity(value: string | number): string | undefined {
   return parsed.ok ? formatQuantity(parsed.quantity) : undefined
 }
 
-/** Parses text that validation has already seen; throws on anything else. */
+/**
+ * Parses a quantity that is already validated, like `resource.MustParse`. Throws if it is invalid.
+ */
 export function mustQuantity(value: string | number): Quantity {
   const parsed = parseQuantity(value)
   if (!parsed.ok) throw new Error(`not a quantity: ${value}`)
   return parsed.quantity
 }
 
-/** -1, 0 or 1. */
+/** Returns -1 if `a` is less than `b`, 0 if they are equal, and 1 if `a` is greater. */
 export function compareQuantity(a: Quantity, b: Quantity): number {
   const [x, y] = align(a, b)
   return x < y ? -1 : x > y ? 1 : 0
 }
 
-/** The sum, printed in the format of the first operand unless that is zero. */
+/** Adds two quantities. The sum has the format of `a`, or that of `b` if `a` is zero. */
 export function addQuantity(a: Quantity, b: Quantity): Quantity {
   const [x, y, exponent10] = align(a, b)
   return reduce(x + y, exponent10, a.mantissa === 0n ? b.format : a.format)
 }
 
-/** The difference, printed in the format of the first operand unless that is zero. */
+/** Subtracts `b` from `a`. The difference has the format of `a`, or that of `b` if `a` is zero. */
 export function subtractQuantity(a: Quantity, b: Quantity): Quantity {
   const [x, y, exponent10] = align(a, b)
   return reduce(x - y, exponent10, a.mantissa === 0n ? b.format : a.format)
@@ -199,12 +201,12 @@ function align(a: Quantity, b: Quantity): readonly [bigint, bigint, number] {
   ]
 }
 
-/** The value in whole units, rounded away from zero, as Go's `Value()`. Exact up to 2^53. */
+/** A quantity in whole units, rounded away from zero, like Go's `Value()`. Exact up to 2^53. */
 export function quantityValue(quantity: Quantity): number {
   return scaled(quantity, 0)
 }
 
-/** The value in thousandths, rounded away from zero, as Go's `MilliValue()`. */
+/** A quantity in thousandths, rounded away from zero, like Go's `MilliValue()`. */
 export function quantityMilliValue(quantity: Quantity): number {
   return scaled(quantity, -3)
 }
@@ -217,7 +219,7 @@ function scaled(quantity: Quantity, exponent10: number): number {
   return Number(mantissa < 0n ? -divideUp(-mantissa, by) : divideUp(mantissa, by))
 }
 
-/** A quantity of whole units, for example bytes. */
+/** Creates a quantity from a number of whole units, such as bytes. A fraction is truncated. */
 export function quantityOf(value: number, format: Quantity['format'] = 'DecimalSI'): Quantity {
   return reduce(BigInt(Math.trunc(value)), 0, format)
 }

@@ -1,10 +1,16 @@
-/** What a request asks for, by Kubernetes' rules for paths; the input of routing and authorization. */
+/**
+ * The verb and target of a request, derived from its method and path: the API server's
+ * `RequestInfo`. Routing and authorization use it.
+ */
 export interface RequestInfo {
-  /** A path under `/api` or `/apis` that names a resource. */
+  /** True if the path is under `/api` or `/apis` and names a resource. */
   readonly isResource: boolean
-  /** Resources: get, list, watch, create, update, patch, delete, deletecollection; else the method. */
+  /**
+   * For a resource request, the Kubernetes verb, such as get, list, watch or deletecollection.
+   * Otherwise the HTTP method in lower case.
+   */
   readonly verb: string
-  /** `api` or `apis`, for resources. */
+  /** The first path segment of a resource request: `api` or `apis`. */
   readonly prefix: string
   readonly group: string
   readonly version: string
@@ -12,14 +18,20 @@ export interface RequestInfo {
   readonly resource: string
   readonly subresource: string
   readonly name: string
-  /** What follows the subresource, without a leading slash: the target of a proxy. */
+  /**
+   * The path after the subresource, without a leading slash, such as the target path of a proxy
+   * request.
+   */
   readonly rest: string
   readonly path: string
 }
 
 export type Query = { readonly [name: string]: string | undefined }
 
-/** Subresources of namespaces; anything else below a namespace is a resource in it. */
+/**
+ * The subresources of a Namespace. Any other segment after `/namespaces/NAME` is a resource in that
+ * namespace.
+ */
 const NAMESPACE_SUBRESOURCES = new Set(['status', 'finalize'])
 
 const COLLECTION_VERBS = new Set(['list', 'watch', 'deletecollection'])
@@ -34,8 +46,9 @@ const VERBS: { readonly [method: string]: string } = {
 }
 
 /**
- * Reads method, path (still percent-encoded) and query. `GET /api/v1/pods?watch=1` is a watch, a
- * `fieldSelector=metadata.name=x` on a list gives the name, as the real server's authorizer sees it.
+ * Parses a request's method, percent-encoded path and query. `GET /api/v1/pods?watch=1` is a watch.
+ * On a collection, `fieldSelector=metadata.name=x` sets the name, as it does for the real API
+ * server's authorizer.
  */
 export function requestInfo(method: string, path: string, query: Query = {}): RequestInfo {
   const parts = segments(path)
@@ -109,7 +122,10 @@ function collectionVerb(verb: string, query: Query): string {
   return verb === 'delete' ? 'deletecollection' : verb
 }
 
-/** A query parameter as Go's conversion of booleans reads it: absent, `0` and `false` are false. */
+/**
+ * Parses a boolean query parameter as apimachinery does: absent, `0` and `false` are false, and
+ * anything else is true.
+ */
 export function isTrue(value: string | undefined): boolean {
   return value !== undefined && value !== '0' && value.toLowerCase() !== 'false'
 }

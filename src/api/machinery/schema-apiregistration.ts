@@ -14,7 +14,7 @@ function kind(name: string): DefinitionSchema['x-kubernetes-group-version-kind']
 
 const META = 'io.k8s.apimachinery.pkg.apis.meta.v1'
 
-/** The API aggregator's own types, which are not part of k8s.io/api. */
+/** The OpenAPI definitions of kube-aggregator's types, which are not part of k8s.io/api. */
 export const APIREGISTRATION_DEFINITIONS: { readonly [name: string]: DefinitionSchema } = {
   [`${PACKAGE}.APIService`]: {
     type: 'object',

@@ -1,8 +1,10 @@
+// The OpenAPI definitions of the built-in types, and the Go types compiled from them for decoding,
+// patching and server-side apply.
 import schemaData from '../data/schema.json'
 import { EMBEDDED, NAMED_TYPES } from './go-types'
 import { APIREGISTRATION_DEFINITIONS } from './schema-apiregistration'
 
-/** One property as OpenAPI writes it, Kubernetes' extensions included. */
+/** The OpenAPI schema of one property, including Kubernetes' extensions. */
 export interface PropertySchema {
   readonly description?: string
   readonly type?: string
@@ -13,7 +15,10 @@ export interface PropertySchema {
   readonly additionalProperties?: PropertySchema
   readonly enum?: readonly string[]
   readonly default?: unknown
-  /** The rules of custom resources, which have them in their schema. */
+  /**
+   * This field and the limits after it are the validation rules that the schemas of custom
+   * resources declare.
+   */
   readonly pattern?: string
   readonly minimum?: number
   readonly maximum?: number
@@ -29,7 +34,7 @@ export interface PropertySchema {
   readonly 'x-kubernetes-patch-strategy'?: string
 }
 
-/** One named type. */
+/** The OpenAPI schema of a named type. */
 export interface DefinitionSchema extends PropertySchema {
   readonly properties?: { readonly [field: string]: PropertySchema }
   readonly required?: readonly string[]
@@ -44,10 +49,12 @@ export interface GroupVersionKind {
 
 type Definitions = { readonly [name: string]: DefinitionSchema | undefined }
 
-/** In a page, each is read from its text when somebody first asks for it: never touch them all. */
 const { definitions } = schemaData as unknown as { readonly definitions: Definitions }
 
-/** A built-in type by its OpenAPI name: `io.k8s.api.core.v1.Pod`. */
+/**
+ * The schema of a built-in type by its OpenAPI name, such as `io.k8s.api.core.v1.Pod`. Undefined if
+ * there is no such type.
+ */
 export const definition = (name: string): DefinitionSchema | undefined =>
   definitions[name] ?? APIREGISTRATION_DEFINITIONS[name]
 
@@ -70,7 +77,7 @@ type ScalarKind =
   | 'duration'
   | 'raw'
 
-/** A Go type; `goName` is how its error messages call it: `v1.Container`, `[]string`, `int32`. */
+/** A Go type. `goName` is its name in error messages: `v1.Container`, `[]string`, `int32`. */
 export type TypeNode = StructType | ListType | MapType | ScalarType
 
 export interface ScalarType {
@@ -92,26 +99,32 @@ export interface MapType {
 
 export interface StructType {
   readonly kind: 'struct'
-  /** `v1.Container`. */
+  /** The struct's name in Go's error messages, such as `v1.Container`. */
   readonly goName: string
-  /** `core.v1.Container`: the last three parts of the OpenAPI name. */
+  /** The last three parts of the struct's OpenAPI name, such as `core.v1.Container`. */
   readonly name: string
-  /** Filled when the type is first used, because types refer to each other in circles. */
+  /**
+   * The struct's fields by JSON name. Compiled lazily, because types reference each other in
+   * cycles.
+   */
   readonly fields: ReadonlyMap<string, FieldNode>
 }
 
 export interface FieldNode {
   readonly name: string
   readonly type: TypeNode
-  /** Go name of the embedded struct that carries the field, for messages. */
+  /**
+   * The Go name of the embedded struct that declares this field, for error messages. Undefined if
+   * the field is not embedded.
+   */
   readonly embedded: string | undefined
   readonly required: boolean
   readonly enum: readonly string[] | undefined
-  /** What an absent field means where it is a key of a list's items. */
+  /** The field's default value, used when the field is a key of a list item and is absent. */
   readonly default: unknown
   readonly listType: 'map' | 'set' | 'atomic' | undefined
   readonly listMapKeys: readonly string[] | undefined
-  /** An object that server-side apply treats as one value. */
+  /** True if server-side apply treats this map or struct as a single value. */
   readonly isAtomic: boolean
   readonly patchMergeKey: string | undefined
   readonly patchStrategies: readonly string[]
@@ -134,12 +147,14 @@ const DOUBLE: ScalarType = { kind: 'double', goName: 'float64' }
 
 const compiled = new Map<string, TypeNode>()
 
-/** `core.v1.Pod` of `io.k8s.api.core.v1.Pod`. */
+/**
+ * Shortens an OpenAPI name to its last three parts: `io.k8s.api.core.v1.Pod` becomes `core.v1.Pod`.
+ */
 export function shortName(definition: string): string {
   return definition.split('.').slice(-3).join('.')
 }
 
-/** The compiled type of an OpenAPI name; throws when there is none. */
+/** The compiled type for an OpenAPI name. Throws if there is no such definition. */
 export function typeOf(openApiName: string): TypeNode {
   const known = compiled.get(openApiName)
   if (known !== undefined) return known
@@ -241,7 +256,10 @@ function qualify(named: string, version: string): string {
   return named.includes('.') ? named : `${version}.${named}`
 }
 
-/** Beside `io.k8s.api`, where most groups are: `io.k8s.api.rbac` is `rbac.authorization.k8s.io`. */
+/**
+ * The OpenAPI packages of the groups that have types outside `io.k8s.api`. Other groups use their
+ * first label: `rbac.authorization.k8s.io` is in `io.k8s.api.rbac`.
+ */
 const otherPackages: { readonly [group: string]: string } = {
   '': 'apimachinery.pkg.apis.meta',
   'apiextensions.k8s.io': 'apiextensions-apiserver.pkg.apis.apiextensions',
@@ -249,7 +267,7 @@ const otherPackages: { readonly [group: string]: string } = {
   'gateway.networking.k8s.io': 'networking.gateway',
 }
 
-/** The OpenAPI name of a kind, or undefined when it is not built in. */
+/** The OpenAPI name of a kind. Undefined if the kind is not built in. */
 export function definitionOfKind(group: string, version: string, kind: string): string | undefined {
   const [first] = group.split('.')
   const packages = [`api.${first || 'core'}`, otherPackages[group]]
@@ -269,7 +287,7 @@ interface KnownKind {
 /** By the kind's name alone, which hardly any shares with another: every write asks. */
 const knownKinds = new Map<string, KnownKind[]>()
 
-/** The struct of a kind, or undefined when it is not built in. */
+/** The struct type of a kind. Undefined if the kind is not built in. */
 export function structOfKind(group: string, version: string, kind: string): StructType | undefined {
   const namesakes = knownKinds.get(kind) ?? []
   for (const known of namesakes) {

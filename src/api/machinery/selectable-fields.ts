@@ -1,6 +1,9 @@
+// The fields that each kind supports in field selectors: Kubernetes' field label conversion
+// functions and `ToSelectableFields`.
 import type { KubeObject } from '../object'
 import type { FieldTerm } from './selectors'
 
+/** The selectable fields besides `metadata.name` and `metadata.namespace`, by `group/Kind`. */
 const SUPPORTED: { readonly [kind: string]: readonly string[] } = {
   '/Pod': [
     'spec.nodeName',
@@ -49,7 +52,10 @@ const SUPPORTED: { readonly [kind: string]: readonly string[] } = {
   'resource.k8s.io/ResourceSlice': ['spec.nodeName', 'spec.driver'],
 }
 
-/** Cluster-scoped kinds that mind being asked for a namespace; others match the empty one. */
+/**
+ * Cluster-scoped kinds that reject `metadata.namespace` in a field selector. For other
+ * cluster-scoped kinds it matches the empty string.
+ */
 const WITHOUT_NAMESPACE: ReadonlySet<string> = new Set([
   '/Node',
   '/Namespace',
@@ -57,7 +63,10 @@ const WITHOUT_NAMESPACE: ReadonlySet<string> = new Set([
   'resource.k8s.io/ResourceSlice',
 ])
 
-/** What the real server answers (400) to a field that a kind cannot be selected by. */
+/**
+ * The API server's 400 message for the first field that a kind does not support in field selectors.
+ * Undefined if all are supported.
+ */
 export function unsupportedField(
   group: string,
   kind: string,
@@ -77,7 +86,10 @@ export function unsupportedField(
   return undefined
 }
 
-/** True when every term holds for the object. Absent fields are the empty string. */
+/**
+ * Whether an object matches every term of a field selector. An absent string field matches the
+ * empty string.
+ */
 export function matchesFields(terms: readonly FieldTerm[], object: KubeObject): boolean {
   for (const { field, operator, value } of terms) {
     if ((fieldText(object, field) === value) !== (operator === '=')) return false
@@ -101,7 +113,7 @@ function fieldText(object: KubeObject, field: string): string {
     case 'spec.host':
       return text(valueAt(object, 'spec.nodeName'))
     case 'status.podIPs':
-      // Taken as a selector, but no pod ever has a value for it.
+      // `status.podIPs` is accepted in selectors, but its value is always empty.
       return ''
     case 'source':
       return (

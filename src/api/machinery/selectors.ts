@@ -1,3 +1,4 @@
+// Label selectors and field selectors: apimachinery's `labels` and `fields` packages.
 import type { LabelSelector } from '../generated/meta-v1'
 import { goQuote } from './go-text'
 import { labelTokens, type Token } from './label-lexer'
@@ -5,14 +6,17 @@ import { isQualifiedName, isValidLabelValue } from './names'
 
 export type Labels = { readonly [key: string]: string }
 
-/** One condition on labels. `gt` and `lt` compare integers. */
+/** One condition of a label selector. `gt` and `lt` compare integers. */
 export interface LabelRequirement {
   readonly key: string
   readonly operator: 'in' | 'notin' | 'exists' | '!' | '=' | '==' | '!=' | 'gt' | 'lt'
   readonly values: readonly string[]
 }
 
-/** All requirements must hold; none means everything. `undefined` stands for "selects nothing". */
+/**
+ * A parsed label selector: all requirements must match, so an empty list selects everything.
+ * Callers use `undefined` for a selector that selects nothing.
+ */
 export type Requirements = readonly LabelRequirement[]
 
 export type Selection<T> =
@@ -35,7 +39,10 @@ function attempt<T>(parse: () => T): Selection<T> {
   }
 }
 
-/** Parses `a=b,c!=d,e in (f,g),h notin (i),j,!k,l>1`, with the error texts of Go's labels.Parse. */
+/**
+ * Parses a label selector such as `a=b,c!=d,e in (f,g),h notin (i),j,!k,l>1`, with the error
+ * messages of `labels.Parse`.
+ */
 export function parseLabelSelector(text: string): Selection<Requirements> {
   return attempt(() => new LabelParser(labelTokens(text)).parse())
 }
@@ -71,7 +78,10 @@ class LabelParser {
     }
   }
 
-  /** The next token where values stand: there `in` and `notin` are ordinary words. */
+  /**
+   * The next token, in a position where a key or a value is expected. In that position `in` and
+   * `notin` are identifiers.
+   */
   #peek(): Token {
     const token = this.#tokens[this.#at] ?? { kind: 'end', text: '' }
     if (token.kind === 'in' || token.kind === 'notin') {
@@ -198,7 +208,7 @@ function checked(requirement: LabelRequirement): LabelRequirement {
   return requirement
 }
 
-/** True when every requirement holds. Absent keys satisfy `!=`, `notin` and `!`. */
+/** Whether labels match every requirement. An absent key matches `!=`, `notin` and `!`. */
 export function matchesLabels(requirements: Requirements, labels: Labels | undefined): boolean {
   for (const requirement of requirements) {
     if (!matchesRequirement(requirement, labels)) return false
@@ -235,7 +245,11 @@ const OPERATORS: { readonly [operator: string]: LabelRequirement['operator'] } =
   DoesNotExist: '!',
 }
 
-/** A LabelSelector's requirements. No selector selects nothing (undefined), an empty one all. */
+/**
+ * Converts a LabelSelector to requirements, like `metav1.LabelSelectorAsSelector`. An empty
+ * selector selects everything. Undefined, which selects nothing, if the selector is absent or has
+ * an unknown operator.
+ */
 export function selectorRequirements(
   selector: LabelSelector | undefined,
 ): Requirements | undefined {
@@ -252,7 +266,10 @@ export function selectorRequirements(
   return requirements
 }
 
-/** Whether a LabelSelector object selects these labels. Hot loops keep `selectorRequirements`. */
+/**
+ * Whether a LabelSelector matches these labels. In a hot loop, call `selectorRequirements` once and
+ * use `matchesLabels`.
+ */
 export function selectorMatches(
   selector: LabelSelector | undefined,
   labels: Labels | undefined,
@@ -261,7 +278,10 @@ export function selectorMatches(
   return requirements !== undefined && matchesLabels(requirements, labels)
 }
 
-/** The text form of requirements: `app=web,tier in (a,b),!gone`; keys sorted, as Go prints them. */
+/**
+ * Formats requirements as a selector string, sorted by key as in Go: `app=web,!canary,tier in
+ * (a,b)`.
+ */
 export function requirementsText(requirements: Requirements): string {
   return [...requirements]
     .sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0))
@@ -285,14 +305,17 @@ export function requirementsText(requirements: Requirements): string {
     .join(',')
 }
 
-/** One condition on a field. */
+/** One condition of a field selector. */
 export interface FieldTerm {
   readonly field: string
   readonly operator: '=' | '!='
   readonly value: string
 }
 
-/** Parses `metadata.name=a,status.phase!=Running`; `\,` `\=` and `\\` are escapes in values. */
+/**
+ * Parses a field selector such as `metadata.name=a,status.phase!=Running`. In a value, a backslash
+ * escapes a comma, an equals sign or another backslash.
+ */
 export function parseFieldSelector(text: string): Selection<readonly FieldTerm[]> {
   return attempt(() => {
     const terms: FieldTerm[] = []

@@ -1,6 +1,6 @@
 /**
- * Deep equality of plain API data, as Go's `Semantic.DeepEqual` sees it: absent, `null` and an empty
- * list are the same. Shared structure costs nothing.
+ * Deep equality of plain API data, like apimachinery's `equality.Semantic.DeepEqual`: absent,
+ * `null` and an empty list are equal. Shared subtrees are compared by reference only.
  */
 export function semanticEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true
@@ -24,7 +24,9 @@ function equalLists(a: readonly unknown[], b: readonly unknown[]): boolean {
   return true
 }
 
-/** Keys as lists: V8 compiles what reads by a `for … in` key again for every other key. */
+/**
+ * Iterates over `Object.keys`: in a `for … in` loop, V8 recompiles the lookup as the keys change.
+ */
 function equalObjects(a: Plain, b: Plain): boolean {
   for (const key of Object.keys(a)) {
     if (!semanticEqual(a[key], Object.hasOwn(b, key) ? b[key] : undefined)) return false

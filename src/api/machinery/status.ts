@@ -1,18 +1,19 @@
+// Constructors of Status objects, with the messages of apimachinery's `api/errors`.
 import type { Status, StatusCause, StatusDetails } from '../generated/meta-v1'
 import { goQuote } from './go-text'
 
-/** A resource (plural) or a kind with its group; `''` is the core group. */
+/** A plural resource name or a kind, with its API group. The empty string is the core group. */
 export interface GroupName {
   readonly group: string
   readonly name: string
 }
 
-/** `pods`, `deployments.apps`: how messages name a resource or a kind. */
+/** The name of a resource or kind in error messages: `pods`, `deployments.apps`. */
 function qualifiedName(what: GroupName): string {
   return what.group === '' ? what.name : `${what.name}.${what.group}`
 }
 
-/** Any failure as a Status object, fields in the server's order. */
+/** Builds a failure Status, with its fields in the API server's order. */
 export function failure(
   code: number,
   reason: string,
@@ -39,24 +40,29 @@ function detailsOf(what: GroupName, name: string): StatusDetails {
   }
 }
 
-/** `pods "x" not found` (404). */
+/** The 404 for a missing object: `pods "x" not found`. */
 export function notFoundStatus(resource: GroupName, name: string): Status {
   const message = `${qualifiedName(resource)} ${goQuote(name)} not found`
   return failure(404, 'NotFound', message, detailsOf(resource, name))
 }
 
-/** The 404 for a path that names no resource: `the server could not find the requested resource`. */
+/**
+ * The 404 for a path that matches no resource: `the server could not find the requested resource`.
+ */
 export function resourceNotFoundStatus(): Status {
   return failure(404, 'NotFound', 'the server could not find the requested resource', {})
 }
 
-/** `pods "x" already exists` (409). */
+/** The 409 for a name that is taken: `pods "x" already exists`. */
 export function alreadyExistsStatus(resource: GroupName, name: string): Status {
   const message = `${qualifiedName(resource)} ${goQuote(name)} already exists`
   return failure(409, 'AlreadyExists', message, detailsOf(resource, name))
 }
 
-/** The 409 after every generated name was taken; the client may retry after a second. */
+/**
+ * The 409 for a create with `generateName` whose generated names were all taken. The client may
+ * retry after a second.
+ */
 export function generateNameConflictStatus(resource: GroupName, name: string): Status {
   const what = `${qualifiedName(resource)} ${goQuote(name)}`
   return failure(
@@ -67,11 +73,11 @@ export function generateNameConflictStatus(resource: GroupName, name: string): S
   )
 }
 
-/** What a write that lost an optimistic-lock race is told. */
+/** The conflict message for a write with a stale resourceVersion. */
 export const MODIFIED_MESSAGE =
   'the object has been modified; please apply your changes to the latest version and try again'
 
-/** `Operation cannot be fulfilled on pods "x": <message>` (409). */
+/** The 409 for a conflicting write: `Operation cannot be fulfilled on pods "x": <message>`. */
 export function conflictStatus(
   resource: GroupName,
   name: string,
@@ -87,8 +93,8 @@ export function conflictStatus(
 }
 
 /**
- * The 409 of a delete whose preconditions do not hold, for example
- * `Precondition failed: UID in precondition: a, UID in object meta: b`.
+ * The 409 for a delete whose preconditions fail: `Precondition failed: UID in precondition: a, UID
+ * in object meta: b`.
  */
 export function preconditionStatus(
   resource: GroupName,
@@ -104,17 +110,23 @@ export function preconditionStatus(
   )
 }
 
-/** 410 with reason Expired: the resource version or continue token is older than history. */
+/**
+ * The 410 with reason `Expired`, for a resourceVersion or continue token that is older than the
+ * retained history.
+ */
 export function expiredStatus(message: string): Status {
   return failure(410, 'Expired', message)
 }
 
-/** 410 of a watch or list from a revision that history no longer has. */
+/** The 410 for a watch or list from a resourceVersion that is older than the retained history. */
 export function resourceVersionTooOldStatus(wanted: string, oldest: string): Status {
   return expiredStatus(`too old resource version: ${wanted} (${oldest})`)
 }
 
-/** `pods "x" is forbidden: <why>` (403); `pods is forbidden: …` without a name. */
+/**
+ * The 403 for a denied request: `pods "x" is forbidden: <reason>`, or `pods is forbidden: <reason>`
+ * without a name.
+ */
 export function forbiddenStatus(resource: GroupName, name: string, why: string): Status {
   let message = `forbidden: ${why}`
   if (resource.name !== '') {
@@ -124,12 +136,12 @@ export function forbiddenStatus(resource: GroupName, name: string, why: string):
   return failure(403, 'Forbidden', message, detailsOf(resource, name))
 }
 
-/** 400. */
+/** The 400 with reason `BadRequest`. */
 export function badRequestStatus(message: string): Status {
   return failure(400, 'BadRequest', message)
 }
 
-/** 405 when a served path does not have the HTTP method. */
+/** The 405 for a served path that does not support the HTTP method. */
 export function methodNotAllowedStatus(): Status {
   return failure(
     405,
@@ -139,27 +151,30 @@ export function methodNotAllowedStatus(): Status {
   )
 }
 
-/** The 415 of a patch whose content type no route takes. */
+/** The 415 for a patch with an unsupported content type. */
 export function unsupportedPatchTypeStatus(): Status {
   return failure(415, 'UnsupportedMediaType', '415: Unsupported Media Type', {})
 }
 
-/** 413. The limit is in bytes; the real server's is 3145728. */
+/** The 413 for a body that exceeds the size limit. The real API server's limit is 3145728 bytes. */
 export function requestEntityTooLargeStatus(limitBytes: number): Status {
   return failure(413, 'RequestEntityTooLarge', `Request entity too large: limit is ${limitBytes}`)
 }
 
-/** `Timeout: <message>` (504). */
+/** The 504 with the message `Timeout: <message>`. */
 export function timeoutStatus(message: string, retryAfterSeconds = 0): Status {
   return failure(504, 'Timeout', `Timeout: ${message}`, retryDetails(retryAfterSeconds))
 }
 
-/** The 504 of a request whose deadline passed inside the handler. */
+/** The 504 for a request whose deadline passed while its handler was running. */
 export function requestTimeoutStatus(): Status {
   return timeoutStatus('request did not complete within the allotted timeout')
 }
 
-/** `The get operation against pods could not be completed at this time, please try again.` (500). */
+/**
+ * The 500 with reason `ServerTimeout`: `The get operation against pods could not be completed at
+ * this time, please try again.`
+ */
 export function serverTimeoutStatus(
   resource: GroupName,
   operation: string,
@@ -174,7 +189,7 @@ export function serverTimeoutStatus(
   )
 }
 
-/** 429. */
+/** The 429 with reason `TooManyRequests`. */
 export function tooManyRequestsStatus(
   message: string,
   retryAfterSeconds: number,
@@ -186,25 +201,28 @@ export function tooManyRequestsStatus(
   })
 }
 
-/** `Internal error occurred: <message>` (500). */
+/** The 500 with the message `Internal error occurred: <message>`. */
 export function internalErrorStatus(message: string): Status {
   return failure(500, 'InternalError', `Internal error occurred: ${message}`, {
     causes: [{ message }],
   })
 }
 
-/** A Go error that no status wraps: 500 with the bare message and no reason. */
+/** The 500 for a Go error that is not a `StatusError`: it has only the message, and no reason. */
 export function unknownErrorStatus(message: string): Status {
   return failure(500, '', message)
 }
 
-/** 422 of a JSON patch that could not be applied. */
+/** The 422 for a patch that cannot be applied. */
 export function unprocessableStatus(): Status {
   const message = 'the server rejected our request due to an error in our request'
   return failure(422, 'Invalid', message, {})
 }
 
-/** The answer to a delete that removed the object: `{status: Success, details: {name, kind, uid}}`. */
+/**
+ * The success Status of a delete that removed the object, with its name, resource and UID in
+ * `details`.
+ */
 export function deletedStatus(resource: GroupName, name: string, uid: string): Status {
   return {
     kind: 'Status',
