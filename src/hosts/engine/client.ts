@@ -2,7 +2,7 @@ import type { Transport } from '../../client/transport'
 import type { LabChannel } from '../../lab/lab'
 import type { Past } from '../../lab/run'
 import type { ClusterSpec } from '../../lab/spec'
-import { lastingEngine, ownEngine } from './engine-port'
+import { startDedicatedWorker, startSharedWorker } from './engine-port'
 import { EngineLink, labOver, type OnFailure, transportOver } from './link'
 import type { FromEngine } from './protocol'
 
@@ -33,11 +33,14 @@ export interface EngineOptions {
 export function startEngine(spec: ClusterSpec, options: EngineOptions = {}): EngineClient {
   const { name, past, speed = 1 } = options
   const start = { type: 'start', spec, speed, past } as const
-  const ears = {
+  const callbacks = {
     hear: (message: FromEngine) => link.receive(message),
     fail: (reason: string) => link.fail(reason),
   }
-  const port = name === undefined ? ownEngine(start, ears) : lastingEngine(name, start, ears)
+  const port =
+    name === undefined
+      ? startDedicatedWorker(start, callbacks)
+      : startSharedWorker(name, start, callbacks)
   const link = new EngineLink(port)
   return {
     transport: transportOver(link),

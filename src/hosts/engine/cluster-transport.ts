@@ -3,7 +3,7 @@ import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { Transport, WatchHandle, WatchSink } from '../../client/transport'
 import { isLook } from '../../cluster/looks'
 import type { Driver } from './driver'
-import { stopped } from './stopped'
+import { stoppedResponse } from './stopped'
 
 /**
  * The cluster's Kubernetes API, as the host calls it. Read-only requests run in the mirror, and any
@@ -21,7 +21,7 @@ export class ClusterTransport implements Transport {
     const { cluster, pendingRequests } = driver
     const isRead = isLook(request)
     return new Promise((resolve) => {
-      const fail = () => resolve(stopped)
+      const fail = () => resolve(stoppedResponse)
       const send = () => {
         pendingRequests.add(fail)
         const sender = isRead ? cluster.outside : cluster
@@ -39,7 +39,7 @@ export class ClusterTransport implements Transport {
   watch<T>(request: ApiRequest, sink: WatchSink<T>): WatchHandle {
     const driver = this.#driver
     const handle = driver.read(() => driver.cluster.outside.watch(request, sink as WatchSink))
-    if (!handle) sink.onClose(stopped)
+    if (!handle) sink.onClose(stoppedResponse)
     return { close: () => driver.read(() => handle?.close()) }
   }
 

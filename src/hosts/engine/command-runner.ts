@@ -4,18 +4,18 @@ import { durationMax, parseDuration } from '../../lab/duration'
 import { parseCommand } from '../../lab/parse-command'
 import { type Micros, minutes, seconds } from '../../sim/time'
 import type { Driver } from './driver'
-import type { Towards } from './pacer'
+import type { WaitCondition } from './pacer'
 import {
-  answerEvery,
-  answerPausedMax,
-  apiWriteMax,
-  buildMax,
-  checkEvery,
-  requestMax,
-  settleDefault,
-  typedMax,
+  apiWriteTimeout,
+  buildTimeout,
+  defaultSettleTimeout,
+  pausedShellTimeout,
+  resultPollInterval,
+  settlePollInterval,
+  trafficRequestTimeout,
+  typedLineTimeout,
 } from './patience'
-import { stopped } from './stopped'
+import { stoppedResponse } from './stopped'
 
 /** Runs lab commands one at a time, in the order in which they arrive. */
 export class CommandRunner {
@@ -39,10 +39,10 @@ export class CommandRunner {
       const results: CommandResult[] = []
       for (const command of commands) {
         results.push(await this.#perform(command))
-        driver.messages.tell(this.#cluster.tap.take())
+        driver.messages.publish(this.#cluster.tap.take())
         driver.wake()
       }
-      driver.states.tell('anew')
+      driver.states.publish('anew')
       return results
     })
   }
@@ -59,7 +59,9 @@ export class CommandRunner {
     const driver = this.#driver
     const reached = () => driver.connections.isWaiting(connection)
     if (driver.speed !== 0 || reached()) return
-    void this.#enqueue(() => driver.runFor(answerPausedMax, { reached, every: answerEvery }))
+    void this.#enqueue(() =>
+      driver.runFor(pausedShellTimeout, { reached, every: resultPollInterval }),
+    )
   }
 
   #enqueue<T>(job: () => Promise<T>): Promise<T> {
@@ -69,20 +71,20 @@ export class CommandRunner {
   }
 
   async #perform(command: LabCommand): Promise<CommandResult> {
-    if (this.#driver.isStopped) return this.#failed(stopped.body.message)
+    if (this.#driver.isStopped) return this.#failure(stoppedResponse.body.message)
     // Validate as a run file is validated, so that the journal can always be saved and read back.
     const parsed = parseCommand(command)
-    if (!parsed.ok) return this.#failed(parsed.error)
+    if (!parsed.ok) return this.#failure(parsed.error)
     switch (command.type) {
       case 'speed':
         this.#driver.recordSpeed(command.speed)
-        return this.#done()
+        return this.#success()
       case 'advance':
-        return this.#run('advancing', parseDuration(command.by) ?? 0)
+        return this.#runClock('advancing', parseDuration(command.by) ?? 0)
       case 'advanceTo': {
         const by = Math.max(0, command.time - this.#cluster.sim.now)
-        if (by > durationMax) return this.#failed('that moment is more than 30 days away')
-        return this.#run('advancing', by)
+        if (by > durationMax) return this.#failure('that moment is more than 30 days away')
+        return this.#runClock('advancing', by)
       }
       case 'settle':
         return this.#settle(command.within)
@@ -96,70 +98,73 @@ export class CommandRunner {
         return this.#build(command)
       default: {
         const error = this.#driver.enter({ command }, () => this.#cluster.perform(command))
-        return error ? this.#failed(error) : this.#done()
+        return error ? this.#failure(error) : this.#success()
       }
     }
   }
 
   #settle(within = ''): Promise<CommandResult> {
-    const limit = parseDuration(within) ?? settleDefault
-    const judge = this.#cluster.judge()
-    return this.#run('settling', limit, {
-      reached: () => judge.settled(),
-      every: checkEvery,
-      late: `not settled within ${limit / seconds(1)} s`,
+    const limit = parseDuration(within) ?? defaultSettleTimeout
+    const detector = this.#cluster.judge()
+    return this.#runClock('settling', limit, {
+      reached: () => detector.settled(),
+      every: settlePollInterval,
+      timeoutError: `not settled within ${limit / seconds(1)} s`,
     })
   }
 
   #step(to: 'event' | 'apiWrite'): CommandResult | Promise<CommandResult> {
     if (to === 'event') {
       return this.#driver.guard(() => this.#cluster.sim.step())
-        ? this.#done()
-        : this.#failed(stopped.body.message)
+        ? this.#success()
+        : this.#failure(stoppedResponse.body.message)
     }
     return this.#stepToWrite()
   }
 
   async #stepToWrite(): Promise<CommandResult> {
     const before = this.#cluster.revision
-    const result = await this.#run('stepping', apiWriteMax, {
+    const result = await this.#runClock('stepping', apiWriteTimeout, {
       reached: () => this.#cluster.revision > before,
       every: 'event',
-      late: `nothing was written within ${apiWriteMax / seconds(1)} s`,
+      timeoutError: `nothing was written within ${apiWriteTimeout / seconds(1)} s`,
     })
     return result.ok ? { ...result, written: this.#cluster.writtenSince(before) } : result
   }
 
   async #request(command: Extract<LabCommand, { type: 'request' }>): Promise<CommandResult> {
     const { from, url } = command
-    const answer = this.#driver.enter({ command }, () => this.#cluster.request(from, url))
-    if (!answer) return this.#failed(stopped.body.message)
-    if (typeof answer === 'string') return this.#failed(answer)
-    await this.#driver.runFor(requestMax, { reached: () => answer.done, every: answerEvery })
-    const response = answer.value
-    return response ? { ...this.#done(), response } : this.#failed('no answer')
+    const pending = this.#driver.enter({ command }, () => this.#cluster.request(from, url))
+    if (!pending) return this.#failure(stoppedResponse.body.message)
+    if (typeof pending === 'string') return this.#failure(pending)
+    await this.#driver.runFor(trafficRequestTimeout, {
+      reached: () => pending.done,
+      every: resultPollInterval,
+    })
+    const response = pending.value
+    return response ? { ...this.#success(), response } : this.#failure('no answer')
   }
 
   async #type(command: Extract<LabCommand, { type: 'typeLine' }>): Promise<CommandResult> {
-    const answer = this.#driver.enter({ command }, () => this.#cluster.type(command))
-    if (!answer) return this.#failed(stopped.body.message)
-    if (typeof answer === 'string') return this.#failed(answer)
-    const result = await this.#run('advancing', typedMax, {
-      reached: () => answer.done,
-      every: answerEvery,
-      late: `the line still runs after ${typedMax / minutes(1)} minutes: Ctrl+C ends it`,
+    const pending = this.#driver.enter({ command }, () => this.#cluster.type(command))
+    if (!pending) return this.#failure(stoppedResponse.body.message)
+    if (typeof pending === 'string') return this.#failure(pending)
+    const result = await this.#runClock('advancing', typedLineTimeout, {
+      reached: () => pending.done,
+      every: resultPollInterval,
+      timeoutError: `the line still runs after ${typedLineTimeout / minutes(1)} minutes: Ctrl+C ends it`,
     })
-    const typed = answer.value
+    const typed = pending.value
     return result.ok && typed ? { ...result, typed } : result
   }
 
   async #build(command: Extract<LabCommand, { type: 'buildImage' }>): Promise<CommandResult> {
     const report = this.#driver.enter({ command }, () => this.#cluster.build(command))
-    if (!report) return this.#failed(stopped.body.message)
-    const result = await this.#run('advancing', buildMax, {
+    if (!report) return this.#failure(stoppedResponse.body.message)
+    const result = await this.#runClock('advancing', buildTimeout, {
       reached: () => report.done,
-      every: answerEvery,
-      late: `the build still runs after ${buildMax / minutes(1)} minutes`,
+      every: resultPollInterval,
+      timeoutError: `the build still runs after ${buildTimeout / minutes(1)} minutes`,
     })
     if (!result.ok || !report.value) return result
     const { fault, notes = [] } = report.value
@@ -169,28 +174,28 @@ export class CommandRunner {
   }
 
   /** Runs the clock for a command until its condition holds, the time is up, or the user cancels. */
-  async #run(
+  async #runClock(
     activity: 'advancing' | 'settling' | 'stepping',
-    by: Micros,
-    towards?: Towards,
+    duration: Micros,
+    condition?: WaitCondition,
   ): Promise<CommandResult> {
     const driver = this.#driver
     driver.activity = activity
     this.#isUsingClock = true
     this.#isCancelled = false
-    const inTime = await driver.runFor(by, towards)
+    const inTime = await driver.runFor(duration, condition)
     this.#isUsingClock = false
     driver.activity = 'steady'
-    if (driver.isStopped) return this.#failed(stopped.body.message)
-    if (this.#isCancelled) return this.#failed('cancelled')
-    return inTime ? this.#done() : this.#failed(towards?.late ?? 'cancelled')
+    if (driver.isStopped) return this.#failure(stoppedResponse.body.message)
+    if (this.#isCancelled) return this.#failure('cancelled')
+    return inTime ? this.#success() : this.#failure(condition?.timeoutError ?? 'cancelled')
   }
 
-  #done(): CommandResult & { ok: true } {
+  #success(): CommandResult & { ok: true } {
     return { ok: true, time: this.#cluster.sim.now }
   }
 
-  #failed(error: string): CommandResult {
+  #failure(error: string): CommandResult {
     return { ok: false, time: this.#cluster.sim.now, error }
   }
 }

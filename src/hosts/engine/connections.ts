@@ -3,13 +3,13 @@ import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { Cluster } from '../../cluster/cluster'
 import type { Action } from '../../lab/run'
 
-type Hear = (frame: ConnectionFrame) => void
-type ConnectionEntry = Extract<Action, { readonly connection: number }>
+type OnFrame = (frame: ConnectionFrame) => void
+type ConnectionAction = Extract<Action, { readonly connection: number }>
 
-interface Open {
+interface OpenConnection {
   readonly connection: Connection
   /** The client's callback. Undefined if the connection was replayed, or its page has closed. */
-  readonly hear: Hear | undefined
+  readonly hear: OnFrame | undefined
 }
 
 /**
@@ -19,64 +19,64 @@ interface Open {
 export class Connections {
   readonly #cluster: Pick<Cluster, 'connect'>
   /** Journals a connection's input and performs it as an input of the run. */
-  readonly #enter: (entry: ConnectionEntry, action: () => void) => void
-  readonly #open = new Map<number, Open>()
-  #last = 0
-  readonly #onSaid: (id: number) => void
+  readonly #enter: (entry: ConnectionAction, action: () => void) => void
+  readonly #open = new Map<number, OpenConnection>()
+  #lastId = 0
+  readonly #onInput: (id: number) => void
   /** The response that ends every connection. Undefined until the simulation has stopped. */
-  #over: ApiResponse | undefined
+  #finalResponse: ApiResponse | undefined
 
   constructor(
     cluster: Pick<Cluster, 'connect'>,
-    enter: (entry: ConnectionEntry, action: () => void) => void,
-    onSaid: (id: number) => void = () => {},
+    enter: (entry: ConnectionAction, action: () => void) => void,
+    onInput: (id: number) => void = () => {},
   ) {
     this.#cluster = cluster
-    this.#onSaid = onSaid
+    this.#onInput = onInput
     this.#enter = enter
   }
 
-  open(request: ApiRequest, hear: Hear): Connection {
-    const id = ++this.#last
+  open(request: ApiRequest, hear: OnFrame): Connection {
+    const id = ++this.#lastId
     this.#enter({ connection: id, open: request }, () => this.#dial(id, request, hear))
-    const over = this.#over
-    if (over) queueMicrotask(() => hear({ type: 'done', response: over }))
+    const finalResponse = this.#finalResponse
+    if (finalResponse) queueMicrotask(() => hear({ type: 'done', response: finalResponse }))
     // A single command gets no further input, so opening its connection counts as input.
-    if (request.command) this.#onSaid(id)
-    return { send: (said) => this.#say(id, said) }
+    if (request.command) this.#onInput(id)
+    return { send: (said) => this.#sendInput(id, said) }
   }
 
   /** Opens a connection or delivers input as a stored run recorded it. */
-  repeat(input: ConnectionEntry): void {
+  replay(input: ConnectionAction): void {
     const { connection: id } = input
-    this.#last = Math.max(this.#last, id)
+    this.#lastId = Math.max(this.#lastId, id)
     if ('open' in input) this.#dial(id, input.open, undefined)
-    else this.#pass(id, input.said)
+    else this.#deliver(id, input.said)
   }
 
   /**
    * Disconnects all clients' callbacks, because their page has closed. The connections stay open.
    */
-  forget(): void {
+  detachClients(): void {
     for (const [id, { connection }] of this.#open) {
       this.#open.set(id, { connection, hear: undefined })
     }
   }
 
   /** Hangs up the connections that have no client: those left open by a replay or a closed page. */
-  hangUpForgotten(): void {
-    for (const [id, { hear }] of this.#open) if (!hear) this.#say(id, { type: 'hangUp' })
+  hangUpDetached(): void {
+    for (const [id, { hear }] of this.#open) if (!hear) this.#sendInput(id, { type: 'hangUp' })
   }
 
   /** Ends all connections with this response, including those opened later. */
   end(response: ApiResponse): void {
-    this.#over = response
+    this.#finalResponse = response
     const open = [...this.#open.values()]
     this.#open.clear()
     for (const { hear } of open) hear?.({ type: 'done', response })
   }
 
-  #dial(id: number, request: ApiRequest, hear: Hear | undefined): void {
+  #dial(id: number, request: ApiRequest, hear: OnFrame | undefined): void {
     const connection = this.#cluster.connect(request, (frame) => {
       if (frame.type === 'done') this.#open.delete(id)
       // Deliver after the current event, because the client may send input from its callback.
@@ -86,10 +86,10 @@ export class Connections {
   }
 
   /** Journals and delivers a client's input. Input to a closed connection is dropped. */
-  #say(id: number, said: ConnectionInput): void {
+  #sendInput(id: number, input: ConnectionInput): void {
     if (!this.#open.has(id)) return
-    this.#enter({ connection: id, said }, () => this.#pass(id, said))
-    this.#onSaid(id)
+    this.#enter({ connection: id, said: input }, () => this.#deliver(id, input))
+    this.#onInput(id)
   }
 
   /**
@@ -105,9 +105,9 @@ export class Connections {
     return [...this.#open.keys()].filter((id) => !this.isWaiting(id))
   }
 
-  #pass(id: number, said: ConnectionInput): void {
+  #deliver(id: number, input: ConnectionInput): void {
     const { connection } = this.#open.get(id) ?? {}
-    if (said.type === 'hangUp') this.#open.delete(id)
-    connection?.send(said)
+    if (input.type === 'hangUp') this.#open.delete(id)
+    connection?.send(input)
   }
 }

@@ -9,10 +9,10 @@ import { Journal } from './journal'
 import { createTaskLoop } from './macrotasks'
 import { MessageFeed } from './message-feed'
 import { type Goal, Pacer, type Speed } from './pacer'
-import { attentiveMs, messageSpeedMax } from './patience'
+import { messageSpeedMax, typingWindowMs } from './patience'
 import type { SessionOptions } from './session-options'
-import { type Activity, StateFeed, shownAs } from './state-feed'
-import { stopped } from './stopped'
+import { type Activity, publicActivity, StateFeed } from './state-feed'
+import { stoppedResponse } from './stopped'
 
 /**
  * Runs a cluster on the host's event loop, in short slices. Inputs and reads reach the cluster between
@@ -79,14 +79,18 @@ export class Driver {
   }
 
   recordSpeed(speed: Speed): void {
-    if (speed !== 0) this.connections.hangUpForgotten()
+    if (speed !== 0) this.connections.hangUpDetached()
     this.speed = speed
     this.journal.record({ command: { type: 'speed', speed } })
   }
 
   state(): LabState {
     const { speed } = this.#pacer
-    return { ...this.cluster.physicalState(), speed, activity: shownAs(this.#activity, speed) }
+    return {
+      ...this.cluster.physicalState(),
+      speed,
+      activity: publicActivity(this.#activity, speed),
+    }
   }
 
   /** Records network messages only if the user wants them and the run is slow enough to follow them. */
@@ -181,7 +185,7 @@ export class Driver {
     this.#pacer.abandon()
     for (const failRequest of this.pendingRequests) failRequest()
     this.pendingRequests.clear()
-    this.connections.end(stopped)
+    this.connections.end(stoppedResponse)
   }
 
   /** Schedules the next slice now, instead of when the next event is due. */
@@ -197,11 +201,12 @@ export class Driver {
     if (this.#isLoadingExtras) return
     clearTimeout(this.#timer)
     const isUserWaiting =
-      this.pendingRequests.size > 0 || performance.now() - this.#lastTerminalInputMs < attentiveMs
+      this.pendingRequests.size > 0 ||
+      performance.now() - this.#lastTerminalInputMs < typingWindowMs
     let waitMs = 0
     if (!this.guard(() => (waitMs = this.#pacer.slice(isUserWaiting)))) return
-    this.messages.tell(this.cluster.tap.take())
-    this.states.tell(this.#activity === 'booting' ? 'seldom' : undefined)
+    this.messages.publish(this.cluster.tap.take())
+    this.states.publish(this.#activity === 'booting' ? 'seldom' : undefined)
     if (waitMs === 0) this.wake()
     else if (waitMs !== Number.POSITIVE_INFINITY) {
       this.#timer = setTimeout(() => this.#runSlice(), waitMs)

@@ -1,15 +1,18 @@
 import type { EnginePort } from './link'
 import type { FromEngine, ToEngine } from './protocol'
 
-type Start = Extract<ToEngine, { readonly type: 'start' }>
+type StartMessage = Extract<ToEngine, { readonly type: 'start' }>
 
-interface Ears {
+interface EngineCallbacks {
   readonly hear: (message: FromEngine) => void
   readonly fail: (reason: string) => void
 }
 
 /** Starts an engine in a dedicated worker, which ends with the page. */
-export function ownEngine(start: Start, { hear, fail }: Ears): EnginePort {
+export function startDedicatedWorker(
+  start: StartMessage,
+  { hear, fail }: EngineCallbacks,
+): EnginePort {
   const worker = new Worker(new URL('./engine.worker.ts', import.meta.url), { type: 'module' })
   worker.onmessage = ({ data }: MessageEvent<FromEngine>) => hear(data)
   worker.onerror = (event) => fail(event.message || 'the engine could not be loaded')
@@ -25,19 +28,25 @@ export function ownEngine(start: Start, { hear, fail }: Ears): EnginePort {
  * Starts an engine in a shared worker that outlives its page for a while, so that a reloaded page
  * finds its cluster by `name`. Falls back to a dedicated worker in browsers that can't do this.
  */
-export function lastingEngine(name: string, start: Start, ears: Ears): EnginePort {
-  return canOutlive() ? new LastingEngine(name, start, ears) : ownEngine(start, ears)
+export function startSharedWorker(
+  name: string,
+  start: StartMessage,
+  callbacks: EngineCallbacks,
+): EnginePort {
+  return supportsExtendedLifetime()
+    ? new SharedWorkerPort(name, start, callbacks)
+    : startDedicatedWorker(start, callbacks)
 }
 
 /**
  * Whether the browser supports `extendedLifetime`, with which a shared worker outlives its last
  * page.
  */
-function canOutlive(): boolean {
-  let isKnown = false
+function supportsExtendedLifetime(): boolean {
+  let isSupported = false
   const options = {
     get extendedLifetime() {
-      isKnown = true
+      isSupported = true
       return true
     },
   }
@@ -45,80 +54,80 @@ function canOutlive(): boolean {
     // Browsers read the options that they support before they reject the invalid URL.
     new SharedWorker('http://[', options as WorkerOptions)
   } catch {}
-  return isKnown && 'locks' in navigator
+  return isSupported && 'locks' in navigator
 }
 
 /**
  * A shared worker that sends no message for this long is taken to be hung, or to have failed to
  * load.
  */
-const silenceMs = 10_000
+const firstResponseTimeoutMs = 10_000
 
-class LastingEngine implements EnginePort {
+class SharedWorkerPort implements EnginePort {
   readonly #worker: SharedWorker
-  readonly #start: Start
-  readonly #ears: Ears
-  readonly #patience = setTimeout(() => this.#replace(), silenceMs)
+  readonly #start: StartMessage
+  readonly #callbacks: EngineCallbacks
+  readonly #firstResponseTimer = setTimeout(() => this.#fallBack(), firstResponseTimeoutMs)
   /**
    * The messages to resend to the fallback worker. Undefined once the shared worker has responded.
    */
-  #unheard: ToEngine[] | undefined = []
+  #unacknowledged: ToEngine[] | undefined = []
   /** The dedicated worker that took over because the shared worker never responded. */
-  #successor: EnginePort | undefined
+  #fallback: EnginePort | undefined
   /** Releases the Web Lock by which the shared worker detects that the page is still open. */
-  #leave: (() => void) | undefined
+  #releaseLock: (() => void) | undefined
 
-  constructor(name: string, start: Start, ears: Ears) {
+  constructor(name: string, start: StartMessage, callbacks: EngineCallbacks) {
     this.#start = start
-    this.#ears = ears
-    const lasting = { extendedLifetime: true } as WorkerOptions
+    this.#callbacks = callbacks
+    const lifetime = { extendedLifetime: true } as WorkerOptions
     this.#worker = new SharedWorker(new URL('./engine.worker.ts', import.meta.url), {
-      ...lasting,
+      ...lifetime,
       name,
       type: 'module',
     })
-    this.#worker.onerror = () => this.#replace()
+    this.#worker.onerror = () => this.#fallBack()
     this.#worker.port.onmessage = ({ data }: MessageEvent<FromEngine>) => {
-      clearTimeout(this.#patience)
-      this.#unheard = undefined
-      ears.hear(data)
+      clearTimeout(this.#firstResponseTimer)
+      this.#unacknowledged = undefined
+      callbacks.hear(data)
     }
     this.#worker.port.postMessage(start)
     const lock = crypto.randomUUID()
-    navigator.locks.request(lock, () => this.#stay(lock))
+    navigator.locks.request(lock, () => this.#holdLock(lock))
   }
 
   post(message: ToEngine): void {
-    if (this.#successor) this.#successor.post(message)
+    if (this.#fallback) this.#fallback.post(message)
     else {
-      this.#unheard?.push(message)
+      this.#unacknowledged?.push(message)
       this.#worker.port.postMessage(message)
     }
   }
 
   close(): void {
-    if (this.#successor) this.#successor.close()
+    if (this.#fallback) this.#fallback.close()
     else this.#end()
   }
 
-  #stay(lock: string): Promise<void> {
+  #holdLock(lock: string): Promise<void> {
     this.#worker.port.postMessage({ type: 'present', lock })
     return new Promise((resolve) => {
-      this.#leave = resolve
+      this.#releaseLock = resolve
     })
   }
 
   #end(): void {
-    clearTimeout(this.#patience)
+    clearTimeout(this.#firstResponseTimer)
     this.#worker.port.onmessage = null
     this.#worker.port.postMessage({ type: 'end' })
-    this.#leave?.()
+    this.#releaseLock?.()
   }
 
-  #replace(): void {
-    if (!this.#unheard || this.#successor) return
+  #fallBack(): void {
+    if (!this.#unacknowledged || this.#fallback) return
     this.#end()
-    this.#successor = ownEngine(this.#start, this.#ears)
-    for (const message of this.#unheard) this.#successor.post(message)
+    this.#fallback = startDedicatedWorker(this.#start, this.#callbacks)
+    for (const message of this.#unacknowledged) this.#fallback.post(message)
   }
 }

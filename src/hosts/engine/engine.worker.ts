@@ -2,7 +2,7 @@
 
 import descriptionsAddress from 'virtual:kubernetes-descriptions'
 import { type Descriptions, readDescriptionsWith } from '../../api/machinery/descriptions'
-import { PageEnd } from './page-end'
+import { PageConnection } from './page-end'
 import type { FromEngine, ToEngine } from './protocol'
 import { Session } from './session'
 import { Standby } from './standby'
@@ -12,7 +12,7 @@ import { Standby } from './standby'
  * gets a port for each page.
  */
 declare const self: DedicatedWorkerGlobalScope | SharedWorkerGlobalScope
-type Wire = Pick<MessagePort, 'postMessage' | 'onmessage'>
+type Port = Pick<MessagePort, 'postMessage' | 'onmessage'>
 type Post = (message: FromEngine) => void
 
 readDescriptionsWith(() => {
@@ -28,33 +28,33 @@ readDescriptionsWith(() => {
 
 /** The session that this worker runs. Undefined before the first page, and after a failure. */
 let standby: Standby | undefined
-let page: PageEnd | undefined
-let tell: Post = () => {}
+let page: PageConnection | undefined
+let postToPage: Post = () => {}
 
 /** Attaches a page to the session that it left before a reload, or else to a new one. */
-function welcome(start: Extract<ToEngine, { readonly type: 'start' }>, post: Post): void {
+function attachPage(start: Extract<ToEngine, { readonly type: 'start' }>, post: Post): void {
   const { spec, speed, past } = start
-  leave()
-  tell = post
+  detachPage()
+  postToPage = post
   if (past && standby?.canResume(past)) standby.resume()
   else {
     standby?.session.close()
     const session = new Session({ spec, speed, past, onFailure, catchesProgramErrors: true })
     standby = new Standby(session)
   }
-  page = new PageEnd(standby.session, post)
+  page = new PageConnection(standby.session, post)
 }
 
 /** Detaches the current page when its Web Lock becomes free, which happens when the page closes. */
-function leaveWith(lock: string): void {
-  const seen = page
+function detachOnRelease(lock: string): void {
+  const lockHolder = page
   navigator.locks.request(lock, () => {
-    if (page === seen) leave()
+    if (page === lockHolder) detachPage()
   })
 }
 
 /** Detaches the current page, if any, and suspends the session. */
-function leave(): void {
+function detachPage(): void {
   if (!page) return
   page.close()
   page = undefined
@@ -64,7 +64,7 @@ function leave(): void {
 async function onFailure(message: string): Promise<void> {
   const run = await standby?.session.run()
   standby = undefined
-  tell({ type: 'failed', message, ...(run ? { run } : {}) })
+  postToPage({ type: 'failed', message, ...(run ? { run } : {}) })
 }
 
 function end(): void {
@@ -72,12 +72,12 @@ function end(): void {
   self.close()
 }
 
-function serve(wire: Wire): void {
-  const post: Post = (message) => wire.postMessage(message)
-  wire.onmessage = ({ data }: MessageEvent<ToEngine>) => {
+function serve(port: Port): void {
+  const post: Post = (message) => port.postMessage(message)
+  port.onmessage = ({ data }: MessageEvent<ToEngine>) => {
     try {
-      if (data.type === 'start') welcome(data, post)
-      else if (data.type === 'present') leaveWith(data.lock)
+      if (data.type === 'start') attachPage(data, post)
+      else if (data.type === 'present') detachOnRelease(data.lock)
       else if (data.type === 'end') end()
       else if (page) page.receive(data)
       else throw new Error(`"${data.type}" came before "start"`)
@@ -89,5 +89,5 @@ function serve(wire: Wire): void {
 
 if ('onconnect' in self) {
   self.onconnect = ({ ports: [port] }) => port && serve(port)
-  self.onerror = (event) => tell({ type: 'failed', message: String(event) })
-} else serve(self as unknown as Wire)
+  self.onerror = (event) => postToPage({ type: 'failed', message: String(event) })
+} else serve(self as unknown as Port)

@@ -40,7 +40,7 @@ const onFailure = (message: string) => {
 }
 
 /** Applies a ConfigMap as a button on the page does, and returns kubectl's output. */
-function applied({ transport }: Session, name: string): Promise<string> {
+function applyConfigMap({ transport }: Session, name: string): Promise<string> {
   const command = ['kubectl', 'apply', '-f', 'tea.yaml']
   const text = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`
   const body = { files: { 'tea.yaml': text } }
@@ -57,7 +57,7 @@ function applied({ transport }: Session, name: string): Promise<string> {
 it("runs a button's command while the clock is paused, and again in a replay", async () => {
   const first = new Session({ spec, speed: 0, onFailure })
   await first.booted
-  expect(await applied(first, 'tea')).toBe('configmap/tea created\n')
+  expect(await applyConfigMap(first, 'tea')).toBe('configmap/tea created\n')
   const run = await first.run()
   expect(run.inputs.filter((input) => 'connection' in input)).toHaveLength(1)
   expect(run.objects).toMatchObject([{ metadata: { name: 'tea' } }])
@@ -65,8 +65,8 @@ it("runs a button's command while the clock is paused, and again in a replay", a
   const past = JSON.parse(JSON.stringify(run))
   const second = new Session({ spec, speed: 0, past, onFailure })
   // A user can press a button before the replay has finished.
-  expect(await applied(second, 'milk')).toBe('configmap/milk created\n')
-  expect(await applied(first, 'milk')).toBe('configmap/milk created\n')
+  expect(await applyConfigMap(second, 'milk')).toBe('configmap/milk created\n')
+  expect(await applyConfigMap(first, 'milk')).toBe('configmap/milk created\n')
   expect((await second.run()).traceHash).toBe((await first.run()).traceHash)
   expect((await second.run()).objects).toEqual((await first.run()).objects)
   first.close()

@@ -40,7 +40,7 @@ export class Journal {
    */
   perform(action: Action): Future<unknown> | undefined {
     const cluster = this.#cluster
-    if ('connection' in action) return void this.#connections.repeat(action)
+    if ('connection' in action) return void this.#connections.replay(action)
     if ('request' in action) return cluster.send(action.request)
     const { command } = action
     if (command.type === 'buildImage') return cluster.build(command)

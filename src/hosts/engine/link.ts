@@ -9,7 +9,7 @@ import type { RestoreReport } from '../../lab/outcome'
 import type { Run } from '../../lab/run'
 import type { LabState, TraceRecord } from '../../lab/state'
 import type { FromEngine, ToEngine } from './protocol'
-import { withChange } from './state-changes'
+import { applyStateChange } from './state-changes'
 
 /**
  * Receives the error of a failed engine. If the simulation itself crashed, `run` reproduces the
@@ -23,7 +23,7 @@ export interface EnginePort {
   close(): void
 }
 
-const noAnswer = (message: string): ApiResponse => ({
+const failureResponse = (message: string): ApiResponse => ({
   status: 0,
   body: { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, code: 0 },
 })
@@ -34,39 +34,39 @@ export function transportOver(link: EngineLink): Transport {
   return {
     send: <T>(request: ApiRequest, signal?: AbortSignalLike) => link.send<T>(request, signal),
     watch: <T>(request: ApiRequest, sink: WatchSink<T>) => link.watch(request, sink as WatchSink),
-    connect: (request, hear) => link.connect(request, hear),
+    connect: (request, onFrame) => link.connect(request, onFrame),
   }
 }
 
 export function labOver(link: EngineLink): LabChannel {
   return {
-    state: () => link.ask<LabState>((id) => ({ type: 'state', id })),
+    state: () => link.call<LabState>((id) => ({ type: 'state', id })),
     subscribe: (listener) => link.subscribe(listener),
     command: (commands: readonly LabCommand[]) =>
-      link.ask<readonly CommandResult[]>((id) => ({ type: 'command', id, commands })),
+      link.call<readonly CommandResult[]>((id) => ({ type: 'command', id, commands })),
     trace: (from, limit) =>
-      link.ask<readonly TraceRecord[]>((id) => ({ type: 'trace', id, from, limit })),
-    run: (from = 0) => link.ask<Run>((id) => ({ type: 'run', id, from })),
+      link.call<readonly TraceRecord[]>((id) => ({ type: 'trace', id, from, limit })),
+    run: (from = 0) => link.call<Run>((id) => ({ type: 'run', id, from })),
     restoreReport: () =>
-      link.ask<RestoreReport | undefined>((id) => ({ type: 'restoreReport', id })),
-    objects: (kinds) => link.ask<readonly KubeObject[]>((id) => ({ type: 'objects', id, kinds })),
+      link.call<RestoreReport | undefined>((id) => ({ type: 'restoreReport', id })),
+    objects: (kinds) => link.call<readonly KubeObject[]>((id) => ({ type: 'objects', id, kinds })),
     cancel: () => link.post({ type: 'cancel' }),
     inspect: (request) =>
-      link.ask<Inspection | undefined>((id) => ({ type: 'inspect', id, request })),
+      link.call<Inspection | undefined>((id) => ({ type: 'inspect', id, request })),
     observe: (what) => link.post({ type: 'observe', what }),
     subscribeMessages: (listener) => link.subscribeMessages(listener),
   }
 }
 
-interface Waiting {
-  answer(value: unknown): void
+interface PendingCall {
+  resolve(value: unknown): void
   fail(reason: string): void
 }
 
 /** The client side of the engine protocol. Matches responses and watch events to requests by id. */
 export class EngineLink {
   readonly #port: EnginePort
-  readonly #waiting = new Map<number, Waiting>()
+  readonly #pendingCalls = new Map<number, PendingCall>()
   readonly #watches = new Map<number, WatchSink>()
   readonly #connections = new Map<number, (frame: ConnectionFrame) => void>()
   readonly #stateListeners = new Set<(state: LabState) => void>()
@@ -86,15 +86,15 @@ export class EngineLink {
   }
 
   /** Sends a request and resolves to its result. Rejects if the engine has failed or was closed. */
-  ask<T>(message: (id: number) => ToEngine): Promise<T> {
+  call<T>(message: (id: number) => ToEngine): Promise<T> {
     return new Promise((resolve, reject) => {
       if (this.#failure) {
         reject(new Error(this.#failure))
         return
       }
       const id = ++this.#lastId
-      this.#waiting.set(id, {
-        answer: resolve as (value: unknown) => void,
+      this.#pendingCalls.set(id, {
+        resolve: resolve as (value: unknown) => void,
         fail: (reason) => reject(new Error(reason)),
       })
       this.post(message(id))
@@ -104,16 +104,19 @@ export class EngineLink {
   send<T>(request: ApiRequest, signal?: AbortSignalLike): Promise<ApiResponse<T>> {
     return new Promise((resolve) => {
       const id = ++this.#lastId
-      const answer = (response: unknown) => {
-        this.#waiting.delete(id)
+      const respond = (response: unknown) => {
+        this.#pendingCalls.delete(id)
         resolve(response as ApiResponse<T>)
       }
       if (this.#failure || signal?.aborted) {
-        answer(noAnswer(this.#failure ?? cancelled))
+        respond(failureResponse(this.#failure ?? cancelled))
         return
       }
-      this.#waiting.set(id, { answer, fail: (reason) => answer(noAnswer(reason)) })
-      signal?.addEventListener('abort', () => answer(noAnswer(cancelled)))
+      this.#pendingCalls.set(id, {
+        resolve: respond,
+        fail: (reason) => respond(failureResponse(reason)),
+      })
+      signal?.addEventListener('abort', () => respond(failureResponse(cancelled)))
       this.post({ type: 'send', id, request })
     })
   }
@@ -121,7 +124,7 @@ export class EngineLink {
   watch(request: ApiRequest, sink: WatchSink): { close(): void } {
     const id = ++this.#lastId
     if (this.#failure) {
-      sink.onClose(noAnswer(this.#failure))
+      sink.onClose(failureResponse(this.#failure))
       return { close: () => {} }
     }
     this.#watches.set(id, sink)
@@ -133,11 +136,11 @@ export class EngineLink {
     }
   }
 
-  connect(request: ApiRequest, hear: (frame: ConnectionFrame) => void): Connection {
+  connect(request: ApiRequest, onFrame: (frame: ConnectionFrame) => void): Connection {
     const id = ++this.#lastId
-    if (this.#failure) hear({ type: 'done', response: noAnswer(this.#failure) })
+    if (this.#failure) onFrame({ type: 'done', response: failureResponse(this.#failure) })
     else {
-      this.#connections.set(id, hear)
+      this.#connections.set(id, onFrame)
       this.post({ type: 'connect', id, request })
     }
     return {
@@ -170,12 +173,13 @@ export class EngineLink {
     this.#failure ??= reason
     const watches = [...this.#watches.values()]
     this.#watches.clear()
-    for (const sink of watches) sink.onClose(noAnswer(this.#failure))
+    for (const sink of watches) sink.onClose(failureResponse(this.#failure))
     const connections = [...this.#connections.values()]
     this.#connections.clear()
-    for (const hear of connections) hear({ type: 'done', response: noAnswer(this.#failure) })
-    for (const waiting of this.#waiting.values()) waiting.fail(this.#failure)
-    this.#waiting.clear()
+    for (const onFrame of connections)
+      onFrame({ type: 'done', response: failureResponse(this.#failure) })
+    for (const call of this.#pendingCalls.values()) call.fail(this.#failure)
+    this.#pendingCalls.clear()
   }
 
   fail(message: string, run?: Run): void {
@@ -206,13 +210,13 @@ export class EngineLink {
         break
       }
       case 'heard': {
-        const hear = this.#connections.get(message.id)
+        const onFrame = this.#connections.get(message.id)
         if (message.frame.type === 'done') this.#connections.delete(message.id)
-        hear?.(message.frame)
+        onFrame?.(message.frame)
         break
       }
       case 'changed':
-        this.#lastState = withChange(this.#lastState, message.change)
+        this.#lastState = applyStateChange(this.#lastState, message.change)
         for (const listener of this.#stateListeners) listener(this.#lastState)
         break
       case 'messages':
@@ -222,20 +226,20 @@ export class EngineLink {
         this.fail(message.message, message.run)
         break
       default:
-        this.#settle(message)
+        this.#resolveCall(message)
     }
   }
 
-  #settle(message: Extract<FromEngine, { readonly id: number }>): void {
-    const waiting = this.#waiting.get(message.id)
-    this.#waiting.delete(message.id)
-    if (message.type === 'answer') waiting?.answer(message.response)
-    else if (message.type === 'commanded') waiting?.answer(message.results)
-    else if (message.type === 'state') waiting?.answer(message.state)
-    else if (message.type === 'trace') waiting?.answer(message.records)
-    else if (message.type === 'run') waiting?.answer(message.run)
-    else if (message.type === 'objects') waiting?.answer(message.objects)
-    else if (message.type === 'restoreReport') waiting?.answer(message.report)
-    else if (message.type === 'inspected') waiting?.answer(message.inspection)
+  #resolveCall(message: Extract<FromEngine, { readonly id: number }>): void {
+    const call = this.#pendingCalls.get(message.id)
+    this.#pendingCalls.delete(message.id)
+    if (message.type === 'answer') call?.resolve(message.response)
+    else if (message.type === 'commanded') call?.resolve(message.results)
+    else if (message.type === 'state') call?.resolve(message.state)
+    else if (message.type === 'trace') call?.resolve(message.records)
+    else if (message.type === 'run') call?.resolve(message.run)
+    else if (message.type === 'objects') call?.resolve(message.objects)
+    else if (message.type === 'restoreReport') call?.resolve(message.report)
+    else if (message.type === 'inspected') call?.resolve(message.inspection)
   }
 }

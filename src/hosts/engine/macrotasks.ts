@@ -15,11 +15,11 @@ export function createTaskLoop(action: () => void): TaskLoop {
   const { setImmediate } = globalThis as { setImmediate?: SetImmediate }
   if (setImmediate) {
     let closed = false
-    const turn = () => {
+    const runTask = () => {
       if (!closed) action()
     }
     return {
-      next: () => void setImmediate(turn),
+      next: () => void setImmediate(runTask),
       close: () => {
         closed = true
       },

@@ -11,7 +11,7 @@ export class MessageFeed {
     return () => this.#listeners.delete(listener)
   }
 
-  tell(messages: readonly WireMessage[]): void {
+  publish(messages: readonly WireMessage[]): void {
     if (messages.length === 0) return
     for (const listener of this.#listeners) listener(messages)
   }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { type Micros, millis, seconds } from '../../sim/time'
-import { type Paced, Pacer, sliceMs } from './pacer'
+import { type PacedSimulation, Pacer, sliceMs } from './pacer'
 
 /** A fake simulation with periodic events, each of which costs `costMs` of wall time. */
-class Host implements Paced {
+class FakeSimulation implements PacedSimulation {
   now: Micros = 0
   wallMs = 1000
   handled = 0
@@ -37,170 +37,170 @@ class Host implements Paced {
   }
 }
 
-function begin(host: Host) {
-  const pacer = new Pacer(host, () => host.wallMs)
+function setUp(sim: FakeSimulation) {
+  const pacer = new Pacer(sim, () => sim.wallMs)
   /** Runs slices, and sleeps between them as the pacer requests, for `forMs` of wall time. */
-  const live = (forMs: number) => {
-    const until = host.wallMs + forMs
-    while (host.wallMs < until) {
-      const began = host.wallMs
+  const runForMs = (forMs: number) => {
+    const until = sim.wallMs + forMs
+    while (sim.wallMs < until) {
+      const startedMs = sim.wallMs
       const waitMs = pacer.slice()
-      expect(host.wallMs - began).toBeLessThan(sliceMs + 50 * host.costMs + 1)
-      host.wallMs = Math.min(until, host.wallMs + (waitMs || 0.01))
+      expect(sim.wallMs - startedMs).toBeLessThan(sliceMs + 50 * sim.costMs + 1)
+      sim.wallMs = Math.min(until, sim.wallMs + (waitMs || 0.01))
     }
     pacer.slice()
   }
-  return { pacer, live }
+  return { pacer, live: runForMs }
 }
 
 describe('pacer', () => {
   it.each([0.5, 1, 10, 60])('follows the wall clock at speed %f', (speed) => {
-    const host = new Host(millis(3))
-    const { pacer, live } = begin(host)
+    const sim = new FakeSimulation(millis(3))
+    const { pacer, live: runForMs } = setUp(sim)
     pacer.speed = speed
-    live(2000)
-    expect(host.now).toBe(seconds(2) * speed)
+    runForMs(2000)
+    expect(sim.now).toBe(seconds(2) * speed)
     pacer.speed = 2
-    live(500)
-    expect(host.now).toBe(seconds(2) * speed + seconds(1))
+    runForMs(500)
+    expect(sim.now).toBe(seconds(2) * speed + seconds(1))
   })
 
   it('stands still while paused, and requests no further slice', () => {
-    const host = new Host(millis(1))
-    const { pacer, live } = begin(host)
+    const sim = new FakeSimulation(millis(1))
+    const { pacer, live: runForMs } = setUp(sim)
     expect(pacer.slice()).toBe(Number.POSITIVE_INFINITY)
-    live(5000)
-    expect(host.now).toBe(0)
+    runForMs(5000)
+    expect(sim.now).toBe(0)
     pacer.speed = 1
-    live(100)
-    expect(host.now).toBe(millis(100))
+    runForMs(100)
+    expect(sim.now).toBe(millis(100))
   })
 
   it('handles many events per wake-up, unless the user is waiting for a response', () => {
-    const host = new Host(millis(2))
-    const { pacer } = begin(host)
+    const sim = new FakeSimulation(millis(2))
+    const { pacer } = setUp(sim)
     pacer.speed = 1
     expect(pacer.slice()).toBeGreaterThan(10)
     expect(pacer.slice(true)).toBe(2)
   })
 
   it('falls behind on a slow host, and does not catch up', () => {
-    const host = new Host(millis(1), 0.1)
-    const { pacer, live } = begin(host)
+    const sim = new FakeSimulation(millis(1), 0.1)
+    const { pacer, live: runForMs } = setUp(sim)
     pacer.speed = 60
-    live(1000)
-    expect(host.now / seconds(1)).toBeCloseTo(10, 0)
-    const before = host.now
-    host.costMs = 0
-    live(100)
-    expect(host.now - before).toBeLessThanOrEqual(seconds(8))
+    runForMs(1000)
+    expect(sim.now / seconds(1)).toBeCloseTo(10, 0)
+    const before = sim.now
+    sim.costMs = 0
+    runForMs(100)
+    expect(sim.now - before).toBeLessThanOrEqual(seconds(8))
   })
 
   it('skips the time for which the host was frozen, apart from one slice', () => {
-    const host = new Host(millis(1), 0.01)
-    const { pacer, live } = begin(host)
+    const sim = new FakeSimulation(millis(1), 0.01)
+    const { pacer, live: runForMs } = setUp(sim)
     pacer.speed = 1
-    live(100)
-    const before = host.now
-    host.wallMs += 3_600_000
-    live(1000)
-    expect(host.now - before).toBeLessThan(seconds(3))
+    runForMs(100)
+    const before = sim.now
+    sim.wallMs += 3_600_000
+    runForMs(1000)
+    expect(sim.now - before).toBeLessThan(seconds(3))
   })
 
   it('sleeps until the next event is due, but for at most 100 ms', () => {
-    const rare = begin(new Host(millis(40)))
+    const rare = setUp(new FakeSimulation(millis(40)))
     rare.pacer.speed = 2
     expect(rare.pacer.slice()).toBe(20)
-    const never = begin(new Host(seconds(60)))
+    const never = setUp(new FakeSimulation(seconds(60)))
     never.pacer.speed = 1
     expect(never.pacer.slice()).toBe(100)
   })
 
   it('at max speed, runs as fast as possible and stops within a second of the last event', () => {
-    const host = new Host(millis(1), 0.001, seconds(30))
-    const { pacer, live } = begin(host)
+    const sim = new FakeSimulation(millis(1), 0.001, seconds(30))
+    const { pacer, live: runForMs } = setUp(sim)
     pacer.speed = 'max'
-    live(1000)
-    expect(host.handled).toBe(30_000)
-    expect(host.now).toBeLessThanOrEqual(seconds(31))
+    runForMs(1000)
+    expect(sim.handled).toBe(30_000)
+    expect(sim.now).toBeLessThanOrEqual(seconds(31))
   })
 
   it.each([0, 1, 'max'] as const)(
     'runs to a goal as fast as possible at speed %s, then returns to that speed',
     (speed) => {
-      const host = new Host(millis(1), 0.01, seconds(3600))
-      const { pacer, live } = begin(host)
+      const sim = new FakeSimulation(millis(1), 0.01, seconds(3600))
+      const { pacer, live: runForMs } = setUp(sim)
       pacer.speed = speed
-      const ends: boolean[] = []
-      pacer.runTo({ latest: seconds(60), done: (inTime) => void ends.push(inTime) })
-      while (ends.length === 0) expect(pacer.slice()).toBe(0)
-      expect(ends).toEqual([true])
-      expect(host.now).toBe(seconds(60))
-      live(500)
-      if (speed === 0) expect(host.now).toBe(seconds(60))
-      if (speed === 1) expect(host.now).toBe(seconds(60.5))
-      if (speed === 'max') expect(host.now).toBeGreaterThan(seconds(61))
+      const results: boolean[] = []
+      pacer.runTo({ latest: seconds(60), done: (inTime) => void results.push(inTime) })
+      while (results.length === 0) expect(pacer.slice()).toBe(0)
+      expect(results).toEqual([true])
+      expect(sim.now).toBe(seconds(60))
+      runForMs(500)
+      if (speed === 0) expect(sim.now).toBe(seconds(60))
+      if (speed === 1) expect(sim.now).toBe(seconds(60.5))
+      if (speed === 'max') expect(sim.now).toBeGreaterThan(seconds(61))
     },
   )
 
   it.each([0, 0.02, 0.9, 3])(
     'ends a goal at the same virtual time when an event costs %f ms',
     (costMs) => {
-      const host = new Host(700, costMs)
-      const { pacer } = begin(host)
-      const ends: boolean[] = []
+      const sim = new FakeSimulation(700, costMs)
+      const { pacer } = setUp(sim)
+      const results: boolean[] = []
       pacer.runTo({
         latest: seconds(60),
-        reached: () => host.now >= seconds(10.5),
+        reached: () => sim.now >= seconds(10.5),
         every: seconds(1),
-        done: (inTime) => void ends.push(inTime),
+        done: (inTime) => void results.push(inTime),
       })
-      while (ends.length === 0) pacer.slice()
-      expect(ends).toEqual([true])
-      expect(host.now).toBe(seconds(11))
+      while (results.length === 0) pacer.slice()
+      expect(results).toEqual([true])
+      expect(sim.now).toBe(seconds(11))
     },
   )
 
   it.each([0, 3])('checks a goal after each event when an event costs %f ms', (costMs) => {
-    const host = new Host(700, costMs)
-    const { pacer } = begin(host)
-    const ends: boolean[] = []
+    const sim = new FakeSimulation(700, costMs)
+    const { pacer } = setUp(sim)
+    const results: boolean[] = []
     pacer.runTo({
       latest: seconds(60),
-      reached: () => host.handled === 1234,
+      reached: () => sim.handled === 1234,
       every: 'event',
-      done: (inTime) => void ends.push(inTime),
+      done: (inTime) => void results.push(inTime),
     })
-    while (ends.length === 0) pacer.slice()
-    expect(ends).toEqual([true])
-    expect(host.now).toBe(1234 * 700)
+    while (results.length === 0) pacer.slice()
+    expect(results).toEqual([true])
+    expect(sim.now).toBe(1234 * 700)
   })
 
   it('fails a goal that is abandoned, or when no event is left', () => {
-    const host = new Host(millis(1), 0.1, seconds(20))
-    const { pacer } = begin(host)
-    const ends: boolean[] = []
+    const sim = new FakeSimulation(millis(1), 0.1, seconds(20))
+    const { pacer } = setUp(sim)
+    const results: boolean[] = []
     const never = {
       reached: () => false,
       every: 'event',
-      done: (inTime: boolean) => void ends.push(inTime),
+      done: (inTime: boolean) => void results.push(inTime),
     } as const
     pacer.runTo({ latest: seconds(60), ...never })
     pacer.slice()
     pacer.abandon()
     pacer.abandon()
-    expect(ends).toEqual([false])
-    expect(host.now).toBeLessThan(seconds(1))
+    expect(results).toEqual([false])
+    expect(sim.now).toBeLessThan(seconds(1))
     expect(pacer.slice()).toBe(Number.POSITIVE_INFINITY)
     pacer.runTo({ latest: seconds(30), ...never })
-    while (ends.length < 2) pacer.slice()
-    expect(ends).toEqual([false, false])
-    expect(host.now).toBe(seconds(30))
+    while (results.length < 2) pacer.slice()
+    expect(results).toEqual([false, false])
+    expect(sim.now).toBe(seconds(30))
   })
 
   it('fails a goal at its deadline, or when another goal replaces it', () => {
-    const host = new Host(millis(7))
-    const { pacer } = begin(host)
+    const sim = new FakeSimulation(millis(7))
+    const { pacer } = setUp(sim)
     const results: string[] = []
     const goal = (name: string, latest: Micros) => ({
       latest,
@@ -212,6 +212,6 @@ describe('pacer', () => {
     pacer.runTo(goal('second', seconds(2.5)))
     while (results.length < 2) pacer.slice()
     expect(results).toEqual(['first false', 'second false'])
-    expect(host.now).toBe(seconds(2.5))
+    expect(sim.now).toBe(seconds(2.5))
   })
 })

@@ -1,7 +1,7 @@
 import { type Micros, seconds } from '../../sim/time'
 
 /** The part of the simulation that the pacer drives. */
-export interface Paced {
+export interface PacedSimulation {
   readonly now: Micros
   readonly nextEventTime: Micros | undefined
   /** Handles at most `eventsMax` events up to `time`. Returns true if the clock reached `time`. */
@@ -21,10 +21,10 @@ export interface Goal {
 }
 
 /** A condition that a command waits for, with the error message for a timeout. */
-export interface Towards {
+export interface WaitCondition {
   readonly reached: () => boolean
   readonly every: Micros | 'event'
-  readonly late: string
+  readonly timeoutError: string
 }
 
 export type Speed = number | 'max'
@@ -32,11 +32,11 @@ export type Speed = number | 'max'
 /** The wall time after which a slice of work yields to the host's event loop. */
 export const sliceMs = 8
 /** The longest sleep between two slices. */
-const idleMs = 100
+const sleepMaxMs = 100
 /** The shortest sleep between two slices: about one frame, because waking up has a cost. */
-const restMs = 16
+const sleepMinMs = 16
 /** The shortest sleep between two slices while the user is waiting for a response. */
-const hurryMs = 1
+const urgentSleepMinMs = 1
 /**
  * The number of events between two reads of the wall clock. One event of a busy program can take
  * milliseconds.
@@ -50,17 +50,17 @@ const strideMax = seconds(1)
  * slow, or was frozen, falls behind and catches up on at most one sleep.
  */
 export class Pacer {
-  readonly #paced: Paced
+  readonly #sim: PacedSimulation
   readonly #wallMs: () => number
   #speed: Speed = 0
   #anchorWallMs = 0
   #anchorTime: Micros = 0
   #goal: Goal | undefined
   /** The virtual time at which the goal's condition is checked next. */
-  #stop: Micros = 0
+  #nextCheck: Micros = 0
 
-  constructor(paced: Paced, wallMs: () => number) {
-    this.#paced = paced
+  constructor(sim: PacedSimulation, wallMs: () => number) {
+    this.#sim = sim
     this.#wallMs = wallMs
   }
 
@@ -76,7 +76,7 @@ export class Pacer {
   runTo(goal: Goal): void {
     this.#goal?.done(false)
     this.#goal = goal
-    this.#aim(goal)
+    this.#scheduleCheck(goal)
   }
 
   /** Ends the current goal, if any, as not reached. */
@@ -88,78 +88,78 @@ export class Pacer {
    * Works for at most `sliceMs`, and returns the milliseconds to sleep before the next slice. If
    * `isUserWaiting`, the sleep ends when the next event is due.
    */
-  slice(hurry = false): number {
-    const deadline = this.#wallMs() + sliceMs
+  slice(isUserWaiting = false): number {
+    const sliceEndMs = this.#wallMs() + sliceMs
     if (this.#goal) {
-      if (this.#goal.every === 'event') this.#stepAlong(this.#goal, deadline)
-      else this.#pursue(this.#goal, deadline)
+      if (this.#goal.every === 'event') this.#stepTowardGoal(this.#goal, sliceEndMs)
+      else this.#runTowardGoal(this.#goal, sliceEndMs)
       return 0
     }
     if (this.#speed === 0) return Number.POSITIVE_INFINITY
-    if (this.#speed === 'max') return this.#flatOut(deadline)
+    if (this.#speed === 'max') return this.#runAtMaxSpeed(sliceEndMs)
     const elapsedMs = this.#wallMs() - this.#anchorWallMs
     const target = this.#anchorTime + Math.floor(elapsedMs * 1000 * this.#speed)
-    if (!this.#run(target, deadline)) {
+    if (!this.#run(target, sliceEndMs)) {
       // Catch up on the time of one sleep and drop the rest, because an overloaded host never
       // sleeps.
-      if (target - this.#paced.now > restMs * 1000 * this.#speed) this.#anchor(restMs)
+      if (target - this.#sim.now > sleepMinMs * 1000 * this.#speed) this.#anchor(sleepMinMs)
       return 0
     }
-    const next = this.#paced.nextEventTime
-    if (next === undefined) return idleMs
+    const next = this.#sim.nextEventTime
+    if (next === undefined) return sleepMaxMs
     const wait = (next - target) / (1000 * this.#speed)
-    return Math.min(idleMs, Math.max(hurry ? hurryMs : restMs, wait))
+    return Math.min(sleepMaxMs, Math.max(isUserWaiting ? urgentSleepMinMs : sleepMinMs, wait))
   }
 
   /**
    * Runs at max speed. Time moves from event to event, so that it doesn't race ahead when there are
    * none.
    */
-  #flatOut(deadline: number): number {
+  #runAtMaxSpeed(sliceEndMs: number): number {
     do {
-      const next = this.#paced.nextEventTime
-      if (next === undefined) return idleMs
-      if (!this.#run(next + strideMax, deadline)) return 0
-    } while (this.#wallMs() < deadline)
+      const next = this.#sim.nextEventTime
+      if (next === undefined) return sleepMaxMs
+      if (!this.#run(next + strideMax, sliceEndMs)) return 0
+    } while (this.#wallMs() < sliceEndMs)
     return 0
   }
 
-  #pursue(goal: Goal, deadline: number): void {
+  #runTowardGoal(goal: Goal, sliceEndMs: number): void {
     do {
-      if (!this.#run(this.#stop, deadline)) return
+      if (!this.#run(this.#nextCheck, sliceEndMs)) return
       if (goal.reached?.()) {
         this.#finish(goal, true)
         return
       }
-      if (this.#paced.now >= goal.latest) {
+      if (this.#sim.now >= goal.latest) {
         this.#finish(goal, goal.reached === undefined)
         return
       }
-      this.#aim(goal)
-    } while (this.#wallMs() < deadline)
+      this.#scheduleCheck(goal)
+    } while (this.#wallMs() < sliceEndMs)
   }
 
   /** Runs toward a goal one event at a time, checking its condition after each. */
-  #stepAlong(goal: Goal, deadline: number): void {
+  #stepTowardGoal(goal: Goal, sliceEndMs: number): void {
     do {
       for (let n = 0; n < chunkEvents; n++) {
-        const next = this.#paced.nextEventTime
+        const next = this.#sim.nextEventTime
         if (next === undefined || next > goal.latest) {
-          this.#paced.runUntil(goal.latest, chunkEvents)
+          this.#sim.runUntil(goal.latest, chunkEvents)
           this.#finish(goal, false)
           return
         }
-        this.#paced.runUntil(next, 1)
+        this.#sim.runUntil(next, 1)
         if (goal.reached?.()) {
           this.#finish(goal, true)
           return
         }
       }
-    } while (this.#wallMs() < deadline)
+    } while (this.#wallMs() < sliceEndMs)
   }
 
-  #aim({ latest, every }: Goal): void {
-    this.#stop = typeof every === 'number' ? Math.min(latest, this.#paced.now + every) : latest
+  #scheduleCheck({ latest, every }: Goal): void {
+    this.#nextCheck = typeof every === 'number' ? Math.min(latest, this.#sim.now + every) : latest
   }
 
   #finish(goal: Goal, inTime: boolean): void {
@@ -168,9 +168,9 @@ export class Pacer {
     goal.done(inTime)
   }
 
-  #run(time: Micros, deadline: number): boolean {
-    while (!this.#paced.runUntil(time, chunkEvents)) {
-      if (this.#wallMs() >= deadline) return false
+  #run(time: Micros, sliceEndMs: number): boolean {
+    while (!this.#sim.runUntil(time, chunkEvents)) {
+      if (this.#wallMs() >= sliceEndMs) return false
     }
     return true
   }
@@ -181,6 +181,6 @@ export class Pacer {
    */
   #anchor(agoMs = 0): void {
     this.#anchorWallMs = this.#wallMs() - agoMs
-    this.#anchorTime = this.#paced.now
+    this.#anchorTime = this.#sim.now
   }
 }

@@ -8,7 +8,7 @@ import { WatchBatches } from './watch-batches'
 const flushEveryMs = 100
 
 /** Serves one page in the worker: handles its requests, pushes state changes and batches watch events. */
-export class PageEnd {
+export class PageConnection {
   readonly #handler: RequestHandler
   readonly #post: (message: FromEngine) => void
   readonly #batches = new WatchBatches()

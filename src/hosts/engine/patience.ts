@@ -2,39 +2,39 @@
 // other durations are virtual time.
 import { millis, minutes, seconds } from '../../sim/time'
 
-export const bootMax = minutes(10)
+export const bootTimeout = minutes(10)
 /**
  * How often a boot or a restore checks its progress. This must be shorter than the margin of
  * `Cluster.needsExtras`.
  */
-export const bootCheckEvery = millis(100)
-export const settleDefault = minutes(10)
+export const bootPollInterval = millis(100)
+export const defaultSettleTimeout = minutes(10)
 /** How long a step to the next API write waits for one. */
-export const apiWriteMax = minutes(10)
-export const checkEvery = seconds(1)
+export const apiWriteTimeout = minutes(10)
+export const settlePollInterval = seconds(1)
 /** How often a command checks whether its result has arrived. */
-export const answerEvery = millis(1)
+export const resultPollInterval = millis(1)
 /**
  * The virtual time that a shell gets for its input while the clock is paused. A slower command must
  * wait for the user to resume.
  */
-export const answerPausedMax = seconds(2)
-export const publishEveryMs = 100
+export const pausedShellTimeout = seconds(2)
+export const publishIntervalMs = 100
 /** The interval between state updates during the boot, which drawing would slow down. */
-export const publishSeldomMs = 300
+export const bootPublishIntervalMs = 300
 /**
  * For this long after terminal input, the engine sleeps as little as possible, so that the output
  * appears promptly.
  */
-export const attentiveMs = 100
-export const requestMax = minutes(2)
+export const typingWindowMs = 100
+export const trafficRequestTimeout = minutes(2)
 /**
  * The timeout of a typed line. It is long because a line such as `kubectl wait` may wait for the
  * cluster.
  */
-export const typedMax = minutes(30)
+export const typedLineTimeout = minutes(30)
 /** The timeout of an image build. Each of a Dockerfile's many instructions may take minutes. */
-export const buildMax = minutes(600)
+export const buildTimeout = minutes(600)
 /**
  * The highest speed at which the page shows network messages. Above it, the user couldn't follow
  * them.

@@ -12,7 +12,7 @@ afterEach(() => {
   for (const session of open.splice(0)) session.close()
 })
 
-async function begin(past?: Past): Promise<Session> {
+async function startSession(past?: Past): Promise<Session> {
   const onFailure = (message: string) => {
     throw new Error(message)
   }
@@ -36,7 +36,7 @@ const web = {
   },
 }
 const path = '/apis/apps/v1/namespaces/default/deployments'
-const evening: readonly LabCommand[] = [
+const faultCommands: readonly LabCommand[] = [
   { type: 'advance', by: '3s' },
   { type: 'powerOff', machine: 'worker-2' },
   { type: 'step' },
@@ -49,12 +49,12 @@ const evening: readonly LabCommand[] = [
 
 describe('a replayed run', () => {
   it('K20 reaches the same state', async () => {
-    const first = await begin()
+    const first = await startSession()
     const sent = first.transport.send({ method: 'POST', path, body: web })
-    await first.command(evening)
+    await first.command(faultCommands)
     await sent
     const run = await first.run()
-    const second = await begin(JSON.parse(JSON.stringify(run)))
+    const second = await startSession(JSON.parse(JSON.stringify(run)))
     const now = { at: run.time, command: { type: 'speed', speed: 0 } }
     expect(await second.run()).toEqual({ ...run, inputs: [...run.inputs, now] })
     const more: LabCommand[] = [{ type: 'advance', by: '1m' }]
@@ -64,7 +64,7 @@ describe('a replayed run', () => {
   })
 
   it('K20 includes the images that the user built and described', async () => {
-    const first = await begin()
+    const first = await startSession()
     const dockerfile = 'FROM alpine\nRUN apk add curl\nCOPY a.txt /\nCMD cat /a.txt'
     const results = await first.command([
       { type: 'buildImage', image: 'my-app:1.0', dockerfile, files: { 'a.txt': 'hello' } },
@@ -89,14 +89,14 @@ describe('a replayed run', () => {
       await sent
     }
     const run = await first.run()
-    const second = await begin(JSON.parse(JSON.stringify(run)))
+    const second = await startSession(JSON.parse(JSON.stringify(run)))
     expect((await second.run()).traceHash).toBe(run.traceHash)
     const path = '/api/v1/namespaces/default/pods/my-api/log'
     expect((await second.transport.send({ method: 'GET', path })).body).toBe('listening\n')
   })
 
   it('K20 includes the input to a container', async () => {
-    const first = await begin()
+    const first = await startSession()
     const sent = first.transport.send({ method: 'POST', path, body: web })
     await first.command([{ type: 'advance', by: '30s' }])
     await sent
@@ -105,20 +105,20 @@ describe('a replayed run', () => {
       path: '/api/v1/namespaces/default/pods',
     })
     const { name } = (pods.body as { items: readonly KubeObject[] }).items[0]?.metadata ?? {}
-    const heard: ConnectionFrame[] = []
+    const frames: ConnectionFrame[] = []
     const request: ApiRequest = {
       method: 'POST',
       path: `/api/v1/namespaces/default/pods/${name}/exec`,
       query: { stdin: 'true', stdout: 'true' },
       command: ['sleep', '1000'],
     }
-    const connection = first.transport.connect(request, (frame) => heard.push(frame))
+    const connection = first.transport.connect(request, (frame) => frames.push(frame))
     await first.command([{ type: 'advance', by: '1s' }])
     connection.send({ type: 'bytes', channel: 0, bytes: 'hostname\n' })
     await first.command([{ type: 'advance', by: '1s' }])
-    expect(heard[0]).toEqual({ type: 'open' })
+    expect(frames[0]).toEqual({ type: 'open' })
     const run = await first.run()
-    const second = await begin(JSON.parse(JSON.stringify(run)))
+    const second = await startSession(JSON.parse(JSON.stringify(run)))
     expect((await second.run()).traceHash).toBe(run.traceHash)
     // The exec client no longer exists, so its connection is hung up when the clock resumes.
     await second.command([{ type: 'speed', speed: 'max' }])
@@ -126,8 +126,8 @@ describe('a replayed run', () => {
   })
 
   it('K21 is the same whether or not a page was reading the API', async () => {
-    const first = await begin()
-    let [events, answers] = [0, 0]
+    const first = await startSession()
+    let [events, responses] = [0, 0]
     const watches = ['/api/v1/pods', '/api/v1/nodes', '/api/v1/events'].map((watched) =>
       first.transport.watch(
         { method: 'GET', path: watched, query: { watch: 'true' } },
@@ -137,20 +137,20 @@ describe('a replayed run', () => {
     // A wall-clock timer sends these reads, so their virtual times differ from run to run.
     const reading = setInterval(async () => {
       const query = { dryRun: 'All' }
-      const tried = { ...web, metadata: { generateName: 'tried-' } }
-      await first.transport.send({ method: 'POST', path, body: tried, query })
+      const dryRunBody = { ...web, metadata: { generateName: 'tried-' } }
+      await first.transport.send({ method: 'POST', path, body: dryRunBody, query })
       const { status } = await first.transport.send({ method: 'GET', path: '/api/v1/pods' })
-      if (status === 200) answers++
+      if (status === 200) responses++
     }, 1)
     const sent = first.transport.send({ method: 'POST', path, body: web })
-    await first.command(evening)
+    await first.command(faultCommands)
     await sent
     clearInterval(reading)
     for (const watch of watches) watch.close()
     const run = await first.run()
-    expect(Math.min(events, answers)).toBeGreaterThan(10)
+    expect(Math.min(events, responses)).toBeGreaterThan(10)
     expect(run.inputs.filter((input) => 'request' in input)).toHaveLength(1)
-    const alone = await begin(JSON.parse(JSON.stringify(run)))
-    expect((await alone.run()).traceHash).toBe(run.traceHash)
+    const replayed = await startSession(JSON.parse(JSON.stringify(run)))
+    expect((await replayed.run()).traceHash).toBe(run.traceHash)
   })
 })

@@ -8,7 +8,7 @@ import { Standby } from './standby'
 
 const open: Session[] = []
 
-async function begin(changes: Partial<ClusterSpec> = {}): Promise<Session> {
+async function startSession(changes: Partial<ClusterSpec> = {}): Promise<Session> {
   const spec = { ...defaultSpec, masters: 1, workers: 1, ...changes }
   const session = new Session({
     spec,
@@ -28,7 +28,7 @@ afterEach(() => {
 
 describe('a session', () => {
   it('advances to a time, and stays put if that time has passed', async () => {
-    const session = await begin()
+    const session = await startSession()
     const { time } = await session.state()
     const moments = [time + seconds(5), time, time + 40 * 24 * 3_600_000_000]
     const results = await session.command(
@@ -44,7 +44,7 @@ describe('a session', () => {
   it('steps to the exact event of an API write, at the same time on every run', async () => {
     const times: number[] = []
     for (let run = 0; run < 2; run++) {
-      const session = await begin()
+      const session = await startSession()
       const before = session.cluster.revision
       const [result] = await session.command([{ type: 'step', to: 'apiWrite' }])
       expect(result?.ok).toBe(true)
@@ -57,7 +57,7 @@ describe('a session', () => {
   })
 
   it('times out waiting for an API write when etcd has no quorum', async () => {
-    const session = await begin({ masters: 3 })
+    const session = await startSession({ masters: 3 })
     const results = await session.command([
       { type: 'powerOff', machine: 'master-1' },
       { type: 'powerOff', machine: 'master-2' },
@@ -68,15 +68,15 @@ describe('a session', () => {
   })
 
   it('cancels only the running command', async () => {
-    const session = await begin()
+    const session = await startSession()
     const { time } = await session.state()
-    const answers = session.command([
+    const pending = session.command([
       { type: 'advance', by: '720h' },
       { type: 'advance', by: '1s' },
     ])
     await new Promise((resolve) => setTimeout(resolve, 50))
     session.cancel()
-    const [cancelled, next] = await answers
+    const [cancelled, next] = await pending
     expect(cancelled).toMatchObject({ ok: false, error: 'cancelled' })
     expect(cancelled?.time).toBeGreaterThan(time)
     expect(next).toEqual({ ok: true, time: (cancelled?.time ?? 0) + seconds(1) })
@@ -85,29 +85,31 @@ describe('a session', () => {
   })
 
   it('publishes messages between machines only while the user could follow them', async () => {
-    const session = await begin({ masters: 3 })
-    const heard: WireMessage[] = []
-    const stop = session.subscribeMessages((messages) => void heard.push(...messages))
+    const session = await startSession({ masters: 3 })
+    const received: WireMessage[] = []
+    const stop = session.subscribeMessages((messages) => void received.push(...messages))
     await session.command([{ type: 'step', to: 'apiWrite' }])
-    expect(heard).toEqual([])
+    expect(received).toEqual([])
     session.observe({ messages: true })
     await session.command([{ type: 'advance', by: '30s' }])
-    expect(heard).toEqual([])
+    expect(received).toEqual([])
     const [step] = await session.command([{ type: 'step', to: 'apiWrite' }])
-    expect(new Set(heard.map(({ kind }) => kind))).toContain('raft')
-    expect(heard.every(({ from, to }) => from !== to)).toBe(true)
-    expect(heard.every(({ sentAt, arrivesAt }) => arrivesAt > sentAt)).toBe(true)
-    expect(heard.every(({ sentAt }) => sentAt <= (step?.time ?? 0))).toBe(true)
-    expect(heard.map(({ label }) => label)).toContainEqual(expect.stringMatching(/^MsgApp 1 entry/))
+    expect(new Set(received.map(({ kind }) => kind))).toContain('raft')
+    expect(received.every(({ from, to }) => from !== to)).toBe(true)
+    expect(received.every(({ sentAt, arrivesAt }) => arrivesAt > sentAt)).toBe(true)
+    expect(received.every(({ sentAt }) => sentAt <= (step?.time ?? 0))).toBe(true)
+    expect(received.map(({ label }) => label)).toContainEqual(
+      expect.stringMatching(/^MsgApp 1 entry/),
+    )
 
-    heard.length = 0
+    received.length = 0
     const path = '/api/v1/namespaces/default/configmaps'
     const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'seen' } }
     const sent = session.transport.send({ method: 'POST', path, body })
     await session.command([{ type: 'speed', speed: 0.1 }])
     expect(await sent).toMatchObject({ status: 201 })
-    const own = heard.filter(({ kind, label }) => kind === 'api' && label.endsWith(path))
-    const labels = own.map((m) => [m.from, m.to, m.label])
+    const apiMessages = received.filter(({ kind, label }) => kind === 'api' && label.endsWith(path))
+    const labels = apiMessages.map((m) => [m.from, m.to, m.label])
     const master = labels[1]?.[1]
     expect(labels).toEqual([
       ['outside', 'lb-1', `POST ${path}`],
@@ -116,22 +118,22 @@ describe('a session', () => {
       ['lb-1', 'outside', `201 POST ${path}`],
     ])
 
-    heard.length = 0
+    received.length = 0
     await session.command([{ type: 'speed', speed: 1 }])
     await session.command([{ type: 'request', from: 'outside', url: 'http://kubernetes.default' }])
-    expect(heard).toEqual([])
+    expect(received).toEqual([])
     await session.command([{ type: 'speed', speed: 0 }])
     await session.command([{ type: 'request', from: 'outside', url: 'http://kubernetes.default' }])
-    const traffic = heard.filter(({ kind }) => kind === 'traffic')
+    const traffic = received.filter(({ kind }) => kind === 'traffic')
     expect(traffic[0]?.label).toBe('GET http://kubernetes.default')
-    heard.length = 0
+    received.length = 0
     stop()
     await session.command([{ type: 'step', to: 'apiWrite' }])
-    expect(heard).toEqual([])
+    expect(received).toEqual([])
   })
 
   it('rejects a request from a machine or pod that does not exist', async () => {
-    const session = await begin()
+    const session = await startSession()
     const url = 'http://kubernetes.default'
     const [machine, pod] = await session.command([
       { type: 'request', from: 'worker-99', url },
@@ -145,30 +147,30 @@ describe('a session', () => {
   })
 
   it('K21 serves reads while paused, without changing its state', async () => {
-    const session = await begin()
+    const session = await startSession()
     const before = await session.state()
     const events: string[] = []
     const watch = session.transport.watch<KubeObject>(
       { method: 'GET', path: '/api/v1/nodes', query: { watch: 'true' } },
       { onEvent: ({ object }) => events.push(object.metadata.name), onClose: () => {} },
     )
-    const answer = await session.transport.send({ method: 'GET', path: '/api/v1/pods' })
-    expect(answer.status).toBe(200)
+    const response = await session.transport.send({ method: 'GET', path: '/api/v1/pods' })
+    expect(response.status).toBe(200)
     expect(events).toEqual(['master-1', 'worker-1'])
     watch.close()
     expect(await session.state()).toEqual(before)
   })
 
   it('pauses on standby, resumes at the same speed, and replays to the same hash', async () => {
-    const session = await begin()
+    const session = await startSession()
     await session.command([{ type: 'speed', speed: 0.5 }])
     const path = '/api/v1/namespaces/kube-system/pods/etcd-master-1/attach'
     session.transport.connect({ method: 'POST', path, query: { stdin: 'true' } }, () => {})
     const standby = new Standby(session)
     await standby.suspend()
-    const left = await session.state()
+    const suspended = await session.state()
     await new Promise((resolve) => setTimeout(resolve, 50))
-    expect((await session.state()).time).toBe(left.time)
+    expect((await session.state()).time).toBe(suspended.time)
     await standby.resume()
     expect((await session.state()).speed).toBe(0.5)
 
@@ -176,19 +178,19 @@ describe('a session', () => {
     const run = await session.run()
     expect(run.inputs).toContainEqual(expect.objectContaining({ said: { type: 'hangUp' } }))
     expect(standby.canResume(run)).toBe(true)
-    const again = new Session({ spec: run.spec, speed: 0, past: run, onFailure: () => {} })
-    open.push(again)
-    await again.command([{ type: 'speed', speed: 0 }])
-    expect(standby.canResume(await again.run())).toBe(false)
-    expect((await again.run()).traceHash).toBe(run.traceHash)
+    const replayed = new Session({ spec: run.spec, speed: 0, past: run, onFailure: () => {} })
+    open.push(replayed)
+    await replayed.command([{ type: 'speed', speed: 0 }])
+    expect(standby.canResume(await replayed.run())).toBe(false)
+    expect((await replayed.run()).traceHash).toBe(run.traceHash)
   })
 
   it('fails all pending commands and requests when it closes', async () => {
-    const session = await begin()
+    const session = await startSession()
     const running = session.command([{ type: 'advance', by: '720h' }, { type: 'step' }])
     const waiting = session.command([{ type: 'settle' }])
     await new Promise((resolve) => setTimeout(resolve, 0))
-    const asked = session.transport.send({ method: 'DELETE', path: '/api/v1/nodes/none' })
+    const deletion = session.transport.send({ method: 'DELETE', path: '/api/v1/nodes/none' })
     session.close()
     const error = 'the simulation has stopped'
     expect(await running).toMatchObject([
@@ -196,7 +198,7 @@ describe('a session', () => {
       { ok: false, error },
     ])
     expect(await waiting).toMatchObject([{ ok: false, error }])
-    expect(await asked).toMatchObject({ status: 0 })
+    expect(await deletion).toMatchObject({ status: 0 })
     expect(await session.command([{ type: 'advance', by: '1s' }])).toMatchObject([{ ok: false }])
   })
 })

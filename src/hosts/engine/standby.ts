@@ -18,7 +18,7 @@ export class Standby {
     const { session } = this
     this.#isSuspended = true
     session.cancel()
-    session.driver.connections.forget()
+    session.driver.connections.detachClients()
     session.observe({})
     await session.booted
     if (!this.#isSuspended) return

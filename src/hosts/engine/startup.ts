@@ -2,7 +2,7 @@ import type { RestoreReport } from '../../lab/outcome'
 import { hasBooted, isSpeed, type Past } from '../../lab/run'
 import type { Driver } from './driver'
 import type { Speed } from './pacer'
-import { bootCheckEvery, bootMax } from './patience'
+import { bootPollInterval, bootTimeout } from './patience'
 import { type Player, replayExactly } from './player'
 import { restore } from './restore/restore'
 
@@ -21,7 +21,7 @@ export async function replay(driver: Driver, past: Past): Promise<RestoreReport 
         ? void journal.record(input)
         : driver.enter(input, () => journal.perform(input)),
     runFor: (duration, reached) =>
-      driver.runFor(duration, reached && { reached, every: bootCheckEvery }),
+      driver.runFor(duration, reached && { reached, every: bootPollInterval }),
     runningCommands: () => journal.runningCommands(),
   }
   try {
@@ -41,7 +41,7 @@ export async function start(driver: Driver, speed: Speed): Promise<boolean> {
   const isReady = hasBooted(driver.journal) || (await boot(driver, speed))
   driver.activity = 'steady'
   driver.recordSpeed(speed)
-  driver.states.tell('anew')
+  driver.states.publish('anew')
   driver.wake()
   return isReady
 }
@@ -49,9 +49,9 @@ export async function start(driver: Driver, speed: Speed): Promise<boolean> {
 /** Shows the cluster as soon as its nodes are Ready, and then waits for its add-ons. */
 async function boot(driver: Driver, speed: Speed): Promise<boolean> {
   const { cluster } = driver
-  const runUntil = async (reached: () => boolean, timeout = bootMax) =>
-    reached() || driver.runFor(timeout, { reached, every: bootCheckEvery })
-  const deadline = cluster.sim.now + bootMax
+  const runUntil = async (reached: () => boolean, timeout = bootTimeout) =>
+    reached() || driver.runFor(timeout, { reached, every: bootPollInterval })
+  const deadline = cluster.sim.now + bootTimeout
   driver.activity = 'booting'
   await runUntil(() => cluster.ready() || cluster.needsExtras())
   // kubeadm doesn't wait long for slow nodes, so add-ons can start before the cluster is ready.
@@ -59,7 +59,7 @@ async function boot(driver: Driver, speed: Speed): Promise<boolean> {
   const isReady = await runUntil(() => cluster.ready(), deadline - cluster.sim.now)
   driver.activity = 'steady'
   driver.speed = speed
-  driver.states.tell('anew')
+  driver.states.publish('anew')
   await driver.loadExtras()
   await runUntil(() => cluster.hasAddOns())
   return isReady

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { LabState, MachineState } from '../../lab/state'
-import { StateChanges, withChange } from './state-changes'
+import { applyStateChange, StateChanges } from './state-changes'
 
 const machine = (id: string, since = 0) => ({ id, since }) as MachineState
 const state = (...machines: MachineState[]) => ({ time: 1, machines }) as unknown as LabState
@@ -19,11 +19,11 @@ describe('state changes', () => {
     ['none left', state(a), state(), []],
   ])('carry only the difference, and reuse unchanged machines: %s', (_, first, second, sent) => {
     const changes = new StateChanges()
-    const before = withChange(undefined, changes.since(first))
+    const before = applyStateChange(undefined, changes.since(first))
     expect(before).toEqual(first)
     const change = changes.since(second)
     expect(change.machines.map(({ id }) => id)).toEqual(sent)
-    const after = withChange(before, change)
+    const after = applyStateChange(before, change)
     expect(after).toEqual(second)
     expect(after.machines.every((each) => second.machines.includes(each))).toBe(true)
   })
@@ -31,7 +31,9 @@ describe('state changes', () => {
   it('reuse the list of machines when no machine has changed', () => {
     const changes = new StateChanges()
     const both = state(a, b)
-    const before = withChange(undefined, changes.since(both))
-    expect(withChange(before, changes.since({ ...both, time: 2 })).machines).toBe(before.machines)
+    const before = applyStateChange(undefined, changes.since(both))
+    expect(applyStateChange(before, changes.since({ ...both, time: 2 })).machines).toBe(
+      before.machines,
+    )
   })
 })

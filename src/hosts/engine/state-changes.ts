@@ -12,8 +12,8 @@ export class StateChanges {
     const before = this.#sent
     this.#sent = machines
     if (machines === before) return { state, machines: [] }
-    const known = new Set(before)
-    const changed = machines.filter((machine) => !known.has(machine))
+    const unchanged = new Set(before)
+    const changed = machines.filter((machine) => !unchanged.has(machine))
     const isSameSet =
       machines.length === before.length && machines.every(({ id }, at) => id === before[at]?.id)
     if (isSameSet) return { state, machines: changed }
@@ -22,7 +22,7 @@ export class StateChanges {
 }
 
 /** Applies a change to the previous lab state. Unchanged machines keep their object identity. */
-export function withChange(before: LabState | undefined, change: StateChange): LabState {
+export function applyStateChange(before: LabState | undefined, change: StateChange): LabState {
   const old = before?.machines ?? []
   if (change.machines.length === 0 && !change.names) return { ...change.state, machines: old }
   const byName = new Map(old.map((machine) => [machine.id, machine]))

@@ -1,12 +1,12 @@
 import type { LabState } from '../../lab/state'
-import { publishEveryMs, publishSeldomMs } from './patience'
+import { bootPublishIntervalMs, publishIntervalMs } from './patience'
 
 /**
  * What a session is doing. `steady` means that the clock follows the chosen speed, or is paused.
  */
 export type Activity = 'booting' | 'replaying' | 'advancing' | 'settling' | 'stepping' | 'steady'
 
-export function shownAs(activity: Activity, speed: number | 'max'): LabState['activity'] {
+export function publicActivity(activity: Activity, speed: number | 'max'): LabState['activity'] {
   if (activity === 'steady') return speed === 0 ? 'paused' : 'playing'
   return activity === 'stepping' ? 'advancing' : activity
 }
@@ -17,8 +17,8 @@ type Listener = (state: LabState) => void
 export class StateFeed {
   readonly #state: () => LabState
   readonly #listeners = new Set<Listener>()
-  #toldMs = 0
-  #toldTime = -1
+  #publishedAtMs = 0
+  #publishedTime = -1
 
   constructor(state: () => LabState) {
     this.#state = state
@@ -34,15 +34,15 @@ export class StateFeed {
    * `anew`: something has changed that everybody should know of at once. `seldom`: to show it would take
    * time from what they wait for.
    */
-  tell(how?: 'anew' | 'seldom'): void {
+  publish(how?: 'anew' | 'seldom'): void {
     if (this.#listeners.size === 0) return
     const nowMs = performance.now()
-    const every = how === 'seldom' ? publishSeldomMs : publishEveryMs
-    if (how !== 'anew' && nowMs - this.#toldMs < every) return
+    const every = how === 'seldom' ? bootPublishIntervalMs : publishIntervalMs
+    if (how !== 'anew' && nowMs - this.#publishedAtMs < every) return
     const state = this.#state()
-    if (how !== 'anew' && state.time === this.#toldTime) return
-    this.#toldMs = nowMs
-    this.#toldTime = state.time
+    if (how !== 'anew' && state.time === this.#publishedTime) return
+    this.#publishedAtMs = nowMs
+    this.#publishedTime = state.time
     for (const listener of this.#listeners) listener(state)
   }
 }

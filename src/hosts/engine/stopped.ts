@@ -1,5 +1,5 @@
 /** The response to every request once the simulation has stopped. */
-export const stopped = {
+export const stoppedResponse = {
   status: 0,
   body: {
     kind: 'Status',

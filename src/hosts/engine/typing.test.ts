@@ -11,7 +11,7 @@ afterAll(() => {
   for (const session of open) session.close()
 })
 
-async function begin(past?: Past): Promise<Session> {
+async function startSession(past?: Past): Promise<Session> {
   const onFailure = (message: string) => {
     throw new Error(message)
   }
@@ -24,7 +24,7 @@ async function begin(past?: Past): Promise<Session> {
 
 let first: Session
 beforeAll(async () => {
-  first = await begin()
+  first = await startSession()
 })
 
 async function type(line: string, session = 'a') {
@@ -35,8 +35,8 @@ async function type(line: string, session = 'a') {
 describe('a typed line', () => {
   it('keeps the working directory, variables and aliases per shell session', async () => {
     await type('mkdir /tmp/own; cd /tmp/own; export WHAT=this; alias hello="echo hi"; false')
-    const answer = { stdout: '1 /tmp/own this\nhi\n', stderr: '', exitCode: 0 }
-    expect(await type('echo $? $PWD $WHAT\nhello')).toEqual(answer)
+    const expected = { stdout: '1 /tmp/own this\nhi\n', stderr: '', exitCode: 0 }
+    expect(await type('echo $? $PWD $WHAT\nhello')).toEqual(expected)
     expect(await type('echo $PWD $WHAT', 'b')).toMatchObject({ stdout: '/home/user\n' })
   })
 
@@ -66,8 +66,8 @@ describe('a typed line', () => {
   it('is replayed with the run', async () => {
     await type('kubectl get nodes > nodes; date')
     const run = await first.run()
-    const again = await (await begin(JSON.parse(JSON.stringify(run)))).run()
-    expect(again.traceHash).toBe(run.traceHash)
+    const replayed = await (await startSession(JSON.parse(JSON.stringify(run)))).run()
+    expect(replayed.traceHash).toBe(run.traceHash)
   })
 
   it('is replayed with the text that the user saved in an editor', async () => {
@@ -93,7 +93,7 @@ describe('a typed line', () => {
     const run = await first.run()
     const file = parseRun(writeRun({ ...run, engine: 'test' }))
     if (!file.ok) throw new Error(file.error)
-    const second = await begin(file.run)
+    const second = await startSession(file.run)
     expect((await second.run()).traceHash).toBe(run.traceHash)
   })
 

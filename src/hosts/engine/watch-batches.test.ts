@@ -59,9 +59,9 @@ describe('watch batches', () => {
       ['ADDED a@1', 'MODIFIED a@2', 'ADDED b@3'],
       ['ADDED a@2', 'ADDED b@3'],
     ],
-  ])('%s', (_, told, expected) => {
+  ])('%s', (_, events, expected) => {
     const batches = new WatchBatches()
-    for (const each of told) batches.add(7, event(each))
+    for (const each of events) batches.add(7, event(each))
     expect(batches.flush().map(({ id, events }) => [id, events.map(text)])).toEqual([[7, expected]])
     expect(batches.empty).toBe(true)
   })

@@ -7,12 +7,12 @@ import type { Player } from '../player'
  * The longest wait for one unfinished object or command. It exceeds a large image's pull and a
  * pod's grace period.
  */
-const waitMax = seconds(60)
+const catchUpTimeout = seconds(60)
 /**
  * The wait for a command that may never finish, such as a watch. It suffices for any command that
  * doesn't wait for the cluster.
  */
-const graceMax = seconds(5)
+const shortCatchUpTimeout = seconds(5)
 
 export const nothingPending: Pending = { objects: 0, commands: 0 }
 
@@ -42,11 +42,11 @@ export class CatchUp {
     this.#waited = new Map([...this.#waited].filter(([key]) => stillPending.has(key)))
     if (next && isPassive(next)) return
     const isEnding = next !== undefined && isInterruption(next)
-    if (!isEnding) await this.#waitFor(objects, pending.objects, () => waitMax)
+    if (!isEnding) await this.#waitFor(objects, pending.objects, () => catchUpTimeout)
     const connection = next && 'connection' in next ? next.connection : undefined
     await this.#waitFor(commands, pending.commands, (key) => {
       const isOtherTerminal = next !== undefined && typeof key === 'number' && key !== connection
-      return isEnding || isOtherTerminal ? graceMax : waitMax
+      return isEnding || isOtherTerminal ? shortCatchUpTimeout : catchUpTimeout
     })
   }
 
@@ -64,7 +64,7 @@ export class CatchUp {
       checkedAt = sim.now
       return all.filter((key) => (this.#waited.get(key) ?? 0) < limitOf(key)).length <= allowed
     }
-    if (!hasCaughtUp()) await this.#player.runFor(waitMax, hasCaughtUp)
+    if (!hasCaughtUp()) await this.#player.runFor(catchUpTimeout, hasCaughtUp)
   }
 }
 

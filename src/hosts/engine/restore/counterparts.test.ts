@@ -8,9 +8,12 @@ function pod(key: string, nodeName = 'worker-1', metadata = {}): KubeObject {
   return { kind: 'Pod', metadata: { name, namespace, ...metadata }, ...body }
 }
 
-function renamed(objects: readonly KubeObject[], ...texts: readonly string[]): readonly string[] {
+function renameAll(
+  objects: readonly KubeObject[],
+  ...inputs: readonly string[]
+): readonly string[] {
   const names = new Counterparts(() => objects, ['web-gxzpd'])
-  return texts.map((text) => {
+  return inputs.map((text) => {
     names.learn({ text, isMentionedLater: (machine) => machine === 'worker-2' })
     return names.rename(text)
   })
@@ -19,7 +22,7 @@ function renamed(objects: readonly KubeObject[], ...texts: readonly string[]): r
 it('maps each name to a distinct counterpart, and keeps the mapping', () => {
   const pods = [pod('web-6667559c97-bbbbb'), pod('web-6667559c97-ccccc')]
   const [first, second] = ['web-6667559c97-rbs4f', 'web-6667559c97-x2k9q']
-  expect(renamed(pods, `logs ${first}`, `delete pod/${second} ${first}`)).toEqual([
+  expect(renameAll(pods, `logs ${first}`, `delete pod/${second} ${first}`)).toEqual([
     'logs web-6667559c97-bbbbb',
     'delete pod/web-6667559c97-ccccc web-6667559c97-bbbbb',
   ])
@@ -32,22 +35,22 @@ it.each([
   ["another workload's pod", 'api-rbs4f'],
   ["a Deployment's pod, where web is a DaemonSet", 'web-6667559c97-rbs4f'],
 ])('leaves %s alone', (_, name) => {
-  expect(renamed([pod('web-bbbbb'), pod('web-ccccc')], name)).toEqual([name])
+  expect(renameAll([pod('web-bbbbb'), pod('web-ccccc')], name)).toEqual([name])
 })
 
 it("doesn't replace the pod of an old ReplicaSet with one of the new", () => {
   const old = { kind: 'ReplicaSet', metadata: { name: 'web-6667559c97' } }
   const name = 'web-6667559c97-rbs4f'
-  expect(renamed([old, pod('web-5d74f8f664-bbbbb')], name)).toEqual([name])
+  expect(renameAll([old, pod('web-5d74f8f664-bbbbb')], name)).toEqual([name])
 })
 
 it('prefers the namespace of the input, and a machine that stays up', () => {
   const pods = [pod('web-bbbbb'), pod('shop/web-ccccc', 'worker-2'), pod('shop/web-ddddd')]
-  expect(renamed(pods, '-n shop web-rbs4f')).toEqual(['-n shop web-ddddd'])
+  expect(renameAll(pods, '-n shop web-rbs4f')).toEqual(['-n shop web-ddddd'])
 })
 
 it('takes a terminating pod only for a forced deletion', () => {
   const pods = [pod('web-bbbbb', 'worker-1', { deletionTimestamp: 'now' }), pod('web-ccccc')]
-  expect(renamed(pods, 'web-rbs4f')).toEqual(['web-ccccc'])
-  expect(renamed(pods.toReversed(), '--force web-rbs4f')).toEqual(['--force web-bbbbb'])
+  expect(renameAll(pods, 'web-rbs4f')).toEqual(['web-ccccc'])
+  expect(renameAll(pods.toReversed(), '--force web-rbs4f')).toEqual(['--force web-bbbbb'])
 })

@@ -7,7 +7,7 @@ const randomSuffix = /-[bcdfghjklmnpqrstvwxz2456789]{5}$/
 /** A `pod-template-hash`, or the scheduled minute that ends the name of a CronJob's Job. */
 const hashSuffix = /-(?:[bcdf4-9]{6,10}|\d{8})$/
 /** Suffixes that users choose, but that look random because they have no vowels. */
-const words = /-(?:grpcs|httpd|https|mssql|pgsql|smtps)$/
+const commonSuffixes = /-(?:grpcs|httpd|https|mssql|pgsql|smtps)$/
 const nameToken = /[a-z0-9][a-z0-9-]*/g
 const generatedKinds = new Set(['Pod', 'ReplicaSet', 'Job', 'ControllerRevision'])
 
@@ -16,7 +16,7 @@ const generatedKinds = new Set(['Pod', 'ReplicaSet', 'Job', 'ControllerRevision'
  * Undefined for a name that doesn't look generated.
  */
 export function familyOf(name: string): string | undefined {
-  const hasSuffix = randomSuffix.test(name) && !words.test(name)
+  const hasSuffix = randomSuffix.test(name) && !commonSuffixes.test(name)
   const family = (hasSuffix ? name.slice(0, -6) : name).replace(hashSuffix, '-#')
   if (hasSuffix) return `${family}-*`
   return family === name ? undefined : family
@@ -121,14 +121,14 @@ function likeliest(
     const node = pod?.spec.nodeName
     // The criteria, most important first. The last one avoids a pod whose machine may go down,
     // taking the user's changes with it.
-    const merits = [
+    const criteria = [
       tokens.has(namespace),
       namespace === 'default',
       (deletionTimestamp !== undefined) === isForced,
       pod ? pod.status.phase === 'Running' : (object as Partial<ReplicaSet>).spec?.replicas !== 0,
       node === undefined || !usage.isMentionedLater(node),
     ]
-    const score = merits.reduce((sum, merit) => sum * 2 + Number(merit), 0)
+    const score = criteria.reduce((sum, isMet) => sum * 2 + Number(isMet), 0)
     if (score > bestScore) [best, bestScore] = [object, score]
   }
   return best

@@ -7,7 +7,7 @@ import type { Player } from '../player'
 const resultTimeout = minutes(2)
 
 /** Plays an input and waits for its result. Undefined if it has none, or none came in time. */
-export async function resultOf<T>(player: Player, action: Action): Promise<T | undefined> {
+export async function playAndWait<T>(player: Player, action: Action): Promise<T | undefined> {
   const result = player.play(action)
   if (result) await player.runFor(resultTimeout, () => result.done)
   return result?.value as T | undefined
@@ -16,7 +16,7 @@ export async function resultOf<T>(player: Player, action: Action): Promise<T | u
 /** Runs a line at a shell of the user's own computer. */
 export function typeLine(player: Player, line: string): Promise<unknown> {
   const command: LabCommand = { type: 'typeLine', session: 'restore', line }
-  return resultOf(player, { command })
+  return playAndWait(player, { command })
 }
 
 /** Quotes a string as a single shell word. */

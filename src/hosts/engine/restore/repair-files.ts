@@ -9,15 +9,15 @@ import { shellQuote, typeLine } from './play-and-wait'
  */
 export async function repairFiles(
   player: Player,
-  wanted: readonly HomeFile[],
+  storedFiles: readonly HomeFile[],
 ): Promise<RestoreProblem[]> {
   const problems: RestoreProblem[] = []
-  for (const { path, mode, content } of wanted) {
-    const isThere = () => {
+  for (const { path, mode, content } of storedFiles) {
+    const isRestored = () => {
       const live = player.cluster.readHomeFile(path)
       return live !== undefined && live === (content ?? live)
     }
-    if (content !== undefined && !isThere()) {
+    if (content !== undefined && !isRestored()) {
       const bytes = encodeBase64(content)
       const steps = [
         `file=~/${shellQuote(path)}`,
@@ -27,7 +27,7 @@ export async function repairFiles(
       ]
       await typeLine(player, steps.join(' && '))
     }
-    if (isThere()) continue
+    if (isRestored()) continue
     const why = content === undefined ? 'it was too large to store' : "it couldn't be written"
     problems.push({ what: `File ~/${path}`, why })
   }

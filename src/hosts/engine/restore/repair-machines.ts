@@ -10,8 +10,11 @@ import { shellQuote, typeLine } from './play-and-wait'
  * Adds and removes workers as the user did. Call this before repairing objects, which may refer to
  * their Nodes.
  */
-export function repairFleet({ cluster, play }: Player, wanted: readonly MachineChanges[]): void {
-  for (const { name, addedBy, isRemoved } of wanted) {
+export function repairFleet(
+  { cluster, play }: Player,
+  storedMachines: readonly MachineChanges[],
+): void {
+  for (const { name, addedBy, isRemoved } of storedMachines) {
     const hasExisted = cluster.sim.everyMachine.some(({ id }) => id === name)
     if (addedBy && !hasExisted) play({ command: addedBy })
     if (isRemoved && cluster.machine(name))
@@ -25,33 +28,35 @@ export function repairFleet({ cluster, play }: Player, wanted: readonly MachineC
  */
 export async function repairFaults(
   player: Player,
-  wanted: readonly MachineChanges[],
+  storedMachines: readonly MachineChanges[],
 ): Promise<RestoreProblem[]> {
   const { cluster, play } = player
-  for (const [stored, live] of pairs(cluster, wanted)) {
+  for (const [stored, live] of pairs(cluster, storedMachines)) {
     const { name } = stored
     for (const [verb, unit] of unitChanges(stored, live)) {
       await typeLine(player, `ssh ${shellQuote(name)} sudo systemctl ${verb} ${shellQuote(unit)}`)
     }
   }
-  for (const [stored, live] of pairs(cluster, wanted)) {
+  for (const [stored, live] of pairs(cluster, storedMachines)) {
     for (const command of linkCommands(stored, live, cluster)) play({ command })
     if (stored.isOff === live.isOff) continue
     play({ command: { type: stored.isOff ? 'powerOff' : 'powerOn', machine: stored.name } })
   }
-  const missing = wanted.filter(({ name, isRemoved }) => !isRemoved && !cluster.machine(name))
+  const missing = storedMachines.filter(
+    ({ name, isRemoved }) => !isRemoved && !cluster.machine(name),
+  )
   return [
     ...missing.map(({ name }) => ({ what: `Machine ${name}`, why: "it doesn't exist" })),
-    ...pairs(cluster, wanted).flatMap(([stored, live]) => {
+    ...pairs(cluster, storedMachines).flatMap(([stored, live]) => {
       return differencesOf(stored, live).map((why) => ({ what: `Machine ${stored.name}`, why }))
     }),
   ]
 }
 
 /** Pairs the stored faults with the live faults, for each existing machine that has either. */
-function pairs(cluster: Cluster, wanted: readonly MachineChanges[]) {
+function pairs(cluster: Cluster, storedMachines: readonly MachineChanges[]) {
   const byName = (list: readonly MachineChanges[]) => new Map(list.map((one) => [one.name, one]))
-  const stored = byName(wanted)
+  const stored = byName(storedMachines)
   const live = byName(cluster.outcome(nothingPending).state.machines)
   return [...new Set([...stored.keys(), ...live.keys()])]
     .filter((name) => cluster.machine(name))

@@ -9,7 +9,7 @@ import type { Outcome, RestoreProblem } from '../../../lab/outcome'
 import { seconds } from '../../../sim/time'
 import type { Player } from '../player'
 import { findObject } from './find-object'
-import { resultOf } from './play-and-wait'
+import { playAndWait } from './play-and-wait'
 
 /**
  * Repairs take several rounds, because an object may depend on a later one, such as its namespace
@@ -48,7 +48,7 @@ export async function repairObjects(player: Player, outcome: Outcome): Promise<R
     }
     for (const { object, repair: request } of differences) {
       if (typeof request === 'string' || isApiDown) continue
-      const response = await resultOf<ApiResponse>(player, { request })
+      const response = await playAndWait<ApiResponse>(player, { request })
       isApiDown = !response || response.status === 0 || response.status > 500
       const error = response && errorOf(response)
       if (error) errors.set(labelOf(object), error)
@@ -61,8 +61,8 @@ function compare(live: readonly KubeObject[], { objects, state }: Outcome): read
   const differences: Difference[] = []
   const byName = new Map<string, KubeObject[]>()
   for (const object of live) {
-    const namesakes = byName.get(object.metadata.name)
-    if (namesakes) namesakes.push(object)
+    const sameName = byName.get(object.metadata.name)
+    if (sameName) sameName.push(object)
     else byName.set(object.metadata.name, [object])
   }
   const check = (
@@ -101,10 +101,10 @@ const volatile: Fields = {
  * The request that patches the user's fields into the live object. Undefined if the live object
  * already has them.
  */
-function patchFor(wanted: KubeObject, live: KubeObject): Difference['repair'] | undefined {
-  const { apiVersion: _, ...fields } = wanted
+function patchFor(desired: KubeObject, live: KubeObject): Difference['repair'] | undefined {
+  const { apiVersion: _, ...fields } = desired
   // Compare only a pod's metadata: its spec is immutable, and admission adds to its lists.
-  const comparable = wanted.kind === 'Pod' ? { metadata: wanted.metadata } : fields
+  const comparable = desired.kind === 'Pod' ? { metadata: desired.metadata } : fields
   let patch = select(manifestOf(live), compose(comparable, volatile), false)
   if (isEmpty(patch)) return undefined
   const { spec } = patch as Partial<Node>
@@ -112,7 +112,7 @@ function patchFor(wanted: KubeObject, live: KubeObject): Difference['repair'] | 
     const system = (live as Node).spec.taints?.filter(isSystemTaint) ?? []
     patch = compose(patch, { spec: { taints: [...(spec.taints ?? []), ...system] } })
   }
-  return requestFor('PATCH', wanted, patch)
+  return requestFor('PATCH', desired, patch)
 }
 
 function requestFor(

@@ -11,7 +11,7 @@ import {
   type RestoreTarget,
 } from '../../../lab/run'
 import { seconds } from '../../../sim/time'
-import { bootMax } from '../patience'
+import { bootTimeout } from '../patience'
 import type { Player } from '../player'
 import { CatchUp, nothingPending } from './catch-up'
 import { Counterparts } from './counterparts'
@@ -19,7 +19,7 @@ import { joinTypedNames } from './keystrokes'
 import { repairFiles } from './repair-files'
 import { repairFaults, repairFleet } from './repair-machines'
 import { repairObjects } from './repair-objects'
-import { Translator } from './translate'
+import { InputTranslator } from './translate'
 
 /**
  * Brings a new cluster to the end state of a stored run whose inputs can't be replayed exactly.
@@ -39,11 +39,11 @@ export async function restore(
     objects,
     chosen.map(({ metadata }) => metadata.name),
   )
-  const translator = new Translator(objects, names)
+  const translator = new InputTranslator(objects, names)
   const catchUp = new CatchUp(player)
-  const { inputs, refused } = validate(past.inputs)
+  const { inputs, refused: rejected } = validate(past.inputs)
 
-  await player.runFor(bootMax, () => cluster.ready() && cluster.hasAddOns())
+  await player.runFor(bootTimeout, () => cluster.ready() && cluster.hasAddOns())
   if (!hasBooted(past)) player.play({ command: { type: 'speed', speed: 0 } })
   await playInputs(player, { inputs: joinTypedNames(inputs), time: past.time }, catchUp, translator)
   await catchUp.wait(target.state?.pending ?? { objects: Number.POSITIVE_INFINITY, commands: 0 })
@@ -55,7 +55,7 @@ export async function restore(
     .filter(([what]) => !failedBefore.has(what))
     .map(([what, why]) => ({ what, why, ...age }))
   const missing = await repair(player, outcome, catchUp)
-  return { problems: [...missing, ...refused, ...failed], renamed: names.renamed }
+  return { problems: [...missing, ...rejected, ...failed], renamed: names.renamed }
 }
 
 /**
@@ -75,24 +75,24 @@ function withoutIntactFiles(target: RestoreTarget, { cluster }: Player): Restore
  */
 function validate(all: readonly Input[]) {
   const inputs: Input[] = []
-  const refused: RestoreProblem[] = []
+  const rejected: RestoreProblem[] = []
   for (const [index, input] of all.entries()) {
-    const fault = inputFault(input, 'input')
-    if (fault === undefined) inputs.push(input)
+    const error = inputFault(input, 'input')
+    if (error === undefined) inputs.push(input)
     else {
       const what = `Action ${index + 1}, after ${Math.round(input.at / seconds(1))} s`
       // The list of known commands is for users who write a command, and would fill the report.
-      refused.push({ what, why: fault.replace(/^input: |; known: .*/g, '') })
+      rejected.push({ what, why: error.replace(/^input: |; known: .*/g, '') })
     }
   }
-  return { inputs, refused }
+  return { inputs, refused: rejected }
 }
 
 async function playInputs(
   player: Player,
   { inputs, time }: Past,
   catchUp: CatchUp,
-  translator: Translator,
+  translator: InputTranslator,
 ): Promise<void> {
   const { sim } = player.cluster
   const lastMention = lastMentions(inputs)
@@ -124,7 +124,7 @@ function lastMentions(inputs: readonly Input[]): (machine: string) => number {
 
 function translate(
   action: Action,
-  translator: Translator,
+  translator: InputTranslator,
   isMentionedLater: (machine: string) => boolean,
 ): Action {
   if (!('request' in action) || !isPlainObject(action.request.body)) {
@@ -133,8 +133,8 @@ function translate(
   // Drop the preconditions, which refer to the original cluster, and translate the body as one
   // manifest.
   const { preconditions: _, ...body } = action.request.body
-  const whole = { ...action.request, body: JSON.stringify(body) }
-  const request = translator.translate(whole, isMentionedLater)
+  const serialized = { ...action.request, body: JSON.stringify(body) }
+  const request = translator.translate(serialized, isMentionedLater)
   return { request: { ...request, body: JSON.parse(request.body) } }
 }
 

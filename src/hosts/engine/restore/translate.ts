@@ -16,7 +16,7 @@ const address = /[0-9a-f.:]{7,}/g
  * Rewrites the values that the original cluster assigned and the user's inputs repeat: generated
  * names, and in exported manifests also uids, resourceVersions, node names and cluster IPs.
  */
-export class Translator {
+export class InputTranslator {
   readonly #objects: () => readonly KubeObject[]
   readonly #names: Counterparts
   readonly #addresses = new Map<string, string>()
