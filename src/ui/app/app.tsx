@@ -1,7 +1,7 @@
 import { Suspense, useEffect, useState } from 'react'
 import type { EngineClient } from '../../hosts/engine/client'
 import { ErrorBoundary } from '../base/error-boundary'
-import { lazyPart } from '../base/lazy-part'
+import { lazyWithRetry } from '../base/lazy-part'
 import { usePresenterAttribute } from '../base/presenter-mode'
 import { writeSetting } from '../base/settings'
 import { useThemeAttribute } from '../base/theme/theme'
@@ -18,7 +18,7 @@ import { Shell } from './shell'
 import { type StartEngine, useRun } from './use-run'
 import { whenUp } from './when-up'
 
-const Told = lazyPart(() => import('./told'))
+const Told = lazyWithRetry(() => import('./told'))
 
 interface Props {
   /** Where this tab begins, and its engine, which runs since before the page came. */

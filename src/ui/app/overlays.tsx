@@ -1,7 +1,7 @@
 import { Suspense, useCallback, useEffect } from 'react'
 import type { ClusterSpec } from '../../lab/spec'
 import { isEmbedded } from '../base/embedded'
-import { lazyPart } from '../base/lazy-part'
+import { lazyWithRetry } from '../base/lazy-part'
 import { TipLayer } from '../base/tip-layer'
 import { ActionMenu } from '../commands/action-menu'
 import { ActionDialogs } from '../commands/dialogs/dialogs'
@@ -35,8 +35,8 @@ lendOpener(openInEditor)
 lendTexts(fileTexts)
 lendDesk(showAwaited)
 
-const Palette = lazyPart(() => import('../palette/palette'))
-const CompareDialog = lazyPart(() => import('../runs/compare/compare-dialog'))
+const Palette = lazyWithRetry(() => import('../palette/palette'))
+const CompareDialog = lazyWithRetry(() => import('../runs/compare/compare-dialog'))
 
 interface Props {
   /** The name of the run that this tab plays. */

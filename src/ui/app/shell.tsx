@@ -3,7 +3,7 @@ import type { ClusterSpec } from '../../lab/spec'
 import { Announcer } from '../base/announcer'
 import { isEmbedded } from '../base/embedded'
 import { ErrorBoundary } from '../base/error-boundary'
-import { lazyPart } from '../base/lazy-part'
+import { lazyWithRetry } from '../base/lazy-part'
 import { typeScale, usePresentedWidth, usePresenter } from '../base/presenter-mode'
 import { readSetting, writeSetting } from '../base/settings'
 import { type SidePanel, Split } from '../base/split'
@@ -22,17 +22,17 @@ import { StatusLine } from '../stage/status-line'
 import { StageBar } from './stage-bar'
 import { TopBar } from './top-bar'
 
-const TablesView = lazyPart(() => import('../tables/tables-view'))
-const EditorPanel = lazyPart(() => import('../editor/editor-panel'))
-const Inspector = lazyPart(() => import('../inspector/inspector'))
-const Captions = lazyPart(() => import('../presenter/captions'))
-const EmbeddedBar = lazyPart(() => import('./embedded/embedded-bar'))
-const TerminalPanel = lazyPart(() => import('../terminal/terminal-panel'))
-const DrainRows = lazyPart(() =>
+const TablesView = lazyWithRetry(() => import('../tables/tables-view'))
+const EditorPanel = lazyWithRetry(() => import('../editor/editor-panel'))
+const Inspector = lazyWithRetry(() => import('../inspector/inspector'))
+const Captions = lazyWithRetry(() => import('../presenter/captions'))
+const EmbeddedBar = lazyWithRetry(() => import('./embedded/embedded-bar'))
+const TerminalPanel = lazyWithRetry(() => import('../terminal/terminal-panel'))
+const DrainRows = lazyWithRetry(() =>
   import('../timeline/drain-rows').then((part) => ({ default: part.DrainRows })),
 )
-const Timeline = lazyPart(() => import('../timeline/timeline'))
-const Overlays = lazyPart(() => import('./overlays'))
+const Timeline = lazyWithRetry(() => import('../timeline/timeline'))
+const Overlays = lazyWithRetry(() => import('./overlays'))
 
 interface Props {
   /** The name of the run that this tab plays. */
@@ -174,7 +174,7 @@ function manifestPanel(inspectorOver: boolean): SidePanel {
     label: 'Manifest width',
     width: readSetting('size.manifest', 340),
     min: 240,
-    onKeep: (width) => writeSetting('size.manifest', width),
+    onResizeEnd: (width) => writeSetting('size.manifest', width),
     content: (
       <>
         <ErrorBoundary what="The editor">
@@ -205,7 +205,7 @@ function inspectorPanel(presents: boolean): SidePanel {
       ? Math.round(INSPECTOR_WIDTH * typeScale())
       : readSetting('size.inspector', INSPECTOR_WIDTH),
     min: 240,
-    onKeep: (width) => presents || writeSetting('size.inspector', width),
+    onResizeEnd: (width) => presents || writeSetting('size.inspector', width),
     content: <InspectorView />,
   }
 }

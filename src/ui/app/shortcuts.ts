@@ -1,5 +1,5 @@
 import { tinykeys } from 'tinykeys'
-import { free } from '../base/free-keys'
+import { shortcutHandler } from '../base/free-keys'
 import { usePresenter } from '../base/presenter-mode'
 import { cancelRun, useRun } from '../clock/run'
 import { closeConnectionTest } from '../commands/connection-test'
@@ -17,12 +17,12 @@ export function bindShortcuts(session: Session): () => void {
     action?.run()
   }
   const bound = pageActions(session).flatMap(({ id, binding = [] }) =>
-    [binding].flat().map((key) => [key, free(run(id))] as const),
+    [binding].flat().map((key) => [key, shortcutHandler(run(id))] as const),
   )
   return tinykeys(window, {
     ...Object.fromEntries(bound),
     '$mod+KeyK': togglePalette,
-    Escape: free(() => leave(session)),
+    Escape: shortcutHandler(() => leave(session)),
   })
 }
 

@@ -5,18 +5,21 @@ import { type Announcement, onAnnounce } from './announce'
  * How many announcements stay in the DOM. A screen reader reads added nodes with a delay, so the
  * next announcement must not remove them.
  */
-const KEPT_MAX = 4
+const RETAINED_MAX = 4
 
 /**
  * The ARIA live region for announcements. Screen readers need it in the DOM before the first
  * announcement.
  */
 export function Announcer() {
-  const [said, setSaid] = useState<readonly Announcement[]>([])
-  useEffect(() => onAnnounce((one) => setSaid((old) => [...old, one].slice(-KEPT_MAX))), [])
+  const [announcements, setAnnouncements] = useState<readonly Announcement[]>([])
+  useEffect(
+    () => onAnnounce((one) => setAnnouncements((old) => [...old, one].slice(-RETAINED_MAX))),
+    [],
+  )
   return (
     <div className="sr-only" aria-live="polite" data-testid="announcements">
-      {said.map(({ id, text }) => (
+      {announcements.map(({ id, text }) => (
         <p key={id}>{text}</p>
       ))}
     </div>

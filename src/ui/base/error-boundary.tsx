@@ -1,5 +1,5 @@
 import { Component, type ReactNode } from 'react'
-import { retryFailedParts } from './lazy-part'
+import { retryFailedImports } from './lazy-part'
 
 interface Props {
   /** The name of the wrapped component, as the subject of the error message: `The stage`. */
@@ -28,7 +28,7 @@ export class ErrorBoundary extends Component<Props, { readonly message?: string 
           type="button"
           className="btn"
           onClick={() => {
-            retryFailedParts()
+            retryFailedImports()
             this.setState({ message: undefined })
           }}
         >

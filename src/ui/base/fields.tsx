@@ -5,10 +5,10 @@ import { Label } from 'react-aria-components/Label'
 import { NumberField } from 'react-aria-components/NumberField'
 import { Radio, RadioGroup } from 'react-aria-components/RadioGroup'
 
-const FIELD =
+const INPUT_CLASS =
   'h-8 w-full min-w-0 rounded-lg border border-line bg-raised px-2.5 text-sm tabular-nums'
 
-interface AmountProps {
+interface NumberInputProps {
   readonly label: string
   readonly value: number
   readonly min: number
@@ -20,7 +20,7 @@ interface AmountProps {
 }
 
 /** An integer input with decrement and increment buttons. */
-export function Amount(props: AmountProps) {
+export function NumberInput(props: NumberInputProps) {
   const { label, value, min, max, step = 1, autoFocus, disabled, onChange } = props
   return (
     <NumberField
@@ -39,7 +39,7 @@ export function Amount(props: AmountProps) {
         <Button slot="decrement" className="btn h-8 w-8 shrink-0 px-0">
           −
         </Button>
-        <Input className={FIELD} onFocus={(event) => event.currentTarget.select()} />
+        <Input className={INPUT_CLASS} onFocus={(event) => event.currentTarget.select()} />
         <Button slot="increment" className="btn h-8 w-8 shrink-0 px-0">
           +
         </Button>
@@ -67,7 +67,7 @@ export function TextField(props: TextFieldProps) {
         {label} <span className="font-normal text-muted">({hint})</span>
       </span>
       <input
-        className={`${FIELD} ${fault ? 'border-red' : ''}`}
+        className={`${INPUT_CLASS} ${fault ? 'border-red' : ''}`}
         value={value}
         disabled={disabled}
         // biome-ignore lint/a11y/noAutofocus: the first field of a dialog that the user opened
@@ -84,7 +84,7 @@ export function TextField(props: TextFieldProps) {
   )
 }
 
-interface ChoiceProps<T> {
+interface RadioButtonsProps<T> {
   readonly label: string
   readonly value: T
   readonly choices: readonly { readonly value: T; readonly label: string }[]
@@ -93,14 +93,14 @@ interface ChoiceProps<T> {
 }
 
 /** A radio group whose few options are shown as a row of buttons. */
-export function Choice<T extends string | number>(props: ChoiceProps<T>) {
+export function RadioButtons<T extends string | number>(props: RadioButtonsProps<T>) {
   const { label, value, choices, autoFocus = false, onChange } = props
   return (
     <RadioGroup
       value={String(value)}
       onChange={(next) => {
-        const chosen = choices.find((choice) => String(choice.value) === next)
-        if (chosen) onChange(chosen.value)
+        const selected = choices.find((choice) => String(choice.value) === next)
+        if (selected) onChange(selected.value)
       }}
     >
       <Label className="text-[13px] font-medium">{label}</Label>

@@ -1,19 +1,19 @@
 import { type ComponentType, createElement, lazy, useState } from 'react'
 
 /** A reset callback for each lazy component that failed to load. */
-const failed = new Set<() => void>()
+const pendingRetries = new Set<() => void>()
 
 /** Makes the lazy components that failed to load try again on their next render. */
-export function retryFailedParts(): void {
-  for (const retry of failed) retry()
-  failed.clear()
+export function retryFailedImports(): void {
+  for (const retry of pendingRetries) retry()
+  pendingRetries.clear()
 }
 
 interface Part<P> {
   readonly default: ComponentType<P>
 }
 
-type LazyPart<P> = ComponentType<P> & {
+type LazyComponent<P> = ComponentType<P> & {
   /**
    * Loads the component before its first render, so that it renders synchronously. A suspended
    * component must wait until React is idle, which can take long while the cluster is busy.
@@ -25,25 +25,25 @@ type LazyPart<P> = ComponentType<P> & {
  * Like React's `lazy`, but a failed load can be retried. Browsers also cache a failed import by
  * URL, so the retry takes the URL from the error message and adds a query string.
  */
-export function lazyPart<P extends object>(load: () => Promise<Part<P>>): LazyPart<P> {
+export function lazyWithRetry<P extends object>(load: () => Promise<Part<P>>): LazyComponent<P> {
   let tries = 0
   let loaded: ComponentType<P> | undefined
-  const keep = (part: Part<P>) => {
-    loaded = part.default
-    return part
+  const onLoaded = (module: Part<P>) => {
+    loaded = module.default
+    return module
   }
-  const fresh = (from: () => Promise<Part<P>>) =>
+  const createLazy = (loader: () => Promise<Part<P>>) =>
     lazy(() =>
-      from().then(keep, (error) => {
-        const [address] = /https?:[^\s?]+\.js/.exec(String(error)) ?? []
-        const again = `${address}?try=${++tries}`
-        failed.add(() => {
-          current = fresh(address ? () => import(/* @vite-ignore */ again) : load)
+      loader().then(onLoaded, (error) => {
+        const [url] = /https?:[^\s?]+\.js/.exec(String(error)) ?? []
+        const retryUrl = `${url}?try=${++tries}`
+        pendingRetries.add(() => {
+          current = createLazy(url ? () => import(/* @vite-ignore */ retryUrl) : load)
         })
         throw error
       }),
     ) as unknown as ComponentType<P>
-  let current = fresh(load)
+  let current = createLazy(load)
   // biome-ignore lint/correctness/noComponentHookFactories: called once per component, at module level
   const LazyPart = (props: P) => {
     const [Part] = useState(() => loaded ?? current)
@@ -51,7 +51,7 @@ export function lazyPart<P extends object>(load: () => Promise<Part<P>>): LazyPa
   }
   const preload = () =>
     load()
-      .then(keep, () => undefined)
+      .then(onLoaded, () => undefined)
       .then(() => undefined)
   return Object.assign(LazyPart, { preload })
 }

@@ -1,8 +1,8 @@
 import { ChevronDown, type LucideIcon } from 'lucide-react'
 import { Suspense, useRef, useState } from 'react'
-import { lazyPart } from './lazy-part'
+import { lazyWithRetry } from './lazy-part'
 
-const MenuList = lazyPart(() => import('./menu-list'))
+const MenuList = lazyWithRetry(() => import('./menu-list'))
 
 /** An item in the menu of a `MenuButton`. */
 export interface MenuEntry {

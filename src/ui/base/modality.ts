@@ -3,12 +3,12 @@
  * handler, because the key press itself turns it on.
  */
 let byPointer = false
-let pointerLast = false
+let wasLastInputPointer = false
 
 addEventListener(
   'pointerdown',
   () => {
-    pointerLast = true
+    wasLastInputPointer = true
     byPointer = true
   },
   true,
@@ -16,14 +16,14 @@ addEventListener(
 addEventListener(
   'keydown',
   () => {
-    pointerLast = false
+    wasLastInputPointer = false
   },
   true,
 )
 addEventListener(
   'focusin',
   () => {
-    byPointer = pointerLast
+    byPointer = wasLastInputPointer
   },
   true,
 )

@@ -15,16 +15,16 @@ export const usePresenter = pageStore<PresenterState>((set) => ({
   toggle: () => set((state) => ({ on: !state.on })),
 }))
 
-const TYPE_MIN = 1.5
-const TYPE_MAX = 4
+const TYPE_SCALE_MIN = 1.5
+const TYPE_SCALE_MAX = 4
 
 /**
  * The factor by which presenter mode enlarges text. A projector fills the same screen at any
  * resolution, so a window with more pixels needs larger text to be legible from the back row.
  */
-export function presenterType(width: number, height: number): number {
-  const type = Math.min(width / 960, height / 540)
-  return Math.min(TYPE_MAX, Math.max(TYPE_MIN, Math.round(type * 20) / 20))
+export function presenterTypeScale(width: number, height: number): number {
+  const scale = Math.min(width / 960, height / 540)
+  return Math.min(TYPE_SCALE_MAX, Math.max(TYPE_SCALE_MIN, Math.round(scale * 20) / 20))
 }
 
 function onResize(listener: () => void): () => void {
@@ -37,7 +37,7 @@ function onResize(listener: () => void): () => void {
  * stage. 1 outside presenter mode.
  */
 export function typeScale(): number {
-  return usePresenter.getState().on ? presenterType(innerWidth, innerHeight) : 1
+  return usePresenter.getState().on ? presenterTypeScale(innerWidth, innerHeight) : 1
 }
 
 export function useTypeScale(): number {
@@ -55,9 +55,9 @@ export function usePresentedWidth(): number {
 /** Sets `data-presenter` and the type scale `--type` on the root element, for the style sheets. */
 export function usePresenterAttribute(): void {
   const on = usePresenter((state) => state.on)
-  const type = useTypeScale()
+  const scale = useTypeScale()
   useEffect(() => {
     document.documentElement.dataset.presenter = String(on)
-    document.documentElement.style.setProperty('--type', String(type))
-  }, [on, type])
+    document.documentElement.style.setProperty('--type', String(scale))
+  }, [on, scale])
 }

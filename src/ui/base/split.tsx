@@ -9,7 +9,7 @@ export interface SidePanel {
   readonly min: number
   readonly content: ReactNode
   /** Called when the user has finished resizing the panel, so that the width can be saved. */
-  onKeep(width: number): unknown
+  onResizeEnd(width: number): unknown
 }
 
 interface Props {
@@ -20,8 +20,8 @@ interface Props {
 }
 
 /** The minimum width of the center content, in pixels. */
-const MIDDLE_MIN = 320
-const STEP = 16
+const CENTER_WIDTH_MIN = 320
+const ARROW_KEY_STEP = 16
 
 /**
  * Center content between two optional side panels. The panels keep their widths when the window is
@@ -29,20 +29,20 @@ const STEP = 16
  * keys.
  */
 export function Split({ left, right, children }: Props) {
-  const [chosen, setChosen] = useState<{ readonly [id: string]: number }>({})
-  const widthOf = (panel: SidePanel) => chosen[panel.id] ?? panel.width
+  const [userWidths, setUserWidths] = useState<{ readonly [id: string]: number }>({})
+  const widthOf = (panel: SidePanel) => userWidths[panel.id] ?? panel.width
   const resize = (panel: SidePanel, width: number) => {
-    setChosen((old) => ({ ...old, [panel.id]: width }))
+    setUserWidths((old) => ({ ...old, [panel.id]: width }))
   }
-  const columns = [`minmax(${MIDDLE_MIN}px, 1fr)`]
-  const most = `100% - ${MIDDLE_MIN + 2}px`
+  const columns = [`minmax(${CENTER_WIDTH_MIN}px, 1fr)`]
+  const available = `100% - ${CENTER_WIDTH_MIN + 2}px`
   if (left) {
     const other = right ? widthOf(right) : 0
-    columns.unshift(`clamp(${left.min}px, ${widthOf(left)}px, ${most} - ${other}px)`, '1px')
+    columns.unshift(`clamp(${left.min}px, ${widthOf(left)}px, ${available} - ${other}px)`, '1px')
   }
   if (right) {
     const other = left ? left.min : 0
-    columns.push('1px', `clamp(${right.min}px, ${widthOf(right)}px, ${most} - ${other}px)`)
+    columns.push('1px', `clamp(${right.min}px, ${widthOf(right)}px, ${available} - ${other}px)`)
   }
   return (
     <div className="split" style={{ gridTemplateColumns: columns.join(' ') }}>
@@ -84,33 +84,34 @@ const WIDTH_MAX = 4000
 
 function Separator({ panel, width, sign, onResize }: SeparatorProps) {
   const drag = useRef<{ readonly x: number; readonly width: number }>(undefined)
-  const { label, min, onKeep } = panel
+  const { label, min, onResizeEnd } = panel
   const resize = (next: number) => {
-    const chosen = Math.round(Math.max(min, Math.min(next, WIDTH_MAX)))
-    onResize(panel, chosen)
-    return chosen
+    const clamped = Math.round(Math.max(min, Math.min(next, WIDTH_MAX)))
+    onResize(panel, clamped)
+    return clamped
   }
-  const seen = (element: Element) => {
+  const renderedWidth = (element: Element) => {
     const side = sign > 0 ? element.previousElementSibling : element.nextElementSibling
     return side?.getBoundingClientRect().width ?? width
   }
   const onPointerDown = (event: PointerEvent<HTMLElement>) => {
     event.currentTarget.setPointerCapture(event.pointerId)
-    drag.current = { x: event.clientX, width: seen(event.currentTarget) }
+    drag.current = { x: event.clientX, width: renderedWidth(event.currentTarget) }
   }
   const onPointerMove = (event: PointerEvent<HTMLElement>) => {
     const from = drag.current
     if (from) resize(from.width + sign * (event.clientX - from.x))
   }
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
-    const step = event.key === 'ArrowRight' ? STEP : event.key === 'ArrowLeft' ? -STEP : 0
+    const step =
+      event.key === 'ArrowRight' ? ARROW_KEY_STEP : event.key === 'ArrowLeft' ? -ARROW_KEY_STEP : 0
     if (step === 0) return
     event.preventDefault()
     event.stopPropagation()
-    onKeep(resize(seen(event.currentTarget) + sign * step))
+    onResizeEnd(resize(renderedWidth(event.currentTarget) + sign * step))
   }
-  const drop = () => {
-    if (drag.current) onKeep(width)
+  const endDrag = () => {
+    if (drag.current) onResizeEnd(width)
     drag.current = undefined
   }
   return (
@@ -126,8 +127,8 @@ function Separator({ panel, width, sign, onResize }: SeparatorProps) {
       className="split-separator"
       onPointerDown={onPointerDown}
       onPointerMove={onPointerMove}
-      onPointerUp={drop}
-      onPointerCancel={drop}
+      onPointerUp={endDrag}
+      onPointerCancel={endDrag}
       onKeyDown={onKeyDown}
     />
   )

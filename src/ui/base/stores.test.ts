@@ -13,13 +13,15 @@ it('resets session stores, keeps page stores, and writes saved stores to localSt
     getItem: (key: string) => saved.get(key) ?? null,
     setItem: (key: string, value: string) => saved.set(key, value),
   })
-  const ofSession = sessionStore(start)
-  const ofPage = pageStore(start)
-  const kept = savedStore<Counter>(({ count }) => ({ counted: count }), start)
-  for (const store of [ofSession, ofPage, kept]) store.setState({ count: 1 })
-  const bringBack = endSession()
-  expect([ofSession, ofPage, kept].map((store) => store.getState().count)).toEqual([0, 1, 1])
+  const sessionScoped = sessionStore(start)
+  const pageScoped = pageStore(start)
+  const persisted = savedStore<Counter>(({ count }) => ({ counted: count }), start)
+  for (const store of [sessionScoped, pageScoped, persisted]) store.setState({ count: 1 })
+  const restore = endSession()
+  expect([sessionScoped, pageScoped, persisted].map((store) => store.getState().count)).toEqual([
+    0, 1, 1,
+  ])
   expect([...saved]).toEqual([['kubarium.counted', '1']])
-  bringBack()
-  expect(ofSession.getState().count).toBe(1)
+  restore()
+  expect(sessionScoped.getState().count).toBe(1)
 })

@@ -8,12 +8,12 @@ type Store<T> = UseBoundStore<StoreApi<T>>
  * One callback per session store. Each resets its store and returns a function that restores the
  * previous state.
  */
-const ofSession = new Set<() => () => void>()
+const sessionResets = new Set<() => () => void>()
 
 /** Creates a store that is reset to its initial state when the session ends. */
 export function sessionStore<T>(init: StateCreator<T>): Store<T> {
   const store = create<T>()(init)
-  ofSession.add(() => {
+  sessionResets.add(() => {
     const last = store.getState()
     store.setState(store.getInitialState(), true)
     return () => store.setState(last, true)
@@ -26,9 +26,9 @@ export function sessionStore<T>(init: StateCreator<T>): Store<T> {
  * case the previous cluster is shown again.
  */
 export function endSession(): () => void {
-  const waysBack = [...ofSession].map((end) => end())
+  const restores = [...sessionResets].map((reset) => reset())
   return () => {
-    for (const bringBack of waysBack) bringBack()
+    for (const restore of restores) restore()
   }
 }
 
@@ -42,13 +42,13 @@ export function pageStore<T>(init: StateCreator<T>): Store<T> {
  * `localStorage` when they change. `init` must read them back with `readSetting`.
  */
 export function savedStore<T>(
-  kept: (state: T) => { readonly [setting: string]: unknown },
+  toSettings: (state: T) => { readonly [setting: string]: unknown },
   init: StateCreator<T>,
 ): Store<T> {
   const store = create<T>()(init)
   store.subscribe((state, before) => {
-    const old = kept(before)
-    for (const [name, value] of Object.entries(kept(state))) {
+    const old = toSettings(before)
+    for (const [name, value] of Object.entries(toSettings(state))) {
       if (!isSame(value, old[name])) writeSetting(name, value)
     }
   })

@@ -5,18 +5,18 @@ const SAMPLE_PIXELS = 100
 const WIDTHS_MAX = 5000
 /** Measured once: measuring costs more than drawing. */
 const widths = new Map<string, number>()
-let ruler: OffscreenCanvasRenderingContext2D | undefined
+let measureContext: OffscreenCanvasRenderingContext2D | undefined
 
 /**
  * The width of a string in the page's font at a font size of 1 px. Multiply it by the actual size.
  */
-export function widthOf(words: string, weight: number): number {
-  const key = `${weight} ${words}`
+export function widthOf(text: string, weight: number): number {
+  const key = `${weight} ${text}`
   let width = widths.get(key)
   if (width === undefined) {
-    ruler ??= new OffscreenCanvas(1, 1).getContext('2d')!
-    ruler.font = `${weight} ${SAMPLE_PIXELS}px ${FONT}`
-    width = ruler.measureText(words).width / SAMPLE_PIXELS
+    measureContext ??= new OffscreenCanvas(1, 1).getContext('2d')!
+    measureContext.font = `${weight} ${SAMPLE_PIXELS}px ${FONT}`
+    width = measureContext.measureText(text).width / SAMPLE_PIXELS
     if (widths.size > WIDTHS_MAX) widths.clear()
     widths.set(key, width)
   }

@@ -5,20 +5,20 @@ import { Tooltip, TooltipTriggerStateContext } from 'react-aria-components/Toolt
  * How long the pointer must hover before a tooltip opens, in real milliseconds. Once one is open,
  * the next follows after `SWITCH_DELAY_MS`.
  */
-const REST_MS = 500
-const LEAVE_MS = 100
+const OPEN_DELAY_MS = 500
+const SWITCH_DELAY_MS = 100
 
 /**
  * The position of the last pointer press. Module-level, because that press may have started another
  * cluster and remounted `TipLayer`.
  */
-let pressed: { readonly x: number; readonly y: number } | undefined
+let lastPress: { readonly x: number; readonly y: number } | undefined
 
 /**
  * An always-open tooltip state for React Aria. `TipLayer` opens and closes tooltips itself, without
  * a `TooltipTrigger`.
  */
-const OPEN = { isOpen: true, shouldSkipAnimation: true, open() {}, close() {} }
+const OPEN_STATE = { isOpen: true, shouldSkipAnimation: true, open() {}, close() {} }
 
 /** Shows the `Tip` of the element that is hovered or has keyboard focus. */
 export function TipLayer() {
@@ -32,7 +32,7 @@ export function TipLayer() {
   return (
     <section ref={setLandmark} aria-label="Hint">
       {landmark && (
-        <TooltipTriggerStateContext.Provider value={OPEN}>
+        <TooltipTriggerStateContext.Provider value={OPEN_STATE}>
           <Tooltip
             key={tip}
             isOpen
@@ -83,18 +83,18 @@ function useTipTarget(): HTMLElement | undefined {
     ) => addEventListener(type, listener, { capture: true, signal: listeners.signal })
     on('pointerover', ({ target, clientX: x, clientY: y }) => {
       // An element that a press brought under a stationary pointer does not count as hovered.
-      const isBrought = pressed && Math.hypot(x - pressed.x, y - pressed.y) < 1
-      const element = isBrought ? undefined : tipAt(target)
+      const isStationary = lastPress && Math.hypot(x - lastPress.x, y - lastPress.y) < 1
+      const element = isStationary ? undefined : tipAt(target)
       if (element === open) clearTimeout(timer)
-      else show(element, element && !open ? REST_MS : LEAVE_MS)
+      else show(element, element && !open ? OPEN_DELAY_MS : SWITCH_DELAY_MS)
     })
     on('focusin', ({ target: focused }) => {
-      const byKey = focused instanceof Element && focused.matches(':focus-visible')
-      show(byKey ? tipAt(focused) : undefined, 0)
+      const isKeyboardFocus = focused instanceof Element && focused.matches(':focus-visible')
+      show(isKeyboardFocus ? tipAt(focused) : undefined, 0)
     })
     on('focusout', () => show(undefined, 0))
     on('pointerdown', ({ clientX: x, clientY: y }) => {
-      pressed = { x, y }
+      lastPress = { x, y }
       show(undefined, 0)
     })
     on('keydown', () => show(undefined, 0))

@@ -1,8 +1,8 @@
 import { Eye, X } from 'lucide-react'
 import { Suspense, useCallback, useEffect, useRef, useState } from 'react'
 import { tinykeys } from 'tinykeys'
-import { isInLayer } from '../base/free-keys'
-import { lazyPart } from '../base/lazy-part'
+import { isInOverlay } from '../base/free-keys'
+import { lazyWithRetry } from '../base/lazy-part'
 import { awaitedIn, saveAwaited, useAwaited } from './awaited/awaited'
 import { AwaitedFooter, AwaitedNote } from './awaited/awaited-note'
 import './editor.css'
@@ -24,8 +24,8 @@ import { documentsTouched, selectedSpan } from './text/documents'
 import type { TextEditor } from './text/text-editor'
 import { textKind } from './text/text-kind'
 
-const Gallery = lazyPart(() => import('./examples/gallery'))
-const Differences = lazyPart(() => import('./diff/differences'))
+const Gallery = lazyWithRetry(() => import('./examples/gallery'))
+const Differences = lazyWithRetry(() => import('./diff/differences'))
 
 const SELECTION_DEBOUNCE_MS = 150
 
@@ -57,7 +57,7 @@ export default function EditorPanel() {
   useEffect(() => useEditorRequests.subscribe(handleRequest))
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
-      if (isInLayer(event.target) || isOtherTextArea(event.target)) return
+      if (isInOverlay(event.target) || isOtherTextArea(event.target)) return
       event.preventDefault()
       event.stopPropagation()
       apply()

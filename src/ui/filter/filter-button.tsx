@@ -1,9 +1,9 @@
 import { SlidersHorizontal } from 'lucide-react'
 import { Suspense, useRef, useState } from 'react'
-import { lazyPart } from '../base/lazy-part'
+import { lazyWithRetry } from '../base/lazy-part'
 import { isFiltering, useFilter } from '../session/filter-state'
 
-const FilterPanel = lazyPart(() => import('./filter-panel'))
+const FilterPanel = lazyWithRetry(() => import('./filter-panel'))
 
 /** The button that opens the filter panel for namespaces, labels, kinds and pod states. */
 export function FilterButton() {

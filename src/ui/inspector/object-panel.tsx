@@ -1,7 +1,7 @@
 import { Suspense } from 'react'
 import type { Pod } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
-import { lazyPart } from '../base/lazy-part'
+import { lazyWithRetry } from '../base/lazy-part'
 import { clockText } from '../base/time'
 import { kindOfPlural, partsOfPath, pathOfReference, pathOfSubject } from '../session/object-path'
 import { useSession } from '../session/session'
@@ -17,7 +17,7 @@ import { usePodInspection } from './use-inspection'
 import { useLiveObject } from './use-live-object'
 import { useDrafts } from './yaml/drafts'
 
-const YamlTab = lazyPart(() => import('./yaml/yaml-tab'))
+const YamlTab = lazyWithRetry(() => import('./yaml/yaml-tab'))
 
 /**
  * Returns the inspector's YAML tab for an object. The tab is marked while it has unsaved changes.

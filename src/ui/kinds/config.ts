@@ -1,7 +1,7 @@
 // Status summaries for ConfigMaps and Secrets.
 import type { ConfigMap, Pod, Secret } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
-import { counted } from '../base/words'
+import { formatCount } from '../base/words'
 import type { Kind, RelatedObjects, Status } from './kind'
 
 export const configMap = {
@@ -39,11 +39,11 @@ function bytesOf(values: Values): number {
 }
 
 function sizeText(values: Values, bytes: number): string {
-  return `${counted(Object.keys(values).length, 'value')}, ${counted(bytes, 'byte')}.`
+  return `${formatCount(Object.keys(values).length, 'value')}, ${formatCount(bytes, 'byte')}.`
 }
 
 function usesText({ immutable }: ConfigMap | Secret, { pods }: RelatedObjects): string {
-  const uses = pods.length > 0 ? `Used by ${counted(pods.length, 'pod')}.` : 'No pod uses it.'
+  const uses = pods.length > 0 ? `Used by ${formatCount(pods.length, 'pod')}.` : 'No pod uses it.'
   return immutable ? `${uses} It is immutable.` : uses
 }
 

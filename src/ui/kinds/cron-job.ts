@@ -4,7 +4,7 @@ import { type TimeZone, UTC } from '../../api/machinery/time-zone'
 import { CRONJOBS } from '../../api/resources'
 import type { LabState } from '../../lab/state'
 import { clockText, microsOf } from '../base/time'
-import { counted } from '../base/words'
+import { formatCount } from '../base/words'
 import type { Kind, LabTimer, RelatedObjects, Status } from './kind'
 import { objectTimer } from './object-timer'
 
@@ -46,7 +46,9 @@ function statusOf({ spec, status }: CronJob, { epochMs }: RelatedObjects): Statu
   const ran = last === undefined ? 'no Job yet' : `last Job at ${clockText(last, 0)}`
   const active = status?.active?.length ?? 0
   const running =
-    active > 0 ? ` ${counted(active, 'Job')} running. ${CONCURRENCY_TEXTS[concurrencyPolicy]}` : ''
+    active > 0
+      ? ` ${formatCount(active, 'Job')} running. ${CONCURRENCY_TEXTS[concurrencyPolicy]}`
+      : ''
   return {
     tone: active > 0 ? 'blue' : 'green',
     word: active > 0 ? 'Active' : 'Scheduled',

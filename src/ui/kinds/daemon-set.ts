@@ -1,5 +1,5 @@
 import type { DaemonSet } from '../../api/generated/apps-v1'
-import { counted, worded } from '../base/words'
+import { formatCount, pluralize } from '../base/words'
 import { equalityRow } from './comparison'
 import type { Kind, RelatedObjects, Status } from './kind'
 import { troublesText } from './pod/troubles'
@@ -10,14 +10,15 @@ export const daemonSet = {
   next(set) {
     const { desired, current, updated, available } = countsOf(set)
     const missing = desired - current
-    if (missing > 0) return [`The DaemonSet controller creates ${counted(missing, 'more pod')}.`]
+    if (missing > 0)
+      return [`The DaemonSet controller creates ${formatCount(missing, 'more pod')}.`]
     if (updated < desired && !isOnDelete(set)) {
       return ['The DaemonSet controller replaces the next pod with the latest template.']
     }
     const unavailable = desired - available
     if (unavailable > 0)
       return [
-        `${counted(unavailable, 'pod')} still ${worded(unavailable, 'has')} to become available.`,
+        `${formatCount(unavailable, 'pod')} still ${pluralize(unavailable, 'has')} to become available.`,
       ]
     return updated < desired
       ? ['Pods keep their template until you delete them. New ones get the latest.']
@@ -73,12 +74,12 @@ function countsOf({ status }: DaemonSet) {
 function statusOf(set: DaemonSet, { pods }: RelatedObjects): Status {
   const { desired, current, ready, updated, misplaced } = countsOf(set)
   const misplacedText =
-    misplaced > 0 ? ` ${counted(misplaced, 'pod')} on nodes that need none.` : ''
+    misplaced > 0 ? ` ${formatCount(misplaced, 'pod')} on nodes that need none.` : ''
   if (desired === 0) {
     const sentence = `No node matches it.${misplacedText}`
     return { tone: 'grey', word: 'No nodes', sentence, brief: 'no node matches' }
   }
-  const nodes = counted(desired, 'node')
+  const nodes = formatCount(desired, 'node')
   if (current < desired) {
     const brief = `creating pods, on ${current} of ${nodes}`
     const sentence = `Creating pods. It runs on ${current} of ${nodes}.${misplacedText}`
@@ -86,18 +87,18 @@ function statusOf(set: DaemonSet, { pods }: RelatedObjects): Status {
   }
   const onDelete = isOnDelete(set)
   if (updated < desired && !onDelete) {
-    const sentence = `Rolling out. ${updated} of ${counted(desired, 'pod')} ${worded(desired, 'has')} the latest template.${troublesText(pods)}`
+    const sentence = `Rolling out. ${updated} of ${formatCount(desired, 'pod')} ${pluralize(desired, 'has')} the latest template.${troublesText(pods)}`
     const brief = `rolling out, ${updated} of ${desired} updated`
     return { tone: 'blue', word: 'Updating', sentence, brief }
   }
   if (ready < desired) {
-    const sentence = `${ready} of ${counted(desired, 'pod')} ${worded(desired, 'is')} ready.${troublesText(pods)}`
+    const sentence = `${ready} of ${formatCount(desired, 'pod')} ${pluralize(desired, 'is')} ready.${troublesText(pods)}`
     return { tone: 'blue', word: 'Not ready', sentence, brief: `ready on ${ready} of ${nodes}` }
   }
   const old = desired - updated
   const onDeleteText =
     old > 0
-      ? ` ${counted(old, 'pod')} ${worded(old, 'has')} the old template until you delete ${old === 1 ? 'it' : 'them'} (OnDelete).`
+      ? ` ${formatCount(old, 'pod')} ${pluralize(old, 'has')} the old template until you delete ${old === 1 ? 'it' : 'them'} (OnDelete).`
       : ''
   const each = desired === 1 ? 'its node' : `each of ${nodes}`
   return {

@@ -3,7 +3,7 @@ import { scaledValue } from '../../api/machinery/int-or-string'
 import { keyOf } from '../../api/object'
 import type { LabState } from '../../lab/state'
 import { durationText, microsOf } from '../base/time'
-import { counted, worded } from '../base/words'
+import { formatCount, pluralize } from '../base/words'
 import { equalityRow } from './comparison'
 import { conditionOf, trueCondition, withReason } from './conditions'
 import type { Details, Kind, LabTimer, RelatedObjects, Status } from './kind'
@@ -122,7 +122,7 @@ function statusOf(deployment: Deployment, { pods }: RelatedObjects): Status {
 }
 
 function availableText(available: number, desired: number): string {
-  return `${available} of ${counted(desired, 'replica')} ${worded(desired, 'is')} available.`
+  return `${available} of ${formatCount(desired, 'replica')} ${pluralize(desired, 'is')} available.`
 }
 
 /**
@@ -135,12 +135,12 @@ function progressingStatus(counts: Counts, troubles: string): Status | undefined
     return {
       tone: 'blue',
       word: 'Progressing',
-      sentence: `Rolling out. ${updated} of ${counted(desired, 'pod')} ${worded(desired, 'has')} the latest template.${troubles}`,
+      sentence: `Rolling out. ${updated} of ${formatCount(desired, 'pod')} ${pluralize(desired, 'has')} the latest template.${troubles}`,
       brief: `rolling out, ${updated} of ${desired} updated`,
     }
   }
   if (old > 0) {
-    const left = `${counted(old, 'old pod')} left`
+    const left = `${formatCount(old, 'old pod')} left`
     const sentence = `Rolling out. All new pods exist, ${left} to delete.${troubles}`
     return { tone: 'blue', word: 'Progressing', sentence, brief: `rolling out, ${left}` }
   }
@@ -150,7 +150,7 @@ function progressingStatus(counts: Counts, troubles: string): Status | undefined
     return { tone: 'blue', word: 'Progressing', sentence, brief }
   }
   if (updated > desired) {
-    const sentence = `Scaling down from ${updated} to ${counted(desired, 'pod')}.`
+    const sentence = `Scaling down from ${updated} to ${formatCount(desired, 'pod')}.`
     const brief = `scaling down, ${updated} → ${desired}`
     return { tone: 'blue', word: 'Scaling down', sentence, brief }
   }
@@ -206,19 +206,21 @@ function nextSteps(deployment: Deployment, { owned }: RelatedObjects): readonly 
     const currentSize = total(sets, sizeOf)
     return currentSize === desired
       ? ['No rollout until you resume it.']
-      : [`The Deployment controller scales it from ${currentSize} to ${counted(desired, 'pod')}.`]
+      : [
+          `The Deployment controller scales it from ${currentSize} to ${formatCount(desired, 'pod')}.`,
+        ]
   }
   const old = sets.filter((set) => set !== current && sizeOf(set) > 0)
   if (old.length > 0) return [rolloutStep(deployment, { sets, current, old })]
   const more = desired - sizeOf(current)
   if (more !== 0) {
     const verb = more > 0 ? 'creates' : 'deletes'
-    return [`The Deployment controller ${verb} ${counted(Math.abs(more), 'pod')}.`]
+    return [`The Deployment controller ${verb} ${formatCount(Math.abs(more), 'pod')}.`]
   }
   const missing = desired - (deployment.status?.availableReplicas ?? 0)
   if (missing <= 0) return []
   return [
-    `The rollout is complete when ${counted(missing, 'more pod')} ${worded(missing, 'is')} available.`,
+    `The rollout is complete when ${formatCount(missing, 'more pod')} ${pluralize(missing, 'is')} available.`,
   ]
 }
 
@@ -234,19 +236,19 @@ function rolloutStep(deployment: Deployment, { sets, current, old }: Rollout): s
   const newest = `revision ${revisionOf(current) || '?'}`
   const oldest = `revision ${revisionOf(old[0]!) || '?'}`
   if (deployment.spec?.strategy?.type === 'Recreate') {
-    return `The Deployment controller deletes all pods of ${oldest}, then creates ${counted(desired, 'pod')} of ${newest}.`
+    return `The Deployment controller deletes all pods of ${oldest}, then creates ${formatCount(desired, 'pod')} of ${newest}.`
   }
   const size = sizeOf(current)
   const { surge, unavailable } = fenceposts(deployment, desired)
   const more = Math.min(desired + surge - total(sets, sizeOf), desired - size)
   if (more > 0) {
-    return `The Deployment controller creates ${counted(more, 'more pod')} of ${newest}. As they become available, it deletes pods of ${oldest}.`
+    return `The Deployment controller creates ${formatCount(more, 'more pod')} of ${newest}. As they become available, it deletes pods of ${oldest}.`
   }
   const spare = total(sets, (set) => set.status?.availableReplicas ?? 0) - (desired - unavailable)
   const next = Math.min(Math.max(1, spare), total(old, sizeOf))
-  const down = `deletes ${counted(next, 'pod')} of ${oldest}`
+  const down = `deletes ${formatCount(next, 'pod')} of ${oldest}`
   const missing = Math.min(next, desired - size)
-  const up = missing > 0 ? `, then creates ${counted(missing, 'more pod')} of ${newest}` : ''
+  const up = missing > 0 ? `, then creates ${formatCount(missing, 'more pod')} of ${newest}` : ''
   return spare > 0
     ? `The Deployment controller ${down}${up}.`
     : `When a pod of ${newest} is available, the Deployment controller ${down}${up}.`

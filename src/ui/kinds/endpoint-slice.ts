@@ -1,6 +1,6 @@
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import { serviceNameLabel } from '../../api/machinery/endpoint-slice'
-import { counted, worded } from '../base/words'
+import { formatCount, pluralize } from '../base/words'
 import type { Detail, Kind } from './kind'
 
 export const endpointSlice = {
@@ -12,7 +12,7 @@ export const endpointSlice = {
       return { tone: 'amber', word: 'Empty', sentence }
     }
     const ready = endpoints.filter(({ conditions }) => conditions?.ready !== false).length
-    const sentence = `It lists ${endpointsPhrase}. ${ready} of ${counted(endpoints.length, 'endpoint')} ${worded(endpoints.length, 'is')} ready.`
+    const sentence = `It lists ${endpointsPhrase}. ${ready} of ${formatCount(endpoints.length, 'endpoint')} ${pluralize(endpoints.length, 'is')} ready.`
     return ready > 0
       ? { tone: 'green', word: 'Ready', sentence }
       : { tone: 'amber', word: 'None ready', sentence }

@@ -1,6 +1,6 @@
 // Status summaries for the Gateway API: GatewayClass, Gateway, HTTPRoute and GRPCRoute.
 import type { Gateway, GatewayClass, GRPCRoute, HTTPRoute } from '../../api/generated/gateway-v1'
-import { counted, listed } from '../base/words'
+import { formatCount, formatList } from '../base/words'
 import { pathOfReference, subjectOfPath } from '../session/object-path'
 import { conditionOf, withReason } from './conditions'
 import type { Detail, Kind, Status } from './kind'
@@ -32,7 +32,7 @@ export const gateway = {
       const listenerStatus = status?.listeners?.find((one) => one.name === name)
       const routes = listenerStatus?.attachedRoutes ?? 0
       const text = `${protocol} ${port}${hostname ? `, ${hostname}` : ''}`
-      return { label: name, text, suffix: counted(routes, 'route') }
+      return { label: name, text, suffix: formatCount(routes, 'route') }
     })
     return { title: 'Listeners', facts }
   },
@@ -52,10 +52,10 @@ function gatewayStatus(object: Gateway): Status {
   if (programmed?.status === 'True') {
     const routes = (object.status?.listeners ?? []).map(({ attachedRoutes }) => attachedRoutes)
     const all = routes.reduce((sum, count) => sum + count, 0)
-    const where = listed(gatewayAddresses(object))
+    const where = formatList(gatewayAddresses(object))
     const sentence =
       all > 0
-        ? `It listens at ${where} and has ${counted(all, 'route')}.`
+        ? `It listens at ${where} and has ${formatCount(all, 'route')}.`
         : `It listens at ${where}. No route is attached, so requests get 404.`
     return { tone: 'green', word: 'Programmed', sentence }
   }
@@ -117,6 +117,6 @@ function routeStatus(object: HTTPRoute | GRPCRoute): Status {
     return { tone: 'amber', word: 'Pending', sentence }
   }
   const services = routeServices(object).length
-  const sentence = `Attached to ${counted(parents.length, 'Gateway')}. It leads to ${counted(services, 'Service')}.`
+  const sentence = `Attached to ${formatCount(parents.length, 'Gateway')}. It leads to ${formatCount(services, 'Service')}.`
   return { tone: 'green', word: 'Accepted', sentence }
 }

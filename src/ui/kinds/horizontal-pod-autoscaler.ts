@@ -1,5 +1,5 @@
 import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
-import { counted } from '../base/words'
+import { formatCount } from '../base/words'
 import { pathOfReference, subjectOfPath } from '../session/object-path'
 import { equalityRow, limitRow } from './comparison'
 import { type ConditionLike, conditionOf, trueCondition, withReason } from './conditions'
@@ -53,10 +53,10 @@ function statusOf(object: HorizontalPodAutoscaler): Status {
   const active = conditionOf(object, 'ScalingActive')
   if (active?.status === 'False') return inactiveStatus(targetText, active)
   if (current !== desired) {
-    const sentence = `Scaling ${targetText} from ${current} to ${counted(desired, 'replica')}.`
+    const sentence = `Scaling ${targetText} from ${current} to ${formatCount(desired, 'replica')}.`
     return { tone: 'blue', word: 'Scaling', sentence }
   }
-  const has = `${targetText} has ${counted(current, 'replica')}`
+  const has = `${targetText} has ${formatCount(current, 'replica')}`
   const limit = trueCondition(object, 'ScalingLimited')?.reason
   if (limit === 'TooManyReplicas') {
     const sentence = `${has}, the maximum. Its metrics call for more.`

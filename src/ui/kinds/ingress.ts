@@ -1,5 +1,5 @@
 import type { Ingress, IngressBackend } from '../../api/generated/networking-v1'
-import { counted, listed } from '../base/words'
+import { formatCount, formatList } from '../base/words'
 import { pathOfReference, subjectOfPath } from '../session/object-path'
 import type { Detail, Kind, Status } from './kind'
 
@@ -35,8 +35,8 @@ function statusOf(object: Ingress): Status {
   const addresses = ingressAddresses(object)
   const services = ingressServices(object)
   if (addresses.length > 0) {
-    const where = counted(services.length, 'Service')
-    const sentence = `Requests to ${listed(addresses)} go to ${where} by host and path.`
+    const where = formatCount(services.length, 'Service')
+    const sentence = `Requests to ${formatList(addresses)} go to ${where} by host and path.`
     return { tone: 'green', word: 'Has an address', sentence }
   }
   const name = object.spec?.ingressClassName

@@ -2,7 +2,7 @@ import type { Job } from '../../api/generated/batch-v1'
 import { JOBS } from '../../api/resources'
 import type { LabState } from '../../lab/state'
 import { clockText, microsOf } from '../base/time'
-import { counted, worded } from '../base/words'
+import { formatCount, pluralize } from '../base/words'
 import { equalityRow, limitRow } from './comparison'
 import { trueCondition, withReason } from './conditions'
 import type { Comparison, Kind, LabTimer, RelatedObjects, Status } from './kind'
@@ -83,7 +83,7 @@ function statusOf(object: Job, { epochMs, pods }: RelatedObjects): Status {
   if (trueCondition(object, 'Complete')) {
     const at = microsOf(status?.completionTime, epochMs)
     const when = at === undefined ? '' : ` at ${clockText(at, 0)}`
-    const sentence = `Completed${when}. ${counted(status?.succeeded ?? 0, 'pod')} succeeded.`
+    const sentence = `Completed${when}. ${formatCount(status?.succeeded ?? 0, 'pod')} succeeded.`
     return { tone: 'green', word: 'Complete', sentence, brief: `complete, ${text}` }
   }
   if (spec?.suspend) {
@@ -91,7 +91,7 @@ function statusOf(object: Job, { epochMs, pods }: RelatedObjects): Status {
     return { tone: 'amber', word: 'Suspended', sentence, brief: 'suspended' }
   }
   const troubled = pods.filter((pod) => pod.status?.phase !== 'Failed')
-  const sentence = `${counted(active, 'pod')} running, ${text}.${failuresText(object)}${troublesText(troubled)}`
+  const sentence = `${formatCount(active, 'pod')} running, ${text}.${failuresText(object)}${troublesText(troubled)}`
   const brief = `${text}, ${active} running`
   return { tone: failed > 0 ? 'amber' : 'blue', word: 'Running', sentence, brief }
 }
@@ -99,7 +99,7 @@ function statusOf(object: Job, { epochMs, pods }: RelatedObjects): Status {
 function failuresText(object: Job): string {
   const { failed = 0 } = object.status ?? {}
   if (failed === 0) return ''
-  return ` ${counted(failed, 'pod')} failed. ${limitText(object)}`
+  return ` ${formatCount(failed, 'pod')} failed. ${limitText(object)}`
 }
 
 function limitText({ spec }: Job): string {
@@ -150,7 +150,7 @@ function nextSteps(object: Job): readonly string[] {
   if (left <= 0) {
     return active > 0
       ? [
-          `The Job is complete when ${counted(active, 'running pod')} ${worded(active, 'has')} ended.`,
+          `The Job is complete when ${formatCount(active, 'running pod')} ${pluralize(active, 'has')} ended.`,
         ]
       : ['The Job controller marks the Job as complete.']
   }
@@ -158,9 +158,11 @@ function nextSteps(object: Job): readonly string[] {
   const more = desiredActivePods(object) - active
   if (more > 0) {
     const pause = object.status?.failed ? ', after a back-off because pods failed' : ''
-    return [`The Job controller creates ${counted(more, 'more pod')}${pause}.`]
+    return [`The Job controller creates ${formatCount(more, 'more pod')}${pause}.`]
   }
-  return [`The Job is complete when ${counted(left, 'more pod')} ${worded(left, 'has')} succeeded.`]
+  return [
+    `The Job is complete when ${formatCount(left, 'more pod')} ${pluralize(left, 'has')} succeeded.`,
+  ]
 }
 
 /**

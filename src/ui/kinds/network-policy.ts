@@ -5,7 +5,7 @@ import type {
 } from '../../api/generated/networking-v1'
 import { matchesLabels, selectorRequirements } from '../../api/machinery/selectors'
 import { selectorText } from '../../api/machinery/table-column'
-import { counted, listed, worded } from '../base/words'
+import { formatCount, formatList, pluralize } from '../base/words'
 import type { Detail, Kind } from './kind'
 
 type Direction = 'Ingress' | 'Egress'
@@ -17,7 +17,7 @@ export const networkPolicy = {
       return { tone: 'grey', word: 'No pods', sentence }
     }
     const limits = directionsOf(object).map((direction) => limitText(object, direction))
-    const sentence = `${counted(pods.length, 'pod')} ${worded(pods.length, 'is')} isolated. ${limits.join(' ')}`
+    const sentence = `${formatCount(pods.length, 'pod')} ${pluralize(pods.length, 'is')} isolated. ${limits.join(' ')}`
     return { tone: 'green', word: 'Enforced', sentence: sentence.trim() }
   },
   details({ spec }) {
@@ -61,13 +61,13 @@ function ruleText(
   const peersText = peers.length === 0 ? 'anywhere' : peers.map(peerText).join(' or ')
   return ports.length === 0
     ? `${word} ${peersText}`
-    : `${word} ${peersText} on ${listed(ports.map(portText))}`
+    : `${word} ${peersText} on ${formatList(ports.map(portText))}`
 }
 
 function peerText({ ipBlock, namespaceSelector, podSelector }: NetworkPolicyPeer): string {
   if (ipBlock) {
     const { cidr, except = [] } = ipBlock
-    return except.length === 0 ? cidr : `${cidr} except ${listed(except)}`
+    return except.length === 0 ? cidr : `${cidr} except ${formatList(except)}`
   }
   const chosen = podSelector && selectorText(podSelector, '')
   const pods = chosen ? `pods with ${chosen}` : 'all pods'

@@ -1,5 +1,5 @@
 import type { PodDisruptionBudget } from '../../api/generated/policy-v1'
-import { counted, worded } from '../base/words'
+import { formatCount, pluralize } from '../base/words'
 import { limitRow } from './comparison'
 import { conditionOf, withReason } from './conditions'
 import type { Kind, Status } from './kind'
@@ -20,7 +20,7 @@ export const podDisruptionBudget = {
         observed: String(healthy),
         matches: healthy >= desired,
       },
-      limitRow('Rule', rule, counted(status?.expectedPods ?? 0, 'pod')),
+      limitRow('Rule', rule, formatCount(status?.expectedPods ?? 0, 'pod')),
       limitRow('Evictions allowed', '–', status?.disruptionsAllowed ?? 0),
     ]
   },
@@ -58,7 +58,7 @@ function statusOf(object: PodDisruptionBudget): Status {
     const sentence = 'No pod matches its selector, so it protects nothing.'
     return { tone: 'grey', word: 'No pods', sentence }
   }
-  const figures = `${healthy} of ${counted(expected, 'pod')} ${worded(expected, 'is')} healthy, and ${needed} must stay healthy.`
+  const figures = `${healthy} of ${formatCount(expected, 'pod')} ${pluralize(expected, 'is')} healthy, and ${needed} must stay healthy.`
   return allowed === 0
     ? {
         tone: 'amber',
@@ -68,6 +68,6 @@ function statusOf(object: PodDisruptionBudget): Status {
     : {
         tone: 'green',
         word: 'Evictions allowed',
-        sentence: `${counted(allowed, 'pod')} can be evicted now. ${figures}`,
+        sentence: `${formatCount(allowed, 'pod')} can be evicted now. ${figures}`,
       }
 }

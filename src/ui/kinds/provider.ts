@@ -1,6 +1,6 @@
 import type { ManagedName } from '../../lab/spec'
 import type { BalancerState, ProviderApiState, ProviderState, QuotaName } from '../../lab/state'
-import { counted } from '../base/words'
+import { formatCount } from '../base/words'
 
 const managers: { readonly [name in ManagedName]: string } = {
   plain: 'the provider',
@@ -65,11 +65,11 @@ export function providerView({
   balancers,
   millsPerHour,
 }: ProviderState): ProviderView {
-  const machines = counted(instances.length, 'instance')
+  const machines = formatCount(instances.length, 'instance')
   return {
     ...views[api],
     price: priceText(millsPerHour),
-    counts: `${machines} · ${counted(balancers.length, 'balancer')}`,
+    counts: `${machines} · ${formatCount(balancers.length, 'balancer')}`,
   }
 }
 

@@ -1,7 +1,7 @@
 import type { ReplicaSet } from '../../api/generated/apps-v1'
 import type { ReplicationController } from '../../api/generated/core-v1'
 import { controllerOf } from '../../api/object'
-import { counted, worded } from '../base/words'
+import { formatCount, pluralize } from '../base/words'
 import { equalityRow } from './comparison'
 import { trueCondition, withReason } from './conditions'
 import type { Kind, RelatedObjects, Status } from './kind'
@@ -17,11 +17,11 @@ export const replicaSet = {
     const desired = set.spec?.replicas ?? 1
     const { replicas = 0, readyReplicas: ready = 0 } = set.status ?? {}
     const missing = desired - replicas
-    if (missing > 0) return [`The ${set.kind} creates ${counted(missing, 'more pod')}.`]
-    if (missing < 0) return [`The ${set.kind} deletes ${counted(-missing, 'pod')}.`]
+    if (missing > 0) return [`The ${set.kind} creates ${formatCount(missing, 'more pod')}.`]
+    if (missing < 0) return [`The ${set.kind} deletes ${formatCount(-missing, 'pod')}.`]
     const unready = desired - ready
     return unready > 0
-      ? [`${counted(unready, 'pod')} still ${worded(unready, 'has')} to become ready.`]
+      ? [`${formatCount(unready, 'pod')} still ${pluralize(unready, 'has')} to become ready.`]
       : []
   },
   comparison({ spec, status }) {
@@ -68,7 +68,7 @@ function statusOf(set: Set, { pods }: RelatedObjects): Status {
     return { tone: 'blue', word: 'Scaling up', sentence, brief: `creating pods, ${sofar}` }
   }
   if (replicas > desired) {
-    const sentence = `Scaling down from ${replicas} to ${counted(desired, 'pod')}.`
+    const sentence = `Scaling down from ${replicas} to ${formatCount(desired, 'pod')}.`
     const brief = `scaling down, ${replicas} → ${desired}`
     return { tone: 'blue', word: 'Scaling down', sentence, brief }
   }
@@ -77,7 +77,7 @@ function statusOf(set: Set, { pods }: RelatedObjects): Status {
     const sentence = desired === 1 ? 'Its pod is ready.' : `All ${desired} pods are ready.`
     return { tone: 'green', word: 'Ready', sentence, brief }
   }
-  const sentence = `${ready} of ${counted(desired, 'pod')} ${worded(desired, 'is')} ready.${troublesText(pods)}`
+  const sentence = `${ready} of ${formatCount(desired, 'pod')} ${pluralize(desired, 'is')} ready.${troublesText(pods)}`
   return { tone: ready === 0 ? 'amber' : 'blue', word: 'Not ready', sentence, brief }
 }
 

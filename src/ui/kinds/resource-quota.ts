@@ -1,6 +1,6 @@
 import type { ResourceQuota } from '../../api/generated/core-v1'
 import { compareQuantity, parseQuantity } from '../../api/machinery/quantity'
-import { listed } from '../base/words'
+import { formatList } from '../base/words'
 import { limitRow } from './comparison'
 import type { Kind } from './kind'
 
@@ -10,7 +10,7 @@ export const resourceQuota = {
     const names = Object.keys(hard)
     const full = names.filter((name) => isReached(used[name], hard[name]))
     if (full.length > 0) {
-      const sentence = `Used up: ${listed(full)}. Requests for more are rejected.`
+      const sentence = `Used up: ${formatList(full)}. Requests for more are rejected.`
       return { tone: 'amber', word: 'Used up', sentence }
     }
     const limits = names.length === 1 ? 'Its limit is' : `None of its ${names.length} limits is`

@@ -1,7 +1,7 @@
 import type { StatefulSet } from '../../api/generated/apps-v1'
 import type { Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
-import { counted, worded } from '../base/words'
+import { formatCount, pluralize } from '../base/words'
 import { equalityRow } from './comparison'
 import type { Details, Kind, RelatedObjects, Status } from './kind'
 import { troublesText } from './pod/troubles'
@@ -73,13 +73,13 @@ function statusOf(set: StatefulSet, { pods }: RelatedObjects): Status {
     return { tone: 'blue', word: 'Progressing', sentence, brief: sofar }
   }
   if (replicas > desired) {
-    const sentence = `Scaling down from ${replicas} to ${counted(desired, 'pod')}, highest ordinal first.`
+    const sentence = `Scaling down from ${replicas} to ${formatCount(desired, 'pod')}, highest ordinal first.`
     const brief = `scaling down, ${replicas} → ${desired}`
     return { tone: 'blue', word: 'Scaling down', sentence, brief }
   }
   const updateTarget = updateTargetOf(set)
   if (hasPendingRevision(set) && updated < updateTarget) {
-    const sentence = `Rolling out, highest ordinal first. ${updated} of ${counted(updateTarget, 'pod')} ${worded(updateTarget, 'has')} the latest template.${troublesText(pods)}`
+    const sentence = `Rolling out, highest ordinal first. ${updated} of ${formatCount(updateTarget, 'pod')} ${pluralize(updateTarget, 'has')} the latest template.${troublesText(pods)}`
     return {
       tone: 'blue',
       word: 'Updating',
@@ -88,7 +88,7 @@ function statusOf(set: StatefulSet, { pods }: RelatedObjects): Status {
     }
   }
   if (ready < desired) {
-    const sentence = `${ready} of ${counted(desired, 'pod')} ${worded(desired, 'is')} ready.${troublesText(pods)}`
+    const sentence = `${ready} of ${formatCount(desired, 'pod')} ${pluralize(desired, 'is')} ready.${troublesText(pods)}`
     return { tone: 'blue', word: 'Progressing', sentence, brief: `${ready} of ${desired} ready` }
   }
   return settledStatus(set, desired, updated)
@@ -114,7 +114,7 @@ function settledStatus(set: StatefulSet, desired: number, updated: number): Stat
   return {
     tone: 'green',
     word: 'Ready',
-    sentence: `${all} ${counted(old, 'pod')} ${worded(old, 'has')} the old template ${why}.`,
+    sentence: `${all} ${formatCount(old, 'pod')} ${pluralize(old, 'has')} the old template ${why}.`,
     brief: `${brief}, ${updated} updated`,
   }
 }

@@ -2,7 +2,7 @@ import { TriangleAlert, X } from 'lucide-react'
 import type { Outcome, RestoreProblem, RestoreReport } from '../../lab/outcome'
 import { IconButton } from '../base/icon-button'
 import { sessionStore } from '../base/stores'
-import { counted } from '../base/words'
+import { formatCount } from '../base/words'
 import { useUi } from '../session/ui-state'
 
 const useProblems = sessionStore<Pick<RestoreReport, 'problems'>>(() => ({ problems: [] }))
@@ -54,11 +54,11 @@ export function RestoreProblems() {
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a long list scrolls by keyboard */}
       <div tabIndex={0} role="status" className="max-h-32 min-w-0 flex-1 overflow-auto py-1">
         <ProblemList
-          title={`${counted(lost.length, 'thing')} couldn't be restored. The original run is unchanged.`}
+          title={`${formatCount(lost.length, 'thing')} couldn't be restored. The original run is unchanged.`}
           problems={lost}
         />
         <ProblemList
-          title={`${counted(unsure.length, 'command')} failed here, and may have failed in the original run too.`}
+          title={`${formatCount(unsure.length, 'command')} failed here, and may have failed in the original run too.`}
           problems={unsure}
         />
       </div>

@@ -1,7 +1,7 @@
 import { Pencil, Trash2 } from 'lucide-react'
 import { useState } from 'react'
 import { clockText } from '../base/time'
-import { counted } from '../base/words'
+import { formatCount } from '../base/words'
 import type { ListedRun } from '../session/runs/storage'
 
 interface Props {
@@ -19,7 +19,7 @@ export function RunRow({ run, note, onName, onOpen, onDelete }: Props) {
   /** Once it was named the focus goes back to where it came from. */
   const [naming, setNaming] = useState<'not yet' | 'now' | 'done'>('not yet')
   const when = new Date(savedAtMs).toLocaleString([], { dateStyle: 'medium', timeStyle: 'short' })
-  const size = `${counted(spec.masters, 'master')}, ${counted(spec.workers, 'worker')}`
+  const size = `${formatCount(spec.masters, 'master')}, ${formatCount(spec.workers, 'worker')}`
   const title = name ?? when
   const facts = [name === undefined ? '' : when, size, clockText(time, 0), note ?? '']
   const rename = (next: string | undefined) => {

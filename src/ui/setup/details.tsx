@@ -13,7 +13,7 @@ import {
   type RuntimeName,
   runtimeNames,
 } from '../../lab/spec'
-import { Amount, Choice, TextField } from '../base/fields'
+import { NumberInput, RadioButtons, TextField } from '../base/fields'
 import { workerRuntimes } from '../kinds/machine/runtimes'
 import { type QuantityField, quantityFault } from '../session/spec-faults'
 import type { Form } from './draft'
@@ -61,7 +61,7 @@ function Machines({ form }: Props) {
       <Quantity form={form} field="workerMemory" label="Memory" hint="8Gi" />
       <Quantity form={form} field="masterCpu" label="Master CPU" hint="2" />
       <Quantity form={form} field="masterMemory" label="Memory" hint="4Gi" />
-      <Amount
+      <NumberInput
         label="Pods per node"
         value={draft.podsPerNode}
         min={1}
@@ -69,7 +69,7 @@ function Machines({ form }: Props) {
         onChange={(podsPerNode) => change({ podsPerNode })}
       />
       <div className="grid grid-cols-[1fr_auto] items-end gap-x-1">
-        <Amount
+        <NumberInput
           label="Seed"
           value={draft.seed}
           min={0}
@@ -87,7 +87,7 @@ function Machines({ form }: Props) {
         </button>
       </div>
       <div className="col-span-2">
-        <Choice
+        <RadioButtons
           label="Container runtime of the workers"
           value={draft.runtimes.join()}
           choices={runtimeChoices}
@@ -125,14 +125,14 @@ function ControlPlane({ form: { draft, change } }: Props) {
   return (
     <Column title="Control plane and network">
       <div className="col-span-2">
-        <Choice
+        <RadioButtons
           label="Masters run by"
           value={runner}
           choices={runners}
           onChange={(next) => change(runBy(next, draft))}
         />
       </div>
-      <Amount
+      <NumberInput
         label="etcd machines"
         value={draft.etcdMachines}
         min={0}
@@ -141,7 +141,7 @@ function ControlPlane({ form: { draft, change } }: Props) {
         onChange={(etcdMachines) => change({ etcdMachines })}
       />
       <p className="pb-1 text-xs text-muted">With 0, etcd runs on the masters.</p>
-      <Amount
+      <NumberInput
         label="Latency, ms"
         value={draft.latencyMicros / 1000}
         min={0.1}
@@ -149,7 +149,7 @@ function ControlPlane({ form: { draft, change } }: Props) {
         step={0.1}
         onChange={(millis) => change({ latencyMicros: Math.round(millis * 1000) })}
       />
-      <Amount
+      <NumberInput
         label="Extra to workers, ms"
         value={draft.edgeLatencyMicros / 1000}
         min={0}
@@ -183,7 +183,7 @@ function Provider({ form }: Props) {
   return (
     <Column title="Provider">
       <div className="col-span-2">
-        <Choice
+        <RadioButtons
           label="Load balancers"
           value={draft.provider}
           choices={providerChoices}
@@ -194,7 +194,7 @@ function Provider({ form }: Props) {
       </div>
       {isCloud && (
         <div className="col-span-2">
-          <Choice
+          <RadioButtons
             label="Region"
             value={draft.region}
             choices={known.map(({ name }) => ({ value: name, label: name }))}
@@ -215,7 +215,7 @@ function Provider({ form }: Props) {
       </div>
       {isCloud && (
         <>
-          <Amount
+          <NumberInput
             label="Your own workers"
             value={Math.min(draft.ownWorkers, draft.workers)}
             min={0}
@@ -236,7 +236,7 @@ function Provider({ form }: Props) {
       )}
       {isCloud && draft.nodeGroups.length > 0 && (
         <div className="col-span-2">
-          <Choice
+          <RadioButtons
             label="Expander"
             value={draft.expander}
             choices={expanders}

@@ -1,8 +1,8 @@
 import { type FormEvent, useState } from 'react'
 import { type ClusterSpec, mastersMax, workersMax } from '../../lab/spec'
 import { DialogFrame } from '../base/dialog-frame'
-import { Amount } from '../base/fields'
-import { counted } from '../base/words'
+import { NumberInput } from '../base/fields'
+import { formatCount } from '../base/words'
 import { isSystemNamespace } from '../kinds/system-namespaces'
 import { type Session, useSession } from '../session/session'
 import { useUi } from '../session/ui-state'
@@ -60,7 +60,7 @@ export function SetUpDialog({ onNewCluster }: { onNewCluster(spec: ClusterSpec):
 /** What ends with the present cluster, in a line. */
 function lossOf({ cluster }: Session): string {
   const pods = cluster.pods.all().filter((pod) => !isSystemNamespace(pod.metadata.namespace))
-  const yours = pods.length === 0 ? '' : ` and deletes your ${counted(pods.length, 'pod')}`
+  const yours = pods.length === 0 ? '' : ` and deletes your ${formatCount(pods.length, 'pod')}`
   return `This replaces your current cluster${yours}. Your manifests are kept.`
 }
 
@@ -68,14 +68,14 @@ function lossOf({ cluster }: Session): string {
 function Sizes({ form: { draft, change } }: { readonly form: Form }) {
   return (
     <div className="grid items-center gap-x-4 gap-y-3 min-[700px]:grid-cols-[140px_140px_1fr]">
-      <Amount
+      <NumberInput
         label="Masters"
         value={draft.masters}
         min={1}
         max={mastersMax}
         onChange={(masters) => change({ masters })}
       />
-      <Amount
+      <NumberInput
         label="Workers"
         value={draft.workers}
         min={0}

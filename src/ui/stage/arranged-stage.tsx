@@ -1,9 +1,9 @@
-import { lazyPart } from '../base/lazy-part'
+import { lazyWithRetry } from '../base/lazy-part'
 import { useArrangement } from '../session/arrangement-state'
 
-const MachinesStage = lazyPart(() => import('./machines-stage'))
-const OwnershipStage = lazyPart(() => import('./ownership/ownership-stage'))
-const TrafficStage = lazyPart(() => import('./traffic/traffic-stage'))
+const MachinesStage = lazyWithRetry(() => import('./machines-stage'))
+const OwnershipStage = lazyWithRetry(() => import('./ownership/ownership-stage'))
+const TrafficStage = lazyWithRetry(() => import('./traffic/traffic-stage'))
 
 /** Renders the stage in the selected arrangement: machines, ownership or traffic. */
 export function ArrangedStage() {

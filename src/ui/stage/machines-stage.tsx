@@ -1,7 +1,7 @@
 import './machines-stage.css'
 import { type CSSProperties, useEffect, useMemo, useRef, useState } from 'react'
 import { tinykeys } from 'tinykeys'
-import { free } from '../base/free-keys'
+import { shortcutHandler } from '../base/free-keys'
 import { useTypeScale } from '../base/presenter-mode'
 import { useMastersHidden } from '../session/curtain-state'
 import { derive } from '../session/derive'
@@ -216,5 +216,5 @@ function minTextStyle({ minTextSize }: StageLayout): CSSProperties | undefined {
 }
 
 function useXrayKey(): void {
-  useEffect(() => tinykeys(window, { x: free(useXray.getState().toggle) }), [])
+  useEffect(() => tinykeys(window, { x: shortcutHandler(useXray.getState().toggle) }), [])
 }

@@ -2,7 +2,7 @@ import type { Pod } from '../../api/generated/core-v1'
 import { controllerOf, type KubeObject, keyOf } from '../../api/object'
 import { managedOf } from '../../lab/spec'
 import type { MachineState } from '../../lab/state'
-import { counted } from '../base/words'
+import { formatCount } from '../base/words'
 import { viewsOf } from '../kinds/cluster/views'
 import { componentViews, localComponents } from '../kinds/machine/components'
 import { quorumText } from '../kinds/machine/etcd'
@@ -100,7 +100,7 @@ function controlPlane(session: Session, { areMastersHidden }: Choice, tree: Gard
       detail: areMastersHidden
         ? `run by ${managerName(managedOf(session.spec))}`
         : apart
-          ? `${counted(masters, 'master')}${apart}`
+          ? `${formatCount(masters, 'master')}${apart}`
           : quorumText(masters),
       size: machines.length,
     },
@@ -168,7 +168,7 @@ function workers(session: Session, choice: Choice, tree: Gardener): Branch {
     zones.map((zone) => {
       const inside = machines.filter((m) => (m.zone ?? '') === zone)
       const title = zone === '' ? 'No zone' : `Zone ${zone}`
-      const detail = counted(inside.length, 'worker')
+      const detail = formatCount(inside.length, 'worker')
       return tree.branch({ id: `zone:${zone}`, title, detail, size: inside.length }, () =>
         tree.inParts(`zone:${zone}`, inside, branch),
       )
@@ -190,7 +190,7 @@ function worker(session: Session, choice: Choice, { machine, tree }: WorkerParts
     {
       id: `machine:${machine.id}`,
       title: machine.id,
-      detail: view.disagreement?.sentence ?? counted(pods.length, 'pod'),
+      detail: view.disagreement?.sentence ?? formatCount(pods.length, 'pod'),
       marks: [powerMark(view), ...(says ? [says] : [])],
       subject: { kind: 'machine', key: machine.id },
       size: pods.length,
@@ -233,7 +233,7 @@ function podBranch(session: Session, { pod, tree, under }: PodParts): Branch {
       containerViews(pod).map((one) => ({
         id: `${under}>pod:${key}>${one.container.name}`,
         title: one.container.name,
-        detail: `${one.container.image}, ${counted(one.restarts, 'restart')}`,
+        detail: `${one.container.image}, ${formatCount(one.restarts, 'restart')}`,
         marks: [containerMark(one)],
         subject: { kind: 'pod', key },
         size: 0,
@@ -304,7 +304,7 @@ function namespaceBranch(session: Session, choice: Choice, parts: NamespaceParts
         {
           id,
           title: object.metadata.name,
-          detail: `${kind}, ${counted(pods.length, 'pod')}`,
+          detail: `${kind}, ${formatCount(pods.length, 'pod')}`,
           marks: [mark],
           subject: subjectOf(object),
           size: pods.length,

@@ -1,6 +1,6 @@
 import './drain-rows.css'
 import { LogOut, X } from 'lucide-react'
-import { counted, worded } from '../base/words'
+import { formatCount, pluralize } from '../base/words'
 import { cancelDrain, type Drain, dismissDrain, useDrains } from '../commands/drain'
 import { useObject } from '../session/hooks'
 import { useSession } from '../session/session'
@@ -78,7 +78,9 @@ function DrainRow({ drain }: { readonly drain: Drain }) {
 function detailOf({ phase, refused, ending, left, error }: Drain): string {
   if (error) return error
   const stay =
-    left === 0 ? '' : ` ${counted(left, 'DaemonSet pod')} ${worded(left, 'was')} left in place.`
+    left === 0
+      ? ''
+      : ` ${formatCount(left, 'DaemonSet pod')} ${pluralize(left, 'was')} left in place.`
   if (phase === 'cancelled') return `The node is still cordoned.${stay}`
   if (phase === 'done') return `No new pods start there until you uncordon it.${stay}`
   const [first] = refused

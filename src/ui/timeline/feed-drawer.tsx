@@ -9,7 +9,7 @@ import {
   useState,
 } from 'react'
 import { clockText } from '../base/time'
-import { counted, worded } from '../base/words'
+import { formatCount, pluralize } from '../base/words'
 import type { ActivityItem } from '../kinds/activity/item'
 import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
@@ -75,12 +75,12 @@ function FeedBar({ count, follows, onFollow }: FeedBarProps) {
         <option value="warning">Warnings</option>
         {markKinds.map((one) => (
           <option key={one} value={one}>
-            {worded(2, MARK_SIGNS[one].word)}
+            {pluralize(2, MARK_SIGNS[one].word)}
           </option>
         ))}
       </select>
       <span className="text-muted tabular-nums" role="status">
-        {counted(count, 'event')}
+        {formatCount(count, 'event')}
       </span>
       <button
         type="button"

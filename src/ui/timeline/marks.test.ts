@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { worded } from '../base/words'
+import { pluralize } from '../base/words'
 import type { MarkKind } from '../kinds/activity/caption'
 import type { ActivityItem } from '../kinds/activity/item'
 import { MARK_SIGNS, markKinds } from './mark-sign'
@@ -75,6 +75,6 @@ it.each([
 })
 
 it('names each kind of mark for the list of kinds', () => {
-  const words = markKinds.map((kind) => worded(2, MARK_SIGNS[kind].word))
+  const words = markKinds.map((kind) => pluralize(2, MARK_SIGNS[kind].word))
   expect(words.join()).toBe('Your actions,Faults,Failures,Elections,Rollouts,Recoveries')
 })

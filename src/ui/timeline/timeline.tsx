@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronUp, SquareTerminal } from 'lucide-react'
 import { Suspense, useSyncExternalStore } from 'react'
-import { lazyPart } from '../base/lazy-part'
+import { lazyWithRetry } from '../base/lazy-part'
 import { NoticeLine } from '../commands/notice-line'
 import { useShell } from '../commands/shell-state'
 import { activityOf } from '../kinds/activity/activity-of'
@@ -14,7 +14,7 @@ import { LatestLines } from './latest-lines'
 import { NextTimer } from './next-timer'
 import { Strip } from './strip'
 
-const FeedDrawer = lazyPart(() => import('./feed-drawer'))
+const FeedDrawer = lazyWithRetry(() => import('./feed-drawer'))
 
 /** Time with its marks, and the last things that happened, in plain sentences. */
 export default function Timeline() {

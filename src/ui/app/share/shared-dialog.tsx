@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import type { RunFile } from '../../../lab/run-file'
 import { DialogFrame } from '../../base/dialog-frame'
 import { clockText } from '../../base/time'
-import { counted } from '../../base/words'
+import { formatCount } from '../../base/words'
 import { isRunLink } from '../../runs/link'
 import { beginningFrom } from '../../runs/run-files'
 import { sharedPage } from '../../runs/shared-page'
@@ -62,7 +62,7 @@ export function SharedDialog({ onBegin }: { onBegin(next: Beginning): void }) {
           </p>
         )}
         <p className="text-muted">
-          {counted(spec.masters, 'master')}, {counted(spec.workers, 'worker')}, after{' '}
+          {formatCount(spec.masters, 'master')}, {formatCount(spec.workers, 'worker')}, after{' '}
           {clockText(time, 0)}. Your own cluster and manifests are kept.
         </p>
         {shared.engine !== engine && (

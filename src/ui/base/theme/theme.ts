@@ -3,7 +3,7 @@ import { useThemeChoice } from './theme-choice'
 
 export type Theme = 'light' | 'dark'
 
-const STILL_MS = 60
+const TRANSITIONS_OFF_MS = 60
 const darkQuery = '(prefers-color-scheme: dark)'
 
 function subscribeToSystem(notify: () => void): () => void {
@@ -15,8 +15,8 @@ function subscribeToSystem(notify: () => void): () => void {
 /** The active theme: the user's choice, or else the system's. */
 export function useTheme(): Theme {
   const choice = useThemeChoice((state) => state.theme)
-  const system = useSyncExternalStore(subscribeToSystem, () => matchMedia(darkQuery).matches)
-  return choice === 'system' ? (system ? 'dark' : 'light') : choice
+  const prefersDark = useSyncExternalStore(subscribeToSystem, () => matchMedia(darkQuery).matches)
+  return choice === 'system' ? (prefersDark ? 'dark' : 'light') : choice
 }
 
 /** Sets `data-theme` on the root element, for the style sheets. */
@@ -27,7 +27,7 @@ export function useThemeAttribute(): void {
     root.dataset.theme = theme
     // Disable CSS transitions briefly, or elements would fade to the new theme at different speeds.
     root.dataset.still = 'true'
-    const timer = setTimeout(() => delete root.dataset.still, STILL_MS)
+    const timer = setTimeout(() => delete root.dataset.still, TRANSITIONS_OFF_MS)
     return () => clearTimeout(timer)
   }, [theme])
 }

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { Amount, Choice, TextField } from '../../base/fields'
+import { NumberInput, RadioButtons, TextField } from '../../base/fields'
 import { useSession } from '../../session/session'
 import { describeImage, type ImageField, type ImageForm, readForm } from '../describe-image'
 import { AskFrame } from './ask-frame'
@@ -39,7 +39,7 @@ export function DescribeImageDialog({ form: first }: { readonly form: ImageForm 
       </p>
       <div className="space-y-3">
         {field('image', 'Image', 'my-app:1.0')}
-        <Choice
+        <RadioButtons
           label="What it does"
           autoFocus
           value={form.does}
@@ -50,7 +50,7 @@ export function DescribeImageDialog({ form: first }: { readonly form: ImageForm 
           <>
             <div className="grid grid-cols-[1fr_auto] gap-4">
               {field('ports', 'Ports', '8080, 9090')}
-              <Choice
+              <RadioButtons
                 label="Status"
                 value={form.status}
                 choices={STATUSES}
@@ -62,7 +62,7 @@ export function DescribeImageDialog({ form: first }: { readonly form: ImageForm 
         ) : (
           <div className="grid grid-cols-2 gap-4">
             {field('runsFor', 'Runs for', '5s, 2m')}
-            <Amount
+            <NumberInput
               label="Exit code"
               value={form.exitCode}
               min={0}

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import type { RuntimeName } from '../../../lab/spec'
-import { Amount, Choice, TextField } from '../../base/fields'
-import { counted } from '../../base/words'
+import { NumberInput, RadioButtons, TextField } from '../../base/fields'
+import { formatCount } from '../../base/words'
 import { workerRuntimes } from '../../kinds/machine/runtimes'
 import { useSession } from '../../session/session'
 import { quantityFault } from '../../session/spec-faults'
@@ -72,7 +72,7 @@ function ScaleDialog({ workload }: { readonly workload: Workload }) {
       verb={`Scale ${workload.name}`}
       onDone={() => void scaleTo(session, workload, replicas)}
     >
-      <Amount
+      <NumberInput
         label="Replicas"
         value={replicas}
         min={0}
@@ -80,7 +80,7 @@ function ScaleDialog({ workload }: { readonly workload: Workload }) {
         autoFocus
         onChange={setReplicas}
       />
-      <p className="mt-2 text-[13px] text-muted">Currently {counted(before, 'replica')}</p>
+      <p className="mt-2 text-[13px] text-muted">Currently {formatCount(before, 'replica')}</p>
     </AskFrame>
   )
 }
@@ -107,14 +107,14 @@ function SlowDialog({ machine }: { readonly machine: string }) {
       onDone={() => void slowDown(session, machine, { latencyMicros, lossPermille })}
     >
       <div className="space-y-4">
-        <Choice<number>
+        <RadioButtons<number>
           label="Added latency"
           autoFocus
           value={latencyMicros}
           choices={LATENCIES}
           onChange={setLatency}
         />
-        <Choice<number>
+        <RadioButtons<number>
           label="Packet loss"
           value={lossPermille}
           choices={LOSSES}
@@ -180,7 +180,7 @@ function AddWorkerDialog() {
     >
       {isCloud && (
         <div className="mb-4">
-          <Choice<Owner> label="Machine" value={owner} choices={OWNERS} onChange={setOwner} />
+          <RadioButtons<Owner> label="Machine" value={owner} choices={OWNERS} onChange={setOwner} />
         </div>
       )}
       <div className="grid grid-cols-2 gap-4">
@@ -194,10 +194,10 @@ function AddWorkerDialog() {
         />
       </div>
       <div className="mt-4">
-        <Choice<string> label="Zone" value={zone} choices={zones} onChange={setZone} />
+        <RadioButtons<string> label="Zone" value={zone} choices={zones} onChange={setZone} />
       </div>
       <div className="mt-4">
-        <Choice<(typeof workerRuntimes)[number]['value']>
+        <RadioButtons<(typeof workerRuntimes)[number]['value']>
           label="Container runtime"
           value={runtime}
           choices={workerRuntimes}

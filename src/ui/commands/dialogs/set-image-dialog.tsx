@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { Choice, TextField } from '../../base/fields'
+import { RadioButtons, TextField } from '../../base/fields'
 import { useSession } from '../../session/session'
 import { containerImages, officialName, setImage, splitImage } from '../set-image'
 import type { Workload } from '../workload'
@@ -54,14 +54,14 @@ export function SetImageDialog({ workload }: { readonly workload: Workload }) {
     >
       <div className="space-y-4">
         {containers.length > 1 && (
-          <Choice<string>
+          <RadioButtons<string>
             label="Container"
             value={container}
             choices={containers.map((one) => ({ value: one.container, label: one.container }))}
             onChange={setContainer}
           />
         )}
-        <Choice<string>
+        <RadioButtons<string>
           label="Tag"
           autoFocus
           value={tag}

@@ -1,7 +1,7 @@
 import { SquareTerminal } from 'lucide-react'
 import { useEffect } from 'react'
 import { tinykeys } from 'tinykeys'
-import { isInLayer } from '../../base/free-keys'
+import { isInOverlay } from '../../base/free-keys'
 import { type AwaitedTab, discardAwaited, saveAwaited } from './awaited'
 
 const SAVE_KEYS = /Mac|iPhone|iPad/.test(navigator.platform) ? '⌘S' : 'Ctrl S'
@@ -14,7 +14,7 @@ export function AwaitedNote({ awaited }: { readonly awaited: AwaitedTab }) {
   const { command, problem, tab } = awaited
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
-      if (isInLayer(event.target)) return
+      if (isInOverlay(event.target)) return
       event.preventDefault()
       event.stopPropagation()
       saveAwaited(tab)

@@ -1,7 +1,7 @@
 import { History } from 'lucide-react'
 import { useMemo } from 'react'
 import type { KubeObject } from '../../../api/object'
-import { counted } from '../../base/words'
+import { formatCount } from '../../base/words'
 import type { ReadText } from '../../commands/manifest/manifest-client'
 import { tableOf } from '../../kinds/cluster/related'
 import { derive } from '../../session/derive'
@@ -23,7 +23,7 @@ export function DriftNote({ objects }: { readonly objects: ReadText['objects'] }
   const others = drifts.length - 1
   const more =
     others > 0
-      ? ` ${counted(others, 'more field')} ${others === 1 ? 'differs' : 'differ'}, too.`
+      ? ` ${formatCount(others, 'more field')} ${others === 1 ? 'differs' : 'differ'}, too.`
       : ''
   return (
     <p

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import { splitKey } from '../../../api/object'
 import { hopText } from '../../../lab/hop-text'
 import type { TrafficSecond, TrafficState } from '../../../lab/state'
-import { counted } from '../../base/words'
+import { formatCount } from '../../base/words'
 import { stopTraffic } from '../../commands/connection-test'
 import { latencyText, rateText, sharesOf } from '../../kinds/traffic'
 import { derive } from '../../session/derive'
@@ -121,7 +121,7 @@ function PodShares({ traffic }: { readonly traffic: TrafficState }) {
         </div>
       ))}
       {shares.length > SHARES_MAX && (
-        <p className="text-muted">and {counted(shares.length - SHARES_MAX, 'more pod')}</p>
+        <p className="text-muted">and {formatCount(shares.length - SHARES_MAX, 'more pod')}</p>
       )}
     </dl>
   )

@@ -3,7 +3,7 @@ import type { Node } from '../../../api/generated/core-v1'
 import type { MachineInspection } from '../../../lab/inspection'
 import type { MachineState } from '../../../lab/state'
 import { clockText, durationText } from '../../base/time'
-import { counted } from '../../base/words'
+import { formatCount } from '../../base/words'
 import type { Tone } from '../../kinds/kind'
 import { etcdMismatch } from '../../kinds/machine/etcd'
 import { machineMismatch } from '../../kinds/machine/mismatch'
@@ -101,10 +101,10 @@ function MachineLine({
           ? [
               [
                 'Disk',
-                `${counted(disk.files, 'file')}, ${
+                `${formatCount(disk.files, 'file')}, ${
                   disk.unsynced === 0
                     ? 'all synced'
-                    : `${counted(disk.unsynced, 'record')} not synced yet (lost in a power failure)`
+                    : `${formatCount(disk.unsynced, 'record')} not synced yet (lost in a power failure)`
                 }`,
               ] as const,
             ]

@@ -2,7 +2,7 @@ import { Skull } from 'lucide-react'
 import type { MachineInspection } from '../../../lab/inspection'
 import type { MachineState } from '../../../lab/state'
 import { durationText } from '../../base/time'
-import { counted } from '../../base/words'
+import { formatCount } from '../../base/words'
 import { killProcess } from '../../commands/machine-commands'
 import { memoryText } from '../../kinds/machine/capacity'
 import { ToneIcon } from '../../marks/tone-icon'
@@ -50,7 +50,7 @@ export function Processes({ machine, inspection }: Props) {
                     ? ''
                     : durationText(now - since)
                   : state}
-                {restarts > 0 ? `, ${counted(restarts, 'restart')}` : ''}
+                {restarts > 0 ? `, ${formatCount(restarts, 'restart')}` : ''}
               </span>
               <button
                 type="button"

@@ -2,7 +2,7 @@ import { Fragment, useMemo } from 'react'
 import type { Pod } from '../../../api/generated/core-v1'
 import type { SchedulingDecision } from '../../../lab/inspection'
 import { clockText } from '../../base/time'
-import { counted } from '../../base/words'
+import { formatCount } from '../../base/words'
 import { viewsOf } from '../../kinds/cluster/views'
 import { decisionSentence, type NeededChange, neededChanges } from '../../kinds/pod/scheduling'
 import { ToneIcon } from '../../marks/tone-icon'
@@ -176,7 +176,7 @@ function Scores({ decision }: { readonly decision: SchedulingDecision }) {
   )
   const toneOf = (plugin: string) => BAR_TONES[plugins.indexOf(plugin) % BAR_TONES.length]!
   return (
-    <Section title={`Scores (${counted(scores.length, 'node')})`}>
+    <Section title={`Scores (${formatCount(scores.length, 'node')})`}>
       <ExpandableList items={scores} what="nodes" first={6} className="space-y-2">
         {({ node, total, points }) => (
           <li key={node} data-testid="score" data-node={node} data-total={total}>

@@ -1,5 +1,5 @@
 import type { BalancerState, InstanceState, ProviderState } from '../../../lab/state'
-import { Amount } from '../../base/fields'
+import { NumberInput } from '../../base/fields'
 import { setCloudQuota } from '../../commands/provider-commands'
 import { priceText, providerView, quotaLabels, targetsText } from '../../kinds/provider'
 import { useProvider } from '../../marks/provider-hooks'
@@ -74,7 +74,7 @@ function Console({ subject, provider }: ConsoleProps) {
       <Section title="Quotas">
         <div className="grid grid-cols-2 gap-x-3 gap-y-2">
           {quotas.map(({ name, used, max }) => (
-            <Amount
+            <NumberInput
               key={name}
               label={`${quotaLabels[name]}, ${used} used`}
               value={max}

@@ -1,7 +1,7 @@
 import type { Event } from '../../../api/generated/core-v1'
 import { type KubeObject, keyOf } from '../../../api/object'
 import type { LabState } from '../../../lab/state'
-import { counted } from '../../base/words'
+import { formatCount } from '../../base/words'
 import type { Source } from '../../session/derive'
 import { isUp } from '../../session/lab-store'
 import { kindTitle } from '../../session/object-path'
@@ -281,7 +281,7 @@ function mergeByTime(
 /** Returns the single caption for the whole cluster boot. The individual boot steps get none. */
 function bootCaption({ time, machines }: LabState): Caption {
   const count = (role: string) => machines.filter((machine) => machine.role === role).length
-  const parts = [counted(count('master'), 'master'), counted(count('worker'), 'worker')]
+  const parts = [formatCount(count('master'), 'master'), formatCount(count('worker'), 'worker')]
   const text = `The cluster is ready: ${parts.join(', ')}.`
   const base = { topic: 'boot', time, tone: 'good', reason: 'Ready', subjects: [] } as const
   return { ...base, text, mark: 'recovery' }

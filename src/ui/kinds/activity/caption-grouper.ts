@@ -1,4 +1,4 @@
-import { counted, listed } from '../../base/words'
+import { formatCount, formatList } from '../../base/words'
 
 export interface CaptionGroup {
   readonly topic: string
@@ -43,5 +43,5 @@ export class CaptionGrouper {
  * Lists up to three names (`worker-1 and worker-2`), and otherwise returns a count (`5 machines`).
  */
 export function namesOrCount(names: readonly string[], noun: string): string {
-  return names.length > 3 ? counted(names.length, noun) : listed(names)
+  return names.length > 3 ? formatCount(names.length, noun) : formatList(names)
 }

@@ -1,5 +1,5 @@
 import type { LabState, MachineState } from '../../../lab/state'
-import { counted, listed, worded } from '../../base/words'
+import { formatCount, formatList, pluralize } from '../../base/words'
 import { canWrite, etcdMachines, quorumView, roleWord } from '../machine/etcd'
 import { reachOf } from '../machine/reach'
 import type { ActivityContext, TableChanges } from './activity-context'
@@ -152,8 +152,8 @@ function failoverCaption({ from, since, cause, roles, time }: Failover): Caption
   const clauses = [...byMachine].map(([machine, held]) => {
     const others = held.flatMap((role) => ROLES[role] ?? [])
     const leads = held.includes('etcd') ? ['leads etcd'] : []
-    const runs = others.length > 0 ? [`runs the active ${listed(others.sort())}`] : []
-    return `${machine} now ${listed([...leads, ...runs])}`
+    const runs = others.length > 0 ? [`runs the active ${formatList(others.sort())}`] : []
+    return `${machine} now ${formatList([...leads, ...runs])}`
   })
   const text = `${cause ? `${from} ${cause}, so ` : ''}${clauses.join(', and ')}.`
   return {
@@ -181,7 +181,7 @@ function outageOf(lab: LabState, previous: Outage | undefined): Outage {
   ]
   const cause =
     causes.length > 0
-      ? listed(causes)
+      ? formatList(causes)
       : `Fewer than ${needed} of ${members} etcd members work together`
   const caption: Caption = {
     topic: `no quorum ${since}`,
@@ -196,11 +196,11 @@ function outageOf(lab: LabState, previous: Outage | undefined): Outage {
 }
 
 function machinesPhrase(some: readonly MachineState[], all: readonly MachineState[]): string {
-  const be = worded(some.length, 'is')
+  const be = pluralize(some.length, 'is')
   const word = some[0] ? roleWord(some[0]) : ''
   return some.length === all.length
-    ? `${all.length === 1 ? `The ${word}` : `All ${counted(all.length, word)}`} ${be}`
-    : `${some.length} of ${counted(all.length, word)} ${be}`
+    ? `${all.length === 1 ? `The ${word}` : `All ${formatCount(all.length, word)}`} ${be}`
+    : `${some.length} of ${formatCount(all.length, word)} ${be}`
 }
 
 /**
@@ -238,7 +238,7 @@ function crashCaptions(
       deposed.length === 1
         ? ['its leader lease', 'it restarts']
         : ['their leader leases', 'they restart']
-    const text = `${listed(deposed.sort())} on ${id} lost ${lost}, so ${restarts}.`
+    const text = `${formatList(deposed.sort())} on ${id} lost ${lost}, so ${restarts}.`
     return [
       ...captions,
       { ...base, topic: `lease ${id} ${time}`, tone: 'warn', reason: 'Lease lost', text },

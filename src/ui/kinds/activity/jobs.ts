@@ -1,6 +1,6 @@
 import type { Job } from '../../../api/generated/batch-v1'
 import { controllerOf, keyOf } from '../../../api/object'
-import { counted } from '../../base/words'
+import { formatCount } from '../../base/words'
 import { subjectOf } from '../../session/object-path'
 import type { ActivityContext, TableChanges } from './activity-context'
 import type { Caption } from './caption'
@@ -85,7 +85,7 @@ function completeText(job: Job, cron: string | undefined, runs: number): string 
     const times = runs === 1 ? 'once' : `${runs} times`
     return `CronJob ${cron} has run on schedule ${times}. Its latest Job completed.`
   }
-  return `Job ${job.metadata.name} is complete. ${counted(job.status?.succeeded ?? 0, 'pod')} succeeded.`
+  return `Job ${job.metadata.name} is complete. ${formatCount(job.status?.succeeded ?? 0, 'pod')} succeeded.`
 }
 
 interface Failure {
@@ -98,7 +98,7 @@ function failedText({ metadata, spec, status }: Job, { reason, message }: Failur
   const failures = status?.failed ?? 0
   if (reason === 'BackoffLimitExceeded') {
     const limit = spec?.backoffLimit ?? 6
-    return `${counted(failures, 'pod')} of Job ${name} failed, more than its backoffLimit of ${limit} allows, so the Job failed.`
+    return `${formatCount(failures, 'pod')} of Job ${name} failed, more than its backoffLimit of ${limit} allows, so the Job failed.`
   }
   if (reason === 'DeadlineExceeded') {
     return `Job ${name} failed because it ran longer than its activeDeadlineSeconds of ${spec?.activeDeadlineSeconds}.`

@@ -1,6 +1,6 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { durationText } from '../../base/time'
-import { counted, listed, worded } from '../../base/words'
+import { formatCount, formatList, pluralize } from '../../base/words'
 import { podName } from '../pod/names'
 import type { ActivityContext } from './activity-context'
 import { namesOrCount } from './caption-grouper'
@@ -49,18 +49,18 @@ export function lossText(
   const names = pods.map(({ pod }) => podName(pod))
   const count = pods.length
   const [was, its] = [
-    worded(count, 'was'),
-    `${worded(nodeCount, 'its')} ${count === 1 ? 'pod' : counted(count, 'pod')}`,
+    pluralize(count, 'was'),
+    `${pluralize(nodeCount, 'its')} ${count === 1 ? 'pod' : formatCount(count, 'pod')}`,
   ]
-  const podsText = count === 1 ? names[0]! : counted(count, 'pod')
+  const podsText = count === 1 ? names[0]! : formatCount(count, 'pod')
   const where = nodesSuffix(replacements)
   const start = count === 1 ? 'starts' : 'start'
   const outcome = isReplaced
     ? `${was} replaced${where}`
     : isDone
       ? `${was} deleted`
-      : `${worded(count, 'is')} being replaced`
-  const silent = `${node} ${worded(nodeCount, 'has')} been NotReady for ${durationText(loss.notReadyMicros)}`
+      : `${pluralize(count, 'is')} being replaced`
+  const silent = `${node} ${pluralize(nodeCount, 'has')} been NotReady for ${durationText(loss.notReadyMicros)}`
   switch (reason) {
     case 'silent':
       if (loss.isOrdered) return statefulSetText(loss, names, silent, { where, isDone }, context)
@@ -87,7 +87,7 @@ function statefulSetText(
   { where, isDone }: { readonly where: string; readonly isDone: boolean },
   { tables }: ActivityContext,
 ): string {
-  const podsText = listed(names)
+  const podsText = formatList(names)
   if (!isDone) {
     return `${silent}. Nothing confirms that ${podsText} stopped, so ${names.length === 1 ? "it isn't" : "they aren't"} replaced until the Node is back or deleted.`
   }
@@ -102,7 +102,7 @@ function preemptedText(pods: readonly LostPod[], node: string, context: Activity
   const preemptor = context.tables.pods.all().find(({ metadata }) => metadata.uid === uid)
   const podsText = preemptor ? podName(preemptor) : 'A pod with a higher priority'
   const [victims, have] =
-    pods.length === 1 ? [podName(first.pod), 'has'] : [counted(pods.length, 'pod'), 'have']
+    pods.length === 1 ? [podName(first.pod), 'has'] : [formatCount(pods.length, 'pod'), 'have']
   return `${podsText} needed room on ${node}, so it took the place of ${victims}, which ${have} a lower priority.`
 }
 
@@ -113,5 +113,5 @@ function preemptedText(pods: readonly LostPod[], node: string, context: Activity
 function nodesSuffix(pods: readonly Pod[]): string {
   const nodes = [...new Set(pods.flatMap(({ spec }) => spec?.nodeName ?? []))].sort()
   if (nodes.length === 0) return ''
-  return nodes.length > 3 ? ` on ${nodes.length} workers` : ` on ${listed(nodes)}`
+  return nodes.length > 3 ? ` on ${nodes.length} workers` : ` on ${formatList(nodes)}`
 }

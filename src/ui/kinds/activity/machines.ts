@@ -1,7 +1,7 @@
 import type { Node } from '../../../api/generated/core-v1'
 import { readyCondition } from '../../../api/machinery/conditions'
 import type { LabState, MachineState } from '../../../lab/state'
-import { counted, listed, worded } from '../../base/words'
+import { formatCount, formatList, pluralize } from '../../base/words'
 import { isUp } from '../../session/lab-store'
 import type { Change } from '../../session/table'
 import { machinesByName } from '../machine/lookup'
@@ -87,7 +87,7 @@ export class MachineNarrator implements Narrator {
     const isBalancer = role === 'load-balancer'
     const { topic, names } = this.#offGroups.add(`${how} ${isBalancer}`, id, since)
     const then = isBalancer ? ", so clients and kubelets can't reach the masters" : ''
-    const text = `${namesOrCount(names, 'machine')} ${worded(names.length, 'was')} ${how}${then}.`
+    const text = `${namesOrCount(names, 'machine')} ${pluralize(names.length, 'was')} ${how}${then}.`
     const base = { topic, time: since, text, subjects: names.map(machineSubject) }
     return [{ ...base, tone: 'bad', reason: 'Powered off', mark: 'fault' }]
   }
@@ -153,7 +153,7 @@ function returnedText(
   isNode: boolean,
 ): string {
   const machinesText = namesOrCount(names, 'machine')
-  const be = worded(names.length, 'is')
+  const be = pluralize(names.length, 'is')
   if (why === 'new') return `${machinesText} joined the cluster and ${be} Ready.`
   if (why === 'restart')
     return `${machinesText} restarted${isNode ? ` and ${be} Ready again` : ''}.`
@@ -190,7 +190,7 @@ function reachCaptions(
   const cut = { ...base, tone: 'bad', reason: 'Cut off', mark: 'fault' } as const
   if (is.kind === 'nobody') {
     const pods = role === 'worker' ? activeUserPods(context, id).length : 0
-    const running = `Its ${pods === 1 ? 'pod keeps' : `${counted(pods, 'pod')} keep`} running`
+    const running = `Its ${pods === 1 ? 'pod keeps' : `${formatCount(pods, 'pod')} keep`} running`
     const then = pods > 0 ? ` ${running}, but can't be reached.` : ''
     return [{ ...cut, text: `${id} was cut off from the network.${then}` }]
   }
@@ -198,11 +198,11 @@ function reachCaptions(
     return [{ ...cut, text: `${id} was cut off from the other masters.` }]
   }
   if (is.kind === 'some') {
-    const text = `The ${worded(is.cutTo.length, 'connection')} between ${id} and ${listed(is.cutTo)} ${worded(is.cutTo.length, 'was')} cut.`
+    const text = `The ${pluralize(is.cutTo.length, 'connection')} between ${id} and ${formatList(is.cutTo)} ${pluralize(is.cutTo.length, 'was')} cut.`
     return [{ ...cut, reason: 'Connection cut', text }]
   }
   if (was.kind !== 'some' || power === 'off') return []
-  const text = `${id} and ${listed(was.cutTo)} are connected again.`
+  const text = `${id} and ${formatList(was.cutTo)} are connected again.`
   return [{ ...base, tone: 'good', reason: 'Connected', text, mark: 'recovery' }]
 }
 

@@ -2,7 +2,7 @@ import type { Node, Pod } from '../../../api/generated/core-v1'
 import { readyCondition } from '../../../api/machinery/conditions'
 import { controllerOf } from '../../../api/object'
 import { durationText, microsOf } from '../../base/time'
-import { counted, worded } from '../../base/words'
+import { formatCount, pluralize } from '../../base/words'
 import type { Change } from '../../session/table'
 import { canWrite } from '../machine/etcd'
 import { readyStatusOf } from '../machine/state'
@@ -102,7 +102,7 @@ export class NotReadyNodes {
   #readyAgainCaption(node: Node, context: ActivityContext): Caption {
     const time = context.timeOfChange(readyCondition(node)?.lastTransitionTime)
     const { topic, names } = this.#backGrouper.add('ready', node.metadata.name, time)
-    const text = `${namesOrCount(names, 'node')} ${worded(names.length, 'is')} Ready again.`
+    const text = `${namesOrCount(names, 'node')} ${pluralize(names.length, 'is')} Ready again.`
     const subjects = names.map(machineSubject)
     return { topic, time, tone: 'good', reason: 'Ready', text, subjects, mark: 'recovery' }
   }
@@ -121,7 +121,7 @@ function notReadyCaption(group: NotReadyGroup, context: ActivityContext): Captio
   const then = `so ${count === 1 ? 'it is' : 'they are'} NotReady.`
   const text =
     message === undefined
-      ? `${nodesText} ${worded(count, 'has')} sent no heartbeat for ${durationText(silentMicros)}, ${then}`
+      ? `${nodesText} ${pluralize(count, 'has')} sent no heartbeat for ${durationText(silentMicros)}, ${then}`
       : `${nodesText} ${count === 1 ? 'reports' : 'report'} “${message}”, ${then}`
   return {
     topic,
@@ -158,7 +158,7 @@ function replacementForecast(
   const ends = nodes.flatMap((name) => evictionsOn(name, context))
   if (ends.length === 0) return undefined
   const its = nodes.length === 1 ? 'Its' : 'Their'
-  const text = `${its} ${ends.length === 1 ? 'pod' : counted(ends.length, 'pod')} will be replaced`
+  const text = `${its} ${ends.length === 1 ? 'pod' : formatCount(ends.length, 'pod')} will be replaced`
   return { text, endMicros: Math.min(...ends) }
 }
 

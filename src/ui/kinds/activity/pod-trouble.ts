@@ -1,7 +1,7 @@
 import type { ContainerStatus, Pod } from '../../../api/generated/core-v1'
 import { readyCondition } from '../../../api/machinery/conditions'
 import { microsOf } from '../../base/time'
-import { counted, listed } from '../../base/words'
+import { formatCount, formatList } from '../../base/words'
 import { shortImage } from '../pod/names'
 import { podView } from '../pod/state'
 import type { ActivityContext } from './activity-context'
@@ -183,10 +183,10 @@ function whyUnschedulable(message: string): string {
   const clauses = (withoutTaints.length > 0 ? withoutTaints : parsed)
     .slice(0, FILTER_REASONS_MAX)
     .map(({ count, obstacle }, index) => {
-      const nodesText = index === 0 ? counted(count, 'node') : String(count)
+      const nodesText = index === 0 ? formatCount(count, 'node') : String(count)
       return `${nodesText} ${obstacle[count === 1 ? 1 : 2]}`
     })
-  return clauses.length > 0 ? listed(clauses) : 'no node fits'
+  return clauses.length > 0 ? formatList(clauses) : 'no node fits'
 }
 
 function unreadyTrouble(pod: Pod, context: ActivityContext): Trouble | undefined {

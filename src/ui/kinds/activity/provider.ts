@@ -1,6 +1,6 @@
 import type { Event, Service } from '../../../api/generated/core-v1'
 import type { ProviderApiState, ProviderState } from '../../../lab/state'
-import { counted } from '../../base/words'
+import { formatCount } from '../../base/words'
 import { subjectOf } from '../../session/object-path'
 import type { Change } from '../../session/table'
 import { providerSubject } from '../provider'
@@ -66,7 +66,7 @@ function providerCaptions(before: ProviderState, now: ProviderState, time: numbe
   for (const { name, size } of now.groups) {
     const added = size - (before.groups.find((group) => group.name === name)?.size ?? size)
     if (added <= 0) continue
-    const text = `The cluster autoscaler ordered ${counted(added, 'worker')}, because pods didn't fit on any node.`
+    const text = `The cluster autoscaler ordered ${formatCount(added, 'worker')}, because pods didn't fit on any node.`
     const topic = `scale-up ${name} ${time}`
     const subjects = [providerSubject]
     captions.push({ topic, time, tone: 'plain', reason: 'Scaling up', text, subjects })

@@ -1,7 +1,7 @@
 import type { ContainerStatus, Pod } from '../../../api/generated/core-v1'
 import { keyOf } from '../../../api/object'
 import { microsOf } from '../../base/time'
-import { counted } from '../../base/words'
+import { formatCount } from '../../base/words'
 import type { Change } from '../../session/table'
 import { podName } from '../pod/names'
 import type { ActivityContext, TableChanges } from './activity-context'
@@ -29,7 +29,7 @@ export class RestartNarrator implements Narrator {
     const { topic, names } = this.#groups.add(`restart ${namespace} ${cause}`, keyOf(now), time)
     const count = names.length
     const containersText =
-      count === 1 ? containerText(now, restarted) : `Containers of ${counted(count, 'pod')}`
+      count === 1 ? containerText(now, restarted) : `Containers of ${formatCount(count, 'pod')}`
     const which = count === 1 ? 'it' : 'them'
     return {
       topic,

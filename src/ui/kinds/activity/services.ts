@@ -1,7 +1,7 @@
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
 import { keyOf } from '../../../api/object'
-import { counted } from '../../base/words'
+import { formatCount } from '../../base/words'
 import { subjectOf } from '../../session/object-path'
 import { selectorText } from '../relations'
 import type { ActivityContext, TableChanges } from './activity-context'
@@ -81,7 +81,7 @@ function serviceCaptions(selection: Selection, context: ActivityContext): readon
   )
   if (!isDone) return []
   selection.isReported = false
-  const text = `Service ${name} now finds ${counted(pods, 'ready pod')}, so requests to it work.`
+  const text = `Service ${name} now finds ${formatCount(pods, 'ready pod')}, so requests to it work.`
   const topic = `Service ${keyOf(service)} ${context.now}`
   return [{ ...base, topic, time: context.now, tone: 'good', reason: 'Pods found', text }]
 }

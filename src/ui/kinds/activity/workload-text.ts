@@ -1,6 +1,6 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
-import { counted, listed } from '../../base/words'
+import { formatCount, formatList } from '../../base/words'
 import type { Trouble } from './pod-trouble'
 import type { WorkloadProgress } from './workload-progress'
 
@@ -13,7 +13,7 @@ export type WorkloadCause =
   | { readonly kind: 'scaled' | 'nodes'; readonly from: number }
 
 function itsPods(count: number): string {
-  return count === 1 ? 'Its pod' : `Its ${counted(count, 'pod')}`
+  return count === 1 ? 'Its pod' : `Its ${formatCount(count, 'pod')}`
 }
 
 function runs(count: number): string {
@@ -27,13 +27,13 @@ export function progressText(cause: WorkloadCause, progress: WorkloadProgress): 
   const { name, wanted, ready, updated, due, total, images } = progress
   switch (cause.kind) {
     case 'created':
-      return `${name} is starting: ${ready} of ${counted(wanted, 'pod')} ready.`
+      return `${name} is starting: ${ready} of ${formatCount(wanted, 'pod')} ready.`
     case 'updated':
-      return `${name} is being updated to ${images}: ${updated} of ${counted(due, 'pod')} replaced.`
+      return `${name} is being updated to ${images}: ${updated} of ${formatCount(due, 'pod')} replaced.`
     case 'rolled-back':
-      return `${name} goes back to ${images}: ${updated} of ${counted(due, 'pod')} replaced.`
+      return `${name} goes back to ${images}: ${updated} of ${formatCount(due, 'pod')} replaced.`
     case 'restarted':
-      return `${name} restarts: ${updated} of ${counted(due, 'pod')} replaced.`
+      return `${name} restarts: ${updated} of ${formatCount(due, 'pod')} replaced.`
     case 'scaled':
       return total > wanted
         ? `${name}: scaling down, ${total} → ${wanted}.`
@@ -58,7 +58,7 @@ function updatedText(
   if (isOnDelete) {
     return `${its} ${predicate(wanted)} once you delete ${wanted === 1 ? 'it' : 'them'} (OnDelete).`
   }
-  const some = `${updated} of its ${counted(wanted, 'pod')} ${predicate(updated)}`
+  const some = `${updated} of its ${formatCount(wanted, 'pod')} ${predicate(updated)}`
   return `The partition is ${partition}, so ${updated === 0 ? 'no pod was replaced' : some}.`
 }
 
@@ -90,11 +90,11 @@ export function doneText(
       return `${name} is ready again. ${pods} ${images}.`
     case 'scaled':
       if (cause.from === wanted) return undefined
-      return `${name} was scaled ${cause.from < wanted ? 'up' : 'down'} from ${cause.from} to ${counted(wanted, 'pod')}.`
+      return `${name} was scaled ${cause.from < wanted ? 'up' : 'down'} from ${cause.from} to ${formatCount(wanted, 'pod')}.`
     case 'nodes': {
       const nodes = [...new Set(newPods.flatMap(({ spec }) => spec?.nodeName ?? []))].sort()
       if (cause.from >= wanted || nodes.length === 0) return undefined
-      const where = nodes.length > 3 ? `${nodes.length} more nodes` : listed(nodes)
+      const where = nodes.length > 3 ? `${nodes.length} more nodes` : formatList(nodes)
       return `${kind} ${name} runs a pod on each node that fits, so it started one on ${where} too.`
     }
   }
@@ -120,7 +120,9 @@ export function troubleText(
   const versions = new Set(affected.map(revisionHash))
   const serving = pods.filter((pod) => !versions.has(revisionHash(pod)) && isReady(pod)).length
   const some =
-    affected.length >= wanted && !isUpdate ? name : `${counted(affected.length, 'pod')} of ${name}`
+    affected.length >= wanted && !isUpdate
+      ? name
+      : `${formatCount(affected.length, 'pod')} of ${name}`
   const then = isUpdate
     ? `so the update of ${name} is stuck.${servingText(serving)}`
     : `so ${some} can't start.`
@@ -131,7 +133,7 @@ export function troubleText(
       return `${trouble.cause}, ${then}`
     case 'pending': {
       const one = affected.length === 1 ? 'stays' : 'stay'
-      const subjectText = wanted === 1 ? 'The pod' : counted(affected.length, 'pod')
+      const subjectText = wanted === 1 ? 'The pod' : formatCount(affected.length, 'pod')
       return `${subjectText} of ${name} ${one} Pending because ${trouble.cause}.`
     }
     default: {

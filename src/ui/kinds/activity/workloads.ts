@@ -1,6 +1,6 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { durationText, microsOf } from '../../base/time'
-import { counted } from '../../base/words'
+import { formatCount } from '../../base/words'
 import { subjectOf } from '../../session/object-path'
 import { shareStructure } from '../../session/share'
 import type { Change } from '../../session/table'
@@ -278,7 +278,9 @@ function deletedCaption(workload: Workload, context: ActivityContext): Caption {
   const isNamespaceDeleted =
     !namespaceObject || namespaceObject.metadata.deletionTimestamp !== undefined
   const pods =
-    count === 0 ? '' : `, so ${count === 1 ? 'its pod stops' : `its ${counted(count, 'pod')} stop`}`
+    count === 0
+      ? ''
+      : `, so ${count === 1 ? 'its pod stops' : `its ${formatCount(count, 'pod')} stop`}`
   return {
     topic: `deleted ${workload.metadata.uid}`,
     time: context.now,

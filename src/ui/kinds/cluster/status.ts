@@ -1,6 +1,6 @@
 import type { LabState, MachineState } from '../../../lab/state'
 import { clockText } from '../../base/time'
-import { counted, listed, worded } from '../../base/words'
+import { formatCount, formatList, pluralize } from '../../base/words'
 import type { ApiHealth } from '../../session/api-probe'
 import { connectedText, etcdMachines, type QuorumView, quorumView, roleWord } from '../machine/etcd'
 import { machinesByName } from '../machine/lookup'
@@ -84,12 +84,12 @@ export function withPodTroubles(status: ClusterStatus, troubles: PodTroubleCount
   const { failing, failed, waiting } = troubles
   if (status.tone !== 'calm' || failing + failed + waiting === 0) return status
   const parts = [
-    failing > 0 ? `${counted(failing, 'pod')} ${failing === 1 ? 'keeps' : 'keep'} failing` : '',
-    failed > 0 ? `${counted(failed, 'pod')} failed` : '',
-    waiting > 0 ? `${counted(waiting, 'pod')} ${worded(waiting, 'is')} Pending` : '',
+    failing > 0 ? `${formatCount(failing, 'pod')} ${failing === 1 ? 'keeps' : 'keep'} failing` : '',
+    failed > 0 ? `${formatCount(failed, 'pod')} failed` : '',
+    waiting > 0 ? `${formatCount(waiting, 'pod')} ${pluralize(waiting, 'is')} Pending` : '',
   ].filter((part) => part !== '')
   const which = failing + failed + waiting === 1 ? 'it' : 'one'
-  return { tone: 'degraded', sentence: `${listed(parts)}. Click ${which} to see why.` }
+  return { tone: 'degraded', sentence: `${formatList(parts)}. Click ${which} to see why.` }
 }
 
 function faultsOf(lab: LabState, { nodeReady, eviction }: ClusterFacts): string[] {
@@ -133,7 +133,7 @@ function faultsOf(lab: LabState, { nodeReady, eviction }: ClusterFacts): string[
   const others = workers.filter((m) => m.power === 'on' && !reported.has(m))
   const withoutNode = others.filter((m) => !(m.id in nodeReady))
   if (withoutNode.length > 0) {
-    faults.push(`${machineNames(withoutNode)} ${worded(withoutNode.length, 'has')} no Node yet.`)
+    faults.push(`${machineNames(withoutNode)} ${pluralize(withoutNode.length, 'has')} no Node yet.`)
   }
   const notReady = others.filter((m) => m.id in nodeReady && nodeReady[m.id] !== 'True')
   if (notReady.length > 0) faults.push(`${machineNames(notReady)} ${areOrIs(notReady)} NotReady.`)
@@ -211,7 +211,7 @@ function lostText(machines: readonly MachineState[]): string {
     ...(off.length > 0 ? [`${machineNames(off)} ${areOrIs(off)} off`] : []),
     ...(cut.length > 0 ? [`${machineNames(cut)} ${areOrIs(cut)} cut off`] : []),
   ]
-  return listed(parts)
+  return formatList(parts)
 }
 
 function machineNames(machines: readonly MachineState[]): string {
@@ -220,9 +220,9 @@ function machineNames(machines: readonly MachineState[]): string {
   const [first] = machines
   if (first && (ids.length > 3 || isLong)) {
     const isMixed = machines.some(({ role }) => role !== first.role)
-    return counted(ids.length, isMixed ? 'machine' : roleWord(first))
+    return formatCount(ids.length, isMixed ? 'machine' : roleWord(first))
   }
-  return listed(ids)
+  return formatList(ids)
 }
 
 function runs(name: string): (machine: MachineState) => boolean {
@@ -244,7 +244,7 @@ function outageCause(lab: LabState, message: string): string {
   if (!quorum.leader) return 'etcd is electing a leader.'
   const cut = masters.filter((m) => m.links.some((link) => link.state === 'cut')).length
   if (cut > 0)
-    return `${cut} of ${masters.length} masters ${worded(cut, 'is')} cut off from others.`
+    return `${cut} of ${masters.length} masters ${pluralize(cut, 'is')} cut off from others.`
   if (etcdMachines(lab).some(runs('etcd')) && !masters.some(runs('kube-apiserver'))) {
     return 'No API server is running. The kubelets on the masters restart them.'
   }
@@ -260,8 +260,8 @@ function quorumCause(lab: LabState, hosts: readonly MachineState[], quorum: Quor
   const why = isCut
     ? lostText(lost)
     : off > 0
-      ? `${off} of ${counted(hosts.length, roleWord(hosts[0]!))} ${worded(off, 'is')} off`
-      : `Only ${alive} of ${members} etcd members ${worded(alive, 'is')} connected`
+      ? `${off} of ${formatCount(hosts.length, roleWord(hosts[0]!))} ${pluralize(off, 'is')} off`
+      : `Only ${alive} of ${members} etcd members ${pluralize(alive, 'is')} connected`
   const starting = hosts.filter((m) => m.power === 'booting')
   const then =
     starting.length > 0 ? ` ${machineNames(starting)} ${areOrIs(starting)} starting.` : ''

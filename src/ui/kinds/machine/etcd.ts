@@ -1,5 +1,5 @@
 import type { EtcdState, LabState, MachineState } from '../../../lab/state'
-import { counted } from '../../base/words'
+import { formatCount } from '../../base/words'
 import type { Mismatch } from '../kind'
 import { machinesByName } from './lookup'
 
@@ -76,8 +76,8 @@ export function canWrite(state: LabState): boolean {
 export function quorumText(members: number, word = 'master'): string {
   const quorum = Math.floor(members / 2) + 1
   const spare = members - quorum
-  const loss = spare === 0 ? 'no failure' : counted(spare, 'failure')
-  return `${counted(members, word)}, quorum ${quorum}, tolerates ${loss}`
+  const loss = spare === 0 ? 'no failure' : formatCount(spare, 'failure')
+  return `${formatCount(members, word)}, quorum ${quorum}, tolerates ${loss}`
 }
 
 /** Describes whether the connected etcd members form a quorum, and how many more can fail. */

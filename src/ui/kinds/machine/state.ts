@@ -1,7 +1,7 @@
 import type { Node } from '../../../api/generated/core-v1'
 import { readyCondition } from '../../../api/machinery/conditions'
 import type { MachineState } from '../../../lab/state'
-import { listed } from '../../base/words'
+import { formatList } from '../../base/words'
 import { type Reach, reachOf, slowLinkOf } from './reach'
 
 /** Describes how a Node's status in the API differs from its machine's actual state. */
@@ -153,7 +153,7 @@ function plainSentence(
   if (physical === 'shutting-down') return `${id} is shutting down. Its containers are stopping.`
   if (reach.kind === 'no-master') return `${id} is on, but cut off from the other masters.`
   if (reach.kind === 'some')
-    return `${id} is on, but its connection to ${listed(reach.cutTo)} is cut.`
+    return `${id} is on, but its connection to ${formatList(reach.cutTo)} is cut.`
   if (role === 'etcd') return `${id} is on. It runs only etcd, so it has no Node.`
   if (ready === 'missing') {
     return isHostedMaster(machine)

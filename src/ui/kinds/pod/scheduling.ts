@@ -1,7 +1,7 @@
 import type { Node, Pod, Taint } from '../../../api/generated/core-v1'
 import { tolerates } from '../../../api/machinery/toleration'
 import type { SchedulingDecision } from '../../../lab/inspection'
-import { listed } from '../../base/words'
+import { formatList } from '../../base/words'
 import { allocationOf, amountText, type NodeAllocation, podRequests } from '../machine/capacity'
 
 /** The changes that would let a pod fit on a group of nodes, given the current cluster state. */
@@ -195,5 +195,5 @@ export function decisionSentence(decision: SchedulingDecision): string {
   const none = nodes === 1 ? "The only node doesn't fit." : `None of the ${nodes} nodes fits.`
   if (!preemption) return none
   const victims = preemption.victims.map((victim) => victim.split('/').at(-1) ?? victim)
-  return `${none} Preempting ${listed(victims)} on ${preemption.node} makes room.`
+  return `${none} Preempting ${formatList(victims)} on ${preemption.node} makes room.`
 }

@@ -1,5 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
-import { counted, worded } from '../../base/words'
+import { formatCount, pluralize } from '../../base/words'
 import { podView } from './state'
 
 const TROUBLED = ['failed', 'backing-off', 'unscheduled', 'unknown']
@@ -15,6 +15,7 @@ export function troublesText(pods: readonly Pod[]): string {
   })
   const more = found.length - 1
   if (more < 0) return ''
-  const rest = more > 0 ? ` ${counted(more, 'more pod')} ${worded(more, 'has')} problems.` : ''
+  const rest =
+    more > 0 ? ` ${formatCount(more, 'more pod')} ${pluralize(more, 'has')} problems.` : ''
   return ` ${found[0]}.${rest}`
 }

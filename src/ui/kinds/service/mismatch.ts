@@ -1,5 +1,5 @@
 import type { MachineState } from '../../../lab/state'
-import { counted, worded } from '../../base/words'
+import { formatCount, pluralize } from '../../base/words'
 import type { Mismatch } from '../kind'
 import { reachOf } from '../machine/reach'
 import type { ServiceEndpoint } from './endpoints'
@@ -23,7 +23,7 @@ export function serviceMismatch(
   const ready = endpoints.filter((endpoint) => endpoint.ready).length
   const word = dead.get(first.node ?? '')
   return {
-    reported: `${counted(ready, 'endpoint')} ${worded(ready, 'is')} ready.`,
-    actual: `${lost.length} of them ${worded(lost.length, 'is')} on ${first.node}, which is ${word}. Requests to ${lost.length === 1 ? 'it' : 'them'} fail.`,
+    reported: `${formatCount(ready, 'endpoint')} ${pluralize(ready, 'is')} ready.`,
+    actual: `${lost.length} of them ${pluralize(lost.length, 'is')} on ${first.node}, which is ${word}. Requests to ${lost.length === 1 ? 'it' : 'them'} fail.`,
   }
 }

@@ -1,6 +1,6 @@
 import type { Service, ServicePort } from '../../../api/generated/core-v1'
 import { matchesLabels } from '../../../api/machinery/selectors'
-import { counted } from '../../base/words'
+import { formatCount } from '../../base/words'
 import { equalityRow } from '../comparison'
 import type { Kind, RelatedObjects, Status } from '../kind'
 import { endpointsText } from './endpoints'
@@ -59,6 +59,6 @@ function statusOf({ spec }: Service, { endpoints, pods }: RelatedObjects): Statu
     ? 'It has no selector, so you have to create its EndpointSlices.'
     : pods.length === 0
       ? 'No pod matches its selector.'
-      : `${counted(pods.length, 'pod')} matched by its selector, none ready.`
+      : `${formatCount(pods.length, 'pod')} matched by its selector, none ready.`
   return { tone: 'amber', word: 'No endpoints', sentence: `Requests fail. ${why}` }
 }

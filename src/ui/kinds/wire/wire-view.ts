@@ -3,7 +3,7 @@ import { readyCondition } from '../../../api/machinery/conditions'
 import type { KubeObject } from '../../../api/object'
 import { splitKey } from '../../../api/object'
 import { clockText, microsOf } from '../../base/time'
-import { counted, listed, worded } from '../../base/words'
+import { formatCount, formatList, pluralize } from '../../base/words'
 import { kindTitle, subjectOfPath } from '../../session/object-path'
 import type { Session } from '../../session/session'
 import type { Subject } from '../../session/ui-state'
@@ -160,7 +160,7 @@ function selectorFact(owner: KubeObject): readonly (readonly [string, string])[]
 function workersView(session: Session): WireView {
   const workers = session.lab.get()?.machines.filter((m) => m.role === 'worker') ?? []
   const off = workers.filter((m) => m.power !== 'on').map((m) => m.id)
-  const rest = off.length > 0 ? ` Unavailable now: ${listed(off)}.` : ''
+  const rest = off.length > 0 ? ` Unavailable now: ${formatList(off)}.` : ''
   return {
     title: 'client → workers',
     sub: 'Requests to Services',
@@ -196,7 +196,7 @@ function serviceView(session: Session, key: string): WireView {
   const address = traffic.clusterIp || 'none'
   const sentence =
     traffic.ready > 0
-      ? `Requests to ${name} go to one of ${counted(traffic.ready, 'ready endpoint')}. kube-proxy isn't in the path: each node's kernel rewrites packets using the rules it wrote.`
+      ? `Requests to ${name} go to one of ${formatCount(traffic.ready, 'ready endpoint')}. kube-proxy isn't in the path: each node's kernel rewrites packets using the rules it wrote.`
       : `Requests to ${name} fail, because it ${traffic.reason ?? 'has no ready endpoint'}.`
   return {
     title: `client → ${end.label}`,
@@ -369,7 +369,7 @@ function endpointStackView(session: Session, serviceKey: string, state: string):
     title,
     sub: 'Endpoints of a Service',
     tone: state === 'ready' ? 'tone-green' : 'tone-amber',
-    sentence: `${counted(count, 'pod')} ${count === 1 ? 'matches' : 'match'} the selector ${selector} and ${worded(count, 'is')} ${state}. ${sends}.`,
+    sentence: `${formatCount(count, 'pod')} ${count === 1 ? 'matches' : 'match'} the selector ${selector} and ${pluralize(count, 'is')} ${state}. ${sends}.`,
     facts: [
       ['Ports', (service.spec?.ports ?? []).map(portText).join('; ')],
       ['Endpoint chosen', choiceText(service)],

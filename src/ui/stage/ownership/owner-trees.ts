@@ -4,7 +4,7 @@ import type { Pod, Service } from '../../../api/generated/core-v1'
 import type { OwnerReference } from '../../../api/generated/meta-v1'
 import { compareText } from '../../../api/machinery/go-text'
 import { controllerOf, type KubeObject, keyOf } from '../../../api/object'
-import { worded } from '../../base/words'
+import { pluralize } from '../../base/words'
 import { kindOf } from '../../kinds/built-in-kinds'
 import { createdAt } from '../../kinds/created-at'
 import { BY_SEVERITY, type PodState } from '../../kinds/pod/state'
@@ -232,7 +232,7 @@ class TreeBuilder {
     return [...groups.values()]
       .sort((a, b) => compareText(a.card.id, b.card.id))
       .map(({ card, pods }) => {
-        const number = [worded(pods.length, 'pod'), String(pods.length)] as const
+        const number = [pluralize(pods.length, 'pod'), String(pods.length)] as const
         const root = { ...card, numbers: [number] }
         const branches = [{ group: this.#group(root.id, pods) }]
         const tree = { id: root.id, root, branches, older: [], services: [], pods: [] }

@@ -1,4 +1,4 @@
-import { counted } from '../../base/words'
+import { formatCount } from '../../base/words'
 import type { Tone } from '../../kinds/kind'
 import { BY_SEVERITY, type PodState } from '../../kinds/pod/state'
 import { KindIcon } from '../../marks/kind-icon'
@@ -49,8 +49,8 @@ export function OwnershipSummary({ trees }: { readonly trees: readonly OwnerTree
   const pods = [...counts.values()].reduce((sum, count) => sum + count, 0)
   return (
     <>
-      <b>{counted(workloads, 'workload')}</b>
-      <b>{counted(pods, 'pod')}</b>
+      <b>{formatCount(workloads, 'workload')}</b>
+      <b>{formatCount(pods, 'pod')}</b>
       {BY_SEVERITY.filter((state) => counts.has(state)).map((state) => (
         <span key={state}>
           <ToneIcon tone={podTone(state)} size={13} /> {counts.get(state)} {stateWords[state]}

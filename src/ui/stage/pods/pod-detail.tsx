@@ -1,4 +1,4 @@
-import { counted } from '../../base/words'
+import { formatCount } from '../../base/words'
 import { type ContainerView, containerViews } from '../../kinds/pod/container-view'
 import { podName } from '../../kinds/pod/names'
 import { podIp } from '../../kinds/pod/phase'
@@ -60,7 +60,7 @@ const STATE_ICONS: { readonly [state in ContainerView['state']]: SpriteIconName 
 }
 
 function restartsText({ restarts }: ContainerView): string {
-  return restarts === 0 ? 'no restarts' : counted(restarts, 'restart')
+  return restarts === 0 ? 'no restarts' : formatCount(restarts, 'restart')
 }
 
 function ContainerLine({ view }: { readonly view: ContainerView }) {

@@ -1,6 +1,6 @@
 import { useReactFlow } from '@xyflow/react'
 import { type RefObject, useEffect } from 'react'
-import { isFree } from '../../base/free-keys'
+import { isShortcutAllowed } from '../../base/free-keys'
 import type { Rect } from '../../base/rect'
 import type { PaintedStage } from './painted-stage'
 import { focusTarget, useRoving } from './roving-focus'
@@ -58,7 +58,8 @@ export function useArrowKeys({
     const onKeyDown = (event: KeyboardEvent) => {
       const direction = DIRECTIONS[event.key]
       const { target } = event
-      if (!direction || !isFree(event) || event.ctrlKey || event.metaKey || event.altKey) return
+      if (!direction || !isShortcutAllowed(event) || event.ctrlKey || event.metaKey || event.altKey)
+        return
       const isOnStage = target instanceof Element && frame.current?.contains(target)
       if (!isOnStage && handlesArrowKey(target, direction)) return
       event.preventDefault()

@@ -12,7 +12,7 @@ import {
   useRef,
 } from 'react'
 import { tinykeys } from 'tinykeys'
-import { free } from '../../base/free-keys'
+import { shortcutHandler } from '../../base/free-keys'
 import { useTypeScale } from '../../base/presenter-mode'
 import type { Arrangement } from '../../session/arrangement-state'
 import { useValue } from '../../session/hooks'
@@ -234,12 +234,12 @@ function useCommands({ zoomBy, fitAll }: SurfaceView, reveal: (subject: Subject)
       toggleFollow,
     })
     const unbind = tinykeys(window, {
-      '+': free(zoomIn),
-      'Shift++': free(zoomIn),
-      '=': free(zoomIn),
-      '-': free(zoomOut),
-      '0': free(fitAll),
-      f: free(toggleFollow),
+      '+': shortcutHandler(zoomIn),
+      'Shift++': shortcutHandler(zoomIn),
+      '=': shortcutHandler(zoomIn),
+      '-': shortcutHandler(zoomOut),
+      '0': shortcutHandler(fitAll),
+      f: shortcutHandler(toggleFollow),
     })
     return () => {
       unregister()

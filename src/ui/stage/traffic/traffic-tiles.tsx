@@ -1,6 +1,6 @@
 import { DoorOpen, Network, Waypoints } from 'lucide-react'
 import { splitKey } from '../../../api/object'
-import { counted } from '../../base/words'
+import { formatCount } from '../../base/words'
 import type { Gate } from '../../kinds/gates'
 import type { Tone } from '../../kinds/kind'
 import type { EndpointState, TrafficService } from '../../kinds/service/traffic-model'
@@ -41,7 +41,7 @@ function gateTile({ path, kind, namespace, name, address, backends }: Gate): Til
     icon: icons[kind],
     parts: [],
     subject: { kind: 'object', key: path },
-    count: counted(backends.length, 'Service'),
+    count: formatCount(backends.length, 'Service'),
     tone: address ? 'green' : 'amber',
     word: address || 'no address',
   }
@@ -64,7 +64,7 @@ function serviceTile(service: TrafficService): Tile {
   }
   if (isExternalName(service)) return { ...base, count: '', tone: 'grey', word: clusterIp }
   const tone = hasUnreachable ? 'red' : ready === 0 ? 'amber' : ready < total ? 'blue' : 'green'
-  const word = total === 0 ? 'no endpoints' : `${ready} of ${counted(total, 'endpoint')} ready`
+  const word = total === 0 ? 'no endpoints' : `${ready} of ${formatCount(total, 'endpoint')} ready`
   return { ...base, count: `${ready}/${total}`, tone, word }
 }
 
@@ -95,7 +95,7 @@ export function TrafficSummary({ gates, services }: SummaryProps) {
   const withoutAddress = gates.filter(({ address }) => !address).length
   return (
     <>
-      <b>{counted(services.length, 'Service')}</b>
+      <b>{formatCount(services.length, 'Service')}</b>
       {unready < routable.length && (
         <span>
           <ToneIcon tone="green" size={13} /> {routable.length - unready} with ready endpoints
