@@ -1,7 +1,7 @@
 import { tinykeys } from 'tinykeys'
 import { shortcutHandler } from '../base/free-keys'
 import { usePresenter } from '../base/presenter-mode'
-import { cancelRun, useRun } from '../clock/run'
+import { cancelFastForward, useFastForward } from '../clock/run'
 import { closeConnectionTest } from '../commands/connection-test'
 import { usePalette } from '../palette/palette-state'
 import { useConnectionTest } from '../session/connection-test'
@@ -34,7 +34,7 @@ function togglePalette(event: KeyboardEvent): void {
 
 /** Esc ends one thing at a time: a run that is on its way, the inspector, a connection test, presenter mode. */
 function leave(session: Session): void {
-  if (useRun.getState().run) cancelRun(session)
+  if (useFastForward.getState().run) cancelFastForward(session)
   else if (useUi.getState().selection !== undefined) useUi.getState().select(undefined)
   else if (useConnectionTest.getState().isOpen) closeConnectionTest()
   else if (usePresenter.getState().on) usePresenter.getState().toggle()

@@ -9,22 +9,24 @@ import { allSpeeds, clockModeOf, type Speed } from '../session/clock-mode'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { type Session, useSession } from '../session/session'
-import { cancelRun, settle, step, toNextTimer, useRun } from './run'
+import { cancelFastForward, settle, step, toNextTimer, useFastForward } from './run'
 import { setSpeed, speedText, togglePause } from './speed'
 
 /** In presenter mode, the step buttons are hidden below this width, in scaled pixels. */
-const STEPS_MIN = 760
+const STEP_BUTTONS_WIDTH_MIN = 760
 /** In presenter mode, the slow-motion speeds are hidden below this width, in scaled pixels. */
-const SLOW_MIN = 660
+const SLOW_SPEEDS_WIDTH_MIN = 660
 
 /** The clock in the top bar: pause, speed buttons, Run to buttons and the virtual time. */
 export function ClockControls() {
   const session = useSession()
   const lab = useValue(session.lab)
-  const pace = clockModeOf(lab)
+  const mode = clockModeOf(lab)
   const width = usePresentedWidth()
-  const speeds = allSpeeds.filter((one) => width >= SLOW_MIN || one === pace || isFast(one))
-  const paused = pace === 'paused'
+  const speeds = allSpeeds.filter(
+    (one) => width >= SLOW_SPEEDS_WIDTH_MIN || one === mode || isFast(one),
+  )
+  const paused = mode === 'paused'
   const time = lab?.time ?? 0
   return (
     <fieldset
@@ -43,8 +45,8 @@ export function ClockControls() {
         pressed={paused}
         onClick={() => togglePause(session)}
       />
-      <Speeds session={session} speeds={speeds} pace={pace} />
-      <Runs session={session} hasSteps={width >= STEPS_MIN} />
+      <SpeedButtons session={session} speeds={speeds} mode={mode} />
+      <RunToButtons session={session} hasSteps={width >= STEP_BUTTONS_WIDTH_MIN} />
       <time
         className="w-26 shrink-0 font-mono text-sm font-semibold tabular-nums"
         title="Virtual time since the cluster started"
@@ -69,38 +71,38 @@ function speedTip(speed: Speed): string {
   return speed > 1 ? `${speed} times as fast` : `${Math.round(1 / speed)} times slower`
 }
 
-interface SpeedsProps {
+interface SpeedButtonsProps {
   readonly session: Session
   readonly speeds: readonly Speed[]
-  readonly pace: unknown
+  readonly mode: unknown
 }
 
 /** The button group for choosing the clock speed. */
-function Speeds({ session, speeds, pace }: SpeedsProps) {
+function SpeedButtons({ session, speeds, mode }: SpeedButtonsProps) {
   return (
     <fieldset className="flex" aria-label="Speed">
       {speeds.map((speed) => (
-        <Joined
+        <GroupButton
           key={speed}
           tip={speedTip(speed)}
           keys={SPEED_KEYS.get(speed)}
-          aria-pressed={pace === speed}
+          aria-pressed={mode === speed}
           onClick={() => setSpeed(session, speed)}
         >
           {speedText(speed)}
-        </Joined>
+        </GroupButton>
       ))}
     </fieldset>
   )
 }
 
-interface JoinedProps extends ComponentProps<'button'> {
+interface GroupButtonProps extends ComponentProps<'button'> {
   readonly tip: string
   readonly keys?: string
 }
 
 /** A text button inside a button group, with a tooltip. */
-function Joined({ tip, keys, ...rest }: JoinedProps) {
+function GroupButton({ tip, keys, ...rest }: GroupButtonProps) {
   return (
     <Tip text={tip} keys={keys}>
       <button
@@ -112,7 +114,7 @@ function Joined({ tip, keys, ...rest }: JoinedProps) {
   )
 }
 
-interface RunsProps {
+interface RunToButtonsProps {
   readonly session: Session
   readonly hasSteps: boolean
 }
@@ -120,8 +122,8 @@ interface RunsProps {
 /**
  * The Run to buttons. During a long fast-forward, a Stop button with a progress bar replaces them.
  */
-function Runs({ session, hasSteps }: RunsProps) {
-  const isLong = useLongRun()
+function RunToButtons({ session, hasSteps }: RunToButtonsProps) {
+  const isLong = useIsLongFastForward()
   return (
     <>
       <span
@@ -134,14 +136,14 @@ function Runs({ session, hasSteps }: RunsProps) {
         <fieldset className={`flex ${isLong ? 'invisible' : ''}`} aria-label="Run to">
           {hasSteps && <StepButtons session={session} />}
           <NextTimerButton session={session} />
-          <Joined
+          <GroupButton
             tip="Fast-forward until nothing is pending"
             keys="."
             aria-label="Run until idle"
             onClick={() => void settle(session)}
           >
             idle
-          </Joined>
+          </GroupButton>
         </fieldset>
         {isLong && <StopButton session={session} />}
       </div>
@@ -152,15 +154,15 @@ function Runs({ session, hasSteps }: RunsProps) {
 function StepButtons({ session }: { readonly session: Session }) {
   return (
     <>
-      <Joined
+      <GroupButton
         tip="Pause and step one simulation event"
         keys=","
         aria-label="Step to the next event"
         onClick={() => void step(session, 'event')}
       >
         event
-      </Joined>
-      <Joined
+      </GroupButton>
+      <GroupButton
         tip="Pause at the next write to the API"
         keys="w"
         aria-label="Step to the next API write"
@@ -169,51 +171,52 @@ function StepButtons({ session }: { readonly session: Session }) {
         <span>
           <span className="max-[1359px]:hidden">API </span>write
         </span>
-      </Joined>
+      </GroupButton>
     </>
   )
 }
 
-const LONG_MS = 250
+const STOP_BUTTON_DELAY_MS = 250
 
 /**
  * Whether a fast-forward has lasted long enough to need a Stop button. The delay keeps short ones
  * from flickering.
  */
-function useLongRun(): boolean {
-  const run = useRun((state) => state.run)
-  const [long, setLong] = useState<typeof run>()
+function useIsLongFastForward(): boolean {
+  const fastForward = useFastForward((state) => state.run)
+  const [long, setLong] = useState<typeof fastForward>()
   useEffect(() => {
-    if (!run) return
-    const timer = setTimeout(() => setLong(run), LONG_MS)
+    if (!fastForward) return
+    const timer = setTimeout(() => setLong(fastForward), STOP_BUTTON_DELAY_MS)
     return () => clearTimeout(timer)
-  }, [run])
-  return run !== undefined && long === run
+  }, [fastForward])
+  return fastForward !== undefined && long === fastForward
 }
 
 function StopButton({ session }: { readonly session: Session }) {
-  const run = useRun((state) => state.run)
+  const fastForward = useFastForward((state) => state.run)
   const now = useValue(session.lab)?.time ?? 0
-  if (!run) return null
-  const { from, to, what } = run
-  const part = to === undefined ? undefined : Math.min(1, (now - from) / Math.max(1, to - from))
-  const far = part === undefined ? durationText(now - from) : `${Math.floor(part * 100)}%`
+  if (!fastForward) return null
+  const { from, to, label } = fastForward
+  const fraction = to === undefined ? undefined : Math.min(1, (now - from) / Math.max(1, to - from))
+  const progress =
+    fraction === undefined ? durationText(now - from) : `${Math.floor(fraction * 100)}%`
   return (
     <button
       type="button"
       className="btn absolute inset-0 w-full justify-start overflow-hidden px-2.5"
-      title={`${what}. Stop here`}
-      aria-label={`Stop: ${what}, ${far}`}
+      title={`${label}. Stop here`}
+      aria-label={`Stop: ${label}, ${progress}`}
       data-testid="stop-run"
-      onClick={() => cancelRun(session)}
+      onClick={() => cancelFastForward(session)}
     >
       <span
         aria-hidden
-        className={`absolute inset-y-0 left-0 bg-accent-soft ${part === undefined ? 'animate-pulse' : ''}`}
-        style={{ width: `${(part ?? 1) * 100}%` }}
+        className={`absolute inset-y-0 left-0 bg-accent-soft ${fraction === undefined ? 'animate-pulse' : ''}`}
+        style={{ width: `${(fraction ?? 1) * 100}%` }}
       />
       <Square size={13} aria-hidden className="relative shrink-0" />
-      <span className="relative truncate tabular-nums">Stop · {far}</span>
+      <span className="relative truncate tabular-nums">Stop · {progress}</span>
     </button>
   )
 }
@@ -223,17 +226,17 @@ function NextTimerButton({ session }: { readonly session: Session }) {
     const timers = timersOf(session)
     return derive([timers], () => timers.get()[0]?.description)
   }, [session])
-  const what = useValue(source)
+  const description = useValue(source)
   return (
-    <Joined
-      tip={what ? `Run to the next timer: ${what}` : 'No timers pending'}
+    <GroupButton
+      tip={description ? `Run to the next timer: ${description}` : 'No timers pending'}
       keys="j"
       aria-label="Run to the next timer"
-      aria-disabled={what === undefined}
+      aria-disabled={description === undefined}
       data-testid="to-next-timer"
       onClick={() => void toNextTimer(session)}
     >
       timer
-    </Joined>
+    </GroupButton>
   )
 }

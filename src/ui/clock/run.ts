@@ -10,18 +10,18 @@ import { stopClock } from './speed'
 import { describeStep, describeWrite } from './step'
 
 /** A fast-forward in progress. Times are virtual microseconds. */
-export interface Run {
-  readonly what: string
+export interface FastForward {
+  readonly label: string
   readonly from: number
   /** The target time. Undefined if the end is not known in advance. */
   readonly to?: number
 }
 
-interface RunState {
-  readonly run?: Run
+interface FastForwardState {
+  readonly run?: FastForward
 }
 
-export const useRun = sessionStore<RunState>(() => ({}))
+export const useFastForward = sessionStore<FastForwardState>(() => ({}))
 
 const SETTLE_MINUTES = 10
 
@@ -29,15 +29,15 @@ const SETTLE_MINUTES = 10
  * Sends a lab command that advances time, and publishes it as the active fast-forward. Returns its
  * result, or undefined if the engine has stopped.
  */
-async function go(
+async function fastForward(
   session: Session,
   command: LabCommand,
-  run: Omit<Run, 'from'>,
+  target: Omit<FastForward, 'from'>,
 ): Promise<CommandResult | undefined> {
-  const mine = { ...run, from: session.lab.get()?.time ?? 0 }
-  useRun.setState({ run: mine })
+  const started = { ...target, from: session.lab.get()?.time ?? 0 }
+  useFastForward.setState({ run: started })
   const results = await session.engine.lab.command([command]).catch(() => [])
-  if (useRun.getState().run === mine) useRun.setState({ run: undefined })
+  if (useFastForward.getState().run === started) useFastForward.setState({ run: undefined })
   return results[0]
 }
 
@@ -50,20 +50,20 @@ function stoppedText(time: number): string {
 }
 
 /** Cancels the active fast-forward. Virtual time stays at the point that it has reached. */
-export function cancelRun({ engine }: Session): void {
+export function cancelFastForward({ engine }: Session): void {
   engine.lab.cancel()
 }
 
 /** Fast-forwards until the cluster is idle, for at most ten virtual minutes. */
 export async function settle(session: Session): Promise<void> {
   const command = { type: 'settle', within: `${SETTLE_MINUTES}m` } as const
-  const result = await go(session, command, { what: 'Until idle' })
+  const result = await fastForward(session, command, { label: 'Until idle' })
   if (!result) return
   if (result.ok) notify(`Idle at ${clockText(result.time, 1)}.`)
   else if (result.error === 'cancelled') notify(stoppedText(result.time))
   else {
-    const still = `Still busy after ${SETTLE_MINUTES} min.`
-    notify(`${still} See Events for details.`, 'bad')
+    const stillBusy = `Still busy after ${SETTLE_MINUTES} min.`
+    notify(`${stillBusy} See Events for details.`, 'bad')
   }
 }
 
@@ -77,7 +77,11 @@ export async function toNextTimer(session: Session): Promise<void> {
     return
   }
   const to = Math.ceil(timer.latestMicros)
-  const result = await go(session, { type: 'advanceTo', time: to }, { what: timer.description, to })
+  const result = await fastForward(
+    session,
+    { type: 'advanceTo', time: to },
+    { label: timer.description, to },
+  )
   if (!result) return
   if (!result.ok && result.error !== 'cancelled') notify(result.error, 'bad')
   else if (!result.ok) notify(stoppedText(result.time))
@@ -89,8 +93,8 @@ export async function toNextTimer(session: Session): Promise<void> {
 /** Pauses the clock, then advances by one simulation event or to the next API write. */
 export async function step(session: Session, to: 'event' | 'apiWrite'): Promise<void> {
   await stopClock(session)
-  const what = to === 'event' ? 'Next event' : 'Next API write'
-  const result = await go(session, { type: 'step', to }, { what })
+  const label = to === 'event' ? 'Next event' : 'Next API write'
+  const result = await fastForward(session, { type: 'step', to }, { label })
   if (!result) return
   if (!result.ok) {
     const text = result.error === 'cancelled' ? stoppedText(result.time) : `${result.error}.`

@@ -20,19 +20,19 @@ export function setSpeed(session: Session, speed: Speed): void {
  */
 export function changeSpeed(session: Session, by: 1 | -1): void {
   const speed = session.lab.get()?.speed ?? 1
-  const at = allSpeeds.indexOf(speed === 0 ? useRunningSpeed.getState().speed : speed)
+  const at = allSpeeds.indexOf(speed === 0 ? useResumeSpeed.getState().speed : speed)
   const next = allSpeeds[Math.min(allSpeeds.length - 1, Math.max(0, at + by))]
   if (next !== undefined) setSpeed(session, next)
 }
 
 /** The speed at which the clock ran before it was paused. */
-const useRunningSpeed = sessionStore<{ readonly speed: Speed }>(() => ({ speed: 1 }))
+const useResumeSpeed = sessionStore<{ readonly speed: Speed }>(() => ({ speed: 1 }))
 
 /** Pauses the clock, and records its speed for resuming. */
 export async function stopClock({ engine, lab }: Session): Promise<void> {
   const speed = lab.get()?.speed ?? 0
   if (speed === 0) return
-  useRunningSpeed.setState({ speed })
+  useResumeSpeed.setState({ speed })
   await engine.lab.command([{ type: 'speed', speed: 0 }]).catch(() => [])
 }
 
@@ -40,7 +40,7 @@ export async function stopClock({ engine, lab }: Session): Promise<void> {
 export function togglePause(session: Session): void {
   const lab = session.lab.get()
   if (!lab) return
-  if (lab.speed === 0 && !isRunning(lab)) setSpeed(session, useRunningSpeed.getState().speed)
+  if (lab.speed === 0 && !isRunning(lab)) setSpeed(session, useResumeSpeed.getState().speed)
   else {
     if (isRunning(lab)) session.engine.lab.cancel()
     void stopClock(session)

@@ -11,29 +11,29 @@ const lastSeen = new WeakMap<Session, number>()
  */
 async function latestRecord(session: Session): Promise<TraceRecord | undefined> {
   const { lab } = session.engine
-  const after = async (id: number) => (await lab.trace(id, 1).catch(() => []))[0]
+  const recordAfter = async (id: number) => (await lab.trace(id, 1).catch(() => []))[0]
   let found: TraceRecord | undefined
   let low = Math.max(0, (lastSeen.get(session) ?? 0) - 1)
   let stride = 1
-  for (let record = await after(low); record; record = await after(low + stride)) {
+  for (let record = await recordAfter(low); record; record = await recordAfter(low + stride)) {
     found = record
     low = Math.max(record.id, low + stride - 1)
     stride *= 2
   }
   for (; stride >= 1; stride = Math.floor(stride / 2)) {
-    const record = await after(low + stride)
+    const record = await recordAfter(low + stride)
     if (!record) continue
     found = record
     low = Math.max(record.id, low + stride)
   }
-  const last = await after(low)
+  const last = await recordAfter(low)
   const newest = last ?? found
   if (newest) lastSeen.set(session, newest.id)
   return newest
 }
 
 /** Plain descriptions of frequent event kinds. Any other event is shown by its kind alone. */
-const EVENTS: { readonly [kind: string]: string } = {
+const EVENT_DESCRIPTIONS: { readonly [kind: string]: string } = {
   'api.request': 'a request to the API arrives',
   'api.watch': 'a watch event arrives',
   'client.request': 'sends a request to the API server',
@@ -76,8 +76,8 @@ export async function describeStep(session: Session): Promise<string> {
 export function eventText({ machine, process, kind, detail }: TraceRecord): string {
   const where = [machine, process].filter((part) => part !== '').join(' · ')
   const name = detail === '' ? kind : `${kind} ${detail}`
-  const what = EVENTS[kind] ? `${EVENTS[kind]} (${name})` : name
-  return where === '' ? what : `${where}: ${what}`
+  const description = EVENT_DESCRIPTIONS[kind] ? `${EVENT_DESCRIPTIONS[kind]} (${name})` : name
+  return where === '' ? description : `${where}: ${description}`
 }
 
 /** Describes the objects that a step to the next API write has written, given their etcd keys. */
@@ -86,8 +86,8 @@ export async function describeWrite(session: Session, keys: readonly string[]): 
   const revision = (state?.etcd ?? []).reduce((most, member) => Math.max(most, member.revision), 0)
   const [first] = keys
   if (first === undefined) return `Wrote revision ${revision}.`
-  const who = keys.length > 1 ? ` and ${keys.length - 1} more were` : ' was'
-  return `${objectOfKey(first)}${who} written, revision ${revision}.`
+  const othersAndVerb = keys.length > 1 ? ` and ${keys.length - 1} more were` : ' was'
+  return `${objectOfKey(first)}${othersAndVerb} written, revision ${revision}.`
 }
 
 /**
