@@ -92,7 +92,7 @@ export class ContainerComputer implements Computer {
       architecture: 'x86_64',
       cpus: machineCpus,
       memoryBytes: machineMemoryBytes,
-      heldBytes: machineMemoryBytes / 4 + this.#heldBytes,
+      usedBytes: machineMemoryBytes / 4 + this.#heldBytes,
       diskBytes: machineDiskBytes,
       bootedAt: clock.wall() - clock.monotonic(),
       load: 0.1,
@@ -102,8 +102,8 @@ export class ContainerComputer implements Computer {
         cpuShares: Math.max(2, Math.floor((cpuRequestMillis * 1024) / 1000)),
       },
       ...(sysctls ? { settings: sysctls } : {}),
-      mayGainRights: !this.#config.noNewPrivileges,
-      isFiltered: this.#config.seccomp === true,
+      allowsPrivilegeEscalation: !this.#config.noNewPrivileges,
+      hasSeccompFilter: this.#config.seccomp === true,
       capabilities: capabilitiesOf(this.#config),
     }
   }

@@ -8,7 +8,7 @@ export interface CharacterSet {
   readonly classes: readonly ((code: number) => boolean)[]
 }
 
-export function takes(set: CharacterSet, code: number): boolean {
+export function setContains(set: CharacterSet, code: number): boolean {
   let isIn = false
   for (const [first, last] of set.ranges) {
     if (code >= first && code <= last) {
@@ -16,7 +16,7 @@ export function takes(set: CharacterSet, code: number): boolean {
       break
     }
   }
-  if (!isIn) isIn = set.classes.some((holds) => holds(code))
+  if (!isIn) isIn = set.classes.some((inClass) => inClass(code))
   return isIn !== set.isNegated
 }
 
@@ -65,7 +65,7 @@ interface BracketRules {
  * Parses a POSIX bracket expression, starting after its `[`. Returns an error message if it is
  * malformed.
  */
-export function readBracket(
+export function parseBracket(
   source: readonly string[],
   start: number,
   { ignoreCase, escapes }: BracketRules,
@@ -81,22 +81,22 @@ export function readBracket(
       const end = endOf(source, at + 2, ':')
       if (end < 0) return unmatched
       const name = source.slice(at + 2, end).join('')
-      const holds = characterClasses.get(name)
-      if (!holds) return 'Invalid character class name'
+      const inClass = characterClasses.get(name)
+      if (!inClass) return 'Invalid character class name'
       const isCase = name === 'upper' || name === 'lower'
-      classes.push(ignoreCase && isCase ? isAlpha : holds)
+      classes.push(ignoreCase && isCase ? isAlpha : inClass)
       at = end + 2
       continue
     }
-    const first = readMember(source, at, escapes)
+    const first = parseMember(source, at, escapes)
     if (!first) return unmatched
     at = first.end
     let last = first.code
     if (source[at] === '-' && source[at + 1] !== ']' && at + 1 < source.length) {
-      const behind = readMember(source, at + 1, escapes)
-      if (!behind) return unmatched
-      last = behind.code
-      at = behind.end
+      const rangeEnd = parseMember(source, at + 1, escapes)
+      if (!rangeEnd) return unmatched
+      last = rangeEnd.code
+      at = rangeEnd.end
       if (last < first.code) return 'Invalid range end'
     }
     ranges.push([first.code, last])
@@ -109,7 +109,7 @@ export function readBracket(
  * Parses one member of a bracket expression: a character, `[.x.]` or `[=x=]`. Undefined if it is
  * not closed.
  */
-function readMember(
+function parseMember(
   source: readonly string[],
   at: number,
   escapes: Readonly<Record<string, string>>,

@@ -1,18 +1,18 @@
 import type { Bytes } from '../files/bytes'
 
 /** The base of the codes for bytes that are invalid UTF-8. It is above all Unicode code points. */
-const stray = 0x200000
+const invalidByteBase = 0x200000
 
 /** Decodes the UTF-8 character at a byte offset to its code point. */
 export function characterAt(bytes: Bytes, at: number): number {
   const first = bytes.charCodeAt(at)
   if (first < 0x80) return first
   const width = first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : first >= 0xc2 ? 2 : 1
-  if (width === 1 || first > 0xf4) return stray + first
+  if (width === 1 || first > 0xf4) return invalidByteBase + first
   let code = first & (0x7f >> width)
   for (let i = 1; i < width; i++) {
     const next = bytes.charCodeAt(at + i)
-    if ((next & 0xc0) !== 0x80) return stray + first
+    if ((next & 0xc0) !== 0x80) return invalidByteBase + first
     code = (code << 6) | (next & 63)
   }
   return code
@@ -20,7 +20,7 @@ export function characterAt(bytes: Bytes, at: number): number {
 
 /** The length in bytes of a character that `characterAt` returned. */
 export function widthOf(code: number): number {
-  if (code < 0x80 || code >= stray) return 1
+  if (code < 0x80 || code >= invalidByteBase) return 1
   return code < 0x800 ? 2 : code < 0x10000 ? 3 : 4
 }
 

@@ -1,8 +1,15 @@
 import { type Bytes, bytesOf, textOf } from '../files/bytes'
-import { Matcher, type Plan } from './matcher'
+import { type CompiledPattern, Matcher } from './matcher'
 import { PerlParser } from './perl-syntax'
-import { Layout, type Step } from './steps'
-import { BadExpression, type Border, type Part, PosixParser, type Syntax, sequence } from './syntax'
+import { type Step, StepCompiler } from './steps'
+import {
+  BadExpression,
+  type Boundary,
+  type Part,
+  PosixParser,
+  type Syntax,
+  sequence,
+} from './syntax'
 
 export { BadExpression } from './syntax'
 
@@ -33,9 +40,9 @@ export interface Captures {
  * users' patterns must never reach it.
  */
 export class Expression {
-  readonly #plan: Plan
+  readonly #plan: CompiledPattern
   /** The literal prefix of every match; empty if there is none. */
-  readonly #head: Bytes
+  readonly #prefix: Bytes
   /** Whether a match can start only at the start of the text. */
   readonly #isAnchored: boolean
   /** The last literal that every match contains; empty if there is none. */
@@ -60,14 +67,14 @@ export class Expression {
     // `PerlParser` applies the flag itself, because a pattern can change it.
     const isMultiline = !isPosix || options.isMultiline === true
     const parser = isPosix ? new PosixParser(source, options) : new PerlParser(source, options)
-    const part = wholly(parser.parse(), whole)
-    const { steps, forks } = new Layout(part, ignoreCase)
+    const part = withBoundaries(parser.parse(), whole)
+    const { steps, forks } = new StepCompiler(part, ignoreCase)
     const { groups } = parser
-    const hasPast = steps.some((step) => ['same', 'look', 'atomic'].includes(step.do))
+    const isPathDependent = steps.some((step) => ['same', 'look', 'atomic'].includes(step.do))
     this.groups = groups
     this.names = parser instanceof PerlParser ? parser.names : new Map()
-    this.#plan = { steps, forks, groups, isMultiline, isLongest: isPosix, hasPast }
-    this.#head = headOf(steps)
+    this.#plan = { steps, forks, groups, isMultiline, isLongest: isPosix, isPathDependent }
+    this.#prefix = literalPrefixOf(steps)
     this.#required = requiredOf(part)
     const border = steps[0]?.do === 'border' ? steps[0].border : undefined
     this.#isAnchored = border === 'text begin' || (border === 'line begin' && !isMultiline)
@@ -105,8 +112,8 @@ export class Expression {
 
   #captures(text: Bytes, match: Match): Captures {
     const groups = Array.from({ length: this.groups + 1 }, (_, number) => {
-      const begin = match[number * 2] ?? -1
-      return begin < 0 ? undefined : textOf(text.slice(begin, match[number * 2 + 1]))
+      const start = match[number * 2] ?? -1
+      return start < 0 ? undefined : textOf(text.slice(start, match[number * 2 + 1]))
     })
     const named = new Map([...this.names].map(([number, name]) => [name, groups[number] ?? '']))
     return { index: match[0] ?? 0, groups, named }
@@ -114,8 +121,8 @@ export class Expression {
 
   #search(matcher: Matcher, text: Bytes, from: number): Match | undefined {
     for (let at = from; at <= matcher.end && !matcher.hasGivenUp; at++) {
-      if (this.#head !== '') {
-        at = text.indexOf(this.#head, at)
+      if (this.#prefix !== '') {
+        at = text.indexOf(this.#prefix, at)
         if (at < 0) return undefined
       }
       const found = matcher.matchAt(at)
@@ -127,10 +134,10 @@ export class Expression {
   }
 }
 
-function wholly(part: Part, whole: ExpressionOptions['whole']): Part {
+function withBoundaries(part: Part, whole: ExpressionOptions['whole']): Part {
   if (!whole) return part
-  const before: Border = whole === 'line' ? 'text begin' : 'no word before'
-  const after: Border = whole === 'line' ? 'text end' : 'no word after'
+  const before: Boundary = whole === 'line' ? 'text begin' : 'no word before'
+  const after: Boundary = whole === 'line' ? 'text end' : 'no word after'
   return sequence([{ is: 'border', border: before }, part, { is: 'border', border: after }])
 }
 
@@ -139,12 +146,12 @@ function requiredOf(part: Part): Bytes {
   return last?.is === 'character' && last.code < 0x80 ? String.fromCharCode(last.code) : ''
 }
 
-function headOf(steps: readonly Step[]): Bytes {
-  let head = ''
+function literalPrefixOf(steps: readonly Step[]): Bytes {
+  let prefix = ''
   for (const step of steps) {
     if (step.do === 'save') continue
     if (step.do !== 'character' || step.code !== step.other) break
-    head += String.fromCodePoint(step.code)
+    prefix += String.fromCodePoint(step.code)
   }
-  return bytesOf(head)
+  return bytesOf(prefix)
 }

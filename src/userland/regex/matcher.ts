@@ -1,14 +1,14 @@
 import type { Bytes } from '../files/bytes'
-import { takes } from './bracket'
+import { setContains } from './bracket'
 import { characterAt, isWordCode, widthOf } from './characters'
 import type { Step } from './steps'
-import type { Border } from './syntax'
+import type { Boundary } from './syntax'
 
 /**
  * The most (fork, position) states that one search memoizes. A search that would need more covers
  * only a prefix of the text.
  */
-const placesMax = 1 << 24
+const statesMax = 1 << 24
 /**
  * The most forks and submatches that a search tries when it cannot memoize states, as with back
  * references.
@@ -21,7 +21,7 @@ const matchLimit = 10_000_000
 /** Marks an entry of the backtracking stack as the end of a fork: `forkEnd - state`. */
 const forkEnd = -(1 << 20)
 /** How many bytes a lookbehind such as `(?<=x)` can span. */
-const behindMax = 255
+const lookbehindMax = 255
 
 /**
  * The visited states, in one buffer that all searches share in turn. Each search marks its states
@@ -30,7 +30,7 @@ const behindMax = 255
 let visited = new Uint32Array(1 << 12)
 let stamp = 0
 
-export interface Plan {
+export interface CompiledPattern {
   readonly steps: readonly Step[]
   readonly forks: number
   readonly groups: number
@@ -41,7 +41,7 @@ export interface Plan {
    * Whether the outcome of a state depends on how it was reached, as with back references,
    * lookarounds and atomic groups. Such states cannot be memoized.
    */
-  readonly hasPast: boolean
+  readonly isPathDependent: boolean
 }
 
 /** Where the body of a lookaround or an atomic group starts, and what it inherits. */
@@ -57,7 +57,7 @@ interface Submatch {
  * `BitState`.
  */
 export class Matcher {
-  readonly #plan: Plan
+  readonly #compiled: CompiledPattern
   readonly #text: Bytes
   readonly #from: number
   readonly end: number
@@ -73,16 +73,16 @@ export class Matcher {
   /**
    * With `hasMatchLimit`, the search gives up where PCRE would, without doing all of PCRE's work.
    */
-  constructor(plan: Plan, text: Bytes, from: number, hasMatchLimit = false) {
+  constructor(compiled: CompiledPattern, text: Bytes, from: number, hasMatchLimit = false) {
     this.#costs = hasMatchLimit ? new Map() : undefined
-    this.#plan = plan
+    this.#compiled = compiled
     this.#text = text
     this.#from = from
-    const forks = Math.max(1, plan.forks)
-    this.end = Math.min(text.length, from + Math.floor(placesMax / forks) - 1)
-    const places = (this.end - from + 1) * forks
-    if (places > visited.length) {
-      visited = new Uint32Array(Math.min(placesMax, places * 2))
+    const forks = Math.max(1, compiled.forks)
+    this.end = Math.min(text.length, from + Math.floor(statesMax / forks) - 1)
+    const states = (this.end - from + 1) * forks
+    if (states > visited.length) {
+      visited = new Uint32Array(Math.min(statesMax, states * 2))
       stamp = 0
     }
     if (++stamp > 0xfffffff0) {
@@ -96,27 +96,27 @@ export class Matcher {
   }
 
   /** Returns the match that starts exactly at `start`. Undefined if there is none. */
-  matchAt(begin: number, sub?: Submatch): number[] | undefined {
+  matchAt(start2: number, sub?: Submatch): number[] | undefined {
     if (sub && ++this.#attempts > attemptsMax) return undefined
     const costs = this.#costs
     const end = sub?.end
     this.#backtracks = 0
-    const { steps, forks, groups, isMultiline, isLongest, hasPast } = this.#plan
+    const { steps, forks, groups, isMultiline, isLongest, isPathDependent } = this.#compiled
     const text = this.#text
     const loops = (groups + 1) * 2
-    const saved: number[] = new Array(loops + (hasPast ? forks : 0)).fill(-1)
+    const saved: number[] = new Array(loops + (isPathDependent ? forks : 0)).fill(-1)
     this.#steps += saved.length
     if (sub) for (let slot = 2; slot < loops; slot++) saved[slot] = sub.captures[slot] as number
-    saved[0] = begin
+    saved[0] = start2
     /**
      * The backtracking stack, in pairs: a step and a text position to try, or `~slot` and the value
      * to restore.
      */
-    const todo: number[] = [sub?.step ?? 0, begin]
+    const stack: number[] = [sub?.step ?? 0, start2]
     let longest: number[] | undefined
-    while (todo.length > 0) {
-      let at = todo.pop() as number
-      let next = todo.pop() as number
+    while (stack.length > 0) {
+      let at = stack.pop() as number
+      let next = stack.pop() as number
       if (next <= forkEnd) {
         costs?.set(forkEnd - next, this.#backtracks - at)
         continue
@@ -144,12 +144,12 @@ export class Matcher {
             if (at >= this.end) break trail
             const code = characterAt(text, at)
             this.#steps += (step.set.ranges.length + step.set.classes.length) >> 3
-            if (!takes(step.set, code)) break trail
+            if (!setContains(step.set, code)) break trail
             at += widthOf(code)
             break
           }
           case 'border':
-            if (!holds(step.border, text, at, isMultiline)) break trail
+            if (!isAtBoundary(step.border, text, at, isMultiline)) break trail
             break
           case 'same': {
             const [start = -1, stop = -1] = saved.slice(step.number * 2, step.number * 2 + 2)
@@ -163,12 +163,13 @@ export class Matcher {
           case 'atomic': {
             const isLook = step.do === 'look'
             const body = { step: next, captures: saved }
-            const found = isLook && step.isBehind ? this.#behind(at, body) : this.matchAt(at, body)
+            const found =
+              isLook && step.isBehind ? this.#matchBehind(at, body) : this.matchAt(at, body)
             if (this.hasGivenUp) return longest
             if ((found !== undefined) === (isLook && step.isNegated)) break trail
             for (let slot = 2; found && slot < loops; slot++) {
               if (found[slot] === saved[slot]) continue
-              todo.push(~slot, saved[slot] as number)
+              stack.push(~slot, saved[slot] as number)
               saved[slot] = found[slot] as number
             }
             if (!isLook) at = found?.[1] as number
@@ -178,12 +179,12 @@ export class Matcher {
           case 'keep':
           case 'save': {
             const slot = step.do === 'keep' ? 0 : step.slot
-            todo.push(~slot, saved[slot] as number)
+            stack.push(~slot, saved[slot] as number)
             saved[slot] = at
             break
           }
           case 'fork': {
-            if (hasPast) {
+            if (isPathDependent) {
               if (++this.#attempts > attemptsMax) return longest
               const slot = loops + step.number
               if (step.isLoop) {
@@ -192,20 +193,20 @@ export class Matcher {
                   next = Math.max(step.to, step.or)
                   break
                 }
-                todo.push(~slot, saved[slot] as number)
+                stack.push(~slot, saved[slot] as number)
                 saved[slot] = at
               }
             } else {
-              const place = (at - this.#from) * forks + step.number
-              if (visited[place] === stamp) {
-                this.#backtracks += costs?.get(place) ?? 0
+              const state = (at - this.#from) * forks + step.number
+              if (visited[state] === stamp) {
+                this.#backtracks += costs?.get(state) ?? 0
                 if (this.#backtracks > matchLimit) return undefined
                 break trail
               }
-              visited[place] = stamp
-              if (costs) todo.push(forkEnd - place, this.#backtracks++)
+              visited[state] = stamp
+              if (costs) stack.push(forkEnd - state, this.#backtracks++)
             }
-            todo.push(step.or, at)
+            stack.push(step.or, at)
             next = step.to
             break
           }
@@ -226,16 +227,16 @@ export class Matcher {
     return longest
   }
 
-  #behind(end: number, body: Submatch): number[] | undefined {
-    for (let begin = end; begin >= Math.max(0, end - behindMax); begin--) {
-      const found = this.matchAt(begin, { ...body, end })
+  #matchBehind(end: number, body: Submatch): number[] | undefined {
+    for (let start2 = end; start2 >= Math.max(0, end - lookbehindMax); start2--) {
+      const found = this.matchAt(start2, { ...body, end })
       if (found) return found
     }
     return undefined
   }
 }
 
-function holds(border: Border, text: Bytes, at: number, isMultiline: boolean): boolean {
+function isAtBoundary(border: Boundary, text: Bytes, at: number, isMultiline: boolean): boolean {
   switch (border) {
     case 'line begin':
       return at === 0 || (isMultiline && text[at - 1] === '\n')

@@ -1,6 +1,13 @@
 import { type CharacterSet, characterClasses, isSpace, otherCases } from './bracket'
 import { isWordCode, unicodeProperty } from './characters'
-import { BadExpression, type Border, nestingMax, type Part, type Syntax, sequence } from './syntax'
+import {
+  BadExpression,
+  type Boundary,
+  nestingMax,
+  type Part,
+  type Syntax,
+  sequence,
+} from './syntax'
 
 /** The flags that `(?imsxU)` sets until the end of the enclosing group. */
 type Flags = ReadonlySet<string>
@@ -46,7 +53,7 @@ const pcreClasses = new Map<string, CharacterClass>([
   ['h', (code) => code === 32 || code === 9],
   ['v', (code) => code >= 10 && code <= 13],
 ])
-const borders = new Map<string, Border>([
+const borders = new Map<string, Boundary>([
   ['b', 'word border'],
   ['B', 'no border'],
   ['A', 'text begin'],
@@ -111,8 +118,8 @@ export class PerlParser {
     const parts: Part[] = []
     for (;;) {
       this.#skipIgnored()
-      const here = this.#source[this.#at]
-      if (here === undefined || (!this.#isQuoted && (here === '|' || here === ')'))) break
+      const current = this.#source[this.#at]
+      if (current === undefined || (!this.#isQuoted && (current === '|' || current === ')'))) break
       parts.push(this.#repeat(this.#atom()))
     }
     return sequence(parts)
@@ -121,14 +128,14 @@ export class PerlParser {
   /** Skips `\Q` and `\E`, and the white space and comments that `(?x)` allows. */
   #skipIgnored(): void {
     for (;;) {
-      const here = this.#source[this.#at]
+      const current = this.#source[this.#at]
       const isFreeSpacing = this.#flags.has('x') && !this.#isQuoted
-      if (here === '\\' && this.#source[this.#at + 1] === (this.#isQuoted ? 'E' : 'Q')) {
+      if (current === '\\' && this.#source[this.#at + 1] === (this.#isQuoted ? 'E' : 'Q')) {
         this.#isQuoted = !this.#isQuoted
         this.#at += 2
-      } else if (isFreeSpacing && here === '#') {
+      } else if (isFreeSpacing && current === '#') {
         while (this.#at < this.#source.length && !this.#skip('\n')) this.#at++
-      } else if (isFreeSpacing && here && isSpace(here.charCodeAt(0))) this.#at++
+      } else if (isFreeSpacing && current && isSpace(current.charCodeAt(0))) this.#at++
       else return
     }
   }
@@ -254,25 +261,25 @@ export class PerlParser {
 
   /** Parses an escape that is valid both inside and outside brackets: a character or a class. */
   #escapedMember(): number | CharacterClass {
-    const letter = this.#source[this.#at] ?? this.#fail('backslash')
-    if (!/[A-Za-z0-9]/.test(letter)) return this.#next()
+    const escapeChar = this.#source[this.#at] ?? this.#fail('backslash')
+    if (!/[A-Za-z0-9]/.test(escapeChar)) return this.#next()
     const [, octal, hex, braced] =
       this.#read(/^(?:(0[0-7]{0,2}|[1-7][0-7]{2})|x([\da-fA-F]{2})|x\{([\da-fA-F]{1,5})\})/) ?? []
     if (octal) return Number.parseInt(octal, 8)
     if (hex || braced) return Number.parseInt(hex ?? braced ?? '', 16)
     this.#at++
-    const lower = letter.toLowerCase()
-    const own = classes.get(lower) ?? (this.#isPcre ? pcreClasses.get(lower) : undefined)
-    const test = lower === 'p' ? this.#property() : own
-    if (test) return letter === lower ? test : (code) => !test(code)
-    if (letter === 'v') return 11
-    if (letter === 'e' && this.#isPcre) return 27
-    return controls.get(letter) ?? this.#fail('escape')
+    const lower = escapeChar.toLowerCase()
+    const builtin = classes.get(lower) ?? (this.#isPcre ? pcreClasses.get(lower) : undefined)
+    const test = lower === 'p' ? this.#property() : builtin
+    if (test) return escapeChar === lower ? test : (code) => !test(code)
+    if (escapeChar === 'v') return 11
+    if (escapeChar === 'e' && this.#isPcre) return 27
+    return controls.get(escapeChar) ?? this.#fail('escape')
   }
 
   #property(): CharacterClass {
-    const [, letter, not, name] = this.#read(/^(?:([A-Z])|\{(\^?)(\w+)\})/) ?? []
-    const test = unicodeProperty(letter ?? name ?? '') ?? this.#fail('property')
+    const [, escapeChar, not, name] = this.#read(/^(?:([A-Z])|\{(\^?)(\w+)\})/) ?? []
+    const test = unicodeProperty(escapeChar ?? name ?? '') ?? this.#fail('property')
     return not ? (code) => !test(code) : test
   }
 
@@ -294,13 +301,13 @@ export class PerlParser {
   }
 
   #member(): number | CharacterClass {
-    const here = this.#source[this.#at] ?? this.#fail('bracket')
+    const current = this.#source[this.#at] ?? this.#fail('bracket')
     if (this.#skip('\\')) return this.#isPcre && this.#skip('b') ? 8 : this.#escapedMember()
-    const [, not, name] = (here === '[' && this.#read(/^\[:(\^?)([a-z]+):\]/)) || []
+    const [, not, name] = (current === '[' && this.#read(/^\[:(\^?)([a-z]+):\]/)) || []
     if (!name) return this.#next()
     const isFolded = this.#flags.has('i') && (name === 'upper' || name === 'lower')
-    const own = name === 'word' ? isWordCode : characterClasses.get(isFolded ? 'alpha' : name)
-    const test = own ?? this.#fail('className')
+    const builtin = name === 'word' ? isWordCode : characterClasses.get(isFolded ? 'alpha' : name)
+    const test = builtin ?? this.#fail('className')
     return not ? (code) => !test(code) : test
   }
 }

@@ -1,6 +1,6 @@
 import type { CharacterSet } from './bracket'
 import { otherCase } from './characters'
-import { BadExpression, type Border, nestingMax, type Part } from './syntax'
+import { BadExpression, type Boundary, nestingMax, type Part } from './syntax'
 
 interface Fork {
   readonly do: 'fork'
@@ -16,7 +16,7 @@ interface Fork {
   readonly isLoop: boolean
 }
 
-interface Look {
+interface Lookaround {
   readonly do: 'look'
   readonly isBehind: boolean
   readonly isNegated: boolean
@@ -38,14 +38,14 @@ export type Step =
   | { readonly do: 'character'; readonly code: number; readonly other: number }
   | { readonly do: 'any' }
   | { readonly do: 'set'; readonly set: CharacterSet }
-  | { readonly do: 'border'; readonly border: Border }
+  | { readonly do: 'border'; readonly border: Boundary }
   | { readonly do: 'same'; readonly number: number }
   | { readonly do: 'save'; readonly slot: number }
   | { readonly do: 'keep' }
   | { readonly do: 'go'; to: number }
   | { readonly do: 'found' }
   | Fork
-  | Look
+  | Lookaround
   | Atomic
 
 const stepsMax = 50_000
@@ -58,7 +58,7 @@ const partsMax = 4 * stepsMax
 const depthMax = 6 * nestingMax
 
 /** Compiles the syntax tree of a regular expression to the matcher's steps. */
-export class Layout {
+export class StepCompiler {
   readonly steps: Step[] = []
   readonly #ignoreCase: boolean
   #parts = 0
@@ -67,7 +67,7 @@ export class Layout {
 
   constructor(part: Part, ignoreCase: boolean) {
     this.#ignoreCase = ignoreCase
-    this.#lay(part)
+    this.#compile(part)
     this.#add({ do: 'found' })
   }
 
@@ -77,7 +77,7 @@ export class Layout {
     return step
   }
 
-  #lay(part: Part): void {
+  #compile(part: Part): void {
     if (++this.#parts > partsMax || ++this.#depth > depthMax) {
       throw new BadExpression('Regular expression too big')
     }
@@ -102,26 +102,26 @@ export class Layout {
         break
       case 'group':
         this.#add({ do: 'save', slot: part.number * 2 })
-        this.#lay(part.part)
+        this.#compile(part.part)
         this.#add({ do: 'save', slot: part.number * 2 + 1 })
         break
       case 'look': {
         const { isBehind, isNegated } = part
-        const look = this.#add<Look>({ do: 'look', isBehind, isNegated, to: 0 })
-        this.#lay(part.part)
+        const look = this.#add<Lookaround>({ do: 'look', isBehind, isNegated, to: 0 })
+        this.#compile(part.part)
         this.#add({ do: 'found' })
         look.to = this.steps.length
         break
       }
       case 'atomic': {
         const atomic = this.#add<Atomic>({ do: 'atomic', to: 0 })
-        this.#lay(part.part)
+        this.#compile(part.part)
         this.#add({ do: 'found' })
         atomic.to = this.steps.length
         break
       }
       case 'sequence':
-        for (const one of part.parts) this.#lay(one)
+        for (const one of part.parts) this.#compile(one)
         break
       case 'choice':
         this.#choice(part.parts)
@@ -142,7 +142,7 @@ export class Layout {
     parts.forEach((part, i) => {
       const isLast = i === parts.length - 1
       const fork = isLast ? undefined : this.#fork()
-      this.#lay(part)
+      this.#compile(part)
       if (!isLast) ends.push(this.#add({ do: 'go', to: 0 }))
       if (fork) fork.or = this.steps.length
     })
@@ -150,14 +150,14 @@ export class Layout {
   }
 
   #repeat({ part, min, max, isLazy }: Extract<Part, { is: 'repeat' }>): void {
-    for (let i = 0; i < min; i++) this.#lay(part)
-    const isEndless = max === Number.POSITIVE_INFINITY
+    for (let i = 0; i < min; i++) this.#compile(part)
+    const isUnbounded = max === Number.POSITIVE_INFINITY
     const forks: Fork[] = []
-    for (let i = min; i < (isEndless ? min + 1 : max); i++) {
+    for (let i = min; i < (isUnbounded ? min + 1 : max); i++) {
       const at = this.steps.length
-      forks.push(this.#fork(isEndless))
-      this.#lay(part)
-      if (isEndless) this.#add({ do: 'go', to: at })
+      forks.push(this.#fork(isUnbounded))
+      this.#compile(part)
+      if (isUnbounded) this.#add({ do: 'go', to: at })
     }
     for (const fork of forks) {
       fork.or = this.steps.length

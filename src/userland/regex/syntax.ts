@@ -1,8 +1,8 @@
-import { type CharacterSet, isSpace, readBracket } from './bracket'
+import { type CharacterSet, isSpace, parseBracket } from './bracket'
 import { isWordCode } from './characters'
 
 /** A zero-width assertion about the position between two characters. */
-export type Border =
+export type Boundary =
   | 'line begin'
   | 'line end'
   | 'text begin'
@@ -24,7 +24,7 @@ export type Part =
   | { readonly is: 'character'; readonly code: number; readonly ignoreCase?: boolean }
   | { readonly is: 'any' }
   | { readonly is: 'set'; readonly set: CharacterSet }
-  | { readonly is: 'border'; readonly border: Border }
+  | { readonly is: 'border'; readonly border: Boundary }
   | { readonly is: 'group'; readonly part: Part; readonly number: number }
   | { readonly is: 'same'; readonly number: number }
   | { readonly is: 'sequence'; readonly parts: readonly Part[] }
@@ -83,7 +83,7 @@ export class BadExpression extends Error {
 export const nestingMax = 250
 
 const repeatsMax = 32_767
-const borders: { readonly [letter: string]: Border } = {
+const borders: { readonly [letter: string]: Boundary } = {
   '<': 'word begin',
   '>': 'word end',
   b: 'word border',
@@ -93,7 +93,7 @@ const borders: { readonly [letter: string]: Border } = {
 }
 const word: CharacterSet = { isNegated: false, ranges: [], classes: [isWordCode] }
 const space: CharacterSet = { isNegated: false, ranges: [], classes: [isSpace] }
-const letterSets: { readonly [letter: string]: CharacterSet } = {
+const shorthandSets: { readonly [letter: string]: CharacterSet } = {
   w: word,
   W: { ...word, isNegated: true },
   s: space,
@@ -126,8 +126,8 @@ export class PosixParser {
 
   #choice(): Part {
     const parts = [this.#sequence()]
-    while (this.#sees('|')) {
-      this.#take('|')
+    while (this.#isAt('|')) {
+      this.#consume('|')
       parts.push(this.#sequence())
     }
     return parts.length === 1 ? (parts[0] as Part) : { is: 'choice', parts }
@@ -137,9 +137,9 @@ export class PosixParser {
     const parts: Part[] = []
     for (;;) {
       const isFirst = parts.length === 0
-      if (this.#at >= this.#source.length || this.#sees('|')) break
-      if (this.#sees(')') && (this.#depth > 0 || !this.#isExtended)) break
-      parts.push(this.#repeated(this.#atom(isFirst), isFirst))
+      if (this.#at >= this.#source.length || this.#isAt('|')) break
+      if (this.#isAt(')') && (this.#depth > 0 || !this.#isExtended)) break
+      parts.push(this.#applyQuantifiers(this.#atom(isFirst), isFirst))
     }
     return sequence(parts)
   }
@@ -148,24 +148,24 @@ export class PosixParser {
    * Whether the given operator comes next. An operator has a backslash in basic expressions and
    * none in extended ones.
    */
-  #sees(operator: string): boolean {
-    const here = this.#source[this.#at]
-    if (this.#isExtended) return here === operator
-    return here === '\\' && this.#source[this.#at + 1] === operator
+  #isAt(operator: string): boolean {
+    const current = this.#source[this.#at]
+    if (this.#isExtended) return current === operator
+    return current === '\\' && this.#source[this.#at + 1] === operator
   }
 
-  #take(operator: string): boolean {
-    if (!this.#sees(operator)) return false
+  #consume(operator: string): boolean {
+    if (!this.#isAt(operator)) return false
     this.#at += this.#isExtended ? 1 : 2
     return true
   }
 
-  #repeated(atom: Part, isFirst: boolean): Part {
+  #applyQuantifiers(atom: Part, isFirst: boolean): Part {
     let part = atom
     for (let count = 0; ; count++) {
       if (count > nestingMax) throw new BadExpression('Regular expression too big')
       if (part.is === 'border' && !this.#isExtended && isFirst) return part
-      const range = this.#times()
+      const range = this.#quantifier()
       if (!range) return part
       const [min, max] = range
       part = { is: 'repeat', part, min, max }
@@ -175,18 +175,18 @@ export class PosixParser {
   /**
    * Parses a quantifier into its minimum and maximum counts. Undefined if no quantifier follows.
    */
-  #times(): readonly [number, number] | undefined {
+  #quantifier(): readonly [number, number] | undefined {
     if (this.#source[this.#at] === '*') {
       this.#at++
       return [0, Number.POSITIVE_INFINITY]
     }
-    if (this.#take('+')) return [1, Number.POSITIVE_INFINITY]
-    if (this.#take('?')) return [0, 1]
-    return this.#sees('{') ? this.#counted() : undefined
+    if (this.#consume('+')) return [1, Number.POSITIVE_INFINITY]
+    if (this.#consume('?')) return [0, 1]
+    return this.#isAt('{') ? this.#interval() : undefined
   }
 
   /** Parses an interval quantifier: `{2}`, `{2,}`, `{,5}` or `{2,5}`. */
-  #counted(): readonly [number, number] | undefined {
+  #interval(): readonly [number, number] | undefined {
     const rest = this.#source.slice(this.#at, this.#at + 20).join('')
     const found = (this.#isExtended ? /^\{(\d*)(,?)(\d*)\}/ : /^\\\{(\d*)(,?)(\d*)\\\}/).exec(rest)
     const [all = '', least = '', comma, most = ''] = found ?? []
@@ -206,10 +206,10 @@ export class PosixParser {
   }
 
   #atom(isFirst: boolean): Part {
-    const here = this.#source[this.#at] as string
-    if (this.#take('(')) return this.#group()
+    const current = this.#source[this.#at] as string
+    if (this.#consume('(')) return this.#group()
     this.#at++
-    switch (here) {
+    switch (current) {
       case '\\':
         return this.#escape()
       case '[':
@@ -218,29 +218,29 @@ export class PosixParser {
         return { is: 'any' }
       case '^':
         if (this.#isExtended || isFirst) return { is: 'border', border: 'line begin' }
-        return character(here)
+        return character(current)
       case '$':
         if (this.#isExtended || this.#isLast()) return { is: 'border', border: 'line end' }
-        return character(here)
+        return character(current)
       case '*':
       case '+':
       case '?':
         // With nothing to repeat, awk and grep treat a leading quantifier as a literal.
-        return character(here)
+        return character(current)
       default:
-        return character(here)
+        return character(current)
     }
   }
 
   #isLast(): boolean {
-    return this.#at >= this.#source.length || this.#sees('|') || this.#sees(')')
+    return this.#at >= this.#source.length || this.#isAt('|') || this.#isAt(')')
   }
 
   #group(): Part {
     const number = ++this.groups
     if (++this.#depth > nestingMax) throw new BadExpression('Regular expression too big')
     const part = this.#choice()
-    if (!this.#take(')')) throw new BadExpression('Unmatched ( or \\(')
+    if (!this.#consume(')')) throw new BadExpression('Unmatched ( or \\(')
     this.#depth--
     this.#closed.add(number)
     return { is: 'group', part, number }
@@ -259,17 +259,17 @@ export class PosixParser {
     }
     const border = borders[letter]
     if (border) return { is: 'border', border }
-    const set = letterSets[letter]
+    const set = shorthandSets[letter]
     return set ? { is: 'set', set } : character(letter)
   }
 
   #bracket(): Part {
     const { ignoreCase = false, isAwk, escapes = {} } = this.#syntax
     const all = isAwk ? { ...escapes, '\\': '\\', ']': ']', '/': '/', '"': '"', '-': '-' } : escapes
-    const read = readBracket(this.#source, this.#at, { ignoreCase, escapes: all })
-    if (typeof read === 'string') throw new BadExpression(read)
-    this.#at = read.end
-    return { is: 'set', set: read.set }
+    const bracket = parseBracket(this.#source, this.#at, { ignoreCase, escapes: all })
+    if (typeof bracket === 'string') throw new BadExpression(bracket)
+    this.#at = bracket.end
+    return { is: 'set', set: bracket.set }
   }
 }
 

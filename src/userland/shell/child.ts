@@ -6,7 +6,7 @@ import type { RunningProcess } from './running-process'
 import type { Input, Output } from './streams'
 
 /** The settings in which a child process differs from its parent. It inherits all others. */
-interface Changes {
+interface ChildOverrides {
   readonly input?: Input
   readonly output?: Output
   readonly errors?: Output
@@ -16,39 +16,39 @@ interface Changes {
    * Whether the child gets its own process group, so that terminal signals for the parent do not
    * reach it.
    */
-  readonly isApart?: boolean
+  readonly hasOwnGroup?: boolean
 }
 
 /**
  * Why a program could not be started: the kernel's error message, and the conventional exit code
  * for it.
  */
-export interface Refusal {
+export interface SpawnError {
   readonly code: 126 | 127
   readonly why: string
 }
 
-function find(process: Process, args: readonly string[], changes: Changes) {
-  const files = changes.files ?? process.files.copy()
-  const variables = changes.variables ?? process.variables
+function resolveProgram(process: Process, args: readonly string[], overrides: ChildOverrides) {
+  const files = overrides.files ?? process.files.copy()
+  const variables = overrides.variables ?? process.variables
   const found = findExecutable(process.computer, files, variables, args)
   if (found.ok) return { ...found.value, files, variables }
   const why = found.why === 'not found' ? 'No such file or directory' : found.why
-  const refusal: Refusal = {
+  const error: SpawnError = {
     code: found.code,
     why: why === 'Is a directory' ? 'Permission denied' : why,
   }
-  return refusal
+  return error
 }
 
 /** Starts a program, looked up in PATH, as a child of the process. */
 export function startChild(
   process: Process,
   args: readonly string[],
-  changes: Changes = {},
-): RunningProcess | Refusal {
+  overrides: ChildOverrides = {},
+): RunningProcess | SpawnError {
   const { computer, input, output, errors, terminal } = process
-  const found = find(process, args, changes)
+  const found = resolveProgram(process, args, overrides)
   if (!('program' in found)) return found
   const self = computer.processes.find(process.pid)
   const child = computer.processes.start({
@@ -56,33 +56,33 @@ export function startChild(
     output,
     errors,
     terminal,
-    ...changes,
+    ...overrides,
     ...found,
     parent: process.pid,
-    ...(self && !changes.isApart ? { group: self.group } : {}),
+    ...(self && !overrides.hasOwnGroup ? { group: self.group } : {}),
     ignored: self?.ignored ?? [],
   })
   return child ?? { code: 126, why: 'Resource temporarily unavailable' }
 }
 
 /** Replaces the process's program with another one, like `execvp`. */
-export function* become(
+export function* execProgram(
   process: Process,
   args: readonly string[],
-  changes: Changes = {},
-): Task<number | Refusal> {
+  overrides: ChildOverrides = {},
+): Task<number | SpawnError> {
   const { input, output, errors } = process
-  const found = find(process, args, changes)
+  const found = resolveProgram(process, args, overrides)
   if (!('program' in found)) return found
-  return yield* process.become({ input, output, errors, ...changes, ...found })
+  return yield* process.become({ input, output, errors, ...overrides, ...found })
 }
 
 /** Runs a program as a child of the process and waits for its exit code. */
 export function* runChild(
   process: Process,
   args: readonly string[],
-  changes?: Changes,
-): Task<number | Refusal> {
-  const child = startChild(process, args, changes)
+  overrides?: ChildOverrides,
+): Task<number | SpawnError> {
+  const child = startChild(process, args, overrides)
   return 'exited' in child ? yield* wait(child.exited) : child
 }

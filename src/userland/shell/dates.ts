@@ -17,7 +17,7 @@ const months = [
   'December',
 ]
 
-interface Moment {
+interface CalendarTime {
   readonly year: number
   readonly month: number
   readonly day: number
@@ -31,7 +31,7 @@ interface Moment {
 }
 
 /** Splits a time into calendar fields in UTC, the time zone of every simulated computer. */
-function momentOf(time: Micros): Moment {
+function calendarTimeOf(time: Micros): CalendarTime {
   const dayCount = Math.floor(time / seconds(86_400))
   const rest = time - dayCount * seconds(86_400)
   const second = Math.floor(rest / seconds(1))
@@ -54,12 +54,12 @@ function momentOf(time: Micros): Moment {
  * flags after the percent sign, as in `%-d`.
  */
 export function formatDate(time: Micros, format: string): string {
-  const at = momentOf(time)
+  const at = calendarTimeOf(time)
   return format.replace(
     /%([-_0^]?)(\d*)(:*[a-zA-Z%+])/g,
-    (whole, flag: string, width: string, kind: string) => {
+    (directive, flag: string, width: string, kind: string) => {
       const part = partOf(at, time, kind)
-      if (part === undefined) return whole
+      if (part === undefined) return directive
       const [value, digits = 0, fill = '0'] = part
       if (flag === '^') return String(value).toUpperCase()
       const filling = flag === '_' ? ' ' : flag === '0' ? '0' : fill
@@ -72,7 +72,7 @@ export function formatDate(time: Micros, format: string): string {
 type Part = readonly [value: number | string, digits?: number, fill?: string]
 
 /** The `strftime` conversions that are shorthand for a sequence of others. */
-const joint: { readonly [kind: string]: string } = {
+const compositeFormats: { readonly [kind: string]: string } = {
   c: '%a %b %e %H:%M:%S %Y',
   D: '%m/%d/%y',
   F: '%Y-%m-%d',
@@ -84,10 +84,10 @@ const joint: { readonly [kind: string]: string } = {
   '+': '%a %b %e %H:%M:%S %Z %Y',
 }
 
-function partOf(at: Moment, time: Micros, kind: string): Part | undefined {
+function partOf(at: CalendarTime, time: Micros, kind: string): Part | undefined {
   const { year, month, day, hour, minute, second, micro, weekday, yearDay } = at
-  const whole = joint[kind]
-  if (whole !== undefined) return [formatDate(time, whole)]
+  const composite = compositeFormats[kind]
+  if (composite !== undefined) return [formatDate(time, composite)]
   const dayName = days[weekday] as string
   const monthName = months[month - 1] as string
   const week = isoWeek(at)
@@ -134,7 +134,7 @@ function partOf(at: Moment, time: Micros, kind: string): Part | undefined {
 }
 
 /** Returns the ISO 8601 week of a date. A week belongs to the year that contains its Thursday. */
-function isoWeek({ year, weekday, yearDay }: Moment): { year: number; number: number } {
+function isoWeek({ year, weekday, yearDay }: CalendarTime): { year: number; number: number } {
   const thursday = yearDay - ((weekday + 6) % 7) + 3
   const length = daysOf(year + 1, 1, 1) - daysOf(year, 1, 1)
   if (thursday < 0) {

@@ -17,7 +17,7 @@ export interface Executable {
  * The result of resolving a command. On failure, the code is 127 if the command does not exist and
  * 126 if it cannot be executed.
  */
-export type Found =
+export type ExecutableResult =
   | { readonly ok: true; readonly value: Executable }
   | {
       readonly ok: false
@@ -25,10 +25,10 @@ export type Found =
       readonly why: 'not found' | 'Permission denied' | 'Is a directory' | 'Exec format error'
     }
 
-const usualPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
+const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 const interpretersMax = 4
 /** The prefix that marks a binary as the GNU variant of a program, as in `gnu/ls`. */
-const gnu = 'gnu/'
+const gnuPrefix = 'gnu/'
 
 /**
  * Resolves a command to a program as `execvp` does: a name without a slash is searched for in PATH.
@@ -38,19 +38,19 @@ export function findExecutable(
   files: UserFiles,
   variables: ReadonlyMap<string, string>,
   args: readonly string[],
-): Found {
+): ExecutableResult {
   const [name = ''] = args
   if (name.includes('/')) return executableAt(computer, files, name, args, 0)
-  let refused: Found = { ok: false, code: 127, why: 'not found' }
-  const folders = (variables.get('PATH') ?? usualPath).split(':')
-  for (const folder of name === '' ? [] : folders) {
-    const found = executableAt(computer, files, `${folder || '.'}/${name}`, args, 0)
+  let failure: ExecutableResult = { ok: false, code: 127, why: 'not found' }
+  const directories = (variables.get('PATH') ?? defaultPath).split(':')
+  for (const directory of name === '' ? [] : directories) {
+    const found = executableAt(computer, files, `${directory || '.'}/${name}`, args, 0)
     if (found.ok || found.code === 126) {
       if (found.ok || found.why !== 'Is a directory') return found
-      refused = { ok: false, code: 127, why: 'not found' }
+      failure = { ok: false, code: 127, why: 'not found' }
     }
   }
-  return refused
+  return failure
 }
 
 function executableAt(
@@ -59,11 +59,11 @@ function executableAt(
   path: string,
   args: readonly string[],
   depth: number,
-): Found {
+): ExecutableResult {
   const found = files.stat(path)
   if (!found.ok) {
-    const isSecret = found.error === 'EACCES'
-    return isSecret
+    const isDenied = found.error === 'EACCES'
+    return isDenied
       ? { ok: false, code: 126, why: 'Permission denied' }
       : { ok: false, code: 127, why: 'not found' }
   }
@@ -73,13 +73,17 @@ function executableAt(
     return { ok: false, code: 126, why: 'Permission denied' }
   }
   const program = programIn(node.content)
-  if (program !== undefined) return named(computer, program, args)
+  if (program !== undefined) return executableNamed(computer, program, args)
   return scriptAt(computer, files, { path, node, args, depth })
 }
 
-function named(computer: Computer, name: string, args: readonly string[]): Found {
-  const isGnu = name.startsWith(gnu)
-  const program = computer.program(isGnu ? name.slice(gnu.length) : name)
+function executableNamed(
+  computer: Computer,
+  name: string,
+  args: readonly string[],
+): ExecutableResult {
+  const isGnu = name.startsWith(gnuPrefix)
+  const program = computer.program(isGnu ? name.slice(gnuPrefix.length) : name)
   if (!program) return { ok: false, code: 126, why: 'Exec format error' }
   return { ok: true, value: { program, args, style: isGnu ? 'gnu' : 'busybox' } }
 }
@@ -95,12 +99,12 @@ interface Script {
  * Resolves a script with a shebang line such as `#!/usr/bin/env python3`. The interpreter receives
  * the script's path and arguments.
  */
-function scriptAt(computer: Computer, files: UserFiles, script: Script): Found {
+function scriptAt(computer: Computer, files: UserFiles, script: Script): ExecutableResult {
   const { path, node, args, depth } = script
   const [, interpreter, option] = /^#![ \t]*([^\s]+)[ \t]*([^\r\n]*)/.exec(node.content) ?? []
   if (!interpreter || depth >= interpretersMax) {
     return { ok: false, code: 126, why: 'Exec format error' }
   }
-  const words = [interpreter, ...(option ? [option] : []), path, ...args.slice(1)]
-  return executableAt(computer, files, interpreter, words, depth + 1)
+  const argv = [interpreter, ...(option ? [option] : []), path, ...args.slice(1)]
+  return executableAt(computer, files, interpreter, argv, depth + 1)
 }

@@ -20,11 +20,11 @@ export class Options {
    * The options in command-line order. Each is named by its short form, or by its long name if it
    * has no short form.
    */
-  readonly given: { readonly name: string; readonly value?: string | undefined }[] = []
+  readonly entries: { readonly name: string; readonly value?: string | undefined }[] = []
   readonly operands: string[] = []
 
   has(name: string): boolean {
-    return this.given.some((option) => option.name === name)
+    return this.entries.some((option) => option.name === name)
   }
 
   /**
@@ -32,11 +32,11 @@ export class Options {
    * value.
    */
   value(name: string): string | undefined {
-    return this.given.findLast((option) => option.name === name)?.value
+    return this.entries.findLast((option) => option.name === name)?.value
   }
 
   values(name: string): readonly string[] {
-    return this.given.flatMap((option) => (option.name === name ? (option.value ?? []) : []))
+    return this.entries.flatMap((option) => (option.name === name ? (option.value ?? []) : []))
   }
 
   /**
@@ -44,85 +44,92 @@ export class Options {
    * none is present.
    */
   last(...names: readonly string[]): string | undefined {
-    return this.given.findLast((option) => names.includes(option.name))?.name
+    return this.entries.findLast((option) => names.includes(option.name))?.name
   }
 }
 
-type Fault = { readonly [style in Style]: string }
+type OptionError = { readonly [style in Style]: string }
 
 /**
  * Parses arguments into `options`. Returns the first error, in the wording of glibc for GNU and of
  * musl for busybox, or undefined on success.
  */
-export function readInto(
-  to: Options,
+export function parseOptionsInto(
+  options: Options,
   args: readonly string[],
   { short, long }: OptionNames,
-): Fault | undefined {
+): OptionError | undefined {
   const rest = args.toReversed()
-  for (let word = rest.pop(); word !== undefined; word = rest.pop()) {
-    const isOperand = word === '-' || !word.startsWith('-')
-    if (isOperand) to.operands.push(word)
-    if (word === '--' || (isOperand && short[0] === '+')) {
-      to.operands.push(...rest.reverse())
+  for (let arg = rest.pop(); arg !== undefined; arg = rest.pop()) {
+    const isOperand = arg === '-' || !arg.startsWith('-')
+    if (isOperand) options.operands.push(arg)
+    if (arg === '--' || (isOperand && short[0] === '+')) {
+      options.operands.push(...rest.reverse())
       return undefined
     }
     if (isOperand) continue
-    const fault = word.startsWith('--')
-      ? readLong(to, word.slice(2), rest, { short, long: { help: '', ...long } })
-      : readShort(to, word.slice(1), rest, short)
-    if (fault) return fault
+    const error = arg.startsWith('--')
+      ? parseLong(options, arg.slice(2), rest, { short, long: { help: '', ...long } })
+      : parseShort(options, arg.slice(1), rest, short)
+    if (error) return error
   }
   return undefined
 }
 
-function readShort(to: Options, word: string, rest: string[], short: string): Fault | undefined {
-  for (let i = 0; i < word.length; i++) {
-    const name = word[i] as string
+function parseShort(
+  options: Options,
+  arg: string,
+  rest: string[],
+  short: string,
+): OptionError | undefined {
+  for (let i = 0; i < arg.length; i++) {
+    const name = arg[i] as string
     const kind = kindOf(name, short)
     if (kind === undefined) {
       return { gnu: `invalid option -- '${name}'`, busybox: `unrecognized option: ${name}` }
     }
-    const value = kind ? word.slice(i + 1) || (kind === ':' ? rest.pop() : undefined) : undefined
+    const value = kind ? arg.slice(i + 1) || (kind === ':' ? rest.pop() : undefined) : undefined
     if (kind === ':' && value === undefined) {
       const text = 'option requires an argument'
       return { gnu: `${text} -- '${name}'`, busybox: `${text}: ${name}` }
     }
-    to.given.push({ name, value })
+    options.entries.push({ name, value })
     if (kind) break
   }
   return undefined
 }
 
-function readLong(
-  to: Options,
-  word: string,
+function parseLong(
+  options: Options,
+  arg: string,
   rest: string[],
   { short, long = {} }: OptionNames,
-): Fault | undefined {
-  const [begun = '', ...attached] = word.split('=')
-  const similar = Object.keys(long).filter((name) => name.startsWith(begun))
-  const name = similar.includes(begun) ? begun : (similar[0] ?? begun)
+): OptionError | undefined {
+  const [prefix = '', ...attached] = arg.split('=')
+  const candidates = Object.keys(long).filter((name) => name.startsWith(prefix))
+  const name = candidates.includes(prefix) ? prefix : (candidates[0] ?? prefix)
   const quoted = `option '--${name}'`
-  const meant = long[name]
-  if (meant === undefined) {
+  const spec = long[name]
+  if (spec === undefined) {
     return {
-      gnu: `unrecognized option '--${word}'`,
-      busybox: `unrecognized option: ${word}`,
+      gnu: `unrecognized option '--${arg}'`,
+      busybox: `unrecognized option: ${arg}`,
     }
   }
   const letterOf = (other: string) => /^[^:]/.exec(long[other] ?? '')?.[0]
   const letter = letterOf(name)
   // A prefix is not ambiguous if all the long options that it matches are aliases of each other.
-  const isSure = similar.every((other) => other === name || (letter && letterOf(other) === letter))
-  if (name !== begun && !isSure) {
-    const all = similar.map((other) => ` '--${other}'`).join('')
+  const isUnambiguous = candidates.every(
+    (other) => other === name || (letter && letterOf(other) === letter),
+  )
+  if (name !== prefix && !isUnambiguous) {
+    const all = candidates.map((other) => ` '--${other}'`).join('')
     return {
-      gnu: `option '--${begun}' is ambiguous; possibilities:${all}`,
-      busybox: `option is ambiguous: ${begun}`,
+      gnu: `option '--${prefix}' is ambiguous; possibilities:${all}`,
+      busybox: `option is ambiguous: ${prefix}`,
     }
   }
-  const kind = letter ? kindOf(letter, short) : meant
+  const kind = letter ? kindOf(letter, short) : spec
   if (!kind && attached.length > 0) {
     return {
       gnu: `${quoted} doesn't allow an argument`,
@@ -136,7 +143,7 @@ function readLong(
       busybox: `option requires an argument: ${name}`,
     }
   }
-  to.given.push({ name: letter ?? name, value })
+  options.entries.push({ name: letter ?? name, value })
   return undefined
 }
 

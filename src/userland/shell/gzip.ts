@@ -1,7 +1,7 @@
 import { gunzipSync, gzipSync } from 'fflate'
 import { type Bytes, fromByteArray, toByteArray } from '../files/bytes'
 
-export function isZipped(bytes: Bytes): boolean {
+export function isGzipped(bytes: Bytes): boolean {
   return bytes.startsWith('\x1f\x8b')
 }
 
@@ -9,12 +9,12 @@ export function isZipped(bytes: Bytes): boolean {
  * Compresses bytes with gzip. The header has no file name or time, so equal input gives equal
  * output.
  */
-export function zipped(bytes: Bytes): Bytes {
+export function gzipBytes(bytes: Bytes): Bytes {
   return fromByteArray(gzipSync(toByteArray(bytes), { mtime: 0 }))
 }
 
 /** Decompresses gzip data. Undefined if the data is corrupt. */
-export function unzipped(bytes: Bytes): Bytes | undefined {
+export function gunzipBytes(bytes: Bytes): Bytes | undefined {
   try {
     return fromByteArray(gunzipSync(toByteArray(bytes)))
   } catch {

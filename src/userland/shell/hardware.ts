@@ -13,7 +13,7 @@ export interface Hardware {
   readonly cpus: number
   readonly memoryBytes: number
   /** The memory that all processes of the machine currently use. */
-  readonly heldBytes: number
+  readonly usedBytes: number
   readonly diskBytes: number
   /** The boot time, by the wall clock. */
   readonly bootedAt: Micros
@@ -32,28 +32,28 @@ export interface Hardware {
    * Whether programs may gain privileges, as through setuid: the opposite of `no_new_privs`. True
    * by default.
    */
-  readonly mayGainRights?: boolean
+  readonly allowsPrivilegeEscalation?: boolean
   /** Whether a seccomp filter applies to the container's system calls. */
-  readonly isFiltered?: boolean
+  readonly hasSeccompFilter?: boolean
   /**
    * The capabilities of root, as a bit mask. Undefined means the container runtime's default set.
    */
   readonly capabilities?: number
 }
 
-const usual: Hardware = {
+const defaultHardware: Hardware = {
   kernel: '6.12.0',
   architecture: 'x86_64',
   cpus: 2,
   memoryBytes: 4 * 2 ** 30,
-  heldBytes: 2 ** 30,
+  usedBytes: 2 ** 30,
   diskBytes: 100 * 2 ** 30,
   bootedAt: 0,
   load: 0.1,
 }
 
 export function hardwareOf(computer: Computer): Hardware {
-  return computer.hardware ?? usual
+  return computer.hardware ?? defaultHardware
 }
 
 export const kernelBuild = '#1 SMP PREEMPT_DYNAMIC Debian 6.12.0-1 (2024-11-17)'

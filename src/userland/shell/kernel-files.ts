@@ -8,7 +8,7 @@ import type { Computer } from './process'
  */
 export function kernelFiles(computer: Computer): Directory {
   const kernel = () => hardwareOf(computer)
-  const age = () => (computer.now() - kernel().bootedAt) / 1_000_000
+  const uptime = () => (computer.now() - kernel().bootedAt) / 1_000_000
   return liveTree({
     cmdline: () => `BOOT_IMAGE=/boot/vmlinuz-${kernel().kernel} root=/dev/sda1 ro quiet`,
     cpuinfo: () => Array.from({ length: kernel().cpus }, (_, cpu) => cpuLines(cpu)).join('\n\n'),
@@ -20,18 +20,18 @@ export function kernelFiles(computer: Computer): Directory {
     },
     meminfo: () => memoryLines(kernel()),
     stat: () => {
-      const idle = Math.floor(age() * 100 * kernel().cpus)
+      const idle = Math.floor(uptime() * 100 * kernel().cpus)
       return `cpu  0 0 0 ${idle} 0 0 0 0 0 0\nbtime ${Math.floor(kernel().bootedAt / 1_000_000)}`
     },
     swaps: () => 'Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority',
-    uptime: () => `${age().toFixed(2)} ${(age() * kernel().cpus).toFixed(2)}`,
+    uptime: () => `${uptime().toFixed(2)} ${(uptime() * kernel().cpus).toFixed(2)}`,
     version: () =>
       `Linux version ${kernel().kernel} (gcc-14 (Debian 14.2.0-8) 14.2.0) ${kernelBuild}`,
   })
 }
 
 /** The `/proc/sys` tree, which `sysctl` reads and writes. */
-export function settingFiles(computer: Computer): Directory {
+export function sysctlFiles(computer: Computer): Directory {
   const live = liveTree({
     'kernel/hostname': () => computer.hostname,
     'kernel/osrelease': () => hardwareOf(computer).kernel,
@@ -43,12 +43,12 @@ export function settingFiles(computer: Computer): Directory {
       return `${a}-${b}-4${c}-${(8 + computer.random(4)).toString(16)}${d}-${e}`
     },
   })
-  const own = Object.entries(hardwareOf(computer).settings ?? {})
-  const given = own.map(([name, value]) => [name.replaceAll('.', '/'), `${value}\n`])
-  return treeOf({ ...settings, ...Object.fromEntries(given) }, live)
+  const sysctls = Object.entries(hardwareOf(computer).settings ?? {})
+  const overrides = sysctls.map(([name, value]) => [name.replaceAll('.', '/'), `${value}\n`])
+  return treeOf({ ...defaultSysctls, ...Object.fromEntries(overrides) }, live)
 }
 
-const settings: FileList = {
+const defaultSysctls: FileList = {
   'fs/file-max': '9223372036854775807\n',
   'fs/inotify/max_user_instances': '128\n',
   'fs/inotify/max_user_watches': '65536\n',
@@ -75,8 +75,8 @@ const settings: FileList = {
 }
 
 /** Builds a tree of files whose content is generated on every read, with a newline appended. */
-export function liveTree(texts: { readonly [path: string]: () => string }): Directory {
-  const files = Object.entries(texts).map(([path, text]) => [
+export function liveTree(generators: { readonly [path: string]: () => string }): Directory {
+  const files = Object.entries(generators).map(([path, text]) => [
     path,
     newLiveFile(() => `${text()}\n`),
   ])
@@ -106,9 +106,9 @@ function cpuLines(cpu: number): string {
  * The machine's memory figures, in kB. Memory that no process uses is free, except for a quarter
  * that counts as page cache.
  */
-export function memoryOf({ memoryBytes, heldBytes }: Hardware) {
+export function memoryOf({ memoryBytes, usedBytes }: Hardware) {
   const total = Math.floor(memoryBytes / 1024)
-  const used = Math.min(total, Math.floor(heldBytes / 1024))
+  const used = Math.min(total, Math.floor(usedBytes / 1024))
   const cached = Math.floor((total - used) / 4)
   return { total, used, cached, free: total - used - cached, available: total - used }
 }

@@ -17,7 +17,7 @@ function* told(process: Process) {
   const options = yield* readOptions(process, rules)
   if (typeof options === 'number') return options
   if (options.operands.length === 0) return yield* misuse(process, rules, 'missing operand')
-  const given = options.given.map(({ name, value }) => `${name}=${value ?? ''}`)
+  const given = options.entries.map(({ name, value }) => `${name}=${value ?? ''}`)
   yield* process.print([...given, '|', ...options.operands].join(' '))
   return 0
 }

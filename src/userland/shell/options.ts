@@ -1,5 +1,5 @@
 import type { Task } from '../../sim/task'
-import { type OptionNames, Options, readInto } from './getopt'
+import { type OptionNames, Options, parseOptionsInto } from './getopt'
 import type { Process, Style } from './process'
 
 export interface OptionRules extends OptionNames {
@@ -22,7 +22,7 @@ export function* readOptions(
   const { short, long, gnu = {} } = rules
   const extra = isGnu ? gnu : {}
   const names = { short: short + (extra.short ?? ''), long: { ...long, ...extra.long } }
-  const fault = readInto(options, args, names)
+  const fault = parseOptionsInto(options, args, names)
   if (isGnu ? options.has('help') : args.length === 1 && args[0] === '--help') {
     yield* (isGnu ? process.output : process.errors).write(usageText(process, rules))
     return 0

@@ -106,7 +106,12 @@ function statusOf(process: RunningProcess): string {
   const { pid, parent, files, computer } = process
   const { uid, gid, groups = [] } = files.user
   const hardware = hardwareOf(computer)
-  const { cpus, capabilities = usualCapabilities, mayGainRights = true, isFiltered } = hardware
+  const {
+    cpus,
+    capabilities = usualCapabilities,
+    allowsPrivilegeEscalation = true,
+    hasSeccompFilter,
+  } = hardware
   const hex = (bits: number) => bits.toString(16).padStart(16, '0')
   const held = hex(uid === 0 ? capabilities : 0)
   const state = stateOf(process) === 'R' ? 'R (running)' : 'S (sleeping)'
@@ -131,8 +136,8 @@ function statusOf(process: RunningProcess): string {
     ['CapEff', held],
     ['CapBnd', hex(capabilities)],
     ['CapAmb', hex(0)],
-    ['NoNewPrivs', mayGainRights ? 0 : 1],
-    ['Seccomp', isFiltered ? 2 : 0],
+    ['NoNewPrivs', allowsPrivilegeEscalation ? 0 : 1],
+    ['Seccomp', hasSeccompFilter ? 2 : 0],
     ['Cpus_allowed_list', cpus > 1 ? `0-${cpus - 1}` : 0],
   ]
   return rows.map(([name, value]) => `${name}:\t${value}\n`).join('')

@@ -10,7 +10,7 @@ import {
 import { FileTree } from '../files/tree'
 import type { Mount } from '../files/walk'
 import { hardwareOf } from './hardware'
-import { kernelFiles, liveTree, settingFiles } from './kernel-files'
+import { kernelFiles, liveTree, sysctlFiles } from './kernel-files'
 import type { Computer } from './process'
 import { processFolder, residentKb } from './process-files'
 import { noInput, outputTo } from './streams'
@@ -25,7 +25,7 @@ export function systemMounts(computer: Computer, mayTune = false): readonly Moun
   const part = ['fs', 'cgroup']
   return [
     { at: '/proc', tree: new FileTree(processes(computer)), source: 'proc' },
-    { at: '/proc/sys', tree: new FileTree(settingFiles(computer)), source: 'proc', readOnly },
+    { at: '/proc/sys', tree: new FileTree(sysctlFiles(computer)), source: 'proc', readOnly },
     { at: '/dev', tree: new FileTree(devices(computer)), source: 'tmpfs' },
     { at: '/sys', tree: settings, source: 'sysfs', readOnly },
     { at: '/sys/fs/cgroup', tree: settings, part, source: 'cgroup2', readOnly },

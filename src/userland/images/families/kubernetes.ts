@@ -28,8 +28,8 @@ const agnhostFiles: FileList = {
 
 /** Root's program, for everybody: who runs it becomes root, unless the container forbids that. */
 function* effectiveUser(process: Process): Task<number> {
-  const { mayGainRights = true } = hardwareOf(process.computer)
-  yield* process.print(`Effective uid: ${mayGainRights ? 0 : process.files.user.uid}\n`)
+  const { allowsPrivilegeEscalation = true } = hardwareOf(process.computer)
+  yield* process.print(`Effective uid: ${allowsPrivilegeEscalation ? 0 : process.files.user.uid}\n`)
   return 0
 }
 

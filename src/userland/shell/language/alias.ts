@@ -7,7 +7,7 @@ import { Source } from './source'
  * Returns a task that runs a command with its alias substituted for its name. Undefined if no alias
  * applies.
  */
-export function aliasOf(shell: Shell, node: Command): Task<number> | undefined {
+export function expandAlias(shell: Shell, node: Command): Task<number> | undefined {
   const { name } = node
   if (!name || name.parts || name.text !== name.value || shell.aliases.size === 0) return undefined
   if (shell.dialect === 'bash' && !shell.isInteractive && !shell.options.has('expand_aliases')) {
@@ -24,8 +24,8 @@ export function aliasOf(shell: Shell, node: Command): Task<number> | undefined {
     next && second
       ? text.slice(name.end, next.pos) + second.text + text.slice(next.end, node.end)
       : text.slice(name.end, node.end)
-  const written = text.slice(node.pos, name.pos) + alias.text + after
-  const source = new Source(written, shell.line - 1)
+  const expanded = text.slice(node.pos, name.pos) + alias.text + after
+  const source = new Source(expanded, shell.line - 1)
   return (function* () {
     shell.expanding.add(name.value)
     try {

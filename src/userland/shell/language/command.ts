@@ -1,6 +1,6 @@
 import type { Assignment, Command, Redirection } from 'unbash'
 import type { Task } from '../../../sim/task'
-import { aliasOf } from './alias'
+import { expandAlias } from './alias'
 import { assign } from './assign'
 import { builtinNamed, isSpecial } from './builtins'
 import { Applet } from './builtins/applet'
@@ -17,7 +17,7 @@ export function* runSimple(shell: Shell, node: Command): Task<number> {
   shell.position = node.pos
   const { isLast } = shell
   shell.isLast = false
-  const aliased = aliasOf(shell, node)
+  const aliased = expandAlias(shell, node)
   if (aliased !== undefined) return yield* aliased
   const stray = yield* strayOf(shell, node)
   if (stray !== undefined) {

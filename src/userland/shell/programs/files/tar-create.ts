@@ -4,7 +4,7 @@ import { errorText } from '../../../files/errno'
 import type { FileNode } from '../../../files/node'
 import { Accounts } from '../../accounts'
 import type { Options } from '../../getopt'
-import { zipped } from '../../gzip'
+import { gzipBytes } from '../../gzip'
 import type { Process } from '../../process'
 import { fileStream, type Output } from '../../streams'
 import { joined } from './paths'
@@ -113,7 +113,7 @@ class NewArchive {
     const size = this.#size + 2 * blockBytes
     const whole = this.#isGnu ? Math.ceil(size / recordBytes) * recordBytes : size
     yield* this.#write('\0'.repeat(whole - this.#size))
-    if (this.#options.has('z')) yield* this.#output.write(zipped(this.#held))
+    if (this.#options.has('z')) yield* this.#output.write(gzipBytes(this.#held))
     if (!this.#hasFailed) return 0
     const gnu = 'Exiting with failure status due to previous errors'
     yield* this.#process.complain(this.#isGnu ? gnu : 'error exit delayed from previous errors')
@@ -162,7 +162,7 @@ class NewArchive {
   *#tell(member: TarMember): Task<void> {
     const line = memberLine(
       member,
-      this.#options.given.filter(({ name }) => name === 'v').length > 1,
+      this.#options.entries.filter(({ name }) => name === 'v').length > 1,
       this.#isGnu,
     )
     // Where the archive goes to the output, names go beside it.

@@ -4,7 +4,7 @@ import { parseTarArchive, type TarMember } from '../../../codecs/tar-format'
 import { type Errno, errorText, type FileResult } from '../../../files/errno'
 import { Accounts } from '../../accounts'
 import type { Options } from '../../getopt'
-import { isZipped, unzipped } from '../../gzip'
+import { gunzipBytes, isGzipped } from '../../gzip'
 import type { Process } from '../../process'
 import { fileStream, readAll } from '../../streams'
 import { folderName, joined } from './paths'
@@ -33,7 +33,7 @@ export function* extractArchive(process: Process, options: Options, isList: bool
   const extraction = new Extraction(process, options, folder ?? '.')
   const isLong = isList
     ? options.has('v')
-    : options.given.filter(({ name }) => name === 'v').length > 1
+    : options.entries.filter(({ name }) => name === 'v').length > 1
   for (const member of members) {
     const rest = process.busy(1 + (member.content.length >> 6))
     if (rest) yield* wait(rest)
@@ -86,8 +86,8 @@ function* readArchive(process: Process, from: string): Task<string | undefined> 
     input = fileStream(opened.value, (bytes) => process.busy(bytes >> 12))
   }
   const archive = yield* readAll(input)
-  if (!isZipped(archive)) return archive
-  const plain = unzipped(archive)
+  if (!isGzipped(archive)) return archive
+  const plain = gunzipBytes(archive)
   if (plain === undefined) yield* process.complain('corrupted data')
   return plain
 }

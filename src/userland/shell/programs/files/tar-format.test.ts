@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { parseTarArchive } from '../../../codecs/tar-format'
-import { unzipped } from '../../gzip'
+import { gunzipBytes } from '../../gzip'
 
 /** By Python's tarfile, as kubectl writes them too: long names stand in records, or are parted. */
 const archives = {
@@ -10,7 +10,7 @@ const archives = {
 }
 
 it.each(Object.entries(archives))('reads archives of the kind %s', (_, zipped) => {
-  const { members, error } = parseTarArchive(unzipped(atob(zipped)) ?? '')
+  const { members, error } = parseTarArchive(gunzipBytes(atob(zipped)) ?? '')
   expect(error).toBeUndefined()
   expect(members.map(({ path, type, content }) => [path, type, content.length])).toEqual([
     ['site/', 'folder', 0],
@@ -25,7 +25,7 @@ it.each(Object.entries(archives))('reads archives of the kind %s', (_, zipped) =
 })
 
 it('says what is no archive, or only a part of one', () => {
-  const whole = unzipped(atob(archives.ustar)) ?? ''
+  const whole = gunzipBytes(atob(archives.ustar)) ?? ''
   expect(parseTarArchive('x'.repeat(600))).toMatchObject({ error: 'no archive' })
   expect(parseTarArchive(whole.slice(0, 1_026))).toMatchObject({ error: 'cut off' })
 })

@@ -1,6 +1,6 @@
 import type { Task } from '../../../../sim/task'
 import { errorText } from '../../../files/errno'
-import { become } from '../../child'
+import { execProgram } from '../../child'
 import { misuse, type OptionRules, readOptions } from '../../options'
 import type { Process } from '../../process'
 import { cannotRun } from './cannot-run'
@@ -29,7 +29,7 @@ export function* chroot(process: Process): Task<number> {
   }
   const command = given.length > 0 ? given : [variables.get('SHELL') ?? '/bin/sh', '-i']
   const inside = computer.files.chroot(found.value).for(files.user)
-  const ended = yield* become(process, command, { files: inside })
+  const ended = yield* execProgram(process, command, { files: inside })
   if (typeof ended === 'number') return ended
   return yield* cannotRun(process, command[0] as string, ended, true)
 }

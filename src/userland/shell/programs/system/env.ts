@@ -1,5 +1,5 @@
 import type { Task } from '../../../../sim/task'
-import { become } from '../../child'
+import { execProgram } from '../../child'
 import { type OptionRules, readOptions } from '../../options'
 import type { Process } from '../../process'
 import { cannotRun } from './cannot-run'
@@ -40,7 +40,7 @@ export function* env(process: Process): Task<number> {
     }
     files.cwd = real.value
   }
-  const ended = yield* become(process, words, { variables, files })
+  const ended = yield* execProgram(process, words, { variables, files })
   return typeof ended === 'number' ? ended : yield* cannotRun(process, words[0] as string, ended)
 }
 

@@ -1,6 +1,6 @@
 import { type Future, firstOf, type Task, wait } from '../../../../sim/task'
 import { type Micros, seconds } from '../../../../sim/time'
-import { become, startChild } from '../../child'
+import { execProgram, startChild } from '../../child'
 import { formatDate } from '../../dates'
 import { misuse, type OptionRules, readOptions } from '../../options'
 import type { Process } from '../../process'
@@ -36,7 +36,7 @@ export function* nohup(process: Process): Task<number> {
     errors = output
   }
   process.handle('HUP', 'ignore')
-  const ended = yield* become(process, options.operands, { output, errors })
+  const ended = yield* execProgram(process, options.operands, { output, errors })
   return typeof ended === 'number' ? ended : yield* cannotRun(process, name, ended, true)
 }
 
@@ -68,7 +68,7 @@ export function* nice(process: Process): Task<number> {
     }
     return yield* misuse(process, niceRules, 'a command must be given with an adjustment')
   }
-  const ended = yield* become(process, options.operands)
+  const ended = yield* execProgram(process, options.operands)
   return typeof ended === 'number' ? ended : yield* cannotRun(process, name, ended)
 }
 
@@ -79,7 +79,7 @@ export function* setsid(process: Process): Task<number> {
   if (typeof options === 'number') return options
   const [name] = options.operands
   if (name === undefined) return yield* misuse(process, rules, 'no command specified')
-  const child = startChild(process, options.operands, { isApart: true })
+  const child = startChild(process, options.operands, { hasOwnGroup: true })
   if (!('exited' in child)) return yield* cannotRun(process, name, child)
   return options.has('w') ? yield* wait(child.exited) : 0
 }

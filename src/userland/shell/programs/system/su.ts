@@ -1,7 +1,7 @@
 import type { Task } from '../../../../sim/task'
 import type { User } from '../../../files/user'
 import { type Account, Accounts } from '../../accounts'
-import { become } from '../../child'
+import { execProgram } from '../../child'
 import { type OptionRules, readOptions } from '../../options'
 import type { Process } from '../../process'
 import { cannotRun } from './cannot-run'
@@ -89,7 +89,7 @@ function* enter(process: Process, account: Account, entry: Entry): Task<number> 
     kept.set('PATH', usual)
   }
   const words = [shell, ...(entry.isLogin ? ['-l'] : []), ...entry.words]
-  const ended = yield* become(process, words, { files, variables: kept })
+  const ended = yield* execProgram(process, words, { files, variables: kept })
   return typeof ended === 'number' ? ended : yield* cannotRun(process, shell, ended)
 }
 
@@ -135,7 +135,7 @@ export function* sudo(process: Process): Task<number> {
   ]) {
     variables.set(key as string, value as string)
   }
-  const ended = yield* become(process, words, { files: process.files.copy(user), variables })
+  const ended = yield* execProgram(process, words, { files: process.files.copy(user), variables })
   if (typeof ended === 'number') return ended
   yield* process.complain(`${words[0]}: command not found`)
   return 1

@@ -26,7 +26,7 @@ export function* cat(process: Process): Task<number> {
   if (typeof options === 'number') return options
   const sources = new Sources(process, options.operands, { busybox: "can't open '%'" })
   const has = (names: string) => [...names].some((name) => options.has(name))
-  if (options.given.every(({ name }) => name === 'u')) {
+  if (options.entries.every(({ name }) => name === 'u')) {
     for (let part = yield* sources.read(); part !== ''; part = yield* sources.read()) {
       yield* process.write(part)
     }

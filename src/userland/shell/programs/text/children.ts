@@ -1,6 +1,6 @@
 import type { Task } from '../../../../sim/task'
 import { wait } from '../../../../sim/task'
-import { type Refusal, startChild } from '../../child'
+import { type SpawnError, startChild } from '../../child'
 import type { Process } from '../../process'
 import { type Input, type Output, Pipe } from '../../streams'
 
@@ -53,7 +53,7 @@ export function* runInShell(process: Process, command: string): Task<number> {
   return 'exited' in child ? yield* wait(child.exited) : yield* tell(process, child)
 }
 
-function* tell(process: Process, { code, why }: Refusal): Task<number> {
+function* tell(process: Process, { code, why }: SpawnError): Task<number> {
   yield* process.errors.write(`sh: ${why}\n`)
   return code
 }

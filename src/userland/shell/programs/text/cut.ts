@@ -26,7 +26,7 @@ export function* cut(process: Process): Task<number> {
   const options = yield* readFlags(process, rules)
   if (typeof options === 'number') return options
   const isGnu = process.style === 'gnu'
-  const lists = options.given.filter(({ name }) => /^[bcf]$/.test(name))
+  const lists = options.entries.filter(({ name }) => /^[bcf]$/.test(name))
   const [list] = lists
   if (lists.length !== 1 || !list) {
     if (lists.length > 1) return yield* misuse(process, rules, 'only one list may be specified')

@@ -134,7 +134,7 @@ interface Way {
 function* through(process: Process, input: Input, { name, write, packing }: Way): Task<number> {
   const { isUnpacking, options } = packing
   const isGnu = process.style === 'gnu'
-  const level = Number(options.given.findLast(({ name: given }) => /\d/.test(given))?.name ?? 6)
+  const level = Number(options.entries.findLast(({ name: given }) => /\d/.test(given))?.name ?? 6)
   let made = ''
   const take = (chunk: Uint8Array) => {
     made += fromByteArray(chunk)

@@ -57,7 +57,7 @@ export function* od(process: Process): Task<number> {
   const options = yield* readFlags(process, rules)
   if (typeof options === 'number') return options
   const kinds: Kind[] = []
-  for (const { name, value } of options.given) {
+  for (const { name, value } of options.entries) {
     const text = name === 't' ? (value as string) : old[name]
     if (text === undefined) continue
     const read = kindsIn(text)

@@ -109,7 +109,9 @@ function* orderOf(process: Process, options: Options): Task<Order | undefined> {
     yield* process.complain(isGnu ? what : 'bad -t parameter')
     return undefined
   }
-  const flags = options.given.map(({ name }) => name).filter((name) => /^[nrgMbdfihVR]$/.test(name))
+  const flags = options.entries
+    .map(({ name }) => name)
+    .filter((name) => /^[nrgMbdfihVR]$/.test(name))
   const ways = [...new Set(flags)].filter((flag) => /[ghnMVR]/.test(flag))
   if (ways.length > 1) {
     yield* process.complain(`options '-${ways.sort().join('')}' are incompatible`)

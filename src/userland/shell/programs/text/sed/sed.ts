@@ -34,7 +34,7 @@ export const sed = remembering(function* sed(process, memory) {
   if (typeof options === 'number') return options
   const names = [...options.operands]
   const scripts: Script[] = []
-  for (const { name, value = '' } of options.given) {
+  for (const { name, value = '' } of options.entries) {
     if (name === 'e') scripts.push({ text: value })
     if (name !== 'f') continue
     const text = yield* scriptIn(process, value)
