@@ -2,15 +2,15 @@ import { describe, expect, it } from 'vitest'
 import { type StructType, structOfKind } from '../machinery/schema'
 import type { KubeObject } from '../object'
 import { applyConflictStatus } from './conflict-status'
-import { pathsOf } from './field-set'
-import { afterUpdate, applied, type Managers, type Writer } from './managers'
+import { fieldPathsOf } from './field-set'
+import { type FieldWriter, type Managers, managersAfterUpdate, serverSideApply } from './managers'
 
 const type = structOfKind('apps', 'v1', 'Deployment') as StructType
-const writer = (manager: string, second = 0): Writer => ({
+const writer = (manager: string, second = 0): FieldWriter => ({
   manager,
   apiVersion: 'apps/v1',
   subresource: '',
-  foreign: 'status',
+  resetField: 'status',
   now: `2026-01-01T00:00:0${second}Z`,
 })
 
@@ -18,11 +18,11 @@ interface State {
   readonly live: object
   readonly managers: Managers
 }
-const none: State = { live: { metadata: {} }, managers: [] }
+const emptyState: State = { live: { metadata: {} }, managers: [] }
 
 function apply(state: State, manager: string, spec: object, force = false): State {
   const configuration = { apiVersion: 'apps/v1', kind: 'Deployment', spec }
-  const result = applied(type, { ...state, configuration, force }, writer(manager))
+  const result = serverSideApply(type, { ...state, configuration, force }, writer(manager))
   if (!result.ok) throw new Error(applyConflictStatus(result.conflicts).message)
   return { live: result.object, managers: result.managers }
 }
@@ -31,24 +31,24 @@ function update({ live, managers }: State, manager: string, change: object): Sta
   const after = { ...live, ...change }
   return {
     live: after,
-    managers: afterUpdate(type, { before: live, after, managers }, writer(manager)),
+    managers: managersAfterUpdate(type, { before: live, after, managers }, writer(manager)),
   }
 }
 
 const containers = (...items: object[]) => ({ template: { spec: { containers: items } } })
 const specOf = ({ live }: State) => (live as KubeObject & { readonly spec: unknown }).spec
-const owned = ({ managers }: State) =>
+const ownedPaths = ({ managers }: State) =>
   Object.fromEntries(
     managers.map(({ manager, operation, fieldsV1 }) => [
       `${manager} ${operation}`,
-      pathsOf(fieldsV1 as never),
+      fieldPathsOf(fieldsV1 as never),
     ]),
   )
 
 describe('server-side apply', () => {
   it('records the manager of each applied field, and identifies list items by their keys', () => {
-    const state = apply(none, 'a', containers({ name: 'web', image: 'nginx' }))
-    expect(owned(state)).toEqual({
+    const state = apply(emptyState, 'a', containers({ name: 'web', image: 'nginx' }))
+    expect(ownedPaths(state)).toEqual({
       'a Apply': [
         '.spec.template.spec.containers[name="web"]',
         '.spec.template.spec.containers[name="web"].image',
@@ -63,13 +63,13 @@ describe('server-side apply', () => {
       replicas: 2,
       paused: true,
     }
-    const both = apply(apply(none, 'a', first), 'b', { paused: true })
+    const both = apply(apply(emptyState, 'a', first), 'b', { paused: true })
     const next = apply(both, 'a', containers({ name: 'web', image: 'nginx' }))
     expect(specOf(next)).toEqual({ ...containers({ name: 'web', image: 'nginx' }), paused: true })
   })
 
   it('removes a list item that its only owner omits, including its defaulted fields', () => {
-    const two = apply(none, 'a', containers({ name: 'web' }, { name: 'log' }))
+    const two = apply(emptyState, 'a', containers({ name: 'web' }, { name: 'log' }))
     const defaulted = {
       ...two,
       live: { spec: containers({ name: 'web', tty: false }, { name: 'log', tty: false }) },
@@ -79,10 +79,10 @@ describe('server-side apply', () => {
   })
 
   it('reports every field that conflicts with another manager, unless the apply is forced', () => {
-    const state = update(apply(none, 'a', { replicas: 2, paused: false }), 'kubectl-edit', {
+    const state = update(apply(emptyState, 'a', { replicas: 2, paused: false }), 'kubectl-edit', {
       spec: { replicas: 5, paused: false },
     })
-    expect(owned(state)).toEqual({
+    expect(ownedPaths(state)).toEqual({
       'a Apply': ['.spec.paused'],
       'kubectl-edit Update': ['.spec.replicas'],
     })
@@ -93,15 +93,18 @@ describe('server-side apply', () => {
       'Apply failed with 2 conflicts: conflicts with "a":\n- .spec.paused\n' +
         'conflicts with "kubectl-edit" using apps/v1:\n- .spec.replicas',
     )
-    expect(owned(apply(state, 'b', { replicas: 3 }, true))).toEqual({
+    expect(ownedPaths(apply(state, 'b', { replicas: 3 }, true))).toEqual({
       'a Apply': ['.spec.paused'],
       'b Apply': ['.spec.replicas'],
     })
   })
 
   it('shares ownership between managers that apply the same value', () => {
-    const state = apply(apply(none, 'a', { replicas: 2 }), 'b', { replicas: 2 })
-    expect(owned(state)).toEqual({ 'a Apply': ['.spec.replicas'], 'b Apply': ['.spec.replicas'] })
+    const state = apply(apply(emptyState, 'a', { replicas: 2 }), 'b', { replicas: 2 })
+    expect(ownedPaths(state)).toEqual({
+      'a Apply': ['.spec.replicas'],
+      'b Apply': ['.spec.replicas'],
+    })
   })
 
   it('orders list items as in the configuration, and keeps other items in their positions', () => {
@@ -112,8 +115,8 @@ describe('server-side apply', () => {
   })
 
   it('leaves the object and its managers unchanged when the same configuration is applied again', () => {
-    const state = apply(none, 'a', { replicas: 2 })
-    const again = applied(
+    const state = apply(emptyState, 'a', { replicas: 2 })
+    const again = serverSideApply(
       type,
       { ...state, configuration: { spec: { replicas: 2 } }, force: false },
       writer('a', 9),

@@ -1,14 +1,14 @@
 import type { ManagedFieldsEntry, Status } from '../generated/meta-v1'
 import { goQuote } from '../machinery/go-text'
 import { failure } from '../machinery/status'
-import { pathsOf } from './field-set'
+import { fieldPathsOf } from './field-set'
 import type { Conflict } from './managers'
 
 /**
  * Formats a manager for a conflict message: `"kubectl-edit" using apps/v1`. An Apply manager is
  * printed without its API version.
  */
-function managerText({ manager = '', operation, apiVersion, subresource }: ManagedFieldsEntry) {
+function formatManager({ manager = '', operation, apiVersion, subresource }: ManagedFieldsEntry) {
   const name = goQuote(manager) + (subresource ? ` with subresource ${goQuote(subresource)}` : '')
   return operation === 'Update' ? `${name} using ${apiVersion}` : name
 }
@@ -19,17 +19,17 @@ function managerText({ manager = '', operation, apiVersion, subresource }: Manag
  */
 export function applyConflictStatus(conflicts: readonly Conflict[]): Status {
   const found = conflicts.flatMap(({ entry, fields }) =>
-    pathsOf(fields).map((path) => ({ manager: managerText(entry), path })),
+    fieldPathsOf(fields).map((path) => ({ manager: formatManager(entry), path })),
   )
   const causes = found.map(({ manager, path }) => ({
     reason: 'FieldManagerConflict',
     message: `conflict with ${manager}`,
     field: path,
   }))
-  return failure(409, 'Conflict', conflictText(found), { causes })
+  return failure(409, 'Conflict', conflictMessage(found), { causes })
 }
 
-function conflictText(found: readonly { readonly manager: string; readonly path: string }[]) {
+function conflictMessage(found: readonly { readonly manager: string; readonly path: string }[]) {
   const [first] = found
   if (found.length === 1 && first) {
     return `Apply failed with 1 conflict: conflict with ${first.manager}: ${first.path}`

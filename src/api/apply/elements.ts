@@ -35,11 +35,11 @@ export function elementsOf(
   const elements = new Map<string, Element>()
   for (const [name, part] of Object.entries((value ?? {}) as Plain)) {
     if (part === undefined) continue
-    const below = type.kind === 'struct' ? type.fields.get(name) : undefined
-    if (type.kind === 'struct' && !below) continue
+    const childField = type.kind === 'struct' ? type.fields.get(name) : undefined
+    if (type.kind === 'struct' && !childField) continue
     const isItem = type.kind === 'map'
-    const partType = type.kind === 'map' ? type.values : (below as FieldNode).type
-    elements.set(`f:${name}`, { type: partType, field: below, value: part, isItem })
+    const partType = type.kind === 'map' ? type.values : (childField as FieldNode).type
+    elements.set(`f:${name}`, { type: partType, field: childField, value: part, isItem })
   }
   return elements
 }
@@ -49,13 +49,14 @@ function itemsOf(type: TypeNode, field: FieldNode, value: unknown): Elements | u
   if (listType !== 'map' && listType !== 'set') return undefined
   const elements = new Map<string, Element>()
   for (const item of (value ?? []) as readonly unknown[]) {
-    const key = listType === 'set' ? `v:${goJson(item)}` : `k:${keyText(type, listMapKeys, item)}`
+    const key =
+      listType === 'set' ? `v:${goJson(item)}` : `k:${formatItemKey(type, listMapKeys, item)}`
     elements.set(key, { type, field: undefined, value: item, isItem: true })
   }
   return elements
 }
 
-function keyText(type: TypeNode, names: readonly string[], item: unknown): string {
+function formatItemKey(type: TypeNode, names: readonly string[], item: unknown): string {
   const key: { [name: string]: unknown } = {}
   for (const name of [...names].sort(compareText)) {
     const fallback = type.kind === 'struct' ? type.fields.get(name)?.default : undefined
@@ -66,7 +67,7 @@ function keyText(type: TypeNode, names: readonly string[], item: unknown): strin
 }
 
 /** Builds a list or an object from its children: the inverse of `elementsOf`. */
-export function joinedParts(type: TypeNode, parts: ReadonlyMap<string, unknown>): unknown {
+export function fromElements(type: TypeNode, parts: ReadonlyMap<string, unknown>): unknown {
   if (type.kind === 'list') return [...parts.values()]
   const value: { [name: string]: unknown } = {}
   for (const [key, part] of parts) setOwn(value, key.slice('f:'.length), part)

@@ -10,14 +10,14 @@ export interface FieldSet {
 }
 
 export const SELF = '.'
-export const nothing: FieldSet = Object.freeze({})
+export const emptySet: FieldSet = Object.freeze({})
 
 export function isEmpty(set: FieldSet): boolean {
   for (const _ in set) return false
   return true
 }
 
-type Keeps = (inA: boolean, inB: boolean) => boolean
+type MembershipRule = (inA: boolean, inB: boolean) => boolean
 
 /**
  * Whether a node is itself in the set: it is a leaf or has the key `.`. Not valid for the root,
@@ -27,44 +27,44 @@ function isMember(node: FieldSet | undefined): boolean {
   return node !== undefined && (isEmpty(node) || Object.hasOwn(node, SELF))
 }
 
-function combined(a: FieldSet | undefined, b: FieldSet | undefined, keeps: Keeps): FieldSet {
-  const keys = new Set([...Object.keys(a ?? nothing), ...Object.keys(b ?? nothing)])
+function combine(a: FieldSet | undefined, b: FieldSet | undefined, rule: MembershipRule): FieldSet {
+  const keys = new Set([...Object.keys(a ?? emptySet), ...Object.keys(b ?? emptySet)])
   keys.delete(SELF)
   const set: { [element: string]: FieldSet } = {}
   for (const key of [...keys].sort(compareText)) {
     const [nodeA, nodeB] = [a?.[key], b?.[key]]
-    const below = combined(nodeA, nodeB, keeps)
-    const isKept = keeps(isMember(nodeA), isMember(nodeB))
-    if (isEmpty(below)) {
-      if (isKept) set[key] = nothing
-    } else set[key] = isKept ? { [SELF]: nothing, ...below } : below
+    const children = combine(nodeA, nodeB, rule)
+    const isInResult = rule(isMember(nodeA), isMember(nodeB))
+    if (isEmpty(children)) {
+      if (isInResult) set[key] = emptySet
+    } else set[key] = isInResult ? { [SELF]: emptySet, ...children } : children
   }
   return set
 }
 
 export function union(a: FieldSet, b: FieldSet): FieldSet {
-  return combined(a, b, (inA, inB) => inA || inB)
+  return combine(a, b, (inA, inB) => inA || inB)
 }
 
 export function difference(a: FieldSet, b: FieldSet): FieldSet {
-  return combined(a, b, (inA, inB) => inA && !inB)
+  return combine(a, b, (inA, inB) => inA && !inB)
 }
 
 export function intersection(a: FieldSet, b: FieldSet): FieldSet {
-  return combined(a, b, (inA, inB) => inA && inB)
+  return combine(a, b, (inA, inB) => inA && inB)
 }
 
 /** The path of each member of a field set, such as `.spec.containers[name="web"].image`. */
-export function pathsOf(set: FieldSet, above = ''): string[] {
+export function fieldPathsOf(set: FieldSet, prefix = ''): string[] {
   return Object.keys(set).flatMap((key) => {
     if (key === SELF) return []
     const node = set[key] as FieldSet
-    const path = above + elementText(key)
-    return [...(isMember(node) ? [path] : []), ...pathsOf(node, path)]
+    const path = prefix + formatElement(key)
+    return [...(isMember(node) ? [path] : []), ...fieldPathsOf(node, path)]
   })
 }
 
-function elementText(key: string): string {
+function formatElement(key: string): string {
   const rest = key.slice(2)
   if (key.startsWith('f:')) return `.${rest}`
   if (key.startsWith('v:')) return `[=${rest}]`

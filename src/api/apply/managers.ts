@@ -3,14 +3,14 @@
 import type { ManagedFieldsEntry } from '../generated/meta-v1'
 import { compareText } from '../machinery/go-text'
 import type { StructType } from '../machinery/schema'
-import { difference, type FieldSet, intersection, isEmpty, nothing, union } from './field-set'
-import { merged, pruned } from './merge'
-import { type Changes, changedFields, fieldsOf } from './owned-fields'
+import { difference, emptySet, type FieldSet, intersection, isEmpty, union } from './field-set'
+import { mergeConfiguration, pruneFields } from './merge'
+import { changedFields, type FieldChanges, toFieldSet } from './owned-fields'
 
 export type Managers = readonly ManagedFieldsEntry[]
 
 /** The field manager that makes a write, and the details of its request. */
-export interface Writer {
+export interface FieldWriter {
   readonly manager: string
   readonly apiVersion: string
   readonly subresource: string
@@ -20,14 +20,14 @@ export interface Writer {
    * The top-level field that this endpoint cannot write: `status` on the main resource, `spec` on a
    * subresource. Undefined if the kind has no status subresource.
    */
-  readonly foreign: string | undefined
+  readonly resetField: string | undefined
 }
 
 type Operation = 'Apply' | 'Update'
 
 const fieldsIn = (entry: ManagedFieldsEntry): FieldSet => (entry.fieldsV1 ?? {}) as FieldSet
 
-function isOf(entry: ManagedFieldsEntry, writer: Writer, operation: Operation): boolean {
+function isEntryOf(entry: ManagedFieldsEntry, writer: FieldWriter, operation: Operation): boolean {
   return (
     entry.manager === writer.manager &&
     entry.operation === operation &&
@@ -40,24 +40,24 @@ function isOf(entry: ManagedFieldsEntry, writer: Writer, operation: Operation): 
  * The `managedFields` after a create, update or patch. The writer becomes the only owner of the
  * fields that it changed.
  */
-export function afterUpdate(
+export function managersAfterUpdate(
   type: StructType,
   change: { readonly before: object; readonly after: object; readonly managers: Managers },
-  writer: Writer,
+  writer: FieldWriter,
 ): Managers {
   const { before, after, managers } = change
-  const { written, removed } = ownable(changedFields(type, before, after), writer)
+  const { written, removed } = stripUnownable(changedFields(type, before, after), writer)
   if (isEmpty(written) && isEmpty(removed)) return managers
-  const own = managers.find((entry) => isOf(entry, writer, 'Update'))
-  const fields = union(difference(own ? fieldsIn(own) : {}, removed), written)
-  return withEntry(without(managers, own, union(written, removed)), own, {
+  const ownEntry = managers.find((entry) => isEntryOf(entry, writer, 'Update'))
+  const fields = union(difference(ownEntry ? fieldsIn(ownEntry) : {}, removed), written)
+  return withEntry(otherEntriesWithout(managers, ownEntry, union(written, removed)), ownEntry, {
     writer,
     operation: 'Update',
     fields,
   })
 }
 
-export type Applied =
+export type ApplyResult =
   | { readonly ok: true; readonly object: object; readonly managers: Managers }
   | { readonly ok: false; readonly conflicts: readonly Conflict[] }
 
@@ -71,36 +71,40 @@ export interface Conflict {
  * Server-side apply: merges the configuration into the live object. Removes the fields that this
  * manager applied before and now omits, unless another manager owns them.
  */
-export function applied(
+export function serverSideApply(
   type: StructType,
-  given: {
+  input: {
     readonly live: object
     readonly configuration: object
     readonly managers: Managers
     readonly force: boolean
   },
-  writer: Writer,
-): Applied {
-  const { live, configuration, managers, force } = given
-  const own = managers.find((entry) => isOf(entry, writer, 'Apply'))
-  const others = managers.filter((entry) => entry !== own)
-  const whole = fieldsOf(type, configuration)
-  const fields = ownable({ written: whole, removed: {} }, writer).written
-  let object = merged(type, undefined, live, configuration) as object
-  if (own) {
-    const owned = others.map(fieldsIn).reduce(union, whole)
-    object = pruned({ type, field: undefined, value: object }, fieldsIn(own), owned) as object
+  writer: FieldWriter,
+): ApplyResult {
+  const { live, configuration, managers, force } = input
+  const ownEntry = managers.find((entry) => isEntryOf(entry, writer, 'Apply'))
+  const others = managers.filter((entry) => entry !== ownEntry)
+  const configuredFields = toFieldSet(type, configuration)
+  const fields = stripUnownable({ written: configuredFields, removed: {} }, writer).written
+  let object = mergeConfiguration(type, undefined, live, configuration) as object
+  if (ownEntry) {
+    const owned = others.map(fieldsIn).reduce(union, configuredFields)
+    object = pruneFields(
+      { type, field: undefined, value: object },
+      fieldsIn(ownEntry),
+      owned,
+    ) as object
   }
-  const { written, removed } = ownable(changedFields(type, live, object), writer)
+  const { written, removed } = stripUnownable(changedFields(type, live, object), writer)
   const conflicts = others
     .map((entry) => ({ entry, fields: intersection(fieldsIn(entry), written) }))
     .filter((conflict) => !isEmpty(conflict.fields))
   if (conflicts.length > 0 && !force) return { ok: false, conflicts }
-  const rest = without(managers, own, union(written, removed))
+  const otherEntries = otherEntriesWithout(managers, ownEntry, union(written, removed))
   return {
     ok: true,
     object,
-    managers: withEntry(rest, own, { writer, operation: 'Apply', fields }),
+    managers: withEntry(otherEntries, ownEntry, { writer, operation: 'Apply', fields }),
   }
 }
 
@@ -108,13 +112,13 @@ export function applied(
  * The entries of the other managers, without the `lost` fields. An entry that loses all its fields
  * is dropped.
  */
-function without(
+function otherEntriesWithout(
   managers: Managers,
-  own: ManagedFieldsEntry | undefined,
+  ownEntry: ManagedFieldsEntry | undefined,
   lost: FieldSet,
 ): Managers {
   return managers.flatMap((entry) => {
-    if (entry === own) return []
+    if (entry === ownEntry) return []
     const before = fieldsIn(entry)
     const after = difference(before, lost)
     if (isSame(before, after)) return [entry]
@@ -124,13 +128,14 @@ function without(
 
 function withEntry(
   others: Managers,
-  own: ManagedFieldsEntry | undefined,
-  next: { readonly writer: Writer; readonly operation: Operation; readonly fields: FieldSet },
+  ownEntry: ManagedFieldsEntry | undefined,
+  next: { readonly writer: FieldWriter; readonly operation: Operation; readonly fields: FieldSet },
 ): Managers {
   const { writer, operation } = next
-  const fields = union(next.fields, nothing)
+  const fields = union(next.fields, emptySet)
   if (isEmpty(fields) && operation === 'Update') return others
-  if (own && isSame(fieldsIn(own), fields)) return [...others, own].sort(byAge)
+  if (ownEntry && isSame(fieldsIn(ownEntry), fields))
+    return [...others, ownEntry].sort(compareEntries)
   const { manager, apiVersion, subresource, now } = writer
   const entry: ManagedFieldsEntry = {
     manager,
@@ -141,7 +146,7 @@ function withEntry(
     fieldsV1: fields,
     ...(subresource !== '' && { subresource }),
   }
-  return [...others, entry].sort(byAge)
+  return [...others, entry].sort(compareEntries)
 }
 
 function isSame(a: FieldSet, b: FieldSet): boolean {
@@ -151,7 +156,7 @@ function isSame(a: FieldSet, b: FieldSet): boolean {
 /**
  * Orders `managedFields` entries as the API server does: Apply before Update, then oldest first.
  */
-function byAge(a: ManagedFieldsEntry, b: ManagedFieldsEntry): number {
+function compareEntries(a: ManagedFieldsEntry, b: ManagedFieldsEntry): number {
   const keys = ['operation', 'time', 'manager', 'apiVersion', 'subresource'] as const
   for (const key of keys) {
     const order = compareText(a[key] ?? '', b[key] ?? '')
@@ -164,7 +169,7 @@ function byAge(a: ManagedFieldsEntry, b: ManagedFieldsEntry): number {
  * Metadata fields that no manager can own: they identify the object, or only the server writes
  * them.
  */
-const ownerless = new Set(
+const unownableMetadata = new Set(
   ['name', 'namespace', 'creationTimestamp', 'selfLink', 'uid', 'generation']
     .concat(['managedFields', 'resourceVersion'])
     .map((name) => `f:${name}`),
@@ -174,15 +179,20 @@ const ownerless = new Set(
  * Removes the fields that the writer cannot own: `apiVersion`, `kind`, its `resetField` and
  * `unownableMetadata`.
  */
-function ownable({ written, removed }: Changes, { foreign }: Writer): Changes {
-  const kept = (set: FieldSet): FieldSet => {
+function stripUnownable(
+  { written, removed }: FieldChanges,
+  { resetField }: FieldWriter,
+): FieldChanges {
+  const strip = (set: FieldSet): FieldSet => {
     const rest = Object.entries(set).flatMap(([key, node]) => {
-      if (key === 'f:apiVersion' || key === 'f:kind' || key === `f:${foreign}`) return []
+      if (key === 'f:apiVersion' || key === 'f:kind' || key === `f:${resetField}`) return []
       if (key !== 'f:metadata') return [[key, node]]
-      const metadata = Object.entries(node).filter(([name]) => name !== '.' && !ownerless.has(name))
+      const metadata = Object.entries(node).filter(
+        ([name]) => name !== '.' && !unownableMetadata.has(name),
+      )
       return metadata.length > 0 ? [[key, Object.fromEntries(metadata)]] : []
     })
     return Object.fromEntries(rest) as FieldSet
   }
-  return { written: kept(written), removed: kept(removed) }
+  return { written: strip(written), removed: strip(removed) }
 }

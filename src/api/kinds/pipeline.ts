@@ -12,7 +12,7 @@ import type { ObjectMeta, Status } from '../generated/meta-v1'
 import type { Ingress, IngressClass } from '../generated/networking-v1'
 import type { RuntimeClass } from '../generated/node-v1'
 import type { PriorityClass } from '../generated/scheduling-v1'
-import { type Decoded, decodeBody, type FieldValidation } from '../machinery/decode'
+import { type DecodeResult, decodeBody, type FieldValidation } from '../machinery/decode'
 import { type FieldError, invalidStatus } from '../machinery/field'
 import { semanticEqual } from '../machinery/semantic-equal'
 import {
@@ -146,8 +146,8 @@ export function admitCreate(request: CreateRequest, context: AdmissionContext): 
   const security = policyFor(context)
   const isUsual = ranges.length === 0 && !context.plugins && !security
   const template = isUsual ? admittedTemplate(body, context) : undefined
-  const known = template && { spec: template.sent }
-  const read = decodeBody({ body, group, version, kind, fieldValidation, known })
+  const baseline = template && { spec: template.sent }
+  const read = decodeBody({ body, group, version, kind, fieldValidation, baseline })
   if (!read.ok) return read
   const decoded = ownedOnce(read)
   const strategy = template ? templatePodStrategy : strategyFor(group, resource, namespaced)
@@ -308,7 +308,7 @@ function decodeUpdate(
   return { ok: true, object, warnings: decoded.warnings }
 }
 
-function ownedOnce(read: Extract<Decoded, { ok: true }>): Extract<Decoded, { ok: true }> {
+function ownedOnce(read: Extract<DecodeResult, { ok: true }>): Extract<DecodeResult, { ok: true }> {
   const repeated: string[] = []
   const object = withOwnersOnce(read.object, repeated)
   return object === read.object
@@ -317,11 +317,11 @@ function ownedOnce(read: Extract<Decoded, { ok: true }>): Extract<Decoded, { ok:
 }
 
 /** Decodes a body; parts of plain data that are the old object's own need no second look. */
-function decodeChanges(request: UpdateRequest, resource: ResourceRef): Decoded {
+function decodeChanges(request: UpdateRequest, resource: ResourceRef): DecodeResult {
   const { body, old, fieldValidation } = request
   if (request.isRead && isOfKind(body, old)) return { ok: true, object: body, warnings: noWarnings }
   const { group, version, kind } = resource
-  return decodeBody({ body, group, version, kind, fieldValidation, known: old })
+  return decodeBody({ body, group, version, kind, fieldValidation, baseline: old })
 }
 
 const noWarnings: readonly string[] = []

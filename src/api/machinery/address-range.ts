@@ -6,13 +6,13 @@ import { formatIpv6, parseIpv6 } from './ipv6'
 export type Family = 'IPv4' | 'IPv6'
 
 /** An IPv6 range: like `Cidr`, with bigints. */
-interface LargeCidr {
+interface Ipv6Cidr {
   readonly first: bigint
   readonly size: bigint
 }
 
 /** An IPv4 or IPv6 CIDR range. */
-export type AddressRange = Cidr | LargeCidr
+export type AddressRange = Cidr | Ipv6Cidr
 
 const groupSize = 0x1_00_00n
 
@@ -39,9 +39,9 @@ export function parseRange(text: string): AddressRange | undefined {
 }
 
 /** Formats a range in CIDR notation: `10.96.0.0/16`. */
-export function rangeText({ first, size }: AddressRange): string {
-  const isSix = typeof size === 'bigint'
-  const bits = isSix ? 128 - (size.toString(2).length - 1) : 32 - Math.log2(size)
+export function formatAddressRange({ first, size }: AddressRange): string {
+  const isIpv6 = typeof size === 'bigint'
+  const bits = isIpv6 ? 128 - (size.toString(2).length - 1) : 32 - Math.log2(size)
   return `${formatAddress(first)}/${bits}`
 }
 

@@ -1,14 +1,14 @@
 /** A binary string: each character is one byte. Files and pipes hold these, with text as UTF-8. */
 export type Bytes = string
 
-const beyondAscii = /[^\0-\x7f]/
-const halfPairs = /\p{Surrogate}/gu
+const nonAscii = /[^\0-\x7f]/
+const loneSurrogates = /\p{Surrogate}/gu
 
 /** Encodes a string as UTF-8. An ASCII string is returned as it is. */
 export function bytesOf(text: string): Bytes {
-  if (!beyondAscii.test(text)) return text
+  if (!nonAscii.test(text)) return text
   // `encodeURIComponent` encodes as UTF-8: each `%XX` escape is one byte, and the rest is ASCII.
-  return encodeURIComponent(text.replace(halfPairs, '\ufffd')).replace(
+  return encodeURIComponent(text.replace(loneSurrogates, '\ufffd')).replace(
     /%([0-9A-F]{2})/g,
     (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)),
   )
@@ -16,9 +16,9 @@ export function bytesOf(text: string): Bytes {
 
 /** Decodes UTF-8. Invalid sequences become U+FFFD. */
 export function textOf(bytes: Bytes): string {
-  if (!beyondAscii.test(bytes)) return bytes
+  if (!nonAscii.test(bytes)) return bytes
   return bytes.replace(sequences, (sequence) => {
-    const code = codeOf(sequence)
+    const code = codePointOf(sequence)
     return code === undefined ? '\ufffd' : String.fromCodePoint(code)
   })
 }
@@ -33,14 +33,14 @@ const sequences =
  * The code point of a UTF-8 sequence. Undefined for stray bytes, overlong encodings, surrogates and
  * values above U+10FFFF.
  */
-function codeOf(sequence: Bytes): number | undefined {
+function codePointOf(sequence: Bytes): number | undefined {
   const { length } = sequence
   if (length === 1) return undefined
   let code = sequence.charCodeAt(0) & (0x7f >> length)
   for (let i = 1; i < length; i++) code = (code << 6) | (sequence.charCodeAt(i) & 63)
-  const least = length === 2 ? 0x80 : length === 3 ? 0x800 : 0x10000
-  const isHalf = code >= 0xd800 && code < 0xe000
-  return code < least || isHalf || code > 0x10ffff ? undefined : code
+  const minimum = length === 2 ? 0x80 : length === 3 ? 0x800 : 0x10000
+  const isSurrogate = code >= 0xd800 && code < 0xe000
+  return code < minimum || isSurrogate || code > 0x10ffff ? undefined : code
 }
 
 export function toByteArray(bytes: Bytes): Uint8Array<ArrayBuffer> {

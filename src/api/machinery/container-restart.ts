@@ -6,14 +6,18 @@ export const restartAllContainers = 'RestartAllContainers'
  * Whether a terminated container restarts: Kubernetes' `ContainerShouldRestart`. A rule that
  * matches the exit code takes precedence, then the container's restart policy, then the pod's.
  */
-export function isRestarted(spec: PodSpec | undefined, container: Container, exitCode: number) {
-  if (container.restartPolicy && restartRule(container, exitCode)) return true
+export function containerShouldRestart(
+  spec: PodSpec | undefined,
+  container: Container,
+  exitCode: number,
+) {
+  if (container.restartPolicy && findRestartRule(container, exitCode)) return true
   const policy = container.restartPolicy ?? spec?.restartPolicy ?? 'Always'
   return policy === 'Always' || (policy === 'OnFailure' && exitCode !== 0)
 }
 
 /** The container's first restart rule that matches an exit code. Undefined if none does. */
-export function restartRule(
+export function findRestartRule(
   { restartPolicyRules }: Container,
   exitCode: number,
 ): ContainerRestartRule | undefined {

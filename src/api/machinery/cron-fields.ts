@@ -43,13 +43,13 @@ export function parseCronFields(text: string): CronFields | string {
   if (parts.length !== 5) {
     return `expected exactly 5 fields, found ${parts.length}: [${parts.join(' ')}]`
   }
-  const read: CronField[] = []
+  const fields: CronField[] = []
   for (const [i, bounds] of [MINUTES, HOURS, DAYS, MONTHS, WEEKDAYS].entries()) {
-    const field = fieldOf(parts[i] as string, bounds)
+    const field = parseField(parts[i] as string, bounds)
     if (typeof field === 'string') return field
-    read.push(field)
+    fields.push(field)
   }
-  const [minutes, hours, days, months, weekdays] = read as [
+  const [minutes, hours, days, months, weekdays] = fields as [
     CronField,
     CronField,
     CronField,
@@ -59,11 +59,11 @@ export function parseCronFields(text: string): CronFields | string {
   return { minutes, hours, days, months, weekdays }
 }
 
-function fieldOf(text: string, bounds: Bounds): CronField | string {
+function parseField(text: string, bounds: Bounds): CronField | string {
   const values = new Set<number>()
   let isStar = false
   for (const part of text.split(',').filter(Boolean)) {
-    const range = rangeOf(part, bounds)
+    const range = parseRange(part, bounds)
     if (typeof range === 'string') return range
     for (let value = range.start; value <= range.end; value += range.step) values.add(value)
     isStar ||= range.isStar
@@ -78,22 +78,22 @@ interface Range {
   readonly isStar: boolean
 }
 
-function rangeOf(text: string, bounds: Bounds): Range | string {
+function parseRange(text: string, bounds: Bounds): Range | string {
   const [range = '', stepText, ...more] = text.split('/')
   const [low = '', high, ...rest] = range.split('-')
   const isAll = low === '*' || low === '?'
   let [start, end] = [bounds.low, bounds.high]
   if (!isAll) {
-    const first = numberOf(low, bounds)
+    const first = parseNumber(low, bounds)
     if (typeof first === 'string') return first
-    const last = high === undefined ? first : numberOf(high, bounds)
+    const last = high === undefined ? first : parseNumber(high, bounds)
     if (typeof last === 'string') return last
     if (rest.length > 0) return `too many hyphens: ${text}`
     start = first
     end = high === undefined && stepText !== undefined ? bounds.high : last
   }
   if (more.length > 0) return `too many slashes: ${text}`
-  const step = stepText === undefined ? 1 : numberOf(stepText)
+  const step = stepText === undefined ? 1 : parseNumber(stepText)
   if (typeof step === 'string') return step
   if (start < bounds.low) {
     return `beginning of range (${start}) below minimum (${bounds.low}): ${text}`
@@ -104,7 +104,7 @@ function rangeOf(text: string, bounds: Bounds): Range | string {
   return { start, end, step, isStar: isAll && step === 1 }
 }
 
-function numberOf(text: string, bounds?: Bounds): number | string {
+function parseNumber(text: string, bounds?: Bounds): number | string {
   const named = bounds?.names?.indexOf(text.toLowerCase()) ?? -1
   if (bounds && named >= 0) return named + bounds.low
   if (/^\+?\d+$/.test(text)) return Number(text)

@@ -3,7 +3,7 @@ import { formatTime, parseTime } from './time'
 import { timeZone } from './time-zones'
 import { parseZonedSchedule } from './zoned-schedule'
 
-const startsOf = (text: string, from: string, count = 1): readonly (string | undefined)[] => {
+const nextTimes = (text: string, from: string, count = 1): readonly (string | undefined)[] => {
   const schedule = parseZonedSchedule(text)
   if (typeof schedule === 'string') throw new Error(schedule)
   const found: (string | undefined)[] = []
@@ -26,20 +26,20 @@ describe('a schedule', () => {
     ['@hourly', '2026-01-01T00:00:00Z', '2026-01-01T01:00:00Z'],
     ['@every 1m30s', '2026-01-01T00:00:00Z', '2026-01-01T00:01:30Z'],
     ['@every 1.5h', '2026-01-01T00:00:00Z', '2026-01-01T01:30:00Z'],
-  ])('%s after %s', (text, from, next) => expect(startsOf(text, from)).toEqual([next]))
+  ])('%s after %s', (text, from, next) => expect(nextTimes(text, from)).toEqual([next]))
 
   it('treats a step in a day field as a restriction, not as a wildcard', () => {
-    expect(startsOf('0 0 */2 * 1', '2026-01-01T00:00:00Z', 4)).toEqual([
+    expect(nextTimes('0 0 */2 * 1', '2026-01-01T00:00:00Z', 4)).toEqual([
       '2026-01-03T00:00:00Z',
       '2026-01-05T00:00:00Z',
       '2026-01-07T00:00:00Z',
       '2026-01-09T00:00:00Z',
     ])
-    expect(startsOf('0 0 */1 * 1', '2026-01-01T00:00:00Z')).toEqual(['2026-01-05T00:00:00Z'])
+    expect(nextTimes('0 0 */1 * 1', '2026-01-01T00:00:00Z')).toEqual(['2026-01-05T00:00:00Z'])
   })
 
   it('has no next time for 30 February', () => {
-    expect(startsOf('0 0 30 2 *', '2026-01-01T00:00:00Z')).toEqual([undefined])
+    expect(nextTimes('0 0 30 2 *', '2026-01-01T00:00:00Z')).toEqual([undefined])
   })
 
   it.each([
@@ -55,25 +55,25 @@ describe('a schedule', () => {
       'TZ=Mars/Olympus * * * * *',
       'provided bad location Mars/Olympus: unknown time zone Mars/Olympus',
     ],
-  ])('reports the error in %j', (text, problem) => expect(parseZonedSchedule(text)).toBe(problem))
+  ])('reports the error in %j', (text, error) => expect(parseZonedSchedule(text)).toBe(error))
 })
 
 describe('a schedule with a time zone', () => {
   it('follows daylight saving time', () => {
-    expect(startsOf('TZ=Europe/Berlin 0 8 * * *', '2026-03-28T00:00:00Z', 2)).toEqual([
+    expect(nextTimes('TZ=Europe/Berlin 0 8 * * *', '2026-03-28T00:00:00Z', 2)).toEqual([
       '2026-03-28T07:00:00Z',
       '2026-03-29T06:00:00Z',
     ])
-    expect(startsOf('CRON_TZ=America/New_York 30 18 * * *', '2026-10-31T23:00:00Z')).toEqual([
+    expect(nextTimes('CRON_TZ=America/New_York 30 18 * * *', '2026-10-31T23:00:00Z')).toEqual([
       '2026-11-01T23:30:00Z',
     ])
   })
 
   it('skips an hour that does not exist, and runs twice in a repeated hour', () => {
-    expect(startsOf('TZ=Europe/Berlin 30 2 * * *', '2026-03-28T12:00:00Z')).toEqual([
+    expect(nextTimes('TZ=Europe/Berlin 30 2 * * *', '2026-03-28T12:00:00Z')).toEqual([
       '2026-03-30T00:30:00Z',
     ])
-    expect(startsOf('TZ=Europe/Berlin 30 2 * * *', '2026-10-24T12:00:00Z', 3)).toEqual([
+    expect(nextTimes('TZ=Europe/Berlin 30 2 * * *', '2026-10-24T12:00:00Z', 3)).toEqual([
       '2026-10-25T00:30:00Z',
       '2026-10-25T01:30:00Z',
       '2026-10-26T01:30:00Z',
@@ -81,7 +81,7 @@ describe('a schedule with a time zone', () => {
   })
 
   it('terminates when daylight saving time skips midnight', () => {
-    expect(startsOf('TZ=Asia/Beirut 0 5 * * 1', '2026-03-25T00:00:00Z')).toEqual([
+    expect(nextTimes('TZ=Asia/Beirut 0 5 * * 1', '2026-03-25T00:00:00Z')).toEqual([
       '2026-03-30T02:00:00Z',
     ])
   })

@@ -43,21 +43,21 @@ export function parseSchedule(text: string, zone: TimeZone = UTC): Schedule | st
       ? `failed to parse duration ${text}: ${interval}`
       : intervalSchedule(interval)
   }
-  const known = descriptors[text]
-  if (text.startsWith('@') && known === undefined) return `unrecognized descriptor: ${text}`
-  const fields = parseCronFields(known ?? text)
+  const expansion = descriptors[text]
+  if (text.startsWith('@') && expansion === undefined) return `unrecognized descriptor: ${text}`
+  const fields = parseCronFields(expansion ?? text)
   if (typeof fields === 'string') return fields
   return {
     next: (time) => {
-      const due = new Search(fields, zone, Math.floor(time / SECOND) + 1).run()
+      const due = new NextTimeSearch(fields, zone, Math.floor(time / SECOND) + 1).run()
       return due === undefined ? undefined : due * SECOND
     },
   }
 }
 
 function intervalSchedule(interval: Micros): Schedule {
-  const whole = Math.max(SECOND, Math.floor(interval / SECOND) * SECOND)
-  return { next: (time) => Math.floor(time / SECOND) * SECOND + whole }
+  const period = Math.max(SECOND, Math.floor(interval / SECOND) * SECOND)
+  return { next: (time) => Math.floor(time / SECOND) * SECOND + period }
 }
 
 /**
@@ -65,22 +65,22 @@ function intervalSchedule(interval: Micros): Schedule {
  * a field wraps around. Hours advance in UTC, so an hour that daylight saving time skips never
  * matches, and a repeated hour matches twice.
  */
-class Search {
+class NextTimeSearch {
   readonly #fields: CronFields
   readonly #zone: TimeZone
   #time: number
-  #stretch: Stretch
+  #period: Stretch
   /**
    * True once the search has advanced. The first advance resets all smaller fields to their lowest
    * values.
    */
-  #isMoved = false
+  #hasAdvanced = false
 
   constructor(fields: CronFields, zone: TimeZone, time: number) {
     this.#fields = fields
     this.#zone = zone
     this.#time = time
-    this.#stretch = zone.offsetAt(time)
+    this.#period = zone.offsetAt(time)
   }
 
   run(): number | undefined {
@@ -95,9 +95,9 @@ class Search {
 
   /** The current candidate as local wall-clock time, in seconds since 1970. */
   #local(): number {
-    const { start, end } = this.#stretch
-    if (this.#time < start || this.#time >= end) this.#stretch = this.#zone.offsetAt(this.#time)
-    return this.#time + this.#stretch.offset
+    const { start, end } = this.#period
+    if (this.#time < start || this.#time >= end) this.#period = this.#zone.offsetAt(this.#time)
+    return this.#time + this.#period.offset
   }
 
   #date(): { year: number; month: number; day: number } {
@@ -115,8 +115,8 @@ class Search {
   #goTo(local: number): void {
     const { offset, start, end } = this.#zone.offsetAt(local)
     const guess = local - offset
-    const isRight = guess >= start && guess < end
-    this.#time = isRight ? guess : local - this.#zone.offsetAt(guess).offset
+    const isInPeriod = guess >= start && guess < end
+    this.#time = isInPeriod ? guess : local - this.#zone.offsetAt(guess).offset
   }
 
   /**
@@ -128,8 +128,8 @@ class Search {
       const { year, month } = this.#date()
       if (this.#fields.months.values.has(month)) return true
       const first = daysOf(year, month, 1)
-      if (!this.#isMoved) this.#goTo(first * DAY)
-      this.#isMoved = true
+      if (!this.#hasAdvanced) this.#goTo(first * DAY)
+      this.#hasAdvanced = true
       const next = month === 12 ? daysOf(year + 1, 1, 1) : daysOf(year, month + 1, 1)
       this.#goTo(this.#local() + (next - first) * DAY)
       if (month === 12) return false
@@ -137,9 +137,9 @@ class Search {
   }
 
   #findDay(): boolean {
-    while (!this.#isDay()) {
-      if (!this.#isMoved) this.#goTo(Math.floor(this.#local() / DAY) * DAY)
-      this.#isMoved = true
+    while (!this.#dayMatches()) {
+      if (!this.#hasAdvanced) this.#goTo(Math.floor(this.#local() / DAY) * DAY)
+      this.#hasAdvanced = true
       this.#goTo(this.#local() + DAY)
       // If daylight saving time skips midnight, the search can miss that day, as robfig/cron does.
       const hour = this.#hour()
@@ -149,7 +149,7 @@ class Search {
     return true
   }
 
-  #isDay(): boolean {
+  #dayMatches(): boolean {
     const { days, weekdays } = this.#fields
     const inMonth = days.values.has(this.#date().day)
     const inWeek = weekdays.values.has(weekdayOf(Math.floor(this.#local() / DAY)))
@@ -158,8 +158,8 @@ class Search {
 
   #findHour(): boolean {
     while (!this.#fields.hours.values.has(this.#hour())) {
-      if (!this.#isMoved) {
-        this.#isMoved = true
+      if (!this.#hasAdvanced) {
+        this.#hasAdvanced = true
         this.#goTo(Math.floor(this.#local() / HOUR) * HOUR)
       }
       this.#time += HOUR
@@ -173,7 +173,7 @@ class Search {
       const inHour = ((this.#local() % HOUR) + HOUR) % HOUR
       const [minute, second] = [Math.floor(inHour / MINUTE), inHour % MINUTE]
       if (second === 0 && this.#fields.minutes.values.has(minute)) return true
-      this.#isMoved = true
+      this.#hasAdvanced = true
       this.#time += MINUTE - second
       if (minute === 59) return false
     }

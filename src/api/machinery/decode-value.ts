@@ -18,7 +18,7 @@ import {
  * The result of decoding a value into a Go type. `error` is the error that Go would return;
  * `strict` lists the unknown fields.
  */
-interface TypedValue {
+interface DecodedValue {
   readonly value: unknown
   readonly error: string | undefined
   /**
@@ -31,7 +31,7 @@ interface TypedValue {
 
 type Plain = { readonly [key: string]: unknown }
 
-const NOTHING: Plain = {}
+const EMPTY: Plain = {}
 
 /** The type of a JSON value, as Go's error messages name it. Undefined counts as null. */
 export type JsonType = 'null' | 'string' | 'number' | 'bool' | 'array' | 'object'
@@ -47,44 +47,44 @@ export function jsonType(value: unknown): JsonType {
  * Decodes plain data into a type: the core of `decodeBody`, also used for patches and parts of
  * objects. `baseline` is already decoded, so subtrees that the value shares with it are skipped.
  */
-export function decodeValue(type: TypeNode, value: unknown, known?: unknown): TypedValue {
-  if (isRead(type, value, known)) {
-    return { value, error: undefined, conversionError: undefined, strict: noFaults }
+export function decodeValue(type: TypeNode, value: unknown, baseline?: unknown): DecodedValue {
+  if (isCanonical(type, value, baseline)) {
+    return { value, error: undefined, conversionError: undefined, strict: noErrors }
   }
   const decoder = new Decoder()
   try {
-    const read = decoder.read(type, value, known)
+    const decoded = decoder.read(type, value, baseline)
     const { error, conversionError, strict } = decoder
-    return { value: read, error, conversionError, strict }
-  } catch (fault) {
-    if (fault instanceof DecodeFault) {
-      const { message } = fault
+    return { value: decoded, error, conversionError, strict }
+  } catch (thrown) {
+    if (thrown instanceof FatalDecodeError) {
+      const { message } = thrown
       return { value: undefined, error: message, conversionError: message, strict: decoder.strict }
     }
-    throw fault
+    throw thrown
   }
 }
 
-const noFaults: readonly string[] = []
+const noErrors: readonly string[] = []
 
 /**
  * Whether decoding would return the value unchanged and without errors. This is the fast path for
  * most objects that components send.
  */
-function isRead(type: TypeNode, value: unknown, known: unknown): boolean {
+function isCanonical(type: TypeNode, value: unknown, baseline: unknown): boolean {
   if (value === undefined) return true
   // A zero time is stored as null. A null can stay only where the baseline has such a time.
-  if (value === null) return known === null && type.kind === 'time'
-  if (value === known) return true
+  if (value === null) return baseline === null && type.kind === 'time'
+  if (value === baseline) return true
   switch (type.kind) {
     case 'struct':
-      return isReadStruct(type, value, known)
+      return isCanonicalStruct(type, value, baseline)
     case 'list':
-      return isReadList(type.items, value, known)
+      return isCanonicalList(type.items, value, baseline)
     case 'map':
-      return isReadMap(type.values, value)
+      return isCanonicalMap(type.values, value)
     default:
-      return isReadScalar[type.kind](value)
+      return isCanonicalScalar[type.kind](value)
   }
 }
 
@@ -92,7 +92,7 @@ function isRead(type: TypeNode, value: unknown, known: unknown): boolean {
  * Checks by scalar kind. A table instead of a switch, because V8 recompiles a function when one of
  * its branches first runs, and some kinds are rare.
  */
-const isReadScalar: {
+const isCanonicalScalar: {
   readonly [kind in Exclude<TypeNode['kind'], 'struct' | 'list' | 'map'>]: (
     value: unknown,
   ) => boolean
@@ -114,32 +114,32 @@ const isReadScalar: {
 /**
  * Iterates over `Object.keys`: in a `for … in` loop, V8 recompiles the lookup as the keys change.
  */
-function isReadMap(values: TypeNode, value: unknown): boolean {
+function isCanonicalMap(values: TypeNode, value: unknown): boolean {
   if (typeof value !== 'object' || Array.isArray(value)) return false
   const map = value as Plain
-  for (const key of Object.keys(map)) if (!isRead(values, map[key], undefined)) return false
+  for (const key of Object.keys(map)) if (!isCanonical(values, map[key], undefined)) return false
   return true
 }
 
-function isReadStruct(type: StructType, value: unknown, known: unknown): boolean {
+function isCanonicalStruct(type: StructType, value: unknown, baseline: unknown): boolean {
   if (typeof value !== 'object' || Array.isArray(value)) return false
   const object = value as Plain
-  const before = typeof known === 'object' && known !== null ? (known as Plain) : undefined
+  const before = typeof baseline === 'object' && baseline !== null ? (baseline as Plain) : undefined
   const { fields } = type
   for (const key of Object.keys(object)) {
     const field = fields.get(key)
     if (field === undefined) return false
-    if (!isRead(field.type, object[key], before?.[key])) return false
+    if (!isCanonical(field.type, object[key], before?.[key])) return false
   }
   return true
 }
 
-function isReadList(items: TypeNode, value: unknown, known: unknown): boolean {
+function isCanonicalList(items: TypeNode, value: unknown, baseline: unknown): boolean {
   if (!Array.isArray(value)) return false
-  const before: readonly unknown[] | undefined = Array.isArray(known) ? known : undefined
+  const before: readonly unknown[] | undefined = Array.isArray(baseline) ? baseline : undefined
   for (let i = 0; i < value.length; i++) {
     const item: unknown = value[i]
-    if (item === undefined || !isRead(items, item, before?.[i] ?? before?.[0])) return false
+    if (item === undefined || !isCanonical(items, item, before?.[i] ?? before?.[0])) return false
   }
   return true
 }
@@ -166,7 +166,7 @@ function isCanonicalMicroTime(text: string): boolean {
 }
 
 /** An error that aborts decoding, as an error from an `UnmarshalJSON` method does in Go. */
-class DecodeFault {
+class FatalDecodeError {
   readonly message: string
   constructor(message: string) {
     this.message = message
@@ -191,67 +191,67 @@ class Decoder {
   /**
    * Decodes one value. Returns undefined for Go's zero value, and the caller then omits the field.
    */
-  read(type: TypeNode, value: unknown, known?: unknown): unknown {
+  read(type: TypeNode, value: unknown, baseline?: unknown): unknown {
     if (value === null || value === undefined) return undefined
-    if (value === known) return value
+    if (value === baseline) return value
     switch (type.kind) {
       case 'struct':
-        return this.#readStruct(type, value, known)
+        return this.#decodeStruct(type, value, baseline)
       case 'list':
-        return this.#readList(type, value, known)
+        return this.#decodeList(type, value, baseline)
       case 'map':
-        return this.#readMap(type, value)
+        return this.#decodeMap(type, value)
       case 'string':
         if (typeof value === 'string') return value
-        return this.#mismatch(jsonType(value), type)
+        return this.#recordTypeError(jsonType(value), type)
       case 'int32':
       case 'int64':
-        return this.#readInteger(type, value)
+        return this.#decodeInteger(type, value)
       case 'double':
         if (typeof value === 'number') return value
-        return this.#mismatch(jsonType(value), type)
+        return this.#recordTypeError(jsonType(value), type)
       case 'bool':
         if (typeof value === 'boolean') return value
-        return this.#mismatch(jsonType(value), type)
+        return this.#recordTypeError(jsonType(value), type)
       case 'bytes':
-        return this.#readBytes(value)
+        return this.#decodeBytes(value)
       case 'quantity':
-        return readQuantity(value)
+        return decodeQuantity(value)
       case 'intOrString':
         if (typeof value === 'string') return value
         if (isInt32(value)) return value
-        throw new DecodeFault(this.#mismatchText(numberText(value), 'int32'))
+        throw new FatalDecodeError(this.#typeErrorMessage(describeNumber(value), 'int32'))
       case 'time':
       case 'microTime':
-        return this.#readTime(type.kind, value)
+        return this.#decodeTime(type.kind, value)
       case 'duration':
         if (typeof value === 'string') return value
-        throw new DecodeFault(this.#mismatchText(jsonType(value), 'string'))
+        throw new FatalDecodeError(this.#typeErrorMessage(jsonType(value), 'string'))
       case 'raw':
         return value
     }
   }
 
-  #mismatch(what: string, type: TypeNode): undefined {
-    this.error ??= this.#mismatchText(what, type.goName)
-    this.conversionError ??= conversionText(what, type)
+  #recordTypeError(actual: string, type: TypeNode): undefined {
+    this.error ??= this.#typeErrorMessage(actual, type.goName)
+    this.conversionError ??= conversionErrorMessage(actual, type)
     return undefined
   }
 
-  #mismatchText(what: string, goType: string): string {
+  #typeErrorMessage(actual: string, goType: string): string {
     const where =
       this.#struct === '' ? 'value' : `struct field ${this.#struct}.${this.#fields.join('.')}`
-    return `json: cannot unmarshal ${what} into Go ${where} of type ${goType}`
+    return `json: cannot unmarshal ${actual} into Go ${where} of type ${goType}`
   }
 
-  #readInteger(type: ScalarType, value: unknown): unknown {
-    if (typeof value !== 'number') return this.#mismatch(jsonType(value), type)
+  #decodeInteger(type: ScalarType, value: unknown): unknown {
+    if (typeof value !== 'number') return this.#recordTypeError(jsonType(value), type)
     const fits = type.kind === 'int32' ? isInt32(value) : Number.isInteger(value)
-    return fits ? value : this.#mismatch(numberText(value), type)
+    return fits ? value : this.#recordTypeError(describeNumber(value), type)
   }
 
-  #readBytes(value: unknown): unknown {
-    if (typeof value !== 'string') return this.#mismatch(jsonType(value), BYTES)
+  #decodeBytes(value: unknown): unknown {
+    if (typeof value !== 'string') return this.#recordTypeError(jsonType(value), BYTES)
     const at = invalidBase64Offset(value)
     if (at >= 0) {
       this.error ??= `illegal base64 data at input byte ${at}`
@@ -260,39 +260,41 @@ class Decoder {
     return value
   }
 
-  #readTime(kind: 'time' | 'microTime', value: unknown): unknown {
+  #decodeTime(kind: 'time' | 'microTime', value: unknown): unknown {
     if (typeof value !== 'string') {
-      throw new DecodeFault(this.#mismatchText(jsonType(value), 'string'))
+      throw new FatalDecodeError(this.#typeErrorMessage(jsonType(value), 'string'))
     }
     const micros = parseTime(value)
     if (micros === undefined) {
-      throw new DecodeFault(timeError(value, kind === 'time' ? TIME_LAYOUT : MICRO_TIME_LAYOUT))
+      throw new FatalDecodeError(
+        timeError(value, kind === 'time' ? TIME_LAYOUT : MICRO_TIME_LAYOUT),
+      )
     }
     return kind === 'time' ? formatTime(micros) : formatMicroTime(micros)
   }
 
-  #readList(type: ListType, value: unknown, known: unknown): unknown {
-    if (!Array.isArray(value)) return this.#mismatch(jsonType(value), type)
+  #decodeList(type: ListType, value: unknown, baseline: unknown): unknown {
+    if (!Array.isArray(value)) return this.#recordTypeError(jsonType(value), type)
     const { items } = type
-    const before: readonly unknown[] = Array.isArray(known) ? known : []
+    const before: readonly unknown[] = Array.isArray(baseline) ? baseline : []
     let out: unknown[] | undefined
     for (let i = 0; i < value.length; i++) {
       const item: unknown = value[i]
       this.#path.push(i)
-      const read = item === null ? zeroOf(items) : this.read(items, item, before[i])
+      const decoded = item === null ? zeroOf(items) : this.read(items, item, before[i])
       this.#path.pop()
-      if (out !== undefined) out.push(read)
-      else if (read !== item) {
+      if (out !== undefined) out.push(decoded)
+      else if (decoded !== item) {
         out = value.slice(0, i)
-        out.push(read)
+        out.push(decoded)
       }
     }
     return out ?? value
   }
 
-  #readMap(type: MapType, value: unknown): unknown {
+  #decodeMap(type: MapType, value: unknown): unknown {
     if (typeof value !== 'object' || Array.isArray(value)) {
-      return this.#mismatch(jsonType(value), type)
+      return this.#recordTypeError(jsonType(value), type)
     }
     const map = value as Plain
     const keys = Object.keys(map)
@@ -301,55 +303,55 @@ class Decoder {
       const key = keys[i]!
       const item = map[key]
       this.#path.push(key)
-      const read = item === null ? zeroOf(type.values) : this.read(type.values, item)
+      const decoded = item === null ? zeroOf(type.values) : this.read(type.values, item)
       this.#path.pop()
       if (out === undefined) {
-        if (read === item) continue
-        out = copyOf(map, keys, i)
+        if (decoded === item) continue
+        out = copyPrefix(map, keys, i)
       }
-      if (read !== undefined) setOwn(out, key, read)
+      if (decoded !== undefined) setOwn(out, key, decoded)
     }
     return out ?? value
   }
 
-  #readStruct(type: StructType, value: unknown, known: unknown): unknown {
+  #decodeStruct(type: StructType, value: unknown, baseline: unknown): unknown {
     if (typeof value !== 'object' || Array.isArray(value)) {
-      return this.#mismatch(jsonType(value), type)
+      return this.#recordTypeError(jsonType(value), type)
     }
     const object = value as Plain
     const keys = Object.keys(object)
-    const before = typeof known === 'object' && known !== null ? (known as Plain) : NOTHING
+    const before = typeof baseline === 'object' && baseline !== null ? (baseline as Plain) : EMPTY
     const outer = this.#struct
     let out: { [key: string]: unknown } | undefined
     for (let i = 0; i < keys.length; i++) {
       const key = keys[i]!
       const item = object[key]
       const field = type.fields.get(key)
-      const read =
+      const decoded =
         field === undefined
           ? this.#unknownField(key)
-          : this.#readField(type, field, item, before[key])
+          : this.#decodeField(type, field, item, before[key])
       if (out === undefined) {
-        if (read === item) continue
-        out = copyOf(object, keys, i)
+        if (decoded === item) continue
+        out = copyPrefix(object, keys, i)
       }
-      if (read !== undefined) setOwn(out, key, read)
+      if (decoded !== undefined) setOwn(out, key, decoded)
     }
     this.#struct = outer
     return out ?? value
   }
 
-  #readField(type: StructType, field: FieldNode, item: unknown, known: unknown): unknown {
-    if (item === known && item !== null) return item
+  #decodeField(type: StructType, field: FieldNode, item: unknown, baseline: unknown): unknown {
+    if (item === baseline && item !== null) return item
     const depth = this.#fields.length
     this.#struct = type.goName.slice(type.goName.indexOf('.') + 1)
     if (field.embedded !== undefined) this.#fields.push(field.embedded)
     this.#fields.push(field.name)
     this.#path.push(field.name)
-    const read = this.read(field.type, item, known)
+    const decoded = this.read(field.type, item, baseline)
     this.#path.pop()
     while (this.#fields.length > depth) this.#fields.pop()
-    return read
+    return decoded
   }
 
   #unknownField(key: string): undefined {
@@ -371,8 +373,8 @@ const GO_KINDS: { readonly [type: string]: string } = {
   number: 'int64',
 }
 
-function conversionText(what: string, type: TypeNode): string {
-  const from = GO_KINDS[what] ?? (what.startsWith('number ') ? 'float64' : what)
+function conversionErrorMessage(actual: string, type: TypeNode): string {
+  const from = GO_KINDS[actual] ?? (actual.startsWith('number ') ? 'float64' : actual)
   switch (type.kind) {
     case 'list':
     case 'bytes':
@@ -393,7 +395,11 @@ function conversionText(what: string, type: TypeNode): string {
 }
 
 /** Copies the first `count` of an object's keys. */
-function copyOf(object: Plain, keys: readonly string[], count: number): { [key: string]: unknown } {
+function copyPrefix(
+  object: Plain,
+  keys: readonly string[],
+  count: number,
+): { [key: string]: unknown } {
   const out: { [key: string]: unknown } = {}
   for (let i = 0; i < count; i++) setOwn(out, keys[i]!, object[keys[i]!])
   return out
@@ -427,15 +433,15 @@ function isInt32(value: unknown): boolean {
   return typeof value === 'number' && (value | 0) === value
 }
 
-function numberText(value: unknown): string {
+function describeNumber(value: unknown): string {
   return typeof value === 'number' ? `number ${value}` : jsonType(value)
 }
 
-function readQuantity(value: unknown): string {
+function decodeQuantity(value: unknown): string {
   if (typeof value === 'string' || typeof value === 'number') {
     const text = canonicalQuantity(value)
     if (text !== undefined) return text
   }
   const parsed = parseQuantity(typeof value === 'string' ? value : '{')
-  throw new DecodeFault(parsed.ok ? '' : parsed.error)
+  throw new FatalDecodeError(parsed.ok ? '' : parsed.error)
 }

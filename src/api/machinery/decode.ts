@@ -22,12 +22,12 @@ export interface DecodeRequest {
   readonly kind: string
   readonly fieldValidation?: FieldValidation | undefined
   /** An object that is already decoded. Subtrees that the body shares with it are skipped. */
-  readonly known?: unknown
+  readonly baseline?: unknown
   /** The maximum length of a body that is a string. Defaults to 3 MiB. */
   readonly lengthMax?: number
 }
 
-export type Decoded =
+export type DecodeResult =
   | { readonly ok: true; readonly object: KubeObject; readonly warnings: readonly string[] }
   | { readonly ok: false; readonly status: Status }
 
@@ -39,42 +39,46 @@ type Plain = { readonly [key: string]: unknown }
  * times. Plain data that needs no change is returned by reference. Does not apply defaults or Go's
  * zero values.
  */
-export function decodeBody(request: DecodeRequest): Decoded {
+export function decodeBody(request: DecodeRequest): DecodeResult {
   const text = typeof request.body === 'string' ? request.body : undefined
   const parsed = parseBody(request, text)
   if ('status' in parsed) return { ok: false, status: parsed.status }
   const { body, duplicates } = parsed
-  const head = readHead(body)
-  if (typeof head === 'string') {
-    return refuse(`${unrecognized(request.kind)}: ${head} (${summary(text, body)})`)
+  const typeMeta = parseTypeMeta(body)
+  if (typeof typeMeta === 'string') {
+    return badRequest(
+      `${unrecognizedMessage(request.kind)}: ${typeMeta} (${summarizeBody(text, body)})`,
+    )
   }
-  const apiVersion = head.apiVersion ?? apiVersionText(request.group, request.version)
-  const kind = head.kind ?? request.kind
+  const apiVersion = typeMeta.apiVersion ?? formatApiVersion(request.group, request.version)
+  const kind = typeMeta.kind ?? request.kind
   const slash = apiVersion.indexOf('/')
   const group = slash < 0 ? '' : apiVersion.slice(0, slash)
   const version = apiVersion.slice(slash + 1)
-  const cannot = (why: string): Decoded =>
-    refuse(`${kind} in version ${goQuote(version)} cannot be handled as a ${request.kind}: ${why}`)
+  const cannotHandle = (reason: string): DecodeResult =>
+    badRequest(
+      `${kind} in version ${goQuote(version)} cannot be handled as a ${request.kind}: ${reason}`,
+    )
   const type = structOfKind(group, version, kind)
-  if (type === undefined) return cannot(notRegistered(apiVersion, kind))
-  const typed = decodeValue(type, body, request.known)
-  if (typed.error !== undefined) return cannot(typed.error)
+  if (type === undefined) return cannotHandle(notRegisteredMessage(apiVersion, kind))
+  const typed = decodeValue(type, body, request.baseline)
+  if (typed.error !== undefined) return cannotHandle(typed.error)
   const validation = request.fieldValidation ?? 'Warn'
-  const strict = validation === 'Ignore' ? [] : joined(typed.strict, duplicates)
+  const strict = validation === 'Ignore' ? [] : concat(typed.strict, duplicates)
   if (validation === 'Strict' && strict.length > 0) {
-    return cannot(`strict decoding error: ${strict.join(', ')}`)
+    return cannotHandle(`strict decoding error: ${strict.join(', ')}`)
   }
   if (kind !== request.kind || group !== request.group || version !== request.version) {
-    return mismatch(request, { group, version, kind, apiVersion })
+    return rejectKindMismatch(request, { group, version, kind, apiVersion })
   }
   return {
     ok: true,
-    object: withHead((typed.value ?? {}) as KubeObject, apiVersion, kind),
+    object: withTypeMeta((typed.value ?? {}) as KubeObject, apiVersion, kind),
     warnings: strict,
   }
 }
 
-function joined(a: readonly string[], b: readonly string[]): readonly string[] {
+function concat(a: readonly string[], b: readonly string[]): readonly string[] {
   if (b.length === 0) return a
   return [...a, ...b]
 }
@@ -91,23 +95,25 @@ function parseBody(
     return { body: parsed.value, duplicates: [...new Set(duplicates)] }
   }
   if (parsed.tooLarge !== undefined) return { status: requestEntityTooLargeStatus(parsed.tooLarge) }
-  const why = `couldn't get version/kind; json parse error: ${parsed.error}`
+  const reason = `couldn't get version/kind; json parse error: ${parsed.error}`
   return {
-    status: badRequestStatus(`${unrecognized(request.kind)}: ${why} (${summary(text, {})})`),
+    status: badRequestStatus(
+      `${unrecognizedMessage(request.kind)}: ${reason} (${summarizeBody(text, {})})`,
+    ),
   }
 }
 
-const HEAD_TYPE =
+const TYPE_META_STRUCT =
   'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }'
 
-function readHead(
+function parseTypeMeta(
   body: unknown,
 ): { readonly apiVersion?: string; readonly kind?: string } | string {
-  const failed = (what: string, where: string) =>
-    `couldn't get version/kind; json parse error: json: cannot unmarshal ${what} into Go ${where}`
+  const typeError = (actual: string, where: string) =>
+    `couldn't get version/kind; json parse error: json: cannot unmarshal ${actual} into Go ${where}`
   const type = jsonType(body)
   if (type === 'null') return {}
-  if (type !== 'object') return failed(type, `value of type ${HEAD_TYPE}`)
+  if (type !== 'object') return typeError(type, `value of type ${TYPE_META_STRUCT}`)
   const { apiVersion, kind } = body as Plain
   if (typeof apiVersion === 'string' && typeof kind === 'string' && apiVersion && kind) {
     return { apiVersion, kind }
@@ -117,7 +123,7 @@ function readHead(
     ['kind', kind],
   ] as const) {
     if (value === undefined || value === null || typeof value === 'string') continue
-    return failed(jsonType(value), `struct field .${name} of type string`)
+    return typeError(jsonType(value), `struct field .${name} of type string`)
   }
   return {
     apiVersion: (apiVersion as string | null | undefined) || undefined,
@@ -126,7 +132,7 @@ function readHead(
 }
 
 /** The API server's error message for a body that is not JSON and cannot be decoded. */
-export function undecodable(body: {
+export function decodeErrorMessage(body: {
   /** The kind that the request path expects. */
   readonly expected: string
   readonly error: string
@@ -136,48 +142,49 @@ export function undecodable(body: {
   readonly body: string
 }): string {
   const { expected, error, found } = body
-  if (!found?.kind) return `${unrecognized(expected)}: ${error} (${summary(body.body, {})})`
+  if (!found?.kind)
+    return `${unrecognizedMessage(expected)}: ${error} (${summarizeBody(body.body, {})})`
   const version = found.apiVersion.slice(found.apiVersion.indexOf('/') + 1)
   return `${found.kind} in version ${goQuote(version)} cannot be handled as a ${expected}: ${error}`
 }
 
-function apiVersionText(group: string, version: string): string {
+function formatApiVersion(group: string, version: string): string {
   return group === '' ? version : `${group}/${version}`
 }
 
-function unrecognized(kind: string): string {
+function unrecognizedMessage(kind: string): string {
   return `the object provided is unrecognized (must be of type ${kind})`
 }
 
-function notRegistered(apiVersion: string, kind: string): string {
+function notRegisteredMessage(apiVersion: string, kind: string): string {
   const where = 'in scheme "pkg/api/legacyscheme/scheme.go:30"'
   return `no kind ${goQuote(kind)} is registered for version ${goQuote(apiVersion)} ${where}`
 }
 
-function mismatch(
+function rejectKindMismatch(
   request: DecodeRequest,
-  got: {
+  actual: {
     readonly group: string
     readonly version: string
     readonly kind: string
     readonly apiVersion: string
   },
-): Decoded {
-  const expected = apiVersionText(request.group, request.version)
-  if (got.kind === request.kind) {
-    return refuse(
-      `the API version in the data (${got.apiVersion}) does not match the expected API version ` +
+): DecodeResult {
+  const expected = formatApiVersion(request.group, request.version)
+  if (actual.kind === request.kind) {
+    return badRequest(
+      `the API version in the data (${actual.apiVersion}) does not match the expected API version ` +
         `(${expected})`,
     )
   }
   const internal = request.group === '' ? 'core' : request.group.split('.')[0]
-  return refuse(
-    `${got.kind} in version ${goQuote(got.version)} cannot be handled as a ${request.kind}: ` +
-      `converting (${got.version}.${got.kind}) to (${internal}.${request.kind}): unknown conversion`,
+  return badRequest(
+    `${actual.kind} in version ${goQuote(actual.version)} cannot be handled as a ${request.kind}: ` +
+      `converting (${actual.version}.${actual.kind}) to (${internal}.${request.kind}): unknown conversion`,
   )
 }
 
-function refuse(message: string): Decoded {
+function badRequest(message: string): DecodeResult {
   return { ok: false, status: badRequestStatus(message) }
 }
 
@@ -185,18 +192,18 @@ function refuse(message: string): Decoded {
  * The first 30 bytes of a body, as the API server quotes them in errors: hexadecimal unless the
  * body starts with `{`.
  */
-function summary(text: string | undefined, body: unknown): string {
-  const shown = text ?? JSON.stringify(body) ?? ''
-  if (shown.length === 0) return '<empty>'
-  const head = shown.slice(0, 30)
-  const tail = shown.length > 30 ? ' ...' : ''
-  if (shown.startsWith('{')) return head + tail
+function summarizeBody(text: string | undefined, body: unknown): string {
+  const json = text ?? JSON.stringify(body) ?? ''
+  if (json.length === 0) return '<empty>'
+  const head = json.slice(0, 30)
+  const tail = json.length > 30 ? ' ...' : ''
+  if (json.startsWith('{')) return head + tail
   let hex = ''
   for (let i = 0; i < head.length; i++) hex += head.charCodeAt(i).toString(16).padStart(2, '0')
   return hex + tail
 }
 
-function withHead(object: KubeObject, apiVersion: string, kind: string): KubeObject {
+function withTypeMeta(object: KubeObject, apiVersion: string, kind: string): KubeObject {
   if (object.apiVersion === apiVersion && object.kind === kind) return object
   return { ...object, kind, apiVersion }
 }

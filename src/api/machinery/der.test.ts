@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { der, derOid, oidOf, partsOf, readDer } from './der'
+import { der, derOid, oidOf, parseDer, partsOf } from './der'
 
 const hex = (bytes: string) => Buffer.from(bytes, 'latin1').toString('hex')
 
@@ -11,9 +11,9 @@ it.each([
   [65_536, '0483010000'],
 ])('encodes a length of %i as %s', (length, header) => {
   const content = 'x'.repeat(length)
-  const whole = der(0x04, content)
-  expect(hex(whole.slice(0, whole.length - length))).toBe(header)
-  expect(readDer(whole)).toEqual([{ tag: 0x04, content, whole }])
+  const fullBytes = der(0x04, content)
+  expect(hex(fullBytes.slice(0, fullBytes.length - length))).toBe(header)
+  expect(parseDer(fullBytes)).toEqual([{ tag: 0x04, content, fullBytes }])
 })
 
 it.each([
@@ -22,7 +22,7 @@ it.each([
   ['an indefinite length', '\x30\x80\0\0'],
   ['truncated content', '\x04\x03ab'],
 ])('rejects %s', (_name, bytes) => {
-  expect(readDer(bytes)).toBeUndefined()
+  expect(parseDer(bytes)).toBeUndefined()
 })
 
 it.each([
@@ -37,6 +37,6 @@ it.each([
   ['a SEQUENCE', 0x30, [0x02, 0x05]],
   ['an OCTET STRING', 0x04, []],
 ])('parses the children of %s', (_name, tag, expected) => {
-  const [value] = readDer(der(tag, der(0x02, '\x01'), der(0x05))) ?? []
+  const [value] = parseDer(der(tag, der(0x02, '\x01'), der(0x05))) ?? []
   expect(partsOf(value).map((part) => part.tag)).toEqual(expected)
 })

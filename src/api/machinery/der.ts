@@ -6,13 +6,13 @@ export interface Der {
   readonly tag: number
   readonly content: Bytes
   /** The complete encoding of the value, including its tag and length. */
-  readonly whole: Bytes
+  readonly fullBytes: Bytes
 }
 
 const constructed = 0x20
 
 /** Parses a series of consecutive DER values. Undefined if the bytes are not valid DER. */
-export function readDer(bytes: Bytes): readonly Der[] | undefined {
+export function parseDer(bytes: Bytes): readonly Der[] | undefined {
   const values: Der[] = []
   for (let at = 0; at < bytes.length; ) {
     const tag = bytes.charCodeAt(at)
@@ -26,7 +26,7 @@ export function readDer(bytes: Bytes): readonly Der[] | undefined {
     }
     const to = from + length
     if (!(to <= bytes.length)) return undefined
-    values.push({ tag, content: bytes.slice(from, to), whole: bytes.slice(at, to) })
+    values.push({ tag, content: bytes.slice(from, to), fullBytes: bytes.slice(at, to) })
     at = to
   }
   return values
@@ -34,16 +34,16 @@ export function readDer(bytes: Bytes): readonly Der[] | undefined {
 
 /** The children of a constructed value, such as a SEQUENCE. Empty for any other value. */
 export function partsOf(value: Der | undefined): readonly Der[] {
-  return value && (value.tag & constructed) !== 0 ? (readDer(value.content) ?? []) : []
+  return value && (value.tag & constructed) !== 0 ? (parseDer(value.content) ?? []) : []
 }
 
 /** Encodes one value from its tag and the concatenated contents. */
 export function der(tag: number, ...contents: readonly Bytes[]): Bytes {
   const content = contents.join('')
-  return String.fromCharCode(tag) + lengthOf(content.length) + content
+  return String.fromCharCode(tag) + encodeLength(content.length) + content
 }
 
-function lengthOf(length: number): Bytes {
+function encodeLength(length: number): Bytes {
   if (length < 0x80) return String.fromCharCode(length)
   const digits: number[] = []
   for (let rest = length; rest > 0; rest = Math.floor(rest / 256)) digits.unshift(rest & 255)

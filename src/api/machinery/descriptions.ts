@@ -7,15 +7,15 @@ export type Descriptions = {
 }
 
 const none: Descriptions = {}
-let read: () => Descriptions | undefined = () => undefined
+let load: () => Descriptions | undefined = () => undefined
 let known: Descriptions | undefined
 
 /**
  * Sets the function that loads the descriptions; the engine's host calls this. Loading is lazy and
  * synchronous, so that the output of `kubectl explain` does not depend on timing.
  */
-export function readDescriptionsWith(reader: () => Descriptions | undefined): void {
-  read = reader
+export function setDescriptionsLoader(loader: () => Descriptions | undefined): void {
+  load = loader
   known = undefined
 }
 
@@ -24,6 +24,6 @@ export function readDescriptionsWith(reader: () => Descriptions | undefined): vo
  * then retries.
  */
 export function descriptions(): Descriptions {
-  known ??= read()
+  known ??= load()
   return known ?? none
 }

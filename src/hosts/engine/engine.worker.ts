@@ -1,7 +1,7 @@
 /// <reference lib="webworker" />
 
 import descriptionsAddress from 'virtual:kubernetes-descriptions'
-import { type Descriptions, readDescriptionsWith } from '../../api/machinery/descriptions'
+import { type Descriptions, setDescriptionsLoader } from '../../api/machinery/descriptions'
 import { PageConnection } from './page-end'
 import type { FromEngine, ToEngine } from './protocol'
 import { Session } from './session'
@@ -15,7 +15,7 @@ declare const self: DedicatedWorkerGlobalScope | SharedWorkerGlobalScope
 type Port = Pick<MessagePort, 'postMessage' | 'onmessage'>
 type Post = (message: FromEngine) => void
 
-readDescriptionsWith(() => {
+setDescriptionsLoader(() => {
   const request = new XMLHttpRequest()
   request.open('GET', descriptionsAddress, false)
   try {

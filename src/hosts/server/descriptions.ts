@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { type Descriptions, readDescriptionsWith } from '../../api/machinery/descriptions'
+import { type Descriptions, setDescriptionsLoader } from '../../api/machinery/descriptions'
 
 /**
  * Lets `kubectl explain` describe fields: from the file beside the built command, or the one that was
@@ -9,7 +9,7 @@ import { type Descriptions, readDescriptionsWith } from '../../api/machinery/des
 export function readDescriptions(): void {
   const file =
     process.env.KUBARIUM_DESCRIPTIONS ?? path.join(import.meta.dirname, 'descriptions.json')
-  readDescriptionsWith(() =>
+  setDescriptionsLoader(() =>
     fs.existsSync(file) ? (JSON.parse(fs.readFileSync(file, 'utf8')) as Descriptions) : undefined,
   )
 }

@@ -1,4 +1,4 @@
-import { undecodable } from '../../api/machinery/decode'
+import { decodeErrorMessage } from '../../api/machinery/decode'
 import { findResource } from '../../api/machinery/discovery'
 import { bodyFormat } from '../../api/machinery/negotiation'
 import { requestInfo } from '../../api/machinery/request-info'
@@ -22,7 +22,7 @@ export function decodedBody(
   const expected = expectedKind(request)
   const fault = (error: string, found?: Kind) => {
     const body = bytes.toString('latin1')
-    return { bodyFault: undecodable({ expected: expected?.kind ?? '', error, found, body }) }
+    return { bodyFault: decodeErrorMessage({ expected: expected?.kind ?? '', error, found, body }) }
   }
   if (format === 'yaml') {
     const parsed = parseYaml(bytes.toString('utf8'))

@@ -10,7 +10,7 @@ import type {
   VolumeMountStatus,
 } from '../../api/generated/core-v1'
 import { extended } from '../../api/kinds/sharing'
-import { isRestarted, mayRestartAll } from '../../api/machinery/container-restart'
+import { containerShouldRestart, mayRestartAll } from '../../api/machinery/container-restart'
 import { formatTime } from '../../api/machinery/time'
 import type { Micros } from '../../sim/time'
 import type { ContainerStatus } from '../runtime/cri'
@@ -248,7 +248,9 @@ function phaseOf(
 }
 
 function comesBack(pod: Pod, container: Container, ended: ContainerStateTerminated): boolean {
-  return ended.reason === restartingAll || isRestarted(pod.spec, container, ended.exitCode)
+  return (
+    ended.reason === restartingAll || containerShouldRestart(pod.spec, container, ended.exitCode)
+  )
 }
 
 function endPhase(mains: readonly ApiContainerStatus[]): string {

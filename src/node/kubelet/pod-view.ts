@@ -1,5 +1,5 @@
 import type { Container, Pod } from '../../api/generated/core-v1'
-import { isRestarted } from '../../api/machinery/container-restart'
+import { containerShouldRestart } from '../../api/machinery/container-restart'
 import type { ContainerStatus, LogLine, PodRuntimeStatus, SandboxStatus } from '../runtime/cri'
 
 /** What the kubelet knows of one container beyond what the runtime tells. */
@@ -113,7 +113,10 @@ export function previousContainer(
 
 /** Whether an exited container starts again. */
 export function restartsAfter(pod: Pod, container: Container, exitCode: number): boolean {
-  return pod.metadata.deletionTimestamp === undefined && isRestarted(pod.spec, container, exitCode)
+  return (
+    pod.metadata.deletionTimestamp === undefined &&
+    containerShouldRestart(pod.spec, container, exitCode)
+  )
 }
 
 /** After a probe has failed there is no exit code yet: policies count, rules do not. */

@@ -3,7 +3,7 @@ import type {
   Container,
   PodStatus,
 } from '../../api/generated/core-v1'
-import { restartAllContainers, restartRule } from '../../api/machinery/container-restart'
+import { findRestartRule, restartAllContainers } from '../../api/machinery/container-restart'
 import { containersOf, initContainersOf, latestContainer, type PodView } from './pod-view'
 
 /** A container's end can call for all containers of its pod to begin anew, in the same sandbox. */
@@ -25,7 +25,7 @@ export function restartsAll(view: PodView): boolean {
     const status = latestContainer(view.runtime, container.name)
     return (
       status?.state === 'exited' &&
-      restartRule(container, status.exitCode)?.action === restartAllContainers
+      findRestartRule(container, status.exitCode)?.action === restartAllContainers
     )
   })
 }

@@ -1,4 +1,4 @@
-import { type Der, oidOf, partsOf, readDer } from '../../api/machinery/der'
+import { type Der, oidOf, parseDer, partsOf } from '../../api/machinery/der'
 import { fromPem } from '../../api/machinery/pem'
 import { type Bytes, textOf } from '../files/bytes'
 
@@ -43,7 +43,7 @@ export const attributeOids = Object.fromEntries(
 /** Parses a PEM certificate. Undefined if the string contains no valid certificate. */
 export function parseCertificate(text: string): X509 | undefined {
   const bytes = fromPem(text, 'CERTIFICATE')
-  const [certificate] = readDer(bytes ?? '') ?? []
+  const [certificate] = parseDer(bytes ?? '') ?? []
   const [info] = partsOf(certificate)
   const parts = partsOf(info)
   const at = parts[0]?.tag === 0xa0 ? 1 : 0
@@ -56,8 +56,8 @@ export function parseCertificate(text: string): X509 | undefined {
       .map(partsOf)
       .find(([id]) => id && oidOf(id.content) === oid)
       ?.at(-1)?.content
-  const [constraints] = readDer(extension('2.5.29.19') ?? '') ?? []
-  const [alternatives] = readDer(extension('2.5.29.17') ?? '') ?? []
+  const [constraints] = parseDer(extension('2.5.29.19') ?? '') ?? []
+  const [alternatives] = parseDer(extension('2.5.29.17') ?? '') ?? []
   return {
     subject: parseDistinguishedName(subject),
     issuer: parseDistinguishedName(issuer),
@@ -68,7 +68,7 @@ export function parseCertificate(text: string): X509 | undefined {
       tag === 0x87 ? [...content].map((char) => char.charCodeAt(0)).join('.') : content,
     ),
     isAuthority: partsOf(constraints)[0]?.content === '\xff',
-    key: key.whole,
+    key: key.fullBytes,
   }
 }
 

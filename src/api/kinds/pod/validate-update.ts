@@ -1,5 +1,5 @@
 import type { Container, Pod, PodSpec, PodStatus, Toleration } from '../../generated/core-v1'
-import { isRestarted, mayRestartAll } from '../../machinery/container-restart'
+import { containerShouldRestart, mayRestartAll } from '../../machinery/container-restart'
 import {
   duplicate,
   type FieldError,
@@ -244,7 +244,7 @@ function checkTransitions(
     before?.forEach(({ name, state }, i) => {
       if (!state?.terminated) return
       const container = containers.find((item) => item.name === name)
-      if (container && isRestarted(spec, container, state.terminated.exitCode)) return
+      if (container && containerShouldRestart(spec, container, state.terminated.exitCode)) return
       if (!now?.some((item) => item.name === name && !item.state?.terminated)) return
       const detail = 'may not be transitioned to non-terminated state'
       errors.push(forbidden(STATUS.child(field).index(i).child('state'), detail))

@@ -1,4 +1,4 @@
-import { rangeText } from '../../../api/machinery/address-range'
+import { formatAddressRange } from '../../../api/machinery/address-range'
 import type { Backend } from '../../../node/network/endpoints'
 import type { KernelNetwork } from '../../../node/network/kernel'
 import { serverText } from '../../../node/network/virtual-servers'
@@ -39,7 +39,9 @@ export function proxyTable(kernel: KernelNetwork, around: Around): NftTable | un
   const local = nodePortAddresses ? toNode : `fib daddr type local ${toNode}`
   const byPort = 'meta l4proto . th dport vmap'
   const unallocated = range
-    ? [`ip daddr ${rangeText(range)} drop comment "Drop traffic to unallocated ClusterIPs"`]
+    ? [
+        `ip daddr ${formatAddressRange(range)} drop comment "Drop traffic to unallocated ClusterIPs"`,
+      ]
     : []
   return {
     family: 'ip',

@@ -1,5 +1,5 @@
 import type { ServicePort } from '../../../api/generated/core-v1'
-import { isInRange, rangeText } from '../../../api/machinery/address-range'
+import { formatAddressRange, isInRange } from '../../../api/machinery/address-range'
 import type { Backend, Place } from '../../../node/network/endpoints'
 import type { RuleTable } from '../../../node/network/rule-table'
 import type { Destination } from '../../../node/network/rules'
@@ -68,7 +68,7 @@ function viewOf(all: readonly Addressed[], place: Place, nodeIp: string): Servic
     all.some((each) => each.isLocal && (each.reach === 'clusterIP') === isInside)
   const [isInsideLocal, isOutsideLocal] = [isLocal(true), isLocal(false)]
   const allowed = all.flatMap((each) => (each.reach === 'balancer' ? (each.allowed ?? []) : []))
-  const ranges = new Map(allowed.map((range) => [rangeText(range), range]))
+  const ranges = new Map(allowed.map((range) => [formatAddressRange(range), range]))
   const cluster = !isInsideLocal || isExposed ? endpoints.near(place) : none
   const local = isInsideLocal || isOutsideLocal ? endpoints.on(place.node) : none
   return {

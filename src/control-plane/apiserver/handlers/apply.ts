@@ -1,5 +1,5 @@
 import { applyConflictStatus } from '../../../api/apply/conflict-status'
-import { afterUpdate, applied, type Writer } from '../../../api/apply/managers'
+import { type FieldWriter, managersAfterUpdate, serverSideApply } from '../../../api/apply/managers'
 import type { Status } from '../../../api/generated/meta-v1'
 import { decodeValue } from '../../../api/machinery/decode-value'
 import { invalidStatus, required } from '../../../api/machinery/field'
@@ -54,7 +54,7 @@ function appliedTo(
   given: {
     readonly request: ResourceRequest
     readonly configuration: KubeObject
-    readonly writer: Writer
+    readonly writer: FieldWriter
   },
 ): Parsed<KubeObject> & { readonly isRead?: boolean } {
   const { request, configuration, writer } = given
@@ -62,10 +62,10 @@ function appliedTo(
   let managers = live.metadata.managedFields ?? []
   if (managers.length === 0) {
     const change = { before: blank(request), after: live, managers }
-    managers = afterUpdate(type, change, { ...writer, manager: beforeFirstApply })
+    managers = managersAfterUpdate(type, change, { ...writer, manager: beforeFirstApply })
   }
   const force = request.query.force === 'true'
-  const result = applied(type, { live, configuration, managers, force }, writer)
+  const result = serverSideApply(type, { live, configuration, managers, force }, writer)
   if (!result.ok) return { ok: false, status: applyConflictStatus(result.conflicts) }
   const object = withManagers(result.object as KubeObject, result.managers)
   return { ok: true, value: object, isRead: true }

@@ -1,4 +1,4 @@
-import { afterUpdate, type Managers, type Writer } from '../../../api/apply/managers'
+import { type FieldWriter, type Managers, managersAfterUpdate } from '../../../api/apply/managers'
 import { goShape } from '../../../api/kinds/go-shape'
 import { findResource } from '../../../api/machinery/discovery'
 import { type StructType, structOfKind } from '../../../api/machinery/schema'
@@ -9,7 +9,7 @@ import type { Backend, ResourceRequest } from './backend'
 const managerLengthMax = 128
 
 /** Who the request says it comes from, or else the program's name. */
-export function writerOf(backend: Backend, request: ResourceRequest): Writer {
+export function writerOf(backend: Backend, request: ResourceRequest): FieldWriter {
   const { resource, info, query } = request
   const { group, version } = resource
   const program = request.request.userAgent?.split('/')[0] || 'unknown'
@@ -20,7 +20,7 @@ export function writerOf(backend: Backend, request: ResourceRequest): Writer {
     apiVersion: group === '' ? version : `${group}/${version}`,
     subresource: request.through ?? info.subresource,
     now: formatTime(backend.env.clock.wall()),
-    foreign: hasStatus ? foreign : undefined,
+    resetField: hasStatus ? foreign : undefined,
   }
 }
 
@@ -47,7 +47,7 @@ export function managedFromBirth(
   if (request.managers) return withManagers(object, request.managers)
   if (!request.query.fieldManager) return object
   const change = { before: blank(request), after: object, managers: [] }
-  const managers = afterUpdate(typeOfRequest(request), change, writerOf(backend, request))
+  const managers = managersAfterUpdate(typeOfRequest(request), change, writerOf(backend, request))
   return withManagers(object, managers)
 }
 
@@ -68,6 +68,6 @@ export function managedOn(
   const managers = after.metadata.managedFields
   if (before === after || !managers?.length || isApply(request)) return after
   const writer = writerOf(backend, request)
-  const next = afterUpdate(typeOfRequest(request), { ...change, managers }, writer)
+  const next = managersAfterUpdate(typeOfRequest(request), { ...change, managers }, writer)
   return next === managers ? after : withManagers(after, next)
 }

@@ -1,7 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { decodeBase64 } from '../../../api/machinery/base64'
 import { type Bytes, fromByteArray, toByteArray } from '../../../api/machinery/bytes'
-import { type Der, der, derOid, partsOf, readDer } from '../../../api/machinery/der'
+import { type Der, der, derOid, parseDer, partsOf } from '../../../api/machinery/der'
 import { pem } from '../../../api/machinery/pem'
 import { formatTime } from '../../../api/machinery/time'
 import type { Micros } from '../../../sim/time'
@@ -40,7 +40,7 @@ export function certificateFor(
   { from, to }: Validity,
   serial: readonly number[],
 ): string | undefined {
-  const [whole] = readDer(decodeBase64(request.replace(/-----[^-]+-----/g, ''))) ?? []
+  const [whole] = parseDer(decodeBase64(request.replace(/-----[^-]+-----/g, ''))) ?? []
   const [version, subject, key] = partsOf(partsOf(whole)[0])
   if (!version || !subject || !key) return undefined
   const signed = sequence(
@@ -50,7 +50,7 @@ export function certificateFor(
     issuer,
     sequence(encodeTime(from), encodeTime(to)),
     sortAttributes(subject),
-    key.whole,
+    key.fullBytes,
     extensions,
   )
   const signature = ''.padEnd(signatureBytes, fromByteArray(sha256(toByteArray(signed))))

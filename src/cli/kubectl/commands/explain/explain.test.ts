@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { readDescriptionsWith } from '../../../../api/machinery/descriptions'
+import { setDescriptionsLoader } from '../../../../api/machinery/descriptions'
 import { scenario } from '../../../../testing/scenario/scenario'
 import { workstationAt } from '../../../../testing/workstation/workstation'
 
@@ -17,10 +17,10 @@ const { type } = workstationAt(lab)
 const explain = (words: string) => type(`kubectl explain ${words}`).stdout
 
 beforeAll(() => {
-  readDescriptionsWith(() => (isThere ? texts : undefined))
+  setDescriptionsLoader(() => (isThere ? texts : undefined))
   lab.boot()
 })
-afterAll(() => readDescriptionsWith(() => undefined))
+afterAll(() => setDescriptionsLoader(() => undefined))
 
 it('describes once the texts can be read', () => {
   expect(explain('cronjob')).toContain('DESCRIPTION:\n    <empty>\n')

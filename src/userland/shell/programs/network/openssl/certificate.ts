@@ -1,4 +1,4 @@
-import { der, derOid, partsOf, readDer } from '../../../../../api/machinery/der'
+import { der, derOid, parseDer, partsOf } from '../../../../../api/machinery/der'
 import { fromPem } from '../../../../../api/machinery/pem'
 import type { Micros } from '../../../../../sim/time'
 import {
@@ -87,20 +87,20 @@ export interface Request {
 }
 
 export function readRequest(text: string): Request | undefined {
-  const [whole] = readDer(fromPem(text, 'CERTIFICATE REQUEST') ?? '') ?? []
+  const [whole] = parseDer(fromPem(text, 'CERTIFICATE REQUEST') ?? '') ?? []
   const [info, , signature] = partsOf(whole)
   const [, subject, key] = partsOf(info)
   if (!info || !subject || !key || !signature) return undefined
-  const isSigned = isSignedBy(info.whole, signature.content.slice(1), key.whole)
-  return { subject: parseDistinguishedName(subject), key: key.whole, isSigned }
+  const isSigned = isSignedBy(info.fullBytes, signature.content.slice(1), key.fullBytes)
+  return { subject: parseDistinguishedName(subject), key: key.fullBytes, isSigned }
 }
 
 /** Whether the authority's key has signed the certificate. */
 export function isIssuedBy(text: string, authority: X509): boolean {
-  const [whole] = readDer(fromPem(text, 'CERTIFICATE') ?? '') ?? []
+  const [whole] = parseDer(fromPem(text, 'CERTIFICATE') ?? '') ?? []
   const [info, , signature] = partsOf(whole)
   const read = parseCertificate(text)
   if (!info || !signature || !read) return false
   const isNamed = JSON.stringify(read.issuer) === JSON.stringify(authority.subject)
-  return isNamed && isSignedBy(info.whole, signature.content.slice(1), authority.key)
+  return isNamed && isSignedBy(info.fullBytes, signature.content.slice(1), authority.key)
 }

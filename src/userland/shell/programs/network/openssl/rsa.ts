@@ -1,5 +1,5 @@
 import { sha256 } from '@noble/hashes/sha2.js'
-import { der, derOid, partsOf, readDer } from '../../../../../api/machinery/der'
+import { der, derOid, parseDer, partsOf } from '../../../../../api/machinery/der'
 import { fromPem } from '../../../../../api/machinery/pem'
 import { type Bytes, toByteArray } from '../../../../files/bytes'
 import { primes } from './primes'
@@ -80,9 +80,9 @@ export function newKey(random: (bound: number) => number): Bytes {
 
 /** From the text of a key, in either form. */
 export function readKey(text: string): RsaKey | undefined {
-  const [whole] = readDer(fromPem(text, 'PRIVATE KEY') ?? '') ?? []
+  const [whole] = parseDer(fromPem(text, 'PRIVATE KEY') ?? '') ?? []
   const parts = partsOf(whole)
-  const inner = parts[2]?.tag === 0x04 ? partsOf(readDer(parts[2].content)?.[0]) : parts
+  const inner = parts[2]?.tag === 0x04 ? partsOf(parseDer(parts[2].content)?.[0]) : parts
   const [, modulus, , secret] = inner
   if (!modulus || !secret) return undefined
   return { modulus: numberOf(modulus.content), secret: numberOf(secret.content) }
@@ -95,8 +95,8 @@ export function publicKey({ modulus }: Pick<RsaKey, 'modulus'>): Bytes {
 
 /** The modulus in a public key's value. */
 export function modulusOf(key: Bytes): bigint {
-  const bits = partsOf(readDer(key)?.[0])[1]
-  const [modulus] = partsOf(readDer(bits?.content.slice(1) ?? '')?.[0])
+  const bits = partsOf(parseDer(key)?.[0])[1]
+  const [modulus] = partsOf(parseDer(bits?.content.slice(1) ?? '')?.[0])
   return numberOf(modulus?.content ?? '')
 }
 
