@@ -1,7 +1,7 @@
 // The API server's discovery documents, legacy and aggregated: k8s.io/apiserver's
 // `endpoints/discovery`.
 import discoveryData from '../data/discovery.json'
-import { type Endpoint, negotiate } from './negotiation'
+import { type EndpointKind, negotiate } from './negotiation'
 import type { RequestInfo } from './request-info'
 
 /** One served resource, as discovery lists it: `metav1.APIResource`. */
@@ -73,7 +73,7 @@ export function findResource(
  * Classifies a request for content negotiation. Only resources with the verb `get` can be returned
  * as a Table or as partial metadata; reviews, bindings and evictions cannot.
  */
-export function endpointOf(info: RequestInfo): Endpoint {
+export function endpointKindOf(info: RequestInfo): EndpointKind {
   if (!info.isResource) return 'discovery'
   const found = findResource(info.group, info.version, info.resource, info.subresource)
   return found?.verbs.includes('get') ? 'resource' : 'plain'
@@ -93,7 +93,7 @@ interface DiscoveryRequest {
  * The two roots also have an aggregated form. Undefined for any other path. A trailing slash is
  * allowed.
  */
-export function discoveryAnswer(
+export function discoveryResponse(
   request: DiscoveryRequest,
 ): { readonly contentType: string; readonly body: object } | undefined {
   const parts = request.path.split('/').filter((part) => part !== '')
@@ -108,11 +108,11 @@ export function discoveryAnswer(
   const body =
     root === 'apis' && group !== undefined && group === request.without
       ? undefined
-      : plainAnswer(parts, request, root, group, version)
+      : legacyDocument(parts, request, root, group, version)
   return body === undefined ? undefined : { contentType: 'application/json', body }
 }
 
-function plainAnswer(
+function legacyDocument(
   parts: readonly string[],
   { serverAddress, without }: DiscoveryRequest,
   root?: string,
@@ -140,8 +140,8 @@ function apiVersions(serverAddress: string): object {
   }
 }
 
-function apiGroupList(without: string | undefined): object {
-  const groups = API_GROUPS.slice(1).filter(({ name }) => name !== without)
+function apiGroupList(excludedGroup: string | undefined): object {
+  const groups = API_GROUPS.slice(1).filter(({ name }) => name !== excludedGroup)
   return { kind: 'APIGroupList', apiVersion: 'v1', groups: groups.map(groupEntry) }
 }
 
@@ -182,13 +182,13 @@ function resourceEntry(resource: ApiResource, name: string): object {
 function aggregatedList(
   isCore: boolean,
   version: 'v2' | 'v2beta1',
-  without: string | undefined,
+  excludedGroup: string | undefined,
 ): object {
   return {
     kind: 'APIGroupDiscoveryList',
     apiVersion: `apidiscovery.k8s.io/${version}`,
     metadata: {},
-    items: API_GROUPS.filter(({ name }) => (name === '') === isCore && name !== without).map(
+    items: API_GROUPS.filter(({ name }) => (name === '') === isCore && name !== excludedGroup).map(
       (group) => ({
         metadata: isCore ? {} : { name: group.name },
         versions: group.versions.map((entry) => ({

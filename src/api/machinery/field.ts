@@ -166,12 +166,12 @@ function fieldErrorBody(error: FieldError): string {
     case 'InternalError':
       break
     default:
-      text += `: ${badValueText(error.badValue)}`
+      text += `: ${formatBadValue(error.badValue)}`
   }
   return error.detail === '' ? text : `${text}: ${error.detail}`
 }
 
-function badValueText(value: unknown): string {
+function formatBadValue(value: unknown): string {
   return typeof value === 'string' ? goQuote(value) : goJson(value)
 }
 
@@ -184,7 +184,7 @@ export function fieldErrorText(error: FieldError): string {
  * Joins messages as `errors.NewAggregate` does: duplicates are dropped, and more than one is
  * printed as `[a, b]`.
  */
-function aggregateText(messages: readonly string[]): string {
+function aggregateMessages(messages: readonly string[]): string {
   const unique = [...new Set(messages)]
   return unique.length === 1 ? unique[0]! : `[${unique.join(', ')}]`
 }
@@ -207,7 +207,8 @@ export function invalidStatus(
     apiVersion: 'v1',
     metadata: {},
     status: 'Failure',
-    message: errors.length === 0 ? head : `${head}: ${aggregateText(errors.map(fieldErrorText))}`,
+    message:
+      errors.length === 0 ? head : `${head}: ${aggregateMessages(errors.map(fieldErrorText))}`,
     reason: 'Invalid',
     details: {
       ...(name === '' ? undefined : { name }),

@@ -2,7 +2,7 @@ import type { LabelSelector } from '../generated/meta-v1'
 import { compareText } from './go-text'
 
 /** Formats a label selector as the generated `String` method of `metav1.LabelSelector` does. */
-export function selectorAsGo({ matchLabels, matchExpressions }: LabelSelector): string {
+export function formatSelectorAsGo({ matchLabels, matchExpressions }: LabelSelector): string {
   const labels = Object.entries(matchLabels ?? {})
     .sort((a, b) => compareText(a[0], b[0]))
     .map(([key, value]) => `${key}: ${value},`)

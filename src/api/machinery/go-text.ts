@@ -22,8 +22,8 @@ export function goQuote(text: string): string {
   if (/^[ !#-[\]-~]*$/.test(text)) return `"${text}"`
   let out = '"'
   for (const char of text) {
-    const known = ESCAPES[char]
-    if (known !== undefined) out += known
+    const escaped = ESCAPES[char]
+    if (escaped !== undefined) out += escaped
     else if (!UNPRINTABLE.test(char)) out += char
     else out += escapeCode(char.codePointAt(0)!)
   }

@@ -14,7 +14,7 @@ export function fnv1a32(text: string, seed = 0x811c9dc5): number {
   return hash >>> 0
 }
 
-const SAFE = 'bcdfghjklmnpqrstvwxz2456789'
+const SAFE_ALPHABET = 'bcdfghjklmnpqrstvwxz2456789'
 
 /**
  * Maps the decimal digits of a number to Kubernetes' vowel-free alphabet, as in the suffix of a
@@ -22,7 +22,8 @@ const SAFE = 'bcdfghjklmnpqrstvwxz2456789'
  */
 export function safeEncode(value: number): string {
   let out = ''
-  for (const digit of String(value)) out += SAFE[digit.charCodeAt(0) % SAFE.length]
+  for (const digit of String(value))
+    out += SAFE_ALPHABET[digit.charCodeAt(0) % SAFE_ALPHABET.length]
   return out
 }
 
@@ -33,17 +34,17 @@ export function safeEncode(value: number): string {
  */
 export function templateHash(template: unknown, collisionCount?: number): string {
   const parts: string[] = []
-  render(template, parts)
+  serialize(template, parts)
   let hash = fnv1a32(parts.join(''))
   if (collisionCount !== undefined) hash = fnv1a32(`\0${collisionCount}`, hash)
   return safeEncode(hash)
 }
 
-function render(value: unknown, out: string[]): void {
+function serialize(value: unknown, out: string[]): void {
   if (Array.isArray(value)) {
     out.push('[')
     for (const item of value) {
-      render(item, out)
+      serialize(item, out)
       out.push(',')
     }
     out.push(']')
@@ -53,7 +54,7 @@ function render(value: unknown, out: string[]): void {
     for (const key of Object.keys(object).sort(compareText)) {
       if (object[key] === undefined || object[key] === null) continue
       out.push(JSON.stringify(key), ':')
-      render(object[key], out)
+      serialize(object[key], out)
       out.push(',')
     }
     out.push('}')

@@ -6,16 +6,16 @@ import type { PodSpec } from '../generated/core-v1'
  */
 export function hostPortsOf({ initContainers, containers }: PodSpec): string[] {
   const ports: string[] = []
-  const take = (container: (typeof containers)[number]) => {
+  const addPorts = (container: (typeof containers)[number]) => {
     if (!container.ports) return
     for (const { hostPort, protocol = 'TCP', hostIP } of container.ports) {
       if (hostPort) ports.push(`${protocol}/${hostIP || anyAddress}/${hostPort}`)
     }
   }
   for (const container of initContainers ?? []) {
-    if (container.restartPolicy === 'Always') take(container)
+    if (container.restartPolicy === 'Always') addPorts(container)
   }
-  for (const container of containers) take(container)
+  for (const container of containers) addPorts(container)
   return ports
 }
 
@@ -25,8 +25,8 @@ const anyAddress = '0.0.0.0'
  * Whether two host ports conflict, as in the scheduler's `HostPortInfo.CheckConflict`. One port can
  * be bound on several addresses, but `0.0.0.0` conflicts with all of them.
  */
-export function hostPortsConflict(wanted: string, used: string): boolean {
-  const [protocol, ip, port] = wanted.split('/')
+export function hostPortsConflict(requested: string, used: string): boolean {
+  const [protocol, ip, port] = requested.split('/')
   const [usedProtocol, usedIp, usedPort] = used.split('/')
   if (protocol !== usedProtocol || port !== usedPort) return false
   return ip === usedIp || ip === anyAddress || usedIp === anyAddress

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { hasTag, isOfficialImage, offeredTags } from './image-tags'
+import { hasTag, isOfficialImage, suggestedTags } from './image-tags'
 
 describe('official images', () => {
   it.each(['nginx', 'busybox', 'postgres', 'hello-world', 'centos'])(
@@ -14,7 +14,7 @@ describe('official images', () => {
     (name) => {
       expect(isOfficialImage(name)).toBe(false)
       expect(hasTag(name, 'latest')).toBe(false)
-      expect(offeredTags(name)).toEqual([])
+      expect(suggestedTags(name)).toEqual([])
     },
   )
 
@@ -43,13 +43,13 @@ describe('official images', () => {
   })
 
   it('suggests tags that exist, newest first', () => {
-    expect(offeredTags('nginx', 5)).toEqual(['latest', '1.31', '1.30', '1.29', '1.31-alpine'])
-    expect(offeredTags('node', 5)).toEqual(['latest', '26', '25', '26-alpine', '26-slim'])
-    expect(offeredTags('ubuntu', 3)).toEqual(['latest', '26.10', '26.04'])
+    expect(suggestedTags('nginx', 5)).toEqual(['latest', '1.31', '1.30', '1.29', '1.31-alpine'])
+    expect(suggestedTags('node', 5)).toEqual(['latest', '26', '25', '26-alpine', '26-slim'])
+    expect(suggestedTags('ubuntu', 3)).toEqual(['latest', '26.10', '26.04'])
     for (const name of ['nginx', 'redis', 'mysql', 'busybox', 'php', 'debian', 'traefik']) {
-      const offered = offeredTags(name)
-      expect(offered.length).toBeGreaterThan(3)
-      for (const tag of offered) expect([name, tag, hasTag(name, tag)]).toEqual([name, tag, true])
+      const suggested = suggestedTags(name)
+      expect(suggested.length).toBeGreaterThan(3)
+      for (const tag of suggested) expect([name, tag, hasTag(name, tag)]).toEqual([name, tag, true])
     }
   })
 })

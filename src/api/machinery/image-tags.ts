@@ -5,32 +5,32 @@ import officialImages from '../data/official-images.json'
  * `versions`, and `flavours` can follow after hyphens. `1.27.0~5` means 1.27.0 to 1.27.5, `3~5,8`
  * means 3, 4, 5 and 8, and `#` matches a date or a build number.
  */
-interface TagFacts {
+interface ImageTags {
   readonly versions: string
   readonly flavours?: string
   /** The small flavours, such as `alpine` and `slim`, in which the newest version is available. */
   readonly small?: string
 }
 
-const facts = officialImages as { readonly [image: string]: TagFacts }
+const tagsByImage = officialImages as { readonly [image: string]: ImageTags }
 
 /** Ranges of a trailing number, keyed by the prefix before that number: `1.27.` for `1.27.0~5`. */
 type Ranges = ReadonlyMap<string, readonly (readonly [first: number, last: number])[]>
 
-interface Words {
-  readonly plain: ReadonlySet<string>
+interface TagPatterns {
+  readonly literals: ReadonlySet<string>
   readonly ranges: Ranges
 }
 
 /** An image with at least this many major versions is usually tagged by its major version alone. */
-const majorsMany = 6
+const manyMajorVersions = 6
 
 /**
  * Whether a name is one of Docker Hub's official images, the only images without a namespace:
  * `nginx` is, `ngnix` is not.
  */
 export function isOfficialImage(name: string): boolean {
-  return Object.hasOwn(facts, name)
+  return Object.hasOwn(tagsByImage, name)
 }
 
 /**
@@ -38,25 +38,25 @@ export function isOfficialImage(name: string): boolean {
  * every combination of them is accepted.
  */
 export function hasTag(name: string, tag: string): boolean {
-  const known = isOfficialImage(name) ? facts[name] : undefined
-  if (!known) return false
+  const image = isOfficialImage(name) ? tagsByImage[name] : undefined
+  if (!image) return false
   const [version = '', ...flavours] = tag.split('-')
-  if (!covers(known.versions, version)) return false
-  return flavours.every((flavour) => covers(known.flavours ?? '', flavour))
+  if (!matchesPatterns(image.versions, version)) return false
+  return flavours.every((flavour) => matchesPatterns(image.flavours ?? '', flavour))
 }
 
 /**
  * The tags to suggest for an official image: `latest` if it exists, the newest versions in short
  * form, then the small flavours of the newest version. Empty if the image is not official.
  */
-export function offeredTags(name: string, max = 12): string[] {
-  const known = isOfficialImage(name) ? facts[name] : undefined
-  if (!known) return []
-  const versions = shortVersions(known.versions)
-  const small = known.small?.split(' ') ?? []
+export function suggestedTags(name: string, max = 12): string[] {
+  const image = isOfficialImage(name) ? tagsByImage[name] : undefined
+  if (!image) return []
+  const versions = shortVersions(image.versions)
+  const small = image.small?.split(' ') ?? []
   const newest = versions[0]
   const flavoured = newest === undefined ? [] : small.map((flavour) => `${newest}-${flavour}`)
-  const named = covers(known.versions, 'latest') ? ['latest'] : []
+  const named = matchesPatterns(image.versions, 'latest') ? ['latest'] : []
   const rest = versions.slice(0, Math.max(0, max - named.length - flavoured.length))
   return [...named, ...rest, ...flavoured]
 }
@@ -66,13 +66,15 @@ export function offeredTags(name: string, max = 12): string[] {
  * for `latest`. Falls back to the version in the tag. Undefined if the image is not official or no
  * version is found.
  */
-export function versionOf(name: string, tag: string): string | undefined {
-  const known = isOfficialImage(name) ? facts[name] : undefined
-  if (!known) return undefined
-  const asked = /^\d+(\.\d+)*/.exec(tag)?.[0]
-  const versions = allVersions(known.versions)
-  const meant = versions.filter((v) => !asked || v === asked || v.startsWith(`${asked}.`))
-  return meant.sort((a, b) => newestFirst(a, b) || b.length - a.length)[0] ?? asked
+export function resolveImageVersion(name: string, tag: string): string | undefined {
+  const image = isOfficialImage(name) ? tagsByImage[name] : undefined
+  if (!image) return undefined
+  const requested = /^\d+(\.\d+)*/.exec(tag)?.[0]
+  const versions = allVersions(image.versions)
+  const matching = versions.filter(
+    (v) => !requested || v === requested || v.startsWith(`${requested}.`),
+  )
+  return matching.sort((a, b) => newestFirst(a, b) || b.length - a.length)[0] ?? requested
 }
 
 /**
@@ -82,7 +84,7 @@ export function versionOf(name: string, tag: string): string | undefined {
 function shortVersions(text: string): string[] {
   const versions = allVersions(text).sort(newestFirst)
   const majors = versions.filter((version) => !version.includes('.'))
-  if (majors.length >= majorsMany) return majors
+  if (majors.length >= manyMajorVersions) return majors
   const minors = new Map<string, string>()
   for (const version of versions) {
     const minor = /^\d+\.\d+/.exec(version)?.[0]
@@ -92,8 +94,8 @@ function shortVersions(text: string): string[] {
 }
 
 function allVersions(text: string): string[] {
-  const { plain, ranges } = readWords(text)
-  const versions = [...plain].filter((word) => /^\d+(\.\d+)*$/.test(word))
+  const { literals, ranges } = parsePatterns(text)
+  const versions = [...literals].filter((token) => /^\d+(\.\d+)*$/.test(token))
   for (const [prefix, spans] of ranges) {
     if (!/^(\d+\.)*$/.test(prefix)) continue
     for (const [first, last] of spans) {
@@ -109,23 +111,23 @@ function newestFirst(a: string, b: string): number {
   return 0
 }
 
-function covers(text: string, word: string): boolean {
-  const { plain, ranges } = readWords(text)
-  if (plain.has(word) || plain.has(word.replace(/\d{5,}/g, '#'))) return true
-  const number = /(?<!\d)(0|[1-9]\d*)$/.exec(word)?.[0]
+function matchesPatterns(text: string, token: string): boolean {
+  const { literals, ranges } = parsePatterns(text)
+  if (literals.has(token) || literals.has(token.replace(/\d{5,}/g, '#'))) return true
+  const number = /(?<!\d)(0|[1-9]\d*)$/.exec(token)?.[0]
   if (number === undefined) return false
-  const spans = ranges.get(word.slice(0, -number.length)) ?? []
+  const spans = ranges.get(token.slice(0, -number.length)) ?? []
   return spans.some(([first, last]) => first <= Number(number) && Number(number) <= last)
 }
 
-function readWords(text: string): Words {
-  const plain = new Set<string>()
+function parsePatterns(text: string): TagPatterns {
+  const literals = new Set<string>()
   const ranges = new Map<string, (readonly [number, number])[]>()
-  for (const word of text.split(' ')) {
-    const match = /^(.*?)((?:\d+(?:~\d+)?,)*\d+(?:~\d+)?)$/.exec(word)
+  for (const token of text.split(' ')) {
+    const match = /^(.*?)((?:\d+(?:~\d+)?,)*\d+(?:~\d+)?)$/.exec(token)
     // A trailing number with a leading zero, as in `24.04`, is a literal and not a range.
     if (!match || /^0\d/.test(match[2] as string)) {
-      plain.add(word)
+      literals.add(token)
       continue
     }
     const spans = (match[2] as string).split(',').map((span): [number, number] => {
@@ -135,5 +137,5 @@ function readWords(text: string): Words {
     const prefix = match[1] as string
     ranges.set(prefix, [...(ranges.get(prefix) ?? []), ...spans])
   }
-  return { plain, ranges }
+  return { literals, ranges }
 }

@@ -7,9 +7,9 @@ export function parseIpv6(text: string): readonly number[] | undefined {
   const halves = text.split('::')
   if (halves.length > 2) return undefined
   const groups = halves.map((half) => (half === '' ? [] : half.split(':')))
-  const given = groups.flat()
-  if (given.some((group) => !/^[\da-f]{1,4}$/i.test(group))) return undefined
-  const missing = 8 - given.length
+  const explicit = groups.flat()
+  if (explicit.some((group) => !/^[\da-f]{1,4}$/i.test(group))) return undefined
+  const missing = 8 - explicit.length
   if (halves.length === 1 ? missing !== 0 : missing < 1) return undefined
   const [first = [], last = []] = groups
   const all = halves.length === 1 ? first : [...first, ...Array<string>(missing).fill('0'), ...last]
@@ -28,7 +28,7 @@ export function formatIpv6(numbers: readonly number[]): string {
     if (end - at > length) [from, length] = [at, end - at]
     at = Math.max(at, end - 1)
   }
-  const texts = numbers.map((number) => number.toString(16))
-  if (length < 2) return texts.join(':')
-  return `${texts.slice(0, from).join(':')}::${texts.slice(from + length).join(':')}`
+  const groups = numbers.map((number) => number.toString(16))
+  if (length < 2) return groups.join(':')
+  return `${groups.slice(0, from).join(':')}::${groups.slice(from + length).join(':')}`
 }

@@ -5,7 +5,7 @@ type Container = { [key: string]: unknown } | unknown[]
 
 const OPERATIONS = new Set(['add', 'remove', 'replace', 'move', 'copy', 'test'])
 
-type JsonPatched =
+type JsonPatchResult =
   | { readonly ok: true; readonly value: unknown }
   /**
    * `malformed`: the body is not a JSON patch (400). `inapplicable`: an operation cannot be applied
@@ -20,7 +20,7 @@ export const JSON_PATCH_OPERATIONS_MAX = 10_000
  * Applies an RFC 6902 patch without mutating the document. Containers along the changed paths are
  * copied, and the rest is shared. A pointer can address only own properties.
  */
-export function applyJsonPatch(document: unknown, patch: unknown): JsonPatched {
+export function applyJsonPatch(document: unknown, patch: unknown): JsonPatchResult {
   if (!Array.isArray(patch)) {
     const error = 'json: cannot unmarshal object into Go value of type jsonpatch.Patch'
     return { ok: false, fault: 'malformed', error }
@@ -52,16 +52,16 @@ function applyOperation(
       error: `${op} operation does not apply: doc is missing from path: ${from}: missing value`,
     }
   }
-  if (path === '') return rootOperation(document, operation)
-  let copy = copyAlong(document, path)
-  if (copy !== undefined && op === 'move' && from !== undefined) copy = copyAlong(copy, from)
+  if (path === '') return applyAtRoot(document, operation)
+  let copy = copyAlongPath(document, path)
+  if (copy !== undefined && op === 'move' && from !== undefined) copy = copyAlongPath(copy, from)
   if (copy === undefined) {
     return {
       error: `${op} operation does not apply: doc is missing path: "${path}": missing value`,
     }
   }
-  const [fault] = applyPatch(copy, [operation])
-  if (fault !== null && fault !== undefined) return { error: fault.message }
+  const [failure] = applyPatch(copy, [operation])
+  if (failure !== null && failure !== undefined) return { error: failure.message }
   return { value: op === 'test' ? document : copy }
 }
 
@@ -79,13 +79,15 @@ function kindOf(operation: unknown): string {
   return typeof op === 'string' ? op : 'unknown'
 }
 
-function rootOperation(
+function applyAtRoot(
   document: unknown,
   operation: Operation,
 ): { value: unknown } | { error: string } {
   if (operation.op === 'add' || operation.op === 'replace') return { value: operation.value }
-  const [fault] = applyPatch({ '': document }, [{ ...operation, path: '/' }])
-  return fault === null || fault === undefined ? { value: document } : { error: fault.message }
+  const [failure] = applyPatch({ '': document }, [{ ...operation, path: '/' }])
+  return failure === null || failure === undefined
+    ? { value: document }
+    : { error: failure.message }
 }
 
 function tokensOf(pointer: string): string[] {
@@ -114,7 +116,7 @@ function hasOwnToken(value: unknown, token: string): boolean {
  * Copies every container on the path to a JSON pointer's target. Undefined if the target's parent
  * does not exist.
  */
-function copyAlong(document: unknown, pointer: string): unknown {
+function copyAlongPath(document: unknown, pointer: string): unknown {
   if (typeof document !== 'object' || document === null) return undefined
   const tokens = tokensOf(pointer)
   const last = tokens.pop()

@@ -29,7 +29,7 @@ export const DEPTH_MAX = 256
 /** The API server's default size limit for request bodies: 3 MiB. */
 export const BODY_LENGTH_MAX = 3 * 1024 * 1024
 
-class SyntaxFault {
+class JsonSyntaxError {
   readonly message: string
   constructor(message: string) {
     this.message = message
@@ -47,10 +47,10 @@ export function parseJson(text: string, limits: JsonLimits = {}): ParsedJson {
   }
   const parser = new Parser(text, limits.depthMax ?? DEPTH_MAX)
   try {
-    return { ok: true, value: parser.document(), duplicates: parser.duplicates }
-  } catch (fault) {
-    if (fault instanceof SyntaxFault) return { ok: false, error: fault.message }
-    throw fault
+    return { ok: true, value: parser.parseDocument(), duplicates: parser.duplicates }
+  } catch (error) {
+    if (error instanceof JsonSyntaxError) return { ok: false, error: error.message }
+    throw error
   }
 }
 
@@ -73,126 +73,128 @@ class Parser {
   readonly #text: string
   readonly #depthMax: number
   readonly #path: (string | number)[] = []
-  #at = 0
+  #position = 0
 
   constructor(text: string, depthMax: number) {
     this.#text = text
     this.#depthMax = depthMax
   }
 
-  document(): unknown {
-    this.#space()
-    const value = this.#value(0)
-    this.#space()
-    if (this.#at < this.#text.length) this.#fail('after top-level value')
+  parseDocument(): unknown {
+    this.#skipWhitespace()
+    const value = this.#parseValue(0)
+    this.#skipWhitespace()
+    if (this.#position < this.#text.length) this.#fail('after top-level value')
     return value
   }
 
-  #space(): void {
+  #skipWhitespace(): void {
     for (;;) {
-      const code = this.#text.charCodeAt(this.#at)
+      const code = this.#text.charCodeAt(this.#position)
       if (code !== 0x20 && code !== 0x0a && code !== 0x0d && code !== 0x09) return
-      this.#at += 1
+      this.#position += 1
     }
   }
 
-  #fail(where: string): never {
-    const code = this.#text.codePointAt(this.#at)
-    if (code === undefined) throw new SyntaxFault('unexpected end of JSON input')
-    throw new SyntaxFault(`invalid character ${quoteChar(String.fromCodePoint(code))} ${where}`)
+  #fail(context: string): never {
+    const code = this.#text.codePointAt(this.#position)
+    if (code === undefined) throw new JsonSyntaxError('unexpected end of JSON input')
+    throw new JsonSyntaxError(
+      `invalid character ${quoteChar(String.fromCodePoint(code))} ${context}`,
+    )
   }
 
-  #value(depth: number): unknown {
-    switch (this.#text[this.#at]) {
+  #parseValue(depth: number): unknown {
+    switch (this.#text[this.#position]) {
       case '{':
         if (depth === this.#depthMax) this.#fail('exceeded max depth')
-        return this.#object(depth)
+        return this.#parseObject(depth)
       case '[':
         if (depth === this.#depthMax) this.#fail('exceeded max depth')
-        return this.#array(depth)
+        return this.#parseArray(depth)
       case '"':
         return this.#string()
       case 't':
-        return this.#literal('true', true)
+        return this.#parseLiteral('true', true)
       case 'f':
-        return this.#literal('false', false)
+        return this.#parseLiteral('false', false)
       case 'n':
-        return this.#literal('null', null)
+        return this.#parseLiteral('null', null)
       default:
-        return this.#number()
+        return this.#parseNumber()
     }
   }
 
-  #literal<T>(word: string, value: T): T {
+  #parseLiteral<T>(word: string, value: T): T {
     for (let i = 1; i < word.length; i++) {
-      this.#at += 1
-      if (this.#text[this.#at] !== word[i]) {
+      this.#position += 1
+      if (this.#text[this.#position] !== word[i]) {
         this.#fail(`in literal ${word} (expecting ${quoteChar(word[i]!)})`)
       }
     }
-    this.#at += 1
+    this.#position += 1
     return value
   }
 
-  #number(): number {
-    const start = this.#at
+  #parseNumber(): number {
+    const start = this.#position
     const text = this.#text
-    if (text[this.#at] === '-') {
-      this.#at += 1
-      if (!this.#digit()) this.#fail('in numeric literal')
-    } else if (!this.#digit()) {
+    if (text[this.#position] === '-') {
+      this.#position += 1
+      if (!this.#isAtDigit()) this.#fail('in numeric literal')
+    } else if (!this.#isAtDigit()) {
       this.#fail('looking for beginning of value')
     }
-    if (text[this.#at] === '0') this.#at += 1
-    else this.#digits()
-    if (text[this.#at] === '.') {
-      this.#at += 1
-      if (!this.#digit()) this.#fail('after decimal point in numeric literal')
-      this.#digits()
+    if (text[this.#position] === '0') this.#position += 1
+    else this.#skipDigits()
+    if (text[this.#position] === '.') {
+      this.#position += 1
+      if (!this.#isAtDigit()) this.#fail('after decimal point in numeric literal')
+      this.#skipDigits()
     }
-    if (text[this.#at] === 'e' || text[this.#at] === 'E') {
-      this.#at += 1
-      if (text[this.#at] === '+' || text[this.#at] === '-') this.#at += 1
-      if (!this.#digit()) this.#fail('in exponent of numeric literal')
-      this.#digits()
+    if (text[this.#position] === 'e' || text[this.#position] === 'E') {
+      this.#position += 1
+      if (text[this.#position] === '+' || text[this.#position] === '-') this.#position += 1
+      if (!this.#isAtDigit()) this.#fail('in exponent of numeric literal')
+      this.#skipDigits()
     }
-    return Number(text.slice(start, this.#at))
+    return Number(text.slice(start, this.#position))
   }
 
-  #digit(): boolean {
-    const code = this.#text.charCodeAt(this.#at)
+  #isAtDigit(): boolean {
+    const code = this.#text.charCodeAt(this.#position)
     return code >= 0x30 && code <= 0x39
   }
 
-  #digits(): void {
-    while (this.#digit()) this.#at += 1
+  #skipDigits(): void {
+    while (this.#isAtDigit()) this.#position += 1
   }
 
   #string(): string {
-    const start = this.#at + 1
+    const start = this.#position + 1
     let escaped = false
     for (;;) {
-      this.#at += 1
-      const code = this.#text.charCodeAt(this.#at)
+      this.#position += 1
+      const code = this.#text.charCodeAt(this.#position)
       if (code === 0x22) break
       if (Number.isNaN(code) || code < 0x20) this.#fail('in string literal')
       if (code === 0x5c) {
         escaped = true
-        this.#escape()
+        this.#skipEscape()
       }
     }
-    const raw = this.#text.slice(start, this.#at)
-    this.#at += 1
+    const raw = this.#text.slice(start, this.#position)
+    this.#position += 1
     return escaped ? (JSON.parse(`"${raw}"`) as string) : raw
   }
 
-  #escape(): void {
-    this.#at += 1
-    const char = this.#text[this.#at]
+  #skipEscape(): void {
+    this.#position += 1
+    const char = this.#text[this.#position]
     if (char === 'u') {
       for (let i = 0; i < 4; i++) {
-        this.#at += 1
-        if (!/^[0-9a-fA-F]$/.test(this.#text[this.#at] ?? '')) {
+        this.#position += 1
+        if (!/^[0-9a-fA-F]$/.test(this.#text[this.#position] ?? '')) {
           this.#fail('in \\u hexadecimal character escape')
         }
       }
@@ -201,57 +203,58 @@ class Parser {
     }
   }
 
-  #array(depth: number): unknown[] {
+  #parseArray(depth: number): unknown[] {
     const items: unknown[] = []
-    this.#at += 1
-    this.#space()
-    if (this.#text[this.#at] === ']') {
-      this.#at += 1
+    this.#position += 1
+    this.#skipWhitespace()
+    if (this.#text[this.#position] === ']') {
+      this.#position += 1
       return items
     }
     for (;;) {
       this.#path.push(items.length)
-      this.#space()
-      items.push(this.#value(depth + 1))
+      this.#skipWhitespace()
+      items.push(this.#parseValue(depth + 1))
       this.#path.pop()
-      this.#space()
-      const char = this.#text[this.#at]
+      this.#skipWhitespace()
+      const char = this.#text[this.#position]
       if (char !== ',' && char !== ']') this.#fail('after array element')
-      this.#at += 1
+      this.#position += 1
       if (char === ']') return items
     }
   }
 
-  #object(depth: number): { [key: string]: unknown } {
+  #parseObject(depth: number): { [key: string]: unknown } {
     const object: { [key: string]: unknown } = {}
-    this.#at += 1
-    this.#space()
-    if (this.#text[this.#at] === '}') {
-      this.#at += 1
+    this.#position += 1
+    this.#skipWhitespace()
+    if (this.#text[this.#position] === '}') {
+      this.#position += 1
       return object
     }
     for (;;) {
-      this.#space()
-      if (this.#text[this.#at] !== '"') this.#fail('looking for beginning of object key string')
+      this.#skipWhitespace()
+      if (this.#text[this.#position] !== '"')
+        this.#fail('looking for beginning of object key string')
       const key = this.#string()
-      this.#space()
-      if (this.#text[this.#at] !== ':') this.#fail('after object key')
-      this.#at += 1
-      this.#space()
+      this.#skipWhitespace()
+      if (this.#text[this.#position] !== ':') this.#fail('after object key')
+      this.#position += 1
+      this.#skipWhitespace()
       this.#path.push(key)
-      if (Object.hasOwn(object, key)) this.duplicates.push(pathText(this.#path))
-      setOwn(object, key, this.#value(depth + 1))
+      if (Object.hasOwn(object, key)) this.duplicates.push(formatPath(this.#path))
+      setOwn(object, key, this.#parseValue(depth + 1))
       this.#path.pop()
-      this.#space()
-      const char = this.#text[this.#at]
+      this.#skipWhitespace()
+      const char = this.#text[this.#position]
       if (char !== ',' && char !== '}') this.#fail('after object key:value pair')
-      this.#at += 1
+      this.#position += 1
       if (char === '}') return object
     }
   }
 }
 
-function pathText(path: readonly (string | number)[]): string {
+function formatPath(path: readonly (string | number)[]): string {
   let text = ''
   for (const part of path) {
     if (typeof part === 'number') text += `[${part}]`

@@ -25,7 +25,7 @@ const SYMBOLS = new Set(['(', ')', ',', '!', '!=', '=', '==', '>', '<'])
  * Splits a label selector into tokens: apimachinery's `labels.Lexer`. The last token is always
  * `end`.
  */
-export function labelTokens(text: string): readonly Token[] {
+export function tokenizeLabelSelector(text: string): readonly Token[] {
   const tokens: Token[] = []
   let at = 0
   while (at < text.length) {

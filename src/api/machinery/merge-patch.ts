@@ -17,16 +17,16 @@ export function applyMergePatch(target: unknown, patch: unknown): unknown {
   let out: { [key: string]: unknown } | undefined
   for (const key of Object.keys(patch)) {
     const change = patch[key]
-    const isThere = Object.hasOwn(base, key)
+    const exists = Object.hasOwn(base, key)
     if (change === null || change === undefined) {
-      if (!isThere) continue
+      if (!exists) continue
       out ??= { ...base }
       delete out[key]
       continue
     }
-    const before = isThere ? base[key] : undefined
+    const before = exists ? base[key] : undefined
     const after = applyMergePatch(before, change)
-    if (isThere && after === before) continue
+    if (exists && after === before) continue
     out ??= { ...base }
     setOwn(out, key, after)
   }

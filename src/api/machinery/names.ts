@@ -8,7 +8,7 @@ import { formatIpv4, parseCidr } from './ipv4'
 
 type Messages = readonly string[]
 
-const FINE: Messages = []
+const NO_ERRORS: Messages = []
 
 const LABEL = '[a-z0-9]([-a-z0-9]*[a-z0-9])?'
 const SUBDOMAIN = `${LABEL}(\\.${LABEL})*`
@@ -20,17 +20,17 @@ const CONFIG_KEY = '[-._a-zA-Z0-9]+'
 const HTTP_HEADER = '[-A-Za-z0-9]+'
 const PERCENT = '[0-9]+%'
 
-const LABEL_PATTERN = whole(LABEL)
-const SUBDOMAIN_PATTERN = whole(SUBDOMAIN)
-const LABEL_1035_PATTERN = whole(LABEL_1035)
-const WILDCARD_PATTERN = whole(WILDCARD)
-const QUALIFIED_PATTERN = whole(QUALIFIED)
-const LABEL_VALUE_PATTERN = whole(LABEL_VALUE)
-const CONFIG_KEY_PATTERN = whole(CONFIG_KEY)
-const HTTP_HEADER_PATTERN = whole(HTTP_HEADER)
-const PERCENT_PATTERN = whole(PERCENT)
+const LABEL_PATTERN = anchored(LABEL)
+const SUBDOMAIN_PATTERN = anchored(SUBDOMAIN)
+const LABEL_1035_PATTERN = anchored(LABEL_1035)
+const WILDCARD_PATTERN = anchored(WILDCARD)
+const QUALIFIED_PATTERN = anchored(QUALIFIED)
+const LABEL_VALUE_PATTERN = anchored(LABEL_VALUE)
+const CONFIG_KEY_PATTERN = anchored(CONFIG_KEY)
+const HTTP_HEADER_PATTERN = anchored(HTTP_HEADER)
+const PERCENT_PATTERN = anchored(PERCENT)
 
-function whole(pattern: string): RegExp {
+function anchored(pattern: string): RegExp {
   return new RegExp(`^${pattern}$`)
 }
 
@@ -98,9 +98,9 @@ export function byteLength(text: string): number {
  * Validates a string's length and format. `pattern` must match only ASCII, so that the length of a
  * match equals its length in bytes.
  */
-function check(text: string, max: number, pattern: RegExp, message: string): Messages {
+function validateFormat(text: string, max: number, pattern: RegExp, message: string): Messages {
   const matches = pattern.test(text)
-  if (matches && text.length <= max) return FINE
+  if (matches && text.length <= max) return NO_ERRORS
   const tooLong = byteLength(text) > max
   return [...(tooLong ? [maxLengthMessage(max)] : []), ...(matches ? [] : [message])]
 }
@@ -110,14 +110,14 @@ function check(text: string, max: number, pattern: RegExp, message: string): Mes
  * volumes and namespaces.
  */
 export function isDNS1123Label(text: string): Messages {
-  return check(text, 63, LABEL_PATTERN, LABEL_MESSAGE)
+  return validateFormat(text, 63, LABEL_PATTERN, LABEL_MESSAGE)
 }
 
 /**
  * Validates an RFC 1123 subdomain of at most 253 characters, as used for the names of most objects.
  */
 export function isDNS1123Subdomain(text: string): Messages {
-  return check(text, 253, SUBDOMAIN_PATTERN, SUBDOMAIN_MESSAGE)
+  return validateFormat(text, 253, SUBDOMAIN_PATTERN, SUBDOMAIN_MESSAGE)
 }
 
 /**
@@ -125,7 +125,7 @@ export function isDNS1123Subdomain(text: string): Messages {
  * feature gate `RelaxedServiceNameValidation`.
  */
 export function isDNS1035Label(text: string): Messages {
-  return check(text, 63, LABEL_1035_PATTERN, LABEL_1035_MESSAGE)
+  return validateFormat(text, 63, LABEL_1035_PATTERN, LABEL_1035_MESSAGE)
 }
 
 /** Validates a wildcard subdomain, such as `*.example.com`. */
@@ -134,7 +134,12 @@ export function isWildcardDNS1123Subdomain(text: string): Messages {
     "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, " +
     "which must consist of lower case alphanumeric characters, '-' or '.' " +
     'and end with an alphanumeric character'
-  return check(text, 253, WILDCARD_PATTERN, regexMessage(message, WILDCARD, ['*.example.com']))
+  return validateFormat(
+    text,
+    253,
+    WILDCARD_PATTERN,
+    regexMessage(message, WILDCARD, ['*.example.com']),
+  )
 }
 
 /** Validates the key of a label, annotation, taint or node selector, such as `example.com/name`. */
@@ -160,13 +165,13 @@ export function isQualifiedName(text: string): Messages {
   if (name === '') messages.push('name part must be non-empty')
   else if (byteLength(name) > 63) messages.push(`name part ${maxLengthMessage(63, 'bytes')}`)
   if (!QUALIFIED_PATTERN.test(name)) messages.push(`name part ${QUALIFIED_MESSAGE}`)
-  return messages.length === 0 ? FINE : messages
+  return messages.length === 0 ? NO_ERRORS : messages
 }
 
 /** Validates a label value. The empty string is valid. */
 export function isValidLabelValue(text: string): Messages {
   const matches = LABEL_VALUE_PATTERN.test(text)
-  if (matches && text.length <= 63) return FINE
+  if (matches && text.length <= 63) return NO_ERRORS
   const tooLong = byteLength(text) > 63
   return [
     ...(tooLong ? [maxLengthMessage(63, 'bytes')] : []),
@@ -180,7 +185,7 @@ export function isValidPortNum(port: number): Messages {
 }
 
 export function isInRange(value: number, min: number, max: number): Messages {
-  return value >= min && value <= max ? FINE : [`must be between ${min} and ${max}, inclusive`]
+  return value >= min && value <= max ? NO_ERRORS : [`must be between ${min} and ${max}, inclusive`]
 }
 
 /**
@@ -227,8 +232,8 @@ function isFourPartDecimal(text: string): boolean {
   return parts === 4 && value >= 0
 }
 
-const NO_IP = ['must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)']
-const NO_CIDR = ['must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)']
+const INVALID_IP = ['must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)']
+const INVALID_CIDR = ['must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)']
 
 /**
  * Detects an IPv4 address such as `010.9.8.7`, which Go's older parsers accepted and v1.36 rejects.
@@ -240,12 +245,12 @@ function hasLeadingZeros(text: string): boolean {
 
 export function isValidIP(text: string): Messages {
   const family = ipFamily(text)
-  if (family === 4) return FINE
-  if (family === undefined) return hasLeadingZeros(text) ? ['must not have leading 0s'] : NO_IP
-  return isMapped(text) ? ['must not be an IPv4-mapped IPv6 address'] : FINE
+  if (family === 4) return NO_ERRORS
+  if (family === undefined) return hasLeadingZeros(text) ? ['must not have leading 0s'] : INVALID_IP
+  return isIpv4Mapped(text) ? ['must not be an IPv4-mapped IPv6 address'] : NO_ERRORS
 }
 
-function isMapped(text: string): boolean {
+function isIpv4Mapped(text: string): boolean {
   return ipaddr.IPv6.parse(text).isIPv4MappedAddress()
 }
 
@@ -253,15 +258,15 @@ function isMapped(text: string): boolean {
 export function isValidCIDR(text: string): Messages {
   const [address = '', bits = '', ...rest] = text.split('/')
   const family = ipFamily(address)
-  const isLoose = family === undefined && hasLeadingZeros(address)
+  const isLegacyIpv4 = family === undefined && hasLeadingZeros(address)
   const bitsMax = family === 6 ? 128 : 32
-  if (rest.length > 0 || !/^\d{1,3}$/.test(bits) || Number(bits) > bitsMax) return NO_CIDR
-  if (isLoose || (family !== undefined && /^0\d/.test(bits))) {
+  if (rest.length > 0 || !/^\d{1,3}$/.test(bits) || Number(bits) > bitsMax) return INVALID_CIDR
+  if (isLegacyIpv4 || (family !== undefined && /^0\d/.test(bits))) {
     return ['must not have leading 0s in IP or prefix length']
   }
-  if (family === undefined) return NO_CIDR
-  if (family === 6 && isMapped(address)) return ['must not have an IPv4-mapped IPv6 address']
-  if (networkOf(text) === canonicalIP(address)) return FINE
+  if (family === undefined) return INVALID_CIDR
+  if (family === 6 && isIpv4Mapped(address)) return ['must not have an IPv4-mapped IPv6 address']
+  if (networkOf(text) === canonicalIP(address)) return NO_ERRORS
   return ['must not have bits set beyond the prefix length']
 }
 
@@ -286,7 +291,7 @@ export function canonicalCIDR(text: string): string {
 }
 
 export function isValidPercent(text: string): Messages {
-  if (PERCENT_PATTERN.test(text)) return FINE
+  if (PERCENT_PATTERN.test(text)) return NO_ERRORS
   return [
     regexMessage(
       "a valid percent string must be a numeric string followed by an ending '%'",
@@ -297,7 +302,7 @@ export function isValidPercent(text: string): Messages {
 }
 
 export function isHTTPHeaderName(text: string): Messages {
-  if (HTTP_HEADER_PATTERN.test(text)) return FINE
+  if (HTTP_HEADER_PATTERN.test(text)) return NO_ERRORS
   return [
     regexMessage(
       "a valid HTTP header must consist of alphanumeric characters or '-'",
@@ -310,7 +315,7 @@ export function isHTTPHeaderName(text: string): Messages {
 /** Validates the name of an environment variable: any printable ASCII characters except `=`. */
 export function isRelaxedEnvVarName(text: string): Messages {
   if (text === '') return ['environment variable name must be non-empty']
-  if (/^[ -<>-~]+$/.test(text)) return FINE
+  if (/^[ -<>-~]+$/.test(text)) return NO_ERRORS
   return [
     'a valid environment variable name must consist only of printable ASCII characters ' +
       "other than '='",
@@ -319,7 +324,7 @@ export function isRelaxedEnvVarName(text: string): Messages {
 
 /** Validates a key of a ConfigMap or Secret. */
 export function isConfigMapKey(text: string): Messages {
-  const messages = check(
+  const messages = validateFormat(
     text,
     253,
     CONFIG_KEY_PATTERN,
@@ -336,5 +341,5 @@ export function isConfigMapKey(text: string): Messages {
 function dotPrefixMessages(text: string): Messages {
   if (text === '.') return ["must not be '.'"]
   if (text === '..') return ["must not be '..'"]
-  return text.startsWith('..') ? ["must not start with '..'"] : FINE
+  return text.startsWith('..') ? ["must not start with '..'"] : NO_ERRORS
 }

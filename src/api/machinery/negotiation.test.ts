@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { acceptRefusal, bodyFormat, type Negotiated, negotiate } from './negotiation'
+import { bodyFormat, type NegotiatedFormat, negotiate, notAcceptableStatus } from './negotiation'
 
 const table = 'as=Table;g=meta.k8s.io;v=v1'
 const protobuf = 'application/vnd.kubernetes.protobuf'
 
 describe('content negotiation', () => {
-  it.each<[string | undefined, Partial<Negotiated> | undefined]>([
+  it.each<[string | undefined, Partial<NegotiatedFormat> | undefined]>([
     [undefined, { format: 'json' }],
     ['*/*', { format: 'json' }],
     ['application/*', { format: 'json' }],
@@ -23,15 +23,15 @@ describe('content negotiation', () => {
     ['application/yaml;stream=watch,application/json;stream=watch', { format: 'json' }],
     ['text/html', undefined],
     [`${protobuf};${table}`, undefined],
-  ])('%s', (accept, wanted) => {
-    if (wanted === undefined) expect(negotiate(accept)).toBeUndefined()
-    else expect(negotiate(accept)).toMatchObject(wanted)
+  ])('%s', (accept, expected) => {
+    if (expected === undefined) expect(negotiate(accept)).toBeUndefined()
+    else expect(negotiate(accept)).toMatchObject(expected)
   })
 
   it('does not transform the responses of plain endpoints, such as errors and reviews', () => {
     const accept = `application/json;${table},application/yaml`
     expect(negotiate(accept, 'plain')).toMatchObject({ format: 'yaml' })
-    expect(acceptRefusal(`application/json;${table}`, 'other', 'plain')).toMatchObject({
+    expect(notAcceptableStatus(`application/json;${table}`, 'other', 'plain')).toMatchObject({
       code: 406,
       reason: 'NotAcceptable',
     })
@@ -39,10 +39,10 @@ describe('content negotiation', () => {
 
   it('lists the streaming media types when it rejects a watch', () => {
     const streams = `application/json;stream=watch, ${protobuf};stream=watch`
-    expect(acceptRefusal('application/yaml', 'watch', 'resource')?.message).toBe(
+    expect(notAcceptableStatus('application/yaml', 'watch', 'resource')?.message).toBe(
       `only the following media types are accepted: ${streams}`,
     )
-    expect(acceptRefusal(`${protobuf};stream=watch`, 'watch', 'resource')).toBeUndefined()
+    expect(notAcceptableStatus(`${protobuf};stream=watch`, 'watch', 'resource')).toBeUndefined()
   })
 
   it('derives the body format from the content type', () => {

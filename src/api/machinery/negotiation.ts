@@ -17,7 +17,7 @@ const streamFormats: readonly Format[] = ['json', 'protobuf']
 /** A conversion of the response that the client requests with `as=` in the Accept header. */
 export type Transform = 'Table' | 'PartialObjectMetadata' | 'PartialObjectMetadataList'
 
-export interface Negotiated {
+export interface NegotiatedFormat {
   readonly format: Format
   /** The requested conversion. Undefined if the object is returned unconverted. */
   readonly transform?: Transform
@@ -35,16 +35,16 @@ export interface Negotiated {
  * The conversions that an endpoint supports: Tables and partial metadata (`resource`), aggregated
  * discovery (`discovery`), or none (`plain`).
  */
-export type Endpoint = 'resource' | 'discovery' | 'plain'
+export type EndpointKind = 'resource' | 'discovery' | 'plain'
 
-interface Clause {
+interface AcceptClause {
   readonly type: string
   readonly subtype: string
   readonly quality: number
   readonly parameters: ReadonlyMap<string, string>
 }
 
-const json: Negotiated = { format: 'json' }
+const defaultFormat: NegotiatedFormat = { format: 'json' }
 
 /**
  * Chooses the response format from an Accept header. Undefined if the client accepts none that the
@@ -52,22 +52,26 @@ const json: Negotiated = { format: 'json' }
  */
 export function negotiate(
   accept: string | undefined,
-  endpoint: Endpoint = 'resource',
-): Negotiated | undefined {
-  if (!accept) return json
-  for (const clause of clausesOf(accept)) {
+  endpoint: EndpointKind = 'resource',
+): NegotiatedFormat | undefined {
+  if (!accept) return defaultFormat
+  for (const clause of parseAccept(accept)) {
     for (const format of formats) {
       const [type, subtype] = mediaTypes[format].split('/')
       const isAny = clause.type === '*' && clause.subtype === '*'
       const isOfType = clause.type === type && [subtype, '*'].includes(clause.subtype)
-      const found = isAny || isOfType ? accepted(format, clause, endpoint) : undefined
+      const found = isAny || isOfType ? matchClause(format, clause, endpoint) : undefined
       if (found) return found
     }
   }
   return undefined
 }
 
-function accepted(format: Format, clause: Clause, endpoint: Endpoint): Negotiated | undefined {
+function matchClause(
+  format: Format,
+  clause: AcceptClause,
+  endpoint: EndpointKind,
+): NegotiatedFormat | undefined {
   const { parameters } = clause
   const stream = parameters.get('stream')
   if (stream && (stream !== 'watch' || !streamFormats.includes(format))) return undefined
@@ -76,9 +80,11 @@ function accepted(format: Format, clause: Clause, endpoint: Endpoint): Negotiate
   const [group = '', version = '', kind = ''] = ['g', 'v', 'as'].map((key) => parameters.get(key))
   if (group + version + kind === '') return { format, isPretty }
   if (endpoint === 'discovery') {
-    const isKnown = version === 'v2' || version === 'v2beta1'
+    const isSupportedVersion = version === 'v2' || version === 'v2beta1'
     const isAggregated = group === 'apidiscovery.k8s.io' && kind === 'APIGroupDiscoveryList'
-    return isKnown && isAggregated ? { format, isPretty, aggregated: version } : undefined
+    return isSupportedVersion && isAggregated
+      ? { format, isPretty, aggregated: version }
+      : undefined
   }
   const isMeta = group === 'meta.k8s.io' && (version === 'v1' || version === 'v1beta1')
   if (endpoint !== 'resource' || !isMeta) return undefined
@@ -97,7 +103,7 @@ export function preferredType<T extends string>(
   accept: string | undefined,
   types: readonly T[],
 ): T | undefined {
-  for (const clause of clausesOf(accept || '*/*')) {
+  for (const clause of parseAccept(accept || '*/*')) {
     const found = types.find((candidate) => {
       const [type, subtype] = candidate.split('/')
       return [type, '*'].includes(clause.type) && [subtype, '*'].includes(clause.subtype)
@@ -111,8 +117,8 @@ export function preferredType<T extends string>(
  * Parses an Accept header into clauses, sorted by preference: higher quality first, and specific
  * types before wildcards.
  */
-function clausesOf(accept: string): Clause[] {
-  const clauses: Clause[] = []
+function parseAccept(accept: string): AcceptClause[] {
+  const clauses: AcceptClause[] = []
   for (const part of accept.split(',')) {
     const [range = '', ...rest] = part.split(';')
     const [type = '', subtype = type === '*' ? '*' : '', ...more] = range.trim().split('/')
@@ -131,7 +137,7 @@ function clausesOf(accept: string): Clause[] {
   return clauses
 }
 
-function isPreferred(a: Clause, b: Clause): boolean {
+function isPreferred(a: AcceptClause, b: AcceptClause): boolean {
   if (a.quality > b.quality) return true
   return (a.type !== '*' && b.type === '*') || (a.subtype !== '*' && b.subtype === '*')
 }
@@ -151,35 +157,35 @@ export function mediaType(contentType: string): string {
   return contentType.split(';', 1)[0]!.trim().toLowerCase()
 }
 
-const all = Object.values(mediaTypes)
-const streams = streamFormats.map((format) => `${mediaTypes[format]};stream=watch`)
+const allMediaTypes = Object.values(mediaTypes)
+const streamMediaTypes = streamFormats.map((format) => `${mediaTypes[format]};stream=watch`)
 
 /**
  * The 406 Status for a resource request whose Accept header cannot be satisfied; undefined if it
  * can. As in the API server, the route first needs one of its media types by name, or the full
  * wildcard. Only then are the parameters checked.
  */
-export function acceptRefusal(
+export function notAcceptableStatus(
   accept: string,
   verb: 'list' | 'watch' | 'other',
-  endpoint: Endpoint,
+  endpoint: EndpointKind,
 ): Status | undefined {
   const isStream = verb === 'watch'
   const negotiated = negotiate(accept, endpoint)
-  const produced = verb === 'other' ? all : [...all, ...streams]
+  const produced = verb === 'other' ? allMediaTypes : [...allMediaTypes, ...streamMediaTypes]
   const ranges = accept.split(',').map((part) => part.split(';', 1)[0]!.trim())
   if (!ranges.some((range) => range === '*/*' || produced.includes(range))) {
     const message = `406: Not Acceptable\n\nAvailable representations: ${produced.join(', ')}`
     return failure(406, 'NotAcceptable', message, {})
   }
   if (negotiated && (!isStream || streamFormats.includes(negotiated.format))) return undefined
-  const list = (negotiated ? streams : all).join(', ')
+  const list = (negotiated ? streamMediaTypes : allMediaTypes).join(', ')
   return failure(406, 'NotAcceptable', `only the following media types are accepted: ${list}`)
 }
 
 /** The 415 Status for a request body with an unsupported content type. */
 export function unsupportedBodyStatus(): Status {
-  const list = all.join(', ')
+  const list = allMediaTypes.join(', ')
   const message = `the body of the request was in an unknown format - accepted media types include: ${list}`
   return failure(415, 'UnsupportedMediaType', message)
 }

@@ -4,7 +4,7 @@ import type { Node, NodeSelectorRequirement, NodeSelectorTerm, PodSpec } from '.
 
 const integer = /^-?\d+$/
 
-function requirementHolds(
+function matchesRequirement(
   requirement: NodeSelectorRequirement,
   value: string | undefined,
 ): boolean {
@@ -37,13 +37,13 @@ export function nodeMatchesTerm(node: Node, term: NodeSelectorTerm): boolean {
   const labels = node.metadata.labels ?? {}
   const labelOf = (key: string) => (Object.hasOwn(labels, key) ? labels[key] : undefined)
   return (
-    matchExpressions.every((r) => requirementHolds(r, labelOf(r.key))) &&
-    matchFields.every((r) => r.key === 'metadata.name' && requirementHolds(r, node.metadata.name))
+    matchExpressions.every((r) => matchesRequirement(r, labelOf(r.key))) &&
+    matchFields.every((r) => r.key === 'metadata.name' && matchesRequirement(r, node.metadata.name))
   )
 }
 
 /** Whether a node matches a pod's `nodeSelector` and its required node affinity. */
-export function nodeFitsPod(node: Node, spec: PodSpec): boolean {
+export function matchesNodeAffinity(node: Node, spec: PodSpec): boolean {
   const labels = node.metadata.labels ?? {}
   for (const [key, value] of Object.entries(spec.nodeSelector ?? {})) {
     if (!Object.hasOwn(labels, key) || labels[key] !== value) return false

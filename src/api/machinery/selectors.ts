@@ -1,7 +1,7 @@
 // Label selectors and field selectors: apimachinery's `labels` and `fields` packages.
 import type { LabelSelector } from '../generated/meta-v1'
 import { goQuote } from './go-text'
-import { labelTokens, type Token } from './label-lexer'
+import { type Token, tokenizeLabelSelector } from './label-lexer'
 import { isQualifiedName, isValidLabelValue } from './names'
 
 export type Labels = { readonly [key: string]: string }
@@ -44,7 +44,7 @@ function attempt<T>(parse: () => T): Selection<T> {
  * messages of `labels.Parse`.
  */
 export function parseLabelSelector(text: string): Selection<Requirements> {
-  return attempt(() => new LabelParser(labelTokens(text)).parse())
+  return attempt(() => new LabelParser(tokenizeLabelSelector(text)).parse())
 }
 
 class LabelParser {

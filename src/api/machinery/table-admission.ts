@@ -6,7 +6,7 @@ import type {
   ValidatingAdmissionPolicyBinding,
   ValidatingWebhookConfiguration,
 } from '../generated/admissionregistration-v1'
-import { selectorAsGo } from './go-selector'
+import { formatSelectorAsGo } from './go-selector'
 import { AGE, age, integer, NAME, type Printer, printer, text } from './table-column'
 
 const UNSET = '<unset>'
@@ -56,7 +56,7 @@ const POLICY_BINDING = printer<ValidatingAdmissionPolicyBinding | MutatingAdmiss
   ],
   (binding, now) => {
     const { name, namespace, selector } = binding.spec?.paramRef ?? {}
-    const chosen = selector ? selectorAsGo(selector) : UNSET
+    const chosen = selector ? formatSelectorAsGo(selector) : UNSET
     return [
       binding.metadata.name,
       binding.spec?.policyName ?? '',

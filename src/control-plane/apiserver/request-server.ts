@@ -1,5 +1,5 @@
 import { gatewayGroup } from '../../api/gateway-group'
-import { discoveryAnswer } from '../../api/machinery/discovery'
+import { discoveryResponse } from '../../api/machinery/discovery'
 import { openApiDocument, openApiIndex, swaggerDocument } from '../../api/machinery/openapi'
 import { isTrue, type RequestInfo, requestInfo } from '../../api/machinery/request-info'
 import {
@@ -149,7 +149,7 @@ export class RequestServer implements Service {
     const accept = request.accept
     const without = this.#hasGateways ? undefined : gatewayGroup
     const asked = { path, serverAddress, without }
-    const answer = discoveryAnswer(accept ? { ...asked, accept } : asked)
+    const answer = discoveryResponse(accept ? { ...asked, accept } : asked)
     if (answer) {
       if (request.method !== 'GET') return refused(methodNotAllowedStatus())
       const body = gitVersion && path === '/version' ? { ...answer.body, gitVersion } : answer.body

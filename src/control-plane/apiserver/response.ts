@@ -1,5 +1,5 @@
 import type { ListMeta } from '../../api/generated/meta-v1'
-import { type Negotiated, negotiate } from '../../api/machinery/negotiation'
+import { type NegotiatedFormat, negotiate } from '../../api/machinery/negotiation'
 import { partial } from '../../api/machinery/partial-metadata'
 import { type IncludeObject, tableOf } from '../../api/machinery/table'
 import type { KubeObject } from '../../api/object'
@@ -7,7 +7,7 @@ import type { ApiResponse, WatchEvent } from '../../client/request'
 import type { ResourceRequest } from './handlers/backend'
 
 /** What the Accept header turns an answer into. */
-function transformOf(request: ResourceRequest): Negotiated['transform'] {
+function transformOf(request: ResourceRequest): NegotiatedFormat['transform'] {
   const { accept } = request.request
   return accept ? negotiate(accept)?.transform : undefined
 }

@@ -1,9 +1,9 @@
 import type { ServerResponse } from 'node:http'
-import { endpointOf } from '../../api/machinery/discovery'
+import { endpointKindOf } from '../../api/machinery/discovery'
 import {
   type Format,
   mediaTypes,
-  type Negotiated,
+  type NegotiatedFormat,
   negotiate,
   preferredType,
 } from '../../api/machinery/negotiation'
@@ -48,7 +48,7 @@ export function sendAnswer(response: ServerResponse, request: ApiRequest, api: A
     sendOpenApi(response, request, api.body as Plain)
     return
   }
-  const endpoint = endpointOf(requestInfo(request.method, request.path, request.query))
+  const endpoint = endpointKindOf(requestInfo(request.method, request.path, request.query))
   const wanted = negotiate(request.accept, status < 400 ? endpoint : 'plain') ?? { format: 'json' }
   const { format, content } = encoded(api.body, wanted, isForPeople(request))
   const given = headers['Content-Type']
@@ -81,7 +81,11 @@ interface Encoded {
 }
 
 /** What has no protobuf form goes out as JSON. */
-function encoded(body: unknown, { format, isPretty }: Negotiated, forPeople: boolean): Encoded {
+function encoded(
+  body: unknown,
+  { format, isPretty }: NegotiatedFormat,
+  forPeople: boolean,
+): Encoded {
   const binary = format === 'protobuf' ? writeProtobuf(body as Plain) : undefined
   if (binary) return { format, content: binary }
   if (format === 'yaml') return { format, content: toYaml(written(body)) }

@@ -1,6 +1,6 @@
 import type { Node, Pod, Taint } from '../../api/generated/core-v1'
 import { hostPortsConflict, hostPortsOf } from '../../api/machinery/host-ports'
-import { nodeFitsPod } from '../../api/machinery/node-selector'
+import { matchesNodeAffinity } from '../../api/machinery/node-selector'
 import { mustQuantity, quantityMilliValue, quantityValue } from '../../api/machinery/quantity'
 import { tolerates } from '../../api/machinery/toleration'
 import { containersOf, initContainersOf, isSidecar } from './pod-view'
@@ -132,7 +132,7 @@ function misplaced(
   pod: Pod,
   portsAreFree: () => boolean = () => true,
 ): Rejection | undefined {
-  if (!nodeFitsPod(node, pod.spec)) {
+  if (!matchesNodeAffinity(node, pod.spec)) {
     return failed('NodeAffinity', "node(s) didn't match Pod's node affinity/selector")
   }
   if (!portsAreFree()) {

@@ -1,4 +1,4 @@
-import { versionOf } from '../../api/machinery/image-tags'
+import { resolveImageVersion } from '../../api/machinery/image-tags'
 import type { FileList } from '../files/build'
 import { alpine } from './bases/alpine'
 import { type Base, imageTree, once } from './bases/base'
@@ -92,7 +92,7 @@ function tagOf(name: string, text: string, newest = '1.0.0'): Tag {
   return {
     text,
     // Only official images have lists of their versions, and names without a slash.
-    version: (name.includes('/') ? undefined : versionOf(name, text)) ?? inTag ?? newest,
+    version: (name.includes('/') ? undefined : resolveImageVersion(name, text)) ?? inTag ?? newest,
     has: (flavour) => parts.some((part) => part.replace(/[\d.]+$/, '') === flavour),
   }
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { offeredTags } from '../../api/machinery/image-tags'
+import { suggestedTags } from '../../api/machinery/image-tags'
 import { seconds } from '../../sim/time'
 import { ImageComputer } from '../../testing/image-computer'
 import { networkPrograms } from '../shell/programs/network'
@@ -34,7 +34,7 @@ describe('an image', () => {
     '%s starts, and either serves, waits or ends well',
     (repository) => {
       const name = repository.replace('docker.io/library/', '')
-      const tag = ['latest', '1.0', ...offeredTags(name)].find(
+      const tag = ['latest', '1.0', ...suggestedTags(name)].find(
         (one) => findImage(repository, one).ok,
       )
       const found = findImage(repository, tag ?? '')

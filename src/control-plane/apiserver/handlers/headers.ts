@@ -1,8 +1,8 @@
 import type { Status } from '../../../api/generated/meta-v1'
-import { endpointOf } from '../../../api/machinery/discovery'
+import { endpointKindOf } from '../../../api/machinery/discovery'
 import {
-  acceptRefusal,
   bodyFormat,
+  notAcceptableStatus,
   unsupportedBodyStatus,
 } from '../../../api/machinery/negotiation'
 import { badRequestStatus } from '../../../api/machinery/status'
@@ -16,7 +16,7 @@ export function headerRefusal({ request, info }: ResourceRequest): Status | unde
   const { accept, contentType, method, body, bodyFault } = request
   if (accept) {
     const verb = info.verb === 'list' || info.verb === 'watch' ? info.verb : 'other'
-    const refusal = acceptRefusal(accept, verb, endpointOf(info))
+    const refusal = notAcceptableStatus(accept, verb, endpointKindOf(info))
     if (refusal) return refusal
   }
   if (contentType && method !== 'PATCH' && method !== 'GET') {

@@ -3,7 +3,7 @@
 import type { DaemonSet, DaemonSetStatus } from '../../../api/generated/apps-v1'
 import type { Node, Pod, PodSpec, Toleration } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
-import { nodeFitsPod } from '../../../api/machinery/node-selector'
+import { matchesNodeAffinity } from '../../../api/machinery/node-selector'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { tolerates } from '../../../api/machinery/toleration'
 import { DAEMONSETS } from '../../../api/resources'
@@ -117,7 +117,7 @@ const ineligible: Placement = { shouldRun: false, shouldContinueRunning: false }
  */
 export function placement(spec: PodSpec, node: Node): Placement {
   if (spec.nodeName && spec.nodeName !== node.metadata.name) return ineligible
-  if ((spec.nodeSelector || spec.affinity) && !nodeFitsPod(node, spec)) return ineligible
+  if ((spec.nodeSelector || spec.affinity) && !matchesNodeAffinity(node, spec)) return ineligible
   const { taints } = node.spec
   if (!taints) return eligible
   const tolerations = spec.tolerations ?? []

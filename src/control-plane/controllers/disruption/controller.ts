@@ -3,7 +3,7 @@ import type {
   PodDisruptionBudget,
   PodDisruptionBudgetStatus,
 } from '../../../api/generated/policy-v1'
-import { selectorAsGo } from '../../../api/machinery/go-selector'
+import { formatSelectorAsGo } from '../../../api/machinery/go-selector'
 import { selectorMatches } from '../../../api/machinery/selectors'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { controllerOf, keyOf } from '../../../api/object'
@@ -104,7 +104,7 @@ class DisruptionController {
   }
 
   #recordUnmanagedPodsEvent(pdb: PodDisruptionBudget): void {
-    const selector = selectorAsGo(pdb.spec.selector ?? {})
+    const selector = formatSelectorAsGo(pdb.spec.selector ?? {})
     const text = [
       `Pods selected by this PodDisruptionBudget (selector: ${selector}) were found to be unmanaged.`,
       'As a result, the status of the PDB cannot be calculated correctly, which may result in undefined behavior.',

@@ -4,7 +4,7 @@ import type {
   HorizontalPodAutoscalerStatus,
   MetricSpec,
 } from '../../../api/generated/autoscaling-v2'
-import { selectorAsGo } from '../../../api/machinery/go-selector'
+import { formatSelectorAsGo } from '../../../api/machinery/go-selector'
 
 export type SizePlan =
   | { readonly type: 'resize'; readonly to: number; readonly reason: string }
@@ -72,7 +72,7 @@ export function metricFailure(
   }
   if (metric.external) {
     const { name, selector } = metric.external.metric
-    const selectorText = selector ? selectorAsGo(selector) : 'nil'
+    const selectorText = selector ? formatSelectorAsGo(selector) : 'nil'
     const cause = `the server could not find the requested resource (get ${name}.external.metrics.k8s.io)`
     const message = `unable to get external metric ${namespace}/${name}/${selectorText}: unable to fetch metrics from external metrics API: ${cause}`
     const detail = metric.external.target.averageValue

@@ -1,5 +1,5 @@
 import type { NodeSelectorTerm, Pod } from '../../../api/generated/core-v1'
-import { nodeFitsPod, nodeMatchesTerm } from '../../../api/machinery/node-selector'
+import { matchesNodeAffinity, nodeMatchesTerm } from '../../../api/machinery/node-selector'
 import { proportional, type Rejection, type SchedulerPlugin } from '../framework'
 
 function requiredTerms(pod: Pod): readonly NodeSelectorTerm[] | undefined {
@@ -50,7 +50,7 @@ export const nodeAffinity: SchedulerPlugin = {
     if (!hasNodeConstraints(pod)) return undefined
     return {
       only: onlyNodes(pod),
-      reject: ({ node }) => (node && nodeFitsPod(node, pod.spec) ? undefined : rejection),
+      reject: ({ node }) => (node && matchesNodeAffinity(node, pod.spec) ? undefined : rejection),
     }
   },
   scoreStep({ pod }) {
@@ -68,5 +68,5 @@ export const nodeAffinity: SchedulerPlugin = {
       normalize: proportional,
     }
   },
-  helps: ({ pod }, change) => !('node' in change) || nodeFitsPod(change.node, pod.spec),
+  helps: ({ pod }, change) => !('node' in change) || matchesNodeAffinity(change.node, pod.spec),
 }

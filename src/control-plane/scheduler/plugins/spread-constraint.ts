@@ -1,6 +1,6 @@
 import type { Pod, TopologySpreadConstraint } from '../../../api/generated/core-v1'
 import type { LabelSelector } from '../../../api/generated/meta-v1'
-import { nodeFitsPod } from '../../../api/machinery/node-selector'
+import { matchesNodeAffinity } from '../../../api/machinery/node-selector'
 import {
   type LabelRequirement,
   type Labels,
@@ -155,7 +155,7 @@ export function includesAll({ honorAffinity, honorTaints }: Constraint, pod: Pod
 /** Whether the node's pods count, by the constraint's inclusion policies. */
 export function includes(constraint: Constraint, pod: Pod, { node, taints }: NodeInfo): boolean {
   if (!node) return false
-  if (constraint.honorAffinity && hasNodeConstraints(pod) && !nodeFitsPod(node, pod.spec))
+  if (constraint.honorAffinity && hasNodeConstraints(pod) && !matchesNodeAffinity(node, pod.spec))
     return false
   return !constraint.honorTaints || toleratesNode(pod, taints)
 }

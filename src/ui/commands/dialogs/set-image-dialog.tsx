@@ -20,8 +20,8 @@ function useTags(repository: string, present: string): readonly TagChoice[] {
   useEffect(() => {
     let over = false
     const name = officialName(repository)
-    void import('../../../api/machinery/image-tags').then(({ offeredTags }) => {
-      if (!over) setOffered(name === undefined ? [] : offeredTags(name, OFFERED_MAX))
+    void import('../../../api/machinery/image-tags').then(({ suggestedTags }) => {
+      if (!over) setOffered(name === undefined ? [] : suggestedTags(name, OFFERED_MAX))
     })
     return () => {
       over = true
