@@ -39,7 +39,7 @@ interface Version {
   readonly resources: readonly ApiResource[]
 }
 
-function query(name: string, type = 'string'): OpenApiParameter {
+function queryParameter(name: string, type = 'string'): OpenApiParameter {
   return { name, in: 'query', schema: { type, uniqueItems: true } }
 }
 
@@ -50,24 +50,28 @@ function pathParameter(name: string, description: string): OpenApiParameter {
 const NAME_PARAMETER = pathParameter('name', 'The name of the object.')
 const NAMESPACE_PARAMETER = pathParameter('namespace', 'The namespace of the object.')
 
-const WRITE = [query('dryRun'), query('fieldManager'), query('fieldValidation')]
-const LIST = [
-  query('allowWatchBookmarks', 'boolean'),
-  query('continue'),
-  query('fieldSelector'),
-  query('labelSelector'),
-  query('limit', 'integer'),
-  query('resourceVersion'),
-  query('resourceVersionMatch'),
-  query('sendInitialEvents', 'boolean'),
-  query('timeoutSeconds', 'integer'),
-  query('watch', 'boolean'),
+const WRITE_PARAMETERS = [
+  queryParameter('dryRun'),
+  queryParameter('fieldManager'),
+  queryParameter('fieldValidation'),
 ]
-const DELETE = [
-  query('dryRun'),
-  query('gracePeriodSeconds', 'integer'),
-  query('orphanDependents', 'boolean'),
-  query('propagationPolicy'),
+const LIST_PARAMETERS = [
+  queryParameter('allowWatchBookmarks', 'boolean'),
+  queryParameter('continue'),
+  queryParameter('fieldSelector'),
+  queryParameter('labelSelector'),
+  queryParameter('limit', 'integer'),
+  queryParameter('resourceVersion'),
+  queryParameter('resourceVersionMatch'),
+  queryParameter('sendInitialEvents', 'boolean'),
+  queryParameter('timeoutSeconds', 'integer'),
+  queryParameter('watch', 'boolean'),
+]
+const DELETE_PARAMETERS = [
+  queryParameter('dryRun'),
+  queryParameter('gracePeriodSeconds', 'integer'),
+  queryParameter('orphanDependents', 'boolean'),
+  queryParameter('propagationPolicy'),
 ]
 
 interface Verb {
@@ -80,25 +84,43 @@ interface Verb {
 }
 
 const VERBS: readonly Verb[] = [
-  { verb: 'list', method: 'get', action: 'list', parameters: LIST, onCollection: true },
-  { verb: 'create', method: 'post', action: 'post', parameters: WRITE, onCollection: true },
+  { verb: 'list', method: 'get', action: 'list', parameters: LIST_PARAMETERS, onCollection: true },
+  {
+    verb: 'create',
+    method: 'post',
+    action: 'post',
+    parameters: WRITE_PARAMETERS,
+    onCollection: true,
+  },
   {
     verb: 'deletecollection',
     method: 'delete',
     action: 'deletecollection',
-    parameters: [...DELETE, ...LIST],
+    parameters: [...DELETE_PARAMETERS, ...LIST_PARAMETERS],
     onCollection: true,
   },
   { verb: 'get', method: 'get', action: 'get', parameters: [], onCollection: false },
-  { verb: 'update', method: 'put', action: 'put', parameters: WRITE, onCollection: false },
+  {
+    verb: 'update',
+    method: 'put',
+    action: 'put',
+    parameters: WRITE_PARAMETERS,
+    onCollection: false,
+  },
   {
     verb: 'patch',
     method: 'patch',
     action: 'patch',
-    parameters: [...WRITE, query('force', 'boolean')],
+    parameters: [...WRITE_PARAMETERS, queryParameter('force', 'boolean')],
     onCollection: false,
   },
-  { verb: 'delete', method: 'delete', action: 'delete', parameters: DELETE, onCollection: false },
+  {
+    verb: 'delete',
+    method: 'delete',
+    action: 'delete',
+    parameters: DELETE_PARAMETERS,
+    onCollection: false,
+  },
 ]
 
 const PATCH_TYPES = [
@@ -109,17 +131,20 @@ const PATCH_TYPES = [
 ]
 
 /** The OpenAPI paths of one group version. `prefix` is prepended to definition names in `$ref`. */
-export function pathsOf(version: Version, prefix: string): { readonly [path: string]: PathItem } {
+export function openApiPathsOf(
+  version: Version,
+  prefix: string,
+): { readonly [path: string]: PathItem } {
   const paths: { [path: string]: PathItem } = {}
   for (const resource of version.resources) {
     const scope = resource.namespaced ? '/namespaces/{namespace}' : ''
     const shared = resource.namespaced ? [NAMESPACE_PARAMETER] : []
     const collection = `/${version.path}${scope}/${resource.name}`
-    const add = (path: string, of: ApiResource, onCollection: boolean): void => {
+    const add = (path: string, target: ApiResource, onCollection: boolean): void => {
       const item: { [method: string]: OpenApiOperation | readonly OpenApiParameter[] } = {}
       for (const verb of VERBS) {
-        if (verb.onCollection !== onCollection || !of.verbs.includes(verb.verb)) continue
-        item[verb.method] = operation(version, of, verb, { path, prefix })
+        if (verb.onCollection !== onCollection || !target.verbs.includes(verb.verb)) continue
+        item[verb.method] = operation(version, target, verb, { path, prefix })
       }
       if (Object.keys(item).length === 0) return
       const parameters = onCollection ? shared : [...shared, NAME_PARAMETER]
@@ -131,7 +156,7 @@ export function pathsOf(version: Version, prefix: string): { readonly [path: str
     for (const sub of resource.subresources ?? []) {
       const path = `${collection}/{name}/${sub.name}`
       add(path, sub, false)
-      if (sub.verbs.includes('create')) addCreation(paths, version, sub, { path, prefix })
+      if (sub.verbs.includes('create')) addCreateOperation(paths, version, sub, { path, prefix })
     }
     if (resource.namespaced && resource.verbs.includes('list')) {
       const path = `/${version.path}/${resource.name}`
@@ -142,21 +167,25 @@ export function pathsOf(version: Version, prefix: string): { readonly [path: str
 }
 
 /** Adds the POST operation of a subresource, such as a binding, an eviction or a token. */
-function addCreation(
+function addCreateOperation(
   paths: { [path: string]: PathItem },
   version: Version,
   sub: ApiResource,
-  at: { readonly path: string; readonly prefix: string },
+  location: { readonly path: string; readonly prefix: string },
 ): void {
   const parameters = sub.namespaced ? [NAMESPACE_PARAMETER, NAME_PARAMETER] : [NAME_PARAMETER]
-  paths[at.path] = { ...paths[at.path], post: operation(version, sub, VERBS[1]!, at), parameters }
+  paths[location.path] = {
+    ...paths[location.path],
+    post: operation(version, sub, VERBS[1]!, location),
+    parameters,
+  }
 }
 
 function operation(
   version: Version,
   resource: ApiResource,
   verb: Verb,
-  at: { readonly path: string; readonly prefix: string },
+  location: { readonly path: string; readonly prefix: string },
 ): OpenApiOperation {
   const gvk = {
     group: resource.group ?? version.group,
@@ -166,7 +195,7 @@ function operation(
   const kind = verb.verb === 'list' ? `${gvk.kind}List` : gvk.kind
   const definition = definitionOfKind(gvk.group, gvk.version, kind)
   const json = (name: string | undefined): Content => ({
-    'application/json': { schema: name === undefined ? {} : { $ref: at.prefix + name } },
+    'application/json': { schema: name === undefined ? {} : { $ref: location.prefix + name } },
   })
   const body =
     verb.verb === 'patch'
@@ -176,17 +205,17 @@ function operation(
         : verb.method === 'get'
           ? undefined
           : json(definition)
-  const answer =
+  const responseDefinition =
     verb.method === 'delete' ? 'io.k8s.apimachinery.pkg.apis.meta.v1.Status' : definition
   return {
     operationId:
-      verb.action + at.path.replace(/[^A-Za-z0-9]+(\w?)/g, (_, c: string) => c.toUpperCase()),
+      verb.action + location.path.replace(/[^A-Za-z0-9]+(\w?)/g, (_, c: string) => c.toUpperCase()),
     tags: [`${version.group.split('.')[0] || 'core'}_${version.version}`],
     ...(verb.parameters.length === 0 ? undefined : { parameters: verb.parameters }),
     ...(body === undefined
       ? undefined
       : { requestBody: { required: verb.method !== 'delete', content: body } }),
-    responses: { '200': { description: 'OK', content: json(answer) } },
+    responses: { '200': { description: 'OK', content: json(responseDefinition) } },
     'x-kubernetes-action': verb.action,
     'x-kubernetes-group-version-kind': gvk,
   }

@@ -3,7 +3,7 @@
 import { type Descriptions, descriptions } from './descriptions'
 import { API_GROUPS, type ApiResource, VERSION_INFO } from './discovery'
 import { fnv1a32 } from './hash'
-import { type OpenApiOperation, pathsOf } from './openapi-paths'
+import { type OpenApiOperation, openApiPathsOf } from './openapi-paths'
 import { type DefinitionSchema, definition, definitionNames, type PropertySchema } from './schema'
 
 /** The OpenAPI 3 document of one group version. */
@@ -53,32 +53,32 @@ export function openApiIndex(): {
 }
 
 /** The OpenAPI documents for one set of descriptions. Each is built on first use. */
-class Documents {
-  readonly #texts: Descriptions
-  readonly #ofVersions = new Map<string, OpenApiDocument>()
+class OpenApiDocuments {
+  readonly #descriptions: Descriptions
+  readonly #byGroupVersion = new Map<string, OpenApiDocument>()
   readonly #schemas = new Map<string, unknown>()
   #swagger: object | undefined
 
-  constructor(texts: Descriptions) {
-    this.#texts = texts
+  constructor(source: Descriptions) {
+    this.#descriptions = source
   }
 
-  isOf(texts: Descriptions): boolean {
-    return texts === this.#texts
+  isBuiltFrom(source: Descriptions): boolean {
+    return source === this.#descriptions
   }
 
   get(groupVersion: GroupVersion): OpenApiDocument {
-    let document = this.#ofVersions.get(groupVersion.path)
+    let document = this.#byGroupVersion.get(groupVersion.path)
     if (document === undefined) {
-      const paths = pathsOf(groupVersion, V3_PREFIX)
-      const schemas = referenced(paths).map((name) => [name, this.#v3(name)])
+      const paths = openApiPathsOf(groupVersion, V3_PREFIX)
+      const schemas = referencedDefinitions(paths).map((name) => [name, this.#v3Schema(name)])
       document = {
         openapi: '3.0.0',
         info: INFO,
         paths,
         components: { schemas: Object.fromEntries(schemas) },
       }
-      this.#ofVersions.set(groupVersion.path, document)
+      this.#byGroupVersion.set(groupVersion.path, document)
     }
     return document
   }
@@ -87,13 +87,13 @@ class Documents {
     if (this.#swagger !== undefined) return this.#swagger
     const paths: { [path: string]: unknown } = {}
     for (const groupVersion of GROUP_VERSIONS) {
-      for (const [path, item] of Object.entries(pathsOf(groupVersion, V2_PREFIX))) {
+      for (const [path, item] of Object.entries(openApiPathsOf(groupVersion, V2_PREFIX))) {
         paths[path] = Object.fromEntries(
           Object.entries(item).map(([method, operation]) => [method, v2Operation(operation)]),
         )
       }
     }
-    const definitions = definitionNames().map((name) => [name, this.#described(name)])
+    const definitions = definitionNames().map((name) => [name, this.#withDescriptions(name)])
     this.#swagger = {
       swagger: '2.0',
       info: INFO,
@@ -103,22 +103,22 @@ class Documents {
     return this.#swagger
   }
 
-  #v3(name: string): unknown {
+  #v3Schema(name: string): unknown {
     let schema = this.#schemas.get(name)
     if (schema === undefined) {
-      schema = withV3References(this.#described(name))
+      schema = withV3References(this.#withDescriptions(name))
       this.#schemas.set(name, schema)
     }
     return schema
   }
 
-  #described(name: string): DefinitionSchema {
+  #withDescriptions(name: string): DefinitionSchema {
     const schema = definition(name)!
-    const texts = this.#texts[name]
-    if (texts === undefined) return schema
-    const { '': description } = texts
+    const fieldDescriptions = this.#descriptions[name]
+    if (fieldDescriptions === undefined) return schema
+    const { '': description } = fieldDescriptions
     const fields = Object.entries(schema.properties ?? {}).map(([field, property]) => {
-      const text = texts[field]
+      const text = fieldDescriptions[field]
       return [field, text === undefined ? property : { description: text, ...property }]
     })
     return {
@@ -131,11 +131,11 @@ class Documents {
   }
 }
 
-let latest: Documents | undefined
+let latest: OpenApiDocuments | undefined
 
-function documents(): Documents {
-  const texts = descriptions()
-  if (!latest?.isOf(texts)) latest = new Documents(texts)
+function documents(): OpenApiDocuments {
+  const source = descriptions()
+  if (!latest?.isBuiltFrom(source)) latest = new OpenApiDocuments(source)
   return latest
 }
 
@@ -155,14 +155,14 @@ function v2Operation(operation: unknown): unknown {
   const { parameters = [], requestBody, responses, ...rest } = operation as OpenApiOperation
   const schema = requestBody?.content['application/json']?.schema
   const body = { name: 'body', in: 'body', required: requestBody?.required, schema }
-  const described = Object.entries(responses).map(([code, { description, content }]) => [
+  const v2Responses = Object.entries(responses).map(([code, { description, content }]) => [
     code,
     { description, schema: content?.['application/json']?.schema },
   ])
   return {
     ...rest,
     parameters: [...(schema ? [body] : []), ...parameters.map(v2Parameter)],
-    responses: Object.fromEntries(described),
+    responses: Object.fromEntries(v2Responses),
   }
 }
 
@@ -172,7 +172,7 @@ function v2Parameter(parameter: { readonly schema: object }): object {
 }
 
 /** The sorted names of all definitions that a value references, directly or transitively. */
-function referenced(paths: unknown): string[] {
+function referencedDefinitions(paths: unknown): string[] {
   const found = new Set<string>()
   const visit = (value: unknown): void => {
     if (typeof value !== 'object' || value === null) return
@@ -182,10 +182,10 @@ function referenced(paths: unknown): string[] {
         continue
       }
       const name = item.slice(item.lastIndexOf('/') + 1)
-      const referred = found.has(name) ? undefined : definition(name)
-      if (referred === undefined) continue
+      const schema = found.has(name) ? undefined : definition(name)
+      if (schema === undefined) continue
       found.add(name)
-      visit(referred)
+      visit(schema)
     }
   }
   visit(paths)

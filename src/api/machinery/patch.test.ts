@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import type { Deployment } from '../generated/apps-v1'
-import { applyPatch, JSON_PATCH, MERGE_PATCH, type Patched, STRATEGIC_MERGE_PATCH } from './patch'
+import {
+  applyPatch,
+  JSON_PATCH,
+  MERGE_PATCH,
+  type PatchResult,
+  STRATEGIC_MERGE_PATCH,
+} from './patch'
 import { structOfKind } from './schema'
 
 const type = structOfKind('apps', 'v1', 'Deployment')!
@@ -33,11 +39,11 @@ const original = freeze({
   status: {},
 }) satisfies Deployment
 
-function patch(contentType: string, body: unknown, fieldValidation?: 'Strict'): Patched {
+function patch(contentType: string, body: unknown, fieldValidation?: 'Strict'): PatchResult {
   return applyPatch({ contentType, patch: freeze(body), original, type, fieldValidation })
 }
 
-function patched(contentType: string, body: unknown): Deployment {
+function mustPatch(contentType: string, body: unknown): Deployment {
   const result = patch(contentType, body)
   if (!result.ok) throw new Error(result.status.message)
   return result.object as unknown as Deployment
@@ -45,7 +51,7 @@ function patched(contentType: string, body: unknown): Deployment {
 
 function containers(change: readonly object[], more: object = {}) {
   const spec = { template: { spec: { containers: change, ...more } } }
-  return patched(STRATEGIC_MERGE_PATCH, { spec }).spec!.template.spec!.containers
+  return mustPatch(STRATEGIC_MERGE_PATCH, { spec }).spec!.template.spec!.containers
 }
 
 describe('strategic merge patch', () => {
@@ -73,21 +79,21 @@ describe('strategic merge patch', () => {
   it('applies $setElementOrder', () => {
     const order = { '$setElementOrder/containers': [{ name: 'side' }, { name: 'web' }] }
     const spec = { template: { spec: order } }
-    const after = patched(STRATEGIC_MERGE_PATCH, { spec }).spec!.template.spec!.containers
+    const after = mustPatch(STRATEGIC_MERGE_PATCH, { spec }).spec!.template.spec!.containers
     expect(after.map((c) => c.name)).toEqual(['side', 'web'])
   })
 
   it('applies $retainKeys and $deleteFromPrimitiveList', () => {
     const strategy = { $retainKeys: ['type'], type: 'Recreate' }
     const metadata = { '$deleteFromPrimitiveList/finalizers': ['x/one'] }
-    const after = patched(STRATEGIC_MERGE_PATCH, { metadata, spec: { strategy } })
+    const after = mustPatch(STRATEGIC_MERGE_PATCH, { metadata, spec: { strategy } })
     expect(after.spec!.strategy).toEqual({ type: 'Recreate' })
     expect(after.metadata.finalizers).toEqual(['x/two'])
   })
 
   it('returns the original when nothing changes', () => {
     const body = { metadata: { labels: { a: '1', c: null } } }
-    expect(patched(STRATEGIC_MERGE_PATCH, body)).toBe(original)
+    expect(mustPatch(STRATEGIC_MERGE_PATCH, body)).toBe(original)
   })
 
   it('rejects an item without its merge key, with the message of the real API server', () => {
@@ -105,13 +111,13 @@ describe('strategic merge patch', () => {
 
 describe('merge patch', () => {
   it('deletes fields that are null, and replaces lists', () => {
-    const after = patched(MERGE_PATCH, { metadata: { labels: { a: null }, finalizers: ['y/z'] } })
+    const after = mustPatch(MERGE_PATCH, { metadata: { labels: { a: null }, finalizers: ['y/z'] } })
     expect(after.metadata).toEqual({ name: 'd', labels: { b: '2' }, finalizers: ['y/z'] })
     expect(after.spec).toBe(original.spec)
   })
 
   it('does not allow prototype pollution', () => {
-    const after = patched(MERGE_PATCH, '{"metadata":{"labels":{"__proto__":"x"}}}')
+    const after = mustPatch(MERGE_PATCH, '{"metadata":{"labels":{"__proto__":"x"}}}')
     expect(Object.keys(after.metadata.labels!)).toEqual(['a', 'b', '__proto__'])
     expect(({} as { x?: unknown }).x).toBeUndefined()
   })
@@ -126,7 +132,7 @@ describe('merge patch', () => {
 
 describe('JSON patch', () => {
   it('applies test, add, move and remove without mutating the original', () => {
-    const after = patched(JSON_PATCH, [
+    const after = mustPatch(JSON_PATCH, [
       { op: 'test', path: '/metadata/name', value: 'd' },
       { op: 'add', path: '/metadata/labels/x~1y', value: 'z' },
       { op: 'move', from: '/metadata/labels/a', path: '/metadata/labels/moved' },

@@ -33,7 +33,7 @@ export interface PatchRequest {
   readonly fieldValidation?: FieldValidation
 }
 
-export type Patched =
+export type PatchResult =
   | { readonly ok: true; readonly object: KubeObject; readonly warnings: readonly string[] }
   | { readonly ok: false; readonly status: Status }
 
@@ -42,28 +42,28 @@ export type Patched =
  * errors. The original is not mutated, and is returned if nothing changes. Patches apply to the
  * versioned object, so `original` must include `apiVersion` and `kind`.
  */
-export function applyPatch(request: PatchRequest): Patched {
+export function applyPatch(request: PatchRequest): PatchResult {
   const contentType = request.contentType.split(';')[0]!.trim()
-  const read = readPatch(request.patch)
-  if ('status' in read) return { ok: false, status: read.status }
+  const parsed = parsePatch(request.patch)
+  if ('status' in parsed) return { ok: false, status: parsed.status }
   switch (contentType) {
     case JSON_PATCH:
-      return applyJson(request, read.patch)
+      return applyJson(request, parsed.patch)
     case MERGE_PATCH:
-      return applyMerge(request, read)
+      return applyMerge(request, parsed)
     case STRATEGIC_MERGE_PATCH:
-      return applyStrategic(request, read)
+      return applyStrategic(request, parsed)
     default:
-      return refuse(unsupportedPatchTypeStatus())
+      return reject(unsupportedPatchTypeStatus())
   }
 }
 
-interface ReadPatch {
+interface ParsedPatch {
   readonly patch: unknown
   readonly duplicates: readonly string[]
 }
 
-function readPatch(patch: unknown): ReadPatch | { readonly status: Status } {
+function parsePatch(patch: unknown): ParsedPatch | { readonly status: Status } {
   if (typeof patch !== 'string') return { patch, duplicates: [] }
   const parsed = parseJson(patch)
   if (parsed.ok) {
@@ -74,72 +74,79 @@ function readPatch(patch: unknown): ReadPatch | { readonly status: Status } {
   return { status: badRequestStatus(`error decoding patch: ${parsed.error}`) }
 }
 
-function refuse(status: Status): Patched {
+function reject(status: Status): PatchResult {
   return { ok: false, status }
 }
 
-function applyJson(request: PatchRequest, patch: unknown): Patched {
+function applyJson(request: PatchRequest, patch: unknown): PatchResult {
   if (Array.isArray(patch) && patch.length > JSON_PATCH_OPERATIONS_MAX) {
     const message = `The allowed maximum operations in a JSON patch is ${JSON_PATCH_OPERATIONS_MAX}, got ${patch.length}`
-    return refuse(failure(413, 'RequestEntityTooLarge', `Request entity too large: ${message}`))
+    return reject(failure(413, 'RequestEntityTooLarge', `Request entity too large: ${message}`))
   }
   const patched = applyJsonPatch(request.original, patch)
-  if (patched.ok) return readBack(request, patched.value, [])
-  return refuse(
+  if (patched.ok) return decodePatched(request, patched.value, [])
+  return reject(
     patched.fault === 'malformed' ? badRequestStatus(patched.error) : unprocessableStatus(),
   )
 }
 
-function applyMerge(request: PatchRequest, read: ReadPatch): Patched {
-  if (!isMap(read.patch)) return refuse(badRequestStatus('Invalid JSON Patch'))
-  return readBack(request, applyMergePatch(request.original, read.patch), read.duplicates)
+function applyMerge(request: PatchRequest, parsed: ParsedPatch): PatchResult {
+  if (!isMap(parsed.patch)) return reject(badRequestStatus('Invalid JSON Patch'))
+  return decodePatched(request, applyMergePatch(request.original, parsed.patch), parsed.duplicates)
 }
 
 function isMap(value: unknown): boolean {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-function readBack(request: PatchRequest, value: unknown, duplicates: readonly string[]): Patched {
-  if (value === request.original) return strictly(request, request.original, duplicates, () => '')
+function decodePatched(
+  request: PatchRequest,
+  value: unknown,
+  duplicates: readonly string[],
+): PatchResult {
+  if (value === request.original)
+    return applyFieldValidation(request, request.original, duplicates, () => '')
   const typed = decodeValue(request.type, value, request.original)
-  const shown = (): string => sortedJson(value)
-  if (typed.error !== undefined) return refuse(patchInvalid(shown(), typed.error))
+  const formatValue = (): string => sortedJson(value)
+  if (typed.error !== undefined) return reject(invalidPatchStatus(formatValue(), typed.error))
   const strict = [...duplicates, ...typed.strict]
-  return strictly(request, typed.value as KubeObject, strict, shown)
+  return applyFieldValidation(request, typed.value as KubeObject, strict, formatValue)
 }
 
-function applyStrategic(request: PatchRequest, read: ReadPatch): Patched {
-  const patched = applyStrategicPatch(request.type, request.original, read.patch)
+function applyStrategic(request: PatchRequest, parsed: ParsedPatch): PatchResult {
+  const patched = applyStrategicPatch(request.type, request.original, parsed.patch)
   if (!patched.ok) {
-    if (patched.code === 400) return refuse(badRequestStatus(patched.error))
-    return refuse(patched.code === 422 ? unprocessableStatus() : unknownErrorStatus(patched.error))
+    if (patched.code === 400) return reject(badRequestStatus(patched.error))
+    return reject(patched.code === 422 ? unprocessableStatus() : unknownErrorStatus(patched.error))
   }
-  const shown = (): string => goValue(read.patch)
+  const formatValue = (): string => goValue(parsed.patch)
   if (patched.value === request.original) {
-    return strictly(request, request.original, read.duplicates, shown)
+    return applyFieldValidation(request, request.original, parsed.duplicates, formatValue)
   }
   const typed = decodeValue(request.type, patched.value, request.original)
   if (typed.error !== undefined) {
-    return refuse(patchInvalid(shown(), typed.conversionError ?? typed.error))
+    return reject(invalidPatchStatus(formatValue(), typed.conversionError ?? typed.error))
   }
-  const strict = [...read.duplicates, ...typed.strict]
-  return strictly(request, typed.value as KubeObject, strict, shown)
+  const strict = [...parsed.duplicates, ...typed.strict]
+  return applyFieldValidation(request, typed.value as KubeObject, strict, formatValue)
 }
 
-function strictly(
+function applyFieldValidation(
   request: PatchRequest,
   object: KubeObject,
   strict: readonly string[],
-  shown: () => string,
-): Patched {
+  formatValue: () => string,
+): PatchResult {
   const validation = request.fieldValidation ?? 'Warn'
   if (strict.length === 0 || validation === 'Ignore') return { ok: true, object, warnings: [] }
   if (validation === 'Warn') return { ok: true, object, warnings: strict }
-  return refuse(patchInvalid(shown(), `strict decoding error: ${strict.join(', ')}`))
+  return reject(invalidPatchStatus(formatValue(), `strict decoding error: ${strict.join(', ')}`))
 }
 
-function patchInvalid(shown: string, why: string): Status {
-  return invalidStatus({ group: '', kind: '' }, '', [invalid(Path.of('patch'), shown, why)])
+function invalidPatchStatus(formatValue: string, detail: string): Status {
+  return invalidStatus({ group: '', kind: '' }, '', [
+    invalid(Path.of('patch'), formatValue, detail),
+  ])
 }
 
 /** Serializes a value as JSON with sorted keys, as Go marshals maps. */

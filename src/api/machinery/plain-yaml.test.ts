@@ -6,7 +6,7 @@ import { kubernetesScalars } from './yaml-scalars'
 
 const options = { version: '1.1', customTags: kubernetesScalars, uniqueKeys: false } as const
 
-function whole(text: string): unknown {
+function parseWithFullParser(text: string): unknown {
   try {
     return parse(text, options)
   } catch {
@@ -71,7 +71,7 @@ describe('plain YAML', () => {
       fc.property(fc.array(line, { minLength: 1, maxLength: 6 }), (lines) => {
         const text = `${lines.join('\n')}\n`
         const plain = parsePlainYaml(text)
-        if (plain !== undefined) expect(plain).toEqual(whole(text))
+        if (plain !== undefined) expect(plain).toEqual(parseWithFullParser(text))
       }),
       { numRuns: 5_000 },
     )

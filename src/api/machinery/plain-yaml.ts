@@ -8,7 +8,7 @@ interface Line {
 
 type Plain = { [key: string]: unknown }
 
-const entry = /^([A-Za-z][\w./-]*):(?: (.+))?$/
+const mappingEntry = /^([A-Za-z][\w./-]*):(?: (.+))?$/
 const integer = /^(0|[1-9]\d{0,14})$/
 /**
  * Matches unquoted scalars that every YAML version parses as strings, provided that they are not
@@ -17,7 +17,7 @@ const integer = /^(0|[1-9]\d{0,14})$/
 const text =
   /^(?:[A-Za-z/]|--[A-Za-z])(?:[\w./=*,@-]|:(?=\S)| (?=[\w./=*-]))*$|^\d+(?:m|s|Ki|Mi|Gi)$|^\d+(?:\.\d+){3}(?:[:/]\d+)?$/
 const quoted = /^"([\w./:, -]*)"$/
-const words = /^(?:true|false|yes|no|on|off|y|n|null)$/i
+const reservedWords = /^(?:true|false|yes|no|on|off|y|n|null)$/i
 
 /**
  * A fast path for machine-written YAML that has only block mappings, block lists and simple
@@ -27,82 +27,82 @@ export function parsePlainYaml(source: string): Plain | undefined {
   const lines: Line[] = []
   for (const line of source.split('\n')) {
     if (line === '') continue
-    const bare = line.trimStart()
+    const trimmed = line.trimStart()
     if (line.includes('\t') || line.includes('\r')) return undefined
-    const isItem = bare === '-' || bare.startsWith('- ')
-    const indent = line.length - bare.length
+    const isItem = trimmed === '-' || trimmed.startsWith('- ')
+    const indent = line.length - trimmed.length
     // Leaves deep nesting to the full parser, which enforces the depth limit. Input with less
     // indentation cannot reach that limit.
     if (indent > DEPTH_MAX / 2) return undefined
-    lines.push({ indent, text: bare, isItem })
+    lines.push({ indent, text: trimmed, isItem })
   }
-  const reader = new PlainReader(lines)
-  const value = reader.mapping(0)
-  return reader.isOdd || !reader.isAtEnd || lines.length === 0 ? undefined : value
+  const parser = new PlainYamlParser(lines)
+  const value = parser.parseMapping(0)
+  return parser.needsFullParser || !parser.isAtEnd || lines.length === 0 ? undefined : value
 }
 
-class PlainReader {
+class PlainYamlParser {
   /** True once the input contains syntax that needs the full parser. */
-  isOdd = false
+  needsFullParser = false
   readonly #lines: Line[]
-  #at = 0
+  #lineIndex = 0
 
   constructor(lines: Line[]) {
     this.#lines = lines
   }
 
   get isAtEnd(): boolean {
-    return this.#at >= this.#lines.length
+    return this.#lineIndex >= this.#lines.length
   }
 
-  mapping(indent: number): Plain {
+  parseMapping(indent: number): Plain {
     const map: Plain = {}
     for (;;) {
-      const line = this.#lines[this.#at]
-      if (this.isOdd || line?.indent !== indent || line.isItem) return map
-      const [, key = '', value] = entry.exec(line.text) ?? []
-      if (key === '' || words.test(key) || Object.hasOwn(map, key)) {
-        this.isOdd = true
+      const line = this.#lines[this.#lineIndex]
+      if (this.needsFullParser || line?.indent !== indent || line.isItem) return map
+      const [, key = '', value] = mappingEntry.exec(line.text) ?? []
+      if (key === '' || reservedWords.test(key) || Object.hasOwn(map, key)) {
+        this.needsFullParser = true
         return map
       }
-      this.#at++
-      map[key] = value === undefined ? this.#below(indent) : this.#scalar(value)
+      this.#lineIndex++
+      map[key] = value === undefined ? this.#parseBlockValue(indent) : this.#parseScalar(value)
     }
   }
 
   /** Parses the block value of a key. A list may have the same indentation as its key. */
-  #below(indent: number): unknown {
-    const next = this.#lines[this.#at]
-    if (next?.isItem && next.indent >= indent) return this.#list(next.indent)
-    if (next && next.indent > indent) return this.mapping(next.indent)
-    this.isOdd = true
+  #parseBlockValue(indent: number): unknown {
+    const next = this.#lines[this.#lineIndex]
+    if (next?.isItem && next.indent >= indent) return this.#parseList(next.indent)
+    if (next && next.indent > indent) return this.parseMapping(next.indent)
+    this.needsFullParser = true
     return undefined
   }
 
-  #list(indent: number): unknown[] {
+  #parseList(indent: number): unknown[] {
     const list: unknown[] = []
     for (;;) {
-      const line = this.#lines[this.#at]
-      if (this.isOdd || line?.indent !== indent || !line.isItem) return list
+      const line = this.#lines[this.#lineIndex]
+      if (this.needsFullParser || line?.indent !== indent || !line.isItem) return list
       const rest = line.text.slice(2)
-      if (entry.test(rest)) {
-        this.#lines[this.#at] = { indent: indent + 2, text: rest, isItem: false }
-        list.push(this.mapping(indent + 2))
+      if (mappingEntry.test(rest)) {
+        this.#lines[this.#lineIndex] = { indent: indent + 2, text: rest, isItem: false }
+        list.push(this.parseMapping(indent + 2))
       } else {
-        this.#at++
-        list.push(this.#scalar(rest))
+        this.#lineIndex++
+        list.push(this.#parseScalar(rest))
       }
     }
   }
 
-  #scalar(value: string): unknown {
+  #parseScalar(value: string): unknown {
     if (value === 'true' || value === 'false') return value === 'true'
     if (value === '{}') return {}
     if (value === 'null') return null
     if (integer.test(value)) return Number(value)
     const literal = quoted.exec(value)?.[1]
     if (literal !== undefined) return literal
-    if (!text.test(value) || words.test(value)) this.isOdd = true
+    if (!text.test(value) || reservedWords.test(value)) this.needsFullParser = true
     return value
   }
 }

@@ -17,7 +17,7 @@ export function sumOf(a: Amounts, b: Amounts): Amounts {
   return sum
 }
 
-function most(a: Amounts, b: Amounts): Amounts {
+function maxOf(a: Amounts, b: Amounts): Amounts {
   const higher = new Map(a)
   for (const [name, value] of b) {
     const before = higher.get(name)
@@ -26,7 +26,7 @@ function most(a: Amounts, b: Amounts): Amounts {
   return higher
 }
 
-const ofWholePod = (name: string): boolean =>
+const isPodLevelResource = (name: string): boolean =>
   name === 'cpu' || name === 'memory' || name.startsWith('hugepages-')
 
 /**
@@ -35,8 +35,8 @@ const ofWholePod = (name: string): boolean =>
  * higher. Pod-level resources override that value, and the pod's overhead is added.
  */
 export function podAmounts(spec: PodSpec, kind: 'requests' | 'limits'): Amounts {
-  const of = (resources: ResourceRequirements | undefined) => amountsOf(resources?.[kind])
-  const add = (sum: Amounts, { resources }: Container) => sumOf(sum, of(resources))
+  const amountsIn = (resources: ResourceRequirements | undefined) => amountsOf(resources?.[kind])
+  const add = (sum: Amounts, { resources }: Container) => sumOf(sum, amountsIn(resources))
   let total = spec.containers.reduce<Amounts>(add, new Map())
   let sidecars: Amounts = new Map()
   let peak: Amounts = new Map()
@@ -47,13 +47,13 @@ export function podAmounts(spec: PodSpec, kind: 'requests' | 'limits'): Amounts 
       sidecars = needed
       total = add(total, container)
     }
-    peak = most(peak, needed)
+    peak = maxOf(peak, needed)
   }
-  total = most(total, peak)
-  const own = [...of(spec.resources)].filter(([name]) => ofWholePod(name))
-  const whole = new Map([...total, ...own])
+  total = maxOf(total, peak)
+  const podLevel = [...amountsIn(spec.resources)].filter(([name]) => isPodLevelResource(name))
+  const effective = new Map([...total, ...podLevel])
   const overhead = [...amountsOf(spec.overhead)].filter(
-    ([name]) => kind === 'requests' || whole.has(name),
+    ([name]) => kind === 'requests' || effective.has(name),
   )
-  return sumOf(whole, new Map(overhead))
+  return sumOf(effective, new Map(overhead))
 }

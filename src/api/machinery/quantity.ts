@@ -66,9 +66,9 @@ export function parseQuantity(value: string | number): ParsedQuantity {
   if (match === null || (match[2] === '' && (match[3] ?? '') === '')) {
     return { ok: false, error: QUANTITY_FORMAT_MESSAGE }
   }
-  const [, sign, whole = '', fraction = '', letters = '', power] = match
-  if (/[^eEinumkKMGTP]/.test(letters)) return { ok: false, error: QUANTITY_FORMAT_MESSAGE }
-  const scale = scaleOf(letters, power)
+  const [, sign, whole = '', fraction = '', suffix = '', power] = match
+  if (/[^eEinumkKMGTP]/.test(suffix)) return { ok: false, error: QUANTITY_FORMAT_MESSAGE }
+  const scale = scaleOf(suffix, power)
   if (scale === undefined) return { ok: false, error: QUANTITY_SUFFIX_MESSAGE }
   let mantissa = BigInt(whole + fraction || '0')
   let exponent10 = -fraction.length + scale.exponent10
@@ -85,31 +85,31 @@ export function parseQuantity(value: string | number): ParsedQuantity {
   if (mantissa > limit) mantissa = limit
   return {
     ok: true,
-    quantity: reduce(sign === '-' ? -mantissa : mantissa, exponent10, scale.format),
+    quantity: normalize(sign === '-' ? -mantissa : mantissa, exponent10, scale.format),
   }
 }
 
 function scaleOf(
-  letters: string,
+  suffix: string,
   power: string | undefined,
 ): { exponent10: number; exponent2: number; format: Quantity['format'] } | undefined {
   if (power !== undefined) {
-    if (letters !== 'e' && letters !== 'E') return undefined
+    if (suffix !== 'e' && suffix !== 'E') return undefined
     return { exponent10: Number(power), exponent2: 0, format: 'DecimalExponent' }
   }
-  const exponent2 = Object.hasOwn(BINARY, letters) ? BINARY[letters] : undefined
+  const exponent2 = Object.hasOwn(BINARY, suffix) ? BINARY[suffix] : undefined
   if (exponent2 !== undefined) return { exponent10: 0, exponent2, format: 'BinarySI' }
-  const exponent10 = Object.hasOwn(DECIMAL, letters) ? DECIMAL[letters] : undefined
+  const exponent10 = Object.hasOwn(DECIMAL, suffix) ? DECIMAL[suffix] : undefined
   if (exponent10 === undefined) return undefined
   return { exponent10, exponent2: 0, format: 'DecimalSI' }
 }
 
-function divideUp(value: bigint, by: bigint): bigint {
-  const down = value / by
-  return down * by === value ? down : down + 1n
+function divideUp(value: bigint, divisor: bigint): bigint {
+  const down = value / divisor
+  return down * divisor === value ? down : down + 1n
 }
 
-function reduce(mantissa: bigint, exponent10: number, format: Quantity['format']): Quantity {
+function normalize(mantissa: bigint, exponent10: number, format: Quantity['format']): Quantity {
   let m = mantissa
   let e = exponent10
   while (e < 0 && m % 10n === 0n) {
@@ -125,8 +125,8 @@ export function formatQuantity(quantity: Quantity): string {
   if (mantissa === 0n) return '0'
   const size = mantissa < 0n ? -mantissa : mantissa
   if (format === 'BinarySI' && exponent10 === 0 && size >= 1024n) return formatBinary(mantissa)
-  const shownAsDecimal = format === 'DecimalExponent' ? 'DecimalExponent' : 'DecimalSI'
-  return formatDecimal(mantissa, exponent10, shownAsDecimal)
+  const decimalFormat = format === 'DecimalExponent' ? 'DecimalExponent' : 'DecimalSI'
+  return formatDecimal(mantissa, exponent10, decimalFormat)
 }
 
 function formatBinary(value: bigint): string {
@@ -182,13 +182,13 @@ export function compareQuantity(a: Quantity, b: Quantity): number {
 /** Adds two quantities. The sum has the format of `a`, or that of `b` if `a` is zero. */
 export function addQuantity(a: Quantity, b: Quantity): Quantity {
   const [x, y, exponent10] = align(a, b)
-  return reduce(x + y, exponent10, a.mantissa === 0n ? b.format : a.format)
+  return normalize(x + y, exponent10, a.mantissa === 0n ? b.format : a.format)
 }
 
 /** Subtracts `b` from `a`. The difference has the format of `a`, or that of `b` if `a` is zero. */
 export function subtractQuantity(a: Quantity, b: Quantity): Quantity {
   const [x, y, exponent10] = align(a, b)
-  return reduce(x - y, exponent10, a.mantissa === 0n ? b.format : a.format)
+  return normalize(x - y, exponent10, a.mantissa === 0n ? b.format : a.format)
 }
 
 function align(a: Quantity, b: Quantity): readonly [bigint, bigint, number] {
@@ -203,23 +203,23 @@ function align(a: Quantity, b: Quantity): readonly [bigint, bigint, number] {
 
 /** A quantity in whole units, rounded away from zero, like Go's `Value()`. Exact up to 2^53. */
 export function quantityValue(quantity: Quantity): number {
-  return scaled(quantity, 0)
+  return scaleTo(quantity, 0)
 }
 
 /** A quantity in thousandths, rounded away from zero, like Go's `MilliValue()`. */
 export function quantityMilliValue(quantity: Quantity): number {
-  return scaled(quantity, -3)
+  return scaleTo(quantity, -3)
 }
 
-function scaled(quantity: Quantity, exponent10: number): number {
+function scaleTo(quantity: Quantity, exponent10: number): number {
   const shift = quantity.exponent10 - exponent10
   if (shift >= 0) return Number(quantity.mantissa * 10n ** BigInt(shift))
-  const by = 10n ** BigInt(-shift)
+  const divisor = 10n ** BigInt(-shift)
   const { mantissa } = quantity
-  return Number(mantissa < 0n ? -divideUp(-mantissa, by) : divideUp(mantissa, by))
+  return Number(mantissa < 0n ? -divideUp(-mantissa, divisor) : divideUp(mantissa, divisor))
 }
 
 /** Creates a quantity from a number of whole units, such as bytes. A fraction is truncated. */
 export function quantityOf(value: number, format: Quantity['format'] = 'DecimalSI'): Quantity {
-  return reduce(BigInt(Math.trunc(value)), 0, format)
+  return normalize(BigInt(Math.trunc(value)), 0, format)
 }

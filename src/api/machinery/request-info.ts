@@ -54,15 +54,16 @@ export function requestInfo(method: string, path: string, query: Query = {}): Re
   const parts = segments(path)
   const [prefix] = parts
   const isCore = prefix === 'api'
-  const head = isCore ? 2 : 3
-  if ((!isCore && prefix !== 'apis') || parts.length <= head) return plainRequest(method, path)
+  const prefixLength = isCore ? 2 : 3
+  if ((!isCore && prefix !== 'apis') || parts.length <= prefixLength)
+    return nonResourceRequest(method, path)
   const group = isCore ? '' : decode(parts[1]!)
-  const version = decode(parts[head - 1]!)
-  let rest = parts.slice(head)
+  const version = decode(parts[prefixLength - 1]!)
+  let rest = parts.slice(prefixLength)
   if (path.includes('%')) rest = rest.map(decode)
   let verb = VERBS[method] ?? ''
   if (rest[0] === 'watch' || rest[0] === 'proxy') {
-    if (rest.length === 1) return plainRequest(method, path)
+    if (rest.length === 1) return nonResourceRequest(method, path)
     verb = rest[0]
     rest = rest.slice(1)
   }
@@ -71,10 +72,10 @@ export function requestInfo(method: string, path: string, query: Query = {}): Re
     namespace = rest[1]!
     if (rest.length > 2 && !NAMESPACE_SUBRESOURCES.has(rest[2]!)) rest = rest.slice(2)
   }
-  const [resource = '', named = '', subresource = ''] = rest
-  const selected = named === '' ? nameOfSelector(query.fieldSelector) : ''
-  if (named === '') verb = collectionVerb(verb, query)
-  const name = named !== '' ? named : COLLECTION_VERBS.has(verb) ? selected : ''
+  const [resource = '', pathName = '', subresource = ''] = rest
+  const selectorName = pathName === '' ? nameFromSelector(query.fieldSelector) : ''
+  if (pathName === '') verb = collectionVerb(verb, query)
+  const name = pathName !== '' ? pathName : COLLECTION_VERBS.has(verb) ? selectorName : ''
   return {
     isResource: true,
     verb,
@@ -101,7 +102,7 @@ function segments(path: string): string[] {
   return found
 }
 
-function plainRequest(method: string, path: string): RequestInfo {
+function nonResourceRequest(method: string, path: string): RequestInfo {
   return {
     isResource: false,
     verb: method.toLowerCase(),
@@ -130,7 +131,7 @@ export function isTrue(value: string | undefined): boolean {
   return value !== undefined && value !== '0' && value.toLowerCase() !== 'false'
 }
 
-function nameOfSelector(selector: string | undefined): string {
+function nameFromSelector(selector: string | undefined): string {
   if (!selector) return ''
   const match = /(?:^|,)metadata\.name==?([^,=!]+)(?:,|$)/.exec(selector)
   return match?.[1] ?? ''

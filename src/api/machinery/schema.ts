@@ -183,12 +183,12 @@ class Struct implements StructType {
   }
 
   get fields(): ReadonlyMap<string, FieldNode> {
-    this.#fields ??= fieldsOf(this.name, this.#schema)
+    this.#fields ??= compileFields(this.name, this.#schema)
     return this.#fields
   }
 }
 
-function fieldsOf(struct: string, schema: DefinitionSchema): ReadonlyMap<string, FieldNode> {
+function compileFields(struct: string, schema: DefinitionSchema): ReadonlyMap<string, FieldNode> {
   const required = new Set(schema.required ?? [])
   const embedded = EMBEDDED[struct]
   const fields = new Map<string, FieldNode>()
@@ -237,9 +237,10 @@ function propertyType(property: PropertySchema, version: string, named?: string)
   }
   const goName = named === undefined || isNamedList ? undefined : qualify(named, version)
   if (property.type === 'object') {
-    const of = property.additionalProperties
-    if (of === undefined) return { kind: 'raw', goName: goName ?? 'map[string]interface {}' }
-    const values = propertyType(of, version)
+    const valueSchema = property.additionalProperties
+    if (valueSchema === undefined)
+      return { kind: 'raw', goName: goName ?? 'map[string]interface {}' }
+    const values = propertyType(valueSchema, version)
     return { kind: 'map', goName: goName ?? `map[string]${values.goName}`, values }
   }
   if (property.type === 'string') {

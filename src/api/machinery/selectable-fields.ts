@@ -67,21 +67,21 @@ const WITHOUT_NAMESPACE: ReadonlySet<string> = new Set([
  * The API server's 400 message for the first field that a kind does not support in field selectors.
  * Undefined if all are supported.
  */
-export function unsupportedField(
+export function unsupportedFieldMessage(
   group: string,
   kind: string,
   terms: readonly FieldTerm[],
 ): string | undefined {
   const name = `${group}/${kind}`
-  const own = SUPPORTED[name]
+  const supported = SUPPORTED[name]
   for (const { field } of terms) {
-    if (field === 'metadata.name' || own?.includes(field)) continue
+    if (field === 'metadata.name' || supported?.includes(field)) continue
     if (field === 'metadata.namespace' && !WITHOUT_NAMESPACE.has(name)) continue
-    if (own === undefined) {
+    if (supported === undefined) {
       return `"${field}" is not a known field selector: only "metadata.name", "metadata.namespace"`
     }
-    const place = kind === 'ResourceSlice' ? ` for ${group}/v1, Kind=${kind}` : ''
-    return `field label not supported${place}: ${field}`
+    const qualifier = kind === 'ResourceSlice' ? ` for ${group}/v1, Kind=${kind}` : ''
+    return `field label not supported${qualifier}: ${field}`
   }
   return undefined
 }
@@ -92,12 +92,12 @@ export function unsupportedField(
  */
 export function matchesFields(terms: readonly FieldTerm[], object: KubeObject): boolean {
   for (const { field, operator, value } of terms) {
-    if ((fieldText(object, field) === value) !== (operator === '=')) return false
+    if ((fieldValue(object, field) === value) !== (operator === '=')) return false
   }
   return true
 }
 
-function fieldText(object: KubeObject, field: string): string {
+function fieldValue(object: KubeObject, field: string): string {
   switch (field) {
     case 'metadata.name':
       return object.metadata.name
@@ -111,20 +111,21 @@ function fieldText(object: KubeObject, field: string): string {
     case 'status.successful':
       return String(valueAt(object, 'status.succeeded') ?? 0)
     case 'spec.host':
-      return text(valueAt(object, 'spec.nodeName'))
+      return stringOf(valueAt(object, 'spec.nodeName'))
     case 'status.podIPs':
       // `status.podIPs` is accepted in selectors, but its value is always empty.
       return ''
     case 'source':
       return (
-        text(valueAt(object, 'source.component')) || text(valueAt(object, 'reportingComponent'))
+        stringOf(valueAt(object, 'source.component')) ||
+        stringOf(valueAt(object, 'reportingComponent'))
       )
     default:
-      return text(valueAt(object, field))
+      return stringOf(valueAt(object, field))
   }
 }
 
-function text(value: unknown): string {
+function stringOf(value: unknown): string {
   return value === undefined || value === null ? '' : String(value)
 }
 

@@ -19,23 +19,23 @@ export interface LabelRequirement {
  */
 export type Requirements = readonly LabelRequirement[]
 
-export type Selection<T> =
+export type SelectorResult<T> =
   | { readonly ok: true; readonly selector: T }
   | { readonly ok: false; readonly error: string }
 
-class SelectorFault {
+class SelectorError {
   readonly message: string
   constructor(message: string) {
     this.message = message
   }
 }
 
-function attempt<T>(parse: () => T): Selection<T> {
+function tryParse<T>(parse: () => T): SelectorResult<T> {
   try {
     return { ok: true, selector: parse() }
-  } catch (fault) {
-    if (fault instanceof SelectorFault) return { ok: false, error: fault.message }
-    throw fault
+  } catch (error) {
+    if (error instanceof SelectorError) return { ok: false, error: error.message }
+    throw error
   }
 }
 
@@ -43,13 +43,13 @@ function attempt<T>(parse: () => T): Selection<T> {
  * Parses a label selector such as `a=b,c!=d,e in (f,g),h notin (i),j,!k,l>1`, with the error
  * messages of `labels.Parse`.
  */
-export function parseLabelSelector(text: string): Selection<Requirements> {
-  return attempt(() => new LabelParser(tokenizeLabelSelector(text)).parse())
+export function parseLabelSelector(text: string): SelectorResult<Requirements> {
+  return tryParse(() => new LabelParser(tokenizeLabelSelector(text)).parse())
 }
 
 class LabelParser {
   readonly #tokens: readonly Token[]
-  #at = 0
+  #position = 0
 
   constructor(tokens: readonly Token[]) {
     this.#tokens = tokens
@@ -61,19 +61,19 @@ class LabelParser {
       const token = this.#peek()
       if (token.kind === 'end') return requirements
       if (token.kind !== 'identifier' && token.kind !== '!') {
-        throw new SelectorFault(
+        throw new SelectorError(
           `found '${token.text}', expected: !, identifier, or 'end of string'`,
         )
       }
-      requirements.push(this.#requirement())
+      requirements.push(this.#parseRequirement())
       const next = this.#take()
       if (next.kind === 'end') return requirements
       if (next.kind !== ',') {
-        throw new SelectorFault(`found '${next.text}', expected: ',' or 'end of string'`)
+        throw new SelectorError(`found '${next.text}', expected: ',' or 'end of string'`)
       }
       const after = this.#peek()
       if (after.kind !== 'identifier' && after.kind !== '!') {
-        throw new SelectorFault(`found '${after.text}', expected: identifier after ','`)
+        throw new SelectorError(`found '${after.text}', expected: identifier after ','`)
       }
     }
   }
@@ -83,7 +83,7 @@ class LabelParser {
    * `notin` are identifiers.
    */
   #peek(): Token {
-    const token = this.#tokens[this.#at] ?? { kind: 'end', text: '' }
+    const token = this.#tokens[this.#position] ?? { kind: 'end', text: '' }
     if (token.kind === 'in' || token.kind === 'notin') {
       return { kind: 'identifier', text: token.text }
     }
@@ -92,39 +92,40 @@ class LabelParser {
 
   #take(): Token {
     const token = this.#peek()
-    this.#at += 1
+    this.#position += 1
     return token
   }
 
-  #requirement(): LabelRequirement {
+  #parseRequirement(): LabelRequirement {
     try {
-      return this.#keyAndCondition()
-    } catch (fault) {
-      if (!(fault instanceof SelectorFault)) throw fault
-      throw new SelectorFault(`unable to parse requirement: ${fault.message}`)
+      return this.#parseKeyAndCondition()
+    } catch (error) {
+      if (!(error instanceof SelectorError)) throw error
+      throw new SelectorError(`unable to parse requirement: ${error.message}`)
     }
   }
 
-  #keyAndCondition(): LabelRequirement {
+  #parseKeyAndCondition(): LabelRequirement {
     let token = this.#take()
     const isNegated = token.kind === '!'
     if (isNegated) token = this.#take()
     if (token.kind !== 'identifier') {
-      throw new SelectorFault(`found '${token.text}', expected: identifier`)
+      throw new SelectorError(`found '${token.text}', expected: identifier`)
     }
     const key = token.text
-    checkKey(key)
+    validateKey(key)
     if (isNegated) return { key, operator: '!', values: [] }
     const next = this.#peek()
     if (next.kind === 'end' || next.kind === ',') return { key, operator: 'exists', values: [] }
-    const operator = this.#operator()
-    const values = operator === 'in' || operator === 'notin' ? this.#values() : [this.#value()]
-    return checked({ key, operator, values: [...new Set(values)].sort() })
+    const operator = this.#parseOperator()
+    const values =
+      operator === 'in' || operator === 'notin' ? this.#parseValues() : [this.#parseValue()]
+    return validateRequirement({ key, operator, values: [...new Set(values)].sort() })
   }
 
-  #operator(): LabelRequirement['operator'] {
-    const token = this.#tokens[this.#at]!
-    this.#at += 1
+  #parseOperator(): LabelRequirement['operator'] {
+    const token = this.#tokens[this.#position]!
+    this.#position += 1
     switch (token.kind) {
       case 'in':
       case 'notin':
@@ -137,23 +138,23 @@ class LabelParser {
       case '<':
         return 'lt'
       default:
-        throw new SelectorFault(`found '${token.text}', expected: in, notin, =, ==, !=, gt, lt`)
+        throw new SelectorError(`found '${token.text}', expected: in, notin, =, ==, !=, gt, lt`)
     }
   }
 
-  #value(): string {
+  #parseValue(): string {
     const token = this.#peek()
     if (token.kind === 'end' || token.kind === ',') return ''
-    this.#at += 1
+    this.#position += 1
     if (token.kind === 'identifier') return token.text
-    throw new SelectorFault(`found '${token.text}', expected: identifier`)
+    throw new SelectorError(`found '${token.text}', expected: identifier`)
   }
 
-  #values(): string[] {
+  #parseValues(): string[] {
     const open = this.#take()
-    if (open.kind !== '(') throw new SelectorFault(`found '${open.text}' expected: '('`)
+    if (open.kind !== '(') throw new SelectorError(`found '${open.text}' expected: '('`)
     if (this.#peek().kind === ')') {
-      this.#at += 1
+      this.#position += 1
       return []
     }
     const values: string[] = []
@@ -170,38 +171,38 @@ class LabelParser {
         if (expectsValue) values.push('')
         return values
       } else {
-        const wanted = expectsValue ? "',', or identifier" : "',' or ')'"
-        throw new SelectorFault(`found '${token.text}', expected: ${wanted}`)
+        const expected = expectsValue ? "',', or identifier" : "',' or ')'"
+        throw new SelectorError(`found '${token.text}', expected: ${expected}`)
       }
     }
   }
 }
 
-function checkKey(key: string): void {
-  const wrong = isQualifiedName(key)
-  if (wrong.length > 0) {
-    throw new SelectorFault(`<nil>: Invalid value: ${goQuote(key)}: ${wrong.join('; ')}`)
+function validateKey(key: string): void {
+  const errors = isQualifiedName(key)
+  if (errors.length > 0) {
+    throw new SelectorError(`<nil>: Invalid value: ${goQuote(key)}: ${errors.join('; ')}`)
   }
 }
 
-function checked(requirement: LabelRequirement): LabelRequirement {
+function validateRequirement(requirement: LabelRequirement): LabelRequirement {
   const { key, operator, values } = requirement
   if ((operator === 'in' || operator === 'notin') && values.length === 0) {
-    throw new SelectorFault(
+    throw new SelectorError(
       "values: Invalid value: []: for 'in', 'notin' operators, values set can't be empty",
     )
   }
   for (const [i, value] of values.entries()) {
     if ((operator === 'gt' || operator === 'lt') && !/^[+-]?\d+$/.test(value)) {
-      throw new SelectorFault(
+      throw new SelectorError(
         `values[${i}]: Invalid value: ${goQuote(value)}: ` +
           "for 'Gt', 'Lt' operators, the value must be an integer",
       )
     }
-    const wrong = isValidLabelValue(value)
-    if (wrong.length > 0) {
-      throw new SelectorFault(
-        `values[${i}][${key}]: Invalid value: ${goQuote(value)}: ${wrong.join('; ')}`,
+    const errors = isValidLabelValue(value)
+    if (errors.length > 0) {
+      throw new SelectorError(
+        `values[${i}][${key}]: Invalid value: ${goQuote(value)}: ${errors.join('; ')}`,
       )
     }
   }
@@ -259,9 +260,9 @@ export function selectorRequirements(
     requirements.push({ key, operator: '=', values: [value] })
   }
   for (const { key, operator, values } of selector.matchExpressions ?? []) {
-    const known = OPERATORS[operator]
-    if (known === undefined) return undefined
-    requirements.push({ key, operator: known, values: values ?? [] })
+    const mapped = OPERATORS[operator]
+    if (mapped === undefined) return undefined
+    requirements.push({ key, operator: mapped, values: values ?? [] })
   }
   return requirements
 }
@@ -282,7 +283,7 @@ export function selectorMatches(
  * Formats requirements as a selector string, sorted by key as in Go: `app=web,!canary,tier in
  * (a,b)`.
  */
-export function requirementsText(requirements: Requirements): string {
+export function formatRequirements(requirements: Requirements): string {
   return [...requirements]
     .sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0))
     .map(({ key, operator, values }) => {
@@ -316,14 +317,14 @@ export interface FieldTerm {
  * Parses a field selector such as `metadata.name=a,status.phase!=Running`. In a value, a backslash
  * escapes a comma, an equals sign or another backslash.
  */
-export function parseFieldSelector(text: string): Selection<readonly FieldTerm[]> {
-  return attempt(() => {
+export function parseFieldSelector(text: string): SelectorResult<readonly FieldTerm[]> {
+  return tryParse(() => {
     const terms: FieldTerm[] = []
     for (const part of splitTerms(text)) {
       if (part === '') continue
       const match = /^((?:\\.|[^\\=!]|!(?!=))*?)(==|!=|=)(.*)$/s.exec(part)
       if (match === null) {
-        throw new SelectorFault(`invalid selector: '${text}'; can't understand '${part}'`)
+        throw new SelectorError(`invalid selector: '${text}'; can't understand '${part}'`)
       }
       const [, field = '', operator, value = ''] = match
       terms.push({ field, operator: operator === '!=' ? '!=' : '=', value: unescapeValue(value) })
@@ -354,12 +355,12 @@ function unescapeValue(value: string): string {
     if (char === '\\') {
       const next = value[i + 1] ?? ''
       if (next !== '\\' && next !== ',' && next !== '=') {
-        throw new SelectorFault(`invalid field selector: invalid escape sequence: \\${next}`)
+        throw new SelectorError(`invalid field selector: invalid escape sequence: \\${next}`)
       }
       out += next
       i += 1
     } else if (char === ',' || char === '=') {
-      throw new SelectorFault(
+      throw new SelectorError(
         `invalid field selector: unescaped character in value: ${char.charCodeAt(0)}`,
       )
     } else out += char

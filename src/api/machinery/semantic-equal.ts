@@ -4,8 +4,8 @@
  */
 export function semanticEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true
-  if (isNothing(a)) return isNothing(b)
-  if (isNothing(b)) return false
+  if (isAbsent(a)) return isAbsent(b)
+  if (isAbsent(b)) return false
   if (typeof a !== 'object' || typeof b !== 'object') return Number.isNaN(a) && Number.isNaN(b)
   if (Array.isArray(a)) return Array.isArray(b) && equalLists(a, b)
   if (Array.isArray(b)) return false
@@ -14,7 +14,7 @@ export function semanticEqual(a: unknown, b: unknown): boolean {
 
 type Plain = { readonly [key: string]: unknown }
 
-function isNothing(value: unknown): value is null | undefined {
+function isAbsent(value: unknown): value is null | undefined {
   return value === undefined || value === null || (Array.isArray(value) && value.length === 0)
 }
 
@@ -31,6 +31,6 @@ function equalObjects(a: Plain, b: Plain): boolean {
   for (const key of Object.keys(a)) {
     if (!semanticEqual(a[key], Object.hasOwn(b, key) ? b[key] : undefined)) return false
   }
-  for (const key of Object.keys(b)) if (!Object.hasOwn(a, key) && !isNothing(b[key])) return false
+  for (const key of Object.keys(b)) if (!Object.hasOwn(a, key) && !isAbsent(b[key])) return false
   return true
 }

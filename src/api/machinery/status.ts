@@ -9,8 +9,8 @@ export interface GroupName {
 }
 
 /** The name of a resource or kind in error messages: `pods`, `deployments.apps`. */
-function qualifiedName(what: GroupName): string {
-  return what.group === '' ? what.name : `${what.name}.${what.group}`
+function qualifiedName(resource: GroupName): string {
+  return resource.group === '' ? resource.name : `${resource.name}.${resource.group}`
 }
 
 /** Builds a failure Status, with its fields in the API server's order. */
@@ -32,11 +32,11 @@ export function failure(
   }
 }
 
-function detailsOf(what: GroupName, name: string): StatusDetails {
+function detailsOf(resource: GroupName, name: string): StatusDetails {
   return {
     ...(name === '' ? undefined : { name }),
-    ...(what.group === '' ? undefined : { group: what.group }),
-    ...(what.name === '' ? undefined : { kind: what.name }),
+    ...(resource.group === '' ? undefined : { group: resource.group }),
+    ...(resource.name === '' ? undefined : { kind: resource.name }),
   }
 }
 
@@ -64,11 +64,11 @@ export function alreadyExistsStatus(resource: GroupName, name: string): Status {
  * retry after a second.
  */
 export function generateNameConflictStatus(resource: GroupName, name: string): Status {
-  const what = `${qualifiedName(resource)} ${goQuote(name)}`
+  const subject = `${qualifiedName(resource)} ${goQuote(name)}`
   return failure(
     409,
     'AlreadyExists',
-    `${what} already exists, the server was not able to generate a unique name for the object`,
+    `${subject} already exists, the server was not able to generate a unique name for the object`,
     { ...detailsOf(resource, name), retryAfterSeconds: 1 },
   )
 }
@@ -83,11 +83,11 @@ export function conflictStatus(
   name: string,
   message: string = MODIFIED_MESSAGE,
 ): Status {
-  const what = `${qualifiedName(resource)} ${goQuote(name)}`
+  const subject = `${qualifiedName(resource)} ${goQuote(name)}`
   return failure(
     409,
     'Conflict',
-    `Operation cannot be fulfilled on ${what}: ${message}`,
+    `Operation cannot be fulfilled on ${subject}: ${message}`,
     detailsOf(resource, name),
   )
 }
@@ -119,19 +119,19 @@ export function expiredStatus(message: string): Status {
 }
 
 /** The 410 for a watch or list from a resourceVersion that is older than the retained history. */
-export function resourceVersionTooOldStatus(wanted: string, oldest: string): Status {
-  return expiredStatus(`too old resource version: ${wanted} (${oldest})`)
+export function resourceVersionTooOldStatus(requested: string, oldest: string): Status {
+  return expiredStatus(`too old resource version: ${requested} (${oldest})`)
 }
 
 /**
  * The 403 for a denied request: `pods "x" is forbidden: <reason>`, or `pods is forbidden: <reason>`
  * without a name.
  */
-export function forbiddenStatus(resource: GroupName, name: string, why: string): Status {
-  let message = `forbidden: ${why}`
+export function forbiddenStatus(resource: GroupName, name: string, reason: string): Status {
+  let message = `forbidden: ${reason}`
   if (resource.name !== '') {
-    const what = qualifiedName(resource)
-    message = name === '' ? `${what} is ${message}` : `${what} ${goQuote(name)} is ${message}`
+    const subject = qualifiedName(resource)
+    message = name === '' ? `${subject} is ${message}` : `${subject} ${goQuote(name)} is ${message}`
   }
   return failure(403, 'Forbidden', message, detailsOf(resource, name))
 }

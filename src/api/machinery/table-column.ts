@@ -2,7 +2,7 @@ import type { PodTemplateSpec } from '../generated/core-v1'
 import type { LabelSelector } from '../generated/meta-v1'
 import type { KubeObject } from '../object'
 import { compareText } from './go-text'
-import { requirementsText, selectorRequirements } from './selectors'
+import { formatRequirements, selectorRequirements } from './selectors'
 import { humanDuration, parseTime } from './time'
 
 export interface Column {
@@ -92,7 +92,7 @@ export function labelsText(labels: { readonly [key: string]: string } | undefine
 
 /** A selector's text; `whenEmpty` for one that selects everything or nothing. */
 export function selectorText(selector: LabelSelector | undefined, whenEmpty = NONE): string {
-  const text = requirementsText(selectorRequirements(selector) ?? [])
+  const text = formatRequirements(selectorRequirements(selector) ?? [])
   return text === '' ? whenEmpty : text
 }
 

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../object'
-import { partial } from './partial-metadata'
+import { toPartialObjectMetadata } from './partial-metadata'
 import { ADMISSION_PRINTERS } from './table-admission'
 import { AUTOSCALING_PRINTERS } from './table-autoscaling'
 import { CLUSTER_PRINTERS } from './table-cluster'
@@ -93,7 +93,7 @@ export function tableOf(request: TableRequest): Table {
       ...(conditions === undefined ? undefined : { conditions }),
       ...(include === 'None'
         ? undefined
-        : { object: include === 'Object' ? object : partial(object) }),
+        : { object: include === 'Object' ? object : toPartialObjectMetadata(object) }),
     }
   })
   return {

@@ -19,10 +19,10 @@ import {
 } from './quantity'
 import { requestInfo } from './request-info'
 import {
+  formatRequirements,
   matchesLabels,
   parseFieldSelector,
   parseLabelSelector,
-  requirementsText,
   selectorMatches,
 } from './selectors'
 import { semanticEqual } from './semantic-equal'
@@ -173,7 +173,7 @@ describe('selectors', () => {
 
   it('takes the words in and notin as values', () => {
     const parsed = parseLabelSelector('in=notin')
-    expect(parsed.ok && requirementsText(parsed.selector)).toBe('in=notin')
+    expect(parsed.ok && formatRequirements(parsed.selector)).toBe('in=notin')
   })
 
   it('tells no selector from an empty one', () => {

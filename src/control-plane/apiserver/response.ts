@@ -1,6 +1,6 @@
 import type { ListMeta } from '../../api/generated/meta-v1'
 import { type NegotiatedFormat, negotiate } from '../../api/machinery/negotiation'
-import { partial } from '../../api/machinery/partial-metadata'
+import { toPartialObjectMetadata } from '../../api/machinery/partial-metadata'
 import { type IncludeObject, tableOf } from '../../api/machinery/table'
 import type { KubeObject } from '../../api/object'
 import type { ApiResponse, WatchEvent } from '../../client/request'
@@ -27,7 +27,8 @@ export function objectBody(
 ): ApiResponse {
   const transform = transformOf(request)
   if (transform === undefined) return { status, body: object }
-  if (transform !== 'Table') return { status, body: inMetaVersion(request, partial(object)) }
+  if (transform !== 'Table')
+    return { status, body: inMetaVersion(request, toPartialObjectMetadata(object)) }
   const { resourceVersion } = object.metadata
   return { status, body: table(request, [object], { resourceVersion }) }
 }
@@ -48,7 +49,7 @@ export function listBody(
           kind: 'PartialObjectMetadataList',
           apiVersion: 'meta.k8s.io/v1',
           metadata,
-          items: items.map(partial),
+          items: items.map(toPartialObjectMetadata),
         }
   return { status: 200, body: transform === undefined ? body : inMetaVersion(request, body) }
 }
@@ -67,12 +68,15 @@ export function eventForm(
     return ({ type, object }) => {
       const converted = type === 'BOOKMARK' ? object : conversion.fromStored(object)
       if (transform === undefined) return { type, object: converted }
-      return { type, object: inMetaVersion(request, partial(converted)) }
+      return { type, object: inMetaVersion(request, toPartialObjectMetadata(converted)) }
     }
   }
   if (transform === undefined) return undefined
   if (transform !== 'Table') {
-    return ({ type, object }) => ({ type, object: inMetaVersion(request, partial(object)) })
+    return ({ type, object }) => ({
+      type,
+      object: inMetaVersion(request, toPartialObjectMetadata(object)),
+    })
   }
   let omitColumns = false
   return ({ type, object }) => {

@@ -1,11 +1,11 @@
 import type { Pod, PodAffinityTerm, WeightedPodAffinityTerm } from '../../api/generated/core-v1'
 import type { LabelSelector } from '../../api/generated/meta-v1'
 import {
+  formatRequirements,
   type LabelRequirement,
   type Labels,
   matchesLabels,
   type Requirements,
-  requirementsText,
   selectorRequirements,
 } from '../../api/machinery/selectors'
 
@@ -70,7 +70,7 @@ function termOf(pod: Pod, term: PodAffinityTerm, weight: number): AffinityTerm {
 }
 
 function textOf(requirements: Requirements | undefined): string {
-  return requirements ? requirementsText(requirements) : '-'
+  return requirements ? formatRequirements(requirements) : '-'
 }
 
 type Weighted = readonly WeightedPodAffinityTerm[] | undefined

@@ -1,5 +1,5 @@
 import type { LabelSelector, OwnerReference } from '../../api/generated/meta-v1'
-import { requirementsText, selectorRequirements } from '../../api/machinery/selectors'
+import { formatRequirements, selectorRequirements } from '../../api/machinery/selectors'
 import { controllerOf, type KubeObject } from '../../api/object'
 import { pathOfReference } from '../session/object-path'
 
@@ -67,7 +67,7 @@ export function selectorText(selector: LabelSelector | Labels | undefined): stri
   if (!selector || Object.keys(selector).length === 0) return undefined
   if (isLabelSelector(selector)) {
     const found = selectorRequirements(selector)
-    return found && requirementsText(found)
+    return found && formatRequirements(found)
   }
   return Object.entries(selector)
     .map(([name, value]) => `${name}=${value}`)

@@ -1,6 +1,6 @@
 import type { CronJob, Job } from '../../../api/generated/batch-v1'
 import type { LabelSelector } from '../../../api/generated/meta-v1'
-import { requirementsText, selectorRequirements } from '../../../api/machinery/selectors'
+import { formatRequirements, selectorRequirements } from '../../../api/machinery/selectors'
 import { humanDuration, parseTime } from '../../../api/machinery/time'
 import type { Description } from './description'
 import { addPodTemplate } from './pod'
@@ -11,7 +11,7 @@ const indexesMax = 50
 const unset = '<unset>'
 
 const plainSelector = (selector: LabelSelector | undefined) =>
-  selector ? requirementsText(selectorRequirements(selector) ?? []) : unset
+  selector ? formatRequirements(selectorRequirements(selector) ?? []) : unset
 
 export function addJob(to: Description, job: Job): void {
   const { metadata, spec, status = {} } = job

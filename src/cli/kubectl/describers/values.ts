@@ -1,6 +1,6 @@
 import type { LabelSelector } from '../../../api/generated/meta-v1'
 import { compareText } from '../../../api/machinery/go-text'
-import { requirementsText, selectorRequirements } from '../../../api/machinery/selectors'
+import { formatRequirements, selectorRequirements } from '../../../api/machinery/selectors'
 import { dateOf, humanDuration, parseTime, weekdayOf } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
 import { controllerOf } from '../../../api/object'
@@ -33,7 +33,7 @@ export function since(time: string | undefined, now: Micros): string {
 
 /** `app=web,tier in (a,b)`. */
 export function selectorText(selector: LabelSelector | undefined): string {
-  return requirementsText(selectorRequirements(selector) ?? []) || '<none>'
+  return formatRequirements(selectorRequirements(selector) ?? []) || '<none>'
 }
 
 /** `a=1,b=2`, by their keys. */

@@ -5,7 +5,7 @@ import type {
   ReplicationController,
 } from '../../../api/generated/core-v1'
 import type { LabelSelector } from '../../../api/generated/meta-v1'
-import { requirementsText, selectorRequirements } from '../../../api/machinery/selectors'
+import { formatRequirements, selectorRequirements } from '../../../api/machinery/selectors'
 import { controllerOf, type KubeObject } from '../../../api/object'
 import { PODS, REPLICASETS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
@@ -149,7 +149,7 @@ function addConditions(to: Description, conditions: readonly Condition[] = []): 
 }
 
 const plainSelector = (selector: LabelSelector | undefined) =>
-  requirementsText(selectorRequirements(selector) ?? [])
+  formatRequirements(selectorRequirements(selector) ?? [])
 
 /** The pods that a controller owns, by their phases. */
 function* podsText(call: Call, owner: KubeObject, labelSelector: string): Task<string> {

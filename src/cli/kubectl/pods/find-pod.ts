@@ -1,7 +1,7 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import type { LabelSelector } from '../../../api/generated/meta-v1'
 import { readyCondition } from '../../../api/machinery/conditions'
-import { requirementsText, selectorRequirements } from '../../../api/machinery/selectors'
+import { formatRequirements, selectorRequirements } from '../../../api/machinery/selectors'
 import { parseTime } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
 import { PODS } from '../../../api/resources'
@@ -57,7 +57,7 @@ function selectorOf(object: KubeObject, order: 'logs' | 'attach'): string {
   }
   const whole = (isPlain ? { matchLabels: selector } : selector) as LabelSelector
   const requirements = selectorRequirements(whole)
-  return requirementsText(Array.isArray(requirements) ? requirements : [])
+  return formatRequirements(Array.isArray(requirements) ? requirements : [])
 }
 
 const phases = ['Running', 'Unknown', 'Pending']

@@ -6,7 +6,7 @@ import {
   notSupported,
 } from '../../../api/machinery/field'
 import { isTrue } from '../../../api/machinery/request-info'
-import { matchesFields, unsupportedField } from '../../../api/machinery/selectable-fields'
+import { matchesFields, unsupportedFieldMessage } from '../../../api/machinery/selectable-fields'
 import {
   type FieldTerm,
   matchesLabels,
@@ -138,7 +138,7 @@ function objectFilter(request: ResourceRequest): Parsed<ObjectFilter> {
   if (query.fieldSelector) {
     const parsed = parseFieldSelector(query.fieldSelector)
     if (!parsed.ok) return refuse(parsed.error)
-    const unsupported = unsupportedField(resource.group, resource.kind, parsed.selector)
+    const unsupported = unsupportedFieldMessage(resource.group, resource.kind, parsed.selector)
     if (unsupported !== undefined) return refuse(unsupported)
     fields = parsed.selector
   }

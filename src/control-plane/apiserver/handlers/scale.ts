@@ -2,7 +2,7 @@ import type { Scale } from '../../../api/generated/autoscaling-v1'
 import type { LabelSelector } from '../../../api/generated/meta-v1'
 import { invalid, invalidStatus } from '../../../api/machinery/field'
 import { type StructType, structOfKind } from '../../../api/machinery/schema'
-import { requirementsText, selectorRequirements } from '../../../api/machinery/selectors'
+import { formatRequirements, selectorRequirements } from '../../../api/machinery/selectors'
 import { badRequestStatus, conflictStatus } from '../../../api/machinery/status'
 import type { KubeObject } from '../../../api/object'
 import type { ApiResponse } from '../../../client/request'
@@ -120,5 +120,5 @@ function selectorText(object: Scalable): string {
     object.kind === 'ReplicationController'
       ? { matchLabels: selector as { readonly [label: string]: string } }
       : (selector as LabelSelector)
-  return requirementsText(selectorRequirements(full) ?? [])
+  return formatRequirements(selectorRequirements(full) ?? [])
 }

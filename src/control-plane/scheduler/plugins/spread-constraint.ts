@@ -2,11 +2,11 @@ import type { Pod, TopologySpreadConstraint } from '../../../api/generated/core-
 import type { LabelSelector } from '../../../api/generated/meta-v1'
 import { matchesNodeAffinity } from '../../../api/machinery/node-selector'
 import {
+  formatRequirements,
   type LabelRequirement,
   type Labels,
   matchesLabels,
   type Requirements,
-  requirementsText,
   selectorRequirements,
 } from '../../../api/machinery/selectors'
 import { controllerOf } from '../../../api/object'
@@ -35,7 +35,7 @@ const nothing: Requirements = [{ key: '', operator: 'in', values: [] }]
 /** Pods of the namespace that are not on their way out; an empty selector counts none. */
 function queryOf(namespace: string, selector: Requirements): PodQuery {
   return {
-    key: `spread|${namespace}|${requirementsText(selector)}`,
+    key: `spread|${namespace}|${formatRequirements(selector)}`,
     matches: ({ metadata }) =>
       selector.length > 0 &&
       metadata.namespace === namespace &&

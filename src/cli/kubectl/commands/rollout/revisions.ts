@@ -1,6 +1,6 @@
 import type { ControllerRevision, DaemonSet, Deployment } from '../../../../api/generated/apps-v1'
 import type { PodTemplateSpec } from '../../../../api/generated/core-v1'
-import { requirementsText, selectorRequirements } from '../../../../api/machinery/selectors'
+import { formatRequirements, selectorRequirements } from '../../../../api/machinery/selectors'
 import { controllerOf, type KubeObject } from '../../../../api/object'
 import { CONTROLLERREVISIONS, REPLICASETS } from '../../../../api/resources'
 import type { Task } from '../../../../sim/task'
@@ -24,7 +24,7 @@ export interface Revision {
 /** Oldest first. */
 export function* revisionsOf(call: Call, workload: KubeObject): Task<readonly Revision[]> {
   const { spec, metadata } = workload as Deployment
-  const labelSelector = requirementsText(selectorRequirements(spec?.selector) ?? [])
+  const labelSelector = formatRequirements(selectorRequirements(spec?.selector) ?? [])
   const isOwned = (one: KubeObject) => controllerOf(one)?.uid === metadata.uid
   const { namespace } = metadata
   const all =
