@@ -3,7 +3,7 @@ import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { Transport, WatchHandle, WatchSink } from '../../client/transport'
 import { isLook } from '../../cluster/looks'
 import type { Driver } from './driver'
-import { stoppedResponse } from './stopped'
+import { stoppedResponse } from './stopped-response'
 
 /**
  * The cluster's Kubernetes API, as the host calls it. Read-only requests run in the mirror, and any

@@ -5,6 +5,7 @@ import { parseCommand } from '../../lab/parse-command'
 import { type Micros, minutes, seconds } from '../../sim/time'
 import type { Driver } from './driver'
 import type { WaitCondition } from './pacer'
+import { stoppedResponse } from './stopped-response'
 import {
   apiWriteTimeout,
   buildTimeout,
@@ -14,8 +15,7 @@ import {
   settlePollInterval,
   trafficRequestTimeout,
   typedLineTimeout,
-} from './patience'
-import { stoppedResponse } from './stopped'
+} from './timeouts'
 
 /** Runs lab commands one at a time, in the order in which they arrive. */
 export class CommandRunner {

@@ -9,10 +9,10 @@ import { Journal } from './journal'
 import { createTaskLoop } from './macrotasks'
 import { MessageFeed } from './message-feed'
 import { type Goal, Pacer, type Speed } from './pacer'
-import { messageSpeedMax, typingWindowMs } from './patience'
 import type { SessionOptions } from './session-options'
 import { type Activity, publicActivity, StateFeed } from './state-feed'
-import { stoppedResponse } from './stopped'
+import { stoppedResponse } from './stopped-response'
+import { messageSpeedMax, typingWindowMs } from './timeouts'
 
 /**
  * Runs a cluster on the host's event loop, in short slices. Inputs and reads reach the cluster between

@@ -2,7 +2,7 @@
 
 import descriptionsAddress from 'virtual:kubernetes-descriptions'
 import { type Descriptions, setDescriptionsLoader } from '../../api/machinery/descriptions'
-import { PageConnection } from './page-end'
+import { PageConnection } from './page-connection'
 import type { FromEngine, ToEngine } from './protocol'
 import { Session } from './session'
 import { Standby } from './standby'

@@ -2,9 +2,9 @@ import type { RestoreReport } from '../../lab/outcome'
 import { hasBooted, isSpeed, type Past } from '../../lab/run'
 import type { Driver } from './driver'
 import type { Speed } from './pacer'
-import { bootPollInterval, bootTimeout } from './patience'
 import { type Player, replayExactly } from './player'
 import { restore } from './restore/restore'
+import { bootPollInterval, bootTimeout } from './timeouts'
 
 /**
  * Plays a stored run as fast as possible. Returns a report if another engine recorded the run and it

@@ -1,5 +1,5 @@
 import type { LabState } from '../../lab/state'
-import { bootPublishIntervalMs, publishIntervalMs } from './patience'
+import { bootPublishIntervalMs, publishIntervalMs } from './timeouts'
 
 /**
  * What a session is doing. `steady` means that the clock follows the chosen speed, or is paused.

@@ -11,8 +11,8 @@ import {
   type RestoreTarget,
 } from '../../../lab/run'
 import { seconds } from '../../../sim/time'
-import { bootTimeout } from '../patience'
 import type { Player } from '../player'
+import { bootTimeout } from '../timeouts'
 import { CatchUp, nothingPending } from './catch-up'
 import { Counterparts } from './counterparts'
 import { joinTypedNames } from './keystrokes'
