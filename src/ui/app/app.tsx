@@ -1,7 +1,7 @@
 import { Suspense, useEffect, useState } from 'react'
 import type { EngineClient } from '../../hosts/engine/client'
 import { ErrorBoundary } from '../base/error-boundary'
-import { lazyWithRetry } from '../base/lazy-part'
+import { lazyWithRetry } from '../base/lazy-with-retry'
 import { usePresenterAttribute } from '../base/presenter-mode'
 import { writeSetting } from '../base/settings'
 import { useThemeAttribute } from '../base/theme/theme'

@@ -1,7 +1,7 @@
 import { Suspense, useCallback, useEffect } from 'react'
 import type { ClusterSpec } from '../../lab/spec'
 import { isEmbedded } from '../base/embedded'
-import { lazyWithRetry } from '../base/lazy-part'
+import { lazyWithRetry } from '../base/lazy-with-retry'
 import { TipLayer } from '../base/tip-layer'
 import { ActionMenu } from '../commands/action-menu'
 import { ActionDialogs } from '../commands/dialogs/dialogs'

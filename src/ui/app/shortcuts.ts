@@ -1,6 +1,6 @@
 import { tinykeys } from 'tinykeys'
-import { shortcutHandler } from '../base/free-keys'
 import { usePresenter } from '../base/presenter-mode'
+import { shortcutHandler } from '../base/shortcut-handler'
 import { cancelFastForward, useFastForward } from '../clock/run'
 import { closeConnectionTest } from '../commands/connection-test'
 import { usePalette } from '../palette/palette-state'

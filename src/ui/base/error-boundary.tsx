@@ -1,5 +1,5 @@
 import { Component, type ReactNode } from 'react'
-import { retryFailedImports } from './lazy-part'
+import { retryFailedImports } from './lazy-with-retry'
 
 interface Props {
   /** The name of the wrapped component, as the subject of the error message: `The stage`. */

@@ -1,6 +1,6 @@
 import { ChevronDown, type LucideIcon } from 'lucide-react'
 import { Suspense, useRef, useState } from 'react'
-import { lazyWithRetry } from './lazy-part'
+import { lazyWithRetry } from './lazy-with-retry'
 
 const MenuList = lazyWithRetry(() => import('./menu-list'))
 

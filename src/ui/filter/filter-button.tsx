@@ -1,6 +1,6 @@
 import { SlidersHorizontal } from 'lucide-react'
 import { Suspense, useRef, useState } from 'react'
-import { lazyWithRetry } from '../base/lazy-part'
+import { lazyWithRetry } from '../base/lazy-with-retry'
 import { isFiltering, useFilter } from '../session/filter-state'
 
 const FilterPanel = lazyWithRetry(() => import('./filter-panel'))

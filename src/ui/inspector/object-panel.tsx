@@ -1,7 +1,7 @@
 import { Suspense } from 'react'
 import type { Pod } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
-import { lazyWithRetry } from '../base/lazy-part'
+import { lazyWithRetry } from '../base/lazy-with-retry'
 import { clockText } from '../base/time'
 import { kindOfPlural, partsOfPath, pathOfReference, pathOfSubject } from '../session/object-path'
 import { useSession } from '../session/session'

@@ -1,4 +1,4 @@
-import { lazyWithRetry } from '../base/lazy-part'
+import { lazyWithRetry } from '../base/lazy-with-retry'
 import { useArrangement } from '../session/arrangement-state'
 
 const MachinesStage = lazyWithRetry(() => import('./machines-stage'))

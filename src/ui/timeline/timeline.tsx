@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronUp, SquareTerminal } from 'lucide-react'
 import { Suspense, useSyncExternalStore } from 'react'
-import { lazyWithRetry } from '../base/lazy-part'
+import { lazyWithRetry } from '../base/lazy-with-retry'
 import { NoticeLine } from '../commands/notice-line'
 import { useShell } from '../commands/shell-state'
 import { activityOf } from '../kinds/activity/activity-of'

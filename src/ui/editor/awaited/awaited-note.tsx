@@ -1,7 +1,7 @@
 import { SquareTerminal } from 'lucide-react'
 import { useEffect } from 'react'
 import { tinykeys } from 'tinykeys'
-import { isInOverlay } from '../../base/free-keys'
+import { isInOverlay } from '../../base/shortcut-handler'
 import { type AwaitedTab, discardAwaited, saveAwaited } from './awaited'
 
 const SAVE_KEYS = /Mac|iPhone|iPad/.test(navigator.platform) ? '⌘S' : 'Ctrl S'

@@ -1,7 +1,7 @@
 import { useReactFlow } from '@xyflow/react'
 import { type RefObject, useEffect } from 'react'
-import { isShortcutAllowed } from '../../base/free-keys'
 import type { Rect } from '../../base/rect'
+import { isShortcutAllowed } from '../../base/shortcut-handler'
 import type { PaintedStage } from './painted-stage'
 import { focusTarget, useRoving } from './roving-focus'
 import { type Direction, type FrameSize, neighbor, type SurfaceGeometry } from './surface-geometry'

@@ -12,8 +12,8 @@ import {
   useRef,
 } from 'react'
 import { tinykeys } from 'tinykeys'
-import { shortcutHandler } from '../../base/free-keys'
 import { useTypeScale } from '../../base/presenter-mode'
+import { shortcutHandler } from '../../base/shortcut-handler'
 import type { Arrangement } from '../../session/arrangement-state'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'

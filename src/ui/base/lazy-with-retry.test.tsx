@@ -3,7 +3,7 @@ import { act, Suspense } from 'react'
 import { createRoot } from 'react-dom/client'
 import { expect, it, vi } from 'vitest'
 import { ErrorBoundary } from './error-boundary'
-import { lazyWithRetry } from './lazy-part'
+import { lazyWithRetry } from './lazy-with-retry'
 
 it('loads a component once, and once more when the user clicks Try again', async () => {
   vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true)
