@@ -1,7 +1,7 @@
 import { tinykeys } from 'tinykeys'
 import { usePresenter } from '../base/presenter-mode'
 import { shortcutHandler } from '../base/shortcut-handler'
-import { cancelFastForward, useFastForward } from '../clock/run'
+import { cancelFastForward, useFastForward } from '../clock/fast-forward'
 import { closeConnectionTest } from '../commands/connection-test'
 import { usePalette } from '../palette/palette-state'
 import { useConnectionTest } from '../session/connection-test'

@@ -2,7 +2,7 @@ import { inGroup, type PageAction } from '../commands/action'
 import { timersOf } from '../kinds/cluster/timers'
 import { allSpeeds, clockModeOf, type Speed } from '../session/clock-mode'
 import type { Session } from '../session/session'
-import { settle, step, toNextTimer } from './run'
+import { settle, step, toNextTimer } from './fast-forward'
 import { changeSpeed, setSpeed, speedText, togglePause } from './speed'
 
 export const SPEED_KEYS: ReadonlyMap<Speed, string> = new Map<Speed, string>([

@@ -9,7 +9,7 @@ import { allSpeeds, clockModeOf, type Speed } from '../session/clock-mode'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
 import { type Session, useSession } from '../session/session'
-import { cancelFastForward, settle, step, toNextTimer, useFastForward } from './run'
+import { cancelFastForward, settle, step, toNextTimer, useFastForward } from './fast-forward'
 import { setSpeed, speedText, togglePause } from './speed'
 
 /** In presenter mode, the step buttons are hidden below this width, in scaled pixels. */
