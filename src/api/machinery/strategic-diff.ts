@@ -1,3 +1,5 @@
+// Creates patches from the differences between objects: apimachinery's `strategicpatch` and
+// `jsonmergepatch`.
 import { setOwn } from './json'
 import type { FieldNode, TypeNode } from './schema'
 import { semanticEqual } from './semantic-equal'
@@ -5,29 +7,33 @@ import { semanticEqual } from './semantic-equal'
 type Plain = { readonly [key: string]: unknown }
 type Fields = { [key: string]: unknown }
 
-/** Whether a patch tells what is new or other, what is gone, or both. */
+/** Selects what a diff includes: added and changed fields, deleted fields, or both. */
 interface Scope {
   readonly changes: boolean
   readonly deletions: boolean
 }
 
 interface Sides {
-  /** As applied last time; undefined when never. */
+  /** The last applied configuration. Undefined if the object was never applied. */
   readonly original: unknown
-  /** As it should be. */
+  /** The new configuration. */
   readonly modified: unknown
-  /** As the server has it. */
+  /** The live object on the server. */
   readonly current: unknown
 }
 
-/** The strategic merge patch that makes one object of the type into another; `{}` for equal ones. */
+/**
+ * The strategic merge patch that turns one object into another: `CreateTwoWayMergePatch`. Empty if
+ * they are equal.
+ */
 export function strategicDiff(type: TypeNode | undefined, before: unknown, after: unknown): Plain {
   return diffMaps(type, plainOf(before), plainOf(after), { changes: true, deletions: true }, false)
 }
 
 /**
- * The patch of `kubectl apply`: sets what is wanted and differs, deletes what was applied before and
- * is wanted no more, and leaves alone what others have set. `{}`: nothing to change.
+ * The patch of client-side `kubectl apply`: `CreateThreeWayMergePatch`. Sets the configured fields
+ * that differ, deletes those that were applied before and are now omitted, and leaves fields set by
+ * other clients unchanged. Empty if nothing changes.
  */
 export function threeWayPatch(
   type: TypeNode | undefined,
@@ -40,14 +46,17 @@ export function threeWayPatch(
   return joined(type, deletions, diffMaps(type, plainOf(current), wanted, wants, false))
 }
 
-/** The same for kinds without a type of their own, whose lists are replaced whole. */
+/**
+ * The three-way JSON merge patch, for kinds without a built-in type:
+ * `CreateThreeWayJSONMergePatch`. Lists are replaced as a whole.
+ */
 export function threeWayMergePatch({ original, modified, current }: Sides): Plain {
   const deletions = onlyNulls(mergeDiff(plainOf(original), plainOf(modified)))
   const changes = withoutNulls(mergeDiff(plainOf(current), plainOf(modified)))
   return joined(undefined, deletions, changes)
 }
 
-/** The JSON merge patch that makes one object into another. */
+/** The JSON merge patch that turns one object into another. */
 export function mergeDiff(before: Plain, after: Plain): Plain {
   const patch: Fields = {}
   for (const [key, value] of Object.entries(after)) {
@@ -61,7 +70,7 @@ export function mergeDiff(before: Plain, after: Plain): Plain {
   return patch
 }
 
-/** The part of a merge patch that removes fields. */
+/** The part of a merge patch that deletes fields. */
 export function onlyNulls(patch: Plain): Plain {
   const entries = Object.entries(patch).flatMap(([key, value]): [string, unknown][] => {
     if (value === null) return [[key, null]]
@@ -140,7 +149,9 @@ interface ListShape {
   readonly mergeKey: string
 }
 
-/** Items that have a name of their own: containers, ports, variables. */
+/**
+ * Diffs a list whose items have a merge key, such as containers, ports or environment variables.
+ */
 function diffItems(
   patch: Fields,
   key: string,
@@ -178,7 +189,7 @@ function diffItems(
   }
 }
 
-/** Lists of words that several write to: finalizers. */
+/** Diffs a list of scalars that has the `merge` strategy, such as finalizers. */
 function diffScalars(
   patch: Fields,
   key: string,
@@ -195,7 +206,7 @@ function diffScalars(
   }
 }
 
-/** Two patches as one; where both say something, the second counts. */
+/** Combines two patches into one. Where both set a field, the second takes precedence. */
 function joined(type: TypeNode | undefined, first: Plain, second: Plain): Plain {
   const out: Fields = { ...first }
   for (const [key, value] of Object.entries(second)) {

@@ -13,7 +13,9 @@ const SET_ORDER = '$setElementOrder/'
 
 type StrategicPatched =
   | { readonly ok: true; readonly value: unknown }
-  /** The server answers 400, 422 or, for what it did not foresee, 500 with the bare text. */
+  /**
+   * `code` is the API server's status code: 400, 422, or 500 for errors that it returns unwrapped.
+   */
   | { readonly ok: false; readonly code: 400 | 422 | 500; readonly error: string }
 
 class PatchFault {
@@ -26,9 +28,9 @@ class PatchFault {
 }
 
 /**
- * Applies a strategic merge patch to an object of the type: lists merge by the schema's patch merge
- * keys, `$patch`, `$deleteFromPrimitiveList`, `$setElementOrder` and `$retainKeys` are obeyed.
- * Neither input is touched; unchanged parts are shared.
+ * Applies a strategic merge patch: apimachinery's `StrategicMergeMapPatch`. Lists are merged by the
+ * schema's merge keys. Supports `$patch`, `$deleteFromPrimitiveList`, `$setElementOrder` and
+ * `$retainKeys`. Neither input is mutated, and unchanged parts are shared.
  */
 export function applyStrategicPatch(
   type: TypeNode,
@@ -56,7 +58,7 @@ function own(object: Plain, key: string): unknown {
   return Object.hasOwn(object, key) ? object[key] : undefined
 }
 
-/** The field of a struct by name; of a map, its values stand for every key. */
+/** A struct's field by name. Undefined for an unknown field, or if the type is not a struct. */
 function fieldOf(type: TypeNode | undefined, key: string): FieldNode | undefined {
   return type?.kind === 'struct' ? type.fields.get(key) : undefined
 }
@@ -88,7 +90,10 @@ function mergeMap(original: Plain, patch: Plain, type: TypeNode | undefined): Pl
   return gone ? without(out ?? original, gone) : (out ?? original)
 }
 
-/** A copy without some keys; one from which keys are deleted would be slow to read for ever. */
+/**
+ * Copies an object without some keys. Avoids `delete`, which would make all later reads of the
+ * object slow.
+ */
 function without(object: Plain, gone: readonly string[]): Plain {
   const out: Mutable = {}
   for (const key of Object.keys(object)) if (!gone.includes(key)) setOwn(out, key, object[key])
@@ -115,7 +120,10 @@ function mergeWithDirectives(original: Plain, patch: Plain, type: TypeNode | und
   return out
 }
 
-/** The object with one field set; undefined removes it. The same object when nothing changes. */
+/**
+ * Copies an object with one field set, or removed if the value is undefined. Returns the same
+ * object if nothing changes.
+ */
 function withField(object: Plain, key: string, value: unknown): Plain {
   if (own(object, key) === value && (value !== undefined || !Object.hasOwn(object, key))) {
     return object
@@ -251,7 +259,9 @@ function checkOrder(
   }
 }
 
-/** What tells the items of a list apart: the merge key's value, or the scalar itself. */
+/**
+ * The identity of a list item: the value of its merge key, or the item itself if it is a scalar.
+ */
 function identity(item: unknown, mergeKey: string | undefined): unknown {
   return mergeKey !== undefined && isPlain(item) ? own(item, mergeKey) : item
 }
@@ -316,7 +326,10 @@ function keyOfItem(item: Plain, mergeKey: string): unknown {
   )
 }
 
-/** Gives the item's place in the list. */
+/**
+ * Merges a patch item into the list item with the same merge key, or appends it. Returns the item's
+ * index.
+ */
 function mergeItem(
   list: unknown[],
   change: Plain,
@@ -334,8 +347,8 @@ function mergeItem(
 }
 
 /**
- * Puts the items that `order` names into its order and the others between them, where the old list
- * had them as far as that is possible.
+ * Sorts the items listed in `order` into that order. The other items go between them, as near to
+ * their old positions as possible: `normalizeElementOrder`.
  */
 function inOrder(
   merged: readonly unknown[],
@@ -379,7 +392,7 @@ function placesOf(
   return places
 }
 
-/** All items are named, in the order wanted. */
+/** Whether every item appears in the requested order and is already sorted by it. */
 function isOrdered(
   items: readonly unknown[],
   wanted: ReadonlyMap<unknown, number>,
@@ -394,13 +407,17 @@ function isOrdered(
   return true
 }
 
+/** Returns `before` if the list has the same items, so that unchanged lists are shared. */
 function sameAs(list: readonly unknown[], before: readonly unknown[]): readonly unknown[] {
   if (list.length !== before.length) return list
   for (let i = 0; i < list.length; i++) if (list[i] !== before[i]) return list
   return before
 }
 
-/** What a patch brings in anew, without its directives and nulls; shared when there are none. */
+/**
+ * Strips directives and nulls from a value that the patch adds. Returns the same value if it has
+ * none.
+ */
 function withoutDirectives(value: unknown): unknown {
   if (typeof value !== 'object') return value
   if (Array.isArray(value)) {
@@ -438,7 +455,10 @@ function isDirective(key: string): boolean {
   return key.startsWith(DELETE_FROM) || key.startsWith(SET_ORDER)
 }
 
-/** A `$patch` item of a list that is new: only what `replace` and `merge` carry stays. */
+/**
+ * The remainder of a `$patch` item in a list that the patch adds. Undefined for `$patch: delete`,
+ * or if the item has no other fields.
+ */
 function directiveRest(item: Plain): unknown {
   if (item[DIRECTIVE] === 'delete') return undefined
   const rest = withoutDirectives(item) as Plain

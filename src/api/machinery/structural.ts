@@ -1,3 +1,5 @@
+// Defaulting and validation by a structural schema, as apiextensions-apiserver does for custom
+// resources.
 import {
   type FieldError,
   invalid,
@@ -19,7 +21,7 @@ function resolved(schema: PropertySchema): DefinitionSchema {
 const isPlain = (value: unknown): value is Plain =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** What a schema says of missing fields, filled in at every depth. Shares all that stays the same. */
+/** Fills in a schema's defaults for missing fields, recursively. Unchanged parts are shared. */
 export function withSchemaDefaults<T>(schema: PropertySchema, value: T): T {
   if (Array.isArray(value)) {
     const items = value.map((item) => withSchemaDefaults(schema.items ?? {}, item))
@@ -39,7 +41,9 @@ export function withSchemaDefaults<T>(schema: PropertySchema, value: T): T {
   return (out ?? value) as T
 }
 
-/** What a value has wrong by its schema, in the words of custom resources. */
+/**
+ * Validates a value against its schema, and appends the errors that a custom resource would get.
+ */
 export function schemaErrors(
   schema: PropertySchema,
   value: unknown,

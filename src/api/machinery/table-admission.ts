@@ -1,3 +1,5 @@
+// Table printers for admission webhooks and policies, after Kubernetes'
+// `pkg/printers/internalversion`.
 import type {
   MutatingAdmissionPolicy,
   MutatingAdmissionPolicyBinding,

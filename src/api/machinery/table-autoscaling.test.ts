@@ -12,7 +12,7 @@ function cells(parts: object): readonly unknown[] | undefined {
   return tableOf({ ...request, objects: [object], now: hourLater }).rows?.[0]?.cells
 }
 
-it('prints autoscalers of both versions', () => {
+it('prints HorizontalPodAutoscalers of autoscaling/v1 and autoscaling/v2', () => {
   const old = { scaleTargetRef, minReplicas: 1, maxReplicas: 5, targetCPUUtilizationPercentage: 50 }
   const row = ['h', 'Deployment/d', 'cpu: <unknown>/50%', '1', 5, 2, '60m']
   expect(cells({ spec: old, status: { currentReplicas: 2 } })).toEqual(row)

@@ -1,3 +1,5 @@
+// The table printer for HorizontalPodAutoscalers: Kubernetes' `printHorizontalPodAutoscaler` and
+// `formatHPAMetrics`.
 import type { HorizontalPodAutoscaler as AutoscalerV1 } from '../generated/autoscaling-v1'
 import type {
   HorizontalPodAutoscaler,
@@ -9,10 +11,10 @@ import type {
 import { AGE, age, NAME, NONE, type Printer, printer, text } from './table-column'
 
 const UNKNOWN = '<unknown>'
-/** So many metrics are written out; the rest is counted. */
+/** How many metrics the Targets column prints. Further metrics are only counted. */
 const metricsShownMax = 2
 
-/** `cpu: 12%/80%`: what is measured beside what is wanted. */
+/** Formats a metric as its current value and its target: `cpu: 12%/80%`. */
 function metricText(spec: MetricSpec, status: MetricStatus | undefined): string {
   const { resource, containerResource, pods, object, external } = spec
   const measured = status?.resource ?? status?.containerResource ?? status?.pods
@@ -53,7 +55,9 @@ function targets(autoscaler: HorizontalPodAutoscaler | AutoscalerV1): string {
   return more > 0 ? `${shown} + ${more} more...` : shown
 }
 
-/** Reads both versions, as each is asked for. */
+/**
+ * Prints both `autoscaling/v1` and `autoscaling/v2` objects, because a client can request either.
+ */
 const AUTOSCALER = printer<HorizontalPodAutoscaler | AutoscalerV1>(
   [
     NAME,

@@ -1,3 +1,5 @@
+// Table printers for kinds that configure the cluster, and for Scale, after Kubernetes'
+// `pkg/printers/internalversion`.
 import type { CertificateSigningRequest } from '../generated/certificates-v1'
 import type { ComponentStatus } from '../generated/core-v1'
 import type { FlowSchema, PriorityLevelConfiguration } from '../generated/flowcontrol-v1'
@@ -29,7 +31,7 @@ const INGRESS_CLASS = printer<IngressClass>(
   },
 )
 
-/** The real server's rows have an age as well, which no column shows. */
+/** As on the real API server, an IPAddress row has an extra age cell without a column. */
 const IP_ADDRESS = printer<IPAddress>(
   [NAME, text('ParentRef', 'The object that the address was given to.')],
   (address, now) => {
@@ -91,7 +93,7 @@ const SIGNING_REQUEST = printer<CertificateSigningRequest>(
   },
 )
 
-/** A denial outweighs an approval. */
+/** The Condition column of a CertificateSigningRequest. Denied takes precedence over Approved. */
 function signingState({ status }: CertificateSigningRequest): string {
   const types = new Set((status?.conditions ?? []).map(({ type }) => type))
   const decision = types.has('Denied') ? 'Denied' : types.has('Approved') ? 'Approved' : 'Pending'
@@ -178,7 +180,7 @@ const API_SERVICE = printer<ApiService>(
   },
 )
 
-/** What `kubectl get --subresource=scale` shows. */
+/** The table that `kubectl get --subresource=scale` prints. */
 const SCALE = printer<KubeObject & ScaleParts>(
   [
     { ...NAME, format: '' },

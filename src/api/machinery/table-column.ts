@@ -1,3 +1,4 @@
+// The column types and cell formatters that all table printers share.
 import type { PodTemplateSpec } from '../generated/core-v1'
 import type { LabelSelector } from '../generated/meta-v1'
 import type { KubeObject } from '../object'
@@ -10,13 +11,13 @@ export interface Column {
   readonly type: 'string' | 'integer' | 'boolean' | 'date'
   readonly format: string
   readonly description: string
-  /** 0 is always shown, 1 with `-o wide`. */
+  /** A column with priority 0 is always shown; one with priority 1 only with `-o wide`. */
   readonly priority: number
 }
 
 export type Cell = string | number | boolean | null
 
-/** How one kind is printed. `now` is in microseconds since 1970. */
+/** The columns and cells of one kind's table. `now` is in microseconds since 1970. */
 export interface Printer {
   readonly columns: readonly Column[]
   cells(object: KubeObject, now: number): readonly Cell[]
@@ -30,7 +31,10 @@ export interface Printer {
     | undefined
 }
 
-/** A printer of one kind; the registry hands it only objects of that kind. */
+/**
+ * Creates the printer of one kind. The cast is safe because `tableOf` passes only objects of that
+ * kind.
+ */
 export function printer<T extends KubeObject>(
   columns: readonly Column[],
   cells: (object: T, now: number) => readonly Cell[],
@@ -50,7 +54,7 @@ export function flag(name: string, description: string): Column {
   return { name, type: 'boolean', format: '', description, priority: 0 }
 }
 
-/** The column shown with `-o wide` only. */
+/** Marks a column to be shown only with `-o wide`. */
 export function wide(column: Column): Column {
   return { ...column, priority: 1 }
 }
@@ -74,7 +78,9 @@ export const SELECTOR = wide(text('Selector', 'Which pods the object selects.'))
 
 export const NONE = '<none>'
 
-/** Time since a timestamp, `<unknown>` when there is none. */
+/**
+ * Formats the time since a timestamp. Returns `<unknown>` if the timestamp is missing or invalid.
+ */
 export function since(timestamp: string | undefined | null, now: number): string {
   const micros = timestamp ? parseTime(timestamp) : undefined
   return micros === undefined ? '<unknown>' : humanDuration(now - micros)
@@ -84,13 +90,15 @@ export function age(object: KubeObject, now: number): string {
   return since(object.metadata.creationTimestamp, now)
 }
 
-/** `a=b,c=d` with sorted keys, or `<none>`. */
+/**
+ * Formats labels as `a=b,c=d`, sorted by key, or as `<none>`: apimachinery's `labels.FormatLabels`.
+ */
 export function labelsText(labels: { readonly [key: string]: string } | undefined): string {
   const entries = Object.entries(labels ?? {}).sort((a, b) => compareText(a[0], b[0]))
   return entries.length === 0 ? NONE : entries.map(([key, value]) => `${key}=${value}`).join(',')
 }
 
-/** A selector's text; `whenEmpty` for one that selects everything or nothing. */
+/** Formats a label selector. Returns `whenEmpty` if the selector is empty or absent. */
 export function selectorText(selector: LabelSelector | undefined, whenEmpty = NONE): string {
   const text = formatRequirements(selectorRequirements(selector) ?? [])
   return text === '' ? whenEmpty : text
@@ -104,7 +112,7 @@ export function containerImages(template: PodTemplateSpec | undefined): string {
   return template?.spec?.containers.map((container) => container.image ?? '').join(',') ?? ''
 }
 
-/** `a,b,c + 2 more...`: a list cut after three. */
+/** Joins the first `max` items of a list and counts the rest: `a,b,c + 2 more...`. */
 export function cut(list: readonly string[], max = 3): string {
   if (list.length <= max) return list.join(',')
   return `${list.slice(0, max).join(',')} + ${list.length - max} more...`

@@ -1,3 +1,5 @@
+// Table printers for core kinds, EndpointSlices and Leases, after Kubernetes'
+// `pkg/printers/internalversion`.
 import type { Lease } from '../generated/coordination-v1'
 import type {
   ConfigMap,

@@ -1,3 +1,4 @@
+// Table printers for dynamic resource allocation, after Kubernetes' `pkg/printers/internalversion`.
 import type { ResourceClaim, ResourceSlice } from '../generated/resource-v1'
 import type { KubeObject } from '../object'
 import { AGE, age, NAME, type Printer, printer, text } from './table-column'

@@ -1,3 +1,4 @@
+// Table printers for the Gateway API, after the `additionalPrinterColumns` of its CRDs.
 import type {
   Gateway,
   GatewayClass,

@@ -1,14 +1,18 @@
+// The table printer for pods: Kubernetes' `printPod`.
 import type { ContainerStatus, Pod } from '../generated/core-v1'
 import { AGE, type Cell, NAME, NONE, type Printer, since, text, wide } from './table-column'
 import { humanDuration, parseTime } from './time'
 
-/** kubectl's view of a pod: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/ */
+/**
+ * A pod's readiness, status and restarts, as `kubectl get pods` shows them. See
+ * https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/
+ */
 interface PodSummary {
   readonly ready: number
   readonly total: number
   readonly reason: string
   readonly restarts: number
-  /** Microseconds since 1970 of the last restart; 0 when there was none. */
+  /** The time of the last restart, in microseconds since 1970; 0 if there was none. */
   readonly lastRestart: number
 }
 
@@ -154,7 +158,7 @@ function summarizeInit(pod: Pod): {
 
 interface MainSummary {
   readonly reason: string | undefined
-  /** Why the first of the containers that failed did so. */
+  /** The termination reason of the first container that failed. Undefined if none did. */
   readonly failure: string | undefined
   readonly ready: number
   readonly hasRunning: boolean

@@ -1,3 +1,5 @@
+// Table printers for Ingresses, policies, role bindings and PriorityClasses, after Kubernetes'
+// `pkg/printers/internalversion`.
 import type { Ingress, NetworkPolicy } from '../generated/networking-v1'
 import type { PodDisruptionBudget } from '../generated/policy-v1'
 import type { RoleBinding } from '../generated/rbac-v1'

@@ -1,3 +1,4 @@
+// Table printers for storage kinds, after Kubernetes' `pkg/printers/internalversion`.
 import type { PersistentVolume, PersistentVolumeClaim } from '../generated/core-v1'
 import type {
   CSIDriver,

@@ -1,3 +1,4 @@
+// Table printers for workloads, after Kubernetes' `pkg/printers/internalversion`.
 import type {
   ControllerRevision,
   DaemonSet,
