@@ -1,30 +1,39 @@
 import type { ObjectMeta, OwnerReference } from './generated/meta-v1'
 
-/** What every stored object has; `unknown` parts belong to its kind. Frozen: copy to change. */
+/**
+ * The fields that every API object has; its kind defines the rest. Objects are frozen, so copy one
+ * to change it.
+ */
 export interface KubeObject {
   readonly apiVersion?: string
   readonly kind?: string
   readonly metadata: ObjectMeta
 }
 
-/** A kind's address in the API and the shape of its objects. */
+/**
+ * Identifies a resource in the API, like apimachinery's `RESTMapping`. `T` is the type of its
+ * objects.
+ */
 export interface ResourceRef<T extends KubeObject = KubeObject> {
   readonly group: string
   readonly version: string
-  /** Plural, lower case: the name in paths. */
+  /** The plural, lower-case name used in paths, such as `pods`. */
   readonly resource: string
   readonly kind: string
   readonly namespaced: boolean
-  /** Carries `T` for the compiler; never present. */
+  /** A phantom field that carries `T` for the compiler. Never set at run time. */
   readonly object?: T
 }
 
-/** `v1` or `apps/v1`. */
+/** The `apiVersion` of a resource's objects, such as `v1` or `apps/v1`. */
 export function apiVersionOf(ref: ResourceRef): string {
   return ref.group === '' ? ref.version : `${ref.group}/${ref.version}`
 }
 
-/** `/api/v1/namespaces/default/pods/web/status`; leave out what does not apply. */
+/**
+ * The API path of a collection, object or subresource:
+ * `/api/v1/namespaces/default/pods/web/status`.
+ */
 export function resourcePath(
   ref: ResourceRef,
   where: {
@@ -41,7 +50,10 @@ export function resourcePath(
   return path
 }
 
-/** `namespace/name`, or the bare name of a cluster-scoped object: the key of queues and stores. */
+/**
+ * An object's key in stores and work queues: `namespace/name`, or the name alone if it is
+ * cluster-scoped. client-go's `MetaNamespaceKeyFunc`.
+ */
 export function keyOf(object: KubeObject): string {
   const { namespace, name } = object.metadata
   return namespace ? `${namespace}/${name}` : name
@@ -53,7 +65,10 @@ export function splitKey(key: string): { namespace: string; name: string } {
   return { namespace: key.slice(0, slash), name: key.slice(slash + 1) }
 }
 
-/** The one owner that manages this object, if any. */
+/**
+ * The owner reference of an object's controller: `metav1.GetControllerOf`. Undefined if it has
+ * none.
+ */
 export function controllerOf(object: KubeObject): OwnerReference | undefined {
   return object.metadata.ownerReferences?.find((owner) => owner.controller === true)
 }

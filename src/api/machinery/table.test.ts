@@ -12,7 +12,7 @@ function table(kind: string, parts: object) {
   return tableOf({ group, kind: name, metadata: {}, objects: [object], now: hourLater })
 }
 
-/** `Column=cell` for all columns that are shown without `-o wide`. */
+/** An object's row as `Column=cell` pairs, for the columns shown without `-o wide`. */
 function row(kind: string, parts: object): string {
   const { columnDefinitions, rows } = table(kind, parts)
   return (columnDefinitions ?? [])
@@ -20,7 +20,7 @@ function row(kind: string, parts: object): string {
     .join(' ')
 }
 
-it('has own columns for every kind but those that really have none', () => {
+it('uses the default columns only for the kinds that use them in Kubernetes', () => {
   const generic: string[] = []
   for (const { name: group, versions } of API_GROUPS) {
     for (const { resources } of versions) {
@@ -183,13 +183,13 @@ it.each([
   ['Running', [ended(0), ended(1), running], 'Error'],
   ['Running', [ended(0), running], 'NotReady'],
   ['Succeeded', [ended(0), ended(0)], 'Completed'],
-])('tells of a pod that is %s what became of its containers (%#)', (phase, statuses, status) => {
+])('derives the status of a %s pod from its containers (%#)', (phase, statuses, status) => {
   const spec = { containers: statuses.map(() => ({})) }
   const parts = { spec, status: { phase, containerStatuses: statuses } }
   expect(row('/Pod', parts)).toContain(`Status=${status} `)
 })
 
-it('tells the architecture of a node beside its kernel', () => {
+it('prints the architecture of a node after its kernel version', () => {
   const nodeInfo = { kernelVersion: '6.12.0', architecture: 'arm64' }
   expect(table('/Node', { status: { nodeInfo } }).rows?.[0]?.cells).toContain('6.12.0 (arm64)')
 })

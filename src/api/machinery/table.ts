@@ -1,3 +1,4 @@
+// Converts objects to a Table for `kubectl get`: the API server's `TableConvertor`.
 import type { KubeObject } from '../object'
 import { toPartialObjectMetadata } from './partial-metadata'
 import { ADMISSION_PRINTERS } from './table-admission'
@@ -12,7 +13,10 @@ import { POLICY_PRINTERS } from './table-policy'
 import { STORAGE_PRINTERS } from './table-storage'
 import { WORKLOAD_PRINTERS } from './table-workloads'
 
-/** What stands in a row besides its cells; the server's default is Metadata. */
+/**
+ * How much of its object a table row includes besides the cells. The API server's default is
+ * `Metadata`.
+ */
 export type IncludeObject = 'None' | 'Metadata' | 'Object'
 
 export interface TableRow {
@@ -39,7 +43,7 @@ export interface Table {
   readonly rows: readonly TableRow[] | null
 }
 
-/** `group/Kind`. */
+/** The table printers, by `group/Kind`. */
 const PRINTERS: { readonly [kind: string]: Printer } = {
   '/Pod': POD_PRINTER,
   ...ADMISSION_PRINTERS,
@@ -53,7 +57,7 @@ const PRINTERS: { readonly [kind: string]: Printer } = {
   ...STORAGE_PRINTERS,
 }
 
-/** Kinds without columns of their own: name and time of creation. */
+/** The printer for kinds without their own columns: name and creation time. */
 const DEFAULT_PRINTER: Printer = {
   columns: [
     NAME,
@@ -72,16 +76,16 @@ export interface TableRequest {
   readonly group: string
   readonly kind: string
   readonly objects: readonly KubeObject[]
-  /** Of the list, or of the one object. */
+  /** The table's metadata, taken from the list or from the single object. */
   readonly metadata: Table['metadata']
-  /** Microseconds since 1970: ages count up to here. */
+  /** The time at which ages are computed, in microseconds since 1970. */
   readonly now: number
   readonly includeObject?: IncludeObject
-  /** For the second and later events of a watch. */
+  /** Omits the column definitions, as in every watch event after the first. */
   readonly omitColumns?: boolean
 }
 
-/** Prints objects as the server does for `kubectl get`: wide columns have priority 1. */
+/** Builds the Table for objects of one kind. Wide columns are always included, with priority 1. */
 export function tableOf(request: TableRequest): Table {
   const printer = PRINTERS[`${request.group}/${request.kind}`] ?? DEFAULT_PRINTER
   const { objects, now } = request

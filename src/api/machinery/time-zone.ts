@@ -1,10 +1,10 @@
-/** A zone of the tz database. Times are seconds since 1970. */
+/** A zone of the tz database: Go's `time.Location`. Times are in seconds since 1970. */
 export interface TimeZone {
   readonly name: string
   offsetAt(time: number): Stretch
 }
 
-/** A time in which the zone's clocks are ahead of UTC by `offset` seconds: `start` ≤ t < `end`. */
+/** A period `start` ≤ t < `end` during which a zone is `offset` seconds ahead of UTC. */
 export interface Stretch {
   readonly offset: number
   readonly start: number

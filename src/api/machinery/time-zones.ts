@@ -9,7 +9,10 @@ const HALF_HOUR = 1800
 let lines: ReadonlyMap<string, string> | undefined
 const utcNames = ['', 'UTC', 'Local']
 
-/** Finds a zone by its exact name, as Go's LoadLocation does; undefined when there is none. */
+/**
+ * Finds a zone by its exact name, like Go's `time.LoadLocation`. Undefined if there is no such
+ * zone.
+ */
 export function timeZone(name: string): TimeZone | undefined {
   if (utcNames.includes(name)) return UTC
   lines ??= new Map(
@@ -27,7 +30,10 @@ export function timeZone(name: string): TimeZone | undefined {
 
 type OffsetAt = TimeZone['offsetAt']
 
-/** Changes that are listed one by one; after the last the rule holds. */
+/**
+ * Parses a zone's explicitly listed transitions. After the last transition, the zone's rule
+ * applies.
+ */
 function listed(text: string, after: OffsetAt): OffsetAt {
   const [pair = '', steps = ''] = text.split(' ')
   const offsets = pair.split(',').map((minutes) => Number(minutes) * 60)
@@ -55,7 +61,7 @@ const clock = '([+-]?\\d+)(?::(\\d+))?'
 const name = '(?:<[^>]+>|[A-Za-z]+)'
 const rulePattern = new RegExp(`^${name}${clock}(?:${name}(?:${clock})?,(.+),(.+))?$`)
 
-/** Reads a rule as in POSIX's TZ: `CET-1CEST,M3.5.0,M10.5.0/3`. */
+/** Parses a POSIX TZ rule, such as `CET-1CEST,M3.5.0,M10.5.0/3`. */
 function ruleOf(text: string): OffsetAt {
   const [, hours, minutes, summerHours, summerMinutes, begin, end] = rulePattern.exec(text) ?? []
   const standard = -secondsOf(hours, minutes)
@@ -82,7 +88,10 @@ function secondsOf(hours = '0', minutes = '0'): number {
   return sign * (Math.abs(Number(hours)) * 3600 + Number(minutes) * 60)
 }
 
-/** `M10.5.0/3`: the last Sunday of October at 3 o'clock, in local seconds since 1970, by year. */
+/**
+ * Parses a transition such as `M10.5.0/3` (the last Sunday of October at 03:00). The result maps a
+ * year to that local time, in seconds since 1970.
+ */
 function changeOf(text: string): (year: number) => number {
   const [date = '', time = '2'] = text.split('/')
   const [month = 1, week = 1, weekday = 0] = date.slice(1).split('.').map(Number)

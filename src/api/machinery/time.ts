@@ -1,9 +1,13 @@
+// Parses and formats timestamps and durations as Kubernetes does, without the host's `Date`.
 import { goQuote } from './go-text'
 
 const DAYS_PER_ERA = 146_097
 const SECONDS_PER_DAY = 86_400
 
-/** Days since 1970-01-01 of a date in the proleptic Gregorian calendar; `month` counts from 1. */
+/**
+ * Converts a date in the proleptic Gregorian calendar to days since 1970-01-01. `month` counts from
+ * 1.
+ */
 export function daysOf(year: number, month: number, day: number): number {
   const y = month <= 2 ? year - 1 : year
   const era = Math.floor(y / 400)
@@ -14,6 +18,7 @@ export function daysOf(year: number, month: number, day: number): number {
   return era * DAYS_PER_ERA + dayOfEra - 719_468
 }
 
+/** Converts days since 1970-01-01 to a date: the inverse of `daysOf`. */
 export function dateOf(days: number): { year: number; month: number; day: number } {
   const shifted = days + 719_468
   const era = Math.floor(shifted / DAYS_PER_ERA)
@@ -33,7 +38,7 @@ export function dateOf(days: number): { year: number; month: number; day: number
   return { year: yearOfEra + era * 400 + (month <= 2 ? 1 : 0), month, day }
 }
 
-/** Of days since 1970-01-01; 0 for Sunday. */
+/** The weekday of a day count since 1970-01-01; 0 is Sunday. */
 export function weekdayOf(days: number): number {
   return (((days + 4) % 7) + 7) % 7
 }
@@ -54,7 +59,10 @@ function dateTime(epochSeconds: number): string {
   return [pad(year, 4), pad(month, 2), `${pad(day, 2)}T${clock}Z`].join('-')
 }
 
-/** Go's RFC3339 in a zone that is `offset` seconds ahead of UTC: `2026-11-20T09:52:13+01:00`. */
+/**
+ * Formats a time as RFC 3339 in a zone that is `offset` seconds ahead of UTC:
+ * `2026-11-20T09:52:13+01:00`.
+ */
 export function formatZonedTime(epochMicros: number, offset: number): string {
   if (offset === 0) return formatTime(epochMicros)
   const minutes = Math.floor(Math.abs(offset) / 60)
@@ -63,12 +71,15 @@ export function formatZonedTime(epochMicros: number, offset: number): string {
   return `${local}${offset < 0 ? '-' : '+'}${distance}`
 }
 
-/** `2026-11-20T08:52:13Z`: a metav1.Time. Fractions of a second are cut off, as Kubernetes does. */
+/**
+ * Formats a `metav1.Time`: `2026-11-20T08:52:13Z`. Fractions of a second are truncated, as in
+ * Kubernetes.
+ */
 export function formatTime(epochMicros: number): string {
   return dateTime(Math.floor(epochMicros / 1_000_000))
 }
 
-/** `2026-11-20T08:52:13.000250Z`: a metav1.MicroTime. */
+/** Formats a `metav1.MicroTime`: `2026-11-20T08:52:13.000250Z`. */
 export function formatMicroTime(epochMicros: number): string {
   const seconds = Math.floor(epochMicros / 1_000_000)
   return `${dateTime(seconds).slice(0, -1)}.${pad(epochMicros - seconds * 1_000_000, 6)}Z`
@@ -89,7 +100,7 @@ export function parseTime(text: string): number | undefined {
   const hour = digitsAt(text, 11, 2)
   const minute = digitsAt(text, 14, 2)
   const second = digitsAt(text, 17, 2)
-  // What is no number is in no range.
+  // These range checks also reject NaN, because every comparison with it is false.
   if (!(year >= 0 && month >= 1 && month <= 12 && day >= 1)) return undefined
   if (!(day <= daysInMonth(year, month) && hour <= 23)) return undefined
   if (!(minute <= 59 && second <= 59)) return undefined
@@ -111,7 +122,7 @@ export function parseTime(text: string): number | undefined {
 
 const isDigit = (code: number): boolean => code >= 48 && code <= 57
 
-/** Not a number where anything but digits stands. */
+/** Parses a fixed number of decimal digits. NaN if any of the characters is not a digit. */
 function digitsAt(text: string, from: number, count: number): number {
   let value = 0
   for (let at = from; at < from + count; at++) {
@@ -122,7 +133,9 @@ function digitsAt(text: string, from: number, count: number): number {
   return value
 }
 
-/** Seconds ahead of UTC, by `Z` or `+01:00` at the end of the text; else not a number. */
+/**
+ * Parses the `Z` or `+01:00` that ends a timestamp into seconds ahead of UTC. NaN if it is invalid.
+ */
 function zoneOffset(text: string, from: number): number {
   if (text[from] === 'Z' && text.length === from + 1) return 0
   const isAhead = text[from] === '+'
@@ -152,7 +165,7 @@ const LAYOUT: readonly (readonly [pattern: RegExp, layout: string])[] = [
   [/^(?:Z|[+-]\d\d:\d\d)/, 'Z07:00'],
 ]
 
-/** What Go's `time.Parse` says of text that `parseTime` refused. */
+/** The error message of Go's `time.Parse` for a string that `parseTime` rejected. */
 export function timeError(text: string, layout: string): string {
   const head = `parsing time ${goQuote(text)}`
   let rest = text
@@ -171,13 +184,13 @@ export function timeError(text: string, layout: string): string {
   return `${head}: day out of range`
 }
 
-/** Go layouts of the two kinds of time. */
+/** The Go layouts of `metav1.Time` and `metav1.MicroTime`. */
 export const TIME_LAYOUT = '2006-01-02T15:04:05Z07:00'
 export const MICRO_TIME_LAYOUT = '2006-01-02T15:04:05.000000Z07:00'
 
 /**
- * A duration as kubectl's AGE column prints it: `45s`, `3m20s`, `12m`, `3h5m`, `2d4h`, `150d`,
- * `2y10d`. More than two seconds below zero is `<invalid>`.
+ * Formats a duration as in kubectl's AGE column: `45s`, `3m20s`, `12m`, `3h5m`, `2d4h`, `150d`,
+ * `2y10d`. apimachinery's `HumanDuration`. Minus two seconds or less is `<invalid>`.
  */
 export function humanDuration(micros: number): string {
   const seconds = Math.trunc(micros / 1_000_000)

@@ -1,6 +1,9 @@
 import type { Taint, Toleration } from '../generated/core-v1'
 
-/** Numeric tolerations: the taint's value is less (or greater) than the toleration's. */
+/**
+ * Evaluates the operators `Lt` and `Gt`: whether the taint's value is less or greater than the
+ * toleration's.
+ */
 function comparesAs(toleration: Toleration, taint: Taint): boolean {
   const [limit, value] = [toleration.value ?? '', taint.value ?? '']
   if (!/^-?\d+$/.test(limit) || !/^-?\d+$/.test(value)) return false
@@ -8,7 +11,10 @@ function comparesAs(toleration: Toleration, taint: Taint): boolean {
   return toleration.operator === 'Lt' ? difference < 0n : difference > 0n
 }
 
-/** The rule of core/v1: an empty key with Exists matches all, an empty effect every effect. */
+/**
+ * core/v1's `ToleratesTaint`. An empty key with `Exists` matches every key, and an empty effect
+ * matches every effect.
+ */
 export function tolerates(toleration: Toleration, taint: Taint): boolean {
   if (toleration.effect && toleration.effect !== taint.effect) return false
   if (toleration.key && toleration.key !== taint.key) return false

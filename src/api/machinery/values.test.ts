@@ -76,9 +76,11 @@ describe('quantities', () => {
     ['0.0000000001', '1n'],
     ['123456789', '123456789'],
     ['5000', '5k'],
-  ])('%s is %s', (text, canonical) => expect(canonicalQuantity(text)).toBe(canonical))
+  ])('the canonical form of %s is %s', (text, canonical) =>
+    expect(canonicalQuantity(text)).toBe(canonical),
+  )
 
-  it.each(['', 'abc', '1Mb', '1..2', '.', '+', '1 '])('%j is none', (text) => {
+  it.each(['', 'abc', '1Mb', '1..2', '.', '+', '1 '])('%j is not a quantity', (text) => {
     expect(parseQuantity(text).ok).toBe(false)
   })
 
@@ -111,13 +113,13 @@ describe('times', () => {
     expect(formatTime(micros)).toBe(text)
   })
 
-  it('reads zones and fractions', () => {
+  it('parses zone offsets and fractions of a second', () => {
     expect(formatMicroTime(parseTime('2026-01-01T01:00:00.5+01:00')!)).toBe(
       '2026-01-01T00:00:00.500000Z',
     )
   })
 
-  it('says what is wrong', () => {
+  it('rejects invalid times, with the error message of Go', () => {
     expect(timeError('text', TIME_LAYOUT)).toBe(
       'parsing time "text" as "2006-01-02T15:04:05Z07:00": cannot parse "text" as "2006"',
     )
@@ -139,7 +141,7 @@ describe('times', () => {
 })
 
 describe('names', () => {
-  it('judges as Go', () => {
+  it('validates names and addresses as Kubernetes does', () => {
     expect(isQualifiedName('example.com/name')).toEqual([])
     expect(isQualifiedName('')[0]).toBe('name part must be non-empty')
     expect(isValidPortName('UPPER')).toHaveLength(2)
@@ -169,18 +171,18 @@ describe('selectors', () => {
     ['a b', "unable to parse requirement: found 'b', expected: in, notin, =, ==, !=, gt, lt"],
     ['a=b,', "found '', expected: identifier after ','"],
     ['a in b', "unable to parse requirement: found 'b' expected: '('"],
-  ])('refuses %s', (text, error) => expect(parseLabelSelector(text)).toEqual({ ok: false, error }))
+  ])('rejects %s', (text, error) => expect(parseLabelSelector(text)).toEqual({ ok: false, error }))
 
-  it('takes the words in and notin as values', () => {
+  it('accepts in and notin as a key and a value', () => {
     const parsed = parseLabelSelector('in=notin')
     expect(parsed.ok && formatRequirements(parsed.selector)).toBe('in=notin')
   })
 
-  it('tells no selector from an empty one', () => {
+  it('distinguishes an absent selector from an empty one', () => {
     expect([selectorMatches(undefined, labels), selectorMatches({}, labels)]).toEqual([false, true])
   })
 
-  it('reads field selectors', () => {
+  it('parses field selectors', () => {
     expect(parseFieldSelector('metadata.name!=a\\,b,x==y')).toEqual({
       ok: true,
       selector: [
@@ -230,12 +232,15 @@ describe('request info', () => {
     expect([verb, group, version, namespace, resource, name, subresource]).toEqual(want)
   })
 
-  it.each(['/healthz', '/api', '/apis/apps/v1', '/version'])('%s is no resource', (path) => {
-    expect(requestInfo('GET', path)).toMatchObject({ isResource: false, verb: 'get' })
-  })
+  it.each(['/healthz', '/api', '/apis/apps/v1', '/version'])(
+    '%s is a non-resource path',
+    (path) => {
+      expect(requestInfo('GET', path)).toMatchObject({ isResource: false, verb: 'get' })
+    },
+  )
 })
 
-describe('JSON text', () => {
+describe('JSON parsing', () => {
   it.each([
     ['', 'unexpected end of JSON input'],
     ['{"a":tru}', "invalid character '}' in literal true (expecting 'e')"],
@@ -251,7 +256,7 @@ describe('JSON text', () => {
     expect(({} as { x?: unknown }).x).toBeUndefined()
   })
 
-  it('bounds the depth', () => {
+  it('limits the nesting depth', () => {
     expect(parseJson('['.repeat(20), { depthMax: 10 })).toEqual({
       ok: false,
       error: "invalid character '[' exceeded max depth",
@@ -259,7 +264,7 @@ describe('JSON text', () => {
     expect(parseJson('[[1]]', { depthMax: 2 }).ok).toBe(true)
   })
 
-  it('tells duplicate fields of a body', () => {
+  it('reports unknown and duplicate fields in a request body', () => {
     const body =
       '{"apiVersion":"v1","kind":"Pod","metadata":{"name":"a","name":"b"},"spec":{"x":1}}'
     const target = { body, group: '', version: 'v1', kind: 'Pod' }
@@ -277,7 +282,7 @@ describe('JSON text', () => {
 })
 
 describe('equality and hashes', () => {
-  it('ignores the difference between nothing and an empty list', () => {
+  it('treats an absent field, null and an empty list as equal', () => {
     expect(semanticEqual({ a: [], b: 1 }, { b: 1, c: null })).toBe(true)
     expect(semanticEqual({ a: {} }, {})).toBe(false)
   })

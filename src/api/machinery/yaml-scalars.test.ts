@@ -28,6 +28,6 @@ it.each([
   ['~', null],
   ['"yes"', 'yes'],
   ['-', [null]],
-])('reads %s as Go does', (text, value) => {
+])('parses %s as Go does', (text, value) => {
   expect(parse(text, { version: '1.1', customTags: kubernetesScalars })).toEqual(value)
 })

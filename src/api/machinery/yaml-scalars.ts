@@ -1,15 +1,15 @@
 import type { ScalarTag, Tags } from 'yaml'
 
-/** What Kubernetes' YAML does not know, or reads as text. */
+/** YAML tags that Kubernetes does not support, or parses as strings. */
 const dropped = ['binary', 'omap', 'pairs', 'set', 'timestamp']
 
 const INTEGER = /^[-+]?(?:0x[\da-f_]+|0o[0-7_]+|0b[01_]+|\d[\d_]*)$/i
 const FLOAT = /^[-+]?(?:\.\d+|\d[\d_]*(?:\.[\d_]*)?)(?:e[-+]?\d+)?$/i
 
 /**
- * How plain scalars are read by the library behind sigs.k8s.io/yaml, for `yaml`'s option
- * `customTags` with version 1.1: `yes` is a boolean, `0644` and `0o644` are octal, `08` is 8,
- * `e1`, `12:30` and dates are texts.
+ * The `customTags` option that makes the `yaml` package, in version 1.1 mode, parse plain scalars
+ * as sigs.k8s.io/yaml does. `yes` is a boolean, `0644` and `0o644` are octal, and `08` is 8. `e1`,
+ * `12:30` and dates are strings.
  */
 export function kubernetesScalars(tags: Tags): Tags {
   const kept: Tags = []
@@ -26,7 +26,7 @@ export function kubernetesScalars(tags: Tags): Tags {
   return kept
 }
 
-/** Numbers that are written again keep the form in which they were read. */
+/** A number tag that keeps the source notation when an unchanged number is serialized again. */
 function numberTag(tag: ScalarTag, test: RegExp, resolve: (text: string) => number): ScalarTag {
   return {
     ...tag,

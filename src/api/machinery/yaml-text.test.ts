@@ -5,7 +5,7 @@ import { parseYaml, toYaml } from './yaml-text'
 const lines = (depth: number, line: (level: number) => string) =>
   Array.from({ length: depth }, (_, level) => line(level)).join('\n')
 
-/** Texts whose value has `depth` nested collections. */
+/** Generators of YAML with `depth` nested collections, by nesting style. */
 const nestings: { readonly [style: string]: (depth: number) => string } = {
   'flow sequences': (depth) => `${'['.repeat(depth)}x${']'.repeat(depth)}`,
   'flow mappings': (depth) => `${'{a: '.repeat(depth)}x${'}'.repeat(depth)}`,
@@ -18,18 +18,18 @@ const nestings: { readonly [style: string]: (depth: number) => string } = {
 const tooDeep = { ok: false, error: `yaml: exceeded max depth of ${DEPTH_MAX}` }
 
 describe.each(Object.entries(nestings))('nested %s', (_, nested) => {
-  it('are read and printed up to the depth limit', () => {
+  it('are parsed and printed up to the depth limit', () => {
     const parsed = parseYaml(nested(DEPTH_MAX))
     expect(parsed.ok).toBe(true)
     expect(parseYaml(toYaml(parsed.ok && parsed.value))).toEqual(parsed)
   })
 
-  it.each([DEPTH_MAX + 1, 900, 1_000, 2_000])('are refused at a depth of %i', (depth) => {
+  it.each([DEPTH_MAX + 1, 900, 1_000, 2_000])('are rejected at a depth of %i', (depth) => {
     expect(parseYaml(nested(depth))).toEqual(tooDeep)
   })
 })
 
-it('refuses aliases that nest a value beyond the depth limit, or inside itself', () => {
+it('rejects aliases that nest a value beyond the depth limit, or inside itself', () => {
   const wrapped = (inner: string) => `${'['.repeat(200)}${inner}${']'.repeat(200)}`
   expect(parseYaml(`a: &a ${wrapped('x')}\nb: ${wrapped('*a')}`)).toEqual(tooDeep)
   expect(parseYaml('a: &a [*a, *a]')).toEqual(tooDeep)
@@ -44,7 +44,7 @@ it('has the same depth limit for JSON', () => {
   })
 })
 
-it.each(['\n', '\r\n', '\r'])('reads %j as a line break', (end) => {
+it.each(['\n', '\r\n', '\r'])('accepts %j as a line break', (end) => {
   const text = ['# comment', 'a:', '  b: |', '    x', '    y', 'c: d', ''].join(end)
   expect(parseYaml(text)).toEqual({ ok: true, value: { a: { b: 'x\ny\n' }, c: 'd' } })
 })

@@ -1,3 +1,4 @@
+// Parses and prints YAML as sigs.k8s.io/yaml does, with the error messages of go-yaml.
 import { Composer, type CST, Lexer, Parser, stringify, YAMLError } from 'yaml'
 import { DEPTH_MAX } from './json'
 import { parsePlainYaml } from './plain-yaml'
@@ -7,7 +8,7 @@ type Parsed<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly error: string }
 
-/** The first document of a text as plain data. */
+/** Parses the first YAML document of a string into plain data. */
 export function parseYaml(text: string): Parsed<unknown> {
   const plain = parsePlainYaml(text)
   if (plain) return { ok: true, value: plain }
@@ -15,7 +16,10 @@ export function parseYaml(text: string): Parsed<unknown> {
   return parsed.ok ? { ok: true, value: parsed.value[0] ?? null } : parsed
 }
 
-/** Each document of a text as plain data; those without content are null. */
+/**
+ * Parses the YAML documents of a string into plain data, up to `max` of them. An empty document is
+ * null.
+ */
 export function parseYamlDocuments(
   source: string,
   max = Number.POSITIVE_INFINITY,
@@ -40,7 +44,7 @@ export function parseYamlDocuments(
     if (error instanceof RangeError) return tooDeep
     if (error instanceof ReferenceError) {
       const [, anchor] = /^Unresolved alias.*: (.*)$/.exec(error.message) ?? []
-      // Else few lines whose aliases stand for very many.
+      // The only other ReferenceError is for aliases that expand exponentially ("billion laughs").
       if (anchor === undefined) return excessive
       return { ok: false, error: `yaml: unknown anchor '${anchor}' referenced` }
     }
@@ -67,7 +71,7 @@ function isDeeperThan(value: unknown, depth: number): boolean {
   return depth === 0 || Object.values(value).some((item) => isDeeperThan(item, depth - 1))
 }
 
-/** In the words, and with the line, of the library behind the real programs. */
+/** Translates an error of the `yaml` package into go-yaml's message and line number. */
 function yamlFault(text: string, { code, message: summary, pos: [at] }: YAMLError): string {
   const line = lineOf(text, at)
   if (code === 'TAB_AS_INDENT') {
@@ -99,24 +103,24 @@ function yamlFault(text: string, { code, message: summary, pos: [at] }: YAMLErro
 
 const noToken = 'found character that cannot start any token'
 
-/** What the library finds while it reads signs; of the first line it never tells. */
+/** Formats an error of go-yaml's scanner, which omits the line number on the first line. */
 const scanned = (line: number, why: string) =>
   line > 1 ? `yaml: line ${line}: ${why}` : `yaml: ${why}`
 
-/** What it finds when it puts words together: it counts from 0 then. */
+/** Formats an error of go-yaml's parser, which counts lines from 0. */
 const parsed = (line: number, why: string) =>
   line > 1 ? `yaml: line ${line - 1}: ${why}` : `yaml: ${why}`
 
 const lineOf = (text: string, at: number) => text.slice(0, at).split('\n').length
 
-/** Where the next words after a line stand, or the end. */
+/** The number of the next non-blank line after a position, or of the last line if there is none. */
 function lineAfter(text: string, at: number): number {
   const end = text.indexOf('\n', at)
   const [blank = ''] = /^\s*/.exec(text.slice(end < 0 ? text.length : end)) ?? []
   return lineOf(text, at) + blank.split('\n').length - 1
 }
 
-/** Whether the last line ends with a value without quotes, which might go on in the next one. */
+/** Whether the last line ends with an unquoted scalar, which could continue on the next line. */
 function endsPlainly(before: string): boolean {
   const last = before.trimEnd().split('\n').at(-1) ?? ''
   const value = last.replace(/^\s*(-\s+)*([^\s"'[{][^:]*:(\s+|$))?/, '')
@@ -128,7 +132,10 @@ interface Line {
   readonly isItem: boolean
 }
 
-/** Whether a line that begins at `at` stands where only further items of a list may. */
+/**
+ * Whether the line that starts at a position is indented so that only another list item would be
+ * valid.
+ */
 function isAmongItems(text: string, at: number): boolean {
   const start = text.lastIndexOf('\n', at - 1) + 1
   if (text.slice(start, at).trim() !== '') return false
@@ -144,7 +151,7 @@ function isAmongItems(text: string, at: number): boolean {
   return owner?.indent !== item.indent
 }
 
-/** As the server writes it: keys in order of name, lists not indented. */
+/** Serializes YAML as the API server does: keys are sorted, and lists are not indented. */
 export function toYaml(value: unknown): string {
   return stringify(value, {
     version: '1.1',

@@ -1,7 +1,10 @@
 import { parseSchedule, type Schedule } from './cron-schedule'
 import { timeZone } from './time-zones'
 
-/** Reads a schedule that may begin with its time zone: `TZ=Europe/Berlin 0 8 * * *`. */
+/**
+ * Parses a cron schedule with an optional time zone prefix, such as `TZ=Europe/Berlin 0 8 * * *`.
+ * Returns robfig/cron's error message if it is invalid.
+ */
 export function parseZonedSchedule(text: string): Schedule | string {
   const [, name, rest] = /^(?:CRON_)?TZ=(\S*?)(?: (.*))?$/s.exec(text) ?? []
   if (name === undefined) return parseSchedule(text)

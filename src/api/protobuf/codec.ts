@@ -1,14 +1,17 @@
 import { BYTES, VARINT, type WireReader } from './reader'
 import type { WireWriter } from './writer'
 
-/** How values of one type look in protobuf and in JSON. */
+/** Converts the values of one type between protobuf and their JSON form. */
 export interface Codec {
   readonly wireType: number
-  /** From behind the tag. `before`: what an earlier part of the same field gave. */
+  /**
+   * Reads a value; the reader is just past the field's tag. `previous` is the value from an earlier
+   * occurrence of the same field, into which a message is merged.
+   */
   read(reader: WireReader, before?: unknown): unknown
-  /** Without the tag; length-delimited ones with their length. */
+  /** Writes a value without its tag. A length-delimited value includes its length. */
   write(writer: WireWriter, value: unknown): void
-  /** Goes out for a field that is no pointer when the object has none. */
+  /** The value that is written when an object lacks a non-pointer field of this type. */
   readonly zero: unknown
 }
 
@@ -36,7 +39,10 @@ export const bool: Codec = {
   zero: false,
 }
 
-/** A message that JSON does not show as an object: gives its fields by number. */
+/**
+ * The codec of a message whose JSON form is not an object, such as a Time. The callbacks read and
+ * write the message's fields, and this codec handles the length prefix.
+ */
 export function wrapped(
   readParts: (reader: WireReader) => unknown,
   writeParts: (writer: WireWriter, value: unknown) => void,

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { readProtobuf } from './envelope'
 
 const bytes = (text: string): number[] => [...new TextEncoder().encode(text)]
-/** Up to two bytes. */
+/** Encodes a varint of at most two bytes. */
 const varint = (value: number): number[] =>
   value < 0x80 ? [value] : [(value & 0x7f) | 0x80, value >> 7]
 const field = (number: number, content: readonly number[] | string): number[] => {
@@ -20,7 +20,7 @@ const envelope = (apiVersion: string, kind: string, raw: readonly number[]): Uin
   ])
 
 describe('protobuf bodies', () => {
-  it('reads maps, UTF-8 and leaves out empty strings', () => {
+  it('decodes maps and UTF-8, and omits empty strings', () => {
     const metadata = [...field(1, 'x'), ...field(2, ''), ...field(8, [])]
     const data = [...field(1, 'a'), ...field(2, 'bé')]
     const read = readProtobuf(
@@ -32,7 +32,7 @@ describe('protobuf bodies', () => {
     })
   })
 
-  it('reads numbers, ports that are names, embedded structs', () => {
+  it('decodes numbers, named ports and embedded structs', () => {
     const port = [
       ...number(3, 80),
       ...field(4, [...number(1, 1), ...number(2, 0), ...field(3, 'web')]),
@@ -50,7 +50,7 @@ describe('protobuf bodies', () => {
     })
   })
 
-  it('reads volumes, whose sources are embedded twice over', () => {
+  it('decodes volumes, whose sources have two levels of embedded structs', () => {
     const source = field(19, [...field(1, field(1, 'settings')), ...number(3, 0o644)])
     const volume = [...field(1, 'v'), ...field(2, source)]
     const scratch = [...field(1, 'tmp'), ...field(2, field(2, []))]
@@ -67,7 +67,7 @@ describe('protobuf bodies', () => {
     })
   })
 
-  it('passes over fields that it does not know, and refuses what is malformed', () => {
+  it('skips unknown fields, and rejects malformed input', () => {
     const head = { apiVersion: 'v1', kind: 'ConfigMap' }
     expect(readProtobuf(envelope('v1', 'ConfigMap', field(9, 'x')))).toEqual({
       ok: true,

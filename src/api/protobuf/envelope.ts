@@ -1,3 +1,5 @@
+// Kubernetes' protobuf envelope, a magic prefix and a `runtime.Unknown`: apimachinery's
+// `serializer/protobuf`.
 import { string } from './codec'
 import { WireFault } from './fault'
 import { codecOf, readMessage } from './message-codec'
@@ -14,16 +16,16 @@ export interface Kind {
 
 type ProtobufRead =
   | { readonly ok: true; readonly object: Plain }
-  /** `kind` is there when the envelope was good and the object in it was not. */
+  /** `kind` is set if the envelope was valid and the object inside it was not. */
   | { readonly ok: false; readonly error: string; readonly kind?: Kind }
 
-/** `k8s` and the number of the encoding. */
+/** The magic number of the envelope: `k8s`, then a zero byte for the encoding style. */
 const prefix = [0x6b, 0x38, 0x73, 0]
 
 /**
- * Reads an object in Kubernetes' envelope into the plain form that JSON would have given. The
- * envelope may leave out kind and version: `expected` has them then. A kind without a message comes
- * back without its fields.
+ * Decodes an enveloped protobuf object into its JSON form. If the envelope omits the kind or the
+ * version, `expected` supplies them. A kind that has no protobuf message is returned with only
+ * `apiVersion` and `kind`.
  */
 export function readProtobuf(bytes: Uint8Array, expected?: Kind): ProtobufRead {
   if (bytes.length === 0) return { ok: false, error: 'empty data' }
@@ -67,7 +69,7 @@ function readEnvelope(bytes: Uint8Array): Kind & { readonly raw: Uint8Array } {
   return { apiVersion: head.apiVersion ?? '', kind: head.kind ?? '', raw }
 }
 
-/** The object in its envelope, or undefined for a kind that has no protobuf form. */
+/** Encodes an object in the protobuf envelope. Undefined if its kind has no protobuf message. */
 export function writeProtobuf(object: Plain): Uint8Array | undefined {
   const writer = new WireWriter()
   return writeObject(writer, object) ? writer.finish() : undefined
@@ -89,7 +91,10 @@ function writeObject(writer: WireWriter, object: Plain): boolean {
   return true
 }
 
-/** One event of a watch: its length in four bytes, then a WatchEvent around the object's envelope. */
+/**
+ * Encodes one watch event: a four-byte length, then a WatchEvent that contains the enveloped
+ * object. Undefined if the kind has no protobuf message.
+ */
 export function writeWatchFrame(event: {
   readonly type: string
   readonly object: unknown

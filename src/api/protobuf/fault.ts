@@ -1,4 +1,4 @@
-/** Bytes that are not what they should be; the message is the one that Go's decoder gives. */
+/** Thrown for malformed protobuf input. The message is the one that Go's decoder returns. */
 export class WireFault {
   readonly message: string
   constructor(message: string) {

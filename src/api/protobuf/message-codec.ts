@@ -1,3 +1,5 @@
+// Table-driven message codecs, in place of the `Marshal` and `Unmarshal` methods that Kubernetes
+// generates.
 import { setOwn } from '../machinery/json'
 import { bool, type Codec, int32, int64, string } from './codec'
 import { WireFault } from './fault'
@@ -15,7 +17,9 @@ interface Field {
 
 const scalars: { readonly [type: string]: Codec } = { string, int32, int64, bool, bytes, double }
 
-/** What stands in place of a schema in a CustomResourceDefinition. */
+/**
+ * The union types in a CustomResourceDefinition, and what each can hold instead of a single schema.
+ */
 const alternatives: { readonly [message: string]: 'bool' | 'schemas' | 'texts' } = {
   JSONSchemaPropsOrBool: 'bool',
   JSONSchemaPropsOrArray: 'schemas',
@@ -24,7 +28,10 @@ const alternatives: { readonly [message: string]: 'bool' | 'schemas' | 'texts' }
 
 const codecs = new Map<string, Codec>([...Object.entries(scalars), ...specialTypes])
 
-/** The codec of a type; a message's fields are compiled when it is first met in an object. */
+/**
+ * The codec of a type. A message's fields are compiled lazily, when the message is first read or
+ * written.
+ */
 export function codecOf(type: string): Codec {
   let codec = codecs.get(type)
   if (codec === undefined) {
@@ -38,7 +45,7 @@ export function codecOf(type: string): Codec {
   return codec
 }
 
-/** The fields of a message that stands alone, without its length. */
+/** Decodes a top-level message, which has no length prefix. */
 export function readMessage(message: string, bytes: Uint8Array): Plain {
   const into: Plain = {}
   const codec = codecOf(message) as MessageCodec
@@ -57,9 +64,12 @@ class MessageCodec implements Codec {
   readonly wireType = BYTES
   readonly zero: Plain = Object.freeze({})
   readonly #name: string
-  /** By number. */
+  /** The message's fields, indexed by field number. Undefined until first used. */
   #fields: readonly (Field | undefined)[] | undefined
-  /** What an object without any field is: most messages of a big object are absent. */
+  /**
+   * The encoding of this message with no fields set. Computed once, because most nested messages of
+   * a large object are absent.
+   */
   #empty: Uint8Array | undefined
 
   constructor(name: string) {
@@ -156,7 +166,7 @@ function check(name: string, wanted: number, given: number): void {
   throw new WireFault(`proto: wrong wireType = ${given} for field ${field}`)
 }
 
-/** The fields of an embedded struct are a message of their own on the wire only. */
+/** An embedded struct: a nested message in protobuf, whose fields are inlined in JSON. */
 function embedded({ number, type }: FieldLine): Field {
   const codec = codecOf(type) as MessageCodec
   const tag = (number << 3) | BYTES

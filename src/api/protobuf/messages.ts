@@ -1,15 +1,18 @@
 import data from '../data/protobuf.json'
 
-/** One field of a message, as its line in the data says it. */
+/** One field of a protobuf message, parsed from `data/protobuf.json`. */
 export interface FieldLine {
   readonly number: number
-  /** In JSON; `...` for an embedded struct, whose fields stand beside those around it. */
+  /** The field's JSON name, or `...` for an embedded struct, whose fields are inlined in JSON. */
   readonly name: string
-  /** `string`, `int32`, `[]Container`, `map<string>`, `meta.v1.ObjectMeta`. */
+  /**
+   * The field's type, such as `string`, `int32`, `[]Container`, `map<string>` or
+   * `meta.v1.ObjectMeta`.
+   */
   readonly type: string
-  /** A pointer in Go: nothing is another value than zero. */
+  /** True if the field is a pointer in Go, so that absent differs from zero. */
   readonly isPointer: boolean
-  /** JSON has it even when it is zero. */
+  /** True if JSON includes the field even when it is zero, because it lacks `omitempty`. */
   readonly keepsZero: boolean
 }
 
@@ -22,9 +25,11 @@ export function isMessage(name: string): boolean {
 const pattern = /^(.+)=(\d+)(?::([^*!]+))?([*!]?)$/
 
 /**
- * The fields of `core.v1.Pod`, in the order of their numbers. Source of the data: the generated.proto
- * files and field declarations of Kubernetes' API packages v0.36 (Apache-2.0). One line a message:
- * `name=number:type`, no type for text; `*` marks a pointer, `!` a zero that JSON keeps.
+ * The fields of a message such as `core.v1.Pod`, ordered by number. The data has one line per
+ * message, with each field as `name=number:type`. The type defaults to string; `*` marks a pointer,
+ * and `!` a zero value that JSON keeps.
+ * Source: the generated.proto files and field declarations of Kubernetes' API packages v0.36
+ * (Apache-2.0).
  */
 export function fieldLines(message: string): readonly FieldLine[] {
   const line = lines[message]
@@ -43,12 +48,15 @@ export function fieldLines(message: string): readonly FieldLine[] {
   })
 }
 
-/** Names without a dot that begin with a capital are messages of the same package. */
+/**
+ * Qualifies a type name with its package. A capitalized name without a dot is a message of the same
+ * package.
+ */
 function qualified(type: string, home: string): string {
   return type.replace(/^(\[\]|map<)?([A-Z]\w*)(>?)$/, `$1${home}.$2$3`)
 }
 
-/** Kinds that every group and version has. */
+/** The `meta.v1` kinds that exist in every group and version. */
 const everywhere = new Set([
   'CreateOptions',
   'DeleteOptions',
@@ -58,7 +66,7 @@ const everywhere = new Set([
   'UpdateOptions',
   'WatchEvent',
 ])
-/** Kinds of `v1` that come from the meta package. */
+/** The `meta.v1` kinds that are served with `apiVersion: v1`. */
 const unversioned = new Set([
   'APIGroup',
   'APIGroupList',
@@ -67,7 +75,7 @@ const unversioned = new Set([
   'Status',
 ])
 
-/** The message of a kind: `core.v1.Pod` for `v1`, `Pod`. */
+/** The protobuf message of a kind: `core.v1.Pod` for `v1` and `Pod`. Undefined if it has none. */
 export function messageOfKind(apiVersion: string, kind: string): string | undefined {
   const slash = apiVersion.indexOf('/')
   const group = apiVersion.slice(0, Math.max(slash, 0))

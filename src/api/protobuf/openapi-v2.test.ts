@@ -16,7 +16,7 @@ describe('the OpenAPI document in protobuf', () => {
     readonly definitions: { readonly additional_properties: readonly Named[] }
   }
 
-  it('tells the fields of every kind, and which kind a definition is', () => {
+  it('includes the fields of each definition and its group, version and kind', () => {
     const { additional_properties: definitions } = document.definitions
     expect(document.swagger).toBe('2.0')
     const service = definitions.find(({ name }) => name === 'io.k8s.api.core.v1.Service')
@@ -32,7 +32,7 @@ describe('the OpenAPI document in protobuf', () => {
     })
   })
 
-  it('tells what a patch may ask for: kubectl looks there for its validation', () => {
+  it('lists the fieldValidation parameter of PATCH, which kubectl checks for', () => {
     const path = '/apis/apps/v1/namespaces/{namespace}/deployments/{name}'
     const patch = document.paths.path.find(({ name }) => name === path)?.value.patch
     expect(patch).toMatchObject({

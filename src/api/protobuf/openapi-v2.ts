@@ -1,6 +1,9 @@
 import { writeMessage } from './message-codec'
 
-/** Names under which clients ask for the OpenAPI document in protobuf, today's first. */
+/**
+ * The media types with which clients request the OpenAPI document as protobuf. The second is
+ * deprecated.
+ */
 export const openApiTypes = [
   'application/com.github.proto-openapi.spec.v2.v1.0+protobuf',
   'application/com.github.proto-openapi.spec.v2@v1.0+protobuf',
@@ -9,8 +12,9 @@ export const openApiTypes = [
 type Plain = { readonly [key: string]: unknown }
 
 /**
- * An OpenAPI 2 document as a message of gnostic's openapiv2 package (Apache-2.0), in which kubectl
- * reads it: objects become lists of named values, and one of several forms is a field of its own.
+ * Encodes an OpenAPI 2 document as the message of gnostic's openapiv2 package (Apache-2.0), which
+ * kubectl decodes. Maps become lists of named values, and each alternative of a union is a separate
+ * field.
  */
 export function writeOpenApi(document: Plain): Uint8Array {
   const { paths, definitions, ...head } = document
@@ -28,7 +32,7 @@ function named(values: unknown, convert: (value: Plain) => Plain): readonly Plai
   }))
 }
 
-/** Values of any kind travel as YAML, of which JSON is a part. */
+/** gnostic's `Any` holds an arbitrary value as YAML, of which JSON is a subset. */
 const any = (value: unknown): Plain => ({ yaml: JSON.stringify(value) })
 
 function extensions(values: Plain): readonly Plain[] {
@@ -39,7 +43,9 @@ function extensions(values: Plain): readonly Plain[] {
 
 const snakeCase = (name: string) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)
 
-/** The values that stand in the message as they do in JSON. */
+/**
+ * The scalar properties of an object, without extensions, under their snake-case protobuf names.
+ */
 function scalars(values: Plain): { [name: string]: unknown } {
   const out: { [name: string]: unknown } = {}
   for (const [name, value] of Object.entries(values)) {

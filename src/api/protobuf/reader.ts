@@ -1,6 +1,6 @@
 import { WireFault } from './fault'
 
-/** Messages inside messages; nothing real is nearly as deep. */
+/** The maximum nesting depth of messages. Real objects stay far below it. */
 export const depthMax = 1000
 
 export const VARINT = 0
@@ -11,10 +11,10 @@ export const END_GROUP = 4
 export const FIXED32 = 5
 
 const TWO_32 = 0x1_0000_0000
-/** Bytes that one call of `fromCharCode` takes. */
+/** How many bytes are passed to one `String.fromCharCode` call. */
 const chunk = 4096
 
-/** Walks through protobuf's wire format. `end` is where the message ends that is being read. */
+/** Reads protobuf's wire format. `end` is the offset at which the current message ends. */
 export class WireReader {
   readonly #bytes: Uint8Array
   at = 0
@@ -26,7 +26,7 @@ export class WireReader {
     this.end = bytes.length
   }
 
-  /** An unsigned number; exact up to 2^53. */
+  /** Reads an unsigned varint. Exact up to 2^53. */
   varint(): number {
     const bytes = this.#bytes
     let low = 0
@@ -41,7 +41,7 @@ export class WireReader {
     throw new WireFault('proto: integer overflow')
   }
 
-  /** Two's complement of 64 bits; exact as far as a JSON number of this language is. */
+  /** Reads a 64-bit two's complement varint. Exact within JavaScript's safe integers. */
   int64(): number {
     const start = this.at
     const value = this.varint()
@@ -65,7 +65,7 @@ export class WireReader {
     return value
   }
 
-  /** The length that stands before text, bytes and messages. */
+  /** Reads the length prefix of a string, a byte field or a message. */
   length(): number {
     const length = this.varint()
     if (length >= TWO_32 * (TWO_32 / 2)) {
@@ -87,7 +87,10 @@ export class WireReader {
     return utf8(this.#bytes, this.at - length, this.at)
   }
 
-  /** Begins the message at hand; gives the outer one's end for `leave`. */
+  /**
+   * Enters a nested message. Returns the end of the outer message, which the caller passes to
+   * `leave`.
+   */
   enter(): number {
     const length = this.length()
     if (++this.#depth > depthMax) throw new WireFault('exceeded max depth')
@@ -101,7 +104,7 @@ export class WireReader {
     this.end = outer
   }
 
-  /** Passes over the value of a field that nobody knows. */
+  /** Skips the value of an unknown field. */
   passOver(wireType: number): void {
     let groups = 0
     for (let type = wireType; ; type = this.varint() & 7) {
@@ -127,7 +130,7 @@ export class WireReader {
   }
 }
 
-/** Bytes that are no UTF-8 become replacement characters, as they do in Go's JSON. */
+/** Decodes UTF-8. Invalid bytes become U+FFFD, as in Go's JSON encoder. */
 export function utf8(bytes: Uint8Array, start = 0, end = bytes.length): string {
   let text = ''
   for (let from = start; from < end; from += chunk) {
@@ -157,5 +160,8 @@ function anyUtf8(bytes: Uint8Array, start: number, end: number): string {
   return text
 }
 
-/** The first code point that needs this many bytes. */
+/**
+ * The smallest code point for each length of a UTF-8 sequence. A smaller one is an overlong
+ * encoding.
+ */
 const least = [0, 0, 0x80, 0x800, 0x1_0000]

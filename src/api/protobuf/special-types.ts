@@ -8,10 +8,13 @@ import { WireFault } from './fault'
 import { BYTES, FIXED64, utf8, VARINT, type WireReader } from './reader'
 import type { WireWriter } from './writer'
 
-/** The tag of a field, as one byte: of fields up to 15. */
+/** The tag of a field. It fits in one byte for field numbers up to 15. */
 const tag = (field: number, wireType: number): number => (field << 3) | wireType
 
-/** Reads the fields of a small message: each known one goes to its codec. */
+/**
+ * Reads a small message whose field numbers count from 1, with one codec per field. Other fields
+ * are skipped.
+ */
 function readParts(reader: WireReader, codecs: readonly Codec[]): unknown[] {
   const parts: unknown[] = []
   while (reader.at < reader.end) {
@@ -45,7 +48,10 @@ export const double: Codec = {
 
 const second = 1_000_000
 
-/** Empty when there is no time: `null` in JSON, which nobody misses in what clients send. */
+/**
+ * The codec of a Time or MicroTime. A zero time is an empty message, and is decoded as absent; the
+ * `null` that JSON has for it makes no difference in a request.
+ */
 const time = (format: (micros: number) => string, nanosOf: (micros: number) => number): Codec =>
   wrapped(
     (reader) => {
@@ -103,7 +109,7 @@ const jsonText: Codec = {
   zero: undefined,
 }
 
-/** Any JSON, as text. */
+/** The codec of a message that holds arbitrary JSON as a string. */
 const json = wrapped(
   (reader) => readParts(reader, [jsonText])[0],
   (writer, value) => {
@@ -111,7 +117,10 @@ const json = wrapped(
   },
 )
 
-/** A list that Go had to put into a message because it stands in a map. */
+/**
+ * The codec of a string list that is wrapped in a message, because a protobuf map cannot have lists
+ * as values.
+ */
 const texts = wrapped(
   (reader) => {
     const items: string[] = []
@@ -128,7 +137,7 @@ const texts = wrapped(
   },
 )
 
-/** A schema, or something else in its place. */
+/** The codec of a union of a JSON schema with a boolean, a list of schemas or a list of strings. */
 export function schemaOr(schema: Codec, other: 'bool' | 'schemas' | 'texts'): Codec {
   const isOther = (value: unknown) => (other === 'bool' ? value === true : Array.isArray(value))
   return wrapped(
@@ -164,7 +173,7 @@ export function schemaOr(schema: Codec, other: 'bool' | 'schemas' | 'texts'): Co
 
 const whole = (): number => 0
 
-/** Messages that JSON shows in a form of their own. */
+/** The codecs of the messages that have a custom JSON form, such as times and quantities. */
 export const specialTypes: ReadonlyMap<string, Codec> = new Map([
   ['meta.v1.Time', time(formatTime, whole)],
   ['meta.v1.MicroTime', time(formatMicroTime, (micros) => micros * 1000)],
