@@ -1,3 +1,4 @@
+// Typed references to the resources that components read and write.
 import { gatewayGroup } from './gateway-group'
 import type { CustomResourceDefinition } from './generated/apiextensions-v1'
 import type {
@@ -79,7 +80,9 @@ export const CONFIGMAPS = ref<ConfigMap>('v1', 'ConfigMap', 'configmaps', true)
 export const SECRETS = ref<Secret>('v1', 'Secret', 'secrets', true)
 export const SERVICEACCOUNTS = ref<ServiceAccount>('v1', 'ServiceAccount', 'serviceaccounts', true)
 export const EVENTS = ref<Event>('v1', 'Event', 'events', true)
-/** The same objects by the names of their newer group, where repeated events are series. */
+/**
+ * The same Event objects through `events.k8s.io`, the newer API that records repeats as a series.
+ */
 export const SERIES_EVENTS = ref<SeriesEvent>('events.k8s.io/v1', 'Event', 'events', true)
 export const ENDPOINTSLICES = ref<EndpointSlice>(
   'discovery.k8s.io/v1',

@@ -3,14 +3,16 @@ const INT64_MAX = 0x7fff_ffff_ffff_ffffn
 const INT64_MIN = -0x8000_0000_0000_0000n
 
 /**
- * Writes protobuf's wire format from its end to its start, as Kubernetes' own encoder does: what
- * comes before a message, its length, is known when the message has been written.
+ * Writes protobuf's wire format back to front, like Kubernetes' generated `MarshalToSizedBuffer`. A
+ * message's length is then known by the time that its prefix is written.
  */
 export class WireWriter {
   #bytes = new Uint8Array(firstSize)
   #at = firstSize
 
-  /** How much there is: the difference of two is the length of what was written between them. */
+  /**
+   * The number of bytes written so far. Callers subtract two sizes to get the length of a message.
+   */
   get size(): number {
     return this.#bytes.length - this.#at
   }
@@ -24,7 +26,7 @@ export class WireWriter {
     this.#bytes[--this.#at] = value
   }
 
-  /** A whole number, negative ones in two's complement of 64 bits. */
+  /** Writes an integer as a varint. A negative value is written in 64-bit two's complement. */
   varint(value: number): void {
     if (value >= 0 && value < 0x80) this.byte(value)
     else if (value >= 0 && value <= Number.MAX_SAFE_INTEGER) {
@@ -57,7 +59,7 @@ export class WireWriter {
     new DataView(this.#bytes.buffer).setFloat64(at, value, true)
   }
 
-  /** With its length. */
+  /** Writes bytes with their length prefix. */
   bytes(value: Uint8Array): void {
     this.raw(value)
     this.varint(value.length)
@@ -68,7 +70,7 @@ export class WireWriter {
     this.#bytes.set(value, at)
   }
 
-  /** As UTF-8, with its length. */
+  /** Writes a string as UTF-8, with its length prefix. */
   text(value: string): void {
     const end = this.size
     if (this.#at < value.length * 3) this.#grow(value.length * 3)
@@ -95,6 +97,7 @@ export class WireWriter {
     this.varint(this.size - end)
   }
 
+  /** Reserves `length` bytes in front of the data written so far, and returns their offset. */
   #room(length: number): number {
     if (this.#at < length) this.#grow(length)
     this.#at -= length
