@@ -7,7 +7,7 @@ if (!root) throw new Error('index.html has no element with the id "root"')
 
 const play = (begun: Beginning) => startEngine(begun.spec, { ...begun, name: engineOf(begun.id) })
 
-// The cluster boots in its worker, or lives through its past, while the page still loads.
+// Start the engine first: the cluster boots or replays in its worker while the page's code loads.
 const anew = isEmbedded ? undefined : newBeginning()
 const playing = anew && play(anew)
 const begins = isEmbedded
@@ -19,7 +19,7 @@ begins.then((begun) => {
   page.then(({ showPage }) => showPage(root, begun, engine)).catch((error) => giveUp(error, engine))
 })
 
-/** The page's own code did not come: says so, with a way on. */
+/** Shows an error and a reload button when the page's code fails to load. */
 function giveUp(error: unknown, engine: EngineClient): void {
   engine.close()
   reportError(error)

@@ -3,7 +3,7 @@ import type { Transport } from '../../client/transport'
 import type { Source } from './derive'
 import type { LabStore } from './lab-store'
 
-/** Can the API be read and written? Times are virtual microseconds. */
+/** Whether the API server responds to requests. `since` is in virtual microseconds. */
 export type ApiHealth =
   | { readonly state: 'starting' }
   | { readonly state: 'answering' }
@@ -20,9 +20,9 @@ const PATIENCE_MICROS = 10_000_000
 const ANSWERING: ApiHealth = { state: 'answering' }
 
 /**
- * Asks once a second for an object that every cluster has. The read is a quorum read, so it fails
- * when etcd has lost its majority even while watches still stand. Patience is counted in virtual
- * time: in a paused cluster nobody answers, and that is no failure.
+ * Probes the API once a second by reading the `default` namespace. This is a quorum read, so it
+ * fails when etcd has lost its majority, even while watches stay open. The timeout is in virtual
+ * time, because a paused cluster does not respond and has not failed.
  */
 export function openApiProbe(transport: Transport, lab: LabStore): ApiProbe {
   let health: ApiHealth = { state: 'starting' }

@@ -7,7 +7,7 @@ export type Arrangement = 'machines' | 'ownership' | 'traffic'
 export const arrangements: readonly Arrangement[] = ['machines', 'ownership', 'traffic']
 
 interface ArrangementState {
-  /** By what the stage orders the cluster. Kept as a setting. */
+  /** How the stage lays out the cluster. Saved as a setting. */
   readonly arrangement: Arrangement
   set(arrangement: Arrangement): void
 }
@@ -22,7 +22,10 @@ export const useArrangement = savedStore<ArrangementState>(
   (set) => ({ arrangement: kept(), set: (arrangement) => set({ arrangement }) }),
 )
 
-/** Machines → ownership → traffic → machines; from the tables back to the stage as it was. */
+/**
+ * Cycles through machines, ownership and traffic. If the tables are open, it only closes them and
+ * leaves the arrangement unchanged.
+ */
 export function nextArrangement(): void {
   const view = useView.getState()
   const { arrangement, set } = useArrangement.getState()

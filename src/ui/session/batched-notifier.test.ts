@@ -1,20 +1,20 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { BatchedNotifier } from './batched-notifier'
 
-/** A clock of its own: on a busy machine any work may take longer than one slice. */
+/** A fake clock: with the real one, any work could exceed a time slice on a busy machine. */
 let now = 0
 beforeEach(() => {
   vi.spyOn(performance, 'now').mockImplementation(() => now)
   return () => vi.restoreAllMocks()
 })
 
-/** Work that takes longer than one slice. */
+/** Simulates work that takes longer than one time slice. */
 function burn(): void {
   now += 10
 }
 
-describe('Telling', () => {
-  it('goes on later after long work, in order, and tells each once', async () => {
+describe('BatchedNotifier', () => {
+  it('yields after a slow listener, then notifies the rest in order and once each', async () => {
     const later: (() => void)[] = []
     const telling = new BatchedNotifier((action) => {
       later.push(action)
@@ -43,7 +43,7 @@ describe('Telling', () => {
     expect(later).toEqual([])
   })
 
-  it('tells the others after one that fails', async () => {
+  it('notifies the remaining listeners after one throws', async () => {
     const telling = new BatchedNotifier(() => () => {})
     const told: string[] = []
     const fails = () => {

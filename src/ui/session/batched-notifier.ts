@@ -1,13 +1,15 @@
-/** So long listeners are told at a stretch; then the page may draw and answer before the rest. */
+/** How long listeners are called without a break. Then the browser can paint and handle input. */
 const SLICE_MS = 8
-/** After so many the page renders what they asked for, so that its time is counted too. */
+/**
+ * After this many listeners, React gets to render, so that rendering counts toward the time slice.
+ */
 const AT_ONCE = 12
 
 type Listener = () => void
 
 /**
- * Tells listeners of what has changed, in order, each once. What they have to do under load would
- * hold the page up for longer than a frame: it is spread over as many moments as it takes.
+ * Calls change listeners in order, once each. Under load they would block the page for longer than
+ * a frame, so the calls are spread over time slices.
  */
 export class BatchedNotifier {
   readonly #due = new Set<Listener>()
@@ -45,8 +47,8 @@ export class BatchedNotifier {
         if (left === 0 || performance.now() >= end) break
       }
     } finally {
-      // After an error too, or nobody would be told again. The page renders before this, in a
-      // microtask of its own.
+      // Continue after an error too, or no listener would ever be called again. React renders
+      // first, in its own microtask.
       queueMicrotask(() => this.#goOn(end))
     }
   }

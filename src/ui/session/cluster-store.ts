@@ -32,7 +32,7 @@ import { reflect } from './reflector'
 import { untilNextLook } from './refresh-rate'
 import { ObjectTable } from './table'
 
-/** What the API server says, by kind. It changes by watches alone. */
+/** The page's informer cache: one table per kind, updated only by list and watch. */
 export interface ClusterStore {
   readonly nodes: ObjectTable<Node>
   readonly pods: ObjectTable<Pod>
@@ -59,7 +59,7 @@ function later(action: () => void, milliseconds: number): () => void {
   return () => clearTimeout(timer)
 }
 
-/** Follows the collections that the page shows, from `begins` on. */
+/** Lists and watches the resources that the page shows. The first lists wait for `ready`. */
 export function openClusterStore(engine: Transport, begins?: Promise<void>): ClusterStore {
   const tables: ObjectTable[] = []
   const reflectors: { close(): void }[] = []

@@ -2,36 +2,45 @@ import type { TrafficResponse } from '../../lab/commands'
 import { sessionStore } from '../base/stores'
 import type { Subject } from './ui-state'
 
-/** Something on the stage that a request came by. */
+/** An element on the stage that a traced request passed through. */
 export interface Stop {
   readonly subject: Subject
-  /** The machine that it is on, to be lit where the stage doesn't show the thing itself. */
+  /**
+   * The machine that hosts the subject. It is highlighted if the stage doesn't show the subject
+   * itself.
+   */
   readonly machine?: string
-  /** The steps that were taken there, counted from 1; none where it began. */
+  /** The 1-based numbers of the request's hops at this stop. Empty at the request's origin. */
   readonly steps: readonly number[]
   readonly isFault: boolean
 }
 
 interface ConnectionTestState {
   readonly isOpen: boolean
-  /** As the lab spells it: `outside`, `internet`, a machine, or `pod/namespace/name`. */
+  /**
+   * The request's origin, in the lab's syntax: `outside`, `internet`, a machine, or
+   * `pod/namespace/name`.
+   */
   readonly from: string
   readonly to: string
-  /** Of a stream of requests. */
+  /** The request rate of continuous traffic. */
   readonly perSecond: number
   readonly isRunning: boolean
-  /** What came back, and from whom to whom it went. */
+  /**
+   * The latest response, with the origin and URL of its request. Undefined until a response
+   * arrives.
+   */
   readonly answer?: {
     readonly from: string
     readonly url: string
     readonly response: TrafficResponse
   }
-  /** What is lit on the stage. */
+  /** The request's path, which the stage highlights. */
   readonly stops: readonly Stop[]
   change(state: Partial<ConnectionTestState>): void
 }
 
-/** The connection that is being tested, which stays while its cluster does. */
+/** The state of the connection test panel. It is reset with the session. */
 export const useConnectionTest = sessionStore<ConnectionTestState>((set) => ({
   isOpen: false,
   from: 'outside',

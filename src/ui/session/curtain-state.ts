@@ -1,7 +1,10 @@
 import { sessionStore } from '../base/stores'
 import type { Session } from './session'
 
-/** Whether the masters that a provider runs are shown. It changes nothing in the cluster. */
+/**
+ * Whether the stage reveals the masters that a cloud provider hosts. This has no effect on the
+ * cluster.
+ */
 interface CurtainState {
   readonly isOpen: boolean
   toggle(): void
@@ -12,7 +15,9 @@ export const useCurtain = sessionStore<CurtainState>((set) => ({
   toggle: () => set(({ isOpen }) => ({ isOpen: !isOpen })),
 }))
 
-/** Whether the page shows no masters: a provider runs them, and the curtain is closed. */
+/**
+ * Whether the page hides the masters: a provider hosts them, and the user has not revealed them.
+ */
 export function areMastersHidden({ spec }: Pick<Session, 'spec'>): boolean {
   return spec.hosted && !useCurtain.getState().isOpen
 }

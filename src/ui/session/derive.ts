@@ -1,19 +1,19 @@
 import { shareStructure } from './share'
 
-/** Something that changes and says so. `version` grows with every change. */
+/** An observable data source. `version` increases with every change. */
 export interface Source {
   subscribe(listener: () => void): () => void
   readonly version: number
 }
 
 export interface Derived<T> extends Source {
-  /** The same value, part by part, until a part of it changes. */
+  /** Returns the derived value, which keeps its identity until a part of it changes. */
   get(): T
 }
 
 /**
- * A value computed from sources, at most once per change of theirs and only when somebody reads.
- * Plain data keeps the identity of its unchanged parts.
+ * Derives a value from sources. It is computed lazily, at most once per change of a source.
+ * Unchanged parts of plain data keep their identity.
  */
 export function derive<T>(
   sources: readonly Source[],
@@ -22,7 +22,10 @@ export function derive<T>(
   return deriveWith(sources, compute, shareStructure)
 }
 
-/** The same for long lists whose parts keep their identity by themselves: nothing is compared. */
+/**
+ * Like `derive`, but without the deep comparison. For long lists whose items already keep their
+ * identity.
+ */
 export function deriveAsIs<T>(
   sources: readonly Source[],
   compute: (previous: T | undefined) => T,

@@ -1,3 +1,5 @@
+// The page's end of the kubectl bridge: a WebSocket over which the local server relays requests
+// from a real kubectl to the cluster in this tab.
 import type { ClientRequest } from '../../hosts/engine/protocol'
 import { RequestHandler } from '../../hosts/engine/request-handler'
 import { type DoorGreeting, doorMetaName, doorPath } from '../../lab/door'
@@ -8,17 +10,23 @@ import type { Session } from './session'
 const tryAgainMs = 5_000
 
 interface DoorState {
-  /** The line that makes the user's own terminal use this cluster; missing without a way. */
+  /**
+   * The shell command that points the user's real kubectl at this cluster. Undefined if the bridge
+   * is unavailable.
+   */
   readonly line?: string
 }
 
-/** The way from this computer's own kubectl into the cluster of this tab. */
+/** The state of the bridge from the user's real kubectl to the cluster in this tab. */
 export const useDoor = pageStore<DoorState>(() => ({}))
 
 /** Retries are for a server that restarts. Behind a proxy that drops WebSockets, none would succeed. */
 let hasConnected = false
 
-/** Undefined on a static host, and wherever the server would reject this origin. */
+/**
+ * The bridge's WebSocket URL. Undefined on a static host, and wherever the server would reject this
+ * origin.
+ */
 function doorUrl(): URL | undefined {
   const isAnnounced = document.querySelector(`meta[name="${doorMetaName}"]`) !== null
   if (!isAnnounced || !isLoopback(location.hostname)) return undefined
@@ -27,7 +35,10 @@ function doorUrl(): URL | undefined {
   return url
 }
 
-/** Opens it where the page was served with one, to the cluster that is shown. Returns the way to shut it. */
+/**
+ * Connects the kubectl bridge to this session's cluster, if the page's server offers a bridge.
+ * Returns the function that closes it.
+ */
 export function openDoor({ engine }: Session): () => void {
   const url = doorUrl()
   if (!url) return () => {}

@@ -1,16 +1,19 @@
 import { sessionStore } from '../base/stores'
 
-/** What a person wants to see; what is empty asks for nothing. */
+/** The user's filter criteria. An empty criterion matches everything. */
 export interface FilterValues {
-  /** Empty: all. */
+  /** The namespaces to show. Empty matches every namespace. */
   readonly namespaces: readonly string[]
-  /** A label selector as kubectl takes it: `app=web,tier!=db`. */
+  /** A label selector in kubectl's syntax: `app=web,tier!=db`. */
   readonly label: string
-  /** A pod counts as its own kind and as that of the workload behind it. Empty: all. */
+  /**
+   * The kinds to show. A pod matches both `Pod` and the kind of its workload. Empty matches every
+   * kind.
+   */
   readonly kinds: readonly string[]
-  /** States of pods, by the names that the page gives them. Empty: all. */
+  /** The pod states to show, by the page's names for them. Empty matches every state. */
   readonly states: readonly string[]
-  /** Part of a name, upper and lower case alike. */
+  /** A case-insensitive substring of the object's name. */
   readonly text: string
 }
 
@@ -27,14 +30,14 @@ export const emptyFilter: FilterValues = {
   text: '',
 }
 
-/** The filter of every arrangement. A new page begins without one. */
+/** The filter that all arrangements share. Each session starts with an empty one. */
 export const useFilter = sessionStore<FilterState>((set) => ({
   ...emptyFilter,
   set: (changes) => set(changes),
   clear: () => set(emptyFilter),
 }))
 
-/** Whether anything is asked for. */
+/** Whether any filter criterion is set. */
 export function isFiltering(filter: FilterValues): boolean {
   const { namespaces, label, kinds, states, text } = filter
   const lists = namespaces.length + kinds.length + states.length

@@ -31,7 +31,7 @@ function cluster() {
   return { change, looked }
 }
 
-it('comes as soon as the cluster is up', async () => {
+it('resolves as soon as the cluster has booted', async () => {
   const { change, looked } = cluster()
   await vi.advanceTimersByTimeAsync(500)
   expect(looked).not.toHaveBeenCalled()
@@ -40,7 +40,7 @@ it('comes as soon as the cluster is up', async () => {
   expect(looked).toHaveBeenCalledOnce()
 })
 
-it('does not wait long for a large one', async () => {
+it('resolves after a second if the cluster is still booting', async () => {
   const { looked } = cluster()
   await vi.advanceTimersByTimeAsync(1000)
   expect(looked).toHaveBeenCalledOnce()

@@ -1,11 +1,13 @@
 import type { LabStore } from './lab-store'
 
-/** A large cluster takes longer to come up: then people see how it grows. */
+/**
+ * The longest wait for the boot. A large cluster takes longer, and the user then watches it grow.
+ */
 const PATIENCE_MS = 1000
 
 /**
- * Resolves once there is an API to ask: what a cluster that is coming up could tell would be outdated at
- * once, and drawing it would take time from its start.
+ * Resolves when the cluster has booted, or after a timeout. Objects listed during the boot would be
+ * outdated at once, and rendering them would slow the boot down.
  */
 export function firstLook(lab: LabStore): Promise<void> {
   return new Promise((resolve) => {

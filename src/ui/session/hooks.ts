@@ -3,7 +3,7 @@ import type { KubeObject } from '../../api/object'
 import type { Derived, Source } from './derive'
 import type { ObjectTable } from './table'
 
-/** Reads one object and renders again only when that object changes. */
+/** Reads one object from a table, and re-renders only when that object changes. */
 export function useObject<T extends KubeObject>(table: ObjectTable<T>, key: string): T | undefined {
   const subscribe = useCallback(
     (notify: () => void) => table.subscribeKey(key, notify),

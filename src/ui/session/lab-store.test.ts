@@ -18,7 +18,7 @@ const machine = (id: string, changes: Partial<MachineState> = {}): MachineState 
 const lab = (machines: readonly MachineState[], time = 0) =>
   ({ time, machines, etcd: [], leases: [] }) as unknown as LabState
 
-/** A machine that counts how often it is looked into. */
+/** A machine state that counts how often its `ip` is read. */
 function watched(id: string) {
   const seen = { times: 0 }
   const one: MachineState = Object.defineProperty({ ...machine(id) }, 'ip', {
@@ -43,7 +43,7 @@ function opened() {
   return { store: openLabStore(channel), tell: (state: LabState) => listener(state) }
 }
 
-it('compares a machine once, however many states it stays the same in', () => {
+it('compares an unchanged machine only once across states', () => {
   const { store, tell } = opened()
   const { one, seen } = watched('worker-1')
   tell(lab([machine('worker-1', { ip: '10.0.0.1' }), machine('worker-2')]))
@@ -61,7 +61,7 @@ it('compares a machine once, however many states it stays the same in', () => {
   store.close()
 })
 
-it('leaves the page time between states that take long to show', async () => {
+it('throttles states that are slow to render', async () => {
   const { store, tell } = opened()
   let shown = 0
   store.subscribe(() => {

@@ -4,31 +4,40 @@ import type { Source } from './derive'
 import { isInteracting, untilNextLook } from './refresh-rate'
 import { shareStructure } from './share'
 
-/** The latest physical truth. Parts that did not change keep their identity. */
+/**
+ * The latest lab state: the physical state of the machines, as opposed to what the API reports.
+ * Unchanged parts keep their identity.
+ */
 export interface LabStore extends Source {
   get(): LabState | undefined
   close(): void
 }
 
-/** The cluster has booted, and is not on its way back to where it was. */
+/** Whether the cluster has finished booting and is not replaying a stored run. */
 export function isUp(state: LabState | undefined): boolean {
   return state !== undefined && state.activity !== 'booting' && state.activity !== 'replaying'
 }
 
 /**
- * A state of thousands of machines takes a while to show. After one that took longer than this the
- * page has so many times as long for all else, up to a second.
+ * A state with thousands of machines is slow to publish. An update that takes longer than this
+ * delays the next by `COOLDOWN_FACTOR` times its duration, up to a second.
  */
 const LONG_MS = 16
 const REST_TIMES = 3
 const REST_MAX_MS = 1000
 
-/** A lab that ends without a word is told of by the engine's `onFailure`. */
+/**
+ * Subscribes to the lab's state. A crash of the engine is not reported here, but by its
+ * `onFailure`.
+ */
 export function openLabStore(lab: LabChannel): LabStore {
   let state: LabState | undefined
   let version = 0
   const listeners = new Set<() => void>()
-  /** Machines as they came last: those that are the same now were compared then. */
+  /**
+   * The machines of the previous state, as received. A machine with the same identity needs no
+   * second comparison.
+   */
   let came: readonly MachineState[] = []
   const take = (next: LabState) => {
     const before = state?.machines ?? []

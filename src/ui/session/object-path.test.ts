@@ -15,8 +15,8 @@ const served = API_GROUPS.flatMap((group) =>
   group.versions.flatMap(({ resources }) => resources.filter(({ verbs }) => verbs.includes('get'))),
 )
 
-describe('paths of objects', () => {
-  it('names every built-in kind as the API does, and back', () => {
+describe('object paths', () => {
+  it('converts between every built-in kind and its resource name', () => {
     expect(served.map(({ kind }) => pluralOf(kind))).toEqual(served.map(({ name }) => name))
     expect(served.map(({ name }) => kindOfPlural(name))).toEqual(served.map(({ kind }) => kind))
   })
@@ -48,19 +48,22 @@ describe('paths of objects', () => {
       'object:/apis/networking.k8s.io/v1/namespaces/a/networkpolicies/deny',
     ],
   ]
-  it.each(cases)('%#: an object, its path and its subject agree', (object, path, selected) => {
-    expect(pathOf(object)).toBe(path)
-    const subject = subjectOf(object)
-    expect(`${subject.kind}:${subject.key}`).toBe(selected)
-    expect(pathOfSubject(subject)).toBe(path)
-    const { name, namespace } = partsOfPath(path) ?? {}
-    expect({ name, namespace }).toEqual({
-      name: object.metadata.name,
-      namespace: object.metadata.namespace ?? '',
-    })
-  })
+  it.each(cases)(
+    '%#: converts between an object, its path and its subject',
+    (object, path, selected) => {
+      expect(pathOf(object)).toBe(path)
+      const subject = subjectOf(object)
+      expect(`${subject.kind}:${subject.key}`).toBe(selected)
+      expect(pathOfSubject(subject)).toBe(path)
+      const { name, namespace } = partsOfPath(path) ?? {}
+      expect({ name, namespace }).toEqual({
+        name: object.metadata.name,
+        namespace: object.metadata.namespace ?? '',
+      })
+    },
+  )
 
-  it('speaks of subjects by kind and name, and refuses what is no path', () => {
+  it('titles a subject by kind and name, and rejects a collection path', () => {
     expect(kindTitle({ kind: 'deployment', key: 'default/web' })).toBe('Deployment web')
     expect(kindTitle({ kind: 'object', key: '/apis/batch/v1/namespaces/a/jobs/x' })).toBe('Job x')
     expect(kindTitle({ kind: 'machine', key: 'worker-1' })).toBe('worker-1')

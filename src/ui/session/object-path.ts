@@ -1,7 +1,8 @@
+// Converts between API objects, their API paths and the page's subjects.
 import { type KubeObject, type ResourceRef, resourcePath } from '../../api/object'
 import type { Subject } from './ui-state'
 
-/** Kinds that every cluster serves and that can be read one by one. */
+/** The built-in kinds that support `get`. */
 const KINDS = `ComponentStatus ConfigMap Endpoints Event LimitRange Namespace Node PersistentVolume
 PersistentVolumeClaim Pod PodTemplate ReplicationController ResourceQuota Secret Service
 ServiceAccount APIService ControllerRevision DaemonSet Deployment ReplicaSet StatefulSet
@@ -14,7 +15,7 @@ ValidatingWebhookConfiguration CustomResourceDefinition PriorityClass Lease Runt
 EndpointSlice DeviceClass ResourceClaim ResourceClaimTemplate ResourceSlice FlowSchema
 PriorityLevelConfiguration GatewayClass Gateway GRPCRoute HTTPRoute ReferenceGrant`.split(/\s+/)
 
-/** `deployments`, `networkpolicies`, `ingresses`: how the API's paths name a kind. */
+/** The resource name of a kind, as in API paths: `deployments`, `networkpolicies`, `ingresses`. */
 export function pluralOf(kind: string): string {
   const name = kind.toLowerCase()
   if (name === 'endpoints') return name
@@ -24,7 +25,9 @@ export function pluralOf(kind: string): string {
 
 const kindByPlural = new Map(KINDS.map((kind) => [pluralOf(kind), kind]))
 
-/** `Deployment` for `deployments`; undefined for what is not built in. */
+/**
+ * The kind for a resource name: `Deployment` for `deployments`. Undefined if it is not built in.
+ */
 export function kindOfPlural(resource: string): string | undefined {
   return kindByPlural.get(resource)
 }
@@ -32,7 +35,7 @@ export function kindOfPlural(resource: string): string | undefined {
 export interface PathParts {
   readonly group: string
   readonly version: string
-  /** Plural, lower case. */
+  /** The resource name, in lowercase plural: `deployments`. */
   readonly resource: string
   readonly namespace: string
   readonly name: string
@@ -41,7 +44,7 @@ export interface PathParts {
 const PATH =
   /^\/(?:api|apis\/(?<group>[^/]+))\/(?<version>[^/]+)(?:\/namespaces\/(?<namespace>[^/]+)(?=\/[^/]+\/))?\/(?<resource>[^/]+)\/(?<name>[^/]+)$/
 
-/** What the path of one object says; undefined when it is none. */
+/** Parses the API path of a single object. Undefined for any other path. */
 export function partsOfPath(path: string): PathParts | undefined {
   const found = PATH.exec(path)?.groups
   if (!found) return undefined
@@ -55,7 +58,7 @@ export function partsOfPath(path: string): PathParts | undefined {
   }
 }
 
-/** The collection that a path's object belongs to. */
+/** The resource to which the object at a parsed path belongs. */
 export function resourceOfPath(parts: PathParts, kind: string): ResourceRef {
   const { group, version, resource, namespace } = parts
   return { group, version, resource, kind, namespaced: namespace !== '' }
@@ -69,8 +72,8 @@ interface Reference {
 }
 
 /**
- * The API path of what a reference names; a kind's plural is built by the rule that all built-in
- * kinds follow. Without a namespace the kind must be a cluster-scoped one.
+ * The API path of a referenced object. The resource name is derived from the kind, by the rule that
+ * all built-in kinds follow. A reference without a namespace is treated as cluster-scoped.
  */
 export function pathOfReference({ apiVersion = 'v1', kind = '', ...where }: Reference): string {
   const slash = apiVersion.indexOf('/')
@@ -84,7 +87,7 @@ export function pathOfReference({ apiVersion = 'v1', kind = '', ...where }: Refe
   return resourcePath(ref, where)
 }
 
-/** `/apis/apps/v1/namespaces/default/deployments/web`. */
+/** An object's API path: `/apis/apps/v1/namespaces/default/deployments/web`. */
 export function pathOf(object: KubeObject): string {
   const { apiVersion, kind, metadata } = object
   return pathOfReference({
@@ -95,7 +98,10 @@ export function pathOf(object: KubeObject): string {
   })
 }
 
-/** What is selected to look at the object of a path: pods, Nodes and some kinds have names of their own. */
+/**
+ * The subject that selects the object at an API path. Pods, Services, Nodes and Deployments have
+ * their own subject kinds.
+ */
 export function subjectOfPath(path: string): Subject {
   const parts = partsOfPath(path)
   if (!parts) return { kind: 'object', key: path }
@@ -112,7 +118,10 @@ export function subjectOf(object: KubeObject): Subject {
   return subjectOfPath(pathOf(object))
 }
 
-/** The API path behind a subject; a machine's is its Node's. Undefined for wires. */
+/**
+ * The API path of a subject; for a machine, that of its Node. Undefined for a network link or the
+ * provider.
+ */
 export function pathOfSubject({ kind, key }: Subject): string | undefined {
   const [namespace, name = ''] = key.split('/')
   switch (kind) {
@@ -132,7 +141,7 @@ export function pathOfSubject({ kind, key }: Subject): string | undefined {
   }
 }
 
-/** `Deployment web`, `machine worker-1`: how a subject is spoken of. */
+/** A subject's display name: `Deployment web`, or `worker-1` for a machine. */
 export function kindTitle(subject: Subject): string {
   if (subject.kind === 'machine') return subject.key
   if (subject.kind === 'wire') return 'Connection'

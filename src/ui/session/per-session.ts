@@ -1,6 +1,9 @@
 import type { Session } from './session'
 
-/** What is opened once for each cluster that asks for it, and forgotten with the cluster. */
+/**
+ * Memoizes a factory per session. The value is created on first use and garbage-collected with the
+ * session.
+ */
 export function perSession<T>(open: (session: Session) => T): (session: Session) => T {
   const opened = new WeakMap<Session, { readonly value: T }>()
   return (session) => {

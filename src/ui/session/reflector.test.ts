@@ -14,7 +14,7 @@ const pod = (name: string, resourceVersion: string, uid = name): Pod => ({
   status: {},
 })
 
-/** A server whose answers and streams the test plays by hand. */
+/** A fake transport whose list responses and watch events the test supplies. */
 class Stub implements Transport {
   readonly lists: ApiResponse[] = []
   readonly asked: ApiRequest[] = []
@@ -66,7 +66,7 @@ async function start(lists: readonly ApiResponse[]) {
 const settle = () => new Promise((resolve) => setTimeout(resolve, 0))
 
 describe('reflect', () => {
-  it('lists page by page, then watches from the list on', async () => {
+  it("lists page by page, then watches from the list's resourceVersion", async () => {
     const { transport, names } = await start([
       listOf('5', [pod('a', '1')], 'next'),
       listOf('7', [pod('b', '2')]),
@@ -83,7 +83,7 @@ describe('reflect', () => {
     expect(names()).toEqual(['b', 'c'])
   })
 
-  it('resumes a broken watch after its last event or bookmark, waiting longer each time', async () => {
+  it('resumes a broken watch from its last event or bookmark, with exponential back-off', async () => {
     const { transport, timers, health } = await start([listOf('7', [])])
     transport.watches[0]!.sink.onEvent({ type: 'BOOKMARK', object: pod('', '42') })
     transport.watches[0]!.sink.onClose({ status: 0, body: { message: 'reset' } })
@@ -99,14 +99,14 @@ describe('reflect', () => {
 
   it.each([
     [
-      'an event of the stream',
+      'an ERROR event',
       (sink: WatchSink<Pod>) => {
         sink.onEvent({ type: 'ERROR', object: { code: 410 } as unknown as Pod })
         sink.onClose({ status: 200, body: {} })
       },
     ],
-    ['the answer itself', (sink: WatchSink<Pod>) => sink.onClose({ status: 410, body: {} })],
-  ])('lists anew when %s says that the version has expired', async (_, expire) => {
+    ['the HTTP status', (sink: WatchSink<Pod>) => sink.onClose({ status: 410, body: {} })],
+  ])('relists when %s reports an expired resourceVersion', async (_, expire) => {
     const { transport, names } = await start([
       listOf('7', [pod('a', '1')]),
       listOf('90', [pod('b', '80')]),
@@ -118,7 +118,7 @@ describe('reflect', () => {
     expect(transport.watches[1]!.request.query).toMatchObject({ resourceVersion: '90' })
   })
 
-  it('shows each page as it comes and drops what a whole new list no longer has', async () => {
+  it('stores each page on arrival, and drops objects only after a complete list', async () => {
     const { transport, table, names } = await start([listOf('7', [pod('a', '1'), pod('b', '2')])])
     const { sink } = transport.watches[0]!
     sink.onEvent({ type: 'BOOKMARK', object: pod('', '8') })
@@ -130,14 +130,14 @@ describe('reflect', () => {
     expect(names()).toEqual(['c'])
   })
 
-  it('waits before it lists again when the watch expires without having told anything', async () => {
+  it('backs off before relisting if the watch expires without any event', async () => {
     const { transport, timers } = await start([listOf('7', [])])
     transport.watches[0]!.sink.onClose({ status: 410, body: {} })
     await settle()
     expect([transport.asked.length, timers.length]).toEqual([1, 1])
   })
 
-  it('resumes after an error of the stream that is not about the version', async () => {
+  it('resumes the watch after an ERROR event other than 410', async () => {
     const { transport, timers } = await start([listOf('7', [])])
     const { sink } = transport.watches[0]!
     sink.onEvent({ type: 'ERROR', object: { code: 500 } as unknown as Pod })
@@ -146,7 +146,7 @@ describe('reflect', () => {
     expect(transport.watches[1]!.request.query).toMatchObject({ resourceVersion: '7' })
   })
 
-  it('keeps what it knows while the server is gone', async () => {
+  it('keeps its objects while the server is unreachable', async () => {
     const { transport, timers, names } = await start([
       listOf('7', [pod('a', '1')]),
       { status: 0, body: {} },
@@ -163,7 +163,7 @@ describe('reflect', () => {
 })
 
 describe('ObjectTable', () => {
-  it('shows changes at once in flush and tells only those concerned', () => {
+  it('publishes changes together on flush, and notifies only the affected keys', () => {
     let pending = 0
     const table = new ObjectTable<Pod>(() => {
       pending += 1
@@ -182,7 +182,7 @@ describe('ObjectTable', () => {
     expect(table.all()).toBe(before)
   })
 
-  it('replaces pending changes that a newer list overtakes', () => {
+  it('drops pending objects that a newer list does not contain', () => {
     const table = new ObjectTable<Pod>(() => {})
     table.put(pod('old', '1'))
     table.put(pod('new', '2'))
@@ -191,7 +191,7 @@ describe('ObjectTable', () => {
     expect(table.all().map((p) => p.metadata.name)).toEqual(['new'])
   })
 
-  it('tells what changed, before and after, and nothing of what did not', () => {
+  it('reports the old and new state of changed objects only', () => {
     const table = new ObjectTable<Pod>(() => {})
     const told: (readonly (string | undefined)[])[] = []
     table.put(pod('a', '1'))
@@ -214,7 +214,7 @@ describe('ObjectTable', () => {
 })
 
 describe('derive', () => {
-  it('computes once per change and keeps equal parts', () => {
+  it('computes once per change and keeps the identity of equal parts', () => {
     const table = new ObjectTable<Pod>(() => {})
     let computed = 0
     const names = derive([table], () => {
@@ -236,7 +236,7 @@ describe('derive', () => {
 })
 
 describe('shareStructure', () => {
-  it('keeps what is equal and takes what is not', () => {
+  it('reuses equal parts and replaces changed ones', () => {
     const before = { a: { x: 1 }, b: [{ y: 1 }, { y: 2 }] }
     const after = shareStructure(before, { a: { x: 1 }, b: [{ y: 1 }, { y: 3 }] })
     expect(after.a).toBe(before.a)

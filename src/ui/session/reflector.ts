@@ -1,3 +1,4 @@
+// The page's counterpart of client-go's `Reflector.ListAndWatch`.
 import type { ListMeta, Status } from '../../api/generated/meta-v1'
 import {
   apiVersionOf,
@@ -9,15 +10,21 @@ import {
 import type { ApiResponse, WatchEvent } from '../../client/request'
 import type { Transport, WatchHandle } from '../../client/transport'
 
-/** Where the objects go. */
+/** The store that a reflector keeps in sync. */
 export interface ReflectorSink<T extends KubeObject> {
   put(object: T): void
   remove(object: T): void
-  /** A list has come whole, page by page through `put`: whatever has another key is gone. */
+  /**
+   * Called after the last page of a list has gone through `put`. Removes every object whose key is
+   * not in `keys`.
+   */
   retain(keys: ReadonlySet<string>): void
 }
 
-/** `live`: listed, and the watch is open. `lost`: the last attempt failed, with the server's word. */
+/**
+ * A reflector's connection state. `live`: the list is complete and the watch is open. `lost`: the
+ * last attempt failed, with this status code and message.
+ */
 export type ReflectorHealth =
   | { readonly state: 'connecting' | 'live' }
   | { readonly state: 'lost'; readonly code: number; readonly message: string }
@@ -25,11 +32,11 @@ export type ReflectorHealth =
 export interface ReflectorOptions<T extends KubeObject> {
   readonly transport: Transport
   readonly resource: ResourceRef<T>
-  /** One object of the collection alone. */
+  /** Restricts the list and watch to a single object. */
   readonly only?: { readonly namespace?: string; readonly name: string }
   readonly sink: ReflectorSink<T>
   readonly onHealth?: (health: ReflectorHealth) => void
-  /** The host's timer: runs `action` after some milliseconds, returns the canceller. */
+  /** Calls `action` after a delay in milliseconds. Returns the function that cancels it. */
   readonly later: (action: () => void, milliseconds: number) => () => void
 }
 
@@ -41,18 +48,24 @@ interface ObjectList<T> {
 const PAGE_OBJECTS_MAX = 500
 const BACK_OFF_FIRST_MS = 250
 const BACK_OFF_MAX_MS = 4000
-/** Until the first list the cluster is starting, and people look at the page. */
+/**
+ * The back-off limit before the first successful list, while the user waits for the cluster to
+ * start.
+ */
 const BACK_OFF_FIRST_LIST_MAX_MS = 300
 
-/** The server has no such kind: it comes when the cluster is new, or somebody may install it later. */
+/**
+ * The initial back-off after a 404. The kind may still be registered as the cluster starts, or be
+ * installed later.
+ */
 const UNKNOWN_FIRST_MS = 1000
 const UNKNOWN_MAX_MS = 10_000
 
 /**
- * Keeps a sink equal to a collection of the API: one list, then a watch from its resourceVersion.
- * Each page of the list goes to the sink as it comes, so that a large collection never means a long
- * task. A broken watch is resumed where it stopped; an expired one (410) lists anew; failures are
- * repeated after a growing pause. Returns the way to stop.
+ * Keeps a sink in sync with an API collection: a list, then a watch from its resourceVersion. Each
+ * page goes to the sink on arrival, so that a large collection never blocks the main thread for
+ * long. A broken watch resumes where it stopped, an expired one (410) relists, and failures are
+ * retried with exponential back-off.
  */
 export function reflect<T extends KubeObject>(options: ReflectorOptions<T>): { close(): void } {
   const reflector = new Reflector(options)
@@ -65,7 +78,10 @@ class Reflector<T extends KubeObject> {
   #closed = false
   #failures = 0
   #version = ''
-  /** The watch has told something since the last list; one that expires before must wait. */
+  /**
+   * Whether the watch has delivered an event since the last list. If it expires before one, the
+   * relist backs off.
+   */
   #followed = false
   #watch: WatchHandle | undefined
   #cancel: (() => void) | undefined
@@ -123,7 +139,7 @@ class Reflector<T extends KubeObject> {
     this.#open()
   }
 
-  /** Items of a list carry no kind; what reads the table later wants one. */
+  /** Adds `apiVersion` and `kind`, which list items lack and readers of the sink need. */
   #named(item: T): T {
     if (item.kind) return item
     const { resource } = this.#options
@@ -188,7 +204,7 @@ class Reflector<T extends KubeObject> {
   }
 }
 
-/** Of an ERROR event's Status: the version to watch from is too old. */
+/** Whether the Status of an ERROR event means that the watch's resourceVersion is too old. */
 function isExpired(status: unknown): boolean {
   return (status as Status | undefined)?.code === 410
 }

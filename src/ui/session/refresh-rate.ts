@@ -1,19 +1,21 @@
+// Throttles how often new cluster data is rendered.
+
 const REST_MS = 100
-/** What comes at one moment is shown together. */
+/** The minimum delay of a refresh, so that changes that arrive together are rendered together. */
 const TOGETHER_MS = 16
 const HANDS_MS = 500
 
 let moving = false
 const listeners = new Set<() => void>()
 
-/** Told by what a person drags or zooms: until it rests again, new data is shown more seldom. */
+/** Records whether the user is dragging or zooming. New data is rendered less often meanwhile. */
 export function setInteracting(now: boolean): void {
   if (moving === now) return
   moving = now
   for (const listener of listeners) listener()
 }
 
-/** Calls back when hands begin to move, and when they rest. */
+/** Calls the listener when the user starts or stops dragging or zooming. */
 export function subscribeInteracting(listener: () => void): () => void {
   listeners.add(listener)
   return () => listeners.delete(listener)
@@ -24,9 +26,9 @@ export function isInteracting(): boolean {
 }
 
 /**
- * Milliseconds until new data is to be shown: at once, but at most ten times a second since `latest`.
- * Under moving hands, whose frames it would take, about three times, and then from all sources at the
- * same moment.
+ * The milliseconds to wait before rendering new data. Normally one frame, but at least 100 ms after
+ * the previous refresh. While the user drags or zooms, all sources refresh together twice a second,
+ * to avoid dropped frames.
  */
 export function untilNextLook(latest = Number.NEGATIVE_INFINITY): number {
   const now = performance.now()

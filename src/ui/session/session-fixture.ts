@@ -25,13 +25,16 @@ const KINDS: { readonly [kind in keyof Tables]: true } = {
   grpcRoutes: true,
 }
 
-/** Tables of a cluster that has nothing yet; for tests. */
+/** The tables of an empty cluster store, for tests. */
 export function emptyTables(): Tables {
   const tables = Object.keys(KINDS).map((kind) => [kind, new ObjectTable(() => {})])
   return Object.fromEntries(tables)
 }
 
-/** A session for tests: an empty cluster, a lab that changes by hand, and `parts` for the rest. */
+/**
+ * A session for tests: an empty cluster store, and a lab state that `change` updates. `overrides`
+ * supplies any other members.
+ */
 export function sessionFixture(first: LabState, parts: object = {}) {
   let state = first
   let version = 0

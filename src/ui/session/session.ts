@@ -6,17 +6,19 @@ import { type ClusterStore, openClusterStore } from './cluster-store'
 import { firstLook } from './first-look'
 import { type LabStore, openLabStore } from './lab-store'
 
-/** One cluster as the page knows it, from its start to its end. */
+/** The page's connection to one running cluster: its engine and the stores that track it. */
 export interface Session {
   readonly id: number
   readonly spec: ClusterSpec
-  /** It was played before: what the page finds in it is no news. */
+  /**
+   * Whether the cluster was replayed from a recorded run, so that its initial objects are not new.
+   */
   readonly hasPast: boolean
   readonly engine: EngineClient
   readonly cluster: ClusterStore
   readonly lab: LabStore
   readonly api: ApiProbe
-  /** Aborted when the cluster ends: what still waits for it has nothing more to say. */
+  /** Aborted when the session closes. Pending operations should then end without a notice. */
   readonly ended: AbortSignal
   close(): void
 }
@@ -48,7 +50,7 @@ export function openSession(engine: EngineClient, spec: ClusterSpec, hasPast = f
   }
 }
 
-/** Virtual microseconds, as far as the page knows. */
+/** The latest virtual time that the page has received, in microseconds. */
 export function timeOf({ lab }: Session): number {
   return lab.get()?.time ?? 0
 }

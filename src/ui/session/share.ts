@@ -1,6 +1,6 @@
 /**
- * `next` with every part that equals its counterpart in `previous` taken from `previous`, so that
- * identity tells what changed. For plain data without cycles.
+ * Structural sharing: returns `next`, but reuses every part of `previous` that is deeply equal, so
+ * that `===` detects changes. Only for plain data without cycles.
  */
 export function shareStructure<T>(previous: unknown, next: T): T {
   if (Object.is(previous, next)) return next
@@ -12,7 +12,8 @@ export function shareStructure<T>(previous: unknown, next: T): T {
     let known: Set<unknown> | undefined
     const shared = next.map((item, index) => {
       if (Object.is(previous[index], item)) return item
-      // What only moved is still itself: comparing it with its successor would copy it.
+      // Keep the identity of an item that only moved. Comparing it with the old item at this index
+      // would copy it.
       known ??= new Set(previous)
       if (typeof item === 'object' && known.has(item)) {
         same = false

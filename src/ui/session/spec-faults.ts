@@ -1,6 +1,9 @@
 import { parseQuantity, quantityMilliValue } from '../../api/machinery/quantity'
 
-/** A quantity of the set-up, its least value in thousandths, and what to say when it is less. */
+/**
+ * The minimum of a quantity in the cluster spec: in milli-units for comparing, and as text for the
+ * error message.
+ */
 interface Limit {
   readonly label: string
   readonly leastMilli: number
@@ -10,7 +13,10 @@ interface Limit {
 export type QuantityField = 'workerCpu' | 'workerMemory' | 'masterCpu' | 'masterMemory'
 
 const MIB = 1024 ** 2 * 1000
-/** A master's static pods ask for 650m, and a node's own pods for some memory. */
+/**
+ * The minimum machine sizes. A master's static pods request 650m of CPU, and every node's system
+ * pods need some memory.
+ */
 const LIMITS: { readonly [field in QuantityField]: Limit } = {
   workerCpu: { label: 'CPU per worker', leastMilli: 100, least: '100m' },
   workerMemory: { label: 'memory per worker', leastMilli: 128 * MIB, least: '128Mi' },
@@ -18,7 +24,10 @@ const LIMITS: { readonly [field in QuantityField]: Limit } = {
   masterMemory: { label: 'memory per master', leastMilli: 512 * MIB, least: '512Mi' },
 }
 
-/** What is wrong with a quantity, in a sentence. */
+/**
+ * Validates a machine's CPU or memory. Returns the error message, or undefined if the quantity is
+ * valid.
+ */
 export function quantityFault(field: QuantityField, text: string): string | undefined {
   const { label, leastMilli, least } = LIMITS[field]
   const read = parseQuantity(text)
@@ -31,7 +40,7 @@ export function quantityFault(field: QuantityField, text: string): string | unde
 const LABEL = /^[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/
 const ZONES_MAX = 12
 
-/** What is wrong with the names of zones, in a sentence. */
+/** Validates zone names. Returns the error message, or undefined if they are valid. */
 export function zonesFault(zones: readonly string[]): string | undefined {
   const bad = zones.find((zone) => !LABEL.test(zone))
   if (bad !== undefined)

@@ -1,21 +1,23 @@
 import type { Subject } from './ui-state'
 
-/** What other parts of the page may ask of the stage. */
+/** The commands that other features can send to the stage. */
 export interface StageCommands {
-  /** Shows everything. */
+  /** Zooms the stage so that everything is visible. */
   fit(): void
   zoomIn(): void
   zoomOut(): void
-  /** Moves so that a thing is seen; nothing when it is not on the stage. */
+  /**
+   * Pans the stage until the subject is visible. Does nothing if the subject is not on the stage.
+   */
   reveal(subject: Subject): void
   toggleMinimap(): void
-  /** From now on (or no longer) the stage moves to what is selected. */
+  /** Toggles whether the stage pans to each new selection. */
   toggleFollow(): void
 }
 
 let mounted: StageCommands | undefined
 
-/** Does nothing while no stage is shown. */
+/** Forwards each command to the mounted stage. Does nothing while no stage is mounted. */
 export const stageCommands: StageCommands = {
   fit: () => mounted?.fit(),
   zoomIn: () => mounted?.zoomIn(),
@@ -25,7 +27,10 @@ export const stageCommands: StageCommands = {
   toggleFollow: () => mounted?.toggleFollow(),
 }
 
-/** The stage that is shown lends its hands; returns the way to take them back. */
+/**
+ * Registers the mounted stage as the target of `stageCommands`. Returns the function that
+ * unregisters it.
+ */
 export function lendCommands(commands: StageCommands): () => void {
   mounted = commands
   return () => {

@@ -2,50 +2,56 @@ import { type KubeObject, keyOf } from '../../api/object'
 
 type Listener = () => void
 
-/** One object before and after a flush; `now` is undefined when it has gone. */
+/**
+ * One object before and after a flush. `before` is undefined if it was added, and `now` if it was
+ * deleted.
+ */
 export interface Change<T> {
   readonly key: string
   readonly before: T | undefined
   readonly now: T | undefined
-  /** Its last state, when the object of `before` has gone: why it had to go is written there. */
+  /**
+   * The final state of a deleted object, from its DELETED event. It often shows why the object was
+   * deleted.
+   */
   readonly last?: T
 }
 
 type ChangeListener<T> = (changes: readonly Change<T>[]) => void
 
-/** With more changes than this at once the keys are sorted anew. */
+/** A flush with more changes than this re-sorts all keys instead of inserting each one. */
 const MANY = 100
-/** Flushes whose changed keys are remembered. */
+/** The number of recent flushes whose changed keys `changedSince` can return. */
 const REMEMBERED = 16
 
 /**
- * The objects of one kind by key (`namespace/name`). Changes are collected and become visible all
- * at once in `flush`, so that readers see one consistent state between two flushes.
+ * The objects of one kind by `namespace/name`, like client-go's `cache.Store`. Changes are buffered
+ * and become visible together in `flush`, so that readers see one consistent state between flushes.
  */
 export class ObjectTable<T extends KubeObject = KubeObject> {
   #objects = new Map<string, T>()
   readonly #pending = new Map<string, T | undefined>()
-  /** Objects deleted since the last flush, as they were in the end. */
+  /** The final states of the objects deleted since the last flush. */
   readonly #gone = new Map<string, T>()
   readonly #keyListeners = new Map<string, Set<Listener>>()
   readonly #listeners = new Set<Listener>()
   readonly #changeListeners = new Set<ChangeListener<T>>()
   readonly #onPending: () => void
-  /** In order; `undefined` after many keys have come or gone. */
+  /** The keys in sorted order. Undefined after a large flush, until `all` sorts them again. */
   #keys: string[] | undefined = []
   #all: readonly T[] | undefined
   #version = 0
-  /** Keys changed by the latest flushes, the last one's at the end. */
+  /** The keys that each recent flush changed, oldest flush first. */
   readonly #changed: (readonly string[])[] = []
   #hasList = false
   #isListed = false
 
-  /** `onPending` is called when the first change since the last flush comes in. */
+  /** `onPending` is called when the first change since the last flush arrives. */
   constructor(onPending: () => void) {
     this.#onPending = onPending
   }
 
-  /** All that there was at first can be seen. */
+  /** Whether the initial list is complete and flushed, like an informer's `HasSynced`. */
   get isListed(): boolean {
     return this.#isListed
   }
@@ -54,19 +60,22 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
     return this.#objects.get(key)
   }
 
-  /** Every object in order of key; the same array until something changes. */
+  /** Every object, sorted by key. Returns the same array until something changes. */
   all(): readonly T[] {
     this.#keys ??= [...this.#objects.keys()].sort()
     this.#all ??= this.#keys.map((key) => this.#objects.get(key)!)
     return this.#all
   }
 
-  /** Counts the flushes that changed something. */
+  /** The number of flushes that changed something. */
   get version(): number {
     return this.#version
   }
 
-  /** Keys changed since that version; undefined when that is too long ago to know. */
+  /**
+   * The keys that changed since `version`. Undefined if that version is older than the retained
+   * history.
+   */
   changedSince(version: number): ReadonlySet<string> | undefined {
     const flushes = this.#version - version
     if (flushes > this.#changed.length) return undefined
@@ -82,7 +91,7 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
     this.#stage(keyOf(object), undefined)
   }
 
-  /** The end of a fresh list: whatever has another key is gone. */
+  /** Ends a full list: removes every object whose key is not in `keys`. */
   retain(keys: ReadonlySet<string>): void {
     this.#hasList = true
     this.#onPending()
@@ -96,8 +105,8 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
   }
 
   /**
-   * Tells what changed with each flush, in the order in which it came. It is called within the
-   * flush, when other tables still have theirs to come, and has to take note only.
+   * Reports the changes of each flush in arrival order. The listener runs during the flush, before
+   * other tables have flushed, so it should only record them.
    */
   subscribeChanges(listener: ChangeListener<T>): () => void {
     this.#changeListeners.add(listener)
@@ -114,7 +123,10 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
     }
   }
 
-  /** Makes the collected changes visible; the answer tells readers once every table is done. */
+  /**
+   * Makes the buffered changes visible. Returns the listeners that the caller must notify once
+   * every table has flushed.
+   */
   flush(): Listener[] {
     this.#isListed = this.#hasList
     if (this.#pending.size === 0) return []

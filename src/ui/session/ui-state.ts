@@ -1,15 +1,18 @@
 import { sessionStore } from '../base/stores'
 
-/** A thing that found no room on the stage, in a menu. */
+/** A menu item for a subject that did not fit on the stage. */
 export interface Choice {
   readonly subject: Subject
   readonly label: string
 }
 
 /**
- * What a person can point at. `key` is a machine's id, `namespace/name`, for an `object` of any
- * other kind the path it has in the API (`/apis/apps/v1/namespaces/default/replicasets/web-1`),
- * and for a `wire` `kind:from>to` (`entrance:lb-1>master-2`, `endpoint:default/web>default/web-1`).
+ * Something that the user can select. `key` depends on `kind`:
+ * - `machine`: the machine's id
+ * - `pod`, `service`, `deployment`: `namespace/name`
+ * - `object`: the API path, such as `/apis/apps/v1/namespaces/default/replicasets/web-1`
+ * - `wire`: `kind:from>to`, such as `entrance:lb-1>master-2` or
+ *   `endpoint:default/web>default/web-1`
  */
 export interface Subject {
   readonly kind: 'machine' | 'pod' | 'service' | 'deployment' | 'object' | 'wire' | 'provider'
@@ -17,13 +20,15 @@ export interface Subject {
 }
 
 export interface OpenMenu {
-  /** What its actions are for; without one the menu offers `choices` to inspect. */
+  /**
+   * The subject whose actions the menu lists. If undefined, the menu lists `choices` to inspect.
+   */
   readonly subject?: Subject
   readonly choices?: readonly Choice[]
-  /** Page pixels. */
+  /** The menu's position in the viewport, in CSS pixels. */
   readonly x: number
   readonly y: number
-  /** Where the keyboard's focus goes back to. */
+  /** The element that gets keyboard focus back when the menu closes. */
   readonly opener: HTMLElement | null
 }
 
@@ -31,16 +36,16 @@ export interface Notice {
   readonly id: number
   readonly tone: 'plain' | 'good' | 'bad'
   readonly text: string
-  /** When it came, by the page's clock. */
+  /** When the notice was posted, as `performance.now()`. */
   readonly atMs: number
 }
 
-/** What is selected, open and said now; all of it ends with the cluster. */
+/** The current selection, menu, dialog and notice. All are reset with the session. */
 export interface UiState {
   readonly selection?: Subject
   readonly menu?: OpenMenu
   readonly dialog?: 'set-up' | 'keys' | 'settings' | 'runs' | 'share' | 'compare'
-  /** The outcome of the latest action. */
+  /** The notice that reports the outcome of the latest action. */
   readonly notice?: Notice
   select(subject: Subject | undefined): void
   openMenu(menu: OpenMenu | undefined): void

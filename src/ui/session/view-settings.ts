@@ -2,16 +2,16 @@ import { readSetting } from '../base/settings'
 import { savedStore } from '../base/stores'
 import { small } from '../base/window-width'
 
-/** What of the page a person wants to see, and its values in a new browser. */
+/** The view settings, with their defaults. */
 const SETTINGS = {
   showSystem: false,
   editorOpen: true,
   feedOpen: false,
-  /** The strip of time and the latest sentences at the bottom. */
+  /** Whether the timeline, with its latest captions, is shown at the bottom. */
   timelineOpen: true,
-  /** Tree and tables in place of the stage. */
+  /** Whether the tree and tables replace the stage. */
   tablesOpen: false,
-  /** Whether a screen reader is told what changes in the cluster. */
+  /** Whether changes in the cluster are announced to screen readers. */
   announces: true,
 }
 
@@ -19,11 +19,11 @@ type Settings = Readonly<typeof SETTINGS>
 
 interface ViewSettings extends Settings {
   set(changes: Partial<Settings>): void
-  /** Everything as in a new browser. */
+  /** Restores the default view settings. */
   reset(): void
 }
 
-/** Names under which browsers keep a setting that is called otherwise here by now. */
+/** The `localStorage` names of settings whose field has a different name. */
 const KEPT_AS: { readonly [name: string]: string } = { tablesOpen: 'twinOpen' }
 const keptAs = (name: string) => KEPT_AS[name] ?? name
 const names = Object.keys(SETTINGS) as (keyof Settings)[]
@@ -34,7 +34,10 @@ function keptSettings(): Settings {
   return { ...settings, editorOpen: settings.editorOpen && !small.matches() }
 }
 
-/** What a browser keeps. In a small window a panel covers the stage: that it does is not kept. */
+/**
+ * The settings to save. `editorOpen` is left out in a small window, where the editor covers the
+ * stage.
+ */
 function toKeep(state: Settings): { readonly [setting: string]: unknown } {
   const kept = names.filter((name) => name !== 'editorOpen' || !small.matches())
   return Object.fromEntries(kept.map((name) => [keptAs(name), state[name]]))

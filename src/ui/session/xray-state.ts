@@ -1,6 +1,6 @@
 import { sessionStore } from '../base/stores'
 
-/** Whether the stage shows physical truth first, and marks where the API says otherwise. */
+/** The X-ray view: the stage shows the physical state first, and marks where the API disagrees. */
 interface XrayState {
   readonly on: boolean
   toggle(): void

@@ -29,7 +29,9 @@ interface Deletion {
 
 export class IndexedDbLocks implements Locks {
   readonly #table = createStore('kubarium.locks', 'holders')
-  /** By holder. IndexedDB can't cancel a deletion, so each is requested once. */
+  /**
+   * The pending deletions, by holder. IndexedDB can't cancel a deletion, so each is requested once.
+   */
   readonly #deletions = new Map<string, Deletion>()
 
   async request<T>(
@@ -71,7 +73,10 @@ export class IndexedDbLocks implements Locks {
     }
   }
 
-  /** Returns the previous holder. Undefined stands for a lock without a holder. */
+  /**
+   * Sets a lock's holder to `next` if it is `expected`, and returns the previous holder. Undefined
+   * stands for a lock without a holder.
+   */
   #compareAndSwap(
     name: string,
     expected: string | undefined,

@@ -23,7 +23,7 @@ afterEach(() => {
   vi.restoreAllMocks()
 })
 
-/** A cluster that stands still, and is kept under this name. */
+/** Starts a paused cluster whose run is persisted under this id. */
 async function begin(id: string): Promise<Engine> {
   const spec = { ...defaultSpec, masters: 1, workers: 1 }
   const engine = new Engine({ spec, speed: 0, onFailure: expect.fail })
@@ -49,7 +49,7 @@ function make(engine: Engine, name: string): Promise<unknown> {
   return engine.transport.send({ method: 'POST', path: configMaps, body })
 }
 
-it('keeps an object that is there only after what asked for it was kept', async () => {
+it('stores an object that appears only after its request was stored', async () => {
   const engine = await begin('late')
   make(engine, 'web')
   await vi.waitFor(async () => {
@@ -62,7 +62,7 @@ it('keeps an object that is there only after what asked for it was kept', async 
   await vi.waitFor(async () => expect(namesIn(await objectsOf('late'))).toEqual(['web']), 5000)
 })
 
-it('keeps no object that is on its way out', async () => {
+it('removes a deleted object from the stored run', async () => {
   const engine = await begin('gone')
   const names = [make(engine, 'web'), make(engine, 'shop')]
   await engine.command([{ type: 'advance', by: '5s' }])
@@ -73,7 +73,7 @@ it('keeps no object that is on its way out', async () => {
   await vi.waitFor(async () => expect(namesIn(await objectsOf('gone'))).toEqual(['shop']), 5000)
 })
 
-it('goes on in the background, where timers rest', async () => {
+it('keeps persisting in a background tab, where timers are throttled', async () => {
   vi.spyOn(globalThis, 'setInterval').mockReturnValue(0 as never)
   const engine = await begin('hidden')
   await engine.command([{ type: 'speed', speed: 1 }])

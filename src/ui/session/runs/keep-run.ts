@@ -10,25 +10,34 @@ import { steadily } from './steadily'
 import { findRun, type KeptRun, putRun } from './storage'
 import { useTask } from './task'
 
-/** What is older than a second is kept, on a busy computer too. */
+/**
+ * How often the run is persisted. Short enough that a crash loses less than a second, even on a
+ * busy computer.
+ */
 const EVERY_MS = 400
-/** Who leaves a cluster that doesn't answer waits no longer. */
+/** The longest that `flushRun` waits, so that the user can leave an unresponsive cluster. */
 const LEAVING_MS = 500
 
-/** Why the run is not kept, as the browser says it. */
+/** The error of the latest attempt to persist the run. `failure` is undefined if it succeeded. */
 export const useKeeping = pageStore<{ readonly failure?: string | undefined }>(() => ({}))
 
-/** Writes come one after the other: who goes on with a run finds all that was written of it. */
+/**
+ * The tail of the write queue. Writes are serialized, so that a tab that takes over a run finds all
+ * of them complete.
+ */
 let latest: Promise<void> = Promise.resolve()
 let current: RunKeeper | undefined
 
-/** Writes down what the cluster goes through, so that a page that is loaded again can go on. */
+/**
+ * Persists the session's run to IndexedDB periodically, so that it survives a reload. Returns the
+ * function that stops it.
+ */
 export function keepRun(session: Session, id: string | undefined): () => void {
   if (isEmbedded) return () => {}
   const keeper = new RunKeeper(session, id)
   const write = () => keeper.write()
   const stop = steadily(session, EVERY_MS, write)
-  // A browser may end what is in the background without another word.
+  // The browser may discard a background tab without any further event.
   document.addEventListener('visibilitychange', write)
   current = keeper
   return () => {
@@ -38,7 +47,10 @@ export function keepRun(session: Session, id: string | undefined): () => void {
   }
 }
 
-/** To be waited for by who leaves the cluster, for now or for good: what came last is kept too. */
+/**
+ * Persists the run's latest inputs now. Await it before leaving the cluster, temporarily or
+ * permanently.
+ */
 export function keepNow(): Promise<void> {
   current?.write()
   return Promise.race([
@@ -81,7 +93,7 @@ class RunKeeper {
     const { engine: client, lab, spec } = this.#session
     const id = this.#id
     if (id === undefined) throw new Error('this browser lets pages keep nothing')
-    // A run that goes on is told by its own pieces: those of this page's past are there already.
+    // A resumed run is already stored up to its last write: append only the inputs after that.
     this.#last ??= await findRun(id)
     const before = this.#last
     if (before) comeBackTo(id)

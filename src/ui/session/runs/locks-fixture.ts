@@ -1,8 +1,8 @@
-/** The locks of one browser, for the tabs of a test. */
+/** An in-memory `navigator.locks`, shared by the simulated tabs of a test. */
 export class LocksFixture {
   readonly #held = new Map<string, Promise<unknown>>()
 
-  /** As `navigator.locks.request` of a tab that waits for nobody. */
+  /** Like `navigator.locks.request` with `ifAvailable`: it never waits for a held lock. */
   async request(
     name: string,
     _options: object,

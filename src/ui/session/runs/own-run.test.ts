@@ -25,7 +25,7 @@ async function keep(id: string, changes: Partial<KeptRun> = {}): Promise<KeptRun
   return { ...run, ...changes }
 }
 
-it('has at hand what the user made, should the past take too long, and the task', async () => {
+it('loads a stored run with its note, and its final objects for skipping the replay', async () => {
   await keep('lesson', { note: 'Find out why.' })
   comeBackTo('lesson')
   const begun = await beginning()
@@ -33,7 +33,7 @@ it('has at hand what the user made, should the past take too long, and the task'
   expect(begun.note).toBe('Find out why.')
 })
 
-it('begins with a new cluster where the browser never says what it keeps', async () => {
+it('starts a new cluster if IndexedDB never responds', async () => {
   await keep('lesson')
   comeBackTo('lesson')
   vi.useFakeTimers()
@@ -43,7 +43,7 @@ it('begins with a new cluster where the browser never says what it keeps', async
   expect(await begun).toEqual({ spec: { ...defaultSpec, ...newCluster }, id: undefined })
 })
 
-it('forgets no run that went on since it was looked at', async () => {
+it('does not delete a run that was saved again after it was read', async () => {
   const seen = await keep('lesson')
   const later = await keep('lesson', { savedAtMs: 2 })
   expect(await forgetUnplayed(seen)).toBe(false)

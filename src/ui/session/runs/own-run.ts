@@ -1,3 +1,4 @@
+// Decides which run a tab starts with, and holds the lock that makes the tab its only writer.
 import type { Outcome } from '../../../lab/outcome'
 import { type Past, withoutHistory } from '../../../lab/run'
 import { type ClusterSpec, defaultSpec, newCluster } from '../../../lab/spec'
@@ -9,36 +10,40 @@ import type { Subject } from '../ui-state'
 import { lockManager } from './locks'
 import { allRuns, findRun, forgetRun, type KeptRun, outcomeOf, pastOf, toldOf } from './storage'
 
-/** Where a tab begins: with a new cluster, or where it was. */
+/** Everything needed to start a run in a tab: a new cluster, or a recorded run to replay. */
 export interface Beginning {
   readonly spec: ClusterSpec
-  /** The name under which this tab keeps the run; undefined where nothing can be kept. */
+  /** The id under which this tab persists the run. Undefined if the run is not persisted. */
   readonly id: string | undefined
   readonly past?: Past | undefined
   readonly speed?: number | 'max' | undefined
   readonly selection?: Subject | undefined
-  /** The task of the link that it came from. */
+  /** The task or note from the shared link that the run came from. */
   readonly note?: string | undefined
-  /** What was said of it until then, as the page that plays it knows it. */
+  /** The run's timeline captions so far. Untyped, because their type belongs to a higher layer. */
   readonly told?: readonly unknown[] | undefined
-  /** What the past came to, for restoring it without its history. */
+  /** The run's final objects and state, for restoring it without replaying its history. */
   readonly outcome?: Outcome | undefined
   /** Whether `past` restores only the outcome, without the inputs that led to it. */
   readonly isHistorySkipped?: boolean
-  /** The editor's tabs that a link or a file brings. */
+  /** The editor tabs from a shared link or a run file. */
   readonly texts?: readonly { readonly name: string; readonly text: string }[] | undefined
   /** The tabs of `texts` that the editor had no room for. */
   readonly unopenedTabs?: readonly { readonly name: string }[] | undefined
   readonly arrangement?: Arrangement | undefined
 }
 
+/** The `sessionStorage` key for the id of this tab's run. Also the prefix of lock names. */
 const NAME = 'kubarium.run'
+/** The `sessionStorage` key for the name of this tab's engine worker. */
 const ENGINE_NAME = 'kubarium.engine'
-/** A page that is loaded again waits so long for its former self to let go. */
+/** How long a reloaded page waits for the previous page to release the run's lock. */
 const RELOAD_MS = 3000
-/** A page whose browser doesn't hand over what it keeps begins without it. */
+/**
+ * If browser storage does not respond within this time, the page starts a new, unpersisted cluster.
+ */
 const STORAGE_MS = 10_000
-/** Runs without a name, of all tabs. */
+/** How many unnamed runs are retained, across all tabs. */
 const NAMELESS_MAX = 12
 
 export const engine = import.meta.env.KUBARIUM_ENGINE
@@ -49,8 +54,9 @@ const wantedSpec = (): ClusterSpec => ({
 })
 
 /**
- * Where a tab begins that was nowhere before: its cluster needs to wait for nothing that the browser has
- * yet to tell. Undefined where the tab remembers a run.
+ * The start of a new cluster for a tab without a previous run. It is synchronous, so the engine can
+ * boot without waiting for IndexedDB. Undefined if the tab has a run to resume, or `sessionStorage`
+ * is unavailable.
  */
 export function newBeginning(): Beginning | undefined {
   try {
@@ -61,7 +67,10 @@ export function newBeginning(): Beginning | undefined {
   }
 }
 
-/** The tab remembers its run over a reload, and a second tab made from it remembers the same. */
+/**
+ * Determines the run that this tab starts with. The run's id is in `sessionStorage`, so it survives
+ * a reload, and a duplicated tab inherits it.
+ */
 export async function beginning(anew = newBeginning()): Promise<Beginning> {
   const spec = wantedSpec()
   const without = new Promise<Beginning>((resolve) => {
@@ -78,7 +87,7 @@ async function claimed(begun: Beginning): Promise<Beginning> {
 
 async function rememberedRun(spec: ClusterSpec): Promise<Beginning> {
   const id = sessionStorage.getItem(NAME)
-  // First, so that the page's former self has written all that it will.
+  // Lock before reading, so that the page from before the reload has finished its writes.
   const isOwn = id !== null && (await claim(id, isReload() ? RELOAD_MS : 0))
   return (id && (await beginningOf(id, isOwn))) || { spec, id: await newRun() }
 }
@@ -87,23 +96,27 @@ async function beginningOf(id: string, isOwn: boolean): Promise<Beginning | unde
   const run = await findRun(id)
   if (!run) return undefined
   const { selection, note } = run
-  // What was kept before a field came has its default.
+  // A spec field that was added after the run was stored gets its default.
   const spec = { ...defaultSpec, ...run.spec }
   const [outcome, past] = await Promise.all([outcomeOf(id), pastOf(run)])
   const begun = { spec, past, speed: past && speedOf(past), selection, outcome, note }
-  // A copy is played, so that the stored original is never overwritten.
+  // Continue under a new id, so that the stored original is never overwritten.
   if (!past) return skipped({ ...begun, id: await newRun() })
   if (run.engine !== engine) return adapted({ ...begun, id: await newRun() })
   return { ...begun, id: isOwn ? id : await newRun(), told: await toldOf(id) }
 }
 
-/** The beginning for a run that another engine recorded. */
+/**
+ * Adds a restore target to a run that another engine version recorded, whose replay may diverge.
+ */
 export function adapted(begun: Beginning): Beginning {
   const { past = noPast } = begun
   return { ...begun, past: { ...past, restore: targetOf(begun) } }
 }
 
-/** The beginning that restores only the end of a run. */
+/**
+ * Changes a run's start so that only its final state is restored, without replaying its history.
+ */
 export function skipped(begun: Beginning): Beginning {
   const past = withoutHistory(begun.past ?? noPast, targetOf(begun))
   return { ...begun, past, told: undefined, outcome: undefined, isHistorySkipped: true }
@@ -115,7 +128,7 @@ function targetOf({ outcome = { objects: [] }, note = '', selection }: Beginning
   return { ...outcome, mentions: `${note} ${selection?.key ?? ''}` }
 }
 
-/** The last one that was set. */
+/** The last clock speed that a run's inputs set. Undefined if they set none. */
 export function speedOf({ inputs }: Past): number | 'max' | undefined {
   return inputs
     .flatMap((input) =>
@@ -124,10 +137,10 @@ export function speedOf({ inputs }: Past): number | 'max' | undefined {
     .at(-1)
 }
 
-/** Only what a page does first can find the engine that it left when it was loaded again. */
+/** Only the first engine of a page load may reattach to the worker from before a reload. */
 let isFirstEngine = true
 
-/** The engine that plays a run in this tab; undefined where nothing is kept. */
+/** The name of the engine worker for a run in this tab. Undefined if the run is not persisted. */
 export function engineOf(id: string | undefined): string | undefined {
   if (id === undefined) return undefined
   const left = isFirstEngine ? sessionStorage.getItem(ENGINE_NAME) : null
@@ -137,7 +150,7 @@ export function engineOf(id: string | undefined): string | undefined {
   return name
 }
 
-/** A name of its own for a new run, or undefined when this browser keeps nothing. */
+/** Generates and locks the id for a new run. Undefined if this page can't persist runs. */
 export async function newRun(): Promise<string | undefined> {
   if (isEmbedded) return undefined
   try {
@@ -148,35 +161,41 @@ export async function newRun(): Promise<string | undefined> {
   }
 }
 
-/** Goes on with an earlier run in this tab; undefined while another tab plays it, or once it is gone. */
+/**
+ * Locks and loads a stored run, to resume it in this tab. Undefined if another tab holds it or it
+ * was deleted.
+ */
 export async function takeRun(id: string): Promise<Beginning | undefined> {
   const next = (await claim(id, 0)) ? await beginningOf(id, true) : undefined
   if (!next) held.get(id)?.()
   return next
 }
 
-/** Other tabs may have what this one played until now. */
+/** Releases this tab's locks on all runs except `id`, so that other tabs can open them. */
 export function playOnly(id: string): void {
   for (const [other, letGo] of held) if (other !== id) letGo()
 }
 
-/** Where the tab goes on when it is loaded again. */
+/** Records the run that this tab resumes after a reload. */
 export function comeBackTo(id: string): void {
   sessionStorage.setItem(NAME, id)
 }
 
-/** The latest stay, and all that have a name. */
+/** Deletes the oldest unnamed runs beyond `UNNAMED_RUNS_MAX`. Named runs are never pruned. */
 export async function forgetOldRuns(): Promise<void> {
   const nameless = (await allRuns()).filter(({ name }) => name === undefined)
   for (const run of nameless.slice(NAMELESS_MAX)) await forgetUnplayed(run)
 }
 
-/** Only what tabs play now is left. */
+/** Deletes every stored run that is not open in a tab. */
 export async function forgetOtherRuns(): Promise<void> {
   for (const run of await allRuns()) await forgetUnplayed(run)
 }
 
-/** Answers whether it is gone: what a tab plays, or has played since `run` was read, stays. */
+/**
+ * Deletes a stored run, unless it is open in a tab or was saved again since `run` was read. Returns
+ * whether it was deleted.
+ */
 export function forgetUnplayed(run: KeptRun): Promise<boolean> {
   return lockManager().request(lockOf(run.id), { ifAvailable: true }, async (lock) => {
     if (!lock || (await findRun(run.id))?.savedAtMs !== run.savedAtMs) return false
@@ -185,7 +204,7 @@ export function forgetUnplayed(run: KeptRun): Promise<boolean> {
   })
 }
 
-/** Those that a tab plays now, this one too. */
+/** The ids of the runs that are open in any tab, including this one. */
 export async function playedRuns(): Promise<ReadonlySet<string>> {
   const { held = [] } = await lockManager().query()
   const prefix = lockOf('')
@@ -200,10 +219,13 @@ function isReload(): boolean {
 
 const lockOf = (id: string) => `${NAME}.${id}`
 
-/** The runs whose locks this tab has, and how each is let go. */
+/** The release function of each run lock that this tab holds, by run id. */
 const held = new Map<string, () => void>()
 
-/** Only one tab writes a run: it holds the run's lock until it is closed or plays another. */
+/**
+ * Tries to acquire a run's lock, which makes this tab its only writer. The tab holds the lock until
+ * it closes or switches to another run.
+ */
 function claim(id: string, waitMs: number): Promise<boolean> {
   if (held.has(id)) return Promise.resolve(true)
   const options = waitMs > 0 ? { signal: AbortSignal.timeout(waitMs) } : { ifAvailable: true }

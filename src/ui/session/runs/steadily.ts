@@ -1,8 +1,9 @@
 import type { Session } from '../session'
 
 /**
- * Acts every so often until it is ended. In a tab in the background, timers may rest for a minute;
- * what the engine says arrives all the same.
+ * Like `setInterval`, but lab state updates also trigger an overdue action: a background tab may
+ * delay timers by a minute, while the engine's messages still arrive. Returns the function that
+ * stops it.
  */
 export function steadily({ lab }: Session, everyMs: number, action: () => void): () => void {
   let actedMs = performance.now()

@@ -1,3 +1,4 @@
+// Stores runs in IndexedDB. docs/stored-formats.md describes the keys and records.
 import { createStore, delMany, get, getMany, keys, setMany, type UseStore } from 'idb-keyval'
 import type { KubeObject } from '../../../api/object'
 import type { FinalState, Outcome } from '../../../lab/outcome'
@@ -6,24 +7,29 @@ import type { ClusterSpec } from '../../../lab/spec'
 import { isEmbedded } from '../../base/embedded'
 import type { Subject } from '../ui-state'
 
-/** What this browser knows of a run; its inputs lie beside it, in the pieces that they came in. */
+/**
+ * A run's record in IndexedDB. Its inputs are stored under separate keys, one piece for each write
+ * that had new inputs.
+ */
 export interface KeptRun {
   readonly id: string
-  /** The engine that recorded it. Any other continues with a copy. */
+  /** The version of the engine that recorded the run. Any other version continues with a copy. */
   readonly engine: string
   readonly spec: ClusterSpec
-  /** How far it has come. */
+  /** The virtual time that the run has reached, in microseconds. */
   readonly time: number
-  /** By the clock of this computer. */
+  /** When the record was written, in wall-clock milliseconds since the Unix epoch. */
   readonly savedAtMs: number
+  /** The number of stored pieces of inputs. */
   readonly pieces: number
+  /** The total number of inputs in all pieces. */
   readonly inputs: number
   readonly selection?: Subject | undefined
-  /** The task of the link that it came from. */
+  /** The task or note from the shared link that the run came from. */
   readonly note?: string | undefined
 }
 
-/** A run among others, with the name that it was given. */
+/** A stored run with the name that the user gave it, if any. */
 export interface ListedRun extends KeptRun {
   readonly name?: string | undefined
 }
@@ -39,12 +45,12 @@ const stateKey = (id: string) => `${id}/state`
 const toldKey = (id: string) => `${id}/told`
 const nameKey = (id: string) => `${id}/name`
 
-/** What has changed since a run was last written. */
+/** The data that changed since a run was last written. */
 interface News extends Partial<Outcome> {
   readonly inputs: readonly Input[]
 }
 
-/** Writes how far a run is, with what is new: all of it or nothing. */
+/** Writes a run's record and its changed data in one transaction. */
 export async function putRun(run: KeptRun, { inputs, objects, state }: News): Promise<void> {
   const entries: [string, unknown][] = [[run.id, run]]
   if (inputs.length > 0) entries.push([pieceKey(run.id, run.pieces - 1), inputs])
@@ -53,7 +59,10 @@ export async function putRun(run: KeptRun, { inputs, objects, state }: News): Pr
   await setMany(entries, store())
 }
 
-/** Undefined when a piece is missing: the rest would lead elsewhere. */
+/**
+ * Loads a run's inputs. Undefined if a piece is missing, since replaying the rest would give a
+ * different cluster.
+ */
 export async function pastOf(run: KeptRun): Promise<Past | undefined> {
   const all = Array.from({ length: run.pieces }, (_, piece) => pieceKey(run.id, piece))
   const pieces = await getMany<readonly Input[]>(all, store())
@@ -73,7 +82,10 @@ export async function outcomeOf(id: string): Promise<Outcome> {
   }
 }
 
-/** What was said of a run until now: the page knows its form. */
+/**
+ * Stores a run's timeline captions. They are untyped here, because their type belongs to a higher
+ * layer.
+ */
 export function putTold(id: string, told: readonly unknown[]): Promise<void> {
   return setMany([[toldKey(id), told]], store())
 }
@@ -82,12 +94,12 @@ export async function toldOf(id: string): Promise<readonly unknown[]> {
   return (await get<readonly unknown[]>(toldKey(id), store())) ?? []
 }
 
-/** With an empty one the run has no name any more. */
+/** Names a stored run. An empty string removes its name. */
 export function nameRun(id: string, name: string): Promise<void> {
   return name === '' ? delMany([nameKey(id)], store()) : setMany([[nameKey(id), name]], store())
 }
 
-/** The latest first. */
+/** All stored runs, the most recently saved first. */
 export async function allRuns(): Promise<readonly ListedRun[]> {
   const ids = (await keys<string>(store())).filter((key) => !key.includes('/'))
   const runs = await getMany<KeptRun>(ids, store())

@@ -1,4 +1,6 @@
 import { sessionStore } from '../../base/stores'
 
-/** What whoever shared this run asks of those who open it; empty without a task. */
+/**
+ * The task or note that the author of a shared link left for its readers. Empty if there is none.
+ */
 export const useTask = sessionStore<{ readonly note: string }>(() => ({ note: '' }))

@@ -14,11 +14,11 @@ import { allRuns, pastOf } from './storage'
 const ROUNDS = 100
 const DEEDS = 14
 
-/** One load of the page: what is global in a browser belongs to one of them. */
+/** One page load, with its own view of the browser's globals. */
 interface Page {
   readonly memory: Map<string, string>
   readonly id: object
-  /** What the page does every so often. */
+  /** Fires the page's interval timer. */
   tick(): void
 }
 
@@ -28,7 +28,7 @@ const turns = async (count: number) => {
   for (let n = 0; n < count; n++) await new Promise((resolve) => setImmediate(resolve))
 }
 
-/** Which load of a page has written each run, one after the other. */
+/** The page loads that wrote each run, in order, by run id. */
 const writers = new Map<string, object[]>()
 
 beforeAll(() => {
@@ -61,7 +61,7 @@ afterAll(() => {
 const noteOf = (input: Input) =>
   'request' in input ? [(input.request.body as { metadata: { name: string } }).metadata.name] : []
 
-/** A cluster that only remembers what came in. */
+/** A fake cluster that only records its inputs. */
 class Cluster {
   readonly inputs: Input[]
   readonly #end = new AbortController()
@@ -71,7 +71,7 @@ class Cluster {
     this.inputs = [...(past?.inputs ?? [])]
     const run = async (from: number) => {
       await turns(1)
-      // Nobody hears an answer once the tab is gone.
+      // A closed tab never receives the response.
       if (this.#end.signal.aborted) await new Promise(() => {})
       return { inputs: this.inputs.slice(from), time: this.inputs.length }
     }
@@ -91,7 +91,7 @@ class Cluster {
   }
 }
 
-/** The code of a page that was just loaded. Only one is loaded at a time. */
+/** Serializes page loads, because each one resets the module registry. */
 let loading: Promise<unknown> = Promise.resolve()
 function loadPage() {
   const loaded = loading.then(async () => {
@@ -102,7 +102,10 @@ function loadPage() {
   return loaded
 }
 
-/** Goes through a tab's life; answers the notes that must be kept after it. */
+/**
+ * Simulates a tab's random actions and reloads. Returns the notes that were flushed, and so must be
+ * stored.
+ */
 async function live(name: string, random: Random, memory: Map<string, string>): Promise<string[]> {
   const old: string[] = []
   let fresh: string[] = []
@@ -116,7 +119,7 @@ async function live(name: string, random: Random, memory: Map<string, string>): 
       for (let n = 0; deeds < DEEDS; n++, deeds++) {
         await turns(random.below(6))
         const deed = random.below(8)
-        // It dies, and is loaded again.
+        // The tab crashes and is reloaded.
         if (deed === 0) break
         if (deed === 1) {
           await code.keepNow()
@@ -148,7 +151,7 @@ async function live(name: string, random: Random, memory: Map<string, string>): 
   return old
 }
 
-it('loses nothing and writes no run in turns, whatever two tabs do at once', async () => {
+it('loses no flushed input and never interleaves the writers of a run, whatever two tabs do', async () => {
   vi.stubGlobal('navigator', { locks: new LocksFixture() })
   let notes = 0
   for (let round = 1; round <= ROUNDS; round++) {
@@ -157,7 +160,8 @@ it('loses nothing and writes no run in turns, whatever two tabs do at once', asy
     const random = randomStream(round, 'tabs')
     const began = live('a', randomStream(round, 'a'), first)
     await turns(random.below(200))
-    // Sometimes a copy of the first one, which remembers the same.
+    // Half of the time, the second tab is a duplicate of the first and has the same
+    // `sessionStorage`.
     const second = random.chance(500) ? new Map(first) : new Map<string, string>()
     const old = (await Promise.all([began, live('b', randomStream(round, 'b'), second)])).flat()
     await turns(20)

@@ -1,17 +1,23 @@
 import { pageStore } from '../../base/stores'
 import type { Session } from '../session'
 
-/** A look at an earlier moment of the run, while the present waits. The roof lends the ways. */
+/**
+ * A visit shows an earlier moment of the run in a second session, while the present one is paused.
+ * The app shell supplies the methods.
+ */
 interface Visit {
-  /** The moment that was gone back to, in virtual time; undefined in the present. */
+  /** The virtual time at which the visit started. Undefined outside a visit. */
   readonly moment?: number | undefined
-  /** What waits meanwhile. */
+  /** The paused session of the present. Undefined outside a visit. */
   readonly present?: Session | undefined
-  /** `time`: in virtual microseconds. */
+  /** Shows the cluster as it was at `time`, in virtual microseconds. */
   goBack?(time: number): void
-  /** Returns to the present. */
+  /** Ends the visit and resumes the paused session. */
   comeBack?(): void
-  /** Goes on from the past; the present stays among the earlier runs. */
+  /**
+   * Continues from the visited moment as a new run. The paused present remains among the stored
+   * runs.
+   */
   stay?(): void
 }
 
