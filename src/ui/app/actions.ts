@@ -9,7 +9,10 @@ import { stageActions } from '../stage/stage-actions'
 import { tourActions } from '../tour/tour-actions'
 import { viewActions } from './view-actions'
 
-/** Everything that can be done with the cluster and the page now, but for things and manifests. */
+/**
+ * The current actions for the cluster and the page. Excludes the editor's actions and those on
+ * single objects.
+ */
 export function pageActions(session: Session): readonly PageAction[] {
   return [
     ...clockActions(session),

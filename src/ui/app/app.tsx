@@ -21,13 +21,13 @@ import { whenUp } from './when-up'
 const Told = lazyWithRetry(() => import('./told'))
 
 interface Props {
-  /** Where this tab begins, and its engine, which runs since before the page came. */
+  /** The run that this tab starts with. Its `engine` was started before the page's code loaded. */
   readonly begun: Beginning
   readonly engine: EngineClient
   readonly startEngine: StartEngine
 }
 
-/** The whole page. */
+/** The root component of the page. */
 export function App({ begun, engine, startEngine }: Props) {
   useThemeAttribute()
   usePresenterAttribute()
@@ -40,7 +40,8 @@ export function App({ begun, engine, startEngine }: Props) {
   useEffect(() => {
     setFailure(undefined)
     session.engine.onFailure((message, failed) => {
-      // An input of another version broke this one. The outcome can be restored without it.
+      // An input recorded by another version crashed this engine. Restore the outcome without the
+      // history.
       if (run.past?.restore && run.outcome && !isUp(session.lab.get())) void skipHistory()
       else setFailure({ message, run: failed })
     })
@@ -72,7 +73,10 @@ export function App({ begun, engine, startEngine }: Props) {
   )
 }
 
-/** Brings back the task and the selection, and reports on a run that wasn't replayed exactly. */
+/**
+ * Once the cluster is up, restores the task and the selection, and reports on a run that wasn't
+ * replayed exactly.
+ */
 function showAgain(session: Session, run: Beginning): () => void {
   const { selection, note, isHistorySkipped, unopenedTabs = [] } = run
   if (note) useTask.setState({ note })
@@ -90,7 +94,10 @@ function showAgain(session: Session, run: Beginning): () => void {
   })
 }
 
-/** What never came up is not kept: a cluster too large for this computer would be there again. */
+/**
+ * Saves the spec as the default only once its cluster is up. Otherwise a cluster that is too large
+ * for this computer would start again in the next tab.
+ */
 function keepOnceUp(session: Session): () => void {
   return whenUp(session, () => writeSetting('spec', session.spec))
 }

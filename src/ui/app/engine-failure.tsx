@@ -4,7 +4,7 @@ import { saveFailedRun } from '../runs/save-run'
 
 export interface Failure {
   readonly message: string
-  /** What led to it, if the engine could still tell. */
+  /** The run that led to the crash. Undefined if the engine could not send it. */
   readonly run?: Run | undefined
 }
 
@@ -12,7 +12,7 @@ interface Props extends Failure {
   onRestart(): void
 }
 
-/** The engine ended by itself: says so, keeps the page, offers the way on. */
+/** The alert shown when the engine crashes. It offers to save the run and to restart. */
 export function EngineFailure({ message, run, onRestart }: Props) {
   return (
     <div

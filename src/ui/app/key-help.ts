@@ -2,13 +2,13 @@ import { editorActions } from '../editor/editor-actions'
 import { useSession } from '../session/session'
 import { pageActions } from './actions'
 
-/** A key, or several, and what they do. */
+/** One row of the keyboard help: the keys, and what they do. */
 export interface KeyHelp {
   readonly keys: string
   readonly does: string
 }
 
-/** Keys that are no action of their own, by the group that they belong to. */
+/** The keys that have no `PageAction`, by help group. */
 const MORE: { readonly [group: string]: readonly KeyHelp[] } = {
   Stage: [
     { keys: '← ↑ → ↓', does: 'Move over the stage' },
@@ -24,7 +24,7 @@ const MORE: { readonly [group: string]: readonly KeyHelp[] } = {
   ],
 }
 
-/** Every key of the page, in groups. */
+/** All keyboard shortcuts of the page, by group. */
 export function useKeyHelp(): readonly (readonly [group: string, keys: readonly KeyHelp[]])[] {
   const session = useSession()
   const groups = new Map<string, KeyHelp[]>()

@@ -3,7 +3,7 @@ import { useUi } from '../session/ui-state'
 import { type KeyHelp, useKeyHelp } from './key-help'
 import { MachineLegend, PodLegend } from './legend'
 
-/** Every key of the page, and what the stage's signs mean. */
+/** The dialog that lists the keyboard shortcuts and explains the stage's symbols. */
 export function KeysDialog() {
   const help = useKeyHelp()
   const openDialog = useUi((state) => state.openDialog)

@@ -28,7 +28,7 @@ const MACHINES: readonly (readonly [mark: Mark, meaning: string])[] = [
   [{ sign: 'crown', tone: 'amber', word: 'leader' }, 'leads etcd'],
 ]
 
-/** What the signs on pods mean, in the shapes that the stage gives them. */
+/** The legend of pod states, drawn as the stage draws them. */
 export function PodLegend() {
   return (
     <ul className="grid gap-1.5 text-sm" data-testid="legend">
@@ -45,7 +45,7 @@ export function PodLegend() {
   )
 }
 
-/** What the signs on machines mean. */
+/** The legend of the status badges on machines. */
 export function MachineLegend() {
   return (
     <ul className="grid gap-1.5 text-sm">

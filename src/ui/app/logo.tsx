@@ -9,8 +9,8 @@ const sizeOf = ({ masters, etcdMachines }: ClusterSpec): string =>
   etcdMachines > 0 ? quorumText(etcdMachines, 'etcd member') : quorumText(masters)
 
 /**
- * The name, what this cluster is made of, and the two ways to begin anew. Where the bar has just room for
- * everything that can be done, the picture alone is the name.
+ * The left end of the top bar: the logo, the cluster's size (which opens New cluster) and Reset. At
+ * widths where the controls barely fit, the product name is hidden and only the icon shows.
  */
 export function Logo() {
   const { spec } = useSession()

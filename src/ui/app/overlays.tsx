@@ -39,13 +39,13 @@ const Palette = lazyWithRetry(() => import('../palette/palette'))
 const CompareDialog = lazyWithRetry(() => import('../runs/compare/compare-dialog'))
 
 interface Props {
-  /** The name of the run that this tab plays. */
+  /** The id of the run that this tab holds. Undefined if the run is not persisted. */
   readonly run: string | undefined
   onNewCluster(spec: ClusterSpec): void
   onBegin(next: Beginning): void
 }
 
-/** What lies above the page: menu and dialogs. Loaded after the first paint. */
+/** The menus, dialogs and other layers above the page. Loaded after the first paint. */
 export default function Overlays({ run, onNewCluster, onBegin: begin }: Props) {
   const menu = useUi((state) => state.menu)
   const dialog = useUi((state) => state.dialog)
@@ -59,7 +59,7 @@ export default function Overlays({ run, onNewCluster, onBegin: begin }: Props) {
       else onBegin(next)
     })
   }, [onBegin])
-  // Keys, and all that they do, can come after the first paint.
+  // Keyboard shortcuts are bound here, so that their actions' code loads after the first paint.
   useEffect(() => bindShortcuts(session), [session])
   useEffect(() => openDoor(session), [session])
   useEffect(() => whenUp(session, keepOffline), [session])

@@ -4,7 +4,7 @@ import type { Beginning } from '../session/runs/own-run'
 import { App } from './app'
 import '../base/theme/theme.css'
 
-/** Draws the page of a cluster that has been started. */
+/** Renders the page for an engine that is already running. */
 export function showPage(root: HTMLElement, begun: Beginning, engine: EngineClient): void {
   createRoot(root).render(<App begun={begun} engine={engine} startEngine={startEngine} />)
 }

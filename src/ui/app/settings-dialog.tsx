@@ -27,7 +27,7 @@ const SWITCHES = [
   },
 ] as const
 
-/** What is kept in this browser, and the way to forget it. */
+/** The Settings dialog: theme, view options, and clearing the data saved in this browser. */
 export function SettingsDialog() {
   const view = useView()
   const { theme, choose } = useThemeChoice()

@@ -35,23 +35,25 @@ const Timeline = lazyWithRetry(() => import('../timeline/timeline'))
 const Overlays = lazyWithRetry(() => import('./overlays'))
 
 interface Props {
-  /** The name of the run that this tab plays. */
+  /** The id of the run that this tab holds. Undefined if the run is not persisted. */
   readonly run: string | undefined
   onNewCluster(spec: ClusterSpec): void
   onBegin(next: Beginning): void
 }
 
-/** After this time the page is drawn and the cluster boots. */
+/**
+ * The delay before the inspector is preloaded, which leaves time for the first render and the boot.
+ */
 const preloadAfterMs = 2_000
 
-/** Pixels of a presenter's type that stage and inspector need side by side. */
+/** The width that stage and inspector need side by side in presenter mode, in scaled pixels. */
 const BESIDE_MIN = 800
 
 /**
- * One screen, five places: top bar, manifest, stage, inspector, timeline, and above it the shell. In
- * a narrow window the inspector covers the manifest, so that the stage keeps its room; in a small one
- * each covers the stage while it is wanted. A presenter has the stage alone, and in a narrow window
- * the inspector over its right side: beside it no word would fit.
+ * The page layout: top bar, manifest editor, stage, inspector, terminal and timeline. In a narrow
+ * window the inspector covers the editor, so that the stage keeps its width. In a small window
+ * either panel covers the stage while it is open. Presenter mode hides editor and timeline, and in
+ * a narrow window lays the inspector over the stage's right side.
  */
 export function Shell({ run, onNewCluster, onBegin }: Props) {
   const presents = usePresenter((state) => state.on)
@@ -141,7 +143,10 @@ export function Shell({ run, onNewCluster, onBegin }: Props) {
   )
 }
 
-/** What stands above the stage, and the stage, or tree and tables in its place. */
+/**
+ * The center panel: the toolbar and status line, and below them either the stage or the tree and
+ * tables.
+ */
 function StagePanel({ covered }: { readonly covered: boolean }) {
   const presents = usePresenter((state) => state.on)
   const tables = useView(({ tablesOpen }) => tablesOpen)
@@ -196,7 +201,10 @@ function manifestPanel(inspectorOver: boolean): SidePanel {
 
 const INSPECTOR_WIDTH = 300
 
-/** Wider for a presenter, whose type is larger; that width is not kept. */
+/**
+ * The inspector's side panel. Presenter mode widens it for the larger type, and does not save that
+ * width.
+ */
 function inspectorPanel(presents: boolean): SidePanel {
   return {
     id: presents ? 'inspector-panel-presenting' : 'inspector-panel',

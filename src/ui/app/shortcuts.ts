@@ -9,11 +9,11 @@ import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { pageActions } from './actions'
 
-/** Lets every action of the page answer to its key. */
+/** Binds every page action to its keyboard shortcut. Returns the function that unbinds them. */
 export function bindShortcuts(session: Session): () => void {
   const run = (id: string) => () => {
     const action = pageActions(session).find((one) => one.id === id)
-    // One that cannot be done now may still say why.
+    // Run a disabled action too, since it may show why it is unavailable.
     action?.run()
   }
   const bound = pageActions(session).flatMap(({ id, binding = [] }) =>
@@ -26,13 +26,16 @@ export function bindShortcuts(session: Session): () => void {
   })
 }
 
-/** The palette opens wherever the focus is, typing included. */
+/** Toggles the command palette wherever the focus is, even while the user types. */
 function togglePalette(event: KeyboardEvent): void {
   event.preventDefault()
   usePalette.getState().toggle()
 }
 
-/** Esc ends one thing at a time: a run that is on its way, the inspector, a connection test, presenter mode. */
+/**
+ * Each Esc ends one thing, in this order: a fast-forward, the inspector, the connection test,
+ * presenter mode.
+ */
 function leave(session: Session): void {
   if (useFastForward.getState().run) cancelFastForward(session)
   else if (useUi.getState().selection !== undefined) useUi.getState().select(undefined)

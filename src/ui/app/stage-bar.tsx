@@ -11,7 +11,7 @@ import { useSession } from '../session/session'
 import { ArrangementSwitch } from '../stage/arrangement-switch'
 import { XrayButton } from '../stage/xray/xray-button'
 
-/** Above the stage: how it is arranged, and what of it is asked for. */
+/** The toolbar above the stage: arrangement, X-ray, search and filter. */
 export function StageBar() {
   const { lab } = useSession()
   const twinOpen = useView(({ tablesOpen }) => tablesOpen)

@@ -9,7 +9,7 @@ function stored(file: string): string {
   return fs.readFileSync(path.join(import.meta.dirname, 'testdata/stored', file), 'utf8')
 }
 
-/** What the page of that commit left in a browser, key by key. */
+/** Fills `localStorage` with the data that the page saved at the given commit. */
 function leftBy(commit: string): void {
   const left = JSON.parse(stored(`${commit}.json`)) as { readonly [key: string]: unknown }
   for (const [key, value] of Object.entries(left)) localStorage.setItem(key, JSON.stringify(value))
@@ -20,7 +20,7 @@ beforeEach(() => {
   vi.resetModules()
 })
 
-it('opens what the page of 9fb8431 left', async () => {
+it('loads the settings saved by 9fb8431', async () => {
   leftBy('9fb8431')
   const { useView } = await import('../session/view-settings')
   expect(useView.getState()).toMatchObject({
@@ -43,7 +43,7 @@ it('opens what the page of 9fb8431 left', async () => {
   expect(useTour.getState()).toMatchObject({ open: false, seen: true, step: 3 })
 })
 
-it('opens the texts and the latest commands of 9fb8431', async () => {
+it('loads the editor tabs and recent commands saved by 9fb8431', async () => {
   leftBy('9fb8431')
   const { activeTab, isEdited, useTabs, exampleHintOf } = await import('../editor/tabs/tabs')
   const { tabs } = useTabs.getState()
@@ -57,7 +57,7 @@ it('opens the texts and the latest commands of 9fb8431', async () => {
   expect(recentIds()).toEqual(['tables', 'do machine worker-2 power-off', 'speed 60'])
 })
 
-it('opens the one text of 4d66985', async () => {
+it('loads the single manifest saved by 4d66985', async () => {
   leftBy('4d66985')
   const { useTabs } = await import('../editor/tabs/tabs')
   expect(useTabs.getState().tabs).toMatchObject([
@@ -65,13 +65,13 @@ it('opens the one text of 4d66985', async () => {
   ])
 })
 
-it('opens the typed lines of e404144', async () => {
+it('loads the shell history saved by e404144', async () => {
   leftBy('e404144')
   const { useTypedLines } = await import('../commands/typed-lines')
   expect(useTypedLines.getState().lines).toEqual(['kubectl get pods', 'kubectl logs -f web'])
 })
 
-it('opens the run that the page of 16cc9c2 left', async () => {
+it('loads the run saved by 16cc9c2', async () => {
   const left = Object.entries(JSON.parse(stored('runs-16cc9c2.json')))
   await setMany(left, createStore('kubarium', 'runs'))
   const { allRuns, outcomeOf, pastOf, toldOf } = await import('../session/runs/storage')

@@ -1,5 +1,6 @@
 // @vitest-environment jsdom
-// Links and kept runs that the page of each format wrote. Never change or re-record these files.
+// The fixtures are links and stored runs that the page wrote in each format. Never change or
+// re-record them.
 import 'fake-indexeddb/auto'
 import fs from 'node:fs'
 import path from 'node:path'
@@ -18,7 +19,10 @@ beforeEach(() => {
   Object.defineProperty(navigator, 'locks', { value: new LocksFixture(), configurable: true })
 })
 
-/** Each was recorded after Apply, a typed line, and powering off worker-2. */
+/**
+ * Checks that a fixture is fully restored. Each was recorded after Apply, a shell command, and
+ * powering off worker-2.
+ */
 async function expectWhole({ spec, past }: Beginning): Promise<void> {
   const session = new Session({ spec, past, speed: 0, onFailure: (why) => expect.fail(why) })
   await session.booted
@@ -34,7 +38,7 @@ async function expectWhole({ spec, past }: Beginning): Promise<void> {
 }
 
 describe.each([1, 2])('format %i', (format) => {
-  it('opens a link whole', async () => {
+  it('fully restores a link', async () => {
     const packed = stored(`link-format-${format}.txt`).replace('#run=1.', '')
     const begun = await readRun(
       'The link',
@@ -45,7 +49,7 @@ describe.each([1, 2])('format %i', (format) => {
     await expectWhole(begun)
   })
 
-  it('opens a copy of a kept run whole, and leaves the original', async () => {
+  it('fully restores a copy of a stored run, and leaves the original unchanged', async () => {
     const entries = Object.entries<object>(JSON.parse(stored(`runs-format-${format}.json`)))
     const [id = '', run] = entries.find(([key]) => !key.includes('/')) ?? []
     const store = createStore('kubarium', 'runs')

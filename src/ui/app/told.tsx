@@ -10,17 +10,17 @@ const EVERY_MS = 1000
 
 interface Props {
   readonly run: Beginning
-  /** An earlier moment is looked at: nothing is kept. */
+  /** Whether the user is visiting an earlier moment. Captions are not persisted meanwhile. */
   readonly isVisit: boolean
 }
 
-/** Shows nothing: has the timeline's sentences outlive a reload. */
+/** Persists the timeline's captions, and restores them after a reload. Renders nothing. */
 export default function Told({ run, isVisit }: Props) {
   const session = useSession()
   const { told, past, id } = run
   useEffect(() => {
     const items = (told ?? []) as readonly ActivityItem[]
-    // An engine that has outlived its page is further than what was kept of the run.
+    // An engine that survived the reload is ahead of the stored run.
     const until = Math.max(past?.time ?? 0, session.lab.get()?.time ?? 0)
     activityOf(session).restore(items.filter(({ time }) => time <= until))
   }, [session, told, past])
@@ -37,7 +37,7 @@ function keep(session: Session, id: string): () => void {
   return steadily(session, EVERY_MS, () => {
     if (log.version === version || session.ended.aborted) return
     version = log.version
-    // What cannot be kept is said of the run itself.
+    // Ignore errors: `persistRun` already reports storage failures to the user.
     putTold(id, log.captions()).catch(() => {})
   })
 }

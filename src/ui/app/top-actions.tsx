@@ -22,7 +22,9 @@ import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
 import { useTour } from '../tour/tour-state'
 
-/** What is wanted less often than the buttons beside it, each with its name and key. */
+/**
+ * The items of the top bar's menu: actions that are needed less often than the buttons beside it.
+ */
 function useEntries(): readonly MenuEntry[] {
   const session = useSession()
   const openDialog = useUi((state) => state.openDialog)
@@ -77,7 +79,7 @@ function useEntries(): readonly MenuEntry[] {
   ]
 }
 
-/** What the page shows and how, in words, at the right end of the top bar. */
+/** The right end of the top bar: the Manifest, Present and Copy link buttons and the menu. */
 export function TopActions() {
   const { editorOpen, set } = useView()
   const togglePresenter = usePresenter((state) => state.toggle)

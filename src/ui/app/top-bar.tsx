@@ -6,8 +6,8 @@ import { Logo } from './logo'
 import { TopActions } from './top-actions'
 
 /**
- * Cluster, clock and what the page shows, in one line from 1260 pixels on; below that the clock has
- * a line of its own. A presenter keeps the clock and the way out.
+ * The top bar: cluster, clock and view controls. Below 1260 pixels the clock wraps to its own line.
+ * Presenter mode keeps only the clock and an Exit button.
  */
 export function TopBar() {
   const presents = usePresenter((state) => state.on)

@@ -12,21 +12,25 @@ import { useUi } from '../session/ui-state'
 
 export type StartEngine = (spec: ClusterSpec, options?: EngineOptions) => EngineClient
 
+/** The run and session that the tab shows. `present` is set during a visit to an earlier moment. */
 interface Played {
   readonly run: Beginning
   readonly session: Session
   readonly present?: Waiting | undefined
 }
 
-/** What waits while an earlier moment is looked at. */
+/** The present run, paused while the user visits an earlier moment. */
 interface Waiting {
   readonly played: Played
   readonly speed: number | 'max'
-  /** Filters, texts and what can be undone, as they were left. */
+  /**
+   * Restores the session stores, such as the filter and the undo history, to their state before the
+   * visit.
+   */
   bringBack(): void
 }
 
-/** What the tab plays, and the ways to play something else. */
+/** Manages the run that this tab shows, and returns the functions that switch to another. */
 export function useRun(begun: Beginning, engine: EngineClient, startEngine: StartEngine) {
   const [played, setPlayed] = useState<Played>(() => {
     return { run: begun, session: openSession(engine, begun.spec, begun.past !== undefined) }
@@ -39,7 +43,7 @@ export function useRun(begun: Beginning, engine: EngineClient, startEngine: Star
     },
     [startEngine],
   )
-  /** On its way out: asked twice, it goes once. */
+  /** The session that is being left. It keeps a repeated request from switching twice. */
   const left = useRef<Session>(undefined)
   const begin = useCallback(
     async (next: Beginning) => {
@@ -62,13 +66,16 @@ export function useRun(begun: Beginning, engine: EngineClient, startEngine: Star
     [begin, run],
   )
   const { comeBack } = useVisits(played, left, setPlayed, open)
-  /** The name of the run that this tab holds, also while an earlier moment of it is looked at. */
+  /** The id of the run whose lock this tab holds, even during a visit to an earlier moment. */
   const held = (present?.played ?? played).run.id
   const isVisit = present !== undefined
   return { run, held, session, isVisit, begin, restart, skipHistory, comeBack }
 }
 
-/** Lends the ways to and from earlier moments of the run. */
+/**
+ * Implements visiting an earlier moment of the run and returning, and publishes the functions in
+ * `useVisit`.
+ */
 function useVisits(
   { run, session, present }: Played,
   left: RefObject<Session | undefined>,
@@ -79,7 +86,7 @@ function useVisits(
     async (chosen: number) => {
       const { lab } = session.engine
       const { inputs } = await lab.run()
-      // Nothing was to be seen before the cluster was up.
+      // Don't go back further than the end of the boot, when the first speed was set.
       const time = Math.max(chosen, inputs.find(isSpeed)?.at ?? 0)
       const past = { inputs: inputs.filter(({ at }) => at <= time), time }
       const speed = session.lab.get()?.speed ?? 1
@@ -101,7 +108,8 @@ function useVisits(
     async (chosen: number) => {
       if (left.current === session) return
       left.current = session
-      // A simulation that has failed answers nobody, and says so itself: there must be a way on.
+      // A crashed engine rejects the request and reports the crash itself. Reset the guard so that
+      // the user can still restart.
       await visit(chosen).catch(() => {
         left.current = undefined
       })
@@ -133,7 +141,10 @@ function useVisits(
   return { comeBack }
 }
 
-/** Nothing of its beginning is left to be done. */
+/**
+ * A run's start without the one-time parts that were already applied, such as its replay and
+ * selection.
+ */
 function settled({ spec, id }: Beginning): Beginning {
   return { spec, id }
 }

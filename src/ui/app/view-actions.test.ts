@@ -3,7 +3,7 @@ import { usePresenter } from '../base/presenter-mode'
 import { useView } from '../session/view-settings'
 import { toggleManifest } from './view-actions'
 
-it('shows the manifest when it is asked for in presenter mode, where it is not seen', () => {
+it('exits presenter mode and shows the manifest when the manifest is toggled', () => {
   useView.setState({ editorOpen: true })
   usePresenter.setState({ on: true })
   toggleManifest()

@@ -23,7 +23,7 @@ const THEMES: { readonly [choice in ThemeChoice]: string } = {
   system: 'Theme: same as system',
 }
 
-/** What the page shows, and how. */
+/** The page actions of the View group: arrangement, panels, theme and dialogs. */
 export function viewActions(): readonly PageAction[] {
   return inGroup('View', [...arrangementActions(), ...panelActions(), ...pageActions()])
 }
@@ -98,7 +98,10 @@ function panelActions(): readonly ViewAction[] {
   ]
 }
 
-/** A presenter has no manifest to hide: asking for it leads back to the whole page. */
+/**
+ * Shows or hides the manifest. Presenter mode has no manifest, so there this exits the mode and
+ * shows it.
+ */
 export function toggleManifest(): void {
   const view = useView.getState()
   const presenter = usePresenter.getState()

@@ -1,7 +1,10 @@
 import { isUp } from '../session/lab-store'
 import type { Session } from '../session/session'
 
-/** Once, when the cluster has booted or is back where it was. */
+/**
+ * Calls `action` once, at the next lab update in which the cluster has booted or finished
+ * replaying. Returns the function that cancels it.
+ */
 export function whenUp({ lab }: Session, action: () => void): () => void {
   const unsubscribe = lab.subscribe(() => {
     if (!isUp(lab.get())) return

@@ -8,7 +8,9 @@ import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
 import { useEmbedded } from './embedded-run'
 
-/** Below an embedded stage: its clock, what is said of it, and the way to the whole page. */
+/**
+ * The bar below an embedded stage: the clock, the link's note, notices and a link to the full page.
+ */
 export default function EmbeddedBar() {
   const session = useSession()
   const lab = useValue(session.lab)

@@ -6,10 +6,13 @@ import { useArrangement } from '../../session/arrangement-state'
 import type { Beginning } from '../../session/runs/own-run'
 import { linkedRun } from '../share/run-link'
 
-/** What is said below an embedded stage: the note of its link, or why the link doesn't work. */
+/** The note below an embedded stage: the note of its link, or an error if the link is invalid. */
 export const useEmbedded = pageStore<{ readonly note: string }>(() => ({ note: '' }))
 
-/** An embedded page asks nothing: it begins with the run of its link, or with a new cluster. */
+/**
+ * The run that an embedded page starts with: the one in its link, without confirmation, or else a
+ * new cluster.
+ */
 export async function embeddedRun(): Promise<Beginning> {
   const { hash } = location
   addEventListener('hashchange', () => location.reload())

@@ -4,7 +4,10 @@ import { usePresenter } from '../../base/presenter-mode'
 import { useKeeping } from '../../session/runs/keep-run'
 import { useNewVersion } from './versions'
 
-/** Offers a new version, which an open page never takes by itself. An audience is spared. */
+/**
+ * Offers to reload when a new version is ready; an open page never updates by itself. Hidden in
+ * presenter mode.
+ */
 export function NewVersion() {
   const isReady = useNewVersion((state) => state.isReady)
   const isKept = useKeeping((state) => state.failure === undefined)

@@ -1,26 +1,29 @@
-// The browser's own copy of the page, for when there is no network. `src/tools/offline.ts` builds it.
+// The service worker that caches the page for offline use. `src/tools/offline.ts` builds it.
 
 export {}
 
 declare const self: ServiceWorkerGlobalScope
-/** Of the version that this was built with: the page as text, and every other file by its address. */
+/** Replaced at build time with this version's HTML and the relative URLs of all its other files. */
 declare const BUILT: { readonly page: string; readonly files: readonly string[] }
 
-/** A network that does not answer for so long counts as none. */
+/** If the network does not respond within this time, the cached copy is served. */
 const PATIENCE_MS = 4000
 
 const { page, files } = BUILT
 const root = new URL('./', self.location.href)
 const addressOf = (file: string) => new URL(file, root).href
 const own = new Set(['', ...files].map(addressOf))
-/** These have a hash of their content in the name, so they never change. */
+/** The URL prefix of files that have a content hash in their name, and so never change. */
 const lasting = addressOf('assets/')
 
-/** Caches belong to the origin, so each copy of the site names its own by its path. */
+/** Caches belong to the origin, so each copy of the site includes its path in the cache name. */
 const cacheName = root.pathname === '/' ? 'kubarium' : `kubarium ${root.pathname}`
 const copy = () => caches.open(cacheName)
 
-/** The page comes last: whoever finds it finds all that it needs. */
+/**
+ * Caches all files of this version. The HTML goes last, so that a cached page always has its
+ * assets.
+ */
 async function keep(): Promise<void> {
   const cache = await copy()
   const kept = new Set((await cache.keys()).map(({ url }) => url))
@@ -30,7 +33,10 @@ async function keep(): Promise<void> {
   await cache.put(root, new Response(page, { headers }))
 }
 
-/** Only when no page of an earlier version is open, and no later version is being kept. */
+/**
+ * Deletes the files of other versions. Runs on activation, when no older page is open, and is
+ * skipped while a newer version is installing or waiting.
+ */
 async function forgetOthers(): Promise<void> {
   if (self.registration.installing || self.registration.waiting) return
   const cache = await copy()
@@ -41,7 +47,10 @@ async function find(url: string): Promise<Response | undefined> {
   return (await copy()).match(url, { ignoreVary: true })
 }
 
-/** What the network has now; its copy where there is none, or the host responds with a 5xx. */
+/**
+ * Fetches from the network, and falls back to the cache on a network error, a timeout or a 5xx
+ * response.
+ */
 function newest(request: Request, url: string): Promise<Response> {
   return new Promise((resolve, reject) => {
     const takeCopy = async (reason?: unknown) => {
@@ -59,7 +68,7 @@ function newest(request: Request, url: string): Promise<Response> {
 
 self.addEventListener('install', (event) => event.waitUntil(keep()))
 self.addEventListener('activate', (event) => event.waitUntil(forgetOthers()))
-/** A page that was loaded without this worker asks for it. */
+/** A page that loaded without this service worker sends a message so that the worker claims it. */
 self.addEventListener('message', () => self.clients.claim())
 self.addEventListener('fetch', (event) => {
   const { request } = event

@@ -1,25 +1,35 @@
+// Registers the service worker and detects new versions of the page.
 import { isEmbedded } from '../../base/embedded'
 import { pageStore } from '../../base/stores'
 
 const HOUR_MS = 3_600_000
-/** The editor comes last, and the first visit is not to be slowed down. */
+/**
+ * The delay before the service worker is registered, so that precaching does not slow down the
+ * first page load. The editor is still loading at that point.
+ */
 const REST_MS = 3000
 
-/** Whether this browser holds another version than the page's, complete and ready to be loaded. */
+/** Whether the browser has cached a complete version other than the running one. */
 export const useNewVersion = pageStore<{ readonly isReady: boolean }>(() => ({ isReady: false }))
 
 let keeps = false
 
-/** Has the browser keep the page for when there is no network, and look for new versions. */
+/**
+ * Registers the service worker that caches the page for offline use, and starts checking for new
+ * versions.
+ */
 export function keepOffline(): void {
   if (keeps || isEmbedded || !import.meta.env.PROD || !('serviceWorker' in navigator)) return
   keeps = true
   const register = () => navigator.serviceWorker.register('./offline.js').then(watch)
-  // A browser that refuses has no copy of the page: nothing else is lost.
+  // If registration fails, the page only loses offline support.
   setTimeout(() => register().catch(() => {}), REST_MS)
 }
 
-/** Unlike `serviceWorker.ready`, this ignores another copy of the site at a parent path. */
+/**
+ * Resolves to the registration's active worker. Unlike `serviceWorker.ready`, this ignores another
+ * copy of the site at a parent path.
+ */
 function whenActive(registration: ServiceWorkerRegistration): Promise<ServiceWorker> {
   return new Promise((resolve) => {
     const check = () => {
@@ -46,7 +56,10 @@ async function watch(registration: ServiceWorkerRegistration): Promise<void> {
   setInterval(look, HOUR_MS)
 }
 
-/** A page is told from another by its first script, whose name changes with all that it needs. */
+/**
+ * Whether the cached HTML is another version than the running page. Versions are compared by the
+ * entry script's name, whose hash covers all its dependencies.
+ */
 async function isOther(page: string): Promise<boolean> {
   const own = document.querySelector('script[src]')?.getAttribute('src')
   const kept = await (await caches.match(page))?.text()

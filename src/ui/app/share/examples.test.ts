@@ -25,7 +25,7 @@ async function begin({ spec, past }: Pick<Beginning, 'spec' | 'past'>): Promise<
   return session
 }
 
-/** The editor's Apply. */
+/** Applies a manifest the way the editor's Apply button does. */
 async function apply(page: PageSession, yaml: string): Promise<void> {
   const program = {
     command: ['kubectl', 'apply', '-f', 'example.yaml'],
@@ -34,9 +34,9 @@ async function apply(page: PageSession, yaml: string): Promise<void> {
   expect(await startProgram(page, program, {}).ended).toMatchObject({ code: 0 })
 }
 
-describe('a link', () => {
+describe('a shared link', () => {
   it.each(examples.map((example, n) => ({ ...example, action: actions[n % actions.length]! })))(
-    'brings the example $id, with $action.type after it',
+    'reproduces the example $id followed by $action.type',
     async ({ id, yaml, action }) => {
       const here = await begin({ spec: { ...defaultSpec, masters: 1 } })
       await here.command([{ type: 'speed', speed: 60 }])

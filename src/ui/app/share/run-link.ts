@@ -4,7 +4,7 @@ import { runFileOf } from '../../runs/run-files'
 import { engine } from '../../session/runs/own-run'
 import type { Session } from '../../session/session'
 
-/** The cluster as it is now with what the page shows of it, as a file and as a link's part. */
+/** Captures the current run and page state, both as a run file and as a URL fragment. */
 export async function runLink(
   { engine: { lab } }: Pick<Session, 'engine'>,
   note: string,

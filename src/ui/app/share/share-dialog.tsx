@@ -10,11 +10,11 @@ import { useUi } from '../../session/ui-state'
 import { LoopbackWarning } from './loopback-warning'
 import { runLink } from './run-link'
 
-/** Makes a link to the cluster as it is now. */
+/** The dialog that copies a link or embed code for the cluster in its current state. */
 export function ShareDialog() {
   const session = useSession()
   const [note, setNote] = useState('')
-  /** What the browser would not copy. */
+  /** The text that the browser refused to copy, shown for copying by hand. */
   const [uncopied, setUncopied] = useState<string>()
   const { openDialog, notify } = useUi.getState()
   const close = () => openDialog(undefined)

@@ -12,7 +12,10 @@ import { linkedRun } from './run-link'
 
 type Shared = RunFile | 'damaged' | undefined
 
-/** What the page's address brings, which is taken out of it: a reload goes on with what is here. */
+/**
+ * Parses the run in the URL fragment, and removes the fragment so that a reload resumes the tab's
+ * own run.
+ */
 function useSharedRun(): readonly [Shared, (shared: Shared) => void] {
   const [shared, setShared] = useState<Shared>()
   useEffect(() => {
@@ -20,7 +23,7 @@ function useSharedRun(): readonly [Shared, (shared: Shared) => void] {
       const { hash, pathname, search } = location
       if (!isRunLink(hash)) return
       history.replaceState(history.state, '', pathname + search)
-      // Its first step speaks of another cluster: it comes with the next visit.
+      // The tour's first step describes a different cluster, so postpone it to the next page load.
       useTour.setState({ open: false })
       const parsed = await linkedRun(hash)
       setShared(parsed.ok ? parsed.run : 'damaged')
@@ -32,7 +35,7 @@ function useSharedRun(): readonly [Shared, (shared: Shared) => void] {
   return [shared, setShared]
 }
 
-/** Shows what a link holds before anything is opened. */
+/** Previews a shared link, and asks the user before opening it. */
 export function SharedDialog({ onBegin }: { onBegin(next: Beginning): void }) {
   const [shared, setShared] = useSharedRun()
   if (shared === undefined) return null
