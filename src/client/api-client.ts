@@ -11,15 +11,18 @@ import type { WatchHandle, WatchSink } from './transport'
 import type { WatchFrame, WireRequest } from './wire'
 
 export interface ClientOptions {
-  /** `host:port` of the API server or the balancer before it. */
+  /** The `host:port` of the API server, or of the load balancer in front of it. */
   readonly server: string
   readonly identity: Identity
   readonly userAgent: string
-  /** Requests per second and burst, as client-go's flags; unlimited when absent. */
+  /**
+   * The client-side rate limit in requests per second, like `QPS` in client-go's `rest.Config`.
+   * Unlimited if undefined. `burst` defaults to the same value.
+   */
   readonly qps?: number
   readonly burst?: number
   readonly timeout?: Micros
-  /** What proves a service account, in place of the identity. */
+  /** Returns a service account's bearer token, which takes precedence over `identity`. */
   readonly token?: () => string | undefined
 }
 
@@ -32,10 +35,11 @@ export interface ListOptions {
   readonly namespace?: string
   readonly labelSelector?: string
   readonly fieldSelector?: string
-  /** '0' allows any cached state; absent demands the latest. */
+  /** `'0'` allows any cached state. Undefined requests the latest state. */
   readonly resourceVersion?: string
 }
 
+/** Identifies one object of a resource, or one of its subresources. */
 export interface Where {
   readonly namespace?: string
   readonly name: string
@@ -58,7 +62,10 @@ const patchContentTypes: Record<PatchType, string> = {
   'strategic-merge': 'application/strategic-merge-patch+json',
 }
 
-/** A typed client for processes inside the simulation. Failures are values, never exceptions. */
+/**
+ * The API client of processes inside the simulation: client-go's `rest.RESTClient` with typed
+ * helpers. Failures are returned as values, never thrown.
+ */
 export class ApiClient {
   readonly #env: ProcessEnv
   readonly #options: ClientOptions
@@ -71,7 +78,10 @@ export class ApiClient {
     if (qps && qps > 0) this.#bucket = new TokenBucket(env.clock, qps, burst ?? qps)
   }
 
-  /** The same server and limits for another identity or name. */
+  /**
+   * A client for the same server with another identity and user agent. It has its own rate limiter,
+   * with the same limits.
+   */
   as(identity: Identity, userAgent: string): ApiClient {
     return new ApiClient(this.#env, { ...this.#options, identity, userAgent })
   }
@@ -86,7 +96,10 @@ export class ApiClient {
     return this.#response<T>(request, (yield this.#call(request)) as CallResult)
   }
 
-  /** As `send`, which it does not call: every request of a component passes here. */
+  /**
+   * Like `send`, but returns a `Result`. Repeats the code of `send` instead of calling it, because
+   * every request of a component passes through here.
+   */
   *request<T>(request: ApiRequest): Task<Result<T>> {
     const delay = this.#bucket?.reserve() ?? 0
     if (delay > 0) yield* wait(this.#env.clock.sleep(delay, 'client.throttle'))
@@ -166,12 +179,12 @@ export class ApiClient {
     return this.request({ method: 'DELETE', path: resourcePath(ref, where), body })
   }
 
-  /** A watch of a collection; `sink.onClose` comes once, last. */
+  /** Opens a watch on a collection. `sink.onClose` is called once, after all events. */
   watch<T extends KubeObject>(
     ref: ResourceRef<T>,
     options: ListOptions & {
       readonly timeoutSeconds?: number
-      /** First what is there, up to a bookmark. */
+      /** Starts the watch with an ADDED event for each existing object, followed by a bookmark. */
       readonly sendInitialEvents?: boolean
     },
     sink: WatchSink<T>,
@@ -188,7 +201,7 @@ export class ApiClient {
     return this.openWatch({ method: 'GET', path: resourcePath(ref, { namespace }), query }, sink)
   }
 
-  /** A request that is a watch already. */
+  /** Opens a stream for a complete request, such as a watch or a followed log. */
   openWatch<T>(request: ApiRequest, sink: WatchSink<T>): WatchHandle {
     const { server } = this.#options
     const stream = this.#env.network.stream(server, this.#wrap(request), 'api.watch')
@@ -212,7 +225,10 @@ export class ApiClient {
     return { close: () => stream.close() }
   }
 
-  /** A connection to a program. What is said before it is open waits. */
+  /**
+   * Opens an exec, attach or port-forward connection. Input sent before the connection opens is
+   * buffered.
+   */
   connect(request: ApiRequest, hear: (frame: ConnectionFrame) => void): Connection {
     const { server } = this.#options
     const stream = this.#env.network.stream(server, this.#wrap(request), 'api.connect')
@@ -243,7 +259,8 @@ export class ApiClient {
   #wrap(request: ApiRequest): WireRequest {
     const { method, path, query, contentType, accept, body, bodyFault, impersonate } = request
     const userAgent = request.userAgent ?? this.#options.userAgent
-    // One literal: spreading costs more than all else here, and every request passes.
+    // One literal without spreads: a spread would cost more than the rest of this method, which
+    // runs for every request.
     return {
       request: {
         method,

@@ -4,80 +4,108 @@ import type { FlowControl } from './receive-buffer'
 import type { ApiResponse } from './request'
 
 /**
- * What a client says over a connection to a program: exec, attach or port-forward. Each character of
- * `bytes` is one byte. Channel 0 is the program's input; a port-forward has a channel for each of its
- * connections.
+ * A message from the client on an exec, attach or port-forward connection; client-go has
+ * `remotecommand` and `portforward` for these. Each character of `bytes` is one byte. Channel 0 is
+ * the program's stdin; a port-forward has one channel per forwarded connection.
  */
 export type ConnectionInput =
   | { readonly type: 'bytes'; readonly channel: number; readonly bytes: string }
-  /** Nothing more comes on this channel. */
+  /** The client has no more input for this channel. */
   | { readonly type: 'end'; readonly channel: number }
   | { readonly type: 'resize'; readonly columns: number; readonly rows: number }
-  /** A port-forward's new connection. */
+  /** Opens a new forwarded connection of a port-forward. */
   | { readonly type: 'dial'; readonly channel: number; readonly port: number }
-  /** How the text of an `edit` was saved; without one it was given up. */
+  /**
+   * The reply to an `edit` frame. `text` is the saved content, or undefined if the user cancelled.
+   */
   | { readonly type: 'edited'; readonly id: number; readonly text?: string }
-  /** The client is gone; nothing follows. */
+  /** The client disconnected. No more input follows. */
   | { readonly type: 'hangUp' }
 
-/** A file that a program has open for the person at its terminal. */
+/** A file that a program has opened for the user to edit. */
 export interface TextToEdit {
-  /** Of the terminal's own: counts from 1. */
+  /** Identifies the edit within its terminal; counts from 1. */
   readonly id: number
   readonly path: string
   readonly text: string
-  /** What was typed: `kubectl edit deployment web`. */
+  /** The command that opened the file, such as `kubectl edit deployment web`. */
   readonly command: string
-  /** Its name among the files that are shared with the page, if it is one. */
+  /**
+   * The file's name among the files that are shared with the page's editor. Undefined if it is not
+   * shared.
+   */
   readonly shared?: string
-  /** Where the cursor shall be; counts from 1. */
+  /** The line on which to put the cursor; counts from 1. */
   readonly line?: number
-  /** Why it could not be saved the last time. */
+  /** The error from the previous attempt to save the file. Undefined if there was none. */
   readonly problem?: string
 }
 
-/** What a command has done with one object of its files: the data behind the lines that it prints. */
+/**
+ * The result of a kubectl command for one object of its input files: the structured form of the
+ * line that it prints.
+ */
 export interface ObjectOutcome {
-  /** Which one of all that the command has read, from 0. */
+  /** The object's index among all objects that the command read; counts from 0. */
   readonly index: number
-  /** `deployment.apps/web`; missing when the command cannot say. */
+  /**
+   * The object's name as kubectl prints it: `deployment.apps/web`. Undefined if the command could
+   * not determine it.
+   */
   readonly name?: string
-  /** The object's in the API. */
+  /** The object's API path. */
   readonly path?: string
-  /** `created`, `configured`, `unchanged`, `deleted`; missing: it failed. */
+  /**
+   * The operation on the object: `created`, `configured`, `unchanged` or `deleted`. Undefined if it
+   * failed.
+   */
   readonly operation?: string
-  /** What the server had; missing when there was nothing, or the command did not look. */
+  /**
+   * The live object before the command. Undefined if it did not exist, or the command did not read
+   * it.
+   */
   readonly before?: KubeObject
-  /** What the server has now, or would have after a dry run. */
+  /** The live object after the command, or the object that a dry run would have stored. */
   readonly after?: KubeObject
-  /** The server's answer, or with a message alone what kubectl itself says. `code` 0: no answer came. */
+  /**
+   * The API server's error, or only a message if the error is kubectl's own. `code` is 0 if there
+   * was no response.
+   */
   readonly failure?: Partial<Status>
 }
 
-/** What it hears. Channels 1 and 2 of exec and attach are the program's output and its errors. */
+/**
+ * A message to the client on a connection. For exec and attach, channel 1 is stdout and channel 2
+ * is stderr.
+ */
 export type ConnectionFrame =
   | { readonly type: 'open' }
   | { readonly type: 'bytes'; readonly channel: number; readonly bytes: string }
-  /** Of a program beside the cluster that works through the objects of a file. */
+  /** Sent by kubectl on the workstation for each object of a file that it processes. */
   | { readonly type: 'outcome'; readonly outcome: ObjectOutcome }
-  /** Of a shell beside the cluster: each key is wanted as it is typed, or whole lines again. */
+  /**
+   * Sent by a workstation shell to switch the terminal between raw mode (each key) and line mode.
+   */
   | { readonly type: 'mode'; readonly isRaw: boolean }
-  /** Of a shell beside the cluster: a program there waits until somebody has edited a text. */
+  /** Sent by a workstation shell when a program waits for the user to edit a file. */
   | { readonly type: 'edit'; readonly edit: TextToEdit }
-  /** It waits no longer. */
+  /** The program no longer waits for the edit with this id. */
   | { readonly type: 'editOver'; readonly id: number }
-  /** One connection of a port-forward is over; `error` says why nobody answered. */
+  /** One forwarded connection of a port-forward has ended. `error` is the reason if it failed. */
   | { readonly type: 'end'; readonly channel: number; readonly error?: string }
   /**
-   * The last. Before `open` it is a refusal; after it, its body is the Status that tells how the
-   * program ended. `status` 0: the connection broke.
+   * The last frame. Before `open` it holds the server's rejection; afterwards its body is the
+   * Status with the program's result. `status` is 0 if the connection broke.
    */
   | { readonly type: 'done'; readonly response: ApiResponse }
 
 export interface Connection {
   send(input: ConnectionInput): void
-  /** Undefined for clients outside the simulation, whose speed must not change a run. */
+  /**
+   * Pauses or resumes the sender's output. Undefined for clients outside the simulation, whose
+   * speed must not affect a run.
+   */
   controlFlow?(message: FlowControl): void
-  /** Of a shell beside the cluster: whether it waits for what is typed next. */
+  /** Whether a workstation shell is waiting for input. Undefined for other connections. */
   isWaiting?(): boolean
 }

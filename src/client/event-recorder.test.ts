@@ -28,7 +28,7 @@ function begin() {
   return { api, say, warn }
 }
 
-/** `message ×count`, in the order of writing. */
+/** The stored events as `message ×count`, in the order of their last write. */
 function told(api: ApiFixture): string[] {
   return events(api).map(({ message, count }) => `${message} ×${count}`)
 }
@@ -42,7 +42,7 @@ function events(api: ApiFixture): readonly Event[] {
 }
 
 describe('event recorder', () => {
-  it('C18 counts equal events up in place', () => {
+  it('C18 increments the count of an existing Event for an equal event', () => {
     const { api, say } = begin()
     for (let i = 0; i < 3; i++) {
       say('ready', 'Pulled', web, 'spec.containers{a}')
@@ -63,7 +63,7 @@ describe('event recorder', () => {
     expect(between).toBe(14_000)
   })
 
-  it('C18 makes an event that has vanished anew, with its count', () => {
+  it('C18 recreates a deleted Event with its count', () => {
     const { api, say } = begin()
     say('ready')
     api.advance(seconds(1))
@@ -74,7 +74,7 @@ describe('event recorder', () => {
     expect(told(api)).toEqual(['ready ×2'])
   })
 
-  it('C19 combines the tenth message of a kind and those after it', () => {
+  it('C19 aggregates similar events from the tenth different message on', () => {
     const { api, say } = begin()
     for (let i = 1; i <= 12; i++) say(`try ${i}`)
     say('try 3')
@@ -91,7 +91,7 @@ describe('event recorder', () => {
     expect(told(api)).toContain('try 13 ×1')
   })
 
-  it('C20 writes 25 events of an object at once, then one in five minutes, and counts the rest', () => {
+  it('C20 writes a burst of 25 events per object, then one every five minutes, and counts the rest', () => {
     const { api, say } = begin()
     for (let i = 0; i < 40; i++) say('again')
     say('of another', 'Pulled', { ...web, metadata: { ...web.metadata, name: 'db', uid: 'db' } })
@@ -104,7 +104,7 @@ describe('event recorder', () => {
     expect(told(api)).toContain('again ×41')
   })
 
-  it('C20 keeps a budget for warnings that normal events cannot use up', () => {
+  it('C20 rate-limits warnings separately from normal events', () => {
     const { api, say, warn } = begin()
     for (let i = 0; i < 30; i++) say('pulled again')
     for (let i = 0; i < 30; i++) warn('crashed again')
@@ -112,7 +112,7 @@ describe('event recorder', () => {
     expect(told(api).sort()).toEqual(['crashed again ×25', 'pulled again ×25'])
   })
 
-  it('C18 C21 tells of an outage afterwards, in order and with the times of the happening', () => {
+  it('C18 C21 writes events after an outage, in order and with their original timestamps', () => {
     const { api, say } = begin()
     api.advance(seconds(1))
     const began = api.sim.epochMs + Math.floor(api.sim.now / seconds(1)) * 1000
@@ -130,7 +130,7 @@ describe('event recorder', () => {
     }
   })
 
-  it('C21 keeps 1 000 events waiting at most, and gives one up after 12 tries', () => {
+  it('C21 queues at most 1,000 events, and drops an event after 12 attempts', () => {
     const { api, say } = begin()
     const master = api.masters[0]
     api.sim.inject('test', () => master?.powerOff('abrupt'))

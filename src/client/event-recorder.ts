@@ -8,7 +8,7 @@ import { TokenBucket } from './rate-limit'
 import type { Result } from './request'
 import { isNotFound } from './result'
 
-/** What an event is about: any object, or at least its kind and name. */
+/** The object that an event is about. Only its kind and name are needed. */
 export interface EventSubject {
   readonly apiVersion?: string
   readonly kind?: string
@@ -28,66 +28,83 @@ interface Draft {
   readonly reason: string
   readonly message: string
   readonly fieldPath: string | undefined
-  /** When it happened, by the machine's wall clock. */
+  /** When the event occurred, by the machine's wall clock. */
   readonly at: Micros
 }
 
-/** An event that was told before: its name in the API and how often it came. */
+/** An event that was already recorded, with the name of its Event object and its count. */
 interface Seen {
   readonly fieldPath: string | undefined
-  /** The same for all combined ones. */
+  /**
+   * The event's message. All aggregated events have `combinedPrefix` here, so that they share one
+   * Event.
+   */
   readonly message: string
   readonly name: string
   readonly firstTimestamp: string
   count: number
 }
 
-/** Events of one object and type with the same reason. */
+/** The events of one object that have the same type and reason. */
 interface Similar {
   readonly reason: string
-  /** Those that stay apart, and when the last one came. */
+  /**
+   * The distinct messages that get their own Events. Cleared after `similarWindow` without an
+   * event.
+   */
   messages: readonly string[]
   last: Micros
   seen: readonly Seen[]
 }
 
-/** What was told of one object, normal events and warnings apart: neither takes the other's budget. */
+/**
+ * The events of one type for one object. Normal events and warnings have separate histories, so
+ * that neither uses up the other's rate limit.
+ */
 interface History {
   readonly bucket: TokenBucket
   /**
-   * Thousands are kept, nearly all with one or two entries. Lists grow by `concat`, which makes room for
-   * what is in them; engines leave room for 16 more where an entry is pushed or follows a spread.
+   * One entry per reason. There are thousands of histories, most with one or two entries, so these
+   * lists grow by `concat`, which allocates the exact size. After a `push` or a spread, JavaScript
+   * engines reserve 16 more slots.
    */
   similar: readonly Similar[]
 }
 
-/** Limits of client-go's EventCorrelator. */
+/** The defaults of client-go's `EventCorrelator`. */
 const spamBurst = 25
 const spamQps = seconds(1) / minutes(5)
 const similarMax = 10
 const similarWindow: Micros = minutes(10)
-/** Histories that are remembered, and how many events of one reason in each. */
+/** The maximum number of histories, and of logged events per reason in one history. */
 const rememberedMax = 4096
 const seenMax = 256
 const retriesMax = 12
 const retryDelay: Micros = seconds(10)
-/** Events that wait for the server; what comes while so many wait is lost. */
+/** The maximum number of events waiting to be written. Further events are dropped. */
 const queuedMax = 1000
 const combinedPrefix = '(combined from similar events): '
 const none: readonly never[] = []
 
 /**
- * Writes core/v1 Events as client-go's recorder does: in order, in the background, equal ones
- * counted up in place, similar ones combined from the tenth on, floods about one object held back.
+ * Writes core/v1 Events in order, in the background: client-go's `record.EventRecorder`. Equal
+ * events increment a count, similar events are aggregated from the tenth on, and a spam filter
+ * limits the writes per object.
  */
 export class EventRecorder {
   readonly #env: ProcessEnv
   readonly #client: ApiClient
   readonly #source: { readonly component: string; readonly host?: string }
   readonly #queue = new Channel<Draft>()
-  /** By type and object; the one that an event came for last is the last. */
+  /**
+   * An LRU cache of at most `historiesMax` histories, keyed by event type and object. The most
+   * recently used entry is last.
+   */
   readonly #histories = new Map<string, History>()
-  /** The last one of them: what happens to an object comes in a row. */
+  /**
+   * The most recently used history. Saves a lookup, because the events of one object tend to be
+   * consecutive.
+   */
   #latest:
     | { readonly uid: string | undefined; readonly type: EventType; readonly history: History }
     | undefined
@@ -121,7 +138,7 @@ export class EventRecorder {
       if (!history.bucket.tryTake()) continue
       for (let tries = 1; ; tries++) {
         const written = yield* this.#send(draft, seen)
-        // The server has it or will never take it.
+        // Retry only if there was no response: any response from the API server is final.
         if (written.ok || written.error.code !== 0 || tries === retriesMax) break
         const delay = tries === 1 ? this.#env.random.below(retryDelay) : retryDelay
         yield* wait(this.#env.clock.sleep(delay, 'events.retry'))
@@ -148,7 +165,10 @@ export class EventRecorder {
     return history
   }
 
-  /** Equal events are one; what is held back as spam counts too. */
+  /**
+   * Finds or creates the log entry of an event, and counts this occurrence. Events that the spam
+   * filter drops are counted too.
+   */
   #count(similar: Similar, draft: Draft, message: string): Seen {
     const { fieldPath, at } = draft
     for (const one of similar.seen) {
@@ -208,7 +228,10 @@ export class EventRecorder {
     }
   }
 
-  /** Nine messages of one kind, each within ten minutes of the last, stay apart; others become one. */
+  /**
+   * Aggregates similar events. The first nine distinct messages stay separate, and further ones
+   * become one combined event. Ten minutes without an event reset this.
+   */
   #combine(similar: Similar, draft: Draft): Draft {
     const { message } = draft
     const now = this.#env.clock.monotonic()
@@ -229,20 +252,29 @@ function similarOf(history: History, { reason }: Draft): Similar {
   return similar
 }
 
-/** The object's name and, as if from its clock, a number that no other event of it has. */
+/**
+ * A unique Event name: the object's name and a hexadecimal timestamp, as in client-go. The last
+ * four digits are random, so that simultaneous events get different names.
+ */
 export function eventName({ random }: ProcessEnv, { metadata }: EventSubject, at: Micros): string {
   const end = random.below(0x1_0000).toString(16).padStart(4, '0')
   return `${metadata.name}.${stampOf(at)}${end}`
 }
 
-/** The first 12 of the 16 digits of a time in nanoseconds, in halves: large numbers print slowly. */
+/**
+ * The first 12 of the 16 hexadecimal digits of a time in nanoseconds. Formatted in two halves,
+ * because formatting large numbers is slow.
+ */
 function stampOf(at: Micros): string {
   const digits = Math.floor((at * 1000) / 0x1_0000)
   const low = (digits % 0x100_0000).toString(16).padStart(6, '0')
   return Math.floor(digits / 0x100_0000).toString(16) + low
 }
 
-/** A uid says it all; what has none is told apart by its names. */
+/**
+ * Identifies an event's object by its UID, or by API version, kind, namespace and name if it has
+ * none.
+ */
 function subjectKey({ apiVersion, kind, metadata }: EventSubject): string {
   const { namespace = '', name, uid } = metadata
   return uid || `${apiVersion}/${kind}/${namespace}/${name}`

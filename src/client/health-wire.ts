@@ -1,4 +1,4 @@
-/** Where the components that serve no API of their own tell whether they live, at `/healthz`. */
+/** The ports on which the controller manager and the scheduler serve `/healthz`. */
 export const healthPorts = { 'controller-manager': 10_257, scheduler: 10_259 } as const
 
 export interface HealthAnswer {

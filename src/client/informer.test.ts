@@ -33,7 +33,7 @@ const expired = refusal(410, 'Expired')
 const open: WatchFrame = { type: 'open' }
 const events = (...told: readonly WatchEvent[]): WatchFrame => ({ type: 'events', events: told })
 const end = (response: ApiResponse): WatchFrame => ({ type: 'end', response })
-/** How a list comes on a stream. */
+/** A list as a streaming watch delivers it: an ADDED event per object, then a bookmark. */
 const initial = ({ items, metadata }: PodList): WatchFrame =>
   events(...items.map((object) => ({ type: 'ADDED' as const, object })), {
     type: 'BOOKMARK',
@@ -44,7 +44,7 @@ const added = (name: string, version: number): WatchEvent => ({
   object: pod(name, version),
 })
 
-/** An API server that says what the script says, and writes down what it was asked. */
+/** A fake API server that sends scripted responses and records the requests. */
 class ScriptedServer implements Process {
   readonly asked: string[] = []
   readonly times: Micros[] = []
@@ -93,7 +93,10 @@ class ScriptedServer implements Process {
   }
 }
 
-/** An informer against a scripted server, after a while. */
+/**
+ * Runs an informer against a scripted server for some virtual time, and returns the resulting
+ * state.
+ */
 function play(lists: readonly Answer[], watches: readonly Watching[], by: Micros = seconds(20)) {
   const sim = new Simulation({ seed: 1, epochMs: 0, latencyMicros: 500, freezes: true })
   let server: ScriptedServer | undefined
@@ -124,56 +127,56 @@ function play(lists: readonly Answer[], watches: readonly Watching[], by: Micros
 describe('informer', () => {
   it.each<[string, readonly Answer[], readonly Watching[], readonly string[], readonly string[]]>([
     [
-      'C7 lists, and hears on the same stream what changes',
+      'C7 lists, and receives changes on the same stream',
       [list(5, pod('a', 3))],
       [[open, events(added('b', 6))]],
       ['list 0'],
       ['a', 'b'],
     ],
     [
-      'C7 opens a broken watch again, without a list',
+      'C7 reopens a broken watch without a relist',
       [list(5)],
       [[open, events(added('b', 6)), 'break'], [open]],
       ['list 0', 'watch 6'],
       ['b'],
     ],
     [
-      'C7 opens a refused watch again',
+      'C7 reopens a rejected watch',
       [list(5)],
       [['break'], 'refuse', ['break']],
       ['list 0', 'watch 5', 'watch 5', 'watch 5'],
       [],
     ],
     [
-      'C6 C7 lists nothing older than it saw after a 410 in the stream',
+      'C6 C7 relists from the last resourceVersion after a 410 in the stream',
       [list(5, pod('a', 3)), list(8, pod('b', 6))],
       [[open, events(added('b', 6), { type: 'ERROR', object: expired.body })], [open]],
       ['list 0', 'list 6'],
       ['b'],
     ],
     [
-      'C6 C7 lists nothing older than it saw after a 410 in the answer',
+      'C6 C7 relists from the last resourceVersion after a 410 response',
       [list(5), list(8)],
       [[end(expired)], [open]],
       ['list 0', 'list 5'],
       [],
     ],
     [
-      'C6 lists the latest when the server has forgotten that version',
+      'C6 lists the latest state if the resourceVersion has expired',
       [list(5), expired, list(9, pod('a', 9))],
       [[end(expired)], [open]],
       ['list 0', 'list 5', 'list latest'],
       ['a'],
     ],
     [
-      'C6 lists the latest when the server has not come to that version',
+      'C6 lists the latest state if the resourceVersion is too large',
       [list(5), refusal(504, 'Timeout'), list(9)],
       [[end(expired)], [open]],
       ['list 0', 'list 5', 'list latest'],
       [],
     ],
     [
-      'C8 goes on at once after a watch that ended well and told something',
+      'C8 does not back off after a watch that delivered an event and ended normally',
       [list(5)],
       [[open, events(added('b', 6)), end(over)], [open]],
       ['list 0', 'watch 6'],
@@ -190,19 +193,22 @@ describe('informer', () => {
     ['lists', Array.from({ length: 9 }, () => refusal(500, 'InternalError')), []],
     ['watches', [list(5)], [[end(over)], ...Array.from({ length: 9 }, () => ['break'] as const)]],
     ['watches that end at once', [list(5)], Array.from({ length: 9 }, () => [open, end(over)])],
-  ])('C8 waits 800 ms, doubling to 30 s, plus up to as much again, between %s', (_, ...script) => {
-    const { times, asked } = play(...script, seconds(300))
-    const failing = times.filter((_, i) => asked[i] === asked.at(1))
-    const waits = failing.slice(1, 9).map((at, i) => at - (failing[i] as Micros))
-    waits.forEach((waited, i) => {
-      const base = Math.min(millis(800) * 2 ** i, seconds(30))
-      expect(waited).toBeGreaterThanOrEqual(base)
-      expect(waited).toBeLessThan(2 * base + millis(20))
-    })
-    expect(waits).toHaveLength(8)
-  })
+  ])(
+    'C8 backs off from 800 ms, doubling to 30 s, with up to 100 % jitter, between %s',
+    (_, ...script) => {
+      const { times, asked } = play(...script, seconds(300))
+      const failing = times.filter((_, i) => asked[i] === asked.at(1))
+      const waits = failing.slice(1, 9).map((at, i) => at - (failing[i] as Micros))
+      waits.forEach((waited, i) => {
+        const base = Math.min(millis(800) * 2 ** i, seconds(30))
+        expect(waited).toBeGreaterThanOrEqual(base)
+        expect(waited).toBeLessThan(2 * base + millis(20))
+      })
+      expect(waits).toHaveLength(8)
+    },
+  )
 
-  it('C8 waits longer and longer while lists succeed and watches expire', () => {
+  it('C8 keeps increasing the backoff while lists succeed and watches expire', () => {
     const rounds = 6
     const lists = Array.from({ length: rounds }, (_, i) => list(5 + i))
     const { times, asked } = play(lists, Array(rounds - 1).fill([end(expired)]), seconds(120))
@@ -212,14 +218,14 @@ describe('informer', () => {
     expect(last).toBeGreaterThanOrEqual(millis(800) * 2 ** (rounds - 2))
   })
 
-  it('C9 has synced after the first list, however late it came', () => {
+  it('C9 has synced after the first list, however late it arrives', () => {
     const early = play(['late'], [], seconds(29))
     expect(early.hasSynced.done).toBe(false)
     const later = play(['late'], [], seconds(35))
     expect(later.hasSynced.done).toBe(true)
   })
 
-  it('C6 knows the real server’s word for a version it has not come to', () => {
+  it('C6 recognizes the API server’s error for a resourceVersion that is too large', () => {
     const api = apiFixture()
     const listed = api.runTask(api.client.list(CONFIGMAPS, { resourceVersion: '1000000' }))
     expect(listed.ok ? undefined : isTooLarge(listed.error)).toBe(true)

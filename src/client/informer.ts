@@ -9,13 +9,18 @@ import { isExpired, isTooLarge, resultOf } from './result'
 
 const backoffFirst: Micros = millis(800)
 const backoffMax: Micros = seconds(30)
-/** A watch is asked for this long, and up to twice it, before it is renewed. */
+/**
+ * The minimum timeout of a watch. Each watch requests a random timeout between this and twice this.
+ */
 const watchTimeoutSeconds = 300
 
-/** A watch that ends well but sooner than this, with nothing told, counts as a failure. */
+/** A watch that ends normally within this time, without any event, counts as a failure. */
 const shortWatch: Micros = seconds(1)
 
-/** Keeps a reflector filled: lists, watches, and begins again after whatever breaks. */
+/**
+ * Keeps a store current: lists, watches, and retries with backoff after any failure. Corresponds to
+ * client-go's `SharedIndexInformer` and its reflector's `ListAndWatch`.
+ */
 export class Informer<T extends KubeObject> {
   readonly store = new Reflector<T>()
   readonly #env: ProcessEnv
@@ -35,7 +40,7 @@ export class Informer<T extends KubeObject> {
     this.store.addIndex('namespace', (object) => object.metadata.namespace ?? '')
   }
 
-  /** Resolves after the first list. */
+  /** Resolves once the first list is in the store. */
   get hasSynced(): Future<void> {
     return this.#hasSynced
   }
@@ -46,7 +51,7 @@ export class Informer<T extends KubeObject> {
     this.#env.spawn(this.#run())
   }
 
-  /** Tells nothing more, and cannot be started again. */
+  /** Stops the informer for good. Its handlers receive no more events. */
   stop(): void {
     this.#stopped = true
     this.#end?.()
@@ -67,7 +72,10 @@ export class Informer<T extends KubeObject> {
     }
   }
 
-  /** True when the next one may begin at once. A list is a watch that first tells what is there. */
+  /**
+   * Runs one list or watch. Returns true if the next can start without a backoff. A list is a watch
+   * with `sendInitialEvents`.
+   */
   *#watch({ type, resourceVersion }: ReflectorAction): Task<boolean> {
     const ended = new Future<ApiResponse>()
     const began = this.#env.clock.monotonic()
@@ -77,7 +85,10 @@ export class Informer<T extends KubeObject> {
       timeoutSeconds: watchTimeoutSeconds + this.#env.random.below(watchTimeoutSeconds),
       sendInitialEvents: type === 'list',
     }
-    /** What has come of a list so far. */
+    /**
+     * The objects of the initial list received so far. Undefined for a plain watch, and once the
+     * list is complete.
+     */
     let initial: T[] | undefined = type === 'list' ? [] : undefined
     const leave = (end: ApiResponse) => {
       handle.close()
@@ -111,7 +122,10 @@ export class Informer<T extends KubeObject> {
   }
 }
 
-/** The informers of one process, one per resource and filter, started together. */
+/**
+ * The informers of one process, one per resource and filter, started together: client-go's
+ * `SharedInformerFactory`.
+ */
 export class InformerSet {
   readonly #env: ProcessEnv
   readonly #client: ApiClient
@@ -137,7 +151,7 @@ export class InformerSet {
     for (const informer of this.#informers.values()) informer.start()
   }
 
-  /** Waits until every informer has seen its first list. */
+  /** Waits until every informer has received its first list. */
   *synced(): Task<void> {
     for (const informer of this.#informers.values()) yield* wait(informer.hasSynced)
   }

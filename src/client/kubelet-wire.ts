@@ -1,16 +1,19 @@
-/** Where a kubelet listens. */
+/** The port of the kubelet's API. */
 export const kubeletPort = 10_250
 
 /**
- * What an API server asks a kubelet, by a call or, to follow a log, by a stream. A POST opens a
- * connection to a program, on which both sides speak as `connection.ts` says.
+ * A request from the API server to a kubelet. It is a single call, or a stream when following a
+ * log. A POST opens a connection to a program, with the messages of `connection.ts`.
  */
 export interface KubeletRequest {
   readonly method: 'GET' | 'POST'
-  /** `/containerLogs/<namespace>/<pod>/<container>`, `/exec/…`, `/portForward/<namespace>/<pod>`. */
+  /**
+   * The kubelet API path: `/containerLogs/<namespace>/<pod>/<container>`, `/exec/…` or
+   * `/portForward/<namespace>/<pod>`.
+   */
   readonly path: string
   readonly query: { readonly [name: string]: string }
-  /** Of exec. */
+  /** The command and arguments of an exec request. */
   readonly command?: readonly string[]
 }
 
@@ -19,7 +22,7 @@ export interface KubeletResponse {
   readonly body: string
 }
 
-/** What comes back on a stream; `end` is the last. */
+/** A frame that the kubelet sends on a log stream. `end` is the last frame. */
 export type KubeletFrame =
   | { readonly type: 'text'; readonly text: string }
   | ({ readonly type: 'end' } & KubeletResponse)

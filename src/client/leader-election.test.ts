@@ -11,12 +11,12 @@ import { LeaderElection } from './leader-election'
 
 const where = { namespace: 'kube-system', name: 'test' }
 
-/** Stands for leader, and again after every loss. */
+/** A process that runs for leader, and runs again whenever it loses the lease. */
 class Candidate implements Process {
   readonly #env: ProcessEnv
   readonly #client: ApiClient
   #election: LeaderElection
-  /** When it began and stopped leading, in turn. */
+  /** The times at which this candidate started and stopped leading, alternating. */
   readonly turns: Micros[] = []
 
   constructor(env: ProcessEnv, server: string) {
@@ -52,7 +52,10 @@ class Candidate implements Process {
   }
 }
 
-/** Candidates `a` and `b` on machines of their own, each asking the server of a third. */
+/**
+ * A cluster of three masters, and a function that starts a candidate on a machine. All candidates
+ * use the first master's API server.
+ */
 function contest(seed = 1) {
   const api = apiFixture({ masters: 3, seed })
   const candidates = new Map<string, Candidate>()
@@ -82,7 +85,7 @@ function leaseOf(api: ApiFixture): Lease {
 }
 
 describe('leader election', () => {
-  it('C15 C17 a stand-by takes over once the lease has not changed for its duration', () => {
+  it('C15 C17 a standby takes over once the lease has not changed for its duration', () => {
     const { api, stand } = contest()
     const first = stand('a', 'client')
     api.until(() => first.leading)
@@ -106,7 +109,7 @@ describe('leader election', () => {
 
   it.each([
     ['C15 respects the duration that the holder wrote', { leaseDurationSeconds: 40 }, 40, 45],
-    ['C15 ignores how old the lease says it is', { leaseDurationSeconds: 15 }, 15, 20],
+    ['C15 ignores the timestamps in the lease', { leaseDurationSeconds: 15 }, 15, 20],
     ['C15 takes a lease without a holder at once', { holderIdentity: '' }, 0, 1],
     ['C15 takes its own lease at once', { holderIdentity: 'b' }, 0, 1],
   ])('%s', (_, spec, atLeast, below) => {
@@ -122,7 +125,7 @@ describe('leader election', () => {
     expect(api.sim.now - began).toBeLessThan(seconds(below))
   })
 
-  it('C16 a leader whose renewal hangs stops before another may lead', () => {
+  it('C16 a leader whose renewal hangs stops before another candidate can lead', () => {
     const { api, stand } = contest()
     const first = stand('a', 'client')
     api.until(() => first.leading)
@@ -138,7 +141,7 @@ describe('leader election', () => {
     expect(second.turns[0]).toBeGreaterThan(stoppedAt)
   })
 
-  it('C16 a renewal that is refused once does not end leadership', () => {
+  it('C16 one rejected renewal does not end leadership', () => {
     const { api, stand } = contest()
     const first = stand('a', 'client')
     api.until(() => first.leading)
@@ -149,7 +152,7 @@ describe('leader election', () => {
     expect(leaseOf(api)).toMatchObject({ metadata: patch.metadata, spec: { leaseTransitions: 0 } })
   })
 
-  it('C16 an acquisition that is answered too late does not count', () => {
+  it('C16 an acquisition whose response arrives too late does not count', () => {
     const { api, stand } = contest()
     const [client, server] = [api.sim.machine('client'), api.sim.machine('master-1')]
     const [from, to] = [server as Machine, client as Machine]
@@ -161,30 +164,33 @@ describe('leader election', () => {
     api.until(() => slow.leading)
   })
 
-  it.each([1, 2, 3])('C16 never has two leaders, whatever is cut or slow (seed %i)', (seed) => {
-    const { api, candidates, stand } = contest(seed)
-    const random = randomStream(seed, 'faults')
-    const places = { a: 'client', b: 'master-3', c: 'master-2' }
-    for (const [name, machine] of Object.entries(places)) stand(name, machine)
-    for (let round = 0; round < 40; round++) {
-      const machine = Object.values(places)[random.below(3)] as string
-      const [from, to] = random.chance(500) ? [machine, 'master-1'] : ['master-1', machine]
-      const kinds = [{ cut: true }, { extraLatencyMicros: seconds(random.below(8)) }, undefined]
-      const fault = kinds[random.below(3)]
-      api.sim.wires.setFault(
-        api.sim.machine(from) as Machine,
-        api.sim.machine(to) as Machine,
-        fault,
-      )
-      const until = api.sim.now + seconds(1 + random.below(20))
-      while (api.sim.now < until) {
-        api.advance(millis(100))
-        expect([...candidates.values()].filter(({ leading }) => leading).length).toBeLessThan(2)
+  it.each([1, 2, 3])(
+    'C16 never has two leaders under random partitions and latency (seed %i)',
+    (seed) => {
+      const { api, candidates, stand } = contest(seed)
+      const random = randomStream(seed, 'faults')
+      const places = { a: 'client', b: 'master-3', c: 'master-2' }
+      for (const [name, machine] of Object.entries(places)) stand(name, machine)
+      for (let round = 0; round < 40; round++) {
+        const machine = Object.values(places)[random.below(3)] as string
+        const [from, to] = random.chance(500) ? [machine, 'master-1'] : ['master-1', machine]
+        const kinds = [{ cut: true }, { extraLatencyMicros: seconds(random.below(8)) }, undefined]
+        const fault = kinds[random.below(3)]
+        api.sim.wires.setFault(
+          api.sim.machine(from) as Machine,
+          api.sim.machine(to) as Machine,
+          fault,
+        )
+        const until = api.sim.now + seconds(1 + random.below(20))
+        while (api.sim.now < until) {
+          api.advance(millis(100))
+          expect([...candidates.values()].filter(({ leading }) => leading).length).toBeLessThan(2)
+        }
       }
-    }
-    for (const machine of Object.values(places)) cut(api, machine, 'master-1', false)
-    api.until(() => [...candidates.values()].some(({ leading }) => leading))
-    const turns = [...candidates.values()].map((candidate) => candidate.turns.length)
-    expect(turns.reduce((sum, n) => sum + n)).toBeGreaterThan(2)
-  })
+      for (const machine of Object.values(places)) cut(api, machine, 'master-1', false)
+      api.until(() => [...candidates.values()].some(({ leading }) => leading))
+      const turns = [...candidates.values()].map((candidate) => candidate.turns.length)
+      expect(turns.reduce((sum, n) => sum + n)).toBeGreaterThan(2)
+    },
+  )
 })

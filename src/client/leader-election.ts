@@ -12,21 +12,21 @@ import { isNotFound } from './result'
 export interface ElectionOptions {
   readonly namespace: string
   readonly name: string
-  /** Who stands: unique among the candidates. */
+  /** This candidate's `holderIdentity`. Must be unique among the candidates. */
   readonly identity: string
   readonly leaseDuration?: Micros
   readonly renewDeadline?: Micros
   readonly retryPeriod?: Micros
   readonly recorder?: EventRecorder | undefined
   readonly onStartedLeading: () => void
-  /** The lease was lost: whoever acted as leader must stop at once. */
+  /** Called when the lease is lost. The component must stop acting as the leader immediately. */
   readonly onStoppedLeading: () => void
 }
 
 /**
- * Client-go's leader election by Lease: a candidate takes a lease that its holder has not renewed
- * for the duration it wrote there, by the candidate's own clock, renews every `retryPeriod`, and
- * gives up leading when it could not renew within `renewDeadline`.
+ * Leader election with a Lease: client-go's `LeaderElector`. A candidate acquires the Lease once it
+ * has not changed for its `leaseDurationSeconds`, by the candidate's own clock. The leader renews
+ * it every `retryPeriod`, and stops leading if no renewal succeeds within `renewDeadline`.
  */
 export class LeaderElection {
   readonly #env: ProcessEnv
@@ -52,7 +52,7 @@ export class LeaderElection {
     return this.#leading
   }
 
-  /** The holder as last seen; '' before anything was. */
+  /** The last observed holder of the Lease. Empty until a Lease has been observed. */
   get holder(): string {
     return this.#observed?.spec.holderIdentity ?? ''
   }
@@ -61,7 +61,7 @@ export class LeaderElection {
     this.#env.spawn(this.#run())
   }
 
-  /** What a look at the candidate's process tells. */
+  /** The state of the election, shown when the candidate's process is inspected. */
   inspect(): { leading: boolean; identity: string; holder: string } {
     return { leading: this.#leading, identity: this.#options.identity, holder: this.holder }
   }
@@ -80,7 +80,10 @@ export class LeaderElection {
     this.#options.onStoppedLeading()
   }
 
-  /** Tries until it holds the lease; returns when it asked for it: others count from then on. */
+  /**
+   * Retries until this candidate holds the lease. Returns the time at which the successful attempt
+   * started, the earliest from which other candidates can count the lease duration.
+   */
   *#acquire(): Task<Micros> {
     const { clock, random } = this.#env
     for (;;) {
@@ -92,7 +95,10 @@ export class LeaderElection {
     }
   }
 
-  /** One try that is given up at the deadline, answered or not: others may lead from then on. */
+  /**
+   * Makes one renewal attempt, and abandons it at the deadline even without a response, so that
+   * this leader stops before another can start.
+   */
   *#renewBy(deadline: Micros): Task<boolean> {
     const { clock } = this.#env
     const left = deadline - clock.monotonic()
@@ -145,6 +151,7 @@ export class LeaderElection {
     return this.#see(yield* this.#update(found.value))
   }
 
+  /** Records the Lease that a successful write returned. Returns whether the write succeeded. */
   #see(written: Result<Lease>): boolean {
     if (written.ok) this.#observe(written.value)
     return written.ok
@@ -191,8 +198,8 @@ export class LeaderElection {
 }
 
 /**
- * The election of a control plane's component: for the lease of its name in kube-system. The holder
- * runs `lead`, and ends with exit code 1 when it loses the lease.
+ * The leader election of a control plane component, on the Lease of its name in kube-system. The
+ * winner runs `lead`, and exits with code 1 if it loses the lease.
  */
 export function componentElection(
   env: ProcessEnv,
@@ -209,7 +216,7 @@ export function componentElection(
   })
 }
 
-/** How a candidate calls itself: its machine and a random (version 4) UUID. */
+/** A candidate's `holderIdentity`: the name of its machine and a random (version 4) UUID. */
 export function candidateIdentity({ self, random }: ProcessEnv): string {
   const hex = (digits: number) => random.next32().toString(16).padStart(8, '0').slice(0, digits)
   const variant = '89ab'[random.below(4)]

@@ -1,7 +1,10 @@
 import type { Future } from '../sim/task'
 import type { Micros } from '../sim/time'
 
-/** The name under which a machine's kernel offers HTTP through the pod network. */
+/**
+ * The name under which a process finds its machine's `MachineHttp`, which sends HTTP requests
+ * through the pod network.
+ */
 export const machineHttpName = 'kernel-network'
 
 type Headers = { readonly [name: string]: string }
@@ -15,8 +18,8 @@ export interface MachineHttpAnswer {
 
 export interface MachineHttp {
   /**
-   * A request of the machine itself; each character of a body is a byte. Status 0: no answer, and
-   * `error` says why.
+   * Sends an HTTP request from the machine itself. Each character of a body is one byte. If there
+   * is no response, the status is 0 and `error` has the reason.
    */
   ask(
     from: 'node',
@@ -27,7 +30,7 @@ export interface MachineHttp {
         readonly path: string
         readonly headers: Headers
         readonly body: string
-        /** The name asked for, where it is asked over TLS. */
+        /** The TLS server name (SNI). Undefined for plain HTTP. */
         readonly tls?: string
       }
     },

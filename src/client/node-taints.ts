@@ -13,7 +13,10 @@ export function hasTaint(node: Node, taint: Taint): boolean {
   return (node.spec.taints ?? []).some((other) => sameTaint(other, taint))
 }
 
-/** A node's taints with some added (a present one stays as it is) and some gone. */
+/**
+ * A node's taints after adding and removing some. A taint that is already present stays unchanged.
+ * Returns the same list if nothing changes.
+ */
 export function withTaints(
   taints: readonly Taint[] | undefined,
   add: readonly Taint[],
@@ -26,7 +29,11 @@ export function withTaints(
     : [...kept, ...fresh]
 }
 
-/** Changes a node's taints under optimistic locking; begins with what the cache holds. */
+/**
+ * Adds and removes a node's taints, like the node controller's `SwapNodeControllerTaint`. Starts
+ * from the cached Node, and refetches it after a conflict. Undefined on success, or if the Node is
+ * deleted.
+ */
 export function* swapTaints(
   client: ApiClient,
   cached: Node,

@@ -1,18 +1,24 @@
 import type { Clock } from '../sim/process'
 import type { Micros } from '../sim/time'
 
-/** Requests a second, and how many at once after a rest; without limit when `qps` is below zero. */
+/**
+ * A client's rate limit: requests per second, and the burst allowed after an idle period. A
+ * negative `qps` disables the limit.
+ */
 export interface ClientLimit {
   readonly qps: number
   readonly burst: number
 }
 
-/** Client-go's request limiter: `qps` tokens a second, at most `burst` saved. */
+/**
+ * A token bucket that gains `qps` tokens a second and holds at most `burst`: client-go's
+ * `NewTokenBucketRateLimiter`.
+ */
 export class TokenBucket {
   readonly #clock: Clock
   readonly #interval: Micros
   readonly #burst: number
-  /** When the bucket would be full, had nothing been taken since. */
+  /** The time at which the bucket will be full again if no more tokens are taken. */
   #fullAt: Micros = 0
 
   constructor(clock: Clock, qps: number, burst: number) {
@@ -21,14 +27,14 @@ export class TokenBucket {
     this.#burst = burst
   }
 
-  /** Takes a token; returns how long to wait before using it. */
+  /** Takes a token, even a future one. Returns how long the caller must wait before using it. */
   reserve(): Micros {
     const now = this.#clock.monotonic()
     this.#fullAt = Math.max(this.#fullAt, now) + this.#interval
     return Math.max(0, this.#fullAt - now - this.#burst * this.#interval)
   }
 
-  /** Takes a token only if there is one now. */
+  /** Takes a token if one is available now. Returns false otherwise. */
   tryTake(): boolean {
     const now = this.#clock.monotonic()
     const fullAt = Math.max(this.#fullAt, now) + this.#interval

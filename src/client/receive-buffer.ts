@@ -1,11 +1,14 @@
 import { Future } from '../sim/task'
 
-/** A buffer is full from this size on. */
+/** The size at which a receive buffer becomes full. */
 const bufferBytesMax = 2 ** 20
 /** The size counted for a message besides its payload, so that tiny messages fill a buffer too. */
 const messageOverheadBytes = 64
 
-/** Asks the sender of a stream to stop writing output, or to continue. TCP's receive window. */
+/**
+ * Requests that the sender of a stream pause or resume its output. Plays the role of TCP's receive
+ * window.
+ */
 export interface FlowControl {
   readonly type: 'pause' | 'resume'
 }
@@ -46,7 +49,10 @@ export class ReceiveBuffer<T> {
     this.#onFlowControl({ type: 'pause' })
   }
 
-  /** The oldest message. Only one receive may be pending at a time. */
+  /**
+   * Resolves with the oldest message in the buffer, or with the next to arrive. Only one receive
+   * may be pending at a time.
+   */
   receive(): Future<T> {
     const received = new Future<T>()
     const oldest = this.#queue.shift()

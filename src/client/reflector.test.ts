@@ -20,7 +20,10 @@ const thing = ({ name, version, uid = name, colour = '' }: ThingSpec): Thing => 
   colour,
 })
 
-/** Folds what a handler is told, and complains when the story makes no sense. */
+/**
+ * A handler that rebuilds the store from its notifications, and fails the test if they are
+ * inconsistent.
+ */
 class Listener {
   readonly objects = new Map<string, Thing>()
   readonly story: string[] = []
@@ -76,7 +79,10 @@ function begin() {
   return { reflector, listener: new Listener(reflector) }
 }
 
-/** What happens to a collection on the server; the reflector hears of it, or lists after a gap. */
+/**
+ * A step of the property test: a change on the server, a bookmark, the loss of the watch, or a
+ * relist.
+ */
 type Happening =
   | { readonly type: 'put'; readonly name: string; readonly colour: string }
   | { readonly type: 'delete' | 'recreate'; readonly name: string }
@@ -90,7 +96,7 @@ const happening: fc.Arbitrary<Happening> = fc.oneof(
   fc.record({ type: fc.constantFrom('bookmark' as const, 'lose' as const, 'list' as const) }),
 )
 
-/** The server's side of the story. */
+/** A model of the collection on the server, which produces the watch events for each step. */
 class Collection {
   readonly objects = new Map<string, Thing>()
   version = 1
@@ -123,7 +129,7 @@ class Collection {
 }
 
 describe('reflector', () => {
-  it('C2 C4 C5 C6 tells a consistent story of any run of lists, events and gaps', () => {
+  it('C2 C4 C5 C6 notifies handlers consistently for any sequence of lists, events and gaps', () => {
     fc.assert(
       fc.property(fc.array(happening, { maxLength: 40 }), (happenings) => {
         const { reflector, listener } = begin()
@@ -156,7 +162,7 @@ describe('reflector', () => {
     )
   })
 
-  it('C3 tells nothing of a list that shows nothing new', () => {
+  it('C3 does not notify handlers of a relist without changes', () => {
     const { reflector, listener } = begin()
     reflector.listed([thing({ name: 'a', version: 5 })], '9')
     reflector.listed([thing({ name: 'a', version: 5 })], '12')
@@ -170,14 +176,14 @@ describe('reflector', () => {
       'in an event',
       (r: Reflector<Thing>, object: Thing) => void r.observe({ type: 'MODIFIED', object }),
     ],
-  ])('C4 tells another uid %s as a deletion and an addition', (_, show) => {
+  ])('C4 delivers a changed uid %s as a delete and an add', (_, show) => {
     const { reflector, listener } = begin()
     reflector.listed([thing({ name: 'a', uid: 'first', version: 3 })], '3')
     show(reflector, thing({ name: 'a', uid: 'second', version: 9 }))
     expect(listener.story).toEqual(['add first@3', 'delete first@3', 'add second@9'])
   })
 
-  it('C2 tells the last state of what was deleted', () => {
+  it('C2 delivers the final state of a deleted object', () => {
     const { reflector, listener } = begin()
     reflector.listed([thing({ name: 'a', version: 3 })], '3')
     reflector.observe({ type: 'DELETED', object: thing({ name: 'a', version: 4 }) })
@@ -186,7 +192,7 @@ describe('reflector', () => {
     expect(reflector.resourceVersion).toBe('5')
   })
 
-  it('C5 fills an index that comes late', () => {
+  it('C5 fills an index that is added late', () => {
     const reflector = new Reflector<Thing>()
     reflector.listed([thing({ name: 'a', version: 1, colour: 'red' })], '1')
     reflector.addIndex('colour', ({ colour }) => colour)
@@ -195,7 +201,7 @@ describe('reflector', () => {
     expect(reflector.byIndex('no such index', 'red')).toEqual([])
   })
 
-  it('C6 lists any state first, then nothing older than it saw, then the latest', () => {
+  it('C6 lists any state first, then from the last resourceVersion seen, then the latest state', () => {
     const { reflector } = begin()
     expect(reflector.next()).toEqual({ type: 'list', resourceVersion: '0' })
     reflector.listed([], '3')

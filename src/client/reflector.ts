@@ -1,6 +1,7 @@
 import { type KubeObject, keyOf } from '../api/object'
 import type { WatchEvent } from './request'
 
+/** Receives the changes to a store: client-go's `ResourceEventHandler`. */
 export interface ChangeHandler<T> {
   onAdd?(object: T): void
   onUpdate?(object: T, old: T): void
@@ -8,17 +9,19 @@ export interface ChangeHandler<T> {
 }
 
 /**
- * What the driver must do next. A list is asked for what is not older than `resourceVersion`: any
- * state (`0`) at first, the last one seen later, the latest ('') when the server lacks that.
+ * The request that a reflector's caller must make next. A list requests a state not older than
+ * `resourceVersion`: `0` (any state) at first, the last version seen on a relist, and the empty
+ * string (the latest state) if the server lacks that version.
  */
 export type ReflectorAction =
   | { readonly type: 'list'; readonly resourceVersion: string }
   | { readonly type: 'watch'; readonly resourceVersion: string }
 
 /**
- * The state of a list-and-watch without any I/O: the same for a process of the simulation and for
- * the page. Feed it lists and watch events; it keeps the objects and tells handlers what changed.
- * Another object of the same name is told as a deletion and an addition. SPEC.md has the rules.
+ * The state of a list-and-watch, without I/O: client-go's `Reflector` and `Indexer` in one. The
+ * caller feeds it lists and watch events; it stores the objects and notifies handlers of changes.
+ * An object with the same name and another UID is delivered as a delete and an add. SPEC.md has the
+ * rules.
  */
 export class Reflector<T extends KubeObject> {
   readonly #objects = new Map<string, T>()
@@ -45,12 +48,15 @@ export class Reflector<T extends KubeObject> {
     return this.#objects.get(key)
   }
 
-  /** In the order of their first arrival. */
+  /** The stored objects, in the order in which they were added. */
   values(): IterableIterator<T> {
     return this.#objects.values()
   }
 
-  /** Each object stands under one value. Costs nothing until it is first asked. */
+  /**
+   * Adds an index in which each object has exactly one value. The index is built lazily, on its
+   * first query.
+   */
   addIndex(name: string, of: (object: T) => string): void {
     if (!this.#index(name)) this.#indexes.push(new ObjectIndex(name, of))
   }
@@ -68,7 +74,7 @@ export class Reflector<T extends KubeObject> {
     return undefined
   }
 
-  /** A handler added late is told of everything that is there. */
+  /** Adds a handler, and immediately calls its `onAdd` for every stored object. */
   addHandler(handler: ChangeHandler<T>): void {
     this.#handlers.push(handler)
     for (const object of this.#objects.values()) handler.onAdd?.(object)
@@ -79,6 +85,10 @@ export class Reflector<T extends KubeObject> {
     return { type: 'watch', resourceVersion: this.#resourceVersion }
   }
 
+  /**
+   * Replaces the stored objects with the result of a list, and notifies handlers of the
+   * differences.
+   */
   listed(items: readonly T[], resourceVersion: string): void {
     const gone = new Set(this.#objects.keys())
     for (const item of items) {
@@ -91,19 +101,28 @@ export class Reflector<T extends KubeObject> {
     this.#synced = true
   }
 
-  /** The watch cannot go on from here: the next action is a list, of nothing older than was seen. */
+  /**
+   * Marks the watch as expired. The next action is a list, not older than the last resourceVersion
+   * seen.
+   */
   expire(): void {
     this.#listing = true
     if (this.#synced) this.#listFrom = this.#resourceVersion
   }
 
-  /** The server cannot list from there, or not yet: the next list takes the latest state. */
+  /**
+   * Makes the next list request the latest state. Call this if the server rejected the
+   * resourceVersion as expired or too large.
+   */
   listLatest(): void {
     this.#listing = true
     this.#listFrom = ''
   }
 
-  /** False when the event says that the watch's place in history is lost. */
+  /**
+   * Applies a watch event to the store. Returns false for an ERROR event, after which a relist is
+   * required.
+   */
   observe(event: WatchEvent<T>): boolean {
     if (event.type === 'ERROR') {
       this.expire()
@@ -144,11 +163,11 @@ export class Reflector<T extends KubeObject> {
   }
 }
 
-/** The keys of objects by a value that each of them has. */
+/** An index from a value to the keys of the objects that have that value. */
 class ObjectIndex<T> {
   readonly name: string
   readonly #of: (object: T) => string
-  /** Missing until somebody asks. */
+  /** The object keys by indexed value. Undefined until the first query. */
   #keys: Map<string, Set<string>> | undefined
 
   constructor(name: string, of: (object: T) => string) {
