@@ -1,53 +1,77 @@
 import type { Status } from '../api/generated/meta-v1'
 
-/** One HTTP request to a Kubernetes API server, as a value. */
+/** One HTTP request to a Kubernetes API server, as plain data. */
 export interface ApiRequest {
-  /** The last two only through a proxy subresource. */
+  /** The HTTP method. HEAD and OPTIONS occur only on proxy subresources. */
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE' | 'HEAD' | 'OPTIONS'
-  /** Absolute path without the query: `/api/v1/namespaces/default/pods/web`. */
+  /** The absolute path, without the query: `/api/v1/namespaces/default/pods/web`. */
   readonly path: string
-  /** Decoded query parameters. `watch: 'true'` makes a GET of a collection a watch. */
+  /** The decoded query parameters. `watch: 'true'` turns a GET of a collection into a watch. */
   readonly query?: { readonly [name: string]: string }
-  /** Of exec: the words of its `command`, the one parameter that is there several times. */
+  /** The values of exec's `command` parameter, the only query parameter that can repeat. */
   readonly command?: readonly string[]
-  /** `application/json` unless given; patches name their type here. */
+  /**
+   * The body's content type; defaults to `application/json`. For a patch, this selects the patch
+   * type.
+   */
   readonly contentType?: string
-  /** Accept header, for Table answers: `application/json;as=Table;v=v1;g=meta.k8s.io`. */
+  /** The Accept header. `application/json;as=Table;v=v1;g=meta.k8s.io` requests a Table. */
   readonly accept?: string
-  /** A frozen object by reference, or the raw text that came over real HTTP; bytes for a proxy. */
+  /**
+   * The request body: a frozen object passed by reference, or the raw string from a real HTTP
+   * request. A proxy request has a binary string.
+   */
   readonly body?: unknown
-  /** Why the body that came over real HTTP cannot be decoded: the server's own words for its 400. */
+  /**
+   * The error from decoding the body of a real HTTP request. The API server responds with a 400
+   * that has this message.
+   */
   readonly bodyFault?: string
   readonly userAgent?: string
-  /** Of `Authorization: Bearer …`: outweighs what the connection proves. */
+  /**
+   * The bearer token from the Authorization header. Takes precedence over the connection's
+   * identity.
+   */
   readonly token?: string
-  /** `Impersonate-User` and `-Group`. */
+  /** The `Impersonate-User` and `Impersonate-Group` headers. */
   readonly impersonate?: { readonly user: string; readonly groups?: readonly string[] }
 }
 
-/** `status` 0 means that no answer came: refused, reset or timed out; `body.message` says which. */
+/**
+ * An API server's response. `status` is 0 if there was none; `body.message` then has the cause,
+ * such as a refused connection, a reset or a timeout.
+ */
 export interface ApiResponse<T = unknown> {
   readonly status: number
   readonly body: T | Status
   readonly headers?: { readonly [name: string]: string }
 }
 
-/** Who is asking, as the connection's client certificate or token proves. */
+/**
+ * The user and groups that a client certificate or a token authenticates: the API server's
+ * `user.Info`.
+ */
 export interface Identity {
   readonly user: string
   readonly groups: readonly string[]
 }
 
-/** One line of a watch stream. `ERROR` carries a Status and ends the stream. */
+/** One event of a watch stream. An `ERROR` event carries a Status and ends the stream. */
 export interface WatchEvent<T = unknown> {
   readonly type: 'ADDED' | 'MODIFIED' | 'DELETED' | 'BOOKMARK' | 'ERROR'
   readonly object: T
 }
 
-/** Expected failures are values. `code` 0: no answer came; the request may or may not have acted. */
+/**
+ * A failed request, returned as a value instead of thrown. `code` is 0 if there was no response, in
+ * which case the request may still have taken effect.
+ */
 export interface ApiError {
   readonly code: number
-  /** Kubernetes' machine word: NotFound, Conflict, AlreadyExists, Expired, Invalid … */
+  /**
+   * The machine-readable `metav1.StatusReason`, such as NotFound, Conflict, AlreadyExists, Expired
+   * or Invalid.
+   */
   readonly reason: string
   readonly message: string
   readonly status?: Status

@@ -15,14 +15,17 @@ describe('results', () => {
       'Timeout',
     ],
     ['closed', 'unexpected EOF', 'ServiceUnavailable'],
-  ] as const)('C1 no answer (%s) is code 0, in the words of Go', (failure, text, reason) => {
-    const body = failureOf(request, '10.0.0.1:6443', failure)
-    const result = resultOf({ status: 0, body })
-    const error = { code: 0, reason, message: url + text, status: body }
-    expect(result).toEqual({ ok: false, error })
-  })
+  ] as const)(
+    'C1 a request without a response (%s) has code 0 and the message of Go’s HTTP client',
+    (failure, text, reason) => {
+      const body = failureOf(request, '10.0.0.1:6443', failure)
+      const result = resultOf({ status: 0, body })
+      const error = { code: 0, reason, message: url + text, status: body }
+      expect(result).toEqual({ ok: false, error })
+    },
+  )
 
-  it('C1 the server’s word is kept', () => {
+  it('C1 a response keeps the server’s code, reason and message', () => {
     const body = { reason: 'NotFound', message: 'nodes "worker-1" not found', code: 404 }
     const { reason, message } = body
     const error = { code: 404, reason, message, status: body }

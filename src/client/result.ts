@@ -1,3 +1,5 @@
+// Converts responses to results, and classifies errors like the `IsNotFound` family in
+// apimachinery's `api/errors`.
 import type { Status } from '../api/generated/meta-v1'
 import type { CallFailure } from '../sim/network'
 import type { ApiError, ApiRequest, ApiResponse, Result } from './request'
@@ -10,7 +12,7 @@ const failureTexts: Record<CallFailure | 'closed', string> = {
   closed: 'unexpected EOF',
 }
 
-/** The body of an answer that never came, in the words of Go's HTTP client. */
+/** The Status for a request that got no response, with the error message of Go's HTTP client. */
 export function failureOf(
   request: ApiRequest,
   server: string,
@@ -47,8 +49,11 @@ export const isNotFound = (error: ApiError): boolean => error.reason === 'NotFou
 export const isConflict = (error: ApiError): boolean => error.reason === 'Conflict'
 export const isAlreadyExists = (error: ApiError): boolean => error.reason === 'AlreadyExists'
 export const isInvalid = (error: ApiError): boolean => error.reason === 'Invalid'
-/** The server has not come to the resource version asked for: `Too large resource version`. */
+/**
+ * Whether the server has not yet reached the requested resourceVersion (`Too large resource
+ * version`). Any 504 counts.
+ */
 export const isTooLarge = (error: ApiError): boolean => error.code === 504
-/** The resource version asked for is no longer in the server's history. */
+/** Whether the requested resourceVersion is no longer in the server's history. */
 export const isExpired = (error: ApiError): boolean =>
   error.reason === 'Expired' || error.reason === 'Gone'

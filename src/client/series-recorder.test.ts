@@ -27,7 +27,7 @@ function begin() {
   return { api, say, told }
 }
 
-it('C22 tells what happened, when, and who says so', () => {
+it('C22 records the event with its time and its reporting controller', () => {
   const { api, say, told } = begin()
   say()
   api.advance(seconds(1))
@@ -44,7 +44,7 @@ it('C22 tells what happened, when, and who says so', () => {
   })
 })
 
-it('C22 makes a series of what is told again of the same version, and writes it now and then', () => {
+it('C22 records repeats for the same object version as a series, and writes its count periodically', () => {
   const { api, say, told } = begin()
   const counts = () => told().map(({ series }) => series?.count ?? 1)
   for (let i = 0; i < 4; i++) {
@@ -61,7 +61,7 @@ it('C22 makes a series of what is told again of the same version, and writes it 
   expect(counts().sort()).toEqual([1, 1, 4])
 })
 
-it('C22 tries again until a server has it', () => {
+it('C22 retries until an API server accepts the event', () => {
   const { api, say, told } = begin()
   api.sim.inject('test', () => api.masters[0]?.powerOff('abrupt'))
   say()

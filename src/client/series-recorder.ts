@@ -9,31 +9,35 @@ import { isNotFound } from './result'
 
 export interface Told {
   readonly regarding: EventSubject
-  /** Another object that has to do with it. */
+  /** A second object that is involved in the event. */
   readonly related?: EventSubject
   readonly type: EventType
   readonly reason: string
-  /** What was done or tried. */
+  /** The action that the controller took or attempted, such as `Scheduling`. */
   readonly action: string
   readonly note: string
 }
 
 interface Entry {
   readonly event: { readonly metadata: { readonly name: string; readonly namespace: string } }
-  /** How often it came, and when last. */
+  /** How many times the event has occurred. */
   count: number
+  /** The wall-clock time of the event's last occurrence. */
   last: Micros
 }
 
-/** Limits of client-go's event broadcaster. */
+/**
+ * The timing of client-go's events.k8s.io broadcaster. A series ends after six idle minutes, and is
+ * refreshed on every fifth sweep.
+ */
 const seriesEndsAfter: Micros = minutes(6)
 const refreshEvery = 5
 const triesMax = 12
 const retryDelay: Micros = seconds(10)
 
 /**
- * Writes events of events.k8s.io as client-go's newer recorder does. What is told again of the same
- * object in the same version becomes a series: counted here, and written now and then.
+ * Writes events.k8s.io Events: client-go's `events.EventRecorder`. Repeats of an event for the same
+ * version of an object form a series, which is counted in memory and written periodically.
  */
 export class SeriesRecorder {
   readonly #env: ProcessEnv
@@ -85,7 +89,10 @@ export class SeriesRecorder {
     this.#env.clock.after(seriesEndsAfter, () => this.#tidy(), 'events.series')
   }
 
-  /** Forgets what has not come again, and tells how often the others came. */
+  /**
+   * Removes the entries that have been idle for `seriesEndsAfter`, and writes the counts of series
+   * that have ended or are due for a refresh.
+   */
   #tidy(): void {
     const now = this.#env.clock.wall()
     const isRefresh = ++this.#ticks % refreshEvery === 0
@@ -100,7 +107,7 @@ export class SeriesRecorder {
   *#write(entry: Entry): Task<void> {
     for (let tries = 1; tries <= triesMax; tries++) {
       const written = yield* this.#send(entry)
-      // The server has it or will never take it.
+      // Retry only if there was no response: any response from the API server is final.
       if (written.ok || written.error.code !== 0) return
       const delay = tries === 1 ? this.#env.random.below(retryDelay) : retryDelay
       yield* wait(this.#env.clock.sleep(delay, 'events.retry'))

@@ -1,6 +1,6 @@
 import type { Identity } from './request'
 
-/** Who a program in kube-system is, by the token of its service account. */
+/** The identity that the token of a service account in kube-system authenticates. */
 export function systemAccount(name: string): Identity {
   return {
     user: `system:serviceaccount:kube-system:${name}`,

@@ -2,12 +2,15 @@ import type { Connection, ConnectionFrame } from './connection'
 import type { ApiRequest, ApiResponse, WatchEvent } from './request'
 
 export interface WatchSink<T = unknown> {
-  /** The server accepted the watch. */
+  /** Called when the server has accepted the watch. */
   onOpen?(): void
   onEvent(event: WatchEvent<T>): void
-  /** Of a pod's log that is followed: the next piece of it. */
+  /** Called with each chunk of a pod's log that is being followed. */
   onText?(text: string): void
-  /** Called once, last. A refused watch has the server's answer; a broken stream has status 0. */
+  /**
+   * Called once, after all events. A rejected watch has the server's response; a broken stream has
+   * status 0.
+   */
   onClose(end: ApiResponse): void
 }
 
@@ -16,14 +19,15 @@ export interface WatchHandle {
 }
 
 /**
- * The page's, kubectl's and Node's way to an API server. A dozen lines attach it to another one
- * (`kubectl proxy`). `send` never rejects: no answer is `status` 0.
+ * The interface through which the page, kubectl and Node.js code reach an API server. It is small
+ * enough to implement for a real one, through `kubectl proxy`. `send` never rejects: a request
+ * without a response has `status` 0.
  */
 export interface Transport {
   send<T = unknown>(request: ApiRequest, signal?: AbortSignalLike): Promise<ApiResponse<T>>
-  /** A watch, or a pod's log with `follow=true`. */
+  /** Opens a watch, or streams a pod's log with `follow=true`. */
   watch<T = unknown>(request: ApiRequest, sink: WatchSink<T>): WatchHandle
-  /** POST of a pod's exec, attach or portforward. */
+  /** Opens a connection with a POST to a pod's exec, attach or portforward subresource. */
   connect(request: ApiRequest, hear: (frame: ConnectionFrame) => void): Connection
 }
 

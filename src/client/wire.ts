@@ -1,21 +1,29 @@
 import type { ApiRequest, ApiResponse, Identity, WatchEvent } from './request'
 
-/** What travels to an API server inside the simulation: the request and who the TLS layer proved. */
+/**
+ * A request as it reaches an API server inside the simulation, with the identity of the client's
+ * TLS certificate.
+ */
 export interface WireRequest {
   readonly request: ApiRequest
   readonly identity: Identity
 }
 
-/** What comes back on a stream. The last frame is `end`, unless the stream breaks. */
+/**
+ * A frame that an API server sends on a stream. The last frame is `end`, unless the stream breaks.
+ */
 export type WatchFrame =
-  /** Accepted; missing where something is told at once. */
+  /** The server accepted the request. Omitted if the server sends data immediately. */
   | { readonly type: 'open' }
   | { readonly type: 'events'; readonly events: readonly WatchEvent[] }
-  /** Of what is no watch: a log that is followed. */
+  /** A chunk of a pod's log that is being followed. Watches never send this frame. */
   | { readonly type: 'text'; readonly text: string }
   | { readonly type: 'end'; readonly response: ApiResponse }
 
-/** What a stream to an API server is called on its way: who only reads asks by GET. */
+/**
+ * The message kind of a stream to an API server: `api.watch` for a GET, which is read-only, and
+ * `api.connect` otherwise.
+ */
 export const streamKind = ({ request }: WireRequest): 'api.watch' | 'api.connect' =>
   request.method === 'GET' ? 'api.watch' : 'api.connect'
 

@@ -6,7 +6,7 @@ import { type Micros, millis, seconds } from '../sim/time'
 import { TokenBucket } from './rate-limit'
 import { type SyncResult, startWorkers, synced, WorkQueue } from './work-queue'
 
-/** A clock that a test moves by hand. */
+/** A simulation with one idle process, whose clock the test advances manually. */
 class Desk {
   readonly sim = new Simulation({ seed: 1, epochMs: 0, latencyMicros: 1 })
   readonly env: ProcessEnv
@@ -41,7 +41,7 @@ class Desk {
   }
 }
 
-/** Takes all that waits now, without finishing it. */
+/** Takes every queued key, without calling `done`. */
 function takeAll(queue: WorkQueue): string[] {
   const keys: string[] = []
   while (queue.length > 0) keys.push(queue.take().value as string)
@@ -49,13 +49,13 @@ function takeAll(queue: WorkQueue): string[] {
 }
 
 describe('work queue', () => {
-  it('C10 keeps a key once, in the order of first arrival', () => {
+  it('C10 queues a key once, in the order in which keys were first added', () => {
     const queue = new WorkQueue(new Desk().clock)
     for (const key of ['b', 'a', 'b', 'c', 'a']) queue.add(key)
     expect(takeAll(queue)).toEqual(['b', 'a', 'c'])
   })
 
-  it('C10 hands a key straight to the worker that has waited longest', () => {
+  it('C10 passes a key directly to the worker that has waited longest', () => {
     const queue = new WorkQueue(new Desk().clock)
     const workers = [queue.take(), queue.take()]
     queue.add('a')
@@ -65,7 +65,7 @@ describe('work queue', () => {
     expect(queue.length).toBe(0)
   })
 
-  it('C11 works on a key once at a time, and once more when it came meanwhile', () => {
+  it('C11 processes a key in one worker at a time, and requeues it once if it was added meanwhile', () => {
     const queue = new WorkQueue(new Desk().clock)
     queue.add('a')
     expect(takeAll(queue)).toEqual(['a'])
@@ -82,7 +82,7 @@ describe('work queue', () => {
     ['the later call is earlier', [200, 100], 100],
     ['the later call is later', [100, 200], 100],
     ['no delay', [100, 0], 0],
-  ])('C12 the earliest addAfter counts: %s', (_, delays, expected) => {
+  ])('C12 the earliest addAfter deadline wins: %s', (_, delays, expected) => {
     const desk = new Desk()
     const queue = new WorkQueue(desk.clock)
     desk.do(() => {
@@ -98,7 +98,7 @@ describe('work queue', () => {
     expect(queue.length).toBe(0)
   })
 
-  it('C13 waits 5 ms, doubling to 1 000 s, until the key is forgotten', () => {
+  it('C13 backs off from 5 ms, doubling to 1,000 s, until the key is forgotten', () => {
     const desk = new Desk()
     const queue = new WorkQueue(desk.clock)
     const waits: Micros[] = []
@@ -121,7 +121,7 @@ describe('work queue', () => {
     expect(waits.at(-1)).toBe(millis(5))
   })
 
-  it('C13 shares a bucket of 10 a second with a burst of 100 among all keys', () => {
+  it('C13 shares a token bucket of 10 a second with a burst of 100 among all keys', () => {
     const desk = new Desk()
     const queue = new WorkQueue(desk.clock)
     desk.do(() => {
@@ -133,7 +133,7 @@ describe('work queue', () => {
     expect(queue.length).toBe(110)
   })
 
-  it('C11 C13 workers retry what failed and come back when asked to', () => {
+  it('C11 C13 workers retry a failed key, and honor requeueAfter', () => {
     const desk = new Desk()
     const queue = new WorkQueue(desk.clock)
     const began: { key: string; at: Micros }[] = []
@@ -156,7 +156,7 @@ describe('work queue', () => {
     expect(queue.failures('a')).toBe(0)
   })
 
-  it('C10 has no more keys worked on at a time than it has workers', () => {
+  it('C10 processes no more keys concurrently than it has workers', () => {
     const desk = new Desk()
     const queue = new WorkQueue(desk.clock)
     const began: string[] = []
@@ -175,7 +175,7 @@ describe('work queue', () => {
 })
 
 describe('token bucket', () => {
-  it('C14 gives the burst at once, then qps a second', () => {
+  it('C14 grants the burst at once, then qps tokens a second', () => {
     const desk = new Desk()
     const bucket = new TokenBucket(desk.clock, 5, 3)
     const waits = Array.from({ length: 5 }, () => bucket.reserve())

@@ -4,7 +4,10 @@ import { type Micros, millis, seconds } from '../sim/time'
 import { TokenBucket } from './rate-limit'
 import type { ApiError } from './request'
 
-/** How long a key whose work failed waits: the first time, doubling, and at most. */
+/**
+ * The exponential backoff of a key whose sync fails: the first delay, which then doubles, and the
+ * maximum.
+ */
 export interface RetryDelays {
   readonly first: Micros
   readonly max: Micros
@@ -15,20 +18,24 @@ const failuresBeforeBatching = 8
 const batchPeriod: Micros = seconds(2)
 
 /**
- * Client-go's rate-limiting queue: a key waits once however often it is added, is never worked on
- * twice at a time, and comes back later and later while its work fails.
+ * client-go's rate-limiting `workqueue`. A key is queued once however often it is added, is never
+ * processed by two workers at once, and is retried with exponential backoff.
  */
 export class WorkQueue {
   readonly #clock: Clock
   readonly #waiting = new Set<string>()
   readonly #processing = new Set<string>()
+  /** Keys that were added while being processed. `done` queues them again. */
   readonly #dirty = new Set<string>()
   readonly #later = new Map<string, { at: Micros; cancel: () => void }>()
   readonly #failures = new Map<string, number>()
   readonly #bucket: TokenBucket
   readonly #idle: Future<string>[] = []
   readonly #retries: RetryDelays
-  /** Starts one more worker, which waits for a key at once; false when there are enough. */
+  /**
+   * Starts one more worker, which immediately calls `take`. Returns false if the worker limit is
+   * reached.
+   */
   #hire: () => boolean = () => false
 
   constructor(clock: Clock, retries: RetryDelays = defaultDelays) {
@@ -57,7 +64,7 @@ export class WorkQueue {
     this.#waiting.add(key)
   }
 
-  /** The earlier of two waits for the same key counts. */
+  /** Adds a key after a delay. If the key is already delayed, the earlier deadline wins. */
   addAfter(key: string, delay: Micros): void {
     if (delay <= 0) {
       this.add(key)
@@ -94,7 +101,7 @@ export class WorkQueue {
     this.addAfter(key, Math.max(backoff, this.#bucket.reserve()))
   }
 
-  /** The work on this key went well: the next failure starts with the shortest wait. */
+  /** Resets a key's backoff after a successful sync. */
   forget(key: string): void {
     this.#failures.delete(key)
   }
@@ -103,7 +110,7 @@ export class WorkQueue {
     return this.#failures.get(key) ?? 0
   }
 
-  /** The next key; call `done` with it after the work. */
+  /** Resolves with the next key. The caller must call `done` after processing it. */
   take(): Future<string> {
     const future = new Future<string>()
     const next = this.#waiting.values().next()
@@ -122,7 +129,10 @@ export class WorkQueue {
     if (this.#dirty.delete(key)) this.add(key)
   }
 
-  /** Has workers started as they are needed, and at once for what waits already. */
+  /**
+   * Sets the function that starts workers lazily, and starts workers for the keys that are already
+   * queued.
+   */
   staff(hire: () => boolean): void {
     this.#hire = hire
     let isHired = true
@@ -130,14 +140,19 @@ export class WorkQueue {
   }
 }
 
-/** How a sync ended: well (perhaps to come back after a while) or with an error to retry. */
+/**
+ * The result of a sync: success, optionally with a delay after which to sync again, or an error
+ * that causes a retry.
+ */
 export type SyncResult =
   | { readonly ok: true; readonly requeueAfter?: Micros }
   | { readonly ok: false; readonly error: ApiError }
 
 export const synced: SyncResult = { ok: true }
 
-/** At most `workers` tasks take keys and sync them at a time, for as long as the process lives. */
+/**
+ * Syncs the queue's keys with up to `workers` concurrent tasks, for the lifetime of the process.
+ */
 export function startWorkers(
   env: ProcessEnv,
   queue: WorkQueue,
