@@ -1,15 +1,19 @@
+// Shell arithmetic, `$((…))`: bash's `expr.c`, with the error messages of ash and dash too.
 import { Fault } from './control'
 import type { Dialect } from './words'
 
-/** Where an expression finds its variables. */
+/** The shell variables that an arithmetic expression reads and assigns. */
 export interface Numbers {
   readonly dialect: Dialect
-  /** `key` is the index of an array's cell. */
+  /**
+   * Returns a variable's value, or undefined if it is unset. `key` is the subscript of an array
+   * element.
+   */
   valueOf(name: string, key: string | undefined): string | undefined
   assign(name: string, key: string | undefined, value: string): void
 }
 
-/** By how tightly they bind, from the loosest. */
+/** The binary operators by precedence, lowest first. */
 const levels = [
   ['||'],
   ['&&'],
@@ -37,10 +41,10 @@ interface Place {
   readonly key: string | undefined
 }
 
-/** Variables whose values are expressions with variables. */
+/** The recursion limit for variables whose values are themselves expressions. */
 const depthMax = 64
 
-/** The value of `$((…))`: 64 bits, as C counts. */
+/** Evaluates the expression in `$((…))` with signed 64-bit integers that wrap around. */
 export function evaluate(numbers: Numbers, text: string, depth = 0): bigint {
   return new Expression(numbers, text, depth).value()
 }
@@ -51,7 +55,7 @@ class Expression {
   readonly #depth: number
   #token: Token = { kind: 'end', text: '', at: 0 }
   #at = 0
-  /** Inside a branch that is not taken. */
+  /** Whether the parser is in a branch that is not taken, where nothing is read or assigned. */
   #isIdle = false
 
   constructor(numbers: Numbers, text: string, depth: number) {
@@ -167,7 +171,7 @@ class Expression {
       ['--', -1n],
     ] as const) {
       if (!this.#takes(sign)) continue
-      // Before a number these are two signs.
+      // Unless a variable follows, `++` and `--` are two unary signs that cancel out.
       if (!this.#is('name')) return this.#unary()
       const place = this.#place()
       return this.#assign(place, this.#read(place) + step)

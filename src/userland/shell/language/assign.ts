@@ -3,7 +3,10 @@ import type { Task } from '../../../sim/task'
 import type { Shell } from './shell'
 import { lastPlace } from './variables'
 
-/** `x=1`, `x+=1`, `x[2]=1`, `x=(1 2)`. Gives what `set -x` prints of it. */
+/**
+ * Performs an assignment: `x=1`, `x+=1`, `x[2]=1` or `x=(1 2)`. Returns the text that `set -x`
+ * prints for it.
+ */
 export function* assign(shell: Shell, { name, value, append, index }: Assignment): Task<string> {
   if (value.type === 'ArrayValue') {
     yield* assignArray(shell, name, value, append ?? false)

@@ -1,6 +1,9 @@
 import { Fault } from './control'
 
-/** Bash's `{a,b}` and `{1..3}`: the texts of words, before anything in them is expanded. */
+/**
+ * Bash's brace expansion of `{a,b}` and `{1..3}`. Returns the source text of the resulting words,
+ * before any other expansion.
+ */
 export function withoutBraces(text: string): readonly string[] {
   const found = firstBraces(text)
   if (!found) return [text]
@@ -80,7 +83,10 @@ function closing(text: string, from: number): number | undefined {
   return undefined
 }
 
-/** The next place whose character may mean something. */
+/**
+ * Returns the index after the character at `at`, or after the whole escape, quoted string or
+ * substitution that starts there.
+ */
 function afterQuoted(text: string, at: number): number {
   const character = text[at]
   if (character === '\\') return at + 2

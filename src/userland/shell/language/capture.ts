@@ -7,10 +7,10 @@ import { fork } from './fork'
 import type { Shell } from './shell'
 import { Source } from './source'
 
-/** What a command may print into another. */
+/** The most output that a command substitution may capture. */
 const bytesMax = 16 << 20
 
-/** What a command prints, without the line ends after it. */
+/** Runs a command substitution, `$(…)`, and returns its output without trailing newlines. */
 export function* capture(shell: Shell, { script }: CommandExpansionPart): Task<string> {
   if (!script || script.commands.length === 0) return ''
   const named = shell.dialect === 'bash' ? fileIn(script) : undefined
@@ -43,7 +43,7 @@ function ended(shell: Shell, code: number, bytes: string): string {
   return textOf(bytes).replace(/\n+$/, '')
 }
 
-/** `$(< file)`. */
+/** Bash's `$(< file)`, which reads the file without running a command. */
 function* contentOf(shell: Shell, target: Word): Task<string> {
   const path = yield* shell.expandText(target)
   const content = shell.files.read(path)
@@ -52,7 +52,7 @@ function* contentOf(shell: Shell, target: Word): Task<string> {
   return ended(shell, 1, '')
 }
 
-/** The file of a script that is nothing but `< file`. */
+/** Returns the file name if a script consists only of `< file`, otherwise undefined. */
 function fileIn({ commands }: Script): Word | undefined {
   const [only, second] = commands
   if (second || only?.command.type !== 'Command' || only.command.name) return undefined

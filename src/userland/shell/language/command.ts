@@ -12,7 +12,7 @@ import { withRedirects } from './redirect'
 import type { Shell, ShellFunction } from './shell'
 import type { Variable } from './variables'
 
-/** Runs a command of words: a function, a builtin or a program. */
+/** Runs a simple command: a function, a builtin or a program. Bash's `execute_simple_command`. */
 export function* runSimple(shell: Shell, node: Command): Task<number> {
   shell.position = node.pos
   const { isLast } = shell
@@ -45,7 +45,10 @@ export function* runSimple(shell: Shell, node: Command): Task<number> {
   }
 }
 
-/** `x+=1` and `x[1]=2` are names of commands to others than bash. */
+/**
+ * Outside bash, `x+=1` and `x[1]=2` are command names rather than assignments. Returns the first
+ * such word, or undefined if there is none.
+ */
 function* strayOf(shell: Shell, node: Command): Task<string | undefined> {
   if (shell.dialect === 'bash') return undefined
   for (const part of node.prefix) {
@@ -61,7 +64,10 @@ function isBoth(redirect: Redirection): boolean {
   return redirect.type === 'Redirect' && redirect.operator === '&>'
 }
 
-/** Dash reads `command &>file` as a command beside the shell, and then an empty one into the file. */
+/**
+ * Runs `command &>file` as dash parses it: a background command, followed by an empty command that
+ * is redirected to the file.
+ */
 function* runAside(shell: Shell, node: Command): Task<number> {
   const others = node.redirects.filter((redirect) => !isBoth(redirect))
   const process = fork(shell, (child) => runSimple(child, { ...partsOf(node), redirects: others }))
@@ -92,7 +98,10 @@ function* wordsOf(shell: Shell, node: Command): Task<string[]> {
   return words
 }
 
-/** `declare -a x=(1 2)`: the array is for after the declaration. */
+/**
+ * Returns the array assignments among a command's arguments, as in `declare -a x=(1 2)`. They are
+ * performed after the declaration.
+ */
 function declaredIn(node: Command): readonly Assignment[] {
   return node.args.filter(
     (part): part is Assignment => part.type === 'Assignment' && part.value.type === 'ArrayValue',
@@ -107,7 +116,7 @@ function* assignAll(shell: Shell, assignments: readonly Assignment[]): Task<numb
   return shell.captured ?? 0
 }
 
-/** Variables that only this command sees. */
+/** Runs a command with variable assignments that apply only to it. */
 function* withAssignments(
   shell: Shell,
   assignments: readonly Assignment[],
@@ -135,13 +144,13 @@ function* withAssignments(
 }
 
 interface How extends HowToRun {
-  /** Arrays for after the command that declares them. */
+  /** The array assignments to perform after the builtin that declares the arrays. */
   readonly declared?: readonly Assignment[]
-  /** As `command` asks. */
+  /** Whether to bypass shell functions, as the `command` builtin does. */
   readonly skipsFunctions?: boolean
 }
 
-/** Runs a command by its expanded words. */
+/** Runs a simple command whose words are already expanded. */
 export function* runWords(shell: Shell, words: readonly string[], how: How): Task<number> {
   const { declared = [], skipsFunctions } = how
   const [name = ''] = words
@@ -185,7 +194,10 @@ function* callFunction(
   }
 }
 
-/** `exec`: another program in the place of the shell, or redirections that stay. */
+/**
+ * The `exec` builtin: replaces the shell with a program or, without a command, makes the
+ * redirections permanent.
+ */
 function* execute(
   shell: Shell,
   node: Command,

@@ -8,7 +8,10 @@ import type { Input, Output } from '../../streams'
 import { Failed } from '../control'
 import type { Shell } from '../shell'
 
-/** A program that runs inside the shell, as a process of its own would. */
+/**
+ * The `Process` that a builtin runs as, so that a program's code can run inside the shell without a
+ * fork.
+ */
 export class Applet implements Process {
   readonly args: readonly string[]
   readonly input: Input
@@ -43,7 +46,10 @@ export class Applet implements Process {
     return this.#shell.process.terminal
   }
 
-  /** Bash and dash are no part of coreutils, but nearer to them than to busybox. */
+  /**
+   * Bash and dash are not part of GNU coreutils, but their builtins behave more like GNU's programs
+   * than like busybox's.
+   */
   get style(): Style {
     return this.#shell.dialect === 'ash' ? 'busybox' : 'gnu'
   }
@@ -73,10 +79,12 @@ export class Applet implements Process {
     throw new Failed(1)
   }
 
-  /** As the shell complains: with its own name, and mostly with the builtin's. */
+  /**
+   * Prints an error message with the shell's prefix. Bash and dash also include the builtin's name.
+   */
   *complain(text: string): Task<void> {
     const shell = this.#shell
-    // To busybox they are parts of the one program that runs.
+    // In busybox, a builtin's errors carry only the name under which the shell was started.
     if (shell.dialect !== 'ash') yield* shell.complain(text, this.args[0])
     else yield* shell.printError(`${shell.process.args[0]?.split('/').at(-1)}: ${text}\n`)
   }

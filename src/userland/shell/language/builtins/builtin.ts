@@ -3,10 +3,13 @@ import type { Shell } from '../shell'
 import type { Message } from '../words'
 import type { Applet } from './applet'
 
-/** A command that the shell itself knows. */
+/** A shell builtin command. Returns its exit code. */
 export type Builtin = (shell: Shell, process: Applet) => Task<number>
 
-/** Complains with the builtin's name, and gives the code. */
+/**
+ * Prints one of the shell's standard error messages with the builtin's name, and returns the given
+ * exit code.
+ */
 export function* refuse(
   shell: Shell,
   process: Applet,
@@ -16,7 +19,9 @@ export function* refuse(
   return code
 }
 
-/** The letters before the first operand, and the operands. */
+/**
+ * Splits a builtin's arguments into the option letters before the first operand, and the operands.
+ */
 export function lettersOf(words: readonly string[]) {
   const letters = new Set<string>()
   let at = 0

@@ -1,12 +1,12 @@
 import { quotedFor } from '../quoting'
 import type { Builtin } from './builtin'
 
-/** Options of `complete` that the next word belongs to. */
+/** The options of `complete` that take the next argument as their value. */
 const withValue = /^-[oAGWFCXPS]$/
 
 /**
- * Keeps how to complete a command, and lists it, as bash does for a file that was sourced. Who completes
- * a line while it is typed is whoever reads the keys.
+ * Bash's `complete` builtin, which here only stores and lists completion specifications, so that
+ * completion scripts can be sourced. Tab completion itself is done by the code that reads the keys.
  */
 export const completion: { readonly [name: string]: Builtin } = {
   *complete(shell, process) {

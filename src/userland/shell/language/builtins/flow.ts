@@ -1,3 +1,4 @@
+// The control flow builtins: `break`, `continue`, `exit`, `return`, `eval`, `shift` and `source`.
 import { wait } from '../../../../sim/task'
 import { textOf } from '../../../files/bytes'
 import { readAll } from '../../streams'
@@ -126,7 +127,10 @@ function* source(...[shell, process]: Parameters<Builtin>) {
   }
 }
 
-/** Without a slash a file is looked for in PATH, then (not by dash) here. */
+/**
+ * Finds the file for `source` when its name has no slash: in PATH, and then, except in dash, in the
+ * working directory.
+ */
 function inPath(shell: Parameters<Builtin>[0], name: string): string | undefined {
   return pathOf(shell, name) ?? (shell.dialect === 'dash' ? undefined : name)
 }

@@ -1,10 +1,14 @@
+// The builtins for the working directory: `cd`, `pwd`, `pushd`, `popd` and `dirs`.
 import type { Task } from '../../../../sim/task'
 import { errorText } from '../../../files/errno'
 import type { Shell } from '../shell'
 import type { Applet } from './applet'
 import { type Builtin, lettersOf } from './builtin'
 
-/** A path without `.` and `..`, as `cd` reads them: by the text, not by links. */
+/**
+ * Removes `.` and `..` from a path lexically, without resolving symbolic links, as `cd` does by
+ * default.
+ */
 function tidied(from: string, path: string): string {
   const steps: string[] = []
   for (const step of (path.startsWith('/') ? path : `${from}/${path}`).split('/')) {

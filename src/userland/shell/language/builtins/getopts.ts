@@ -1,7 +1,7 @@
 import type { Builtin } from './builtin'
 
 export const getopts: { readonly [name: string]: Builtin } = {
-  /** One option at a time; where it stands is kept in OPTIND. */
+  /** Parses one option per call, and keeps the position in OPTIND. */
   *getopts(shell, process) {
     const [, known = '', name, ...given] = process.args
     if (name === undefined) {

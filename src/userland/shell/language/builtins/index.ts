@@ -17,12 +17,12 @@ import { read } from './read'
 import { trap } from './trap'
 import { variables } from './variables'
 
-// biome-ignore lint/correctness/useYield: it never has to wait
+// biome-ignore lint/correctness/useYield: this builtin never waits
 function* succeed() {
   return 0
 }
 
-// biome-ignore lint/correctness/useYield: it never has to wait
+// biome-ignore lint/correctness/useYield: this builtin never waits
 function* fail() {
   return 1
 }
@@ -95,7 +95,10 @@ export function builtinNamed(shell: Shell, name: string): Builtin | undefined {
 export const builtinNames = (shell: Shell): readonly string[] =>
   Object.keys(builtins).filter((name) => builtinNamed(shell, name))
 
-/** Assignments before these stay, says POSIX. */
+/**
+ * Whether a command is a POSIX special builtin, after which the assignments that precede it stay in
+ * effect.
+ */
 export function isSpecial(name: string): boolean {
   return special.has(name)
 }

@@ -1,3 +1,4 @@
+// The job control builtins: `wait`, `jobs`, `fg`, `bg` and `disown`.
 import { type Future, firstOf, type Task, wait } from '../../../../sim/task'
 import { signalNumbers } from '../../signals'
 import { inForeground } from '../fork'
@@ -6,7 +7,7 @@ import type { Shell } from '../shell'
 import type { Applet } from './applet'
 import { type Builtin, lettersOf, refuse } from './builtin'
 
-/** `[1]+  Running                 sleep 10 &` */
+/** Formats a job as `jobs` prints it, such as `[1]+  Running  sleep 10 &`. */
 export function jobLine(shell: Shell, job: Job): string {
   const sign = job === shell.jobs.current ? '+' : job === shell.jobs.all.at(-2) ? '-' : ' '
   const code = lastOf(job).exited.value
@@ -35,7 +36,10 @@ const states: { readonly [signal: string]: string } = {
   SEGV: 'Segmentation fault',
 }
 
-/** Waits for a job, or until a signal comes that the shell has a trap for. */
+/**
+ * Waits for `done` or for a trapped signal. Returns 128 plus the signal's number if the wait was
+ * interrupted, otherwise undefined.
+ */
 function* waitFor(shell: Shell, done: Future<unknown>): Task<number | undefined> {
   if (done.done) return undefined
   const signal = shell.traps.nextSignal()

@@ -5,7 +5,10 @@ import type { Shell } from '../shell'
 import { Applet } from './applet'
 import { type Builtin, refuse } from './builtin'
 
-/** The numbers of what the words name: `%1` is a job's processes. A text: there is no such job. */
+/**
+ * Replaces job specs such as `%1` with the PIDs of the job's processes. Returns the job spec as a
+ * string if there is no such job.
+ */
 function pidsOf(shell: Shell, words: readonly string[]): readonly string[] | string {
   const pids: string[] = []
   for (const word of words) {
@@ -23,7 +26,7 @@ export const kill: { readonly [name: string]: Builtin } = {
     if (typeof words === 'string') {
       return yield* refuse(shell, process, ['noJob', words, shell.dialect === 'bash' ? 1 : 2])
     }
-    // Busybox's is the program of that name.
+    // In busybox, the `kill` builtin is the same code as the `kill` program.
     const code =
       shell.dialect === 'ash'
         ? yield* killProgram(new Applet(shell, words))

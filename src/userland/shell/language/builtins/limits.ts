@@ -1,3 +1,4 @@
+// The `umask`, `ulimit` and `times` builtins.
 import { Fault } from '../control'
 import type { Builtin } from './builtin'
 
@@ -9,7 +10,9 @@ interface Limit {
   readonly bash: readonly [name: string, unit: string]
 }
 
-/** What a container usually has. */
+/**
+ * The default resource limits of a container, with the label that each shell's `ulimit -a` prints.
+ */
 const limits: readonly Limit[] = [
   {
     letter: 'c',
@@ -77,7 +80,7 @@ const limits: readonly Limit[] = [
   },
 ]
 
-/** `u=rwx,g=rx,o=`: what a mask leaves. */
+/** Formats the permissions that a umask allows in symbolic form, such as `u=rwx,g=rx,o=`. */
 function symbolic(mask: number): string {
   const rights = (shift: number) => {
     const left = ~(mask >> shift) & 7

@@ -1,3 +1,5 @@
+// The builtins that resolve or define command names: `type`, `command`, `builtin`, `hash`, `alias`
+// and `unalias`.
 import type { Task } from '../../../../sim/task'
 import { keywords, pathOf } from '../lookup'
 import { quotedFor } from '../quoting'
@@ -5,7 +7,10 @@ import type { Shell } from '../shell'
 import type { Applet } from './applet'
 import { type Builtin, lettersOf } from './builtin'
 
-/** What a name would run, from the first that it finds. */
+/**
+ * Resolves a command name to its first match: an alias, keyword, function, builtin or file.
+ * Undefined if nothing matches.
+ */
 function kindOf(shell: Shell, name: string) {
   const alias = shell.aliases.get(name)
   if (alias) return { kind: 'alias', text: alias.text } as const
@@ -60,7 +65,7 @@ export const names: { readonly [name: string]: Builtin } = {
     const [first] = operands
     if (first === undefined) return 0
     if (!letters.has('v') && !letters.has('V')) return yield* shell.runWords(operands)
-    // One that is found is enough.
+    // `command -v` succeeds if at least one name is found.
     let code = shell.dialect === 'bash' ? 1 : 127
     for (const name of shell.dialect === 'bash' ? operands : [first]) {
       const found = kindOf(shell, name)
@@ -135,7 +140,10 @@ function* missing(shell: Shell, command: string, name: string): Task<number> {
   return 1
 }
 
-/** Only its own: what follows the first operand is for the command. */
+/**
+ * Parses only the options of `command` itself. Everything from the first operand on belongs to the
+ * command that it runs.
+ */
 function optionsOf(words: readonly string[]) {
   const letters = new Set<string>()
   let at = 0

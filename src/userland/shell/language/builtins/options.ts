@@ -1,3 +1,4 @@
+// The `set` and `shopt` builtins.
 import type { Task } from '../../../../sim/task'
 import { Fault } from '../control'
 import { quotedFor } from '../quoting'
@@ -6,7 +7,7 @@ import { optionLetters } from '../special'
 import type { Applet } from './applet'
 import type { Builtin } from './builtin'
 
-/** What `set -o` lists, in the order of each shell. */
+/** The option names that `set -o` lists, in each shell's order. */
 const names = {
   ash: 'errexit noglob ignoreeof monitor noexec xtrace verbose noclobber allexport notify nounset errtrace vi pipefail',
   dash: 'errexit noglob ignoreeof interactive monitor noexec stdin xtrace verbose vi emacs noclobber allexport notify nounset privileged nolog debug',
@@ -20,7 +21,8 @@ function isKnown(shell: Shell, name: string): boolean {
 }
 
 /**
- * Reads `-eu -o pipefail` off the words, and gives the rest. A text: the option that there is none of.
+ * Applies leading options such as `-eu -o pipefail` and returns the remaining arguments. For an
+ * unknown option, returns that option as a string instead.
  */
 export function setOptions(shell: Shell, words: readonly string[]): readonly string[] | string {
   const rest = [...words]

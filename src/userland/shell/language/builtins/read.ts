@@ -1,3 +1,4 @@
+// The `read` and `mapfile` builtins.
 import { type Future, firstOf, type Task } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import { type Bytes, bytesOf, textOf } from '../../../files/bytes'
@@ -14,7 +15,10 @@ interface Reading {
 }
 
 interface Read {
-  /** A character after a backslash is two: it never separates. */
+  /**
+   * The line that was read. Each character that a backslash escaped is preceded by `escapeMark`, so
+   * that it never separates fields.
+   */
   readonly text: string
   readonly isWhole: boolean
   readonly isLate: boolean
@@ -103,7 +107,7 @@ export const read: { readonly [name: string]: Builtin } = {
   },
 }
 
-/** Marks a character that a backslash took the meaning of. */
+/** Precedes a character that was escaped with a backslash. */
 const mark = '\x01'
 
 function unmarked(text: string): string {
@@ -175,7 +179,7 @@ function* give(shell: Shell, process: Applet, { names, array, text }: Given): Ta
   }
 }
 
-/** Up to so many words: the last one gets all that is left. */
+/** Splits a line into at most `count` fields. The last field gets the rest of the line. */
 function splitWords(
   text: string,
   separators: string,
@@ -197,7 +201,7 @@ function splitWords(
       let last = text.slice(at)
       while (last !== '' && isBlank(last.at(-1) as string) && last.at(-2) !== mark)
         last = last.slice(0, -1)
-      // One separator at the very end ends the word, and is no part of it.
+      // A single separator at the end of the line terminates the last field and is not part of it.
       const isOnlyEnd = end === text.length - 1 && !isBlank(text[end] as string)
       words.push(unmarked(isOnlyEnd ? text.slice(at, end) : last))
       return words

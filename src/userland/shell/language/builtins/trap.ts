@@ -31,7 +31,7 @@ export const trap: { readonly [name: string]: Builtin } = {
       )
       return 0
     }
-    // A number in the first place resets, as does a lone name.
+    // If the first operand is a number or the only operand, `trap` resets the listed conditions.
     const [first = '', ...others] = words
     const isReset = first === '-' || others.length === 0 || /^\d+$/.test(first)
     const conditions = first === '-' || !isReset ? others : words

@@ -1,3 +1,4 @@
+// The builtins for variables: `export`, `readonly`, `declare`, `local`, `unset` and `let`.
 import type { Task } from '../../../../sim/task'
 import { evaluate } from '../arithmetic'
 import { Fault } from '../control'
@@ -9,13 +10,13 @@ import { type Builtin, lettersOf, refuse } from './builtin'
 
 const nameOnly = /^[A-Za-z_]\w*$/
 
-/** `name=value`, `name+=value` or `name`. */
+/** Parses an operand of the form `name=value`, `name+=value` or `name`. */
 function partsOf(word: string) {
   const [, name = word, sign, value] = /^([^=+]*)(\+?=)([\s\S]*)$/.exec(word) ?? []
   return { name, value: sign === undefined ? undefined : value, isAdded: sign === '+=' }
 }
 
-/** What is wrong with a name: to dash and ash that is the end of a script. */
+/** Reports an invalid variable name. In dash and ash, the error ends the script. */
 function* badName(shell: Shell, process: Applet, word: string): Task<number> {
   const command = process.args[0] as string
   if (shell.dialect === 'bash') return yield* refuse(shell, process, ['badName', word, 1])
@@ -48,7 +49,7 @@ function marker(mark: 'isExported' | 'isReadOnly', letter: string): Builtin {
   }
 }
 
-/** A variable as a command that would make it. */
+/** Formats a variable as the assignment that would recreate it. */
 function declared(shell: Shell, name: string, variable: Variable): string {
   const { value } = variable
   const quoted = (text: string) =>
@@ -90,7 +91,7 @@ function* print(shell: Shell, process: Applet, names: readonly string[]): Task<n
   return code
 }
 
-/** `declare`, `typeset` and `local`. */
+/** The implementation of `declare`, `typeset` and `local`. */
 function* declare(...[shell, process]: Parameters<Builtin>): Task<number> {
   const words = process.args.slice(1)
   const isUnset = words[0]?.startsWith('+') ?? false
@@ -118,7 +119,7 @@ function* declare(...[shell, process]: Parameters<Builtin>): Task<number> {
       continue
     }
     if (variables.isInFunction && !letters.has('g')) {
-      // Dash lets a local variable begin with the value of the one that it hides.
+      // In dash, a local variable starts with the value of the variable that it shadows.
       variables.hide(name, shell.dialect === 'dash')
     }
     const variable = variables.own(name)
