@@ -4,7 +4,9 @@ import type { Shell } from './shell'
 import type { Source } from './source'
 import { type SyntaxFault, syntaxWords } from './syntax'
 
-/** Who complains: `sh: `, `sh: 1: cd: `, `bash: line 1: cd: `. */
+/**
+ * The prefix of a shell's error messages, such as `sh: `, `sh: 1: cd: ` or `bash: line 1: cd: `.
+ */
 export function prefixOf(shell: Shell, builtin?: string): string {
   const { dialect, name, isInteractive, mode, running } = shell
   const speaker = builtin ?? (dialect === 'bash' ? undefined : running)
@@ -19,7 +21,10 @@ export function prefixOf(shell: Shell, builtin?: string): string {
   return `${name}: ${own}${isCounted ? `line ${line}: ` : ''}`
 }
 
-/** Says what has ended a command, and gives the code that it leaves. */
+/**
+ * Returns the exit code for an exception that ended a command, and prints its message if it is a
+ * `ShellError`. Rethrows exceptions that are not the shell's own.
+ */
 export function* codeOf(shell: Shell, thrown: unknown): Task<number> {
   if (thrown instanceof Fault) {
     const speaker = thrown.speaker ?? prefixOf(shell, thrown.builtin)

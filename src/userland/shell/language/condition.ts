@@ -8,7 +8,7 @@ import { expandExpression } from './expression'
 import { ends, patternOf } from './pattern'
 import type { Shell } from './shell'
 
-/** Whether `[[ … ]]` does. */
+/** Evaluates the expression of a `[[ … ]]` command. */
 export function* holds(shell: Shell, node: TestExpression): Task<boolean> {
   switch (node.type) {
     case 'TestGroup':
@@ -46,7 +46,10 @@ export function* holds(shell: Shell, node: TestExpression): Task<boolean> {
   }
 }
 
-/** `=~`: what was quoted means itself; the groups are left in BASH_REMATCH. */
+/**
+ * Evaluates `=~`. Quoted parts of the pattern match literally, and the groups are stored in
+ * BASH_REMATCH.
+ */
 function* fits(shell: Shell, text: string, word: Word): Task<boolean> {
   const source = yield* expandExpression(shell, word)
   const bytes = bytesOf(text)
@@ -55,7 +58,7 @@ function* fits(shell: Shell, text: string, word: Word): Task<boolean> {
     found = new Expression(source, { kind: 'extended' }).search(bytes, 0)
   } catch (thrown) {
     if (!(thrown instanceof BadExpression)) throw thrown
-    // Nothing is said of it, but the code is another one.
+    // For an invalid pattern, bash prints no message and returns exit code 2.
     throw new Failed(2)
   }
   const cells = new Map<string, string>()

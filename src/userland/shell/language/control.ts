@@ -1,6 +1,6 @@
-/** What leaves commands before their end is thrown through them. */
+// The exceptions with which the shell leaves commands early.
 
-/** The shell ends. */
+/** Thrown to exit the shell. */
 export class Leave {
   readonly code: number
   constructor(code: number) {
@@ -8,7 +8,7 @@ export class Leave {
   }
 }
 
-/** `break` and `continue`. */
+/** Thrown by `break` and `continue`. */
 export class LeaveLoop {
   readonly kind: 'break' | 'continue'
   levels: number
@@ -18,7 +18,7 @@ export class LeaveLoop {
   }
 }
 
-/** `return`. */
+/** Thrown by `return`. */
 export class LeaveFunction {
   readonly code: number
   constructor(code: number) {
@@ -26,7 +26,7 @@ export class LeaveFunction {
   }
 }
 
-/** A builtin or a condition ends with this code, the shell goes on. */
+/** Thrown to end a builtin or a `[[ … ]]` command with an exit code. The shell continues. */
 export class Failed {
   readonly code: number
   constructor(code: number) {
@@ -34,18 +34,24 @@ export class Failed {
   }
 }
 
-/** Ctrl+C in a shell that people type into: back to the prompt. */
+/** Thrown on Ctrl+C in an interactive shell, to return to the prompt. */
 export class Interrupted {}
 
-/** What cannot be done. It ends a script, and takes those who type back to the prompt. */
+/**
+ * An error of the shell, such as a bad substitution. It ends a script, and returns an interactive
+ * shell to the prompt.
+ */
 export class Fault {
   readonly text: string
   readonly code: number
-  /** Bash goes on after some faults, with the next line. */
+  /** Whether bash continues a script with its next line after the error. */
   readonly isMild: boolean
-  /** The builtin that complains. */
+  /** The builtin to name in the error message. Undefined if the error is the shell's own. */
   readonly builtin: string | undefined
-  /** Who complains, and of which line: known where it happened. */
+  /**
+   * The message's prefix, with the script name and line number. Recorded where the error happened,
+   * before the stack unwinds; undefined until then.
+   */
   speaker: string | undefined
   constructor(text: string, code: number, isMild = false, builtin?: string) {
     this.text = text

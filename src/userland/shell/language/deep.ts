@@ -4,8 +4,8 @@ import type { Process } from '../process'
 type Ended<T> = { readonly value: T } | { readonly thrown: unknown }
 
 /**
- * Runs a task on a stack of its own: commands may be nested deeper than one stack reaches, and a
- * script must never end more than itself.
+ * Runs a task on a fresh JavaScript stack. Commands can nest deeper than one stack allows, and a
+ * script must never be able to crash anything but itself.
  */
 export function* apart<T>({ computer, pid }: Process, task: Task<T>): Task<T> {
   const { processes } = computer

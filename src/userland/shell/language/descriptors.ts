@@ -3,11 +3,14 @@ import { firstOf } from '../../../sim/task'
 import type { Bytes } from '../../files/bytes'
 import { type Input, noInput, type Output, Pipe } from '../streams'
 
-/** An input that several read in turn: what one has read too much goes back, as if never read. */
+/**
+ * An input that several readers use in turn. A reader that has read too much can push the excess
+ * back with `unread`.
+ */
 export class SharedInput implements Input {
   readonly #input: Input
   #rest = ''
-  /** A read that was given up: what it brings is for the next reader. */
+  /** An abandoned read that is still in progress. The next reader gets its result. */
   #pending: Task<Bytes> | undefined
 
   static of(input: Input): SharedInput {
@@ -22,7 +25,10 @@ export class SharedInput implements Input {
     return (yield* this.readUnless(undefined, max)) as Bytes
   }
 
-  /** Undefined when what `orElse` gives is done first; it is only asked for when this has to wait. */
+  /**
+   * Reads, but returns undefined if the future from `interrupt` resolves first. `interrupt` is
+   * called only if the read has to wait.
+   */
   *readUnless(orElse: (() => Future<unknown>) | undefined, max?: number): Task<Bytes | undefined> {
     let bytes: Bytes | undefined = this.#rest
     while (bytes === '' || bytes === undefined) {
@@ -33,7 +39,7 @@ export class SharedInput implements Input {
         const future = step.value
         if (!future.done) {
           const given = orElse?.()
-          // Whoever reads next goes on from here, should this reader be gone by then.
+          // If this reader is interrupted or killed, the next reader resumes the read from here.
           this.#pending = resumed(task, future)
           if (!given?.done) yield given ? firstOf(future, given) : future
           if (!future.done) return undefined
@@ -54,7 +60,7 @@ export class SharedInput implements Input {
   }
 }
 
-/** A task that was left at a future, from there on. */
+/** Continues a task that was suspended on a future. */
 function* resumed(task: Task<Bytes>, future: Future<unknown>): Task<Bytes> {
   if (!future.done) yield future
   let step = task.next(future.value)
@@ -65,7 +71,10 @@ function* resumed(task: Task<Bytes>, future: Future<unknown>): Task<Bytes> {
   return step.value
 }
 
-/** What a number of an open file stands for. Several processes may hold it. */
+/**
+ * The open file behind a file descriptor. It is reference-counted, because several processes can
+ * share it.
+ */
 export class Stream {
   readonly input: SharedInput | undefined
   readonly output: Output | undefined
@@ -92,7 +101,10 @@ export class Stream {
   }
 }
 
-/** The two ends of a pipe: when nobody holds one any more, the other learns of it. */
+/**
+ * Creates the two ends of a pipe. When the last reference to one end is released, the other end
+ * gets end of file or a broken pipe.
+ */
 export function pipeStreams(): readonly [from: Stream, to: Stream] {
   const pipe = new Pipe()
   return [
@@ -102,13 +114,13 @@ export function pipeStreams(): readonly [from: Stream, to: Stream] {
 }
 
 const closed: Output = {
-  // biome-ignore lint/correctness/useYield: it never has to wait
+  // biome-ignore lint/correctness/useYield: this output never waits
   *write() {
     return true
   },
 }
 
-/** The open files of a process by their numbers. */
+/** The file descriptor table of a process. */
 export class Descriptors {
   readonly #streams = new Map<number, Stream>()
 
@@ -123,7 +135,7 @@ export class Descriptors {
     else this.#streams.delete(number)
   }
 
-  /** For a child, or to come back to. */
+  /** Copies the table, for a child process or to restore it after redirections. */
   copy(): Descriptors {
     const copy = new Descriptors()
     for (const [number, stream] of this.#streams) copy.set(number, stream)
@@ -135,7 +147,10 @@ export class Descriptors {
     this.#streams.clear()
   }
 
-  /** What a program gets of them. */
+  /**
+   * The descriptors in the form that a program receives: standard input, output and error, plus
+   * those from 3 up.
+   */
   standard() {
     const others = [...this.#streams].filter(([number]) => number > 2)
     return {

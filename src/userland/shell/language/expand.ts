@@ -1,3 +1,4 @@
+// Word expansion, as POSIX specifies it, plus bash's brace expansion and process substitution.
 import { parse, type Word, type WordPart } from 'unbash'
 import type { Task } from '../../../sim/task'
 import { withoutBraces } from './braces'
@@ -8,17 +9,17 @@ import { expandParameter } from './parameter'
 import { openProcess } from './process-substitution'
 import type { Shell } from './shell'
 
-/** How the text around a part is read. */
+/** The quoting context in which a part of a word is expanded. */
 export interface Setting {
   readonly isQuoted: boolean
-  /** Inside `${x:-…}`, where plain text is split as well. */
+  /** Whether literal text is also subject to field splitting, as inside `${x:-…}`. */
   readonly isSplit?: boolean
 }
 
 const plain: Setting = { isQuoted: false }
 const quoted: Setting = { isQuoted: true }
 
-/** The words that a command gets. */
+/** Expands words into a command's arguments, with field splitting and pathname expansion. */
 export function* expandWords(shell: Shell, words: readonly Word[]): Task<string[]> {
   const done: string[] = []
   for (const word of words) {
@@ -28,7 +29,7 @@ export function* expandWords(shell: Shell, words: readonly Word[]): Task<string[
         continue
       }
       const fields = new Fields(shell.separators)
-      // Bash minds the home in what looks like an assignment.
+      // Bash also expands `~` in an argument that has the form of an assignment.
       const isAssigned = shell.dialect === 'bash' && /^\w+=~/.test(one.text)
       yield* expandInto(shell, one, fields, plain, isAssigned)
       let characters = 0
@@ -44,17 +45,23 @@ export function* expandWords(shell: Shell, words: readonly Word[]): Task<string[
   return done
 }
 
-/** What an assignment, a redirection or `case` gets: one text, whatever is in it. */
+/**
+ * Expands a word to a single string, without field splitting, as for an assignment, a redirection
+ * or `case`.
+ */
 export function* expandText(shell: Shell, word: Word, isAssigned = false): Task<string> {
   return (yield* expandWhole(shell, word, isAssigned)).text
 }
 
-/** The same as a pattern, in which what was quoted means itself. */
+/** Expands a word to a pattern, in which quoted characters match literally. */
 export function* expandPattern(shell: Shell, word: Word): Task<string> {
   return (yield* expandWhole(shell, word, false)).pattern
 }
 
-/** Text with expansions but without quotes, as in a here-document or in `$((…))`. */
+/**
+ * Performs the expansions in a string in which quotes have no special meaning, as in a
+ * here-document or in `$((…))`.
+ */
 export function* expandInner(shell: Shell, text: string): Task<string> {
   if (!/[$`\\]/.test(text)) return text
   const [statement] = parse(`x <<E_O_T\n${text}\nE_O_T\n`).commands
@@ -153,7 +160,10 @@ function* expandBetween(
   fields.plain(close)
 }
 
-/** `"$@"` is no word at all when there are none. */
+/**
+ * Whether a part is `$@` or `${array[@]}`, which even in quotes expands to no word if the list is
+ * empty.
+ */
 function isList(part: WordPart): boolean {
   if (part.type === 'SimpleExpansion') return part.text === '$@'
   if (part.type !== 'ParameterExpansion' || part.prefix === '#') return false
@@ -167,7 +177,7 @@ interface TextPlace {
   readonly isAssigned: boolean
 }
 
-/** Text without quotes: a `~` at its beginning is a home, a backslash quotes one character. */
+/** Adds unquoted literal text, with tilde expansion and backslash escapes. */
 function addPlain(shell: Shell, text: string, fields: Fields, place: TextPlace): void {
   const add = (part: string) => (place.setting.isSplit ? fields.expanded(part) : fields.plain(part))
   let rest = text

@@ -4,7 +4,10 @@ import type { Shell } from './shell'
 
 const special = /[.*+?^${}()|[\]\\/]/g
 
-/** A regular expression as `=~` gets it: what was quoted in it means itself. */
+/**
+ * Expands the right operand of `=~` to a regular expression, in which quoted characters match
+ * literally.
+ */
 export function* expandExpression(shell: Shell, word: Word): Task<string> {
   if (!word.parts) return word.text
   let expression = ''

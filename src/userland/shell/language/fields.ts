@@ -1,9 +1,9 @@
 import { escaped } from './pattern'
 
-/** One word that came of an expansion. */
+/** One field: a word that results from expansion and field splitting. */
 export interface Field {
   readonly text: string
-  /** The same as a pattern: what was quoted means itself. */
+  /** The field as a pattern, with quoted characters escaped. */
   readonly pattern: string
   readonly isPattern: boolean
 }
@@ -16,18 +16,24 @@ interface Piece {
 const blanks = ' \t\n'
 const wild = /[*?[]|[+@!]\(/
 
-/** Puts words together from what is expanded, and splits by IFS what is not quoted. */
+/**
+ * Assembles fields from the expanded parts of a word, and splits unquoted expansions at IFS
+ * characters.
+ */
 export class Fields {
   readonly #ifs: string
-  /** Without it all stays one word. */
+  /** Whether field splitting is on. Without it, all parts form one field. */
   readonly #splits: boolean
   readonly #done: Field[] = []
   #text = ''
   #pieces: Piece[] = []
   #isPattern = false
-  /** Something has begun, if only an empty pair of quotes. */
+  /** Whether the current field exists, even if only because of an empty pair of quotes. */
   #isBegun = false
-  /** The last word ended by a blank: a separator that follows belongs to the same end. */
+  /**
+   * Whether IFS white space ended the last field. A separator that follows is then part of the same
+   * delimiter.
+   */
   #endedByBlank = false
 
   constructor(ifs: string, splits = true) {
@@ -41,17 +47,17 @@ export class Fields {
     this.#pieces.push({ text, isQuoted: true })
   }
 
-  /** Text as it is written: it may be a pattern, but is never split. */
+  /** Adds unquoted literal text, which can contain wildcards but is never split. */
   plain(text: string): void {
     if (text === '') return
     this.#isBegun = true
     this.#text += text
     this.#pieces.push({ text, isQuoted: false })
-    // One that stays whole names no files.
+    // Without field splitting, there is no pathname expansion either.
     this.#isPattern ||= this.#splits && wild.test(text)
   }
 
-  /** What an expansion gave. */
+  /** Adds the result of an unquoted expansion, split at IFS characters. */
   expanded(text: string): void {
     if (!this.#splits || this.#ifs === '') {
       this.plain(text)
@@ -79,7 +85,7 @@ export class Fields {
     else this.expanded(text)
   }
 
-  /** The next of several values, as of `$@`. */
+  /** Separates two values of a list such as `$@`. */
   next(): void {
     if (!this.#splits) this.quoted(' ')
     else if (this.#isBegun) this.#push()
@@ -90,13 +96,13 @@ export class Fields {
     return this.#done
   }
 
-  /** For what is one word whatever it holds. */
+  /** Returns the current field. Without field splitting, that is the whole result. */
   whole(): Field {
     const pieces = this.#pieces
     return {
       text: this.#text,
       isPattern: this.#isPattern,
-      // Few are asked for it, and a text may be long.
+      // Computed lazily: few callers need the pattern, and the text can be long.
       get pattern() {
         return pieces.map(({ text, isQuoted }) => (isQuoted ? escaped(text) : text)).join('')
       },

@@ -1,15 +1,21 @@
 import { forEachChild, type Statement, type SyntaxNode } from 'unbash'
 import type { Dialect } from './words'
 
-/** What bash has and another shell stumbles over. */
+/** Bash-only syntax that is a syntax error in ash or dash. */
 export interface Foreign {
   readonly position: number
   readonly token: string
-  /** The word that would have ended what is around it. */
+  /**
+   * The token that would have closed the enclosing construct, such as `fi`. Undefined at the top
+   * level.
+   */
   readonly expected: string | undefined
 }
 
-/** Finds the first of it: a parser for bash takes it as it is. */
+/**
+ * Finds the first bash-only construct in a script for ash or dash, which the bash parser has
+ * accepted. Undefined if there is none.
+ */
 export function findForeign(
   dialect: Dialect,
   statements: readonly Statement[],
@@ -61,7 +67,7 @@ function tokenOf({ dialect, text }: Reader, node: SyntaxNode): string | undefine
     case 'Pipeline':
       return node.operators.includes('|&') ? '&' : undefined
     case 'Function': {
-      // Dash takes `function` for a command.
+      // Dash treats `function` as a command name.
       if (dialect !== 'dash' || node.name.pos === node.pos) return undefined
       return text.slice(node.name.end, node.body.pos).includes('(') ? '(' : '}'
     }

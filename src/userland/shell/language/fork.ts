@@ -9,13 +9,13 @@ import type { Shell } from './shell'
 export type Body = (shell: Shell) => Task<number>
 
 interface Fork {
-  /** Open files that it has instead of the shell's. */
+  /** The file descriptors that the child gets instead of the shell's. */
   readonly streams?: readonly (readonly [number, Stream])[]
-  /** The job it belongs to; missing: that of the shell. */
+  /** The child's process group, or `own` for a new one. Defaults to the shell's group. */
   readonly group?: number | 'own' | undefined
 }
 
-/** A process that goes on with a copy of all that the shell knows. */
+/** Forks a subshell: a process that runs `body` with a copy of the shell's state. */
 export function fork(shell: Shell, body: Body, { streams = [], group }: Fork = {}): RunningProcess {
   const child = shell.copy()
   for (const [number, stream] of streams) child.descriptors.set(number, stream)
@@ -31,7 +31,7 @@ export function fork(shell: Shell, body: Body, { streams = [], group }: Fork = {
   })
 }
 
-/** Starts a program with what the shell has. */
+/** Starts a program with the shell's file descriptors and exported variables. */
 export function start(
   shell: Shell,
   image: Pick<ProcessImage, 'program' | 'args' | 'style'>,
@@ -72,7 +72,7 @@ function begin(shell: Shell, descriptors: Descriptors, image: Image): RunningPro
   return started
 }
 
-/** What is typed goes to the group, until the task is done. */
+/** Makes a process group the terminal's foreground group while the task runs, like `tcsetpgrp`. */
 export function* inForeground(
   { process: { terminal }, options }: Shell,
   group: number,
@@ -88,7 +88,10 @@ export function* inForeground(
   }
 }
 
-/** Runs the body to the end of the shell, whatever leads there. */
+/**
+ * Runs `body` as the main task of a shell, then the EXIT trap, however the body ends. Returns the
+ * shell's exit code.
+ */
 export function* live(shell: Shell, process: Process, body: Body): Task<number> {
   shell.process = process
   let code: number

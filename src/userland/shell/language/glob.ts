@@ -3,13 +3,19 @@ import type { Field } from './fields'
 import { ends, patternOf } from './pattern'
 import type { Shell } from './shell'
 
-/** The paths that a pattern names, or the pattern itself when there are none. */
+/**
+ * Pathname expansion: returns the paths that match a field. Without a match, returns the field
+ * itself, or nothing under `nullglob`.
+ */
 export function pathsOf({ dialect, files, options }: Shell, field: Field): readonly string[] {
   const paths = matchingPaths(files, field.pattern, dialect !== 'bash')
   return paths.length > 0 || options.has('nullglob') ? paths : [field.text]
 }
 
-/** `hasDots`: `.*` means `.` and `..` too, as it does but in bash. */
+/**
+ * Returns the paths that match a pattern. With `matchesDots`, `.*` also matches `.` and `..`, as in
+ * every shell but bash.
+ */
 function matchingPaths(files: UserFiles, pattern: string, hasDots: boolean): readonly string[] {
   const steps = pattern.split('/')
   let found: readonly string[] = ['']

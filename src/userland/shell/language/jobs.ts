@@ -1,11 +1,11 @@
 import type { RunningProcess } from '../running-process'
 
-/** What runs beside the shell: the processes of one `&`. */
+/** A background job: the processes started by one `&`. */
 export interface Job {
   readonly number: number
-  /** In the order of the pipeline: the last one's code is the job's. */
+  /** The job's processes in pipeline order. The job's exit code is that of the last process. */
   readonly processes: readonly RunningProcess[]
-  /** As it was written. */
+  /** The job's command as it was written. */
   readonly text: string
 }
 
@@ -13,18 +13,18 @@ export function isDone(job: Job): boolean {
   return job.processes.every((process) => process.exited.done)
 }
 
-/** The process whose number `$!` gives. */
+/** The last process of a job, whose PID `$!` expands to. */
 export function lastOf(job: Job): RunningProcess {
   return job.processes.at(-1) as RunningProcess
 }
 
-/** So many are remembered. */
+/** How many exit codes of finished background processes a shell keeps for `wait`. */
 const endedMax = 1_024
 
-/** The jobs of a shell, the current one last. */
+/** The job table of a shell, with the current job last. */
 export class Jobs {
   #all: readonly Job[] = []
-  /** How those ended that are no jobs any more, by their numbers. */
+  /** The exit codes of processes whose jobs were removed from the table, by PID. */
   readonly #ended = new Map<string, number>()
 
   get all(): readonly Job[] {
@@ -55,7 +55,9 @@ export class Jobs {
     this.#all = this.#all.filter((other) => other !== job)
   }
 
-  /** `%1`, `%+`, `%-`, `%sleep`; of a number without `%`, the job with that process. */
+  /**
+   * Finds a job by a job spec (`%1`, `%+`, `%-`, `%sleep`) or by the PID of one of its processes.
+   */
   find(text: string): Job | undefined {
     if (!text.startsWith('%')) {
       return this.#all.find((job) => job.processes.some(({ pid }) => String(pid) === text))

@@ -1,7 +1,10 @@
 import { executeAccess } from '../../files/user'
 import type { Shell } from './shell'
 
-/** Where the file of a command lies, as `command -v` and `type` say it. */
+/**
+ * The path of a command's executable, as `command -v` and `type` print it. Undefined if there is
+ * none.
+ */
 export function pathOf(shell: Shell, name: string): string | undefined {
   const { files } = shell
   const runs = (path: string) => {

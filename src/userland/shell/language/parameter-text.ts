@@ -7,7 +7,10 @@ interface Operands {
   readonly replacement: string
 }
 
-/** `${x%…}`, `${x/…/…}`, `${x^^}` and `${x@Q}` for one text. */
+/**
+ * Applies a string operation of parameter expansion to one value: `${x%…}`, `${x/…/…}`, `${x^^}` or
+ * `${x@Q}`.
+ */
 export function changed(text: string, operation: ParameterOperation, operands: Operands): string {
   const { pattern, replacement } = operands
   switch (operation.type) {

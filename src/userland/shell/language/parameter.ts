@@ -7,17 +7,17 @@ import { changed } from './parameter-text'
 import type { Shell } from './shell'
 import { cellsOf } from './variables'
 
-/** What a parameter stands for, before something is done to it. */
+/** The value of a parameter, before any operation is applied to it. */
 interface Value {
-  /** Its name as faults call it. */
+  /** The parameter's name as error messages print it. */
   readonly name: string
-  /** Of a list, all of them. */
+  /** The parameter's string, or all elements if it is a list. */
   readonly texts: readonly string[]
   readonly list: '@' | '*' | undefined
   readonly isSet: boolean
 }
 
-/** `$x`, `${x}` and all that may stand between the braces. */
+/** Parameter expansion: `$x`, `${x}` and all operations inside the braces. */
 export function* expandParameter(
   shell: Shell,
   part: SimpleExpansionPart | ParameterExpansionPart,
@@ -80,14 +80,17 @@ function* valueIn(shell: Shell, part: ParameterExpansionPart): Task<Value> {
   return parameterOf(shell, name, cell)
 }
 
-/** Under `set -u` what is not set ends the shell. */
+/** Returns the value, but throws if the parameter is unset under `set -u`. */
 function checked(shell: Shell, value: Value): Value {
   if (value.isSet || value.list || !shell.options.has('nounset')) return value
   const isPlaced = shell.dialect === 'bash' && /^\d+$/.test(value.name)
   throw shell.fault('unset', isPlaced ? `$${value.name}` : value.name, shell.unsetCode)
 }
 
-/** What only bash knows. */
+/**
+ * Throws "bad substitution" if an expansion is malformed, or uses syntax that the shell's dialect
+ * lacks.
+ */
 function checkForm(shell: Shell, part: ParameterExpansionPart): void {
   const { dialect } = shell
   const { operation, prefix, index, text } = part

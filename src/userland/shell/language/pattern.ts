@@ -1,6 +1,9 @@
 import { Fault } from './control'
 
-/** A shell pattern: `*`, `?`, `[a-z]`, and bash's `@(a|b)`. A backslash takes a character's meaning. */
+/**
+ * One element of a shell pattern: a literal, `*`, `?`, `[a-z]` or bash's `@(a|b)`. A backslash
+ * makes the next character literal.
+ */
 type Part =
   | { readonly type: 'one'; readonly test: (character: string) => boolean }
   | { readonly type: 'any' }
@@ -107,7 +110,10 @@ function parseSet(text: string, from: number) {
   }
 }
 
-/** How many places of texts are looked at for one command. Bash would take hours for more. */
+/**
+ * The most text positions that one pattern operation may examine. Real bash would take hours for
+ * more.
+ */
 const stepsMax = 30_000_000
 
 export interface Budget {
@@ -118,7 +124,7 @@ export function newBudget(): Budget {
   return { steps: stepsMax }
 }
 
-/** Where in the text a match that begins at `from` may end, in order. */
+/** Returns the positions, in ascending order, at which a match that starts at `from` can end. */
 export function ends(
   pattern: Pattern,
   text: string,
@@ -173,7 +179,7 @@ export function matches(pattern: string, text: string): boolean {
   return ends(patternOf(pattern), text).at(-1) === text.length
 }
 
-/** The same pattern for a text that is read from its end. */
+/** Reverses a pattern, for matching against a reversed string. */
 export function reversed(pattern: Pattern): Pattern {
   return pattern
     .map((part) =>
@@ -182,7 +188,7 @@ export function reversed(pattern: Pattern): Pattern {
     .reverse()
 }
 
-/** A text so that a pattern means just it. */
+/** Escapes a string so that, as a pattern, it matches only itself. */
 export function escaped(text: string): string {
   return text.replace(/[\\*?[\]()|!+@]/g, '\\$&')
 }

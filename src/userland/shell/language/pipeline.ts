@@ -13,7 +13,7 @@ interface Stages {
   readonly isBackground: boolean
 }
 
-/** Runs commands side by side, each reading what the one before it prints. */
+/** Runs the commands of a pipeline concurrently, each reading the output of the previous one. */
 export function* runPipeline(
   shell: Shell,
   nodes: readonly CommandNode[],
@@ -32,7 +32,7 @@ export function* runPipeline(
   return shell.options.has('pipefail') ? (failed ?? 0) : (codes.at(-1) ?? 0)
 }
 
-/** `command &`. */
+/** Starts `command &` as a background job. */
 export function* startBackground(shell: Shell, statement: Statement): Task<number> {
   const { command } = statement
   const isPiped = command.type === 'Pipeline' && command.prefixes.length === 0
@@ -47,7 +47,9 @@ export function* startBackground(shell: Shell, statement: Statement): Task<numbe
   return 0
 }
 
-/** Bash's `coproc`: a command beside the shell, with a pipe to it and one from it. */
+/**
+ * Bash's `coproc`: starts a background command with one pipe to its input and one from its output.
+ */
 export function startCoprocess(shell: Shell, node: Coproc): number {
   const name = node.name?.value ?? 'COPROC'
   const [fromIt, itsOutput] = pipeStreams()
@@ -100,7 +102,7 @@ function startStages(shell: Shell, { nodes, operators, isBackground }: Stages): 
 
 function runStage(shell: Shell, node: Statement['command']): Task<number> {
   if (node.type === 'Subshell') return shell.run(node.body.commands)
-  // What would run in a child of this one can take its place.
+  // A simple command can replace the subshell instead of running in a child of it.
   shell.isLast = node.type === 'Command'
   return shell.runNode(node)
 }
@@ -120,7 +122,7 @@ const deaths: { readonly [signal: string]: string } = {
   TERM: 'Terminated',
 }
 
-/** Tells of a command that a signal has ended. */
+/** Prints the shell's message, such as `Killed`, for a command that a signal has terminated. */
 export function* reportEnd(shell: Shell, process: RunningProcess, text: string): Task<void> {
   const { endedBy, pid } = process
   if (endedBy === 'INT' && shell.isInteractive) throw new Interrupted()

@@ -3,10 +3,13 @@ import { pipeStreams } from './descriptors'
 import { fork } from './fork'
 import type { Shell } from './shell'
 
-/** The first number that bash gives to such a pipe. */
+/** The first file descriptor that bash uses for process substitution. Further ones count down. */
 const lastNumber = 63
 
-/** `<(command)` and `>(command)`: the path of a pipe from or to the command. */
+/**
+ * Starts the command of `<(command)` or `>(command)`, and returns the path of the pipe from or to
+ * it.
+ */
 export function openProcess(shell: Shell, part: ProcessSubstitutionPart): string {
   const { script, operator } = part
   const [from, to] = pipeStreams()
@@ -23,7 +26,10 @@ export function openProcess(shell: Shell, part: ProcessSubstitutionPart): string
   return `/dev/fd/${number}`
 }
 
-/** The command that was given them is over. */
+/**
+ * Closes the pipes of process substitutions, once the command that received their paths has
+ * finished.
+ */
 export function closeProcesses(shell: Shell): void {
   for (const number of shell.substituted) shell.descriptors.set(number, undefined)
   shell.substituted.length = 0

@@ -7,7 +7,10 @@ import { pathOf } from './lookup'
 import { reportEnd } from './pipeline'
 import type { Shell } from './shell'
 
-/** What runs when a command is no part of the shell. */
+/**
+ * An external program with its arguments, resolved from a command that is not a function or
+ * builtin.
+ */
 interface Image {
   readonly program: Program
   readonly args: readonly string[]
@@ -15,24 +18,26 @@ interface Image {
 }
 
 export interface HowToRun {
-  /** The program may take the shell's place. */
+  /** Whether this is the shell's last command, so that the program can replace the shell. */
   readonly isLast?: boolean
-  /** The command as it was written. */
+  /** The command as it was written, for the message about a fatal signal. */
   readonly text?: string
 }
 
-/** What a name stands for among the files, or why it cannot run. */
+/**
+ * Resolves a command to an external program, or returns the error that explains why it cannot run.
+ */
 export function imageOf(shell: Shell, words: readonly string[]): Image | Fault {
   const [name = ''] = words
   const variables = new Map<string, string>()
-  // Without PATH nothing is found by its name.
+  // If PATH is unset, no command is found by its bare name.
   variables.set('PATH', shell.variables.text('PATH') ?? '/dev/null')
   const found = findExecutable(shell.process.computer, shell.files, variables, words)
   if (found.ok) return found.value
   if (found.why === 'Exec format error') {
     const script = pathOf(shell, name)
     const content = script === undefined ? undefined : shell.files.read(script)
-    // A file of text without `#!` is one for the shell.
+    // A text file without `#!` runs as a shell script.
     const program = shell.process.computer.program(shell.dialect === 'bash' ? 'bash' : 'sh')
     if (program && script && content?.ok && !content.value.slice(0, 80).includes('\0')) {
       const { style } = shell.process
@@ -58,10 +63,10 @@ export function* runProgram(shell: Shell, words: readonly string[], how: HowToRu
   return process.exited.value ?? 0
 }
 
-/** Puts a program in the place of the shell. */
+/** Replaces the shell with a program, as `exec` does. */
 export function become(shell: Shell, image: Image): Task<number> {
   const { process } = shell
-  // Its open files are those of the shell, of which nothing else is left.
+  // The program inherits the shell's file descriptors, which stay open until it exits.
   const held = shell.descriptors.copy()
   process.computer.processes.find(process.pid)?.exited.onDone(() => held.releaseAll())
   return process.become({

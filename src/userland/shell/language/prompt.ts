@@ -1,7 +1,7 @@
 import type { Task } from '../../../sim/task'
 import type { Shell } from './shell'
 
-/** What stands before the place to type: by PS1, or PS2 for a command that is not complete. */
+/** Returns the prompt: PS1, or PS2 if the command is incomplete. */
 export function* prompt(shell: Shell, isUnfinished: boolean): Task<string> {
   const { dialect, files, variables } = shell
   const isRoot = files.user.uid === 0

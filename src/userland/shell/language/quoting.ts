@@ -10,7 +10,10 @@ const escapes: { readonly [character: string]: string } = {
   '\\': '\\\\',
 }
 
-/** A text as one would write it for the shell: only where it needs them, in quotes. */
+/**
+ * Quotes a string as shell input for a dialect. Unless `always` is set, a string that needs no
+ * quotes is returned as it is.
+ */
 export function quotedFor(dialect: Dialect, text: string, always = false): string {
   if (dialect === 'bash' && controls.test(text)) {
     const inner = text.replace(/[^ -~\x80-\uffff]|['\\]/g, (character) => {
@@ -25,7 +28,7 @@ export function quotedFor(dialect: Dialect, text: string, always = false): strin
   return `'${text.replaceAll("'", `'"'"'`)}'`
 }
 
-/** A word in what `set -x` prints. */
+/** Quotes a word as `set -x` prints it. */
 export function tracedWord(dialect: Dialect, word: string): string {
   if (dialect === 'ash')
     return /^[\w@%+:,./\]-]+$/.test(word) ? word : quotedFor(dialect, word, true)

@@ -15,10 +15,12 @@ import { textPrograms } from '../programs/text'
 import { systemMounts } from '../system-files'
 
 /**
- * What busybox's ash, dash and bash answer. Before `$` stand those that say the same; `> ` begins the
- * further lines of a script, `! ` what goes to the errors; `[1]` is an exit code other than 0, `¬` a
- * missing line end. `lines.txt` is run by `-c`, `scripts.txt` as a file. To add a script, write
- * `ash dash bash$ SCRIPT` and run the test with KUBARIUM_RECORD=1 where all three are installed.
+ * Output recorded from busybox's ash, dash and bash. An entry lists the shells that agree, then `$`
+ * and the script. `> ` starts a further script line, `! ` marks stderr, `[1]` is a nonzero exit
+ * code, and `¬` marks a missing newline. `lines.txt` is run with `-c`, and `scripts.txt` as a file.
+ *
+ * To add a script, write `ash dash bash$ SCRIPT` and run the test with KUBARIUM_RECORD=1 on a host
+ * that has all three shells.
  */
 const transcripts = ['lines.txt', 'scripts.txt'] as const
 type Transcript = (typeof transcripts)[number]
@@ -117,7 +119,7 @@ function read(transcript: Transcript): readonly Entry[] {
   })
 }
 
-/** Shells that say the same stand together. */
+/** Records a transcript again from the real shells. Shells with the same output share an entry. */
 function record(transcript: Transcript): void {
   const known = new Map<string, Name[]>()
   for (const { script, names } of read(transcript)) {
@@ -140,7 +142,7 @@ function record(transcript: Transcript): void {
 describe.each(transcripts)('%s', (transcript) => {
   if (process.env.KUBARIUM_RECORD) record(transcript)
   const entries = read(transcript)
-  it.each(names)('%s answers as the real one', (name) => {
+  it.each(names)('%s produces the same output as the real shell', (name) => {
     const own = entries.filter((entry) => entry.names.includes(name))
     const told = own.map(({ script, answer }) => `$ ${script}\n${answer}`)
     const answered = own.map(({ script }) => `$ ${script}\n${ours(name, script, transcript)}`)

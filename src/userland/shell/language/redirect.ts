@@ -9,7 +9,10 @@ import { Fault } from './control'
 import { type Descriptors, Stream } from './descriptors'
 import type { Shell } from './shell'
 
-/** Runs with other open files, and puts back the old ones unless they are to stay. */
+/**
+ * Runs a task with redirections applied, and restores the previous file descriptors afterwards
+ * unless `isPermanent` is set.
+ */
 export function* withRedirects(
   shell: Shell,
   redirects: readonly Redirection[],
@@ -116,7 +119,10 @@ const standardPaths: { readonly [path: string]: number } = {
   '/dev/stderr': 2,
 }
 
-/** An open file by its path: `/dev/stdin`, or what `<(…)` gave. */
+/**
+ * Returns the shell's open file for a path such as `/dev/stdin` or the `/dev/fd/N` of a process
+ * substitution. Undefined for other paths and closed descriptors.
+ */
 export function openedAs(shell: Shell, path: string): Stream | undefined {
   const number = standardPaths[path] ?? /^\/(?:dev|proc\/self)\/fd\/(\d+)$/.exec(path)?.[1]
   return number === undefined ? undefined : shell.descriptors.get(Number(number))
@@ -157,7 +163,10 @@ function refusal(shell: Shell, path: string, why: string, isRead: boolean): stri
   return `can't ${isRead ? 'open' : 'create'} ${path}: ${words}`
 }
 
-/** Bash's way to ask whether a port answers: `</dev/tcp/db/5432`. */
+/**
+ * Opens bash's `/dev/tcp/HOST/PORT`, which scripts use to check whether a port accepts connections.
+ * No data is transferred.
+ */
 function* connect(shell: Shell, path: string, host: string, port: number): Task<Stream | Fault> {
   const { network } = shell.process.computer
   const reached = yield* wait(network.connect(host, port, seconds(127)))
@@ -177,7 +186,7 @@ function* connect(shell: Shell, path: string, host: string, port: number): Task<
 }
 
 const silent = {
-  // biome-ignore lint/correctness/useYield: it never has to wait
+  // biome-ignore lint/correctness/useYield: this output never waits
   *write() {
     return true
   },

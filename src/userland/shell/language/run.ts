@@ -1,3 +1,4 @@
+// Executes the shell's syntax tree: dash's `evaltree`.
 import type {
   AndOr,
   ArithmeticFor,
@@ -39,7 +40,7 @@ export function* runStatements(shell: Shell, statements: readonly Statement[]): 
   return shell.status
 }
 
-/** Runs one command of whatever kind, and leaves its code in the shell. */
+/** Runs a command of any kind, and stores its exit code as `$?`. */
 export function* runNode(shell: Shell, node: Node): Task<number> {
   const isFar = ++shell.nesting % levelsOfStack === 0
   try {
@@ -51,7 +52,7 @@ export function* runNode(shell: Shell, node: Node): Task<number> {
   }
 }
 
-/** So many commands inside each other share a stack. */
+/** How many levels of nested commands share one JavaScript stack. */
 const levelsOfStack = 50
 
 function* codeOf(shell: Shell, node: Node): Task<number> {
@@ -94,7 +95,7 @@ function* codeOf(shell: Shell, node: Node): Task<number> {
       return yield* checked(shell, yield* runCondition(shell, node.expression))
     case 'ArithmeticCommand':
       if (shell.dialect !== 'bash') {
-        // To others these are two subshells.
+        // Ash and dash parse `((…))` as two nested subshells.
         const child = fork(shell, (forked) => forked.runText(new Source(node.body)))
         return yield* checked(shell, yield* wait(child.exited))
       }
@@ -114,14 +115,17 @@ function* runCondition(shell: Shell, expression: TestExpression): Task<number> {
   }
 }
 
-/** `set -e` and the trap for ERR, unless somebody asks whether the command succeeds. */
+/**
+ * Stores an exit code. On failure, runs the ERR trap and applies `set -e`, unless the command is a
+ * condition.
+ */
 function* checked(shell: Shell, code: number): Task<number> {
   shell.status = code
   if (code !== 0 && shell.tested === 0) yield* shell.failed(code)
   return code
 }
 
-/** A command whose failure is no fault. */
+/** Runs a command as a condition, whose failure triggers neither `set -e` nor the ERR trap. */
 function* tested(shell: Shell, node: Node): Task<number> {
   shell.tested++
   try {
@@ -152,7 +156,7 @@ function* runPiped(shell: Shell, node: Pipeline): Task<number> {
   return isNegated ? (code === 0 ? 1 : 0) : code
 }
 
-/** As `time` prints it: a word of bash, a program to the others. */
+/** Formats the output of `time`, which is a keyword in bash and a program for the other shells. */
 function timesSince(shell: Shell, began: number, isPosix: boolean): string {
   const took = (shell.process.computer.now() - began) / 1_000_000
   if (isPosix) return `real ${took.toFixed(2)}\nuser 0.00\nsys 0.00\n`
@@ -183,7 +187,7 @@ function* runIf(shell: Shell, node: If): Task<number> {
   return node.else ? yield* runNode(shell, node.else) : 0
 }
 
-/** Runs a loop's body once; false: the loop ends. */
+/** Runs one iteration of a loop's body. Returns false if `break` ended the loop. */
 function* again(shell: Shell, body: () => Task<unknown>): Task<boolean> {
   shell.loops++
   try {

@@ -7,7 +7,10 @@ interface Choices {
   readonly words: readonly string[]
 }
 
-/** `select`: a menu, a question, and the body with the answer. `again` is false when a loop ends. */
+/**
+ * The `select` loop: prints a menu, reads a choice and runs the body with it. `runBody` returns
+ * false to end the loop.
+ */
 export function* runSelect(
   shell: Shell,
   { name, words }: Choices,
