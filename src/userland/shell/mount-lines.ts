@@ -1,6 +1,6 @@
 import type { Mount } from '../files/walk'
 
-/** What `mount` and `/proc/mounts` call the kind of a mount: that of a disk is `ext4`. */
+/** The file system type that `mount` and `/proc/mounts` show for a mount. A disk has `ext4`. */
 export function kindOfMount({ source = 'overlay' }: Mount): string {
   return source.startsWith('/') ? 'ext4' : source
 }
@@ -9,6 +9,7 @@ export function sourceOfMount({ source = 'overlay' }: Mount): string {
   return source
 }
 
+/** Formats mounts as the content of `/proc/mounts`. */
 export function mountLines(mounts: readonly Mount[]): string {
   return mounts
     .map((mount) => {

@@ -12,7 +12,7 @@ const rules: OptionRules = {
   misuse: { gnu: 2 },
 }
 
-/** Prints what it was told. */
+/** A test program that prints its parsed options and operands. */
 function* told(process: Process) {
   const options = yield* readOptions(process, rules)
   if (typeof options === 'number') return options

@@ -3,15 +3,20 @@ import { type OptionNames, Options, parseOptionsInto } from './getopt'
 import type { Process, Style } from './process'
 
 export interface OptionRules extends OptionNames {
-  /** What `--help` shows after the program's name; further lines may tell of the options. */
+  /**
+   * The text that `--help` prints after the program's name. Further lines can describe the options.
+   */
   readonly usage: string
-  /** What GNU's program knows beside that. */
+  /** The additional options of the program's GNU variant. */
   readonly gnu?: Partial<OptionNames>
-  /** Exit codes of misuse, where they are not 1. */
+  /** The exit code for usage errors in each variant. Defaults to 1. */
   readonly misuse?: { readonly [style in Style]?: number }
 }
 
-/** A number is the exit code: help was asked for, or misuse has been told. */
+/**
+ * Parses a program's options. Returns an exit code instead if it has printed the help text or a
+ * usage error.
+ */
 export function* readOptions(
   process: Process,
   rules: OptionRules,
@@ -32,7 +37,10 @@ export function* readOptions(
   return yield* misuse(process, rules)
 }
 
-/** For what is called wrongly: GNU says what is missing, busybox shows its usage. Gives the exit code. */
+/**
+ * Reports a usage error and returns its exit code. GNU programs print the message and a hint;
+ * busybox prints the usage text.
+ */
 export function* misuse(process: Process, rules: OptionRules, text?: string): Task<number> {
   const isGnu = process.style === 'gnu'
   if (isGnu && text) yield* process.complain(text)

@@ -1,3 +1,4 @@
+// Parses date strings: gnulib's `parse_datetime` and busybox's `parse_datestr`.
 import { dateOf, daysOf, weekdayOf } from '../../api/machinery/time'
 import { type Micros, seconds } from '../../sim/time'
 
@@ -15,14 +16,20 @@ const units: { readonly [name: string]: Micros } = {
 const monthNames = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ')
 const dayNames = 'sun mon tue wed thu fri sat'.split(' ')
 
-/** What `date -d` and `touch -d` understand, in UTC. Only GNU knows `yesterday` or `2 days ago`. */
+/**
+ * Parses a date as `date -d` and `touch -d` do, in UTC. Only GNU accepts phrases such as
+ * `yesterday` or `2 days ago`. Undefined if the date is invalid.
+ */
 export function parseDate(text: string, now: Micros, isGnu: boolean): Micros | undefined {
   const since = /^\s*@(-?\d+)(?:\.\d+)?\s*$/.exec(text)
   if (since) return seconds(Number(since[1]))
   return isGnu ? parseWords(text, now) : parseFixed(text, now)
 }
 
-/** Busybox wants one of a few forms; what a date lacks is as it is now. */
+/**
+ * Parses one of the few formats that busybox accepts. Missing fields are taken from the current
+ * time.
+ */
 function parseFixed(text: string, now: Micros): Micros | undefined {
   const clock = /^(\d\d?):(\d\d)(?::(\d\d))?$/.exec(text)
   const today = Math.floor(now / day) * day
@@ -36,7 +43,9 @@ function parseFixed(text: string, now: Micros): Micros | undefined {
   return parseStamp(text, now)
 }
 
-/** `[[CC]YY]MMDDhhmm[.ss]`, as `touch -t` and `date` take it. */
+/**
+ * Parses `[[CC]YY]MMDDhhmm[.ss]`, the format of `touch -t` and `date`. Undefined if it is invalid.
+ */
 export function parseStamp(text: string, now: Micros): Micros | undefined {
   const stamp = /^(\d\d)?(\d\d)?(\d\d)(\d\d)(\d\d)(\d\d)(?:\.(\d\d))?$/.exec(text)
   if (!stamp) return undefined
@@ -51,7 +60,7 @@ export function parseStamp(text: string, now: Micros): Micros | undefined {
   return at === undefined ? undefined : at + clockOf([text, hour, minute, after])
 }
 
-/** What the words have told so far. */
+/** The parts of a GNU date string parsed so far. */
 interface Told {
   readonly now: Micros
   date?: Micros | undefined
@@ -78,7 +87,7 @@ const phrases: readonly Phrase[] = [
       told.date = dayOf(Number(year), Number(month), Number(date)) ?? Number.NaN
     },
   ],
-  // A number with a sign behind a clock is its zone: `10:00 +2`.
+  // A signed number after a time of day is its time zone offset, as in `10:00 +2`.
   [
     /^(\d\d?):(\d\d)(?::(\d\d)(?:[.,]\d+)?)?(?:\s*([+-])(\d\d?):?(\d\d)?(?!\d))?/,
     (told, match) => {
@@ -115,7 +124,7 @@ const phrases: readonly Phrase[] = [
       told.date = namedDay(month, date, year, told.now)
     },
   ],
-  // The year at the end of what `date` prints.
+  // A trailing year, as in the default output of `date`.
   [
     /^(\d{4})$/,
     (told, [, year = '']) => {

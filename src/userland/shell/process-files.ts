@@ -4,7 +4,7 @@ import { hardwareOf } from './hardware'
 import { mountLines } from './mount-lines'
 import type { RunningProcess } from './running-process'
 
-/** `/proc/PID`, as it is when somebody looks. */
+/** The `/proc/PID` directory of a process, generated on every access. */
 export function processFolder(process: RunningProcess): FileNode {
   const { files, startedAt: modified } = process
   const own = { uid: files.user.uid, gid: files.user.gid, modified }
@@ -33,17 +33,20 @@ export function processFolder(process: RunningProcess): FileNode {
   return newLiveDirectory(list, own)
 }
 
-/** The name that the kernel keeps: at most 15 letters. */
+/** The command name that Linux keeps for a process (`comm`): at most 15 characters. */
 export function commandOf({ args: [name = ''] }: RunningProcess): string {
   return name.slice(name.lastIndexOf('/') + 1).slice(0, 15)
 }
 
-/** Whether it works at this moment, or waits. */
+/** The state of a process: `R` if it is running at this moment, otherwise `S` for sleeping. */
 export function stateOf(process: RunningProcess): 'R' | 'S' {
   return process.computer.processes.current === process ? 'R' : 'S'
 }
 
-/** What a small program takes; nobody counts what each of them holds. */
+/**
+ * The memory sizes reported for every process, typical of a small program. Actual use is not
+ * tracked per process.
+ */
 export const virtualKb = 4_408
 export const residentKb = 1_780
 
@@ -78,12 +81,12 @@ function descriptorsOf(process: RunningProcess): ReadonlyMap<string, FileNode> {
   )
 }
 
-// biome-ignore lint/correctness/useYield: it never has to wait
+// biome-ignore lint/correctness/useYield: this read never waits
 function* noInput() {
   return ''
 }
 
-// biome-ignore lint/correctness/useYield: it never has to wait
+// biome-ignore lint/correctness/useYield: this write never waits
 function* noOutput() {
   return false
 }
@@ -99,7 +102,7 @@ function statOf(process: RunningProcess): string {
   return `${head} ${terminal ? 34816 : 0} -1 4194560 0 0 0 0 ${times} ${sizes} ${rest}\n`
 }
 
-/** What a container's root may do, as a runtime leaves it. */
+/** The default capabilities that a container runtime grants to root, as a bit mask. */
 const usualCapabilities = 0xa80425fb
 
 function statusOf(process: RunningProcess): string {

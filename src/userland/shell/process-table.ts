@@ -5,28 +5,31 @@ import type { Signal } from './signals'
 
 export interface Start extends ProcessImage {
   readonly terminal?: Terminal | undefined
-  /** Missing: the first process. */
+  /** The parent's PID. Undefined for a process without a parent, such as PID 1. */
   readonly parent?: number
-  /** The job it belongs to; missing: one of its own. */
+  /** The process group to join. By default the process leads a new group. */
   readonly group?: number
-  /** Signals that it never gets. */
+  /** The signals that the process ignores from the start. */
   readonly ignored?: readonly Signal[]
 }
 
 /** The most processes at once, like a cgroup's `pids.max`. */
 export const processesMax = 1_024
-/** How long a process group that hit `processesMax` cannot fork. Bash retries a fork for as long. */
+/**
+ * How long a process group that hit `processesMax` cannot fork. Bash retries a fork for the same
+ * time.
+ */
 const forkBlockMicros: Micros = seconds(15)
-/** Busy processes beyond this number slow each other down. */
+/** The number of simulated CPUs. Busy processes beyond this number slow each other down. */
 const cpus = 4
 /** Starts get slow after a burst of `startsMax`, which refills at `startsPerSecond`. */
 const startsMax = 2_000
 const startsPerSecond = 20
 
-/** Numbers of processes: those of one container, or of all that see each other. */
+/** A PID namespace: the processes of one container, or of all containers that share it. */
 export class ProcessNumbers {
   readonly processes = new Map<number, RunningProcess>()
-  /** Whose process was the first: with it all others end. */
+  /** The computer that started PID 1. When it stops, all processes in the namespace are killed. */
   owner: Computer | undefined
   #last = 0
 
@@ -35,21 +38,33 @@ export class ProcessNumbers {
   }
 }
 
-/** The processes of a container or a machine, by number; with them those that share its numbers. */
+/**
+ * The processes of a container or a machine by PID, including those of containers that share its
+ * PID namespace.
+ */
 export class ProcessTable {
   readonly #computer: Computer
   readonly #spawn: (process: RunningProcess) => void
   readonly numbers: ProcessNumbers
   #countedAt = 0
   #starts = 0
-  /** The processes that use a CPU now. Undefined until one is busy, as most never are. */
+  /**
+   * The processes that currently use a CPU. Undefined until a process is busy, which in most tables
+   * never happens.
+   */
   #runnable: Set<RunningProcess> | undefined
-  /** By process group, when it may fork again. Undefined until the table has been full. */
+  /**
+   * The time at which each blocked process group may fork again. Undefined until the table has been
+   * full.
+   */
   #forkBlocks: Map<number, Micros> | undefined
-  /** Who works at this moment: `/proc/self`. */
+  /** The process that is running at this moment, which `/proc/self` points to. */
   current: RunningProcess | undefined
 
-  /** `spawn` runs a process's task as part of whatever it dies with. */
+  /**
+   * `spawn` runs a new process's task under the container or service whose termination also ends
+   * the process.
+   */
   constructor(
     computer: Computer,
     spawn: (process: RunningProcess) => void,
@@ -84,8 +99,8 @@ export class ProcessTable {
   }
 
   /**
-   * Whether the process group hit the process limit a moment ago. Its scripts must not take the slots
-   * that become free, or a fork bomb would go on for ever.
+   * Whether the process group recently hit the process limit. Its scripts must not take the slots
+   * that become free, or a fork bomb would never end.
    */
   isForkBlocked(group: number): boolean {
     const blocked = this.#forkBlocks?.get(group)
@@ -100,8 +115,8 @@ export class ProcessTable {
   }
 
   /**
-   * Counts the start of a process, and returns whether it has to be slow: a loop that only starts
-   * programs must leave time to the rest of the cluster.
+   * Counts the start of a process, and returns whether to throttle it: a loop that only starts
+   * programs must leave time for the rest of the cluster.
    */
   countStart(): boolean {
     const now = this.#computer.now()
@@ -111,7 +126,7 @@ export class ProcessTable {
     return this.#starts > startsMax
   }
 
-  /** Undefined when there are too many already. */
+  /** Starts a process. Undefined if the process limit is reached. */
   start(start: Start): RunningProcess | undefined {
     if (this.#processes.size >= processesMax) {
       if (start.group !== undefined) this.#blockForks(start.group)
@@ -122,7 +137,7 @@ export class ProcessTable {
     if (process.pid === 1) this.numbers.owner = this.#computer
     process.exited.onDone(() => {
       this.#processes.delete(process.pid)
-      // Those that a process leaves behind are the first one's.
+      // Orphaned children are reparented to PID 1.
       for (const other of this.#processes.values()) {
         if (other.parent === process.pid) other.parent = 1
       }
@@ -135,7 +150,10 @@ export class ProcessTable {
     for (const process of this.all) if (process.group === group) process.signal(signal)
   }
 
-  /** With the first of all processes go those that others have begun beside it. */
+  /**
+   * Kills the computer's processes. If the computer started PID 1, also kills all other processes
+   * in the PID namespace.
+   */
   endAll(): void {
     const isOwner = this.numbers.owner === this.#computer
     for (const process of this.all) {

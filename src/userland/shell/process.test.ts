@@ -35,7 +35,7 @@ const computer = new TestComputer(
   programs,
 )
 
-it('finds programs in PATH and says what cannot run', () => {
+it('finds programs in PATH and reports those that cannot run', () => {
   expect(computer.run(['echo', 'a', 'ü'])).toMatchObject({ stdout: 'a ü\n', code: 0 })
   expect(computer.run(['count'], { input: 'four' })).toMatchObject({ stdout: '4\n', code: 3 })
   expect(computer.run(['nothing'])).toMatchObject({ code: 127, stderr: 'not found' })
@@ -43,14 +43,14 @@ it('finds programs in PATH and says what cannot run', () => {
   expect(computer.run(['/bin'])).toMatchObject({ code: 126 })
 })
 
-it('runs a script by its interpreter', () => {
+it('runs a script with its interpreter', () => {
   const files = computer.computer.files.for({ uid: 0, gid: 0 })
   files.write('/home/greet', '#!/bin/echo hi\nrest\n')
   files.changeMode('/home/greet', 0o755)
   expect(computer.run(['./greet', 'you'], { folder: '/home' }).stdout).toBe('hi ./greet you\n')
 })
 
-it('costs little however long it goes on without a wait', () => {
+it('throttles a program that runs for long without waiting', () => {
   let rounds = 0
   let children = 0
   const counting = new TestComputer(
@@ -73,7 +73,7 @@ it('costs little however long it goes on without a wait', () => {
           yield* runChild(process, ['no'])
         }
       },
-      // biome-ignore lint/correctness/useYield: it has nothing to do
+      // biome-ignore lint/correctness/useYield: this program exits at once
       *no() {
         return 1
       },
@@ -85,18 +85,18 @@ it('costs little however long it goes on without a wait', () => {
   expect(children).toBeLessThan(50_000)
 })
 
-it('lets time pass for a program that never waits, until it is ended', () => {
+it('advances virtual time for a program that never waits, until it is killed', () => {
   const signal = { name: 'TERM', after: seconds(5) } as const
   const ran = computer.run(['spin'], { signal })
   expect(ran.code).toBe(143)
   expect(ran.seconds).toBeCloseTo(5, 0)
 })
 
-it('ends a program with a fault, and nothing else', () => {
+it('ends only the process whose program throws an exception', () => {
   const broken = new TestComputer(
     { 'bin/broken': newProgram('broken') },
     {
-      // biome-ignore lint/correctness/useYield: it gets no further
+      // biome-ignore lint/correctness/useYield: this program throws at once
       *broken() {
         throw new Error('a fault of ours')
       },

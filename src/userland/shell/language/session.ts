@@ -9,11 +9,11 @@ import { prompt } from './prompt'
 import type { Shell } from './shell'
 import { isComplete, readSource, Source } from './source'
 
-/** Runs a text that is there as a whole, up to the first line that says nothing. */
+/** Runs a complete script, up to the first line with a syntax error. */
 export function* runSource(shell: Shell, source: Source, isLast = false): Task<number> {
   shell.source = source
   const { statements, fault } = readSource(source, shell.dialect)
-  // What comes after a fault of this kind on the same line is given up, the next line is not.
+  // After a recoverable error, bash skips the rest of that line and continues with the next.
   let givenUp = -1
   for (const [position, statement] of statements.entries()) {
     if (givenUp >= 0 && source.lineAt(statement.pos) === givenUp) continue
@@ -34,13 +34,15 @@ export function* runSource(shell: Shell, source: Source, isLast = false): Task<n
   return 2
 }
 
-/** The last command of `sh -c` takes the place of the shell, but not in dash. */
+/** Whether the last command of `sh -c` can replace the shell. Dash never does this. */
 function mayGiveWay(shell: Shell, { command, background }: Statement): boolean {
   const isPlain = command.type === 'Command' && !background
   return isPlain && shell.dialect !== 'dash' && shell.traps.all.length === 0
 }
 
-/** Runs commands as they come: each complete one before the next line is read. */
+/**
+ * Reads commands from standard input, and runs each complete command before reading the next line.
+ */
 export function* runInput(shell: Shell): Task<number> {
   let text = ''
   let before = 0
@@ -48,7 +50,7 @@ export function* runInput(shell: Shell): Task<number> {
     if (shell.isInteractive) yield* greet(shell, text !== '')
     const line = yield* readLine(shell)
     if (line === undefined) {
-      // Ctrl+C: what was typed is forgotten.
+      // Ctrl+C discards the input typed so far.
       yield* shell.printError('\n')
       shell.status = 130
       before += linesIn(text)
@@ -77,7 +79,10 @@ function linesIn(text: string): number {
   return text.split('\n').length - 1
 }
 
-/** False: the shell ends by it. */
+/**
+ * Runs one complete command from the input. Returns false if the shell must exit because of a
+ * syntax error.
+ */
 function* runRead(shell: Shell, source: Source): Task<boolean> {
   try {
     yield* runSource(shell, source)
@@ -96,7 +101,7 @@ function* runRead(shell: Shell, source: Source): Task<boolean> {
   }
 }
 
-/** Jobs that have ended since, then the prompt. */
+/** Reports the jobs that have finished since the last prompt, then prints the prompt. */
 function* greet(shell: Shell, isUnfinished: boolean): Task<void> {
   if (shell.onPrompt) {
     if (!isUnfinished) shell.onPrompt(shell.status)
@@ -110,8 +115,9 @@ function* greet(shell: Shell, isUnfinished: boolean): Task<void> {
 }
 
 /**
- * With its line end; `''` is the end, undefined Ctrl+C. Bash leaves what comes after the line to the
- * commands that read; others have taken it already.
+ * Reads a line, including its newline. Returns `''` at end of input, and undefined on Ctrl+C. Bash
+ * leaves the input after the line for the commands that it runs; ash and dash keep it in their own
+ * buffer.
  */
 function* readLine(shell: Shell): Task<Bytes | undefined> {
   const input = shell.descriptors.get(0)?.input

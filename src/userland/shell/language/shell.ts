@@ -37,72 +37,94 @@ export interface ShellFunction {
 
 export interface Alias {
   readonly text: string
-  /** It holds from the next line on. */
+  /**
+   * The script in which the alias was defined. In that script, the alias takes effect after `line`.
+   */
   readonly source: Source
   readonly line: number
 }
 
-/** Functions, `eval` and `source` inside each other. */
+/** The nesting limit for functions, `eval` and `source`. */
 const depthMax = 1_000
-/** What a command costs when no program is started for it. */
+/** The CPU cost of one command in steps, not counting any program that it starts. */
 const commandSteps = 20
 
-/** All that a shell knows, and what it can do with a piece of its language. */
+/**
+ * The state of a shell (POSIX's shell execution environment), with the operations that expand words
+ * and run commands.
+ */
 export class Shell implements Numbers {
   process: Process
   readonly dialect: Dialect
-  /** `$0`. */
+  /** The shell's name, `$0`. */
   name: string
   parameters: readonly string[] = []
   variables = new Variables()
   functions = new Map<string, ShellFunction>()
   aliases = new Map<string, Alias>()
-  /** What `complete` was told: by command, its options. */
+  /** The options registered with `complete`, by command name. */
   completions = new Map<string, string>()
   options = new Set<string>()
   descriptors = new Descriptors()
   jobs = new Jobs()
   traps: Traps
   folders: readonly string[] = []
-  /** `$$`: of the shell, not of what it forks. */
+  /** The value of `$$`: the PID of the main shell, even in a subshell. */
   mainPid: number
   startedAt: number
   status = 0
   pipeStatus: readonly string[] = ['0']
-  /** It runs a file for `source`. */
+  /** Whether the shell is running a file for `source`. */
   isSourced = false
   lastBackground: number | undefined
-  /** Where its commands come from: `-c`, a file, or its input. */
+  /**
+   * Where the shell's commands come from: the argument of `-c`, a script file, or standard input.
+   */
   mode: 'text' | 'file' | 'input' = 'text'
-  /** The builtin that runs more commands: `eval`, and a file by its name. */
+  /**
+   * The name that error messages add for nested commands: `eval`, or the path of a sourced file.
+   * Undefined outside both.
+   */
   running: string | undefined
-  /** What was read of its input for the next commands. */
+  /** Input that the shell has read beyond the current line, buffered for its next commands. */
   ahead = ''
-  /** What `ulimit` was told. */
+  /** The limits set with `ulimit`, by option letter. */
   limits = new Map<string, string>()
-  /** Open files for `<(…)` in the command that runs. */
+  /** The file descriptors of the current command's process substitutions, `<(…)`. */
   readonly substituted: number[] = []
-  /** Somebody types into it. */
+  /** Whether the shell reads commands that a user types. */
   isInteractive = false
-  /** Instead of a prompt: told how the last command ended, each time the next one may come. */
+  /**
+   * If set, called with the last exit code instead of printing a prompt, whenever the shell is
+   * ready for a command.
+   */
   onPrompt: ((status: number) => void) | undefined
   isSubshell = false
-  /** Nothing comes after the command that begins now: a program may take the shell's place. */
+  /**
+   * Whether the command about to start is the shell's last, so that a program can replace the
+   * shell.
+   */
   isLast = false
-  /** Aliases that are being read. */
+  /** The aliases currently being expanded, which must not expand recursively. */
   expanding = new Set<string>()
-  /** Commands whose failure is asked for: `set -e` spares them. */
+  /** How many enclosing commands use the current one as a condition. `set -e` applies only at 0. */
   tested = 0
   loops = 0
   callers: readonly string[] = []
   depth = 0
-  /** Commands inside each other, of whatever kind. */
+  /** The nesting depth of commands of all kinds. */
   nesting = 0
   source = new Source('')
   position = 0
-  /** The code of `$(…)`: that of a command that has nothing else. */
+  /**
+   * The exit code of the current command's last `$(…)`, which becomes the exit code of a command
+   * without a name. Undefined if none has run.
+   */
   captured: number | undefined
-  /** Where `getopts` stands: the word, and the letter in it. */
+  /**
+   * The position of `getopts`: the index of the argument, and in `optionOffset` the character
+   * within it.
+   */
   optionIndex = 1
   optionAt = 0
 
@@ -127,18 +149,18 @@ export class Shell implements Numbers {
     return this.source.lineAt(this.position)
   }
 
-  /** What a redirection that fails leaves. */
+  /** The exit code of a failed redirection. */
   get faultCode(): number {
     return this.dialect === 'dash' ? 2 : 1
   }
 
-  /** What a parameter that has to be set leaves. */
+  /** The exit code when a required parameter is unset. */
   get unsetCode(): number {
     if (this.dialect !== 'bash') return 2
     return this.mode === 'text' && !this.options.has('errexit') ? 127 : 1
   }
 
-  // Words
+  // Word expansion
 
   expandWords(words: readonly Word[]): Task<string[]> {
     return expandWords(this, words)
@@ -164,7 +186,7 @@ export class Shell implements Numbers {
     return expandInto(this, word, fields, setting)
   }
 
-  /** `~`, `~root`, `~+`. */
+  /** Returns the directory that `~`, `~root` or `~+` expands to. Undefined if it is unknown. */
   homeOf(user: string): string | undefined {
     if (user === '') return this.variables.text('HOME')
     if (user === '+' && this.dialect === 'bash') return this.variables.text('PWD')
@@ -174,14 +196,14 @@ export class Shell implements Numbers {
     return line ? line.split(':')[5] : undefined
   }
 
-  /** The words of a text, as if it stood in a command. */
+  /** Parses a string as the arguments of a command, and expands them. */
   *expandQuoted(text: string): Task<readonly string[]> {
     const command = parse(`x ${text}`).commands[0]?.command
     if (command?.type !== 'Command') return [text]
     return yield* this.expandWords(command.args.filter((word) => word.type === 'Word'))
   }
 
-  // Variables
+  // Variables and arrays
 
   cell(name: string, key: string | undefined): string | undefined {
     const special = specialText(this, name)
@@ -219,7 +241,10 @@ export class Shell implements Numbers {
     return String(place)
   }
 
-  /** Gives a variable its value, as far as it may change. */
+  /**
+   * Assigns a variable or an array element, applying the variable's attributes. Throws if it is
+   * read-only.
+   */
   assign(name: string, key: string | undefined, text: string, isAdded = false): void {
     const variable = this.variables.own(name)
     if (variable.isReadOnly) throw this.fault('readOnly', name, this.dialect === 'bash' ? 1 : 2)
@@ -241,7 +266,7 @@ export class Shell implements Numbers {
     variable.value = cells
   }
 
-  // Numbers
+  // Arithmetic evaluation
 
   *calculate(text: string): Task<bigint> {
     return evaluate(this, yield* this.expandInner(text))
@@ -260,13 +285,13 @@ export class Shell implements Numbers {
     return this.#place(name, evaluate(this, key))
   }
 
-  // Running
+  // Command execution
 
   runNode(node: Statement['command'] | CompoundList): Task<number> {
     return runNode(this, node)
   }
 
-  /** A builtin or a program, by its words. */
+  /** Runs already expanded words as a builtin or a program, bypassing shell functions. */
   runWords(words: readonly string[]): Task<number> {
     return runWords(this, words, { skipsFunctions: true })
   }
@@ -279,7 +304,10 @@ export class Shell implements Numbers {
     return runStatements(this, statements)
   }
 
-  /** Runs a text that is no file: what `eval` got, a trap. */
+  /**
+   * Parses and runs nested shell code, such as the argument of `eval`, a trap's action or a sourced
+   * file.
+   */
   *runText(source: Source): Task<number> {
     const { statements, fault } = readSource(source, this.dialect)
     return yield* this.within(source, () => this.#runRead(statements, fault))
@@ -293,13 +321,15 @@ export class Shell implements Numbers {
     throw new Leave(2)
   }
 
-  /** A command has failed, and nobody asked whether it would. */
+  /**
+   * Handles a command that failed outside a condition: runs the ERR trap, and exits under `set -e`.
+   */
   *failed(code: number): Task<void> {
     yield* this.traps.runOnFailure()
     if (this.options.has('errexit')) throw new Leave(code)
   }
 
-  /** What `set -x` prints before a command runs. */
+  /** Prints a command before it runs, if `set -x` is on. */
   *trace(words: readonly string[], quotes = true): Task<void> {
     if (!this.options.has('xtrace')) return
     const isPlain = !quotes || this.dialect === 'dash'
@@ -308,7 +338,10 @@ export class Shell implements Numbers {
     yield* this.printError(`${sign}${shown.join(' ')}\n`)
   }
 
-  /** Runs something as part of another text: a function, what `eval` got. */
+  /**
+   * Runs a task with another source as the current one, as for a function body or the argument of
+   * `eval`.
+   */
   *within(source: Source, run: () => Task<number>): Task<number> {
     const before = { source: this.source, position: this.position }
     if (this.depth >= depthMax) throw this.fault('tooDeep', String(depthMax), 2)
@@ -326,26 +359,30 @@ export class Shell implements Numbers {
     }
   }
 
-  /** To be asked before each command. */
+  /** Must be called before each command: charges its CPU cost and runs pending traps. */
   *pause(): Task<void> {
     const rest = this.process.busy(commandSteps)
     if (rest) yield* wait(rest)
     yield* this.traps.runPending()
   }
 
-  /** A shell that has sent itself a deadly signal does nothing more. */
+  /**
+   * Handles signals that the shell may have sent to itself: stops here after a fatal one, and
+   * otherwise runs pending traps.
+   */
   *survive(): Task<void> {
     const { computer, pid } = this.process
     if (computer.processes.find(pid)?.endedBy) yield* wait(new Future<void>())
     yield* this.traps.runPending()
   }
 
+  /** Charges CPU steps to the shell's process, and waits if it has used up its time slice. */
   *rest(steps: number): Task<void> {
     const rest = this.process.busy(steps)
     if (rest) yield* wait(rest)
   }
 
-  /** For a child that goes on with all that the shell knows. */
+  /** Copies the shell's state for a subshell. */
   copy(): Shell {
     const copy = new Shell(this.process, this.dialect)
     Object.assign(copy, {
@@ -376,7 +413,7 @@ export class Shell implements Numbers {
     return copy
   }
 
-  // Words for people
+  // Error messages
 
   fault(message: Message, subject: string, code: number): Fault {
     const isMild = code === 1 && !message.startsWith('unset')

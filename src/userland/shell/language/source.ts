@@ -3,12 +3,12 @@ import { findForeign } from './foreign'
 import { faultOf, type SyntaxFault } from './syntax'
 import type { Dialect } from './words'
 
-/** A text that is run: a script, a line that somebody typed, what `eval` got. */
+/** Shell source code: a script, a typed line or the argument of `eval`. */
 export class Source {
   readonly text: string
-  /** Lines that came before it. */
+  /** The number of lines that precede this source, for line numbers in messages. */
   readonly before: number
-  /** Of a file that `source` reads. */
+  /** The file's path if the `source` builtin read it, otherwise undefined. */
   readonly path: string | undefined
 
   constructor(text: string, before = 0, path?: string) {
@@ -26,7 +26,10 @@ export class Source {
   }
 }
 
-/** What a text says, up to the first line that says nothing. */
+/**
+ * The statements of a source before the first line with a syntax error, and that error, if there is
+ * one.
+ */
 export interface Reading {
   readonly statements: readonly Statement[]
   readonly fault: SyntaxFault | undefined
@@ -39,7 +42,7 @@ export function readSource(source: Source, dialect: Dialect): Reading {
   const fault = foreign ? { ...foreign, quote: undefined } : faultOf(script, text)
   if (!fault) return { statements: script.commands, fault }
   const { position } = fault
-  // One that is not finished ends where it begins.
+  // The parser gives an unfinished statement an empty range.
   const broken = script.commands.find(
     ({ pos, end }) => end === pos || (pos <= position && end >= position),
   )
@@ -48,7 +51,10 @@ export function readSource(source: Source, dialect: Dialect): Reading {
   return { statements: whole, fault }
 }
 
-/** Whether more lines may come: `if true` says nothing yet. */
+/**
+ * Whether the text is a complete command. False if the shell must read more lines, as after `if
+ * true`.
+ */
 export function isComplete(text: string): boolean {
   if (/(^|[^\\])(\\\\)*\\\n?$/.test(text)) return false
   const script = parse(text)

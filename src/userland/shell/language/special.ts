@@ -1,7 +1,10 @@
 import { seconds } from '../../../sim/time'
 import type { Shell } from './shell'
 
-/** Parameters that the shell itself keeps: `$?`, `$1`, `$RANDOM`. */
+/**
+ * Returns a parameter that the shell maintains itself, such as `$?`, `$1` or `$RANDOM`. Undefined
+ * for any other name.
+ */
 export function specialText(shell: Shell, name: string): string | undefined {
   if (/^\d+$/.test(name)) {
     return name === '0' ? shell.name : shell.parameters[Number(name) - 1]
@@ -22,7 +25,7 @@ const always: { readonly [name: string]: Read } = {
   '-': flags,
 }
 
-/** Until somebody gives them another meaning. */
+/** Variables whose values the shell computes, unless a variable of the same name has been set. */
 const usual: { readonly [name: string]: Read } = {
   LINENO: (shell) => String(shell.line),
   RANDOM: (shell) => String(shell.process.computer.random(32_768)),
@@ -38,7 +41,10 @@ function ofBash(read: Read): Read {
   return (shell) => (shell.dialect === 'bash' ? read(shell) : undefined)
 }
 
-/** The arrays of that kind. */
+/**
+ * Returns an array that bash maintains itself: PIPESTATUS or FUNCNAME. Undefined for any other
+ * name.
+ */
 export function specialList(shell: Shell, name: string): readonly string[] | undefined {
   if (shell.dialect !== 'bash') return undefined
   if (name === 'PIPESTATUS') return shell.pipeStatus
@@ -46,7 +52,7 @@ export function specialList(shell: Shell, name: string): readonly string[] | und
   return undefined
 }
 
-/** The options with a letter, by their names. */
+/** The long names of shell options, by option letter. */
 export const optionLetters: { readonly [letter: string]: string } = {
   a: 'allexport',
   b: 'notify',
@@ -60,7 +66,7 @@ export const optionLetters: { readonly [letter: string]: string } = {
   x: 'xtrace',
 }
 
-/** In what order each shell shows them. */
+/** The order in which each shell lists the option letters in `$-`. */
 const flagOrder = { ash: 'ubaCvxsnmifec', dash: 'ubaCvxsnmife', bash: 'abefhimnuvxBCsc' }
 
 function flags(shell: Shell): string {

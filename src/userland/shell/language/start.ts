@@ -10,7 +10,10 @@ import { Source } from './source'
 import { noteInteractive } from './typing/interactive'
 import type { Dialect } from './words'
 
-/** `sh`, with all that its command line may say. */
+/**
+ * The `main` of a shell: parses its command line, then runs `-c` text, a script file or standard
+ * input.
+ */
 export function* runShell(process: Process, dialect: Dialect): Task<number> {
   const shell = newShell(process, dialect)
   const asked = readArguments(shell, process.args.slice(1))
@@ -53,7 +56,10 @@ export function* runShell(process: Process, dialect: Dialect): Task<number> {
   })
 }
 
-/** Its subshells are not; they know its aliases all the same. */
+/**
+ * Makes a shell interactive. Its subshells are not interactive, but they inherit `expand_aliases`
+ * and so still expand its aliases.
+ */
 function becomeInteractive(shell: Shell): void {
   shell.isInteractive = true
   noteInteractive(shell)
@@ -67,7 +73,9 @@ const missing = {
   bash: '-c: option requires an argument',
 }
 
-/** Bash for somebody who types without a terminal: it shows no prompt, but calls `onPrompt`. */
+/**
+ * Runs an interactive bash without a terminal. It calls `onPrompt` instead of printing a prompt.
+ */
 export function* runTyped(process: Process, onPrompt: (status: number) => void): Task<number> {
   const shell = newShell(process, 'bash')
   shell.mode = 'input'
@@ -119,7 +127,8 @@ function newShell(process: Process, dialect: Dialect): Shell {
   variables.own('OPTIND').value = '1'
   variables.own('PATH').value ??= usualPath
   variables.own('PPID').value = String(process.computer.processes.find(process.pid)?.parent ?? 0)
-  // A script may do something else on every host: whoever shares what was done must know of it.
+  // A script can depend on the host name. Always read it, so that the runtime does not reuse this
+  // container's start for other hosts.
   const { hostname } = process.computer
   if (dialect !== 'dash') variables.own('HOSTNAME').value ??= hostname
   if (dialect === 'bash') {
@@ -139,7 +148,10 @@ interface Asked {
   readonly isLogin: boolean
 }
 
-/** A text: the option that there is none of. */
+/**
+ * Parses the shell's command line and applies its options. Returns an error message for an unknown
+ * option.
+ */
 function readArguments(shell: Shell, words: readonly string[]): Asked | string {
   const rest = [...words]
   let isLogin = shell.name.startsWith('-')
@@ -166,7 +178,7 @@ function readArguments(shell: Shell, words: readonly string[]): Asked | string {
   return { operands: rest, isLogin }
 }
 
-/** `/etc/profile` and the like, where there are any. */
+/** Runs the startup files that exist, such as `/etc/profile` or `~/.bashrc`. */
 function* readProfiles(shell: Shell, isLogin: boolean): Task<void> {
   const home = shell.variables.text('HOME') ?? ''
   const paths = isLogin

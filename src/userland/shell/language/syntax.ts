@@ -1,13 +1,14 @@
+// Translates the parser's errors into the syntax error messages of ash, dash and bash.
 import type { ParsedScript } from 'unbash'
 import type { Dialect } from './words'
 
 export interface SyntaxFault {
   readonly position: number
-  /** What stands there; missing: the text ends too early. */
+  /** The unexpected token. Undefined if the input ends too early. */
   readonly token: string | undefined
-  /** The word that would have ended what has begun: `fi`. */
+  /** The token that would have closed the open construct, such as `fi`. */
   readonly expected: string | undefined
-  /** The quote that was not closed. */
+  /** The quote or bracket that was not closed. Undefined for other errors. */
   readonly quote: string | undefined
 }
 
@@ -16,7 +17,7 @@ const quotes: readonly (readonly [start: string, quote: string])[] = [
   ['unterminated single', "'"],
   ['unterminated backtick', '`'],
   ['unterminated parameter', '}'],
-  // What is read so is an array.
+  // The text that the parser reports as an extended glob is really an array.
   ['unterminated extended glob', '('],
   ['unterminated', ')'],
 ]
@@ -24,7 +25,10 @@ const quotes: readonly (readonly [start: string, quote: string])[] = [
 const reserved = /^(if|then|else|elif|fi|for|while|until|do|done|case|esac|in|\{|\}|!)$/
 const closers = /(?:^|[\s;&|()])(then|else|elif|fi|do|done|esac|\})$/
 
-/** The first thing that is wrong with a text, in a shell's terms. */
+/**
+ * Returns the first syntax error of a parsed script, as a shell would locate it. Undefined if there
+ * is none.
+ */
 export function faultOf(script: ParsedScript, text: string): SyntaxFault | undefined {
   const [error] = script.errors ?? []
   if (!error) return undefined
@@ -36,7 +40,8 @@ export function faultOf(script: ParsedScript, text: string): SyntaxFault | undef
     .find((word) => word !== undefined)
   const quote = quotes.find(([start]) => message.startsWith(start))?.[1]
   if (quote !== undefined) return { position, token: undefined, expected, quote }
-  // One that needs its end is unfinished, wherever it is empty.
+  // A construct without its closing token counts as unfinished, even if the parser first reports an
+  // empty part of it.
   const isOpen = script.errors?.some((one) => one.message.includes("' to close ") && one.pos >= end)
   if (isOpen && !message.startsWith('unexpected')) {
     return { position: end, token: undefined, expected, quote }
@@ -52,7 +57,7 @@ export function faultOf(script: ParsedScript, text: string): SyntaxFault | undef
     const at = text.indexOf(token, position)
     if (at >= 0) return { position: at, token, expected: undefined, quote }
   }
-  // A word in the place of `then` or `do` has been read already.
+  // The parser has already consumed the word that stands where `then` or `do` belongs.
   const before = text.slice(0, position).trimEnd()
   const isKeywordMissing = /^expected '(then|do)'/.test(message)
   const given = isKeywordMissing
@@ -71,7 +76,7 @@ export function faultOf(script: ParsedScript, text: string): SyntaxFault | undef
   return { position, token, expected, quote }
 }
 
-/** What a shell says of it, without its name. */
+/** Formats a syntax error as a shell prints it, without the prefix with the shell's name. */
 export function syntaxWords(dialect: Dialect, fault: SyntaxFault): string {
   const { token, expected, quote } = fault
   if (dialect === 'bash') {

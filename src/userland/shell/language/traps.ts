@@ -4,7 +4,7 @@ import { Interrupted } from './control'
 import type { Shell } from './shell'
 import { Source } from './source'
 
-/** What a shell does when it ends, when a command fails, and when it gets a signal. */
+/** A shell's traps: the commands that it runs on exit, on a failed command and on signals. */
 export class Traps {
   readonly #shell: Shell
   readonly #actions = new Map<string, string>()
@@ -17,7 +17,7 @@ export class Traps {
     this.#shell = shell
   }
 
-  /** A child forgets all but what is ignored. */
+  /** Copies the traps for a subshell, which inherits only those that ignore a signal. */
   copyFor(shell: Shell): Traps {
     const copy = new Traps(shell)
     for (const [name, action] of this.#actions) if (action === '') copy.#actions.set(name, '')
@@ -29,7 +29,7 @@ export class Traps {
     return [...this.#actions].sort(([a], [b]) => order(a) - order(b))
   }
 
-  /** Undefined takes the trap away; `''` ignores the signal. */
+  /** Sets a trap. An undefined action removes it, and `''` ignores the signal. */
   set(name: string, action: string | undefined): void {
     if (action === undefined) this.#actions.delete(name)
     else this.#actions.set(name, action)
@@ -39,7 +39,10 @@ export class Traps {
     else this.#shell.process.handle(signal, action === '' ? 'ignore' : () => this.#catch(signal))
   }
 
-  /** Those who type into a shell stop its commands, not the shell. */
+  /**
+   * Installs an interactive shell's signal handling: Ctrl+C and similar signals stop its commands,
+   * not the shell.
+   */
   becomeInteractive(): void {
     for (const signal of ['INT', 'TERM', 'QUIT', 'TSTP'] as const) this.#withoutTrap(signal)
   }
@@ -49,7 +52,8 @@ export class Traps {
     if (!isInteractive || !['INT', 'TERM', 'QUIT', 'TSTP'].includes(signal)) {
       process.handle(signal, undefined)
     } else if (signal !== 'INT') {
-      // Not ignored: its commands would inherit that.
+      // Use an empty handler rather than ignoring the signal, because commands would inherit an
+      // ignored signal.
       process.handle(signal, () => {})
     } else {
       process.handle(signal, () => {
@@ -68,7 +72,7 @@ export class Traps {
     this.#next.resolve(signal)
   }
 
-  /** Done with the next signal that the shell has a trap for. One at a time waits for it. */
+  /** Resolves with the next signal that the shell catches. Supports only one waiter at a time. */
   nextSignal(): Future<Signal> {
     this.#next = new Future()
     return this.#next
@@ -89,12 +93,12 @@ export class Traps {
     }
   }
 
-  /** After a command that failed. */
+  /** Runs the ERR trap after a failed command. */
   *runOnFailure(): Task<void> {
     if (this.#actions.has('ERR') && !this.#isRunning) yield* this.#run('ERR')
   }
 
-  /** The last thing that a shell does; gives the code that it ends with. */
+  /** Runs the EXIT trap, and returns the shell's exit code. */
   *runLast(code: number): Task<number> {
     const action = this.#actions.get('EXIT')
     if (!action) return code

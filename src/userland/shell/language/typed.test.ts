@@ -26,12 +26,14 @@ const end = '^D'
 
 interface Typing {
   readonly program: Program
-  /** Missing: through a pipe, as `kubectl exec -i` does. */
+  /**
+   * Whether the shell has a terminal. By default its input is a pipe, as with `kubectl exec -i`.
+   */
   readonly hasTerminal?: boolean
   readonly isBound?: boolean
 }
 
-/** Types a line each second, and gives all that is seen. */
+/** Types one line per second into a shell, and returns the screen's content and the exit code. */
 function typed({ program, hasTerminal, isBound }: Typing, lines: readonly string[]) {
   const files = Object.keys(programs).map((name) => [`bin/${name}`, newProgram(name)])
   const made = new TestComputer({ ...Object.fromEntries(files), tmp: newDirectory() }, programs)
@@ -63,7 +65,7 @@ function typed({ program, hasTerminal, isBound }: Typing, lines: readonly string
   return { screen: textOf(screen), code: shell?.exited.value }
 }
 
-it('shows prompts, goes on after Ctrl+C and ends at Ctrl+D', () => {
+it('shows prompts, continues after Ctrl+C and exits on Ctrl+D', () => {
   const lines = ['if true; then', 'echo in; fi', 'sleep 50', interrupt, 'echo $?', 'cd /tmp', end]
   expect(typed({ program: sh, hasTerminal: true }, lines)).toEqual({
     screen: '/ # > in\n/ # \n/ # 130\n/ # /tmp # \n',
@@ -72,7 +74,7 @@ it('shows prompts, goes on after Ctrl+C and ends at Ctrl+D', () => {
   expect(typed({ program: sh, hasTerminal: true, isBound: true }, [end]).screen).toBe('/ $ \n')
 })
 
-it('asks as bash does, and as PS1 says', () => {
+it("shows bash's default prompt, and then the one in PS1", () => {
   const lines = ['nosuch', "PS1='\\w> '", 'while :; do :; done', interrupt, 'fi', 'exit 4']
   expect(typed({ program: bash, hasTerminal: true }, lines)).toEqual({
     screen:
@@ -82,14 +84,14 @@ it('asks as bash does, and as PS1 says', () => {
   })
 })
 
-it('lists files in columns for people, and one in each line for a pipe', () => {
+it('lists files in columns on a terminal, and one per line in a pipe', () => {
   const lines = ["PS1=''", 'ls --color=never /bin', 'ls /bin | cat', end]
   expect(typed({ program: sh, hasTerminal: true }, lines).screen).toMatch(
     /bash +cat +ls +sh +sleep\nbash\ncat\nls\nsh\nsleep\n\n$/,
   )
 })
 
-it('keeps jobs beside what is typed', () => {
+it('runs background jobs while it reads typed commands', () => {
   const lines = ['sleep 2 &', 'jobs', 'fg', 'cat', interrupt, 'kill %1', end]
   expect(typed({ program: sh, hasTerminal: true }, lines).screen).toBe(
     '/ # / # [1]+  Running                    sleep 2\n/ # sleep 2\n/ # \n/ # ' +
@@ -97,7 +99,7 @@ it('keeps jobs beside what is typed', () => {
   )
 })
 
-it('runs each line as it comes through a pipe, without prompts', () => {
+it('runs each line as it arrives through a pipe, without prompts', () => {
   const lines = ['echo one', 'for i in 1 2; do', 'echo $i', 'done', 'nosuch', 'exit 3']
   expect(typed({ program: sh }, lines)).toEqual({
     screen: 'one\n1\n2\nsh: nosuch: not found\n',
@@ -113,11 +115,11 @@ const signalled: readonly [script: string, stdout: string, code: number | undefi
     '143\n143\n',
     0,
   ],
-  // The first process gets only the signals that it has asked for.
+  // PID 1 receives only the signals for which it has a handler.
   ['sleep 900', '', undefined],
 ]
 
-it.each(signalled)('%s: ends as it should by SIGTERM', (script, stdout, code) => {
+it.each(signalled)('%s: reacts correctly to SIGTERM', (script, stdout, code) => {
   const files = Object.keys(programs).map((name) => [`bin/${name}`, newProgram(name)])
   const made = new TestComputer(Object.fromEntries(files), programs)
   const { processes, sleep } = made.computer
@@ -126,7 +128,7 @@ it.each(signalled)('%s: ends as it should by SIGTERM', (script, stdout, code) =>
   expect([ran.stdout, ran.code]).toEqual([stdout, code])
 })
 
-it('an alias is known in every part of a pipe', () => {
+it('expands an alias in every stage of a pipeline', () => {
   const lines = ["alias say='echo said'", 'say one | cat; echo two | (say three)']
   const { screen } = typed({ program: bash, hasTerminal: true }, lines)
   expect(screen).toMatch(/said one\r?\nsaid three/)

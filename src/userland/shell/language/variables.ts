@@ -1,8 +1,8 @@
-/** The cells of an array by their numbers, or those of an associative one by their names. */
+/** The elements of an array, by index or, in an associative array, by key. */
 export type Cells = Map<string, string>
 
 export interface Variable {
-  /** Undefined: it has its marks but no value. */
+  /** The variable's value. Undefined if it is declared, possibly with attributes, but unset. */
   value: string | Cells | undefined
   isExported?: boolean
   isReadOnly?: boolean
@@ -11,10 +11,13 @@ export interface Variable {
   letters?: 'lower' | 'upper'
 }
 
-/** How much all variables of a shell may hold. */
+/** The most characters that all variables of a shell may hold together. */
 const charactersMax = 64 << 20
 
-/** The variables of a shell. Functions see those of their callers, and hide them by `local`. */
+/**
+ * The variables of a shell. Scope is dynamic: a function can access its callers' variables, and
+ * shadows them with `local`.
+ */
 export class Variables {
   readonly #all: Map<string, Variable>
   readonly #hidden: Map<string, Variable | undefined>[] = []
@@ -38,7 +41,7 @@ export class Variables {
     return this.#all.get(name)
   }
 
-  /** Made when there is none. */
+  /** Returns a variable, and creates it unset if it does not exist. */
   own(name: string): Variable {
     let variable = this.#all.get(name)
     if (!variable) {
@@ -48,7 +51,7 @@ export class Variables {
     return variable
   }
 
-  /** The variable as one text: of an array, its first cell. */
+  /** Returns a variable as a string, which for an array is element 0. Undefined if it is unset. */
   text(name: string): string | undefined {
     const value = this.#all.get(name)?.value
     return value instanceof Map ? value.get('0') : value
@@ -63,7 +66,7 @@ export class Variables {
     this.#all.delete(name)
   }
 
-  /** What programs get. */
+  /** Returns the environment that programs receive. */
   exported(): Map<string, string> {
     const exported = new Map<string, string>()
     for (const [name, { value, isExported }] of this.#all) {
@@ -72,7 +75,10 @@ export class Variables {
     return exported
   }
 
-  /** False: there is no room for it. */
+  /**
+   * Accounts for a change in the total size of the variables. Returns false if it exceeds the
+   * limit.
+   */
   hold(characters: number): boolean {
     this.#characters += characters
     return this.#characters <= charactersMax
@@ -94,7 +100,10 @@ export class Variables {
     return this.#hidden.length > 0
   }
 
-  /** A new variable of that name until the function returns; `keeps` its old value. */
+  /**
+   * Shadows a variable until the current function returns. With `keepsValue`, the local variable
+   * starts with the old value.
+   */
   hide(name: string, keeps: boolean): void {
     const frame = this.#hidden.at(-1)
     if (!frame || frame.has(name)) return
@@ -109,14 +118,16 @@ function sizeOf(variable: Variable | undefined): number {
   return typeof value === 'string' ? value.length : value.size
 }
 
-/** The highest number of a cell; -1 when there is none. */
+/** The highest index of an array, or -1 if it is empty. */
 export function lastPlace(cells: Cells): number {
   let last = -1
   for (const key of cells.keys()) last = Math.max(last, Number(key))
   return last
 }
 
-/** In the order in which an array lists them. */
+/**
+ * A variable's elements in the order in which the shell lists them. A scalar counts as element 0.
+ */
 export function cellsOf(variable: Variable): readonly (readonly [key: string, value: string])[] {
   const { value } = variable
   if (value === undefined) return []

@@ -1,9 +1,9 @@
-/** Whose language is spoken: busybox's and Debian's `sh`, and bash. */
+/** The shell to emulate: `ash` (busybox's `sh`), `dash` (Debian's `sh`) or `bash`. */
 export type Dialect = 'ash' | 'dash' | 'bash'
 
 const order = ['ash', 'dash', 'bash'] as const
 
-/** The same fault as each of them says it. */
+/** Error messages in the wording of ash, dash and bash, in that order. */
 const messages = {
   notFound: ['%s: not found', '%s: not found', '%s: command not found'],
   noSuchProgram: ['%s: not found', '%s: not found', '%s: No such file or directory'],

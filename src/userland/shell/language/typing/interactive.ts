@@ -1,20 +1,23 @@
 import type { Computer, Process } from '../../process'
 import type { Shell } from '../shell'
 
-/** Shells that somebody types into, by their processes. */
+/** The interactive shells, by process. */
 const shells = new WeakMap<Process, Shell>()
 
 export function noteInteractive(shell: Shell): void {
   shells.set(shell.process, shell)
 }
 
-/** The latest of a computer. */
+/** Returns a computer's most recently started interactive shell. Undefined if it has none. */
 export function latestShell({ processes }: Computer): Shell | undefined {
   const process = processes.all.findLast((one) => shells.has(one))
   return process && shells.get(process)
 }
 
-/** The innermost shell of a job; undefined: something else has the terminal. */
+/**
+ * Returns the newest process of a process group if it is an interactive shell. Undefined if another
+ * program has the terminal.
+ */
 export function shellInGroup({ processes }: Computer, group: number): Shell | undefined {
   const job = processes.all.filter((process) => process.group === group)
   const last = job.at(-1)

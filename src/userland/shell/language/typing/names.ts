@@ -1,3 +1,4 @@
+// The candidates for tab completion: names of commands, variables and files.
 import { builtinNames } from '../builtins'
 import type { Shell } from '../shell'
 import type { TypedWord } from './typed-words'
@@ -5,7 +6,7 @@ import type { TypedWord } from './typed-words'
 const usualPath = '/usr/local/bin:/usr/bin:/bin'
 const plain = /[^\w@%+=:,./-]/g
 
-/** All that can be run by its name. */
+/** Returns the aliases, functions, builtins and programs whose names have the given prefix. */
 export function commandNames(shell: Shell, start: string): readonly string[] {
   const folders = (shell.variables.text('PATH') ?? usualPath).split(':')
   const programs = folders.flatMap((folder) => {
@@ -16,7 +17,7 @@ export function commandNames(shell: Shell, start: string): readonly string[] {
   return [...own, ...programs].filter((name) => name.startsWith(start))
 }
 
-/** Names of variables, for a word that ends with one; undefined for any other. */
+/** Completes a variable name if the typed word ends with one. Undefined for any other word. */
 export function variableNames(shell: Shell, typed: string): readonly string[] | undefined {
   const [, before, start] = /^(.*\$)(\w*)$/s.exec(typed) ?? []
   if (before === undefined || start === undefined) return undefined
@@ -24,7 +25,7 @@ export function variableNames(shell: Shell, typed: string): readonly string[] | 
   return names.map((name) => before + name)
 }
 
-/** Files that the word may name, spelled so that it goes on from what is typed. */
+/** Returns the paths that complete a word, quoted so that each continues the typed text. */
 export function fileNames(
   shell: Shell,
   { text, quote }: TypedWord,
@@ -47,7 +48,7 @@ export function fileNames(
   })
 }
 
-/** With `~` and variables taken for what they are. */
+/** Expands `~` and variables in the directory part of a typed path. */
 function folderOf(shell: Shell, text: string): string {
   const home = /^~([^/]*)(?=\/)/.exec(text)
   const full = home ? (shell.homeOf(home[1] ?? '') ?? home[0]) + text.slice(home[0].length) : text

@@ -2,23 +2,34 @@ import type { Shell } from '../shell'
 import { commandNames, fileNames, variableNames } from './names'
 import { type TypedWord, typedWords } from './typed-words'
 
-/** What Tab was pressed for. */
+/** The word at which the user pressed Tab, with its context and default completions. */
 export interface TypedPlace {
-  /** Where the word begins in the line. */
+  /** The offset at which the word starts in the line. */
   readonly from: number
-  /** The command's words before it, with aliases resolved; none where it has no say. */
+  /**
+   * The command's preceding words, with aliases expanded. Empty if the completion does not depend
+   * on the command.
+   */
   readonly before: readonly string[]
-  /** The word so far. */
+  /** The part of the word typed so far. */
   readonly start: string
-  /** What may stand there without knowing the command. */
+  /**
+   * The completions that need no knowledge of the command: names of commands, variables or files.
+   */
   readonly usual: readonly string[]
 }
 
-/** They run the command that their words name: `sudo kubectl …`, `watch -n 1 kubectl …`. */
+/**
+ * Commands and keywords that are followed by another command, as in `sudo kubectl …` or `watch -n 1
+ * kubectl …`.
+ */
 const runners = /^(sudo|watch|time|xargs|nohup|exec|command|env|then|do|else|while|until|if|!|\{)$/
 const folderTakers = /^(cd|pushd|rmdir)$/
 
-/** Each once, and none that would bring a key into the line that nobody has pressed. */
+/**
+ * Deduplicates and sorts completions. Drops those with control characters, which would inject
+ * keystrokes into the line.
+ */
 export const offered = (words: readonly string[]): readonly string[] =>
   [...new Set(words)].filter((word) => !/\p{Cc}/u.test(word)).sort()
 
@@ -38,7 +49,10 @@ export function typedPlace(shell: Shell, line: string): TypedPlace {
   return { ...place, before: last.isFile ? [] : before, usual: offered(usual) }
 }
 
-/** Without assignments and what runs another command. */
+/**
+ * Returns the words of the actual command, without leading assignments and wrappers such as `sudo`,
+ * and with its alias expanded.
+ */
 function commandOf(shell: Shell, words: readonly string[]): readonly string[] {
   let at = 0
   for (let isRun = false; at < words.length; at++) {

@@ -1,16 +1,16 @@
-/** A word of the line that is being typed. */
+/** A word of the command line that the user is typing. */
 export interface TypedWord {
-  /** As its command would get it, with variables still by their names. */
+  /** The word without quotes and escapes. Variables are not expanded. */
   readonly text: string
-  /** Where it begins in the line. */
+  /** The offset at which the word starts in the line. */
   readonly from: number
-  /** Still open where the line ends. */
+  /** The quote that is still open at the end of the line, or `''`. */
   readonly quote: '' | '"' | "'"
-  /** The name of a file behind `>` or `<`. */
+  /** Whether the word is the file name after `>` or `<`. */
   readonly isFile: boolean
 }
 
-/** The words of the command that is being typed at the end of a line; the last one may be empty. */
+/** Returns the words of the last command in a partly typed line. The last word may be empty. */
 export function typedWords(line: string): readonly TypedWord[] {
   let words: TypedWord[] = []
   let from = -1
@@ -18,7 +18,7 @@ export function typedWords(line: string): readonly TypedWord[] {
   let quote: TypedWord['quote'] = ''
   let isFile = false
   const end = () => {
-    // What a redirection names is no word of the command.
+    // The target of a redirection is not an argument of the command.
     if (from >= 0 && !isFile) words.push({ text, from, quote, isFile })
     if (from >= 0) isFile = false
     from = -1
