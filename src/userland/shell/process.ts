@@ -8,91 +8,119 @@ import type { ProcessTable } from './process-table'
 import type { Signal } from './signals'
 import type { Input, Output } from './streams'
 
-/** Runs until it returns its exit code. What it waits for takes virtual time. */
+/**
+ * The `main` of a simulated program: a task that returns the exit code. Its waits take virtual
+ * time.
+ */
 export type Program = (process: Process) => Task<number>
 
 /**
- * What a server returns when only requests and signals are left to answer: its task is over, its
- * process is not. A thousand of them cost next to nothing. `process.exit` ends it.
+ * Returned by a server, instead of an exit code, when it only has to handle requests and signals.
+ * Its task ends, but its process runs until `process.exit`. A thousand such processes cost almost
+ * nothing.
  */
 export const stays = -1
 
-/** What processes share: a container, or a machine. */
+/** The environment that a group of processes shares: a container or a machine. */
 export interface Computer {
   readonly hostname: string
   readonly files: FileSystem
   readonly processes: ProcessTable
   readonly network: Network
-  /** By the wall clock. */
+  /** Returns the wall-clock time. */
   now(): Micros
-  /** Forgotten with the process that waits for it. */
+  /**
+   * Resolves after a delay in virtual time. The timer is dropped with the process that waits for
+   * it.
+   */
   sleep(delay: Micros): Future<void>
-  /** An integer in [0, bound). */
+  /** Returns a random integer in [0, bound). */
   random(bound: number): number
-  /** The program that a file names. */
+  /**
+   * Returns the program with the name that a simulated binary contains. Undefined if there is no
+   * such program.
+   */
   program(name: string): Program | undefined
-  /** What the kernel tells of the machine; missing: the usual one. */
+  /** The facts that Linux reports about the machine. Undefined means default values. */
   readonly hardware?: Hardware
-  /** A process holds so many bytes more, or fewer: beyond the limit the kernel ends all of them. */
+  /**
+   * Adds to the computer's memory use, or subtracts if `bytes` is negative. Above the limit, all
+   * its processes are OOM-killed.
+   */
   holdMemory(bytes: number): void
   /** Reports an exception in a program, and returns the message for the user. Rethrows it in tests. */
   onFault(name: string, error: unknown): string
-  /** Missing on a machine. */
+  /** The pod spec's information about the container. Undefined on a machine. */
   readonly declared?: Declaration
-  /** A program that nobody knows has begun, and what it does from now on is a guess. */
+  /**
+   * Records that an unknown program has started, so that its simulated behavior from here on is a
+   * guess.
+   */
   noteGuess?(): void
 }
 
-/** What a pod says of its container. Where nobody described a program, this tells what it may do. */
+/** The parts of a container's spec from which the behavior of an unknown program is guessed. */
 export interface Declaration {
-  /** As the pod spells it. */
+  /** The image name as written in the pod spec. */
   readonly image: string
   readonly ports: readonly number[]
-  /** Its work comes to an end: a Job's, or what an init container does. */
+  /**
+   * Whether the container is expected to run to completion, like a Job's container or an init
+   * container.
+   */
   readonly isTask: boolean
 }
 
-/** Whose programs they are: their words for the same fault differ. */
+/** The variant of a program. Busybox and GNU differ in their options and error messages. */
 export type Style = 'busybox' | 'gnu'
 
-/** A process as its own program sees it. */
+/** The interface that a program has to its own process. */
 export interface Process {
   readonly pid: number
-  /** With its own name at the front. */
+  /** The process's argv, starting with the program's name. */
   readonly args: readonly string[]
-  /** The environment; a child gets a copy. */
+  /** The environment variables. A child process gets a copy. */
   readonly variables: Map<string, string>
-  /** Its files, its user and its working folder. */
+  /** The process's view of the file system, with its user and working directory. */
   readonly files: UserFiles
   readonly input: Input
   readonly output: Output
   readonly errors: Output
-  /** Its other open files by their numbers: 3 and more. */
+  /** The process's other open files, by descriptors from 3 up. */
   readonly others: OpenFiles
-  /** Missing without one. */
+  /** The controlling terminal. Undefined if the process has none. */
   readonly terminal: Terminal | undefined
   readonly style: Style
   readonly computer: Computer
-  /** Ends it from outside of its task: in a handler, or after an answer. */
+  /**
+   * Ends the process from outside its task, such as from a signal handler or a response callback.
+   */
   exit(code: number): void
-  /** Writes text to its output. A process that nobody reads ends here, by SIGPIPE. */
+  /**
+   * Writes text to standard output as UTF-8. If the reader has closed the pipe, SIGPIPE ends the
+   * process.
+   */
   print(text: string): Task<void>
-  /** The same for bytes that may be no text. */
+  /** Like `print`, but writes raw bytes. */
   write(bytes: Bytes): Task<void>
-  /** `NAME: text`, on its own line. */
+  /** Prints `NAME: text` and a newline to standard error, where NAME is the program's name. */
   complain(text: string): Task<void>
   /**
-   * To be asked in every loop that may go on without waiting: now and then it must rest, or else
-   * virtual time would stand still. `steps` tells how much was done.
+   * Charges `steps` of CPU work. Every loop that can run without waiting must call this and wait
+   * for the returned future, or virtual time would stand still. Undefined if the process can
+   * continue at once.
    */
   busy(steps?: number): Future<void> | undefined
-  /** Undefined brings back what the signal does by itself. */
+  /** Sets a signal's handler. Undefined restores the default action. */
   handle(signal: Signal, handler: 'ignore' | (() => void) | undefined): void
-  /** Goes on as another program, under the same number: to be returned by the one it was. */
+  /**
+   * Replaces the program and keeps the PID, like `execve`. The calling program must return this
+   * task's result.
+   */
   become(image: ProcessImage): Task<number>
 }
 
-/** What a process runs, and what it has. */
+/** The program that a process runs, with its arguments, environment and open files. */
 export interface ProcessImage {
   readonly program: Program
   readonly args: readonly string[]
@@ -110,8 +138,11 @@ export type OpenFiles = ReadonlyMap<number, { readonly input?: Input; readonly o
 export interface Terminal {
   columns: number
   rows: number
-  /** The group whose processes get what is typed, and Ctrl+C. */
+  /** The foreground process group, which receives typed input and Ctrl+C. */
   foreground: number
-  /** Each key is read as it is typed, and shown by nobody but the program. */
+  /**
+   * Whether the terminal is in raw mode: the program reads each key as it is typed, and the
+   * terminal does not echo it.
+   */
   isRaw: boolean
 }

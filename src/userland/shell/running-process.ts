@@ -17,26 +17,28 @@ import { harmless, type Signal, signalNumbers } from './signals'
 import type { Input, Output } from './streams'
 
 const noFiles: OpenFiles = new Map()
-/** How long a process takes to start: usually, and while its computer starts too many. */
+/** How long a process takes to start: normally, and while its computer's starts are throttled. */
 const startMicros: Micros = micros(400)
 const slowStartMicros: Micros = millis(20)
-/** After so many steps without a wait a process rests, and has used so much time. */
+/**
+ * After `stepsMax` steps of work, a process pauses for `pauseMicros`, which counts as its CPU time.
+ */
 const stepsMax = 10_000
 const restMicros: Micros = millis(10)
 /**
- * Who goes on and on without a wait gets slower after so many rests, down to one in a second: a loop
- * without end must not cost the page more than a pod that works.
+ * After this many pauses, a busy process's pauses grow, up to one second each. An endless loop must
+ * not cost the page more than a normal pod.
  */
 const quickRests = 200
 const restGrowth = 0.1
 const restMax: Micros = seconds(1)
-/** The cost of writing to a terminal or a container log. */
+/** The cost, in steps, of writing to a terminal or a container log. */
 const stepsPerLine = 2
 const bytesPerStep = 16
 
 /**
- * A process: its program's task, and the way to end it from outside. What it is given is asked for
- * when its program asks: a server that never looks at its variables has none.
+ * A process: runs its program's task, and handles signals and termination. It reads its environment
+ * and files lazily, so a server that never uses its variables has no copy of them.
  */
 export class RunningProcess implements Process, Waiter<unknown> {
   readonly pid: number
@@ -45,36 +47,39 @@ export class RunningProcess implements Process, Waiter<unknown> {
   readonly terminal: Terminal | undefined
   readonly computer: Computer
   readonly startedAt: Micros
-  /** Time that it has worked. */
+  /** The CPU time that the process has used. */
   worked: Micros = 0
-  /** Its exit code, or 128 and the number of the signal that ended it. */
+  /**
+   * Resolves with the exit code, which is 128 plus the signal's number if a signal ended the
+   * process.
+   */
   readonly exited = new Future<number>()
-  /** What ended it, if it did not end by itself. */
+  /** The signal that terminated the process. Undefined while it runs, and after a normal exit. */
   endedBy: Signal | undefined
   #image: ProcessImage
   #variables: Map<string, string> | undefined
   #files: UserFiles | undefined
   #handlers: Map<Signal, 'ignore' | (() => void)> | undefined
-  /** How it was ended from outside, before its task knows of it. */
+  /** The exit code set by `exit` or a fatal signal, which the task may not have noticed yet. */
   #killed: number | undefined
-  /** What takes the program's place. */
+  /** The image that `exec` has requested. Undefined if no `exec` is pending. */
   #next: ProcessImage | undefined
-  /** What the task waits for. */
+  /** The future that the task currently waits on. Resolving it wakes the task. */
   #wake: Future<void> | undefined
-  /** Its task is over, and it is not. */
+  /** Whether the program returned `keepRunning`: its task has ended, but the process has not. */
   #isStaying = false
   #steps = 0
-  /** The cost of the output since the last rest. */
+  /** The cost, in steps, of the output since the last pause. */
   #outputSteps = 0
   #rests = 0
   #rest = restMicros
-  /** Resolves when the latest rest is over. Undefined before the first one. */
+  /** Resolves when the latest pause is over. Undefined before the first pause. */
   #rested: Future<void> | undefined
 
   constructor(computer: Computer, pid: number, start: Start) {
     this.computer = computer
     this.pid = pid
-    // Whoever begins as the first process is nobody's child.
+    // PID 1 cannot be its own parent.
     this.parent = start.parent === pid ? 0 : (start.parent ?? 0)
     this.group = start.group ?? pid
     this.terminal = start.terminal
@@ -117,7 +122,10 @@ export class RunningProcess implements Process, Waiter<unknown> {
     return this.#image.style ?? 'busybox'
   }
 
-  /** Drives the program until it returns or is ended. A server that stays has no task any more. */
+  /**
+   * Drives the program until it returns or is killed. A server that returns `keepRunning` has no
+   * task after that.
+   */
   *run(): Task<void> {
     const isSlow = this.computer.processes.countStart()
     const begins = isSlow ? slowStartMicros : startMicros
@@ -135,7 +143,7 @@ export class RunningProcess implements Process, Waiter<unknown> {
         continue
       }
       if (!step || step.done) {
-        // It may have ended itself by a signal, with its last step.
+        // The program may have sent itself a fatal signal in its last step.
         const code = this.#killed ?? step?.value
         if (code === stays) this.#isStaying = true
         else this.#end(code ?? 0)
@@ -147,7 +155,9 @@ export class RunningProcess implements Process, Waiter<unknown> {
     }
   }
 
-  /** The program's next part. A fault in it ends its process, and not the simulation. */
+  /**
+   * Runs the program up to its next wait. An exception in it ends the process, not the simulation.
+   */
   #step(task: Task<number>, sent: unknown): IteratorResult<Future<unknown>, number> | undefined {
     try {
       return task.next(sent)
@@ -157,7 +167,10 @@ export class RunningProcess implements Process, Waiter<unknown> {
     }
   }
 
-  /** The program's task. A program that is a plain function can throw before it returns one. */
+  /**
+   * Creates the program's task. A program that is a plain function can throw before it returns a
+   * task.
+   */
   #launch(): Task<number> {
     return this.guard(() => this.#image.program(this)) ?? wait(new Future<number>())
   }
@@ -174,12 +187,12 @@ export class RunningProcess implements Process, Waiter<unknown> {
 
   #crash(error: unknown): void {
     const message = this.computer.onFault(this.args[0] ?? '', error)
-    // A single step: the process doesn't wait for a reader that is behind.
+    // Advance the write by one step only: a crashed process doesn't wait for a slow reader.
     this.errors.write(bytesOf(`${message}\n`)).next()
     this.#endBy('SEGV')
   }
 
-  /** Until the future is there, or the process ended. */
+  /** Waits until the future resolves or the process is killed. */
   *#until(future: Future<unknown>): Task<void> {
     if (this.#killed !== undefined) return
     const wake = new Future<void>()
@@ -212,7 +225,7 @@ export class RunningProcess implements Process, Waiter<unknown> {
       this.guard(handler)
       return
     }
-    // The kernel spares the first process what it has not asked for.
+    // Like Linux, do not deliver a signal to PID 1 unless it has a handler.
     if (this.pid !== 1 && !harmless.has(signal)) this.#endBy(signal)
   }
 
@@ -243,7 +256,10 @@ export class RunningProcess implements Process, Waiter<unknown> {
     return yield* wait(new Future<number>())
   }
 
-  /** Nothing is left of the program before. What it ignored is ignored further on. */
+  /**
+   * Switches to a new image for `exec`. Signal handlers are reset, but ignored signals stay
+   * ignored.
+   */
   #begin(image: ProcessImage): Task<number> {
     this.#next = undefined
     this.#image = image
@@ -255,7 +271,7 @@ export class RunningProcess implements Process, Waiter<unknown> {
     return this.#launch()
   }
 
-  /** The signals that its children do not get either. */
+  /** The signals that the process ignores, which its children ignore too. */
   get ignored(): readonly Signal[] {
     const handlers = [...(this.#handlers ?? [])]
     return handlers.flatMap(([signal, handler]) => (handler === 'ignore' ? signal : []))
@@ -280,7 +296,7 @@ export class RunningProcess implements Process, Waiter<unknown> {
 
   *complain(text: string): Task<void> {
     const [name = ''] = this.args
-    // GNU's programs call themselves as they were called.
+    // GNU programs print their full `argv[0]`, and busybox prints its base name.
     const shown = this.style === 'gnu' ? name : name.slice(name.lastIndexOf('/') + 1)
     yield* this.errors.write(bytesOf(`${shown}: ${text}\n`))
   }
@@ -291,7 +307,8 @@ export class RunningProcess implements Process, Waiter<unknown> {
     const rests = Math.floor(this.#steps / stepsMax)
     this.#steps %= stepsMax
     this.#outputSteps = 0
-    // Under load a rest lasts longer, so it counts for more: the slowdown takes the same time.
+    // Under load a pause lasts longer, so it counts for more: throttling sets in after the same
+    // time.
     const { load } = this.computer.processes
     this.#rests += rests * load
     if (this.#rests > quickRests) {
@@ -304,7 +321,7 @@ export class RunningProcess implements Process, Waiter<unknown> {
 
   /**
    * Like `busy`, after a write to a terminal or a container log. Output overlaps with computing, so
-   * only a process that writes faster than it computes rests more often.
+   * only a process that writes faster than it computes pauses more often.
    */
   busyWriting(bytes: Bytes): Future<void> | undefined {
     let steps = Math.floor(bytes.length / bytesPerStep)

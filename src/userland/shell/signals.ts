@@ -1,4 +1,4 @@
-/** The signals that people send, by their numbers. */
+/** The Linux numbers of the commonly used signals. */
 export const signalNumbers = {
   HUP: 1,
   INT: 2,
@@ -27,10 +27,10 @@ export const signalNumbers = {
 
 export type Signal = keyof typeof signalNumbers
 
-/** What they do to a process that has said nothing of them: these, nothing. */
+/** The signals that a process ignores by default. */
 export const harmless: ReadonlySet<Signal> = new Set(['CHLD', 'CONT', 'URG', 'WINCH'])
 
-/** `TERM`, `SIGTERM`, `term` or `15`. */
+/** Parses a signal given as `TERM`, `SIGTERM`, `term` or `15`. Undefined if it is unknown. */
 export function signalNamed(text: string): Signal | undefined {
   const name = text.toUpperCase().replace(/^SIG/, '')
   const names = Object.keys(signalNumbers) as Signal[]

@@ -4,21 +4,24 @@ import type { Errno } from '../files/errno'
 import type { OpenFile } from '../files/open-file'
 
 export interface Input {
-  /** Waits for at least one byte; `''` is the end. */
+  /** Waits for at least one byte. Returns `''` at end of file. */
   read(max?: number): Task<Bytes>
 }
 
 export interface Output {
-  /** Waits while the reader is behind. False: nobody reads any more, or there is no room left. */
+  /**
+   * Writes bytes, and waits while the reader is behind. Returns false if the reader has closed its
+   * end, or if the write failed, as on a full disk.
+   */
   write(bytes: Bytes): Task<boolean>
-  /** Why the last write failed; missing: nobody reads. */
+  /** The error of the last failed write. Undefined if the cause was a broken pipe. */
   readonly fault?: Errno | undefined
 }
 
 const pipeMax = 65_536
 const readMax = 65_536
 
-/** Bytes on their way from one process to another. */
+/** A pipe between processes, with Linux's 64 KiB buffer. */
 export class Pipe implements Input, Output {
   #bytes = ''
   #isClosed = false
@@ -26,13 +29,13 @@ export class Pipe implements Input, Output {
   #filled = new Future<void>()
   #emptied = new Future<void>()
 
-  /** Nothing more will be written. */
+  /** Closes the write end: the reader gets end of file after the buffered bytes. */
   close(): void {
     this.#isClosed = true
     this.#filled.resolve()
   }
 
-  /** Nothing more will be read. */
+  /** Closes the read end: buffered bytes are dropped and further writes fail. */
   abandon(): void {
     this.#isAbandoned = true
     this.#bytes = ''
@@ -63,19 +66,19 @@ export class Pipe implements Input, Output {
   }
 }
 
-/** What a process without input reads. */
+/** An input that is always at end of file, like `/dev/null`. */
 export const noInput: Input = {
-  // biome-ignore lint/correctness/useYield: it never has to wait
+  // biome-ignore lint/correctness/useYield: this input never waits
   *read() {
     return ''
   },
 }
 
-/** A text that is there from the beginning. */
+/** An input that returns the given bytes and then end of file. */
 export function inputOf(bytes: Bytes): Input {
   let rest = bytes
   return {
-    // biome-ignore lint/correctness/useYield: it never has to wait
+    // biome-ignore lint/correctness/useYield: this input never waits
     *read(max = readMax) {
       const part = rest.slice(0, max)
       rest = rest.slice(max)
@@ -84,12 +87,15 @@ export function inputOf(bytes: Bytes): Input {
   }
 }
 
-/** Hands on what is written, at once. */
+/** An output that passes every write to a callback, without waiting. */
 export function outputTo(take: (bytes: Bytes) => void): Output {
   return new HandedOn(take)
 }
 
-/** A class, for a generator of an object's own is slow to call the first time. */
+/**
+ * The output of `outputTo`. It is a class because the first call of a per-object generator function
+ * is slow.
+ */
 class HandedOn implements Output {
   readonly #take: (bytes: Bytes) => void
 
@@ -97,14 +103,17 @@ class HandedOn implements Output {
     this.#take = take
   }
 
-  // biome-ignore lint/correctness/useYield: it never has to wait
+  // biome-ignore lint/correctness/useYield: this output never waits
   *write(bytes: Bytes) {
     this.#take(bytes)
     return true
   }
 }
 
-/** An open file as a stream; `busy` makes who writes without end take time. */
+/**
+ * Wraps an open file as a stream. `busy` charges CPU time for each read and write, so that an
+ * endless transfer takes virtual time.
+ */
 export function fileStream(file: OpenFile, busy: (bytes: number) => Future<void> | undefined) {
   const { node } = file
   if (node.type === 'device' && node.device.waiting) return node.device.waiting as Input & Output
@@ -126,7 +135,7 @@ export function fileStream(file: OpenFile, busy: (bytes: number) => Future<void>
   return stream
 }
 
-/** All there is until the end, but no more than `max`. */
+/** Reads an input to its end, but returns at most `max` bytes. */
 export function* readAll(input: Input, max = Number.POSITIVE_INFINITY): Task<Bytes> {
   let all = ''
   while (all.length < max) {

@@ -6,7 +6,7 @@ import type { Program } from './process'
 import { fileStream, readAll } from './streams'
 import { systemMounts } from './system-files'
 
-/** Prints a file, and what it cannot do with it. */
+/** A test program that prints a file or appends to it, and prints the error if that fails. */
 const show: Program = function* show(process) {
   const [, path = '', text] = process.args
   const opened = process.files.open(path, text === undefined ? 'read' : 'append')
@@ -39,7 +39,7 @@ for (const mount of systemMounts(computer.computer)) computer.computer.files.mou
 const variables = { PATH: '/bin' }
 const shown = (...words: string[]) => computer.run(words, { input: 'typed', variables }).stdout
 
-it('tells of processes as they are', () => {
+it('reports the current state of processes in /proc', () => {
   expect(shown('show', '/proc/self/cmdline')).toBe('show\0/proc/self/cmdline\0')
   expect(shown('run', 'show', '/proc/self/stat')).toMatch(/^\d+ \(show\) R \d+ /)
   expect(shown('show', '/proc/self/environ')).toBe('PATH=/bin\0')
@@ -51,7 +51,7 @@ it('tells of processes as they are', () => {
   expect(files.makeDirectory('/proc/new')).toMatchObject({ error: 'ENOENT' })
 })
 
-it('tells of the machine', () => {
+it("reports the machine's facts in /proc and /sys", () => {
   expect(shown('show', '/proc/meminfo')).toMatch(/^MemTotal: +4194304 kB\n/)
   expect(shown('show', '/proc/cpuinfo').match(/^processor/gm)).toHaveLength(2)
   expect(shown('show', '/proc/mounts')).toContain('\nproc /proc proc rw,nosuid,nodev,noexec,')
@@ -60,7 +60,7 @@ it('tells of the machine', () => {
   expect(shown('show', '/proc/sys/vm/swappiness', '1')).toBe('EROFS')
 })
 
-it('has devices that lead to what the process has', () => {
+it('has standard devices, and links to the streams of the process', () => {
   expect(shown('show', '/dev/stdin')).toBe('typed')
   expect(shown('show', '/dev/fd/0')).toBe('typed')
   expect(shown('show', '/dev/stdout', 'out')).toBe('out')
@@ -71,7 +71,7 @@ it('has devices that lead to what the process has', () => {
   expect(shown('show', '/dev/tty')).toBe('ENXIO')
 })
 
-it('says why another program does not run', () => {
+it('reports why a child program cannot run', () => {
   expect(computer.run(['run', 'none'])).toMatchObject({
     code: 127,
     stderr: 'run: No such file or directory\n',

@@ -16,8 +16,8 @@ import { processFolder, residentKb } from './process-files'
 import { noInput, outputTo } from './streams'
 
 /**
- * `/proc`, `/sys` and `/dev` of a computer. They tell what is at the moment somebody looks. Whoever
- * `mayTune` may also write into `/proc/sys`: a machine or a privileged container.
+ * The `/proc`, `/sys` and `/dev` mounts of a computer, whose content is generated on access. With
+ * `isPrivileged`, for a machine or a privileged container, `/proc/sys` and `/sys` are writable.
  */
 export function systemMounts(computer: Computer, mayTune = false): readonly Mount[] {
   const readOnly = !mayTune
@@ -75,7 +75,7 @@ function devices(computer: Computer) {
   })
 }
 
-/** The terminal of whoever asks: what it reads from and writes to. */
+/** The `/dev/tty` device, which reads from and writes to the streams of the calling process. */
 function terminalOf({ processes }: Computer): Partial<Device> {
   return {
     numbers: [5, 0],
@@ -89,7 +89,9 @@ function terminalOf({ processes }: Computer): Partial<Device> {
 
 const noProcess = { input: noInput, output: outputTo(() => {}) }
 
-/** Many from one number of the computer's: xorshift. */
+/**
+ * Generates random bytes with xorshift, seeded by a single draw from the computer's random source.
+ */
 function randomBytes(computer: Computer, max: number): string {
   let state = computer.random(0xffffffff) + 1
   let bytes = ''
@@ -105,10 +107,12 @@ function randomBytes(computer: Computer, max: number): string {
   return bytes
 }
 
-/** So many at once are cheap to join. */
+/**
+ * How many random bytes are converted to a string at once; chunks of this size are cheap to join.
+ */
 const piece = 4_096
 
-/** Where a container reads what it may use. */
+/** The cgroup v2 files in which a container reads its resource limits and usage. */
 function limits(computer: Computer) {
   const most = () => hardwareOf(computer).limits ?? {}
   return liveTree({
@@ -125,5 +129,5 @@ function limits(computer: Computer) {
   })
 }
 
-/** How the second kind of cgroups counts what the first called shares. */
+/** Converts cgroup v1 CPU shares to a cgroup v2 `cpu.weight`. */
 const weightOf = (shares: number) => 1 + Math.floor(((shares - 2) * 9999) / 262_142)

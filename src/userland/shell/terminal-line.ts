@@ -15,16 +15,19 @@ const erasesLine = '\x15'
 const controls = /[^\t\n\x20-\x7e\x80-\xff]/g
 
 interface TerminalOptions {
-  /** What is typed is shown here, and not already where it is typed. */
+  /** Whether the terminal echoes typed input. False if the client already shows it. */
   readonly hasEcho: boolean
   readonly onMode?: (isRaw: boolean) => void
-  /** Returns what a process must wait for after it wrote the bytes. Undefined if nothing. */
+  /**
+   * Returns the future that a process must wait for after writing the bytes. Undefined if it can
+   * continue at once.
+   */
   readonly throttle: (bytes: Bytes) => Future<void> | undefined
 }
 
 /**
- * A terminal's line as the kernel keeps it: what is typed is echoed, can be taken back, and is read
- * a line at a time, unless a program wants every key.
+ * A terminal's line discipline, like Linux's `n_tty`: input is echoed, can be erased, and is read a
+ * line at a time, unless a program has switched to raw mode.
  */
 export class TerminalLine implements Terminal, Input, Output {
   columns = 80
@@ -36,7 +39,7 @@ export class TerminalLine implements Terminal, Input, Output {
   readonly #show: (bytes: Bytes) => void
   readonly #signal: (group: number, signal: Signal) => void
   #line = ''
-  /** Lines, or in raw mode keys, that nobody has read yet. */
+  /** The input that no process has read yet: complete lines or, in raw mode, single keys. */
   #typed = ''
   #ends = 0
   #isClosed = false
@@ -62,7 +65,7 @@ export class TerminalLine implements Terminal, Input, Output {
     this.#options.onMode?.(isRaw)
   }
 
-  /** Somebody reads, and nothing has been typed for them. */
+  /** Whether a process is blocked reading the terminal, with no input available. */
   get isWaiting(): boolean {
     return this.#readers > 0 && this.#typed === ''
   }
@@ -78,7 +81,7 @@ export class TerminalLine implements Terminal, Input, Output {
     this.#signal(this.foreground, 'WINCH')
   }
 
-  /** Nobody types any more. */
+  /** Closes the terminal's input, so that readers get end of file. */
   close(): void {
     this.#isClosed = true
     this.#filled.resolve()
@@ -153,7 +156,7 @@ export class TerminalLine implements Terminal, Input, Output {
     if (this.#options.hasEcho) this.#show('\b \b'.repeat(gone))
   }
 
-  /** Keys without a sign of their own are shown as `^C`. */
+  /** Echoes a key. Control characters are shown in caret notation, such as `^C`. */
   #echo(key: string): void {
     if (!this.#options.hasEcho) return
     const shown = key.replace(controls, (one) => `^${String.fromCharCode(one.charCodeAt(0) ^ 64)}`)
