@@ -1,8 +1,9 @@
+// The operators that `test` and `[[ … ]]` share.
 import type { FileNode } from '../../../files/node'
 import { executeAccess, readAccess, writeAccess } from '../../../files/user'
 import type { Process } from '../../process'
 
-/** `-f FILE`, `-z TEXT`; undefined for what is no operator. */
+/** Evaluates a unary test such as `-f FILE` or `-z STRING`. Undefined for an unknown operator. */
 export function unaryHolds(process: Process, operator: string, text: string): boolean | undefined {
   if (operator === '-z') return text === ''
   if (operator === '-n') return text !== ''
@@ -35,7 +36,10 @@ const ofFile: { readonly [operator: string]: (node: FileNode, process: Process) 
   '-G': (node, process) => node.gid === process.files.user.gid,
 }
 
-/** `A = B`, `A -nt B`; undefined for what is no operator, or one for numbers. */
+/**
+ * Evaluates a binary test on strings or files, such as `A = B` or `A -nt B`. Undefined for a
+ * numeric or unknown operator.
+ */
 export function binaryHolds(
   process: Process,
   operator: string,
@@ -63,7 +67,7 @@ export function binaryHolds(
   return newer !== undefined && (older === undefined || newer.modified > older.modified)
 }
 
-/** What `test` and `[[ ]]` say of two numbers. */
+/** The integer comparisons of `test` and `[[ … ]]`, by operator. */
 export const numeric: { readonly [operator: string]: (a: bigint, b: bigint) => boolean } = {
   '-eq': (a, b) => a === b,
   '-ne': (a, b) => a !== b,

@@ -3,6 +3,7 @@ import { bytesOf } from '../../../files/bytes'
 import type { Process } from '../../process'
 import { unescaped } from './escapes'
 
+/** The `echo` of busybox, bash and GNU coreutils, with `-n`, `-e` and `-E`. */
 export function* echo(process: Process): Task<number> {
   const words = process.args.slice(1)
   let endsLine = true
@@ -23,7 +24,7 @@ export function* echo(process: Process): Task<number> {
   return 0
 }
 
-/** Dash's: it always minds backslashes, and knows only `-n`. */
+/** Dash's `echo`, which always interprets backslash escapes and supports only `-n`. */
 export function* plainEcho(process: Process): Task<number> {
   const words = process.args.slice(1)
   const endsLine = words[0] !== '-n'

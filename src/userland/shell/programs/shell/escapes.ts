@@ -13,7 +13,10 @@ const letters: { readonly [letter: string]: string } = {
   '\\': '\\',
 }
 
-/** What is left of a text, as bytes, and whether a `\c` in it ends all output. */
+/**
+ * The bytes of a string after its backslash escapes are interpreted, and whether a `\c` in it ends
+ * all output.
+ */
 export interface Unescaped {
   readonly bytes: string
   readonly isEnd: boolean
@@ -27,7 +30,10 @@ const escapePatterns = {
   plain: { hex: /\\([0-7]{1,3}|x[0-9A-Fa-f]{1,2}|[\s\S])/g, octal: /\\([0-7]{1,3}|[\s\S])/g },
 }
 
-/** `zero`: octal numbers begin with a 0, as `echo` and `%b` have them. */
+/**
+ * Interprets backslash escapes. With `zero`, an octal escape can have a leading 0 before its three
+ * digits, as in `echo` and `%b`. With `hex`, `\xHH` is supported.
+ */
 export function unescaped(text: string, how: { zero: boolean; hex: boolean }): Unescaped {
   const pattern = escapePatterns[how.zero ? 'zero' : 'plain'][how.hex ? 'hex' : 'octal']
   let bytes = ''

@@ -1,3 +1,4 @@
+// Number parsing and the conversions of `printf`.
 import { quotedFor } from '../../language/quoting'
 
 export type NumberStyle = 'ash' | 'dash' | 'bash' | 'gnu'
@@ -14,7 +15,10 @@ interface NumberRead {
   readonly complaint?: string
 }
 
-/** A word as `%d` or `%f` reads it: `0x1f`, `017`, `'a` for the code of a letter. */
+/**
+ * Parses an argument for `%d` or `%f`. Accepts forms such as `0x1f`, `017`, and `'a` for a
+ * character's code.
+ */
 export function numberIn(word: string | undefined, letter: string, style: NumberStyle): NumberRead {
   const isWhole = 'diouxX'.includes(letter)
   if (word === undefined) {
@@ -46,7 +50,7 @@ export function numberIn(word: string | undefined, letter: string, style: Number
   return { value: style === 'ash' ? 0n : value, complaint }
 }
 
-/** As far as 64 bits reach. */
+/** Clamps a value to the range of a signed 64-bit integer. */
 function within(value: bigint): bigint {
   const most = (1n << 63n) - 1n
   return value > most ? most : value < -most - 1n ? -most - 1n : value
@@ -57,7 +61,7 @@ function wholeOf(digits: string): bigint {
   return BigInt(/^0[0-7]+$/.test(digits) ? `0o${digits.slice(1)}` : digits)
 }
 
-/** One directive's text, in its width. */
+/** Formats the argument of one conversion, padded to its width. */
 export function formatted(shape: Shape, word: string, value: bigint | number): string {
   const { flags, letter, width } = shape
   const precision = shape.precision === undefined ? undefined : Number(shape.precision || '0')
@@ -118,7 +122,7 @@ function realText(letter: string, value: number, precision: number): string {
   return letter === kind ? text : text.toUpperCase()
 }
 
-/** C writes at least two digits of the exponent. */
+/** Formats a number in exponential notation with at least two exponent digits, as C does. */
 function exponential(value: number, precision: number): string {
   return value.toExponential(precision).replace(/e([-+])(\d)$/, 'e$10$2')
 }

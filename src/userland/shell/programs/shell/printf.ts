@@ -4,7 +4,7 @@ import type { Process } from '../../process'
 import { unescaped } from './escapes'
 import { formatted, type NumberStyle, numberIn } from './format'
 
-/** Whose words for what is wrong. */
+/** The implementation of `printf` whose error messages to use. */
 export type PrintfStyle = NumberStyle
 
 export function* printf(process: Process): Task<number> {
@@ -28,7 +28,7 @@ const usage = {
 
 const directive = /%(?:%|([-+ 0#]*)(\*|\d+)?(?:\.(\*|\d*))?([hlLjzt]*)([\s\S]?))|\\[\s\S]|[^%\\]+/g
 
-/** What the format makes of the words; it is used again while there are more. */
+/** Formats the arguments of `printf`. The format is reused until all arguments are consumed. */
 export function* printfAs(
   process: Process,
   given: readonly string[],
@@ -90,7 +90,8 @@ interface Piece {
 
 function piecesOf(format: string, hex: boolean): readonly (Bytes | Piece)[] {
   const pieces: (Bytes | Piece)[] = []
-  // Escapes first, but a percent sign that they make is none.
+  // Literal text is unescaped only after the format is split, so a percent sign from an escape does
+  // not start a conversion.
   let text = ''
   const flush = () => {
     const { bytes } = unescaped(text, { zero: false, hex })

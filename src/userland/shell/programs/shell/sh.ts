@@ -1,7 +1,7 @@
 import { runShell } from '../../language/start'
 import type { Program } from '../../process'
 
-/** Busybox's shell, or Debian's, by whose file it is. */
+/** `/bin/sh`: dash if the binary is marked as GNU, as on Debian, and otherwise busybox's ash. */
 export const sh: Program = (process) => runShell(process, process.style === 'gnu' ? 'dash' : 'ash')
 
 export const bash: Program = (process) => runShell(process, 'bash')

@@ -2,7 +2,7 @@ import type { Task } from '../../../../sim/task'
 import type { Process } from '../../process'
 import { binaryHolds, numeric, unaryHolds } from './conditions'
 
-/** Whose words: busybox's, dash's, bash's, or those of GNU coreutils. */
+/** The implementation of `test` to emulate: that of busybox, dash, bash or GNU coreutils. */
 export type TestStyle = 'ash' | 'dash' | 'bash' | 'gnu'
 
 class TestFault {
@@ -15,12 +15,15 @@ class TestFault {
 const textual = ['=', '==', '!=', '<', '>', '-nt', '-ot', '-ef']
 const unary = /^-[abcdefghkLnOGprsStuwxz]$/
 
-/** `test` and `[`: 0 if it holds, 1 if not, 2 if it is no question. */
+/**
+ * `test` and `[`. Exits with 0 if the expression is true, 1 if it is false and 2 if it is
+ * malformed.
+ */
 export function test(process: Process): Task<number> {
   return testAs(process, process.style === 'gnu' ? 'gnu' : 'ash')
 }
 
-/** `isSet` answers `-v`, which only bash asks. */
+/** Runs `test` in the given style. `isSet` implements `-v`, which only bash supports. */
 export function* testAs(
   process: Process,
   style: TestStyle,
@@ -61,7 +64,10 @@ class Question {
     this.#style = style
   }
 
-  /** Up to four words mean what POSIX says of so many, whatever they look like. */
+  /**
+   * Evaluates the expression. POSIX defines short expressions by their number of arguments, even if
+   * an operand resembles an operator.
+   */
   answer(): boolean {
     const words = this.#words
     const [a = '', b = ''] = words
@@ -155,7 +161,7 @@ class Question {
     )
   }
 
-  /** Two words that stand beside each other and mean nothing so. */
+  /** Creates the error for two adjacent arguments that do not form an expression. */
   #odd(before: string, word: string, isLong = false): TestFault {
     if (this.#isBinary(word) && this.#style !== 'bash') {
       return new TestFault(`${word}: argument expected`)
