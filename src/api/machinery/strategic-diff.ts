@@ -8,12 +8,12 @@ type Plain = { readonly [key: string]: unknown }
 type Fields = { [key: string]: unknown }
 
 /** Selects what a diff includes: added and changed fields, deleted fields, or both. */
-interface Scope {
+interface DiffScope {
   readonly changes: boolean
   readonly deletions: boolean
 }
 
-interface Sides {
+interface ThreeWayInput {
   /** The last applied configuration. Undefined if the object was never applied. */
   readonly original: unknown
   /** The new configuration. */
@@ -37,30 +37,34 @@ export function strategicDiff(type: TypeNode | undefined, before: unknown, after
  */
 export function threeWayPatch(
   type: TypeNode | undefined,
-  { original, modified, current }: Sides,
+  { original, modified, current }: ThreeWayInput,
 ): Plain {
-  const wanted = plainOf(modified)
-  const gone = { changes: false, deletions: true }
-  const deletions = diffMaps(type, plainOf(original), wanted, gone, false)
-  const wants = { changes: true, deletions: false }
-  return joined(type, deletions, diffMaps(type, plainOf(current), wanted, wants, false))
+  const desired = plainOf(modified)
+  const deletionsOnly = { changes: false, deletions: true }
+  const deletions = diffMaps(type, plainOf(original), desired, deletionsOnly, false)
+  const changesOnly = { changes: true, deletions: false }
+  return mergePatches(
+    type,
+    deletions,
+    diffMaps(type, plainOf(current), desired, changesOnly, false),
+  )
 }
 
 /**
  * The three-way JSON merge patch, for kinds without a built-in type:
  * `CreateThreeWayJSONMergePatch`. Lists are replaced as a whole.
  */
-export function threeWayMergePatch({ original, modified, current }: Sides): Plain {
+export function threeWayMergePatch({ original, modified, current }: ThreeWayInput): Plain {
   const deletions = onlyNulls(mergeDiff(plainOf(original), plainOf(modified)))
   const changes = withoutNulls(mergeDiff(plainOf(current), plainOf(modified)))
-  return joined(undefined, deletions, changes)
+  return mergePatches(undefined, deletions, changes)
 }
 
 /** The JSON merge patch that turns one object into another. */
 export function mergeDiff(before: Plain, after: Plain): Plain {
   const patch: Fields = {}
   for (const [key, value] of Object.entries(after)) {
-    const old = own(before, key)
+    const old = getOwn(before, key)
     if (isPlain(value) && isPlain(old)) {
       const part = mergeDiff(old, value)
       if (Object.keys(part).length > 0) setOwn(patch, key, part)
@@ -95,8 +99,8 @@ function diffMaps(
   type: TypeNode | undefined,
   before: Plain,
   after: Plain,
-  scope: Scope,
-  isRetaining: boolean,
+  scope: DiffScope,
+  retainsKeys: boolean,
 ): Plain {
   const patch: Fields = {}
   for (const [key, value] of Object.entries(after)) {
@@ -108,7 +112,7 @@ function diffMaps(
     for (const key of Object.keys(before)) if (!Object.hasOwn(after, key)) setOwn(patch, key, null)
   }
   const hasNew = Object.keys(after).some((key) => !Object.hasOwn(before, key))
-  if (isRetaining && (Object.keys(patch).length > 0 || hasNew)) {
+  if (retainsKeys && (Object.keys(patch).length > 0 || hasNew)) {
     patch.$retainKeys = Object.keys(after)
       .filter((key) => after[key] !== null)
       .sort()
@@ -126,14 +130,14 @@ function diffField(
   key: string,
   { before, after }: Change,
   type: TypeNode | undefined,
-  scope: Scope,
+  scope: DiffScope,
 ): void {
-  const { strategies, mergeKey, below } = fieldOf(type, key)
+  const { strategies, mergeKey, childType } = patchMetaOf(type, key)
   if (isPlain(before) && isPlain(after) && !strategies.includes('replace')) {
-    const part = diffMaps(below, before, after, scope, strategies.includes('retainKeys'))
+    const part = diffMaps(childType, before, after, scope, strategies.includes('retainKeys'))
     if (Object.keys(part).length > 0) setOwn(patch, key, part)
   } else if (Array.isArray(before) && Array.isArray(after) && strategies.includes('merge')) {
-    const items = below?.kind === 'list' ? below.items : undefined
+    const items = childType?.kind === 'list' ? childType.items : undefined
     if (mergeKey) diffItems(patch, key, { before, after }, { items, mergeKey }, scope)
     else diffScalars(patch, key, before, after, scope)
   } else if (scope.changes && !semanticEqual(before, after)) setOwn(patch, key, after)
@@ -157,9 +161,9 @@ function diffItems(
   key: string,
   { before, after }: Lists,
   { items, mergeKey }: ListShape,
-  scope: Scope,
+  scope: DiffScope,
 ): void {
-  const nameOf = (item: unknown) => own(item, mergeKey)
+  const nameOf = (item: unknown) => getOwn(item, mergeKey)
   if (before.length === 0) {
     if (after.length > 0 && scope.changes) setOwn(patch, key, after)
     return
@@ -181,10 +185,10 @@ function diffItems(
       if (!names.has(name)) parts.push({ $patch: 'delete', [mergeKey]: name })
     }
   }
-  const isMoved =
+  const isReordered =
     before.length !== after.length || before.some((item, at) => nameOf(item) !== nameOf(after[at]))
   if (parts.length > 0) setOwn(patch, key, parts)
-  if (parts.length > 0 || (scope.changes && isMoved)) {
+  if (parts.length > 0 || (scope.changes && isReordered)) {
     patch[`$setElementOrder/${key}`] = after.map((item) => ({ [mergeKey]: nameOf(item) }))
   }
 }
@@ -195,59 +199,59 @@ function diffScalars(
   key: string,
   before: readonly unknown[],
   after: readonly unknown[],
-  scope: Scope,
+  scope: DiffScope,
 ): void {
   const added = scope.changes ? after.filter((item) => !before.includes(item)) : []
-  const gone = scope.deletions ? before.filter((item) => !after.includes(item)) : []
+  const removed = scope.deletions ? before.filter((item) => !after.includes(item)) : []
   if (added.length > 0) setOwn(patch, key, added)
-  if (gone.length > 0) patch[`$deleteFromPrimitiveList/${key}`] = gone
-  if (gone.length > 0 || (scope.changes && before.length > 0 && !semanticEqual(before, after))) {
+  if (removed.length > 0) patch[`$deleteFromPrimitiveList/${key}`] = removed
+  if (removed.length > 0 || (scope.changes && before.length > 0 && !semanticEqual(before, after))) {
     patch[`$setElementOrder/${key}`] = after
   }
 }
 
 /** Combines two patches into one. Where both set a field, the second takes precedence. */
-function joined(type: TypeNode | undefined, first: Plain, second: Plain): Plain {
+function mergePatches(type: TypeNode | undefined, first: Plain, second: Plain): Plain {
   const out: Fields = { ...first }
   for (const [key, value] of Object.entries(second)) {
-    const other = own(first, key)
-    const { mergeKey, below } = fieldOf(type, key)
-    if (isPlain(value) && isPlain(other)) setOwn(out, key, joined(below, other, value))
+    const other = getOwn(first, key)
+    const { mergeKey, childType } = patchMetaOf(type, key)
+    if (isPlain(value) && isPlain(other)) setOwn(out, key, mergePatches(childType, other, value))
     else if (mergeKey && Array.isArray(value) && Array.isArray(other)) {
-      const items = below?.kind === 'list' ? below.items : undefined
-      setOwn(out, key, joinedItems({ items, mergeKey }, other, value))
+      const items = childType?.kind === 'list' ? childType.items : undefined
+      setOwn(out, key, mergePatchItems({ items, mergeKey }, other, value))
     } else setOwn(out, key, value)
   }
   return out
 }
 
-function joinedItems(
+function mergePatchItems(
   { items, mergeKey }: ListShape,
   first: readonly unknown[],
   second: readonly unknown[],
 ): readonly unknown[] {
-  const isNamed = (name: unknown) => (item: unknown) => own(item, mergeKey) === name
+  const hasKey = (name: unknown) => (item: unknown) => getOwn(item, mergeKey) === name
   const both = second.map((item) => {
-    const other = first.find(isNamed(own(item, mergeKey)))
-    return other ? joined(items, plainOf(other), plainOf(item)) : item
+    const other = first.find(hasKey(getOwn(item, mergeKey)))
+    return other ? mergePatches(items, plainOf(other), plainOf(item)) : item
   })
-  const rest = first.filter((item) => !second.some(isNamed(own(item, mergeKey))))
-  const isGone = (item: unknown) => own(item, '$patch') === 'delete'
-  return [...rest.filter((item) => !isGone(item)), ...both, ...rest.filter(isGone)]
+  const rest = first.filter((item) => !second.some(hasKey(getOwn(item, mergeKey))))
+  const isDeletion = (item: unknown) => getOwn(item, '$patch') === 'delete'
+  return [...rest.filter((item) => !isDeletion(item)), ...both, ...rest.filter(isDeletion)]
 }
 
-interface FieldShape {
+interface PatchMeta {
   readonly strategies: readonly string[]
   readonly mergeKey: string | undefined
-  readonly below: TypeNode | undefined
+  readonly childType: TypeNode | undefined
 }
 
-function fieldOf(type: TypeNode | undefined, key: string): FieldShape {
+function patchMetaOf(type: TypeNode | undefined, key: string): PatchMeta {
   const field: FieldNode | undefined = type?.kind === 'struct' ? type.fields.get(key) : undefined
   return {
     strategies: field?.patchStrategies ?? [],
     mergeKey: field?.patchMergeKey,
-    below: type?.kind === 'map' ? type.values : field?.type,
+    childType: type?.kind === 'map' ? type.values : field?.type,
   }
 }
 
@@ -257,5 +261,5 @@ function isPlain(value: unknown): value is Plain {
 
 const plainOf = (value: unknown): Plain => (isPlain(value) ? value : {})
 
-const own = (value: unknown, key: string): unknown =>
+const getOwn = (value: unknown, key: string): unknown =>
   isPlain(value) && Object.hasOwn(value, key) ? value[key] : undefined

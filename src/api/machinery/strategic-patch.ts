@@ -11,14 +11,14 @@ const RETAIN_KEYS = '$retainKeys'
 const DELETE_FROM = '$deleteFromPrimitiveList/'
 const SET_ORDER = '$setElementOrder/'
 
-type StrategicPatched =
+type StrategicPatchResult =
   | { readonly ok: true; readonly value: unknown }
   /**
    * `code` is the API server's status code: 400, 422, or 500 for errors that it returns unwrapped.
    */
   | { readonly ok: false; readonly code: 400 | 422 | 500; readonly error: string }
 
-class PatchFault {
+class PatchError {
   readonly code: 400 | 422 | 500
   readonly message: string
   constructor(code: 400 | 422 | 500, message: string) {
@@ -36,13 +36,13 @@ export function applyStrategicPatch(
   type: TypeNode,
   original: unknown,
   patch: unknown,
-): StrategicPatched {
+): StrategicPatchResult {
   if (!isPlain(patch)) return { ok: false, code: 400, error: 'invalid JSON document' }
   try {
     return { ok: true, value: mergeMap(isPlain(original) ? original : {}, patch, type) }
-  } catch (fault) {
-    if (fault instanceof PatchFault) return { ok: false, code: fault.code, error: fault.message }
-    throw fault
+  } catch (error) {
+    if (error instanceof PatchError) return { ok: false, code: error.code, error: error.message }
+    throw error
   }
 }
 
@@ -54,7 +54,7 @@ function isNull(value: unknown): value is null | undefined {
   return value === null || value === undefined
 }
 
-function own(object: Plain, key: string): unknown {
+function getOwn(object: Plain, key: string): unknown {
   return Object.hasOwn(object, key) ? object[key] : undefined
 }
 
@@ -63,7 +63,7 @@ function fieldOf(type: TypeNode | undefined, key: string): FieldNode | undefined
   return type?.kind === 'struct' ? type.fields.get(key) : undefined
 }
 
-function typeBelow(type: TypeNode | undefined, key: string): TypeNode | undefined {
+function childTypeOf(type: TypeNode | undefined, key: string): TypeNode | undefined {
   if (type?.kind === 'map') return type.values
   return fieldOf(type, key)?.type
 }
@@ -73,49 +73,50 @@ function mergeMap(original: Plain, patch: Plain, type: TypeNode | undefined): Pl
     if (key.charCodeAt(0) === DOLLAR) return mergeWithDirectives(original, patch, type)
   }
   let out: Mutable | undefined
-  let gone: string[] | undefined
+  let removedKeys: string[] | undefined
   for (const name in patch) {
-    const before = own(original, name)
+    const before = getOwn(original, name)
     const value = mergeField(before, name, patch[name], false, type)
     if (value === undefined) {
       if (Object.hasOwn(original, name)) {
-        gone ??= []
-        gone.push(name)
+        removedKeys ??= []
+        removedKeys.push(name)
       }
     } else if (before !== value) {
       out ??= Object.assign({}, original)
       setOwn(out, name, value)
     }
   }
-  return gone ? without(out ?? original, gone) : (out ?? original)
+  return removedKeys ? omitKeys(out ?? original, removedKeys) : (out ?? original)
 }
 
 /**
  * Copies an object without some keys. Avoids `delete`, which would make all later reads of the
  * object slow.
  */
-function without(object: Plain, gone: readonly string[]): Plain {
+function omitKeys(object: Plain, removedKeys: readonly string[]): Plain {
   const out: Mutable = {}
-  for (const key of Object.keys(object)) if (!gone.includes(key)) setOwn(out, key, object[key])
+  for (const key of Object.keys(object))
+    if (!removedKeys.includes(key)) setOwn(out, key, object[key])
   return out
 }
 
 function mergeWithDirectives(original: Plain, patch: Plain, type: TypeNode | undefined): Plain {
-  const directive = own(patch, DIRECTIVE)
-  if (directive !== undefined) return obeyDirective(directive, patch)
+  const directive = getOwn(patch, DIRECTIVE)
+  if (directive !== undefined) return applyDirective(directive, patch)
   let out = retainKeys(original, patch)
   const ordered = new Set<string>()
   for (const key of Object.keys(patch)) {
     if (!key.startsWith(SET_ORDER)) continue
     const name = key.slice(SET_ORDER.length)
     ordered.add(name)
-    out = withField(out, name, orderedList(out, patch, { key, name }, type))
+    out = withField(out, name, applyElementOrder(out, patch, { key, name }, type))
   }
   for (const key of Object.keys(patch)) {
     if (key === RETAIN_KEYS || key.startsWith(SET_ORDER) || ordered.has(key)) continue
     const isDeletion = key.startsWith(DELETE_FROM)
     const name = isDeletion ? key.slice(DELETE_FROM.length) : key
-    out = withField(out, name, mergeField(own(out, name), name, patch[key], isDeletion, type))
+    out = withField(out, name, mergeField(getOwn(out, name), name, patch[key], isDeletion, type))
   }
   return out
 }
@@ -125,33 +126,33 @@ function mergeWithDirectives(original: Plain, patch: Plain, type: TypeNode | und
  * object if nothing changes.
  */
 function withField(object: Plain, key: string, value: unknown): Plain {
-  if (own(object, key) === value && (value !== undefined || !Object.hasOwn(object, key))) {
+  if (getOwn(object, key) === value && (value !== undefined || !Object.hasOwn(object, key))) {
     return object
   }
-  if (value === undefined) return without(object, [key])
+  if (value === undefined) return omitKeys(object, [key])
   const copy: Mutable = { ...object }
   setOwn(copy, key, value)
   return copy
 }
 
-function obeyDirective(directive: unknown, patch: Plain): Plain {
+function applyDirective(directive: unknown, patch: Plain): Plain {
   if (directive === 'replace') {
     const { [DIRECTIVE]: _, ...rest } = patch
     return rest
   }
   if (directive === 'delete') return {}
-  throw new PatchFault(500, `unknown patch type: ${goValue(directive)} in map: ${goValue(patch)}`)
+  throw new PatchError(500, `unknown patch type: ${goValue(directive)} in map: ${goValue(patch)}`)
 }
 
 function retainKeys(original: Plain, patch: Plain): Plain {
-  const list = own(patch, RETAIN_KEYS)
+  const list = getOwn(patch, RETAIN_KEYS)
   if (list === undefined) return original
-  if (!Array.isArray(list)) throw new PatchFault(400, 'invalid patch format of retainKeys')
+  if (!Array.isArray(list)) throw new PatchError(400, 'invalid patch format of retainKeys')
   for (const key of Object.keys(patch)) {
     if (key === RETAIN_KEYS || isNull(patch[key])) continue
     if (key.startsWith(DELETE_FROM) || key.startsWith(SET_ORDER)) continue
     if (!list.includes(key)) {
-      throw new PatchFault(422, "patch content doesn't match retainKeys list")
+      throw new PatchError(422, "patch content doesn't match retainKeys list")
     }
   }
   let out = original
@@ -169,7 +170,7 @@ function mergeField(
   type: TypeNode | undefined,
 ): unknown {
   if (isDeletion && !Array.isArray(change)) {
-    throw new PatchFault(400, 'invalid patch format of primitive list')
+    throw new PatchError(400, 'invalid patch format of primitive list')
   }
   if (isNull(change)) return undefined
   if (typeof change !== 'object') return change
@@ -179,14 +180,14 @@ function mergeField(
   const strategies = fieldOf(type, name)?.patchStrategies ?? []
   if (isPlain(before)) {
     if (strategies.includes('replace')) return change
-    return mergeMap(before, change as Plain, typeBelow(type, name))
+    return mergeMap(before, change as Plain, childTypeOf(type, name))
   }
   if (Array.isArray(before)) {
     if (!strategies.includes('merge') && !isDeletion) return withoutDirectives(change)
     const list = change as readonly unknown[]
     return isDeletion
       ? before.filter((item) => !list.includes(item))
-      : mergeList(before, list, listOf(type, name))
+      : mergeList(before, list, listShapeOf(type, name))
   }
   return change
 }
@@ -197,9 +198,9 @@ interface ListShape {
   readonly isMerged: boolean
 }
 
-function listOf(type: TypeNode | undefined, name: string): ListShape {
+function listShapeOf(type: TypeNode | undefined, name: string): ListShape {
   const field = fieldOf(type, name)
-  const list = typeBelow(type, name)
+  const list = childTypeOf(type, name)
   return {
     mergeKey: field?.patchMergeKey,
     items: list?.kind === 'list' ? list.items : undefined,
@@ -211,22 +212,22 @@ function kindOf(value: unknown): string {
   return Array.isArray(value) ? 'slice' : isPlain(value) ? 'map' : typeof value
 }
 
-function orderedList(
+function applyElementOrder(
   original: Plain,
   patch: Plain,
-  what: { readonly key: string; readonly name: string },
+  directive: { readonly key: string; readonly name: string },
   type: TypeNode | undefined,
 ): unknown {
-  const order = patch[what.key]
+  const order = patch[directive.key]
   if (!Array.isArray(order)) {
-    throw new PatchFault(400, 'invalid patch format of setElementOrder list')
+    throw new PatchError(400, 'invalid patch format of setElementOrder list')
   }
-  const shape = listOf(type, what.name)
-  const before = own(original, what.name)
-  const change = own(patch, what.name)
-  checkOrder(change, order, shape.mergeKey)
+  const shape = listShapeOf(type, directive.name)
+  const before = getOwn(original, directive.name)
+  const change = getOwn(patch, directive.name)
+  validateElementOrder(change, order, shape.mergeKey)
   if (isNull(before) && isNull(change)) {
-    return Object.hasOwn(patch, what.name) ? undefined : before
+    return Object.hasOwn(patch, directive.name) ? undefined : before
   }
   if (change === null) return undefined
   let merged: readonly unknown[]
@@ -234,10 +235,10 @@ function orderedList(
   else if (!Array.isArray(before)) merged = withoutDirectives(change) as readonly unknown[]
   else merged = shape.isMerged ? mergeList(before, change, shape) : change
   if (!Array.isArray(merged)) return merged
-  return inOrder(merged, order, Array.isArray(before) ? before : [], shape.mergeKey)
+  return reorderItems(merged, order, Array.isArray(before) ? before : [], shape.mergeKey)
 }
 
-function checkOrder(
+function validateElementOrder(
   change: unknown,
   order: readonly unknown[],
   mergeKey: string | undefined,
@@ -246,10 +247,10 @@ function checkOrder(
   let at = 0
   for (const item of change) {
     if (isPlain(item) && Object.hasOwn(item, DIRECTIVE)) continue
-    const id = identity(item, mergeKey)
-    while (at < order.length && identity(order[at], mergeKey) !== id) at += 1
+    const id = identityOf(item, mergeKey)
+    while (at < order.length && identityOf(order[at], mergeKey) !== id) at += 1
     if (at >= order.length) {
-      throw new PatchFault(
+      throw new PatchError(
         500,
         `The order in patch list:\n${goValue(change)}\n doesn't match $setElementOrder list:\n` +
           `${goValue(order)}\n`,
@@ -262,8 +263,8 @@ function checkOrder(
 /**
  * The identity of a list item: the value of its merge key, or the item itself if it is a scalar.
  */
-function identity(item: unknown, mergeKey: string | undefined): unknown {
-  return mergeKey !== undefined && isPlain(item) ? own(item, mergeKey) : item
+function identityOf(item: unknown, mergeKey: string | undefined): unknown {
+  return mergeKey !== undefined && isPlain(item) ? getOwn(item, mergeKey) : item
 }
 
 function mergeList(
@@ -273,15 +274,15 @@ function mergeList(
 ): readonly unknown[] {
   if (patch.length === 0) return original
   const sample = original.length > 0 ? original[0] : patch[0]
-  if (Array.isArray(sample)) throw new PatchFault(422, 'lists of lists are not supported')
+  if (Array.isArray(sample)) throw new PatchError(422, 'lists of lists are not supported')
   if (!isPlain(sample)) {
-    return inOrder([...new Set([...original, ...patch])], patch, original, undefined)
+    return reorderItems([...new Set([...original, ...patch])], patch, original, undefined)
   }
   const { mergeKey } = shape
   if (mergeKey === undefined) {
-    throw new PatchFault(500, `cannot merge lists without merge key for ${shape.items?.goName}`)
+    throw new PatchError(500, `cannot merge lists without merge key for ${shape.items?.goName}`)
   }
-  const { base, changes } = obeyListDirectives(original, patch, mergeKey)
+  const { base, changes } = applyListDirectives(original, patch, mergeKey)
   const merged = base.slice()
   let last = -1
   let isInOrder = true
@@ -290,10 +291,10 @@ function mergeList(
     if (at <= last || at >= base.length) isInOrder = false
     last = at
   }
-  return isInOrder ? sameAs(merged, base) : inOrder(merged, changes, base, mergeKey)
+  return isInOrder ? reuseIfEqual(merged, base) : reorderItems(merged, changes, base, mergeKey)
 }
 
-function obeyListDirectives(
+function applyListDirectives(
   original: readonly unknown[],
   patch: readonly unknown[],
   mergeKey: string,
@@ -302,17 +303,17 @@ function obeyListDirectives(
   let isReplaced = false
   const changes: Plain[] = []
   for (const item of patch) {
-    if (!isPlain(item)) throw new PatchFault(500, 'list element types are not identical')
-    const directive = own(item, DIRECTIVE)
+    if (!isPlain(item)) throw new PatchError(500, 'list element types are not identical')
+    const directive = getOwn(item, DIRECTIVE)
     if (directive === undefined) changes.push(item)
     else if (directive === 'replace') isReplaced = true
     else if (directive === 'delete') {
       const key = keyOfItem(item, mergeKey)
-      const kept = base.filter((other) => identity(other, mergeKey) !== key)
-      if (kept.length < base.length) base = kept
+      const remaining = base.filter((other) => identityOf(other, mergeKey) !== key)
+      if (remaining.length < base.length) base = remaining
     } else if (directive === 'merge') {
-      throw new PatchFault(500, 'merging lists cannot yet be specified in the patch')
-    } else obeyDirective(directive, item)
+      throw new PatchError(500, 'merging lists cannot yet be specified in the patch')
+    } else applyDirective(directive, item)
   }
   return isReplaced ? { base: changes, changes: [] } : { base, changes }
 }
@@ -320,7 +321,7 @@ function obeyListDirectives(
 function keyOfItem(item: Plain, mergeKey: string): unknown {
   const key = item[mergeKey]
   if (typeof key === 'string' || Object.hasOwn(item, mergeKey)) return key
-  throw new PatchFault(
+  throw new PatchError(
     500,
     `map: ${goValue(item)} does not contain declared merge key: ${mergeKey}`,
   )
@@ -350,24 +351,24 @@ function mergeItem(
  * Sorts the items listed in `order` into that order. The other items go between them, as near to
  * their old positions as possible: `normalizeElementOrder`.
  */
-function inOrder(
+function reorderItems(
   merged: readonly unknown[],
   order: readonly unknown[],
   before: readonly unknown[],
   mergeKey: string | undefined,
 ): readonly unknown[] {
-  const wanted = placesOf(order, mergeKey)
-  if (isOrdered(merged, wanted, mergeKey)) return sameAs(merged, before)
-  const old = placesOf(before, mergeKey)
-  const place = (map: ReadonlyMap<unknown, number>, item: unknown): number =>
-    map.get(identity(item, mergeKey)) ?? Number.POSITIVE_INFINITY
+  const requestedIndexes = indexesByIdentity(order, mergeKey)
+  if (isOrdered(merged, requestedIndexes, mergeKey)) return reuseIfEqual(merged, before)
+  const oldIndexes = indexesByIdentity(before, mergeKey)
+  const indexIn = (map: ReadonlyMap<unknown, number>, item: unknown): number =>
+    map.get(identityOf(item, mergeKey)) ?? Number.POSITIVE_INFINITY
   const named: unknown[] = []
   const others: unknown[] = []
   for (const item of merged) {
-    ;(wanted.has(identity(item, mergeKey)) ? named : others).push(item)
+    ;(requestedIndexes.has(identityOf(item, mergeKey)) ? named : others).push(item)
   }
-  named.sort((a, b) => place(wanted, a) - place(wanted, b))
-  others.sort((a, b) => place(old, a) - place(old, b) || 0)
+  named.sort((a, b) => indexIn(requestedIndexes, a) - indexIn(requestedIndexes, b))
+  others.sort((a, b) => indexIn(oldIndexes, a) - indexIn(oldIndexes, b) || 0)
   const out: unknown[] = []
   let n = 0
   let o = 0
@@ -375,40 +376,40 @@ function inOrder(
     if (n >= named.length) out.push(others[o++])
     else if (o >= others.length) out.push(named[n++])
     else {
-      const [left, right] = [place(old, others[o]), place(old, named[n])]
+      const [left, right] = [indexIn(oldIndexes, others[o]), indexIn(oldIndexes, named[n])]
       const isBefore = Number.isFinite(left) && Number.isFinite(right) && left < right
       out.push(isBefore ? others[o++] : named[n++])
     }
   }
-  return sameAs(out, before)
+  return reuseIfEqual(out, before)
 }
 
-function placesOf(
+function indexesByIdentity(
   list: readonly unknown[],
   mergeKey: string | undefined,
 ): ReadonlyMap<unknown, number> {
-  const places = new Map<unknown, number>()
-  for (let i = 0; i < list.length; i++) places.set(identity(list[i], mergeKey), i)
-  return places
+  const indexes = new Map<unknown, number>()
+  for (let i = 0; i < list.length; i++) indexes.set(identityOf(list[i], mergeKey), i)
+  return indexes
 }
 
 /** Whether every item appears in the requested order and is already sorted by it. */
 function isOrdered(
   items: readonly unknown[],
-  wanted: ReadonlyMap<unknown, number>,
+  requestedIndexes: ReadonlyMap<unknown, number>,
   mergeKey: string | undefined,
 ): boolean {
   let last = -1
   for (let i = 0; i < items.length; i++) {
-    const place = wanted.get(identity(items[i], mergeKey))
-    if (place === undefined || place < last) return false
-    last = place
+    const index = requestedIndexes.get(identityOf(items[i], mergeKey))
+    if (index === undefined || index < last) return false
+    last = index
   }
   return true
 }
 
 /** Returns `before` if the list has the same items, so that unchanged lists are shared. */
-function sameAs(list: readonly unknown[], before: readonly unknown[]): readonly unknown[] {
+function reuseIfEqual(list: readonly unknown[], before: readonly unknown[]): readonly unknown[] {
   if (list.length !== before.length) return list
   for (let i = 0; i < list.length; i++) if (list[i] !== before[i]) return list
   return before
@@ -425,7 +426,7 @@ function withoutDirectives(value: unknown): unknown {
     for (let i = 0; i < value.length; i++) {
       const item: unknown = value[i]
       const hasDirective = isPlain(item) && Object.hasOwn(item, DIRECTIVE)
-      const clean = hasDirective ? directiveRest(item) : withoutDirectives(item)
+      const clean = hasDirective ? stripItemDirective(item) : withoutDirectives(item)
       if (out === undefined && clean !== item) out = value.slice(0, i)
       if (clean !== undefined) out?.push(clean)
     }
@@ -433,20 +434,20 @@ function withoutDirectives(value: unknown): unknown {
   }
   if (!isPlain(value)) return value
   let out: Mutable | undefined
-  let gone: string[] | undefined
+  let removedKeys: string[] | undefined
   for (const key in value) {
     const item = value[key]
     const clean = item === null || isDirective(key) ? undefined : withoutDirectives(item)
     if (clean === item && clean !== undefined) continue
     if (clean === undefined) {
-      gone ??= []
-      gone.push(key)
+      removedKeys ??= []
+      removedKeys.push(key)
     } else {
       out ??= { ...value }
       setOwn(out, key, clean)
     }
   }
-  return gone ? without(out ?? value, gone) : (out ?? value)
+  return removedKeys ? omitKeys(out ?? value, removedKeys) : (out ?? value)
 }
 
 function isDirective(key: string): boolean {
@@ -459,7 +460,7 @@ function isDirective(key: string): boolean {
  * The remainder of a `$patch` item in a list that the patch adds. Undefined for `$patch: delete`,
  * or if the item has no other fields.
  */
-function directiveRest(item: Plain): unknown {
+function stripItemDirective(item: Plain): unknown {
   if (item[DIRECTIVE] === 'delete') return undefined
   const rest = withoutDirectives(item) as Plain
   return Object.keys(rest).length === 0 ? undefined : rest

@@ -13,7 +13,7 @@ import { type DefinitionSchema, definition, type PropertySchema } from './schema
 
 type Plain = { readonly [field: string]: unknown }
 
-function resolved(schema: PropertySchema): DefinitionSchema {
+function resolveRef(schema: PropertySchema): DefinitionSchema {
   if (schema.$ref === undefined) return schema
   return definition(schema.$ref.slice('#/definitions/'.length)) ?? {}
 }
@@ -27,7 +27,7 @@ export function withSchemaDefaults<T>(schema: PropertySchema, value: T): T {
     const items = value.map((item) => withSchemaDefaults(schema.items ?? {}, item))
     return items.every((item, i) => item === value[i]) ? value : (items as T)
   }
-  const { properties } = resolved(schema)
+  const { properties } = resolveRef(schema)
   if (!isPlain(value) || !properties) return value
   let out: { [field: string]: unknown } | undefined
   for (const name of Object.keys(properties)) {
@@ -44,34 +44,35 @@ export function withSchemaDefaults<T>(schema: PropertySchema, value: T): T {
 /**
  * Validates a value against its schema, and appends the errors that a custom resource would get.
  */
-export function schemaErrors(
+export function validateAgainstSchema(
   schema: PropertySchema,
   value: unknown,
   path: Path,
   errors: FieldError[],
 ): void {
   if (Array.isArray(value)) {
-    checkCount(schema, value, path, errors)
+    validateItemCount(schema, value, path, errors)
     value.forEach((item, i) => {
-      schemaErrors(schema.items ?? {}, item, path.index(i), errors)
+      validateAgainstSchema(schema.items ?? {}, item, path.index(i), errors)
     })
     return
   }
   if (!isPlain(value)) {
-    checkScalar(schema, value, path, errors)
+    validateScalar(schema, value, path, errors)
     return
   }
-  const { properties = {}, required: needed = [] } = resolved(schema)
-  for (const name of needed) if (value[name] === undefined) errors.push(required(path.child(name)))
+  const { properties = {}, required: requiredFields = [] } = resolveRef(schema)
+  for (const name of requiredFields)
+    if (value[name] === undefined) errors.push(required(path.child(name)))
   for (const name of Object.keys(value)) {
     const property = properties[name]
     if (property && value[name] !== undefined) {
-      schemaErrors(property, value[name], path.child(name), errors)
+      validateAgainstSchema(property, value[name], path.child(name), errors)
     }
   }
 }
 
-function checkCount(
+function validateItemCount(
   { minItems = 0, maxItems }: PropertySchema,
   value: readonly unknown[],
   path: Path,
@@ -86,25 +87,27 @@ function checkCount(
   errors.push(tooMany(path, length, maxItems))
 }
 
-function checkScalar(
+function validateScalar(
   schema: PropertySchema,
   value: unknown,
   path: Path,
   errors: FieldError[],
 ): void {
   const { pattern, minimum, maximum, minLength = 0, maxLength } = schema
-  const wrong = (detail: string) => errors.push(invalid(path, value, `${path} in body ${detail}`))
+  const addInvalid = (detail: string) =>
+    errors.push(invalid(path, value, `${path} in body ${detail}`))
   if (typeof value === 'number') {
     if (minimum !== undefined && value < minimum)
-      wrong(`should be greater than or equal to ${minimum}`)
+      addInvalid(`should be greater than or equal to ${minimum}`)
     if (maximum !== undefined && value > maximum)
-      wrong(`should be less than or equal to ${maximum}`)
+      addInvalid(`should be less than or equal to ${maximum}`)
     return
   }
   if (typeof value !== 'string') return
-  if (value.length < minLength) wrong(`should be at least ${minLength} chars long`)
+  if (value.length < minLength) addInvalid(`should be at least ${minLength} chars long`)
   if (maxLength !== undefined && value.length > maxLength) errors.push(tooLong(path, maxLength))
-  if (pattern !== undefined && !new RegExp(pattern).test(value)) wrong(`should match '${pattern}'`)
+  if (pattern !== undefined && !new RegExp(pattern).test(value))
+    addInvalid(`should match '${pattern}'`)
   if (schema.enum && !schema.enum.includes(value)) {
     errors.push(notSupported(path, value, schema.enum))
   }

@@ -15,20 +15,20 @@ const UNKNOWN = '<unknown>'
 const metricsShownMax = 2
 
 /** Formats a metric as its current value and its target: `cpu: 12%/80%`. */
-function metricText(spec: MetricSpec, status: MetricStatus | undefined): string {
+function formatMetric(spec: MetricSpec, status: MetricStatus | undefined): string {
   const { resource, containerResource, pods, object, external } = spec
   const measured = status?.resource ?? status?.containerResource ?? status?.pods
   const current = measured?.current ?? status?.object?.current ?? status?.external?.current
   const named = resource ?? containerResource
-  if (named) return `${named.name}: ${ratio(named.target, current)}`
+  if (named) return `${named.name}: ${formatRatio(named.target, current)}`
   const { target } = pods ?? object ?? external ?? {}
   if (!target) return UNKNOWN
   return pods || target.averageValue === undefined
-    ? ratio(target, current)
-    : `${ratio(target, current)} (avg)`
+    ? formatRatio(target, current)
+    : `${formatRatio(target, current)} (avg)`
 }
 
-function ratio(target: MetricTarget, current: MetricValueStatus | undefined): string {
+function formatRatio(target: MetricTarget, current: MetricValueStatus | undefined): string {
   if (target.averageValue !== undefined) {
     return `${current?.averageValue ?? UNKNOWN}/${target.averageValue}`
   }
@@ -37,22 +37,22 @@ function ratio(target: MetricTarget, current: MetricValueStatus | undefined): st
   return `${used === undefined ? UNKNOWN : `${used}%`}/${target.averageUtilization ?? UNKNOWN}%`
 }
 
-function targets(autoscaler: HorizontalPodAutoscaler | AutoscalerV1): string {
+function formatTargets(autoscaler: HorizontalPodAutoscaler | AutoscalerV1): string {
   const { spec, status } = autoscaler
   if ('targetCPUUtilizationPercentage' in spec) {
     const used = (status as AutoscalerV1['status'] | undefined)?.currentCPUUtilizationPercentage
-    const shown = used === undefined ? UNKNOWN : `${used}%`
-    return `cpu: ${shown}/${spec.targetCPUUtilizationPercentage}%`
+    const formatted = used === undefined ? UNKNOWN : `${used}%`
+    return `cpu: ${formatted}/${spec.targetCPUUtilizationPercentage}%`
   }
   const metrics = (spec as HorizontalPodAutoscaler['spec']).metrics ?? []
   if (metrics.length === 0) return NONE
   const measured = (status as HorizontalPodAutoscaler['status'] | undefined)?.currentMetrics
-  const shown = metrics
+  const formatted = metrics
     .slice(0, metricsShownMax)
-    .map((metric, position) => metricText(metric, measured?.[position]))
+    .map((metric, position) => formatMetric(metric, measured?.[position]))
     .join(', ')
   const more = metrics.length - metricsShownMax
-  return more > 0 ? `${shown} + ${more} more...` : shown
+  return more > 0 ? `${formatted} + ${more} more...` : formatted
 }
 
 /**
@@ -73,7 +73,7 @@ const AUTOSCALER = printer<HorizontalPodAutoscaler | AutoscalerV1>(
     return [
       autoscaler.metadata.name,
       `${scaleTargetRef.kind}/${scaleTargetRef.name}`,
-      targets(autoscaler),
+      formatTargets(autoscaler),
       String(minReplicas ?? '<unset>'),
       maxReplicas,
       autoscaler.status?.currentReplicas ?? 0,

@@ -81,13 +81,13 @@ export const NONE = '<none>'
 /**
  * Formats the time since a timestamp. Returns `<unknown>` if the timestamp is missing or invalid.
  */
-export function since(timestamp: string | undefined | null, now: number): string {
+export function timeSince(timestamp: string | undefined | null, now: number): string {
   const micros = timestamp ? parseTime(timestamp) : undefined
   return micros === undefined ? '<unknown>' : humanDuration(now - micros)
 }
 
 export function age(object: KubeObject, now: number): string {
-  return since(object.metadata.creationTimestamp, now)
+  return timeSince(object.metadata.creationTimestamp, now)
 }
 
 /**
@@ -113,7 +113,7 @@ export function containerImages(template: PodTemplateSpec | undefined): string {
 }
 
 /** Joins the first `max` items of a list and counts the rest: `a,b,c + 2 more...`. */
-export function cut(list: readonly string[], max = 3): string {
+export function joinTruncated(list: readonly string[], max = 3): string {
   if (list.length <= max) return list.join(',')
   return `${list.slice(0, max).join(',')} + ${list.length - max} more...`
 }

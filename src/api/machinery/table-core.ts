@@ -21,15 +21,15 @@ import {
   age,
   containerImages,
   containerNames,
-  cut,
+  joinTruncated,
   labelsText,
   NAME,
   NONE,
   type Printer,
   printer,
   SELECTOR,
-  since,
   text,
+  timeSince,
   wide,
 } from './table-column'
 
@@ -112,10 +112,10 @@ function servicePorts(service: Service): string {
 
 const ENDPOINTS = printer<Endpoints>(
   [NAME, text('Endpoints', 'Addresses and ports of the ready endpoints.'), AGE],
-  (endpoints, now) => [endpoints.metadata.name, endpointsText(endpoints), age(endpoints, now)],
+  (endpoints, now) => [endpoints.metadata.name, formatEndpoints(endpoints), age(endpoints, now)],
 )
 
-function endpointsText(endpoints: Endpoints): string {
+function formatEndpoints(endpoints: Endpoints): string {
   const subsets = endpoints.subsets ?? []
   if (subsets.length === 0) return NONE
   const list: string[] = []
@@ -126,7 +126,7 @@ function endpointsText(endpoints: Endpoints): string {
         list.push(ip.includes(':') ? `[${ip}]:${port}` : `${ip}:${port}`)
     }
   }
-  return cut(list)
+  return joinTruncated(list)
 }
 
 const ENDPOINT_SLICE = printer<EndpointSlice>(
@@ -143,8 +143,8 @@ const ENDPOINT_SLICE = printer<EndpointSlice>(
     return [
       slice.metadata.name,
       slice.addressType,
-      ports.length === 0 ? '<unset>' : cut(ports),
-      (slice.endpoints ?? []).length === 0 ? '<unset>' : cut(addresses),
+      ports.length === 0 ? '<unset>' : joinTruncated(ports),
+      (slice.endpoints ?? []).length === 0 ? '<unset>' : joinTruncated(addresses),
       age(slice, now),
     ]
   },
@@ -187,8 +187,8 @@ function kernelVersion(info: NodeSystemInfo | undefined): string {
 
 function nodeStatus(node: Node): string {
   const ready = node.status?.conditions?.findLast(({ type }) => type === 'Ready')
-  const words = ready === undefined ? 'Unknown' : ready.status === 'True' ? 'Ready' : 'NotReady'
-  return node.spec?.unschedulable === true ? `${words},SchedulingDisabled` : words
+  const readiness = ready === undefined ? 'Unknown' : ready.status === 'True' ? 'Ready' : 'NotReady'
+  return node.spec?.unschedulable === true ? `${readiness},SchedulingDisabled` : readiness
 }
 
 function nodeRoles(node: Node): string {
@@ -219,12 +219,12 @@ const EVENT = printer<Event>(
     wide(NAME),
   ],
   (event, now) => {
-    const first = since(event.firstTimestamp || event.eventTime, now)
-    const last = event.lastTimestamp ? since(event.lastTimestamp, now) : first
+    const first = timeSince(event.firstTimestamp || event.eventTime, now)
+    const last = event.lastTimestamp ? timeSince(event.lastTimestamp, now) : first
     const { involvedObject: target, series } = event
     const kind = (target.kind ?? '').toLowerCase()
     return [
-      series ? since(series.lastObservedTime, now) : last,
+      series ? timeSince(series.lastObservedTime, now) : last,
       event.type ?? '',
       event.reason ?? '',
       target.name ? `${kind}/${target.name}` : kind,

@@ -3,7 +3,7 @@ import type { ResourceClaim, ResourceSlice } from '../generated/resource-v1'
 import type { KubeObject } from '../object'
 import { AGE, age, NAME, type Printer, printer, text } from './table-column'
 
-const NAMED = printer<KubeObject>([NAME, AGE], (object, now) => [
+const NAME_AND_AGE = printer<KubeObject>([NAME, AGE], (object, now) => [
   object.metadata.name,
   age(object, now),
 ])
@@ -40,8 +40,8 @@ const RESOURCE_SLICE = printer<ResourceSlice>(
 )
 
 export const DEVICE_PRINTERS: { readonly [kind: string]: Printer } = {
-  'resource.k8s.io/DeviceClass': NAMED,
+  'resource.k8s.io/DeviceClass': NAME_AND_AGE,
   'resource.k8s.io/ResourceClaim': RESOURCE_CLAIM,
-  'resource.k8s.io/ResourceClaimTemplate': NAMED,
+  'resource.k8s.io/ResourceClaimTemplate': NAME_AND_AGE,
   'resource.k8s.io/ResourceSlice': RESOURCE_SLICE,
 }

@@ -20,12 +20,12 @@ const CLASS = printer<GatewayClass>(
     AGE,
     wide(text('Description', 'What the class is for.')),
   ],
-  (one, now) => [
-    one.metadata.name,
-    one.spec.controllerName,
-    statusOf(one.status?.conditions, 'Accepted'),
-    age(one, now),
-    one.spec.description ?? '',
+  (gatewayClass, now) => [
+    gatewayClass.metadata.name,
+    gatewayClass.spec.controllerName,
+    statusOf(gatewayClass.status?.conditions, 'Accepted'),
+    age(gatewayClass, now),
+    gatewayClass.spec.description ?? '',
   ],
 )
 
@@ -37,12 +37,12 @@ const GATEWAY = printer<Gateway>(
     text('Programmed', 'Whether it serves what its spec asks for.'),
     AGE,
   ],
-  (one, now) => [
-    one.metadata.name,
-    one.spec.gatewayClassName,
-    one.status?.addresses?.[0]?.value ?? '',
-    statusOf(one.status?.conditions, 'Programmed'),
-    age(one, now),
+  (gateway, now) => [
+    gateway.metadata.name,
+    gateway.spec.gatewayClassName,
+    gateway.status?.addresses?.[0]?.value ?? '',
+    statusOf(gateway.status?.conditions, 'Programmed'),
+    age(gateway, now),
   ],
 )
 

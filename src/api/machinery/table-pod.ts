@@ -1,6 +1,6 @@
 // The table printer for pods: Kubernetes' `printPod`.
 import type { ContainerStatus, Pod } from '../generated/core-v1'
-import { AGE, type Cell, NAME, NONE, type Printer, since, text, wide } from './table-column'
+import { AGE, type Cell, NAME, NONE, type Printer, text, timeSince, wide } from './table-column'
 import { humanDuration, parseTime } from './time'
 
 /**
@@ -40,7 +40,7 @@ function podCells(pod: Pod, now: number): readonly Cell[] {
     `${ready}/${total}`,
     reason,
     `${restarts}${ago}`,
-    since(pod.metadata.creationTimestamp, now),
+    timeSince(pod.metadata.creationTimestamp, now),
     pod.status?.podIPs?.[0]?.ip || pod.status?.podIP || NONE,
     pod.spec?.nodeName || NONE,
     pod.status?.nominatedNodeName || NONE,
@@ -79,7 +79,7 @@ function isSidecar(pod: Pod, name: string): boolean {
   )
 }
 
-class Restarts {
+class RestartCounter {
   count = 0
   last = 0
 
@@ -100,7 +100,8 @@ function summarize(pod: Pod): PodSummary {
   let reason: string = status?.reason || status?.phase || ''
   if (
     status?.conditions?.some(
-      ({ type, reason: why }) => type === 'PodScheduled' && why === 'SchedulingGated',
+      ({ type, reason: conditionReason }) =>
+        type === 'PodScheduled' && conditionReason === 'SchedulingGated',
     )
   ) {
     reason = 'SchedulingGated'
@@ -120,9 +121,9 @@ function summarize(pod: Pod): PodSummary {
     }
   }
   if (pod.metadata.deletionTimestamp) {
-    const isOver = status?.phase === 'Succeeded' || status?.phase === 'Failed'
+    const isTerminal = status?.phase === 'Succeeded' || status?.phase === 'Failed'
     if (status?.reason === 'NodeLost') reason = 'Unknown'
-    else if (!isOver) reason = 'Terminating'
+    else if (!isTerminal) reason = 'Terminating'
   }
   return { ready, total, reason, restarts: restarts.count, lastRestart: restarts.last }
 }
@@ -130,11 +131,11 @@ function summarize(pod: Pod): PodSummary {
 function summarizeInit(pod: Pod): {
   readonly reason: string | undefined
   readonly ready: number
-  readonly all: Restarts
-  readonly sidecars: Restarts
+  readonly all: RestartCounter
+  readonly sidecars: RestartCounter
 } {
-  const all = new Restarts()
-  const sidecars = new Restarts()
+  const all = new RestartCounter()
+  const sidecars = new RestartCounter()
   let ready = 0
   for (const [i, container] of (pod.status?.initContainerStatuses ?? []).entries()) {
     const sidecar = isSidecar(pod, container.name)
@@ -147,7 +148,7 @@ function summarizeInit(pod: Pod): {
       continue
     }
     let reason = `Init:${i}/${pod.spec?.initContainers?.length ?? 0}`
-    if (terminated) reason = `Init:${terminatedText(terminated)}`
+    if (terminated) reason = `Init:${terminationReason(terminated)}`
     else if (waiting?.reason && waiting.reason !== 'PodInitializing') {
       reason = `Init:${waiting.reason}`
     }
@@ -164,7 +165,7 @@ interface MainSummary {
   readonly hasRunning: boolean
 }
 
-function summarizeMain(pod: Pod, restarts: Restarts): MainSummary {
+function summarizeMain(pod: Pod, restarts: RestartCounter): MainSummary {
   let reason: string | undefined
   let failure: string | undefined
   let ready = 0
@@ -173,14 +174,14 @@ function summarizeMain(pod: Pod, restarts: Restarts): MainSummary {
     const { terminated, waiting, running } = container.state ?? {}
     if (waiting?.reason) reason = waiting.reason
     else if (terminated) {
-      reason = terminatedText(terminated)
+      reason = terminationReason(terminated)
       if (terminated.exitCode !== 0) failure = reason
     } else if (container.ready && running) ready += 1
   }
   return { reason, failure, ready, hasRunning: ready > 0 }
 }
 
-function terminatedText(state: {
+function terminationReason(state: {
   readonly reason?: string
   readonly signal?: number
   readonly exitCode: number

@@ -7,9 +7,9 @@ import type { PriorityClass } from '../generated/scheduling-v1'
 import {
   AGE,
   age,
-  cut,
   flag,
   integer,
+  joinTruncated,
   NAME,
   NONE,
   type Printer,
@@ -35,7 +35,7 @@ const INGRESS = printer<Ingress>(
     return [
       ingress.metadata.name,
       ingress.spec?.ingressClassName ?? NONE,
-      named.length === 0 ? '*' : cut(named),
+      named.length === 0 ? '*' : joinTruncated(named),
       addresses.map(({ ip, hostname }) => ip || hostname || '').join(','),
       (ingress.spec?.tls ?? []).length > 0 ? '80, 443' : '80',
       age(ingress, now),
@@ -75,16 +75,19 @@ const BINDING = printer<RoleBinding>(
     wide(text('ServiceAccounts', 'Service accounts that have the role.')),
   ],
   (binding, now) => {
-    const of = (kind: string) => (binding.subjects ?? []).filter((subject) => subject.kind === kind)
-    const accounts = of('ServiceAccount').map(({ namespace, name }) => `${namespace}/${name}`)
+    const subjectsOfKind = (kind: string) =>
+      (binding.subjects ?? []).filter((subject) => subject.kind === kind)
+    const accounts = subjectsOfKind('ServiceAccount').map(
+      ({ namespace, name }) => `${namespace}/${name}`,
+    )
     return [
       binding.metadata.name,
       `${binding.roleRef.kind}/${binding.roleRef.name}`,
       age(binding, now),
-      of('User')
+      subjectsOfKind('User')
         .map(({ name }) => name)
         .join(', '),
-      of('Group')
+      subjectsOfKind('Group')
         .map(({ name }) => name)
         .join(', '),
       accounts.join(', '),

@@ -28,9 +28,9 @@ const ACCESS_MODES: { readonly [mode: string]: string } = {
 }
 
 function accessModes(modes: readonly string[] | undefined): string {
-  const given = new Set(modes ?? [])
+  const present = new Set(modes ?? [])
   return Object.keys(ACCESS_MODES)
-    .filter((mode) => given.has(mode))
+    .filter((mode) => present.has(mode))
     .map((mode) => ACCESS_MODES[mode])
     .join(',')
 }

@@ -22,9 +22,9 @@ import {
   printer,
   SELECTOR,
   selectorText,
-  since,
   TEMPLATE_COLUMNS,
   text,
+  timeSince,
 } from './table-column'
 import { humanDuration, parseTime } from './time'
 
@@ -211,7 +211,7 @@ const CRON_JOB = printer<CronJob>(
     cron.spec?.timeZone ?? NONE,
     cron.spec?.suspend === undefined ? NONE : cron.spec.suspend ? 'True' : 'False',
     cron.status?.active?.length ?? 0,
-    cron.status?.lastScheduleTime ? since(cron.status.lastScheduleTime, now) : NONE,
+    cron.status?.lastScheduleTime ? timeSince(cron.status.lastScheduleTime, now) : NONE,
     age(cron, now),
     containerNames(cron.spec?.jobTemplate.spec?.template),
     containerImages(cron.spec?.jobTemplate.spec?.template),

@@ -6,7 +6,7 @@ import type {
   ReferenceGrant,
 } from '../../generated/gateway-v1'
 import { type FieldError, invalid, Path } from '../../machinery/field'
-import { schemaErrors, withSchemaDefaults } from '../../machinery/structural'
+import { validateAgainstSchema, withSchemaDefaults } from '../../machinery/structural'
 import type { KubeObject } from '../../object'
 import { type KindStrategy, strategyOf } from '../strategy'
 import { checkGateway } from './gateway-rules'
@@ -30,7 +30,7 @@ function gatewayKind<T extends KubeObject>(rules: Rules<T>): KindStrategy<T> {
   const validate = (object: T, errors: FieldError[]) => {
     const { metadata: _, ...rest } = object
     const before = errors.length
-    schemaErrors(schema, rest, Path.root, errors)
+    validateAgainstSchema(schema, rest, Path.root, errors)
     if (errors.length === before) rules.check?.(object, errors)
     else if (rules.check) errors.push(invalid('<nil>', 'null', unchecked))
   }
