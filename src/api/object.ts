@@ -36,17 +36,17 @@ export function apiVersionOf(ref: ResourceRef): string {
  */
 export function resourcePath(
   ref: ResourceRef,
-  where: {
+  target: {
     readonly namespace?: string
     readonly name?: string
     readonly subresource?: string
   } = {},
 ): string {
   let path = ref.group === '' ? `/api/${ref.version}` : `/apis/${ref.group}/${ref.version}`
-  if (ref.namespaced && where.namespace) path += `/namespaces/${where.namespace}`
+  if (ref.namespaced && target.namespace) path += `/namespaces/${target.namespace}`
   path += `/${ref.resource}`
-  if (where.name) path += `/${where.name}`
-  if (where.subresource) path += `/${where.subresource}`
+  if (target.name) path += `/${target.name}`
+  if (target.subresource) path += `/${target.subresource}`
   return path
 }
 

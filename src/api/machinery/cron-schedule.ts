@@ -1,7 +1,7 @@
 import { type CronFields, parseCronFields } from './cron-fields'
 import { parseGoDuration } from './go-duration'
 import { dateOf, daysOf, weekdayOf } from './time'
-import { type Stretch, type TimeZone, UTC } from './time-zone'
+import { type OffsetPeriod, type TimeZone, UTC } from './time-zone'
 
 type Micros = number
 
@@ -69,7 +69,7 @@ class NextTimeSearch {
   readonly #fields: CronFields
   readonly #zone: TimeZone
   #time: number
-  #period: Stretch
+  #period: OffsetPeriod
   /**
    * True once the search has advanced. The first advance resets all smaller fields to their lowest
    * values.

@@ -171,7 +171,7 @@ it.each([
   expect(row(kind, parts)).toBe(expected)
 })
 
-const ended = (exitCode: number) => ({
+const terminated = (exitCode: number) => ({
   ready: false,
   restartCount: 0,
   state: { terminated: { exitCode, reason: exitCode === 0 ? 'Completed' : 'Error' } },
@@ -179,10 +179,10 @@ const ended = (exitCode: number) => ({
 const running = { ready: true, restartCount: 0, state: { running: {} } }
 
 it.each([
-  ['Failed', [ended(0), ended(1)], 'Error'],
-  ['Running', [ended(0), ended(1), running], 'Error'],
-  ['Running', [ended(0), running], 'NotReady'],
-  ['Succeeded', [ended(0), ended(0)], 'Completed'],
+  ['Failed', [terminated(0), terminated(1)], 'Error'],
+  ['Running', [terminated(0), terminated(1), running], 'Error'],
+  ['Running', [terminated(0), running], 'NotReady'],
+  ['Succeeded', [terminated(0), terminated(0)], 'Completed'],
 ])('derives the status of a %s pod from its containers (%#)', (phase, statuses, status) => {
   const spec = { containers: statuses.map(() => ({})) }
   const parts = { spec, status: { phase, containerStatuses: statuses } }

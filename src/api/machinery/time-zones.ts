@@ -1,6 +1,6 @@
 import { timeZones } from '../generated/time-zones'
 import { dateOf, daysOf, weekdayOf } from './time'
-import { forEver, type TimeZone, UTC } from './time-zone'
+import { allTime, type TimeZone, UTC } from './time-zone'
 
 const DAY = 86_400
 const HALF_HOUR = 1800
@@ -23,9 +23,9 @@ export function timeZone(name: string): TimeZone | undefined {
   )
   const line = lines.get(name)
   if (line === undefined) return undefined
-  const [rule = '', changes = ''] = line.split('|')
-  const byRule = ruleOf(rule)
-  return { name, offsetAt: changes ? listed(changes, byRule) : byRule }
+  const [rule = '', transitions = ''] = line.split('|')
+  const byRule = parseRule(rule)
+  return { name, offsetAt: transitions ? parseTransitions(transitions, byRule) : byRule }
 }
 
 type OffsetAt = TimeZone['offsetAt']
@@ -34,25 +34,25 @@ type OffsetAt = TimeZone['offsetAt']
  * Parses a zone's explicitly listed transitions. After the last transition, the zone's rule
  * applies.
  */
-function listed(text: string, after: OffsetAt): OffsetAt {
+function parseTransitions(text: string, rule: OffsetAt): OffsetAt {
   const [pair = '', steps = ''] = text.split(' ')
   const offsets = pair.split(',').map((minutes) => Number(minutes) * 60)
   let at = 0
-  const changes = steps.split('+').map((step) => {
+  const transitions = steps.split('+').map((step) => {
     at += Number.parseInt(step, 36) * HALF_HOUR
     return at
   })
-  const last = changes.at(-1) ?? 0
+  const last = transitions.at(-1) ?? 0
   return (time) => {
     if (time >= last) {
-      const stretch = after(time)
-      return { ...stretch, start: Math.max(stretch.start, last) }
+      const period = rule(time)
+      return { ...period, start: Math.max(period.start, last) }
     }
-    const next = changes.findIndex((change) => change > time)
+    const next = transitions.findIndex((change) => change > time)
     return {
       offset: offsets[next % 2] as number,
-      start: changes[next - 1] ?? Number.NEGATIVE_INFINITY,
-      end: changes[next] as number,
+      start: transitions[next - 1] ?? Number.NEGATIVE_INFINITY,
+      end: transitions[next] as number,
     }
   }
 }
@@ -62,23 +62,24 @@ const name = '(?:<[^>]+>|[A-Za-z]+)'
 const rulePattern = new RegExp(`^${name}${clock}(?:${name}(?:${clock})?,(.+),(.+))?$`)
 
 /** Parses a POSIX TZ rule, such as `CET-1CEST,M3.5.0,M10.5.0/3`. */
-function ruleOf(text: string): OffsetAt {
-  const [, hours, minutes, summerHours, summerMinutes, begin, end] = rulePattern.exec(text) ?? []
+function parseRule(text: string): OffsetAt {
+  const [, hours, minutes, daylightHours, daylightMinutes, start, end] =
+    rulePattern.exec(text) ?? []
   const standard = -secondsOf(hours, minutes)
-  if (begin === undefined || end === undefined) return () => ({ ...forEver, offset: standard })
-  const summer =
-    summerHours === undefined ? standard + 3600 : -secondsOf(summerHours, summerMinutes)
-  const beginOf = changeOf(begin)
-  const endOf = changeOf(end)
+  if (start === undefined || end === undefined) return () => ({ ...allTime, offset: standard })
+  const daylight =
+    daylightHours === undefined ? standard + 3600 : -secondsOf(daylightHours, daylightMinutes)
+  const startOf = parseTransitionRule(start)
+  const endOf = parseTransitionRule(end)
   return (time) => {
     const { year } = dateOf(Math.floor(time / DAY))
-    const changes = [year - 1, year, year + 1].flatMap((y) => [
-      { at: beginOf(y) - standard, offset: summer },
-      { at: endOf(y) - summer, offset: standard },
+    const transitions = [year - 1, year, year + 1].flatMap((y) => [
+      { at: startOf(y) - standard, offset: daylight },
+      { at: endOf(y) - daylight, offset: standard },
     ])
-    changes.sort((a, b) => a.at - b.at)
-    const next = changes.findIndex(({ at }) => at > time)
-    const [from, to] = [changes[next - 1], changes[next]]
+    transitions.sort((a, b) => a.at - b.at)
+    const next = transitions.findIndex(({ at }) => at > time)
+    const [from, to] = [transitions[next - 1], transitions[next]]
     return { offset: from?.offset ?? standard, start: from?.at ?? time, end: to?.at ?? time }
   }
 }
@@ -92,7 +93,7 @@ function secondsOf(hours = '0', minutes = '0'): number {
  * Parses a transition such as `M10.5.0/3` (the last Sunday of October at 03:00). The result maps a
  * year to that local time, in seconds since 1970.
  */
-function changeOf(text: string): (year: number) => number {
+function parseTransitionRule(text: string): (year: number) => number {
   const [date = '', time = '2'] = text.split('/')
   const [month = 1, week = 1, weekday = 0] = date.slice(1).split('.').map(Number)
   const [hours, minutes] = time.split(':')

@@ -66,9 +66,9 @@ function dateTime(epochSeconds: number): string {
 export function formatZonedTime(epochMicros: number, offset: number): string {
   if (offset === 0) return formatTime(epochMicros)
   const minutes = Math.floor(Math.abs(offset) / 60)
-  const distance = `${pad(Math.floor(minutes / 60), 2)}:${pad(minutes % 60, 2)}`
+  const offsetText = `${pad(Math.floor(minutes / 60), 2)}:${pad(minutes % 60, 2)}`
   const local = dateTime(Math.floor(epochMicros / 1_000_000) + offset).slice(0, -1)
-  return `${local}${offset < 0 ? '-' : '+'}${distance}`
+  return `${local}${offset < 0 ? '-' : '+'}${offsetText}`
 }
 
 /**
@@ -198,19 +198,19 @@ export function humanDuration(micros: number): string {
   if (seconds < 0) return '0s'
   if (seconds < 120) return `${seconds}s`
   const minutes = Math.floor(seconds / 60)
-  if (minutes < 10) return withRest(minutes, 'm', seconds % 60, 's')
+  if (minutes < 10) return formatTwoUnits(minutes, 'm', seconds % 60, 's')
   if (minutes < 180) return `${minutes}m`
   const hours = Math.floor(minutes / 60)
-  if (hours < 8) return withRest(hours, 'h', minutes % 60, 'm')
+  if (hours < 8) return formatTwoUnits(hours, 'h', minutes % 60, 'm')
   if (hours < 48) return `${hours}h`
   const days = Math.floor(hours / 24)
-  if (hours < 192) return withRest(days, 'd', hours % 24, 'h')
+  if (hours < 192) return formatTwoUnits(days, 'd', hours % 24, 'h')
   if (days < 730) return `${days}d`
   const years = Math.floor(days / 365)
-  if (days < 365 * 8) return withRest(years, 'y', days % 365, 'd')
+  if (days < 365 * 8) return formatTwoUnits(years, 'y', days % 365, 'd')
   return `${years}y`
 }
 
-function withRest(value: number, unit: string, rest: number, restUnit: string): string {
+function formatTwoUnits(value: number, unit: string, rest: number, restUnit: string): string {
   return rest === 0 ? `${value}${unit}` : `${value}${unit}${rest}${restUnit}`
 }

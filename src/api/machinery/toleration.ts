@@ -4,7 +4,7 @@ import type { Taint, Toleration } from '../generated/core-v1'
  * Evaluates the operators `Lt` and `Gt`: whether the taint's value is less or greater than the
  * toleration's.
  */
-function comparesAs(toleration: Toleration, taint: Taint): boolean {
+function matchesNumerically(toleration: Toleration, taint: Taint): boolean {
   const [limit, value] = [toleration.value ?? '', taint.value ?? '']
   if (!/^-?\d+$/.test(limit) || !/^-?\d+$/.test(value)) return false
   const difference = BigInt(value) - BigInt(limit)
@@ -25,7 +25,7 @@ export function tolerates(toleration: Toleration, taint: Taint): boolean {
       return !!toleration.key && (toleration.value ?? '') === (taint.value ?? '')
     case 'Lt':
     case 'Gt':
-      return comparesAs(toleration, taint)
+      return matchesNumerically(toleration, taint)
     default:
       return false
   }

@@ -223,13 +223,13 @@ describe('request info', () => {
       { fieldSelector: 'metadata.name=x' },
       ['list', '', 'v1', 'a', 'pods', 'x', ''],
     ],
-  ])('%s %s %j', (method, path, query, want) => {
+  ])('%s %s %j', (method, path, query, expected) => {
     const { verb, group, version, namespace, resource, name, subresource } = requestInfo(
       method,
       path,
       query,
     )
-    expect([verb, group, version, namespace, resource, name, subresource]).toEqual(want)
+    expect([verb, group, version, namespace, resource, name, subresource]).toEqual(expected)
   })
 
   it.each(['/healthz', '/api', '/apis/apps/v1', '/version'])(
@@ -273,8 +273,8 @@ describe('JSON parsing', () => {
       'Pod in version "v1" cannot be handled as a Pod: strict decoding error: ' +
         'unknown field "spec.x", duplicate field "metadata.name"',
     )
-    const warned = decodeBody(target)
-    expect(warned.ok && warned.warnings).toEqual([
+    const withWarnings = decodeBody(target)
+    expect(withWarnings.ok && withWarnings.warnings).toEqual([
       'unknown field "spec.x"',
       'duplicate field "metadata.name"',
     ])

@@ -1,7 +1,7 @@
 import type { ScalarTag, Tags } from 'yaml'
 
 /** YAML tags that Kubernetes does not support, or parses as strings. */
-const dropped = ['binary', 'omap', 'pairs', 'set', 'timestamp']
+const unsupportedTags = ['binary', 'omap', 'pairs', 'set', 'timestamp']
 
 const INTEGER = /^[-+]?(?:0x[\da-f_]+|0o[0-7_]+|0b[01_]+|\d[\d_]*)$/i
 const FLOAT = /^[-+]?(?:\.\d+|\d[\d_]*(?:\.[\d_]*)?)(?:e[-+]?\d+)?$/i
@@ -12,18 +12,18 @@ const FLOAT = /^[-+]?(?:\.\d+|\d[\d_]*(?:\.[\d_]*)?)(?:e[-+]?\d+)?$/i
  * `12:30` and dates are strings.
  */
 export function kubernetesScalars(tags: Tags): Tags {
-  const kept: Tags = []
+  const result: Tags = []
   for (const tag of tags) {
     const name = typeof tag === 'string' ? tag : tag.tag.slice(tag.tag.lastIndexOf(':') + 1)
-    if (dropped.includes(name)) continue
+    if (unsupportedTags.includes(name)) continue
     const { format, test } = tag as ScalarTag
-    if (name !== 'int' && name !== 'float') kept.push(tag)
+    if (name !== 'int' && name !== 'float') result.push(tag)
     else if (format !== undefined) continue
-    else if (name === 'int') kept.push(numberTag(tag as ScalarTag, INTEGER, integerOf))
-    else if (test?.test('.nan')) kept.push(tag)
-    else kept.push(numberTag(tag as ScalarTag, FLOAT, floatOf))
+    else if (name === 'int') result.push(numberTag(tag as ScalarTag, INTEGER, parseInteger))
+    else if (test?.test('.nan')) result.push(tag)
+    else result.push(numberTag(tag as ScalarTag, FLOAT, parseDecimal))
   }
-  return kept
+  return result
 }
 
 /** A number tag that keeps the source notation when an unchanged number is serialized again. */
@@ -39,7 +39,7 @@ function numberTag(tag: ScalarTag, test: RegExp, resolve: (text: string) => numb
   }
 }
 
-function integerOf(text: string): number {
+function parseInteger(text: string): number {
   const plain = text.replace(/_/g, '').toLowerCase()
   const digits = plain.replace(/^[-+]/, '')
   const isOctal = /^0[0-7]+$/.test(digits)
@@ -47,6 +47,6 @@ function integerOf(text: string): number {
   return plain.startsWith('-') ? -value : value
 }
 
-function floatOf(text: string): number {
+function parseDecimal(text: string): number {
   return Number(text.replace(/_/g, ''))
 }

@@ -12,8 +12,8 @@ type Parsed<T> =
 export function parseYaml(text: string): Parsed<unknown> {
   const plain = parsePlainYaml(text)
   if (plain) return { ok: true, value: plain }
-  const parsed = parseYamlDocuments(text, 1)
-  return parsed.ok ? { ok: true, value: parsed.value[0] ?? null } : parsed
+  const documents = parseYamlDocuments(text, 1)
+  return documents.ok ? { ok: true, value: documents.value[0] ?? null } : documents
 }
 
 /**
@@ -32,20 +32,20 @@ export function parseYamlDocuments(
       customTags: kubernetesScalars,
       uniqueKeys: false,
     })
-    const wanted = [...composer.compose(syntaxTrees(text))].slice(0, max)
-    const fault = wanted.flatMap(({ errors }) => errors)[0]
-    if (fault) return { ok: false, error: yamlFault(text, fault) }
-    const values = wanted.map((document): unknown => document.toJS() ?? null)
+    const documents = [...composer.compose(syntaxTrees(text))].slice(0, max)
+    const firstError = documents.flatMap(({ errors }) => errors)[0]
+    if (firstError) return { ok: false, error: goYamlMessage(text, firstError) }
+    const values = documents.map((document): unknown => document.toJS() ?? null)
     // Aliases can make a value deeper than its text, or make it contain itself.
     if (values.some((value) => isDeeperThan(value, DEPTH_MAX))) return tooDeep
     return { ok: true, value: values }
   } catch (error) {
-    if (error instanceof YAMLError) return { ok: false, error: yamlFault(text, error) }
+    if (error instanceof YAMLError) return { ok: false, error: goYamlMessage(text, error) }
     if (error instanceof RangeError) return tooDeep
     if (error instanceof ReferenceError) {
       const [, anchor] = /^Unresolved alias.*: (.*)$/.exec(error.message) ?? []
       // The only other ReferenceError is for aliases that expand exponentially ("billion laughs").
-      if (anchor === undefined) return excessive
+      if (anchor === undefined) return excessiveAliasing
       return { ok: false, error: `yaml: unknown anchor '${anchor}' referenced` }
     }
     throw error
@@ -53,7 +53,10 @@ export function parseYamlDocuments(
 }
 
 const tooDeep = { ok: false, error: `yaml: exceeded max depth of ${DEPTH_MAX}` } as const
-const excessive = { ok: false, error: 'yaml: document contains excessive aliasing' } as const
+const excessiveAliasing = {
+  ok: false,
+  error: 'yaml: document contains excessive aliasing',
+} as const
 
 /** Parses the text, and throws a RangeError at a depth that would overflow the composer's stack. */
 function* syntaxTrees(text: string): Generator<CST.Token> {
@@ -72,56 +75,57 @@ function isDeeperThan(value: unknown, depth: number): boolean {
 }
 
 /** Translates an error of the `yaml` package into go-yaml's message and line number. */
-function yamlFault(text: string, { code, message: summary, pos: [at] }: YAMLError): string {
+function goYamlMessage(text: string, { code, message: summary, pos: [at] }: YAMLError): string {
   const line = lineOf(text, at)
   if (code === 'TAB_AS_INDENT') {
-    const violates = 'found a tab character that violates indentation'
-    return scanned(line, endsPlainly(text.slice(0, at)) ? violates : noToken)
+    const tabMessage = 'found a tab character that violates indentation'
+    return scannerError(line, endsWithPlainScalar(text.slice(0, at)) ? tabMessage : noTokenMessage)
   }
-  if (code === 'BAD_SCALAR_START') return scanned(line, noToken)
-  if (code === 'BAD_DQ_ESCAPE') return scanned(line, 'found unknown escape character')
+  if (code === 'BAD_SCALAR_START') return scannerError(line, noTokenMessage)
+  if (code === 'BAD_DQ_ESCAPE') return scannerError(line, 'found unknown escape character')
   if (summary.startsWith('Implicit map keys need')) {
-    return scanned(lineAfter(text, at), "could not find expected ':'")
+    return scannerError(nextNonBlankLine(text, at), "could not find expected ':'")
   }
   const isKey = code === 'MULTILINE_IMPLICIT_KEY' && !/^-\s/.test(text.slice(at, at + 2))
   if (isKey || summary.startsWith('Nested mappings')) {
     const colon = at + text.slice(at).search(/:(?=\s|$)/)
-    return scanned(lineOf(text, colon), 'mapping values are not allowed in this context')
+    return scannerError(lineOf(text, colon), 'mapping values are not allowed in this context')
   }
   if (/^Flow (map|seq)/.test(summary)) {
     const end = summary.startsWith('Flow map') ? '}' : ']'
     return parsed(line, `did not find expected ',' or '${end}'`)
   }
-  if (summary.startsWith('Missing closing')) return scanned(line, 'found unexpected end of stream')
+  if (summary.startsWith('Missing closing'))
+    return scannerError(line, 'found unexpected end of stream')
   const isMisplaced = /same column|without - indicator|A block sequence|^Unexpected|single line/
   if (isMisplaced.test(summary)) {
-    const wanted = isAmongItems(text, at) ? "'-' indicator" : 'key'
-    return parsed(line, `did not find expected ${wanted}`)
+    const expected = expectsListItem(text, at) ? "'-' indicator" : 'key'
+    return parsed(line, `did not find expected ${expected}`)
   }
-  return scanned(line, summary)
+  return scannerError(line, summary)
 }
 
-const noToken = 'found character that cannot start any token'
+const noTokenMessage = 'found character that cannot start any token'
 
 /** Formats an error of go-yaml's scanner, which omits the line number on the first line. */
-const scanned = (line: number, why: string) =>
-  line > 1 ? `yaml: line ${line}: ${why}` : `yaml: ${why}`
+const scannerError = (line: number, message: string) =>
+  line > 1 ? `yaml: line ${line}: ${message}` : `yaml: ${message}`
 
 /** Formats an error of go-yaml's parser, which counts lines from 0. */
-const parsed = (line: number, why: string) =>
-  line > 1 ? `yaml: line ${line - 1}: ${why}` : `yaml: ${why}`
+const parsed = (line: number, message: string) =>
+  line > 1 ? `yaml: line ${line - 1}: ${message}` : `yaml: ${message}`
 
 const lineOf = (text: string, at: number) => text.slice(0, at).split('\n').length
 
 /** The number of the next non-blank line after a position, or of the last line if there is none. */
-function lineAfter(text: string, at: number): number {
+function nextNonBlankLine(text: string, at: number): number {
   const end = text.indexOf('\n', at)
   const [blank = ''] = /^\s*/.exec(text.slice(end < 0 ? text.length : end)) ?? []
   return lineOf(text, at) + blank.split('\n').length - 1
 }
 
 /** Whether the last line ends with an unquoted scalar, which could continue on the next line. */
-function endsPlainly(before: string): boolean {
+function endsWithPlainScalar(before: string): boolean {
   const last = before.trimEnd().split('\n').at(-1) ?? ''
   const value = last.replace(/^\s*(-\s+)*([^\s"'[{][^:]*:(\s+|$))?/, '')
   return /^[^\s"'[{|>&*!#]/.test(value) && !value.includes(' #')
@@ -136,7 +140,7 @@ interface Line {
  * Whether the line that starts at a position is indented so that only another list item would be
  * valid.
  */
-function isAmongItems(text: string, at: number): boolean {
+function expectsListItem(text: string, at: number): boolean {
   const start = text.lastIndexOf('\n', at - 1) + 1
   if (text.slice(start, at).trim() !== '') return false
   const column = text.slice(start).search(/\S/)

@@ -8,7 +8,7 @@ export interface Codec {
    * Reads a value; the reader is just past the field's tag. `previous` is the value from an earlier
    * occurrence of the same field, into which a message is merged.
    */
-  read(reader: WireReader, before?: unknown): unknown
+  read(reader: WireReader, previous?: unknown): unknown
   /** Writes a value without its tag. A length-delimited value includes its length. */
   write(writer: WireWriter, value: unknown): void
   /** The value that is written when an object lacks a non-pointer field of this type. */
@@ -22,15 +22,15 @@ export const string: Codec = {
   zero: '',
 }
 
-const whole = (read: (reader: WireReader) => number): Codec => ({
+const integerCodec = (read: (reader: WireReader) => number): Codec => ({
   wireType: VARINT,
   read,
   write: (writer, value) => writer.varint(typeof value === 'number' ? value : 0),
   zero: 0,
 })
 
-export const int32 = whole((reader) => reader.int32())
-export const int64 = whole((reader) => reader.int64())
+export const int32 = integerCodec((reader) => reader.int32())
+export const int64 = integerCodec((reader) => reader.int64())
 
 export const bool: Codec = {
   wireType: VARINT,
@@ -43,22 +43,22 @@ export const bool: Codec = {
  * The codec of a message whose JSON form is not an object, such as a Time. The callbacks read and
  * write the message's fields, and this codec handles the length prefix.
  */
-export function wrapped(
-  readParts: (reader: WireReader) => unknown,
-  writeParts: (writer: WireWriter, value: unknown) => void,
+export function wrapperCodec(
+  readFields: (reader: WireReader) => unknown,
+  writeFields: (writer: WireWriter, value: unknown) => void,
   zero?: unknown,
 ): Codec {
   return {
     wireType: BYTES,
     read(reader) {
       const outer = reader.enter()
-      const value = readParts(reader)
+      const value = readFields(reader)
       reader.leave(outer)
       return value
     },
     write(writer, value) {
       const end = writer.size
-      writeParts(writer, value)
+      writeFields(writer, value)
       writer.varint(writer.size - end)
     },
     zero,

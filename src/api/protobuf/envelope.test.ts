@@ -23,10 +23,10 @@ describe('protobuf bodies', () => {
   it('decodes maps and UTF-8, and omits empty strings', () => {
     const metadata = [...field(1, 'x'), ...field(2, ''), ...field(8, [])]
     const data = [...field(1, 'a'), ...field(2, 'bé')]
-    const read = readProtobuf(
+    const decoded = readProtobuf(
       envelope('v1', 'ConfigMap', [...field(1, metadata), ...field(2, data)]),
     )
-    expect(read).toEqual({
+    expect(decoded).toEqual({
       ok: true,
       object: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'x' }, data: { a: 'bé' } },
     })

@@ -1,7 +1,7 @@
 // Kubernetes' protobuf envelope, a magic prefix and a `runtime.Unknown`: apimachinery's
 // `serializer/protobuf`.
 import { string } from './codec'
-import { WireFault } from './fault'
+import { ProtobufError } from './fault'
 import { codecOf, readMessage } from './message-codec'
 import { messageOfKind } from './messages'
 import { BYTES, WireReader } from './reader'
@@ -9,35 +9,35 @@ import { WireWriter } from './writer'
 
 type Plain = { readonly [key: string]: unknown }
 
-export interface Kind {
+export interface VersionedKind {
   readonly apiVersion: string
   readonly kind: string
 }
 
-type ProtobufRead =
+type ProtobufResult =
   | { readonly ok: true; readonly object: Plain }
   /** `kind` is set if the envelope was valid and the object inside it was not. */
-  | { readonly ok: false; readonly error: string; readonly kind?: Kind }
+  | { readonly ok: false; readonly error: string; readonly kind?: VersionedKind }
 
 /** The magic number of the envelope: `k8s`, then a zero byte for the encoding style. */
-const prefix = [0x6b, 0x38, 0x73, 0]
+const magicPrefix = [0x6b, 0x38, 0x73, 0]
 
 /**
  * Decodes an enveloped protobuf object into its JSON form. If the envelope omits the kind or the
  * version, `expected` supplies them. A kind that has no protobuf message is returned with only
  * `apiVersion` and `kind`.
  */
-export function readProtobuf(bytes: Uint8Array, expected?: Kind): ProtobufRead {
+export function readProtobuf(bytes: Uint8Array, expected?: VersionedKind): ProtobufResult {
   if (bytes.length === 0) return { ok: false, error: 'empty data' }
-  if (prefix.some((byte, i) => bytes[i] !== byte)) {
-    const wanted = `expected prefix [${prefix.join(' ')}]`
-    const error = `provided data does not appear to be a protobuf message, ${wanted}`
+  if (magicPrefix.some((byte, i) => bytes[i] !== byte)) {
+    const detail = `expected prefix [${magicPrefix.join(' ')}]`
+    const error = `provided data does not appear to be a protobuf message, ${detail}`
     return { ok: false, error }
   }
-  if (bytes.length === prefix.length) return { ok: false, error: 'empty body' }
-  let kind: Kind | undefined
+  if (bytes.length === magicPrefix.length) return { ok: false, error: 'empty body' }
+  let kind: VersionedKind | undefined
   try {
-    const { raw, ...found } = readEnvelope(bytes.subarray(prefix.length))
+    const { raw, ...found } = readEnvelope(bytes.subarray(magicPrefix.length))
     kind = {
       apiVersion: found.apiVersion || (expected?.apiVersion ?? ''),
       kind: found.kind || (expected?.kind ?? ''),
@@ -45,9 +45,9 @@ export function readProtobuf(bytes: Uint8Array, expected?: Kind): ProtobufRead {
     const message = messageOfKind(kind.apiVersion, kind.kind)
     if (message === undefined) return { ok: true, object: { ...kind } }
     return { ok: true, object: { ...kind, ...readMessage(message, raw) } }
-  } catch (fault) {
-    if (fault instanceof WireFault) return { ok: false, error: fault.message, kind }
-    throw fault
+  } catch (error) {
+    if (error instanceof ProtobufError) return { ok: false, error: error.message, kind }
+    throw error
   }
 }
 
@@ -56,17 +56,18 @@ const RAW = (2 << 3) | BYTES
 const CONTENT_ENCODING = (3 << 3) | BYTES
 const CONTENT_TYPE = (4 << 3) | BYTES
 
-function readEnvelope(bytes: Uint8Array): Kind & { readonly raw: Uint8Array } {
+function readEnvelope(bytes: Uint8Array): VersionedKind & { readonly raw: Uint8Array } {
   const reader = new WireReader(bytes)
-  let head: Partial<Kind> = {}
+  let typeMeta: Partial<VersionedKind> = {}
   let raw: Uint8Array = new Uint8Array(0)
-  while (reader.at < reader.end) {
+  while (reader.position < reader.end) {
     const key = reader.varint()
-    if (key === TYPE_META) head = codecOf('pkg.runtime.TypeMeta').read(reader, head) as Kind
+    if (key === TYPE_META)
+      typeMeta = codecOf('pkg.runtime.TypeMeta').read(reader, typeMeta) as VersionedKind
     else if (key === RAW) raw = reader.bytes()
-    else reader.passOver(key & 7)
+    else reader.skipField(key & 7)
   }
-  return { apiVersion: head.apiVersion ?? '', kind: head.kind ?? '', raw }
+  return { apiVersion: typeMeta.apiVersion ?? '', kind: typeMeta.kind ?? '', raw }
 }
 
 /** Encodes an object in the protobuf envelope. Undefined if its kind has no protobuf message. */
@@ -76,7 +77,7 @@ export function writeProtobuf(object: Plain): Uint8Array | undefined {
 }
 
 function writeObject(writer: WireWriter, object: Plain): boolean {
-  const { apiVersion = '', kind = '' } = object as Partial<Kind>
+  const { apiVersion = '', kind = '' } = object as Partial<VersionedKind>
   const message = messageOfKind(apiVersion, kind)
   if (message === undefined) return false
   for (const key of [CONTENT_TYPE, CONTENT_ENCODING]) {
@@ -87,7 +88,7 @@ function writeObject(writer: WireWriter, object: Plain): boolean {
   writer.byte(RAW)
   codecOf('pkg.runtime.TypeMeta').write(writer, { apiVersion, kind })
   writer.byte(TYPE_META)
-  writer.raw(Uint8Array.from(prefix))
+  writer.raw(Uint8Array.from(magicPrefix))
   return true
 }
 

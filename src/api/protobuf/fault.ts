@@ -1,5 +1,5 @@
 /** Thrown for malformed protobuf input. The message is the one that Go's decoder returns. */
-export class WireFault {
+export class ProtobufError {
   readonly message: string
   constructor(message: string) {
     this.message = message

@@ -2,8 +2,8 @@
 // generates.
 import { setOwn } from '../machinery/json'
 import { bool, type Codec, int32, int64, string } from './codec'
-import { WireFault } from './fault'
-import { type FieldLine, fieldLines } from './messages'
+import { ProtobufError } from './fault'
+import { type FieldDescriptor, fieldDescriptorsOf } from './messages'
 import { BYTES, END_GROUP, WireReader } from './reader'
 import { bytes, double, schemaOr, specialTypes } from './special-types'
 import { WireWriter } from './writer'
@@ -20,7 +20,7 @@ const scalars: { readonly [type: string]: Codec } = { string, int32, int64, bool
 /**
  * The union types in a CustomResourceDefinition, and what each can hold instead of a single schema.
  */
-const alternatives: { readonly [message: string]: 'bool' | 'schemas' | 'texts' } = {
+const schemaUnions: { readonly [message: string]: 'bool' | 'schemas' | 'texts' } = {
   JSONSchemaPropsOrBool: 'bool',
   JSONSchemaPropsOrArray: 'schemas',
   JSONSchemaPropsOrStringArray: 'texts',
@@ -36,7 +36,7 @@ export function codecOf(type: string): Codec {
   let codec = codecs.get(type)
   if (codec === undefined) {
     const dot = type.lastIndexOf('.')
-    const other = alternatives[type.slice(dot + 1)]
+    const other = schemaUnions[type.slice(dot + 1)]
     codec = other
       ? schemaOr(codecOf(`${type.slice(0, dot)}.JSONSchemaProps`), other)
       : new MessageCodec(type)
@@ -70,14 +70,14 @@ class MessageCodec implements Codec {
    * The encoding of this message with no fields set. Computed once, because most nested messages of
    * a large object are absent.
    */
-  #empty: Uint8Array | undefined
+  #emptyEncoding: Uint8Array | undefined
 
   constructor(name: string) {
     this.#name = name
   }
 
-  read(reader: WireReader, before?: unknown): Plain {
-    const into = (before as Plain | undefined) ?? {}
+  read(reader: WireReader, previous?: unknown): Plain {
+    const into = (previous as Plain | undefined) ?? {}
     const outer = reader.enter()
     this.readFields(reader, into)
     reader.leave(outer)
@@ -86,27 +86,29 @@ class MessageCodec implements Codec {
 
   readFields(reader: WireReader, into: Plain): void {
     this.#fields ??= this.#compile()
-    while (reader.at < reader.end) {
+    while (reader.position < reader.end) {
       const key = reader.varint()
       const number = Math.floor(key / 8) | 0
       const wireType = key & 7
       if (wireType === END_GROUP) throw this.#fault('wiretype end group for non-group')
       if (number <= 0) throw this.#fault(`illegal tag ${number} (wire type ${key})`)
       const field = this.#fields[number]
-      if (field === undefined) reader.passOver(wireType)
+      if (field === undefined) reader.skipField(wireType)
       else field.read(reader, into, wireType)
     }
   }
 
-  #fault(what: string): WireFault {
-    return new WireFault(`proto: ${this.#name.slice(this.#name.lastIndexOf('.') + 1)}: ${what}`)
+  #fault(detail: string): ProtobufError {
+    return new ProtobufError(
+      `proto: ${this.#name.slice(this.#name.lastIndexOf('.') + 1)}: ${detail}`,
+    )
   }
 
   write(writer: WireWriter, value: unknown): void {
     const end = writer.size
     if (value === this.zero) {
-      this.#empty ??= this.#encodeEmpty()
-      writer.raw(this.#empty)
+      this.#emptyEncoding ??= this.#encodeEmpty()
+      writer.raw(this.#emptyEncoding)
     } else this.writeFields(writer, (value ?? this.zero) as Plain)
     writer.varint(writer.size - end)
   }
@@ -124,14 +126,14 @@ class MessageCodec implements Codec {
 
   #compile(): readonly (Field | undefined)[] {
     const fields: (Field | undefined)[] = []
-    for (const line of fieldLines(this.#name)) fields[line.number] = fieldOf(line)
+    for (const line of fieldDescriptorsOf(this.#name)) fields[line.number] = compileField(line)
     return Array.from(fields)
   }
 }
 
-function fieldOf(line: FieldLine): Field {
+function compileField(line: FieldDescriptor): Field {
   const { type, number } = line
-  if (line.name === '...') return embedded(line)
+  if (line.name === '...') return embeddedField(line)
   if (type.startsWith('[]')) return listField(line, codecOf(type.slice(2)))
   if (type.startsWith('map<')) return mapField(line, codecOf(type.slice(4, -1)))
   const codec = codecOf(type)
@@ -140,8 +142,8 @@ function fieldOf(line: FieldLine): Field {
   const dropsZero = !isPointer && !line.keepsZero && Object.hasOwn(scalars, type)
   const tag = (number << 3) | wireType
   return {
-    read(reader, into, given) {
-      check(name, wireType, given)
+    read(reader, into, actualType) {
+      checkWireType(name, wireType, actualType)
       const value = codec.read(reader, into[name])
       if (value === undefined || (dropsZero && (value === codec.zero || value === ''))) {
         if (into[name] !== undefined) delete into[name]
@@ -160,19 +162,19 @@ function fieldOf(line: FieldLine): Field {
   }
 }
 
-function check(name: string, wanted: number, given: number): void {
-  if (given === wanted) return
+function checkWireType(name: string, expectedType: number, actualType: number): void {
+  if (actualType === expectedType) return
   const field = name.charAt(0).toUpperCase() + name.slice(1)
-  throw new WireFault(`proto: wrong wireType = ${given} for field ${field}`)
+  throw new ProtobufError(`proto: wrong wireType = ${actualType} for field ${field}`)
 }
 
 /** An embedded struct: a nested message in protobuf, whose fields are inlined in JSON. */
-function embedded({ number, type }: FieldLine): Field {
+function embeddedField({ number, type }: FieldDescriptor): Field {
   const codec = codecOf(type) as MessageCodec
   const tag = (number << 3) | BYTES
   return {
-    read(reader, into, given) {
-      check(type.slice(type.lastIndexOf('.') + 1), BYTES, given)
+    read(reader, into, actualType) {
+      checkWireType(type.slice(type.lastIndexOf('.') + 1), BYTES, actualType)
       codec.read(reader, into)
     },
     write(writer, from) {
@@ -182,20 +184,20 @@ function embedded({ number, type }: FieldLine): Field {
   }
 }
 
-function listField({ name, number }: FieldLine, codec: Codec): Field {
+function listField({ name, number }: FieldDescriptor, codec: Codec): Field {
   const { wireType } = codec
   const tag = (number << 3) | wireType
   return {
-    read(reader, into, given) {
+    read(reader, into, actualType) {
       const list = (into[name] as unknown[] | undefined) ?? []
       into[name] = list
-      if (given === BYTES && wireType !== BYTES) {
+      if (actualType === BYTES && wireType !== BYTES) {
         const outer = reader.enter()
-        while (reader.at < reader.end) list.push(codec.read(reader))
+        while (reader.position < reader.end) list.push(codec.read(reader))
         reader.leave(outer)
         return
       }
-      check(name, wireType, given)
+      checkWireType(name, wireType, actualType)
       list.push(codec.read(reader) ?? null)
     },
     write(writer, from) {
@@ -211,22 +213,22 @@ function listField({ name, number }: FieldLine, codec: Codec): Field {
 
 const KEY = (1 << 3) | BYTES
 
-function mapField({ name, number }: FieldLine, codec: Codec): Field {
+function mapField({ name, number }: FieldDescriptor, codec: Codec): Field {
   const tag = (number << 3) | BYTES
   const valueTag = (2 << 3) | codec.wireType
   return {
-    read(reader, into, given) {
-      check(name, BYTES, given)
+    read(reader, into, actualType) {
+      checkWireType(name, BYTES, actualType)
       const map = (into[name] as Plain | undefined) ?? {}
       into[name] = map
       const outer = reader.enter()
       let key = ''
       let value = codec.zero ?? (codec === bytes ? '' : null)
-      while (reader.at < reader.end) {
+      while (reader.position < reader.end) {
         const part = reader.varint()
         if (part === KEY) key = reader.text()
         else if (part === valueTag) value = codec.read(reader) ?? value
-        else reader.passOver(part & 7)
+        else reader.skipField(part & 7)
       }
       reader.leave(outer)
       setOwn(map, key, value)

@@ -1,7 +1,7 @@
 import data from '../data/protobuf.json'
 
 /** One field of a protobuf message, parsed from `data/protobuf.json`. */
-export interface FieldLine {
+export interface FieldDescriptor {
   readonly number: number
   /** The field's JSON name, or `...` for an embedded struct, whose fields are inlined in JSON. */
   readonly name: string
@@ -31,17 +31,17 @@ const pattern = /^(.+)=(\d+)(?::([^*!]+))?([*!]?)$/
  * Source: the generated.proto files and field declarations of Kubernetes' API packages v0.36
  * (Apache-2.0).
  */
-export function fieldLines(message: string): readonly FieldLine[] {
+export function fieldDescriptorsOf(message: string): readonly FieldDescriptor[] {
   const line = lines[message]
   if (line === undefined) throw new Error(`no protobuf message ${message}`)
   if (line === '') return []
-  const home = message.slice(0, message.lastIndexOf('.'))
+  const packageName = message.slice(0, message.lastIndexOf('.'))
   return line.split(' ').map((field) => {
     const [, name = '', number, type = 'string', mark] = pattern.exec(field) ?? []
     return {
       number: Number(number),
       name,
-      type: qualified(type, home),
+      type: qualify(type, packageName),
       isPointer: mark === '*',
       keepsZero: mark === '!',
     }
@@ -52,12 +52,12 @@ export function fieldLines(message: string): readonly FieldLine[] {
  * Qualifies a type name with its package. A capitalized name without a dot is a message of the same
  * package.
  */
-function qualified(type: string, home: string): string {
-  return type.replace(/^(\[\]|map<)?([A-Z]\w*)(>?)$/, `$1${home}.$2$3`)
+function qualify(type: string, packageName: string): string {
+  return type.replace(/^(\[\]|map<)?([A-Z]\w*)(>?)$/, `$1${packageName}.$2$3`)
 }
 
 /** The `meta.v1` kinds that exist in every group and version. */
-const everywhere = new Set([
+const commonKinds = new Set([
   'CreateOptions',
   'DeleteOptions',
   'GetOptions',
@@ -67,7 +67,7 @@ const everywhere = new Set([
   'WatchEvent',
 ])
 /** The `meta.v1` kinds that are served with `apiVersion: v1`. */
-const unversioned = new Set([
+const unversionedKinds = new Set([
   'APIGroup',
   'APIGroupList',
   'APIResourceList',
@@ -81,10 +81,11 @@ export function messageOfKind(apiVersion: string, kind: string): string | undefi
   const group = apiVersion.slice(0, Math.max(slash, 0))
   const version = apiVersion.slice(slash + 1)
   const first = group === '' ? 'core' : (group.split('.')[0] as string)
-  const home = first === 'internal' ? 'apiserverinternal' : first
-  const own = `${home}.${version}.${kind}`
-  if (isMessage(own)) return own
-  const isMeta = home === 'meta' || everywhere.has(kind) || (group === '' && unversioned.has(kind))
+  const packageName = first === 'internal' ? 'apiserverinternal' : first
+  const groupMessage = `${packageName}.${version}.${kind}`
+  if (isMessage(groupMessage)) return groupMessage
+  const isMeta =
+    packageName === 'meta' || commonKinds.has(kind) || (group === '' && unversionedKinds.has(kind))
   const meta = `meta.v1.${kind}`
   return isMeta && isMessage(meta) ? meta : undefined
 }

@@ -20,12 +20,12 @@ export function writeOpenApi(document: Plain): Uint8Array {
   const { paths, definitions, ...head } = document
   return writeMessage('openapi.v2.Document', {
     ...head,
-    paths: { path: named(paths, pathItem) },
-    definitions: { additional_properties: named(definitions, schemaMessage) },
+    paths: { path: namedValues(paths, pathItem) },
+    definitions: { additional_properties: namedValues(definitions, schemaMessage) },
   })
 }
 
-function named(values: unknown, convert: (value: Plain) => Plain): readonly Plain[] {
+function namedValues(values: unknown, convert: (value: Plain) => Plain): readonly Plain[] {
   return Object.entries((values ?? {}) as Plain).map(([name, value]) => ({
     name,
     value: convert(value as Plain),
@@ -33,12 +33,12 @@ function named(values: unknown, convert: (value: Plain) => Plain): readonly Plai
 }
 
 /** gnostic's `Any` holds an arbitrary value as YAML, of which JSON is a subset. */
-const any = (value: unknown): Plain => ({ yaml: JSON.stringify(value) })
+const anyMessage = (value: unknown): Plain => ({ yaml: JSON.stringify(value) })
 
 function extensions(values: Plain): readonly Plain[] {
   return Object.entries(values)
     .filter(([name]) => name.startsWith('x-'))
-    .map(([name, value]) => ({ name, value: any(value) }))
+    .map(([name, value]) => ({ name, value: anyMessage(value) }))
 }
 
 const snakeCase = (name: string) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)
@@ -46,7 +46,7 @@ const snakeCase = (name: string) => name.replace(/[A-Z]/g, (letter) => `_${lette
 /**
  * The scalar properties of an object, without extensions, under their snake-case protobuf names.
  */
-function scalars(values: Plain): { [name: string]: unknown } {
+function scalarFields(values: Plain): { [name: string]: unknown } {
   const out: { [name: string]: unknown } = {}
   for (const [name, value] of Object.entries(values)) {
     if (typeof value !== 'object' && !name.startsWith('x-')) out[snakeCase(name)] = value
@@ -73,43 +73,43 @@ function operationMessage(operation: Plain): Plain {
     },
   })
   return {
-    ...scalars(operation),
+    ...scalarFields(operation),
     tags,
     parameters: parametersOf(parameters),
-    responses: { response_code: named(responses, response) },
+    responses: { response_code: namedValues(responses, response) },
     vendor_extension: extensions(operation),
   }
 }
 
 function parametersOf(parameters: unknown): readonly Plain[] {
   return ((parameters ?? []) as readonly Plain[]).map((parameter) => {
-    const values = scalars(parameter)
+    const values = scalarFields(parameter)
     if (parameter.in === 'body') {
       const schema = schemaMessage(parameter.schema as Plain)
       return { parameter: { body_parameter: { ...values, schema } } }
     }
-    const place = `${parameter.in}_parameter_sub_schema`
-    return { parameter: { non_body_parameter: { [place]: values } } }
+    const fieldName = `${parameter.in}_parameter_sub_schema`
+    return { parameter: { non_body_parameter: { [fieldName]: values } } }
   })
 }
 
 function schemaMessage(schema: Plain): Plain {
   const { $ref, type, items, properties, additionalProperties } = schema
-  const message = scalars(schema)
+  const message = scalarFields(schema)
   delete message.type
   delete message.$ref
   if ($ref !== undefined) message._ref = $ref
   if (type !== undefined) message.type = { value: [type] }
   if (items !== undefined) message.items = { schema: [schemaMessage(items as Plain)] }
   if (properties !== undefined) {
-    message.properties = { additional_properties: named(properties, schemaMessage) }
+    message.properties = { additional_properties: namedValues(properties, schemaMessage) }
   }
   if (additionalProperties !== undefined) {
     message.additional_properties = { schema: schemaMessage(additionalProperties as Plain) }
   }
-  if (schema.default !== undefined) message.default = any(schema.default)
+  if (schema.default !== undefined) message.default = anyMessage(schema.default)
   message.required = schema.required
-  message.enum = (schema.enum as readonly unknown[] | undefined)?.map(any)
+  message.enum = (schema.enum as readonly unknown[] | undefined)?.map(anyMessage)
   message.vendor_extension = extensions(schema)
   return message
 }

@@ -3,9 +3,9 @@ import { fromByteArray, toByteArray } from '../machinery/bytes'
 import { formatGoDuration, parseGoDuration } from '../machinery/go-duration'
 import { parseJson } from '../machinery/json'
 import { formatMicroTime, formatTime, parseTime } from '../machinery/time'
-import { type Codec, int32, int64, string, wrapped } from './codec'
-import { WireFault } from './fault'
-import { BYTES, FIXED64, utf8, VARINT, type WireReader } from './reader'
+import { type Codec, int32, int64, string, wrapperCodec } from './codec'
+import { ProtobufError } from './fault'
+import { BYTES, decodeUtf8, FIXED64, VARINT, type WireReader } from './reader'
 import type { WireWriter } from './writer'
 
 /** The tag of a field. It fits in one byte for field numbers up to 15. */
@@ -15,18 +15,18 @@ const tag = (field: number, wireType: number): number => (field << 3) | wireType
  * Reads a small message whose field numbers count from 1, with one codec per field. Other fields
  * are skipped.
  */
-function readParts(reader: WireReader, codecs: readonly Codec[]): unknown[] {
-  const parts: unknown[] = []
-  while (reader.at < reader.end) {
+function readFields(reader: WireReader, codecs: readonly Codec[]): unknown[] {
+  const values: unknown[] = []
+  while (reader.position < reader.end) {
     const key = reader.varint()
     const codec = codecs[(key >>> 3) - 1]
-    if (codec?.wireType === (key & 7)) parts[(key >>> 3) - 1] = codec.read(reader)
-    else reader.passOver(key & 7)
+    if (codec?.wireType === (key & 7)) values[(key >>> 3) - 1] = codec.read(reader)
+    else reader.skipField(key & 7)
   }
-  return parts
+  return values
 }
 
-function writePart(writer: WireWriter, field: number, codec: Codec, value: unknown): void {
+function writeField(writer: WireWriter, field: number, codec: Codec, value: unknown): void {
   codec.write(writer, value)
   writer.byte(tag(field, codec.wireType))
 }
@@ -53,45 +53,45 @@ const second = 1_000_000
  * `null` that JSON has for it makes no difference in a request.
  */
 const time = (format: (micros: number) => string, nanosOf: (micros: number) => number): Codec =>
-  wrapped(
+  wrapperCodec(
     (reader) => {
-      if (reader.at === reader.end) return undefined
-      const [seconds = 0, nanos = 0] = readParts(reader, [int64, int32]) as (number | undefined)[]
+      if (reader.position === reader.end) return undefined
+      const [seconds = 0, nanos = 0] = readFields(reader, [int64, int32]) as (number | undefined)[]
       return format(seconds * second + Math.floor(nanos / 1000))
     },
     (writer, value) => {
       const micros = typeof value === 'string' ? parseTime(value) : undefined
       if (micros === undefined) return
       const seconds = Math.floor(micros / second)
-      writePart(writer, 2, int32, nanosOf(micros - seconds * second))
-      writePart(writer, 1, int64, seconds)
+      writeField(writer, 2, int32, nanosOf(micros - seconds * second))
+      writeField(writer, 1, int64, seconds)
     },
   )
 
-const quantity = wrapped(
-  (reader) => readParts(reader, [string])[0] ?? '0',
-  (writer, value) => writePart(writer, 1, string, value),
+const quantity = wrapperCodec(
+  (reader) => readFields(reader, [string])[0] ?? '0',
+  (writer, value) => writeField(writer, 1, string, value),
   '0',
 )
 
-const intOrString = wrapped(
+const intOrString = wrapperCodec(
   (reader) => {
-    const [type = 0, number = 0, text = ''] = readParts(reader, [int64, int32, string])
+    const [type = 0, number = 0, text = ''] = readFields(reader, [int64, int32, string])
     return type === 1 ? text : number
   },
   (writer, value) => {
-    writePart(writer, 3, string, value)
-    writePart(writer, 2, int32, value)
-    writePart(writer, 1, int64, typeof value === 'string' ? 1 : 0)
+    writeField(writer, 3, string, value)
+    writeField(writer, 2, int32, value)
+    writeField(writer, 1, int64, typeof value === 'string' ? 1 : 0)
   },
   0,
 )
 
-const duration = wrapped(
-  (reader) => formatGoDuration((readParts(reader, [int64])[0] as number | undefined) ?? 0),
+const duration = wrapperCodec(
+  (reader) => formatGoDuration((readFields(reader, [int64])[0] as number | undefined) ?? 0),
   (writer, value) => {
     const micros = typeof value === 'string' ? parseGoDuration(value) : 0
-    writePart(writer, 1, int64, typeof micros === 'number' ? Math.round(micros * 1000) : 0)
+    writeField(writer, 1, int64, typeof micros === 'number' ? Math.round(micros * 1000) : 0)
   },
   '0s',
 )
@@ -99,10 +99,10 @@ const duration = wrapped(
 const jsonText: Codec = {
   wireType: BYTES,
   read(reader) {
-    const text = utf8(reader.bytes())
+    const text = decodeUtf8(reader.bytes())
     if (text === '') return undefined
     const parsed = parseJson(text)
-    if (!parsed.ok) throw new WireFault(parsed.error)
+    if (!parsed.ok) throw new ProtobufError(parsed.error)
     return parsed.value
   },
   write: (writer, value) => writer.text(JSON.stringify(value)),
@@ -110,10 +110,10 @@ const jsonText: Codec = {
 }
 
 /** The codec of a message that holds arbitrary JSON as a string. */
-const json = wrapped(
-  (reader) => readParts(reader, [jsonText])[0],
+const json = wrapperCodec(
+  (reader) => readFields(reader, [jsonText])[0],
   (writer, value) => {
-    if (value !== undefined) writePart(writer, 1, jsonText, value)
+    if (value !== undefined) writeField(writer, 1, jsonText, value)
   },
 )
 
@@ -121,72 +121,72 @@ const json = wrapped(
  * The codec of a string list that is wrapped in a message, because a protobuf map cannot have lists
  * as values.
  */
-const texts = wrapped(
+const stringList = wrapperCodec(
   (reader) => {
     const items: string[] = []
-    while (reader.at < reader.end) {
+    while (reader.position < reader.end) {
       const key = reader.varint()
       if (key === tag(1, BYTES)) items.push(reader.text())
-      else reader.passOver(key & 7)
+      else reader.skipField(key & 7)
     }
     return items
   },
   (writer, value) => {
     const items = Array.isArray(value) ? (value as readonly unknown[]) : []
-    for (let i = items.length - 1; i >= 0; i--) writePart(writer, 1, string, items[i])
+    for (let i = items.length - 1; i >= 0; i--) writeField(writer, 1, string, items[i])
   },
 )
 
 /** The codec of a union of a JSON schema with a boolean, a list of schemas or a list of strings. */
 export function schemaOr(schema: Codec, other: 'bool' | 'schemas' | 'texts'): Codec {
   const isOther = (value: unknown) => (other === 'bool' ? value === true : Array.isArray(value))
-  return wrapped(
+  return wrapperCodec(
     (reader) => {
       let found: unknown
       let allowed = false
       const items: unknown[] = []
-      while (reader.at < reader.end) {
+      while (reader.position < reader.end) {
         const key = reader.varint()
         if (key === tag(1, VARINT) && other === 'bool') allowed = reader.varint() !== 0
         else if (key === tag(other === 'bool' ? 2 : 1, BYTES)) found = schema.read(reader)
         else if (key === tag(2, BYTES)) {
           items.push(other === 'texts' ? reader.text() : schema.read(reader))
-        } else reader.passOver(key & 7)
+        } else reader.skipField(key & 7)
       }
       return items.length > 0 ? items : (found ?? (other === 'bool' ? allowed : undefined))
     },
     (writer, value) => {
       const isSchema = typeof value === 'object' && value !== null && !Array.isArray(value)
       if (other === 'bool') {
-        if (isSchema) writePart(writer, 2, schema, value)
+        if (isSchema) writeField(writer, 2, schema, value)
         writer.byte(isSchema || isOther(value) ? 1 : 0)
         writer.byte(tag(1, VARINT))
         return
       }
-      if (isSchema) writePart(writer, 1, schema, value)
+      if (isSchema) writeField(writer, 1, schema, value)
       const items = isOther(value) ? (value as readonly unknown[]) : []
       const codec = other === 'texts' ? string : schema
-      for (let i = items.length - 1; i >= 0; i--) writePart(writer, 2, codec, items[i])
+      for (let i = items.length - 1; i >= 0; i--) writeField(writer, 2, codec, items[i])
     },
   )
 }
 
-const whole = (): number => 0
+const zeroNanos = (): number => 0
 
 /** The codecs of the messages that have a custom JSON form, such as times and quantities. */
 export const specialTypes: ReadonlyMap<string, Codec> = new Map([
-  ['meta.v1.Time', time(formatTime, whole)],
+  ['meta.v1.Time', time(formatTime, zeroNanos)],
   ['meta.v1.MicroTime', time(formatMicroTime, (micros) => micros * 1000)],
   ['meta.v1.Duration', duration],
   ['meta.v1.FieldsV1', json],
-  ['meta.v1.Verbs', texts],
+  ['meta.v1.Verbs', stringList],
   ['api.resource.Quantity', quantity],
   ['util.intstr.IntOrString', intOrString],
   ['pkg.runtime.RawExtension', json],
   ...['v1', 'v1beta1'].flatMap((version): [string, Codec][] => [
     [`apiextensions.${version}.JSON`, json],
-    [`authentication.${version}.ExtraValue`, texts],
-    [`authorization.${version}.ExtraValue`, texts],
-    [`certificates.${version}.ExtraValue`, texts],
+    [`authentication.${version}.ExtraValue`, stringList],
+    [`authorization.${version}.ExtraValue`, stringList],
+    [`certificates.${version}.ExtraValue`, stringList],
   ]),
 ])

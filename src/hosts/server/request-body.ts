@@ -3,7 +3,7 @@ import { findResource } from '../../api/machinery/discovery'
 import { bodyFormat } from '../../api/machinery/negotiation'
 import { requestInfo } from '../../api/machinery/request-info'
 import { parseYaml } from '../../api/machinery/yaml-text'
-import { type Kind, readProtobuf } from '../../api/protobuf/envelope'
+import { readProtobuf, type VersionedKind } from '../../api/protobuf/envelope'
 import type { ApiRequest } from '../../client/request'
 
 /**
@@ -20,7 +20,7 @@ export function decodedBody(
   if (bytes.length === 0 && (format === 'json' || !needsBody)) return {}
   if (format === 'json') return { body: bytes.toString('utf8') }
   const expected = expectedKind(request)
-  const fault = (error: string, found?: Kind) => {
+  const fault = (error: string, found?: VersionedKind) => {
     const body = bytes.toString('latin1')
     return { bodyFault: decodeErrorMessage({ expected: expected?.kind ?? '', error, found, body }) }
   }
@@ -40,7 +40,10 @@ function patchFormat(contentType: string | undefined): 'json' | 'yaml' {
 }
 
 /** The kind that the address takes: protobuf may leave it out. */
-function expectedKind({ method, path }: Pick<ApiRequest, 'method' | 'path'>): Kind | undefined {
+function expectedKind({
+  method,
+  path,
+}: Pick<ApiRequest, 'method' | 'path'>): VersionedKind | undefined {
   if (method === 'DELETE') return { apiVersion: 'v1', kind: 'DeleteOptions' }
   const { group, version, resource, subresource } = requestInfo(method, path)
   const found = findResource(group, version, resource, subresource)
