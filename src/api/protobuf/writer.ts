@@ -1,4 +1,4 @@
-const firstSize = 1024
+const initialCapacity = 1024
 const INT64_MAX = 0x7fff_ffff_ffff_ffffn
 const INT64_MIN = -0x8000_0000_0000_0000n
 
@@ -7,23 +7,23 @@ const INT64_MIN = -0x8000_0000_0000_0000n
  * message's length is then known by the time that its prefix is written.
  */
 export class WireWriter {
-  #bytes = new Uint8Array(firstSize)
-  #at = firstSize
+  #bytes = new Uint8Array(initialCapacity)
+  #position = initialCapacity
 
   /**
    * The number of bytes written so far. Callers subtract two sizes to get the length of a message.
    */
   get size(): number {
-    return this.#bytes.length - this.#at
+    return this.#bytes.length - this.#position
   }
 
   finish(): Uint8Array {
-    return this.#bytes.subarray(this.#at)
+    return this.#bytes.subarray(this.#position)
   }
 
   byte(value: number): void {
-    if (this.#at === 0) this.#grow(1)
-    this.#bytes[--this.#at] = value
+    if (this.#position === 0) this.#grow(1)
+    this.#bytes[--this.#position] = value
   }
 
   /** Writes an integer as a varint. A negative value is written in 64-bit two's complement. */
@@ -33,21 +33,21 @@ export class WireWriter {
       const digits = Math.floor(value / 128)
       let length = 1
       for (let rest = digits; rest > 0; rest = Math.floor(rest / 128)) length++
-      let at = this.#room(length)
+      let at = this.#reserve(length)
       let rest = value
       for (; rest >= 128; rest = Math.floor(rest / 128)) this.#bytes[at++] = (rest % 128) | 0x80
       this.#bytes[at] = rest
-    } else this.#long(value)
+    } else this.#bigVarint(value)
   }
 
-  #long(value: number): void {
+  #bigVarint(value: number): void {
     if (!Number.isFinite(value)) {
       this.byte(0)
       return
     }
-    const whole = BigInt(Math.trunc(value))
-    const fitting = whole > INT64_MAX ? INT64_MAX : whole < INT64_MIN ? INT64_MIN : whole
-    let rest = BigInt.asUintN(64, fitting)
+    const integer = BigInt(Math.trunc(value))
+    const clamped = integer > INT64_MAX ? INT64_MAX : integer < INT64_MIN ? INT64_MIN : integer
+    let rest = BigInt.asUintN(64, clamped)
     const septets: number[] = []
     for (; rest >= 128n; rest >>= 7n) septets.push(Number(rest & 127n) | 0x80)
     septets.push(Number(rest))
@@ -55,7 +55,7 @@ export class WireWriter {
   }
 
   double(value: number): void {
-    const at = this.#room(8)
+    const at = this.#reserve(8)
     new DataView(this.#bytes.buffer).setFloat64(at, value, true)
   }
 
@@ -66,16 +66,16 @@ export class WireWriter {
   }
 
   raw(value: Uint8Array): void {
-    const at = this.#room(value.length)
+    const at = this.#reserve(value.length)
     this.#bytes.set(value, at)
   }
 
   /** Writes a string as UTF-8, with its length prefix. */
   text(value: string): void {
     const end = this.size
-    if (this.#at < value.length * 3) this.#grow(value.length * 3)
+    if (this.#position < value.length * 3) this.#grow(value.length * 3)
     const bytes = this.#bytes
-    let at = this.#at
+    let at = this.#position
     for (let i = value.length - 1; i >= 0; i--) {
       let code = value.charCodeAt(i)
       if (code < 0x80) {
@@ -93,22 +93,22 @@ export class WireWriter {
       for (let k = 1; k < length; k++, code >>= 6) bytes[--at] = (code & 0x3f) | 0x80
       bytes[--at] = code | (0xf00 >> length)
     }
-    this.#at = at
+    this.#position = at
     this.varint(this.size - end)
   }
 
   /** Reserves `length` bytes in front of the data written so far, and returns their offset. */
-  #room(length: number): number {
-    if (this.#at < length) this.#grow(length)
-    this.#at -= length
-    return this.#at
+  #reserve(length: number): number {
+    if (this.#position < length) this.#grow(length)
+    this.#position -= length
+    return this.#position
   }
 
   #grow(length: number): void {
     const used = this.size
     const bytes = new Uint8Array(Math.max(this.#bytes.length * 2, used + length))
     bytes.set(this.finish(), bytes.length - used)
-    this.#at = bytes.length - used
+    this.#position = bytes.length - used
     this.#bytes = bytes
   }
 }
