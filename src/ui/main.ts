@@ -1,33 +1,41 @@
 import { type EngineClient, startEngine } from '../hosts/engine/client'
 import { isEmbedded } from './base/embedded'
-import { type Beginning, beginning, engineOf, newBeginning } from './session/runs/own-run'
+import {
+  engineNameFor,
+  freshRunStart,
+  type RunStart,
+  resolveRunStart,
+} from './session/runs/own-run'
 
 const root = document.getElementById('root')
 if (!root) throw new Error('index.html has no element with the id "root"')
 
-const play = (begun: Beginning) => startEngine(begun.spec, { ...begun, name: engineOf(begun.id) })
+const startEngineFor = (start: RunStart) =>
+  startEngine(start.spec, { ...start, name: engineNameFor(start.id) })
 
 // Start the engine first: the cluster boots or replays in its worker while the page's code loads.
-const anew = isEmbedded ? undefined : newBeginning()
-const playing = anew && play(anew)
-const begins = isEmbedded
+const fresh = isEmbedded ? undefined : freshRunStart()
+const earlyEngine = fresh && startEngineFor(fresh)
+const pendingStart = isEmbedded
   ? import('./app/embedded/embedded-run').then(({ embeddedRun }) => embeddedRun())
-  : beginning(anew)
+  : resolveRunStart(fresh)
 const page = import('./app/page')
-begins.then((begun) => {
-  const engine = playing ?? play(begun)
-  page.then(({ showPage }) => showPage(root, begun, engine)).catch((error) => giveUp(error, engine))
+pendingStart.then((start) => {
+  const engine = earlyEngine ?? startEngineFor(start)
+  page
+    .then(({ showPage }) => showPage(root, start, engine))
+    .catch((error) => showLoadError(error, engine))
 })
 
 /** Shows an error and a reload button when the page's code fails to load. */
-function giveUp(error: unknown, engine: EngineClient): void {
+function showLoadError(error: unknown, engine: EngineClient): void {
   engine.close()
   reportError(error)
-  const again = document.createElement('button')
-  again.className = 'btn'
-  again.textContent = 'Load again'
-  again.onclick = () => location.reload()
-  root?.replaceChildren('Kubarium could not be loaded. Check the connection. ', again)
+  const reloadButton = document.createElement('button')
+  reloadButton.className = 'btn'
+  reloadButton.textContent = 'Load again'
+  reloadButton.onclick = () => location.reload()
+  root?.replaceChildren('Kubarium could not be loaded. Check the connection. ', reloadButton)
   root?.setAttribute('role', 'alert')
   root?.style.setProperty('padding', '24px')
 }

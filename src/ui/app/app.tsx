@@ -8,8 +8,8 @@ import { useThemeAttribute } from '../base/theme/theme'
 import { showRestoreReport } from '../runs/restore-report'
 import { Restoring } from '../runs/restoring'
 import { isUp } from '../session/lab-store'
-import { keepRun } from '../session/runs/keep-run'
-import type { Beginning } from '../session/runs/own-run'
+import { persistRun } from '../session/runs/keep-run'
+import type { RunStart } from '../session/runs/own-run'
 import { useTask } from '../session/runs/task'
 import { type Session, SessionProvider } from '../session/session'
 import { useUi } from '../session/ui-state'
@@ -22,7 +22,7 @@ const Told = lazyWithRetry(() => import('./told'))
 
 interface Props {
   /** The run that this tab starts with. Its `engine` was started before the page's code loaded. */
-  readonly begun: Beginning
+  readonly begun: RunStart
   readonly engine: EngineClient
   readonly startEngine: StartEngine
 }
@@ -47,7 +47,7 @@ export function App({ begun, engine, startEngine }: Props) {
     })
   }, [session, run, skipHistory])
   useEffect(() => keepOnceUp(session), [session])
-  useEffect(() => (isVisit ? undefined : keepRun(session, run.id)), [session, run.id, isVisit])
+  useEffect(() => (isVisit ? undefined : persistRun(session, run.id)), [session, run.id, isVisit])
   useEffect(() => showAgain(session, run), [session, run])
   return (
     <SessionProvider value={session}>
@@ -77,7 +77,7 @@ export function App({ begun, engine, startEngine }: Props) {
  * Once the cluster is up, restores the task and the selection, and reports on a run that wasn't
  * replayed exactly.
  */
-function showAgain(session: Session, run: Beginning): () => void {
+function showAgain(session: Session, run: RunStart): () => void {
   const { selection, note, isHistorySkipped, unopenedTabs = [] } = run
   if (note) useTask.setState({ note })
   return whenUp(session, async () => {

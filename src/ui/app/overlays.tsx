@@ -14,8 +14,8 @@ import { usePalette } from '../palette/palette-state'
 import { Narrator } from '../presenter/narrator'
 import { readRun } from '../runs/run-files'
 import { RunsDialog } from '../runs/runs-dialog'
-import { openDoor } from '../session/door'
-import type { Beginning } from '../session/runs/own-run'
+import { openKubectlBridge } from '../session/door'
+import type { RunStart } from '../session/runs/own-run'
 import { useSession } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { SetUpDialog } from '../setup/set-up-dialog'
@@ -42,7 +42,7 @@ interface Props {
   /** The id of the run that this tab holds. Undefined if the run is not persisted. */
   readonly run: string | undefined
   onNewCluster(spec: ClusterSpec): void
-  onBegin(next: Beginning): void
+  onBegin(next: RunStart): void
 }
 
 /** The menus, dialogs and other layers above the page. Loaded after the first paint. */
@@ -51,7 +51,7 @@ export default function Overlays({ run, onNewCluster, onBegin: begin }: Props) {
   const dialog = useUi((state) => state.dialog)
   const palette = usePalette((state) => state.open)
   const session = useSession()
-  const onBegin = useCallback((next: Beginning) => begin(withPage(next)), [begin])
+  const onBegin = useCallback((next: RunStart) => begin(withPage(next)), [begin])
   useEffect(() => {
     lendRunOpener(async (name, text) => {
       const next = await readRun(name, text)
@@ -61,7 +61,7 @@ export default function Overlays({ run, onNewCluster, onBegin: begin }: Props) {
   }, [onBegin])
   // Keyboard shortcuts are bound here, so that their actions' code loads after the first paint.
   useEffect(() => bindShortcuts(session), [session])
-  useEffect(() => openDoor(session), [session])
+  useEffect(() => openKubectlBridge(session), [session])
   useEffect(() => whenUp(session, keepOffline), [session])
   const actions = useCallback(() => [...pageActions(session), ...editorActions()], [session])
   return (

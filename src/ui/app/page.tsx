@@ -1,10 +1,10 @@
 import { createRoot } from 'react-dom/client'
 import { type EngineClient, startEngine } from '../../hosts/engine/client'
-import type { Beginning } from '../session/runs/own-run'
+import type { RunStart } from '../session/runs/own-run'
 import { App } from './app'
 import '../base/theme/theme.css'
 
 /** Renders the page for an engine that is already running. */
-export function showPage(root: HTMLElement, begun: Beginning, engine: EngineClient): void {
+export function showPage(root: HTMLElement, begun: RunStart, engine: EngineClient): void {
   createRoot(root).render(<App begun={begun} engine={engine} startEngine={startEngine} />)
 }

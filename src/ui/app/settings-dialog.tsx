@@ -5,7 +5,7 @@ import { Switch } from 'react-aria-components/Switch'
 import { DialogFrame } from '../base/dialog-frame'
 import { clearSettings } from '../base/settings'
 import { type ThemeChoice, useThemeChoice } from '../base/theme/theme-choice'
-import { forgetOtherRuns } from '../session/runs/own-run'
+import { deleteUnlockedRuns } from '../session/runs/own-run'
 import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
 
@@ -81,7 +81,7 @@ function Forget() {
     useView.getState().reset()
     useThemeChoice.getState().choose('system')
     clearSettings()
-    forgetOtherRuns().catch(() => {})
+    deleteUnlockedRuns().catch(() => {})
     setAsked(false)
     notify('Saved data cleared. The cluster keeps running.', 'good')
   }

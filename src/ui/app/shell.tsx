@@ -14,7 +14,7 @@ import { RestoreProblems } from '../runs/restore-report'
 import { TaskBar } from '../runs/task-bar'
 import { VisitBar } from '../runs/visit-bar'
 import { useConnectionTest } from '../session/connection-test'
-import type { Beginning } from '../session/runs/own-run'
+import type { RunStart } from '../session/runs/own-run'
 import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
 import { ArrangedStage } from '../stage/arranged-stage'
@@ -38,7 +38,7 @@ interface Props {
   /** The id of the run that this tab holds. Undefined if the run is not persisted. */
   readonly run: string | undefined
   onNewCluster(spec: ClusterSpec): void
-  onBegin(next: Beginning): void
+  onBegin(next: RunStart): void
 }
 
 /**

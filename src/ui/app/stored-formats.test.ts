@@ -74,7 +74,7 @@ it('loads the shell history saved by e404144', async () => {
 it('loads the run saved by 16cc9c2', async () => {
   const left = Object.entries(JSON.parse(stored('runs-16cc9c2.json')))
   await setMany(left, createStore('kubarium', 'runs'))
-  const { allRuns, outcomeOf, pastOf, toldOf } = await import('../session/runs/storage')
+  const { allRuns, outcomeOf, pastOf, captionsOf } = await import('../session/runs/storage')
   const [run] = await allRuns()
   expect(run).toMatchObject({ id: 'tab', selection: { kind: 'machine', key: 'worker-2' } })
   expect(await pastOf(run!)).toMatchObject({ time: 20_172_400, inputs: { length: 3 } })
@@ -82,5 +82,5 @@ it('loads the run saved by 16cc9c2', async () => {
     'Deployment',
     'Service',
   ])
-  expect(JSON.stringify(await toldOf('tab'))).toContain('3 masters, 3 workers')
+  expect(JSON.stringify(await captionsOf('tab'))).toContain('3 masters, 3 workers')
 })

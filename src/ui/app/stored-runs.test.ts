@@ -10,7 +10,7 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { Session } from '../../hosts/engine/session'
 import { readRun } from '../runs/run-files'
 import { LocksFixture } from '../session/runs/locks-fixture'
-import { type Beginning, takeRun } from '../session/runs/own-run'
+import { claimStoredRun, type RunStart } from '../session/runs/own-run'
 
 const stored = (file: string) =>
   fs.readFileSync(path.join(import.meta.dirname, 'testdata/stored', file), 'utf8')
@@ -23,7 +23,7 @@ beforeEach(() => {
  * Checks that a fixture is fully restored. Each was recorded after Apply, a shell command, and
  * powering off worker-2.
  */
-async function expectWhole({ spec, past }: Beginning): Promise<void> {
+async function expectWhole({ spec, past }: RunStart): Promise<void> {
   const session = new Session({ spec, past, speed: 0, onFailure: (why) => expect.fail(why) })
   await session.booted
   expect((await session.restoreReport())?.problems ?? []).toEqual([])
@@ -57,7 +57,7 @@ describe.each([1, 2])('format %i', (format) => {
     const keys = entries.map(([key]) => key)
     const before = await getMany(keys, store)
 
-    const begun = await takeRun(id)
+    const begun = await claimStoredRun(id)
     if (!begun) expect.fail('the run is gone')
     expect(begun.id).not.toBe(id)
     await expectWhole(begun)

@@ -1,15 +1,15 @@
 import { useEffect } from 'react'
 import { activityOf } from '../kinds/activity/activity-of'
 import type { ActivityItem } from '../kinds/activity/item'
-import type { Beginning } from '../session/runs/own-run'
-import { steadily } from '../session/runs/steadily'
-import { putTold } from '../session/runs/storage'
+import type { RunStart } from '../session/runs/own-run'
+import { setReliableInterval } from '../session/runs/steadily'
+import { putCaptions } from '../session/runs/storage'
 import { type Session, useSession } from '../session/session'
 
 const EVERY_MS = 1000
 
 interface Props {
-  readonly run: Beginning
+  readonly run: RunStart
   /** Whether the user is visiting an earlier moment. Captions are not persisted meanwhile. */
   readonly isVisit: boolean
 }
@@ -17,13 +17,13 @@ interface Props {
 /** Persists the timeline's captions, and restores them after a reload. Renders nothing. */
 export default function Told({ run, isVisit }: Props) {
   const session = useSession()
-  const { told, past, id } = run
+  const { captions, past, id } = run
   useEffect(() => {
-    const items = (told ?? []) as readonly ActivityItem[]
+    const items = (captions ?? []) as readonly ActivityItem[]
     // An engine that survived the reload is ahead of the stored run.
     const until = Math.max(past?.time ?? 0, session.lab.get()?.time ?? 0)
     activityOf(session).restore(items.filter(({ time }) => time <= until))
-  }, [session, told, past])
+  }, [session, captions, past])
   useEffect(
     () => (isVisit || id === undefined ? undefined : keep(session, id)),
     [session, id, isVisit],
@@ -34,10 +34,10 @@ export default function Told({ run, isVisit }: Props) {
 function keep(session: Session, id: string): () => void {
   const log = activityOf(session)
   let version = log.version
-  return steadily(session, EVERY_MS, () => {
+  return setReliableInterval(session, EVERY_MS, () => {
     if (log.version === version || session.ended.aborted) return
     version = log.version
     // Ignore errors: `persistRun` already reports storage failures to the user.
-    putTold(id, log.captions()).catch(() => {})
+    putCaptions(id, log.captions()).catch(() => {})
   })
 }

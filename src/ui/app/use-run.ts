@@ -3,8 +3,13 @@ import type { EngineClient, EngineOptions } from '../../hosts/engine/client'
 import { isSpeed } from '../../lab/run'
 import type { ClusterSpec } from '../../lab/spec'
 import { endSession } from '../base/stores'
-import { keepNow } from '../session/runs/keep-run'
-import { type Beginning, engineOf, newRun, skipped } from '../session/runs/own-run'
+import { flushRun } from '../session/runs/keep-run'
+import {
+  claimNewRunId,
+  engineNameFor,
+  type RunStart,
+  withHistorySkipped,
+} from '../session/runs/own-run'
 import { useTask } from '../session/runs/task'
 import { useVisit } from '../session/runs/visit'
 import { openSession, type Session } from '../session/session'
@@ -14,7 +19,7 @@ export type StartEngine = (spec: ClusterSpec, options?: EngineOptions) => Engine
 
 /** The run and session that the tab shows. `present` is set during a visit to an earlier moment. */
 interface Played {
-  readonly run: Beginning
+  readonly run: RunStart
   readonly session: Session
   readonly present?: Waiting | undefined
 }
@@ -31,14 +36,14 @@ interface Waiting {
 }
 
 /** Manages the run that this tab shows, and returns the functions that switch to another. */
-export function useRun(begun: Beginning, engine: EngineClient, startEngine: StartEngine) {
+export function useRun(begun: RunStart, engine: EngineClient, startEngine: StartEngine) {
   const [played, setPlayed] = useState<Played>(() => {
     return { run: begun, session: openSession(engine, begun.spec, begun.past !== undefined) }
   })
   const { run, session, present } = played
   const open = useCallback(
-    (run: Beginning): Played => {
-      const engine = startEngine(run.spec, { ...run, name: engineOf(run.id) })
+    (run: RunStart): Played => {
+      const engine = startEngine(run.spec, { ...run, name: engineNameFor(run.id) })
       return { run, session: openSession(engine, run.spec, run.past !== undefined) }
     },
     [startEngine],
@@ -46,10 +51,10 @@ export function useRun(begun: Beginning, engine: EngineClient, startEngine: Star
   /** The session that is being left. It keeps a repeated request from switching twice. */
   const left = useRef<Session>(undefined)
   const begin = useCallback(
-    async (next: Beginning) => {
+    async (next: RunStart) => {
       if (left.current === session) return
       left.current = session
-      await keepNow()
+      await flushRun()
       session.close()
       present?.played.session.close()
       endSession()
@@ -58,11 +63,11 @@ export function useRun(begun: Beginning, engine: EngineClient, startEngine: Star
     [session, present, open],
   )
   const restart = useCallback(
-    async (spec: ClusterSpec) => begin({ spec, id: await newRun() }),
+    async (spec: ClusterSpec) => begin({ spec, id: await claimNewRunId() }),
     [begin],
   )
   const skipHistory = useCallback(
-    async () => begin(skipped({ ...run, id: await newRun() })),
+    async () => begin(withHistorySkipped({ ...run, id: await claimNewRunId() })),
     [begin, run],
   )
   const { comeBack } = useVisits(played, left, setPlayed, open)
@@ -80,7 +85,7 @@ function useVisits(
   { run, session, present }: Played,
   left: RefObject<Session | undefined>,
   setPlayed: (next: Played) => void,
-  open: (run: Beginning) => Played,
+  open: (run: RunStart) => Played,
 ) {
   const visit = useCallback(
     async (chosen: number) => {
@@ -94,12 +99,20 @@ function useVisits(
       else await lab.command([{ type: 'speed', speed: 0 }])
       const { activityOf } = await import('../kinds/activity/activity-of')
       const told = activityOf(session).captions()
-      if (!present) await keepNow()
+      if (!present) await flushRun()
       const { selection } = useUi.getState()
       const { note } = useTask.getState()
       const bringBack = endSession()
       const waiting = present ?? { played: { run: settled(run), session }, speed, bringBack }
-      const next = open({ spec: run.spec, id: undefined, past, speed: 0, told, selection, note })
+      const next = open({
+        spec: run.spec,
+        id: undefined,
+        past,
+        speed: 0,
+        captions: told,
+        selection,
+        note,
+      })
       setPlayed({ ...next, present: waiting })
     },
     [run, session, present, open, setPlayed],
@@ -130,12 +143,19 @@ function useVisits(
   }, [session, present, left, setPlayed])
   const stay = useCallback(async () => {
     present?.played.session.close()
-    setPlayed({ run: { ...settled(run), id: await newRun() }, session })
+    setPlayed({ run: { ...settled(run), id: await claimNewRunId() }, session })
   }, [run, session, present, setPlayed])
   const moment = present && run.past?.time
   const waiting = present?.played.session
   useEffect(
-    () => useVisit.setState({ moment, present: waiting, goBack, comeBack, stay }),
+    () =>
+      useVisit.setState({
+        moment,
+        present: waiting,
+        goBack,
+        returnToPresent: comeBack,
+        continueFromHere: stay,
+      }),
     [moment, waiting, goBack, comeBack, stay],
   )
   return { comeBack }
@@ -145,6 +165,6 @@ function useVisits(
  * A run's start without the one-time parts that were already applied, such as its replay and
  * selection.
  */
-function settled({ spec, id }: Beginning): Beginning {
+function settled({ spec, id }: RunStart): RunStart {
   return { spec, id }
 }

@@ -1,9 +1,9 @@
 import { useTabs } from '../editor/tabs/tabs'
 import { useArrangement } from '../session/arrangement-state'
-import type { Beginning } from '../session/runs/own-run'
+import type { RunStart } from '../session/runs/own-run'
 
 /** Opens the editor tabs and the view that come with a link or a run file. */
-export function withPage(next: Beginning): Beginning {
+export function withPage(next: RunStart): RunStart {
   if (next.arrangement) useArrangement.getState().set(next.arrangement)
   const unopenedTabs = next.texts?.filter(({ name, text }) => !useTabs.getState().open(name, text))
   return { ...next, unopenedTabs }

@@ -1,6 +1,6 @@
 import { sessionStore } from '../base/stores'
 import { runLab } from '../commands/lab'
-import { allSpeeds, isRunning, type Speed } from '../session/clock-mode'
+import { allSpeeds, isFastForwarding, type Speed } from '../session/clock-mode'
 import type { Session } from '../session/session'
 
 /** Formats a clock speed: `1/100×`, `10×`, `max`. */
@@ -11,7 +11,7 @@ export function speedText(speed: Speed): string {
 
 export function setSpeed(session: Session, speed: Speed): void {
   const lab = session.lab.get()
-  if (lab && isRunning(lab)) session.engine.lab.cancel()
+  if (lab && isFastForwarding(lab)) session.engine.lab.cancel()
   void runLab(session, [{ type: 'speed', speed }])
 }
 
@@ -40,9 +40,9 @@ export async function stopClock({ engine, lab }: Session): Promise<void> {
 export function togglePause(session: Session): void {
   const lab = session.lab.get()
   if (!lab) return
-  if (lab.speed === 0 && !isRunning(lab)) setSpeed(session, useResumeSpeed.getState().speed)
+  if (lab.speed === 0 && !isFastForwarding(lab)) setSpeed(session, useResumeSpeed.getState().speed)
   else {
-    if (isRunning(lab)) session.engine.lab.cancel()
+    if (isFastForwarding(lab)) session.engine.lab.cancel()
     void stopClock(session)
   }
 }

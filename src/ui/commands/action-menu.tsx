@@ -5,11 +5,11 @@ import { Popover } from 'react-aria-components/Popover'
 import { Text } from 'react-aria-components/Text'
 import { kindTitle } from '../session/object-path'
 import { useSession } from '../session/session'
-import { type Choice, type OpenMenu, useUi } from '../session/ui-state'
+import { type MenuChoice, type OpenMenu, useUi } from '../session/ui-state'
 import type { ActionSection, ObjectAction } from './action'
 import { actionsFor } from './actions'
 
-function inspectChoice({ subject, label }: Choice): ObjectAction {
+function inspectChoice({ subject, label }: MenuChoice): ObjectAction {
   const run = () => useUi.getState().select(subject)
   return { id: subject.key, label, icon: Search, section: 'look', run }
 }

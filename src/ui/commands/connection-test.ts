@@ -16,7 +16,7 @@ export function showSteps(url: string, response: TrafficResponse): void {
   const from = 'outside'
   const to = url.replace(/^http:\/\/|\/$/g, '')
   const stops = stopsOf(from, response.hops ?? [])
-  useConnectionTest.getState().change({ answer: { from, url, response }, stops })
+  useConnectionTest.getState().change({ result: { from, url, response }, stops })
   openConnectionTest({ from, to })
 }
 
@@ -44,13 +44,13 @@ export async function testConnection(session: Session): Promise<void> {
   const { from, to, isRunning, change } = useConnectionTest.getState()
   if (isRunning || to.trim() === '') return
   const url = urlOf(to)
-  change({ isRunning: true, answer: undefined, stops: [] })
+  change({ isRunning: true, result: undefined, stops: [] })
   const [result] = await runLab(session, [{ type: 'request', from, url }])
   const response = result?.ok ? result.response : undefined
   change({
     isRunning: false,
     ...(response
-      ? { answer: { from, url, response }, stops: stopsOf(from, response.hops ?? []) }
+      ? { result: { from, url, response }, stops: stopsOf(from, response.hops ?? []) }
       : {}),
   })
 }

@@ -136,7 +136,7 @@ function fromWatch(
       transport,
       resource: resourceOfPath(parts, kind),
       only: { namespace, name },
-      later: schedule,
+      schedule,
       sink: {
         put: onObject,
         remove: () => onObject(undefined),

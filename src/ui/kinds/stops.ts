@@ -1,5 +1,5 @@
 import type { Hop } from '../../lab/hops'
-import type { Stop } from '../session/connection-test'
+import type { TraceStop } from '../session/connection-test'
 import { pathOfReference } from '../session/object-path'
 import type { Subject } from '../session/ui-state'
 import { providerSubject } from './provider'
@@ -13,7 +13,7 @@ interface StopLocation {
  * Returns the subjects on the stage that a request passed through, in order. Each appears once,
  * with the numbers of its hops.
  */
-export function stopsOf(from: string, hops: readonly Hop[]): readonly Stop[] {
+export function stopsOf(from: string, hops: readonly Hop[]): readonly TraceStop[] {
   const stops = new Map<string, StopLocation & { steps: number[]; isFault: boolean }>()
   const stopAt = (location: StopLocation) => {
     const id = `${location.subject.kind} ${location.subject.key}`

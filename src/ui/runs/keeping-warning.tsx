@@ -1,11 +1,11 @@
 import { Save, TriangleAlert } from 'lucide-react'
-import { useKeeping } from '../session/runs/keep-run'
+import { usePersistenceStatus } from '../session/runs/keep-run'
 import { useSession } from '../session/session'
 import { saveRun } from './save-run'
 
 /** A reload would lose the cluster: says so, with the way to keep it. */
 export function KeepingWarning() {
-  const failure = useKeeping((state) => state.failure)
+  const failure = usePersistenceStatus((state) => state.failure)
   const session = useSession()
   if (failure === undefined) return null
   return (

@@ -1,7 +1,13 @@
 import type { Run } from '../../lab/run'
 import { parseRun, type RunFile, writeRun } from '../../lab/run-file'
 import { clockText } from '../base/time'
-import { adapted, type Beginning, engine, newRun, speedOf } from '../session/runs/own-run'
+import {
+  claimNewRunId,
+  ENGINE_VERSION,
+  lastSpeedOf,
+  type RunStart,
+  withRestoreTarget,
+} from '../session/runs/own-run'
 import { useTask } from '../session/runs/task'
 import type { Session } from '../session/session'
 import { presentPage, sharedPage } from './shared-page'
@@ -11,7 +17,7 @@ const RUN_BYTES_MAX = 512 * 1024 * 1024
 
 /** A run with the task, the editor's tabs and the view. */
 export function runFileOf(run: Run, note = useTask.getState().note): RunFile {
-  return { ...run, engine, page: presentPage(note) }
+  return { ...run, engine: ENGINE_VERSION, page: presentPage(note) }
 }
 
 /** Hands the whole run over as a file. */
@@ -28,22 +34,29 @@ export function download(run: RunFile): void {
 }
 
 /** Where a file leads, or why it leads nowhere. */
-export async function readRunFile(file: File): Promise<Beginning | string> {
+export async function readRunFile(file: File): Promise<RunStart | string> {
   if (file.size > RUN_BYTES_MAX) return `${file.name} is too large to be a saved run.`
   return readRun(file.name, await file.text())
 }
 
-export async function readRun(name: string, text: string): Promise<Beginning | string> {
-  const parsed = parseRun(text, engine)
+export async function readRun(name: string, text: string): Promise<RunStart | string> {
+  const parsed = parseRun(text, ENGINE_VERSION)
   if (!parsed.ok) return `${name} isn't a run that can be opened: ${parsed.error}.`
   return beginningFrom(parsed.run)
 }
 
-export async function beginningFrom(file: RunFile): Promise<Beginning> {
+export async function beginningFrom(file: RunFile): Promise<RunStart> {
   const { spec, inputs, time, objects, state } = file
   const past = { inputs, time }
   const page = file.page === undefined ? {} : sharedPage(file)
   const outcome = { objects, state }
-  const begun = { ...page, spec, id: await newRun(), past, speed: speedOf(past), outcome }
-  return file.engine === engine ? begun : adapted(begun)
+  const begun = {
+    ...page,
+    spec,
+    id: await claimNewRunId(),
+    past,
+    speed: lastSpeedOf(past),
+    outcome,
+  }
+  return file.engine === ENGINE_VERSION ? begun : withRestoreTarget(begun)
 }

@@ -1,8 +1,8 @@
 import { FolderOpen, Save } from 'lucide-react'
 import { useRef, useState } from 'react'
 import { DialogFrame } from '../base/dialog-frame'
-import { type Beginning, forgetUnplayed, takeRun } from '../session/runs/own-run'
-import { type ListedRun, nameRun } from '../session/runs/storage'
+import { claimStoredRun, deleteRunIfUnlocked, type RunStart } from '../session/runs/own-run'
+import { type ListedRun, setRunName } from '../session/runs/storage'
 import { useSession } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { readRunFile, saveRun } from './run-files'
@@ -12,7 +12,7 @@ import { useKeptRuns } from './use-kept-runs'
 interface Props {
   /** The name of the run that this tab plays. */
   readonly current: string | undefined
-  onBegin(next: Beginning): void
+  onBegin(next: RunStart): void
 }
 
 const UNREADABLE = "This browser can't read the run. Reload the page, then try again."
@@ -26,7 +26,7 @@ export function RunsDialog({ current, onBegin }: Props) {
   /** Undefined until the browser was asked. */
   const [isPersistent, setPersistent] = useState<boolean>()
   const close = () => useUi.getState().openDialog(undefined)
-  const begin = (next: Beginning | string | undefined) => {
+  const begin = (next: RunStart | string | undefined) => {
     if (next === undefined) setFault('Another tab is using this run, or has deleted it.')
     else if (typeof next === 'string') setFault(next)
     else onBegin(next)
@@ -36,7 +36,7 @@ export function RunsDialog({ current, onBegin }: Props) {
   const rename = (run: ListedRun) => (name: string) => {
     // Without this, a browser may evict what the page stores. Plain HTTP has no `storage`.
     if (name !== '') navigator.storage?.persist?.().then(setPersistent, () => {})
-    return nameRun(run.id, name).then(look)
+    return setRunName(run.id, name).then(look)
   }
   return (
     <DialogFrame title="Runs" onClose={close}>
@@ -98,9 +98,9 @@ export function RunsDialog({ current, onBegin }: Props) {
                     onOpen={
                       isPlayed
                         ? undefined
-                        : () => takeRun(run.id).then(begin, () => begin(UNREADABLE))
+                        : () => claimStoredRun(run.id).then(begin, () => begin(UNREADABLE))
                     }
-                    onDelete={isPlayed ? undefined : () => forgetUnplayed(run).then(look)}
+                    onDelete={isPlayed ? undefined : () => deleteRunIfUnlocked(run).then(look)}
                   />
                 )
               })}

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useState } from 'react'
-import { playedRuns } from '../session/runs/own-run'
+import { lockedRunIds } from '../session/runs/own-run'
 import { allRuns, type ListedRun } from '../session/runs/storage'
 
 interface KeptRuns {
@@ -17,7 +17,7 @@ const EVERY_MS = 1000
 export function useKeptRuns(): KeptRuns & { look(): void } {
   const [kept, setKept] = useState(none)
   const look = useCallback(() => {
-    Promise.all([allRuns(), playedRuns()]).then(
+    Promise.all([allRuns(), lockedRunIds()]).then(
       ([runs, played]) => setKept({ runs, played }),
       () => setKept(none),
     )

@@ -5,7 +5,7 @@ import { useUi } from '../session/ui-state'
 
 /** While an earlier moment is looked at: that it is one, what has changed since, and the ways on. */
 export function VisitBar() {
-  const { moment, comeBack, stay } = useVisit()
+  const { moment, returnToPresent, continueFromHere } = useVisit()
   if (moment === undefined) return null
   return (
     <div
@@ -20,10 +20,10 @@ export function VisitBar() {
       <button type="button" className="btn" onClick={() => useUi.getState().openDialog('compare')}>
         <GitCompare size={14} aria-hidden /> Compare with the present
       </button>
-      <button type="button" className="btn" onClick={comeBack}>
+      <button type="button" className="btn" onClick={returnToPresent}>
         <Undo2 size={14} aria-hidden /> Return to the present
       </button>
-      <button type="button" className="btn" onClick={stay}>
+      <button type="button" className="btn" onClick={continueFromHere}>
         Continue from here
       </button>
     </div>

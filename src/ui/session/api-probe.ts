@@ -16,7 +16,7 @@ export interface ApiProbe extends Source {
 
 const PERIOD_MS = 1000
 const STARTING_PERIOD_MS = 200
-const PATIENCE_MICROS = 10_000_000
+const TIMEOUT_MICROS = 10_000_000
 const ANSWERING: ApiHealth = { state: 'answering' }
 
 /**
@@ -27,7 +27,7 @@ const ANSWERING: ApiHealth = { state: 'answering' }
 export function openApiProbe(transport: Transport, lab: LabStore): ApiProbe {
   let health: ApiHealth = { state: 'starting' }
   let version = 0
-  let asked: number | undefined
+  let pendingSince: number | undefined
   const listeners = new Set<() => void>()
   const now = () => lab.get()?.time ?? 0
 
@@ -40,28 +40,28 @@ export function openApiProbe(transport: Transport, lab: LabStore): ApiProbe {
     version += 1
     for (const listener of [...listeners]) listener()
   }
-  const silent = (since: number, message: string) => {
+  const markSilent = (since: number, message: string) => {
     if (health.state !== 'starting') set({ state: 'silent', since, message })
   }
-  const ask = async () => {
+  const probe = async () => {
     const start = now()
-    asked = start
-    const answer = await transport.send<unknown>({
+    pendingSince = start
+    const response = await transport.send<unknown>({
       method: 'GET',
       path: '/api/v1/namespaces/default',
       userAgent: 'kubarium-probe',
     })
-    asked = undefined
-    if (answer.status === 0 || answer.status >= 500) {
-      silent(start, (answer.body as Status | undefined)?.message ?? 'no response')
-    } else if (answer.status !== 404 || health.state === 'silent') set(ANSWERING)
+    pendingSince = undefined
+    if (response.status === 0 || response.status >= 500) {
+      markSilent(start, (response.body as Status | undefined)?.message ?? 'no response')
+    } else if (response.status !== 404 || health.state === 'silent') set(ANSWERING)
   }
-  const look = () => {
-    if (asked === undefined) void ask()
-    else if (now() - asked > PATIENCE_MICROS) silent(asked, 'no response')
-    timer = setTimeout(look, health.state === 'starting' ? STARTING_PERIOD_MS : PERIOD_MS)
+  const tick = () => {
+    if (pendingSince === undefined) void probe()
+    else if (now() - pendingSince > TIMEOUT_MICROS) markSilent(pendingSince, 'no response')
+    timer = setTimeout(tick, health.state === 'starting' ? STARTING_PERIOD_MS : PERIOD_MS)
   }
-  let timer = setTimeout(look, 0)
+  let timer = setTimeout(tick, 0)
 
   return {
     get: () => health,

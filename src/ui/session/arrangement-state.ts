@@ -12,14 +12,14 @@ interface ArrangementState {
   set(arrangement: Arrangement): void
 }
 
-function kept(): Arrangement {
+function savedArrangement(): Arrangement {
   const value = readSetting<string>('arrangement', 'machines')
   return arrangements.find((one) => one === value) ?? 'machines'
 }
 
 export const useArrangement = savedStore<ArrangementState>(
   ({ arrangement }) => ({ arrangement }),
-  (set) => ({ arrangement: kept(), set: (arrangement) => set({ arrangement }) }),
+  (set) => ({ arrangement: savedArrangement(), set: (arrangement) => set({ arrangement }) }),
 )
 
 /**

@@ -9,50 +9,50 @@ beforeEach(() => {
 })
 
 /** Simulates work that takes longer than one time slice. */
-function burn(): void {
+function exceedSlice(): void {
   now += 10
 }
 
 describe('BatchedNotifier', () => {
   it('yields after a slow listener, then notifies the rest in order and once each', async () => {
-    const later: (() => void)[] = []
-    const telling = new BatchedNotifier((action) => {
-      later.push(action)
-      return () => later.splice(later.indexOf(action), 1)
+    const scheduled: (() => void)[] = []
+    const notifier = new BatchedNotifier((action) => {
+      scheduled.push(action)
+      return () => scheduled.splice(scheduled.indexOf(action), 1)
     })
-    const told: string[] = []
-    const a = () => told.push('a')
+    const notified: string[] = []
+    const a = () => notified.push('a')
     const b = () => {
-      told.push('b')
-      burn()
+      notified.push('b')
+      exceedSlice()
     }
-    const c = () => told.push('c')
-    telling.tell([a, b, c])
+    const c = () => notified.push('c')
+    notifier.notify([a, b, c])
     await Promise.resolve()
-    expect(told).toEqual(['a', 'b'])
-    telling.tell([c, a])
-    expect(told).toEqual(['a', 'b'])
-    later.shift()?.()
+    expect(notified).toEqual(['a', 'b'])
+    notifier.notify([c, a])
+    expect(notified).toEqual(['a', 'b'])
+    scheduled.shift()?.()
     await Promise.resolve()
-    expect(told).toEqual(['a', 'b', 'c', 'a'])
-    expect(later).toEqual([])
+    expect(notified).toEqual(['a', 'b', 'c', 'a'])
+    expect(scheduled).toEqual([])
 
-    telling.tell([b, c])
+    notifier.notify([b, c])
     await Promise.resolve()
-    telling.close()
-    expect(later).toEqual([])
+    notifier.close()
+    expect(scheduled).toEqual([])
   })
 
   it('notifies the remaining listeners after one throws', async () => {
-    const telling = new BatchedNotifier(() => () => {})
-    const told: string[] = []
+    const notifier = new BatchedNotifier(() => () => {})
+    const notified: string[] = []
     const fails = () => {
       throw new Error('no')
     }
-    expect(() => telling.tell([fails, () => told.push('a')])).toThrow('no')
+    expect(() => notifier.notify([fails, () => notified.push('a')])).toThrow('no')
     await Promise.resolve()
-    telling.tell([() => told.push('b')])
+    notifier.notify([() => notified.push('b')])
     await Promise.resolve()
-    expect(told).toEqual(['a', 'b'])
+    expect(notified).toEqual(['a', 'b'])
   })
 })

@@ -3,7 +3,7 @@ const SLICE_MS = 8
 /**
  * After this many listeners, React gets to render, so that rendering counts toward the time slice.
  */
-const AT_ONCE = 12
+const BATCH_SIZE = 12
 
 type Listener = () => void
 
@@ -12,50 +12,50 @@ type Listener = () => void
  * a frame, so the calls are spread over time slices.
  */
 export class BatchedNotifier {
-  readonly #due = new Set<Listener>()
-  readonly #later: (action: () => void, milliseconds: number) => () => void
+  readonly #pending = new Set<Listener>()
+  readonly #schedule: (action: () => void, milliseconds: number) => () => void
   #cancel: (() => void) | undefined
   #isBusy = false
 
-  constructor(later: (action: () => void, milliseconds: number) => () => void) {
-    this.#later = later
+  constructor(schedule: (action: () => void, milliseconds: number) => () => void) {
+    this.#schedule = schedule
   }
 
-  tell(listeners: Iterable<Listener>): void {
-    for (const listener of listeners) this.#due.add(listener)
-    if (!this.#isBusy) this.#work()
+  notify(listeners: Iterable<Listener>): void {
+    for (const listener of listeners) this.#pending.add(listener)
+    if (!this.#isBusy) this.#startSlice()
   }
 
   close(): void {
     this.#cancel?.()
-    this.#due.clear()
+    this.#pending.clear()
   }
 
-  #work(): void {
+  #startSlice(): void {
     this.#cancel = undefined
     this.#isBusy = true
-    this.#tellSome(performance.now() + SLICE_MS)
+    this.#notifyBatch(performance.now() + SLICE_MS)
   }
 
-  #tellSome(end: number): void {
-    let left = AT_ONCE
+  #notifyBatch(deadline: number): void {
+    let remaining = BATCH_SIZE
     try {
-      for (const listener of this.#due) {
-        this.#due.delete(listener)
+      for (const listener of this.#pending) {
+        this.#pending.delete(listener)
         listener()
-        left -= 1
-        if (left === 0 || performance.now() >= end) break
+        remaining -= 1
+        if (remaining === 0 || performance.now() >= deadline) break
       }
     } finally {
       // Continue after an error too, or no listener would ever be called again. React renders
       // first, in its own microtask.
-      queueMicrotask(() => this.#goOn(end))
+      queueMicrotask(() => this.#resume(deadline))
     }
   }
 
-  #goOn(end: number): void {
-    if (this.#due.size === 0) this.#isBusy = false
-    else if (performance.now() < end) this.#tellSome(end)
-    else this.#cancel = this.#later(() => this.#work(), 0)
+  #resume(deadline: number): void {
+    if (this.#pending.size === 0) this.#isBusy = false
+    else if (performance.now() < deadline) this.#notifyBatch(deadline)
+    else this.#cancel = this.#schedule(() => this.#startSlice(), 0)
   }
 }

@@ -10,11 +10,11 @@ export type ClockMode = 'paused' | 'settling' | Speed
 /** The clock's current mode: paused, fast-forwarding (`settling`), or its speed. */
 export function clockModeOf(lab: LabState | undefined): ClockMode {
   if (!lab) return 1
-  if (isRunning(lab)) return 'settling'
+  if (isFastForwarding(lab)) return 'settling'
   return lab.speed === 0 ? 'paused' : lab.speed
 }
 
 /** Whether virtual time is advancing to a target as fast as possible. The user can cancel this. */
-export function isRunning({ activity }: LabState): boolean {
+export function isFastForwarding({ activity }: LabState): boolean {
   return activity === 'advancing' || activity === 'settling'
 }

@@ -29,7 +29,7 @@ import type { ApiRequest } from '../../client/request'
 import type { Transport } from '../../client/transport'
 import { BatchedNotifier } from './batched-notifier'
 import { reflect } from './reflector'
-import { untilNextLook } from './refresh-rate'
+import { nextRefreshDelay } from './refresh-rate'
 import { ObjectTable } from './table'
 
 /** The page's informer cache: one table per kind, updated only by list and watch. */
@@ -54,23 +54,23 @@ export interface ClusterStore {
   close(): void
 }
 
-function later(action: () => void, milliseconds: number): () => void {
+function schedule(action: () => void, milliseconds: number): () => void {
   const timer = setTimeout(action, milliseconds)
   return () => clearTimeout(timer)
 }
 
 /** Lists and watches the resources that the page shows. The first lists wait for `ready`. */
-export function openClusterStore(engine: Transport, begins?: Promise<void>): ClusterStore {
+export function openClusterStore(engine: Transport, ready?: Promise<void>): ClusterStore {
   const tables: ObjectTable[] = []
   const reflectors: { close(): void }[] = []
-  const telling = new BatchedNotifier(later)
+  const notifier = new BatchedNotifier(schedule)
   const transport: Transport = {
     send: async <T>(request: ApiRequest) => {
-      await begins
+      await ready
       return engine.send<T>(request)
     },
     watch: (request, sink) => engine.watch(request, sink),
-    connect: (request, hear) => engine.connect(request, hear),
+    connect: (request, onFrame) => engine.connect(request, onFrame),
   }
   let cancelFlush: (() => void) | undefined
   let flushedMs: number | undefined
@@ -78,39 +78,39 @@ export function openClusterStore(engine: Transport, begins?: Promise<void>): Clu
   const flush = () => {
     cancelFlush = undefined
     flushedMs = performance.now()
-    telling.tell(tables.flatMap((table) => table.flush()))
+    notifier.notify(tables.flatMap((table) => table.flush()))
   }
   const onPending = () => {
-    cancelFlush ??= later(flush, untilNextLook(flushedMs))
+    cancelFlush ??= schedule(flush, nextRefreshDelay(flushedMs))
   }
-  const follow = <T extends KubeObject>(resource: ResourceRef<T>): ObjectTable<T> => {
+  const watchResource = <T extends KubeObject>(resource: ResourceRef<T>): ObjectTable<T> => {
     const table = new ObjectTable<T>(onPending)
     tables.push(table as unknown as ObjectTable)
-    reflectors.push(reflect({ transport, resource, sink: table, later }))
+    reflectors.push(reflect({ transport, resource, sink: table, schedule }))
     return table
   }
 
   return {
-    nodes: follow(NODES),
-    pods: follow(PODS),
-    services: follow(SERVICES),
-    endpointSlices: follow(ENDPOINTSLICES),
-    deployments: follow(DEPLOYMENTS),
-    replicaSets: follow(REPLICASETS),
-    statefulSets: follow(STATEFULSETS),
-    daemonSets: follow(DAEMONSETS),
-    jobs: follow(JOBS),
-    cronJobs: follow(CRONJOBS),
-    events: follow(EVENTS),
-    namespaces: follow(NAMESPACES),
-    leases: follow(LEASES),
-    ingresses: follow(INGRESSES),
-    gateways: follow(GATEWAYS),
-    httpRoutes: follow(HTTPROUTES),
-    grpcRoutes: follow(GRPCROUTES),
+    nodes: watchResource(NODES),
+    pods: watchResource(PODS),
+    services: watchResource(SERVICES),
+    endpointSlices: watchResource(ENDPOINTSLICES),
+    deployments: watchResource(DEPLOYMENTS),
+    replicaSets: watchResource(REPLICASETS),
+    statefulSets: watchResource(STATEFULSETS),
+    daemonSets: watchResource(DAEMONSETS),
+    jobs: watchResource(JOBS),
+    cronJobs: watchResource(CRONJOBS),
+    events: watchResource(EVENTS),
+    namespaces: watchResource(NAMESPACES),
+    leases: watchResource(LEASES),
+    ingresses: watchResource(INGRESSES),
+    gateways: watchResource(GATEWAYS),
+    httpRoutes: watchResource(HTTPROUTES),
+    grpcRoutes: watchResource(GRPCROUTES),
     close() {
       cancelFlush?.()
-      telling.close()
+      notifier.close()
       for (const reflector of reflectors) reflector.close()
     },
   }

@@ -3,7 +3,7 @@ import { sessionStore } from '../base/stores'
 import type { Subject } from './ui-state'
 
 /** An element on the stage that a traced request passed through. */
-export interface Stop {
+export interface TraceStop {
   readonly subject: Subject
   /**
    * The machine that hosts the subject. It is highlighted if the stage doesn't show the subject
@@ -30,13 +30,13 @@ interface ConnectionTestState {
    * The latest response, with the origin and URL of its request. Undefined until a response
    * arrives.
    */
-  readonly answer?: {
+  readonly result?: {
     readonly from: string
     readonly url: string
     readonly response: TrafficResponse
   }
   /** The request's path, which the stage highlights. */
-  readonly stops: readonly Stop[]
+  readonly stops: readonly TraceStop[]
   change(state: Partial<ConnectionTestState>): void
 }
 

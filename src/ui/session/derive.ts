@@ -38,14 +38,14 @@ function deriveWith<T>(
   compute: (previous: T | undefined) => T,
   share: (previous: T | undefined, next: T) => T,
 ): Derived<T> {
-  let seen = -1
+  let computedAtSum = -1
   let version = 0
   let value: T | undefined
   const get = (): T => {
     let sum = 0
     for (const source of sources) sum += source.version
-    if (sum !== seen) {
-      seen = sum
+    if (sum !== computedAtSum) {
+      computedAtSum = sum
       const next = share(value, compute(value))
       if (next !== value) version += 1
       value = next

@@ -7,9 +7,9 @@ import { isLoopback } from '../base/loopback'
 import { pageStore } from '../base/stores'
 import type { Session } from './session'
 
-const tryAgainMs = 5_000
+const RETRY_DELAY_MS = 5_000
 
-interface DoorState {
+interface KubectlBridgeState {
   /**
    * The shell command that points the user's real kubectl at this cluster. Undefined if the bridge
    * is unavailable.
@@ -18,7 +18,7 @@ interface DoorState {
 }
 
 /** The state of the bridge from the user's real kubectl to the cluster in this tab. */
-export const useDoor = pageStore<DoorState>(() => ({}))
+export const useKubectlBridge = pageStore<KubectlBridgeState>(() => ({}))
 
 /** Retries are for a server that restarts. Behind a proxy that drops WebSockets, none would succeed. */
 let hasConnected = false
@@ -27,7 +27,7 @@ let hasConnected = false
  * The bridge's WebSocket URL. Undefined on a static host, and wherever the server would reject this
  * origin.
  */
-function doorUrl(): URL | undefined {
+function bridgeUrl(): URL | undefined {
   const isAnnounced = document.querySelector(`meta[name="${doorMetaName}"]`) !== null
   if (!isAnnounced || !isLoopback(location.hostname)) return undefined
   const url = new URL(`.${doorPath}`, location.href)
@@ -39,37 +39,37 @@ function doorUrl(): URL | undefined {
  * Connects the kubectl bridge to this session's cluster, if the page's server offers a bridge.
  * Returns the function that closes it.
  */
-export function openDoor({ engine }: Session): () => void {
-  const url = doorUrl()
+export function openKubectlBridge({ engine }: Session): () => void {
+  const url = bridgeUrl()
   if (!url) return () => {}
   let socket: WebSocket | undefined
   let timer: ReturnType<typeof setTimeout> | undefined
-  let isShut = false
+  let isClosed = false
   const open = () => {
-    const own = new WebSocket(url)
-    socket = own
+    const connection = new WebSocket(url)
+    socket = connection
     const handler = new RequestHandler(engine, (message) => {
-      if (own.readyState === WebSocket.OPEN) own.send(JSON.stringify(message))
+      if (connection.readyState === WebSocket.OPEN) connection.send(JSON.stringify(message))
     })
-    own.onopen = () => {
+    connection.onopen = () => {
       hasConnected = true
     }
-    own.onmessage = ({ data }: MessageEvent<string>) => {
+    connection.onmessage = ({ data }: MessageEvent<string>) => {
       const message = JSON.parse(data) as ClientRequest | DoorGreeting
-      if (message.type === 'door') useDoor.setState({ line: message.line || undefined })
-      else handler.handle(message)?.catch(() => own.close())
+      if (message.type === 'door') useKubectlBridge.setState({ line: message.line || undefined })
+      else handler.handle(message)?.catch(() => connection.close())
     }
-    own.onclose = () => {
+    connection.onclose = () => {
       handler.closeWatches()
       handler.hangUpConnections()
-      if (isShut) return
-      useDoor.setState({ line: undefined })
-      if (hasConnected) timer = setTimeout(open, tryAgainMs)
+      if (isClosed) return
+      useKubectlBridge.setState({ line: undefined })
+      if (hasConnected) timer = setTimeout(open, RETRY_DELAY_MS)
     }
   }
   open()
   return () => {
-    isShut = true
+    isClosed = true
     clearTimeout(timer)
     socket?.close()
   }

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { LabState } from '../../lab/state'
-import { firstLook } from './first-look'
+import { waitForBoot } from './first-look'
 import type { LabStore } from './lab-store'
 
 beforeEach(() => {
@@ -10,7 +10,7 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
-function cluster() {
+function bootingCluster() {
   let activity: LabState['activity'] = 'booting'
   const listeners = new Set<() => void>()
   const lab: LabStore = {
@@ -26,22 +26,22 @@ function cluster() {
     activity = next
     for (const listener of listeners) listener()
   }
-  const looked = vi.fn()
-  firstLook(lab).then(looked)
-  return { change, looked }
+  const onResolved = vi.fn()
+  waitForBoot(lab).then(onResolved)
+  return { change, looked: onResolved }
 }
 
 it('resolves as soon as the cluster has booted', async () => {
-  const { change, looked } = cluster()
+  const { change, looked: onResolved } = bootingCluster()
   await vi.advanceTimersByTimeAsync(500)
-  expect(looked).not.toHaveBeenCalled()
+  expect(onResolved).not.toHaveBeenCalled()
   change('playing')
   await vi.advanceTimersByTimeAsync(0)
-  expect(looked).toHaveBeenCalledOnce()
+  expect(onResolved).toHaveBeenCalledOnce()
 })
 
 it('resolves after a second if the cluster is still booting', async () => {
-  const { looked } = cluster()
+  const { looked: onResolved } = bootingCluster()
   await vi.advanceTimersByTimeAsync(1000)
-  expect(looked).toHaveBeenCalledOnce()
+  expect(onResolved).toHaveBeenCalledOnce()
 })

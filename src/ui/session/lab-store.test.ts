@@ -19,19 +19,19 @@ const lab = (machines: readonly MachineState[], time = 0) =>
   ({ time, machines, etcd: [], leases: [] }) as unknown as LabState
 
 /** A machine state that counts how often its `ip` is read. */
-function watched(id: string) {
-  const seen = { times: 0 }
-  const one: MachineState = Object.defineProperty({ ...machine(id) }, 'ip', {
+function spiedMachine(id: string) {
+  const reads = { times: 0 }
+  const spied: MachineState = Object.defineProperty({ ...machine(id) }, 'ip', {
     enumerable: true,
     get() {
-      seen.times += 1
+      reads.times += 1
       return '10.0.0.1'
     },
   })
-  return { one, seen }
+  return { one: spied, seen: reads }
 }
 
-function opened() {
+function openStore() {
   let listener: (state: LabState) => void = () => {}
   const channel = {
     state: () => new Promise(() => {}),
@@ -44,36 +44,36 @@ function opened() {
 }
 
 it('compares an unchanged machine only once across states', () => {
-  const { store, tell } = opened()
-  const { one, seen } = watched('worker-1')
-  tell(lab([machine('worker-1', { ip: '10.0.0.1' }), machine('worker-2')]))
-  const [known] = store.get()!.machines
-  tell(lab([one, machine('worker-2')], 1))
-  expect(store.get()?.machines[0]).toBe(known)
-  const { times } = seen
+  const { store, tell: publish } = openStore()
+  const { one, seen: reads } = spiedMachine('worker-1')
+  publish(lab([machine('worker-1', { ip: '10.0.0.1' }), machine('worker-2')]))
+  const [first] = store.get()!.machines
+  publish(lab([one, machine('worker-2')], 1))
+  expect(store.get()?.machines[0]).toBe(first)
+  const { times } = reads
   expect(times).toBeGreaterThan(0)
   for (let time = 2; time < 9; time += 1) {
-    tell(lab([one, machine('worker-2', { since: time })], time))
+    publish(lab([one, machine('worker-2', { since: time })], time))
   }
-  expect(store.get()?.machines[0]).toBe(known)
+  expect(store.get()?.machines[0]).toBe(first)
   expect(store.get()?.machines[1]?.since).toBe(8)
-  expect(seen.times).toBe(times)
+  expect(reads.times).toBe(times)
   store.close()
 })
 
 it('throttles states that are slow to render', async () => {
-  const { store, tell } = opened()
-  let shown = 0
+  const { store, tell: publish } = openStore()
+  let renderCount = 0
   store.subscribe(() => {
-    shown += 1
+    renderCount += 1
     const end = performance.now() + 30
     while (performance.now() < end);
   })
-  tell(lab([], 1))
-  tell(lab([], 2))
-  tell(lab([], 3))
-  expect([shown, store.get()?.time]).toEqual([1, 1])
+  publish(lab([], 1))
+  publish(lab([], 2))
+  publish(lab([], 3))
+  expect([renderCount, store.get()?.time]).toEqual([1, 1])
   await expect.poll(() => store.get()?.time).toBe(3)
-  expect(shown).toBe(2)
+  expect(renderCount).toBe(2)
   store.close()
 })

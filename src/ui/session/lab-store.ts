@@ -1,7 +1,7 @@
 import type { LabChannel } from '../../lab/lab'
 import type { LabState, MachineState } from '../../lab/state'
 import type { Source } from './derive'
-import { isInteracting, untilNextLook } from './refresh-rate'
+import { isInteracting, nextRefreshDelay } from './refresh-rate'
 import { shareStructure } from './share'
 
 /**
@@ -22,9 +22,9 @@ export function isUp(state: LabState | undefined): boolean {
  * A state with thousands of machines is slow to publish. An update that takes longer than this
  * delays the next by `COOLDOWN_FACTOR` times its duration, up to a second.
  */
-const LONG_MS = 16
-const REST_TIMES = 3
-const REST_MAX_MS = 1000
+const SLOW_UPDATE_MS = 16
+const COOLDOWN_FACTOR = 3
+const COOLDOWN_MAX_MS = 1000
 
 /**
  * Subscribes to the lab's state. A crash of the engine is not reported here, but by its
@@ -38,42 +38,45 @@ export function openLabStore(lab: LabChannel): LabStore {
    * The machines of the previous state, as received. A machine with the same identity needs no
    * second comparison.
    */
-  let came: readonly MachineState[] = []
-  const take = (next: LabState) => {
+  let lastReceived: readonly MachineState[] = []
+  const publish = (next: LabState) => {
     const before = state?.machines ?? []
-    const isSame = next.machines === came
+    const isSame = next.machines === lastReceived
     const machines = isSame
       ? before
-      : next.machines.map((machine, at) => (machine === came[at] ? before[at]! : machine))
-    came = next.machines
+      : next.machines.map((machine, at) => (machine === lastReceived[at] ? before[at]! : machine))
+    lastReceived = next.machines
     const shared = shareStructure(state, { ...next, machines })
     if (shared === state) return
     state = shared
     version += 1
     for (const listener of [...listeners]) listener()
   }
-  let held: LabState | undefined
+  let pending: LabState | undefined
   let timer: ReturnType<typeof setTimeout> | undefined
-  let restsUntil = 0
-  const show = () => {
+  let cooldownUntil = 0
+  const flush = () => {
     clearTimeout(timer)
     timer = undefined
-    const next = held
-    held = undefined
+    const next = pending
+    pending = undefined
     if (!next) return
-    const began = performance.now()
-    take(next)
-    const spent = performance.now() - began
-    restsUntil = spent > LONG_MS ? began + spent + Math.min(REST_MAX_MS, REST_TIMES * spent) : 0
+    const startedMs = performance.now()
+    publish(next)
+    const spent = performance.now() - startedMs
+    cooldownUntil =
+      spent > SLOW_UPDATE_MS
+        ? startedMs + spent + Math.min(COOLDOWN_MAX_MS, COOLDOWN_FACTOR * spent)
+        : 0
   }
   const unsubscribe = lab.subscribe((next) => {
-    held = next
-    const wait = isInteracting() ? untilNextLook() : restsUntil - performance.now()
-    if (wait <= 0) show()
-    else timer ??= setTimeout(show, wait)
+    pending = next
+    const wait = isInteracting() ? nextRefreshDelay() : cooldownUntil - performance.now()
+    if (wait <= 0) flush()
+    else timer ??= setTimeout(flush, wait)
   })
   const onFirst = (first: LabState) => {
-    if (!state) take(first)
+    if (!state) publish(first)
   }
   lab.state().then(onFirst, () => undefined)
   return {

@@ -75,16 +75,16 @@ interface Reference {
  * The API path of a referenced object. The resource name is derived from the kind, by the rule that
  * all built-in kinds follow. A reference without a namespace is treated as cluster-scoped.
  */
-export function pathOfReference({ apiVersion = 'v1', kind = '', ...where }: Reference): string {
+export function pathOfReference({ apiVersion = 'v1', kind = '', ...location }: Reference): string {
   const slash = apiVersion.indexOf('/')
   const ref: ResourceRef = {
     group: slash < 0 ? '' : apiVersion.slice(0, slash),
     version: apiVersion.slice(slash + 1),
     resource: pluralOf(kind),
     kind,
-    namespaced: where.namespace !== undefined && where.namespace !== '',
+    namespaced: location.namespace !== undefined && location.namespace !== '',
   }
-  return resourcePath(ref, where)
+  return resourcePath(ref, location)
 }
 
 /** An object's API path: `/apis/apps/v1/namespaces/default/deployments/web`. */

@@ -15,13 +15,13 @@ const pod = (name: string, resourceVersion: string, uid = name): Pod => ({
 })
 
 /** A fake transport whose list responses and watch events the test supplies. */
-class Stub implements Transport {
+class FakeTransport implements Transport {
   readonly lists: ApiResponse[] = []
-  readonly asked: ApiRequest[] = []
+  readonly requests: ApiRequest[] = []
   readonly watches: { readonly request: ApiRequest; readonly sink: WatchSink<Pod> }[] = []
 
   async send<T>(request: ApiRequest): Promise<ApiResponse<T>> {
-    this.asked.push(request)
+    this.requests.push(request)
     return this.lists.shift() as ApiResponse<T>
   }
 
@@ -35,12 +35,15 @@ class Stub implements Transport {
   }
 }
 
-function listOf(version: string, items: readonly Pod[], more = ''): ApiResponse {
-  return { status: 200, body: { metadata: { resourceVersion: version, continue: more }, items } }
+function listOf(version: string, items: readonly Pod[], continueToken = ''): ApiResponse {
+  return {
+    status: 200,
+    body: { metadata: { resourceVersion: version, continue: continueToken }, items },
+  }
 }
 
 async function start(lists: readonly ApiResponse[]) {
-  const transport = new Stub()
+  const transport = new FakeTransport()
   transport.lists.push(...lists)
   const table = new ObjectTable<Pod>(() => {})
   const timers: { action: () => void; wait: number }[] = []
@@ -50,7 +53,7 @@ async function start(lists: readonly ApiResponse[]) {
     resource: PODS,
     sink: table,
     onHealth: (h) => health.push(h),
-    later: (action, wait) => {
+    schedule: (action, wait) => {
       timers.push({ action, wait })
       return () => {}
     },
@@ -72,7 +75,7 @@ describe('reflect', () => {
       listOf('7', [pod('b', '2')]),
     ])
     expect(names()).toEqual(['a', 'b'])
-    expect(transport.asked[1]!.query).toMatchObject({ continue: 'next' })
+    expect(transport.requests[1]!.query).toMatchObject({ continue: 'next' })
     expect(transport.watches[0]!.request.query).toMatchObject({
       watch: 'true',
       resourceVersion: '7',
@@ -134,7 +137,7 @@ describe('reflect', () => {
     const { transport, timers } = await start([listOf('7', [])])
     transport.watches[0]!.sink.onClose({ status: 410, body: {} })
     await settle()
-    expect([transport.asked.length, timers.length]).toEqual([1, 1])
+    expect([transport.requests.length, timers.length]).toEqual([1, 1])
   })
 
   it('resumes the watch after an ERROR event other than 410', async () => {
@@ -168,14 +171,14 @@ describe('ObjectTable', () => {
     const table = new ObjectTable<Pod>(() => {
       pending += 1
     })
-    const told: string[] = []
-    table.subscribeKey('default/a', () => told.push('a'))
-    table.subscribeKey('default/b', () => told.push('b'))
+    const notified: string[] = []
+    table.subscribeKey('default/a', () => notified.push('a'))
+    table.subscribeKey('default/b', () => notified.push('b'))
     table.put(pod('a', '1'))
     table.put(pod('c', '1'))
     expect([pending, table.get('default/a')]).toEqual([1, undefined])
-    for (const tell of table.flush()) tell()
-    expect(told).toEqual(['a'])
+    for (const notify of table.flush()) notify()
+    expect(notified).toEqual(['a'])
     const before = table.all()
     table.put(pod('a', '1'))
     expect(table.flush()).toEqual([])
@@ -193,20 +196,20 @@ describe('ObjectTable', () => {
 
   it('reports the old and new state of changed objects only', () => {
     const table = new ObjectTable<Pod>(() => {})
-    const told: (readonly (string | undefined)[])[] = []
+    const notified: (readonly (string | undefined)[])[] = []
     table.put(pod('a', '1'))
     table.put(pod('b', '1'))
     table.flush()
     table.subscribeChanges((changes) => {
       for (const { key, before, now } of changes) {
-        told.push([key, before?.metadata.resourceVersion, now?.metadata.resourceVersion])
+        notified.push([key, before?.metadata.resourceVersion, now?.metadata.resourceVersion])
       }
     })
     table.put(pod('a', '1'))
     table.put(pod('b', '2'))
     table.remove(pod('a', '3'))
     table.flush()
-    expect(told).toEqual([
+    expect(notified).toEqual([
       ['default/a', '1', undefined],
       ['default/b', '1', '2'],
     ])

@@ -37,7 +37,7 @@ export interface ReflectorOptions<T extends KubeObject> {
   readonly sink: ReflectorSink<T>
   readonly onHealth?: (health: ReflectorHealth) => void
   /** Calls `action` after a delay in milliseconds. Returns the function that cancels it. */
-  readonly later: (action: () => void, milliseconds: number) => () => void
+  readonly schedule: (action: () => void, milliseconds: number) => () => void
 }
 
 interface ObjectList<T> {
@@ -58,8 +58,8 @@ const BACK_OFF_FIRST_LIST_MAX_MS = 300
  * The initial back-off after a 404. The kind may still be registered as the cluster starts, or be
  * installed later.
  */
-const UNKNOWN_FIRST_MS = 1000
-const UNKNOWN_MAX_MS = 10_000
+const NOT_FOUND_BACK_OFF_FIRST_MS = 1000
+const NOT_FOUND_BACK_OFF_MAX_MS = 10_000
 
 /**
  * Keeps a sink in sync with an API collection: a list, then a watch from its resourceVersion. Each
@@ -77,12 +77,12 @@ class Reflector<T extends KubeObject> {
   readonly #options: ReflectorOptions<T>
   #closed = false
   #failures = 0
-  #version = ''
+  #resourceVersion = ''
   /**
    * Whether the watch has delivered an event since the last list. If it expires before one, the
    * relist backs off.
    */
-  #followed = false
+  #hasReceivedEvent = false
   #watch: WatchHandle | undefined
   #cancel: (() => void) | undefined
 
@@ -91,7 +91,7 @@ class Reflector<T extends KubeObject> {
   }
 
   start(): void {
-    this.#health({ state: 'connecting' })
+    this.#reportHealth({ state: 'connecting' })
     void this.#list()
   }
 
@@ -106,7 +106,7 @@ class Reflector<T extends KubeObject> {
     return resourcePath(resource, { namespace: only?.namespace })
   }
 
-  get #fields(): { readonly [name: string]: string } {
+  get #selectorQuery(): { readonly [name: string]: string } {
     const { only } = this.#options
     return only ? { fieldSelector: `metadata.name=${only.name}` } : {}
   }
@@ -116,43 +116,46 @@ class Reflector<T extends KubeObject> {
     const keys = new Set<string>()
     let continueToken = ''
     do {
-      const query: { [name: string]: string } = { limit: String(PAGE_OBJECTS_MAX), ...this.#fields }
+      const query: { [name: string]: string } = {
+        limit: String(PAGE_OBJECTS_MAX),
+        ...this.#selectorQuery,
+      }
       if (continueToken !== '') query.continue = continueToken
-      const answer = await transport.send<ObjectList<T>>({
+      const response = await transport.send<ObjectList<T>>({
         method: 'GET',
         path: this.#path,
         query,
       })
       if (this.#closed) return
-      if (answer.status !== 200) return this.#fail(answer, () => void this.#list())
-      const list = answer.body as ObjectList<T>
+      if (response.status !== 200) return this.#backOff(response, () => void this.#list())
+      const list = response.body as ObjectList<T>
       for (const item of list.items ?? []) {
-        const object = this.#named(item)
+        const object = this.#withTypeMeta(item)
         keys.add(keyOf(object))
         sink.put(object)
       }
-      this.#version = list.metadata.resourceVersion ?? ''
+      this.#resourceVersion = list.metadata.resourceVersion ?? ''
       continueToken = list.metadata.continue ?? ''
     } while (continueToken !== '')
     sink.retain(keys)
-    this.#followed = false
-    this.#open()
+    this.#hasReceivedEvent = false
+    this.#startWatch()
   }
 
   /** Adds `apiVersion` and `kind`, which list items lack and readers of the sink need. */
-  #named(item: T): T {
+  #withTypeMeta(item: T): T {
     if (item.kind) return item
     const { resource } = this.#options
     return { ...item, apiVersion: apiVersionOf(resource), kind: resource.kind }
   }
 
-  #open(): void {
+  #startWatch(): void {
     const { transport } = this.#options
     const query = {
-      ...this.#fields,
+      ...this.#selectorQuery,
       watch: 'true',
       allowWatchBookmarks: 'true',
-      resourceVersion: this.#version,
+      resourceVersion: this.#resourceVersion,
     }
     let expired = false
     this.#watch = transport.watch<T>(
@@ -160,46 +163,49 @@ class Reflector<T extends KubeObject> {
       {
         onOpen: () => {
           this.#failures = 0
-          this.#health({ state: 'live' })
+          this.#reportHealth({ state: 'live' })
         },
         onEvent: (event) => {
           if (this.#closed) return
           if (event.type === 'ERROR') expired = isExpired(event.object)
-          else this.#take(event)
+          else this.#handleEvent(event)
         },
         onClose: (end) => {
           if (this.#closed) return
-          const gone = expired || end.status === 410
-          if (!gone) this.#fail(end, () => this.#open())
-          else if (this.#followed) void this.#list()
-          else this.#fail(end, () => void this.#list())
+          const needsRelist = expired || end.status === 410
+          if (!needsRelist) this.#backOff(end, () => this.#startWatch())
+          else if (this.#hasReceivedEvent) void this.#list()
+          else this.#backOff(end, () => void this.#list())
         },
       },
     )
   }
 
-  #take(event: WatchEvent<T>): void {
+  #handleEvent(event: WatchEvent<T>): void {
     const { sink } = this.#options
     const object = event.object
-    this.#version = object.metadata.resourceVersion ?? this.#version
-    this.#followed = true
+    this.#resourceVersion = object.metadata.resourceVersion ?? this.#resourceVersion
+    this.#hasReceivedEvent = true
     if (event.type === 'DELETED') sink.remove(object)
-    else if (event.type !== 'BOOKMARK') sink.put(this.#named(object))
+    else if (event.type !== 'BOOKMARK') sink.put(this.#withTypeMeta(object))
   }
 
-  #fail(end: ApiResponse, again: () => void): void {
-    const ended = end.status === 200
+  #backOff(end: ApiResponse, retry: () => void): void {
+    const isCleanClose = end.status === 200
     const message = (end.body as Status | undefined)?.message ?? 'the connection was closed'
-    if (!ended) this.#health({ state: 'lost', code: end.status, message })
-    const isUnknown = end.status === 404
-    const first = isUnknown ? UNKNOWN_FIRST_MS : BACK_OFF_FIRST_MS
-    const longest = this.#version === '' ? BACK_OFF_FIRST_LIST_MAX_MS : BACK_OFF_MAX_MS
-    const wait = Math.min(isUnknown ? UNKNOWN_MAX_MS : longest, first * 2 ** this.#failures)
-    this.#failures += ended ? 0 : 1
-    this.#cancel = this.#options.later(again, wait)
+    if (!isCleanClose) this.#reportHealth({ state: 'lost', code: end.status, message })
+    const isNotFound = end.status === 404
+    const first = isNotFound ? NOT_FOUND_BACK_OFF_FIRST_MS : BACK_OFF_FIRST_MS
+    const longest = this.#resourceVersion === '' ? BACK_OFF_FIRST_LIST_MAX_MS : BACK_OFF_MAX_MS
+    const wait = Math.min(
+      isNotFound ? NOT_FOUND_BACK_OFF_MAX_MS : longest,
+      first * 2 ** this.#failures,
+    )
+    this.#failures += isCleanClose ? 0 : 1
+    this.#cancel = this.#options.schedule(retry, wait)
   }
 
-  #health(health: ReflectorHealth): void {
+  #reportHealth(health: ReflectorHealth): void {
     this.#options.onHealth?.(health)
   }
 }

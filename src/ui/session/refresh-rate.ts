@@ -1,17 +1,17 @@
 // Throttles how often new cluster data is rendered.
 
-const REST_MS = 100
+const REFRESH_INTERVAL_MS = 100
 /** The minimum delay of a refresh, so that changes that arrive together are rendered together. */
-const TOGETHER_MS = 16
-const HANDS_MS = 500
+const COALESCE_MS = 16
+const INTERACTING_INTERVAL_MS = 500
 
-let moving = false
+let interacting = false
 const listeners = new Set<() => void>()
 
 /** Records whether the user is dragging or zooming. New data is rendered less often meanwhile. */
-export function setInteracting(now: boolean): void {
-  if (moving === now) return
-  moving = now
+export function setInteracting(value: boolean): void {
+  if (interacting === value) return
+  interacting = value
   for (const listener of listeners) listener()
 }
 
@@ -22,7 +22,7 @@ export function subscribeInteracting(listener: () => void): () => void {
 }
 
 export function isInteracting(): boolean {
-  return moving
+  return interacting
 }
 
 /**
@@ -30,7 +30,9 @@ export function isInteracting(): boolean {
  * the previous refresh. While the user drags or zooms, all sources refresh together twice a second,
  * to avoid dropped frames.
  */
-export function untilNextLook(latest = Number.NEGATIVE_INFINITY): number {
+export function nextRefreshDelay(lastRefreshMs = Number.NEGATIVE_INFINITY): number {
   const now = performance.now()
-  return moving ? HANDS_MS - (now % HANDS_MS) : Math.max(TOGETHER_MS, latest + REST_MS - now)
+  return interacting
+    ? INTERACTING_INTERVAL_MS - (now % INTERACTING_INTERVAL_MS)
+    : Math.max(COALESCE_MS, lastRefreshMs + REFRESH_INTERVAL_MS - now)
 }

@@ -35,8 +35,8 @@ export function emptyTables(): Tables {
  * A session for tests: an empty cluster store, and a lab state that `change` updates. `overrides`
  * supplies any other members.
  */
-export function sessionFixture(first: LabState, parts: object = {}) {
-  let state = first
+export function sessionFixture(initial: LabState, overrides: object = {}) {
+  let state = initial
   let version = 0
   const listeners = new Set<() => void>()
   const lab = {
@@ -55,6 +55,6 @@ export function sessionFixture(first: LabState, parts: object = {}) {
     for (const listener of [...listeners]) listener()
   }
   const ended = new AbortController().signal
-  const session = { cluster: emptyTables(), lab, ended, ...parts } as unknown as Session
+  const session = { cluster: emptyTables(), lab, ended, ...overrides } as unknown as Session
   return { session, change }
 }

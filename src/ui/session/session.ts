@@ -3,7 +3,7 @@ import type { EngineClient } from '../../hosts/engine/client'
 import type { ClusterSpec } from '../../lab/spec'
 import { type ApiProbe, openApiProbe } from './api-probe'
 import { type ClusterStore, openClusterStore } from './cluster-store'
-import { firstLook } from './first-look'
+import { waitForBoot } from './first-look'
 import { type LabStore, openLabStore } from './lab-store'
 
 /** The page's connection to one running cluster: its engine and the stores that track it. */
@@ -23,16 +23,16 @@ export interface Session {
   close(): void
 }
 
-let sessions = 0
+let lastSessionId = 0
 
 export function openSession(engine: EngineClient, spec: ClusterSpec, hasPast = false): Session {
   const lab = openLabStore(engine.lab)
-  const cluster = openClusterStore(engine.transport, firstLook(lab))
+  const cluster = openClusterStore(engine.transport, waitForBoot(lab))
   const api = openApiProbe(engine.transport, lab)
   const end = new AbortController()
-  sessions += 1
+  lastSessionId += 1
   return {
-    id: sessions,
+    id: lastSessionId,
     spec,
     hasPast,
     engine,

@@ -9,13 +9,13 @@ export function shareStructure<T>(previous: unknown, next: T): T {
   if (Array.isArray(next)) {
     if (!Array.isArray(previous)) return next
     let same = previous.length === next.length
-    let known: Set<unknown> | undefined
+    let previousItems: Set<unknown> | undefined
     const shared = next.map((item, index) => {
       if (Object.is(previous[index], item)) return item
       // Keep the identity of an item that only moved. Comparing it with the old item at this index
       // would copy it.
-      known ??= new Set(previous)
-      if (typeof item === 'object' && known.has(item)) {
+      previousItems ??= new Set(previous)
+      if (typeof item === 'object' && previousItems.has(item)) {
         same = false
         return item
       }

@@ -6,8 +6,8 @@ import { parseQuantity, quantityMilliValue } from '../../api/machinery/quantity'
  */
 interface Limit {
   readonly label: string
-  readonly leastMilli: number
-  readonly least: string
+  readonly minMilli: number
+  readonly minText: string
 }
 
 export type QuantityField = 'workerCpu' | 'workerMemory' | 'masterCpu' | 'masterMemory'
@@ -18,32 +18,32 @@ const MIB = 1024 ** 2 * 1000
  * pods need some memory.
  */
 const LIMITS: { readonly [field in QuantityField]: Limit } = {
-  workerCpu: { label: 'CPU per worker', leastMilli: 100, least: '100m' },
-  workerMemory: { label: 'memory per worker', leastMilli: 128 * MIB, least: '128Mi' },
-  masterCpu: { label: 'CPU per master', leastMilli: 1000, least: '1' },
-  masterMemory: { label: 'memory per master', leastMilli: 512 * MIB, least: '512Mi' },
+  workerCpu: { label: 'CPU per worker', minMilli: 100, minText: '100m' },
+  workerMemory: { label: 'memory per worker', minMilli: 128 * MIB, minText: '128Mi' },
+  masterCpu: { label: 'CPU per master', minMilli: 1000, minText: '1' },
+  masterMemory: { label: 'memory per master', minMilli: 512 * MIB, minText: '512Mi' },
 }
 
 /**
  * Validates a machine's CPU or memory. Returns the error message, or undefined if the quantity is
  * valid.
  */
-export function quantityFault(field: QuantityField, text: string): string | undefined {
-  const { label, leastMilli, least } = LIMITS[field]
-  const read = parseQuantity(text)
-  if (!read.ok) return `"${text}" isn't a quantity. Use a value like 4, 500m or 8Gi.`
-  if (quantityMilliValue(read.quantity) < leastMilli)
-    return `The ${label} must be at least ${least}.`
+export function validateSpecQuantity(field: QuantityField, text: string): string | undefined {
+  const { label, minMilli, minText } = LIMITS[field]
+  const parsed = parseQuantity(text)
+  if (!parsed.ok) return `"${text}" isn't a quantity. Use a value like 4, 500m or 8Gi.`
+  if (quantityMilliValue(parsed.quantity) < minMilli)
+    return `The ${label} must be at least ${minText}.`
   return undefined
 }
 
-const LABEL = /^[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/
+const LABEL_VALUE = /^[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/
 const ZONES_MAX = 12
 
 /** Validates zone names. Returns the error message, or undefined if they are valid. */
-export function zonesFault(zones: readonly string[]): string | undefined {
-  const bad = zones.find((zone) => !LABEL.test(zone))
-  if (bad !== undefined)
-    return `"${bad}" isn't a valid zone name. Use up to 63 letters, digits, "-", "_" or ".".`
+export function validateZoneNames(zones: readonly string[]): string | undefined {
+  const invalid = zones.find((zone) => !LABEL_VALUE.test(zone))
+  if (invalid !== undefined)
+    return `"${invalid}" isn't a valid zone name. Use up to 63 letters, digits, "-", "_" or ".".`
   return zones.length > ZONES_MAX ? `Use at most ${ZONES_MAX} zones.` : undefined
 }

@@ -31,7 +31,7 @@ export const stageCommands: StageCommands = {
  * Registers the mounted stage as the target of `stageCommands`. Returns the function that
  * unregisters it.
  */
-export function lendCommands(commands: StageCommands): () => void {
+export function registerStageCommands(commands: StageCommands): () => void {
   mounted = commands
   return () => {
     if (mounted === commands) mounted = undefined

@@ -20,9 +20,9 @@ export interface Change<T> {
 type ChangeListener<T> = (changes: readonly Change<T>[]) => void
 
 /** A flush with more changes than this re-sorts all keys instead of inserting each one. */
-const MANY = 100
+const RESORT_THRESHOLD = 100
 /** The number of recent flushes whose changed keys `changedSince` can return. */
-const REMEMBERED = 16
+const CHANGE_HISTORY_MAX = 16
 
 /**
  * The objects of one kind by `namespace/name`, like client-go's `cache.Store`. Changes are buffered
@@ -32,7 +32,7 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
   #objects = new Map<string, T>()
   readonly #pending = new Map<string, T | undefined>()
   /** The final states of the objects deleted since the last flush. */
-  readonly #gone = new Map<string, T>()
+  readonly #deleted = new Map<string, T>()
   readonly #keyListeners = new Map<string, Set<Listener>>()
   readonly #listeners = new Set<Listener>()
   readonly #changeListeners = new Set<ChangeListener<T>>()
@@ -42,7 +42,7 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
   #all: readonly T[] | undefined
   #version = 0
   /** The keys that each recent flush changed, oldest flush first. */
-  readonly #changed: (readonly string[])[] = []
+  readonly #changeHistory: (readonly string[])[] = []
   #hasList = false
   #isListed = false
 
@@ -78,17 +78,17 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
    */
   changedSince(version: number): ReadonlySet<string> | undefined {
     const flushes = this.#version - version
-    if (flushes > this.#changed.length) return undefined
-    return new Set(flushes > 0 ? this.#changed.slice(-flushes).flat() : [])
+    if (flushes > this.#changeHistory.length) return undefined
+    return new Set(flushes > 0 ? this.#changeHistory.slice(-flushes).flat() : [])
   }
 
   put(object: T): void {
-    this.#stage(keyOf(object), object)
+    this.#buffer(keyOf(object), object)
   }
 
   remove(object: T): void {
-    this.#gone.set(keyOf(object), object)
-    this.#stage(keyOf(object), undefined)
+    this.#deleted.set(keyOf(object), object)
+    this.#buffer(keyOf(object), undefined)
   }
 
   /** Ends a full list: removes every object whose key is not in `keys`. */
@@ -96,7 +96,7 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
     this.#hasList = true
     this.#onPending()
     for (const key of this.#pending.keys()) if (!keys.has(key)) this.#pending.set(key, undefined)
-    for (const key of this.#objects.keys()) if (!keys.has(key)) this.#stage(key, undefined)
+    for (const key of this.#objects.keys()) if (!keys.has(key)) this.#buffer(key, undefined)
   }
 
   subscribe(listener: Listener): () => void {
@@ -130,35 +130,35 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
   flush(): Listener[] {
     this.#isListed = this.#hasList
     if (this.#pending.size === 0) return []
-    const due = new Set<Listener>()
+    const toNotify = new Set<Listener>()
     const changes: Change<T>[] = []
-    if (this.#pending.size > MANY) this.#keys = undefined
+    if (this.#pending.size > RESORT_THRESHOLD) this.#keys = undefined
     for (const [key, object] of this.#pending) {
       const before = this.#objects.get(key)
       if (object === before || sameVersion(before, object)) continue
       if (object) this.#objects.set(key, object)
       else this.#objects.delete(key)
-      if (!before !== !object) this.#reorder(key, object !== undefined)
-      for (const listener of this.#keyListeners.get(key) ?? []) due.add(listener)
-      changes.push({ key, before, now: object, last: this.#lastOf(key, before) })
+      if (!before !== !object) this.#updateSortedKeys(key, object !== undefined)
+      for (const listener of this.#keyListeners.get(key) ?? []) toNotify.add(listener)
+      changes.push({ key, before, now: object, last: this.#finalStateOf(key, before) })
     }
     this.#pending.clear()
-    this.#gone.clear()
+    this.#deleted.clear()
     if (changes.length === 0) return []
     this.#all = undefined
     this.#version += 1
-    this.#changed.push(changes.map(({ key }) => key))
-    if (this.#changed.length > REMEMBERED) this.#changed.shift()
+    this.#changeHistory.push(changes.map(({ key }) => key))
+    if (this.#changeHistory.length > CHANGE_HISTORY_MAX) this.#changeHistory.shift()
     for (const listener of [...this.#changeListeners]) listener(changes)
-    return [...due, ...this.#listeners]
+    return [...toNotify, ...this.#listeners]
   }
 
-  #lastOf(key: string, before: T | undefined): T | undefined {
-    const gone = this.#gone.get(key)
-    return gone?.metadata.uid === before?.metadata.uid ? gone : undefined
+  #finalStateOf(key: string, before: T | undefined): T | undefined {
+    const deleted = this.#deleted.get(key)
+    return deleted?.metadata.uid === before?.metadata.uid ? deleted : undefined
   }
 
-  #reorder(key: string, added: boolean): void {
+  #updateSortedKeys(key: string, added: boolean): void {
     const keys = this.#keys
     if (!keys) return
     let low = 0
@@ -171,7 +171,7 @@ export class ObjectTable<T extends KubeObject = KubeObject> {
     keys.splice(low, added ? 0 : 1, ...(added ? [key] : []))
   }
 
-  #stage(key: string, object: T | undefined): void {
+  #buffer(key: string, object: T | undefined): void {
     const first = this.#pending.size === 0
     this.#pending.set(key, object)
     if (first) this.#onPending()

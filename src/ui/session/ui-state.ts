@@ -1,7 +1,7 @@
 import { sessionStore } from '../base/stores'
 
 /** A menu item for a subject that did not fit on the stage. */
-export interface Choice {
+export interface MenuChoice {
   readonly subject: Subject
   readonly label: string
 }
@@ -24,7 +24,7 @@ export interface OpenMenu {
    * The subject whose actions the menu lists. If undefined, the menu lists `choices` to inspect.
    */
   readonly subject?: Subject
-  readonly choices?: readonly Choice[]
+  readonly choices?: readonly MenuChoice[]
   /** The menu's position in the viewport, in CSS pixels. */
   readonly x: number
   readonly y: number
@@ -53,15 +53,15 @@ export interface UiState {
   notify(text: string, tone?: Notice['tone']): void
 }
 
-let notices = 0
+let lastNoticeId = 0
 
 export const useUi = sessionStore<UiState>((set) => ({
   select: (selection) => set({ selection }),
   openMenu: (menu) => set({ menu }),
   openDialog: (dialog) => set({ dialog }),
   notify: (text, tone = 'plain') => {
-    notices += 1
-    const notice = { id: notices, tone, text, atMs: performance.now() }
+    lastNoticeId += 1
+    const notice = { id: lastNoticeId, tone, text, atMs: performance.now() }
     set({ notice })
   },
 }))

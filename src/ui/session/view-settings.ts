@@ -3,7 +3,7 @@ import { savedStore } from '../base/stores'
 import { small } from '../base/window-width'
 
 /** The view settings, with their defaults. */
-const SETTINGS = {
+const DEFAULTS = {
   showSystem: false,
   editorOpen: true,
   feedOpen: false,
@@ -15,7 +15,7 @@ const SETTINGS = {
   announces: true,
 }
 
-type Settings = Readonly<typeof SETTINGS>
+type Settings = Readonly<typeof DEFAULTS>
 
 interface ViewSettings extends Settings {
   set(changes: Partial<Settings>): void
@@ -24,13 +24,13 @@ interface ViewSettings extends Settings {
 }
 
 /** The `localStorage` names of settings whose field has a different name. */
-const KEPT_AS: { readonly [name: string]: string } = { tablesOpen: 'twinOpen' }
-const keptAs = (name: string) => KEPT_AS[name] ?? name
-const names = Object.keys(SETTINGS) as (keyof Settings)[]
+const STORED_NAMES: { readonly [name: string]: string } = { tablesOpen: 'twinOpen' }
+const storedName = (name: string) => STORED_NAMES[name] ?? name
+const names = Object.keys(DEFAULTS) as (keyof Settings)[]
 
-function keptSettings(): Settings {
-  const kept = names.map((name) => [name, readSetting(keptAs(name), SETTINGS[name])])
-  const settings = Object.fromEntries(kept) as Settings
+function loadSettings(): Settings {
+  const entries = names.map((name) => [name, readSetting(storedName(name), DEFAULTS[name])])
+  const settings = Object.fromEntries(entries) as Settings
   return { ...settings, editorOpen: settings.editorOpen && !small.matches() }
 }
 
@@ -38,13 +38,13 @@ function keptSettings(): Settings {
  * The settings to save. `editorOpen` is left out in a small window, where the editor covers the
  * stage.
  */
-function toKeep(state: Settings): { readonly [setting: string]: unknown } {
-  const kept = names.filter((name) => name !== 'editorOpen' || !small.matches())
-  return Object.fromEntries(kept.map((name) => [keptAs(name), state[name]]))
+function settingsToSave(state: Settings): { readonly [setting: string]: unknown } {
+  const savedNames = names.filter((name) => name !== 'editorOpen' || !small.matches())
+  return Object.fromEntries(savedNames.map((name) => [storedName(name), state[name]]))
 }
 
-export const useView = savedStore<ViewSettings>(toKeep, (set) => ({
-  ...keptSettings(),
+export const useView = savedStore<ViewSettings>(settingsToSave, (set) => ({
+  ...loadSettings(),
   set: (changes) => set(changes),
-  reset: () => set(SETTINGS),
+  reset: () => set(DEFAULTS),
 }))

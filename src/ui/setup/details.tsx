@@ -15,7 +15,7 @@ import {
 } from '../../lab/spec'
 import { NumberInput, RadioButtons, TextField } from '../base/fields'
 import { workerRuntimes } from '../kinds/machine/runtimes'
-import { type QuantityField, quantityFault } from '../session/spec-faults'
+import { type QuantityField, validateSpecQuantity } from '../session/spec-faults'
 import type { Form } from './draft'
 import { latencyMaxMicros } from './explain'
 import { Toggle } from './toggle'
@@ -260,7 +260,7 @@ function Quantity({ form: { draft, change }, field, label, hint }: QuantityProps
       label={label}
       hint={hint}
       value={draft[field]}
-      fault={quantityFault(field, draft[field])}
+      fault={validateSpecQuantity(field, draft[field])}
       onChange={(value) => change({ [field]: value })}
     />
   )

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { nodeGroupText, parseNodeGroups } from '../../lab/node-groups'
 import { presets, specOf } from '../../lab/presets'
 import type { ClusterSpec } from '../../lab/spec'
-import { type QuantityField, quantityFault, zonesFault } from '../session/spec-faults'
+import { type QuantityField, validateSpecQuantity, validateZoneNames } from '../session/spec-faults'
 import { zonesOf } from './explain'
 import { useSetup } from './setup-state'
 
@@ -45,8 +45,8 @@ export function useDraft(present: ClusterSpec): Form {
   const groups = parseNodeGroups(typed.groups)
   const isWrong = typeof groups === 'string'
   const draft = { ...spec, zones, nodeGroups: isWrong ? [] : groups }
-  const faults = { zones: zonesFault(zones), groups: isWrong ? groups : undefined }
-  const hasBadQuantity = quantities.some((field) => quantityFault(field, draft[field]))
+  const faults = { zones: validateZoneNames(zones), groups: isWrong ? groups : undefined }
+  const hasBadQuantity = quantities.some((field) => validateSpecQuantity(field, draft[field]))
   const begin = (next: ClusterSpec) => {
     setSpec(next)
     setTyped(typedOf(next))

@@ -5,7 +5,7 @@ import { splitKey } from '../../api/object'
 import { copyText } from '../base/clipboard'
 import { IconButton } from '../base/icon-button'
 import { type ShellTab, useShell } from '../commands/shell-state'
-import { useDoor } from '../session/door'
+import { useKubectlBridge } from '../session/door'
 import { useSession } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { HeightSeparator } from './height-separator'
@@ -79,7 +79,7 @@ function Tab({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent: b
 
 /** The user's own terminal can be let in where the page was served on this computer. */
 function OwnKubectl() {
-  const line = useDoor((state) => state.line)
+  const line = useKubectlBridge((state) => state.line)
   const notify = useUi((state) => state.notify)
   if (!line) return null
   const copy = async () => {

@@ -3,7 +3,7 @@ import { pageStore } from '../../base/stores'
 import { isRunLink } from '../../runs/link'
 import { beginningFrom } from '../../runs/run-files'
 import { useArrangement } from '../../session/arrangement-state'
-import type { Beginning } from '../../session/runs/own-run'
+import type { RunStart } from '../../session/runs/own-run'
 import { linkedRun } from '../share/run-link'
 
 /** The note below an embedded stage: the note of its link, or an error if the link is invalid. */
@@ -13,7 +13,7 @@ export const useEmbedded = pageStore<{ readonly note: string }>(() => ({ note: '
  * The run that an embedded page starts with: the one in its link, without confirmation, or else a
  * new cluster.
  */
-export async function embeddedRun(): Promise<Beginning> {
+export async function embeddedRun(): Promise<RunStart> {
   const { hash } = location
   addEventListener('hashchange', () => location.reload())
   const anew = { spec: defaultSpec, id: undefined }

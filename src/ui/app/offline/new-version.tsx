@@ -1,7 +1,7 @@
 import { RefreshCw, X } from 'lucide-react'
 import { IconButton } from '../../base/icon-button'
 import { usePresenter } from '../../base/presenter-mode'
-import { useKeeping } from '../../session/runs/keep-run'
+import { usePersistenceStatus } from '../../session/runs/keep-run'
 import { useNewVersion } from './versions'
 
 /**
@@ -10,7 +10,7 @@ import { useNewVersion } from './versions'
  */
 export function NewVersion() {
   const isReady = useNewVersion((state) => state.isReady)
-  const isKept = useKeeping((state) => state.failure === undefined)
+  const isKept = usePersistenceStatus((state) => state.failure === undefined)
   const presents = usePresenter((state) => state.on)
   if (!isReady || presents) return null
   return (

@@ -6,7 +6,7 @@ import { startProgram } from '../../commands/kubectl'
 import { examples } from '../../editor/examples'
 import { LINK_MAX } from '../../runs/link'
 import { beginningFrom } from '../../runs/run-files'
-import type { Beginning } from '../../session/runs/own-run'
+import type { RunStart } from '../../session/runs/own-run'
 import type { Session as PageSession } from '../../session/session'
 import { linkedRun, runLink } from './run-link'
 
@@ -18,7 +18,7 @@ const actions: readonly LabCommand[] = [
   { type: 'removeWorker', machine: 'worker-3' },
 ]
 
-async function begin({ spec, past }: Pick<Beginning, 'spec' | 'past'>): Promise<Session> {
+async function begin({ spec, past }: Pick<RunStart, 'spec' | 'past'>): Promise<Session> {
   const onFailure = (message: string) => expect.fail(message)
   const session = new Session({ spec, past, speed: 0, onFailure })
   await session.booted

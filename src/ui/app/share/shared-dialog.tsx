@@ -6,7 +6,7 @@ import { formatCount } from '../../base/words'
 import { isRunLink } from '../../runs/link'
 import { beginningFrom } from '../../runs/run-files'
 import { sharedPage } from '../../runs/shared-page'
-import { type Beginning, engine } from '../../session/runs/own-run'
+import { ENGINE_VERSION, type RunStart } from '../../session/runs/own-run'
 import { useTour } from '../../tour/tour-state'
 import { linkedRun } from './run-link'
 
@@ -36,7 +36,7 @@ function useSharedRun(): readonly [Shared, (shared: Shared) => void] {
 }
 
 /** Previews a shared link, and asks the user before opening it. */
-export function SharedDialog({ onBegin }: { onBegin(next: Beginning): void }) {
+export function SharedDialog({ onBegin }: { onBegin(next: RunStart): void }) {
   const [shared, setShared] = useSharedRun()
   if (shared === undefined) return null
   const close = () => setShared(undefined)
@@ -68,7 +68,7 @@ export function SharedDialog({ onBegin }: { onBegin(next: Beginning): void }) {
           {formatCount(spec.masters, 'master')}, {formatCount(spec.workers, 'worker')}, after{' '}
           {clockText(time, 0)}. Your own cluster and manifests are kept.
         </p>
-        {shared.engine !== engine && (
+        {shared.engine !== ENGINE_VERSION && (
           <p className="text-muted">
             Another version of Kubarium made this link. Pods may get other names and nodes. Anything
             that can't be restored will be listed.

@@ -4,7 +4,7 @@ import { NumberInput, RadioButtons, TextField } from '../../base/fields'
 import { formatCount } from '../../base/words'
 import { workerRuntimes } from '../../kinds/machine/runtimes'
 import { useSession } from '../../session/session'
-import { quantityFault } from '../../session/spec-faults'
+import { validateSpecQuantity } from '../../session/spec-faults'
 import { type ActionDialog, useActionDialog } from '../dialog-state'
 import { addWorker, slowDown } from '../machine-commands'
 import { scaleTo } from '../rollout'
@@ -156,8 +156,8 @@ function AddWorkerDialog() {
   const own = isCloud && owner === 'you'
   const isRented = isCloud && !own
   const faults = {
-    cpu: quantityFault('workerCpu', cpu),
-    memory: quantityFault('workerMemory', memory),
+    cpu: validateSpecQuantity('workerCpu', cpu),
+    memory: validateSpecQuantity('workerMemory', memory),
   }
   const zones = [
     { value: '', label: 'automatic' },

@@ -21,7 +21,7 @@ const FIELD_CLASS = 'h-8 w-full min-w-0 rounded-lg border border-line bg-raised 
  */
 export function ConnectionPanel() {
   const session = useSession()
-  const { from, to, perSecond, isRunning, answer, change } = useConnectionTest()
+  const { from, to, perSecond, isRunning, result, change } = useConnectionTest()
   const target = useRef<HTMLInputElement>(null)
   const opener = useRef(document.activeElement)
   useEffect(() => {
@@ -80,7 +80,7 @@ export function ConnectionPanel() {
         </div>
       </form>
       <TrafficView />
-      <div aria-live="polite">{answer && <ResponseView {...answer} />}</div>
+      <div aria-live="polite">{result && <ResponseView {...result} />}</div>
     </aside>
   )
 }

@@ -61,10 +61,10 @@ export class IndexedDbLocks implements Locks {
     return { held }
   }
 
-  async #acquire(name: string, own: string, options: LockOptions): Promise<boolean> {
+  async #acquire(name: string, ownHolder: string, options: LockOptions): Promise<boolean> {
     let expected: string | undefined
     for (;;) {
-      const holder = await this.#compareAndSwap(name, expected, own)
+      const holder = await this.#compareAndSwap(name, expected, ownHolder)
       if (holder === expected) return true
       expected = holder
       if (holder === undefined) continue

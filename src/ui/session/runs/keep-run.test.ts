@@ -6,33 +6,33 @@ import { Session as Engine } from '../../../hosts/engine/session'
 import { defaultSpec } from '../../../lab/spec'
 import { openLabStore } from '../lab-store'
 import type { Session } from '../session'
-import { keepRun } from './keep-run'
+import { persistRun } from './keep-run'
 import { LocksFixture } from './locks-fixture'
 import { findRun, outcomeOf, pastOf } from './storage'
 
 const objectsOf = async (id: string) => (await outcomeOf(id)).objects
 
-const ends: (() => void)[] = []
+const cleanups: (() => void)[] = []
 
 beforeEach(() => {
   Object.defineProperty(navigator, 'locks', { value: new LocksFixture(), configurable: true })
 })
 
 afterEach(() => {
-  for (const end of ends.splice(0)) end()
+  for (const end of cleanups.splice(0)) end()
   vi.restoreAllMocks()
 })
 
 /** Starts a paused cluster whose run is persisted under this id. */
-async function begin(id: string): Promise<Engine> {
+async function startPersistedCluster(id: string): Promise<Engine> {
   const spec = { ...defaultSpec, masters: 1, workers: 1 }
   const engine = new Engine({ spec, speed: 0, onFailure: expect.fail })
   await engine.booted
   const lab = openLabStore(engine)
   const ended = new AbortController()
   const session = { spec, lab, engine: { lab: engine }, ended: ended.signal } as unknown as Session
-  const stop = keepRun(session, id)
-  ends.push(() => {
+  const stop = persistRun(session, id)
+  cleanups.push(() => {
     stop()
     ended.abort()
     lab.close()
@@ -44,14 +44,14 @@ async function begin(id: string): Promise<Engine> {
 const namesIn = (objects: readonly KubeObject[]) => objects.map(({ metadata }) => metadata.name)
 const configMaps = '/api/v1/namespaces/default/configmaps'
 
-function make(engine: Engine, name: string): Promise<unknown> {
+function createConfigMap(engine: Engine, name: string): Promise<unknown> {
   const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } }
   return engine.transport.send({ method: 'POST', path: configMaps, body })
 }
 
 it('stores an object that appears only after its request was stored', async () => {
-  const engine = await begin('late')
-  make(engine, 'web')
+  const engine = await startPersistedCluster('late')
+  createConfigMap(engine, 'web')
   await vi.waitFor(async () => {
     const run = await findRun('late')
     const past = run && (await pastOf(run))
@@ -63,10 +63,10 @@ it('stores an object that appears only after its request was stored', async () =
 })
 
 it('removes a deleted object from the stored run', async () => {
-  const engine = await begin('gone')
-  const names = [make(engine, 'web'), make(engine, 'shop')]
+  const engine = await startPersistedCluster('gone')
+  const creations = [createConfigMap(engine, 'web'), createConfigMap(engine, 'shop')]
   await engine.command([{ type: 'advance', by: '5s' }])
-  await Promise.all(names)
+  await Promise.all(creations)
   await vi.waitFor(async () => expect(await objectsOf('gone')).toHaveLength(2), 5000)
   engine.transport.send({ method: 'DELETE', path: `${configMaps}/web` })
   await engine.command([{ type: 'advance', by: '5s' }])
@@ -75,10 +75,13 @@ it('removes a deleted object from the stored run', async () => {
 
 it('keeps persisting in a background tab, where timers are throttled', async () => {
   vi.spyOn(globalThis, 'setInterval').mockReturnValue(0 as never)
-  const engine = await begin('hidden')
+  const engine = await startPersistedCluster('hidden')
   await engine.command([{ type: 'speed', speed: 1 }])
-  const timeKept = async () => (await findRun('hidden'))?.time ?? 0
-  await vi.waitFor(async () => expect(await timeKept()).toBeGreaterThan(0), 5000)
-  const kept = await timeKept()
-  await vi.waitFor(async () => expect(await timeKept()).toBeGreaterThan(kept + 500_000), 5000)
+  const storedTime = async () => (await findRun('hidden'))?.time ?? 0
+  await vi.waitFor(async () => expect(await storedTime()).toBeGreaterThan(0), 5000)
+  const firstTime = await storedTime()
+  await vi.waitFor(
+    async () => expect(await storedTime()).toBeGreaterThan(firstTime + 500_000),
+    5000,
+  )
 })

@@ -5,41 +5,41 @@ import { isUp } from '../lab-store'
 import type { Session } from '../session'
 import { shareStructure } from '../share'
 import { useUi } from '../ui-state'
-import { comeBackTo, engine, forgetOldRuns, playOnly } from './own-run'
-import { steadily } from './steadily'
-import { findRun, type KeptRun, putRun } from './storage'
+import { ENGINE_VERSION, pruneOldRuns, releaseOtherRuns, setTabRunId } from './own-run'
+import { setReliableInterval } from './steadily'
+import { findRun, putRun, type StoredRun } from './storage'
 import { useTask } from './task'
 
 /**
  * How often the run is persisted. Short enough that a crash loses less than a second, even on a
  * busy computer.
  */
-const EVERY_MS = 400
+const PERSIST_INTERVAL_MS = 400
 /** The longest that `flushRun` waits, so that the user can leave an unresponsive cluster. */
-const LEAVING_MS = 500
+const FLUSH_TIMEOUT_MS = 500
 
 /** The error of the latest attempt to persist the run. `failure` is undefined if it succeeded. */
-export const useKeeping = pageStore<{ readonly failure?: string | undefined }>(() => ({}))
+export const usePersistenceStatus = pageStore<{ readonly failure?: string | undefined }>(() => ({}))
 
 /**
  * The tail of the write queue. Writes are serialized, so that a tab that takes over a run finds all
  * of them complete.
  */
-let latest: Promise<void> = Promise.resolve()
-let current: RunKeeper | undefined
+let writeQueue: Promise<void> = Promise.resolve()
+let current: RunPersister | undefined
 
 /**
  * Persists the session's run to IndexedDB periodically, so that it survives a reload. Returns the
  * function that stops it.
  */
-export function keepRun(session: Session, id: string | undefined): () => void {
+export function persistRun(session: Session, id: string | undefined): () => void {
   if (isEmbedded) return () => {}
-  const keeper = new RunKeeper(session, id)
-  const write = () => keeper.write()
-  const stop = steadily(session, EVERY_MS, write)
+  const persister = new RunPersister(session, id)
+  const write = () => persister.write()
+  const stop = setReliableInterval(session, PERSIST_INTERVAL_MS, write)
   // The browser may discard a background tab without any further event.
   document.addEventListener('visibilitychange', write)
-  current = keeper
+  current = persister
   return () => {
     current = undefined
     stop()
@@ -51,40 +51,40 @@ export function keepRun(session: Session, id: string | undefined): () => void {
  * Persists the run's latest inputs now. Await it before leaving the cluster, temporarily or
  * permanently.
  */
-export function keepNow(): Promise<void> {
+export function flushRun(): Promise<void> {
   current?.write()
   return Promise.race([
-    latest,
+    writeQueue,
     new Promise<void>((resolve) => {
-      setTimeout(resolve, LEAVING_MS)
+      setTimeout(resolve, FLUSH_TIMEOUT_MS)
     }),
   ])
 }
 
-class RunKeeper {
+class RunPersister {
   readonly #session: Session
   readonly #id: string | undefined
-  #last: KeptRun | undefined
+  #last: StoredRun | undefined
   #outcome: Outcome | undefined
-  #waits = false
+  #isQueued = false
 
   constructor(session: Session, id: string | undefined) {
     this.#session = session
     this.#id = id
-    if (id !== undefined) latest = latest.then(() => playOnly(id))
+    if (id !== undefined) writeQueue = writeQueue.then(() => releaseOtherRuns(id))
   }
 
   write(): void {
-    if (this.#waits) return
-    this.#waits = true
-    latest = latest.then(async () => {
-      this.#waits = false
+    if (this.#isQueued) return
+    this.#isQueued = true
+    writeQueue = writeQueue.then(async () => {
+      this.#isQueued = false
       if (this.#session.ended.aborted) return
       try {
         await this.#write()
-        useKeeping.setState({ failure: undefined })
+        usePersistenceStatus.setState({ failure: undefined })
       } catch (error) {
-        if (!this.#session.ended.aborted) useKeeping.setState({ failure: String(error) })
+        if (!this.#session.ended.aborted) usePersistenceStatus.setState({ failure: String(error) })
       }
     })
   }
@@ -96,7 +96,7 @@ class RunKeeper {
     // A resumed run is already stored up to its last write: append only the inputs after that.
     this.#last ??= await findRun(id)
     const before = this.#last
-    if (before) comeBackTo(id)
+    if (before) setTabRunId(id)
     if (!isUp(lab.get())) return
     const { inputs, time, objects, state } = await client.lab.run(before?.inputs ?? 0)
     const outcome = shareStructure(this.#outcome, { objects, state })
@@ -104,9 +104,9 @@ class RunKeeper {
     const note = useTask.getState().note || undefined
     const isSame = before && inputs.length === 0 && before.time === time
     if (isSame && before.selection === selection && before.note === note) return
-    const run: KeptRun = {
+    const run: StoredRun = {
       id,
-      engine,
+      engine: ENGINE_VERSION,
       spec,
       time,
       selection,
@@ -122,7 +122,7 @@ class RunKeeper {
     })
     this.#last = run
     this.#outcome = outcome
-    comeBackTo(id)
-    if (!before) await forgetOldRuns()
+    setTabRunId(id)
+    if (!before) await pruneOldRuns()
   }
 }

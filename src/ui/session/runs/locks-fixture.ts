@@ -6,12 +6,12 @@ export class LocksFixture {
   async request(
     name: string,
     _options: object,
-    use: (lock: object | null) => unknown,
+    callback: (lock: object | null) => unknown,
   ): Promise<unknown> {
-    if (this.#held.has(name)) return use(null)
-    const used = Promise.resolve(use({ name }))
-    this.#held.set(name, used)
-    const result = await used
+    if (this.#held.has(name)) return callback(null)
+    const released = Promise.resolve(callback({ name }))
+    this.#held.set(name, released)
+    const result = await released
     this.#held.delete(name)
     return result
   }

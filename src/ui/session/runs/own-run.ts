@@ -8,10 +8,18 @@ import { readSetting } from '../../base/settings'
 import type { Arrangement } from '../arrangement-state'
 import type { Subject } from '../ui-state'
 import { lockManager } from './locks'
-import { allRuns, findRun, forgetRun, type KeptRun, outcomeOf, pastOf, toldOf } from './storage'
+import {
+  allRuns,
+  captionsOf,
+  deleteRun,
+  findRun,
+  outcomeOf,
+  pastOf,
+  type StoredRun,
+} from './storage'
 
 /** Everything needed to start a run in a tab: a new cluster, or a recorded run to replay. */
-export interface Beginning {
+export interface RunStart {
   readonly spec: ClusterSpec
   /** The id under which this tab persists the run. Undefined if the run is not persisted. */
   readonly id: string | undefined
@@ -21,7 +29,7 @@ export interface Beginning {
   /** The task or note from the shared link that the run came from. */
   readonly note?: string | undefined
   /** The run's timeline captions so far. Untyped, because their type belongs to a higher layer. */
-  readonly told?: readonly unknown[] | undefined
+  readonly captions?: readonly unknown[] | undefined
   /** The run's final objects and state, for restoring it without replaying its history. */
   readonly outcome?: Outcome | undefined
   /** Whether `past` restores only the outcome, without the inputs that led to it. */
@@ -34,21 +42,21 @@ export interface Beginning {
 }
 
 /** The `sessionStorage` key for the id of this tab's run. Also the prefix of lock names. */
-const NAME = 'kubarium.run'
+const RUN_ID_KEY = 'kubarium.run'
 /** The `sessionStorage` key for the name of this tab's engine worker. */
-const ENGINE_NAME = 'kubarium.engine'
+const ENGINE_NAME_KEY = 'kubarium.engine'
 /** How long a reloaded page waits for the previous page to release the run's lock. */
-const RELOAD_MS = 3000
+const RELOAD_LOCK_TIMEOUT_MS = 3000
 /**
  * If browser storage does not respond within this time, the page starts a new, unpersisted cluster.
  */
-const STORAGE_MS = 10_000
+const STORAGE_TIMEOUT_MS = 10_000
 /** How many unnamed runs are retained, across all tabs. */
-const NAMELESS_MAX = 12
+const UNNAMED_RUNS_MAX = 12
 
-export const engine = import.meta.env.KUBARIUM_ENGINE
+export const ENGINE_VERSION = import.meta.env.KUBARIUM_ENGINE
 
-const wantedSpec = (): ClusterSpec => ({
+const savedSpec = (): ClusterSpec => ({
   ...defaultSpec,
   ...readSetting<Partial<ClusterSpec>>('spec', newCluster),
 })
@@ -58,10 +66,10 @@ const wantedSpec = (): ClusterSpec => ({
  * boot without waiting for IndexedDB. Undefined if the tab has a run to resume, or `sessionStorage`
  * is unavailable.
  */
-export function newBeginning(): Beginning | undefined {
+export function freshRunStart(): RunStart | undefined {
   try {
-    if (sessionStorage.getItem(NAME) !== null) return undefined
-    return { spec: wantedSpec(), id: randomUuid() }
+    if (sessionStorage.getItem(RUN_ID_KEY) !== null) return undefined
+    return { spec: savedSpec(), id: randomUuid() }
   } catch {
     return undefined
   }
@@ -71,65 +79,66 @@ export function newBeginning(): Beginning | undefined {
  * Determines the run that this tab starts with. The run's id is in `sessionStorage`, so it survives
  * a reload, and a duplicated tab inherits it.
  */
-export async function beginning(anew = newBeginning()): Promise<Beginning> {
-  const spec = wantedSpec()
-  const without = new Promise<Beginning>((resolve) => {
-    setTimeout(resolve, STORAGE_MS, { spec, id: undefined })
+export async function resolveRunStart(fresh = freshRunStart()): Promise<RunStart> {
+  const spec = savedSpec()
+  const timeoutFallback = new Promise<RunStart>((resolve) => {
+    setTimeout(resolve, STORAGE_TIMEOUT_MS, { spec, id: undefined })
   })
-  const begun = anew ? claimed(anew) : rememberedRun(spec)
-  return Promise.race([begun.catch(() => ({ spec, id: undefined })), without])
+  const start = fresh ? claimFreshRun(fresh) : resumeTabRun(spec)
+  return Promise.race([start.catch(() => ({ spec, id: undefined })), timeoutFallback])
 }
 
-async function claimed(begun: Beginning): Promise<Beginning> {
-  const isOwn = begun.id !== undefined && (await claim(begun.id, 0))
-  return isOwn ? begun : { ...begun, id: undefined }
+async function claimFreshRun(start: RunStart): Promise<RunStart> {
+  const hasLock = start.id !== undefined && (await claim(start.id, 0))
+  return hasLock ? start : { ...start, id: undefined }
 }
 
-async function rememberedRun(spec: ClusterSpec): Promise<Beginning> {
-  const id = sessionStorage.getItem(NAME)
+async function resumeTabRun(spec: ClusterSpec): Promise<RunStart> {
+  const id = sessionStorage.getItem(RUN_ID_KEY)
   // Lock before reading, so that the page from before the reload has finished its writes.
-  const isOwn = id !== null && (await claim(id, isReload() ? RELOAD_MS : 0))
-  return (id && (await beginningOf(id, isOwn))) || { spec, id: await newRun() }
+  const hasLock = id !== null && (await claim(id, isReload() ? RELOAD_LOCK_TIMEOUT_MS : 0))
+  return (id && (await loadRunStart(id, hasLock))) || { spec, id: await claimNewRunId() }
 }
 
-async function beginningOf(id: string, isOwn: boolean): Promise<Beginning | undefined> {
+async function loadRunStart(id: string, hasLock: boolean): Promise<RunStart | undefined> {
   const run = await findRun(id)
   if (!run) return undefined
   const { selection, note } = run
   // A spec field that was added after the run was stored gets its default.
   const spec = { ...defaultSpec, ...run.spec }
   const [outcome, past] = await Promise.all([outcomeOf(id), pastOf(run)])
-  const begun = { spec, past, speed: past && speedOf(past), selection, outcome, note }
+  const start = { spec, past, speed: past && lastSpeedOf(past), selection, outcome, note }
   // Continue under a new id, so that the stored original is never overwritten.
-  if (!past) return skipped({ ...begun, id: await newRun() })
-  if (run.engine !== engine) return adapted({ ...begun, id: await newRun() })
-  return { ...begun, id: isOwn ? id : await newRun(), told: await toldOf(id) }
+  if (!past) return withHistorySkipped({ ...start, id: await claimNewRunId() })
+  if (run.engine !== ENGINE_VERSION)
+    return withRestoreTarget({ ...start, id: await claimNewRunId() })
+  return { ...start, id: hasLock ? id : await claimNewRunId(), captions: await captionsOf(id) }
 }
 
 /**
  * Adds a restore target to a run that another engine version recorded, whose replay may diverge.
  */
-export function adapted(begun: Beginning): Beginning {
-  const { past = noPast } = begun
-  return { ...begun, past: { ...past, restore: targetOf(begun) } }
+export function withRestoreTarget(start: RunStart): RunStart {
+  const { past = noPast } = start
+  return { ...start, past: { ...past, restore: restoreTargetOf(start) } }
 }
 
 /**
  * Changes a run's start so that only its final state is restored, without replaying its history.
  */
-export function skipped(begun: Beginning): Beginning {
-  const past = withoutHistory(begun.past ?? noPast, targetOf(begun))
-  return { ...begun, past, told: undefined, outcome: undefined, isHistorySkipped: true }
+export function withHistorySkipped(start: RunStart): RunStart {
+  const past = withoutHistory(start.past ?? noPast, restoreTargetOf(start))
+  return { ...start, past, captions: undefined, outcome: undefined, isHistorySkipped: true }
 }
 
 const noPast: Past = { inputs: [], time: 0 }
 
-function targetOf({ outcome = { objects: [] }, note = '', selection }: Beginning) {
+function restoreTargetOf({ outcome = { objects: [] }, note = '', selection }: RunStart) {
   return { ...outcome, mentions: `${note} ${selection?.key ?? ''}` }
 }
 
 /** The last clock speed that a run's inputs set. Undefined if they set none. */
-export function speedOf({ inputs }: Past): number | 'max' | undefined {
+export function lastSpeedOf({ inputs }: Past): number | 'max' | undefined {
   return inputs
     .flatMap((input) =>
       'command' in input && input.command.type === 'speed' ? [input.command.speed] : [],
@@ -141,17 +150,17 @@ export function speedOf({ inputs }: Past): number | 'max' | undefined {
 let isFirstEngine = true
 
 /** The name of the engine worker for a run in this tab. Undefined if the run is not persisted. */
-export function engineOf(id: string | undefined): string | undefined {
+export function engineNameFor(id: string | undefined): string | undefined {
   if (id === undefined) return undefined
-  const left = isFirstEngine ? sessionStorage.getItem(ENGINE_NAME) : null
+  const previousName = isFirstEngine ? sessionStorage.getItem(ENGINE_NAME_KEY) : null
   isFirstEngine = false
-  const name = left?.startsWith(id) ? left : `${id} ${randomUuid()}`
-  sessionStorage.setItem(ENGINE_NAME, name)
+  const name = previousName?.startsWith(id) ? previousName : `${id} ${randomUuid()}`
+  sessionStorage.setItem(ENGINE_NAME_KEY, name)
   return name
 }
 
 /** Generates and locks the id for a new run. Undefined if this page can't persist runs. */
-export async function newRun(): Promise<string | undefined> {
+export async function claimNewRunId(): Promise<string | undefined> {
   if (isEmbedded) return undefined
   try {
     const id = randomUuid()
@@ -165,49 +174,49 @@ export async function newRun(): Promise<string | undefined> {
  * Locks and loads a stored run, to resume it in this tab. Undefined if another tab holds it or it
  * was deleted.
  */
-export async function takeRun(id: string): Promise<Beginning | undefined> {
-  const next = (await claim(id, 0)) ? await beginningOf(id, true) : undefined
+export async function claimStoredRun(id: string): Promise<RunStart | undefined> {
+  const next = (await claim(id, 0)) ? await loadRunStart(id, true) : undefined
   if (!next) held.get(id)?.()
   return next
 }
 
 /** Releases this tab's locks on all runs except `id`, so that other tabs can open them. */
-export function playOnly(id: string): void {
-  for (const [other, letGo] of held) if (other !== id) letGo()
+export function releaseOtherRuns(id: string): void {
+  for (const [other, release] of held) if (other !== id) release()
 }
 
 /** Records the run that this tab resumes after a reload. */
-export function comeBackTo(id: string): void {
-  sessionStorage.setItem(NAME, id)
+export function setTabRunId(id: string): void {
+  sessionStorage.setItem(RUN_ID_KEY, id)
 }
 
 /** Deletes the oldest unnamed runs beyond `UNNAMED_RUNS_MAX`. Named runs are never pruned. */
-export async function forgetOldRuns(): Promise<void> {
-  const nameless = (await allRuns()).filter(({ name }) => name === undefined)
-  for (const run of nameless.slice(NAMELESS_MAX)) await forgetUnplayed(run)
+export async function pruneOldRuns(): Promise<void> {
+  const unnamed = (await allRuns()).filter(({ name }) => name === undefined)
+  for (const run of unnamed.slice(UNNAMED_RUNS_MAX)) await deleteRunIfUnlocked(run)
 }
 
 /** Deletes every stored run that is not open in a tab. */
-export async function forgetOtherRuns(): Promise<void> {
-  for (const run of await allRuns()) await forgetUnplayed(run)
+export async function deleteUnlockedRuns(): Promise<void> {
+  for (const run of await allRuns()) await deleteRunIfUnlocked(run)
 }
 
 /**
  * Deletes a stored run, unless it is open in a tab or was saved again since `run` was read. Returns
  * whether it was deleted.
  */
-export function forgetUnplayed(run: KeptRun): Promise<boolean> {
-  return lockManager().request(lockOf(run.id), { ifAvailable: true }, async (lock) => {
+export function deleteRunIfUnlocked(run: StoredRun): Promise<boolean> {
+  return lockManager().request(lockNameOf(run.id), { ifAvailable: true }, async (lock) => {
     if (!lock || (await findRun(run.id))?.savedAtMs !== run.savedAtMs) return false
-    await forgetRun(run)
+    await deleteRun(run)
     return true
   })
 }
 
 /** The ids of the runs that are open in any tab, including this one. */
-export async function playedRuns(): Promise<ReadonlySet<string>> {
+export async function lockedRunIds(): Promise<ReadonlySet<string>> {
   const { held = [] } = await lockManager().query()
-  const prefix = lockOf('')
+  const prefix = lockNameOf('')
   const names = held.map(({ name = '' }) => name).filter((name) => name.startsWith(prefix))
   return new Set(names.map((name) => name.slice(prefix.length)))
 }
@@ -217,7 +226,7 @@ function isReload(): boolean {
   return entry?.type === 'reload'
 }
 
-const lockOf = (id: string) => `${NAME}.${id}`
+const lockNameOf = (id: string) => `${RUN_ID_KEY}.${id}`
 
 /** The release function of each run lock that this tab holds, by run id. */
 const held = new Map<string, () => void>()
@@ -230,7 +239,7 @@ function claim(id: string, waitMs: number): Promise<boolean> {
   if (held.has(id)) return Promise.resolve(true)
   const options = waitMs > 0 ? { signal: AbortSignal.timeout(waitMs) } : { ifAvailable: true }
   return new Promise((resolve) => {
-    const end = lockManager().request(lockOf(id), options, (lock) => {
+    const request = lockManager().request(lockNameOf(id), options, (lock) => {
       resolve(lock !== null)
       if (!lock) return undefined
       return new Promise<void>((done) => {
@@ -240,6 +249,6 @@ function claim(id: string, waitMs: number): Promise<boolean> {
         })
       })
     })
-    end.catch(() => resolve(false))
+    request.catch(() => resolve(false))
   })
 }

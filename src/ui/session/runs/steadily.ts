@@ -5,15 +5,19 @@ import type { Session } from '../session'
  * delay timers by a minute, while the engine's messages still arrive. Returns the function that
  * stops it.
  */
-export function steadily({ lab }: Session, everyMs: number, action: () => void): () => void {
-  let actedMs = performance.now()
-  const act = () => {
-    actedMs = performance.now()
+export function setReliableInterval(
+  { lab }: Session,
+  intervalMs: number,
+  action: () => void,
+): () => void {
+  let lastTickMs = performance.now()
+  const tick = () => {
+    lastTickMs = performance.now()
     action()
   }
-  const timer = setInterval(act, everyMs)
+  const timer = setInterval(tick, intervalMs)
   const unsubscribe = lab.subscribe(() => {
-    if (performance.now() - actedMs > everyMs) act()
+    if (performance.now() - lastTickMs > intervalMs) tick()
   })
   return () => {
     clearInterval(timer)

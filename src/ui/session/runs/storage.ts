@@ -11,7 +11,7 @@ import type { Subject } from '../ui-state'
  * A run's record in IndexedDB. Its inputs are stored under separate keys, one piece for each write
  * that had new inputs.
  */
-export interface KeptRun {
+export interface StoredRun {
   readonly id: string
   /** The version of the engine that recorded the run. Any other version continues with a copy. */
   readonly engine: string
@@ -30,7 +30,7 @@ export interface KeptRun {
 }
 
 /** A stored run with the name that the user gave it, if any. */
-export interface ListedRun extends KeptRun {
+export interface ListedRun extends StoredRun {
   readonly name?: string | undefined
 }
 
@@ -42,16 +42,16 @@ function store(): UseStore {
 const pieceKey = (id: string, piece: number) => `${id}/${piece}`
 const objectsKey = (id: string) => `${id}/objects`
 const stateKey = (id: string) => `${id}/state`
-const toldKey = (id: string) => `${id}/told`
+const captionsKey = (id: string) => `${id}/told`
 const nameKey = (id: string) => `${id}/name`
 
 /** The data that changed since a run was last written. */
-interface News extends Partial<Outcome> {
+interface RunUpdate extends Partial<Outcome> {
   readonly inputs: readonly Input[]
 }
 
 /** Writes a run's record and its changed data in one transaction. */
-export async function putRun(run: KeptRun, { inputs, objects, state }: News): Promise<void> {
+export async function putRun(run: StoredRun, { inputs, objects, state }: RunUpdate): Promise<void> {
   const entries: [string, unknown][] = [[run.id, run]]
   if (inputs.length > 0) entries.push([pieceKey(run.id, run.pieces - 1), inputs])
   if (objects) entries.push([objectsKey(run.id), objects])
@@ -63,15 +63,15 @@ export async function putRun(run: KeptRun, { inputs, objects, state }: News): Pr
  * Loads a run's inputs. Undefined if a piece is missing, since replaying the rest would give a
  * different cluster.
  */
-export async function pastOf(run: KeptRun): Promise<Past | undefined> {
-  const all = Array.from({ length: run.pieces }, (_, piece) => pieceKey(run.id, piece))
-  const pieces = await getMany<readonly Input[]>(all, store())
+export async function pastOf(run: StoredRun): Promise<Past | undefined> {
+  const pieceKeys = Array.from({ length: run.pieces }, (_, piece) => pieceKey(run.id, piece))
+  const pieces = await getMany<readonly Input[]>(pieceKeys, store())
   const inputs = pieces.flatMap((piece) => piece ?? [])
   return inputs.length === run.inputs ? { inputs, time: run.time } : undefined
 }
 
-export function findRun(id: string): Promise<KeptRun | undefined> {
-  return get<KeptRun>(id, store())
+export function findRun(id: string): Promise<StoredRun | undefined> {
+  return get<StoredRun>(id, store())
 }
 
 export async function outcomeOf(id: string): Promise<Outcome> {
@@ -86,30 +86,33 @@ export async function outcomeOf(id: string): Promise<Outcome> {
  * Stores a run's timeline captions. They are untyped here, because their type belongs to a higher
  * layer.
  */
-export function putTold(id: string, told: readonly unknown[]): Promise<void> {
-  return setMany([[toldKey(id), told]], store())
+export function putCaptions(id: string, captions: readonly unknown[]): Promise<void> {
+  return setMany([[captionsKey(id), captions]], store())
 }
 
-export async function toldOf(id: string): Promise<readonly unknown[]> {
-  return (await get<readonly unknown[]>(toldKey(id), store())) ?? []
+export async function captionsOf(id: string): Promise<readonly unknown[]> {
+  return (await get<readonly unknown[]>(captionsKey(id), store())) ?? []
 }
 
 /** Names a stored run. An empty string removes its name. */
-export function nameRun(id: string, name: string): Promise<void> {
+export function setRunName(id: string, name: string): Promise<void> {
   return name === '' ? delMany([nameKey(id)], store()) : setMany([[nameKey(id), name]], store())
 }
 
 /** All stored runs, the most recently saved first. */
 export async function allRuns(): Promise<readonly ListedRun[]> {
   const ids = (await keys<string>(store())).filter((key) => !key.includes('/'))
-  const runs = await getMany<KeptRun>(ids, store())
+  const runs = await getMany<StoredRun>(ids, store())
   const names = await getMany<string>(ids.map(nameKey), store())
   return runs
     .flatMap((run, index) => (run ? { ...run, name: names[index] } : []))
     .sort((a, b) => b.savedAtMs - a.savedAtMs)
 }
 
-export function forgetRun({ id, pieces }: KeptRun): Promise<void> {
-  const own = Array.from({ length: pieces }, (_, piece) => pieceKey(id, piece))
-  return delMany([id, objectsKey(id), stateKey(id), toldKey(id), nameKey(id), ...own], store())
+export function deleteRun({ id, pieces }: StoredRun): Promise<void> {
+  const pieceKeys = Array.from({ length: pieces }, (_, piece) => pieceKey(id, piece))
+  return delMany(
+    [id, objectsKey(id), stateKey(id), captionsKey(id), nameKey(id), ...pieceKeys],
+    store(),
+  )
 }

@@ -8,11 +8,11 @@ import { defaultSpec } from '../../../lab/spec'
 import { type Random, randomStream } from '../../../sim/random'
 import type { Session } from '../session'
 import { LocksFixture } from './locks-fixture'
-import type { Beginning } from './own-run'
+import type { RunStart } from './own-run'
 import { allRuns, pastOf } from './storage'
 
 const ROUNDS = 100
-const DEEDS = 14
+const ACTIONS_PER_TAB = 14
 
 /** One page load, with its own view of the browser's globals. */
 interface Page {
@@ -46,9 +46,9 @@ beforeAll(() => {
     value,
     key,
   ) {
-    const known = writers.get(String(key)) ?? []
+    const pageIds = writers.get(String(key)) ?? []
     const isRun = !String(key).includes('/') && pages.getStore() !== undefined
-    if (isRun && known.at(-1) !== page().id) writers.set(String(key), [...known, page().id])
+    if (isRun && pageIds.at(-1) !== page().id) writers.set(String(key), [...pageIds, page().id])
     return put.call(this, value, key)
   })
 })
@@ -67,7 +67,7 @@ class Cluster {
   readonly #end = new AbortController()
   readonly session: Session
 
-  constructor({ past }: Beginning) {
+  constructor({ past }: RunStart) {
     this.inputs = [...(past?.inputs ?? [])]
     const run = async (from: number) => {
       await turns(1)
@@ -106,49 +106,53 @@ function loadPage() {
  * Simulates a tab's random actions and reloads. Returns the notes that were flushed, and so must be
  * stored.
  */
-async function live(name: string, random: Random, memory: Map<string, string>): Promise<string[]> {
-  const old: string[] = []
-  let fresh: string[] = []
-  for (let load = 0, deeds = 0; deeds < DEEDS; load++) {
-    await pages.run({ memory, id: {}, tick: () => {} }, async () => {
+async function simulateTab(
+  name: string,
+  random: Random,
+  sessionItems: Map<string, string>,
+): Promise<string[]> {
+  const flushed: string[] = []
+  let unflushed: string[] = []
+  for (let load = 0, actionCount = 0; actionCount < ACTIONS_PER_TAB; load++) {
+    await pages.run({ memory: sessionItems, id: {}, tick: () => {} }, async () => {
       const code = await loadPage()
-      let begun = await code.beginning()
-      let cluster = new Cluster(begun)
-      let stop = code.keepRun(cluster.session, begun.id)
-      fresh = []
-      for (let n = 0; deeds < DEEDS; n++, deeds++) {
+      let start = await code.resolveRunStart()
+      let cluster = new Cluster(start)
+      let stop = code.persistRun(cluster.session, start.id)
+      unflushed = []
+      for (let n = 0; actionCount < ACTIONS_PER_TAB; n++, actionCount++) {
         await turns(random.below(6))
-        const deed = random.below(8)
+        const choice = random.below(8)
         // The tab crashes and is reloaded.
-        if (deed === 0) break
-        if (deed === 1) {
-          await code.keepNow()
-          old.push(...fresh.splice(0))
-        } else if (deed === 2) {
-          const played = await code.playedRuns()
-          const run = (await allRuns()).find(({ id }) => !played.has(id))
-          const next = run && (await code.takeRun(run.id))
+        if (choice === 0) break
+        if (choice === 1) {
+          await code.flushRun()
+          flushed.push(...unflushed.splice(0))
+        } else if (choice === 2) {
+          const locked = await code.lockedRunIds()
+          const run = (await allRuns()).find(({ id }) => !locked.has(id))
+          const next = run && (await code.claimStoredRun(run.id))
           if (!next) continue
-          await code.keepNow()
-          old.push(...fresh.splice(0))
+          await code.flushRun()
+          flushed.push(...unflushed.splice(0))
           cluster.end()
           stop()
-          begun = next
-          cluster = new Cluster(begun)
-          stop = code.keepRun(cluster.session, begun.id)
-        } else if (deed < 5) page().tick()
+          start = next
+          cluster = new Cluster(start)
+          stop = code.persistRun(cluster.session, start.id)
+        } else if (choice < 5) page().tick()
         else {
           const note = `${name}-${load}-${n}`
           cluster.note(note)
-          fresh.push(note)
+          unflushed.push(note)
         }
       }
       cluster.end()
       stop()
-      code.playOnly('')
+      code.releaseOtherRuns('')
     })
   }
-  return old
+  return flushed
 }
 
 it('loses no flushed input and never interleaves the writers of a run, whatever two tabs do', async () => {
@@ -158,24 +162,26 @@ it('loses no flushed input and never interleaves the writers of a run, whatever 
     writers.clear()
     const first = new Map<string, string>()
     const random = randomStream(round, 'tabs')
-    const began = live('a', randomStream(round, 'a'), first)
+    const firstTab = simulateTab('a', randomStream(round, 'a'), first)
     await turns(random.below(200))
     // Half of the time, the second tab is a duplicate of the first and has the same
     // `sessionStorage`.
     const second = random.chance(500) ? new Map(first) : new Map<string, string>()
-    const old = (await Promise.all([began, live('b', randomStream(round, 'b'), second)])).flat()
+    const flushed = (
+      await Promise.all([firstTab, simulateTab('b', randomStream(round, 'b'), second)])
+    ).flat()
     await turns(20)
-    const kept: string[] = []
+    const storedNotes: string[] = []
     for (const run of await allRuns()) {
       const past = await pastOf(run)
       expect(past, `a part of ${run.id} is missing in round ${round}`).toBeDefined()
-      kept.push(...past!.inputs.flatMap(noteOf))
+      storedNotes.push(...past!.inputs.flatMap(noteOf))
     }
-    expect(kept, `round ${round}`).toEqual(expect.arrayContaining(old))
-    for (const [run, known] of writers) {
-      expect(new Set(known).size, `${run} in round ${round}`).toBe(known.length)
+    expect(storedNotes, `round ${round}`).toEqual(expect.arrayContaining(flushed))
+    for (const [run, pageIds] of writers) {
+      expect(new Set(pageIds).size, `${run} in round ${round}`).toBe(pageIds.length)
     }
-    notes += old.length
+    notes += flushed.length
     await clear(createStore('kubarium', 'runs'))
   }
   expect(notes).toBeGreaterThan(ROUNDS)

@@ -5,7 +5,7 @@ import type { Session } from '../session'
  * A visit shows an earlier moment of the run in a second session, while the present one is paused.
  * The app shell supplies the methods.
  */
-interface Visit {
+interface VisitState {
   /** The virtual time at which the visit started. Undefined outside a visit. */
   readonly moment?: number | undefined
   /** The paused session of the present. Undefined outside a visit. */
@@ -13,12 +13,12 @@ interface Visit {
   /** Shows the cluster as it was at `time`, in virtual microseconds. */
   goBack?(time: number): void
   /** Ends the visit and resumes the paused session. */
-  comeBack?(): void
+  returnToPresent?(): void
   /**
    * Continues from the visited moment as a new run. The paused present remains among the stored
    * runs.
    */
-  stay?(): void
+  continueFromHere?(): void
 }
 
-export const useVisit = pageStore<Visit>(() => ({}))
+export const useVisit = pageStore<VisitState>(() => ({}))

@@ -17,7 +17,7 @@ import { shortcutHandler } from '../../base/shortcut-handler'
 import type { Arrangement } from '../../session/arrangement-state'
 import { useValue } from '../../session/hooks'
 import { useSession } from '../../session/session'
-import { lendCommands } from '../../session/stage-commands'
+import { registerStageCommands } from '../../session/stage-commands'
 import { type Subject, useUi } from '../../session/ui-state'
 import { useArrowKeys } from './arrow-keys'
 import { useBringIntoView } from './bring-into-view'
@@ -225,7 +225,7 @@ function useCommands({ zoomBy, fitAll }: SurfaceView, reveal: (subject: Subject)
     const zoomOut = () => zoomBy(1 / ZOOM_STEP)
     const toggleFollow = () => toggle('follow')
     const toggleMinimap = () => toggle('minimap')
-    const unregister = lendCommands({
+    const unregister = registerStageCommands({
       fit: fitAll,
       zoomIn,
       zoomOut,

@@ -1,6 +1,6 @@
 import './trace-marks.css'
 import type { Rect } from '../../base/rect'
-import { type Stop, useConnectionTest } from '../../session/connection-test'
+import { type TraceStop, useConnectionTest } from '../../session/connection-test'
 import type { Subject } from '../../session/ui-state'
 import { type SurfaceGeometry, subjectId } from './surface-geometry'
 
@@ -48,7 +48,10 @@ export function TraceMarks({ geometry }: { readonly geometry: SurfaceGeometry })
  * Builds the highlight for each stop of a request. A stop that is not on the stage is merged into
  * the highlight of its machine.
  */
-function marksOf(stops: readonly Stop[], geometry: SurfaceGeometry): ReadonlyMap<string, Mark> {
+function marksOf(
+  stops: readonly TraceStop[],
+  geometry: SurfaceGeometry,
+): ReadonlyMap<string, Mark> {
   const marks = new Map<string, Mark>()
   const rectOf = (subject: Subject) =>
     geometry.rectOf?.(subject) ?? geometry.rects().get(subjectId(subject))
