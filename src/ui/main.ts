@@ -17,13 +17,13 @@ const startEngineFor = (start: RunStart) =>
 const fresh = isEmbedded ? undefined : freshRunStart()
 const earlyEngine = fresh && startEngineFor(fresh)
 const pendingStart = isEmbedded
-  ? import('./app/embedded/embedded-run').then(({ embeddedRun }) => embeddedRun())
+  ? import('./app/embedded/embedded-run').then(({ embeddedRunStart }) => embeddedRunStart())
   : resolveRunStart(fresh)
 const page = import('./app/page')
 pendingStart.then((start) => {
   const engine = earlyEngine ?? startEngineFor(start)
   page
-    .then(({ showPage }) => showPage(root, start, engine))
+    .then(({ renderPage }) => renderPage(root, start, engine))
     .catch((error) => showLoadError(error, engine))
 })
 

@@ -14,25 +14,25 @@ import { useTask } from '../session/runs/task'
 import { type Session, SessionProvider } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { EngineFailure, type Failure } from './engine-failure'
-import { Shell } from './shell'
+import { AppShell } from './shell'
 import { type StartEngine, useRun } from './use-run'
 import { whenUp } from './when-up'
 
-const Told = lazyWithRetry(() => import('./told'))
+const PersistTimeline = lazyWithRetry(() => import('./told'))
 
 interface Props {
   /** The run that this tab starts with. Its `engine` was started before the page's code loaded. */
-  readonly begun: RunStart
+  readonly initialRun: RunStart
   readonly engine: EngineClient
   readonly startEngine: StartEngine
 }
 
 /** The root component of the page. */
-export function App({ begun, engine, startEngine }: Props) {
+export function App({ initialRun, engine, startEngine }: Props) {
   useThemeAttribute()
   usePresenterAttribute()
   const { run, held, session, isVisit, begin, restart, skipHistory, comeBack } = useRun(
-    begun,
+    initialRun,
     engine,
     startEngine,
   )
@@ -46,16 +46,16 @@ export function App({ begun, engine, startEngine }: Props) {
       else setFailure({ message, run: failed })
     })
   }, [session, run, skipHistory])
-  useEffect(() => keepOnceUp(session), [session])
+  useEffect(() => saveSpecOnceUp(session), [session])
   useEffect(() => (isVisit ? undefined : persistRun(session, run.id)), [session, run.id, isVisit])
-  useEffect(() => showAgain(session, run), [session, run])
+  useEffect(() => restorePageState(session, run), [session, run])
   return (
     <SessionProvider value={session}>
       <ErrorBoundary key={session.id} what="The page">
-        <Shell run={held} onNewCluster={restart} onBegin={begin} />
+        <AppShell run={held} onNewCluster={restart} onBegin={begin} />
       </ErrorBoundary>
       <Suspense>
-        <Told key={`told ${session.id}`} run={run} isVisit={isVisit} />
+        <PersistTimeline key={`told ${session.id}`} run={run} isVisit={isVisit} />
       </Suspense>
       {run.past && (
         <Restoring
@@ -77,7 +77,7 @@ export function App({ begun, engine, startEngine }: Props) {
  * Once the cluster is up, restores the task and the selection, and reports on a run that wasn't
  * replayed exactly.
  */
-function showAgain(session: Session, run: RunStart): () => void {
+function restorePageState(session: Session, run: RunStart): () => void {
   const { selection, note, isHistorySkipped, unopenedTabs = [] } = run
   if (note) useTask.setState({ note })
   return whenUp(session, async () => {
@@ -98,6 +98,6 @@ function showAgain(session: Session, run: RunStart): () => void {
  * Saves the spec as the default only once its cluster is up. Otherwise a cluster that is too large
  * for this computer would start again in the next tab.
  */
-function keepOnceUp(session: Session): () => void {
+function saveSpecOnceUp(session: Session): () => void {
   return whenUp(session, () => writeSetting('spec', session.spec))
 }

@@ -5,22 +5,22 @@ import { pageActions } from './actions'
 /** One row of the keyboard help: the keys, and what they do. */
 export interface KeyHelp {
   readonly keys: string
-  readonly does: string
+  readonly description: string
 }
 
 /** The keys that have no `PageAction`, by help group. */
-const MORE: { readonly [group: string]: readonly KeyHelp[] } = {
+const EXTRA_KEYS: { readonly [group: string]: readonly KeyHelp[] } = {
   Stage: [
-    { keys: '← ↑ → ↓', does: 'Move over the stage' },
-    { keys: 'Enter', does: 'Open the actions menu' },
+    { keys: '← ↑ → ↓', description: 'Move over the stage' },
+    { keys: 'Enter', description: 'Open the actions menu' },
   ],
   Manifest: [
-    { keys: 'F2  Del', does: 'Rename or close the selected tab' },
-    { keys: 'Esc  Tab', does: 'Leave the editor' },
+    { keys: 'F2  Del', description: 'Rename or close the selected tab' },
+    { keys: 'Esc  Tab', description: 'Leave the editor' },
   ],
   View: [
-    { keys: 'Ctrl/Cmd + K', does: 'Command palette' },
-    { keys: 'Esc', does: 'Stop a run, close the inspector, exit presenter mode' },
+    { keys: 'Ctrl/Cmd + K', description: 'Command palette' },
+    { keys: 'Esc', description: 'Stop a run, close the inspector, exit presenter mode' },
   ],
 }
 
@@ -31,7 +31,7 @@ export function useKeyHelp(): readonly (readonly [group: string, keys: readonly 
   for (const { group, keys, help, label } of [...pageActions(session), ...editorActions()]) {
     if (keys === undefined) continue
     const rows = groups.get(group) ?? []
-    groups.set(group, [...rows, { keys, does: help ?? label }])
+    groups.set(group, [...rows, { keys, description: help ?? label }])
   }
-  return [...groups].map(([group, keys]) => [group, [...(MORE[group] ?? []), ...keys]])
+  return [...groups].map(([group, keys]) => [group, [...(EXTRA_KEYS[group] ?? []), ...keys]])
 }

@@ -39,12 +39,12 @@ function KeyGroup({ title, keys }: { readonly title: string; readonly keys: read
     <div className="mb-4 break-inside-avoid">
       <h3 className="mb-1.5 text-sm font-semibold">{title}</h3>
       <dl className="grid grid-cols-[9rem_1fr] items-center gap-y-1 text-sm">
-        {keys.map(({ keys: names, does }) => (
+        {keys.map(({ keys: names, description }) => (
           <div key={names} className="contents">
             <dt className="w-fit rounded-md border border-line bg-raised px-1.5 font-mono text-xs leading-6 font-semibold whitespace-nowrap">
               {names}
             </dt>
-            <dd className="text-muted">{does}</dd>
+            <dd className="text-muted">{description}</dd>
           </div>
         ))}
       </dl>

@@ -23,13 +23,13 @@ import { Tour } from '../tour/tour'
 import { pageActions } from './actions'
 import { KeysDialog } from './keys-dialog'
 import { NewVersion } from './offline/new-version'
-import { keepOffline } from './offline/versions'
+import { registerServiceWorker } from './offline/versions'
 import { SettingsDialog } from './settings-dialog'
 import { ShareDialog } from './share/share-dialog'
 import { SharedDialog } from './share/shared-dialog'
 import { bindShortcuts } from './shortcuts'
 import { whenUp } from './when-up'
-import { withPage } from './with-page'
+import { applySharedPage } from './with-page'
 
 lendOpener(openInEditor)
 lendTexts(fileTexts)
@@ -51,7 +51,7 @@ export default function Overlays({ run, onNewCluster, onBegin: begin }: Props) {
   const dialog = useUi((state) => state.dialog)
   const palette = usePalette((state) => state.open)
   const session = useSession()
-  const onBegin = useCallback((next: RunStart) => begin(withPage(next)), [begin])
+  const onBegin = useCallback((next: RunStart) => begin(applySharedPage(next)), [begin])
   useEffect(() => {
     lendRunOpener(async (name, text) => {
       const next = await readRun(name, text)
@@ -62,7 +62,7 @@ export default function Overlays({ run, onNewCluster, onBegin: begin }: Props) {
   // Keyboard shortcuts are bound here, so that their actions' code loads after the first paint.
   useEffect(() => bindShortcuts(session), [session])
   useEffect(() => openKubectlBridge(session), [session])
-  useEffect(() => whenUp(session, keepOffline), [session])
+  useEffect(() => whenUp(session, registerServiceWorker), [session])
   const actions = useCallback(() => [...pageActions(session), ...editorActions()], [session])
   return (
     <>

@@ -5,6 +5,6 @@ import { App } from './app'
 import '../base/theme/theme.css'
 
 /** Renders the page for an engine that is already running. */
-export function showPage(root: HTMLElement, begun: RunStart, engine: EngineClient): void {
-  createRoot(root).render(<App begun={begun} engine={engine} startEngine={startEngine} />)
+export function renderPage(root: HTMLElement, initialRun: RunStart, engine: EngineClient): void {
+  createRoot(root).render(<App initialRun={initialRun} engine={engine} startEngine={startEngine} />)
 }

@@ -68,21 +68,21 @@ export function SettingsDialog() {
             </Switch>
           ))}
         </div>
-        <Forget />
+        <ClearSavedData />
       </div>
     </DialogFrame>
   )
 }
 
-function Forget() {
-  const [asked, setAsked] = useState(false)
+function ClearSavedData() {
+  const [isConfirming, setIsConfirming] = useState(false)
   const notify = useUi((state) => state.notify)
-  const forget = () => {
+  const clearData = () => {
     useView.getState().reset()
     useThemeChoice.getState().choose('system')
     clearSettings()
     deleteUnlockedRuns().catch(() => {})
-    setAsked(false)
+    setIsConfirming(false)
     notify('Saved data cleared. The cluster keeps running.', 'good')
   }
   return (
@@ -91,17 +91,17 @@ function Forget() {
         Settings, manifests and runs are saved in this browser only. Clearing them keeps the cluster
         you see now.
       </p>
-      {asked ? (
+      {isConfirming ? (
         <fieldset className="flex items-center gap-2" aria-label="Clear saved data?">
-          <button type="button" className="btn btn-danger" data-testid="forget" onClick={forget}>
+          <button type="button" className="btn btn-danger" data-testid="forget" onClick={clearData}>
             Clear data
           </button>
-          <button type="button" className="btn" onClick={() => setAsked(false)}>
+          <button type="button" className="btn" onClick={() => setIsConfirming(false)}>
             Cancel
           </button>
         </fieldset>
       ) : (
-        <button type="button" className="btn btn-danger" onClick={() => setAsked(true)}>
+        <button type="button" className="btn btn-danger" onClick={() => setIsConfirming(true)}>
           Clear saved data…
         </button>
       )}

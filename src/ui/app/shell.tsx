@@ -47,7 +47,7 @@ interface Props {
 const preloadAfterMs = 2_000
 
 /** The width that stage and inspector need side by side in presenter mode, in scaled pixels. */
-const BESIDE_MIN = 800
+const SIDE_BY_SIDE_WIDTH_MIN = 800
 
 /**
  * The page layout: top bar, manifest editor, stage, inspector, terminal and timeline. In a narrow
@@ -55,20 +55,20 @@ const BESIDE_MIN = 800
  * either panel covers the stage while it is open. Presenter mode hides editor and timeline, and in
  * a narrow window lays the inspector over the stage's right side.
  */
-export function Shell({ run, onNewCluster, onBegin }: Props) {
-  const presents = usePresenter((state) => state.on)
-  const manifest = useView(({ editorOpen }) => editorOpen) && !presents && !isEmbedded
-  const timeline = useView(({ timelineOpen }) => timelineOpen) && !presents && !isEmbedded
+export function AppShell({ run, onNewCluster, onBegin }: Props) {
+  const isPresenting = usePresenter((state) => state.on)
+  const showsManifest = useView(({ editorOpen }) => editorOpen) && !isPresenting && !isEmbedded
+  const showsTimeline = useView(({ timelineOpen }) => timelineOpen) && !isPresenting && !isEmbedded
   const selection = useUi((state) => state.selection)
   const hasShell = useShell((state) => state.tabs.length > 0)
   const isSmall = small.use()
   const isTesting = useConnectionTest((state) => state.isOpen)
   const isInspecting = selection !== undefined || isTesting
-  const inspectorOver = narrow.use() && manifest && isInspecting
-  const left = manifest && manifestPanel(inspectorOver)
-  const right = isInspecting && !inspectorOver && inspectorPanel(presents)
+  const isInspectorOverEditor = narrow.use() && showsManifest && isInspecting
+  const left = showsManifest && manifestPanel(isInspectorOverEditor)
+  const right = isInspecting && !isInspectorOverEditor && inspectorPanel(isPresenting)
   const cover = isSmall && (left || right)
-  const drawer = usePresentedWidth() < BESIDE_MIN && !isSmall && right
+  const drawer = usePresentedWidth() < SIDE_BY_SIDE_WIDTH_MIN && !isSmall && right
   useEffect(() => {
     useView.setState({ editorOpen: !isSmall && readSetting('editorOpen', true) })
   }, [isSmall])
@@ -78,7 +78,7 @@ export function Shell({ run, onNewCluster, onBegin }: Props) {
   }, [])
   return (
     <div className="flex h-full flex-col" data-testid="page">
-      {(!isEmbedded || presents) && (
+      {(!isEmbedded || isPresenting) && (
         <ErrorBoundary what="The top bar">
           <TopBar />
         </ErrorBoundary>
@@ -112,19 +112,19 @@ export function Shell({ run, onNewCluster, onBegin }: Props) {
       )}
       <KeepingWarning />
       <VisitBar />
-      {timeline && (
+      {showsTimeline && (
         <ErrorBoundary what="The timeline">
           <Suspense fallback={<footer className="h-[63px] border-t border-line bg-surface" />}>
             <Timeline />
           </Suspense>
         </ErrorBoundary>
       )}
-      {isEmbedded && !presents && (
+      {isEmbedded && !isPresenting && (
         <Suspense>
           <EmbeddedBar />
         </Suspense>
       )}
-      {presents && (
+      {isPresenting && (
         <ErrorBoundary what="The captions">
           <Suspense fallback={<div className="captions" />}>
             <Captions>
@@ -148,12 +148,12 @@ export function Shell({ run, onNewCluster, onBegin }: Props) {
  * tables.
  */
 function StagePanel({ covered }: { readonly covered: boolean }) {
-  const presents = usePresenter((state) => state.on)
+  const isPresenting = usePresenter((state) => state.on)
   const tables = useView(({ tablesOpen }) => tablesOpen)
   return (
     <div className="stage-panel flex h-full flex-col bg-stage" inert={covered}>
       <div className="stage-head enlarged">
-        {!presents && !isEmbedded && <StageBar />}
+        {!isPresenting && !isEmbedded && <StageBar />}
         <StatusLine />
       </div>
       {tables ? (
@@ -173,7 +173,7 @@ function StagePanel({ covered }: { readonly covered: boolean }) {
   )
 }
 
-function manifestPanel(inspectorOver: boolean): SidePanel {
+function manifestPanel(isInspectorOverEditor: boolean): SidePanel {
   return {
     id: 'editor-panel',
     label: 'Manifest width',
@@ -184,12 +184,12 @@ function manifestPanel(inspectorOver: boolean): SidePanel {
       <>
         <ErrorBoundary what="The editor">
           <Suspense fallback={<EditorSkeleton />}>
-            <div className="h-full" inert={inspectorOver}>
+            <div className="h-full" inert={isInspectorOverEditor}>
               <EditorPanel />
             </div>
           </Suspense>
         </ErrorBoundary>
-        {inspectorOver && (
+        {isInspectorOverEditor && (
           <div className="absolute inset-0 z-10">
             <InspectorView />
           </div>
@@ -205,15 +205,15 @@ const INSPECTOR_WIDTH = 300
  * The inspector's side panel. Presenter mode widens it for the larger type, and does not save that
  * width.
  */
-function inspectorPanel(presents: boolean): SidePanel {
+function inspectorPanel(isPresenting: boolean): SidePanel {
   return {
-    id: presents ? 'inspector-panel-presenting' : 'inspector-panel',
+    id: isPresenting ? 'inspector-panel-presenting' : 'inspector-panel',
     label: 'Inspector width',
-    width: presents
+    width: isPresenting
       ? Math.round(INSPECTOR_WIDTH * typeScale())
       : readSetting('size.inspector', INSPECTOR_WIDTH),
     min: 240,
-    onResizeEnd: (width) => presents || writeSetting('size.inspector', width),
+    onResizeEnd: (width) => isPresenting || writeSetting('size.inspector', width),
     content: <InspectorView />,
   }
 }

@@ -22,7 +22,7 @@ export function bindShortcuts(session: Session): () => void {
   return tinykeys(window, {
     ...Object.fromEntries(bound),
     '$mod+KeyK': togglePalette,
-    Escape: shortcutHandler(() => leave(session)),
+    Escape: shortcutHandler(() => handleEscape(session)),
   })
 }
 
@@ -36,7 +36,7 @@ function togglePalette(event: KeyboardEvent): void {
  * Each Esc ends one thing, in this order: a fast-forward, the inspector, the connection test,
  * presenter mode.
  */
-function leave(session: Session): void {
+function handleEscape(session: Session): void {
   if (useFastForward.getState().run) cancelFastForward(session)
   else if (useUi.getState().selection !== undefined) useUi.getState().select(undefined)
   else if (useConnectionTest.getState().isOpen) closeConnectionTest()

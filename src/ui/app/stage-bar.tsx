@@ -14,8 +14,8 @@ import { XrayButton } from '../stage/xray/xray-button'
 /** The toolbar above the stage: arrangement, X-ray, search and filter. */
 export function StageBar() {
   const { lab } = useSession()
-  const twinOpen = useView(({ tablesOpen }) => tablesOpen)
-  const showsMachines = useArrangement((state) => state.arrangement === 'machines') && !twinOpen
+  const showsTables = useView(({ tablesOpen }) => tablesOpen)
+  const showsMachines = useArrangement((state) => state.arrangement === 'machines') && !showsTables
   useEffect(() => trackLinkFaults(lab), [lab])
   return (
     <>

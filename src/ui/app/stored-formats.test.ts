@@ -5,14 +5,14 @@ import { createStore, setMany } from 'idb-keyval'
 import { beforeEach, expect, it, vi } from 'vitest'
 import 'fake-indexeddb/auto'
 
-function stored(file: string): string {
+function readFixture(file: string): string {
   return fs.readFileSync(path.join(import.meta.dirname, 'testdata/stored', file), 'utf8')
 }
 
 /** Fills `localStorage` with the data that the page saved at the given commit. */
-function leftBy(commit: string): void {
-  const left = JSON.parse(stored(`${commit}.json`)) as { readonly [key: string]: unknown }
-  for (const [key, value] of Object.entries(left)) localStorage.setItem(key, JSON.stringify(value))
+function loadLocalStorageOf(commit: string): void {
+  const saved = JSON.parse(readFixture(`${commit}.json`)) as { readonly [key: string]: unknown }
+  for (const [key, value] of Object.entries(saved)) localStorage.setItem(key, JSON.stringify(value))
 }
 
 beforeEach(() => {
@@ -21,7 +21,7 @@ beforeEach(() => {
 })
 
 it('loads the settings saved by 9fb8431', async () => {
-  leftBy('9fb8431')
+  loadLocalStorageOf('9fb8431')
   const { useView } = await import('../session/view-settings')
   expect(useView.getState()).toMatchObject({
     showSystem: true,
@@ -44,7 +44,7 @@ it('loads the settings saved by 9fb8431', async () => {
 })
 
 it('loads the editor tabs and recent commands saved by 9fb8431', async () => {
-  leftBy('9fb8431')
+  loadLocalStorageOf('9fb8431')
   const { activeTab, isEdited, useTabs, exampleHintOf } = await import('../editor/tabs/tabs')
   const { tabs } = useTabs.getState()
   expect(tabs.map(({ name }) => name)).toEqual(['web.yaml', 'tea.yaml'])
@@ -58,7 +58,7 @@ it('loads the editor tabs and recent commands saved by 9fb8431', async () => {
 })
 
 it('loads the single manifest saved by 4d66985', async () => {
-  leftBy('4d66985')
+  loadLocalStorageOf('4d66985')
   const { useTabs } = await import('../editor/tabs/tabs')
   expect(useTabs.getState().tabs).toMatchObject([
     { name: 'web.yaml', text: expect.stringContaining('name: tea') },
@@ -66,14 +66,14 @@ it('loads the single manifest saved by 4d66985', async () => {
 })
 
 it('loads the shell history saved by e404144', async () => {
-  leftBy('e404144')
+  loadLocalStorageOf('e404144')
   const { useTypedLines } = await import('../commands/typed-lines')
   expect(useTypedLines.getState().lines).toEqual(['kubectl get pods', 'kubectl logs -f web'])
 })
 
 it('loads the run saved by 16cc9c2', async () => {
-  const left = Object.entries(JSON.parse(stored('runs-16cc9c2.json')))
-  await setMany(left, createStore('kubarium', 'runs'))
+  const saved = Object.entries(JSON.parse(readFixture('runs-16cc9c2.json')))
+  await setMany(saved, createStore('kubarium', 'runs'))
   const { allRuns, outcomeOf, pastOf, captionsOf } = await import('../session/runs/storage')
   const [run] = await allRuns()
   expect(run).toMatchObject({ id: 'tab', selection: { kind: 'machine', key: 'worker-2' } })

@@ -12,7 +12,7 @@ import { readRun } from '../runs/run-files'
 import { LocksFixture } from '../session/runs/locks-fixture'
 import { claimStoredRun, type RunStart } from '../session/runs/own-run'
 
-const stored = (file: string) =>
+const readFixture = (file: string) =>
   fs.readFileSync(path.join(import.meta.dirname, 'testdata/stored', file), 'utf8')
 
 beforeEach(() => {
@@ -23,7 +23,7 @@ beforeEach(() => {
  * Checks that a fixture is fully restored. Each was recorded after Apply, a shell command, and
  * powering off worker-2.
  */
-async function expectWhole({ spec, past }: RunStart): Promise<void> {
+async function expectFullyRestored({ spec, past }: RunStart): Promise<void> {
   const session = new Session({ spec, past, speed: 0, onFailure: (why) => expect.fail(why) })
   await session.booted
   expect((await session.restoreReport())?.problems ?? []).toEqual([])
@@ -39,28 +39,28 @@ async function expectWhole({ spec, past }: RunStart): Promise<void> {
 
 describe.each([1, 2])('format %i', (format) => {
   it('fully restores a link', async () => {
-    const packed = stored(`link-format-${format}.txt`).replace('#run=1.', '')
-    const begun = await readRun(
+    const packed = readFixture(`link-format-${format}.txt`).replace('#run=1.', '')
+    const start = await readRun(
       'The link',
       String(inflateRawSync(Buffer.from(packed, 'base64url'))),
     )
-    if (typeof begun === 'string') expect.fail(begun)
-    expect(begun.note).toBe('Bring worker-2 back.')
-    await expectWhole(begun)
+    if (typeof start === 'string') expect.fail(start)
+    expect(start.note).toBe('Bring worker-2 back.')
+    await expectFullyRestored(start)
   })
 
   it('fully restores a copy of a stored run, and leaves the original unchanged', async () => {
-    const entries = Object.entries<object>(JSON.parse(stored(`runs-format-${format}.json`)))
+    const entries = Object.entries<object>(JSON.parse(readFixture(`runs-format-${format}.json`)))
     const [id = '', run] = entries.find(([key]) => !key.includes('/')) ?? []
     const store = createStore('kubarium', 'runs')
     await setMany([...entries, [id, { ...run, engine: 'an earlier one' }]], store)
     const keys = entries.map(([key]) => key)
     const before = await getMany(keys, store)
 
-    const begun = await claimStoredRun(id)
-    if (!begun) expect.fail('the run is gone')
-    expect(begun.id).not.toBe(id)
-    await expectWhole(begun)
+    const start = await claimStoredRun(id)
+    if (!start) expect.fail('the run is gone')
+    expect(start.id).not.toBe(id)
+    await expectFullyRestored(start)
     expect(await getMany(keys, store)).toEqual(before)
   })
 })

@@ -6,7 +6,7 @@ import { setReliableInterval } from '../session/runs/steadily'
 import { putCaptions } from '../session/runs/storage'
 import { type Session, useSession } from '../session/session'
 
-const EVERY_MS = 1000
+const PERSIST_INTERVAL_MS = 1000
 
 interface Props {
   readonly run: RunStart
@@ -15,7 +15,7 @@ interface Props {
 }
 
 /** Persists the timeline's captions, and restores them after a reload. Renders nothing. */
-export default function Told({ run, isVisit }: Props) {
+export default function PersistTimeline({ run, isVisit }: Props) {
   const session = useSession()
   const { captions, past, id } = run
   useEffect(() => {
@@ -25,16 +25,16 @@ export default function Told({ run, isVisit }: Props) {
     activityOf(session).restore(items.filter(({ time }) => time <= until))
   }, [session, captions, past])
   useEffect(
-    () => (isVisit || id === undefined ? undefined : keep(session, id)),
+    () => (isVisit || id === undefined ? undefined : persistCaptions(session, id)),
     [session, id, isVisit],
   )
   return null
 }
 
-function keep(session: Session, id: string): () => void {
+function persistCaptions(session: Session, id: string): () => void {
   const log = activityOf(session)
   let version = log.version
-  return setReliableInterval(session, EVERY_MS, () => {
+  return setReliableInterval(session, PERSIST_INTERVAL_MS, () => {
     if (log.version === version || session.ended.aborted) return
     version = log.version
     // Ignore errors: `persistRun` already reports storage failures to the user.

@@ -10,8 +10,8 @@ import { TopActions } from './top-actions'
  * Presenter mode keeps only the clock and an Exit button.
  */
 export function TopBar() {
-  const presents = usePresenter((state) => state.on)
-  return presents ? (
+  const isPresenting = usePresenter((state) => state.on)
+  return isPresenting ? (
     <header className="enlarged flex shrink-0 items-center gap-3 border-b border-line bg-surface px-2 py-1">
       <h1 className="sr-only">Kubarium, presenter mode</h1>
       <div className="flex min-w-0 flex-1 justify-center">

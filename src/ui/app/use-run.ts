@@ -18,63 +18,75 @@ import { useUi } from '../session/ui-state'
 export type StartEngine = (spec: ClusterSpec, options?: EngineOptions) => EngineClient
 
 /** The run and session that the tab shows. `present` is set during a visit to an earlier moment. */
-interface Played {
+interface ActiveRun {
   readonly run: RunStart
   readonly session: Session
-  readonly present?: Waiting | undefined
+  readonly present?: SuspendedRun | undefined
 }
 
 /** The present run, paused while the user visits an earlier moment. */
-interface Waiting {
-  readonly played: Played
+interface SuspendedRun {
+  readonly active: ActiveRun
   readonly speed: number | 'max'
   /**
    * Restores the session stores, such as the filter and the undo history, to their state before the
    * visit.
    */
-  bringBack(): void
+  restoreStores(): void
 }
 
 /** Manages the run that this tab shows, and returns the functions that switch to another. */
-export function useRun(begun: RunStart, engine: EngineClient, startEngine: StartEngine) {
-  const [played, setPlayed] = useState<Played>(() => {
-    return { run: begun, session: openSession(engine, begun.spec, begun.past !== undefined) }
+export function useRun(initialRun: RunStart, engine: EngineClient, startEngine: StartEngine) {
+  const [active, setActive] = useState<ActiveRun>(() => {
+    return {
+      run: initialRun,
+      session: openSession(engine, initialRun.spec, initialRun.past !== undefined),
+    }
   })
-  const { run, session, present } = played
+  const { run, session, present } = active
   const open = useCallback(
-    (run: RunStart): Played => {
+    (run: RunStart): ActiveRun => {
       const engine = startEngine(run.spec, { ...run, name: engineNameFor(run.id) })
       return { run, session: openSession(engine, run.spec, run.past !== undefined) }
     },
     [startEngine],
   )
   /** The session that is being left. It keeps a repeated request from switching twice. */
-  const left = useRef<Session>(undefined)
-  const begin = useCallback(
+  const leavingSession = useRef<Session>(undefined)
+  const switchRun = useCallback(
     async (next: RunStart) => {
-      if (left.current === session) return
-      left.current = session
+      if (leavingSession.current === session) return
+      leavingSession.current = session
       await flushRun()
       session.close()
-      present?.played.session.close()
+      present?.active.session.close()
       endSession()
-      setPlayed(open(next))
+      setActive(open(next))
     },
     [session, present, open],
   )
   const restart = useCallback(
-    async (spec: ClusterSpec) => begin({ spec, id: await claimNewRunId() }),
-    [begin],
+    async (spec: ClusterSpec) => switchRun({ spec, id: await claimNewRunId() }),
+    [switchRun],
   )
   const skipHistory = useCallback(
-    async () => begin(withHistorySkipped({ ...run, id: await claimNewRunId() })),
-    [begin, run],
+    async () => switchRun(withHistorySkipped({ ...run, id: await claimNewRunId() })),
+    [switchRun, run],
   )
-  const { comeBack } = useVisits(played, left, setPlayed, open)
+  const { comeBack: returnToPresent } = useVisits(active, leavingSession, setActive, open)
   /** The id of the run whose lock this tab holds, even during a visit to an earlier moment. */
-  const held = (present?.played ?? played).run.id
+  const heldRunId = (present?.active ?? active).run.id
   const isVisit = present !== undefined
-  return { run, held, session, isVisit, begin, restart, skipHistory, comeBack }
+  return {
+    run,
+    held: heldRunId,
+    session,
+    isVisit,
+    begin: switchRun,
+    restart,
+    skipHistory,
+    comeBack: returnToPresent,
+  }
 }
 
 /**
@@ -82,89 +94,87 @@ export function useRun(begun: RunStart, engine: EngineClient, startEngine: Start
  * `useVisit`.
  */
 function useVisits(
-  { run, session, present }: Played,
-  left: RefObject<Session | undefined>,
-  setPlayed: (next: Played) => void,
-  open: (run: RunStart) => Played,
+  { run, session, present }: ActiveRun,
+  leavingSession: RefObject<Session | undefined>,
+  setActive: (next: ActiveRun) => void,
+  open: (run: RunStart) => ActiveRun,
 ) {
   const visit = useCallback(
-    async (chosen: number) => {
+    async (requestedTime: number) => {
       const { lab } = session.engine
       const { inputs } = await lab.run()
       // Don't go back further than the end of the boot, when the first speed was set.
-      const time = Math.max(chosen, inputs.find(isSpeed)?.at ?? 0)
+      const time = Math.max(requestedTime, inputs.find(isSpeed)?.at ?? 0)
       const past = { inputs: inputs.filter(({ at }) => at <= time), time }
       const speed = session.lab.get()?.speed ?? 1
       if (present) session.close()
       else await lab.command([{ type: 'speed', speed: 0 }])
       const { activityOf } = await import('../kinds/activity/activity-of')
-      const told = activityOf(session).captions()
+      const captions = activityOf(session).captions()
       if (!present) await flushRun()
       const { selection } = useUi.getState()
       const { note } = useTask.getState()
-      const bringBack = endSession()
-      const waiting = present ?? { played: { run: settled(run), session }, speed, bringBack }
+      const restoreStores = endSession()
+      const suspended = present ?? {
+        active: { run: specAndIdOf(run), session },
+        speed,
+        restoreStores,
+      }
       const next = open({
         spec: run.spec,
         id: undefined,
         past,
         speed: 0,
-        captions: told,
+        captions,
         selection,
         note,
       })
-      setPlayed({ ...next, present: waiting })
+      setActive({ ...next, present: suspended })
     },
-    [run, session, present, open, setPlayed],
+    [run, session, present, open, setActive],
   )
   const goBack = useCallback(
-    async (chosen: number) => {
-      if (left.current === session) return
-      left.current = session
+    async (requestedTime: number) => {
+      if (leavingSession.current === session) return
+      leavingSession.current = session
       // A crashed engine rejects the request and reports the crash itself. Reset the guard so that
       // the user can still restart.
-      await visit(chosen).catch(() => {
-        left.current = undefined
+      await visit(requestedTime).catch(() => {
+        leavingSession.current = undefined
       })
     },
-    [session, left, visit],
+    [session, leavingSession, visit],
   )
-  const comeBack = useCallback(() => {
+  const returnToPresent = useCallback(() => {
     if (!present) return
-    left.current = undefined
+    leavingSession.current = undefined
     const { selection } = useUi.getState()
     session.close()
     endSession()
-    present.bringBack()
+    present.restoreStores()
     useUi.setState({ selection, notice: undefined, menu: undefined, dialog: undefined })
-    setPlayed(present.played)
-    const { lab } = present.played.session.engine
+    setActive(present.active)
+    const { lab } = present.active.session.engine
     lab.command([{ type: 'speed', speed: present.speed }]).catch(() => [])
-  }, [session, present, left, setPlayed])
-  const stay = useCallback(async () => {
-    present?.played.session.close()
-    setPlayed({ run: { ...settled(run), id: await claimNewRunId() }, session })
-  }, [run, session, present, setPlayed])
+  }, [session, present, leavingSession, setActive])
+  const continueFromHere = useCallback(async () => {
+    present?.active.session.close()
+    setActive({ run: { ...specAndIdOf(run), id: await claimNewRunId() }, session })
+  }, [run, session, present, setActive])
   const moment = present && run.past?.time
-  const waiting = present?.played.session
+  const waiting = present?.active.session
   useEffect(
     () =>
-      useVisit.setState({
-        moment,
-        present: waiting,
-        goBack,
-        returnToPresent: comeBack,
-        continueFromHere: stay,
-      }),
-    [moment, waiting, goBack, comeBack, stay],
+      useVisit.setState({ moment, present: waiting, goBack, returnToPresent, continueFromHere }),
+    [moment, waiting, goBack, returnToPresent, continueFromHere],
   )
-  return { comeBack }
+  return { comeBack: returnToPresent }
 }
 
 /**
  * A run's start without the one-time parts that were already applied, such as its replay and
  * selection.
  */
-function settled({ spec, id }: RunStart): RunStart {
+function specAndIdOf({ spec, id }: RunStart): RunStart {
   return { spec, id }
 }

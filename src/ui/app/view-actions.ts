@@ -11,13 +11,13 @@ import {
 import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
 
-const ARRANGED: { readonly [arrangement in Arrangement]: string } = {
+const ARRANGEMENT_LABELS: { readonly [arrangement in Arrangement]: string } = {
   machines: 'View by machine',
   ownership: 'View by owner: Deployment, ReplicaSet, Pod',
   traffic: 'View by traffic: client, Service, Pod',
 }
 
-const THEMES: { readonly [choice in ThemeChoice]: string } = {
+const THEME_LABELS: { readonly [choice in ThemeChoice]: string } = {
   light: 'Theme: light',
   dark: 'Theme: dark',
   system: 'Theme: same as system',
@@ -25,7 +25,7 @@ const THEMES: { readonly [choice in ThemeChoice]: string } = {
 
 /** The page actions of the View group: arrangement, panels, theme and dialogs. */
 export function viewActions(): readonly PageAction[] {
-  return inGroup('View', [...arrangementActions(), ...panelActions(), ...pageActions()])
+  return inGroup('View', [...arrangementActions(), ...panelActions(), ...themeAndDialogActions()])
 }
 
 type ViewAction = Omit<PageAction, 'group'>
@@ -35,7 +35,7 @@ function arrangementActions(): readonly ViewAction[] {
   const { arrangement, set } = useArrangement.getState()
   const choices = arrangements.map((one) => ({
     id: `arrange ${one}`,
-    label: ARRANGED[one],
+    label: ARRANGEMENT_LABELS[one],
     disabled: one === arrangement && !view.tablesOpen ? 'Current view' : undefined,
     run: () => {
       set(one)
@@ -109,11 +109,11 @@ export function toggleManifest(): void {
   view.set({ editorOpen: presenter.on || !view.editorOpen })
 }
 
-function pageActions(): readonly ViewAction[] {
+function themeAndDialogActions(): readonly ViewAction[] {
   const { theme: chosen, choose } = useThemeChoice.getState()
   const themes = (['light', 'dark', 'system'] as const).map((theme) => ({
     id: `theme ${theme}`,
-    label: THEMES[theme],
+    label: THEME_LABELS[theme],
     disabled: chosen === theme ? 'Current theme' : undefined,
     run: () => choose(theme),
   }))

@@ -3,7 +3,7 @@ import { useArrangement } from '../session/arrangement-state'
 import type { RunStart } from '../session/runs/own-run'
 
 /** Opens the editor tabs and the view that come with a link or a run file. */
-export function withPage(next: RunStart): RunStart {
+export function applySharedPage(next: RunStart): RunStart {
   if (next.arrangement) useArrangement.getState().set(next.arrangement)
   const unopenedTabs = next.texts?.filter(({ name, text }) => !useTabs.getState().open(name, text))
   return { ...next, unopenedTabs }

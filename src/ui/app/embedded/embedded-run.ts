@@ -4,7 +4,7 @@ import { isRunLink } from '../../runs/link'
 import { beginningFrom } from '../../runs/run-files'
 import { useArrangement } from '../../session/arrangement-state'
 import type { RunStart } from '../../session/runs/own-run'
-import { linkedRun } from '../share/run-link'
+import { parseRunLink } from '../share/run-link'
 
 /** The note below an embedded stage: the note of its link, or an error if the link is invalid. */
 export const useEmbedded = pageStore<{ readonly note: string }>(() => ({ note: '' }))
@@ -13,15 +13,15 @@ export const useEmbedded = pageStore<{ readonly note: string }>(() => ({ note: '
  * The run that an embedded page starts with: the one in its link, without confirmation, or else a
  * new cluster.
  */
-export async function embeddedRun(): Promise<RunStart> {
+export async function embeddedRunStart(): Promise<RunStart> {
   const { hash } = location
   addEventListener('hashchange', () => location.reload())
-  const anew = { spec: defaultSpec, id: undefined }
-  if (!isRunLink(hash)) return anew
-  const parsed = await linkedRun(hash)
+  const newClusterStart = { spec: defaultSpec, id: undefined }
+  if (!isRunLink(hash)) return newClusterStart
+  const parsed = await parseRunLink(hash)
   if (!parsed.ok) {
     useEmbedded.setState({ note: "This link doesn't work. This is a new cluster." })
-    return anew
+    return newClusterStart
   }
   // An embedded page has no editor and no inspector.
   const {

@@ -10,16 +10,16 @@ import { useNewVersion } from './versions'
  */
 export function NewVersion() {
   const isReady = useNewVersion((state) => state.isReady)
-  const isKept = usePersistenceStatus((state) => state.failure === undefined)
-  const presents = usePresenter((state) => state.on)
-  if (!isReady || presents) return null
+  const isRunPersisted = usePersistenceStatus((state) => state.failure === undefined)
+  const isPresenting = usePresenter((state) => state.on)
+  if (!isReady || isPresenting) return null
   return (
     <div
       role="status"
       data-testid="new-version"
       className="flex shrink-0 items-center justify-end gap-2 border-t border-line bg-surface px-3 py-1 text-[13px] text-muted"
     >
-      <span>A new version is ready. {isKept && 'Reloading keeps your objects.'}</span>
+      <span>A new version is ready. {isRunPersisted && 'Reloading keeps your objects.'}</span>
       <button type="button" className="btn" onClick={() => location.reload()}>
         <RefreshCw size={14} aria-hidden /> Reload
       </button>

@@ -7,28 +7,28 @@ declare const self: ServiceWorkerGlobalScope
 declare const BUILT: { readonly page: string; readonly files: readonly string[] }
 
 /** If the network does not respond within this time, the cached copy is served. */
-const PATIENCE_MS = 4000
+const NETWORK_TIMEOUT_MS = 4000
 
 const { page, files } = BUILT
 const root = new URL('./', self.location.href)
-const addressOf = (file: string) => new URL(file, root).href
-const own = new Set(['', ...files].map(addressOf))
+const urlOf = (file: string) => new URL(file, root).href
+const versionUrls = new Set(['', ...files].map(urlOf))
 /** The URL prefix of files that have a content hash in their name, and so never change. */
-const lasting = addressOf('assets/')
+const immutablePrefix = urlOf('assets/')
 
 /** Caches belong to the origin, so each copy of the site includes its path in the cache name. */
 const cacheName = root.pathname === '/' ? 'kubarium' : `kubarium ${root.pathname}`
-const copy = () => caches.open(cacheName)
+const openCache = () => caches.open(cacheName)
 
 /**
  * Caches all files of this version. The HTML goes last, so that a cached page always has its
  * assets.
  */
-async function keep(): Promise<void> {
-  const cache = await copy()
-  const kept = new Set((await cache.keys()).map(({ url }) => url))
-  const isMissing = (url: string) => !url.startsWith(lasting) || !kept.has(url)
-  await cache.addAll(files.map(addressOf).filter(isMissing))
+async function precache(): Promise<void> {
+  const cache = await openCache()
+  const cachedUrls = new Set((await cache.keys()).map(({ url }) => url))
+  const isMissing = (url: string) => !url.startsWith(immutablePrefix) || !cachedUrls.has(url)
+  await cache.addAll(files.map(urlOf).filter(isMissing))
   const headers = { 'content-type': 'text/html; charset=utf-8' }
   await cache.put(root, new Response(page, { headers }))
 }
@@ -37,44 +37,45 @@ async function keep(): Promise<void> {
  * Deletes the files of other versions. Runs on activation, when no older page is open, and is
  * skipped while a newer version is installing or waiting.
  */
-async function forgetOthers(): Promise<void> {
+async function deleteStaleFiles(): Promise<void> {
   if (self.registration.installing || self.registration.waiting) return
-  const cache = await copy()
-  for (const request of await cache.keys()) if (!own.has(request.url)) await cache.delete(request)
+  const cache = await openCache()
+  for (const request of await cache.keys())
+    if (!versionUrls.has(request.url)) await cache.delete(request)
 }
 
-async function find(url: string): Promise<Response | undefined> {
-  return (await copy()).match(url, { ignoreVary: true })
+async function findCached(url: string): Promise<Response | undefined> {
+  return (await openCache()).match(url, { ignoreVary: true })
 }
 
 /**
  * Fetches from the network, and falls back to the cache on a network error, a timeout or a 5xx
  * response.
  */
-function newest(request: Request, url: string): Promise<Response> {
+function networkFirst(request: Request, url: string): Promise<Response> {
   return new Promise((resolve, reject) => {
-    const takeCopy = async (reason?: unknown) => {
-      const found = await find(url)
+    const fallBackToCache = async (reason?: unknown) => {
+      const found = await findCached(url)
       if (found) resolve(found)
       else if (reason) reject(reason)
     }
-    const timer = setTimeout(takeCopy, PATIENCE_MS)
+    const timer = setTimeout(fallBackToCache, NETWORK_TIMEOUT_MS)
     fetch(request, { cache: 'no-cache' })
-      .then(async (response) => (response.status >= 500 && (await find(url))) || response)
-      .then(resolve, takeCopy)
+      .then(async (response) => (response.status >= 500 && (await findCached(url))) || response)
+      .then(resolve, fallBackToCache)
       .finally(() => clearTimeout(timer))
   })
 }
 
-self.addEventListener('install', (event) => event.waitUntil(keep()))
-self.addEventListener('activate', (event) => event.waitUntil(forgetOthers()))
+self.addEventListener('install', (event) => event.waitUntil(precache()))
+self.addEventListener('activate', (event) => event.waitUntil(deleteStaleFiles()))
 /** A page that loaded without this service worker sends a message so that the worker claims it. */
 self.addEventListener('message', () => self.clients.claim())
 self.addEventListener('fetch', (event) => {
   const { request } = event
   const url = request.url.replace(/[?#].*$/, '').replace(/\/index\.html$/, '/')
   if (request.method !== 'GET') return
-  if (url.startsWith(lasting)) {
-    event.respondWith(find(url).then((found) => found ?? fetch(request)))
-  } else if (own.has(url)) event.respondWith(newest(request, url))
+  if (url.startsWith(immutablePrefix)) {
+    event.respondWith(findCached(url).then((found) => found ?? fetch(request)))
+  } else if (versionUrls.has(url)) event.respondWith(networkFirst(request, url))
 })

@@ -7,23 +7,23 @@ const HOUR_MS = 3_600_000
  * The delay before the service worker is registered, so that precaching does not slow down the
  * first page load. The editor is still loading at that point.
  */
-const REST_MS = 3000
+const REGISTER_DELAY_MS = 3000
 
 /** Whether the browser has cached a complete version other than the running one. */
 export const useNewVersion = pageStore<{ readonly isReady: boolean }>(() => ({ isReady: false }))
 
-let keeps = false
+let isRegistered = false
 
 /**
  * Registers the service worker that caches the page for offline use, and starts checking for new
  * versions.
  */
-export function keepOffline(): void {
-  if (keeps || isEmbedded || !import.meta.env.PROD || !('serviceWorker' in navigator)) return
-  keeps = true
-  const register = () => navigator.serviceWorker.register('./offline.js').then(watch)
+export function registerServiceWorker(): void {
+  if (isRegistered || isEmbedded || !import.meta.env.PROD || !('serviceWorker' in navigator)) return
+  isRegistered = true
+  const register = () => navigator.serviceWorker.register('./offline.js').then(watchForUpdates)
   // If registration fails, the page only loses offline support.
-  setTimeout(() => register().catch(() => {}), REST_MS)
+  setTimeout(() => register().catch(() => {}), REGISTER_DELAY_MS)
 }
 
 /**
@@ -42,26 +42,28 @@ function whenActive(registration: ServiceWorkerRegistration): Promise<ServiceWor
   })
 }
 
-async function watch(registration: ServiceWorkerRegistration): Promise<void> {
+async function watchForUpdates(registration: ServiceWorkerRegistration): Promise<void> {
   const active = await whenActive(registration)
   if (navigator.serviceWorker.controller !== active) active.postMessage('claim')
-  const tell = async () =>
-    registration.waiting && useNewVersion.setState({ isReady: await isOther(registration.scope) })
-  const follow = () => registration.installing?.addEventListener('statechange', tell)
-  registration.addEventListener('updatefound', follow)
-  follow()
-  tell()
-  const look = () => document.hidden || registration.update().catch(() => {})
-  document.addEventListener('visibilitychange', look)
-  setInterval(look, HOUR_MS)
+  const publishIfWaiting = async () =>
+    registration.waiting &&
+    useNewVersion.setState({ isReady: await isCachedVersionDifferent(registration.scope) })
+  const watchInstalling = () =>
+    registration.installing?.addEventListener('statechange', publishIfWaiting)
+  registration.addEventListener('updatefound', watchInstalling)
+  watchInstalling()
+  publishIfWaiting()
+  const checkForUpdate = () => document.hidden || registration.update().catch(() => {})
+  document.addEventListener('visibilitychange', checkForUpdate)
+  setInterval(checkForUpdate, HOUR_MS)
 }
 
 /**
  * Whether the cached HTML is another version than the running page. Versions are compared by the
  * entry script's name, whose hash covers all its dependencies.
  */
-async function isOther(page: string): Promise<boolean> {
-  const own = document.querySelector('script[src]')?.getAttribute('src')
-  const kept = await (await caches.match(page))?.text()
-  return kept !== undefined && !kept.includes(`"${own}"`)
+async function isCachedVersionDifferent(pageUrl: string): Promise<boolean> {
+  const entryScript = document.querySelector('script[src]')?.getAttribute('src')
+  const cachedHtml = await (await caches.match(pageUrl))?.text()
+  return cachedHtml !== undefined && !cachedHtml.includes(`"${entryScript}"`)
 }

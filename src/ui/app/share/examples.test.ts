@@ -8,7 +8,7 @@ import { LINK_MAX } from '../../runs/link'
 import { beginningFrom } from '../../runs/run-files'
 import type { RunStart } from '../../session/runs/own-run'
 import type { Session as PageSession } from '../../session/session'
-import { linkedRun, runLink } from './run-link'
+import { parseRunLink, runLink } from './run-link'
 
 const actions: readonly LabCommand[] = [
   { type: 'powerOff', machine: 'worker-1', how: 'abrupt' },
@@ -18,7 +18,7 @@ const actions: readonly LabCommand[] = [
   { type: 'removeWorker', machine: 'worker-3' },
 ]
 
-async function begin({ spec, past }: Pick<RunStart, 'spec' | 'past'>): Promise<Session> {
+async function startSession({ spec, past }: Pick<RunStart, 'spec' | 'past'>): Promise<Session> {
   const onFailure = (message: string) => expect.fail(message)
   const session = new Session({ spec, past, speed: 0, onFailure })
   await session.booted
@@ -38,22 +38,26 @@ describe('a shared link', () => {
   it.each(examples.map((example, n) => ({ ...example, action: actions[n % actions.length]! })))(
     'reproduces the example $id followed by $action.type',
     async ({ id, yaml, action }) => {
-      const here = await begin({ spec: { ...defaultSpec, masters: 1 } })
-      await here.command([{ type: 'speed', speed: 60 }])
-      const { transport } = here
-      const page = { engine: { lab: here, transport } } as unknown as PageSession
+      const original = await startSession({ spec: { ...defaultSpec, masters: 1 } })
+      await original.command([{ type: 'speed', speed: 60 }])
+      const { transport } = original
+      const page = { engine: { lab: original, transport } } as unknown as PageSession
       await apply(page, yaml)
-      await here.command([{ type: 'advance', by: '10s' }, action, { type: 'advance', by: '10s' }])
-      await here.command([{ type: 'speed', speed: 0 }])
+      await original.command([
+        { type: 'advance', by: '10s' },
+        action,
+        { type: 'advance', by: '10s' },
+      ])
+      await original.command([{ type: 'speed', speed: 0 }])
       const { hash } = await runLink(page, `What is wrong with ${id}?`)
       expect(hash.length).toBeLessThan(LINK_MAX)
 
-      const parsed = await linkedRun(hash)
+      const parsed = await parseRunLink(hash)
       if (!parsed.ok) expect.fail(parsed.error)
-      const there = await begin(await beginningFrom(parsed.run))
-      expect(there.cluster.objects()).toEqual(here.cluster.objects())
-      here.close()
-      there.close()
+      const reopened = await startSession(await beginningFrom(parsed.run))
+      expect(reopened.cluster.objects()).toEqual(original.cluster.objects())
+      original.close()
+      reopened.close()
     },
   )
 })

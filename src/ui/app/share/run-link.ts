@@ -13,6 +13,6 @@ export async function runLink(
   return { file, hash: await hashOf(writeRun(file)) }
 }
 
-export async function linkedRun(hash: string): Promise<ParsedRun> {
+export async function parseRunLink(hash: string): Promise<ParsedRun> {
   return parseRun((await textOfHash(hash)) ?? '', ENGINE_VERSION)
 }

@@ -27,7 +27,7 @@ export function ShareDialog() {
       return
     }
     const page = `${location.origin}${location.pathname}`
-    const text = form === 'link' ? page + hash : frameOf(`${page}?embed${hash}`)
+    const text = form === 'link' ? page + hash : iframeHtml(`${page}?embed${hash}`)
     if (await copyText(text)) {
       close()
       notify(form === 'link' ? 'Link copied' : 'Embed code copied', 'good')
@@ -84,6 +84,6 @@ export function ShareDialog() {
   )
 }
 
-function frameOf(url: string): string {
+function iframeHtml(url: string): string {
   return `<iframe src="${url.replaceAll('&', '&amp;')}" title="Kubarium" width="960" height="540"></iframe>`
 }

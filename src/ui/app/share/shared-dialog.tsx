@@ -8,7 +8,7 @@ import { beginningFrom } from '../../runs/run-files'
 import { sharedPage } from '../../runs/shared-page'
 import { ENGINE_VERSION, type RunStart } from '../../session/runs/own-run'
 import { useTour } from '../../tour/tour-state'
-import { linkedRun } from './run-link'
+import { parseRunLink } from './run-link'
 
 type Shared = RunFile | 'damaged' | undefined
 
@@ -19,18 +19,18 @@ type Shared = RunFile | 'damaged' | undefined
 function useSharedRun(): readonly [Shared, (shared: Shared) => void] {
   const [shared, setShared] = useState<Shared>()
   useEffect(() => {
-    const look = async () => {
+    const readFragment = async () => {
       const { hash, pathname, search } = location
       if (!isRunLink(hash)) return
       history.replaceState(history.state, '', pathname + search)
       // The tour's first step describes a different cluster, so postpone it to the next page load.
       useTour.setState({ open: false })
-      const parsed = await linkedRun(hash)
+      const parsed = await parseRunLink(hash)
       setShared(parsed.ok ? parsed.run : 'damaged')
     }
-    look()
-    addEventListener('hashchange', look)
-    return () => removeEventListener('hashchange', look)
+    readFragment()
+    addEventListener('hashchange', readFragment)
+    return () => removeEventListener('hashchange', readFragment)
   }, [])
   return [shared, setShared]
 }
