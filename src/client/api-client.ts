@@ -40,7 +40,7 @@ export interface ListOptions {
 }
 
 /** Identifies one object of a resource, or one of its subresources. */
-export interface Where {
+export interface ObjectTarget {
   readonly namespace?: string
   readonly name: string
   readonly subresource?: string
@@ -93,7 +93,7 @@ export class ApiClient {
   *send<T>(request: ApiRequest): Task<ApiResponse<T>> {
     const delay = this.#bucket?.reserve() ?? 0
     if (delay > 0) yield* wait(this.#env.clock.sleep(delay, 'client.throttle'))
-    return this.#response<T>(request, (yield this.#call(request)) as CallResult)
+    return this.#toResponse<T>(request, (yield this.#call(request)) as CallResult)
   }
 
   /**
@@ -103,26 +103,26 @@ export class ApiClient {
   *request<T>(request: ApiRequest): Task<Result<T>> {
     const delay = this.#bucket?.reserve() ?? 0
     if (delay > 0) yield* wait(this.#env.clock.sleep(delay, 'client.throttle'))
-    return resultOf<T>(this.#response<T>(request, (yield this.#call(request)) as CallResult))
+    return resultOf<T>(this.#toResponse<T>(request, (yield this.#call(request)) as CallResult))
   }
 
   #call(request: ApiRequest): Future<CallResult> {
     const { server, timeout = defaultTimeout } = this.#options
-    return this.#env.network.call(server, this.#wrap(request), timeout, 'api.request')
+    return this.#env.network.call(server, this.#toWireRequest(request), timeout, 'api.request')
   }
 
-  #response<T>(request: ApiRequest, result: CallResult): ApiResponse<T> {
+  #toResponse<T>(request: ApiRequest, result: CallResult): ApiResponse<T> {
     if (result.ok) return result.value as ApiResponse<T>
     return { status: 0, body: failureOf(request, this.#options.server, result.error) }
   }
 
   get<T extends KubeObject>(
     ref: ResourceRef<T>,
-    where: Where,
+    target: ObjectTarget,
     resourceVersion?: string,
   ): Task<Result<T>> {
     const query = resourceVersion === undefined ? undefined : { resourceVersion }
-    return this.request<T>({ method: 'GET', path: resourcePath(ref, where), query })
+    return this.request<T>({ method: 'GET', path: resourcePath(ref, target), query })
   }
 
   list<T extends KubeObject>(
@@ -142,8 +142,8 @@ export class ApiClient {
   }
 
   /** POSTs to a subresource such as `binding` or `eviction`. */
-  createSubresource<T>(ref: ResourceRef, where: Where, body: object): Task<Result<T>> {
-    return this.request<T>({ method: 'POST', path: resourcePath(ref, where), body })
+  createSubresource<T>(ref: ResourceRef, target: ObjectTarget, body: object): Task<Result<T>> {
+    return this.request<T>({ method: 'POST', path: resourcePath(ref, target), body })
   }
 
   update<T extends KubeObject>(
@@ -162,21 +162,21 @@ export class ApiClient {
 
   patch<T extends KubeObject>(
     ref: ResourceRef<T>,
-    where: Where,
+    target: ObjectTarget,
     type: PatchType,
     body: object,
   ): Task<Result<T>> {
     return this.request<T>({
       method: 'PATCH',
-      path: resourcePath(ref, where),
+      path: resourcePath(ref, target),
       contentType: patchContentTypes[type],
       body,
     })
   }
 
-  delete(ref: ResourceRef, where: Where, options?: DeleteOptions): Task<Result<unknown>> {
+  delete(ref: ResourceRef, target: ObjectTarget, options?: DeleteOptions): Task<Result<unknown>> {
     const body = options && { apiVersion: 'v1', kind: 'DeleteOptions', ...options }
-    return this.request({ method: 'DELETE', path: resourcePath(ref, where), body })
+    return this.request({ method: 'DELETE', path: resourcePath(ref, target), body })
   }
 
   /** Opens a watch on a collection. `sink.onClose` is called once, after all events. */
@@ -204,7 +204,7 @@ export class ApiClient {
   /** Opens a stream for a complete request, such as a watch or a followed log. */
   openWatch<T>(request: ApiRequest, sink: WatchSink<T>): WatchHandle {
     const { server } = this.#options
-    const stream = this.#env.network.stream(server, this.#wrap(request), 'api.watch')
+    const stream = this.#env.network.stream(server, this.#toWireRequest(request), 'api.watch')
     let isOpen = false
     stream.onMessage = (message) => {
       const frame = message as WatchFrame
@@ -229,25 +229,25 @@ export class ApiClient {
    * Opens an exec, attach or port-forward connection. Input sent before the connection opens is
    * buffered.
    */
-  connect(request: ApiRequest, hear: (frame: ConnectionFrame) => void): Connection {
+  connect(request: ApiRequest, onFrame: (frame: ConnectionFrame) => void): Connection {
     const { server } = this.#options
-    const stream = this.#env.network.stream(server, this.#wrap(request), 'api.connect')
-    let early: ConnectionInput[] | undefined = []
+    const stream = this.#env.network.stream(server, this.#toWireRequest(request), 'api.connect')
+    let pendingInput: ConnectionInput[] | undefined = []
     stream.onMessage = (message) => {
       const frame = message as ConnectionFrame
       if (frame.type === 'done') stream.close()
-      hear(frame)
+      onFrame(frame)
       if (frame.type !== 'open') return
-      for (const input of early ?? []) stream.send(input)
-      early = undefined
+      for (const input of pendingInput ?? []) stream.send(input)
+      pendingInput = undefined
     }
     stream.onClose = (reason) => {
-      hear({ type: 'done', response: { status: 0, body: failureOf(request, server, reason) } })
+      onFrame({ type: 'done', response: { status: 0, body: failureOf(request, server, reason) } })
     }
     return {
       send: (input) => {
         if (input.type === 'hangUp') stream.close()
-        else if (early) early.push(input)
+        else if (pendingInput) pendingInput.push(input)
         else stream.send(input)
       },
       controlFlow: (message) => {
@@ -256,7 +256,7 @@ export class ApiClient {
     }
   }
 
-  #wrap(request: ApiRequest): WireRequest {
+  #toWireRequest(request: ApiRequest): WireRequest {
     const { method, path, query, contentType, accept, body, bodyFault, impersonate } = request
     const userAgent = request.userAgent ?? this.#options.userAgent
     // One literal without spreads: a spread would cost more than the rest of this method, which

@@ -12,7 +12,7 @@ const web: EventSubject = {
   metadata: { namespace: 'default', name: 'web', uid: 'web-uid' },
 }
 
-function begin() {
+function setUp() {
   const api = apiFixture()
   const client = new ApiClient(api.env, {
     server: '10.0.0.1:6443',
@@ -21,15 +21,15 @@ function begin() {
     timeout: seconds(5),
   })
   const recorder = new EventRecorder(api.env, client, 'kubelet', 'worker-1')
-  const say = (message: string, reason = 'Pulled', subject = web, fieldPath?: string) =>
+  const record = (message: string, reason = 'Pulled', subject = web, fieldPath?: string) =>
     api.sim.inject('test', () => recorder.event(subject, 'Normal', reason, message, fieldPath))
   const warn = (message: string) =>
     api.sim.inject('test', () => recorder.event(web, 'Warning', 'BackOff', message))
-  return { api, say, warn }
+  return { api, say: record, warn }
 }
 
 /** The stored events as `message ×count`, in the order of their last write. */
-function told(api: ApiFixture): string[] {
+function summaries(api: ApiFixture): string[] {
   return events(api).map(({ message, count }) => `${message} ×${count}`)
 }
 
@@ -37,21 +37,21 @@ function events(api: ApiFixture): readonly Event[] {
   const listed = api.runTask(api.client.list<Event>(EVENTS, { namespace: 'default' }))
   if (!listed.ok) throw new Error(listed.error.message)
   const items = listed.value.items.filter(({ source }) => source?.component === 'kubelet')
-  const written = ({ metadata }: Event) => Number(metadata.resourceVersion)
-  return [...items].sort((a, b) => written(a) - written(b))
+  const versionOf = ({ metadata }: Event) => Number(metadata.resourceVersion)
+  return [...items].sort((a, b) => versionOf(a) - versionOf(b))
 }
 
 describe('event recorder', () => {
   it('C18 increments the count of an existing Event for an equal event', () => {
-    const { api, say } = begin()
+    const { api, say: record } = setUp()
     for (let i = 0; i < 3; i++) {
-      say('ready', 'Pulled', web, 'spec.containers{a}')
+      record('ready', 'Pulled', web, 'spec.containers{a}')
       api.advance(seconds(7))
     }
-    say('ready', 'Pulled', web, 'spec.containers{b}')
-    say('ready', 'Created', web, 'spec.containers{a}')
+    record('ready', 'Pulled', web, 'spec.containers{b}')
+    record('ready', 'Created', web, 'spec.containers{a}')
     api.advance(seconds(7))
-    expect(told(api)).toEqual(['ready ×3', 'ready ×1', 'ready ×1'])
+    expect(summaries(api)).toEqual(['ready ×3', 'ready ×1', 'ready ×1'])
     const [event] = events(api) as [Event]
     expect(event).toMatchObject({
       type: 'Normal',
@@ -64,78 +64,81 @@ describe('event recorder', () => {
   })
 
   it('C18 recreates a deleted Event with its count', () => {
-    const { api, say } = begin()
-    say('ready')
+    const { api, say: record } = setUp()
+    record('ready')
     api.advance(seconds(1))
     const [first] = events(api) as [Event]
     api.runTask(api.client.delete(EVENTS, { namespace: 'default', name: first.metadata.name }))
-    say('ready')
+    record('ready')
     api.advance(seconds(1))
-    expect(told(api)).toEqual(['ready ×2'])
+    expect(summaries(api)).toEqual(['ready ×2'])
   })
 
   it('C19 aggregates similar events from the tenth different message on', () => {
-    const { api, say } = begin()
-    for (let i = 1; i <= 12; i++) say(`try ${i}`)
-    say('try 3')
-    say('another reason', 'Failed')
+    const { api, say: record } = setUp()
+    for (let i = 1; i <= 12; i++) record(`try ${i}`)
+    record('try 3')
+    record('another reason', 'Failed')
     api.advance(seconds(5))
     const prefix = '(combined from similar events): '
-    expect(told(api).filter((text) => text.startsWith(prefix))).toEqual([`${prefix}try 12 ×3`])
-    expect(told(api)).toContain('try 3 ×2')
-    expect(told(api)).toContain('another reason ×1')
-    expect(told(api)).toHaveLength(11)
+    expect(summaries(api).filter((text) => text.startsWith(prefix))).toEqual([`${prefix}try 12 ×3`])
+    expect(summaries(api)).toContain('try 3 ×2')
+    expect(summaries(api)).toContain('another reason ×1')
+    expect(summaries(api)).toHaveLength(11)
     api.advance(minutes(11))
-    say('try 13')
+    record('try 13')
     api.advance(seconds(5))
-    expect(told(api)).toContain('try 13 ×1')
+    expect(summaries(api)).toContain('try 13 ×1')
   })
 
   it('C20 writes a burst of 25 events per object, then one every five minutes, and counts the rest', () => {
-    const { api, say } = begin()
-    for (let i = 0; i < 40; i++) say('again')
-    say('of another', 'Pulled', { ...web, metadata: { ...web.metadata, name: 'db', uid: 'db' } })
+    const { api, say: record } = setUp()
+    for (let i = 0; i < 40; i++) record('again')
+    record('of another', 'Pulled', { ...web, metadata: { ...web.metadata, name: 'db', uid: 'db' } })
     api.advance(seconds(5))
-    expect(told(api).sort()).toEqual(['again ×25', 'of another ×1'])
+    expect(summaries(api).sort()).toEqual(['again ×25', 'of another ×1'])
     api.advance(minutes(5))
-    say('again')
-    say('again')
+    record('again')
+    record('again')
     api.advance(seconds(5))
-    expect(told(api)).toContain('again ×41')
+    expect(summaries(api)).toContain('again ×41')
   })
 
   it('C20 rate-limits warnings separately from normal events', () => {
-    const { api, say, warn } = begin()
-    for (let i = 0; i < 30; i++) say('pulled again')
+    const { api, say: record, warn } = setUp()
+    for (let i = 0; i < 30; i++) record('pulled again')
     for (let i = 0; i < 30; i++) warn('crashed again')
     api.advance(seconds(5))
-    expect(told(api).sort()).toEqual(['crashed again ×25', 'pulled again ×25'])
+    expect(summaries(api).sort()).toEqual(['crashed again ×25', 'pulled again ×25'])
   })
 
   it('C18 C21 writes events after an outage, in order and with their original timestamps', () => {
-    const { api, say } = begin()
+    const { api, say: record } = setUp()
     api.advance(seconds(1))
-    const began = api.sim.epochMs + Math.floor(api.sim.now / seconds(1)) * 1000
+    const startedAt = api.sim.epochMs + Math.floor(api.sim.now / seconds(1)) * 1000
     const master = api.masters[0]
     api.sim.inject('test', () => master?.powerOff('abrupt'))
-    say('first')
-    say('second')
+    record('first')
+    record('second')
     api.advance(seconds(40))
     expect(api.sim.now).toBeGreaterThan(seconds(40))
     api.sim.inject('test', () => master?.powerOn())
     api.advance(seconds(40))
-    expect(told(api)).toEqual(['first ×1', 'second ×1'])
+    expect(summaries(api)).toEqual(['first ×1', 'second ×1'])
     for (const { firstTimestamp } of events(api)) {
-      expect(Date.parse(firstTimestamp ?? '')).toBe(began)
+      expect(Date.parse(firstTimestamp ?? '')).toBe(startedAt)
     }
   })
 
   it('C21 queues at most 1,000 events, and drops an event after 12 attempts', () => {
-    const { api, say } = begin()
+    const { api, say: record } = setUp()
     const master = api.masters[0]
     api.sim.inject('test', () => master?.powerOff('abrupt'))
     for (let i = 0; i < 1500; i++) {
-      say('lost', 'Pulled', { ...web, metadata: { ...web.metadata, name: `p-${i}`, uid: `${i}` } })
+      record('lost', 'Pulled', {
+        ...web,
+        metadata: { ...web.metadata, name: `p-${i}`, uid: `${i}` },
+      })
     }
     api.advance(12 * seconds(15) + seconds(5))
     api.sim.inject('test', () => master?.powerOn())

@@ -22,7 +22,7 @@ export interface EventSubject {
 
 export type EventType = 'Normal' | 'Warning'
 
-interface Draft {
+interface PendingEvent {
   readonly subject: EventSubject
   readonly type: EventType
   readonly reason: string
@@ -33,7 +33,7 @@ interface Draft {
 }
 
 /** An event that was already recorded, with the name of its Event object and its count. */
-interface Seen {
+interface LoggedEvent {
   readonly fieldPath: string | undefined
   /**
    * The event's message. All aggregated events have `combinedPrefix` here, so that they share one
@@ -46,29 +46,29 @@ interface Seen {
 }
 
 /** The events of one object that have the same type and reason. */
-interface Similar {
+interface SimilarEvents {
   readonly reason: string
   /**
    * The distinct messages that get their own Events. Cleared after `similarWindow` without an
    * event.
    */
   messages: readonly string[]
-  last: Micros
-  seen: readonly Seen[]
+  lastEventAt: Micros
+  seen: readonly LoggedEvent[]
 }
 
 /**
  * The events of one type for one object. Normal events and warnings have separate histories, so
  * that neither uses up the other's rate limit.
  */
-interface History {
+interface EventHistory {
   readonly bucket: TokenBucket
   /**
    * One entry per reason. There are thousands of histories, most with one or two entries, so these
    * lists grow by `concat`, which allocates the exact size. After a `push` or a spread, JavaScript
    * engines reserve 16 more slots.
    */
-  similar: readonly Similar[]
+  similar: readonly SimilarEvents[]
 }
 
 /** The defaults of client-go's `EventCorrelator`. */
@@ -77,9 +77,9 @@ const spamQps = seconds(1) / minutes(5)
 const similarMax = 10
 const similarWindow: Micros = minutes(10)
 /** The maximum number of histories, and of logged events per reason in one history. */
-const rememberedMax = 4096
-const seenMax = 256
-const retriesMax = 12
+const historiesMax = 4096
+const loggedEventsMax = 256
+const attemptsMax = 12
 const retryDelay: Micros = seconds(10)
 /** The maximum number of events waiting to be written. Further events are dropped. */
 const queuedMax = 1000
@@ -95,25 +95,25 @@ export class EventRecorder {
   readonly #env: ProcessEnv
   readonly #client: ApiClient
   readonly #source: { readonly component: string; readonly host?: string }
-  readonly #queue = new Channel<Draft>()
+  readonly #queue = new Channel<PendingEvent>()
   /**
    * An LRU cache of at most `historiesMax` histories, keyed by event type and object. The most
    * recently used entry is last.
    */
-  readonly #histories = new Map<string, History>()
+  readonly #historyCache = new Map<string, EventHistory>()
   /**
    * The most recently used history. Saves a lookup, because the events of one object tend to be
    * consecutive.
    */
-  #latest:
-    | { readonly uid: string | undefined; readonly type: EventType; readonly history: History }
+  #lastUsed:
+    | { readonly uid: string | undefined; readonly type: EventType; readonly history: EventHistory }
     | undefined
 
   constructor(env: ProcessEnv, client: ApiClient, component: string, host?: string) {
     this.#env = env
     this.#client = client
     this.#source = host === undefined ? { component } : { component, host }
-    env.spawn(this.#write())
+    env.spawn(this.#writeLoop())
   }
 
   event(
@@ -128,40 +128,44 @@ export class EventRecorder {
     this.#queue.send({ subject, type, reason, message, fieldPath, at })
   }
 
-  *#write(): Task<void> {
+  *#writeLoop(): Task<void> {
     for (;;) {
-      const told = (yield this.#queue.receive()) as Draft
-      const history = this.#historyOf(told)
-      const kind = similarOf(history, told)
-      const draft = this.#combine(kind, told)
-      const seen = this.#count(kind, draft, draft === told ? told.message : combinedPrefix)
+      const received = (yield this.#queue.receive()) as PendingEvent
+      const history = this.#historyOf(received)
+      const similar = similarOf(history, received)
+      const pending = this.#aggregate(similar, received)
+      const logged = this.#count(
+        similar,
+        pending,
+        pending === received ? received.message : combinedPrefix,
+      )
       if (!history.bucket.tryTake()) continue
-      for (let tries = 1; ; tries++) {
-        const written = yield* this.#send(draft, seen)
+      for (let attempt = 1; ; attempt++) {
+        const written = yield* this.#send(pending, logged)
         // Retry only if there was no response: any response from the API server is final.
-        if (written.ok || written.error.code !== 0 || tries === retriesMax) break
-        const delay = tries === 1 ? this.#env.random.below(retryDelay) : retryDelay
+        if (written.ok || written.error.code !== 0 || attempt === attemptsMax) break
+        const delay = attempt === 1 ? this.#env.random.below(retryDelay) : retryDelay
         yield* wait(this.#env.clock.sleep(delay, 'events.retry'))
       }
     }
   }
 
-  #historyOf({ subject, type }: Draft): History {
+  #historyOf({ subject, type }: PendingEvent): EventHistory {
     const { uid } = subject.metadata
-    const latest = this.#latest
-    if (latest && uid && latest.uid === uid && latest.type === type) return latest.history
+    const lastUsed = this.#lastUsed
+    if (lastUsed && uid && lastUsed.uid === uid && lastUsed.type === type) return lastUsed.history
     const key = `${type}/${subjectKey(subject)}`
-    let history = this.#histories.get(key)
-    if (history) this.#histories.delete(key)
+    let history = this.#historyCache.get(key)
+    if (history) this.#historyCache.delete(key)
     else {
       const bucket = new TokenBucket(this.#env.clock, spamQps, spamBurst)
       history = { bucket, similar: none }
-      if (this.#histories.size >= rememberedMax) {
-        this.#histories.delete(this.#histories.keys().next().value ?? '')
+      if (this.#historyCache.size >= historiesMax) {
+        this.#historyCache.delete(this.#historyCache.keys().next().value ?? '')
       }
     }
-    this.#histories.set(key, history)
-    this.#latest = { uid, type, history }
+    this.#historyCache.set(key, history)
+    this.#lastUsed = { uid, type, history }
     return history
   }
 
@@ -169,44 +173,44 @@ export class EventRecorder {
    * Finds or creates the log entry of an event, and counts this occurrence. Events that the spam
    * filter drops are counted too.
    */
-  #count(similar: Similar, draft: Draft, message: string): Seen {
-    const { fieldPath, at } = draft
-    for (const one of similar.seen) {
-      if (one.message !== message || one.fieldPath !== fieldPath) continue
-      one.count++
-      return one
+  #count(similar: SimilarEvents, pending: PendingEvent, message: string): LoggedEvent {
+    const { fieldPath, at } = pending
+    for (const entry of similar.seen) {
+      if (entry.message !== message || entry.fieldPath !== fieldPath) continue
+      entry.count++
+      return entry
     }
-    const name = eventName(this.#env, draft.subject, at)
-    const one = { fieldPath, message, name, firstTimestamp: formatTime(at), count: 1 }
-    const kept = similar.seen.length < seenMax ? similar.seen : similar.seen.slice(1)
-    similar.seen = kept.concat(one)
-    return one
+    const name = eventName(this.#env, pending.subject, at)
+    const entry = { fieldPath, message, name, firstTimestamp: formatTime(at), count: 1 }
+    const retained = similar.seen.length < loggedEventsMax ? similar.seen : similar.seen.slice(1)
+    similar.seen = retained.concat(entry)
+    return entry
   }
 
-  #send(draft: Draft, seen: Seen): Task<Result<unknown>> {
-    return seen.count > 1 ? this.#countUp(draft, seen) : this.#create(draft, seen)
+  #send(pending: PendingEvent, logged: LoggedEvent): Task<Result<unknown>> {
+    return logged.count > 1 ? this.#patchCount(pending, logged) : this.#create(pending, logged)
   }
 
-  #create(draft: Draft, seen: Seen): Task<Result<unknown>> {
-    return this.#client.create(EVENTS, this.#draftEvent(draft, seen))
+  #create(pending: PendingEvent, logged: LoggedEvent): Task<Result<unknown>> {
+    return this.#client.create(EVENTS, this.#buildEvent(pending, logged))
   }
 
-  *#countUp(draft: Draft, seen: Seen): Task<Result<unknown>> {
-    const { count, name } = seen
-    const { namespace = 'default' } = draft.subject.metadata
-    const patch = { count, lastTimestamp: formatTime(draft.at), message: draft.message }
+  *#patchCount(pending: PendingEvent, logged: LoggedEvent): Task<Result<unknown>> {
+    const { count, name } = logged
+    const { namespace = 'default' } = pending.subject.metadata
+    const patch = { count, lastTimestamp: formatTime(pending.at), message: pending.message }
     const patched = yield* this.#client.patch(EVENTS, { name, namespace }, 'strategic-merge', patch)
-    const isGone = !patched.ok && isNotFound(patched.error)
-    return isGone ? yield* this.#create(draft, seen) : patched
+    const isDeleted = !patched.ok && isNotFound(patched.error)
+    return isDeleted ? yield* this.#create(pending, logged) : patched
   }
 
-  #draftEvent(draft: Draft, seen: Seen): object {
-    const { subject, fieldPath } = draft
+  #buildEvent(pending: PendingEvent, logged: LoggedEvent): object {
+    const { subject, fieldPath } = pending
     const { namespace = 'default', name, uid, resourceVersion } = subject.metadata
     return {
       apiVersion: 'v1',
       kind: 'Event',
-      metadata: { namespace, name: seen.name },
+      metadata: { namespace, name: logged.name },
       involvedObject: {
         apiVersion: subject.apiVersion,
         kind: subject.kind,
@@ -216,15 +220,15 @@ export class EventRecorder {
         resourceVersion,
         fieldPath,
       },
-      type: draft.type,
-      reason: draft.reason,
-      message: draft.message,
+      type: pending.type,
+      reason: pending.reason,
+      message: pending.message,
       source: this.#source,
       reportingComponent: this.#source.component,
       reportingInstance: this.#source.host ?? '',
-      firstTimestamp: seen.firstTimestamp,
-      lastTimestamp: formatTime(draft.at),
-      count: seen.count,
+      firstTimestamp: logged.firstTimestamp,
+      lastTimestamp: formatTime(pending.at),
+      count: logged.count,
     }
   }
 
@@ -232,22 +236,22 @@ export class EventRecorder {
    * Aggregates similar events. The first nine distinct messages stay separate, and further ones
    * become one combined event. Ten minutes without an event reset this.
    */
-  #combine(similar: Similar, draft: Draft): Draft {
-    const { message } = draft
+  #aggregate(similar: SimilarEvents, pending: PendingEvent): PendingEvent {
+    const { message } = pending
     const now = this.#env.clock.monotonic()
-    if (now - similar.last > similarWindow) similar.messages = none
-    similar.last = now
+    if (now - similar.lastEventAt > similarWindow) similar.messages = none
+    similar.lastEventAt = now
     const { messages } = similar
-    if (messages.includes(message)) return draft
-    if (messages.length >= similarMax - 1) return { ...draft, message: combinedPrefix + message }
+    if (messages.includes(message)) return pending
+    if (messages.length >= similarMax - 1) return { ...pending, message: combinedPrefix + message }
     similar.messages = messages.concat(message)
-    return draft
+    return pending
   }
 }
 
-function similarOf(history: History, { reason }: Draft): Similar {
+function similarOf(history: EventHistory, { reason }: PendingEvent): SimilarEvents {
   for (const similar of history.similar) if (similar.reason === reason) return similar
-  const similar: Similar = { reason, messages: none, last: 0, seen: none }
+  const similar: SimilarEvents = { reason, messages: none, lastEventAt: 0, seen: none }
   history.similar = history.similar.concat(similar)
   return similar
 }
@@ -257,15 +261,15 @@ function similarOf(history: History, { reason }: Draft): Similar {
  * four digits are random, so that simultaneous events get different names.
  */
 export function eventName({ random }: ProcessEnv, { metadata }: EventSubject, at: Micros): string {
-  const end = random.below(0x1_0000).toString(16).padStart(4, '0')
-  return `${metadata.name}.${stampOf(at)}${end}`
+  const suffix = random.below(0x1_0000).toString(16).padStart(4, '0')
+  return `${metadata.name}.${hexTimestamp(at)}${suffix}`
 }
 
 /**
  * The first 12 of the 16 hexadecimal digits of a time in nanoseconds. Formatted in two halves,
  * because formatting large numbers is slow.
  */
-function stampOf(at: Micros): string {
+function hexTimestamp(at: Micros): string {
   const digits = Math.floor((at * 1000) / 0x1_0000)
   const low = (digits % 0x100_0000).toString(16).padStart(6, '0')
   return Math.floor(digits / 0x100_0000).toString(16) + low

@@ -12,8 +12,8 @@ import type { ApiResponse, WatchEvent } from './request'
 import { isTooLarge } from './result'
 import { apiServerPort, type WatchFrame, type WireRequest } from './wire'
 
-type Answer = ApiResponse | 'late'
-type Watching = readonly (WatchFrame | 'break')[] | 'refuse'
+type ScriptedList = ApiResponse | 'late'
+type ScriptedWatch = readonly (WatchFrame | 'break')[] | 'refuse'
 
 const pod = (name: string, version: number): Pod =>
   ({ metadata: { name, namespace: 'default', uid: name, resourceVersion: String(version) } }) as Pod
@@ -23,18 +23,18 @@ const list = (version: number, ...items: readonly Pod[]): ApiResponse => ({
   body: { kind: 'PodList', metadata: { resourceVersion: String(version) }, items },
 })
 
-const refusal = (code: number, reason: string): ApiResponse => ({
+const errorResponse = (code: number, reason: string): ApiResponse => ({
   status: code,
   body: { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', code, reason },
 })
 
-const over: ApiResponse = { status: 200, body: undefined }
-const expired = refusal(410, 'Expired')
+const normalEnd: ApiResponse = { status: 200, body: undefined }
+const expired = errorResponse(410, 'Expired')
 const open: WatchFrame = { type: 'open' }
-const events = (...told: readonly WatchEvent[]): WatchFrame => ({ type: 'events', events: told })
+const events = (...items: readonly WatchEvent[]): WatchFrame => ({ type: 'events', events: items })
 const end = (response: ApiResponse): WatchFrame => ({ type: 'end', response })
 /** A list as a streaming watch delivers it: an ADDED event per object, then a bookmark. */
-const initial = ({ items, metadata }: PodList): WatchFrame =>
+const initialEvents = ({ items, metadata }: PodList): WatchFrame =>
   events(...items.map((object) => ({ type: 'ADDED' as const, object })), {
     type: 'BOOKMARK',
     object: { metadata } as Pod,
@@ -46,13 +46,13 @@ const added = (name: string, version: number): WatchEvent => ({
 
 /** A fake API server that sends scripted responses and records the requests. */
 class ScriptedServer implements Process {
-  readonly asked: string[] = []
+  readonly requests: string[] = []
   readonly times: Micros[] = []
   readonly #env: ProcessEnv
-  readonly #lists: Answer[]
-  readonly #watches: Watching[]
+  readonly #lists: ScriptedList[]
+  readonly #watches: ScriptedWatch[]
 
-  constructor(env: ProcessEnv, lists: readonly Answer[], watches: readonly Watching[]) {
+  constructor(env: ProcessEnv, lists: readonly ScriptedList[], watches: readonly ScriptedWatch[]) {
     this.#env = env
     this.#lists = [...lists]
     this.#watches = [...watches]
@@ -62,33 +62,35 @@ class ScriptedServer implements Process {
     this.#env.network.listen(apiServerPort, {
       onStream: (request, stream) => {
         const isList = (request as WireRequest).request.query?.sendInitialEvents === 'true'
-        this.#note(isList ? 'list' : 'watch', request as WireRequest)
+        this.#recordRequest(isList ? 'list' : 'watch', request as WireRequest)
         if (isList) {
-          const answer = this.#lists.shift() ?? list(99)
-          if (answer === 'late') {
-            this.#env.clock.after(seconds(30), () => stream.send(initial(list(5).body as PodList)))
+          const response = this.#lists.shift() ?? list(99)
+          if (response === 'late') {
+            this.#env.clock.after(seconds(30), () =>
+              stream.send(initialEvents(list(5).body as PodList)),
+            )
             return
           }
-          if (answer.status !== 200) {
-            stream.send(end(answer))
+          if (response.status !== 200) {
+            stream.send(end(response))
             return
           }
-          stream.send(initial(answer.body as PodList))
+          stream.send(initialEvents(response.body as PodList))
         }
         const script = this.#watches.shift() ?? [open]
-        if (script === 'refuse') stream.send(end(refusal(500, 'InternalError')))
-        else for (const frame of script) this.#tell(stream, frame)
+        if (script === 'refuse') stream.send(end(errorResponse(500, 'InternalError')))
+        else for (const frame of script) this.#sendFrame(stream, frame)
       },
     })
   }
 
-  #tell(stream: StreamEnd, frame: WatchFrame | 'break'): void {
+  #sendFrame(stream: StreamEnd, frame: WatchFrame | 'break'): void {
     if (frame === 'break') stream.close()
     else stream.send(frame)
   }
 
-  #note(verb: string, { request }: WireRequest): void {
-    this.asked.push(`${verb} ${request.query?.resourceVersion ?? 'latest'}`)
+  #recordRequest(verb: string, { request }: WireRequest): void {
+    this.requests.push(`${verb} ${request.query?.resourceVersion ?? 'latest'}`)
     this.times.push(this.#env.clock.monotonic())
   }
 }
@@ -97,7 +99,11 @@ class ScriptedServer implements Process {
  * Runs an informer against a scripted server for some virtual time, and returns the resulting
  * state.
  */
-function play(lists: readonly Answer[], watches: readonly Watching[], by: Micros = seconds(20)) {
+function runScript(
+  lists: readonly ScriptedList[],
+  watches: readonly ScriptedWatch[],
+  duration: Micros = seconds(20),
+) {
   const sim = new Simulation({ seed: 1, epochMs: 0, latencyMicros: 500, freezes: true })
   let server: ScriptedServer | undefined
   let informer: Informer<Pod> | undefined
@@ -117,15 +123,23 @@ function play(lists: readonly Answer[], watches: readonly Watching[], by: Micros
     const { start } = { start: () => informer?.start() }
     return { start: () => void env.clock.after(millis(1), start) }
   })
-  sim.runUntil(by)
-  const { asked, times } = server as unknown as ScriptedServer
+  sim.runUntil(duration)
+  const { requests, times } = server as unknown as ScriptedServer
   const { store, hasSynced } = informer as unknown as Informer<Pod>
   const names = [...store.values()].map(({ metadata }) => metadata.name)
-  return { asked, times, names, store, hasSynced }
+  return { asked: requests, times, names, store, hasSynced }
 }
 
 describe('informer', () => {
-  it.each<[string, readonly Answer[], readonly Watching[], readonly string[], readonly string[]]>([
+  it.each<
+    [
+      string,
+      readonly ScriptedList[],
+      readonly ScriptedWatch[],
+      readonly string[],
+      readonly string[],
+    ]
+  >([
     [
       'C7 lists, and receives changes on the same stream',
       [list(5, pod('a', 3))],
@@ -170,7 +184,7 @@ describe('informer', () => {
     ],
     [
       'C6 lists the latest state if the resourceVersion is too large',
-      [list(5), refusal(504, 'Timeout'), list(9)],
+      [list(5), errorResponse(504, 'Timeout'), list(9)],
       [[end(expired)], [open]],
       ['list 0', 'list 5', 'list latest'],
       [],
@@ -178,26 +192,34 @@ describe('informer', () => {
     [
       'C8 does not back off after a watch that delivered an event and ended normally',
       [list(5)],
-      [[open, events(added('b', 6)), end(over)], [open]],
+      [[open, events(added('b', 6)), end(normalEnd)], [open]],
       ['list 0', 'watch 6'],
       ['b'],
     ],
-  ])('%s', (_, lists, watches, asked, names) => {
-    const played = play(lists, watches)
-    expect(played.asked).toEqual(asked)
-    expect(played.names).toEqual(names)
-    expect(played.hasSynced.done).toBe(true)
+  ])('%s', (_, lists, watches, requests, names) => {
+    const result = runScript(lists, watches)
+    expect(result.asked).toEqual(requests)
+    expect(result.names).toEqual(names)
+    expect(result.hasSynced.done).toBe(true)
   })
 
-  it.each<[string, readonly Answer[], readonly Watching[]]>([
-    ['lists', Array.from({ length: 9 }, () => refusal(500, 'InternalError')), []],
-    ['watches', [list(5)], [[end(over)], ...Array.from({ length: 9 }, () => ['break'] as const)]],
-    ['watches that end at once', [list(5)], Array.from({ length: 9 }, () => [open, end(over)])],
+  it.each<[string, readonly ScriptedList[], readonly ScriptedWatch[]]>([
+    ['lists', Array.from({ length: 9 }, () => errorResponse(500, 'InternalError')), []],
+    [
+      'watches',
+      [list(5)],
+      [[end(normalEnd)], ...Array.from({ length: 9 }, () => ['break'] as const)],
+    ],
+    [
+      'watches that end at once',
+      [list(5)],
+      Array.from({ length: 9 }, () => [open, end(normalEnd)]),
+    ],
   ])(
     'C8 backs off from 800 ms, doubling to 30 s, with up to 100 % jitter, between %s',
     (_, ...script) => {
-      const { times, asked } = play(...script, seconds(300))
-      const failing = times.filter((_, i) => asked[i] === asked.at(1))
+      const { times, asked: requests } = runScript(...script, seconds(300))
+      const failing = times.filter((_, i) => requests[i] === requests.at(1))
       const waits = failing.slice(1, 9).map((at, i) => at - (failing[i] as Micros))
       waits.forEach((waited, i) => {
         const base = Math.min(millis(800) * 2 ** i, seconds(30))
@@ -211,17 +233,21 @@ describe('informer', () => {
   it('C8 keeps increasing the backoff while lists succeed and watches expire', () => {
     const rounds = 6
     const lists = Array.from({ length: rounds }, (_, i) => list(5 + i))
-    const { times, asked } = play(lists, Array(rounds - 1).fill([end(expired)]), seconds(120))
-    const listed = times.filter((_, i) => asked[i]?.startsWith('list'))
+    const { times, asked: requests } = runScript(
+      lists,
+      Array(rounds - 1).fill([end(expired)]),
+      seconds(120),
+    )
+    const listed = times.filter((_, i) => requests[i]?.startsWith('list'))
     expect(listed).toHaveLength(rounds)
     const last = (listed[rounds - 1] as Micros) - (listed[rounds - 2] as Micros)
     expect(last).toBeGreaterThanOrEqual(millis(800) * 2 ** (rounds - 2))
   })
 
   it('C9 has synced after the first list, however late it arrives', () => {
-    const early = play(['late'], [], seconds(29))
+    const early = runScript(['late'], [], seconds(29))
     expect(early.hasSynced.done).toBe(false)
-    const later = play(['late'], [], seconds(35))
+    const later = runScript(['late'], [], seconds(35))
     expect(later.hasSynced.done).toBe(true)
   })
 

@@ -7,7 +7,7 @@ import { Reflector, type ReflectorAction } from './reflector'
 import type { ApiResponse } from './request'
 import { isExpired, isTooLarge, resultOf } from './result'
 
-const backoffFirst: Micros = millis(800)
+const initialBackoff: Micros = millis(800)
 const backoffMax: Micros = seconds(30)
 /**
  * The minimum timeout of a watch. Each watch requests a random timeout between this and twice this.
@@ -15,7 +15,7 @@ const backoffMax: Micros = seconds(30)
 const watchTimeoutSeconds = 300
 
 /** A watch that ends normally within this time, without any event, counts as a failure. */
-const shortWatch: Micros = seconds(1)
+const minWatchDuration: Micros = seconds(1)
 
 /**
  * Keeps a store current: lists, watches, and retries with backoff after any failure. Corresponds to
@@ -30,7 +30,7 @@ export class Informer<T extends KubeObject> {
   readonly #hasSynced = new Future<void>()
   #started = false
   #stopped = false
-  #end: (() => void) | undefined
+  #closeWatch: (() => void) | undefined
 
   constructor(env: ProcessEnv, client: ApiClient, ref: ResourceRef<T>, options: ListOptions = {}) {
     this.#env = env
@@ -54,18 +54,18 @@ export class Informer<T extends KubeObject> {
   /** Stops the informer for good. Its handlers receive no more events. */
   stop(): void {
     this.#stopped = true
-    this.#end?.()
+    this.#closeWatch?.()
   }
 
   *#run(): Task<void> {
-    let backoff = backoffFirst
+    let backoff = initialBackoff
     while (!this.#stopped) {
-      const began = this.#env.clock.monotonic()
-      if (yield* this.#watch(this.store.next())) {
-        if (this.store.next().type === 'watch') backoff = backoffFirst
+      const startedAt = this.#env.clock.monotonic()
+      if (yield* this.#watch(this.store.nextAction())) {
+        if (this.store.nextAction().type === 'watch') backoff = initialBackoff
         continue
       }
-      if (this.#env.clock.monotonic() - began > backoffMax * 2) backoff = backoffFirst
+      if (this.#env.clock.monotonic() - startedAt > backoffMax * 2) backoff = initialBackoff
       const jitter = this.#env.random.below(backoff)
       yield* wait(this.#env.clock.sleep(backoff + jitter, 'informer.backoff'))
       backoff = Math.min(backoff * 2, backoffMax)
@@ -78,7 +78,7 @@ export class Informer<T extends KubeObject> {
    */
   *#watch({ type, resourceVersion }: ReflectorAction): Task<boolean> {
     const ended = new Future<ApiResponse>()
-    const began = this.#env.clock.monotonic()
+    const startedAt = this.#env.clock.monotonic()
     const options = {
       ...this.#options,
       resourceVersion: resourceVersion || undefined,
@@ -90,7 +90,7 @@ export class Informer<T extends KubeObject> {
      * list is complete.
      */
     let initial: T[] | undefined = type === 'list' ? [] : undefined
-    const leave = (end: ApiResponse) => {
+    const closeWith = (end: ApiResponse) => {
       handle.close()
       ended.resolve(end)
     }
@@ -99,25 +99,25 @@ export class Informer<T extends KubeObject> {
         if (ended.done) return
         if (initial && event.type === 'ADDED') initial.push(event.object)
         else if (initial && event.type === 'BOOKMARK') {
-          this.store.listed(initial, event.object.metadata.resourceVersion ?? '')
+          this.store.replace(initial, event.object.metadata.resourceVersion ?? '')
           initial = undefined
           this.#hasSynced.resolve(undefined)
-        } else if (!this.store.observe(event)) leave({ status: 410, body: event.object })
+        } else if (!this.store.applyEvent(event)) closeWith({ status: 410, body: event.object })
       },
       onClose: (end) => ended.resolve(end),
     })
-    this.#end = () => leave({ status: 200, body: undefined })
+    this.#closeWatch = () => closeWith({ status: 200, body: undefined })
     const end = resultOf(yield* wait(ended))
     if (end.ok) {
-      const told = this.store.resourceVersion !== resourceVersion
-      return told || this.#env.clock.monotonic() - began >= shortWatch
+      const hasAdvanced = this.store.resourceVersion !== resourceVersion
+      return hasAdvanced || this.#env.clock.monotonic() - startedAt >= minWatchDuration
     }
-    const isLost = end.error.code === 410 || isExpired(end.error)
-    if (initial && resourceVersion !== '' && (isLost || isTooLarge(end.error))) {
+    const isHistoryLost = end.error.code === 410 || isExpired(end.error)
+    if (initial && resourceVersion !== '' && (isHistoryLost || isTooLarge(end.error))) {
       this.store.listLatest()
       return true
     }
-    if (isLost) this.store.expire()
+    if (isHistoryLost) this.store.expire()
     return false
   }
 }
@@ -152,7 +152,7 @@ export class InformerSet {
   }
 
   /** Waits until every informer has received its first list. */
-  *synced(): Task<void> {
+  *waitForCacheSync(): Task<void> {
     for (const informer of this.#informers.values()) yield* wait(informer.hasSynced)
   }
 }

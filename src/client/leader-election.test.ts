@@ -9,7 +9,7 @@ import { type ApiFixture, admin, apiFixture } from '../testing/api-fixture'
 import { ApiClient } from './api-client'
 import { LeaderElection } from './leader-election'
 
-const where = { namespace: 'kube-system', name: 'test' }
+const leaseKey = { namespace: 'kube-system', name: 'test' }
 
 /** A process that runs for leader, and runs again whenever it loses the lease. */
 class Candidate implements Process {
@@ -17,12 +17,12 @@ class Candidate implements Process {
   readonly #client: ApiClient
   #election: LeaderElection
   /** The times at which this candidate started and stopped leading, alternating. */
-  readonly turns: Micros[] = []
+  readonly transitions: Micros[] = []
 
   constructor(env: ProcessEnv, server: string) {
     this.#env = env
     this.#client = new ApiClient(env, { server, identity: admin, userAgent: env.self.process })
-    this.#election = this.#stand()
+    this.#election = this.#newElection()
   }
 
   get leading(): boolean {
@@ -37,15 +37,15 @@ class Candidate implements Process {
     this.#election.start()
   }
 
-  #stand(): LeaderElection {
+  #newElection(): LeaderElection {
     const { clock, self } = this.#env
     return new LeaderElection(this.#env, this.#client, {
-      ...where,
+      ...leaseKey,
       identity: self.process,
-      onStartedLeading: () => void this.turns.push(clock.monotonic()),
+      onStartedLeading: () => void this.transitions.push(clock.monotonic()),
       onStoppedLeading: () => {
-        this.turns.push(clock.monotonic())
-        this.#election = this.#stand()
+        this.transitions.push(clock.monotonic())
+        this.#election = this.#newElection()
         this.#election.start()
       },
     })
@@ -56,10 +56,10 @@ class Candidate implements Process {
  * A cluster of three masters, and a function that starts a candidate on a machine. All candidates
  * use the first master's API server.
  */
-function contest(seed = 1) {
+function setUp(seed = 1) {
   const api = apiFixture({ masters: 3, seed })
   const candidates = new Map<string, Candidate>()
-  const stand = (name: string, machine: string) => {
+  const startCandidate = (name: string, machine: string) => {
     const start = (env: ProcessEnv) => {
       const candidate = new Candidate(env, '10.0.0.1:6443')
       candidates.set(name, candidate)
@@ -68,28 +68,28 @@ function contest(seed = 1) {
     api.start(name, start, machine)
     return candidates.get(name) as Candidate
   }
-  return { api, candidates, stand }
+  return { api, candidates, stand: startCandidate }
 }
 
-function cut(api: ApiFixture, one: string, other: string, isCut: boolean): void {
-  const [a, b] = [api.sim.machine(one), api.sim.machine(other)] as [Machine, Machine]
+function cut(api: ApiFixture, machineA: string, machineB: string, isCut: boolean): void {
+  const [a, b] = [api.sim.machine(machineA), api.sim.machine(machineB)] as [Machine, Machine]
   const fault = isCut ? { cut: true } : undefined
   api.sim.wires.setFault(a, b, fault)
   api.sim.wires.setFault(b, a, fault)
 }
 
 function leaseOf(api: ApiFixture): Lease {
-  const found = api.runTask(api.clientOf(0).get(LEASES, where))
+  const found = api.runTask(api.clientOf(0).get(LEASES, leaseKey))
   if (!found.ok) throw new Error(found.error.message)
   return found.value
 }
 
 describe('leader election', () => {
   it('C15 C17 a standby takes over once the lease has not changed for its duration', () => {
-    const { api, stand } = contest()
-    const first = stand('a', 'client')
+    const { api, stand: startCandidate } = setUp()
+    const first = startCandidate('a', 'client')
     api.until(() => first.leading)
-    const second = stand('b', 'master-3')
+    const second = startCandidate('b', 'master-3')
     api.advance(seconds(30))
     expect(second.leading).toBe(false)
     expect(second.holder).toBe('a')
@@ -113,23 +113,23 @@ describe('leader election', () => {
     ['C15 takes a lease without a holder at once', { holderIdentity: '' }, 0, 1],
     ['C15 takes its own lease at once', { holderIdentity: 'b' }, 0, 1],
   ])('%s', (_, spec, atLeast, below) => {
-    const { api, stand } = contest()
+    const { api, stand: startCandidate } = setUp()
     const old = '2000-01-01T00:00:00.000000Z'
     const common = { holderIdentity: 'a', leaseDurationSeconds: 15, renewTime: old }
-    const lease = { metadata: where, spec: { ...common, ...spec } }
+    const lease = { metadata: leaseKey, spec: { ...common, ...spec } }
     expect(api.runTask(api.client.create(LEASES, lease))).toMatchObject({ ok: true })
-    const began = api.sim.now
-    const candidate = stand('b', 'client')
+    const startedAt = api.sim.now
+    const candidate = startCandidate('b', 'client')
     api.until(() => candidate.leading)
-    expect(api.sim.now - began).toBeGreaterThanOrEqual(seconds(atLeast))
-    expect(api.sim.now - began).toBeLessThan(seconds(below))
+    expect(api.sim.now - startedAt).toBeGreaterThanOrEqual(seconds(atLeast))
+    expect(api.sim.now - startedAt).toBeLessThan(seconds(below))
   })
 
   it('C16 a leader whose renewal hangs stops before another candidate can lead', () => {
-    const { api, stand } = contest()
-    const first = stand('a', 'client')
+    const { api, stand: startCandidate } = setUp()
+    const first = startCandidate('a', 'client')
     api.until(() => first.leading)
-    const second = stand('b', 'master-3')
+    const second = startCandidate('b', 'master-3')
     api.advance(seconds(7))
     const cutAt = api.sim.now
     cut(api, 'client', 'master-1', true)
@@ -137,29 +137,31 @@ describe('leader election', () => {
     expect(api.sim.now - cutAt).toBeLessThanOrEqual(seconds(10) + millis(100))
     expect(second.leading).toBe(false)
     api.until(() => second.leading)
-    const [, stoppedAt] = first.turns as [Micros, Micros]
-    expect(second.turns[0]).toBeGreaterThan(stoppedAt)
+    const [, stoppedAt] = first.transitions as [Micros, Micros]
+    expect(second.transitions[0]).toBeGreaterThan(stoppedAt)
   })
 
   it('C16 one rejected renewal does not end leadership', () => {
-    const { api, stand } = contest()
-    const first = stand('a', 'client')
+    const { api, stand: startCandidate } = setUp()
+    const first = startCandidate('a', 'client')
     api.until(() => first.leading)
     const patch = { metadata: { labels: { touched: 'yes' } } }
-    expect(api.runTask(api.client.patch(LEASES, where, 'merge', patch))).toMatchObject({ ok: true })
+    expect(api.runTask(api.client.patch(LEASES, leaseKey, 'merge', patch))).toMatchObject({
+      ok: true,
+    })
     api.advance(seconds(20))
-    expect(first.turns).toHaveLength(1)
+    expect(first.transitions).toHaveLength(1)
     expect(leaseOf(api)).toMatchObject({ metadata: patch.metadata, spec: { leaseTransitions: 0 } })
   })
 
   it('C16 an acquisition whose response arrives too late does not count', () => {
-    const { api, stand } = contest()
+    const { api, stand: startCandidate } = setUp()
     const [client, server] = [api.sim.machine('client'), api.sim.machine('master-1')]
     const [from, to] = [server as Machine, client as Machine]
     api.sim.wires.setFault(from, to, { extraLatencyMicros: seconds(6) })
-    const slow = stand('a', 'client')
+    const slow = startCandidate('a', 'client')
     api.advance(seconds(30))
-    expect(slow.turns).toEqual([])
+    expect(slow.transitions).toEqual([])
     api.sim.wires.setFault(from, to, undefined)
     api.until(() => slow.leading)
   })
@@ -167,12 +169,12 @@ describe('leader election', () => {
   it.each([1, 2, 3])(
     'C16 never has two leaders under random partitions and latency (seed %i)',
     (seed) => {
-      const { api, candidates, stand } = contest(seed)
+      const { api, candidates, stand: startCandidate } = setUp(seed)
       const random = randomStream(seed, 'faults')
-      const places = { a: 'client', b: 'master-3', c: 'master-2' }
-      for (const [name, machine] of Object.entries(places)) stand(name, machine)
+      const machines = { a: 'client', b: 'master-3', c: 'master-2' }
+      for (const [name, machine] of Object.entries(machines)) startCandidate(name, machine)
       for (let round = 0; round < 40; round++) {
-        const machine = Object.values(places)[random.below(3)] as string
+        const machine = Object.values(machines)[random.below(3)] as string
         const [from, to] = random.chance(500) ? [machine, 'master-1'] : ['master-1', machine]
         const kinds = [{ cut: true }, { extraLatencyMicros: seconds(random.below(8)) }, undefined]
         const fault = kinds[random.below(3)]
@@ -187,10 +189,10 @@ describe('leader election', () => {
           expect([...candidates.values()].filter(({ leading }) => leading).length).toBeLessThan(2)
         }
       }
-      for (const machine of Object.values(places)) cut(api, machine, 'master-1', false)
+      for (const machine of Object.values(machines)) cut(api, machine, 'master-1', false)
       api.until(() => [...candidates.values()].some(({ leading }) => leading))
-      const turns = [...candidates.values()].map((candidate) => candidate.turns.length)
-      expect(turns.reduce((sum, n) => sum + n)).toBeGreaterThan(2)
+      const transitions = [...candidates.values()].map((candidate) => candidate.transitions.length)
+      expect(transitions.reduce((sum, n) => sum + n)).toBeGreaterThan(2)
     },
   )
 })

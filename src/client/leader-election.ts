@@ -68,15 +68,15 @@ export class LeaderElection {
 
   *#run(): Task<void> {
     let renewedAt = yield* this.#acquire()
-    this.#lead()
+    this.#startLeading()
     while (this.#env.clock.monotonic() - renewedAt < this.#renewDeadline) {
       yield* wait(this.#env.clock.sleep(this.#retryPeriod, 'election.renew'))
-      const asked = this.#env.clock.monotonic()
-      if (yield* this.#renewBy(renewedAt + this.#renewDeadline)) renewedAt = asked
+      const sentAt = this.#env.clock.monotonic()
+      if (yield* this.#renewBy(renewedAt + this.#renewDeadline)) renewedAt = sentAt
     }
     this.#leading = false
     this.#env.note('lease.lost', this.#options.name)
-    this.#record('stopped leading')
+    this.#recordEvent('stopped leading')
     this.#options.onStoppedLeading()
   }
 
@@ -87,9 +87,9 @@ export class LeaderElection {
   *#acquire(): Task<Micros> {
     const { clock, random } = this.#env
     for (;;) {
-      const asked = clock.monotonic()
+      const sentAt = clock.monotonic()
       const acquired = yield* this.#tryAcquireOrRenew()
-      if (acquired && clock.monotonic() - asked < this.#renewDeadline) return asked
+      if (acquired && clock.monotonic() - sentAt < this.#renewDeadline) return sentAt
       const jitter = random.below(Math.floor((this.#retryPeriod * 6) / 5))
       yield* wait(clock.sleep(this.#retryPeriod + jitter, 'election.retry'))
     }
@@ -101,30 +101,30 @@ export class LeaderElection {
    */
   *#renewBy(deadline: Micros): Task<boolean> {
     const { clock } = this.#env
-    const left = deadline - clock.monotonic()
-    if (left <= 0) return false
-    const tried = this.#env.spawn(this.#tryAcquireOrRenew())
-    const late = new Future<void>()
-    const timer = clock.after(left, () => late.resolve(undefined), 'election.deadline')
-    yield* wait(firstOf(tried as Future<unknown>, late as Future<unknown>))
+    const remaining = deadline - clock.monotonic()
+    if (remaining <= 0) return false
+    const attempt = this.#env.spawn(this.#tryAcquireOrRenew())
+    const timedOut = new Future<void>()
+    const timer = clock.after(remaining, () => timedOut.resolve(undefined), 'election.deadline')
+    yield* wait(firstOf(attempt as Future<unknown>, timedOut as Future<unknown>))
     timer.cancel()
-    return tried.done && tried.value === true
+    return attempt.done && attempt.value === true
   }
 
-  #lead(): void {
+  #startLeading(): void {
     this.#leading = true
     this.#env.note('lease.acquired', this.#options.name)
-    this.#record('became leader')
+    this.#recordEvent('became leader')
     this.#options.onStartedLeading()
   }
 
-  #record(what: string): void {
+  #recordEvent(action: string): void {
     const { recorder, identity, namespace, name } = this.#options
     recorder?.event(
       { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: { namespace, name } },
       'Normal',
       'LeaderElection',
-      `${identity} ${what}`,
+      `${identity} ${action}`,
     )
   }
 
@@ -133,26 +133,26 @@ export class LeaderElection {
     const now = this.#env.clock.monotonic()
     if (this.#leading && this.#observed && now < this.#observedAt + this.#leaseDuration) {
       const renewed = yield* this.#update(this.#observed)
-      if (this.#see(renewed)) return true
+      if (this.#observeWrite(renewed)) return true
     }
     const found = yield* this.#client.get(LEASES, { namespace, name })
     if (!found.ok) {
       if (!isNotFound(found.error)) return false
-      return this.#see(yield* this.#client.create(LEASES, this.#draft()))
+      return this.#observeWrite(yield* this.#client.create(LEASES, this.#newLease()))
     }
     if (found.value.metadata.resourceVersion !== this.#observed?.metadata.resourceVersion) {
       this.#observe(found.value)
     }
     const holder = found.value.spec.holderIdentity ?? ''
-    const given = found.value.spec.leaseDurationSeconds
-    const duration = given === undefined ? this.#leaseDuration : seconds(given)
-    const fresh = this.#observedAt + duration > this.#env.clock.monotonic()
-    if (holder !== '' && holder !== identity && fresh) return false
-    return this.#see(yield* this.#update(found.value))
+    const leaseSeconds = found.value.spec.leaseDurationSeconds
+    const duration = leaseSeconds === undefined ? this.#leaseDuration : seconds(leaseSeconds)
+    const isLeaseValid = this.#observedAt + duration > this.#env.clock.monotonic()
+    if (holder !== '' && holder !== identity && isLeaseValid) return false
+    return this.#observeWrite(yield* this.#update(found.value))
   }
 
   /** Records the Lease that a successful write returned. Returns whether the write succeeded. */
-  #see(written: Result<Lease>): boolean {
+  #observeWrite(written: Result<Lease>): boolean {
     if (written.ok) this.#observe(written.value)
     return written.ok
   }
@@ -165,21 +165,21 @@ export class LeaderElection {
   #update(lease: Lease): Task<Result<Lease>> {
     const now = formatMicroTime(this.#env.clock.wall())
     const { identity } = this.#options
-    const mine = lease.spec.holderIdentity === identity
+    const isHolder = lease.spec.holderIdentity === identity
     return this.#client.update(LEASES, {
       ...lease,
       spec: {
         ...lease.spec,
         holderIdentity: identity,
         leaseDurationSeconds: Math.floor(this.#leaseDuration / seconds(1)),
-        acquireTime: mine ? lease.spec.acquireTime : now,
+        acquireTime: isHolder ? lease.spec.acquireTime : now,
         renewTime: now,
-        leaseTransitions: (lease.spec.leaseTransitions ?? 0) + (mine ? 0 : 1),
+        leaseTransitions: (lease.spec.leaseTransitions ?? 0) + (isHolder ? 0 : 1),
       },
     })
   }
 
-  #draft(): object {
+  #newLease(): object {
     const { namespace, name, identity } = this.#options
     const now = formatMicroTime(this.#env.clock.wall())
     return {

@@ -9,7 +9,7 @@ export const machineHttpName = 'kernel-network'
 
 type Headers = { readonly [name: string]: string }
 
-export interface MachineHttpAnswer {
+export interface MachineHttpResponse {
   readonly status: number
   readonly headers?: Headers
   readonly body: string
@@ -21,10 +21,10 @@ export interface MachineHttp {
    * Sends an HTTP request from the machine itself. Each character of a body is one byte. If there
    * is no response, the status is 0 and `error` has the reason.
    */
-  ask(
+  send(
     from: 'node',
     target: { readonly host: string; readonly port: number },
-    question: {
+    payload: {
       readonly http: {
         readonly method: string
         readonly path: string
@@ -35,5 +35,5 @@ export interface MachineHttp {
       }
     },
     timeout: Micros,
-  ): Future<MachineHttpAnswer>
+  ): Future<MachineHttpResponse>
 }

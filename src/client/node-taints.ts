@@ -22,11 +22,13 @@ export function withTaints(
   add: readonly Taint[],
   remove: readonly Taint[],
 ): readonly Taint[] {
-  const kept = (taints ?? []).filter((taint) => !remove.some((gone) => sameTaint(gone, taint)))
-  const fresh = add.filter((taint) => !kept.some((old) => sameTaint(old, taint)))
-  return fresh.length === 0 && kept.length === (taints ?? []).length
+  const retained = (taints ?? []).filter(
+    (taint) => !remove.some((removed) => sameTaint(removed, taint)),
+  )
+  const added = add.filter((taint) => !retained.some((old) => sameTaint(old, taint)))
+  return added.length === 0 && retained.length === (taints ?? []).length
     ? (taints ?? [])
-    : [...kept, ...fresh]
+    : [...retained, ...added]
 }
 
 /**
@@ -53,8 +55,8 @@ export function* swapTaints(
     const patched = yield* client.patch(NODES, { name }, 'strategic-merge', body)
     if (patched.ok || isNotFound(patched.error)) return undefined
     if (!isConflict(patched.error) || attempt === attemptsMax) return patched.error
-    const fresh = yield* client.get(NODES, { name })
-    if (!fresh.ok) return isNotFound(fresh.error) ? undefined : fresh.error
-    node = fresh.value
+    const latest = yield* client.get(NODES, { name })
+    if (!latest.ok) return isNotFound(latest.error) ? undefined : latest.error
+    node = latest.value
   }
 }

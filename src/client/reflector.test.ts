@@ -24,9 +24,9 @@ const thing = ({ name, version, uid = name, colour = '' }: ThingSpec): Thing => 
  * A handler that rebuilds the store from its notifications, and fails the test if they are
  * inconsistent.
  */
-class Listener {
+class RecordingHandler {
   readonly objects = new Map<string, Thing>()
-  readonly story: string[] = []
+  readonly notifications: string[] = []
   readonly #reflector: Reflector<Thing>
 
   constructor(reflector: Reflector<Thing>) {
@@ -38,7 +38,7 @@ class Listener {
     const key = keyOf(object)
     expect(this.objects.has(key)).toBe(false)
     this.objects.set(key, object)
-    this.#tell('add', object)
+    this.#record('add', object)
   }
 
   onUpdate(object: Thing, old: Thing): void {
@@ -47,18 +47,18 @@ class Listener {
     expect(object.metadata.uid).toBe(old.metadata.uid)
     expect(object.metadata.resourceVersion).not.toBe(old.metadata.resourceVersion)
     this.objects.set(key, object)
-    this.#tell('update', object)
+    this.#record('update', object)
   }
 
   onDelete(object: Thing): void {
     const key = keyOf(object)
     expect(this.objects.get(key)?.metadata.uid).toBe(object.metadata.uid)
     this.objects.delete(key)
-    this.#tell('delete', object)
+    this.#record('delete', object)
   }
 
-  #tell(what: string, { metadata }: Thing): void {
-    this.story.push(`${what} ${metadata.uid}@${metadata.resourceVersion}`)
+  #record(type: string, { metadata }: Thing): void {
+    this.notifications.push(`${type} ${metadata.uid}@${metadata.resourceVersion}`)
     expectIndexesOf(this.#reflector)
   }
 }
@@ -73,24 +73,24 @@ function expectIndexesOf(reflector: Reflector<Thing>): void {
   }
 }
 
-function begin() {
+function setUp() {
   const reflector = new Reflector<Thing>()
   reflector.addIndex('colour', ({ colour }) => colour)
-  return { reflector, listener: new Listener(reflector) }
+  return { reflector, listener: new RecordingHandler(reflector) }
 }
 
 /**
  * A step of the property test: a change on the server, a bookmark, the loss of the watch, or a
  * relist.
  */
-type Happening =
+type Step =
   | { readonly type: 'put'; readonly name: string; readonly colour: string }
   | { readonly type: 'delete' | 'recreate'; readonly name: string }
   | { readonly type: 'bookmark' | 'lose' | 'list' }
 
 const names = fc.constantFrom('a', 'b', 'c', 'd')
 const colour = fc.constantFrom('', ...colourNames)
-const happening: fc.Arbitrary<Happening> = fc.oneof(
+const stepArbitrary: fc.Arbitrary<Step> = fc.oneof(
   { weight: 4, arbitrary: fc.record({ type: fc.constant('put' as const), name: names, colour }) },
   fc.record({ type: fc.constantFrom('delete' as const, 'recreate' as const), name: names }),
   fc.record({ type: fc.constantFrom('bookmark' as const, 'lose' as const, 'list' as const) }),
@@ -101,25 +101,25 @@ class Collection {
   readonly objects = new Map<string, Thing>()
   version = 1
 
-  change(what: Happening): WatchEvent<Thing>[] {
+  change(step: Step): WatchEvent<Thing>[] {
     this.version++
-    if (what.type === 'bookmark') {
+    if (step.type === 'bookmark') {
       return [{ type: 'BOOKMARK', object: thing({ name: '', version: this.version }) }]
     }
-    if (!('name' in what)) return []
-    const old = this.objects.get(what.name)
-    if (what.type === 'put') {
-      const uid = old?.metadata.uid ?? `${what.name}-${this.version}`
-      return [this.#put(thing({ ...what, uid, version: this.version }), old ? 'MODIFIED' : 'ADDED')]
+    if (!('name' in step)) return []
+    const old = this.objects.get(step.name)
+    if (step.type === 'put') {
+      const uid = old?.metadata.uid ?? `${step.name}-${this.version}`
+      return [this.#put(thing({ ...step, uid, version: this.version }), old ? 'MODIFIED' : 'ADDED')]
     }
     if (!old) return []
-    this.objects.delete(what.name)
+    this.objects.delete(step.name)
     const last = { ...old, metadata: { ...old.metadata, resourceVersion: String(this.version) } }
     const events: WatchEvent<Thing>[] = [{ type: 'DELETED', object: last }]
-    if (what.type === 'delete') return events
-    const uid = `${what.name}-${++this.version}`
-    const again = thing({ name: what.name, uid, version: this.version, colour: 'blue' })
-    return [...events, this.#put(again, 'ADDED')]
+    if (step.type === 'delete') return events
+    const uid = `${step.name}-${++this.version}`
+    const recreated = thing({ name: step.name, uid, version: this.version, colour: 'blue' })
+    return [...events, this.#put(recreated, 'ADDED')]
   }
 
   #put(object: Thing, type: 'ADDED' | 'MODIFIED'): WatchEvent<Thing> {
@@ -131,70 +131,70 @@ class Collection {
 describe('reflector', () => {
   it('C2 C4 C5 C6 notifies handlers consistently for any sequence of lists, events and gaps', () => {
     fc.assert(
-      fc.property(fc.array(happening, { maxLength: 40 }), (happenings) => {
-        const { reflector, listener } = begin()
+      fc.property(fc.array(stepArbitrary, { maxLength: 40 }), (steps) => {
+        const { reflector, listener: handler } = setUp()
         const server = new Collection()
-        reflector.listed([], '1')
+        reflector.replace([], '1')
         let lost = false
-        for (const what of happenings) {
+        for (const what of steps) {
           const events = server.change(what)
           if (what.type === 'lose') {
             lost = true
             reflector.expire()
           }
           if (what.type === 'list') {
-            reflector.listed([...server.objects.values()], String(server.version))
+            reflector.replace([...server.objects.values()], String(server.version))
             lost = false
           }
           if (lost) continue
-          for (const event of events) expect(reflector.observe(event)).toBe(true)
+          for (const event of events) expect(reflector.applyEvent(event)).toBe(true)
           const keys = [...server.objects.values()].map((object) => [keyOf(object), object])
           const expected = Object.fromEntries(keys)
           const held = [...reflector.values()].map((object) => [keyOf(object), object])
           expect(Object.fromEntries(held)).toEqual(expected)
-          expect(Object.fromEntries(listener.objects)).toEqual(expected)
+          expect(Object.fromEntries(handler.objects)).toEqual(expected)
           expectIndexesOf(reflector)
         }
-        const late = new Listener(reflector)
-        expect(late.objects).toEqual(listener.objects)
+        const late = new RecordingHandler(reflector)
+        expect(late.objects).toEqual(handler.objects)
       }),
       { numRuns: 150, seed: 7 },
     )
   })
 
   it('C3 does not notify handlers of a relist without changes', () => {
-    const { reflector, listener } = begin()
-    reflector.listed([thing({ name: 'a', version: 5 })], '9')
-    reflector.listed([thing({ name: 'a', version: 5 })], '12')
-    expect(listener.story).toEqual(['add a@5'])
-    expect(reflector.next()).toEqual({ type: 'watch', resourceVersion: '12' })
+    const { reflector, listener: handler } = setUp()
+    reflector.replace([thing({ name: 'a', version: 5 })], '9')
+    reflector.replace([thing({ name: 'a', version: 5 })], '12')
+    expect(handler.notifications).toEqual(['add a@5'])
+    expect(reflector.nextAction()).toEqual({ type: 'watch', resourceVersion: '12' })
   })
 
   it.each([
-    ['in a list', (r: Reflector<Thing>, again: Thing) => r.listed([again], '9')],
+    ['in a list', (r: Reflector<Thing>, recreated: Thing) => r.replace([recreated], '9')],
     [
       'in an event',
-      (r: Reflector<Thing>, object: Thing) => void r.observe({ type: 'MODIFIED', object }),
+      (r: Reflector<Thing>, object: Thing) => void r.applyEvent({ type: 'MODIFIED', object }),
     ],
-  ])('C4 delivers a changed uid %s as a delete and an add', (_, show) => {
-    const { reflector, listener } = begin()
-    reflector.listed([thing({ name: 'a', uid: 'first', version: 3 })], '3')
-    show(reflector, thing({ name: 'a', uid: 'second', version: 9 }))
-    expect(listener.story).toEqual(['add first@3', 'delete first@3', 'add second@9'])
+  ])('C4 delivers a changed uid %s as a delete and an add', (_, deliver) => {
+    const { reflector, listener: handler } = setUp()
+    reflector.replace([thing({ name: 'a', uid: 'first', version: 3 })], '3')
+    deliver(reflector, thing({ name: 'a', uid: 'second', version: 9 }))
+    expect(handler.notifications).toEqual(['add first@3', 'delete first@3', 'add second@9'])
   })
 
   it('C2 delivers the final state of a deleted object', () => {
-    const { reflector, listener } = begin()
-    reflector.listed([thing({ name: 'a', version: 3 })], '3')
-    reflector.observe({ type: 'DELETED', object: thing({ name: 'a', version: 4 }) })
-    reflector.observe({ type: 'DELETED', object: thing({ name: 'never', version: 5 }) })
-    expect(listener.story).toEqual(['add a@3', 'delete a@4'])
+    const { reflector, listener: handler } = setUp()
+    reflector.replace([thing({ name: 'a', version: 3 })], '3')
+    reflector.applyEvent({ type: 'DELETED', object: thing({ name: 'a', version: 4 }) })
+    reflector.applyEvent({ type: 'DELETED', object: thing({ name: 'never', version: 5 }) })
+    expect(handler.notifications).toEqual(['add a@3', 'delete a@4'])
     expect(reflector.resourceVersion).toBe('5')
   })
 
   it('C5 fills an index that is added late', () => {
     const reflector = new Reflector<Thing>()
-    reflector.listed([thing({ name: 'a', version: 1, colour: 'red' })], '1')
+    reflector.replace([thing({ name: 'a', version: 1, colour: 'red' })], '1')
     reflector.addIndex('colour', ({ colour }) => colour)
     expectIndexesOf(reflector)
     expect(reflector.byIndex('colour', 'red')).toHaveLength(1)
@@ -202,18 +202,18 @@ describe('reflector', () => {
   })
 
   it('C6 lists any state first, then from the last resourceVersion seen, then the latest state', () => {
-    const { reflector } = begin()
-    expect(reflector.next()).toEqual({ type: 'list', resourceVersion: '0' })
-    reflector.listed([], '3')
-    reflector.observe({ type: 'BOOKMARK', object: thing({ name: '', version: 8 }) })
-    expect(reflector.next()).toEqual({ type: 'watch', resourceVersion: '8' })
+    const { reflector } = setUp()
+    expect(reflector.nextAction()).toEqual({ type: 'list', resourceVersion: '0' })
+    reflector.replace([], '3')
+    reflector.applyEvent({ type: 'BOOKMARK', object: thing({ name: '', version: 8 }) })
+    expect(reflector.nextAction()).toEqual({ type: 'watch', resourceVersion: '8' })
     const error = { kind: 'Status', code: 410 } as unknown as Thing
-    expect(reflector.observe({ type: 'ERROR', object: error })).toBe(false)
-    expect(reflector.next()).toEqual({ type: 'list', resourceVersion: '8' })
+    expect(reflector.applyEvent({ type: 'ERROR', object: error })).toBe(false)
+    expect(reflector.nextAction()).toEqual({ type: 'list', resourceVersion: '8' })
     reflector.listLatest()
-    expect(reflector.next()).toEqual({ type: 'list', resourceVersion: '' })
-    reflector.listed([], '20')
+    expect(reflector.nextAction()).toEqual({ type: 'list', resourceVersion: '' })
+    reflector.replace([], '20')
     reflector.expire()
-    expect(reflector.next()).toEqual({ type: 'list', resourceVersion: '20' })
+    expect(reflector.nextAction()).toEqual({ type: 'list', resourceVersion: '20' })
   })
 })

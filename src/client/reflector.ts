@@ -29,7 +29,7 @@ export class Reflector<T extends KubeObject> {
   readonly #indexes: ObjectIndex<T>[] = []
   #resourceVersion = ''
   #listFrom = '0'
-  #listing = true
+  #needsList = true
   #synced = false
 
   get synced(): boolean {
@@ -57,8 +57,8 @@ export class Reflector<T extends KubeObject> {
    * Adds an index in which each object has exactly one value. The index is built lazily, on its
    * first query.
    */
-  addIndex(name: string, of: (object: T) => string): void {
-    if (!this.#index(name)) this.#indexes.push(new ObjectIndex(name, of))
+  addIndex(name: string, valueOf: (object: T) => string): void {
+    if (!this.#index(name)) this.#indexes.push(new ObjectIndex(name, valueOf))
   }
 
   byIndex(name: string, value: string): T[] {
@@ -80,8 +80,8 @@ export class Reflector<T extends KubeObject> {
     for (const object of this.#objects.values()) handler.onAdd?.(object)
   }
 
-  next(): ReflectorAction {
-    if (this.#listing) return { type: 'list', resourceVersion: this.#listFrom }
+  nextAction(): ReflectorAction {
+    if (this.#needsList) return { type: 'list', resourceVersion: this.#listFrom }
     return { type: 'watch', resourceVersion: this.#resourceVersion }
   }
 
@@ -89,15 +89,15 @@ export class Reflector<T extends KubeObject> {
    * Replaces the stored objects with the result of a list, and notifies handlers of the
    * differences.
    */
-  listed(items: readonly T[], resourceVersion: string): void {
-    const gone = new Set(this.#objects.keys())
+  replace(items: readonly T[], resourceVersion: string): void {
+    const staleKeys = new Set(this.#objects.keys())
     for (const item of items) {
-      gone.delete(keyOf(item))
+      staleKeys.delete(keyOf(item))
       this.#put(item)
     }
-    for (const key of gone) this.#remove(key)
+    for (const key of staleKeys) this.#remove(key)
     this.#resourceVersion = resourceVersion
-    this.#listing = false
+    this.#needsList = false
     this.#synced = true
   }
 
@@ -106,7 +106,7 @@ export class Reflector<T extends KubeObject> {
    * seen.
    */
   expire(): void {
-    this.#listing = true
+    this.#needsList = true
     if (this.#synced) this.#listFrom = this.#resourceVersion
   }
 
@@ -115,7 +115,7 @@ export class Reflector<T extends KubeObject> {
    * resourceVersion as expired or too large.
    */
   listLatest(): void {
-    this.#listing = true
+    this.#needsList = true
     this.#listFrom = ''
   }
 
@@ -123,7 +123,7 @@ export class Reflector<T extends KubeObject> {
    * Applies a watch event to the store. Returns false for an ERROR event, after which a relist is
    * required.
    */
-  observe(event: WatchEvent<T>): boolean {
+  applyEvent(event: WatchEvent<T>): boolean {
     if (event.type === 'ERROR') {
       this.expire()
       return false
@@ -154,39 +154,39 @@ export class Reflector<T extends KubeObject> {
     }
   }
 
-  #remove(key: string, last?: T): void {
+  #remove(key: string, finalState?: T): void {
     const old = this.#objects.get(key)
     if (!old) return
     this.#objects.delete(key)
     for (const index of this.#indexes) index.move(key, old, undefined)
-    for (const handler of this.#handlers) handler.onDelete?.(last ?? old)
+    for (const handler of this.#handlers) handler.onDelete?.(finalState ?? old)
   }
 }
 
 /** An index from a value to the keys of the objects that have that value. */
 class ObjectIndex<T> {
   readonly name: string
-  readonly #of: (object: T) => string
+  readonly #valueOf: (object: T) => string
   /** The object keys by indexed value. Undefined until the first query. */
   #keys: Map<string, Set<string>> | undefined
 
-  constructor(name: string, of: (object: T) => string) {
+  constructor(name: string, valueOf: (object: T) => string) {
     this.name = name
-    this.#of = of
+    this.#valueOf = valueOf
   }
 
   keys(value: string, objects: ReadonlyMap<string, T>): ReadonlySet<string> | undefined {
     if (!this.#keys) {
       this.#keys = new Map()
-      for (const [key, object] of objects) this.#add(this.#keys, key, this.#of(object))
+      for (const [key, object] of objects) this.#add(this.#keys, key, this.#valueOf(object))
     }
     return this.#keys.get(value)
   }
 
   move(key: string, from: T | undefined, to: T | undefined): void {
     if (!this.#keys) return
-    const before = from && this.#of(from)
-    const after = to && this.#of(to)
+    const before = from && this.#valueOf(from)
+    const after = to && this.#valueOf(to)
     if (before === after) return
     if (before !== undefined) {
       const keys = this.#keys.get(before)

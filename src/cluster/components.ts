@@ -1,6 +1,6 @@
 import { cloudControllerManager } from '../add-ons/cloud/manager/cloud-controller-manager'
 import { parseRange } from '../api/machinery/address-range'
-import { type HealthAnswer, healthPorts } from '../client/health-wire'
+import { type HealthResponse, healthPorts } from '../client/health-wire'
 import { kubeApiserver } from '../control-plane/apiserver/server'
 import { kubeControllerManager } from '../control-plane/controllers/controller-manager'
 import { etcdMember } from '../control-plane/etcd/member'
@@ -36,7 +36,7 @@ const storageTimeout = seconds(20)
 
 /** Lets a program say at a port of its machine that it lives. */
 function withHealth(port: number, program: ProcessFactory): ProcessFactory {
-  const healthy: HealthAnswer = { status: 200, body: 'ok' }
+  const healthy: HealthResponse = { status: 200, body: 'ok' }
   return (env) => {
     const service: Service = { onCall: (_, reply) => reply(healthy) }
     env.network.listen(port, service)

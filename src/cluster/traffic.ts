@@ -153,7 +153,7 @@ class Sending {
     const { sender, to, way, patience } = this.#wanted
     const question = { http: requestFor(to) }
     const target = { host, port: to.port }
-    this.#datapath.ask(sender.source, target, question, patience, way).onDone((outcome) => {
+    this.#datapath.send(sender.source, target, question, patience, way).onDone((outcome) => {
       this.#result.resolve({ ...outcome, latencyMicros: outcome.latencyMicros + spent })
     })
   }
@@ -208,7 +208,7 @@ function resolve(
   const client = new NameClient({
     address: typeof source === 'string' ? '' : source.ip,
     plugin: {
-      ask: (_, to, question, timeout) => datapath.ask(source, to, question, timeout, toServer),
+      ask: (_, to, question, timeout) => datapath.send(source, to, question, timeout, toServer),
     },
     now: () => sim.now,
     // That a pod knows itself by its own name would hide a Service of that name.

@@ -136,7 +136,7 @@ export class ProxyPods {
     const ask = (host: string, port: number, question: NetworkPayload, timeout: Micros) => {
       const outcome = new Future<NetworkResult<HttpResponse>>()
       const from = { ip: this.address(which) }
-      const asked = this.#world.datapathOf(this.#node).ask(from, { host, port }, question, timeout)
+      const asked = this.#world.datapathOf(this.#node).send(from, { host, port }, question, timeout)
       asked.onDone((given) => {
         const isAnswered = given.error === undefined
         outcome.resolve(isAnswered ? { ok: true, value: given } : { ok: false, fault: 'refused' })

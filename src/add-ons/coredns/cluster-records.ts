@@ -52,7 +52,7 @@ export class ClusterRecords {
   start(): Future<void> {
     if (!this.#synced) {
       this.#informers.start()
-      this.#synced = this.#env.spawn(this.#informers.synced())
+      this.#synced = this.#env.spawn(this.#informers.waitForCacheSync())
     }
     return this.#synced
   }

@@ -98,7 +98,7 @@ export class KubeScheduler implements Process {
   /** As with delayCacheUntilActive: a standby watches nothing, a new leader lists first. */
   *#lead(): Task<void> {
     this.#informers.start()
-    yield* this.#informers.synced()
+    yield* this.#informers.waitForCacheSync()
     yield* this.#scheduleForever()
   }
 

@@ -158,14 +158,14 @@ export class Datapath implements Process, MachineHttp {
   /** An HTTP GET from a pod of this machine, from the machine itself, or from the internet. */
   request(from: HttpSource, url: string): Future<HttpOutcome> {
     const parsed = parseUrl(url)
-    if (parsed) return this.ask(from, parsed, { http: requestFor(parsed) }, connectTimeout)
+    if (parsed) return this.send(from, parsed, { http: requestFor(parsed) }, connectTimeout)
     const result = new Future<HttpOutcome>()
     result.resolve({ status: 0, body: '', error: `URL rejected: ${url}`, latencyMicros: 0 })
     return result
   }
 
   /** The same for any question to a server. A request that somebody follows brings its way along. */
-  ask(
+  send(
     from: HttpSource,
     target: Target,
     question: NetworkPayload,

@@ -145,7 +145,7 @@ export class KubeProxy implements Process {
   }
 
   *#firstSync(): Task<void> {
-    yield* this.#informers.synced()
+    yield* this.#informers.waitForCacheSync()
     this.#kernel.onFlushed = () => this.#restoreLater()
     for (const key of this.#kernel.rules.services()) this.#dirty.add(key)
     this.#synced = true

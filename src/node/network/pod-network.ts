@@ -114,7 +114,7 @@ export class PodNetwork {
   /** What a pod's program asks a server. */
   ask(fromIp: string, to: Target, question: NetworkPayload, timeout: Micros): Future<HttpOutcome> {
     const datapath = this.#datapath
-    if (datapath) return datapath.ask({ ip: fromIp }, to, question, timeout)
+    if (datapath) return datapath.send({ ip: fromIp }, to, question, timeout)
     const none = new Future<HttpOutcome>()
     none.resolve({ status: 0, body: '', error: 'Network is unreachable', latencyMicros: 0 })
     return none

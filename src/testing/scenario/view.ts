@@ -43,7 +43,7 @@ export class View<T extends KubeObject> {
   }
 
   #next(): void {
-    const action = this.#store.next()
+    const action = this.#store.nextAction()
     if (action.type === 'list') this.#list()
     else this.#watch(action.resourceVersion)
   }
@@ -62,7 +62,7 @@ export class View<T extends KubeObject> {
           return
         }
         const { items, metadata } = body as ObjectList<T>
-        this.#store.listed(items, metadata.resourceVersion)
+        this.#store.replace(items, metadata.resourceVersion)
         this.#onChange()
         this.#next()
       })
@@ -75,7 +75,7 @@ export class View<T extends KubeObject> {
     const handle = this.#outside().watch(request, {
       onEvent: (event) => {
         if (ended) return
-        if (this.#store.observe(event as WatchEvent<T>)) {
+        if (this.#store.applyEvent(event as WatchEvent<T>)) {
           this.#onChange()
           return
         }

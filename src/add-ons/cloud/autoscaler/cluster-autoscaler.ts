@@ -104,7 +104,7 @@ class ClusterAutoscaler implements Process {
 
   *#lead(): Task<void> {
     this.#informers.start()
-    yield* this.#informers.synced()
+    yield* this.#informers.waitForCacheSync()
     for (;;) {
       yield* this.#scan()
       yield* wait(this.#env.clock.sleep(this.#settings.scanInterval, 'autoscaler.scan'))

@@ -90,7 +90,7 @@ class CloudControllerManager implements Process {
       .filter(([controller]) => !isOff?.(controller))
       .map(([, wire]) => wire(context))
     informers.start()
-    yield* informers.synced()
+    yield* informers.waitForCacheSync()
     for (const run of wired) run()
   }
 }

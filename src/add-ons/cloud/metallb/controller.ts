@@ -66,7 +66,7 @@ class MetallbController implements Process {
   }
 
   *#work(): Task<void> {
-    yield* this.#informers.synced()
+    yield* this.#informers.waitForCacheSync()
     startWorkers(this.#env, this.#queue, 1, (key) => this.#sync(key))
   }
 

@@ -66,7 +66,7 @@ class MetallbSpeaker implements Process {
   }
 
   *#begin(): Task<void> {
-    yield* this.#informers.synced()
+    yield* this.#informers.waitForCacheSync()
     this.#isReady = true
     this.#lookAtAll()
   }

@@ -59,7 +59,7 @@ export class HealthChecks {
     }
     const http = { method: 'GET', path, headers: { host: `${host}:${port}` }, body: '' }
     const network = this.#env.host.find<MachineHttp>(machineHttpName)
-    const asked = network?.ask('node', { host, port }, { http }, timeout)
+    const asked = network?.send('node', { host, port }, { http }, timeout)
     asked?.onDone(({ status }) => {
       if (check.isOver) return
       check.failures = status === 200 ? 0 : check.failures + 1

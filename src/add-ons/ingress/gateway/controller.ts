@@ -124,7 +124,7 @@ class GatewayController implements Process {
       else yield* wait(this.#env.clock.sleep(retryDelay, 'gateway.retry'))
     }
     this.#informers.start()
-    yield* this.#informers.synced()
+    yield* this.#informers.waitForCacheSync()
     this.#place.network.listen(healthPort, ownPid, {
       name: 'gateway-controller',
       http: () => ({ status: 200, body: 'ok' }),

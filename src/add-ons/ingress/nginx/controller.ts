@@ -164,7 +164,7 @@ class IngressNginx implements Process {
     this.#info('main.go:101', `"SSL fake certificate created" file="${file}"`)
     this.#info('nginx.go:273', '"Starting NGINX Ingress controller"')
     this.#informers.start()
-    yield* this.#informers.synced()
+    yield* this.#informers.waitForCacheSync()
     this.#wire()
     this.#info('nginx.go:317', '"Starting NGINX process"')
     if (!this.#flags.is('disable-leader-election')) this.#stand()

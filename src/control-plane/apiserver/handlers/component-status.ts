@@ -1,6 +1,6 @@
 import type { ComponentCondition, ComponentStatus } from '../../../api/generated/core-v1'
 import { notFoundStatus } from '../../../api/machinery/status'
-import { type HealthAnswer, healthPorts } from '../../../client/health-wire'
+import { type HealthResponse, healthPorts } from '../../../client/health-wire'
 import type { ApiResponse } from '../../../client/request'
 import type { CallResult } from '../../../sim/network'
 import { type Task, wait } from '../../../sim/task'
@@ -66,7 +66,7 @@ function* askComponent({ env }: Backend, port: number): Task<Condition> {
   const call = env.network.call(address, { method: 'GET', path }, probeTimeout, 'health')
   const result: CallResult = yield* wait(call)
   if (!result.ok) return { status: 'False', message: getFailure(address, path, result.error) }
-  const { status, body } = result.value as HealthAnswer
+  const { status, body } = result.value as HealthResponse
   if (status < 400) return { status: 'True', message: body }
   return { status: 'False', message: `HTTP probe failed with statuscode: ${status}` }
 }

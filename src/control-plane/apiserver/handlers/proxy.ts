@@ -4,7 +4,7 @@ import { badRequestStatus, failure, notFoundStatus } from '../../../api/machiner
 import type { KubeletRequest, KubeletResponse } from '../../../client/kubelet-wire'
 import {
   type MachineHttp,
-  type MachineHttpAnswer,
+  type MachineHttpResponse,
   machineHttpName,
 } from '../../../client/machine-http'
 import type { ApiResponse } from '../../../client/request'
@@ -55,7 +55,7 @@ export function* serveProxy(backend: Backend, request: ResourceRequest): Task<Ap
   if (!http) return refused(unreachable(`dial tcp ${address}: connect: network is unreachable`))
   const [host = '', port = '80'] = address.split(':')
   const question = { http: questionOf(request, target, address) }
-  const answer = http.ask('node', { host, port: Number(port) }, question, timeout)
+  const answer = http.send('node', { host, port: Number(port) }, question, timeout)
   const { status, headers, body, error } = yield* wait(answer)
   if (status === 0) {
     const why =
@@ -91,7 +91,7 @@ function questionOf(request: ResourceRequest, { scheme }: Target, address: strin
 const hopByHop: ReadonlySet<string> = new Set(['connection', 'content-length', 'transfer-encoding'])
 
 function handedBack(
-  { body, headers = {}, status }: MachineHttpAnswer,
+  { body, headers = {}, status }: MachineHttpResponse,
   prefix: string,
 ): ApiResponse {
   const type = body.trimStart().startsWith('<') ? 'text/html' : 'text/plain'

@@ -160,7 +160,7 @@ export class World {
     let outcome: HttpOutcome | undefined
     this.#sim.inject('test', () => {
       const path = this.datapathOf({ name: place })
-      path.ask(source, { host, port }, question, seconds(5)).onDone((value) => {
+      path.send(source, { host, port }, question, seconds(5)).onDone((value) => {
         outcome = value
       })
     })
