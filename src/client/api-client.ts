@@ -6,7 +6,7 @@ import { type Micros, seconds } from '../sim/time'
 import type { Connection, ConnectionFrame, ConnectionInput } from './connection'
 import { TokenBucket } from './rate-limit'
 import type { ApiRequest, ApiResponse, Identity, Result, WatchEvent } from './request'
-import { failureOf, resultOf } from './result'
+import { networkFailureStatus, resultOf } from './result'
 import type { WatchHandle, WatchSink } from './transport'
 import type { WatchFrame, WireRequest } from './wire'
 
@@ -113,7 +113,7 @@ export class ApiClient {
 
   #toResponse<T>(request: ApiRequest, result: CallResult): ApiResponse<T> {
     if (result.ok) return result.value as ApiResponse<T>
-    return { status: 0, body: failureOf(request, this.#options.server, result.error) }
+    return { status: 0, body: networkFailureStatus(request, this.#options.server, result.error) }
   }
 
   get<T extends KubeObject>(
@@ -220,7 +220,7 @@ export class ApiClient {
       } else for (const event of frame.events) sink.onEvent(event as WatchEvent<T>)
     }
     stream.onClose = (reason) => {
-      sink.onClose({ status: 0, body: failureOf(request, server, reason) })
+      sink.onClose({ status: 0, body: networkFailureStatus(request, server, reason) })
     }
     return { close: () => stream.close() }
   }
@@ -242,7 +242,10 @@ export class ApiClient {
       pendingInput = undefined
     }
     stream.onClose = (reason) => {
-      onFrame({ type: 'done', response: { status: 0, body: failureOf(request, server, reason) } })
+      onFrame({
+        type: 'done',
+        response: { status: 0, body: networkFailureStatus(request, server, reason) },
+      })
     }
     return {
       send: (input) => {

@@ -9,7 +9,7 @@ import { apiFixture } from '../testing/api-fixture'
 import { ApiClient } from './api-client'
 import { Informer } from './informer'
 import type { ApiResponse, WatchEvent } from './request'
-import { isTooLarge } from './result'
+import { isResourceVersionTooLarge } from './result'
 import { apiServerPort, type WatchFrame, type WireRequest } from './wire'
 
 type ScriptedList = ApiResponse | 'late'
@@ -254,6 +254,6 @@ describe('informer', () => {
   it('C6 recognizes the API server’s error for a resourceVersion that is too large', () => {
     const api = apiFixture()
     const listed = api.runTask(api.client.list(CONFIGMAPS, { resourceVersion: '1000000' }))
-    expect(listed.ok ? undefined : isTooLarge(listed.error)).toBe(true)
+    expect(listed.ok ? undefined : isResourceVersionTooLarge(listed.error)).toBe(true)
   })
 })

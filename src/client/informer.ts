@@ -5,7 +5,7 @@ import { type Micros, millis, seconds } from '../sim/time'
 import type { ApiClient, ListOptions } from './api-client'
 import { Reflector, type ReflectorAction } from './reflector'
 import type { ApiResponse } from './request'
-import { isExpired, isTooLarge, resultOf } from './result'
+import { isExpired, isResourceVersionTooLarge, resultOf } from './result'
 
 const initialBackoff: Micros = millis(800)
 const backoffMax: Micros = seconds(30)
@@ -113,7 +113,11 @@ export class Informer<T extends KubeObject> {
       return hasAdvanced || this.#env.clock.monotonic() - startedAt >= minWatchDuration
     }
     const isHistoryLost = end.error.code === 410 || isExpired(end.error)
-    if (initial && resourceVersion !== '' && (isHistoryLost || isTooLarge(end.error))) {
+    if (
+      initial &&
+      resourceVersion !== '' &&
+      (isHistoryLost || isResourceVersionTooLarge(end.error))
+    ) {
       this.store.listLatest()
       return true
     }

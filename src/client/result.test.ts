@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { failureOf, resultOf } from './result'
+import { networkFailureStatus, resultOf } from './result'
 
 describe('results', () => {
   const request = { method: 'DELETE', path: '/api/v1/nodes/worker-1' } as const
@@ -18,7 +18,7 @@ describe('results', () => {
   ] as const)(
     'C1 a request without a response (%s) has code 0 and the message of Go’s HTTP client',
     (failure, text, reason) => {
-      const body = failureOf(request, '10.0.0.1:6443', failure)
+      const body = networkFailureStatus(request, '10.0.0.1:6443', failure)
       const result = resultOf({ status: 0, body })
       const error = { code: 0, reason, message: url + text, status: body }
       expect(result).toEqual({ ok: false, error })

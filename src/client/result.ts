@@ -4,7 +4,7 @@ import type { Status } from '../api/generated/meta-v1'
 import type { CallFailure } from '../sim/network'
 import type { ApiError, ApiRequest, ApiResponse, Result } from './request'
 
-const failureTexts: Record<CallFailure | 'closed', string> = {
+const failureMessages: Record<CallFailure | 'closed', string> = {
   refused: 'connect: connection refused',
   reset: 'read: connection reset by peer',
   timeout: 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)',
@@ -13,12 +13,12 @@ const failureTexts: Record<CallFailure | 'closed', string> = {
 }
 
 /** The Status for a request that got no response, with the error message of Go's HTTP client. */
-export function failureOf(
+export function networkFailureStatus(
   request: ApiRequest,
   server: string,
   failure: CallFailure | 'closed',
 ): Status {
-  const dialled = failure === 'refused' || failure === 'no route' ? `dial tcp ${server}: ` : ''
+  const dialPrefix = failure === 'refused' || failure === 'no route' ? `dial tcp ${server}: ` : ''
   const verb = `${request.method[0]}${request.method.slice(1).toLowerCase()}`
   return {
     kind: 'Status',
@@ -26,7 +26,7 @@ export function failureOf(
     metadata: {},
     status: 'Failure',
     reason: failure === 'timeout' ? 'Timeout' : 'ServiceUnavailable',
-    message: `${verb} "https://${server}${request.path}": ${dialled}${failureTexts[failure]}`,
+    message: `${verb} "https://${server}${request.path}": ${dialPrefix}${failureMessages[failure]}`,
     code: 0,
   }
 }
@@ -53,7 +53,7 @@ export const isInvalid = (error: ApiError): boolean => error.reason === 'Invalid
  * Whether the server has not yet reached the requested resourceVersion (`Too large resource
  * version`). Any 504 counts.
  */
-export const isTooLarge = (error: ApiError): boolean => error.code === 504
+export const isResourceVersionTooLarge = (error: ApiError): boolean => error.code === 504
 /** Whether the requested resourceVersion is no longer in the server's history. */
 export const isExpired = (error: ApiError): boolean =>
   error.reason === 'Expired' || error.reason === 'Gone'

@@ -11,28 +11,28 @@ const pod = (resourceVersion: string) => ({
   metadata: { namespace: 'default', name: 'web', uid: 'web-uid', resourceVersion },
 })
 
-function begin() {
+function setUp() {
   const api = apiFixture()
   const recorder = new SeriesRecorder(api.env, api.client, 'default-scheduler')
-  const what = { type: 'Warning', reason: 'FailedScheduling', action: 'Scheduling' } as const
-  const say = (version = '7') =>
+  const fields = { type: 'Warning', reason: 'FailedScheduling', action: 'Scheduling' } as const
+  const record = (version = '7') =>
     api.sim.inject('test', () => {
-      recorder.event({ regarding: pod(version), ...what, note: 'no room' })
+      recorder.event({ regarding: pod(version), ...fields, note: 'no room' })
     })
-  const told = (): readonly Event[] => {
+  const storedEvents = (): readonly Event[] => {
     const listed = api.runTask(api.client.list<Event>(EVENTS, { namespace: 'default' }))
     if (!listed.ok) throw new Error(listed.error.message)
     return listed.value.items.filter(({ involvedObject }) => involvedObject.name === 'web')
   }
-  return { api, say, told }
+  return { api, say: record, told: storedEvents }
 }
 
 it('C22 records the event with its time and its reporting controller', () => {
-  const { api, say, told } = begin()
-  say()
+  const { api, say: record, told: storedEvents } = setUp()
+  record()
   api.advance(seconds(1))
-  expect(told()).toHaveLength(1)
-  expect(told()[0]).toMatchObject({
+  expect(storedEvents()).toHaveLength(1)
+  expect(storedEvents()[0]).toMatchObject({
     involvedObject: { kind: 'Pod', uid: 'web-uid', resourceVersion: '7' },
     type: 'Warning',
     reason: 'FailedScheduling',
@@ -45,28 +45,28 @@ it('C22 records the event with its time and its reporting controller', () => {
 })
 
 it('C22 records repeats for the same object version as a series, and writes its count periodically', () => {
-  const { api, say, told } = begin()
-  const counts = () => told().map(({ series }) => series?.count ?? 1)
+  const { api, say: record, told: storedEvents } = setUp()
+  const counts = () => storedEvents().map(({ series }) => series?.count ?? 1)
   for (let i = 0; i < 4; i++) {
-    say()
+    record()
     api.advance(seconds(10))
   }
-  say('8')
+  record('8')
   api.advance(seconds(1))
   expect(counts().sort()).toEqual([1, 2])
   api.advance(minutes(13))
   expect(counts().sort()).toEqual([1, 4])
-  say()
+  record()
   api.advance(seconds(1))
   expect(counts().sort()).toEqual([1, 1, 4])
 })
 
 it('C22 retries until an API server accepts the event', () => {
-  const { api, say, told } = begin()
+  const { api, say: record, told: storedEvents } = setUp()
   api.sim.inject('test', () => api.masters[0]?.powerOff('abrupt'))
-  say()
+  record()
   api.advance(seconds(5))
   api.sim.inject('test', () => api.masters[0]?.powerOn())
   api.advance(minutes(1))
-  expect(told()).toHaveLength(1)
+  expect(storedEvents()).toHaveLength(1)
 })

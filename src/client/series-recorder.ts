@@ -7,7 +7,7 @@ import type { ApiClient } from './api-client'
 import { type EventSubject, type EventType, eventName } from './event-recorder'
 import { isNotFound } from './result'
 
-export interface Told {
+export interface SeriesEventInput {
   readonly regarding: EventSubject
   /** A second object that is involved in the event. */
   readonly related?: EventSubject
@@ -18,7 +18,7 @@ export interface Told {
   readonly note: string
 }
 
-interface Entry {
+interface SeriesEntry {
   readonly event: { readonly metadata: { readonly name: string; readonly namespace: string } }
   /** How many times the event has occurred. */
   count: number
@@ -31,8 +31,8 @@ interface Entry {
  * refreshed on every fifth sweep.
  */
 const seriesEndsAfter: Micros = minutes(6)
-const refreshEvery = 5
-const triesMax = 12
+const sweepsPerRefresh = 5
+const attemptsMax = 12
 const retryDelay: Micros = seconds(10)
 
 /**
@@ -43,8 +43,8 @@ export class SeriesRecorder {
   readonly #env: ProcessEnv
   readonly #client: ApiClient
   readonly #controller: string
-  readonly #entries = new Map<string, Entry>()
-  #ticks = 0
+  readonly #entries = new Map<string, SeriesEntry>()
+  #sweeps = 0
 
   constructor(env: ProcessEnv, client: ApiClient, controller: string) {
     this.#env = env
@@ -52,17 +52,17 @@ export class SeriesRecorder {
     this.#controller = controller
   }
 
-  event(told: Told): void {
-    const { regarding, related, type, reason, action, note } = told
+  event(input: SeriesEventInput): void {
+    const { regarding, related, type, reason, action, note } = input
     const { namespace = 'default', name, uid, resourceVersion } = regarding.metadata
     const last = this.#env.clock.wall()
     const parts = [type, action, reason, uid ?? `${namespace}/${name}`, resourceVersion]
     const key = [...parts, related?.metadata.uid].join(' ')
-    const known = this.#entries.get(key)
-    if (known) {
-      known.count++
-      known.last = last
-      if (known.count === 2) this.#env.spawn(this.#write(known))
+    const existing = this.#entries.get(key)
+    if (existing) {
+      existing.count++
+      existing.last = last
+      if (existing.count === 2) this.#env.spawn(this.#write(existing))
       return
     }
     const event = {
@@ -80,41 +80,41 @@ export class SeriesRecorder {
       type,
     }
     const entry = { event, count: 1, last }
-    if (this.#entries.size === 0) this.#wakeLater()
+    if (this.#entries.size === 0) this.#scheduleSweep()
     this.#entries.set(key, entry)
     this.#env.spawn(this.#write(entry))
   }
 
-  #wakeLater(): void {
-    this.#env.clock.after(seriesEndsAfter, () => this.#tidy(), 'events.series')
+  #scheduleSweep(): void {
+    this.#env.clock.after(seriesEndsAfter, () => this.#sweep(), 'events.series')
   }
 
   /**
    * Removes the entries that have been idle for `seriesEndsAfter`, and writes the counts of series
    * that have ended or are due for a refresh.
    */
-  #tidy(): void {
+  #sweep(): void {
     const now = this.#env.clock.wall()
-    const isRefresh = ++this.#ticks % refreshEvery === 0
+    const isRefresh = ++this.#sweeps % sweepsPerRefresh === 0
     for (const [key, entry] of this.#entries) {
-      const isOver = now - entry.last >= seriesEndsAfter
-      if (entry.count > 2 && (isOver || isRefresh)) this.#env.spawn(this.#write(entry))
-      if (isOver) this.#entries.delete(key)
+      const hasEnded = now - entry.last >= seriesEndsAfter
+      if (entry.count > 2 && (hasEnded || isRefresh)) this.#env.spawn(this.#write(entry))
+      if (hasEnded) this.#entries.delete(key)
     }
-    if (this.#entries.size > 0) this.#wakeLater()
+    if (this.#entries.size > 0) this.#scheduleSweep()
   }
 
-  *#write(entry: Entry): Task<void> {
-    for (let tries = 1; tries <= triesMax; tries++) {
+  *#write(entry: SeriesEntry): Task<void> {
+    for (let attempt = 1; attempt <= attemptsMax; attempt++) {
       const written = yield* this.#send(entry)
       // Retry only if there was no response: any response from the API server is final.
       if (written.ok || written.error.code !== 0) return
-      const delay = tries === 1 ? this.#env.random.below(retryDelay) : retryDelay
+      const delay = attempt === 1 ? this.#env.random.below(retryDelay) : retryDelay
       yield* wait(this.#env.clock.sleep(delay, 'events.retry'))
     }
   }
 
-  *#send({ event, count, last }: Entry) {
+  *#send({ event, count, last }: SeriesEntry) {
     if (count === 1) return yield* this.#client.create(SERIES_EVENTS, event)
     const series = { count, lastObservedTime: formatMicroTime(last) }
     const { metadata } = event

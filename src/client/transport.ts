@@ -28,7 +28,7 @@ export interface Transport {
   /** Opens a watch, or streams a pod's log with `follow=true`. */
   watch<T = unknown>(request: ApiRequest, sink: WatchSink<T>): WatchHandle
   /** Opens a connection with a POST to a pod's exec, attach or portforward subresource. */
-  connect(request: ApiRequest, hear: (frame: ConnectionFrame) => void): Connection
+  connect(request: ApiRequest, onFrame: (frame: ConnectionFrame) => void): Connection
 }
 
 /** The part of the host's AbortSignal that a transport needs. */

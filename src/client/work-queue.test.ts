@@ -7,14 +7,14 @@ import { TokenBucket } from './rate-limit'
 import { type SyncResult, startWorkers, synced, WorkQueue } from './work-queue'
 
 /** A simulation with one idle process, whose clock the test advances manually. */
-class Desk {
+class ClockFixture {
   readonly sim = new Simulation({ seed: 1, epochMs: 0, latencyMicros: 1 })
   readonly env: ProcessEnv
 
   constructor() {
     let env: ProcessEnv | undefined
-    const boot = (given: ProcessEnv) => {
-      env = given
+    const boot = (processEnv: ProcessEnv) => {
+      env = processEnv
       return { start: () => {} }
     }
     const machine = this.sim.addMachine({
@@ -32,7 +32,7 @@ class Desk {
     return this.env.clock
   }
 
-  do(action: () => void): void {
+  inject(action: () => void): void {
     this.sim.inject('test', action)
   }
 
@@ -50,13 +50,13 @@ function takeAll(queue: WorkQueue): string[] {
 
 describe('work queue', () => {
   it('C10 queues a key once, in the order in which keys were first added', () => {
-    const queue = new WorkQueue(new Desk().clock)
+    const queue = new WorkQueue(new ClockFixture().clock)
     for (const key of ['b', 'a', 'b', 'c', 'a']) queue.add(key)
     expect(takeAll(queue)).toEqual(['b', 'a', 'c'])
   })
 
   it('C10 passes a key directly to the worker that has waited longest', () => {
-    const queue = new WorkQueue(new Desk().clock)
+    const queue = new WorkQueue(new ClockFixture().clock)
     const workers = [queue.take(), queue.take()]
     queue.add('a')
     queue.add('a')
@@ -66,7 +66,7 @@ describe('work queue', () => {
   })
 
   it('C11 processes a key in one worker at a time, and requeues it once if it was added meanwhile', () => {
-    const queue = new WorkQueue(new Desk().clock)
+    const queue = new WorkQueue(new ClockFixture().clock)
     queue.add('a')
     expect(takeAll(queue)).toEqual(['a'])
     queue.add('a')
@@ -83,30 +83,30 @@ describe('work queue', () => {
     ['the later call is later', [100, 200], 100],
     ['no delay', [100, 0], 0],
   ])('C12 the earliest addAfter deadline wins: %s', (_, delays, expected) => {
-    const desk = new Desk()
-    const queue = new WorkQueue(desk.clock)
-    desk.do(() => {
+    const fixture = new ClockFixture()
+    const queue = new WorkQueue(fixture.clock)
+    fixture.inject(() => {
       for (const delay of delays) queue.addAfter('a', millis(delay))
     })
-    if (expected > 0) desk.advance(millis(expected) - 1)
+    if (expected > 0) fixture.advance(millis(expected) - 1)
     if (expected > 0) expect(queue.length).toBe(0)
-    desk.advance(1)
+    fixture.advance(1)
     expect(takeAll(queue)).toEqual(['a'])
     queue.done('a')
     if (expected === 0) return
-    desk.advance(seconds(1))
+    fixture.advance(seconds(1))
     expect(queue.length).toBe(0)
   })
 
   it('C13 backs off from 5 ms, doubling to 1,000 s, until the key is forgotten', () => {
-    const desk = new Desk()
-    const queue = new WorkQueue(desk.clock)
+    const fixture = new ClockFixture()
+    const queue = new WorkQueue(fixture.clock)
     const waits: Micros[] = []
     const fail = () => {
-      const began = desk.sim.now
-      desk.do(() => queue.addRateLimited('a'))
-      while (queue.length === 0) desk.sim.step()
-      waits.push(desk.sim.now - began)
+      const startedAt = fixture.sim.now
+      fixture.inject(() => queue.addRateLimited('a'))
+      while (queue.length === 0) fixture.sim.step()
+      waits.push(fixture.sim.now - startedAt)
       takeAll(queue)
       queue.done('a')
     }
@@ -122,83 +122,83 @@ describe('work queue', () => {
   })
 
   it('C13 shares a token bucket of 10 a second with a burst of 100 among all keys', () => {
-    const desk = new Desk()
-    const queue = new WorkQueue(desk.clock)
-    desk.do(() => {
+    const fixture = new ClockFixture()
+    const queue = new WorkQueue(fixture.clock)
+    fixture.inject(() => {
       for (let i = 0; i < 120; i++) queue.addRateLimited(`key-${i}`)
     })
-    desk.advance(millis(50))
+    fixture.advance(millis(50))
     expect(queue.length).toBe(100)
-    desk.advance(seconds(1))
+    fixture.advance(seconds(1))
     expect(queue.length).toBe(110)
   })
 
   it('C11 C13 workers retry a failed key, and honor requeueAfter', () => {
-    const desk = new Desk()
-    const queue = new WorkQueue(desk.clock)
+    const fixture = new ClockFixture()
+    const queue = new WorkQueue(fixture.clock)
     const began: { key: string; at: Micros }[] = []
     const results: SyncResult[] = [
       { ok: false, error: { code: 500, reason: 'InternalError', message: '' } },
       { ok: true, requeueAfter: seconds(3) },
       synced,
     ]
-    desk.do(() => {
-      startWorkers(desk.env, queue, 2, function* (key) {
-        began.push({ key, at: desk.sim.now })
-        yield* wait(desk.clock.sleep(seconds(1)))
+    fixture.inject(() => {
+      startWorkers(fixture.env, queue, 2, function* (key) {
+        began.push({ key, at: fixture.sim.now })
+        yield* wait(fixture.clock.sleep(seconds(1)))
         return results.shift() ?? synced
       })
       queue.add('a')
     })
-    const start = desk.sim.now
-    desk.advance(seconds(60))
+    const start = fixture.sim.now
+    fixture.advance(seconds(60))
     expect(began.map(({ at }) => at - start)).toEqual([0, seconds(1) + millis(5), 5_005_000])
     expect(queue.failures('a')).toBe(0)
   })
 
   it('C10 processes no more keys concurrently than it has workers', () => {
-    const desk = new Desk()
-    const queue = new WorkQueue(desk.clock)
+    const fixture = new ClockFixture()
+    const queue = new WorkQueue(fixture.clock)
     const began: string[] = []
-    desk.do(() => {
+    fixture.inject(() => {
       queue.add('a')
-      startWorkers(desk.env, queue, 2, function* (key) {
-        began.push(`${key}${Math.floor(desk.sim.now / seconds(1))}`)
-        yield* wait(desk.clock.sleep(seconds(1)))
+      startWorkers(fixture.env, queue, 2, function* (key) {
+        began.push(`${key}${Math.floor(fixture.sim.now / seconds(1))}`)
+        yield* wait(fixture.clock.sleep(seconds(1)))
         return synced
       })
       for (const key of ['b', 'c', 'd', 'e']) queue.add(key)
     })
-    desk.advance(seconds(60))
+    fixture.advance(seconds(60))
     expect(began).toEqual(['a0', 'b0', 'c1', 'd1', 'e2'])
   })
 })
 
 describe('token bucket', () => {
   it('C14 grants the burst at once, then qps tokens a second', () => {
-    const desk = new Desk()
-    const bucket = new TokenBucket(desk.clock, 5, 3)
+    const fixture = new ClockFixture()
+    const bucket = new TokenBucket(fixture.clock, 5, 3)
     const waits = Array.from({ length: 5 }, () => bucket.reserve())
     expect(waits).toEqual([0, 0, 0, 200_000, 400_000])
-    desk.advance(seconds(1) - 1)
+    fixture.advance(seconds(1) - 1)
     expect(bucket.tryTake()).toBe(true)
-    desk.advance(seconds(100))
+    fixture.advance(seconds(100))
     expect([1, 2, 3, 4].map(() => bucket.tryTake())).toEqual([true, true, true, false])
-    desk.advance(millis(200))
+    fixture.advance(millis(200))
     expect(bucket.tryTake()).toBe(true)
     expect(bucket.tryTake()).toBe(false)
   })
 })
 
 it('batches the additions of a key only once it keeps failing', () => {
-  const desk = new Desk()
-  const queue = new WorkQueue(desk.clock, { first: seconds(100), max: seconds(100) })
-  desk.do(() => {
+  const fixture = new ClockFixture()
+  const queue = new WorkQueue(fixture.clock, { first: seconds(100), max: seconds(100) })
+  fixture.inject(() => {
     for (let failures = 0; failures < 8; failures++) queue.addRateLimited('failing')
     queue.addBatchedIfFailing('failing')
     queue.addBatchedIfFailing('healthy')
   })
   expect(takeAll(queue)).toEqual(['healthy'])
-  desk.advance(seconds(2))
+  fixture.advance(seconds(2))
   expect(takeAll(queue)).toEqual(['failing'])
 })

@@ -23,29 +23,29 @@ const batchPeriod: Micros = seconds(2)
  */
 export class WorkQueue {
   readonly #clock: Clock
-  readonly #waiting = new Set<string>()
+  readonly #queued = new Set<string>()
   readonly #processing = new Set<string>()
   /** Keys that were added while being processed. `done` queues them again. */
   readonly #dirty = new Set<string>()
-  readonly #later = new Map<string, { at: Micros; cancel: () => void }>()
+  readonly #delayed = new Map<string, { at: Micros; cancel: () => void }>()
   readonly #failures = new Map<string, number>()
   readonly #bucket: TokenBucket
-  readonly #idle: Future<string>[] = []
-  readonly #retries: RetryDelays
+  readonly #idleWorkers: Future<string>[] = []
+  readonly #retryDelays: RetryDelays
   /**
    * Starts one more worker, which immediately calls `take`. Returns false if the worker limit is
    * reached.
    */
-  #hire: () => boolean = () => false
+  #startWorker: () => boolean = () => false
 
-  constructor(clock: Clock, retries: RetryDelays = defaultDelays) {
+  constructor(clock: Clock, retryDelays: RetryDelays = defaultDelays) {
     this.#clock = clock
-    this.#retries = retries
+    this.#retryDelays = retryDelays
     this.#bucket = new TokenBucket(clock, 10, 100)
   }
 
   get length(): number {
-    return this.#waiting.size
+    return this.#queued.size
   }
 
   add(key: string): void {
@@ -53,15 +53,15 @@ export class WorkQueue {
       this.#dirty.add(key)
       return
     }
-    if (this.#idle.length === 0) this.#hire()
-    const worker = this.#idle.shift()
-    if (worker && !this.#waiting.has(key)) {
+    if (this.#idleWorkers.length === 0) this.#startWorker()
+    const worker = this.#idleWorkers.shift()
+    if (worker && !this.#queued.has(key)) {
       this.#processing.add(key)
       worker.resolve(key)
       return
     }
-    if (worker) this.#idle.unshift(worker)
-    this.#waiting.add(key)
+    if (worker) this.#idleWorkers.unshift(worker)
+    this.#queued.add(key)
   }
 
   /** Adds a key after a delay. If the key is already delayed, the earlier deadline wins. */
@@ -71,18 +71,18 @@ export class WorkQueue {
       return
     }
     const at = this.#clock.monotonic() + delay
-    const pending = this.#later.get(key)
+    const pending = this.#delayed.get(key)
     if (pending && pending.at <= at) return
     pending?.cancel()
     const timer = this.#clock.after(
       delay,
       () => {
-        this.#later.delete(key)
+        this.#delayed.delete(key)
         this.add(key)
       },
       'queue.delay',
     )
-    this.#later.set(key, { at, cancel: () => timer.cancel() })
+    this.#delayed.set(key, { at, cancel: () => timer.cancel() })
   }
 
   /**
@@ -96,7 +96,7 @@ export class WorkQueue {
   addRateLimited(key: string): void {
     const failures = this.#failures.get(key) ?? 0
     this.#failures.set(key, failures + 1)
-    const { first, max } = this.#retries
+    const { first, max } = this.#retryDelays
     const backoff = Math.min(first * 2 ** Math.min(failures, 30), max)
     this.addAfter(key, Math.max(backoff, this.#bucket.reserve()))
   }
@@ -113,12 +113,12 @@ export class WorkQueue {
   /** Resolves with the next key. The caller must call `done` after processing it. */
   take(): Future<string> {
     const future = new Future<string>()
-    const next = this.#waiting.values().next()
+    const next = this.#queued.values().next()
     if (next.done) {
-      this.#idle.push(future)
+      this.#idleWorkers.push(future)
       return future
     }
-    this.#waiting.delete(next.value)
+    this.#queued.delete(next.value)
     this.#processing.add(next.value)
     future.resolve(next.value)
     return future
@@ -133,10 +133,10 @@ export class WorkQueue {
    * Sets the function that starts workers lazily, and starts workers for the keys that are already
    * queued.
    */
-  staff(hire: () => boolean): void {
-    this.#hire = hire
-    let isHired = true
-    while (isHired && this.#waiting.size > 0) isHired = hire()
+  setWorkerStarter(startWorker: () => boolean): void {
+    this.#startWorker = startWorker
+    let hasStarted = true
+    while (hasStarted && this.#queued.size > 0) hasStarted = startWorker()
   }
 }
 
@@ -171,10 +171,10 @@ export function startWorkers(
       queue.done(key)
     }
   }
-  let hired = 0
-  queue.staff(() => {
-    if (hired === workers) return false
-    hired++
+  let workerCount = 0
+  queue.setWorkerStarter(() => {
+    if (workerCount === workers) return false
+    workerCount++
     env.spawn(work())
     return true
   })

@@ -1,4 +1,4 @@
-import { failureOf } from '../../client/result'
+import { networkFailureStatus } from '../../client/result'
 import { streamKind, type WireRequest } from '../../client/wire'
 import type { CallFailure, Peer, Service, StreamEnd } from '../../sim/network'
 import type { ProcessEnv } from '../../sim/process'
@@ -89,7 +89,7 @@ export class Forwarder<B extends { readonly address: string }> implements Servic
   /** What a client sees of a broken connection: no status, the reason in Go's words. */
   #failure(request: WireRequest, failure: CallFailure): object {
     const address = `${this.#env.self.machine}:${this.#port}`
-    return { status: 0, body: failureOf(request.request, address, failure) }
+    return { status: 0, body: networkFailureStatus(request.request, address, failure) }
   }
 
   #stream(request: WireRequest, client: StreamEnd, peer: Peer, not: B | undefined): void {
