@@ -3,18 +3,18 @@ import { Fault } from './control'
 import type { Dialect } from './words'
 
 /** The shell variables that an arithmetic expression reads and assigns. */
-export interface Numbers {
+export interface ArithmeticScope {
   readonly dialect: Dialect
   /**
    * Returns a variable's value, or undefined if it is unset. `key` is the subscript of an array
    * element.
    */
-  valueOf(name: string, key: string | undefined): string | undefined
+  readOperand(name: string, key: string | undefined): string | undefined
   assign(name: string, key: string | undefined, value: string): void
 }
 
 /** The binary operators by precedence, lowest first. */
-const levels = [
+const precedenceLevels = [
   ['||'],
   ['&&'],
   ['|'],
@@ -27,7 +27,7 @@ const levels = [
   ['*', '/', '%'],
 ] as const
 
-const tokens =
+const tokenPattern =
   /\s*(?:(\d+#[\w@]+|0[xX][\da-fA-F]+|\d\w*)|([A-Za-z_]\w*)|(<<=|>>=|\*\*|\+\+|--|&&|\|\||<<|>>|[-+*/%&|^<>=!]=|[-+*/%&|^<>=!~?:,()[\]])|(\S))/y
 
 interface Token {
@@ -36,7 +36,7 @@ interface Token {
   readonly at: number
 }
 
-interface Place {
+interface Lvalue {
   readonly name: string
   readonly key: string | undefined
 }
@@ -45,31 +45,31 @@ interface Place {
 const depthMax = 64
 
 /** Evaluates the expression in `$((…))` with signed 64-bit integers that wrap around. */
-export function evaluate(numbers: Numbers, text: string, depth = 0): bigint {
-  return new Expression(numbers, text, depth).value()
+export function evaluate(scope: ArithmeticScope, text: string, depth = 0): bigint {
+  return new ArithmeticEvaluator(scope, text, depth).value()
 }
 
-class Expression {
-  readonly #numbers: Numbers
+class ArithmeticEvaluator {
+  readonly #scope: ArithmeticScope
   readonly #text: string
   readonly #depth: number
   #token: Token = { kind: 'end', text: '', at: 0 }
   #at = 0
   /** Whether the parser is in a branch that is not taken, where nothing is read or assigned. */
-  #isIdle = false
+  #isSkipping = false
 
-  constructor(numbers: Numbers, text: string, depth: number) {
-    this.#numbers = numbers
+  constructor(scope: ArithmeticScope, text: string, depth: number) {
+    this.#scope = scope
     this.#text = text
     this.#depth = depth
-    if (depth > depthMax) throw this.#wrong('expression recursion level exceeded')
+    if (depth > depthMax) throw this.#syntaxError('expression recursion level exceeded')
     this.#next()
   }
 
   value(): bigint {
     if (this.#is('end')) return 0n
     const value = this.#list()
-    if (!this.#is('end')) throw this.#wrong('syntax error in expression', 'expecting EOF')
+    if (!this.#is('end')) throw this.#syntaxError('syntax error in expression', 'expecting EOF')
     return value
   }
 
@@ -79,8 +79,8 @@ class Expression {
 
   #next(): Token {
     const token = this.#token
-    tokens.lastIndex = this.#at
-    const [whole, number, name, sign, other] = tokens.exec(this.#text) ?? ['']
+    tokenPattern.lastIndex = this.#at
+    const [whole, number, name, sign, other] = tokenPattern.exec(this.#text) ?? ['']
     const text = number ?? name ?? sign ?? other ?? ''
     const kind = number ? 'number' : name ? 'name' : text ? 'sign' : 'end'
     this.#at += whole.length
@@ -88,7 +88,7 @@ class Expression {
     return token
   }
 
-  #takes(sign: string): boolean {
+  #consume(sign: string): boolean {
     if (!this.#is('sign') || this.#token.text !== sign) return false
     this.#next()
     return true
@@ -96,53 +96,53 @@ class Expression {
 
   #list(): bigint {
     let value = this.#assignment()
-    const hasLists = this.#numbers.dialect !== 'dash'
-    while (hasLists && this.#takes(',')) value = this.#assignment()
+    const hasLists = this.#scope.dialect !== 'dash'
+    while (hasLists && this.#consume(',')) value = this.#assignment()
     return value
   }
 
   #assignment(): bigint {
-    if (!this.#is('name')) return this.#choice()
+    if (!this.#is('name')) return this.#conditional()
     const before = { token: this.#token, at: this.#at }
-    const place = this.#place()
+    const lvalue = this.#lvalue()
     const operator = this.#token.text
     const isAssignment = /^([-+*/%&|^]|<<|>>)?=$/.test(operator)
     if (!this.#is('sign') || !isAssignment) {
       this.#token = before.token
       this.#at = before.at
-      return this.#choice()
+      return this.#conditional()
     }
     this.#next()
-    const given = this.#assignment()
-    if (operator === '=') return this.#assign(place, given)
-    return this.#assign(place, this.#apply(operator.slice(0, -1), this.#read(place), given))
+    const operand = this.#assignment()
+    if (operator === '=') return this.#assign(lvalue, operand)
+    return this.#assign(lvalue, this.#apply(operator.slice(0, -1), this.#read(lvalue), operand))
   }
 
-  #choice(): bigint {
+  #conditional(): bigint {
     const test = this.#binary(0)
-    if (!this.#takes('?')) return test
-    const then = this.#unless(test === 0n, () => this.#assignment())
-    if (!this.#takes(':')) throw this.#wrong("`:' expected for conditional expression")
-    const otherwise = this.#unless(test !== 0n, () => this.#assignment())
+    if (!this.#consume('?')) return test
+    const then = this.#skipIf(test === 0n, () => this.#assignment())
+    if (!this.#consume(':')) throw this.#syntaxError("`:' expected for conditional expression")
+    const otherwise = this.#skipIf(test !== 0n, () => this.#assignment())
     return test === 0n ? otherwise : then
   }
 
-  #unless(isIdle: boolean, read: () => bigint): bigint {
-    const before = this.#isIdle
-    this.#isIdle ||= isIdle
+  #skipIf(isSkipped: boolean, read: () => bigint): bigint {
+    const before = this.#isSkipping
+    this.#isSkipping ||= isSkipped
     const value = read()
-    this.#isIdle = before
+    this.#isSkipping = before
     return value
   }
 
   #binary(level: number): bigint {
-    const signs: readonly string[] | undefined = levels[level]
+    const signs: readonly string[] | undefined = precedenceLevels[level]
     if (!signs) return this.#power()
     let left = this.#binary(level + 1)
     while (this.#is('sign') && signs.includes(this.#token.text)) {
       const sign = this.#next().text
-      const isShort = (sign === '&&' && left === 0n) || (sign === '||' && left !== 0n)
-      const right = this.#unless(isShort, () => this.#binary(level + 1))
+      const isShortCircuit = (sign === '&&' && left === 0n) || (sign === '||' && left !== 0n)
+      const right = this.#skipIf(isShortCircuit, () => this.#binary(level + 1))
       left = this.#apply(sign, left, right)
     }
     return left
@@ -150,10 +150,10 @@ class Expression {
 
   #power(): bigint {
     const base = this.#unary()
-    if (!this.#takes('**')) return base
-    if (this.#numbers.dialect === 'dash') throw this.#wrong('')
+    if (!this.#consume('**')) return base
+    if (this.#scope.dialect === 'dash') throw this.#syntaxError('')
     const exponent = this.#power()
-    if (exponent < 0n) throw this.#wrong('exponent less than 0')
+    if (exponent < 0n) throw this.#syntaxError('exponent less than 0')
     let value = 1n
     let factor = base
     for (let rest = exponent; rest > 0n; rest >>= 1n) {
@@ -164,44 +164,43 @@ class Expression {
   }
 
   #unary(): bigint {
-    if (this.#takes('!')) return this.#unary() === 0n ? 1n : 0n
-    if (this.#takes('~')) return ~this.#unary()
+    if (this.#consume('!')) return this.#unary() === 0n ? 1n : 0n
+    if (this.#consume('~')) return ~this.#unary()
     for (const [sign, step] of [
       ['++', 1n],
       ['--', -1n],
     ] as const) {
-      if (!this.#takes(sign)) continue
+      if (!this.#consume(sign)) continue
       // Unless a variable follows, `++` and `--` are two unary signs that cancel out.
       if (!this.#is('name')) return this.#unary()
-      const place = this.#place()
-      return this.#assign(place, this.#read(place) + step)
+      const lvalue = this.#lvalue()
+      return this.#assign(lvalue, this.#read(lvalue) + step)
     }
-    if (this.#takes('-')) return BigInt.asIntN(64, -this.#unary())
-    if (this.#takes('+')) return this.#unary()
+    if (this.#consume('-')) return BigInt.asIntN(64, -this.#unary())
+    if (this.#consume('+')) return this.#unary()
     return this.#primary()
   }
 
   #primary(): bigint {
-    if (this.#takes('(')) {
+    if (this.#consume('(')) {
       const value = this.#list()
-      if (!this.#takes(')')) throw this.#wrong("missing `)'", "expecting ')'")
+      if (!this.#consume(')')) throw this.#syntaxError("missing `)'", "expecting ')'")
       return value
     }
     if (this.#is('number')) return this.#number(this.#next().text)
     if (!this.#is('name')) {
-      throw this.#wrong('syntax error: operand expected', 'expecting primary')
+      throw this.#syntaxError('syntax error: operand expected', 'expecting primary')
     }
-    const place = this.#place()
-    const value = this.#read(place)
-    if (this.#takes('++')) this.#assign(place, value + 1n)
-    else if (this.#takes('--')) this.#assign(place, value - 1n)
+    const lvalue = this.#lvalue()
+    const value = this.#read(lvalue)
+    if (this.#consume('++')) this.#assign(lvalue, value + 1n)
+    else if (this.#consume('--')) this.#assign(lvalue, value - 1n)
     return value
   }
 
-  #place(): Place {
+  #lvalue(): Lvalue {
     const name = this.#next().text
-    if (this.#token.text !== '[' || this.#numbers.dialect !== 'bash')
-      return { name, key: undefined }
+    if (this.#token.text !== '[' || this.#scope.dialect !== 'bash') return { name, key: undefined }
     const from = this.#at
     let depth = 1
     while (depth > 0 && this.#at < this.#text.length) {
@@ -214,53 +213,55 @@ class Expression {
     return { name, key }
   }
 
-  #read({ name, key }: Place): bigint {
-    if (this.#isIdle) return 0n
-    const text = this.#numbers.valueOf(name, key)?.trim() ?? ''
+  #read({ name, key }: Lvalue): bigint {
+    if (this.#isSkipping) return 0n
+    const text = this.#scope.readOperand(name, key)?.trim() ?? ''
     if (/^-?\d+$/.test(text) && !/^-?0\d/.test(text)) return BigInt.asIntN(64, BigInt(text))
-    return text === '' ? 0n : evaluate(this.#numbers, text, this.#depth + 1)
+    return text === '' ? 0n : evaluate(this.#scope, text, this.#depth + 1)
   }
 
-  #assign({ name, key }: Place, value: bigint): bigint {
-    const kept = BigInt.asIntN(64, value)
-    if (!this.#isIdle) this.#numbers.assign(name, key, String(kept))
-    return kept
+  #assign({ name, key }: Lvalue, value: bigint): bigint {
+    const wrapped = BigInt.asIntN(64, value)
+    if (!this.#isSkipping) this.#scope.assign(name, key, String(wrapped))
+    return wrapped
   }
 
   #number(text: string): bigint {
     const [, base, digits] = /^(\d+)#([\w@]+)$/.exec(text) ?? []
-    if (base !== undefined && digits !== undefined) return this.#based(Number(base), digits)
+    if (base !== undefined && digits !== undefined) return this.#parseInBase(Number(base), digits)
     if (/^0[xX]/.test(text)) return BigInt.asIntN(64, BigInt(text))
     if (/^0\d*$/.test(text)) {
-      if (/[89]/.test(text)) throw this.#wrong('value too great for base', 'expecting EOF', text)
+      if (/[89]/.test(text))
+        throw this.#syntaxError('value too great for base', 'expecting EOF', text)
       return BigInt.asIntN(64, BigInt(`0o0${text}`))
     }
-    if (!/^\d+$/.test(text)) throw this.#wrong('value too great for base', 'expecting EOF', text)
+    if (!/^\d+$/.test(text))
+      throw this.#syntaxError('value too great for base', 'expecting EOF', text)
     return BigInt.asIntN(64, BigInt(text))
   }
 
-  #based(base: number, digits: string): bigint {
-    const known = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ@_'
+  #parseInBase(base: number, digits: string): bigint {
+    const alphabet = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ@_'
     let value = 0n
     for (const digit of base <= 36 ? digits.toLowerCase() : digits) {
-      const worth = known.indexOf(digit)
-      if (worth < 0 || worth >= base) throw this.#wrong('value too great for base')
-      value = value * BigInt(base) + BigInt(worth)
+      const digitValue = alphabet.indexOf(digit)
+      if (digitValue < 0 || digitValue >= base) throw this.#syntaxError('value too great for base')
+      value = value * BigInt(base) + BigInt(digitValue)
     }
     return BigInt.asIntN(64, value)
   }
 
   #apply(sign: string, left: bigint, right: bigint): bigint {
     if ((sign === '/' || sign === '%') && right === 0n) {
-      if (this.#isIdle) return 0n
-      throw this.#divided()
+      if (this.#isSkipping) return 0n
+      throw this.#divisionError()
     }
     return BigInt.asIntN(64, operators[sign]?.(left, right) ?? 0n)
   }
 
-  #divided(): Fault {
+  #divisionError(): Fault {
     const text = this.#text.trim()
-    const { dialect } = this.#numbers
+    const { dialect } = this.#scope
     if (dialect === 'ash') return new Fault('divide by zero', 2)
     if (dialect === 'dash')
       return new Fault(`arithmetic expression: division by zero: "${text}"`, 2)
@@ -268,14 +269,15 @@ class Expression {
     return new Fault(`${text}: division by 0 (error token is "${token}")`, 1, true)
   }
 
-  #wrong(inBash: string, inDash = 'expecting primary', token?: string): Fault {
-    const { dialect } = this.#numbers
+  #syntaxError(bashMessage: string, dashMessage = 'expecting primary', token?: string): Fault {
+    const { dialect } = this.#scope
     if (dialect === 'ash') return new Fault('arithmetic syntax error', 2)
-    if (dialect === 'dash') return new Fault(`arithmetic expression: ${inDash}: "${this.#text}"`, 2)
+    if (dialect === 'dash')
+      return new Fault(`arithmetic expression: ${dashMessage}: "${this.#text}"`, 2)
     const before = this.#text.slice(0, this.#token.at).trimEnd()
     const rest = this.#is('end') ? before.slice(-1) : this.#text.slice(this.#token.at)
-    const words = `${this.#text.trimStart()}: ${inBash} (error token is "${token ?? rest}")`
-    return new Fault(words, 1, true)
+    const message = `${this.#text.trimStart()}: ${bashMessage} (error token is "${token ?? rest}")`
+    return new Fault(message, 1, true)
   }
 }
 

@@ -20,26 +20,31 @@ export function* assign(shell: Shell, { name, value, append, index }: Assignment
   return `${name}${append ? '+' : ''}=${text}`
 }
 
-function* assignArray(shell: Shell, name: string, given: ArrayValue, isAdded: boolean): Task<void> {
+function* assignArray(
+  shell: Shell,
+  name: string,
+  array: ArrayValue,
+  isAppend: boolean,
+): Task<void> {
   const variable = shell.variables.own(name)
   if (variable.isReadOnly) throw shell.fault('readOnly', name, 1)
   const old = variable.value
-  const cells = new Map(isAdded && old instanceof Map ? old : [])
-  if (isAdded && typeof old === 'string') cells.set('0', old)
-  let next = variable.isAssociative ? 0 : lastPlace(cells) + 1
-  const set = (key: string, text: string) => cells.set(key, text)
-  for (const element of given.elements) {
-    const [whole, key] = /^\[((?:[^\][]|\[[^\]]*\])*)\]\+?=/.exec(element.text) ?? []
-    if (whole === undefined || key === undefined) {
+  const elements = new Map(isAppend && old instanceof Map ? old : [])
+  if (isAppend && typeof old === 'string') elements.set('0', old)
+  let next = variable.isAssociative ? 0 : lastPlace(elements) + 1
+  const set = (key: string, text: string) => elements.set(key, text)
+  for (const element of array.elements) {
+    const [subscript, key] = /^\[((?:[^\][]|\[[^\]]*\])*)\]\+?=/.exec(element.text) ?? []
+    if (subscript === undefined || key === undefined) {
       for (const text of yield* shell.expandWords([element])) set(String(next++), text)
       continue
     }
-    const [pair = ''] = yield* shell.expandQuoted(element.text.slice(whole.length))
-    const place = variable.isAssociative
+    const [elementValue = ''] = yield* shell.expandQuoted(element.text.slice(subscript.length))
+    const resolvedKey = variable.isAssociative
       ? ((yield* shell.expandQuoted(key))[0] ?? '')
       : String(yield* shell.calculate(key))
-    set(place, pair)
-    if (!variable.isAssociative) next = Number(place) + 1
+    set(resolvedKey, elementValue)
+    if (!variable.isAssociative) next = Number(resolvedKey) + 1
   }
-  variable.value = cells
+  variable.value = elements
 }

@@ -4,19 +4,19 @@ import { Fault } from './control'
  * Bash's brace expansion of `{a,b}` and `{1..3}`. Returns the source text of the resulting words,
  * before any other expansion.
  */
-export function withoutBraces(text: string): readonly string[] {
+export function expandBraces(text: string): readonly string[] {
   const found = firstBraces(text)
   if (!found) return [text]
   const { before, choices, after } = found
-  const ends = withoutBraces(after)
-  const texts: string[] = []
+  const suffixes = expandBraces(after)
+  const words: string[] = []
   for (const choice of choices) {
-    for (const middle of withoutBraces(choice)) {
-      for (const end of ends) texts.push(before + middle + end)
-      if (texts.length > wordsMax) throw new Fault('brace expansion: cannot allocate memory', 1)
+    for (const middle of expandBraces(choice)) {
+      for (const end of suffixes) words.push(before + middle + end)
+      if (words.length > wordsMax) throw new Fault('brace expansion: cannot allocate memory', 1)
     }
   }
-  return texts
+  return words
 }
 
 const wordsMax = 1_000_000
@@ -28,9 +28,9 @@ interface Braces {
 }
 
 function firstBraces(text: string): Braces | undefined {
-  for (let at = 0; at < text.length; at = afterQuoted(text, at)) {
+  for (let at = 0; at < text.length; at = skipQuoted(text, at)) {
     if (text[at] !== '{') continue
-    const end = closing(text, at)
+    const end = findClosingBrace(text, at)
     const choices = end === undefined ? undefined : choicesOf(text.slice(at + 1, end))
     if (end === undefined || !choices) continue
     return { before: text.slice(0, at), choices, after: text.slice(end + 1) }
@@ -40,17 +40,17 @@ function firstBraces(text: string): Braces | undefined {
 
 function choicesOf(inner: string): readonly string[] | undefined {
   const choices: string[] = []
-  let begin = 0
+  let start = 0
   let depth = 0
-  for (let at = 0; at < inner.length; at = afterQuoted(inner, at)) {
+  for (let at = 0; at < inner.length; at = skipQuoted(inner, at)) {
     if (inner[at] === '{') depth++
     else if (inner[at] === '}') depth--
     else if (inner[at] === ',' && depth === 0) {
-      choices.push(inner.slice(begin, at))
-      begin = at + 1
+      choices.push(inner.slice(start, at))
+      start = at + 1
     }
   }
-  if (choices.length > 0) return [...choices, inner.slice(begin)]
+  if (choices.length > 0) return [...choices, inner.slice(start)]
   return rangeOf(inner)
 }
 
@@ -74,9 +74,9 @@ function rangeOf(inner: string): readonly string[] | undefined {
   })
 }
 
-function closing(text: string, from: number): number | undefined {
+function findClosingBrace(text: string, from: number): number | undefined {
   let depth = 0
-  for (let at = from; at < text.length; at = afterQuoted(text, at)) {
+  for (let at = from; at < text.length; at = skipQuoted(text, at)) {
     if (text[at] === '{') depth++
     else if (text[at] === '}' && --depth === 0) return at
   }
@@ -87,7 +87,7 @@ function closing(text: string, from: number): number | undefined {
  * Returns the index after the character at `at`, or after the whole escape, quoted string or
  * substitution that starts there.
  */
-function afterQuoted(text: string, at: number): number {
+function skipQuoted(text: string, at: number): number {
   const character = text[at]
   if (character === '\\') return at + 2
   if (character === "'" || character === '"' || character === '`') {

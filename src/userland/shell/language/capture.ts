@@ -11,17 +11,21 @@ import { Source } from './source'
 const bytesMax = 16 << 20
 
 /** Runs a command substitution, `$(…)`, and returns its output without trailing newlines. */
-export function* capture(shell: Shell, { script }: CommandExpansionPart): Task<string> {
+export function* substituteCommand(shell: Shell, { script }: CommandExpansionPart): Task<string> {
   if (!script || script.commands.length === 0) return ''
-  const named = shell.dialect === 'bash' ? fileIn(script) : undefined
-  if (named) return yield* contentOf(shell, named)
+  const inputFile = shell.dialect === 'bash' ? fileIn(script) : undefined
+  if (inputFile) return yield* contentOf(shell, inputFile)
   const [from, to] = pipeStreams()
   from.hold()
   to.hold()
   const source = script.source === undefined ? shell.source : new Source(script.source)
-  const child = fork(shell, (own) => own.within(source, () => own.run(script.commands)), {
-    streams: [[1, to]],
-  })
+  const child = fork(
+    shell,
+    (subshell) => subshell.within(source, () => subshell.run(script.commands)),
+    {
+      streams: [[1, to]],
+    },
+  )
   to.release()
   let bytes = ''
   for (;;) {
@@ -34,10 +38,10 @@ export function* capture(shell: Shell, { script }: CommandExpansionPart): Task<s
     }
   }
   from.release()
-  return ended(shell, yield* wait(child.exited), bytes.replaceAll('\0', ''))
+  return finishSubstitution(shell, yield* wait(child.exited), bytes.replaceAll('\0', ''))
 }
 
-function ended(shell: Shell, code: number, bytes: string): string {
+function finishSubstitution(shell: Shell, code: number, bytes: string): string {
   shell.captured = code
   shell.status = code
   return textOf(bytes).replace(/\n+$/, '')
@@ -47,9 +51,9 @@ function ended(shell: Shell, code: number, bytes: string): string {
 function* contentOf(shell: Shell, target: Word): Task<string> {
   const path = yield* shell.expandText(target)
   const content = shell.files.read(path)
-  if (content.ok) return ended(shell, 0, content.value)
+  if (content.ok) return finishSubstitution(shell, 0, content.value)
   yield* shell.complain(`${path}: ${errorText(content.error)}`)
-  return ended(shell, 1, '')
+  return finishSubstitution(shell, 1, '')
 }
 
 /** Returns the file name if a script consists only of `< file`, otherwise undefined. */

@@ -2,7 +2,7 @@ import type { Assignment, Command, Redirection } from 'unbash'
 import type { Task } from '../../../sim/task'
 import { expandAlias } from './alias'
 import { assign } from './assign'
-import { builtinNamed, isSpecial } from './builtins'
+import { builtinNamed, isSpecialBuiltin } from './builtins'
 import { Applet } from './builtins/applet'
 import { Failed, Fault, Leave, LeaveFunction } from './control'
 import { fork } from './fork'
@@ -19,12 +19,13 @@ export function* runSimple(shell: Shell, node: Command): Task<number> {
   shell.isLast = false
   const aliased = expandAlias(shell, node)
   if (aliased !== undefined) return yield* aliased
-  const stray = yield* strayOf(shell, node)
-  if (stray !== undefined) {
-    yield* shell.complain(shell.fault('notFound', stray, 127).text)
+  const bogusName = yield* bashOnlyAssignmentIn(shell, node)
+  if (bogusName !== undefined) {
+    yield* shell.complain(shell.fault('notFound', bogusName, 127).text)
     return 127
   }
-  if (shell.dialect === 'dash' && node.redirects.some(isBoth)) return yield* runAside(shell, node)
+  if (shell.dialect === 'dash' && node.redirects.some(redirectsBothOutputs))
+    return yield* runAsBackgroundInDash(shell, node)
   shell.captured = undefined
   const words = yield* wordsOf(shell, node)
   const assignments = node.prefix.filter((part) => part.type === 'Assignment')
@@ -32,10 +33,10 @@ export function* runSimple(shell: Shell, node: Command): Task<number> {
   if (name === undefined) {
     return yield* withRedirects(shell, node.redirects, () => assignAll(shell, assignments))
   }
-  if (name === 'exec') return yield* execute(shell, node, words.slice(1), assignments)
+  if (name === 'exec') return yield* runExec(shell, node, words.slice(1), assignments)
   const text = shell.source.text.slice(node.pos, node.end)
-  const how = { declared: declaredIn(node), isLast, text }
-  const run = () => runWords(shell, words, how)
+  const options = { declared: arrayAssignmentsIn(node), isLast, text }
+  const run = () => runWords(shell, words, options)
   try {
     return yield* withRedirects(shell, node.redirects, () =>
       withAssignments(shell, assignments, name, run),
@@ -49,7 +50,7 @@ export function* runSimple(shell: Shell, node: Command): Task<number> {
  * Outside bash, `x+=1` and `x[1]=2` are command names rather than assignments. Returns the first
  * such word, or undefined if there is none.
  */
-function* strayOf(shell: Shell, node: Command): Task<string | undefined> {
+function* bashOnlyAssignmentIn(shell: Shell, node: Command): Task<string | undefined> {
   if (shell.dialect === 'bash') return undefined
   for (const part of node.prefix) {
     if (part.type !== 'Assignment' || !(part.append || part.index) || part.value.type !== 'Word')
@@ -60,7 +61,7 @@ function* strayOf(shell: Shell, node: Command): Task<string | undefined> {
   return undefined
 }
 
-function isBoth(redirect: Redirection): boolean {
+function redirectsBothOutputs(redirect: Redirection): boolean {
   return redirect.type === 'Redirect' && redirect.operator === '&>'
 }
 
@@ -68,19 +69,23 @@ function isBoth(redirect: Redirection): boolean {
  * Runs `command &>file` as dash parses it: a background command, followed by an empty command that
  * is redirected to the file.
  */
-function* runAside(shell: Shell, node: Command): Task<number> {
-  const others = node.redirects.filter((redirect) => !isBoth(redirect))
-  const process = fork(shell, (child) => runSimple(child, { ...partsOf(node), redirects: others }))
+function* runAsBackgroundInDash(shell: Shell, node: Command): Task<number> {
+  const others = node.redirects.filter((redirect) => !redirectsBothOutputs(redirect))
+  const process = fork(shell, (child) =>
+    runSimple(child, { ...copyCommand(node), redirects: others }),
+  )
   const text = shell.source.text.slice(node.pos, node.end)
   shell.jobs.add([process], text.replace(/\s*&>[\s\S]*/, ''))
   shell.lastBackground = process.pid
   const files = node.redirects.flatMap((redirect) =>
-    redirect.type === 'Redirect' && isBoth(redirect) ? { ...redirect, operator: '>' as const } : [],
+    redirect.type === 'Redirect' && redirectsBothOutputs(redirect)
+      ? { ...redirect, operator: '>' as const }
+      : [],
   )
   return yield* withRedirects(shell, files, () => assignAll(shell, []))
 }
 
-function partsOf({ type, pos, end, name, prefix, suffix, args, redirects }: Command): Command {
+function copyCommand({ type, pos, end, name, prefix, suffix, args, redirects }: Command): Command {
   return { type, pos, end, name, prefix, suffix, args, redirects }
 }
 
@@ -102,7 +107,7 @@ function* wordsOf(shell: Shell, node: Command): Task<string[]> {
  * Returns the array assignments among a command's arguments, as in `declare -a x=(1 2)`. They are
  * performed after the declaration.
  */
-function declaredIn(node: Command): readonly Assignment[] {
+function arrayAssignmentsIn(node: Command): readonly Assignment[] {
   return node.args.filter(
     (part): part is Assignment => part.type === 'Assignment' && part.value.type === 'ArrayValue',
   )
@@ -135,15 +140,15 @@ function* withAssignments(
     for (const { name } of assignments) variables.own(name).isExported = true
     return yield* run()
   } finally {
-    const stays = shell.dialect !== 'bash' && isSpecial(name)
-    for (const [name, old] of stays ? [] : before) {
+    const persists = shell.dialect !== 'bash' && isSpecialBuiltin(name)
+    for (const [name, old] of persists ? [] : before) {
       variables.remove(name)
       if (old) Object.assign(variables.own(name), old)
     }
   }
 }
 
-interface How extends HowToRun {
+interface CommandOptions extends HowToRun {
   /** The array assignments to perform after the builtin that declares the arrays. */
   readonly declared?: readonly Assignment[]
   /** Whether to bypass shell functions, as the `command` builtin does. */
@@ -151,14 +156,18 @@ interface How extends HowToRun {
 }
 
 /** Runs a simple command whose words are already expanded. */
-export function* runWords(shell: Shell, words: readonly string[], how: How): Task<number> {
-  const { declared = [], skipsFunctions } = how
+export function* runWords(
+  shell: Shell,
+  words: readonly string[],
+  options: CommandOptions,
+): Task<number> {
+  const { declared = [], skipsFunctions } = options
   const [name = ''] = words
   if (!skipsFunctions) yield* shell.trace(words)
-  const called = skipsFunctions ? undefined : shell.functions.get(name)
-  if (called) return yield* callFunction(shell, called, words)
+  const shellFunction = skipsFunctions ? undefined : shell.functions.get(name)
+  if (shellFunction) return yield* callFunction(shell, shellFunction, words)
   const builtin = builtinNamed(shell, name)
-  if (!builtin) return yield* runProgram(shell, words, how)
+  if (!builtin) return yield* runProgram(shell, words, options)
   let code: number
   try {
     code = yield* builtin(shell, new Applet(shell, words))
@@ -172,17 +181,17 @@ export function* runWords(shell: Shell, words: readonly string[], how: How): Tas
 
 function* callFunction(
   shell: Shell,
-  called: ShellFunction,
+  shellFunction: ShellFunction,
   words: readonly string[],
 ): Task<number> {
   const { parameters, loops, callers } = shell
-  const [name = '', ...given] = words
+  const [name = '', ...operands] = words
   shell.variables.enter()
-  shell.parameters = given
+  shell.parameters = operands
   shell.loops = 0
   shell.callers = [name, ...callers]
   try {
-    return yield* shell.within(called.source, () => shell.runNode(called.body))
+    return yield* shell.within(shellFunction.source, () => shell.runNode(shellFunction.body))
   } catch (thrown) {
     if (thrown instanceof LeaveFunction) return thrown.code
     throw thrown
@@ -198,7 +207,7 @@ function* callFunction(
  * The `exec` builtin: replaces the shell with a program or, without a command, makes the
  * redirections permanent.
  */
-function* execute(
+function* runExec(
   shell: Shell,
   node: Command,
   words: readonly string[],
@@ -209,14 +218,14 @@ function* execute(
     return yield* withRedirects(shell, node.redirects, () => assignAll(shell, assignments), true)
   }
   const name = words[0] === '-a' ? words[1] : undefined
-  const given = words[0] === '-a' ? words.slice(2) : words[0] === '--' ? words.slice(1) : words
+  const operands = words[0] === '-a' ? words.slice(2) : words[0] === '--' ? words.slice(1) : words
   return yield* withRedirects(shell, node.redirects, () =>
     withAssignments(shell, assignments, 'exec', function* () {
       yield* shell.trace(['exec', ...words])
-      const image = imageOf(shell, given)
+      const image = imageOf(shell, operands)
       if (image instanceof Fault) {
         const isMissing = image.code === 127
-        yield* shell.complain(isMissing ? `${given[0]}: not found` : image.text, 'exec')
+        yield* shell.complain(isMissing ? `${operands[0]}: not found` : image.text, 'exec')
         if (shell.isInteractive) return image.code
         throw new Leave(image.code)
       }

@@ -1,8 +1,8 @@
 // Word expansion, as POSIX specifies it, plus bash's brace expansion and process substitution.
 import { parse, type Word, type WordPart } from 'unbash'
 import type { Task } from '../../../sim/task'
-import { withoutBraces } from './braces'
-import { capture } from './capture'
+import { expandBraces } from './braces'
+import { substituteCommand } from './capture'
 import { type Field, Fields } from './fields'
 import { pathsOf } from './glob'
 import { expandParameter } from './parameter'
@@ -127,7 +127,7 @@ function* expandPart(shell: Shell, part: WordPart, fields: Fields, setting: Sett
       yield* expandParameter(shell, part, fields, setting)
       return
     case 'CommandExpansion':
-      fields.value(yield* capture(shell, part), setting.isQuoted)
+      fields.value(yield* substituteCommand(shell, part), setting.isQuoted)
       return
     case 'ArithmeticExpansion':
       fields.value(String(yield* shell.calculate(part.text.slice(3, -2))), setting.isQuoted)
@@ -206,7 +206,7 @@ function bracesOf(shell: Shell, word: Word): readonly Word[] {
   if (shell.dialect !== 'bash' || !word.parts?.some(({ type }) => type === 'BraceExpansion')) {
     return [word]
   }
-  const texts = withoutBraces(word.text)
+  const texts = expandBraces(word.text)
   if (texts.length === 1 && texts[0] === word.text) return [word]
   return texts.flatMap((text) => {
     const command = parse(`x ${text}`).commands[0]?.command

@@ -3,7 +3,7 @@ import { Future, type Task, wait } from '../../../sim/task'
 import { bytesOf } from '../../files/bytes'
 import type { UserFiles } from '../../files/file-system'
 import type { Process } from '../process'
-import { evaluate, type Numbers } from './arithmetic'
+import { type ArithmeticScope, evaluate } from './arithmetic'
 import { builtinNamed } from './builtins'
 import { runWords } from './command'
 import { complainOfSyntax, prefixOf } from './complaint'
@@ -53,7 +53,7 @@ const commandSteps = 20
  * The state of a shell (POSIX's shell execution environment), with the operations that expand words
  * and run commands.
  */
-export class Shell implements Numbers {
+export class Shell implements ArithmeticScope {
   process: Process
   readonly dialect: Dialect
   /** The shell's name, `$0`. */
@@ -272,7 +272,7 @@ export class Shell implements Numbers {
     return evaluate(this, yield* this.expandInner(text))
   }
 
-  valueOf(name: string, key: string | undefined): string | undefined {
+  readOperand(name: string, key: string | undefined): string | undefined {
     const text = this.cell(name, this.#keyInNumber(name, key))
     if (text === undefined && this.options.has('nounset')) {
       throw this.fault('unset', name, this.unsetCode)

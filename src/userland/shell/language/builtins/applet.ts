@@ -72,9 +72,9 @@ export class Applet implements Process {
       yield* this.complain(`write error: ${errorText(fault)}`)
       throw new Failed(1)
     }
-    const own = computer.processes.find(pid)
-    own?.signal('PIPE')
-    if (own?.endedBy) yield* wait(new Future<void>())
+    const self = computer.processes.find(pid)
+    self?.signal('PIPE')
+    if (self?.endedBy) yield* wait(new Future<void>())
     yield* this.complain('write error: Broken pipe')
     throw new Failed(1)
   }

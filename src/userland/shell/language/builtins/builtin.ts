@@ -10,7 +10,7 @@ export type Builtin = (shell: Shell, process: Applet) => Task<number>
  * Prints one of the shell's standard error messages with the builtin's name, and returns the given
  * exit code.
  */
-export function* refuse(
+export function* failWith(
   shell: Shell,
   process: Applet,
   [message, subject, code]: readonly [message: Message, subject: string, code: number],
@@ -22,7 +22,7 @@ export function* refuse(
 /**
  * Splits a builtin's arguments into the option letters before the first operand, and the operands.
  */
-export function lettersOf(words: readonly string[]) {
+export function parseBuiltinFlags(words: readonly string[]) {
   const letters = new Set<string>()
   let at = 0
   for (; at < words.length; at++) {

@@ -31,8 +31,8 @@ export const completion: { readonly [name: string]: Builtin } = {
     }
     let code = 0
     for (const name of words.length > 0 ? words : completions.keys()) {
-      const known = completions.get(name)
-      if (known !== undefined) yield* process.print(`complete ${known} ${name}\n`)
+      const spec = completions.get(name)
+      if (spec !== undefined) yield* process.print(`complete ${spec} ${name}\n`)
       else {
         yield* shell.complain(`${name}: no completion specification`, 'complete')
         code = 1

@@ -6,7 +6,7 @@ import { Fault, Leave, LeaveFunction, LeaveLoop } from '../control'
 import { pathOf } from '../lookup'
 import { openedAs } from '../redirect'
 import { Source } from '../source'
-import { type Builtin, refuse } from './builtin'
+import { type Builtin, failWith } from './builtin'
 
 function* leaveLoop(...[shell, process]: Parameters<Builtin>) {
   const [kind = '', count = '1'] = process.args
@@ -16,7 +16,7 @@ function* leaveLoop(...[shell, process]: Parameters<Builtin>) {
     }
     return 0
   }
-  if (!/^[1-9]\d*$/.test(count)) return yield* refuse(shell, process, ['badNumber', count, 2])
+  if (!/^[1-9]\d*$/.test(count)) return yield* failWith(shell, process, ['badNumber', count, 2])
   throw new LeaveLoop(kind as 'break' | 'continue', Math.min(Number(count), shell.loops))
 }
 
@@ -25,31 +25,31 @@ export const flow: { readonly [name: string]: Builtin } = {
   continue: leaveLoop,
 
   *exit(shell, process) {
-    const [, given] = process.args
+    const [, operand] = process.args
     if (shell.isInteractive && !shell.onPrompt && shell.dialect === 'bash') {
       yield* shell.printError('exit\n')
     }
-    if (given === undefined) throw new Leave(shell.status)
+    if (operand === undefined) throw new Leave(shell.status)
     if (process.args.length > 2 && shell.dialect === 'bash') {
       yield* shell.complain('too many arguments', 'exit')
       throw new Leave(1)
     }
-    if (!/^-?\d+$/.test(given)) {
-      throw new Leave(yield* refuse(shell, process, ['badNumber', given, 2]))
+    if (!/^-?\d+$/.test(operand)) {
+      throw new Leave(yield* failWith(shell, process, ['badNumber', operand, 2]))
     }
-    throw new Leave(Number(given) & 255)
+    throw new Leave(Number(operand) & 255)
   },
 
   *return(shell, process) {
-    const [, given] = process.args
+    const [, operand] = process.args
     if (shell.callers.length === 0 && !shell.isSourced && shell.dialect === 'bash') {
       yield* shell.complain("can only `return' from a function or sourced script", 'return')
       return 1
     }
-    if (given !== undefined && !/^-?\d+$/.test(given)) {
-      return yield* refuse(shell, process, ['badNumber', given, 2])
+    if (operand !== undefined && !/^-?\d+$/.test(operand)) {
+      return yield* failWith(shell, process, ['badNumber', operand, 2])
     }
-    throw new LeaveFunction(given === undefined ? shell.status : Number(given) & 255)
+    throw new LeaveFunction(operand === undefined ? shell.status : Number(operand) & 255)
   },
 
   *eval(shell, process) {
@@ -67,7 +67,7 @@ export const flow: { readonly [name: string]: Builtin } = {
   *shift(shell, process) {
     const count = Number(process.args[1] ?? 1)
     if (Number.isNaN(count)) {
-      return yield* refuse(shell, process, ['badNumber', process.args[1] ?? '', 2])
+      return yield* failWith(shell, process, ['badNumber', process.args[1] ?? '', 2])
     }
     if (count > shell.parameters.length) {
       if (shell.dialect === 'dash') throw new Fault("can't shift that many", 2, false, 'shift')
@@ -82,7 +82,7 @@ export const flow: { readonly [name: string]: Builtin } = {
 }
 
 function* source(...[shell, process]: Parameters<Builtin>) {
-  const [name = '', path, ...given] = process.args
+  const [name = '', path, ...args] = process.args
   const { dialect } = shell
   if (path === undefined) {
     if (dialect !== 'bash') return 0
@@ -90,7 +90,7 @@ function* source(...[shell, process]: Parameters<Builtin>) {
     yield* shell.printError(`${name}: usage: ${name} filename [arguments]\n`)
     return 2
   }
-  const found = path.includes('/') ? path : (inPath(shell, path) ?? path)
+  const found = path.includes('/') ? path : (findSourceFile(shell, path) ?? path)
   const opened = openedAs(shell, found)?.input
   const content = opened
     ? ({ ok: true, value: yield* readAll(opened) } as const)
@@ -101,17 +101,17 @@ function* source(...[shell, process]: Parameters<Builtin>) {
       return 1
     }
     const isNamed = path.includes('/') || dialect === 'ash'
-    const words =
+    const message =
       dialect === 'ash'
         ? `can't open '${path}': No such file or directory`
         : isNamed
           ? `cannot open ${path}: No such file`
           : `${path}: not found`
-    throw new Fault(words, 2, false, name)
+    throw new Fault(message, 2, false, name)
   }
   const { parameters, isSourced, running } = shell
   if (shell.dialect !== 'bash') shell.running = path
-  if (given.length > 0) shell.parameters = given
+  if (args.length > 0) shell.parameters = args
   shell.isSourced = true
   const rest = shell.process.busy(content.value.length >> 6)
   if (rest) yield* wait(rest)
@@ -123,7 +123,7 @@ function* source(...[shell, process]: Parameters<Builtin>) {
   } finally {
     shell.isSourced = isSourced
     shell.running = running
-    if (given.length > 0) shell.parameters = parameters
+    if (args.length > 0) shell.parameters = parameters
   }
 }
 
@@ -131,6 +131,6 @@ function* source(...[shell, process]: Parameters<Builtin>) {
  * Finds the file for `source` when its name has no slash: in PATH, and then, except in dash, in the
  * working directory.
  */
-function inPath(shell: Parameters<Builtin>[0], name: string): string | undefined {
+function findSourceFile(shell: Parameters<Builtin>[0], name: string): string | undefined {
   return pathOf(shell, name) ?? (shell.dialect === 'dash' ? undefined : name)
 }

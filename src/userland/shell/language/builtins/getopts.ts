@@ -3,16 +3,16 @@ import type { Builtin } from './builtin'
 export const getopts: { readonly [name: string]: Builtin } = {
   /** Parses one option per call, and keeps the position in OPTIND. */
   *getopts(shell, process) {
-    const [, known = '', name, ...given] = process.args
+    const [, optstring = '', name, ...args] = process.args
     if (name === undefined) {
       yield* shell.printError('Usage: getopts optstring var [arg]\n')
       return 2
     }
-    const words = given.length > 0 ? given : shell.parameters
-    const isQuiet = known.startsWith(':')
+    const words = args.length > 0 ? args : shell.parameters
+    const isQuiet = optstring.startsWith(':')
     let index = Number(shell.variables.text('OPTIND') ?? 1)
     if (index !== shell.optionIndex) shell.optionAt = 0
-    const leave = (letter: string, argument: string | undefined, code: number) => {
+    const finish = (letter: string, argument: string | undefined, code: number) => {
       shell.optionIndex = index
       shell.assign('OPTIND', undefined, String(index))
       shell.assign(name, undefined, letter)
@@ -22,39 +22,39 @@ export const getopts: { readonly [name: string]: Builtin } = {
     }
     const word = words[index - 1]
     if (shell.optionAt === 0) {
-      if (word === undefined || !/^-./.test(word)) return leave('?', undefined, 1)
+      if (word === undefined || !/^-./.test(word)) return finish('?', undefined, 1)
       if (word === '--') {
         index++
-        return leave('?', undefined, 1)
+        return finish('?', undefined, 1)
       }
       shell.optionAt = 1
     }
     const letter = (word as string)[shell.optionAt++] as string
     const rest = (word as string).slice(shell.optionAt)
-    const place = letter === ':' ? -1 : known.indexOf(letter)
-    const takesWord = place >= 0 && known[place + 1] === ':'
-    if (rest === '' || takesWord) {
+    const specIndex = letter === ':' ? -1 : optstring.indexOf(letter)
+    const takesArgument = specIndex >= 0 && optstring[specIndex + 1] === ':'
+    if (rest === '' || takesArgument) {
       index++
       shell.optionAt = 0
     }
     const isBash = shell.dialect === 'bash'
-    if (place < 0) {
-      if (isQuiet) return leave('?', letter, 0)
+    if (specIndex < 0) {
+      if (isQuiet) return finish('?', letter, 0)
       const text = isBash
         ? `${shell.name}: illegal option -- ${letter}`
         : `Illegal option -${letter}`
       yield* shell.printError(`${text}\n`)
-      return leave('?', undefined, 0)
+      return finish('?', undefined, 0)
     }
-    if (!takesWord) return leave(letter, isBash ? undefined : '', 0)
+    if (!takesArgument) return finish(letter, isBash ? undefined : '', 0)
     const argument = rest !== '' ? rest : words[index++ - 1]
-    if (argument !== undefined) return leave(letter, argument, 0)
+    if (argument !== undefined) return finish(letter, argument, 0)
     index--
-    if (isQuiet) return leave(':', letter, 0)
+    if (isQuiet) return finish(':', letter, 0)
     const text = isBash
       ? `${shell.name}: option requires an argument -- ${letter}`
       : `No arg for -${letter} option`
     yield* shell.printError(`${text}\n`)
-    return leave('?', undefined, 0)
+    return finish('?', undefined, 0)
   },
 }

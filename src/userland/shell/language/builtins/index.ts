@@ -3,14 +3,14 @@ import { echo, plainEcho } from '../../programs/shell/echo'
 import { printfAs } from '../../programs/shell/printf'
 import { testAs } from '../../programs/shell/test'
 import type { Shell } from '../shell'
-import { type Builtin, refuse } from './builtin'
+import { type Builtin, failWith } from './builtin'
 import { completion } from './completion'
 import { flow } from './flow'
-import { folders } from './folders'
+import { directoryBuiltins } from './folders'
 import { getopts } from './getopts'
 import { jobs } from './jobs'
 import { kill } from './kill'
-import { limitations } from './limits'
+import { limitBuiltins } from './limits'
 import { names } from './names'
 import { options } from './options'
 import { read } from './read'
@@ -32,7 +32,7 @@ const test: Builtin = (shell, process) =>
 
 const builtins: { readonly [name: string]: Builtin } = {
   ...flow,
-  ...folders,
+  ...directoryBuiltins,
   ...variables,
   ...options,
   ...read,
@@ -41,7 +41,7 @@ const builtins: { readonly [name: string]: Builtin } = {
   ...kill,
   ...names,
   ...completion,
-  ...limitations,
+  ...limitBuiltins,
   ...trap,
   readarray: read.mapfile as Builtin,
   ':': succeed,
@@ -54,22 +54,22 @@ const builtins: { readonly [name: string]: Builtin } = {
   *printf(shell, process) {
     const words = process.args.slice(1)
     if (shell.dialect === 'dash' && /^-[^-]/.test(words[0] ?? '')) {
-      return yield* refuse(shell, process, ['badOption', (words[0] as string).slice(0, 2), 2])
+      return yield* failWith(shell, process, ['badOption', (words[0] as string).slice(0, 2), 2])
     }
     if (shell.dialect === 'bash' && words.length === 0) {
       yield* shell.printError('printf: usage: printf [-v var] format [arguments]\n')
       return 2
     }
     const target = shell.dialect === 'bash' && words[0] === '-v' ? words[1] : undefined
-    const given = target === undefined ? words : words.slice(2)
-    const { bytes, code } = yield* printfAs(process, given, shell.dialect)
+    const args = target === undefined ? words : words.slice(2)
+    const { bytes, code } = yield* printfAs(process, args, shell.dialect)
     if (target === undefined) yield* process.write(bytes)
     else shell.assign(target, undefined, textOf(bytes))
     return code
   },
 }
 
-const ofBash = new Set([
+const bashOnly = new Set([
   'builtin',
   'complete',
   'declare',
@@ -82,14 +82,14 @@ const ofBash = new Set([
   'shopt',
   'typeset',
 ])
-const notOfDash = new Set(['let', 'source'])
+const missingInDash = new Set(['let', 'source'])
 
 export function builtinNamed(shell: Shell, name: string): Builtin | undefined {
   if (!Object.hasOwn(builtins, name)) return undefined
-  const isForeign =
-    (shell.dialect !== 'bash' && ofBash.has(name)) ||
-    (shell.dialect === 'dash' && notOfDash.has(name))
-  return isForeign ? undefined : builtins[name]
+  const isUnavailable =
+    (shell.dialect !== 'bash' && bashOnly.has(name)) ||
+    (shell.dialect === 'dash' && missingInDash.has(name))
+  return isUnavailable ? undefined : builtins[name]
 }
 
 export const builtinNames = (shell: Shell): readonly string[] =>
@@ -99,7 +99,7 @@ export const builtinNames = (shell: Shell): readonly string[] =>
  * Whether a command is a POSIX special builtin, after which the assignments that precede it stay in
  * effect.
  */
-export function isSpecial(name: string): boolean {
+export function isSpecialBuiltin(name: string): boolean {
   return special.has(name)
 }
 

@@ -5,7 +5,7 @@ import { inForeground } from '../fork'
 import { isDone, type Job, lastOf } from '../jobs'
 import type { Shell } from '../shell'
 import type { Applet } from './applet'
-import { type Builtin, lettersOf, refuse } from './builtin'
+import { type Builtin, failWith, parseBuiltinFlags } from './builtin'
 
 /** Formats a job as `jobs` prints it, such as `[1]+  Running  sleep 10 &`. */
 export function jobLine(shell: Shell, job: Job): string {
@@ -22,8 +22,8 @@ export function jobLine(shell: Shell, job: Job): string {
           ? `Exit ${code}`
           : `Done(${code})`
   const number = shell.dialect === 'dash' ? `[${job.number}] ${sign} ` : `[${job.number}]${sign}  `
-  const isKnown = shell.dialect === 'bash' || shell.options.has('monitor')
-  const text = isKnown ? job.text : ''
+  const showsCommand = shell.dialect === 'bash' || shell.options.has('monitor')
+  const text = showsCommand ? job.text : ''
   const end = shell.dialect === 'bash' && !isDone(job) ? ' &' : ''
   return `${number}${state.padEnd(shell.dialect === 'bash' ? 24 : 27)}${text}${end}\n`
 }
@@ -63,15 +63,15 @@ function* waitForJob(shell: Shell, job: Job): Task<number> {
 
 export const jobs: { readonly [name: string]: Builtin } = {
   *wait(shell, process) {
-    const { letters, operands } = lettersOf(process.args.slice(1))
+    const { letters, operands } = parseBuiltinFlags(process.args.slice(1))
     if (letters.size > 0 && shell.dialect === 'dash') {
-      return yield* refuse(shell, process, ['badOption', `-${[...letters][0]}`, 2])
+      return yield* failWith(shell, process, ['badOption', `-${[...letters][0]}`, 2])
     }
     if (letters.has('n')) {
       const all = shell.jobs.all
       if (all.length === 0) return 127
-      const ends = all.map((job) => lastOf(job).exited)
-      const interrupted = yield* waitFor(shell, firstOf(...ends))
+      const exits = all.map((job) => lastOf(job).exited)
+      const interrupted = yield* waitFor(shell, firstOf(...exits))
       if (interrupted !== undefined) return interrupted
       const job = all.find((one) => lastOf(one).exited.done) as Job
       return yield* waitForJob(shell, job)
@@ -79,11 +79,15 @@ export const jobs: { readonly [name: string]: Builtin } = {
     let code = 0
     for (const operand of operands) {
       const job = shell.jobs.find(operand)
-      const known = shell.jobs.codeOf(operand)
+      const savedCode = shell.jobs.codeOf(operand)
       if (job) code = yield* waitForJob(shell, job)
-      else if (known !== undefined) code = known
+      else if (savedCode !== undefined) code = savedCode
       else if (operand.startsWith('%')) {
-        code = yield* refuse(shell, process, ['noJob', operand, shell.dialect === 'bash' ? 127 : 2])
+        code = yield* failWith(shell, process, [
+          'noJob',
+          operand,
+          shell.dialect === 'bash' ? 127 : 2,
+        ])
       } else {
         if (shell.dialect === 'bash') {
           yield* shell.complain(`pid ${operand} is not a child of this shell`, 'wait')
@@ -102,7 +106,7 @@ export const jobs: { readonly [name: string]: Builtin } = {
   },
 
   *jobs(shell, process) {
-    const { letters } = lettersOf(process.args.slice(1))
+    const { letters } = parseBuiltinFlags(process.args.slice(1))
     for (const job of shell.jobs.all) {
       if (letters.has('p')) yield* process.print(`${job.processes[0]?.pid}\n`)
       else if (letters.has('l')) {
@@ -114,7 +118,7 @@ export const jobs: { readonly [name: string]: Builtin } = {
   },
 
   *fg(shell, process) {
-    const job = yield* asked(shell, process)
+    const job = yield* resolveJob(shell, process)
     if (typeof job === 'number') return job
     yield* process.print(`${job.text}\n`)
     for (const one of job.processes) one.signal('CONT')
@@ -122,7 +126,7 @@ export const jobs: { readonly [name: string]: Builtin } = {
   },
 
   *bg(shell, process) {
-    const job = yield* asked(shell, process)
+    const job = yield* resolveJob(shell, process)
     if (typeof job === 'number') return job
     yield* process.print(`[${job.number}] ${job.text}\n`)
     for (const one of job.processes) one.signal('CONT')
@@ -141,7 +145,7 @@ export const jobs: { readonly [name: string]: Builtin } = {
   },
 }
 
-function* asked(shell: Shell, process: Applet): Task<Job | number> {
+function* resolveJob(shell: Shell, process: Applet): Task<Job | number> {
   const [command, name] = process.args
   if (shell.dialect === 'bash' && !shell.options.has('monitor')) {
     yield* shell.complain('no job control', command)
@@ -156,5 +160,5 @@ function* asked(shell: Shell, process: Applet): Task<Job | number> {
     yield* shell.complain(text, command)
     return code
   }
-  return yield* refuse(shell, process, ['noJob', name, code])
+  return yield* failWith(shell, process, ['noJob', name, code])
 }

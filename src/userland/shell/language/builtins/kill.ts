@@ -3,7 +3,7 @@ import { kill as killProgram } from '../../programs/system/kill'
 import { type Signal, signalNamed, signalNumbers } from '../../signals'
 import type { Shell } from '../shell'
 import { Applet } from './applet'
-import { type Builtin, refuse } from './builtin'
+import { type Builtin, failWith } from './builtin'
 
 /**
  * Replaces job specs such as `%1` with the PIDs of the job's processes. Returns the job spec as a
@@ -24,7 +24,7 @@ export const kill: { readonly [name: string]: Builtin } = {
   *kill(shell, process) {
     const words = pidsOf(shell, process.args)
     if (typeof words === 'string') {
-      return yield* refuse(shell, process, ['noJob', words, shell.dialect === 'bash' ? 1 : 2])
+      return yield* failWith(shell, process, ['noJob', words, shell.dialect === 'bash' ? 1 : 2])
     }
     // In busybox, the `kill` builtin is the same code as the `kill` program.
     const code =
@@ -36,8 +36,8 @@ export const kill: { readonly [name: string]: Builtin } = {
   },
 }
 
-function* killAs(shell: Shell, process: Applet, given: readonly string[]): Task<number> {
-  const words = [...given]
+function* killAs(shell: Shell, process: Applet, args: readonly string[]): Task<number> {
+  const words = [...args]
   const [first = ''] = words
   if (first === '-l' || first === '-L') return yield* list(shell, process, words[1])
   let signal: Signal | '0' | undefined = 'TERM'
@@ -46,7 +46,7 @@ function* killAs(shell: Shell, process: Applet, given: readonly string[]): Task<
     const isNamed = first === '-s' || first === '-n'
     const name = isNamed ? (words.shift() ?? '') : first.slice(1)
     signal = name === '0' ? '0' : signalNamed(name)
-    if (!signal) return yield* wrongSignal(shell, name)
+    if (!signal) return yield* reportInvalidSignal(shell, name)
   }
   if (words[0] === '--') words.shift()
   if (words.length === 0) return yield* usage(shell)
@@ -58,7 +58,7 @@ function* killAs(shell: Shell, process: Applet, given: readonly string[]): Task<
   return code
 }
 
-function* wrongSignal(shell: Shell, name: string): Task<number> {
+function* reportInvalidSignal(shell: Shell, name: string): Task<number> {
   const isBash = shell.dialect === 'bash'
   const text = isBash ? `${name}: invalid signal specification` : `Illegal option -${name[0]}`
   yield* shell.complain(text, 'kill')
@@ -67,11 +67,11 @@ function* wrongSignal(shell: Shell, name: string): Task<number> {
 
 function* usage(shell: Shell): Task<number> {
   if (shell.dialect === 'bash') {
-    const words = '[-s sigspec | -n signum | -sigspec] pid | jobspec ... or kill -l [sigspec]'
-    yield* shell.printError(`kill: usage: kill ${words}\n`)
+    const synopsis = '[-s sigspec | -n signum | -sigspec] pid | jobspec ... or kill -l [sigspec]'
+    yield* shell.printError(`kill: usage: kill ${synopsis}\n`)
   } else {
-    const words = 'Usage: kill [-s sigspec | -signum | -sigspec] [pid | job]... or'
-    yield* shell.complain(`${words}\nkill -l [exitstatus]`, 'kill')
+    const synopsis = 'Usage: kill [-s sigspec | -signum | -sigspec] [pid | job]... or'
+    yield* shell.complain(`${synopsis}\nkill -l [exitstatus]`, 'kill')
   }
   return 2
 }
@@ -93,19 +93,19 @@ function* send(shell: Shell, process: Applet, word: string, signal: Signal | '0'
       ? processes.all.filter((one) => one.pid === pid)
       : processes.all.filter((one) => (pid === -1 ? one.pid !== 1 : one.group === group))
   const { uid } = process.files.user
-  const may = targets.filter((one) => uid === 0 || one.files.user.uid === uid)
-  for (const one of may) if (signal !== '0') one.signal(signal)
-  if (may.length > 0) return 0
+  const permitted = targets.filter((one) => uid === 0 || one.files.user.uid === uid)
+  for (const one of permitted) if (signal !== '0') one.signal(signal)
+  if (permitted.length > 0) return 0
   const why = targets.length > 0 ? 'Operation not permitted' : 'No such process'
   yield* shell.complain(isBash ? `(${word}) - ${why}` : `${why}\n`, 'kill')
   return 1
 }
 
-function* list(shell: Shell, process: Applet, asked: string | undefined): Task<number> {
-  if (asked !== undefined) {
-    const signal = signalNamed(Number(asked) > 128 ? String(Number(asked) - 128) : asked)
-    if (!signal) return yield* wrongSignal(shell, asked)
-    yield* process.print(`${/^\d/.test(asked) ? signal : signalNumbers[signal]}\n`)
+function* list(shell: Shell, process: Applet, operand: string | undefined): Task<number> {
+  if (operand !== undefined) {
+    const signal = signalNamed(Number(operand) > 128 ? String(Number(operand) - 128) : operand)
+    if (!signal) return yield* reportInvalidSignal(shell, operand)
+    yield* process.print(`${/^\d/.test(operand) ? signal : signalNumbers[signal]}\n`)
     return 0
   }
   const all = Object.entries(signalNumbers)

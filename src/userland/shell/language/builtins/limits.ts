@@ -81,24 +81,24 @@ const limits: readonly Limit[] = [
 ]
 
 /** Formats the permissions that a umask allows in symbolic form, such as `u=rwx,g=rx,o=`. */
-function symbolic(mask: number): string {
-  const rights = (shift: number) => {
+function formatSymbolicMask(mask: number): string {
+  const permissions = (shift: number) => {
     const left = ~(mask >> shift) & 7
     return (left & 4 ? 'r' : '') + (left & 2 ? 'w' : '') + (left & 1 ? 'x' : '')
   }
-  return `u=${rights(6)},g=${rights(3)},o=${rights(0)}`
+  return `u=${permissions(6)},g=${permissions(3)},o=${permissions(0)}`
 }
 
-function maskOf(text: string, before: number): number | undefined {
+function parseMask(text: string, before: number): number | undefined {
   if (/^[0-7]+$/.test(text)) return Number.parseInt(text, 8) & 0o777
   let mask = before
   for (const clause of text.split(',')) {
-    const [, who = '', sign, rights = ''] = /^([ugoa]*)([-+=])([rwx]*)$/.exec(clause) ?? []
+    const [, who = '', sign, permissions = ''] = /^([ugoa]*)([-+=])([rwx]*)$/.exec(clause) ?? []
     if (!sign) return undefined
     const bits =
-      (rights.includes('r') ? 4 : 0) |
-      (rights.includes('w') ? 2 : 0) |
-      (rights.includes('x') ? 1 : 0)
+      (permissions.includes('r') ? 4 : 0) |
+      (permissions.includes('w') ? 2 : 0) |
+      (permissions.includes('x') ? 1 : 0)
     for (const [letter, shift] of [
       ['u', 6],
       ['g', 3],
@@ -113,27 +113,27 @@ function maskOf(text: string, before: number): number | undefined {
   return mask
 }
 
-export const limitations: { readonly [name: string]: Builtin } = {
+export const limitBuiltins: { readonly [name: string]: Builtin } = {
   *umask(shell, process) {
     const { files } = shell
     const [, first, second] = process.args
-    const given = first === '-S' ? second : first
-    if (given === undefined) {
+    const operand = first === '-S' ? second : first
+    if (operand === undefined) {
       const octal = files.umask.toString(8).padStart(4, '0')
-      yield* process.print(`${first === '-S' ? symbolic(files.umask) : octal}\n`)
+      yield* process.print(`${first === '-S' ? formatSymbolicMask(files.umask) : octal}\n`)
       return 0
     }
-    const mask = maskOf(given, files.umask)
+    const mask = parseMask(operand, files.umask)
     if (mask !== undefined) {
       files.umask = mask
       return 0
     }
     if (shell.dialect === 'bash') {
-      yield* shell.complain(`\`${given[0]}': invalid symbolic mode operator`, 'umask')
+      yield* shell.complain(`\`${operand[0]}': invalid symbolic mode operator`, 'umask')
       return 1
     }
     const word = shell.dialect === 'ash' ? 'illegal' : 'Illegal'
-    throw new Fault(`${word} mode: ${given}`, 2, false, 'umask')
+    throw new Fault(`${word} mode: ${operand}`, 2, false, 'umask')
   },
 
   *ulimit(shell, process) {
@@ -141,13 +141,13 @@ export const limitations: { readonly [name: string]: Builtin } = {
     const [option = '-f', value] = words
     const { dialect } = shell
     if (option.includes('a')) {
-      for (const { letter, value: usual, ash, dash, bash } of limits) {
-        const shown = shell.limits.get(letter) ?? usual
-        if (dialect === 'ash') yield* process.print(`${ash?.padEnd(32)}(-${letter}) ${shown}\n`)
-        else if (dialect === 'dash') yield* process.print(`${dash?.padEnd(20)} ${shown}\n`)
+      for (const { letter, value: defaultValue, ash, dash, bash } of limits) {
+        const current = shell.limits.get(letter) ?? defaultValue
+        if (dialect === 'ash') yield* process.print(`${ash?.padEnd(32)}(-${letter}) ${current}\n`)
+        else if (dialect === 'dash') yield* process.print(`${dash?.padEnd(20)} ${current}\n`)
         else {
           const unit = `(${bash[1]}-${letter})`
-          yield* process.print(`${bash[0].padEnd(40 - unit.length)}${unit} ${shown}\n`)
+          yield* process.print(`${bash[0].padEnd(40 - unit.length)}${unit} ${current}\n`)
         }
       }
       return 0
@@ -173,8 +173,8 @@ export const limitations: { readonly [name: string]: Builtin } = {
       const minutes = Math.floor(micros / 60_000_000)
       return `${minutes}m${((micros - minutes * 60_000_000) / 1_000_000).toFixed(digits)}s`
     }
-    const own = process.computer.processes.find(process.pid)?.worked ?? 0
-    yield* process.print(`${time(own)} ${time(0)}\n${time(0)} ${time(0)}\n`)
+    const cpuTime = process.computer.processes.find(process.pid)?.worked ?? 0
+    yield* process.print(`${time(cpuTime)} ${time(0)}\n${time(0)} ${time(0)}\n`)
     return 0
   },
 }

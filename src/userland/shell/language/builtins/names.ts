@@ -5,13 +5,13 @@ import { keywords, pathOf } from '../lookup'
 import { quotedFor } from '../quoting'
 import type { Shell } from '../shell'
 import type { Applet } from './applet'
-import { type Builtin, lettersOf } from './builtin'
+import { type Builtin, parseBuiltinFlags } from './builtin'
 
 /**
  * Resolves a command name to its first match: an alias, keyword, function, builtin or file.
  * Undefined if nothing matches.
  */
-function kindOf(shell: Shell, name: string) {
+function resolveName(shell: Shell, name: string) {
   const alias = shell.aliases.get(name)
   if (alias) return { kind: 'alias', text: alias.text } as const
   if (keywords.has(name)) return { kind: 'keyword', text: name } as const
@@ -21,8 +21,8 @@ function kindOf(shell: Shell, name: string) {
   return path === undefined ? undefined : ({ kind: 'file', text: path } as const)
 }
 
-function* explain(shell: Shell, process: Applet, name: string): Task<boolean> {
-  const found = kindOf(shell, name)
+function* describeName(shell: Shell, process: Applet, name: string): Task<boolean> {
+  const found = resolveName(shell, name)
   const { dialect } = shell
   if (!found) {
     if (dialect === 'bash') yield* shell.complain(`${name}: not found`, process.args[0])
@@ -31,8 +31,8 @@ function* explain(shell: Shell, process: Applet, name: string): Task<boolean> {
   }
   const { kind, text } = found
   if (kind === 'alias') {
-    const words = dialect === 'bash' ? `is aliased to \`${text}'` : `is an alias for ${text}`
-    yield* process.print(`${name} ${words}\n`)
+    const description = dialect === 'bash' ? `is aliased to \`${text}'` : `is an alias for ${text}`
+    yield* process.print(`${name} ${description}\n`)
   } else if (kind === 'function') {
     yield* process.print(`${name} is a ${dialect === 'dash' ? 'shell ' : ''}function\n`)
     if (dialect === 'bash') {
@@ -46,16 +46,17 @@ function* explain(shell: Shell, process: Applet, name: string): Task<boolean> {
 export const names: { readonly [name: string]: Builtin } = {
   *type(shell, process) {
     const isDash = shell.dialect === 'dash'
-    const { letters, operands } = lettersOf(process.args.slice(1))
+    const { letters, operands } = parseBuiltinFlags(process.args.slice(1))
     let code = 0
     for (const name of isDash ? process.args.slice(1) : operands) {
-      const found = kindOf(shell, name)
+      const found = resolveName(shell, name)
       if (!isDash && (letters.has('t') || letters.has('p') || letters.has('P'))) {
         if (!found) code = 1
         else if (shell.dialect === 'ash') yield* process.print(`${found.text}\n`)
         else if (letters.has('t')) yield* process.print(`${found.kind}\n`)
         else if (found.kind === 'file') yield* process.print(`${found.text}\n`)
-      } else if (!(yield* explain(shell, process, name))) code = shell.dialect === 'bash' ? 1 : 127
+      } else if (!(yield* describeName(shell, process, name)))
+        code = shell.dialect === 'bash' ? 1 : 127
     }
     return code
   },
@@ -68,10 +69,10 @@ export const names: { readonly [name: string]: Builtin } = {
     // `command -v` succeeds if at least one name is found.
     let code = shell.dialect === 'bash' ? 1 : 127
     for (const name of shell.dialect === 'bash' ? operands : [first]) {
-      const found = kindOf(shell, name)
+      const found = resolveName(shell, name)
       if (found) code = 0
       if (letters.has('V')) {
-        yield* explain(shell, process, name)
+        yield* describeName(shell, process, name)
       } else if (!found) continue
       else if (found.kind === 'alias') {
         yield* process.print(`alias ${name}=${quotedFor(shell.dialect, found.text, true)}\n`)
@@ -89,7 +90,7 @@ export const names: { readonly [name: string]: Builtin } = {
   },
 
   *hash(shell, process) {
-    const { operands } = lettersOf(process.args.slice(1))
+    const { operands } = parseBuiltinFlags(process.args.slice(1))
     let code = 0
     if (operands.length === 0 && shell.dialect === 'bash') {
       yield* process.print('hash: hash table empty\n')
@@ -117,9 +118,9 @@ export const names: { readonly [name: string]: Builtin } = {
         shell.aliases.set(name, { text, source: shell.source, line: shell.line })
         continue
       }
-      const known = shell.aliases.get(word)
-      if (known) yield* show(word, known.text)
-      else code = yield* missing(shell, 'alias', word)
+      const existing = shell.aliases.get(word)
+      if (existing) yield* show(word, existing.text)
+      else code = yield* reportNotFound(shell, 'alias', word)
     }
     return code
   },
@@ -128,13 +129,13 @@ export const names: { readonly [name: string]: Builtin } = {
     let code = 0
     for (const name of process.args.slice(1)) {
       if (name === '-a') shell.aliases.clear()
-      else if (!shell.aliases.delete(name)) code = yield* missing(shell, 'unalias', name)
+      else if (!shell.aliases.delete(name)) code = yield* reportNotFound(shell, 'unalias', name)
     }
     return code
   },
 }
 
-function* missing(shell: Shell, command: string, name: string): Task<number> {
+function* reportNotFound(shell: Shell, command: string, name: string): Task<number> {
   if (shell.dialect === 'bash') yield* shell.complain(`${name}: not found`, command)
   else yield* shell.printError(`${command}: ${name} not found\n`)
   return 1

@@ -43,13 +43,13 @@ export function setOptions(shell: Shell, words: readonly string[]): readonly str
   return rest
 }
 
-function* list(shell: Shell, process: Applet, isForInput: boolean): Task<number> {
+function* list(shell: Shell, process: Applet, asCommands: boolean): Task<number> {
   const width = shell.dialect === 'bash' ? 15 : 16
-  if (shell.dialect === 'dash' && !isForInput) yield* process.print('Current option settings\n')
+  if (shell.dialect === 'dash' && !asCommands) yield* process.print('Current option settings\n')
   for (const name of names[shell.dialect].split(' ')) {
     const isOn = shell.options.has(name) || alwaysOn.includes(name)
     const gap = shell.dialect === 'bash' ? '\t' : ''
-    const line = isForInput
+    const line = asCommands
       ? `set ${isOn ? '-' : '+'}o ${name}`
       : `${name.padEnd(width)}${gap}${isOn ? 'on' : 'off'}`
     yield* process.print(`${line}\n`)
@@ -106,9 +106,9 @@ export const options: { readonly [name: string]: Builtin } = {
   *shopt(shell, process) {
     const [first = '', ...others] = process.args.slice(1)
     const isSetting = first === '-s' || first === '-u'
-    const asked = isSetting || first === '-q' ? others : process.args.slice(1)
+    const requested = isSetting || first === '-q' ? others : process.args.slice(1)
     let code = 0
-    for (const name of asked.length > 0 ? asked : shellOptions) {
+    for (const name of requested.length > 0 ? requested : shellOptions) {
       if (!shellOptions.includes(name)) {
         yield* shell.complain(`${name}: invalid shell option name`, 'shopt')
         code = 1
@@ -117,7 +117,7 @@ export const options: { readonly [name: string]: Builtin } = {
       else {
         const isOn = shell.options.has(name)
         if (first !== '-q') yield* process.print(`${name.padEnd(15)}\t${isOn ? 'on' : 'off'}\n`)
-        if (!isOn && asked.length > 0) code = 1
+        if (!isOn && requested.length > 0) code = 1
       }
     }
     return code

@@ -5,34 +5,34 @@ import { type Bytes, bytesOf, textOf } from '../../../files/bytes'
 import type { SharedInput } from '../descriptors'
 import type { Shell } from '../shell'
 import type { Applet } from './applet'
-import { type Builtin, refuse } from './builtin'
+import { type Builtin, failWith } from './builtin'
 
-interface Reading {
+interface ReadLineOptions {
   readonly isRaw: boolean
-  readonly end: Bytes
+  readonly delimiter: Bytes
   readonly count: number
   readonly timeout?: Future<unknown> | undefined
 }
 
-interface Read {
+interface ReadLineResult {
   /**
    * The line that was read. Each character that a backslash escaped is preceded by `escapeMark`, so
    * that it never separates fields.
    */
   readonly text: string
-  readonly isWhole: boolean
-  readonly isLate: boolean
+  readonly isComplete: boolean
+  readonly isTimedOut: boolean
 }
 
 const usage =
   'read: usage: read [-ers] [-a array] [-d delim] [-i text] [-n nchars] [-N nchars] [-p prompt] [-t timeout] [-u fd] [name ...]\n'
 
-const known = { ash: 'rspntdu', dash: 'rp', bash: 'rsepntdauiN' }
+const supportedOptions = { ash: 'rspntdu', dash: 'rp', bash: 'rsepntdauiN' }
 
 interface Options {
   readonly values: ReadonlyMap<string, string>
   readonly names: readonly string[]
-  readonly wrong: string | undefined
+  readonly invalidOption: string | undefined
 }
 
 function optionsOf(shell: Shell, words: readonly string[]): Options {
@@ -43,20 +43,21 @@ function optionsOf(shell: Shell, words: readonly string[]): Options {
     if (word === '--') break
     for (let at = 1; at < word.length; at++) {
       const letter = word[at] as string
-      if (!known[shell.dialect].includes(letter)) return { values, names: rest, wrong: letter }
+      if (!supportedOptions[shell.dialect].includes(letter))
+        return { values, names: rest, invalidOption: letter }
       const isFlag = 'rse'.includes(letter)
       values.set(letter, isFlag ? '' : word.slice(at + 1) || (rest.shift() ?? ''))
       if (!isFlag) break
     }
   }
-  return { values, names: rest, wrong: undefined }
+  return { values, names: rest, invalidOption: undefined }
 }
 
 export const read: { readonly [name: string]: Builtin } = {
   *read(shell, process) {
-    const { values, names, wrong } = optionsOf(shell, process.args.slice(1))
-    if (wrong !== undefined) {
-      const code = yield* refuse(shell, process, ['badOption', `-${wrong}`, 2])
+    const { values, names, invalidOption } = optionsOf(shell, process.args.slice(1))
+    if (invalidOption !== undefined) {
+      const code = yield* failWith(shell, process, ['badOption', `-${invalidOption}`, 2])
       if (shell.dialect === 'bash') yield* shell.printError(usage)
       return code
     }
@@ -70,7 +71,7 @@ export const read: { readonly [name: string]: Builtin } = {
         yield* shell.complain(`read: '${bad}': bad variable name`)
         return 1
       }
-      return yield* refuse(shell, process, ['badName', bad, shell.dialect === 'dash' ? 2 : 1])
+      return yield* failWith(shell, process, ['badName', bad, shell.dialect === 'dash' ? 2 : 1])
     }
     const prompt = values.get('p')
     if (prompt !== undefined && process.terminal) yield* shell.printError(prompt)
@@ -78,15 +79,15 @@ export const read: { readonly [name: string]: Builtin } = {
     if (!input) return 1
     const timeout = values.get('t')
     const count = values.get('n') ?? values.get('N')
-    const got = yield* readLine(shell, input, {
+    const line = yield* readLine(shell, input, {
       isRaw: values.has('r'),
-      end: values.has('d') ? bytesOf(values.get('d') as string).slice(0, 1) || '\0' : '\n',
+      delimiter: values.has('d') ? bytesOf(values.get('d') as string).slice(0, 1) || '\0' : '\n',
       count: count === undefined ? Number.POSITIVE_INFINITY : Number(count),
       timeout: timeout === undefined ? undefined : process.computer.sleep(seconds(Number(timeout))),
     })
-    yield* give(shell, process, { names, array: values.get('a'), text: got.text })
-    if (got.isLate) return shell.dialect === 'bash' ? 142 : 1
-    return got.isWhole ? 0 : 1
+    yield* assignFields(shell, process, { names, array: values.get('a'), text: line.text })
+    if (line.isTimedOut) return shell.dialect === 'bash' ? 142 : 1
+    return line.isComplete ? 0 : 1
   },
 
   *mapfile(shell, process) {
@@ -94,81 +95,96 @@ export const read: { readonly [name: string]: Builtin } = {
     const strips = words.includes('-t')
     const name = words.findLast((word) => !word.startsWith('-')) ?? 'MAPFILE'
     const input = shell.descriptors.get(0)?.input
-    const cells = new Map<string, string>()
-    const how: Reading = { isRaw: true, end: '\n', count: Number.POSITIVE_INFINITY }
-    while (input) {
-      const { text, isWhole } = yield* readLine(shell, input, how)
-      if (!isWhole && text === '') break
-      cells.set(String(cells.size), unmarked(text) + (strips || !isWhole ? '' : '\n'))
-      if (!isWhole) break
+    const elements = new Map<string, string>()
+    const options: ReadLineOptions = {
+      isRaw: true,
+      delimiter: '\n',
+      count: Number.POSITIVE_INFINITY,
     }
-    shell.variables.own(name).value = cells
+    while (input) {
+      const { text, isComplete } = yield* readLine(shell, input, options)
+      if (!isComplete && text === '') break
+      elements.set(
+        String(elements.size),
+        stripEscapeMarks(text) + (strips || !isComplete ? '' : '\n'),
+      )
+      if (!isComplete) break
+    }
+    shell.variables.own(name).value = elements
     return 0
   },
 }
 
 /** Precedes a character that was escaped with a backslash. */
-const mark = '\x01'
+const escapeMark = '\x01'
 
-function unmarked(text: string): string {
-  return text.replaceAll(mark, '')
+function stripEscapeMarks(text: string): string {
+  return text.replaceAll(escapeMark, '')
 }
 
-function* readLine(shell: Shell, input: SharedInput, how: Reading): Task<Read> {
+function* readLine(
+  shell: Shell,
+  input: SharedInput,
+  options: ReadLineOptions,
+): Task<ReadLineResult> {
   let bytes = ''
   let taken = 0
   let isEscaped = false
   for (;;) {
-    const { timeout } = how
+    const { timeout } = options
     const part = yield* input.readUnless(() => {
       const signal = shell.traps.nextSignal()
       return timeout ? firstOf(timeout, signal) : signal
     })
     if (part === undefined) {
-      if (timeout?.done) return { text: textOf(bytes), isWhole: false, isLate: true }
+      if (timeout?.done) return { text: textOf(bytes), isComplete: false, isTimedOut: true }
       yield* shell.traps.runPending()
       continue
     }
-    if (part === '') return { text: textOf(bytes), isWhole: false, isLate: false }
+    if (part === '') return { text: textOf(bytes), isComplete: false, isTimedOut: false }
     for (let at = 0; at < part.length; at++) {
       const byte = part[at] as string
       if (isEscaped) {
-        if (byte !== '\n') bytes += mark + byte
+        if (byte !== '\n') bytes += escapeMark + byte
         isEscaped = false
-      } else if (byte === '\\' && !how.isRaw) {
+      } else if (byte === '\\' && !options.isRaw) {
         isEscaped = true
         continue
-      } else if (byte === how.end) {
+      } else if (byte === options.delimiter) {
         input.giveBack(part.slice(at + 1))
         yield* shell.rest(1 + (at >> 5))
-        return { text: textOf(bytes), isWhole: true, isLate: false }
+        return { text: textOf(bytes), isComplete: true, isTimedOut: false }
       } else if (byte !== '\0') bytes += byte
-      if (++taken >= how.count) {
+      if (++taken >= options.count) {
         input.giveBack(part.slice(at + 1))
-        return { text: textOf(bytes), isWhole: true, isLate: false }
+        return { text: textOf(bytes), isComplete: true, isTimedOut: false }
       }
     }
     yield* shell.rest(1 + (part.length >> 5))
   }
 }
 
-interface Given {
+interface ReadAssignment {
   readonly names: readonly string[]
   readonly array: string | undefined
   readonly text: string
 }
 
-function* give(shell: Shell, process: Applet, { names, array, text }: Given): Task<void> {
+function* assignFields(
+  shell: Shell,
+  process: Applet,
+  { names, array, text }: ReadAssignment,
+): Task<void> {
   const { separators } = shell
   const isBlank = (character: string) =>
     ' \t\n'.includes(character) && separators.includes(character)
   if (array !== undefined) {
-    const cells = splitWords(text, separators, Number.POSITIVE_INFINITY)
-    shell.variables.own(array).value = new Map(cells.map((cell, i) => [String(i), cell]))
+    const elements = splitWords(text, separators, Number.POSITIVE_INFINITY)
+    shell.variables.own(array).value = new Map(elements.map((cell, i) => [String(i), cell]))
     return
   }
   if (names.length === 0) {
-    shell.assign('REPLY', undefined, unmarked(text))
+    shell.assign('REPLY', undefined, stripEscapeMarks(text))
     return
   }
   const words = splitWords(text, separators, names.length, isBlank)
@@ -195,18 +211,18 @@ function splitWords(
   while (at < text.length) {
     let end = at
     while (end < text.length && !separators.includes(text[end] as string)) {
-      end += text[end] === mark ? 2 : 1
+      end += text[end] === escapeMark ? 2 : 1
     }
     if (words.length === count - 1) {
       let last = text.slice(at)
-      while (last !== '' && isBlank(last.at(-1) as string) && last.at(-2) !== mark)
+      while (last !== '' && isBlank(last.at(-1) as string) && last.at(-2) !== escapeMark)
         last = last.slice(0, -1)
       // A single separator at the end of the line terminates the last field and is not part of it.
-      const isOnlyEnd = end === text.length - 1 && !isBlank(text[end] as string)
-      words.push(unmarked(isOnlyEnd ? text.slice(at, end) : last))
+      const endsWithSeparator = end === text.length - 1 && !isBlank(text[end] as string)
+      words.push(stripEscapeMarks(endsWithSeparator ? text.slice(at, end) : last))
       return words
     }
-    words.push(unmarked(text.slice(at, end)))
+    words.push(stripEscapeMarks(text.slice(at, end)))
     at = end
     skip()
     if (

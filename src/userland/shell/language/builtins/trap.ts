@@ -19,8 +19,8 @@ export const trap: { readonly [name: string]: Builtin } = {
     if (words.length === 0 || words[0] === '-p') {
       for (const [name, action] of shell.traps.all) {
         const isSignal = name in signalNumbers && shell.dialect === 'bash'
-        const shown = quotedFor(shell.dialect, action, true)
-        yield* process.print(`trap -- ${shown} ${isSignal ? 'SIG' : ''}${name}\n`)
+        const quoted = quotedFor(shell.dialect, action, true)
+        yield* process.print(`trap -- ${quoted} ${isSignal ? 'SIG' : ''}${name}\n`)
       }
       return 0
     }

@@ -6,43 +6,45 @@ import { quotedFor } from '../quoting'
 import type { Shell } from '../shell'
 import { cellsOf, type Variable } from '../variables'
 import type { Applet } from './applet'
-import { type Builtin, lettersOf, refuse } from './builtin'
+import { type Builtin, failWith, parseBuiltinFlags } from './builtin'
 
 const nameOnly = /^[A-Za-z_]\w*$/
 
 /** Parses an operand of the form `name=value`, `name+=value` or `name`. */
-function partsOf(word: string) {
+function parseAssignment(word: string) {
   const [, name = word, sign, value] = /^([^=+]*)(\+?=)([\s\S]*)$/.exec(word) ?? []
   return { name, value: sign === undefined ? undefined : value, isAdded: sign === '+=' }
 }
 
 /** Reports an invalid variable name. In dash and ash, the error ends the script. */
-function* badName(shell: Shell, process: Applet, word: string): Task<number> {
+function* reportInvalidName(shell: Shell, process: Applet, word: string): Task<number> {
   const command = process.args[0] as string
-  if (shell.dialect === 'bash') return yield* refuse(shell, process, ['badName', word, 1])
-  throw new Fault(`${partsOf(word).name}: bad variable name`, 2, false, command)
+  if (shell.dialect === 'bash') return yield* failWith(shell, process, ['badName', word, 1])
+  throw new Fault(`${parseAssignment(word).name}: bad variable name`, 2, false, command)
 }
 
-function marker(mark: 'isExported' | 'isReadOnly', letter: string): Builtin {
+function attributeBuiltin(attribute: 'isExported' | 'isReadOnly', letter: string): Builtin {
   return function* (shell, process) {
-    const { letters, operands } = lettersOf(process.args.slice(1))
-    const odd = shell.dialect === 'dash' && [...letters].find((letter) => letter !== 'p')
-    if (odd) throw new Fault(`Illegal option -${odd}`, 2, false, process.args[0])
+    const { letters, operands } = parseBuiltinFlags(process.args.slice(1))
+    const illegalOption = shell.dialect === 'dash' && [...letters].find((letter) => letter !== 'p')
+    if (illegalOption)
+      throw new Fault(`Illegal option -${illegalOption}`, 2, false, process.args[0])
     if (operands.length === 0 && !letters.has('f')) {
       const command = shell.dialect === 'bash' ? `declare -${letter}` : (process.args[0] as string)
       for (const name of shell.variables.names()) {
         const variable = shell.variables.find(name) as Variable
-        if (variable[mark]) yield* process.print(`${command} ${declared(shell, name, variable)}\n`)
+        if (variable[attribute])
+          yield* process.print(`${command} ${formatAssignment(shell, name, variable)}\n`)
       }
       return 0
     }
     let code = 0
     for (const word of letters.has('f') ? [] : operands) {
-      const { name, value, isAdded } = partsOf(word)
-      if (!nameOnly.test(name)) code = yield* badName(shell, process, word)
+      const { name, value, isAdded: isAppend } = parseAssignment(word)
+      if (!nameOnly.test(name)) code = yield* reportInvalidName(shell, process, word)
       else {
-        if (value !== undefined) shell.assign(name, undefined, value, isAdded)
-        shell.variables.own(name)[mark] = !letters.has('n')
+        if (value !== undefined) shell.assign(name, undefined, value, isAppend)
+        shell.variables.own(name)[attribute] = !letters.has('n')
       }
     }
     return code
@@ -50,14 +52,14 @@ function marker(mark: 'isExported' | 'isReadOnly', letter: string): Builtin {
 }
 
 /** Formats a variable as the assignment that would recreate it. */
-function declared(shell: Shell, name: string, variable: Variable): string {
+function formatAssignment(shell: Shell, name: string, variable: Variable): string {
   const { value } = variable
   const quoted = (text: string) =>
     shell.dialect === 'bash' ? doubleQuoted(text) : quotedFor(shell.dialect, text, true)
   if (value === undefined) return name
   if (typeof value === 'string') return `${name}=${quoted(value)}`
-  const cells = cellsOf(variable).map(([key, cell]) => `[${key}]=${quoted(cell)}`)
-  return `${name}=(${cells.join(' ')}${variable.isAssociative ? ' ' : ''})`
+  const elements = cellsOf(variable).map(([key, cell]) => `[${key}]=${quoted(cell)}`)
+  return `${name}=(${elements.join(' ')}${variable.isAssociative ? ' ' : ''})`
 }
 
 function doubleQuoted(text: string): string {
@@ -65,7 +67,7 @@ function doubleQuoted(text: string): string {
   return quoted.startsWith('$') ? quoted : `"${text.replace(/["\\$`]/g, '\\$&')}"`
 }
 
-const marks: readonly (readonly [letter: string, has: (variable: Variable) => unknown])[] = [
+const attributes: readonly (readonly [letter: string, has: (variable: Variable) => unknown])[] = [
   ['a', ({ value, isAssociative }) => value instanceof Map && !isAssociative],
   ['A', ({ isAssociative }) => isAssociative],
   ['i', ({ isInteger }) => isInteger],
@@ -84,9 +86,9 @@ function* print(shell: Shell, process: Applet, names: readonly string[]): Task<n
       code = 1
       continue
     }
-    const flags = marks.filter(([, has]) => has(variable)).map(([letter]) => letter)
-    const shown = declared(shell, name, variable)
-    yield* process.print(`declare -${flags.join('') || '-'} ${shown}\n`)
+    const flags = attributes.filter(([, has]) => has(variable)).map(([letter]) => letter)
+    const assignment = formatAssignment(shell, name, variable)
+    yield* process.print(`declare -${flags.join('') || '-'} ${assignment}\n`)
   }
   return code
 }
@@ -95,15 +97,15 @@ function* print(shell: Shell, process: Applet, names: readonly string[]): Task<n
 function* declare(...[shell, process]: Parameters<Builtin>): Task<number> {
   const words = process.args.slice(1)
   const isUnset = words[0]?.startsWith('+') ?? false
-  const { letters, operands } = lettersOf(
+  const { letters, operands } = parseBuiltinFlags(
     isUnset ? [`-${words[0]?.slice(1)}`, ...words.slice(1)] : words,
   )
   const { variables } = shell
   if (letters.has('f') || letters.has('F')) {
     for (const name of operands.length > 0 ? operands : [...shell.functions.keys()].sort()) {
-      const known = shell.functions.get(name)
-      if (!known) return 1
-      const text = letters.has('F') ? `declare -f ${name}` : `${name} () \n${known.text}`
+      const definition = shell.functions.get(name)
+      if (!definition) return 1
+      const text = letters.has('F') ? `declare -f ${name}` : `${name} () \n${definition.text}`
       yield* process.print(`${text}\n`)
     }
     return 0
@@ -113,9 +115,9 @@ function* declare(...[shell, process]: Parameters<Builtin>): Task<number> {
   }
   let code = 0
   for (const word of operands) {
-    const { name, value, isAdded } = partsOf(word)
+    const { name, value, isAdded: isAppend } = parseAssignment(word)
     if (!nameOnly.test(name)) {
-      code = yield* badName(shell, process, word)
+      code = yield* reportInvalidName(shell, process, word)
       continue
     }
     if (variables.isInFunction && !letters.has('g')) {
@@ -130,7 +132,7 @@ function* declare(...[shell, process]: Parameters<Builtin>): Task<number> {
     if (letters.has('i')) variable.isInteger = !isUnset
     if (letters.has('l')) variable.letters = 'lower'
     if (letters.has('u')) variable.letters = 'upper'
-    if (value !== undefined) shell.assign(name, undefined, value, isAdded)
+    if (value !== undefined) shell.assign(name, undefined, value, isAppend)
     if (letters.has('x')) variable.isExported = !isUnset
     if (letters.has('r')) variable.isReadOnly = true
   }
@@ -138,21 +140,21 @@ function* declare(...[shell, process]: Parameters<Builtin>): Task<number> {
 }
 
 export const variables: { readonly [name: string]: Builtin } = {
-  export: marker('isExported', 'x'),
-  readonly: marker('isReadOnly', 'r'),
+  export: attributeBuiltin('isExported', 'x'),
+  readonly: attributeBuiltin('isReadOnly', 'r'),
   declare,
   typeset: declare,
 
   *local(shell, process) {
     if (shell.variables.isInFunction) return yield* declare(shell, process)
-    const fault = shell.fault('notInFunction', '', 2)
-    if (shell.dialect !== 'bash') throw new Fault(fault.text, 2, false, 'local')
-    yield* shell.complain(fault.text, 'local')
+    const error = shell.fault('notInFunction', '', 2)
+    if (shell.dialect !== 'bash') throw new Fault(error.text, 2, false, 'local')
+    yield* shell.complain(error.text, 'local')
     return 1
   },
 
   *unset(shell, process) {
-    const { letters, operands } = lettersOf(process.args.slice(1))
+    const { letters, operands } = parseBuiltinFlags(process.args.slice(1))
     let code = 0
     for (const word of operands) {
       const [, array, key] = /^([A-Za-z_]\w*)\[(.+)\]$/.exec(word) ?? []
@@ -162,7 +164,7 @@ export const variables: { readonly [name: string]: Builtin } = {
         continue
       }
       if (!nameOnly.test(name) && shell.dialect !== 'bash') {
-        code = yield* badName(shell, process, word)
+        code = yield* reportInvalidName(shell, process, word)
         continue
       }
       const variable = shell.variables.find(name)
