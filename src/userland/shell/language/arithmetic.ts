@@ -1,5 +1,5 @@
 // Shell arithmetic, `$((…))`: bash's `expr.c`, with the error messages of ash and dash too.
-import { Fault } from './control'
+import { ShellError } from './control'
 import type { Dialect } from './words'
 
 /** The shell variables that an arithmetic expression reads and assigns. */
@@ -259,25 +259,25 @@ class ArithmeticEvaluator {
     return BigInt.asIntN(64, operators[sign]?.(left, right) ?? 0n)
   }
 
-  #divisionError(): Fault {
+  #divisionError(): ShellError {
     const text = this.#text.trim()
     const { dialect } = this.#scope
-    if (dialect === 'ash') return new Fault('divide by zero', 2)
+    if (dialect === 'ash') return new ShellError('divide by zero', 2)
     if (dialect === 'dash')
-      return new Fault(`arithmetic expression: division by zero: "${text}"`, 2)
+      return new ShellError(`arithmetic expression: division by zero: "${text}"`, 2)
     const token = /[^\s/%]+\s*$/.exec(this.#text.slice(0, this.#token.at))?.[0] ?? ''
-    return new Fault(`${text}: division by 0 (error token is "${token}")`, 1, true)
+    return new ShellError(`${text}: division by 0 (error token is "${token}")`, 1, true)
   }
 
-  #syntaxError(bashMessage: string, dashMessage = 'expecting primary', token?: string): Fault {
+  #syntaxError(bashMessage: string, dashMessage = 'expecting primary', token?: string): ShellError {
     const { dialect } = this.#scope
-    if (dialect === 'ash') return new Fault('arithmetic syntax error', 2)
+    if (dialect === 'ash') return new ShellError('arithmetic syntax error', 2)
     if (dialect === 'dash')
-      return new Fault(`arithmetic expression: ${dashMessage}: "${this.#text}"`, 2)
+      return new ShellError(`arithmetic expression: ${dashMessage}: "${this.#text}"`, 2)
     const before = this.#text.slice(0, this.#token.at).trimEnd()
     const rest = this.#is('end') ? before.slice(-1) : this.#text.slice(this.#token.at)
     const message = `${this.#text.trimStart()}: ${bashMessage} (error token is "${token ?? rest}")`
-    return new Fault(message, 1, true)
+    return new ShellError(message, 1, true)
   }
 }
 

@@ -1,4 +1,4 @@
-import { Fault } from './control'
+import { ShellError } from './control'
 
 /**
  * Bash's brace expansion of `{a,b}` and `{1..3}`. Returns the source text of the resulting words,
@@ -13,7 +13,8 @@ export function expandBraces(text: string): readonly string[] {
   for (const choice of choices) {
     for (const middle of expandBraces(choice)) {
       for (const end of suffixes) words.push(before + middle + end)
-      if (words.length > wordsMax) throw new Fault('brace expansion: cannot allocate memory', 1)
+      if (words.length > wordsMax)
+        throw new ShellError('brace expansion: cannot allocate memory', 1)
     }
   }
   return words
@@ -65,7 +66,7 @@ function rangeOf(inner: string): readonly string[] | undefined {
   const step = Math.abs(Number(by)) || 1
   const [first, last] = [codeOf(from), codeOf(to)]
   const count = Math.floor(Math.abs(last - first) / step) + 1
-  if (count > wordsMax) throw new Fault('brace expansion: cannot allocate memory', 1)
+  if (count > wordsMax) throw new ShellError('brace expansion: cannot allocate memory', 1)
   return Array.from({ length: count }, (_, i) => {
     const code = first < last ? first + i * step : first - i * step
     if (letters) return String.fromCharCode(code)

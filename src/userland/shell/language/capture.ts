@@ -16,8 +16,8 @@ export function* substituteCommand(shell: Shell, { script }: CommandExpansionPar
   const inputFile = shell.dialect === 'bash' ? fileIn(script) : undefined
   if (inputFile) return yield* contentOf(shell, inputFile)
   const [from, to] = pipeStreams()
-  from.hold()
-  to.hold()
+  from.retain()
+  to.retain()
   const source = script.source === undefined ? shell.source : new Source(script.source)
   const child = fork(
     shell,

@@ -4,10 +4,10 @@ import { expandAlias } from './alias'
 import { assign } from './assign'
 import { builtinNamed, isSpecialBuiltin } from './builtins'
 import { Applet } from './builtins/applet'
-import { Failed, Fault, Leave, LeaveFunction } from './control'
+import { CommandFailure, FunctionReturn, ShellError, ShellExit } from './control'
 import { fork } from './fork'
-import { closeProcesses } from './process-substitution'
-import { become, type HowToRun, imageOf, runProgram } from './program'
+import { closeProcessSubstitutions } from './process-substitution'
+import { type RunProgramOptions, replaceShell, resolveExternal, runProgram } from './program'
 import { withRedirects } from './redirect'
 import type { Shell, ShellFunction } from './shell'
 import type { Variable } from './variables'
@@ -42,7 +42,7 @@ export function* runSimple(shell: Shell, node: Command): Task<number> {
       withAssignments(shell, assignments, name, run),
     )
   } finally {
-    if (shell.substituted.length > 0) closeProcesses(shell)
+    if (shell.substituted.length > 0) closeProcessSubstitutions(shell)
   }
 }
 
@@ -148,7 +148,7 @@ function* withAssignments(
   }
 }
 
-interface CommandOptions extends HowToRun {
+interface CommandOptions extends RunProgramOptions {
   /** The array assignments to perform after the builtin that declares the arrays. */
   readonly declared?: readonly Assignment[]
   /** Whether to bypass shell functions, as the `command` builtin does. */
@@ -172,7 +172,7 @@ export function* runWords(
   try {
     code = yield* builtin(shell, new Applet(shell, words))
   } catch (thrown) {
-    if (!(thrown instanceof Failed)) throw thrown
+    if (!(thrown instanceof CommandFailure)) throw thrown
     return thrown.code
   }
   for (const assignment of declared) yield* assign(shell, assignment)
@@ -193,7 +193,7 @@ function* callFunction(
   try {
     return yield* shell.within(shellFunction.source, () => shell.runNode(shellFunction.body))
   } catch (thrown) {
-    if (thrown instanceof LeaveFunction) return thrown.code
+    if (thrown instanceof FunctionReturn) return thrown.code
     throw thrown
   } finally {
     shell.variables.leave()
@@ -222,15 +222,15 @@ function* runExec(
   return yield* withRedirects(shell, node.redirects, () =>
     withAssignments(shell, assignments, 'exec', function* () {
       yield* shell.trace(['exec', ...words])
-      const image = imageOf(shell, operands)
-      if (image instanceof Fault) {
+      const image = resolveExternal(shell, operands)
+      if (image instanceof ShellError) {
         const isMissing = image.code === 127
         yield* shell.complain(isMissing ? `${operands[0]}: not found` : image.text, 'exec')
         if (shell.isInteractive) return image.code
-        throw new Leave(image.code)
+        throw new ShellExit(image.code)
       }
       const args = name === undefined ? image.args : [name, ...image.args.slice(1)]
-      return yield* become(shell, { ...image, args })
+      return yield* replaceShell(shell, { ...image, args })
     }),
   )
 }

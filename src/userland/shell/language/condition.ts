@@ -3,24 +3,24 @@ import type { Task } from '../../../sim/task'
 import { bytesOf, textOf } from '../../files/bytes'
 import { BadExpression, Expression, type Match } from '../../regex/expression'
 import { binaryHolds, numeric, unaryHolds } from '../programs/shell/conditions'
-import { Failed } from './control'
-import { expandExpression } from './expression'
-import { ends, patternOf } from './pattern'
+import { CommandFailure } from './control'
+import { expandRegex } from './expression'
+import { matchEnds, parsePattern } from './pattern'
 import type { Shell } from './shell'
 
 /** Evaluates the expression of a `[[ … ]]` command. */
-export function* holds(shell: Shell, node: TestExpression): Task<boolean> {
+export function* evaluateCondition(shell: Shell, node: TestExpression): Task<boolean> {
   switch (node.type) {
     case 'TestGroup':
-      return yield* holds(shell, node.expression)
+      return yield* evaluateCondition(shell, node.expression)
     case 'TestNot': {
       const isOdd = node.negations.length % 2 === 1
-      return (yield* holds(shell, node.operand)) !== isOdd
+      return (yield* evaluateCondition(shell, node.operand)) !== isOdd
     }
     case 'TestLogical': {
       const stop = node.operator === '||'
       for (const operand of node.operands) {
-        if ((yield* holds(shell, operand)) === stop) return stop
+        if ((yield* evaluateCondition(shell, operand)) === stop) return stop
       }
       return !stop
     }
@@ -33,10 +33,10 @@ export function* holds(shell: Shell, node: TestExpression): Task<boolean> {
     case 'TestBinary': {
       const left = yield* shell.expandText(node.left)
       const { operator } = node
-      if (operator === '=~') return yield* fits(shell, left, node.right)
+      if (operator === '=~') return yield* matchesRegex(shell, left, node.right)
       if (operator === '=' || operator === '==' || operator === '!=') {
-        const pattern = patternOf(yield* shell.expandPattern(node.right))
-        return (ends(pattern, left).at(-1) === left.length) === (operator !== '!=')
+        const pattern = parsePattern(yield* shell.expandPattern(node.right))
+        return (matchEnds(pattern, left).at(-1) === left.length) === (operator !== '!=')
       }
       const right = yield* shell.expandText(node.right)
       const compare = numeric[operator]
@@ -50,8 +50,8 @@ export function* holds(shell: Shell, node: TestExpression): Task<boolean> {
  * Evaluates `=~`. Quoted parts of the pattern match literally, and the groups are stored in
  * BASH_REMATCH.
  */
-function* fits(shell: Shell, text: string, word: Word): Task<boolean> {
-  const source = yield* expandExpression(shell, word)
+function* matchesRegex(shell: Shell, text: string, word: Word): Task<boolean> {
+  const source = yield* expandRegex(shell, word)
   const bytes = bytesOf(text)
   let found: Match | undefined
   try {
@@ -59,12 +59,12 @@ function* fits(shell: Shell, text: string, word: Word): Task<boolean> {
   } catch (thrown) {
     if (!(thrown instanceof BadExpression)) throw thrown
     // For an invalid pattern, bash prints no message and returns exit code 2.
-    throw new Failed(2)
+    throw new CommandFailure(2)
   }
-  const cells = new Map<string, string>()
+  const groups = new Map<string, string>()
   for (let i = 0; found && i < found.length; i += 2) {
-    cells.set(String(i / 2), textOf(bytes.slice(found[i], found[i + 1])))
+    groups.set(String(i / 2), textOf(bytes.slice(found[i], found[i + 1])))
   }
-  shell.variables.own('BASH_REMATCH').value = cells
+  shell.variables.own('BASH_REMATCH').value = groups
   return found !== undefined
 }

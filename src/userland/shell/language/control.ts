@@ -1,7 +1,7 @@
 // The exceptions with which the shell leaves commands early.
 
 /** Thrown to exit the shell. */
-export class Leave {
+export class ShellExit {
   readonly code: number
   constructor(code: number) {
     this.code = code
@@ -9,7 +9,7 @@ export class Leave {
 }
 
 /** Thrown by `break` and `continue`. */
-export class LeaveLoop {
+export class LoopControl {
   readonly kind: 'break' | 'continue'
   levels: number
   constructor(kind: 'break' | 'continue', levels: number) {
@@ -19,7 +19,7 @@ export class LeaveLoop {
 }
 
 /** Thrown by `return`. */
-export class LeaveFunction {
+export class FunctionReturn {
   readonly code: number
   constructor(code: number) {
     this.code = code
@@ -27,7 +27,7 @@ export class LeaveFunction {
 }
 
 /** Thrown to end a builtin or a `[[ … ]]` command with an exit code. The shell continues. */
-export class Failed {
+export class CommandFailure {
   readonly code: number
   constructor(code: number) {
     this.code = code
@@ -41,22 +41,22 @@ export class Interrupted {}
  * An error of the shell, such as a bad substitution. It ends a script, and returns an interactive
  * shell to the prompt.
  */
-export class Fault {
+export class ShellError {
   readonly text: string
   readonly code: number
   /** Whether bash continues a script with its next line after the error. */
-  readonly isMild: boolean
+  readonly isRecoverable: boolean
   /** The builtin to name in the error message. Undefined if the error is the shell's own. */
   readonly builtin: string | undefined
   /**
    * The message's prefix, with the script name and line number. Recorded where the error happened,
    * before the stack unwinds; undefined until then.
    */
-  speaker: string | undefined
-  constructor(text: string, code: number, isMild = false, builtin?: string) {
+  prefix: string | undefined
+  constructor(text: string, code: number, isRecoverable = false, builtin?: string) {
     this.text = text
     this.code = code
-    this.isMild = isMild
+    this.isRecoverable = isRecoverable
     this.builtin = builtin
   }
 }

@@ -1,42 +1,42 @@
 import { Future, type Task, wait } from '../../../sim/task'
 import type { Process } from '../process'
 
-type Ended<T> = { readonly value: T } | { readonly thrown: unknown }
+type Completion<T> = { readonly value: T } | { readonly thrown: unknown }
 
 /**
  * Runs a task on a fresh JavaScript stack. Commands can nest deeper than one stack allows, and a
  * script must never be able to crash anything but itself.
  */
-export function* apart<T>({ computer, pid }: Process, task: Task<T>): Task<T> {
+export function* runOnFreshStack<T>({ computer, pid }: Process, task: Task<T>): Task<T> {
   const { processes } = computer
-  const own = processes.find(pid)
+  const self = processes.find(pid)
   const done = new Future<void>()
-  let ended: Ended<T> | undefined
-  const go = (sent: unknown) => {
-    processes.current = own
+  let completion: Completion<T> | undefined
+  const resume = (sent: unknown) => {
+    processes.current = self
     try {
       let step = task.next(sent)
       while (!step.done) {
         const future = step.value
         if (!future.done) {
-          future.onDone(go)
+          future.onDone(resume)
           return
         }
         step = task.next(future.value)
       }
-      ended = { value: step.value }
+      completion = { value: step.value }
     } catch (thrown) {
-      ended = { thrown }
+      completion = { thrown }
     }
     done.resolve()
   }
-  computer.sleep(0).onDone(go)
+  computer.sleep(0).onDone(resume)
   try {
     yield* wait(done)
   } finally {
-    if (!ended) task.return(undefined as T)
+    if (!completion) task.return(undefined as T)
   }
-  const result = ended as Ended<T>
+  const result = completion as Completion<T>
   if ('thrown' in result) throw result.thrown
   return result.value
 }

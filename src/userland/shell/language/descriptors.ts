@@ -29,7 +29,10 @@ export class SharedInput implements Input {
    * Reads, but returns undefined if the future from `interrupt` resolves first. `interrupt` is
    * called only if the read has to wait.
    */
-  *readUnless(orElse: (() => Future<unknown>) | undefined, max?: number): Task<Bytes | undefined> {
+  *readUnless(
+    interrupt: (() => Future<unknown>) | undefined,
+    max?: number,
+  ): Task<Bytes | undefined> {
     let bytes: Bytes | undefined = this.#rest
     while (bytes === '' || bytes === undefined) {
       const task = this.#pending ?? this.#input.read(max)
@@ -38,10 +41,10 @@ export class SharedInput implements Input {
       while (!step.done) {
         const future = step.value
         if (!future.done) {
-          const given = orElse?.()
+          const interruption = interrupt?.()
           // If this reader is interrupted or killed, the next reader resumes the read from here.
-          this.#pending = resumed(task, future)
-          if (!given?.done) yield given ? firstOf(future, given) : future
+          this.#pending = resumeTask(task, future)
+          if (!interruption?.done) yield interruption ? firstOf(future, interruption) : future
           if (!future.done) return undefined
           this.#pending = undefined
         }
@@ -55,13 +58,13 @@ export class SharedInput implements Input {
     return bytes.slice(0, end)
   }
 
-  giveBack(bytes: Bytes): void {
+  unread(bytes: Bytes): void {
     this.#rest = bytes + this.#rest
   }
 }
 
 /** Continues a task that was suspended on a future. */
-function* resumed(task: Task<Bytes>, future: Future<unknown>): Task<Bytes> {
+function* resumeTask(task: Task<Bytes>, future: Future<unknown>): Task<Bytes> {
   if (!future.done) yield future
   let step = task.next(future.value)
   while (!step.done) {
@@ -79,7 +82,7 @@ export class Stream {
   readonly input: SharedInput | undefined
   readonly output: Output | undefined
   readonly #close: (() => void) | undefined
-  #holders = 0
+  #references = 0
 
   constructor(ends: { input?: Input; output?: Output }, close?: () => void) {
     this.input = ends.input && SharedInput.of(ends.input)
@@ -87,8 +90,8 @@ export class Stream {
     this.#close = close
   }
 
-  hold(): this {
-    this.#holders++
+  retain(): this {
+    this.#references++
     return this
   }
 
@@ -97,7 +100,7 @@ export class Stream {
   }
 
   release(): void {
-    if (--this.#holders === 0) this.#close?.()
+    if (--this.#references === 0) this.#close?.()
   }
 }
 
@@ -129,9 +132,9 @@ export class Descriptors {
   }
 
   set(number: number, stream: Stream | undefined): void {
-    const held = stream?.hold()
+    const retained = stream?.retain()
     this.#streams.get(number)?.release()
-    if (held) this.#streams.set(number, held)
+    if (retained) this.#streams.set(number, retained)
     else this.#streams.delete(number)
   }
 

@@ -4,45 +4,45 @@ import type { Task } from '../../../sim/task'
 import { expandBraces } from './braces'
 import { substituteCommand } from './capture'
 import { type Field, Fields } from './fields'
-import { pathsOf } from './glob'
+import { expandPathnames } from './glob'
 import { expandParameter } from './parameter'
-import { openProcess } from './process-substitution'
+import { openProcessSubstitution } from './process-substitution'
 import type { Shell } from './shell'
 
 /** The quoting context in which a part of a word is expanded. */
-export interface Setting {
+export interface ExpansionContext {
   readonly isQuoted: boolean
   /** Whether literal text is also subject to field splitting, as inside `${x:-…}`. */
   readonly isSplit?: boolean
 }
 
-const plain: Setting = { isQuoted: false }
-const quoted: Setting = { isQuoted: true }
+const unquoted: ExpansionContext = { isQuoted: false }
+const quoted: ExpansionContext = { isQuoted: true }
 
 /** Expands words into a command's arguments, with field splitting and pathname expansion. */
 export function* expandWords(shell: Shell, words: readonly Word[]): Task<string[]> {
-  const done: string[] = []
+  const args: string[] = []
   for (const word of words) {
-    for (const one of bracesOf(shell, word)) {
-      if (!one.parts && !/[\\~]/.test(one.text)) {
-        done.push(one.text)
+    for (const braceWord of bracesOf(shell, word)) {
+      if (!braceWord.parts && !/[\\~]/.test(braceWord.text)) {
+        args.push(braceWord.text)
         continue
       }
       const fields = new Fields(shell.separators)
       // Bash also expands `~` in an argument that has the form of an assignment.
-      const isAssigned = shell.dialect === 'bash' && /^\w+=~/.test(one.text)
-      yield* expandInto(shell, one, fields, plain, isAssigned)
+      const isAssigned = shell.dialect === 'bash' && /^\w+=~/.test(braceWord.text)
+      yield* expandInto(shell, braceWord, fields, unquoted, isAssigned)
       let characters = 0
       for (const field of fields.end()) {
         characters += field.text.length
-        if (shell.options.has('noglob')) done.push(field.text)
-        else if (field.isPattern) for (const path of pathsOf(shell, field)) done.push(path)
-        else done.push(field.text)
+        if (shell.options.has('noglob')) args.push(field.text)
+        else if (field.isPattern) for (const path of expandPathnames(shell, field)) args.push(path)
+        else args.push(field.text)
       }
       if (characters > 1_000) yield* shell.rest(characters >> 3)
     }
   }
-  return done
+  return args
 }
 
 /**
@@ -50,19 +50,19 @@ export function* expandWords(shell: Shell, words: readonly Word[]): Task<string[
  * or `case`.
  */
 export function* expandText(shell: Shell, word: Word, isAssigned = false): Task<string> {
-  return (yield* expandWhole(shell, word, isAssigned)).text
+  return (yield* expandToField(shell, word, isAssigned)).text
 }
 
 /** Expands a word to a pattern, in which quoted characters match literally. */
 export function* expandPattern(shell: Shell, word: Word): Task<string> {
-  return (yield* expandWhole(shell, word, false)).pattern
+  return (yield* expandToField(shell, word, false)).pattern
 }
 
 /**
  * Performs the expansions in a string in which quotes have no special meaning, as in a
  * here-document or in `$((…))`.
  */
-export function* expandInner(shell: Shell, text: string): Task<string> {
+export function* expandHereText(shell: Shell, text: string): Task<string> {
   if (!/[$`\\]/.test(text)) return text
   const [statement] = parse(`x <<E_O_T\n${text}\nE_O_T\n`).commands
   const command = statement?.command
@@ -74,77 +74,88 @@ export function* expandInner(shell: Shell, text: string): Task<string> {
 export function* expandParts(shell: Shell, parts: readonly WordPart[]): Task<string> {
   const fields = new Fields('', false)
   for (const part of parts) yield* expandPart(shell, part, fields, quoted)
-  return fields.whole().text
+  return fields.currentField().text
 }
 
-function* expandWhole(shell: Shell, word: Word, isAssigned: boolean): Task<Field> {
+function* expandToField(shell: Shell, word: Word, isAssigned: boolean): Task<Field> {
   const fields = new Fields('', false)
-  yield* expandInto(shell, word, fields, plain, isAssigned)
-  return fields.whole()
+  yield* expandInto(shell, word, fields, unquoted, isAssigned)
+  return fields.currentField()
 }
 
 export function* expandInto(
   shell: Shell,
   word: Word,
   fields: Fields,
-  setting = plain,
+  context = unquoted,
   isAssigned = false,
 ): Task<void> {
   if (!word.parts) {
-    if (setting.isQuoted) fields.quoted(word.value)
-    else addPlain(shell, word.text, fields, { setting, isFirst: true, isLast: true, isAssigned })
+    if (context.isQuoted) fields.addQuoted(word.value)
+    else
+      addLiteralText(shell, word.text, fields, {
+        setting: context,
+        isFirst: true,
+        isLast: true,
+        isAssigned,
+      })
     return
   }
   const last = word.parts.length - 1
   for (const [position, part] of word.parts.entries()) {
-    if (part.type === 'Literal' && !setting.isQuoted) {
+    if (part.type === 'Literal' && !context.isQuoted) {
       const isFirst = position === 0
-      const place = { setting, isFirst, isLast: position === last, isAssigned }
-      addPlain(shell, part.text, fields, place)
-    } else yield* expandPart(shell, part, fields, setting)
+      const options = { setting: context, isFirst, isLast: position === last, isAssigned }
+      addLiteralText(shell, part.text, fields, options)
+    } else yield* expandPart(shell, part, fields, context)
   }
 }
 
-function* expandPart(shell: Shell, part: WordPart, fields: Fields, setting: Setting): Task<void> {
+function* expandPart(
+  shell: Shell,
+  part: WordPart,
+  fields: Fields,
+  context: ExpansionContext,
+): Task<void> {
   switch (part.type) {
     case 'Literal':
-      if (setting.isQuoted) fields.quoted(part.value)
-      else fields.plain(part.text)
+      if (context.isQuoted) fields.addQuoted(part.value)
+      else fields.addLiteral(part.text)
       return
     case 'SingleQuoted':
-      fields.quoted(part.value)
+      fields.addQuoted(part.value)
       return
     case 'AnsiCQuoted':
-      fields.quoted(shell.dialect === 'dash' ? `$${part.text.slice(2, -1)}` : part.value)
+      fields.addQuoted(shell.dialect === 'dash' ? `$${part.text.slice(2, -1)}` : part.value)
       return
     case 'DoubleQuoted':
     case 'LocaleString':
-      if (part.parts.length === 0 || !part.parts.every(isList)) fields.quoted('')
+      if (part.parts.length === 0 || !part.parts.every(isList)) fields.addQuoted('')
       for (const inner of part.parts) yield* expandPart(shell, inner, fields, quoted)
       return
     case 'SimpleExpansion':
     case 'ParameterExpansion':
-      yield* expandParameter(shell, part, fields, setting)
+      yield* expandParameter(shell, part, fields, context)
       return
     case 'CommandExpansion':
-      fields.value(yield* substituteCommand(shell, part), setting.isQuoted)
+      fields.addValue(yield* substituteCommand(shell, part), context.isQuoted)
       return
     case 'ArithmeticExpansion':
-      fields.value(String(yield* shell.calculate(part.text.slice(3, -2))), setting.isQuoted)
+      fields.addValue(String(yield* shell.calculate(part.text.slice(3, -2))), context.isQuoted)
       return
     case 'ProcessSubstitution':
-      fields.quoted(openProcess(shell, part))
+      fields.addQuoted(openProcessSubstitution(shell, part))
       return
     case 'Glob':
-      if (part.kind !== 'bracket') fields.plain(part.text)
+      if (part.kind !== 'bracket') fields.addLiteral(part.text)
       else yield* expandBetween(shell, ['[', ']'], part.parts, fields)
       return
     case 'ExtendedGlob':
-      if (!part.parts) fields.plain(part.text)
+      if (!part.parts) fields.addLiteral(part.text)
       else yield* expandBetween(shell, [`${part.operator}(`, ')'], part.parts, fields)
       return
     case 'BraceExpansion':
-      if (!part.parts) fields.plain(part.text)
+      if (!part.parts) fields.addLiteral(part.text)
       else yield* expandBetween(shell, ['{', '}'], part.parts, fields)
   }
 }
@@ -155,9 +166,9 @@ function* expandBetween(
   parts: readonly WordPart[],
   fields: Fields,
 ): Task<void> {
-  fields.plain(open)
-  for (const part of parts) yield* expandPart(shell, part, fields, plain)
-  fields.plain(close)
+  fields.addLiteral(open)
+  for (const part of parts) yield* expandPart(shell, part, fields, unquoted)
+  fields.addLiteral(close)
 }
 
 /**
@@ -170,22 +181,25 @@ function isList(part: WordPart): boolean {
   return part.parameter === '@' || part.index?.text === '@'
 }
 
-interface TextPlace {
-  readonly setting: Setting
+interface LiteralOptions {
+  readonly setting: ExpansionContext
   readonly isFirst: boolean
   readonly isLast: boolean
   readonly isAssigned: boolean
 }
 
 /** Adds unquoted literal text, with tilde expansion and backslash escapes. */
-function addPlain(shell: Shell, text: string, fields: Fields, place: TextPlace): void {
-  const add = (part: string) => (place.setting.isSplit ? fields.expanded(part) : fields.plain(part))
+function addLiteralText(shell: Shell, text: string, fields: Fields, options: LiteralOptions): void {
+  const add = (part: string) =>
+    options.setting.isSplit ? fields.addExpanded(part) : fields.addLiteral(part)
   let rest = text
   if (rest.includes('~')) {
-    const pattern = place.isAssigned ? /(^|:|^\w+=)(~[^/\\:]*)(?=[/:]|$)/g : /^()(~[^/\\]*)(?=\/|$)/
+    const pattern = options.isAssigned
+      ? /(^|:|^\w+=)(~[^/\\:]*)(?=[/:]|$)/g
+      : /^()(~[^/\\]*)(?=\/|$)/
     rest = rest.replace(pattern, (whole, before: string, name: string, at: number) => {
-      if (at === 0 && before === '' && !place.isFirst) return whole
-      if (at + whole.length === text.length && !place.isLast) return whole
+      if (at === 0 && before === '' && !options.isFirst) return whole
+      if (at + whole.length === text.length && !options.isLast) return whole
       const home = shell.homeOf(name.slice(1))
       return home === undefined ? whole : before + home.replace(/\\/g, '\\\\')
     })
@@ -193,10 +207,10 @@ function addPlain(shell: Shell, text: string, fields: Fields, place: TextPlace):
   for (let at = rest.indexOf('\\'); at >= 0; at = rest.indexOf('\\')) {
     add(rest.slice(0, at))
     if (at + 1 === rest.length) {
-      fields.quoted('\\')
+      fields.addQuoted('\\')
       return
     }
-    if (rest[at + 1] !== '\n') fields.quoted(rest[at + 1] as string)
+    if (rest[at + 1] !== '\n') fields.addQuoted(rest[at + 1] as string)
     rest = rest.slice(at + 2)
   }
   add(rest)
@@ -206,9 +220,9 @@ function bracesOf(shell: Shell, word: Word): readonly Word[] {
   if (shell.dialect !== 'bash' || !word.parts?.some(({ type }) => type === 'BraceExpansion')) {
     return [word]
   }
-  const texts = expandBraces(word.text)
-  if (texts.length === 1 && texts[0] === word.text) return [word]
-  return texts.flatMap((text) => {
+  const expansions = expandBraces(word.text)
+  if (expansions.length === 1 && expansions[0] === word.text) return [word]
+  return expansions.flatMap((text) => {
     const command = parse(`x ${text}`).commands[0]?.command
     return command?.type === 'Command' ? command.args.filter((arg) => arg.type === 'Word') : []
   })

@@ -2,13 +2,13 @@ import type { Word, WordPart } from 'unbash'
 import type { Task } from '../../../sim/task'
 import type { Shell } from './shell'
 
-const special = /[.*+?^${}()|[\]\\/]/g
+const metacharacters = /[.*+?^${}()|[\]\\/]/g
 
 /**
  * Expands the right operand of `=~` to a regular expression, in which quoted characters match
  * literally.
  */
-export function* expandExpression(shell: Shell, word: Word): Task<string> {
+export function* expandRegex(shell: Shell, word: Word): Task<string> {
   if (!word.parts) return word.text
   let expression = ''
   for (const part of word.parts) {
@@ -21,7 +21,7 @@ export function* expandExpression(shell: Shell, word: Word): Task<string> {
       expression += part.text
     } else {
       const text = yield* shell.expandParts([part])
-      expression += isQuoted(part) ? text.replace(special, '\\$&') : text
+      expression += isQuoted(part) ? text.replace(metacharacters, '\\$&') : text
     }
   }
   return expression

@@ -1,4 +1,4 @@
-import { escaped } from './pattern'
+import { escapePattern } from './pattern'
 
 /** One field: a word that results from expansion and field splitting. */
 export interface Field {
@@ -14,7 +14,7 @@ interface Piece {
 }
 
 const blanks = ' \t\n'
-const wild = /[*?[]|[+@!]\(/
+const wildcard = /[*?[]|[+@!]\(/
 
 /**
  * Assembles fields from the expanded parts of a word, and splits unquoted expansions at IFS
@@ -24,12 +24,12 @@ export class Fields {
   readonly #ifs: string
   /** Whether field splitting is on. Without it, all parts form one field. */
   readonly #splits: boolean
-  readonly #done: Field[] = []
+  readonly #fields: Field[] = []
   #text = ''
   #pieces: Piece[] = []
   #isPattern = false
   /** Whether the current field exists, even if only because of an empty pair of quotes. */
-  #isBegun = false
+  #isStarted = false
   /**
    * Whether IFS white space ended the last field. A separator that follows is then part of the same
    * delimiter.
@@ -41,80 +41,80 @@ export class Fields {
     this.#splits = splits
   }
 
-  quoted(text: string): void {
-    this.#isBegun = true
+  addQuoted(text: string): void {
+    this.#isStarted = true
     this.#text += text
     this.#pieces.push({ text, isQuoted: true })
   }
 
   /** Adds unquoted literal text, which can contain wildcards but is never split. */
-  plain(text: string): void {
+  addLiteral(text: string): void {
     if (text === '') return
-    this.#isBegun = true
+    this.#isStarted = true
     this.#text += text
     this.#pieces.push({ text, isQuoted: false })
     // Without field splitting, there is no pathname expansion either.
-    this.#isPattern ||= this.#splits && wild.test(text)
+    this.#isPattern ||= this.#splits && wildcard.test(text)
   }
 
   /** Adds the result of an unquoted expansion, split at IFS characters. */
-  expanded(text: string): void {
+  addExpanded(text: string): void {
     if (!this.#splits || this.#ifs === '') {
-      this.plain(text)
+      this.addLiteral(text)
       return
     }
-    let begin = 0
+    let start = 0
     for (let at = 0; at < text.length; at++) {
       const character = text[at] as string
       if (!this.#ifs.includes(character)) continue
-      this.plain(text.slice(begin, at))
-      begin = at + 1
+      this.addLiteral(text.slice(start, at))
+      start = at + 1
       if (blanks.includes(character)) {
-        if (this.#isBegun) {
+        if (this.#isStarted) {
           this.#push()
           this.#endedByBlank = true
         }
-      } else if (this.#endedByBlank && !this.#isBegun) this.#endedByBlank = false
+      } else if (this.#endedByBlank && !this.#isStarted) this.#endedByBlank = false
       else this.#push()
     }
-    this.plain(text.slice(begin))
+    this.addLiteral(text.slice(start))
   }
 
-  value(text: string, isQuoted: boolean): void {
-    if (isQuoted) this.quoted(text)
-    else this.expanded(text)
+  addValue(text: string, isQuoted: boolean): void {
+    if (isQuoted) this.addQuoted(text)
+    else this.addExpanded(text)
   }
 
   /** Separates two values of a list such as `$@`. */
-  next(): void {
-    if (!this.#splits) this.quoted(' ')
-    else if (this.#isBegun) this.#push()
+  separate(): void {
+    if (!this.#splits) this.addQuoted(' ')
+    else if (this.#isStarted) this.#push()
   }
 
   end(): readonly Field[] {
-    if (this.#isBegun) this.#push()
-    return this.#done
+    if (this.#isStarted) this.#push()
+    return this.#fields
   }
 
   /** Returns the current field. Without field splitting, that is the whole result. */
-  whole(): Field {
+  currentField(): Field {
     const pieces = this.#pieces
     return {
       text: this.#text,
       isPattern: this.#isPattern,
       // Computed lazily: few callers need the pattern, and the text can be long.
       get pattern() {
-        return pieces.map(({ text, isQuoted }) => (isQuoted ? escaped(text) : text)).join('')
+        return pieces.map(({ text, isQuoted }) => (isQuoted ? escapePattern(text) : text)).join('')
       },
     }
   }
 
   #push(): void {
-    this.#done.push(this.whole())
+    this.#fields.push(this.currentField())
     this.#text = ''
     this.#pieces = []
     this.#isPattern = false
-    this.#isBegun = false
+    this.#isStarted = false
     this.#endedByBlank = false
   }
 }

@@ -2,7 +2,7 @@ import { forEachChild, type Statement, type SyntaxNode } from 'unbash'
 import type { Dialect } from './words'
 
 /** Bash-only syntax that is a syntax error in ash or dash. */
-export interface Foreign {
+export interface Bashism {
   readonly position: number
   readonly token: string
   /**
@@ -16,11 +16,11 @@ export interface Foreign {
  * Finds the first bash-only construct in a script for ash or dash, which the bash parser has
  * accepted. Undefined if there is none.
  */
-export function findForeign(
+export function findBashism(
   dialect: Dialect,
   statements: readonly Statement[],
   text: string,
-): Foreign | undefined {
+): Bashism | undefined {
   if (dialect === 'bash') return undefined
   for (const statement of statements) {
     const found = search({ dialect, text }, statement, undefined)
@@ -29,23 +29,27 @@ export function findForeign(
   return undefined
 }
 
-interface Reader {
+interface SearchContext {
   readonly dialect: Dialect
   readonly text: string
 }
 
-function search(reader: Reader, node: SyntaxNode, around: string | undefined): Foreign | undefined {
-  const token = tokenOf(reader, node)
-  if (token !== undefined) return { position: node.pos, token, expected: around }
-  const expected = ends[node.type] ?? around
-  let found: Foreign | undefined
+function search(
+  context: SearchContext,
+  node: SyntaxNode,
+  enclosingCloser: string | undefined,
+): Bashism | undefined {
+  const token = tokenOf(context, node)
+  if (token !== undefined) return { position: node.pos, token, expected: enclosingCloser }
+  const expected = closers[node.type] ?? enclosingCloser
+  let found: Bashism | undefined
   forEachChild(node, (child) => {
-    found ??= search(reader, child, expected)
+    found ??= search(context, child, expected)
   })
   return found
 }
 
-const ends: { readonly [type: string]: string } = {
+const closers: { readonly [type: string]: string } = {
   BraceGroup: '}',
   CommandExpansion: ')',
   For: 'done',
@@ -54,7 +58,7 @@ const ends: { readonly [type: string]: string } = {
   While: 'done',
 }
 
-function tokenOf({ dialect, text }: Reader, node: SyntaxNode): string | undefined {
+function tokenOf({ dialect, text }: SearchContext, node: SyntaxNode): string | undefined {
   switch (node.type) {
     case 'ArrayValue':
       return '('

@@ -2,13 +2,13 @@ import type { Task } from '../../../sim/task'
 import type { Process, ProcessImage } from '../process'
 import type { Start } from '../process-table'
 import type { RunningProcess } from '../running-process'
-import { codeOf } from './complaint'
+import { handleThrown } from './complaint'
 import type { Descriptors, Stream } from './descriptors'
 import type { Shell } from './shell'
 
 export type Body = (shell: Shell) => Task<number>
 
-interface Fork {
+interface ForkOptions {
   /** The file descriptors that the child gets instead of the shell's. */
   readonly streams?: readonly (readonly [number, Stream])[]
   /** The child's process group, or `own` for a new one. Defaults to the shell's group. */
@@ -16,28 +16,32 @@ interface Fork {
 }
 
 /** Forks a subshell: a process that runs `body` with a copy of the shell's state. */
-export function fork(shell: Shell, body: Body, { streams = [], group }: Fork = {}): RunningProcess {
+export function fork(
+  shell: Shell,
+  body: Body,
+  { streams = [], group }: ForkOptions = {},
+): RunningProcess {
   const child = shell.copy()
   for (const [number, stream] of streams) child.descriptors.set(number, stream)
   const { args, variables, style } = shell.process
-  const program = (process: Process) => live(child, process, body)
-  const own = group ?? groupOf(shell)
-  return begin(shell, child.descriptors, {
+  const program = (process: Process) => runToExit(child, process, body)
+  const childGroup = group ?? groupOf(shell)
+  return spawnChild(shell, child.descriptors, {
     program,
     args,
     variables,
     style,
-    ...(own === 'own' ? {} : { group: own }),
+    ...(childGroup === 'own' ? {} : { group: childGroup }),
   })
 }
 
 /** Starts a program with the shell's file descriptors and exported variables. */
-export function start(
+export function startProgram(
   shell: Shell,
   image: Pick<ProcessImage, 'program' | 'args' | 'style'>,
 ): RunningProcess {
   const isJob = shell.options.has('monitor')
-  return begin(shell, shell.descriptors.copy(), {
+  return spawnChild(shell, shell.descriptors.copy(), {
     ...image,
     variables: shell.variables.exported(),
     ...(isJob ? {} : { group: groupOf(shell) }),
@@ -50,7 +54,7 @@ function groupOf({ process }: Shell): number | undefined {
 
 type Image = Pick<Start, 'program' | 'args' | 'variables' | 'style' | 'group'>
 
-function begin(shell: Shell, descriptors: Descriptors, image: Image): RunningProcess {
+function spawnChild(shell: Shell, descriptors: Descriptors, image: Image): RunningProcess {
   const { computer, pid, files, terminal } = shell.process
   const { processes } = computer
   const { group } = image
@@ -92,17 +96,17 @@ export function* inForeground(
  * Runs `body` as the main task of a shell, then the EXIT trap, however the body ends. Returns the
  * shell's exit code.
  */
-export function* live(shell: Shell, process: Process, body: Body): Task<number> {
+export function* runToExit(shell: Shell, process: Process, body: Body): Task<number> {
   shell.process = process
   let code: number
   try {
     code = yield* body(shell)
   } catch (thrown) {
-    code = yield* codeOf(shell, thrown)
+    code = yield* handleThrown(shell, thrown)
   }
   try {
     return yield* shell.traps.runLast(code)
   } catch (thrown) {
-    return yield* codeOf(shell, thrown)
+    return yield* handleThrown(shell, thrown)
   }
 }

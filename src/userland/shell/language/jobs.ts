@@ -14,18 +14,18 @@ export function isDone(job: Job): boolean {
 }
 
 /** The last process of a job, whose PID `$!` expands to. */
-export function lastOf(job: Job): RunningProcess {
+export function lastProcessOf(job: Job): RunningProcess {
   return job.processes.at(-1) as RunningProcess
 }
 
 /** How many exit codes of finished background processes a shell keeps for `wait`. */
-const endedMax = 1_024
+const exitCodesMax = 1_024
 
 /** The job table of a shell, with the current job last. */
 export class Jobs {
   #all: readonly Job[] = []
   /** The exit codes of processes whose jobs were removed from the table, by PID. */
-  readonly #ended = new Map<string, number>()
+  readonly #exitCodes = new Map<string, number>()
 
   get all(): readonly Job[] {
     return this.#all
@@ -42,16 +42,16 @@ export class Jobs {
     return job
   }
 
-  codeOf(pid: string): number | undefined {
-    return this.#ended.get(pid)
+  exitCodeOf(pid: string): number | undefined {
+    return this.#exitCodes.get(pid)
   }
 
   remove(job: Job): void {
     for (const { pid, exited } of job.processes) {
-      if (exited.value !== undefined) this.#ended.set(String(pid), exited.value)
+      if (exited.value !== undefined) this.#exitCodes.set(String(pid), exited.value)
     }
-    const [oldest] = this.#ended.keys()
-    if (this.#ended.size > endedMax && oldest !== undefined) this.#ended.delete(oldest)
+    const [oldest] = this.#exitCodes.keys()
+    if (this.#exitCodes.size > exitCodesMax && oldest !== undefined) this.#exitCodes.delete(oldest)
     this.#all = this.#all.filter((other) => other !== job)
   }
 

@@ -5,16 +5,16 @@ import type { Shell } from './shell'
  * The path of a command's executable, as `command -v` and `type` print it. Undefined if there is
  * none.
  */
-export function pathOf(shell: Shell, name: string): string | undefined {
+export function findCommandPath(shell: Shell, name: string): string | undefined {
   const { files } = shell
-  const runs = (path: string) => {
+  const isExecutable = (path: string) => {
     const found = files.stat(path)
     return found.ok && found.value.type === 'file' && files.canAccess(path, executeAccess)
   }
   if (name === '') return undefined
-  if (name.includes('/')) return runs(name) ? name : undefined
-  const folders = (shell.variables.text('PATH') ?? '/dev/null').split(':')
-  return folders.map((folder) => `${folder || '.'}/${name}`).find(runs)
+  if (name.includes('/')) return isExecutable(name) ? name : undefined
+  const directories = (shell.variables.text('PATH') ?? '/dev/null').split(':')
+  return directories.map((directory) => `${directory || '.'}/${name}`).find(isExecutable)
 }
 
 export const keywords: ReadonlySet<string> = new Set([

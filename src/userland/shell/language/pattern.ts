@@ -1,4 +1,4 @@
-import { Fault } from './control'
+import { ShellError } from './control'
 
 /**
  * One element of a shell pattern: a literal, `*`, `?`, `[a-z]` or bash's `@(a|b)`. A backslash
@@ -32,7 +32,7 @@ const classes: { readonly [name: string]: RegExp } = {
   xdigit: /[0-9A-Fa-f]/,
 }
 
-export function patternOf(text: string): Pattern {
+export function parsePattern(text: string): Pattern {
   return parse(text, 0, false).parts
 }
 
@@ -60,8 +60,8 @@ function parse(text: string, from: number, isInGroup: boolean) {
     else if (character === '?') parts.push({ type: 'one', test: () => true })
     else {
       if (character === '\\' && at + 1 < text.length) at++
-      const wanted = text[at]
-      parts.push({ type: 'one', test: (given) => given === wanted })
+      const literal = text[at]
+      parts.push({ type: 'one', test: (actual) => actual === literal })
     }
     at++
   }
@@ -125,40 +125,42 @@ export function newBudget(): Budget {
 }
 
 /** Returns the positions, in ascending order, at which a match that starts at `from` can end. */
-export function ends(
+export function matchEnds(
   pattern: Pattern,
   text: string,
   from = 0,
   budget = newBudget(),
 ): readonly number[] {
-  let places: readonly number[] = [from]
+  let positions: readonly number[] = [from]
   for (const part of pattern) {
-    if (places.length === 0) return places
-    budget.steps -= places.length
-    if (budget.steps < 0) throw new Fault('pattern takes too many steps', 1)
+    if (positions.length === 0) return positions
+    budget.steps -= positions.length
+    if (budget.steps < 0) throw new ShellError('pattern takes too many steps', 1)
     if (part.type === 'one') {
-      places = places.flatMap((place) =>
-        place < text.length && part.test(text[place] as string) ? place + 1 : [],
+      positions = positions.flatMap((position) =>
+        position < text.length && part.test(text[position] as string) ? position + 1 : [],
       )
-    } else if (part.type === 'any') places = upTo(text.length, places[0] as number)
-    else places = sorted(places.flatMap((place) => groupEnds(part, text, place, budget)))
+    } else if (part.type === 'any') positions = upTo(text.length, positions[0] as number)
+    else
+      positions = sorted(positions.flatMap((position) => groupEnds(part, text, position, budget)))
   }
-  return places
+  return positions
 }
 
 function groupEnds({ kind, choices }: Group, text: string, from: number, budget: Budget) {
-  const once = (place: number) => choices.flatMap((choice) => ends(choice, text, place, budget))
+  const once = (position: number) =>
+    choices.flatMap((choice) => matchEnds(choice, text, position, budget))
   if (kind === '@') return once(from)
   if (kind === '?') return [from, ...once(from)]
   if (kind === '!') {
-    const refused = new Set(once(from))
-    return upTo(text.length, from).filter((place) => !refused.has(place))
+    const excluded = new Set(once(from))
+    return upTo(text.length, from).filter((position) => !excluded.has(position))
   }
   const found = new Set(kind === '*' ? [from] : [])
   const todo = [from]
   const seen = new Set(todo)
-  for (let place = todo.pop(); place !== undefined; place = todo.pop()) {
-    for (const end of once(place)) {
+  for (let position = todo.pop(); position !== undefined; position = todo.pop()) {
+    for (const end of once(position)) {
       found.add(end)
       if (!seen.has(end)) todo.push(end)
       seen.add(end)
@@ -171,24 +173,24 @@ function upTo(end: number, from: number): readonly number[] {
   return Array.from({ length: end - from + 1 }, (_, i) => from + i)
 }
 
-function sorted(places: readonly number[]): readonly number[] {
-  return [...new Set(places)].sort((a, b) => a - b)
+function sorted(positions: readonly number[]): readonly number[] {
+  return [...new Set(positions)].sort((a, b) => a - b)
 }
 
 export function matches(pattern: string, text: string): boolean {
-  return ends(patternOf(pattern), text).at(-1) === text.length
+  return matchEnds(parsePattern(pattern), text).at(-1) === text.length
 }
 
 /** Reverses a pattern, for matching against a reversed string. */
-export function reversed(pattern: Pattern): Pattern {
+export function reversePattern(pattern: Pattern): Pattern {
   return pattern
     .map((part) =>
-      part.type === 'group' ? { ...part, choices: part.choices.map(reversed) } : part,
+      part.type === 'group' ? { ...part, choices: part.choices.map(reversePattern) } : part,
     )
     .reverse()
 }
 
 /** Escapes a string so that, as a pattern, it matches only itself. */
-export function escaped(text: string): string {
+export function escapePattern(text: string): string {
   return text.replace(/[\\*?[\]()|!+@]/g, '\\$&')
 }

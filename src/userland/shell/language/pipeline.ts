@@ -27,7 +27,7 @@ export function* runPipeline(
   })
   const codes = processes.map((process) => process.exited.value ?? 0)
   shell.pipeStatus = codes.map(String)
-  yield* reportEnd(shell, last, '')
+  yield* reportSignalExit(shell, last, '')
   const failed = codes.findLast((code) => code !== 0)
   return shell.options.has('pipefail') ? (failed ?? 0) : (codes.at(-1) ?? 0)
 }
@@ -52,16 +52,16 @@ export function* startBackground(shell: Shell, statement: Statement): Task<numbe
  */
 export function startCoprocess(shell: Shell, node: Coproc): number {
   const name = node.name?.value ?? 'COPROC'
-  const [fromIt, itsOutput] = pipeStreams()
-  const [itsInput, toIt] = pipeStreams()
+  const [fromChild, childOutput] = pipeStreams()
+  const [childInput, toChild] = pipeStreams()
   const process = fork(shell, (child) => child.runNode(node.body), {
     streams: [
-      [0, itsInput],
-      [1, itsOutput],
+      [0, childInput],
+      [1, childOutput],
     ],
   })
-  shell.descriptors.set(63, fromIt)
-  shell.descriptors.set(60, toIt)
+  shell.descriptors.set(63, fromChild)
+  shell.descriptors.set(60, toChild)
   shell.variables.own(name).value = new Map([
     ['0', '63'],
     ['1', '60'],
@@ -77,12 +77,12 @@ function startStages(shell: Shell, { nodes, operators, isBackground }: Stages): 
   let previous: Stream | undefined
   let group: number | 'own' | undefined = shell.options.has('monitor') ? 'own' : undefined
   if (isBackground && !shell.options.has('monitor'))
-    previous = new Stream({ input: noInput }).hold()
+    previous = new Stream({ input: noInput }).retain()
   try {
     for (const [position, node] of nodes.entries()) {
       const isLast = position === nodes.length - 1
       const [from, to] = isLast ? [] : pipeStreams()
-      from?.hold()
+      from?.retain()
       const streams: [number, Stream][] = []
       if (previous) streams.push([0, previous])
       if (to) streams.push([1, to])
@@ -107,7 +107,7 @@ function runStage(shell: Shell, node: Statement['command']): Task<number> {
   return shell.runNode(node)
 }
 
-const deaths: { readonly [signal: string]: string } = {
+const signalMessages: { readonly [signal: string]: string } = {
   HUP: 'Hangup',
   QUIT: 'Quit',
   ILL: 'Illegal instruction',
@@ -123,12 +123,12 @@ const deaths: { readonly [signal: string]: string } = {
 }
 
 /** Prints the shell's message, such as `Killed`, for a command that a signal has terminated. */
-export function* reportEnd(shell: Shell, process: RunningProcess, text: string): Task<void> {
+export function* reportSignalExit(shell: Shell, process: RunningProcess, text: string): Task<void> {
   const { endedBy, pid } = process
   if (endedBy === 'INT' && shell.isInteractive) throw new Interrupted()
-  const words = endedBy && deaths[endedBy]
-  if (!words) return
+  const message = endedBy && signalMessages[endedBy]
+  if (!message) return
   const isShort = shell.dialect !== 'bash' || shell.isInteractive || endedBy === 'TERM'
-  if (isShort) yield* shell.printError(`${words}\n`)
-  else yield* shell.complain(`${String(pid).padStart(5)} ${words.padEnd(23)} ${text}`)
+  if (isShort) yield* shell.printError(`${message}\n`)
+  else yield* shell.complain(`${String(pid).padStart(5)} ${message.padEnd(23)} ${text}`)
 }

@@ -4,24 +4,24 @@ import { fork } from './fork'
 import type { Shell } from './shell'
 
 /** The first file descriptor that bash uses for process substitution. Further ones count down. */
-const lastNumber = 63
+const highestDescriptor = 63
 
 /**
  * Starts the command of `<(command)` or `>(command)`, and returns the path of the pipe from or to
  * it.
  */
-export function openProcess(shell: Shell, part: ProcessSubstitutionPart): string {
+export function openProcessSubstitution(shell: Shell, part: ProcessSubstitutionPart): string {
   const { script, operator } = part
   const [from, to] = pipeStreams()
-  const [mine, its] = operator === '<' ? [from, to] : [to, from]
-  let number = lastNumber
+  const [shellEnd, childEnd] = operator === '<' ? [from, to] : [to, from]
+  let number = highestDescriptor
   while (shell.descriptors.get(number)) number--
-  its.hold()
+  childEnd.retain()
   const { source } = shell
   const run = (child: Shell) => child.within(source, () => child.run(script?.commands ?? []))
-  fork(shell, run, { streams: [[operator === '<' ? 1 : 0, its]] })
-  shell.descriptors.set(number, mine)
-  its.release()
+  fork(shell, run, { streams: [[operator === '<' ? 1 : 0, childEnd]] })
+  shell.descriptors.set(number, shellEnd)
+  childEnd.release()
   shell.substituted.push(number)
   return `/dev/fd/${number}`
 }
@@ -30,7 +30,7 @@ export function openProcess(shell: Shell, part: ProcessSubstitutionPart): string
  * Closes the pipes of process substitutions, once the command that received their paths has
  * finished.
  */
-export function closeProcesses(shell: Shell): void {
+export function closeProcessSubstitutions(shell: Shell): void {
   for (const number of shell.substituted) shell.descriptors.set(number, undefined)
   shell.substituted.length = 0
 }

@@ -1,23 +1,23 @@
 import { type Task, wait } from '../../../sim/task'
 import { findExecutable } from '../execute'
 import type { Program, Style } from '../process'
-import { Fault } from './control'
-import { inForeground, start } from './fork'
-import { pathOf } from './lookup'
-import { reportEnd } from './pipeline'
+import { ShellError } from './control'
+import { inForeground, startProgram } from './fork'
+import { findCommandPath } from './lookup'
+import { reportSignalExit } from './pipeline'
 import type { Shell } from './shell'
 
 /**
  * An external program with its arguments, resolved from a command that is not a function or
  * builtin.
  */
-interface Image {
+interface ExternalCommand {
   readonly program: Program
   readonly args: readonly string[]
   readonly style: Style
 }
 
-export interface HowToRun {
+export interface RunProgramOptions {
   /** Whether this is the shell's last command, so that the program can replace the shell. */
   readonly isLast?: boolean
   /** The command as it was written, for the message about a fatal signal. */
@@ -27,7 +27,10 @@ export interface HowToRun {
 /**
  * Resolves a command to an external program, or returns the error that explains why it cannot run.
  */
-export function imageOf(shell: Shell, words: readonly string[]): Image | Fault {
+export function resolveExternal(
+  shell: Shell,
+  words: readonly string[],
+): ExternalCommand | ShellError {
   const [name = ''] = words
   const variables = new Map<string, string>()
   // If PATH is unset, no command is found by its bare name.
@@ -35,7 +38,7 @@ export function imageOf(shell: Shell, words: readonly string[]): Image | Fault {
   const found = findExecutable(shell.process.computer, shell.files, variables, words)
   if (found.ok) return found.value
   if (found.why === 'Exec format error') {
-    const script = pathOf(shell, name)
+    const script = findCommandPath(shell, name)
     const content = script === undefined ? undefined : shell.files.read(script)
     // A text file without `#!` runs as a shell script.
     const program = shell.process.computer.program(shell.dialect === 'bash' ? 'bash' : 'sh')
@@ -43,36 +46,40 @@ export function imageOf(shell: Shell, words: readonly string[]): Image | Fault {
       const { style } = shell.process
       return { program, args: [shell.name, script, ...words.slice(1)], style }
     }
-    return new Fault(`${name}: ${found.why}`, 126)
+    return new ShellError(`${name}: ${found.why}`, 126)
   }
   if (found.why === 'Is a directory') return shell.fault('isFolder', name, 126)
-  if (found.code === 126) return new Fault(`${name}: ${found.why}`, 126)
+  if (found.code === 126) return new ShellError(`${name}: ${found.why}`, 126)
   return shell.fault(name.includes('/') ? 'noSuchProgram' : 'notFound', name, 127)
 }
 
-export function* runProgram(shell: Shell, words: readonly string[], how: HowToRun): Task<number> {
-  const image = imageOf(shell, words)
-  if (image instanceof Fault) {
+export function* runProgram(
+  shell: Shell,
+  words: readonly string[],
+  options: RunProgramOptions,
+): Task<number> {
+  const image = resolveExternal(shell, words)
+  if (image instanceof ShellError) {
     yield* shell.complain(image.text)
     return image.code
   }
-  if (how.isLast) return yield* become(shell, image)
-  const process = start(shell, image)
+  if (options.isLast) return yield* replaceShell(shell, image)
+  const process = startProgram(shell, image)
   yield* inForeground(shell, process.group, () => wait(process.exited))
-  yield* reportEnd(shell, process, how.text ?? words.join(' '))
+  yield* reportSignalExit(shell, process, options.text ?? words.join(' '))
   return process.exited.value ?? 0
 }
 
 /** Replaces the shell with a program, as `exec` does. */
-export function become(shell: Shell, image: Image): Task<number> {
+export function replaceShell(shell: Shell, image: ExternalCommand): Task<number> {
   const { process } = shell
   // The program inherits the shell's file descriptors, which stay open until it exits.
-  const held = shell.descriptors.copy()
-  process.computer.processes.find(process.pid)?.exited.onDone(() => held.releaseAll())
+  const inherited = shell.descriptors.copy()
+  process.computer.processes.find(process.pid)?.exited.onDone(() => inherited.releaseAll())
   return process.become({
     ...image,
     variables: shell.variables.exported(),
     files: shell.files,
-    ...held.standard(),
+    ...inherited.standard(),
   })
 }

@@ -6,23 +6,23 @@ export function* prompt(shell: Shell, isUnfinished: boolean): Task<string> {
   const { dialect, files, variables } = shell
   const isRoot = files.user.uid === 0
   if (isUnfinished) return variables.text('PS2') ?? '> '
-  const given = variables.text('PS1')
-  if (given === undefined) {
+  const ps1 = variables.text('PS1')
+  if (ps1 === undefined) {
     if (dialect === 'dash') return isRoot ? '# ' : '$ '
-    const usual = dialect === 'ash' ? '\\w \\$ ' : '\\u@\\h:\\w\\$ '
-    return yield* shell.expandInner(withSigns(shell, usual))
+    const defaultPrompt = dialect === 'ash' ? '\\w \\$ ' : '\\u@\\h:\\w\\$ '
+    return yield* shell.expandInner(expandPromptEscapes(shell, defaultPrompt))
   }
-  return yield* shell.expandInner(dialect === 'dash' ? given : withSigns(shell, given))
+  return yield* shell.expandInner(dialect === 'dash' ? ps1 : expandPromptEscapes(shell, ps1))
 }
 
-function withSigns(shell: Shell, text: string): string {
-  return text.replace(/\\([0-7]{3}|[\s\S])/g, (whole, sign: string) => {
-    if (/^\d/.test(sign)) return String.fromCharCode(Number.parseInt(sign, 8))
-    return signs[sign]?.(shell) ?? whole
+function expandPromptEscapes(shell: Shell, text: string): string {
+  return text.replace(/\\([0-7]{3}|[\s\S])/g, (whole, code: string) => {
+    if (/^\d/.test(code)) return String.fromCharCode(Number.parseInt(code, 8))
+    return promptEscapes[code]?.(shell) ?? whole
   })
 }
 
-const signs: { readonly [sign: string]: (shell: Shell) => string } = {
+const promptEscapes: { readonly [code: string]: (shell: Shell) => string } = {
   $: ({ files }) => (files.user.uid === 0 ? '#' : '\\$'),
   h: ({ process }) => process.computer.hostname.split('.')[0] ?? '',
   H: ({ process }) => process.computer.hostname,
@@ -33,8 +33,8 @@ const signs: { readonly [sign: string]: (shell: Shell) => string } = {
   s: ({ name }) => name.split('/').at(-1) ?? '',
   u: userName,
   v: () => '5.2',
-  w: shownFolder,
-  W: (shell) => shownFolder(shell).split('/').at(-1) || '/',
+  w: abbreviatedCwd,
+  W: (shell) => abbreviatedCwd(shell).split('/').at(-1) || '/',
   '[': () => '',
   ']': () => '',
   '\\': () => '\\\\',
@@ -48,9 +48,9 @@ export function userName(shell: Shell): string {
   return line?.split(':')[0] ?? (uid === 0 ? 'root' : 'I have no name!')
 }
 
-function shownFolder(shell: Shell): string {
+function abbreviatedCwd(shell: Shell): string {
   const home = shell.variables.text('HOME')
-  const here = shell.variables.text('PWD') ?? shell.files.cwd
-  if (!home || home === '/') return here
-  return here === home || here.startsWith(`${home}/`) ? `~${here.slice(home.length)}` : here
+  const cwd = shell.variables.text('PWD') ?? shell.files.cwd
+  if (!home || home === '/') return cwd
+  return cwd === home || cwd.startsWith(`${home}/`) ? `~${cwd.slice(home.length)}` : cwd
 }

@@ -14,7 +14,7 @@ const escapes: { readonly [character: string]: string } = {
  * Quotes a string as shell input for a dialect. Unless `always` is set, a string that needs no
  * quotes is returned as it is.
  */
-export function quotedFor(dialect: Dialect, text: string, always = false): string {
+export function quoteForShell(dialect: Dialect, text: string, always = false): string {
   if (dialect === 'bash' && controls.test(text)) {
     const inner = text.replace(/[^ -~\x80-\uffff]|['\\]/g, (character) => {
       const code = character.charCodeAt(0).toString(8).padStart(3, '0')
@@ -29,10 +29,10 @@ export function quotedFor(dialect: Dialect, text: string, always = false): strin
 }
 
 /** Quotes a word as `set -x` prints it. */
-export function tracedWord(dialect: Dialect, word: string): string {
+export function quoteForTrace(dialect: Dialect, word: string): string {
   if (dialect === 'ash')
-    return /^[\w@%+:,./\]-]+$/.test(word) ? word : quotedFor(dialect, word, true)
+    return /^[\w@%+:,./\]-]+$/.test(word) ? word : quoteForShell(dialect, word, true)
   return word === '' || /[^\w@%+:,./=!{}^~#-]|^[~#]/.test(word)
-    ? quotedFor(dialect, word, true)
+    ? quoteForShell(dialect, word, true)
     : word
 }

@@ -40,7 +40,7 @@ interface Entry {
 }
 
 const variables = { HOME: '/root', PATH: '/usr/bin:/bin' }
-const folder = '/work'
+const workDirectory = '/work'
 
 const programs: { readonly [name: string]: Program } = {
   ...textPrograms,
@@ -51,7 +51,7 @@ const programs: { readonly [name: string]: Program } = {
 
 function computerOf(): TestComputer {
   const files = Object.keys(programs).map((name) => [`usr/bin/${name}`, newProgram(name)])
-  const made = new TestComputer(
+  const testComputer = new TestComputer(
     {
       ...Object.fromEntries(files),
       'etc/passwd': 'root:x:0:0:root:/root:/bin/sh\n',
@@ -64,36 +64,39 @@ function computerOf(): TestComputer {
     },
     programs,
   )
-  for (const mount of systemMounts(made.computer)) made.computer.files.mount(mount)
-  return made
+  for (const mount of systemMounts(testComputer.computer)) testComputer.computer.files.mount(mount)
+  return testComputer
 }
 
-interface Answer {
+interface RunResult {
   readonly stdout: string
   readonly stderr: string
   readonly code: number | null | undefined
 }
 
-function written({ stdout, stderr, code }: Answer): string {
-  const shown = (text: string, mark: string) =>
+function formatResult({ stdout, stderr, code }: RunResult): string {
+  const markLines = (text: string, mark: string) =>
     text.replace(/[^\n]+$/, '$&¬\n').replace(/^(?=.)/gm, mark)
-  return shown(stdout, '') + shown(stderr, '! ') + (code ? `[${code}]\n` : '')
+  return markLines(stdout, '') + markLines(stderr, '! ') + (code ? `[${code}]\n` : '')
 }
 
-const made = computerOf()
+const testComputer = computerOf()
 
-function ours(name: Name, script: string, transcript: Transcript): string {
-  made.computer.processes.endAll()
-  for (const at of ['/tmp', folder]) made.computer.files.mount({ at, tree: new FileTree() })
+function runSimulated(name: Name, script: string, transcript: Transcript): string {
+  testComputer.computer.processes.endAll()
+  for (const at of ['/tmp', workDirectory])
+    testComputer.computer.files.mount({ at, tree: new FileTree() })
   const shell = name === 'ash' ? 'sh' : name
   if (transcript === 'lines.txt') {
-    return written(made.run([shell, '-c', script], { folder, variables }))
+    return formatResult(
+      testComputer.run([shell, '-c', script], { folder: workDirectory, variables }),
+    )
   }
-  made.computer.files.for(root).write('/work/x.sh', `${script}\n`)
-  return written(made.run([shell, 'x.sh'], { folder, variables }))
+  testComputer.computer.files.for(root).write('/work/x.sh', `${script}\n`)
+  return formatResult(testComputer.run([shell, 'x.sh'], { folder: workDirectory, variables }))
 }
 
-function theirs(name: Name, script: string, transcript: Transcript): string {
+function runReal(name: Name, script: string, transcript: Transcript): string {
   const cwd = mkdtempSync(join(tmpdir(), 'real-'))
   writeFileSync(join(cwd, 'x.sh'), `${script}\n`)
   const isLine = transcript === 'lines.txt'
@@ -104,36 +107,40 @@ function theirs(name: Name, script: string, transcript: Transcript): string {
     [...args, ...(isLine ? ['-c', script] : ['x.sh'])],
     { cwd, input: '', encoding: 'utf8', timeout: 10_000, env: variables },
   )
-  const moved = (text: string) => text.replaceAll(cwd, folder)
+  const normalizePaths = (text: string) => text.replaceAll(cwd, workDirectory)
   rmSync(cwd, { recursive: true })
-  return written({ stdout: moved(stdout), stderr: moved(stderr), code: status })
+  return formatResult({
+    stdout: normalizePaths(stdout),
+    stderr: normalizePaths(stderr),
+    code: status,
+  })
 }
 
 function read(transcript: Transcript): readonly Entry[] {
   const text = readFileSync(join(import.meta.dirname, 'testdata', transcript), 'utf8')
   return text.split(/^(?=(?:(?:ash|dash|bash) ?)+\$ )/m).map((entry) => {
-    const [, who = '', script = '', answer = ''] =
+    const [, shellNames = '', script = '', answer = ''] =
       /^([a-z ]+)\$ ([^\n]*\n(?:> [^\n]*\n)*)(.*)$/s.exec(entry) ?? []
     const lines = script.slice(0, -1).replaceAll('\n> ', '\n')
-    return { names: who.split(' ') as Name[], script: lines, answer }
+    return { names: shellNames.split(' ') as Name[], script: lines, answer }
   })
 }
 
 /** Records a transcript again from the real shells. Shells with the same output share an entry. */
 function record(transcript: Transcript): void {
-  const known = new Map<string, Name[]>()
+  const shellsByScript = new Map<string, Name[]>()
   for (const { script, names } of read(transcript)) {
-    known.set(script, [...(known.get(script) ?? []), ...names])
+    shellsByScript.set(script, [...(shellsByScript.get(script) ?? []), ...names])
   }
   let text = ''
-  for (const [script, own] of known) {
-    const answers = new Map<string, Name[]>()
-    for (const name of names.filter((one) => own.includes(one))) {
-      const answer = theirs(name, script, transcript)
-      answers.set(answer, [...(answers.get(answer) ?? []), name])
+  for (const [script, scriptShells] of shellsByScript) {
+    const shellsByOutput = new Map<string, Name[]>()
+    for (const name of names.filter((one) => scriptShells.includes(one))) {
+      const answer = runReal(name, script, transcript)
+      shellsByOutput.set(answer, [...(shellsByOutput.get(answer) ?? []), name])
     }
-    for (const [answer, who] of answers) {
-      text += `${who.join(' ')}$ ${script.replaceAll('\n', '\n> ')}\n${answer}`
+    for (const [answer, shellNames] of shellsByOutput) {
+      text += `${shellNames.join(' ')}$ ${script.replaceAll('\n', '\n> ')}\n${answer}`
     }
   }
   writeFileSync(join(import.meta.dirname, 'testdata', transcript), text)
@@ -144,8 +151,8 @@ describe.each(transcripts)('%s', (transcript) => {
   const entries = read(transcript)
   it.each(names)('%s produces the same output as the real shell', (name) => {
     const own = entries.filter((entry) => entry.names.includes(name))
-    const told = own.map(({ script, answer }) => `$ ${script}\n${answer}`)
-    const answered = own.map(({ script }) => `$ ${script}\n${ours(name, script, transcript)}`)
-    expect(answered.join('')).toBe(told.join(''))
+    const expected = own.map(({ script, answer }) => `$ ${script}\n${answer}`)
+    const actual = own.map(({ script }) => `$ ${script}\n${runSimulated(name, script, transcript)}`)
+    expect(actual.join('')).toBe(expected.join(''))
   })
 })

@@ -15,12 +15,12 @@ import type {
 } from 'unbash'
 import { type Task, wait } from '../../../sim/task'
 import { runSimple } from './command'
-import { holds } from './condition'
-import { Failed, LeaveLoop } from './control'
-import { apart } from './deep'
+import { evaluateCondition } from './condition'
+import { CommandFailure, LoopControl } from './control'
+import { runOnFreshStack } from './deep'
 import { fork } from './fork'
-import { pathOf } from './lookup'
-import { ends, patternOf } from './pattern'
+import { findCommandPath } from './lookup'
+import { matchEnds, parsePattern } from './pattern'
 import { runPipeline, startBackground, startCoprocess } from './pipeline'
 import { withRedirects } from './redirect'
 import { runSelect } from './select'
@@ -42,10 +42,10 @@ export function* runStatements(shell: Shell, statements: readonly Statement[]): 
 
 /** Runs a command of any kind, and stores its exit code as `$?`. */
 export function* runNode(shell: Shell, node: Node): Task<number> {
-  const isFar = ++shell.nesting % levelsOfStack === 0
+  const needsFreshStack = ++shell.nesting % levelsPerStack === 0
   try {
-    const task = codeOf(shell, node)
-    shell.status = yield* isFar ? apart(shell.process, task) : task
+    const task = evaluateNode(shell, node)
+    shell.status = yield* needsFreshStack ? runOnFreshStack(shell.process, task) : task
     return shell.status
   } finally {
     shell.nesting--
@@ -53,12 +53,12 @@ export function* runNode(shell: Shell, node: Node): Task<number> {
 }
 
 /** How many levels of nested commands share one JavaScript stack. */
-const levelsOfStack = 50
+const levelsPerStack = 50
 
-function* codeOf(shell: Shell, node: Node): Task<number> {
+function* evaluateNode(shell: Shell, node: Node): Task<number> {
   switch (node.type) {
     case 'Command':
-      return yield* checked(shell, yield* runSimple(shell, node))
+      return yield* checkStatus(shell, yield* runSimple(shell, node))
     case 'Pipeline':
       return yield* runPiped(shell, node)
     case 'AndOr':
@@ -68,7 +68,7 @@ function* codeOf(shell: Shell, node: Node): Task<number> {
     case 'BraceGroup':
       return yield* shell.run(node.body.commands)
     case 'Subshell':
-      return yield* checked(shell, yield* runPipeline(shell, [node], []))
+      return yield* checkStatus(shell, yield* runPipeline(shell, [node], []))
     case 'If':
       return yield* runIf(shell, node)
     case 'While':
@@ -76,9 +76,9 @@ function* codeOf(shell: Shell, node: Node): Task<number> {
     case 'For':
       return yield* runFor(shell, node)
     case 'ArithmeticFor':
-      return yield* runCounting(shell, node)
+      return yield* runArithmeticFor(shell, node)
     case 'Select':
-      return yield* runSelecting(shell, node)
+      return yield* runSelectLoop(shell, node)
     case 'Case':
       return yield* runCase(shell, node)
     case 'Redirected':
@@ -91,26 +91,27 @@ function* codeOf(shell: Shell, node: Node): Task<number> {
       return 0
     }
     case 'TestCommand':
-      if (shell.dialect === 'dash') return yield* checked(shell, yield* shell.runWords(['[[']))
-      return yield* checked(shell, yield* runCondition(shell, node.expression))
+      if (shell.dialect === 'dash') return yield* checkStatus(shell, yield* shell.runWords(['[[']))
+      return yield* checkStatus(shell, yield* runTestCommand(shell, node.expression))
     case 'ArithmeticCommand':
       if (shell.dialect !== 'bash') {
         // Ash and dash parse `((…))` as two nested subshells.
         const child = fork(shell, (forked) => forked.runText(new Source(node.body)))
-        return yield* checked(shell, yield* wait(child.exited))
+        return yield* checkStatus(shell, yield* wait(child.exited))
       }
-      return yield* checked(shell, (yield* shell.calculate(node.body)) === 0n ? 1 : 0)
+      return yield* checkStatus(shell, (yield* shell.calculate(node.body)) === 0n ? 1 : 0)
     case 'Coproc':
-      if (shell.dialect !== 'bash') return yield* checked(shell, yield* shell.runWords(['coproc']))
+      if (shell.dialect !== 'bash')
+        return yield* checkStatus(shell, yield* shell.runWords(['coproc']))
       return startCoprocess(shell, node)
   }
 }
 
-function* runCondition(shell: Shell, expression: TestExpression): Task<number> {
+function* runTestCommand(shell: Shell, expression: TestExpression): Task<number> {
   try {
-    return (yield* holds(shell, expression)) ? 0 : 1
+    return (yield* evaluateCondition(shell, expression)) ? 0 : 1
   } catch (thrown) {
-    if (thrown instanceof Failed) return thrown.code
+    if (thrown instanceof CommandFailure) return thrown.code
     throw thrown
   }
 }
@@ -119,14 +120,14 @@ function* runCondition(shell: Shell, expression: TestExpression): Task<number> {
  * Stores an exit code. On failure, runs the ERR trap and applies `set -e`, unless the command is a
  * condition.
  */
-function* checked(shell: Shell, code: number): Task<number> {
+function* checkStatus(shell: Shell, code: number): Task<number> {
   shell.status = code
   if (code !== 0 && shell.tested === 0) yield* shell.failed(code)
   return code
 }
 
 /** Runs a command as a condition, whose failure triggers neither `set -e` nor the ERR trap. */
-function* tested(shell: Shell, node: Node): Task<number> {
+function* runAsCondition(shell: Shell, node: Node): Task<number> {
   shell.tested++
   try {
     return yield* runNode(shell, node)
@@ -138,30 +139,30 @@ function* tested(shell: Shell, node: Node): Task<number> {
 function* runPiped(shell: Shell, node: Pipeline): Task<number> {
   const isNegated = node.prefixes.filter(({ type }) => type === 'Negation').length % 2 === 1
   const time = node.prefixes.find((prefix) => prefix.type === 'Time')
-  if (time && shell.dialect === 'dash' && !pathOf(shell, 'time')) {
-    return yield* checked(shell, yield* shell.runWords(['time']))
+  if (time && shell.dialect === 'dash' && !findCommandPath(shell, 'time')) {
+    return yield* checkStatus(shell, yield* shell.runWords(['time']))
   }
-  const began = shell.process.computer.now()
+  const startedAt = shell.process.computer.now()
   const [only] = node.commands
   let code = 0
   if (node.commands.length > 1) {
     if (isNegated) shell.tested++
     try {
-      code = yield* checked(shell, yield* runPipeline(shell, node.commands, node.operators))
+      code = yield* checkStatus(shell, yield* runPipeline(shell, node.commands, node.operators))
     } finally {
       if (isNegated) shell.tested--
     }
-  } else if (only) code = yield* isNegated ? tested(shell, only) : runNode(shell, only)
-  if (time) yield* shell.printError(timesSince(shell, began, time.posix !== undefined))
+  } else if (only) code = yield* isNegated ? runAsCondition(shell, only) : runNode(shell, only)
+  if (time) yield* shell.printError(timesSince(shell, startedAt, time.posix !== undefined))
   return isNegated ? (code === 0 ? 1 : 0) : code
 }
 
 /** Formats the output of `time`, which is a keyword in bash and a program for the other shells. */
-function timesSince(shell: Shell, began: number, isPosix: boolean): string {
-  const took = (shell.process.computer.now() - began) / 1_000_000
-  if (isPosix) return `real ${took.toFixed(2)}\nuser 0.00\nsys 0.00\n`
-  const minutes = Math.floor(took / 60)
-  const rest = took - minutes * 60
+function timesSince(shell: Shell, startedAt: number, isPosix: boolean): string {
+  const elapsed = (shell.process.computer.now() - startedAt) / 1_000_000
+  if (isPosix) return `real ${elapsed.toFixed(2)}\nuser 0.00\nsys 0.00\n`
+  const minutes = Math.floor(elapsed / 60)
+  const rest = elapsed - minutes * 60
   if (shell.dialect !== 'bash') {
     return `real\t${minutes}m ${rest.toFixed(2)}s\nuser\t0m 0.00s\nsys\t0m 0.00s\n`
   }
@@ -174,27 +175,27 @@ function* runAndOr(shell: Shell, node: AndOr): Task<number> {
     const operator = node.operators[position - 1]
     if (operator && (operator === '&&') !== (code === 0)) continue
     const isLast = position === node.commands.length - 1
-    code = yield* isLast ? runNode(shell, command) : tested(shell, command)
+    code = yield* isLast ? runNode(shell, command) : runAsCondition(shell, command)
   }
   return code
 }
 
 function* runIf(shell: Shell, node: If): Task<number> {
-  if ((yield* tested(shell, node.clause)) === 0) return yield* runNode(shell, node.then)
+  if ((yield* runAsCondition(shell, node.clause)) === 0) return yield* runNode(shell, node.then)
   for (const { clause, then } of node.elif) {
-    if ((yield* tested(shell, clause)) === 0) return yield* runNode(shell, then)
+    if ((yield* runAsCondition(shell, clause)) === 0) return yield* runNode(shell, then)
   }
   return node.else ? yield* runNode(shell, node.else) : 0
 }
 
 /** Runs one iteration of a loop's body. Returns false if `break` ended the loop. */
-function* again(shell: Shell, body: () => Task<unknown>): Task<boolean> {
+function* runIteration(shell: Shell, body: () => Task<unknown>): Task<boolean> {
   shell.loops++
   try {
     yield* body()
     return true
   } catch (thrown) {
-    if (!(thrown instanceof LeaveLoop)) throw thrown
+    if (!(thrown instanceof LoopControl)) throw thrown
     if (thrown.levels > 1 && shell.loops > 1) {
       thrown.levels--
       throw thrown
@@ -208,11 +209,11 @@ function* again(shell: Shell, body: () => Task<unknown>): Task<boolean> {
 
 function* runWhile(shell: Shell, node: While): Task<number> {
   let code = 0
-  let goesOn = true
-  while (goesOn) {
+  let continues = true
+  while (continues) {
     let isOver = false
-    goesOn = yield* again(shell, function* () {
-      const test = yield* tested(shell, node.clause)
+    continues = yield* runIteration(shell, function* () {
+      const test = yield* runAsCondition(shell, node.clause)
       isOver = (test === 0) === (node.kind === 'until')
       if (!isOver) code = yield* runNode(shell, node.body)
     })
@@ -229,38 +230,38 @@ function* runFor(shell: Shell, node: For): Task<number> {
   }
   let code = 0
   for (const word of words) {
-    const goesOn = yield* again(shell, function* () {
+    const continues = yield* runIteration(shell, function* () {
       if (shell.dialect === 'bash' && shell.options.has('xtrace')) {
         yield* shell.trace(['for', node.name.value, 'in', ...words])
       }
       shell.assign(node.name.value, undefined, word)
       code = yield* runNode(shell, node.body)
     })
-    if (!goesOn) return 0
+    if (!continues) return 0
   }
   return code
 }
 
-function* runCounting(shell: Shell, node: ArithmeticFor): Task<number> {
+function* runArithmeticFor(shell: Shell, node: ArithmeticFor): Task<number> {
   const textOf = (part: ArithmeticFor['test']) =>
     part ? shell.source.text.slice(part.pos, part.end) : undefined
   yield* shell.calculate(textOf(node.initialize) ?? '')
   const test = textOf(node.test) ?? '1'
   let code = 0
   while ((yield* shell.calculate(test)) !== 0n) {
-    const goesOn = yield* again(shell, function* () {
+    const continues = yield* runIteration(shell, function* () {
       code = yield* runNode(shell, node.body)
     })
-    if (!goesOn) return 0
+    if (!continues) return 0
     yield* shell.calculate(textOf(node.update) ?? '')
   }
   return code
 }
 
-function* runSelecting(shell: Shell, node: Select): Task<number> {
+function* runSelectLoop(shell: Shell, node: Select): Task<number> {
   const words = node.wordlist ? yield* shell.expandWords(node.wordlist) : shell.parameters
   return yield* runSelect(shell, { name: node.name.value, words }, () =>
-    again(shell, () => runNode(shell, node.body)),
+    runIteration(shell, () => runNode(shell, node.body)),
   )
 }
 
@@ -271,8 +272,8 @@ function* runCase(shell: Shell, node: Case): Task<number> {
   for (const { pattern, body, terminator } of node.items) {
     let isMatch = fallsThrough
     for (const word of isMatch ? [] : pattern) {
-      const wanted = patternOf(yield* shell.expandPattern(word))
-      if (ends(wanted, text).at(-1) === text.length) {
+      const parsed = parsePattern(yield* shell.expandPattern(word))
+      if (matchEnds(parsed, text).at(-1) === text.length) {
         isMatch = true
         break
       }

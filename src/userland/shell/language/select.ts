@@ -14,7 +14,7 @@ interface Choices {
 export function* runSelect(
   shell: Shell,
   { name, words }: Choices,
-  again: () => Task<boolean>,
+  runBody: () => Task<boolean>,
 ): Task<number> {
   const menu = words.map((word, i) => `${i + 1}) ${word}\n`).join('')
   let isShown = false
@@ -33,13 +33,13 @@ export function* runSelect(
       yield* shell.descriptors.standard().output.write('\n')
       return 1
     }
-    const answer = textOf(line).trim()
-    if (answer === '') {
+    const reply = textOf(line).trim()
+    if (reply === '') {
       isShown = false
       continue
     }
-    shell.assign('REPLY', undefined, answer)
-    shell.assign(name, undefined, words[Number(answer) - 1] ?? '')
-    if (!(yield* again())) return shell.status
+    shell.assign('REPLY', undefined, reply)
+    shell.assign(name, undefined, words[Number(reply) - 1] ?? '')
+    if (!(yield* runBody())) return shell.status
   }
 }

@@ -2,8 +2,8 @@ import type { Statement } from 'unbash'
 import type { Task } from '../../../sim/task'
 import { type Bytes, textOf } from '../../files/bytes'
 import { jobLine } from './builtins/jobs'
-import { codeOf, complainOfSyntax } from './complaint'
-import { Fault, Interrupted } from './control'
+import { handleThrown, reportSyntaxError } from './complaint'
+import { Interrupted, ShellError } from './control'
 import { isDone } from './jobs'
 import { prompt } from './prompt'
 import type { Shell } from './shell'
@@ -22,14 +22,15 @@ export function* runSource(shell: Shell, source: Source, isLast = false): Task<n
     try {
       yield* shell.run([statement])
     } catch (thrown) {
-      const goesOn = shell.dialect === 'bash' && thrown instanceof Fault && thrown.isMild
+      const goesOn =
+        shell.dialect === 'bash' && thrown instanceof ShellError && thrown.isRecoverable
       if (!goesOn || shell.mode === 'text') throw thrown
-      shell.status = yield* codeOf(shell, thrown)
+      shell.status = yield* handleThrown(shell, thrown)
       givenUp = source.lineAt(statement.pos)
     }
   }
   if (!fault) return statements.length === 0 ? 0 : shell.status
-  yield* complainOfSyntax(shell, source, fault)
+  yield* reportSyntaxError(shell, source, fault)
   shell.status = 2
   return 2
 }
@@ -89,14 +90,14 @@ function* runRead(shell: Shell, source: Source): Task<boolean> {
     const isWrong = readSource(source, shell.dialect).fault !== undefined
     return !isWrong || shell.isInteractive
   } catch (thrown) {
-    if (!shell.isInteractive || !(thrown instanceof Fault || thrown instanceof Interrupted)) {
+    if (!shell.isInteractive || !(thrown instanceof ShellError || thrown instanceof Interrupted)) {
       throw thrown
     }
     shell.depth = 0
     shell.tested = 0
     shell.loops = 0
     if (thrown instanceof Interrupted && !shell.onPrompt) yield* shell.printError('\n')
-    shell.status = yield* codeOf(shell, thrown)
+    shell.status = yield* handleThrown(shell, thrown)
     return true
   }
 }
@@ -142,7 +143,7 @@ function* readLine(shell: Shell): Task<Bytes | undefined> {
     line += end < 0 ? part : part.slice(0, end + 1)
     if (end < 0) continue
     const rest = part.slice(end + 1)
-    if (shell.dialect === 'bash') input.giveBack(rest)
+    if (shell.dialect === 'bash') input.unread(rest)
     else shell.ahead = rest
     return line
   }

@@ -6,21 +6,21 @@ import type { Process } from '../process'
 import { type ArithmeticScope, evaluate } from './arithmetic'
 import { builtinNamed } from './builtins'
 import { runWords } from './command'
-import { complainOfSyntax, prefixOf } from './complaint'
-import { Fault, Leave } from './control'
+import { errorPrefix, reportSyntaxError } from './complaint'
+import { ShellError, ShellExit } from './control'
 import { Descriptors } from './descriptors'
 import {
-  expandInner,
+  type ExpansionContext,
+  expandHereText,
   expandInto,
   expandParts,
   expandPattern,
   expandText,
   expandWords,
-  type Setting,
 } from './expand'
 import type { Fields } from './fields'
 import { Jobs } from './jobs'
-import { tracedWord } from './quoting'
+import { quoteForTrace } from './quoting'
 import { runNode, runStatements } from './run'
 import { readSource, Source } from './source'
 import { specialList, specialText } from './special'
@@ -179,10 +179,10 @@ export class Shell implements ArithmeticScope {
   }
 
   expandInner(text: string): Task<string> {
-    return expandInner(this, text)
+    return expandHereText(this, text)
   }
 
-  expandInto(word: Word, fields: Fields, setting: Setting): Task<void> {
+  expandInto(word: Word, fields: Fields, setting: ExpansionContext): Task<void> {
     return expandInto(this, word, fields, setting)
   }
 
@@ -237,7 +237,7 @@ export class Shell implements ArithmeticScope {
     const value = this.variables.find(name)?.value
     const last = value instanceof Map ? lastPlace(value) : 0
     const place = last + 1 + Number(given)
-    if (place < 0) throw new Fault(`${name}: bad array subscript`, 1, true)
+    if (place < 0) throw new ShellError(`${name}: bad array subscript`, 1, true)
     return String(place)
   }
 
@@ -316,9 +316,9 @@ export class Shell implements ArithmeticScope {
   *#runRead(statements: readonly Statement[], fault: SyntaxFault | undefined): Task<number> {
     const code = statements.length > 0 ? yield* this.run(statements) : 0
     if (!fault) return code
-    yield* complainOfSyntax(this, this.source, fault)
+    yield* reportSyntaxError(this, this.source, fault)
     if (this.dialect === 'bash' || this.isInteractive) return 2
-    throw new Leave(2)
+    throw new ShellExit(2)
   }
 
   /**
@@ -326,14 +326,14 @@ export class Shell implements ArithmeticScope {
    */
   *failed(code: number): Task<void> {
     yield* this.traps.runOnFailure()
-    if (this.options.has('errexit')) throw new Leave(code)
+    if (this.options.has('errexit')) throw new ShellExit(code)
   }
 
   /** Prints a command before it runs, if `set -x` is on. */
   *trace(words: readonly string[], quotes = true): Task<void> {
     if (!this.options.has('xtrace')) return
     const isPlain = !quotes || this.dialect === 'dash'
-    const shown = isPlain ? words : words.map((word) => tracedWord(this.dialect, word))
+    const shown = isPlain ? words : words.map((word) => quoteForTrace(this.dialect, word))
     const sign = yield* this.expandInner(this.variables.text('PS4') ?? '+ ')
     yield* this.printError(`${sign}${shown.join(' ')}\n`)
   }
@@ -350,7 +350,7 @@ export class Shell implements ArithmeticScope {
     try {
       return yield* run()
     } catch (thrown) {
-      if (thrown instanceof Fault) thrown.speaker ??= prefixOf(this, thrown.builtin)
+      if (thrown instanceof ShellError) thrown.prefix ??= errorPrefix(this, thrown.builtin)
       throw thrown
     } finally {
       this.depth--
@@ -415,13 +415,13 @@ export class Shell implements ArithmeticScope {
 
   // Error messages
 
-  fault(message: Message, subject: string, code: number): Fault {
+  fault(message: Message, subject: string, code: number): ShellError {
     const isMild = code === 1 && !message.startsWith('unset')
-    return new Fault(messageIn(this.dialect, message, subject), code, isMild)
+    return new ShellError(messageIn(this.dialect, message, subject), code, isMild)
   }
 
   *complain(text: string, builtin?: string): Task<void> {
-    yield* this.printError(`${prefixOf(this, builtin)}${text}\n`)
+    yield* this.printError(`${errorPrefix(this, builtin)}${text}\n`)
   }
 
   *printError(text: string): Task<void> {

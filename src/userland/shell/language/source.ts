@@ -1,5 +1,5 @@
 import { forEachChild, type HereDoc, parse, type Statement, type SyntaxNode } from 'unbash'
-import { findForeign } from './foreign'
+import { findBashism } from './foreign'
 import { faultOf, type SyntaxFault } from './syntax'
 import type { Dialect } from './words'
 
@@ -38,7 +38,7 @@ export interface Reading {
 export function readSource(source: Source, dialect: Dialect): Reading {
   const { text } = source
   const script = parse(text)
-  const foreign = findForeign(dialect, script.commands, text)
+  const foreign = findBashism(dialect, script.commands, text)
   const fault = foreign ? { ...foreign, quote: undefined } : faultOf(script, text)
   if (!fault) return { statements: script.commands, fault }
   const { position } = fault

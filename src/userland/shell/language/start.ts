@@ -3,7 +3,7 @@ import { textOf } from '../../files/bytes'
 import type { Process } from '../process'
 import { setOptions } from './builtins/options'
 import { Stream } from './descriptors'
-import { live } from './fork'
+import { runToExit } from './fork'
 import { runInput, runSource } from './session'
 import { Shell } from './shell'
 import { Source } from './source'
@@ -36,7 +36,7 @@ export function* runShell(process: Process, dialect: Dialect): Task<number> {
     if (name !== undefined) shell.name = name
     shell.parameters = parameters
     const source = new Source(first)
-    return yield* live(shell, process, () => runSource(shell, source, true))
+    return yield* runToExit(shell, process, () => runSource(shell, source, true))
   }
   if (first !== undefined && !shell.options.has('-s')) {
     shell.parameters = rest
@@ -50,7 +50,7 @@ export function* runShell(process: Process, dialect: Dialect): Task<number> {
     shell.options.add('-i')
     if (process.terminal) shell.options.add('monitor')
   }
-  return yield* live(shell, process, function* () {
+  return yield* runToExit(shell, process, function* () {
     if (asked.isLogin || shell.isInteractive) yield* readProfiles(shell, asked.isLogin)
     return yield* runInput(shell)
   })
@@ -81,7 +81,7 @@ export function* runTyped(process: Process, onPrompt: (status: number) => void):
   shell.mode = 'input'
   becomeInteractive(shell)
   shell.onPrompt = onPrompt
-  return yield* live(shell, process, function* () {
+  return yield* runToExit(shell, process, function* () {
     yield* readProfiles(shell, false)
     return yield* runInput(shell)
   })
@@ -106,7 +106,7 @@ function* runFile(shell: Shell, process: Process, path: string): Task<number> {
   shell.name = path
   shell.mode = 'file'
   const source = new Source(textOf(content.value))
-  return yield* live(shell, process, () => runSource(shell, source))
+  return yield* runToExit(shell, process, () => runSource(shell, source))
 }
 
 function newShell(process: Process, dialect: Dialect): Shell {

@@ -5,7 +5,7 @@ import type { UserFiles } from '../../../files/file-system'
 import type { Computer, OpenFiles, Process, ProcessImage, Style, Terminal } from '../../process'
 import type { Signal } from '../../signals'
 import type { Input, Output } from '../../streams'
-import { Failed } from '../control'
+import { CommandFailure } from '../control'
 import type { Shell } from '../shell'
 
 /**
@@ -70,13 +70,13 @@ export class Applet implements Process {
     const { fault } = this.output
     if (fault) {
       yield* this.complain(`write error: ${errorText(fault)}`)
-      throw new Failed(1)
+      throw new CommandFailure(1)
     }
     const self = computer.processes.find(pid)
     self?.signal('PIPE')
     if (self?.endedBy) yield* wait(new Future<void>())
     yield* this.complain('write error: Broken pipe')
-    throw new Failed(1)
+    throw new CommandFailure(1)
   }
 
   /**

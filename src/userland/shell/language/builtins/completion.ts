@@ -1,4 +1,4 @@
-import { quotedFor } from '../quoting'
+import { quoteForShell } from '../quoting'
 import type { Builtin } from './builtin'
 
 /** The options of `complete` that take the next argument as their value. */
@@ -17,7 +17,7 @@ export const completion: { readonly [name: string]: Builtin } = {
       if (option === '--') break
       options.push(option)
       const value = withValue.test(option) ? words.shift() : undefined
-      if (value !== undefined) options.push(quotedFor(shell.dialect, value, false))
+      if (value !== undefined) options.push(quoteForShell(shell.dialect, value, false))
     }
     const { completions } = shell
     if (options.includes('-r')) {

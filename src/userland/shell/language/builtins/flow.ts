@@ -2,9 +2,9 @@
 import { wait } from '../../../../sim/task'
 import { textOf } from '../../../files/bytes'
 import { readAll } from '../../streams'
-import { Fault, Leave, LeaveFunction, LeaveLoop } from '../control'
-import { pathOf } from '../lookup'
-import { openedAs } from '../redirect'
+import { FunctionReturn, LoopControl, ShellError, ShellExit } from '../control'
+import { findCommandPath } from '../lookup'
+import { streamForPath } from '../redirect'
 import { Source } from '../source'
 import { type Builtin, failWith } from './builtin'
 
@@ -17,7 +17,7 @@ function* leaveLoop(...[shell, process]: Parameters<Builtin>) {
     return 0
   }
   if (!/^[1-9]\d*$/.test(count)) return yield* failWith(shell, process, ['badNumber', count, 2])
-  throw new LeaveLoop(kind as 'break' | 'continue', Math.min(Number(count), shell.loops))
+  throw new LoopControl(kind as 'break' | 'continue', Math.min(Number(count), shell.loops))
 }
 
 export const flow: { readonly [name: string]: Builtin } = {
@@ -29,15 +29,15 @@ export const flow: { readonly [name: string]: Builtin } = {
     if (shell.isInteractive && !shell.onPrompt && shell.dialect === 'bash') {
       yield* shell.printError('exit\n')
     }
-    if (operand === undefined) throw new Leave(shell.status)
+    if (operand === undefined) throw new ShellExit(shell.status)
     if (process.args.length > 2 && shell.dialect === 'bash') {
       yield* shell.complain('too many arguments', 'exit')
-      throw new Leave(1)
+      throw new ShellExit(1)
     }
     if (!/^-?\d+$/.test(operand)) {
-      throw new Leave(yield* failWith(shell, process, ['badNumber', operand, 2]))
+      throw new ShellExit(yield* failWith(shell, process, ['badNumber', operand, 2]))
     }
-    throw new Leave(Number(operand) & 255)
+    throw new ShellExit(Number(operand) & 255)
   },
 
   *return(shell, process) {
@@ -49,7 +49,7 @@ export const flow: { readonly [name: string]: Builtin } = {
     if (operand !== undefined && !/^-?\d+$/.test(operand)) {
       return yield* failWith(shell, process, ['badNumber', operand, 2])
     }
-    throw new LeaveFunction(operand === undefined ? shell.status : Number(operand) & 255)
+    throw new FunctionReturn(operand === undefined ? shell.status : Number(operand) & 255)
   },
 
   *eval(shell, process) {
@@ -70,7 +70,7 @@ export const flow: { readonly [name: string]: Builtin } = {
       return yield* failWith(shell, process, ['badNumber', process.args[1] ?? '', 2])
     }
     if (count > shell.parameters.length) {
-      if (shell.dialect === 'dash') throw new Fault("can't shift that many", 2, false, 'shift')
+      if (shell.dialect === 'dash') throw new ShellError("can't shift that many", 2, false, 'shift')
       return 1
     }
     shell.parameters = shell.parameters.slice(count)
@@ -91,7 +91,7 @@ function* source(...[shell, process]: Parameters<Builtin>) {
     return 2
   }
   const found = path.includes('/') ? path : (findSourceFile(shell, path) ?? path)
-  const opened = openedAs(shell, found)?.input
+  const opened = streamForPath(shell, found)?.input
   const content = opened
     ? ({ ok: true, value: yield* readAll(opened) } as const)
     : shell.files.read(found)
@@ -107,7 +107,7 @@ function* source(...[shell, process]: Parameters<Builtin>) {
         : isNamed
           ? `cannot open ${path}: No such file`
           : `${path}: not found`
-    throw new Fault(message, 2, false, name)
+    throw new ShellError(message, 2, false, name)
   }
   const { parameters, isSourced, running } = shell
   if (shell.dialect !== 'bash') shell.running = path
@@ -118,7 +118,7 @@ function* source(...[shell, process]: Parameters<Builtin>) {
   try {
     return yield* shell.runText(new Source(textOf(content.value), 0, path))
   } catch (thrown) {
-    if (thrown instanceof LeaveFunction) return thrown.code
+    if (thrown instanceof FunctionReturn) return thrown.code
     throw thrown
   } finally {
     shell.isSourced = isSourced
@@ -132,5 +132,5 @@ function* source(...[shell, process]: Parameters<Builtin>) {
  * working directory.
  */
 function findSourceFile(shell: Parameters<Builtin>[0], name: string): string | undefined {
-  return pathOf(shell, name) ?? (shell.dialect === 'dash' ? undefined : name)
+  return findCommandPath(shell, name) ?? (shell.dialect === 'dash' ? undefined : name)
 }

@@ -2,7 +2,7 @@
 import { type Future, firstOf, type Task, wait } from '../../../../sim/task'
 import { signalNumbers } from '../../signals'
 import { inForeground } from '../fork'
-import { isDone, type Job, lastOf } from '../jobs'
+import { isDone, type Job, lastProcessOf } from '../jobs'
 import type { Shell } from '../shell'
 import type { Applet } from './applet'
 import { type Builtin, failWith, parseBuiltinFlags } from './builtin'
@@ -10,8 +10,8 @@ import { type Builtin, failWith, parseBuiltinFlags } from './builtin'
 /** Formats a job as `jobs` prints it, such as `[1]+  Running  sleep 10 &`. */
 export function jobLine(shell: Shell, job: Job): string {
   const sign = job === shell.jobs.current ? '+' : job === shell.jobs.all.at(-2) ? '-' : ' '
-  const code = lastOf(job).exited.value
-  const { endedBy } = lastOf(job)
+  const code = lastProcessOf(job).exited.value
+  const { endedBy } = lastProcessOf(job)
   const state = !isDone(job)
     ? 'Running'
     : endedBy
@@ -55,10 +55,10 @@ function* waitForJob(shell: Shell, job: Job): Task<number> {
     if (interrupted !== undefined) return interrupted
   }
   shell.jobs.remove(job)
-  const { endedBy } = lastOf(job)
+  const { endedBy } = lastProcessOf(job)
   if (endedBy && shell.dialect !== 'bash')
     yield* shell.printError(`${states[endedBy] ?? endedBy}\n`)
-  return lastOf(job).exited.value ?? 0
+  return lastProcessOf(job).exited.value ?? 0
 }
 
 export const jobs: { readonly [name: string]: Builtin } = {
@@ -70,16 +70,16 @@ export const jobs: { readonly [name: string]: Builtin } = {
     if (letters.has('n')) {
       const all = shell.jobs.all
       if (all.length === 0) return 127
-      const exits = all.map((job) => lastOf(job).exited)
+      const exits = all.map((job) => lastProcessOf(job).exited)
       const interrupted = yield* waitFor(shell, firstOf(...exits))
       if (interrupted !== undefined) return interrupted
-      const job = all.find((one) => lastOf(one).exited.done) as Job
+      const job = all.find((one) => lastProcessOf(one).exited.done) as Job
       return yield* waitForJob(shell, job)
     }
     let code = 0
     for (const operand of operands) {
       const job = shell.jobs.find(operand)
-      const savedCode = shell.jobs.codeOf(operand)
+      const savedCode = shell.jobs.exitCodeOf(operand)
       if (job) code = yield* waitForJob(shell, job)
       else if (savedCode !== undefined) code = savedCode
       else if (operand.startsWith('%')) {
@@ -110,7 +110,9 @@ export const jobs: { readonly [name: string]: Builtin } = {
     for (const job of shell.jobs.all) {
       if (letters.has('p')) yield* process.print(`${job.processes[0]?.pid}\n`)
       else if (letters.has('l')) {
-        yield* process.print(jobLine(shell, job).replace(/^(\[\d+\]..?)/, `$1${lastOf(job).pid} `))
+        yield* process.print(
+          jobLine(shell, job).replace(/^(\[\d+\]..?)/, `$1${lastProcessOf(job).pid} `),
+        )
       } else yield* process.print(jobLine(shell, job))
       if (isDone(job)) shell.jobs.remove(job)
     }
@@ -122,7 +124,7 @@ export const jobs: { readonly [name: string]: Builtin } = {
     if (typeof job === 'number') return job
     yield* process.print(`${job.text}\n`)
     for (const one of job.processes) one.signal('CONT')
-    return yield* inForeground(shell, lastOf(job).group, () => waitForJob(shell, job))
+    return yield* inForeground(shell, lastProcessOf(job).group, () => waitForJob(shell, job))
   },
 
   *bg(shell, process) {

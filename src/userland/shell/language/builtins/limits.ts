@@ -1,5 +1,5 @@
 // The `umask`, `ulimit` and `times` builtins.
-import { Fault } from '../control'
+import { ShellError } from '../control'
 import type { Builtin } from './builtin'
 
 interface Limit {
@@ -133,7 +133,7 @@ export const limitBuiltins: { readonly [name: string]: Builtin } = {
       return 1
     }
     const word = shell.dialect === 'ash' ? 'illegal' : 'Illegal'
-    throw new Fault(`${word} mode: ${operand}`, 2, false, 'umask')
+    throw new ShellError(`${word} mode: ${operand}`, 2, false, 'umask')
   },
 
   *ulimit(shell, process) {

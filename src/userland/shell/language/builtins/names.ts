@@ -1,8 +1,8 @@
 // The builtins that resolve or define command names: `type`, `command`, `builtin`, `hash`, `alias`
 // and `unalias`.
 import type { Task } from '../../../../sim/task'
-import { keywords, pathOf } from '../lookup'
-import { quotedFor } from '../quoting'
+import { findCommandPath, keywords } from '../lookup'
+import { quoteForShell } from '../quoting'
 import type { Shell } from '../shell'
 import type { Applet } from './applet'
 import { type Builtin, parseBuiltinFlags } from './builtin'
@@ -17,7 +17,7 @@ function resolveName(shell: Shell, name: string) {
   if (keywords.has(name)) return { kind: 'keyword', text: name } as const
   if (shell.functions.has(name)) return { kind: 'function', text: name } as const
   if (shell.hasBuiltin(name)) return { kind: 'builtin', text: name } as const
-  const path = pathOf(shell, name)
+  const path = findCommandPath(shell, name)
   return path === undefined ? undefined : ({ kind: 'file', text: path } as const)
 }
 
@@ -75,7 +75,7 @@ export const names: { readonly [name: string]: Builtin } = {
         yield* describeName(shell, process, name)
       } else if (!found) continue
       else if (found.kind === 'alias') {
-        yield* process.print(`alias ${name}=${quotedFor(shell.dialect, found.text, true)}\n`)
+        yield* process.print(`alias ${name}=${quoteForShell(shell.dialect, found.text, true)}\n`)
       } else yield* process.print(`${found.kind === 'file' ? found.text : name}\n`)
     }
     return code
@@ -96,7 +96,7 @@ export const names: { readonly [name: string]: Builtin } = {
       yield* process.print('hash: hash table empty\n')
     }
     for (const name of operands) {
-      if (pathOf(shell, name) !== undefined || shell.hasBuiltin(name)) continue
+      if (findCommandPath(shell, name) !== undefined || shell.hasBuiltin(name)) continue
       yield* shell.complain(`${name}: not found`, 'hash')
       code = 1
     }
@@ -107,7 +107,9 @@ export const names: { readonly [name: string]: Builtin } = {
     const isBash = shell.dialect === 'bash'
     const words = process.args.slice(1)
     const show = (name: string, text: string) =>
-      process.print(`${isBash ? 'alias ' : ''}${name}=${quotedFor(shell.dialect, text, true)}\n`)
+      process.print(
+        `${isBash ? 'alias ' : ''}${name}=${quoteForShell(shell.dialect, text, true)}\n`,
+      )
     if (words.length === 0) {
       for (const [name, { text }] of [...shell.aliases].sort()) yield* show(name, text)
     }

@@ -1,7 +1,7 @@
 // The `set` and `shopt` builtins.
 import type { Task } from '../../../../sim/task'
-import { Fault } from '../control'
-import { quotedFor } from '../quoting'
+import { ShellError } from '../control'
+import { quoteForShell } from '../quoting'
 import type { Shell } from '../shell'
 import { optionLetters } from '../special'
 import type { Applet } from './applet'
@@ -76,7 +76,7 @@ export const options: { readonly [name: string]: Builtin } = {
       for (const name of shell.variables.names()) {
         const text = shell.variables.text(name)
         if (text === undefined) continue
-        yield* process.print(`${name}=${quotedFor(dialect, text, dialect !== 'bash')}\n`)
+        yield* process.print(`${name}=${quoteForShell(dialect, text, dialect !== 'bash')}\n`)
       }
       return 0
     }
@@ -95,7 +95,7 @@ export const options: { readonly [name: string]: Builtin } = {
         return name ? 1 : 2
       }
       const text = `${dialect === 'ash' ? 'illegal' : 'Illegal'} option ${rest}`
-      if (dialect === 'dash' || !name) throw new Fault(text, 2, false, 'set')
+      if (dialect === 'dash' || !name) throw new ShellError(text, 2, false, 'set')
       yield* shell.complain(text, 'set')
       return 1
     }

@@ -151,12 +151,12 @@ function* readLine(
         isEscaped = true
         continue
       } else if (byte === options.delimiter) {
-        input.giveBack(part.slice(at + 1))
+        input.unread(part.slice(at + 1))
         yield* shell.rest(1 + (at >> 5))
         return { text: textOf(bytes), isComplete: true, isTimedOut: false }
       } else if (byte !== '\0') bytes += byte
       if (++taken >= options.count) {
-        input.giveBack(part.slice(at + 1))
+        input.unread(part.slice(at + 1))
         return { text: textOf(bytes), isComplete: true, isTimedOut: false }
       }
     }

@@ -1,5 +1,5 @@
 import { type Signal, signalNamed, signalNumbers } from '../../signals'
-import { quotedFor } from '../quoting'
+import { quoteForShell } from '../quoting'
 import type { Shell } from '../shell'
 import type { Builtin } from './builtin'
 
@@ -19,7 +19,7 @@ export const trap: { readonly [name: string]: Builtin } = {
     if (words.length === 0 || words[0] === '-p') {
       for (const [name, action] of shell.traps.all) {
         const isSignal = name in signalNumbers && shell.dialect === 'bash'
-        const quoted = quotedFor(shell.dialect, action, true)
+        const quoted = quoteForShell(shell.dialect, action, true)
         yield* process.print(`trap -- ${quoted} ${isSignal ? 'SIG' : ''}${name}\n`)
       }
       return 0

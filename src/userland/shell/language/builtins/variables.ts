@@ -1,8 +1,8 @@
 // The builtins for variables: `export`, `readonly`, `declare`, `local`, `unset` and `let`.
 import type { Task } from '../../../../sim/task'
 import { evaluate } from '../arithmetic'
-import { Fault } from '../control'
-import { quotedFor } from '../quoting'
+import { ShellError } from '../control'
+import { quoteForShell } from '../quoting'
 import type { Shell } from '../shell'
 import { cellsOf, type Variable } from '../variables'
 import type { Applet } from './applet'
@@ -20,7 +20,7 @@ function parseAssignment(word: string) {
 function* reportInvalidName(shell: Shell, process: Applet, word: string): Task<number> {
   const command = process.args[0] as string
   if (shell.dialect === 'bash') return yield* failWith(shell, process, ['badName', word, 1])
-  throw new Fault(`${parseAssignment(word).name}: bad variable name`, 2, false, command)
+  throw new ShellError(`${parseAssignment(word).name}: bad variable name`, 2, false, command)
 }
 
 function attributeBuiltin(attribute: 'isExported' | 'isReadOnly', letter: string): Builtin {
@@ -28,7 +28,7 @@ function attributeBuiltin(attribute: 'isExported' | 'isReadOnly', letter: string
     const { letters, operands } = parseBuiltinFlags(process.args.slice(1))
     const illegalOption = shell.dialect === 'dash' && [...letters].find((letter) => letter !== 'p')
     if (illegalOption)
-      throw new Fault(`Illegal option -${illegalOption}`, 2, false, process.args[0])
+      throw new ShellError(`Illegal option -${illegalOption}`, 2, false, process.args[0])
     if (operands.length === 0 && !letters.has('f')) {
       const command = shell.dialect === 'bash' ? `declare -${letter}` : (process.args[0] as string)
       for (const name of shell.variables.names()) {
@@ -55,7 +55,7 @@ function attributeBuiltin(attribute: 'isExported' | 'isReadOnly', letter: string
 function formatAssignment(shell: Shell, name: string, variable: Variable): string {
   const { value } = variable
   const quoted = (text: string) =>
-    shell.dialect === 'bash' ? doubleQuoted(text) : quotedFor(shell.dialect, text, true)
+    shell.dialect === 'bash' ? doubleQuoted(text) : quoteForShell(shell.dialect, text, true)
   if (value === undefined) return name
   if (typeof value === 'string') return `${name}=${quoted(value)}`
   const elements = cellsOf(variable).map(([key, cell]) => `[${key}]=${quoted(cell)}`)
@@ -63,7 +63,7 @@ function formatAssignment(shell: Shell, name: string, variable: Variable): strin
 }
 
 function doubleQuoted(text: string): string {
-  const quoted = quotedFor('bash', text, true)
+  const quoted = quoteForShell('bash', text, true)
   return quoted.startsWith('$') ? quoted : `"${text.replace(/["\\$`]/g, '\\$&')}"`
 }
 
@@ -148,7 +148,7 @@ export const variables: { readonly [name: string]: Builtin } = {
   *local(shell, process) {
     if (shell.variables.isInFunction) return yield* declare(shell, process)
     const error = shell.fault('notInFunction', '', 2)
-    if (shell.dialect !== 'bash') throw new Fault(error.text, 2, false, 'local')
+    if (shell.dialect !== 'bash') throw new ShellError(error.text, 2, false, 'local')
     yield* shell.complain(error.text, 'local')
     return 1
   },
@@ -173,7 +173,7 @@ export const variables: { readonly [name: string]: Builtin } = {
           shell.dialect === 'bash'
             ? `${name}: cannot unset: readonly variable`
             : `${name}: is read only`
-        if (shell.dialect !== 'bash') throw new Fault(text, 2, false, 'unset')
+        if (shell.dialect !== 'bash') throw new ShellError(text, 2, false, 'unset')
         yield* shell.complain(text, 'unset')
         code = 1
       } else if (key !== undefined && variable?.value instanceof Map) {

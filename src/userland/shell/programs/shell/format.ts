@@ -1,5 +1,5 @@
 // Number parsing and the conversions of `printf`.
-import { quotedFor } from '../../language/quoting'
+import { quoteForShell } from '../../language/quoting'
 
 export type NumberStyle = 'ash' | 'dash' | 'bash' | 'gnu'
 
@@ -83,7 +83,7 @@ export function formatted(shape: Shape, word: string, value: bigint | number): s
 }
 
 function escapedForBash(word: string): string {
-  const quoted = quotedFor('bash', word)
+  const quoted = quoteForShell('bash', word)
   if (quoted.startsWith('$')) return quoted
   return word === '' ? "''" : word.replace(/[^\w@%+:./=-]/g, '\\$&')
 }
