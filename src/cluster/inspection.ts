@@ -153,7 +153,7 @@ function completeInContainer(
   const { namespace, name } = splitKey(pod)
   const place = placeOf(sim, namespace, name, undefined)
   const typed = place && runtimeOf(place.machine)?.typedPlace(place.uid, container, line)
-  return typed && { kind: 'completion', from: typed.from, words: typed.usual }
+  return typed && { kind: 'completion', from: typed.from, words: typed.candidates }
 }
 
 /** A look inside a machine or a pod; undefined when there is no such thing. */

@@ -1,7 +1,10 @@
 import type { Task } from '../../sim/task'
 import { textOf } from '../../userland/files/bytes'
 import type { Shell } from '../../userland/shell/language/shell'
-import { offered, typedPlace } from '../../userland/shell/language/typing/place'
+import {
+  completionContextOf,
+  sanitizeCompletions,
+} from '../../userland/shell/language/typing/place'
 import { noInput, outputTo } from '../../userland/shell/streams'
 import type { Environment } from '../kubectl/environment'
 import { runKubectl } from '../kubectl/kubectl'
@@ -20,22 +23,22 @@ const withFiles = ':0'
 
 /** What may stand at the end of a line. kubectl's words are kubectl's own answer. */
 export function* complete(shell: Shell, line: string, aside: Aside): Task<Completed> {
-  const { from, before, start, usual } = typedPlace(shell, line)
+  const { from, before, prefix, candidates } = completionContextOf(shell, line)
   const [name = '', ...words] = before
-  if (!/^(.*\/)?kubectl$/.test(name)) return { from, words: usual }
+  if (!/^(.*\/)?kubectl$/.test(name)) return { from, words: candidates }
   let answer = ''
   try {
-    answer = yield* askKubectl(shell, ['__complete', ...words, start], aside)
+    answer = yield* askKubectl(shell, ['__complete', ...words, prefix], aside)
   } catch (error) {
     shell.process.computer.onFault(name, error)
   }
   const lines = answer.trimEnd().split('\n')
   const directive = lines.pop()
   const answers = lines.map((one) => one.split('\t')[0] as string)
-  if (answers.length === 0) return { from, words: directive === withFiles ? usual : [] }
+  if (answers.length === 0) return { from, words: directive === withFiles ? candidates : [] }
   // `--namespace=kube`: only the value is completed.
-  const flag = /^--[\w-]+=/.exec(start)?.[0] ?? ''
-  return { from: from + flag.length, words: offered(answers) }
+  const flag = /^--[\w-]+=/.exec(prefix)?.[0] ?? ''
+  return { from: from + flag.length, words: sanitizeCompletions(answers) }
 }
 
 /** What kubectl prints in this shell, with its folder and its variables. */

@@ -3,7 +3,7 @@ import { Future, type Task, wait } from '../../sim/task'
 import { seconds } from '../../sim/time'
 import { type Bytes, bytesOf, textOf } from '../../userland/files/bytes'
 import type { UserFiles } from '../../userland/files/file-system'
-import { runTyped } from '../../userland/shell/language/start'
+import { runWithoutTerminal } from '../../userland/shell/language/start'
 import type { Computer } from '../../userland/shell/process'
 import type { RunningProcess } from '../../userland/shell/running-process'
 import { type Input, outputTo } from '../../userland/shell/streams'
@@ -125,7 +125,7 @@ export class TypedShell implements Input {
       this.#isAtPrompt = true
     }
     this.#process = computer.processes.start({
-      program: (process) => runTyped(process, onPrompt),
+      program: (process) => runWithoutTerminal(process, onPrompt),
       args: ['bash'],
       // The next one begins in the home folder, wherever this one goes.
       files: files.copy(),

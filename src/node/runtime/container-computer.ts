@@ -274,7 +274,7 @@ export class ContainerComputer implements Computer {
   end(): void {
     for (const timer of this.#sleeps ?? []) timer.cancel()
     this.#sleeps = undefined
-    this.#processes?.endAll()
+    this.#processes?.killAll()
     this.#network?.closeAll()
   }
 }

@@ -6,8 +6,8 @@ import type { FileSystem } from '../../userland/files/file-system'
 import type { Directory } from '../../userland/files/node'
 import { root } from '../../userland/files/user'
 import type { Image } from '../../userland/images/image'
-import type { TypedPlace } from '../../userland/shell/language/typing/place'
-import type { ProcessNumbers } from '../../userland/shell/process-table'
+import type { CompletionContext } from '../../userland/shell/language/typing/place'
+import type { PidNamespace } from '../../userland/shell/process-table'
 import type { RunningProcess } from '../../userland/shell/running-process'
 import { signalNamed } from '../../userland/shell/signals'
 import { argvOf } from './command'
@@ -68,7 +68,7 @@ export interface ContainerPlace {
   readonly sandbox: SandboxStatus
   readonly sockets: Sockets
   /** The processes that it belongs to; missing: it has its own. */
-  readonly numbers: (() => ProcessNumbers) | undefined
+  readonly numbers: (() => PidNamespace) | undefined
 }
 
 /** Whence it is known what a container does, where its program is not known itself. */
@@ -391,9 +391,9 @@ export class RunningContainer implements ComputerOwner, Example {
   }
 
   /** For a container that is to see its processes. */
-  get numbers(): ProcessNumbers {
+  get numbers(): PidNamespace {
     this.#isVisited = true
-    return this.#computer.processes.numbers
+    return this.#computer.processes.pidNamespace
   }
 
   /** Runs a command beside the first process. */
@@ -415,7 +415,7 @@ export class RunningContainer implements ComputerOwner, Example {
   }
 
   /** What may stand at the end of a line that is typed in its latest shell. */
-  typedPlace(line: string): TypedPlace | undefined {
+  typedPlace(line: string): CompletionContext | undefined {
     return this.#own && this.#place.host.userland().completeLine(this.#own, line)
   }
 

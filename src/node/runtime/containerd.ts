@@ -3,7 +3,7 @@ import { Future } from '../../sim/task'
 import { type Micros, millis } from '../../sim/time'
 import { type Bytes, textOf } from '../../userland/files/bytes'
 import type { PortService } from '../../userland/net/network'
-import type { TypedPlace } from '../../userland/shell/language/typing/place'
+import type { CompletionContext } from '../../userland/shell/language/typing/place'
 import type { ProcessProgramFactory, ProcessService } from './component'
 import type { ContainerExit, RealPrograms, RunningContainer, Source } from './container'
 import type { ContainerLogs } from './container-logs'
@@ -507,7 +507,7 @@ export class Containerd implements Process, Cri {
   }
 
   /** What may stand at the end of a line in the latest shell of a container; only looked at. */
-  typedPlace(uid: string, container: string, line: string): TypedPlace | undefined {
+  typedPlace(uid: string, container: string, line: string): CompletionContext | undefined {
     const found = this.#records
       .pod(uid)
       .containers.findLast(({ id, config }) => config.name === container && this.#running(id))

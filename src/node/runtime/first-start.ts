@@ -2,7 +2,7 @@ import type { UserFiles } from '../../userland/files/file-system'
 import type { Image } from '../../userland/images/image'
 import type { Executable } from '../../userland/shell/execute'
 import type { Program, Style, Terminal } from '../../userland/shell/process'
-import type { Start } from '../../userland/shell/process-table'
+import type { ProcessStartOptions } from '../../userland/shell/process-table'
 import { type Input, noInput, type Output } from '../../userland/shell/streams'
 import { environmentOf } from './command'
 import type { ContainerComputer } from './container-computer'
@@ -22,7 +22,7 @@ export interface ProcessPlace {
 }
 
 /** What a container gives a process that nobody in it has started. Made as far as it is asked for. */
-export class FirstStart implements Start {
+export class FirstStart implements ProcessStartOptions {
   readonly program: Program
   readonly args: readonly string[]
   readonly style: Style

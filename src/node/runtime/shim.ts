@@ -147,7 +147,7 @@ export class Shim implements Process {
     if (!sandbox.config.sharesProcesses || !found) return undefined
     return () => {
       found.pause ??= new PauseComputer(place)
-      return found.pause.processes.numbers
+      return found.pause.processes.pidNamespace
     }
   }
 

@@ -1,13 +1,16 @@
 import { findImage } from '../../userland/images/catalogue'
 import { latestShell } from '../../userland/shell/language/typing/interactive'
-import { type TypedPlace, typedPlace } from '../../userland/shell/language/typing/place'
+import {
+  type CompletionContext,
+  completionContextOf,
+} from '../../userland/shell/language/typing/place'
 import type { Computer } from '../../userland/shell/process'
 import { findProgram } from './programs'
 
 /** The completion context at the end of a line in the newest shell. Undefined if no shell is open. */
-function completeLine(computer: Computer, line: string): TypedPlace | undefined {
+function completeLine(computer: Computer, line: string): CompletionContext | undefined {
   const shell = latestShell(computer)
-  return shell && typedPlace(shell, line)
+  return shell && completionContextOf(shell, line)
 }
 
 /**

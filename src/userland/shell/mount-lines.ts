@@ -13,14 +13,14 @@ export function sourceOfMount({ source = 'overlay' }: Mount): string {
 export function mountLines(mounts: readonly Mount[]): string {
   return mounts
     .map((mount) => {
-      const how = mount.readOnly ? 'ro' : 'rw'
-      const options = `${how}${optionsOf[kindOfMount(mount)] ?? ''},relatime`
+      const access = mount.readOnly ? 'ro' : 'rw'
+      const options = `${access}${optionsByType[kindOfMount(mount)] ?? ''},relatime`
       return `${sourceOfMount(mount)} ${mount.at || '/'} ${kindOfMount(mount)} ${options} 0 0\n`
     })
     .join('')
 }
 
-const optionsOf: { readonly [kind: string]: string } = {
+const optionsByType: { readonly [kind: string]: string } = {
   proc: ',nosuid,nodev,noexec',
   sysfs: ',nosuid,nodev,noexec',
   cgroup2: ',nosuid,nodev,noexec',

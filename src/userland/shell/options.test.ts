@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { TestComputer } from '../../testing/computer'
 import { newProgram } from '../files/node'
-import { misuse, type OptionRules, readOptions } from './options'
+import { type OptionRules, parseOptions, reportUsageError } from './options'
 import type { Process } from './process'
 
 const rules: OptionRules = {
@@ -9,16 +9,17 @@ const rules: OptionRules = {
   long: { all: 'a', bytes: 'b', also: 'a', exclude: ':', color: '::', colour: '::', plain: '' },
   usage: '[-ac] [FILE]...',
   gnu: { short: 'Z' },
-  misuse: { gnu: 2 },
+  usageExitCodes: { gnu: 2 },
 }
 
 /** A test program that prints its parsed options and operands. */
 function* told(process: Process) {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
-  if (options.operands.length === 0) return yield* misuse(process, rules, 'missing operand')
-  const given = options.entries.map(({ name, value }) => `${name}=${value ?? ''}`)
-  yield* process.print([...given, '|', ...options.operands].join(' '))
+  if (options.operands.length === 0)
+    return yield* reportUsageError(process, rules, 'missing operand')
+  const parsed = options.entries.map(({ name, value }) => `${name}=${value ?? ''}`)
+  yield* process.print([...parsed, '|', ...options.operands].join(' '))
   return 0
 }
 
@@ -27,9 +28,9 @@ const computer = new TestComputer(
   { told },
 )
 
-const answer = (line: string) => {
-  const ran = computer.run(line.split(' '), { variables: { PATH: '/bin' } })
-  return `${ran.code} ${ran.stdout || ran.stderr.replace(/^BusyBox.*\n\n/m, '# ')}`.trimEnd()
+const run = (line: string) => {
+  const result = computer.run(line.split(' '), { variables: { PATH: '/bin' } })
+  return `${result.code} ${result.stdout || result.stderr.replace(/^BusyBox.*\n\n/m, '# ')}`.trimEnd()
 }
 
 const usage = '# Usage: ls [-ac] [FILE]...'
@@ -60,5 +61,5 @@ it.each([
   ['/gnu/ls -Z x', '0 Z= | x'],
   ['/gnu/ls x --help', '0 Usage: /gnu/ls [-ac] [FILE]...'],
 ])('%s', (line, expected) => {
-  expect(answer(line)).toBe(expected)
+  expect(run(line)).toBe(expected)
 })

@@ -10,14 +10,14 @@ export interface OptionRules extends OptionNames {
   /** The additional options of the program's GNU variant. */
   readonly gnu?: Partial<OptionNames>
   /** The exit code for usage errors in each variant. Defaults to 1. */
-  readonly misuse?: { readonly [style in Style]?: number }
+  readonly usageExitCodes?: { readonly [style in Style]?: number }
 }
 
 /**
  * Parses a program's options. Returns an exit code instead if it has printed the help text or a
  * usage error.
  */
-export function* readOptions(
+export function* parseOptions(
   process: Process,
   rules: OptionRules,
   args: readonly string[] = process.args.slice(1),
@@ -27,26 +27,30 @@ export function* readOptions(
   const { short, long, gnu = {} } = rules
   const extra = isGnu ? gnu : {}
   const names = { short: short + (extra.short ?? ''), long: { ...long, ...extra.long } }
-  const fault = parseOptionsInto(options, args, names)
+  const error = parseOptionsInto(options, args, names)
   if (isGnu ? options.has('help') : args.length === 1 && args[0] === '--help') {
     yield* (isGnu ? process.output : process.errors).write(usageText(process, rules))
     return 0
   }
-  if (!fault) return options
-  yield* process.complain(isGnu ? fault.gnu : fault.busybox)
-  return yield* misuse(process, rules)
+  if (!error) return options
+  yield* process.complain(isGnu ? error.gnu : error.busybox)
+  return yield* reportUsageError(process, rules)
 }
 
 /**
  * Reports a usage error and returns its exit code. GNU programs print the message and a hint;
  * busybox prints the usage text.
  */
-export function* misuse(process: Process, rules: OptionRules, text?: string): Task<number> {
+export function* reportUsageError(
+  process: Process,
+  rules: OptionRules,
+  text?: string,
+): Task<number> {
   const isGnu = process.style === 'gnu'
   if (isGnu && text) yield* process.complain(text)
   const hint = `Try '${process.args[0]} --help' for more information.\n`
   yield* process.errors.write(isGnu ? hint : usageText(process, rules))
-  return rules.misuse?.[process.style] ?? 1
+  return rules.usageExitCodes?.[process.style] ?? 1
 }
 
 const busyboxBanner = 'BusyBox v1.37.0 (2025-08-05 16:40:33 UTC) multi-call binary.\n'

@@ -23,22 +23,22 @@ const dayNames = 'sun mon tue wed thu fri sat'.split(' ')
 export function parseDate(text: string, now: Micros, isGnu: boolean): Micros | undefined {
   const since = /^\s*@(-?\d+)(?:\.\d+)?\s*$/.exec(text)
   if (since) return seconds(Number(since[1]))
-  return isGnu ? parseWords(text, now) : parseFixed(text, now)
+  return isGnu ? parseGnuDate(text, now) : parseBusyboxDate(text, now)
 }
 
 /**
  * Parses one of the few formats that busybox accepts. Missing fields are taken from the current
  * time.
  */
-function parseFixed(text: string, now: Micros): Micros | undefined {
+function parseBusyboxDate(text: string, now: Micros): Micros | undefined {
   const clock = /^(\d\d?):(\d\d)(?::(\d\d))?$/.exec(text)
   const today = Math.floor(now / day) * day
-  if (clock) return today + clockOf(clock)
+  if (clock) return today + timeOfDay(clock)
   const full = /^(\d{4})-(\d\d?)-(\d\d?)(?: (\d\d?):(\d\d)(?::(\d\d))?)?$/.exec(text)
   if (full) {
     const date = daysOf(Number(full[1]), Number(full[2]), Number(full[3])) * day
     if (Number(full[2]) > 12 || Number(full[3]) > 31) return undefined
-    return date + (full[4] === undefined ? now - today : clockOf([text, ...full.slice(4)]))
+    return date + (full[4] === undefined ? now - today : timeOfDay([text, ...full.slice(4)]))
   }
   return parseStamp(text, now)
 }
@@ -57,11 +57,11 @@ export function parseStamp(text: string, now: Micros): Micros | undefined {
       ? dateOf(Math.floor(now / day)).year
       : short + (short < 69 ? 2000 : 1900)
   const at = dayOf(year, Number(month), Number(date))
-  return at === undefined ? undefined : at + clockOf([text, hour, minute, after])
+  return at === undefined ? undefined : at + timeOfDay([text, hour, minute, after])
 }
 
 /** The parts of a GNU date string parsed so far. */
-interface Told {
+interface ParsedDate {
   readonly now: Micros
   date?: Micros | undefined
   clock?: Micros
@@ -69,90 +69,96 @@ interface Told {
   months: number
 }
 
-type Phrase = readonly [pattern: RegExp, tell: (told: Told, match: readonly string[]) => void]
+type Phrase = readonly [
+  pattern: RegExp,
+  apply: (parsed: ParsedDate, match: readonly string[]) => void,
+]
 
-const span =
+const relativePattern =
   /^([+-]?\s*\d+|next|last|an?)?\s*(sec|second|min|minute|hour|day|week|fortnight|month|year)s?\b(\s+ago\b)?/
 
 const phrases: readonly Phrase[] = [
   [
     /^(\d{4})-(\d\d?)-(\d\d?)(?:t(?=\d)|(?!\d))/,
-    (told, [, year, month, date]) => {
-      told.date = dayOf(Number(year), Number(month), Number(date)) ?? Number.NaN
+    (parsed, [, year, month, date]) => {
+      parsed.date = dayOf(Number(year), Number(month), Number(date)) ?? Number.NaN
     },
   ],
   [
     /^(\d\d?)\/(\d\d?)\/(\d{4})/,
-    (told, [, month, date, year]) => {
-      told.date = dayOf(Number(year), Number(month), Number(date)) ?? Number.NaN
+    (parsed, [, month, date, year]) => {
+      parsed.date = dayOf(Number(year), Number(month), Number(date)) ?? Number.NaN
     },
   ],
   // A signed number after a time of day is its time zone offset, as in `10:00 +2`.
   [
     /^(\d\d?):(\d\d)(?::(\d\d)(?:[.,]\d+)?)?(?:\s*([+-])(\d\d?):?(\d\d)?(?!\d))?/,
-    (told, match) => {
+    (parsed, match) => {
       const [, , , , sign, hours, minutes = '0'] = match
-      told.clock = clockOf(match)
-      if (sign) told.shift -= Number(`${sign}1`) * clockOf(['', hours, minutes])
+      parsed.clock = timeOfDay(match)
+      if (sign) parsed.shift -= Number(`${sign}1`) * timeOfDay(['', hours, minutes])
     },
   ],
   [/^(z|utc|gmt|now|today)\b/, () => {}],
   [
     /^(yesterday|tomorrow)\b/,
-    (told, [, name]) => {
-      told.shift += name === 'tomorrow' ? day : -day
+    (parsed, [, name]) => {
+      parsed.shift += name === 'tomorrow' ? day : -day
     },
   ],
-  [span, tellSpan],
+  [relativePattern, applyRelative],
   [
     /^(\d\d?)\s+([a-z]{3})[a-z]*(?:\s+(\d{4}))?/,
-    (told, [, date, month, year]) => {
-      told.date = namedDay(month, date, year, told.now)
+    (parsed, [, date, month, year]) => {
+      parsed.date = namedDay(month, date, year, parsed.now)
     },
   ],
   [
     /^(?:next\s+)?(sun|mon|tue|wed|thu|fri|sat)[a-z]*\b/,
-    (told, [, name = '']) => {
-      const today = Math.floor(told.now / day)
+    (parsed, [, name = '']) => {
+      const today = Math.floor(parsed.now / day)
       const ahead = (dayNames.indexOf(name) - weekdayOf(today) + 7) % 7
-      told.date ??= (today + ahead) * day
+      parsed.date ??= (today + ahead) * day
     },
   ],
   [
     /^([a-z]{3})[a-z]*\s+(\d\d?)(?!:)(?:\s+(\d{4})\b)?/,
-    (told, [, month, date, year]) => {
-      told.date = namedDay(month, date, year, told.now)
+    (parsed, [, month, date, year]) => {
+      parsed.date = namedDay(month, date, year, parsed.now)
     },
   ],
   // A trailing year, as in the default output of `date`.
   [
     /^(\d{4})$/,
-    (told, [, year = '']) => {
-      if (told.date !== undefined) told.date = inYear(told.date, Number(year))
+    (parsed, [, year = '']) => {
+      if (parsed.date !== undefined) parsed.date = inYear(parsed.date, Number(year))
     },
   ],
 ]
 
-function tellSpan(told: Told, [, count = '', unit = '', ago]: readonly string[]): void {
+function applyRelative(
+  parsed: ParsedDate,
+  [, count = '', unit = '', ago]: readonly string[],
+): void {
   const digits = /\d+/.exec(count)?.[0]
   const sign = count.startsWith('-') || count === 'last' ? -1 : 1
   const amount = (ago ? -sign : sign) * Number(digits ?? 1)
-  if (unit === 'month') told.months += amount
-  else if (unit === 'year') told.months += 12 * amount
-  else told.shift += amount * (units[unit] as Micros)
+  if (unit === 'month') parsed.months += amount
+  else if (unit === 'year') parsed.months += 12 * amount
+  else parsed.shift += amount * (units[unit] as Micros)
 }
 
-function parseWords(text: string, now: Micros): Micros | undefined {
-  const told: Told = { now, shift: 0, months: 0 }
+function parseGnuDate(text: string, now: Micros): Micros | undefined {
+  const parsed: ParsedDate = { now, shift: 0, months: 0 }
   let rest = text.trim().toLowerCase()
   while (rest !== '') {
     const phrase = phrases.find(([pattern]) => pattern.test(rest))
     const match = phrase?.[0].exec(rest)
     if (!match) return undefined
-    phrase?.[1](told, match)
+    phrase?.[1](parsed, match)
     rest = rest.slice(match[0].length).replace(/^[\s,]+/, '')
   }
-  const { date, clock, shift, months } = told
+  const { date, clock, shift, months } = parsed
   if (Number.isNaN(date)) return undefined
   const today = Math.floor(now / day) * day
   const isFixed = date !== undefined || clock !== undefined
@@ -186,6 +192,6 @@ function dayOf(year: number, month: number, date: number): Micros | undefined {
   return date >= 1 && dateOf(days).month === month ? days * day : undefined
 }
 
-function clockOf([, hour, minute, second]: readonly (string | undefined)[]): Micros {
+function timeOfDay([, hour, minute, second]: readonly (string | undefined)[]): Micros {
   return seconds(Number(hour) * 3_600 + Number(minute) * 60 + Number(second ?? 0))
 }

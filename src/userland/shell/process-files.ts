@@ -5,23 +5,23 @@ import { mountLines } from './mount-lines'
 import type { RunningProcess } from './running-process'
 
 /** The `/proc/PID` directory of a process, generated on every access. */
-export function processFolder(process: RunningProcess): FileNode {
+export function processDirectory(process: RunningProcess): FileNode {
   const { files, startedAt: modified } = process
-  const own = { uid: files.user.uid, gid: files.user.gid, modified }
+  const metadata = { uid: files.user.uid, gid: files.user.gid, modified }
   const file = (read: () => string, mode = 0o444) =>
-    newLiveFile(() => bytesOf(read()), { ...own, mode })
-  const link = (target: string) => newLink(target, own)
-  const lines = (words: Iterable<string>) => [...words].map((word) => `${word}\0`).join('')
+    newLiveFile(() => bytesOf(read()), { ...metadata, mode })
+  const link = (target: string) => newLink(target, metadata)
+  const nulTerminated = (words: Iterable<string>) => [...words].map((word) => `${word}\0`).join('')
   const variables = () => [...process.variables].map(([name, value]) => `${name}=${value}`)
   const list = () =>
     new Map<string, FileNode>([
       ['cgroup', file(() => '0::/\n')],
-      ['cmdline', file(() => lines(process.args))],
+      ['cmdline', file(() => nulTerminated(process.args))],
       ['comm', file(() => `${commandOf(process)}\n`, 0o644)],
       ['cwd', link(files.cwd)],
-      ['environ', file(() => lines(variables()), 0o400)],
+      ['environ', file(() => nulTerminated(variables()), 0o400)],
       ['exe', link(programOf(process))],
-      ['fd', newLiveDirectory(() => descriptorsOf(process), { ...own, mode: 0o500 })],
+      ['fd', newLiveDirectory(() => descriptorsOf(process), { ...metadata, mode: 0o500 })],
       ['limits', file(() => limits)],
       ['mounts', file(() => mountLines(process.computer.files.mounts))],
       ['oom_score', file(() => '0\n')],
@@ -30,7 +30,7 @@ export function processFolder(process: RunningProcess): FileNode {
       ['stat', file(() => statOf(process))],
       ['status', file(() => statusOf(process))],
     ])
-  return newLiveDirectory(list, own)
+  return newLiveDirectory(list, metadata)
 }
 
 /** The command name that Linux keeps for a process (`comm`): at most 15 characters. */
@@ -51,9 +51,11 @@ export const virtualKb = 4_408
 export const residentKb = 1_780
 
 function programOf({ args: [name = ''], files, variables }: RunningProcess): string {
-  const folders = name.includes('/') ? [''] : (variables.get('PATH') ?? '/usr/bin:/bin').split(':')
-  for (const folder of folders) {
-    const found = files.realPath(folder === '' ? name : `${folder}/${name}`)
+  const directories = name.includes('/')
+    ? ['']
+    : (variables.get('PATH') ?? '/usr/bin:/bin').split(':')
+  for (const directory of directories) {
+    const found = files.realPath(directory === '' ? name : `${directory}/${name}`)
     if (found.ok) return found.value
   }
   return `/${name}`
@@ -61,7 +63,7 @@ function programOf({ args: [name = ''], files, variables }: RunningProcess): str
 
 function descriptorsOf(process: RunningProcess): ReadonlyMap<string, FileNode> {
   const { input, output, errors, terminal, pid, files } = process
-  const own = { uid: files.user.uid, gid: files.user.gid, modified: process.startedAt }
+  const metadata = { uid: files.user.uid, gid: files.user.gid, modified: process.startedAt }
   const ends = [
     { waiting: { read: (max: number) => input.read(max), write: noOutput }, mode: 0o500 },
     { waiting: { read: noInput, write: output.write.bind(output) }, mode: 0o300 },
@@ -75,8 +77,8 @@ function descriptorsOf(process: RunningProcess): ReadonlyMap<string, FileNode> {
   return new Map(
     [...ends.entries(), ...others].map(([number, { waiting, mode }]) => {
       const target = terminal ? '/dev/pts/0' : `pipe:[${20_000 + pid * 4 + number}]`
-      const opens = newDevice({ read: () => '', write: () => {}, waiting }, own)
-      return [String(number), { ...newLink(target, { ...own, mode }), opens }]
+      const opens = newDevice({ read: () => '', write: () => {}, waiting }, metadata)
+      return [String(number), { ...newLink(target, { ...metadata, mode }), opens }]
     }),
   )
 }
@@ -94,16 +96,16 @@ function* noOutput() {
 function statOf(process: RunningProcess): string {
   const { pid, parent, group, worked, startedAt, computer, terminal } = process
   const ticks = (micros: number) => Math.floor(micros / 10_000)
-  const began = ticks(startedAt - hardwareOf(computer).bootedAt)
+  const startTicks = ticks(startedAt - hardwareOf(computer).bootedAt)
   const head = `${pid} (${commandOf(process)}) ${stateOf(process)} ${parent} ${group} ${group}`
-  const times = `${ticks(worked)} 0 0 0 20 0 1 0 ${began}`
+  const times = `${ticks(worked)} 0 0 0 20 0 1 0 ${startTicks}`
   const sizes = `${virtualKb * 1024} ${residentKb / 4}`
   const rest = Array(28).fill('0').join(' ')
   return `${head} ${terminal ? 34816 : 0} -1 4194560 0 0 0 0 ${times} ${sizes} ${rest}\n`
 }
 
 /** The default capabilities that a container runtime grants to root, as a bit mask. */
-const usualCapabilities = 0xa80425fb
+const defaultCapabilities = 0xa80425fb
 
 function statusOf(process: RunningProcess): string {
   const { pid, parent, files, computer } = process
@@ -111,12 +113,12 @@ function statusOf(process: RunningProcess): string {
   const hardware = hardwareOf(computer)
   const {
     cpus,
-    capabilities = usualCapabilities,
+    capabilities = defaultCapabilities,
     allowsPrivilegeEscalation = true,
     hasSeccompFilter,
   } = hardware
   const hex = (bits: number) => bits.toString(16).padStart(16, '0')
-  const held = hex(uid === 0 ? capabilities : 0)
+  const effective = hex(uid === 0 ? capabilities : 0)
   const state = stateOf(process) === 'R' ? 'R (running)' : 'S (sleeping)'
   const rows = [
     ['Name', commandOf(process)],
@@ -135,8 +137,8 @@ function statusOf(process: RunningProcess): string {
     ['VmRSS', kb(residentKb)],
     ['Threads', 1],
     ['CapInh', hex(0)],
-    ['CapPrm', held],
-    ['CapEff', held],
+    ['CapPrm', effective],
+    ['CapEff', effective],
     ['CapBnd', hex(capabilities)],
     ['CapAmb', hex(0)],
     ['NoNewPrivs', allowsPrivilegeEscalation ? 0 : 1],

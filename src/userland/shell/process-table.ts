@@ -3,7 +3,7 @@ import type { Computer, ProcessImage, Terminal } from './process'
 import { RunningProcess } from './running-process'
 import type { Signal } from './signals'
 
-export interface Start extends ProcessImage {
+export interface ProcessStartOptions extends ProcessImage {
   readonly terminal?: Terminal | undefined
   /** The parent's PID. Undefined for a process without a parent, such as PID 1. */
   readonly parent?: number
@@ -27,7 +27,7 @@ const startsMax = 2_000
 const startsPerSecond = 20
 
 /** A PID namespace: the processes of one container, or of all containers that share it. */
-export class ProcessNumbers {
+export class PidNamespace {
   readonly processes = new Map<number, RunningProcess>()
   /** The computer that started PID 1. When it stops, all processes in the namespace are killed. */
   owner: Computer | undefined
@@ -45,7 +45,7 @@ export class ProcessNumbers {
 export class ProcessTable {
   readonly #computer: Computer
   readonly #spawn: (process: RunningProcess) => void
-  readonly numbers: ProcessNumbers
+  readonly pidNamespace: PidNamespace
   #countedAt = 0
   #starts = 0
   /**
@@ -68,15 +68,15 @@ export class ProcessTable {
   constructor(
     computer: Computer,
     spawn: (process: RunningProcess) => void,
-    numbers = new ProcessNumbers(),
+    pidNamespace = new PidNamespace(),
   ) {
     this.#computer = computer
     this.#spawn = spawn
-    this.numbers = numbers
+    this.pidNamespace = pidNamespace
   }
 
   get #processes(): Map<number, RunningProcess> {
-    return this.numbers.processes
+    return this.pidNamespace.processes
   }
 
   get all(): readonly RunningProcess[] {
@@ -120,21 +120,21 @@ export class ProcessTable {
    */
   countStart(): boolean {
     const now = this.#computer.now()
-    const due = ((now - this.#countedAt) / seconds(1)) * startsPerSecond
-    this.#starts = Math.max(0, this.#starts - due) + 1
+    const refill = ((now - this.#countedAt) / seconds(1)) * startsPerSecond
+    this.#starts = Math.max(0, this.#starts - refill) + 1
     this.#countedAt = now
     return this.#starts > startsMax
   }
 
   /** Starts a process. Undefined if the process limit is reached. */
-  start(start: Start): RunningProcess | undefined {
+  start(start: ProcessStartOptions): RunningProcess | undefined {
     if (this.#processes.size >= processesMax) {
       if (start.group !== undefined) this.#blockForks(start.group)
       return undefined
     }
-    const process = new RunningProcess(this.#computer, this.numbers.next(), start)
+    const process = new RunningProcess(this.#computer, this.pidNamespace.next(), start)
     this.#processes.set(process.pid, process)
-    if (process.pid === 1) this.numbers.owner = this.#computer
+    if (process.pid === 1) this.pidNamespace.owner = this.#computer
     process.exited.onDone(() => {
       this.#processes.delete(process.pid)
       // Orphaned children are reparented to PID 1.
@@ -154,8 +154,8 @@ export class ProcessTable {
    * Kills the computer's processes. If the computer started PID 1, also kills all other processes
    * in the PID namespace.
    */
-  endAll(): void {
-    const isOwner = this.numbers.owner === this.#computer
+  killAll(): void {
+    const isOwner = this.pidNamespace.owner === this.#computer
     for (const process of this.all) {
       if (isOwner || process.computer === this.#computer) process.kill()
     }

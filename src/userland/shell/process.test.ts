@@ -87,9 +87,9 @@ it('throttles a program that runs for long without waiting', () => {
 
 it('advances virtual time for a program that never waits, until it is killed', () => {
   const signal = { name: 'TERM', after: seconds(5) } as const
-  const ran = computer.run(['spin'], { signal })
-  expect(ran.code).toBe(143)
-  expect(ran.seconds).toBeCloseTo(5, 0)
+  const result = computer.run(['spin'], { signal })
+  expect(result.code).toBe(143)
+  expect(result.seconds).toBeCloseTo(5, 0)
 })
 
 it('ends only the process whose program throws an exception', () => {

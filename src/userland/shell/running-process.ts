@@ -12,7 +12,7 @@ import {
   stays,
   type Terminal,
 } from './process'
-import type { Start } from './process-table'
+import type { ProcessStartOptions } from './process-table'
 import { harmless, type Signal, signalNumbers } from './signals'
 import type { Input, Output } from './streams'
 
@@ -76,7 +76,7 @@ export class RunningProcess implements Process, Waiter<unknown> {
   /** Resolves when the latest pause is over. Undefined before the first pause. */
   #rested: Future<void> | undefined
 
-  constructor(computer: Computer, pid: number, start: Start) {
+  constructor(computer: Computer, pid: number, start: ProcessStartOptions) {
     this.computer = computer
     this.pid = pid
     // PID 1 cannot be its own parent.

@@ -12,7 +12,7 @@ import type { Mount } from '../files/walk'
 import { hardwareOf } from './hardware'
 import { kernelFiles, liveTree, sysctlFiles } from './kernel-files'
 import type { Computer } from './process'
-import { processFolder, residentKb } from './process-files'
+import { processDirectory, residentKb } from './process-files'
 import { noInput, outputTo } from './streams'
 
 /**
@@ -45,7 +45,7 @@ function processes(computer: Computer) {
   ])
   return newLiveDirectory(() => {
     const { all, current } = computer.processes
-    const folders = all.map((process) => [String(process.pid), processFolder(process)] as const)
+    const folders = all.map((process) => [String(process.pid), processDirectory(process)] as const)
     const self = newLink(String(current?.pid ?? 1))
     return new Map<string, FileNode>([...folders, ...fixed, ['self', self]])
   })

@@ -96,6 +96,6 @@ function* runCommand(
   yield* wait(firstOf(process.exited, late))
   timer.cancel()
   const code = process.exited.value
-  computer.processes.endAll()
+  computer.processes.killAll()
   return { code, complaints: textOf(complaints) }
 }

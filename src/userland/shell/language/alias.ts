@@ -14,7 +14,7 @@ export function expandAlias(shell: Shell, node: Command): Task<number> | undefin
     return undefined
   }
   const alias = shell.aliases.get(name.value)
-  if (!alias || shell.expanding.has(name.value)) return undefined
+  if (!alias || shell.expandingAliases.has(name.value)) return undefined
   if (alias.source === shell.source && alias.line >= shell.line) return undefined
   const { text } = shell.source
   // If an alias ends with a blank, the next word is checked for an alias too.
@@ -27,11 +27,11 @@ export function expandAlias(shell: Shell, node: Command): Task<number> | undefin
   const expanded = text.slice(node.pos, name.pos) + alias.text + after
   const source = new Source(expanded, shell.line - 1)
   return (function* () {
-    shell.expanding.add(name.value)
+    shell.expandingAliases.add(name.value)
     try {
-      return yield* shell.within(source, () => shell.runText(source))
+      return yield* shell.withSource(source, () => shell.runText(source))
     } finally {
-      shell.expanding.delete(name.value)
+      shell.expandingAliases.delete(name.value)
     }
   })()
 }

@@ -1,7 +1,7 @@
 import type { ArrayValue, Assignment } from 'unbash'
 import type { Task } from '../../../sim/task'
 import type { Shell } from './shell'
-import { lastPlace } from './variables'
+import { highestIndex } from './variables'
 
 /**
  * Performs an assignment: `x=1`, `x+=1`, `x[2]=1` or `x=(1 2)`. Returns the text that `set -x`
@@ -26,12 +26,12 @@ function* assignArray(
   array: ArrayValue,
   isAppend: boolean,
 ): Task<void> {
-  const variable = shell.variables.own(name)
+  const variable = shell.variables.getOrCreate(name)
   if (variable.isReadOnly) throw shell.fault('readOnly', name, 1)
   const old = variable.value
   const elements = new Map(isAppend && old instanceof Map ? old : [])
   if (isAppend && typeof old === 'string') elements.set('0', old)
-  let next = variable.isAssociative ? 0 : lastPlace(elements) + 1
+  let next = variable.isAssociative ? 0 : highestIndex(elements) + 1
   const set = (key: string, text: string) => elements.set(key, text)
   for (const element of array.elements) {
     const [subscript, key] = /^\[((?:[^\][]|\[[^\]]*\])*)\]\+?=/.exec(element.text) ?? []
@@ -39,9 +39,9 @@ function* assignArray(
       for (const text of yield* shell.expandWords([element])) set(String(next++), text)
       continue
     }
-    const [elementValue = ''] = yield* shell.expandQuoted(element.text.slice(subscript.length))
+    const [elementValue = ''] = yield* shell.expandAsArguments(element.text.slice(subscript.length))
     const resolvedKey = variable.isAssociative
-      ? ((yield* shell.expandQuoted(key))[0] ?? '')
+      ? ((yield* shell.expandAsArguments(key))[0] ?? '')
       : String(yield* shell.calculate(key))
     set(resolvedKey, elementValue)
     if (!variable.isAssociative) next = Number(resolvedKey) + 1

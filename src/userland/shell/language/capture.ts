@@ -21,7 +21,7 @@ export function* substituteCommand(shell: Shell, { script }: CommandExpansionPar
   const source = script.source === undefined ? shell.source : new Source(script.source)
   const child = fork(
     shell,
-    (subshell) => subshell.within(source, () => subshell.run(script.commands)),
+    (subshell) => subshell.withSource(source, () => subshell.run(script.commands)),
     {
       streams: [[1, to]],
     },
@@ -42,7 +42,7 @@ export function* substituteCommand(shell: Shell, { script }: CommandExpansionPar
 }
 
 function finishSubstitution(shell: Shell, code: number, bytes: string): string {
-  shell.captured = code
+  shell.substitutionStatus = code
   shell.status = code
   return textOf(bytes).replace(/\n+$/, '')
 }
@@ -52,7 +52,7 @@ function* contentOf(shell: Shell, target: Word): Task<string> {
   const path = yield* shell.expandText(target)
   const content = shell.files.read(path)
   if (content.ok) return finishSubstitution(shell, 0, content.value)
-  yield* shell.complain(`${path}: ${errorText(content.error)}`)
+  yield* shell.reportError(`${path}: ${errorText(content.error)}`)
   return finishSubstitution(shell, 1, '')
 }
 

@@ -21,12 +21,12 @@ export function* runSimple(shell: Shell, node: Command): Task<number> {
   if (aliased !== undefined) return yield* aliased
   const bogusName = yield* bashOnlyAssignmentIn(shell, node)
   if (bogusName !== undefined) {
-    yield* shell.complain(shell.fault('notFound', bogusName, 127).text)
+    yield* shell.reportError(shell.fault('notFound', bogusName, 127).text)
     return 127
   }
   if (shell.dialect === 'dash' && node.redirects.some(redirectsBothOutputs))
     return yield* runAsBackgroundInDash(shell, node)
-  shell.captured = undefined
+  shell.substitutionStatus = undefined
   const words = yield* wordsOf(shell, node)
   const assignments = node.prefix.filter((part) => part.type === 'Assignment')
   const [name] = words
@@ -42,7 +42,7 @@ export function* runSimple(shell: Shell, node: Command): Task<number> {
       withAssignments(shell, assignments, name, run),
     )
   } finally {
-    if (shell.substituted.length > 0) closeProcessSubstitutions(shell)
+    if (shell.substitutionDescriptors.length > 0) closeProcessSubstitutions(shell)
   }
 }
 
@@ -118,7 +118,7 @@ function* assignAll(shell: Shell, assignments: readonly Assignment[]): Task<numb
     const text = yield* assign(shell, assignment)
     yield* shell.trace([text], false)
   }
-  return shell.captured ?? 0
+  return shell.substitutionStatus ?? 0
 }
 
 /** Runs a command with variable assignments that apply only to it. */
@@ -137,13 +137,13 @@ function* withAssignments(
   }
   try {
     yield* assignAll(shell, assignments)
-    for (const { name } of assignments) variables.own(name).isExported = true
+    for (const { name } of assignments) variables.getOrCreate(name).isExported = true
     return yield* run()
   } finally {
     const persists = shell.dialect !== 'bash' && isSpecialBuiltin(name)
     for (const [name, old] of persists ? [] : before) {
       variables.remove(name)
-      if (old) Object.assign(variables.own(name), old)
+      if (old) Object.assign(variables.getOrCreate(name), old)
     }
   }
 }
@@ -186,17 +186,17 @@ function* callFunction(
 ): Task<number> {
   const { parameters, loops, callers } = shell
   const [name = '', ...operands] = words
-  shell.variables.enter()
+  shell.variables.enterFunction()
   shell.parameters = operands
   shell.loops = 0
   shell.callers = [name, ...callers]
   try {
-    return yield* shell.within(shellFunction.source, () => shell.runNode(shellFunction.body))
+    return yield* shell.withSource(shellFunction.source, () => shell.runNode(shellFunction.body))
   } catch (thrown) {
     if (thrown instanceof FunctionReturn) return thrown.code
     throw thrown
   } finally {
-    shell.variables.leave()
+    shell.variables.leaveFunction()
     shell.parameters = parameters
     shell.loops = loops
     shell.callers = callers
@@ -225,7 +225,7 @@ function* runExec(
       const image = resolveExternal(shell, operands)
       if (image instanceof ShellError) {
         const isMissing = image.code === 127
-        yield* shell.complain(isMissing ? `${operands[0]}: not found` : image.text, 'exec')
+        yield* shell.reportError(isMissing ? `${operands[0]}: not found` : image.text, 'exec')
         if (shell.isInteractive) return image.code
         throw new ShellExit(image.code)
       }

@@ -2,14 +2,14 @@ import type { Task } from '../../../sim/task'
 import { FunctionReturn, Interrupted, LoopControl, ShellError, ShellExit } from './control'
 import type { Shell } from './shell'
 import type { Source } from './source'
-import { type SyntaxFault, syntaxWords } from './syntax'
+import { formatSyntaxError, type ShellSyntaxError } from './syntax'
 
 /**
  * The prefix of a shell's error messages, such as `sh: `, `sh: 1: cd: ` or `bash: line 1: cd: `.
  */
 export function errorPrefix(shell: Shell, builtin?: string): string {
-  const { dialect, name, isInteractive, mode, running } = shell
-  const command = builtin ?? (dialect === 'bash' ? undefined : running)
+  const { dialect, name, isInteractive, mode, nestedName } = shell
+  const command = builtin ?? (dialect === 'bash' ? undefined : nestedName)
   const commandPrefix = command === undefined ? '' : `${command}: `
   if (dialect === 'dash') return `${name}: ${shell.line}: ${commandPrefix}`
   if (dialect === 'bash') {
@@ -17,7 +17,7 @@ export function errorPrefix(shell: Shell, builtin?: string): string {
     return `${shell.source.path ?? name}: ${line}${commandPrefix}`
   }
   const showsLine = !isInteractive && (mode === 'file' || command !== undefined)
-  const line = mode === 'text' && running === undefined ? shell.line - 1 : shell.line
+  const line = mode === 'text' && nestedName === undefined ? shell.line - 1 : shell.line
   return `${name}: ${commandPrefix}${showsLine ? `line ${line}: ` : ''}`
 }
 
@@ -37,22 +37,26 @@ export function* handleThrown(shell: Shell, thrown: unknown): Task<number> {
   throw thrown
 }
 
-export function* reportSyntaxError(shell: Shell, source: Source, error: SyntaxFault): Task<void> {
-  const { dialect, isInteractive, mode, running } = shell
+export function* reportSyntaxError(
+  shell: Shell,
+  source: Source,
+  error: ShellSyntaxError,
+): Task<void> {
+  const { dialect, isInteractive, mode, nestedName } = shell
   const { token, quote } = error
   const isBash = dialect === 'bash'
   const isAtEnd = token === undefined && (quote === undefined || !isBash)
   const isReportedAtEnd = isAtEnd || (token === 'newline' && !isBash)
   const isReportedInPlace = quote === '(' || quote === '}'
   shell.position = isReportedAtEnd && !isReportedInPlace ? source.text.length : error.position
-  const text = syntaxWords(dialect, error)
+  const text = formatSyntaxError(dialect, error)
   if (!isBash) {
-    yield* shell.complain(text)
+    yield* shell.reportError(text)
     return
   }
-  const isText = mode === 'text' && running === undefined
+  const isText = mode === 'text' && nestedName === undefined
   const isCutOff = isText && token === undefined && quote === undefined
-  const where = running ? `${running}: ` : isText ? '-c: ' : ''
+  const where = nestedName ? `${nestedName}: ` : isText ? '-c: ' : ''
   const line = isInteractive ? '' : `${where}line ${shell.line + (isCutOff ? 1 : 0)}: `
   const start = `${source.path ?? shell.name}: ${line}`
   yield* shell.printError(`${start}${text}\n`)

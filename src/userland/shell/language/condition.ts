@@ -65,6 +65,6 @@ function* matchesRegex(shell: Shell, text: string, word: Word): Task<boolean> {
   for (let i = 0; found && i < found.length; i += 2) {
     groups.set(String(i / 2), textOf(bytes.slice(found[i], found[i + 1])))
   }
-  shell.variables.own('BASH_REMATCH').value = groups
+  shell.variables.getOrCreate('BASH_REMATCH').value = groups
   return found !== undefined
 }

@@ -1,6 +1,6 @@
 import type { Task } from '../../../sim/task'
 import type { Process, ProcessImage } from '../process'
-import type { Start } from '../process-table'
+import type { ProcessStartOptions } from '../process-table'
 import type { RunningProcess } from '../running-process'
 import { handleThrown } from './complaint'
 import type { Descriptors, Stream } from './descriptors'
@@ -52,14 +52,14 @@ function groupOf({ process }: Shell): number | undefined {
   return process.computer.processes.find(process.pid)?.group
 }
 
-type Image = Pick<Start, 'program' | 'args' | 'variables' | 'style' | 'group'>
+type Image = Pick<ProcessStartOptions, 'program' | 'args' | 'variables' | 'style' | 'group'>
 
 function spawnChild(shell: Shell, descriptors: Descriptors, image: Image): RunningProcess {
   const { computer, pid, files, terminal } = shell.process
   const { processes } = computer
   const { group } = image
   const isBlocked = !shell.isInteractive && group !== undefined && processes.isForkBlocked(group)
-  const child: Start = {
+  const child: ProcessStartOptions = {
     ...image,
     ...descriptors.standard(),
     files: files.copy(),
@@ -105,7 +105,7 @@ export function* runToExit(shell: Shell, process: Process, body: Body): Task<num
     code = yield* handleThrown(shell, thrown)
   }
   try {
-    return yield* shell.traps.runLast(code)
+    return yield* shell.traps.runExitTrap(code)
   } catch (thrown) {
     return yield* handleThrown(shell, thrown)
   }

@@ -5,7 +5,7 @@ import type { ExpansionContext } from './expand'
 import type { Fields } from './fields'
 import { applyStringOperation } from './parameter-text'
 import type { Shell } from './shell'
-import { cellsOf } from './variables'
+import { elementsOf } from './variables'
 
 /** The value of a parameter, before any operation is applied to it. */
 interface Value {
@@ -57,10 +57,10 @@ function parameterOf(shell: Shell, name: string, key: string | undefined): Value
   if (key === '@' || key === '*') {
     const variable = shell.variables.find(name)
     const strings =
-      shell.listed(name) ?? (variable ? cellsOf(variable).map(([, cell]) => cell) : [])
+      shell.getSpecialArray(name) ?? (variable ? elementsOf(variable).map(([, cell]) => cell) : [])
     return { name: `${name}[${key}]`, strings, list: key, isSet: strings.length > 0 }
   }
-  const text = shell.cell(name, key)
+  const text = shell.getValue(name, key)
   const displayName = key === undefined ? name : `${name}[${key}]`
   return { name: displayName, strings: [text ?? ''], list: undefined, isSet: text !== undefined }
 }
@@ -75,10 +75,10 @@ function* valueIn(shell: Shell, part: ParameterExpansionPart): Task<Value> {
     return { name: parameter, strings, list: operation.operator, isSet: true }
   }
   if (key === '@' || key === '*') {
-    const strings = variable ? cellsOf(variable).map(([cell]) => cell) : []
+    const strings = variable ? elementsOf(variable).map(([cell]) => cell) : []
     return { name: parameter, strings, list: key, isSet: true }
   }
-  const reference = shell.cell(parameter, key)
+  const reference = shell.getValue(parameter, key)
   if (reference === undefined)
     throw new ShellError(`${parameter}: invalid indirect expansion`, 1, true)
   const [, name = reference, cell] = /^(\w+)\[(.*)\]$/.exec(reference) ?? []

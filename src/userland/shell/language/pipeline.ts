@@ -62,11 +62,11 @@ export function startCoprocess(shell: Shell, node: Coproc): number {
   })
   shell.descriptors.set(63, fromChild)
   shell.descriptors.set(60, toChild)
-  shell.variables.own(name).value = new Map([
+  shell.variables.getOrCreate(name).value = new Map([
     ['0', '63'],
     ['1', '60'],
   ])
-  shell.variables.own(`${name}_PID`).value = String(process.pid)
+  shell.variables.getOrCreate(`${name}_PID`).value = String(process.pid)
   shell.jobs.add([process], shell.source.text.slice(node.pos, node.end))
   shell.lastBackground = process.pid
   return 0
@@ -130,5 +130,5 @@ export function* reportSignalExit(shell: Shell, process: RunningProcess, text: s
   if (!message) return
   const isShort = shell.dialect !== 'bash' || shell.isInteractive || endedBy === 'TERM'
   if (isShort) yield* shell.printError(`${message}\n`)
-  else yield* shell.complain(`${String(pid).padStart(5)} ${message.padEnd(23)} ${text}`)
+  else yield* shell.reportError(`${String(pid).padStart(5)} ${message.padEnd(23)} ${text}`)
 }

@@ -18,11 +18,11 @@ export function openProcessSubstitution(shell: Shell, part: ProcessSubstitutionP
   while (shell.descriptors.get(number)) number--
   childEnd.retain()
   const { source } = shell
-  const run = (child: Shell) => child.within(source, () => child.run(script?.commands ?? []))
+  const run = (child: Shell) => child.withSource(source, () => child.run(script?.commands ?? []))
   fork(shell, run, { streams: [[operator === '<' ? 1 : 0, childEnd]] })
   shell.descriptors.set(number, shellEnd)
   childEnd.release()
-  shell.substituted.push(number)
+  shell.substitutionDescriptors.push(number)
   return `/dev/fd/${number}`
 }
 
@@ -31,6 +31,6 @@ export function openProcessSubstitution(shell: Shell, part: ProcessSubstitutionP
  * finished.
  */
 export function closeProcessSubstitutions(shell: Shell): void {
-  for (const number of shell.substituted) shell.descriptors.set(number, undefined)
-  shell.substituted.length = 0
+  for (const number of shell.substitutionDescriptors) shell.descriptors.set(number, undefined)
+  shell.substitutionDescriptors.length = 0
 }

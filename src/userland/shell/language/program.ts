@@ -60,7 +60,7 @@ export function* runProgram(
 ): Task<number> {
   const image = resolveExternal(shell, words)
   if (image instanceof ShellError) {
-    yield* shell.complain(image.text)
+    yield* shell.reportError(image.text)
     return image.code
   }
   if (options.isLast) return yield* replaceShell(shell, image)

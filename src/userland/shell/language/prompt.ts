@@ -10,9 +10,9 @@ export function* prompt(shell: Shell, isUnfinished: boolean): Task<string> {
   if (ps1 === undefined) {
     if (dialect === 'dash') return isRoot ? '# ' : '$ '
     const defaultPrompt = dialect === 'ash' ? '\\w \\$ ' : '\\u@\\h:\\w\\$ '
-    return yield* shell.expandInner(expandPromptEscapes(shell, defaultPrompt))
+    return yield* shell.expandHereText(expandPromptEscapes(shell, defaultPrompt))
   }
-  return yield* shell.expandInner(dialect === 'dash' ? ps1 : expandPromptEscapes(shell, ps1))
+  return yield* shell.expandHereText(dialect === 'dash' ? ps1 : expandPromptEscapes(shell, ps1))
 }
 
 function expandPromptEscapes(shell: Shell, text: string): string {

@@ -83,7 +83,7 @@ function formatResult({ stdout, stderr, code }: RunResult): string {
 const testComputer = computerOf()
 
 function runSimulated(name: Name, script: string, transcript: Transcript): string {
-  testComputer.computer.processes.endAll()
+  testComputer.computer.processes.killAll()
   for (const at of ['/tmp', workDirectory])
     testComputer.computer.files.mount({ at, tree: new FileTree() })
   const shell = name === 'ash' ? 'sh' : name

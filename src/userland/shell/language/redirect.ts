@@ -27,7 +27,7 @@ export function* withRedirects(
       const error = yield* apply(shell, redirect, shell.descriptors)
       if (!error) continue
       if (isPermanent && !shell.isInteractive && shell.dialect !== 'bash') throw error
-      yield* shell.complain(error.text)
+      yield* shell.reportError(error.text)
       return error.code
     }
     return yield* run()
@@ -49,13 +49,13 @@ function* apply(
     if (!closing && shell.dialect === 'bash') {
       const wanted = `(wanted \`${delimiter?.value}')`
       const where = `here-document at line ${shell.line} delimited by end-of-file`
-      yield* shell.complain(`warning: ${where} ${wanted}`)
+      yield* shell.reportError(`warning: ${where} ${wanted}`)
     }
     const isPlain = delimiter?.quoted || !body.parts
     const isIndented = redirect.operator === '<<-'
     let text = isIndented ? body.text.replace(/^\t+/gm, '') : body.text
     if (!isPlain) {
-      text = isIndented ? yield* shell.expandInner(text) : yield* shell.expandParts(body.parts)
+      text = isIndented ? yield* shell.expandHereText(text) : yield* shell.expandParts(body.parts)
     }
     descriptors.set(descriptorNumber(shell, redirect, 0), textStream(bytesOf(text)))
     return undefined
@@ -107,7 +107,7 @@ function duplicate(
     return undefined
   }
   const stream = descriptors.get(source)
-  if (!stream) return shell.fault('badDescriptor', String(source), shell.faultCode)
+  if (!stream) return shell.fault('badDescriptor', String(source), shell.redirectErrorCode)
   descriptors.set(number, stream)
   if (target.endsWith('-')) descriptors.set(source, undefined)
   return undefined
@@ -149,13 +149,16 @@ function* open(
   }
   return new ShellError(
     openErrorMessage(shell, path, errorText(opened.error), mode === 'read'),
-    shell.faultCode,
+    shell.redirectErrorCode,
   )
 }
 
 function noClobberError(shell: Shell, path: string): ShellError {
   if (shell.dialect === 'bash') return new ShellError(`${path}: cannot overwrite existing file`, 1)
-  return new ShellError(openErrorMessage(shell, path, 'File exists', false), shell.faultCode)
+  return new ShellError(
+    openErrorMessage(shell, path, 'File exists', false),
+    shell.redirectErrorCode,
+  )
 }
 
 function openErrorMessage(shell: Shell, path: string, why: string, isRead: boolean): string {
@@ -192,8 +195,8 @@ function* connect(
     again: 'Temporary failure in name resolution',
   }[connection.fault]
   const isUnknown = connection.fault === 'name' || connection.fault === 'again'
-  if (isUnknown) yield* shell.complain(`${host}: ${message}`)
-  else yield* shell.complain(`connect: ${message}`)
+  if (isUnknown) yield* shell.reportError(`${host}: ${message}`)
+  else yield* shell.reportError(`connect: ${message}`)
   return new ShellError(`${path}: ${isUnknown ? 'Invalid argument' : message}`, 1)
 }
 

@@ -33,7 +33,7 @@ export function* runStatements(shell: Shell, statements: readonly Statement[]): 
   shell.status = statements.length === 0 ? 0 : shell.status
   for (const statement of statements) {
     shell.position = statement.pos
-    yield* shell.pause()
+    yield* shell.beforeCommand()
     if (statement.background) shell.status = yield* startBackground(shell, statement)
     else yield* runNode(shell, statement.command)
   }
@@ -122,17 +122,17 @@ function* runTestCommand(shell: Shell, expression: TestExpression): Task<number>
  */
 function* checkStatus(shell: Shell, code: number): Task<number> {
   shell.status = code
-  if (code !== 0 && shell.tested === 0) yield* shell.failed(code)
+  if (code !== 0 && shell.conditionDepth === 0) yield* shell.handleFailure(code)
   return code
 }
 
 /** Runs a command as a condition, whose failure triggers neither `set -e` nor the ERR trap. */
 function* runAsCondition(shell: Shell, node: Node): Task<number> {
-  shell.tested++
+  shell.conditionDepth++
   try {
     return yield* runNode(shell, node)
   } finally {
-    shell.tested--
+    shell.conditionDepth--
   }
 }
 
@@ -146,11 +146,11 @@ function* runPiped(shell: Shell, node: Pipeline): Task<number> {
   const [only] = node.commands
   let code = 0
   if (node.commands.length > 1) {
-    if (isNegated) shell.tested++
+    if (isNegated) shell.conditionDepth++
     try {
       code = yield* checkStatus(shell, yield* runPipeline(shell, node.commands, node.operators))
     } finally {
-      if (isNegated) shell.tested--
+      if (isNegated) shell.conditionDepth--
     }
   } else if (only) code = yield* isNegated ? runAsCondition(shell, only) : runNode(shell, only)
   if (time) yield* shell.printError(timesSince(shell, startedAt, time.posix !== undefined))

@@ -7,36 +7,36 @@ import { Interrupted, ShellError } from './control'
 import { isDone } from './jobs'
 import { prompt } from './prompt'
 import type { Shell } from './shell'
-import { isComplete, readSource, Source } from './source'
+import { isComplete, parseSource, Source } from './source'
 
 /** Runs a complete script, up to the first line with a syntax error. */
 export function* runSource(shell: Shell, source: Source, isLast = false): Task<number> {
   shell.source = source
-  const { statements, fault } = readSource(source, shell.dialect)
+  const { statements, syntaxError } = parseSource(source, shell.dialect)
   // After a recoverable error, bash skips the rest of that line and continues with the next.
-  let givenUp = -1
+  let skippedLine = -1
   for (const [position, statement] of statements.entries()) {
-    if (givenUp >= 0 && source.lineAt(statement.pos) === givenUp) continue
-    const isEnd = isLast && !fault && position === statements.length - 1
-    shell.isLast = isEnd && mayGiveWay(shell, statement)
+    if (skippedLine >= 0 && source.lineAt(statement.pos) === skippedLine) continue
+    const isEnd = isLast && !syntaxError && position === statements.length - 1
+    shell.isLast = isEnd && canReplaceShell(shell, statement)
     try {
       yield* shell.run([statement])
     } catch (thrown) {
-      const goesOn =
+      const continues =
         shell.dialect === 'bash' && thrown instanceof ShellError && thrown.isRecoverable
-      if (!goesOn || shell.mode === 'text') throw thrown
+      if (!continues || shell.mode === 'text') throw thrown
       shell.status = yield* handleThrown(shell, thrown)
-      givenUp = source.lineAt(statement.pos)
+      skippedLine = source.lineAt(statement.pos)
     }
   }
-  if (!fault) return statements.length === 0 ? 0 : shell.status
-  yield* reportSyntaxError(shell, source, fault)
+  if (!syntaxError) return statements.length === 0 ? 0 : shell.status
+  yield* reportSyntaxError(shell, source, syntaxError)
   shell.status = 2
   return 2
 }
 
 /** Whether the last command of `sh -c` can replace the shell. Dash never does this. */
-function mayGiveWay(shell: Shell, { command, background }: Statement): boolean {
+function canReplaceShell(shell: Shell, { command, background }: Statement): boolean {
   const isPlain = command.type === 'Command' && !background
   return isPlain && shell.dialect !== 'dash' && shell.traps.all.length === 0
 }
@@ -46,15 +46,15 @@ function mayGiveWay(shell: Shell, { command, background }: Statement): boolean {
  */
 export function* runInput(shell: Shell): Task<number> {
   let text = ''
-  let before = 0
+  let linesBefore = 0
   for (;;) {
-    if (shell.isInteractive) yield* greet(shell, text !== '')
+    if (shell.isInteractive) yield* showPrompt(shell, text !== '')
     const line = yield* readLine(shell)
     if (line === undefined) {
       // Ctrl+C discards the input typed so far.
       yield* shell.printError('\n')
       shell.status = 130
-      before += linesIn(text)
+      linesBefore += linesIn(text)
       text = ''
       continue
     }
@@ -66,11 +66,11 @@ export function* runInput(shell: Shell): Task<number> {
     }
     text += textOf(line)
     if (line !== '' && !isComplete(text)) continue
-    const source = new Source(text, before)
-    before += linesIn(text)
+    const source = new Source(text, linesBefore)
+    linesBefore += linesIn(text)
     text = ''
-    const goesOn = yield* runRead(shell, source)
-    if (!goesOn) return shell.status
+    const continues = yield* runInputCommand(shell, source)
+    if (!continues) return shell.status
   }
 }
 
@@ -84,17 +84,17 @@ function linesIn(text: string): number {
  * Runs one complete command from the input. Returns false if the shell must exit because of a
  * syntax error.
  */
-function* runRead(shell: Shell, source: Source): Task<boolean> {
+function* runInputCommand(shell: Shell, source: Source): Task<boolean> {
   try {
     yield* runSource(shell, source)
-    const isWrong = readSource(source, shell.dialect).fault !== undefined
-    return !isWrong || shell.isInteractive
+    const hasSyntaxError = parseSource(source, shell.dialect).syntaxError !== undefined
+    return !hasSyntaxError || shell.isInteractive
   } catch (thrown) {
     if (!shell.isInteractive || !(thrown instanceof ShellError || thrown instanceof Interrupted)) {
       throw thrown
     }
     shell.depth = 0
-    shell.tested = 0
+    shell.conditionDepth = 0
     shell.loops = 0
     if (thrown instanceof Interrupted && !shell.onPrompt) yield* shell.printError('\n')
     shell.status = yield* handleThrown(shell, thrown)
@@ -103,7 +103,7 @@ function* runRead(shell: Shell, source: Source): Task<boolean> {
 }
 
 /** Reports the jobs that have finished since the last prompt, then prints the prompt. */
-function* greet(shell: Shell, isUnfinished: boolean): Task<void> {
+function* showPrompt(shell: Shell, isUnfinished: boolean): Task<void> {
   if (shell.onPrompt) {
     if (!isUnfinished) shell.onPrompt(shell.status)
     return
@@ -125,8 +125,8 @@ function* readLine(shell: Shell): Task<Bytes | undefined> {
   if (!input) return ''
   let line = ''
   for (;;) {
-    const ahead = shell.ahead
-    shell.ahead = ''
+    const ahead = shell.readAhead
+    shell.readAhead = ''
     const part =
       ahead !== '' ? ahead : yield* input.readUnless(() => shell.traps.nextSignal(), blockBytes)
     if (part === undefined) {
@@ -144,7 +144,7 @@ function* readLine(shell: Shell): Task<Bytes | undefined> {
     if (end < 0) continue
     const rest = part.slice(end + 1)
     if (shell.dialect === 'bash') input.unread(rest)
-    else shell.ahead = rest
+    else shell.readAhead = rest
     return line
   }
 }

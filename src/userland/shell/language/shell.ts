@@ -22,12 +22,12 @@ import type { Fields } from './fields'
 import { Jobs } from './jobs'
 import { quoteForTrace } from './quoting'
 import { runNode, runStatements } from './run'
-import { readSource, Source } from './source'
-import { specialList, specialText } from './special'
-import type { SyntaxFault } from './syntax'
+import { parseSource, Source } from './source'
+import { specialArray, specialParameter } from './special'
+import type { ShellSyntaxError } from './syntax'
 import { Traps } from './traps'
-import { type Cells, lastPlace, Variables } from './variables'
-import { type Dialect, type Message, messageIn } from './words'
+import { type ArrayElements, highestIndex, Variables } from './variables'
+import { type Dialect, formatShellMessage, type ShellMessage } from './words'
 
 export interface ShellFunction {
   readonly body: Statement['command']
@@ -68,7 +68,7 @@ export class Shell implements ArithmeticScope {
   descriptors = new Descriptors()
   jobs = new Jobs()
   traps: Traps
-  folders: readonly string[] = []
+  directoryStack: readonly string[] = []
   /** The value of `$$`: the PID of the main shell, even in a subshell. */
   mainPid: number
   startedAt: number
@@ -85,13 +85,13 @@ export class Shell implements ArithmeticScope {
    * The name that error messages add for nested commands: `eval`, or the path of a sourced file.
    * Undefined outside both.
    */
-  running: string | undefined
+  nestedName: string | undefined
   /** Input that the shell has read beyond the current line, buffered for its next commands. */
-  ahead = ''
+  readAhead = ''
   /** The limits set with `ulimit`, by option letter. */
   limits = new Map<string, string>()
   /** The file descriptors of the current command's process substitutions, `<(…)`. */
-  readonly substituted: number[] = []
+  readonly substitutionDescriptors: number[] = []
   /** Whether the shell reads commands that a user types. */
   isInteractive = false
   /**
@@ -106,9 +106,9 @@ export class Shell implements ArithmeticScope {
    */
   isLast = false
   /** The aliases currently being expanded, which must not expand recursively. */
-  expanding = new Set<string>()
+  expandingAliases = new Set<string>()
   /** How many enclosing commands use the current one as a condition. `set -e` applies only at 0. */
-  tested = 0
+  conditionDepth = 0
   loops = 0
   callers: readonly string[] = []
   depth = 0
@@ -120,13 +120,13 @@ export class Shell implements ArithmeticScope {
    * The exit code of the current command's last `$(…)`, which becomes the exit code of a command
    * without a name. Undefined if none has run.
    */
-  captured: number | undefined
+  substitutionStatus: number | undefined
   /**
    * The position of `getopts`: the index of the argument, and in `optionOffset` the character
    * within it.
    */
   optionIndex = 1
-  optionAt = 0
+  optionOffset = 0
 
   constructor(process: Process, dialect: Dialect) {
     this.process = process
@@ -150,7 +150,7 @@ export class Shell implements ArithmeticScope {
   }
 
   /** The exit code of a failed redirection. */
-  get faultCode(): number {
+  get redirectErrorCode(): number {
     return this.dialect === 'dash' ? 2 : 1
   }
 
@@ -166,8 +166,8 @@ export class Shell implements ArithmeticScope {
     return expandWords(this, words)
   }
 
-  expandText(word: Word, isAssigned = false): Task<string> {
-    return expandText(this, word, isAssigned)
+  expandText(word: Word, isAssignment = false): Task<string> {
+    return expandText(this, word, isAssignment)
   }
 
   expandPattern(word: Word): Task<string> {
@@ -178,12 +178,12 @@ export class Shell implements ArithmeticScope {
     return expandParts(this, parts)
   }
 
-  expandInner(text: string): Task<string> {
+  expandHereText(text: string): Task<string> {
     return expandHereText(this, text)
   }
 
-  expandInto(word: Word, fields: Fields, setting: ExpansionContext): Task<void> {
-    return expandInto(this, word, fields, setting)
+  expandInto(word: Word, fields: Fields, context: ExpansionContext): Task<void> {
+    return expandInto(this, word, fields, context)
   }
 
   /** Returns the directory that `~`, `~root` or `~+` expands to. Undefined if it is unknown. */
@@ -197,7 +197,7 @@ export class Shell implements ArithmeticScope {
   }
 
   /** Parses a string as the arguments of a command, and expands them. */
-  *expandQuoted(text: string): Task<readonly string[]> {
+  *expandAsArguments(text: string): Task<readonly string[]> {
     const command = parse(`x ${text}`).commands[0]?.command
     if (command?.type !== 'Command') return [text]
     return yield* this.expandWords(command.args.filter((word) => word.type === 'Word'))
@@ -205,12 +205,12 @@ export class Shell implements ArithmeticScope {
 
   // Variables and arrays
 
-  cell(name: string, key: string | undefined): string | undefined {
-    const special = specialText(this, name)
+  getValue(name: string, key: string | undefined): string | undefined {
+    const special = specialParameter(this, name)
     if (special !== undefined) return special
     if (key === undefined) return this.variables.text(name)
-    const listed = specialList(this, name)
-    if (listed) return listed[Number(key)]
+    const getSpecialArray = specialArray(this, name)
+    if (getSpecialArray) return getSpecialArray[Number(key)]
     const value = this.variables.find(name)?.value
     if (!(value instanceof Map)) return key === '0' ? value : undefined
     return value.get(key)
@@ -218,71 +218,71 @@ export class Shell implements ArithmeticScope {
 
   isSet(name: string): boolean {
     const [, array, key] = /^(\w+)\[(.*)\]$/.exec(name) ?? []
-    return this.cell(array ?? name, key) !== undefined
+    return this.getValue(array ?? name, key) !== undefined
   }
 
-  listed(name: string): readonly string[] | undefined {
-    return specialList(this, name)
+  getSpecialArray(name: string): readonly string[] | undefined {
+    return specialArray(this, name)
   }
 
   *keyOf(name: string, index: Word | undefined): Task<string | undefined> {
     if (!index) return undefined
     if (index.text === '@' || index.text === '*') return index.text
     if (this.variables.find(name)?.isAssociative) return yield* this.expandText(index)
-    return this.#place(name, yield* this.calculate(index.text))
+    return this.#resolveIndex(name, yield* this.calculate(index.text))
   }
 
-  #place(name: string, given: bigint): string {
-    if (given >= 0n) return String(given)
+  #resolveIndex(name: string, subscript: bigint): string {
+    if (subscript >= 0n) return String(subscript)
     const value = this.variables.find(name)?.value
-    const last = value instanceof Map ? lastPlace(value) : 0
-    const place = last + 1 + Number(given)
-    if (place < 0) throw new ShellError(`${name}: bad array subscript`, 1, true)
-    return String(place)
+    const last = value instanceof Map ? highestIndex(value) : 0
+    const index = last + 1 + Number(subscript)
+    if (index < 0) throw new ShellError(`${name}: bad array subscript`, 1, true)
+    return String(index)
   }
 
   /**
    * Assigns a variable or an array element, applying the variable's attributes. Throws if it is
    * read-only.
    */
-  assign(name: string, key: string | undefined, text: string, isAdded = false): void {
-    const variable = this.variables.own(name)
+  assign(name: string, key: string | undefined, text: string, isAppend = false): void {
+    const variable = this.variables.getOrCreate(name)
     if (variable.isReadOnly) throw this.fault('readOnly', name, this.dialect === 'bash' ? 1 : 2)
     if (this.options.has('allexport')) variable.isExported = true
-    const old = (key === undefined ? this.variables.text(name) : this.cell(name, key)) ?? ''
+    const old = (key === undefined ? this.variables.text(name) : this.getValue(name, key)) ?? ''
     let next = text
-    if (variable.isInteger) next = String(evaluate(this, isAdded ? `${old || 0}+(${text})` : text))
-    else if (isAdded) next = old + text
-    if (variable.letters === 'upper') next = next.toUpperCase()
-    if (variable.letters === 'lower') next = next.toLowerCase()
-    if (!this.variables.hold(next.length - old.length)) throw this.fault('tooLarge', name, 2)
+    if (variable.isInteger) next = String(evaluate(this, isAppend ? `${old || 0}+(${text})` : text))
+    else if (isAppend) next = old + text
+    if (variable.letterCase === 'upper') next = next.toUpperCase()
+    if (variable.letterCase === 'lower') next = next.toLowerCase()
+    if (!this.variables.reserve(next.length - old.length)) throw this.fault('tooLarge', name, 2)
     if (key === undefined && !(variable.value instanceof Map)) {
       variable.value = next
       return
     }
-    const cells: Cells = variable.value instanceof Map ? variable.value : new Map()
-    if (typeof variable.value === 'string') cells.set('0', variable.value)
-    cells.set(key ?? '0', next)
-    variable.value = cells
+    const elements: ArrayElements = variable.value instanceof Map ? variable.value : new Map()
+    if (typeof variable.value === 'string') elements.set('0', variable.value)
+    elements.set(key ?? '0', next)
+    variable.value = elements
   }
 
   // Arithmetic evaluation
 
   *calculate(text: string): Task<bigint> {
-    return evaluate(this, yield* this.expandInner(text))
+    return evaluate(this, yield* this.expandHereText(text))
   }
 
   readOperand(name: string, key: string | undefined): string | undefined {
-    const text = this.cell(name, this.#keyInNumber(name, key))
+    const text = this.getValue(name, this.#arithmeticKey(name, key))
     if (text === undefined && this.options.has('nounset')) {
       throw this.fault('unset', name, this.unsetCode)
     }
     return text
   }
 
-  #keyInNumber(name: string, key: string | undefined): string | undefined {
+  #arithmeticKey(name: string, key: string | undefined): string | undefined {
     if (key === undefined || this.variables.find(name)?.isAssociative) return key
-    return this.#place(name, evaluate(this, key))
+    return this.#resolveIndex(name, evaluate(this, key))
   }
 
   // Command execution
@@ -309,14 +309,17 @@ export class Shell implements ArithmeticScope {
    * file.
    */
   *runText(source: Source): Task<number> {
-    const { statements, fault } = readSource(source, this.dialect)
-    return yield* this.within(source, () => this.#runRead(statements, fault))
+    const { statements, syntaxError } = parseSource(source, this.dialect)
+    return yield* this.withSource(source, () => this.#runParsed(statements, syntaxError))
   }
 
-  *#runRead(statements: readonly Statement[], fault: SyntaxFault | undefined): Task<number> {
+  *#runParsed(
+    statements: readonly Statement[],
+    syntaxError: ShellSyntaxError | undefined,
+  ): Task<number> {
     const code = statements.length > 0 ? yield* this.run(statements) : 0
-    if (!fault) return code
-    yield* reportSyntaxError(this, this.source, fault)
+    if (!syntaxError) return code
+    yield* reportSyntaxError(this, this.source, syntaxError)
     if (this.dialect === 'bash' || this.isInteractive) return 2
     throw new ShellExit(2)
   }
@@ -324,8 +327,8 @@ export class Shell implements ArithmeticScope {
   /**
    * Handles a command that failed outside a condition: runs the ERR trap, and exits under `set -e`.
    */
-  *failed(code: number): Task<void> {
-    yield* this.traps.runOnFailure()
+  *handleFailure(code: number): Task<void> {
+    yield* this.traps.runErrTrap()
     if (this.options.has('errexit')) throw new ShellExit(code)
   }
 
@@ -333,16 +336,16 @@ export class Shell implements ArithmeticScope {
   *trace(words: readonly string[], quotes = true): Task<void> {
     if (!this.options.has('xtrace')) return
     const isPlain = !quotes || this.dialect === 'dash'
-    const shown = isPlain ? words : words.map((word) => quoteForTrace(this.dialect, word))
-    const sign = yield* this.expandInner(this.variables.text('PS4') ?? '+ ')
-    yield* this.printError(`${sign}${shown.join(' ')}\n`)
+    const quoted = isPlain ? words : words.map((word) => quoteForTrace(this.dialect, word))
+    const ps4 = yield* this.expandHereText(this.variables.text('PS4') ?? '+ ')
+    yield* this.printError(`${ps4}${quoted.join(' ')}\n`)
   }
 
   /**
    * Runs a task with another source as the current one, as for a function body or the argument of
    * `eval`.
    */
-  *within(source: Source, run: () => Task<number>): Task<number> {
+  *withSource(source: Source, run: () => Task<number>): Task<number> {
     const before = { source: this.source, position: this.position }
     if (this.depth >= depthMax) throw this.fault('tooDeep', String(depthMax), 2)
     this.depth++
@@ -360,7 +363,7 @@ export class Shell implements ArithmeticScope {
   }
 
   /** Must be called before each command: charges its CPU cost and runs pending traps. */
-  *pause(): Task<void> {
+  *beforeCommand(): Task<void> {
     const rest = this.process.busy(commandSteps)
     if (rest) yield* wait(rest)
     yield* this.traps.runPending()
@@ -370,7 +373,7 @@ export class Shell implements ArithmeticScope {
    * Handles signals that the shell may have sent to itself: stops here after a fatal one, and
    * otherwise runs pending traps.
    */
-  *survive(): Task<void> {
+  *checkSignals(): Task<void> {
     const { computer, pid } = this.process
     if (computer.processes.find(pid)?.endedBy) yield* wait(new Future<void>())
     yield* this.traps.runPending()
@@ -394,17 +397,17 @@ export class Shell implements ArithmeticScope {
       completions: new Map(this.completions),
       options: new Set([...this.options].filter((option) => option !== 'monitor')),
       descriptors: this.descriptors.copy(),
-      folders: this.folders,
+      directoryStack: this.directoryStack,
       mainPid: this.mainPid,
       startedAt: this.startedAt,
       status: this.status,
       pipeStatus: this.pipeStatus,
       lastBackground: this.lastBackground,
       isSubshell: true,
-      tested: this.tested,
+      conditionDepth: this.conditionDepth,
       callers: this.callers,
       mode: this.mode,
-      running: this.running,
+      nestedName: this.nestedName,
       isSourced: this.isSourced,
       source: this.source,
       position: this.position,
@@ -415,12 +418,12 @@ export class Shell implements ArithmeticScope {
 
   // Error messages
 
-  fault(message: Message, subject: string, code: number): ShellError {
-    const isMild = code === 1 && !message.startsWith('unset')
-    return new ShellError(messageIn(this.dialect, message, subject), code, isMild)
+  fault(message: ShellMessage, subject: string, code: number): ShellError {
+    const isRecoverable = code === 1 && !message.startsWith('unset')
+    return new ShellError(formatShellMessage(this.dialect, message, subject), code, isRecoverable)
   }
 
-  *complain(text: string, builtin?: string): Task<void> {
+  *reportError(text: string, builtin?: string): Task<void> {
     yield* this.printError(`${errorPrefix(this, builtin)}${text}\n`)
   }
 

@@ -1,24 +1,24 @@
 import { forEachChild, type HereDoc, parse, type Statement, type SyntaxNode } from 'unbash'
 import { findBashism } from './foreign'
-import { faultOf, type SyntaxFault } from './syntax'
+import { firstSyntaxError, type ShellSyntaxError } from './syntax'
 import type { Dialect } from './words'
 
 /** Shell source code: a script, a typed line or the argument of `eval`. */
 export class Source {
   readonly text: string
   /** The number of lines that precede this source, for line numbers in messages. */
-  readonly before: number
+  readonly linesBefore: number
   /** The file's path if the `source` builtin read it, otherwise undefined. */
   readonly path: string | undefined
 
-  constructor(text: string, before = 0, path?: string) {
+  constructor(text: string, linesBefore = 0, path?: string) {
     this.text = text
-    this.before = before
+    this.linesBefore = linesBefore
     this.path = path
   }
 
   lineAt(position: number): number {
-    let line = this.before + 1
+    let line = this.linesBefore + 1
     for (let at = this.text.indexOf('\n'); at >= 0 && at < position; line++) {
       at = this.text.indexOf('\n', at + 1)
     }
@@ -30,25 +30,25 @@ export class Source {
  * The statements of a source before the first line with a syntax error, and that error, if there is
  * one.
  */
-export interface Reading {
+export interface ParsedSource {
   readonly statements: readonly Statement[]
-  readonly fault: SyntaxFault | undefined
+  readonly syntaxError: ShellSyntaxError | undefined
 }
 
-export function readSource(source: Source, dialect: Dialect): Reading {
+export function parseSource(source: Source, dialect: Dialect): ParsedSource {
   const { text } = source
   const script = parse(text)
-  const foreign = findBashism(dialect, script.commands, text)
-  const fault = foreign ? { ...foreign, quote: undefined } : faultOf(script, text)
-  if (!fault) return { statements: script.commands, fault }
-  const { position } = fault
+  const bashism = findBashism(dialect, script.commands, text)
+  const syntaxError = bashism ? { ...bashism, quote: undefined } : firstSyntaxError(script, text)
+  if (!syntaxError) return { statements: script.commands, syntaxError }
+  const { position } = syntaxError
   // The parser gives an unfinished statement an empty range.
   const broken = script.commands.find(
     ({ pos, end }) => end === pos || (pos <= position && end >= position),
   )
   const lineStart = text.lastIndexOf('\n', Math.min(broken?.pos ?? position, position) - 1) + 1
-  const whole = script.commands.filter(({ pos, end }) => end > pos && end <= lineStart)
-  return { statements: whole, fault }
+  const complete = script.commands.filter(({ pos, end }) => end > pos && end <= lineStart)
+  return { statements: complete, syntaxError }
 }
 
 /**
@@ -58,8 +58,8 @@ export function readSource(source: Source, dialect: Dialect): Reading {
 export function isComplete(text: string): boolean {
   if (/(^|[^\\])(\\\\)*\\\n?$/.test(text)) return false
   const script = parse(text)
-  const fault = faultOf(script, text)
-  if (fault) return fault.token !== undefined
+  const syntaxError = firstSyntaxError(script, text)
+  if (syntaxError) return syntaxError.token !== undefined
   return !text.includes('<<') || script.commands.every(isClosed)
 }
 

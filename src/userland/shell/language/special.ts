@@ -5,19 +5,19 @@ import type { Shell } from './shell'
  * Returns a parameter that the shell maintains itself, such as `$?`, `$1` or `$RANDOM`. Undefined
  * for any other name.
  */
-export function specialText(shell: Shell, name: string): string | undefined {
+export function specialParameter(shell: Shell, name: string): string | undefined {
   if (/^\d+$/.test(name)) {
     return name === '0' ? shell.name : shell.parameters[Number(name) - 1]
   }
-  const value = always[name]?.(shell)
+  const value = specialParameters[name]?.(shell)
   if (value !== undefined || shell.dialect === 'dash') return value
   const variable = shell.variables.find(name)
-  return variable ? undefined : usual[name]?.(shell)
+  return variable ? undefined : dynamicVariables[name]?.(shell)
 }
 
 type Read = (shell: Shell) => string | undefined
 
-const always: { readonly [name: string]: Read } = {
+const specialParameters: { readonly [name: string]: Read } = {
   '#': (shell) => String(shell.parameters.length),
   '?': (shell) => String(shell.status),
   $: (shell) => String(shell.mainPid),
@@ -26,18 +26,18 @@ const always: { readonly [name: string]: Read } = {
 }
 
 /** Variables whose values the shell computes, unless a variable of the same name has been set. */
-const usual: { readonly [name: string]: Read } = {
+const dynamicVariables: { readonly [name: string]: Read } = {
   LINENO: (shell) => String(shell.line),
   RANDOM: (shell) => String(shell.process.computer.random(32_768)),
   SECONDS: (shell) =>
     String(Math.floor((shell.process.computer.now() - shell.startedAt) / seconds(1))),
-  BASHPID: ofBash((shell) => String(shell.process.pid)),
-  EPOCHSECONDS: ofBash((shell) => String(Math.floor(shell.process.computer.now() / seconds(1)))),
-  FUNCNAME: ofBash((shell) => shell.callers[0]),
-  BASH_SUBSHELL: ofBash((shell) => (shell.isSubshell ? '1' : '0')),
+  BASHPID: bashOnly((shell) => String(shell.process.pid)),
+  EPOCHSECONDS: bashOnly((shell) => String(Math.floor(shell.process.computer.now() / seconds(1)))),
+  FUNCNAME: bashOnly((shell) => shell.callers[0]),
+  BASH_SUBSHELL: bashOnly((shell) => (shell.isSubshell ? '1' : '0')),
 }
 
-function ofBash(read: Read): Read {
+function bashOnly(read: Read): Read {
   return (shell) => (shell.dialect === 'bash' ? read(shell) : undefined)
 }
 
@@ -45,7 +45,7 @@ function ofBash(read: Read): Read {
  * Returns an array that bash maintains itself: PIPESTATUS or FUNCNAME. Undefined for any other
  * name.
  */
-export function specialList(shell: Shell, name: string): readonly string[] | undefined {
+export function specialArray(shell: Shell, name: string): readonly string[] | undefined {
   if (shell.dialect !== 'bash') return undefined
   if (name === 'PIPESTATUS') return shell.pipeStatus
   if (name === 'FUNCNAME') return shell.callers

@@ -7,7 +7,7 @@ import { runToExit } from './fork'
 import { runInput, runSource } from './session'
 import { Shell } from './shell'
 import { Source } from './source'
-import { noteInteractive } from './typing/interactive'
+import { registerInteractive } from './typing/interactive'
 import type { Dialect } from './words'
 
 /**
@@ -16,18 +16,18 @@ import type { Dialect } from './words'
  */
 export function* runShell(process: Process, dialect: Dialect): Task<number> {
   const shell = newShell(process, dialect)
-  const asked = readArguments(shell, process.args.slice(1))
-  if (typeof asked === 'string') {
+  const invocation = parseArguments(shell, process.args.slice(1))
+  if (typeof invocation === 'string') {
     yield* shell.printError(
-      `${shell.name}: ${dialect === 'dash' ? '0: Illegal option ' : ''}${asked}\n`,
+      `${shell.name}: ${dialect === 'dash' ? '0: Illegal option ' : ''}${invocation}\n`,
     )
     return 2
   }
-  const [first, ...rest] = asked.operands
+  const [first, ...rest] = invocation.operands
   if (shell.options.has('-c')) {
     if (first === undefined) {
       yield* shell.printError(
-        `${shell.name}: ${dialect === 'dash' ? '0: ' : ''}${missing[dialect]}\n`,
+        `${shell.name}: ${dialect === 'dash' ? '0: ' : ''}${missingCommandMessages[dialect]}\n`,
       )
       return 2
     }
@@ -42,7 +42,7 @@ export function* runShell(process: Process, dialect: Dialect): Task<number> {
     shell.parameters = rest
     return yield* runFile(shell, process, first)
   }
-  shell.parameters = asked.operands
+  shell.parameters = invocation.operands
   shell.mode = 'input'
   shell.options.add('-s')
   if (shell.options.has('-i') || process.terminal) {
@@ -51,7 +51,7 @@ export function* runShell(process: Process, dialect: Dialect): Task<number> {
     if (process.terminal) shell.options.add('monitor')
   }
   return yield* runToExit(shell, process, function* () {
-    if (asked.isLogin || shell.isInteractive) yield* readProfiles(shell, asked.isLogin)
+    if (invocation.isLogin || shell.isInteractive) yield* runStartupFiles(shell, invocation.isLogin)
     return yield* runInput(shell)
   })
 }
@@ -62,12 +62,12 @@ export function* runShell(process: Process, dialect: Dialect): Task<number> {
  */
 function becomeInteractive(shell: Shell): void {
   shell.isInteractive = true
-  noteInteractive(shell)
+  registerInteractive(shell)
   if (shell.dialect === 'bash') shell.options.add('expand_aliases')
   shell.traps.becomeInteractive()
 }
 
-const missing = {
+const missingCommandMessages = {
   ash: "option requires an argument -- 'c'",
   dash: '-c requires an argument',
   bash: '-c: option requires an argument',
@@ -76,13 +76,16 @@ const missing = {
 /**
  * Runs an interactive bash without a terminal. It calls `onPrompt` instead of printing a prompt.
  */
-export function* runTyped(process: Process, onPrompt: (status: number) => void): Task<number> {
+export function* runWithoutTerminal(
+  process: Process,
+  onPrompt: (status: number) => void,
+): Task<number> {
   const shell = newShell(process, 'bash')
   shell.mode = 'input'
   becomeInteractive(shell)
   shell.onPrompt = onPrompt
   return yield* runToExit(shell, process, function* () {
-    yield* readProfiles(shell, false)
+    yield* runStartupFiles(shell, false)
     return yield* runInput(shell)
   })
 }
@@ -91,16 +94,16 @@ function* runFile(shell: Shell, process: Process, path: string): Task<number> {
   const { dialect, name } = shell
   const content = shell.files.read(path)
   if (!content.ok) {
-    const isFolder = content.error === 'EISDIR'
+    const isDirectory = content.error === 'EISDIR'
     const why = content.error === 'EACCES' ? 'Permission denied' : 'No such file or directory'
     if (dialect === 'bash') {
-      const words = isFolder ? `${path}: Is a directory` : `${path}: ${why}`
-      yield* shell.printError(isFolder ? `${path}: ${words}\n` : `${name}: ${words}\n`)
-      return isFolder || why === 'Permission denied' ? 126 : 127
+      const message = isDirectory ? `${path}: Is a directory` : `${path}: ${why}`
+      yield* shell.printError(isDirectory ? `${path}: ${message}\n` : `${name}: ${message}\n`)
+      return isDirectory || why === 'Permission denied' ? 126 : 127
     }
-    const words =
+    const message =
       dialect === 'ash' ? `can't open '${path}': ${why}` : `0: cannot open ${path}: No such file`
-    yield* shell.printError(`${name}: ${words}\n`)
+    yield* shell.printError(`${name}: ${message}\n`)
     return 2
   }
   shell.name = path
@@ -117,33 +120,36 @@ function newShell(process: Process, dialect: Dialect): Shell {
   descriptors.set(2, new Stream({ output: process.errors }))
   for (const [number, ends] of process.others) descriptors.set(number, new Stream(ends))
   for (const [name, value] of process.variables) {
-    if (/^[A-Za-z_]\w*$/.test(name)) Object.assign(variables.own(name), { value, isExported: true })
+    if (/^[A-Za-z_]\w*$/.test(name))
+      Object.assign(variables.getOrCreate(name), { value, isExported: true })
   }
-  variables.own('IFS').value = ' \t\n'
-  const here = variables.text('PWD')
-  const real = here?.startsWith('/') ? files.realPath(here) : undefined
-  const known = real?.ok && real.value === files.cwd ? here : files.cwd
-  Object.assign(variables.own('PWD'), { value: known, isExported: true })
-  variables.own('OPTIND').value = '1'
-  variables.own('PATH').value ??= usualPath
-  variables.own('PPID').value = String(process.computer.processes.find(process.pid)?.parent ?? 0)
+  variables.getOrCreate('IFS').value = ' \t\n'
+  const inheritedPwd = variables.text('PWD')
+  const real = inheritedPwd?.startsWith('/') ? files.realPath(inheritedPwd) : undefined
+  const pwd = real?.ok && real.value === files.cwd ? inheritedPwd : files.cwd
+  Object.assign(variables.getOrCreate('PWD'), { value: pwd, isExported: true })
+  variables.getOrCreate('OPTIND').value = '1'
+  variables.getOrCreate('PATH').value ??= defaultPath
+  variables.getOrCreate('PPID').value = String(
+    process.computer.processes.find(process.pid)?.parent ?? 0,
+  )
   // A script can depend on the host name. Always read it, so that the runtime does not reuse this
   // container's start for other hosts.
   const { hostname } = process.computer
-  if (dialect !== 'dash') variables.own('HOSTNAME').value ??= hostname
+  if (dialect !== 'dash') variables.getOrCreate('HOSTNAME').value ??= hostname
   if (dialect === 'bash') {
     const level = String(Number(variables.text('SHLVL') ?? 0) + 1)
-    Object.assign(variables.own('SHLVL'), { value: level, isExported: true })
-    variables.own('BASH_VERSION').value = '5.2.15(1)-release'
-    variables.own('UID').value = String(files.user.uid)
-    variables.own('EUID').value = String(files.user.uid)
+    Object.assign(variables.getOrCreate('SHLVL'), { value: level, isExported: true })
+    variables.getOrCreate('BASH_VERSION').value = '5.2.15(1)-release'
+    variables.getOrCreate('UID').value = String(files.user.uid)
+    variables.getOrCreate('EUID').value = String(files.user.uid)
   }
   return shell
 }
 
-const usualPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
+const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
-interface Asked {
+interface Invocation {
   readonly operands: readonly string[]
   readonly isLogin: boolean
 }
@@ -152,7 +158,7 @@ interface Asked {
  * Parses the shell's command line and applies its options. Returns an error message for an unknown
  * option.
  */
-function readArguments(shell: Shell, words: readonly string[]): Asked | string {
+function parseArguments(shell: Shell, words: readonly string[]): Invocation | string {
   const rest = [...words]
   let isLogin = shell.name.startsWith('-')
   while (/^[-+]./.test(rest[0] ?? '')) {
@@ -163,14 +169,14 @@ function readArguments(shell: Shell, words: readonly string[]): Asked | string {
       if (word === '--rcfile' || word === '--init-file') rest.shift()
       continue
     }
-    const own = word.slice(1).replace(/[cisl]/g, (letter) => {
+    const setLetters = word.slice(1).replace(/[cisl]/g, (letter) => {
       if (letter === 'l') isLogin = true
       else shell.options.add(`-${letter}`)
       return ''
     })
-    if (own === '') continue
-    const others = own.endsWith('o') ? [rest.shift() ?? ''] : []
-    const unknown = setOptions(shell, [word.slice(0, 1) + own, ...others])
+    if (setLetters === '') continue
+    const others = setLetters.endsWith('o') ? [rest.shift() ?? ''] : []
+    const unknown = setOptions(shell, [word.slice(0, 1) + setLetters, ...others])
     if (typeof unknown === 'string') {
       return shell.dialect === 'bash' ? `${unknown}: invalid option` : unknown
     }
@@ -179,7 +185,7 @@ function readArguments(shell: Shell, words: readonly string[]): Asked | string {
 }
 
 /** Runs the startup files that exist, such as `/etc/profile` or `~/.bashrc`. */
-function* readProfiles(shell: Shell, isLogin: boolean): Task<void> {
+function* runStartupFiles(shell: Shell, isLogin: boolean): Task<void> {
   const home = shell.variables.text('HOME') ?? ''
   const paths = isLogin
     ? ['/etc/profile', `${home}/.profile`]

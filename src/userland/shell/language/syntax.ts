@@ -2,7 +2,7 @@
 import type { ParsedScript } from 'unbash'
 import type { Dialect } from './words'
 
-export interface SyntaxFault {
+export interface ShellSyntaxError {
   readonly position: number
   /** The unexpected token. Undefined if the input ends too early. */
   readonly token: string | undefined
@@ -29,7 +29,7 @@ const closers = /(?:^|[\s;&|()])(then|else|elif|fi|do|done|esac|\})$/
  * Returns the first syntax error of a parsed script, as a shell would locate it. Undefined if there
  * is none.
  */
-export function faultOf(script: ParsedScript, text: string): SyntaxFault | undefined {
+export function firstSyntaxError(script: ParsedScript, text: string): ShellSyntaxError | undefined {
   const [error] = script.errors ?? []
   if (!error) return undefined
   const { message } = error
@@ -60,12 +60,13 @@ export function faultOf(script: ParsedScript, text: string): SyntaxFault | undef
   // The parser has already consumed the word that stands where `then` or `do` belongs.
   const before = text.slice(0, position).trimEnd()
   const isKeywordMissing = /^expected '(then|do)'/.test(message)
-  const given = isKeywordMissing
+  const unexpected = isKeywordMissing
     ? position < end
       ? /[^\s;&|()]+$/.exec(before)?.[0]
       : closers.exec(before)?.[1]
     : undefined
-  if (given) return { position: before.length - given.length, token: given, expected, quote }
+  if (unexpected)
+    return { position: before.length - unexpected.length, token: unexpected, expected, quote }
   if (position >= end && !message.startsWith('unexpected')) {
     return { position, token: undefined, expected, quote }
   }
@@ -77,8 +78,8 @@ export function faultOf(script: ParsedScript, text: string): SyntaxFault | undef
 }
 
 /** Formats a syntax error as a shell prints it, without the prefix with the shell's name. */
-export function syntaxWords(dialect: Dialect, fault: SyntaxFault): string {
-  const { token, expected, quote } = fault
+export function formatSyntaxError(dialect: Dialect, error: ShellSyntaxError): string {
+  const { token, expected, quote } = error
   if (dialect === 'bash') {
     const open = quote === '(' ? ')' : quote
     if (open !== undefined) return `unexpected EOF while looking for matching \`${open}'`
@@ -92,14 +93,14 @@ export function syntaxWords(dialect: Dialect, fault: SyntaxFault): string {
   if (quote === '`') return `${start}EOF in backquote substitution`
   if (quote === '"' || quote === "'") return `${start}${upper('unterminated quoted string')}`
   if (token === 'for' && expected !== 'do') return `${start}${upper('bad for loop variable')}`
-  const wanted = quote === ')' ? ')' : expected
-  const expecting = wanted === undefined ? '' : ` (expecting "${wanted}")`
-  const given = quote === '(' ? '(' : token
-  const what = given === undefined ? 'end of file' : calledToken(given)
+  const closer = quote === ')' ? ')' : expected
+  const expecting = closer === undefined ? '' : ` (expecting "${closer}")`
+  const unexpected = quote === '(' ? '(' : token
+  const what = unexpected === undefined ? 'end of file' : describeToken(unexpected)
   return `${start}${isAsh ? `unexpected ${what}` : `${what} unexpected`}${expecting}`
 }
 
-function calledToken(token: string): string {
+function describeToken(token: string): string {
   if (token === 'newline' || token === 'redirection') return token
   if (token === '<' || token === '>') return 'redirection'
   return reserved.test(token) || /^[;&|()]/.test(token) ? `"${token}"` : 'word'

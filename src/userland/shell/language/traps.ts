@@ -35,7 +35,7 @@ export class Traps {
     else this.#actions.set(name, action)
     if (!(name in signalNumbers)) return
     const signal = name as Signal
-    if (action === undefined) this.#withoutTrap(signal)
+    if (action === undefined) this.#restoreDefault(signal)
     else this.#shell.process.handle(signal, action === '' ? 'ignore' : () => this.#catch(signal))
   }
 
@@ -44,10 +44,10 @@ export class Traps {
    * not the shell.
    */
   becomeInteractive(): void {
-    for (const signal of ['INT', 'TERM', 'QUIT', 'TSTP'] as const) this.#withoutTrap(signal)
+    for (const signal of ['INT', 'TERM', 'QUIT', 'TSTP'] as const) this.#restoreDefault(signal)
   }
 
-  #withoutTrap(signal: Signal): void {
+  #restoreDefault(signal: Signal): void {
     const { process, isInteractive } = this.#shell
     if (!isInteractive || !['INT', 'TERM', 'QUIT', 'TSTP'].includes(signal)) {
       process.handle(signal, undefined)
@@ -94,17 +94,17 @@ export class Traps {
   }
 
   /** Runs the ERR trap after a failed command. */
-  *runOnFailure(): Task<void> {
+  *runErrTrap(): Task<void> {
     if (this.#actions.has('ERR') && !this.#isRunning) yield* this.#run('ERR')
   }
 
   /** Runs the EXIT trap, and returns the shell's exit code. */
-  *runLast(code: number): Task<number> {
+  *runExitTrap(code: number): Task<number> {
     const action = this.#actions.get('EXIT')
     if (!action) return code
     this.#actions.delete('EXIT')
     this.#shell.status = code
-    this.#shell.tested = 0
+    this.#shell.conditionDepth = 0
     this.#shell.depth = 0
     yield* this.#shell.runText(new Source(action))
     return code

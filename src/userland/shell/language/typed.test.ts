@@ -24,20 +24,26 @@ const programs: { readonly [name: string]: Program } = {
 const interrupt = '^C'
 const end = '^D'
 
-interface Typing {
+interface SessionOptions {
   readonly program: Program
   /**
    * Whether the shell has a terminal. By default its input is a pipe, as with `kubectl exec -i`.
    */
   readonly hasTerminal?: boolean
-  readonly isBound?: boolean
+  readonly isUnprivileged?: boolean
 }
 
 /** Types one line per second into a shell, and returns the screen's content and the exit code. */
-function typed({ program, hasTerminal, isBound }: Typing, lines: readonly string[]) {
+function typeLines(
+  { program, hasTerminal, isUnprivileged }: SessionOptions,
+  lines: readonly string[],
+) {
   const files = Object.keys(programs).map((name) => [`bin/${name}`, newProgram(name)])
-  const made = new TestComputer({ ...Object.fromEntries(files), tmp: newDirectory() }, programs)
-  const { computer } = made
+  const testComputer = new TestComputer(
+    { ...Object.fromEntries(files), tmp: newDirectory() },
+    programs,
+  )
+  const { computer } = testComputer
   const keys = new Pipe()
   const terminal: Terminal = { columns: 80, rows: 24, foreground: 1, isRaw: false }
   let screen = ''
@@ -51,7 +57,7 @@ function typed({ program, hasTerminal, isBound }: Typing, lines: readonly string
     errors: output,
     input: keys,
     variables: new Map([['HOME', '/root']]),
-    files: computer.files.for(isBound ? { uid: 1000, gid: 1000 } : root),
+    files: computer.files.for(isUnprivileged ? { uid: 1000, gid: 1000 } : root),
     ...(hasTerminal ? { terminal } : {}),
   })
   lines.forEach((line, second) => {
@@ -61,22 +67,24 @@ function typed({ program, hasTerminal, isBound }: Typing, lines: readonly string
       else keys.write(`${line}\n`).next()
     })
   })
-  made.run(['sleep', String(lines.length + 1)])
+  testComputer.run(['sleep', String(lines.length + 1)])
   return { screen: textOf(screen), code: shell?.exited.value }
 }
 
 it('shows prompts, continues after Ctrl+C and exits on Ctrl+D', () => {
   const lines = ['if true; then', 'echo in; fi', 'sleep 50', interrupt, 'echo $?', 'cd /tmp', end]
-  expect(typed({ program: sh, hasTerminal: true }, lines)).toEqual({
+  expect(typeLines({ program: sh, hasTerminal: true }, lines)).toEqual({
     screen: '/ # > in\n/ # \n/ # 130\n/ # /tmp # \n',
     code: 0,
   })
-  expect(typed({ program: sh, hasTerminal: true, isBound: true }, [end]).screen).toBe('/ $ \n')
+  expect(typeLines({ program: sh, hasTerminal: true, isUnprivileged: true }, [end]).screen).toBe(
+    '/ $ \n',
+  )
 })
 
 it("shows bash's default prompt, and then the one in PS1", () => {
   const lines = ['nosuch', "PS1='\\w> '", 'while :; do :; done', interrupt, 'fi', 'exit 4']
-  expect(typed({ program: bash, hasTerminal: true }, lines)).toEqual({
+  expect(typeLines({ program: bash, hasTerminal: true }, lines)).toEqual({
     screen:
       'root@test:/# bash: nosuch: command not found\nroot@test:/# /> \n/> ' +
       "bash: syntax error near unexpected token `fi'\n/> exit\n",
@@ -86,14 +94,14 @@ it("shows bash's default prompt, and then the one in PS1", () => {
 
 it('lists files in columns on a terminal, and one per line in a pipe', () => {
   const lines = ["PS1=''", 'ls --color=never /bin', 'ls /bin | cat', end]
-  expect(typed({ program: sh, hasTerminal: true }, lines).screen).toMatch(
+  expect(typeLines({ program: sh, hasTerminal: true }, lines).screen).toMatch(
     /bash +cat +ls +sh +sleep\nbash\ncat\nls\nsh\nsleep\n\n$/,
   )
 })
 
 it('runs background jobs while it reads typed commands', () => {
   const lines = ['sleep 2 &', 'jobs', 'fg', 'cat', interrupt, 'kill %1', end]
-  expect(typed({ program: sh, hasTerminal: true }, lines).screen).toBe(
+  expect(typeLines({ program: sh, hasTerminal: true }, lines).screen).toBe(
     '/ # / # [1]+  Running                    sleep 2\n/ # sleep 2\n/ # \n/ # ' +
       'sh: kill: %1: no such job\n/ # \n',
   )
@@ -101,7 +109,7 @@ it('runs background jobs while it reads typed commands', () => {
 
 it('runs each line as it arrives through a pipe, without prompts', () => {
   const lines = ['echo one', 'for i in 1 2; do', 'echo $i', 'done', 'nosuch', 'exit 3']
-  expect(typed({ program: sh }, lines)).toEqual({
+  expect(typeLines({ program: sh }, lines)).toEqual({
     screen: 'one\n1\n2\nsh: nosuch: not found\n',
     code: 3,
   })
@@ -121,15 +129,15 @@ const signalled: readonly [script: string, stdout: string, code: number | undefi
 
 it.each(signalled)('%s: reacts correctly to SIGTERM', (script, stdout, code) => {
   const files = Object.keys(programs).map((name) => [`bin/${name}`, newProgram(name)])
-  const made = new TestComputer(Object.fromEntries(files), programs)
-  const { processes, sleep } = made.computer
+  const testComputer = new TestComputer(Object.fromEntries(files), programs)
+  const { processes, sleep } = testComputer.computer
   sleep(seconds(3)).onDone(() => processes.find(1)?.signal('TERM'))
-  const ran = made.run(['sh', '-c', script], { patience: seconds(20) })
-  expect([ran.stdout, ran.code]).toEqual([stdout, code])
+  const result = testComputer.run(['sh', '-c', script], { patience: seconds(20) })
+  expect([result.stdout, result.code]).toEqual([stdout, code])
 })
 
 it('expands an alias in every stage of a pipeline', () => {
   const lines = ["alias say='echo said'", 'say one | cat; echo two | (say three)']
-  const { screen } = typed({ program: bash, hasTerminal: true }, lines)
+  const { screen } = typeLines({ program: bash, hasTerminal: true }, lines)
   expect(screen).toMatch(/said one\r?\nsaid three/)
 })

@@ -1,14 +1,14 @@
 /** The elements of an array, by index or, in an associative array, by key. */
-export type Cells = Map<string, string>
+export type ArrayElements = Map<string, string>
 
 export interface Variable {
   /** The variable's value. Undefined if it is declared, possibly with attributes, but unset. */
-  value: string | Cells | undefined
+  value: string | ArrayElements | undefined
   isExported?: boolean
   isReadOnly?: boolean
   isInteger?: boolean
   isAssociative?: boolean
-  letters?: 'lower' | 'upper'
+  letterCase?: 'lower' | 'upper'
 }
 
 /** The most characters that all variables of a shell may hold together. */
@@ -20,7 +20,7 @@ const charactersMax = 64 << 20
  */
 export class Variables {
   readonly #all: Map<string, Variable>
-  readonly #hidden: Map<string, Variable | undefined>[] = []
+  readonly #shadowed: Map<string, Variable | undefined>[] = []
   #characters = 0
 
   constructor(all: Iterable<readonly [string, Variable]> = []) {
@@ -33,7 +33,7 @@ export class Variables {
 
   copy(): Variables {
     const copy = new Variables(this.#all)
-    if (this.isInFunction) copy.enter()
+    if (this.isInFunction) copy.enterFunction()
     return copy
   }
 
@@ -42,7 +42,7 @@ export class Variables {
   }
 
   /** Returns a variable, and creates it unset if it does not exist. */
-  own(name: string): Variable {
+  getOrCreate(name: string): Variable {
     let variable = this.#all.get(name)
     if (!variable) {
       variable = { value: undefined }
@@ -79,17 +79,17 @@ export class Variables {
    * Accounts for a change in the total size of the variables. Returns false if it exceeds the
    * limit.
    */
-  hold(characters: number): boolean {
+  reserve(characters: number): boolean {
     this.#characters += characters
     return this.#characters <= charactersMax
   }
 
-  enter(): void {
-    this.#hidden.push(new Map())
+  enterFunction(): void {
+    this.#shadowed.push(new Map())
   }
 
-  leave(): void {
-    for (const [name, variable] of this.#hidden.pop() ?? []) {
+  leaveFunction(): void {
+    for (const [name, variable] of this.#shadowed.pop() ?? []) {
       this.#characters -= sizeOf(this.#all.get(name))
       if (variable) this.#all.set(name, variable)
       else this.#all.delete(name)
@@ -97,19 +97,19 @@ export class Variables {
   }
 
   get isInFunction(): boolean {
-    return this.#hidden.length > 0
+    return this.#shadowed.length > 0
   }
 
   /**
    * Shadows a variable until the current function returns. With `keepsValue`, the local variable
    * starts with the old value.
    */
-  hide(name: string, keeps: boolean): void {
-    const frame = this.#hidden.at(-1)
+  declareLocal(name: string, keepsValue: boolean): void {
+    const frame = this.#shadowed.at(-1)
     if (!frame || frame.has(name)) return
     const old = this.#all.get(name)
     frame.set(name, old)
-    this.#all.set(name, { value: keeps ? old?.value : undefined, isExported: old?.isExported })
+    this.#all.set(name, { value: keepsValue ? old?.value : undefined, isExported: old?.isExported })
   }
 }
 
@@ -119,19 +119,19 @@ function sizeOf(variable: Variable | undefined): number {
 }
 
 /** The highest index of an array, or -1 if it is empty. */
-export function lastPlace(cells: Cells): number {
+export function highestIndex(elements: ArrayElements): number {
   let last = -1
-  for (const key of cells.keys()) last = Math.max(last, Number(key))
+  for (const key of elements.keys()) last = Math.max(last, Number(key))
   return last
 }
 
 /**
  * A variable's elements in the order in which the shell lists them. A scalar counts as element 0.
  */
-export function cellsOf(variable: Variable): readonly (readonly [key: string, value: string])[] {
+export function elementsOf(variable: Variable): readonly (readonly [key: string, value: string])[] {
   const { value } = variable
   if (value === undefined) return []
   if (!(value instanceof Map)) return [['0', value]]
-  const cells = [...value]
-  return variable.isAssociative ? cells : cells.sort(([a], [b]) => Number(a) - Number(b))
+  const elements = [...value]
+  return variable.isAssociative ? elements : elements.sort(([a], [b]) => Number(a) - Number(b))
 }

@@ -48,8 +48,8 @@ const messages = {
   tooLarge: ['out of memory', 'Out of space', 'xrealloc: cannot allocate memory'],
 } as const
 
-export type Message = keyof typeof messages
+export type ShellMessage = keyof typeof messages
 
-export function messageIn(dialect: Dialect, message: Message, subject = ''): string {
+export function formatShellMessage(dialect: Dialect, message: ShellMessage, subject = ''): string {
   return messages[message][order.indexOf(dialect)]?.replace('%s', () => subject) ?? ''
 }

@@ -85,7 +85,7 @@ export class Applet implements Process {
   *complain(text: string): Task<void> {
     const shell = this.#shell
     // In busybox, a builtin's errors carry only the name under which the shell was started.
-    if (shell.dialect !== 'ash') yield* shell.complain(text, this.args[0])
+    if (shell.dialect !== 'ash') yield* shell.reportError(text, this.args[0])
     else yield* shell.printError(`${shell.process.args[0]?.split('/').at(-1)}: ${text}\n`)
   }
 

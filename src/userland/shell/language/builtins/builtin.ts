@@ -1,6 +1,6 @@
 import type { Task } from '../../../../sim/task'
 import type { Shell } from '../shell'
-import type { Message } from '../words'
+import type { ShellMessage } from '../words'
 import type { Applet } from './applet'
 
 /** A shell builtin command. Returns its exit code. */
@@ -13,9 +13,9 @@ export type Builtin = (shell: Shell, process: Applet) => Task<number>
 export function* failWith(
   shell: Shell,
   process: Applet,
-  [message, subject, code]: readonly [message: Message, subject: string, code: number],
+  [message, subject, code]: readonly [message: ShellMessage, subject: string, code: number],
 ): Task<number> {
-  yield* shell.complain(shell.fault(message, subject, code).text, process.args[0])
+  yield* shell.reportError(shell.fault(message, subject, code).text, process.args[0])
   return code
 }
 

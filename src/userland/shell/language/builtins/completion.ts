@@ -34,7 +34,7 @@ export const completion: { readonly [name: string]: Builtin } = {
       const spec = completions.get(name)
       if (spec !== undefined) yield* process.print(`complete ${spec} ${name}\n`)
       else {
-        yield* shell.complain(`${name}: no completion specification`, 'complete')
+        yield* shell.reportError(`${name}: no completion specification`, 'complete')
         code = 1
       }
     }

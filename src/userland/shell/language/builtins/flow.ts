@@ -12,7 +12,7 @@ function* leaveLoop(...[shell, process]: Parameters<Builtin>) {
   const [kind = '', count = '1'] = process.args
   if (shell.loops === 0) {
     if (shell.dialect === 'bash') {
-      yield* shell.complain("only meaningful in a `for', `while', or `until' loop", kind)
+      yield* shell.reportError("only meaningful in a `for', `while', or `until' loop", kind)
     }
     return 0
   }
@@ -31,7 +31,7 @@ export const flow: { readonly [name: string]: Builtin } = {
     }
     if (operand === undefined) throw new ShellExit(shell.status)
     if (process.args.length > 2 && shell.dialect === 'bash') {
-      yield* shell.complain('too many arguments', 'exit')
+      yield* shell.reportError('too many arguments', 'exit')
       throw new ShellExit(1)
     }
     if (!/^-?\d+$/.test(operand)) {
@@ -43,7 +43,7 @@ export const flow: { readonly [name: string]: Builtin } = {
   *return(shell, process) {
     const [, operand] = process.args
     if (shell.callers.length === 0 && !shell.isSourced && shell.dialect === 'bash') {
-      yield* shell.complain("can only `return' from a function or sourced script", 'return')
+      yield* shell.reportError("can only `return' from a function or sourced script", 'return')
       return 1
     }
     if (operand !== undefined && !/^-?\d+$/.test(operand)) {
@@ -54,13 +54,13 @@ export const flow: { readonly [name: string]: Builtin } = {
 
   *eval(shell, process) {
     const words = process.args[1] === '--' ? process.args.slice(2) : process.args.slice(1)
-    const before = shell.running
-    shell.running = 'eval'
+    const before = shell.nestedName
+    shell.nestedName = 'eval'
     try {
       const first = shell.dialect === 'bash' ? shell.line - 1 : 0
       return yield* shell.runText(new Source(words.join(' '), first))
     } finally {
-      shell.running = before
+      shell.nestedName = before
     }
   },
 
@@ -86,7 +86,7 @@ function* source(...[shell, process]: Parameters<Builtin>) {
   const { dialect } = shell
   if (path === undefined) {
     if (dialect !== 'bash') return 0
-    yield* shell.complain('filename argument required', name)
+    yield* shell.reportError('filename argument required', name)
     yield* shell.printError(`${name}: usage: ${name} filename [arguments]\n`)
     return 2
   }
@@ -97,7 +97,7 @@ function* source(...[shell, process]: Parameters<Builtin>) {
     : shell.files.read(found)
   if (!content.ok) {
     if (dialect === 'bash') {
-      yield* shell.complain(`${path}: No such file or directory`)
+      yield* shell.reportError(`${path}: No such file or directory`)
       return 1
     }
     const isNamed = path.includes('/') || dialect === 'ash'
@@ -109,8 +109,8 @@ function* source(...[shell, process]: Parameters<Builtin>) {
           : `${path}: not found`
     throw new ShellError(message, 2, false, name)
   }
-  const { parameters, isSourced, running } = shell
-  if (shell.dialect !== 'bash') shell.running = path
+  const { parameters, isSourced, nestedName } = shell
+  if (shell.dialect !== 'bash') shell.nestedName = path
   if (args.length > 0) shell.parameters = args
   shell.isSourced = true
   const rest = shell.process.busy(content.value.length >> 6)
@@ -122,7 +122,7 @@ function* source(...[shell, process]: Parameters<Builtin>) {
     throw thrown
   } finally {
     shell.isSourced = isSourced
-    shell.running = running
+    shell.nestedName = nestedName
     if (args.length > 0) shell.parameters = parameters
   }
 }

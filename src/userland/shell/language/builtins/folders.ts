@@ -42,12 +42,12 @@ function* changeDirectory(
       dash: `can't cd to ${path}`,
       bash: `${path}: ${why}`,
     }
-    yield* shell.complain(messages[dialect], process.args[0])
+    yield* shell.reportError(messages[dialect], process.args[0])
     return dialect === 'bash' ? 1 : 2
   }
   files.cwd = found.value
-  variables.own('OLDPWD').value = cwd
-  variables.own('PWD').value = isPhysical ? found.value : destination
+  variables.getOrCreate('OLDPWD').value = cwd
+  variables.getOrCreate('PWD').value = isPhysical ? found.value : destination
   return 0
 }
 
@@ -56,7 +56,7 @@ export const directoryBuiltins: { readonly [name: string]: Builtin } = {
     const { letters, operands } = parseBuiltinFlags(process.args.slice(1))
     const [operand] = operands
     if (operands.length > 1 && shell.dialect === 'bash') {
-      yield* shell.complain('too many arguments', 'cd')
+      yield* shell.reportError('too many arguments', 'cd')
       return 1
     }
     const path =
@@ -65,7 +65,7 @@ export const directoryBuiltins: { readonly [name: string]: Builtin } = {
       if (operand === '-' && shell.dialect !== 'bash') return 0
       const name = operand === '-' ? 'OLDPWD' : 'HOME'
       if (shell.dialect !== 'bash') return 0
-      yield* shell.complain(`${name} not set`, 'cd')
+      yield* shell.reportError(`${name} not set`, 'cd')
       return 1
     }
     const code = yield* changeDirectory(shell, process, path, letters.has('P'))
@@ -84,26 +84,29 @@ export const directoryBuiltins: { readonly [name: string]: Builtin } = {
   *pushd(shell, process) {
     const [, path] = process.args
     const cwd = shell.variables.text('PWD') ?? shell.files.cwd
-    const target = path ?? shell.folders[0]
+    const target = path ?? shell.directoryStack[0]
     if (target === undefined) {
-      yield* shell.complain('no other directory', 'pushd')
+      yield* shell.reportError('no other directory', 'pushd')
       return 1
     }
     const code = yield* changeDirectory(shell, process, target)
     if (code !== 0) return code
-    shell.folders = [cwd, ...(path === undefined ? shell.folders.slice(1) : shell.folders)]
+    shell.directoryStack = [
+      cwd,
+      ...(path === undefined ? shell.directoryStack.slice(1) : shell.directoryStack),
+    ]
     return yield* printStack(shell, process)
   },
 
   *popd(shell, process) {
-    const [target, ...rest] = shell.folders
+    const [target, ...rest] = shell.directoryStack
     if (target === undefined) {
-      yield* shell.complain('directory stack empty', 'popd')
+      yield* shell.reportError('directory stack empty', 'popd')
       return 1
     }
     const code = yield* changeDirectory(shell, process, target)
     if (code !== 0) return code
-    shell.folders = rest
+    shell.directoryStack = rest
     return yield* printStack(shell, process)
   },
 
@@ -112,7 +115,7 @@ export const directoryBuiltins: { readonly [name: string]: Builtin } = {
 
 function* printStack(shell: Shell, process: Applet): Task<number> {
   const home = shell.variables.text('HOME')
-  const all = [shell.variables.text('PWD') ?? shell.files.cwd, ...shell.folders]
+  const all = [shell.variables.text('PWD') ?? shell.files.cwd, ...shell.directoryStack]
   const abbreviated = all.map((path) =>
     home && home !== '/' && (path === home || path.startsWith(`${home}/`))
       ? `~${path.slice(home.length)}`

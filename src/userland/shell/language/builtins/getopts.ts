@@ -11,7 +11,7 @@ export const getopts: { readonly [name: string]: Builtin } = {
     const words = args.length > 0 ? args : shell.parameters
     const isQuiet = optstring.startsWith(':')
     let index = Number(shell.variables.text('OPTIND') ?? 1)
-    if (index !== shell.optionIndex) shell.optionAt = 0
+    if (index !== shell.optionIndex) shell.optionOffset = 0
     const finish = (letter: string, argument: string | undefined, code: number) => {
       shell.optionIndex = index
       shell.assign('OPTIND', undefined, String(index))
@@ -21,21 +21,21 @@ export const getopts: { readonly [name: string]: Builtin } = {
       return code
     }
     const word = words[index - 1]
-    if (shell.optionAt === 0) {
+    if (shell.optionOffset === 0) {
       if (word === undefined || !/^-./.test(word)) return finish('?', undefined, 1)
       if (word === '--') {
         index++
         return finish('?', undefined, 1)
       }
-      shell.optionAt = 1
+      shell.optionOffset = 1
     }
-    const letter = (word as string)[shell.optionAt++] as string
-    const rest = (word as string).slice(shell.optionAt)
+    const letter = (word as string)[shell.optionOffset++] as string
+    const rest = (word as string).slice(shell.optionOffset)
     const specIndex = letter === ':' ? -1 : optstring.indexOf(letter)
     const takesArgument = specIndex >= 0 && optstring[specIndex + 1] === ':'
     if (rest === '' || takesArgument) {
       index++
-      shell.optionAt = 0
+      shell.optionOffset = 0
     }
     const isBash = shell.dialect === 'bash'
     if (specIndex < 0) {

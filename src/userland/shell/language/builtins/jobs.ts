@@ -90,7 +90,7 @@ export const jobs: { readonly [name: string]: Builtin } = {
         ])
       } else {
         if (shell.dialect === 'bash') {
-          yield* shell.complain(`pid ${operand} is not a child of this shell`, 'wait')
+          yield* shell.reportError(`pid ${operand} is not a child of this shell`, 'wait')
         }
         code = 127
       }
@@ -139,7 +139,7 @@ export const jobs: { readonly [name: string]: Builtin } = {
     const [, name = '%+'] = process.args
     const job = shell.jobs.find(name)
     if (!job) {
-      yield* shell.complain(`${name === '%+' ? 'current' : name}: no such job`, 'disown')
+      yield* shell.reportError(`${name === '%+' ? 'current' : name}: no such job`, 'disown')
       return 1
     }
     shell.jobs.remove(job)
@@ -150,7 +150,7 @@ export const jobs: { readonly [name: string]: Builtin } = {
 function* resolveJob(shell: Shell, process: Applet): Task<Job | number> {
   const [command, name] = process.args
   if (shell.dialect === 'bash' && !shell.options.has('monitor')) {
-    yield* shell.complain('no job control', command)
+    yield* shell.reportError('no job control', command)
     return 1
   }
   const job =
@@ -159,7 +159,7 @@ function* resolveJob(shell: Shell, process: Applet): Task<Job | number> {
   const code = shell.dialect === 'bash' ? 1 : 2
   if (name === undefined) {
     const text = shell.dialect === 'bash' ? 'current: no such job' : 'No current job'
-    yield* shell.complain(text, command)
+    yield* shell.reportError(text, command)
     return code
   }
   return yield* failWith(shell, process, ['noJob', name, code])

@@ -31,7 +31,7 @@ export const kill: { readonly [name: string]: Builtin } = {
       shell.dialect === 'ash'
         ? yield* killProgram(new Applet(shell, words))
         : yield* killAs(shell, process, words.slice(1))
-    yield* shell.survive()
+    yield* shell.checkSignals()
     return code
   },
 }
@@ -61,7 +61,7 @@ function* killAs(shell: Shell, process: Applet, args: readonly string[]): Task<n
 function* reportInvalidSignal(shell: Shell, name: string): Task<number> {
   const isBash = shell.dialect === 'bash'
   const text = isBash ? `${name}: invalid signal specification` : `Illegal option -${name[0]}`
-  yield* shell.complain(text, 'kill')
+  yield* shell.reportError(text, 'kill')
   return isBash ? 1 : 2
 }
 
@@ -71,7 +71,7 @@ function* usage(shell: Shell): Task<number> {
     yield* shell.printError(`kill: usage: kill ${synopsis}\n`)
   } else {
     const synopsis = 'Usage: kill [-s sigspec | -signum | -sigspec] [pid | job]... or'
-    yield* shell.complain(`${synopsis}\nkill -l [exitstatus]`, 'kill')
+    yield* shell.reportError(`${synopsis}\nkill -l [exitstatus]`, 'kill')
   }
   return 2
 }
@@ -82,7 +82,7 @@ function* send(shell: Shell, process: Applet, word: string, signal: Signal | '0'
     const text = isBash
       ? `${word}: arguments must be process or job IDs`
       : `Illegal number: ${word}`
-    yield* shell.complain(text, 'kill')
+    yield* shell.reportError(text, 'kill')
     return isBash ? 1 : 2
   }
   const { processes } = process.computer
@@ -97,7 +97,7 @@ function* send(shell: Shell, process: Applet, word: string, signal: Signal | '0'
   for (const one of permitted) if (signal !== '0') one.signal(signal)
   if (permitted.length > 0) return 0
   const why = targets.length > 0 ? 'Operation not permitted' : 'No such process'
-  yield* shell.complain(isBash ? `(${word}) - ${why}` : `${why}\n`, 'kill')
+  yield* shell.reportError(isBash ? `(${word}) - ${why}` : `${why}\n`, 'kill')
   return 1
 }
 

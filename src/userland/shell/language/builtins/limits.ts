@@ -129,7 +129,7 @@ export const limitBuiltins: { readonly [name: string]: Builtin } = {
       return 0
     }
     if (shell.dialect === 'bash') {
-      yield* shell.complain(`\`${operand[0]}': invalid symbolic mode operator`, 'umask')
+      yield* shell.reportError(`\`${operand[0]}': invalid symbolic mode operator`, 'umask')
       return 1
     }
     const word = shell.dialect === 'ash' ? 'illegal' : 'Illegal'
@@ -155,7 +155,7 @@ export const limitBuiltins: { readonly [name: string]: Builtin } = {
     const letter = option.startsWith('-') ? (option.at(-1) as string) : 'f'
     const limit = limits.find((one) => one.letter === letter)
     if (!limit) {
-      yield* shell.complain(
+      yield* shell.reportError(
         `${dialect === 'bash' ? `-${letter}: invalid` : 'Illegal'} option${dialect === 'bash' ? '' : ` -${letter}`}`,
         'ulimit',
       )

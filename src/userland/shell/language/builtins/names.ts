@@ -25,7 +25,7 @@ function* describeName(shell: Shell, process: Applet, name: string): Task<boolea
   const found = resolveName(shell, name)
   const { dialect } = shell
   if (!found) {
-    if (dialect === 'bash') yield* shell.complain(`${name}: not found`, process.args[0])
+    if (dialect === 'bash') yield* shell.reportError(`${name}: not found`, process.args[0])
     else yield* process.print(`${name}: not found\n`)
     return false
   }
@@ -85,7 +85,7 @@ export const names: { readonly [name: string]: Builtin } = {
     const [, name = ''] = process.args
     if (name === '') return 0
     if (shell.hasBuiltin(name)) return yield* shell.runWords(process.args.slice(1))
-    yield* shell.complain(`${name}: not a shell builtin`, 'builtin')
+    yield* shell.reportError(`${name}: not a shell builtin`, 'builtin')
     return 1
   },
 
@@ -97,7 +97,7 @@ export const names: { readonly [name: string]: Builtin } = {
     }
     for (const name of operands) {
       if (findCommandPath(shell, name) !== undefined || shell.hasBuiltin(name)) continue
-      yield* shell.complain(`${name}: not found`, 'hash')
+      yield* shell.reportError(`${name}: not found`, 'hash')
       code = 1
     }
     return code
@@ -138,7 +138,7 @@ export const names: { readonly [name: string]: Builtin } = {
 }
 
 function* reportNotFound(shell: Shell, command: string, name: string): Task<number> {
-  if (shell.dialect === 'bash') yield* shell.complain(`${name}: not found`, command)
+  if (shell.dialect === 'bash') yield* shell.reportError(`${name}: not found`, command)
   else yield* shell.printError(`${command}: ${name} not found\n`)
   return 1
 }

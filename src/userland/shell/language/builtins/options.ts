@@ -87,7 +87,7 @@ export const options: { readonly [name: string]: Builtin } = {
     if (typeof rest === 'string') {
       const name = / (.*)/.exec(rest)?.[1]
       if (dialect === 'bash') {
-        yield* shell.complain(
+        yield* shell.reportError(
           name ? `${name}: invalid option name` : `${rest}: invalid option`,
           'set',
         )
@@ -96,7 +96,7 @@ export const options: { readonly [name: string]: Builtin } = {
       }
       const text = `${dialect === 'ash' ? 'illegal' : 'Illegal'} option ${rest}`
       if (dialect === 'dash' || !name) throw new ShellError(text, 2, false, 'set')
-      yield* shell.complain(text, 'set')
+      yield* shell.reportError(text, 'set')
       return 1
     }
     if (rest.length > 0 || words.includes('--')) shell.parameters = rest
@@ -110,7 +110,7 @@ export const options: { readonly [name: string]: Builtin } = {
     let code = 0
     for (const name of requested.length > 0 ? requested : shellOptions) {
       if (!shellOptions.includes(name)) {
-        yield* shell.complain(`${name}: invalid shell option name`, 'shopt')
+        yield* shell.reportError(`${name}: invalid shell option name`, 'shopt')
         code = 1
       } else if (first === '-s') shell.options.add(name)
       else if (first === '-u') shell.options.delete(name)

@@ -62,13 +62,13 @@ export const read: { readonly [name: string]: Builtin } = {
       return code
     }
     if (names.length === 0 && shell.dialect === 'dash') {
-      yield* shell.complain('arg count', 'read')
+      yield* shell.reportError('arg count', 'read')
       return 2
     }
     const bad = names.find((name) => !/^[A-Za-z_]\w*(\[.*\])?$/.test(name))
     if (bad !== undefined) {
       if (shell.dialect === 'ash') {
-        yield* shell.complain(`read: '${bad}': bad variable name`)
+        yield* shell.reportError(`read: '${bad}': bad variable name`)
         return 1
       }
       return yield* failWith(shell, process, ['badName', bad, shell.dialect === 'dash' ? 2 : 1])
@@ -110,7 +110,7 @@ export const read: { readonly [name: string]: Builtin } = {
       )
       if (!isComplete) break
     }
-    shell.variables.own(name).value = elements
+    shell.variables.getOrCreate(name).value = elements
     return 0
   },
 }
@@ -180,7 +180,7 @@ function* assignFields(
     ' \t\n'.includes(character) && separators.includes(character)
   if (array !== undefined) {
     const elements = splitWords(text, separators, Number.POSITIVE_INFINITY)
-    shell.variables.own(array).value = new Map(elements.map((cell, i) => [String(i), cell]))
+    shell.variables.getOrCreate(array).value = new Map(elements.map((cell, i) => [String(i), cell]))
     return
   }
   if (names.length === 0) {

@@ -41,7 +41,7 @@ export const trap: { readonly [name: string]: Builtin } = {
       if (name) shell.traps.set(name, isReset ? undefined : first)
       else {
         if (shell.dialect === 'dash') yield* shell.printError(`trap: ${word}: bad trap\n`)
-        else yield* shell.complain(`${word}: invalid signal specification`, 'trap')
+        else yield* shell.reportError(`${word}: invalid signal specification`, 'trap')
         code = 1
       }
     }

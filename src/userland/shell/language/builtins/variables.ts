@@ -4,7 +4,7 @@ import { evaluate } from '../arithmetic'
 import { ShellError } from '../control'
 import { quoteForShell } from '../quoting'
 import type { Shell } from '../shell'
-import { cellsOf, type Variable } from '../variables'
+import { elementsOf, type Variable } from '../variables'
 import type { Applet } from './applet'
 import { type Builtin, failWith, parseBuiltinFlags } from './builtin'
 
@@ -44,7 +44,7 @@ function attributeBuiltin(attribute: 'isExported' | 'isReadOnly', letter: string
       if (!nameOnly.test(name)) code = yield* reportInvalidName(shell, process, word)
       else {
         if (value !== undefined) shell.assign(name, undefined, value, isAppend)
-        shell.variables.own(name)[attribute] = !letters.has('n')
+        shell.variables.getOrCreate(name)[attribute] = !letters.has('n')
       }
     }
     return code
@@ -58,7 +58,7 @@ function formatAssignment(shell: Shell, name: string, variable: Variable): strin
     shell.dialect === 'bash' ? doubleQuoted(text) : quoteForShell(shell.dialect, text, true)
   if (value === undefined) return name
   if (typeof value === 'string') return `${name}=${quoted(value)}`
-  const elements = cellsOf(variable).map(([key, cell]) => `[${key}]=${quoted(cell)}`)
+  const elements = elementsOf(variable).map(([key, cell]) => `[${key}]=${quoted(cell)}`)
   return `${name}=(${elements.join(' ')}${variable.isAssociative ? ' ' : ''})`
 }
 
@@ -71,9 +71,9 @@ const attributes: readonly (readonly [letter: string, has: (variable: Variable) 
   ['a', ({ value, isAssociative }) => value instanceof Map && !isAssociative],
   ['A', ({ isAssociative }) => isAssociative],
   ['i', ({ isInteger }) => isInteger],
-  ['l', ({ letters }) => letters === 'lower'],
+  ['l', ({ letterCase }) => letterCase === 'lower'],
   ['r', ({ isReadOnly }) => isReadOnly],
-  ['u', ({ letters }) => letters === 'upper'],
+  ['u', ({ letterCase }) => letterCase === 'upper'],
   ['x', ({ isExported }) => isExported],
 ]
 
@@ -82,7 +82,7 @@ function* print(shell: Shell, process: Applet, names: readonly string[]): Task<n
   for (const name of names) {
     const variable = shell.variables.find(name)
     if (!variable) {
-      yield* shell.complain(`${name}: not found`, process.args[0])
+      yield* shell.reportError(`${name}: not found`, process.args[0])
       code = 1
       continue
     }
@@ -122,16 +122,16 @@ function* declare(...[shell, process]: Parameters<Builtin>): Task<number> {
     }
     if (variables.isInFunction && !letters.has('g')) {
       // In dash, a local variable starts with the value of the variable that it shadows.
-      variables.hide(name, shell.dialect === 'dash')
+      variables.declareLocal(name, shell.dialect === 'dash')
     }
-    const variable = variables.own(name)
+    const variable = variables.getOrCreate(name)
     if (letters.has('A')) variable.isAssociative = true
     if ((letters.has('A') || letters.has('a')) && !(variable.value instanceof Map)) {
       variable.value = new Map(variable.value === undefined ? [] : [['0', variable.value]])
     }
     if (letters.has('i')) variable.isInteger = !isUnset
-    if (letters.has('l')) variable.letters = 'lower'
-    if (letters.has('u')) variable.letters = 'upper'
+    if (letters.has('l')) variable.letterCase = 'lower'
+    if (letters.has('u')) variable.letterCase = 'upper'
     if (value !== undefined) shell.assign(name, undefined, value, isAppend)
     if (letters.has('x')) variable.isExported = !isUnset
     if (letters.has('r')) variable.isReadOnly = true
@@ -149,7 +149,7 @@ export const variables: { readonly [name: string]: Builtin } = {
     if (shell.variables.isInFunction) return yield* declare(shell, process)
     const error = shell.fault('notInFunction', '', 2)
     if (shell.dialect !== 'bash') throw new ShellError(error.text, 2, false, 'local')
-    yield* shell.complain(error.text, 'local')
+    yield* shell.reportError(error.text, 'local')
     return 1
   },
 
@@ -174,7 +174,7 @@ export const variables: { readonly [name: string]: Builtin } = {
             ? `${name}: cannot unset: readonly variable`
             : `${name}: is read only`
         if (shell.dialect !== 'bash') throw new ShellError(text, 2, false, 'unset')
-        yield* shell.complain(text, 'unset')
+        yield* shell.reportError(text, 'unset')
         code = 1
       } else if (key !== undefined && variable?.value instanceof Map) {
         variable.value.delete(variable.isAssociative ? key : String(evaluate(shell, key)))
@@ -188,7 +188,7 @@ export const variables: { readonly [name: string]: Builtin } = {
   *let(shell, process) {
     const words = process.args.slice(1)
     if (words.length === 0) {
-      yield* shell.complain('expression expected', 'let')
+      yield* shell.reportError('expression expected', 'let')
       return shell.dialect === 'bash' ? 1 : 2
     }
     let value = 0n

@@ -4,7 +4,7 @@ import type { Shell } from '../shell'
 /** The interactive shells, by process. */
 const shells = new WeakMap<Process, Shell>()
 
-export function noteInteractive(shell: Shell): void {
+export function registerInteractive(shell: Shell): void {
   shells.set(shell.process, shell)
 }
 

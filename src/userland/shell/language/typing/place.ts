@@ -3,7 +3,7 @@ import { commandNames, fileNames, variableNames } from './names'
 import { type TypedWord, typedWords } from './typed-words'
 
 /** The word at which the user pressed Tab, with its context and default completions. */
-export interface TypedPlace {
+export interface CompletionContext {
   /** The offset at which the word starts in the line. */
   readonly from: number
   /**
@@ -12,41 +12,41 @@ export interface TypedPlace {
    */
   readonly before: readonly string[]
   /** The part of the word typed so far. */
-  readonly start: string
+  readonly prefix: string
   /**
    * The completions that need no knowledge of the command: names of commands, variables or files.
    */
-  readonly usual: readonly string[]
+  readonly candidates: readonly string[]
 }
 
 /**
  * Commands and keywords that are followed by another command, as in `sudo kubectl …` or `watch -n 1
  * kubectl …`.
  */
-const runners = /^(sudo|watch|time|xargs|nohup|exec|command|env|then|do|else|while|until|if|!|\{)$/
-const folderTakers = /^(cd|pushd|rmdir)$/
+const wrappers = /^(sudo|watch|time|xargs|nohup|exec|command|env|then|do|else|while|until|if|!|\{)$/
+const directoryCommands = /^(cd|pushd|rmdir)$/
 
 /**
  * Deduplicates and sorts completions. Drops those with control characters, which would inject
  * keystrokes into the line.
  */
-export const offered = (words: readonly string[]): readonly string[] =>
+export const sanitizeCompletions = (words: readonly string[]): readonly string[] =>
   [...new Set(words)].filter((word) => !/\p{Cc}/u.test(word)).sort()
 
-export function typedPlace(shell: Shell, line: string): TypedPlace {
+export function completionContextOf(shell: Shell, line: string): CompletionContext {
   const words = typedWords(line)
   const last = words.at(-1) as TypedWord
   const typed = line.slice(last.from)
-  const told = words.slice(0, -1).map(({ text }) => text)
-  const before = commandOf(shell, told)
-  const place = { from: last.from, start: last.text }
+  const preceding = words.slice(0, -1).map(({ text }) => text)
+  const before = commandOf(shell, preceding)
+  const position = { from: last.from, prefix: last.text }
   const variables = last.quote === "'" ? undefined : variableNames(shell, typed)
-  if (variables) return { ...place, before: [], usual: offered(variables) }
+  if (variables) return { ...position, before: [], candidates: sanitizeCompletions(variables) }
   if (before.length === 0 && !last.isFile && !last.text.includes('/')) {
-    return { ...place, before, usual: offered(commandNames(shell, last.text)) }
+    return { ...position, before, candidates: sanitizeCompletions(commandNames(shell, last.text)) }
   }
-  const usual = fileNames(shell, last, typed, folderTakers.test(before[0] ?? ''))
-  return { ...place, before: last.isFile ? [] : before, usual: offered(usual) }
+  const usual = fileNames(shell, last, typed, directoryCommands.test(before[0] ?? ''))
+  return { ...position, before: last.isFile ? [] : before, candidates: sanitizeCompletions(usual) }
 }
 
 /**
@@ -55,10 +55,10 @@ export function typedPlace(shell: Shell, line: string): TypedPlace {
  */
 function commandOf(shell: Shell, words: readonly string[]): readonly string[] {
   let at = 0
-  for (let isRun = false; at < words.length; at++) {
+  for (let isWrapped = false; at < words.length; at++) {
     const word = words[at] as string
-    if (runners.test(word)) isRun = true
-    else if (!/^\w+=/.test(word) && !(isRun && /^(-|\d+(\.\d+)?$)/.test(word))) break
+    if (wrappers.test(word)) isWrapped = true
+    else if (!/^\w+=/.test(word) && !(isWrapped && /^(-|\d+(\.\d+)?$)/.test(word))) break
   }
   const [name, ...rest] = words.slice(at)
   if (name === undefined) return []

@@ -17,42 +17,42 @@ export function typedWords(line: string): readonly TypedWord[] {
   let text = ''
   let quote: TypedWord['quote'] = ''
   let isFile = false
-  const end = () => {
+  const endWord = () => {
     // The target of a redirection is not an argument of the command.
     if (from >= 0 && !isFile) words.push({ text, from, quote, isFile })
     if (from >= 0) isFile = false
     from = -1
     text = ''
   }
-  const begin = () => {
-    end()
+  const startCommand = () => {
+    endWord()
     words = []
     isFile = false
     quote = ''
   }
   for (let at = 0; at < line.length; at++) {
-    const letter = line[at] as string
-    if (quote === "'" && letter !== "'") text += letter
-    else if (letter === '$' && line[at + 1] === '(') {
-      begin()
+    const character = line[at] as string
+    if (quote === "'" && character !== "'") text += character
+    else if (character === '$' && line[at + 1] === '(') {
+      startCommand()
       at++
-    } else if (letter === quote) quote = ''
-    else if (letter === '\\' && (quote === '' || /["$\\`]/.test(line[at + 1] ?? ''))) {
+    } else if (character === quote) quote = ''
+    else if (character === '\\' && (quote === '' || /["$\\`]/.test(line[at + 1] ?? ''))) {
       if (from < 0) from = at
       text += line[++at] ?? ''
-    } else if (quote !== '') text += letter
-    else if (letter === '"' || letter === "'") {
+    } else if (quote !== '') text += character
+    else if (character === '"' || character === "'") {
       if (from < 0) from = at
-      quote = letter
-    } else if (/[\s]/.test(letter)) end()
-    else if (/[|&;()`]/.test(letter)) begin()
-    else if (letter === '>' || letter === '<') {
+      quote = character
+    } else if (/[\s]/.test(character)) endWord()
+    else if (/[|&;()`]/.test(character)) startCommand()
+    else if (character === '>' || character === '<') {
       if (/^\d+$/.test(text)) from = -1
-      end()
+      endWord()
       isFile = true
     } else {
       if (from < 0) from = at
-      text += letter
+      text += character
     }
   }
   return [...words, { text, from: from < 0 ? line.length : from, quote, isFile }]

@@ -1,5 +1,5 @@
 import { type Task, wait } from '../../../../sim/task'
-import { misuse, type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { failed } from './faults'
 import { parseMode } from './mode'
@@ -19,18 +19,19 @@ export function* chmod(process: Process): Task<number> {
   const args = process.args.slice(1)
   const at = args.findIndex((word) => /^-[rwxXst]+(,|$)/.test(word))
   const early = at >= 0 ? args.splice(at, 1) : []
-  const options = yield* readOptions(process, rules, args)
+  const options = yield* parseOptions(process, rules, args)
   if (typeof options === 'number') return options
   const operands = [...early, ...options.operands]
   const isGnu = process.style === 'gnu'
   const reference = options.value('reference')
   const like = reference === undefined ? undefined : process.files.stat(reference)
   const text = like?.ok ? like.value.mode.toString(8) : operands.shift()
-  if (text === undefined) return yield* misuse(process, rules, 'missing operand')
-  if (operands.length === 0) return yield* misuse(process, rules, `missing operand after '${text}'`)
+  if (text === undefined) return yield* reportUsageError(process, rules, 'missing operand')
+  if (operands.length === 0)
+    return yield* reportUsageError(process, rules, `missing operand after '${text}'`)
   const change = parseMode(text)
   if (!change) {
-    if (isGnu) return yield* misuse(process, rules, `invalid mode: '${text}'`)
+    if (isGnu) return yield* reportUsageError(process, rules, `invalid mode: '${text}'`)
     yield* process.complain(`invalid mode '${text}'`)
     return 1
   }

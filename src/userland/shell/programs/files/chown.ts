@@ -1,7 +1,7 @@
 import { type Task, wait } from '../../../../sim/task'
 import { Accounts } from '../../accounts'
 import type { Options } from '../../getopt'
-import { misuse, type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { failed } from './faults'
 import { joined } from './paths'
@@ -29,11 +29,12 @@ interface Owner {
 }
 
 export function* chown(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const [text, ...paths] = options.operands
-  if (text === undefined) return yield* misuse(process, rules, 'missing operand')
-  if (paths.length === 0) return yield* misuse(process, rules, `missing operand after '${text}'`)
+  if (text === undefined) return yield* reportUsageError(process, rules, 'missing operand')
+  if (paths.length === 0)
+    return yield* reportUsageError(process, rules, `missing operand after '${text}'`)
   const owner = ownerOf(new Accounts(process.files), text)
   if (typeof owner === 'object') return yield* change(process, options, owner, paths)
   const isGnu = process.style === 'gnu'
@@ -44,12 +45,12 @@ export function* chown(process: Process): Task<number> {
 
 export function* chgrp(process: Process): Task<number> {
   const groupRules = { ...rules, usage: '[-RhLHPcvf]... GROUP FILE...' }
-  const options = yield* readOptions(process, groupRules)
+  const options = yield* parseOptions(process, groupRules)
   if (typeof options === 'number') return options
   const [text, ...paths] = options.operands
-  if (text === undefined) return yield* misuse(process, groupRules, 'missing operand')
+  if (text === undefined) return yield* reportUsageError(process, groupRules, 'missing operand')
   if (paths.length === 0) {
-    return yield* misuse(process, groupRules, `missing operand after '${text}'`)
+    return yield* reportUsageError(process, groupRules, `missing operand after '${text}'`)
   }
   const gid = numberOf(text, new Accounts(process.files).groupNamed(text)?.gid)
   if (gid !== undefined) return yield* change(process, options, { uid: undefined, gid }, paths)

@@ -1,5 +1,5 @@
 import type { Task } from '../../../../sim/task'
-import { misuse, type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { Copying } from './copy'
 import { targetsOf } from './targets'
@@ -30,10 +30,10 @@ const rules: OptionRules = {
 }
 
 export function* cp(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const targets = yield* targetsOf(process, options)
-  if (typeof targets === 'string') return yield* misuse(process, rules, targets)
+  if (typeof targets === 'string') return yield* reportUsageError(process, rules, targets)
   if (typeof targets === 'number') return targets
   const isRecursive = options.has('r') || options.has('R') || options.has('a')
   const copying = new Copying(process, {

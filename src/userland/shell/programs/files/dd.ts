@@ -2,7 +2,7 @@ import type { Task } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import { errorText } from '../../../files/errno'
 import type { OpenFile } from '../../../files/open-file'
-import { misuse, type OptionRules } from '../../options'
+import { type OptionRules, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { fileStream, type Input, type Output } from '../../streams'
 import { parseSize } from './parse-size'
@@ -34,7 +34,8 @@ export function* dd(process: Process): Task<number> {
   const given = new Map<string, string>()
   for (const word of process.args.slice(1)) {
     const [, name = '', value = ''] = /^([a-z]+)=(.*)$/s.exec(word) ?? []
-    if (!known.has(name)) return yield* misuse(process, rules, `unrecognized operand '${word}'`)
+    if (!known.has(name))
+      return yield* reportUsageError(process, rules, `unrecognized operand '${word}'`)
     given.set(name, value)
   }
   const numbers = new Map<string, number>()

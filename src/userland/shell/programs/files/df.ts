@@ -2,7 +2,7 @@ import type { Task } from '../../../../sim/task'
 import type { Mount } from '../../../files/walk'
 import { hardwareOf } from '../../hardware'
 import { kindOfMount, sourceOfMount } from '../../mount-lines'
-import { type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 import { failed } from './faults'
 import { busyboxSize, gnuSize } from './human-size'
@@ -30,7 +30,7 @@ const rules: OptionRules = {
 const without = new Set(['proc', 'sysfs', 'cgroup2', 'devpts', 'mqueue'])
 
 export function* df(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const { files, computer, style } = process
   const isGnu = style === 'gnu'

@@ -1,7 +1,7 @@
 import { type Task, wait } from '../../../../sim/task'
 import type { FileNode } from '../../../files/node'
 import type { Options } from '../../getopt'
-import { type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 import { failed } from './faults'
 import { busyboxSize, gnuSize } from './human-size'
@@ -29,7 +29,7 @@ const rules: OptionRules = {
 }
 
 export function* du(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const usage = new Usage(process, options)
   const operands = options.operands.length > 0 ? options.operands : ['.']

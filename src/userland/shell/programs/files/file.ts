@@ -1,7 +1,7 @@
 import type { Task } from '../../../../sim/task'
 import { errorText } from '../../../files/errno'
 import { type FileNode, programIn } from '../../../files/node'
-import { misuse, type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 
 const rules: OptionRules = {
@@ -11,10 +11,10 @@ const rules: OptionRules = {
 }
 
 export function* file(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const { operands } = options
-  if (operands.length === 0) return yield* misuse(process, rules, 'missing operand')
+  if (operands.length === 0) return yield* reportUsageError(process, rules, 'missing operand')
   const width = Math.max(...operands.map(({ length }) => length)) + 1
   for (const path of operands) {
     const found = process.files.stat(path, options.has('L'))

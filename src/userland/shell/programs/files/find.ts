@@ -1,7 +1,7 @@
 import { type Task, wait } from '../../../../sim/task'
 import { errorText } from '../../../files/errno'
 import type { OptionRules } from '../../options'
-import { misuse } from '../../options'
+import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { parseExpression } from './find-expression'
 import type { Found, Search } from './find-search'
@@ -25,7 +25,7 @@ export function* find(process: Process): Task<number> {
   const search = parseExpression(process, end < 0 ? [] : args.slice(end))
   if (typeof search === 'string') {
     yield* process.complain(search)
-    return search.startsWith('unrecognized:') ? yield* misuse(process, rules) : 1
+    return search.startsWith('unrecognized:') ? yield* reportUsageError(process, rules) : 1
   }
   const walk = new Walk(process, search, follows === 'all' || search.follows)
   for (const path of paths.length > 0 ? paths : ['.']) {

@@ -1,6 +1,6 @@
 import type { Task } from '../../../../sim/task'
 import { Accounts } from '../../accounts'
-import { misuse, type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { Copying } from './copy'
 import { cannot } from './faults'
@@ -25,7 +25,7 @@ const rules: OptionRules = {
 }
 
 export function* install(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const { files } = process
   const mode = parseMode(options.value('m') ?? '755', 0)?.(0, false)
@@ -50,7 +50,7 @@ export function* install(process: Process): Task<number> {
     return 0
   }
   const targets = yield* targetsOf(process, options)
-  if (typeof targets === 'string') return yield* misuse(process, rules, targets)
+  if (typeof targets === 'string') return yield* reportUsageError(process, rules, targets)
   if (typeof targets === 'number') return targets
   const copying = new Copying(process, { isExact: options.has('p'), isVerbose: options.has('v') })
   let code = 0

@@ -1,6 +1,6 @@
 import type { Task } from '../../../../sim/task'
 import { errorText } from '../../../files/errno'
-import { misuse, type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { baseName, joined } from './paths'
 
@@ -21,10 +21,10 @@ const rules: OptionRules = {
 }
 
 export function* ln(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const operands = [...options.operands]
-  if (operands.length === 0) return yield* misuse(process, rules, 'missing file operand')
+  if (operands.length === 0) return yield* reportUsageError(process, rules, 'missing file operand')
   const { files, style } = process
   const isGnu = style === 'gnu'
   const to = operands.length > 1 ? (operands.pop() as string) : '.'

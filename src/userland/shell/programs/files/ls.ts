@@ -1,7 +1,7 @@
 import { type Task, wait } from '../../../../sim/task'
 import type { FileNode } from '../../../files/node'
 import type { Options } from '../../getopt'
-import { type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 import { keyboardOf } from '../text/terminal-streams'
 import { failed } from './faults'
@@ -45,11 +45,11 @@ const rules: OptionRules = {
       hide: ':',
     },
   },
-  misuse: { gnu: 2 },
+  usageExitCodes: { gnu: 2 },
 }
 
 export function* ls(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const listing = new Listing(process, options)
   const operands = options.operands.length > 0 ? [...options.operands].sort() : ['.']

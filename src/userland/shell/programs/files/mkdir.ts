@@ -1,7 +1,7 @@
 import type { Task } from '../../../../sim/task'
 import { errorText } from '../../../files/errno'
 import type { UserFiles } from '../../../files/file-system'
-import { misuse, type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { cannot } from './faults'
 import { parseMode } from './mode'
@@ -14,9 +14,10 @@ const rules: OptionRules = {
 }
 
 export function* mkdir(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
-  if (options.operands.length === 0) return yield* misuse(process, rules, 'missing operand')
+  if (options.operands.length === 0)
+    return yield* reportUsageError(process, rules, 'missing operand')
   const text = options.value('m')
   const mode = text === undefined ? undefined : parseMode(text, 0)
   if (text !== undefined && !mode) {
@@ -58,9 +59,10 @@ const rmdirRules: OptionRules = {
 }
 
 export function* rmdir(process: Process): Task<number> {
-  const options = yield* readOptions(process, rmdirRules)
+  const options = yield* parseOptions(process, rmdirRules)
   if (typeof options === 'number') return options
-  if (options.operands.length === 0) return yield* misuse(process, rmdirRules, 'missing operand')
+  if (options.operands.length === 0)
+    return yield* reportUsageError(process, rmdirRules, 'missing operand')
   const { files, style } = process
   let code = 0
   for (const operand of options.operands) {

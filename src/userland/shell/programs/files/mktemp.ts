@@ -1,6 +1,6 @@
 import type { Task } from '../../../../sim/task'
 import { errorText } from '../../../files/errno'
-import { type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 import { joined } from './paths'
 
@@ -13,7 +13,7 @@ const rules: OptionRules = {
 const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789'
 
 export function* mktemp(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const { files, computer, variables, style } = process
   const isGnu = style === 'gnu'

@@ -2,7 +2,7 @@ import type { Task } from '../../../../sim/task'
 import { FileTree } from '../../../files/tree'
 import { hardwareOf } from '../../hardware'
 import { kindOfMount, mountLines } from '../../mount-lines'
-import { type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 
 const rules: OptionRules = {
@@ -20,7 +20,7 @@ function mayMount({ computer, files }: Process): boolean {
 }
 
 export function* mount(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const { computer, files, style } = process
   const [source, at] = options.operands
@@ -87,7 +87,7 @@ const umountRules: OptionRules = {
 }
 
 export function* umount(process: Process): Task<number> {
-  const options = yield* readOptions(process, umountRules)
+  const options = yield* parseOptions(process, umountRules)
   if (typeof options === 'number') return options
   const isGnu = process.style === 'gnu'
   let code = 0

@@ -1,7 +1,7 @@
 import type { Task } from '../../../../sim/task'
 import { type Errno, errorText } from '../../../files/errno'
 import type { Options } from '../../getopt'
-import { misuse, type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { confirm } from './confirm'
 import { Copying } from './copy'
@@ -23,10 +23,10 @@ const rules: OptionRules = {
 }
 
 export function* mv(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const targets = yield* targetsOf(process, options)
-  if (typeof targets === 'string') return yield* misuse(process, rules, targets)
+  if (typeof targets === 'string') return yield* reportUsageError(process, rules, targets)
   if (typeof targets === 'number') return targets
   let code = 0
   for (const { from, to } of targets) if (!(yield* move(process, options, from, to))) code = 1

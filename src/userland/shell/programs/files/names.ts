@@ -1,6 +1,6 @@
 import type { Task } from '../../../../sim/task'
 import { errorText, type FileResult } from '../../../files/errno'
-import { misuse, type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { baseName, folderName, joined } from './paths'
 
@@ -11,13 +11,14 @@ const basenameRules: OptionRules = {
 }
 
 export function* basename(process: Process): Task<number> {
-  const options = yield* readOptions(process, basenameRules)
+  const options = yield* parseOptions(process, basenameRules)
   if (typeof options === 'number') return options
   const { operands } = options
   const isMany = options.has('a') || options.has('s')
-  if (operands.length === 0) return yield* misuse(process, basenameRules, 'missing operand')
+  if (operands.length === 0)
+    return yield* reportUsageError(process, basenameRules, 'missing operand')
   if (!isMany && operands.length > 2) {
-    return yield* misuse(process, basenameRules, `extra operand '${operands[2]}'`)
+    return yield* reportUsageError(process, basenameRules, `extra operand '${operands[2]}'`)
   }
   const suffix = options.value('s') ?? (isMany ? '' : (operands[1] ?? ''))
   const names = (isMany ? operands : operands.slice(0, 1)).map((path) => {
@@ -39,11 +40,12 @@ const dirnameRules: OptionRules = {
 export function* dirname(process: Process): Task<number> {
   const isGnu = process.style === 'gnu'
   // Busybox counts its words before it looks at them.
-  if (!isGnu && process.args.length > 2) return yield* misuse(process, dirnameRules)
-  const options = yield* readOptions(process, dirnameRules)
+  if (!isGnu && process.args.length > 2) return yield* reportUsageError(process, dirnameRules)
+  const options = yield* parseOptions(process, dirnameRules)
   if (typeof options === 'number') return options
   const { operands } = options
-  if (operands.length === 0) return yield* misuse(process, dirnameRules, 'missing operand')
+  if (operands.length === 0)
+    return yield* reportUsageError(process, dirnameRules, 'missing operand')
   const end = options.has('z') ? '\0' : '\n'
   yield* process.print(operands.map((path) => folderName(path) + end).join(''))
   return 0
@@ -65,10 +67,11 @@ const readlinkRules: OptionRules = {
 }
 
 export function* readlink(process: Process): Task<number> {
-  const options = yield* readOptions(process, readlinkRules)
+  const options = yield* parseOptions(process, readlinkRules)
   if (typeof options === 'number') return options
   const { operands } = options
-  if (operands.length === 0) return yield* misuse(process, readlinkRules, 'missing operand')
+  if (operands.length === 0)
+    return yield* reportUsageError(process, readlinkRules, 'missing operand')
   let code = 0
   for (const path of operands) {
     const isReal = options.last('f', 'e', 'm')
@@ -102,10 +105,11 @@ const realpathRules: OptionRules = {
 }
 
 export function* realpath(process: Process): Task<number> {
-  const options = yield* readOptions(process, realpathRules)
+  const options = yield* parseOptions(process, realpathRules)
   if (typeof options === 'number') return options
   const { operands } = options
-  if (operands.length === 0) return yield* misuse(process, realpathRules, 'missing operand')
+  if (operands.length === 0)
+    return yield* reportUsageError(process, realpathRules, 'missing operand')
   let code = 0
   for (const path of operands) {
     const real = realPathOf(process, path, options.last('e', 'm') ?? 'f')

@@ -1,5 +1,5 @@
 import type { Task } from '../../../../sim/task'
-import { misuse, type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { baseName } from './paths'
 import { removeAll } from './remove'
@@ -22,11 +22,11 @@ const rules: OptionRules = {
 }
 
 export function* rm(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const isForced = options.last('f', 'i') === 'f'
   if (options.operands.length === 0) {
-    return isForced ? 0 : yield* misuse(process, rules, 'missing operand')
+    return isForced ? 0 : yield* reportUsageError(process, rules, 'missing operand')
   }
   const isGnu = process.style === 'gnu'
   const isRecursive = options.has('r') || options.has('R')
@@ -60,10 +60,10 @@ export function* rm(process: Process): Task<number> {
 
 /** Removes one name. */
 export function* unlink(process: Process): Task<number> {
-  const options = yield* readOptions(process, { short: '', usage: 'FILE' })
+  const options = yield* parseOptions(process, { short: '', usage: 'FILE' })
   if (typeof options === 'number') return options
   const [path] = options.operands
   if (path === undefined)
-    return yield* misuse(process, { short: '', usage: 'FILE' }, 'missing operand')
+    return yield* reportUsageError(process, { short: '', usage: 'FILE' }, 'missing operand')
   return (yield* removeAll(process, path, {})) ? 0 : 1
 }

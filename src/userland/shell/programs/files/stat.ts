@@ -6,7 +6,7 @@ import type { ResolvedPath } from '../../../files/walk'
 import { Accounts } from '../../accounts'
 import { formatDate } from '../../dates'
 import { kindOfMount } from '../../mount-lines'
-import { misuse, type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { diskKb, linksOf, modeText, sizeOf } from './node-facts'
 
@@ -17,9 +17,10 @@ const rules: OptionRules = {
 }
 
 export function* stat(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
-  if (options.operands.length === 0) return yield* misuse(process, rules, 'missing operand')
+  if (options.operands.length === 0)
+    return yield* reportUsageError(process, rules, 'missing operand')
   const { files, style } = process
   const isGnu = style === 'gnu'
   let code = 0

@@ -1,5 +1,5 @@
 import type { Task } from '../../../../sim/task'
-import { type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 import { createArchive } from './tar-create'
 import { extractArchive } from './tar-extract'
@@ -56,11 +56,11 @@ const rules: OptionRules = {
     },
   },
   usage: 'c|x|t [-ZzJjahmvokO] [-f TARFILE] [-C DIR] [FILE]...',
-  misuse: { gnu: 2 },
+  usageExitCodes: { gnu: 2 },
 }
 
 export function* tar(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules, withDashes(process.args.slice(1)))
+  const options = yield* parseOptions(process, rules, withDashes(process.args.slice(1)))
   if (typeof options === 'number') return options
   const deed = options.last('c', 'x', 't', 'r', 'u')
   if (deed === 'c') {
@@ -89,7 +89,7 @@ function* refuse(process: Process, text: string | undefined): Task<number> {
     yield* process.complain('empty archive')
     return 1
   }
-  const options = yield* readOptions(process, rules, ['--help'])
+  const options = yield* parseOptions(process, rules, ['--help'])
   return typeof options === 'number' ? 1 : 1
 }
 

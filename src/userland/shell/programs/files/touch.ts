@@ -1,7 +1,7 @@
 import type { Task } from '../../../../sim/task'
 import type { Micros } from '../../../../sim/time'
 import type { Options } from '../../getopt'
-import { misuse, type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import { parseDate, parseStamp } from '../../parse-date'
 import type { Process } from '../../process'
 import { failed } from './faults'
@@ -14,9 +14,10 @@ const rules: OptionRules = {
 }
 
 export function* touch(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
-  if (options.operands.length === 0) return yield* misuse(process, rules, 'missing file operand')
+  if (options.operands.length === 0)
+    return yield* reportUsageError(process, rules, 'missing file operand')
   const { files, computer } = process
   const time = yield* timeOf(process, options)
   if (time === undefined) return 1

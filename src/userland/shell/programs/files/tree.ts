@@ -1,7 +1,7 @@
 import { type Task, wait } from '../../../../sim/task'
 import { errorText } from '../../../files/errno'
 import type { Options } from '../../getopt'
-import { type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 import { joined } from './paths'
 
@@ -9,7 +9,7 @@ const rules: OptionRules = { short: 'adfL:', usage: '[PATH]...' }
 
 /** Folders with what is in them, drawn as branches. */
 export function* tree(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const drawing = new Drawing(process, options)
   for (const path of options.operands.length > 0 ? options.operands : ['.']) {

@@ -1,6 +1,6 @@
 import type { Task } from '../../../../sim/task'
 import { errorText } from '../../../files/errno'
-import { misuse, type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { parseSize } from './parse-size'
 
@@ -11,7 +11,7 @@ const rules: OptionRules = {
 }
 
 export function* truncate(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const { files, style } = process
   const isGnu = style === 'gnu'
@@ -19,9 +19,14 @@ export function* truncate(process: Process): Task<number> {
   const like = reference === undefined ? undefined : files.read(reference)
   const text = options.value('s') ?? (like?.ok ? String(like.value.length) : undefined)
   if (text === undefined) {
-    return yield* misuse(process, rules, "you must specify either '--size' or '--reference'")
+    return yield* reportUsageError(
+      process,
+      rules,
+      "you must specify either '--size' or '--reference'",
+    )
   }
-  if (options.operands.length === 0) return yield* misuse(process, rules, 'missing file operand')
+  if (options.operands.length === 0)
+    return yield* reportUsageError(process, rules, 'missing file operand')
   const [, sign = '', digits = ''] = /^([-+<>/%]?)(.*)$/.exec(text) ?? []
   const amount = isGnu || sign === '' ? parseSize(digits) : undefined
   if (amount === undefined) {

@@ -1,16 +1,17 @@
 import type { Task } from '../../../../sim/task'
 import { executeAccess } from '../../../files/user'
-import { misuse, type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { joined } from './paths'
 
 const rules: OptionRules = { short: 'as', usage: '[-a] COMMAND...' }
 
 export function* which(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const { files, variables, style } = process
-  if (options.operands.length === 0) return style === 'gnu' ? 1 : yield* misuse(process, rules)
+  if (options.operands.length === 0)
+    return style === 'gnu' ? 1 : yield* reportUsageError(process, rules)
   const folders = (variables.get('PATH') ?? '/sbin:/usr/sbin:/bin:/usr/bin').split(':')
   let code = 0
   for (const name of options.operands) {

@@ -1,6 +1,6 @@
 import { Future, type Task, wait } from '../../../../sim/task'
 import type { HttpResponse } from '../../../net/network'
-import { readOptions } from '../../options'
+import { parseOptions } from '../../options'
 import type { Process } from '../../process'
 
 const rules = {
@@ -27,7 +27,7 @@ function page(status: number, title: string, text: string): HttpResponse {
 
 /** Busybox's web server: serves the folder that it is given. */
 export function* httpd(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const { network } = process.computer
   const port = Number(/\d+$/.exec(options.value('p') ?? '80')?.[0])

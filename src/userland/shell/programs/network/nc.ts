@@ -4,7 +4,7 @@ import type { Bytes } from '../../../files/bytes'
 import type { HttpResponse, NetworkError } from '../../../net/network'
 import { formatHttpRequest, parseHttpResponse } from '../../../net/raw-http'
 import type { Options } from '../../getopt'
-import { misuse, readOptions } from '../../options'
+import { parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { readAll } from '../../streams'
 import { findAddress, isAddress } from './addresses'
@@ -45,12 +45,12 @@ const kernelPatience = seconds(130)
 const scannedMax = 65_535
 
 export function* nc(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   if (options.has('l')) return yield* listen(process, options)
   const [host, ports] = options.operands
   if (host === undefined || ports === undefined) {
-    if (process.style !== 'gnu') return yield* misuse(process, rules)
+    if (process.style !== 'gnu') return yield* reportUsageError(process, rules)
     yield* process.errors.write(
       'usage: nc [-46CDdFhklNnrStUuvZz] [-I length] [-i interval] [-M ttl]\n\t  [destination] [port]\n',
     )
@@ -115,7 +115,7 @@ function* connect(process: Process, options: Options, host: string, port: number
 function* listen(process: Process, options: Options): Task<number> {
   const { network } = process.computer
   const port = Number(options.value('p') ?? options.operands.at(-1))
-  if (!(port > 0)) return yield* misuse(process, rules)
+  if (!(port > 0)) return yield* reportUsageError(process, rules)
   const arrived = new Channel<{ readonly bytes: Bytes; readonly reply: Future<Bytes> }>()
   const take = (bytes: Bytes): Future<Bytes> => {
     const reply = new Future<Bytes>()

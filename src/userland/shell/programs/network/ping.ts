@@ -1,13 +1,13 @@
 import { Future, firstOf, type Task, wait } from '../../../../sim/task'
 import { millis, seconds } from '../../../../sim/time'
-import { readOptions } from '../../options'
+import { parseOptions } from '../../options'
 import type { Process } from '../../process'
 import { findAddress } from './addresses'
 
 const rules = {
   short: '46c:s:t:w:W:i:I:p:qnA',
   gnu: { short: 'abBdDfhLOrRUvVl:M:m:Q:S:T:F:' },
-  misuse: { gnu: 2 },
+  usageExitCodes: { gnu: 2 },
   usage: '[OPTIONS] HOST\n\nSend ICMP ECHO_REQUESTs to HOST',
 }
 
@@ -15,7 +15,7 @@ const rules = {
 const echoPort = 0
 
 export function* ping(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const isGnu = process.style === 'gnu'
   const [name] = options.operands

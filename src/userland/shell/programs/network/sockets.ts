@@ -1,6 +1,6 @@
 import type { Task } from '../../../../sim/task'
 import type { Socket } from '../../../net/network'
-import { readOptions } from '../../options'
+import { parseOptions } from '../../options'
 import type { Process } from '../../process'
 
 function programOf({ computer }: Process, { pid, daemon }: Socket): string {
@@ -16,7 +16,7 @@ function chosen(process: Process, wantsTcp: boolean, wantsUdp: boolean): readonl
 }
 
 export function* netstat(process: Process): Task<number> {
-  const options = yield* readOptions(process, {
+  const options = yield* parseOptions(process, {
     short: 'ralntuwxepW',
     gnu: {
       short: 'sicgoMFCN',
@@ -45,7 +45,7 @@ export function* netstat(process: Process): Task<number> {
 }
 
 export function* ss(process: Process): Task<number> {
-  const options = yield* readOptions(process, {
+  const options = yield* parseOptions(process, {
     short: 'hVnralmoepstudwx46Hiz',
     long: {
       listening: 'l',

@@ -1,5 +1,5 @@
 import type { Task } from '../../../../sim/task'
-import { type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 
 // biome-ignore lint/correctness/useYield: it never has to wait
@@ -27,11 +27,11 @@ const ttyRules: OptionRules = {
   short: 's',
   long: { silent: 's', quiet: 's' },
   usage: '[-s]',
-  misuse: { busybox: 2, gnu: 2 },
+  usageExitCodes: { busybox: 2, gnu: 2 },
 }
 
 export function* tty(process: Process): Task<number> {
-  const options = yield* readOptions(process, ttyRules)
+  const options = yield* parseOptions(process, ttyRules)
   if (typeof options === 'number') return options
   if (!options.has('s')) {
     yield* process.print(process.terminal ? '/dev/pts/0\n' : 'not a tty\n')
@@ -58,7 +58,7 @@ const loggerRules: OptionRules = {
 
 /** Nobody in a container reads the system's log; -s shows the message too. */
 export function* logger(process: Process): Task<number> {
-  const options = yield* readOptions(process, loggerRules)
+  const options = yield* parseOptions(process, loggerRules)
   if (typeof options === 'number') return options
   const tag = options.value('t') ?? process.variables.get('USER') ?? 'root'
   const text = `${tag}: ${options.operands.join(' ')}\n`
@@ -76,7 +76,7 @@ export function* stty(process: Process): Task<number> {
   // Settings may look like options: `-echo`.
   const args = process.args.slice(1)
   const isSetting = (word: string) => /^-[a-z]{3,}$/.test(word) || !word.startsWith('-')
-  const options = yield* readOptions(
+  const options = yield* parseOptions(
     process,
     sttyRules,
     args.filter((word) => !isSetting(word)),
@@ -122,7 +122,7 @@ export function* nologin(process: Process): Task<number> {
 
 /** Whether something is mounted just there. */
 export function* mountpoint(process: Process): Task<number> {
-  const options = yield* readOptions(process, {
+  const options = yield* parseOptions(process, {
     short: 'qdxn',
     usage: '[-q] { [-dn] DIR | -x DEVICE }',
   })

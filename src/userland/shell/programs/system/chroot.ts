@@ -1,22 +1,22 @@
 import type { Task } from '../../../../sim/task'
 import { errorText } from '../../../files/errno'
 import { execProgram } from '../../child'
-import { misuse, type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { cannotRun } from './cannot-run'
 
 const rules: OptionRules = {
   short: '+',
   usage: 'NEWROOT [PROG ARGS]',
-  misuse: { gnu: 125 },
+  usageExitCodes: { gnu: 125 },
 }
 
 /** Runs a program, or a shell, that takes a folder for the root of all: `chroot /host`. */
 export function* chroot(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const [folder, ...given] = options.operands
-  if (folder === undefined) return yield* misuse(process, rules, 'missing operand')
+  if (folder === undefined) return yield* reportUsageError(process, rules, 'missing operand')
   const isGnu = process.style === 'gnu'
   const { files, variables, computer } = process
   const found = files.find(folder)

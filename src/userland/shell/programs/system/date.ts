@@ -2,7 +2,7 @@ import type { Task } from '../../../../sim/task'
 import type { Micros } from '../../../../sim/time'
 import { formatDate } from '../../dates'
 import type { Options } from '../../getopt'
-import { misuse, type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import { parseDate } from '../../parse-date'
 import type { Process } from '../../process'
 
@@ -25,11 +25,12 @@ const isoFormats: { readonly [precision: string]: string } = {
 }
 
 export function* date(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const isGnu = process.style === 'gnu'
   const [first, ...extra] = options.operands
-  if (isGnu && extra.length > 0) return yield* misuse(process, rules, `extra operand '${extra[0]}'`)
+  if (isGnu && extra.length > 0)
+    return yield* reportUsageError(process, rules, `extra operand '${extra[0]}'`)
   const formats = options.operands.filter((word) => word.startsWith('+'))
   const given = formats.length > 1 ? formats[1] : first?.startsWith('+') ? undefined : first
   if (given !== undefined && !(isGnu ? /^\d{8}/ : /^[\d.: -]+$/).test(given)) {

@@ -1,6 +1,6 @@
 import type { Task } from '../../../../sim/task'
 import { hardwareOf, kernelBuild } from '../../hardware'
-import { type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 
 const rules: OptionRules = {
@@ -16,7 +16,7 @@ const rules: OptionRules = {
 const readsLog = 2 ** 34
 
 export function* dmesg(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const { kernel, capabilities = 0, memoryBytes, cpus } = hardwareOf(process.computer)
   if (process.files.user.uid !== 0 || Math.floor(capabilities / readsLog) % 2 === 0) {

@@ -1,6 +1,6 @@
 import type { Task } from '../../../../sim/task'
 import { execProgram } from '../../child'
-import { type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 import { cannotRun } from './cannot-run'
 
@@ -9,11 +9,11 @@ const rules: OptionRules = {
   long: { 'ignore-environment': 'i', null: '0', unset: 'u' },
   gnu: { short: 'C:S:v', long: { chdir: 'C', 'split-string': 'S' } },
   usage: '[-i0] [-u NAME]... [-] [NAME=VALUE]... [PROG ARGS]',
-  misuse: { gnu: 125 },
+  usageExitCodes: { gnu: 125 },
 }
 
 export function* env(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const words = [...(options.value('S')?.trim().split(/\s+/) ?? []), ...options.operands]
   const isEmpty = words[0] === '-' || options.has('i')
@@ -45,11 +45,11 @@ export function* env(process: Process): Task<number> {
 }
 
 export function* printenv(process: Process): Task<number> {
-  const options = yield* readOptions(process, {
+  const options = yield* parseOptions(process, {
     short: '',
     gnu: { short: '0', long: { null: '0' } },
     usage: '[VARIABLE]...',
-    misuse: { gnu: 2 },
+    usageExitCodes: { gnu: 2 },
   })
   if (typeof options === 'number') return options
   const { variables } = process

@@ -1,6 +1,6 @@
 import type { Task } from '../../../../sim/task'
 import { Expression } from '../../../regex/expression'
-import { misuse } from '../../options'
+import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 
 /** Says in its message what is wrong. */
@@ -20,7 +20,11 @@ const levels: readonly (readonly string[])[] = [
 export function* expr(process: Process): Task<number> {
   const words = process.args.slice(1)
   if (words.length === 0) {
-    const code = yield* misuse(process, { short: '', usage: 'EXPRESSION' }, 'missing operand')
+    const code = yield* reportUsageError(
+      process,
+      { short: '', usage: 'EXPRESSION' },
+      'missing operand',
+    )
     return Math.max(2, code)
   }
   try {

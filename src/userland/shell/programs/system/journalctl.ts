@@ -2,7 +2,7 @@ import { type Task, wait } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import { textOf } from '../../../files/bytes'
 import { journalPath } from '../../journal-path'
-import { type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 
 const rules: OptionRules = {
@@ -31,7 +31,7 @@ const noEntries = '-- No entries --\n'
 
 /** Tells what the services of a machine said: all, or those of `-u`. */
 export function* journalctl(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const unit = options.value('u')?.replace(/\.service$/, '')
   const isFollowing = options.has('f')

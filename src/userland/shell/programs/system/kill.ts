@@ -1,5 +1,5 @@
 import type { Task } from '../../../../sim/task'
-import { misuse, type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { type Signal, signalNamed, signalNumbers } from '../../signals'
 import { isNamed, othersThan } from './process-list'
@@ -31,7 +31,8 @@ export function* kill(process: Process): Task<number> {
     return 1
   }
   if (args.length === 0) {
-    if (isGnu) return yield* misuse(process, { short: '', usage: '[options] <pid> [...]' })
+    if (isGnu)
+      return yield* reportUsageError(process, { short: '', usage: '[options] <pid> [...]' })
     yield* process.complain('you need to specify whom to kill')
     return 1
   }
@@ -92,7 +93,8 @@ export function* killall(process: Process): Task<number> {
     return 1
   }
   if (args.length === 0) {
-    if (isGnu) return yield* misuse(process, { ...rules, usage: '[OPTION]... [--] NAME...' })
+    if (isGnu)
+      return yield* reportUsageError(process, { ...rules, usage: '[OPTION]... [--] NAME...' })
     yield* process.complain('you need to specify whom to kill')
     return 1
   }
@@ -111,7 +113,7 @@ export function* killall(process: Process): Task<number> {
 
 /** GNU's is that of sysvinit or procps. */
 export function* pidof(process: Process): Task<number> {
-  const options = yield* readOptions(process, { short: 'so:x', usage: '[NAME]...' })
+  const options = yield* parseOptions(process, { short: 'so:x', usage: '[NAME]...' })
   if (typeof options === 'number') return options
   const found = othersThan(process.computer, process.pid)
     .filter((one) => options.operands.some((name) => isNamed(one, name)))

@@ -1,6 +1,6 @@
 import type { Task } from '../../../../sim/task'
 import { Accounts } from '../../accounts'
-import { type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 import { commandOf } from '../../process-files'
 import type { RunningProcess } from '../../running-process'
@@ -8,7 +8,7 @@ import type { RunningProcess } from '../../running-process'
 const rules: OptionRules = { short: '', gnu: { short: 'i::p:nPtu:c:a' }, usage: '' }
 
 export function* lsof(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const { computer, files } = process
   const pids = options.value('p')?.split(',').map(Number)

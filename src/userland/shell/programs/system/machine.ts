@@ -3,7 +3,7 @@ import { seconds } from '../../../../sim/time'
 import { formatDate } from '../../dates'
 import { hardwareOf, kernelBuild } from '../../hardware'
 import { memoryOf } from '../../kernel-files'
-import { misuse, type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Computer, Process } from '../../process'
 
 const unameRules: OptionRules = {
@@ -23,10 +23,11 @@ const unameRules: OptionRules = {
 }
 
 export function* uname(process: Process): Task<number> {
-  const options = yield* readOptions(process, unameRules)
+  const options = yield* parseOptions(process, unameRules)
   if (typeof options === 'number') return options
   const [extra] = options.operands
-  if (extra !== undefined) return yield* misuse(process, unameRules, `extra operand '${extra}'`)
+  if (extra !== undefined)
+    return yield* reportUsageError(process, unameRules, `extra operand '${extra}'`)
   const { computer, files } = process
   const { kernel, architecture } = hardwareOf(computer)
   const isAlpine = files.exists('/etc/alpine-release')
@@ -59,11 +60,11 @@ const nprocRules: OptionRules = {
 }
 
 export function* nproc(process: Process): Task<number> {
-  const options = yield* readOptions(process, nprocRules)
+  const options = yield* parseOptions(process, nprocRules)
   if (typeof options === 'number') return options
   const [extra] = options.operands
   if (extra !== undefined && process.style === 'gnu') {
-    return yield* misuse(process, nprocRules, `extra operand '${extra}'`)
+    return yield* reportUsageError(process, nprocRules, `extra operand '${extra}'`)
   }
   const { cpus } = hardwareOf(process.computer)
   yield* process.print(`${Math.max(1, cpus - Number(options.value('ignore') ?? 0))}\n`)
@@ -87,7 +88,7 @@ const hostnameRules: OptionRules = {
 }
 
 export function* hostname(process: Process): Task<number> {
-  const options = yield* readOptions(process, hostnameRules)
+  const options = yield* parseOptions(process, hostnameRules)
   if (typeof options === 'number') return options
   const { computer, style } = process
   if (options.operands.length > 0 || options.has('F')) {
@@ -133,7 +134,7 @@ export function uptimeLine(computer: Computer): string {
 }
 
 export function* uptime(process: Process): Task<number> {
-  const options = yield* readOptions(process, {
+  const options = yield* parseOptions(process, {
     short: '',
     gnu: { short: 'ps', long: { pretty: 'p', since: 's' } },
     usage: '',
@@ -166,7 +167,7 @@ const freeRules: OptionRules = {
 }
 
 export function* free(process: Process): Task<number> {
-  const options = yield* readOptions(process, freeRules)
+  const options = yield* parseOptions(process, freeRules)
   if (typeof options === 'number') return options
   const { total, used, free: left, cached, available } = memoryOf(hardwareOf(process.computer))
   const unit = options.last('b', 'k', 'm', 'g', 'h') ?? 'k'
@@ -203,7 +204,7 @@ function humanMemory(kb: number, isGnu: boolean): string {
 
 /** The averages since the start, then one line for each moment that was asked for. */
 export function* vmstat(process: Process): Task<number> {
-  const options = yield* readOptions(process, {
+  const options = yield* parseOptions(process, {
     short: 'wansdt',
     usage: '[options] [delay [count]]',
   })

@@ -2,7 +2,7 @@ import type { Task } from '../../../../sim/task'
 import { Expression } from '../../../regex/expression'
 import { Accounts } from '../../accounts'
 import type { Options } from '../../getopt'
-import { misuse, type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { commandOf } from '../../process-files'
 import type { RunningProcess } from '../../running-process'
@@ -28,11 +28,11 @@ const rules: OptionRules = {
     signal: ':',
   },
   usage: '[-flanovx] [-s SID|-P PPID|PATTERN]',
-  misuse: { gnu: 2 },
+  usageExitCodes: { gnu: 2 },
 }
 
 export function* pgrep(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const found = yield* select(process, options)
   if (typeof found === 'number') return found
@@ -55,7 +55,7 @@ export function* pkill(process: Process): Task<number> {
   const args = process.args.slice(1)
   const at = args.findIndex((word) => /^-(\d+|(SIG)?[A-Z][A-Z\d]+)$/.test(word))
   const name = at < 0 ? 'TERM' : (args.splice(at, 1)[0] as string).slice(1)
-  const options = yield* readOptions(
+  const options = yield* parseOptions(
     process,
     { ...rules, usage: '[-l|-SIGNAL] [-xfvnoe] [-s SID|-P PPID|PATTERN]' },
     args,
@@ -77,7 +77,7 @@ function* select(process: Process, options: Options): Task<readonly RunningProce
   const isGnu = process.style === 'gnu'
   const hasOther = ['P', 'u', 'U', 's', 'g', 't'].some((name) => options.has(name))
   if (pattern === undefined && !hasOther) {
-    if (!isGnu) return yield* misuse(process, rules)
+    if (!isGnu) return yield* reportUsageError(process, rules)
     yield* process.complain('no matching criteria specified')
     yield* process.errors.write(`Try \`${process.args[0]} --help' for more information.\n`)
     return 2

@@ -1,6 +1,6 @@
 import type { Task } from '../../../../sim/task'
 import { Accounts } from '../../accounts'
-import { type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 import { commandOf } from '../../process-files'
 import type { RunningProcess } from '../../running-process'
@@ -14,7 +14,7 @@ export function* ps(process: Process): Task<number> {
 
 /** It shows all processes, whatever else it is asked: `ps aux` works too. */
 function* busyboxPs(process: Process): Task<number> {
-  const options = yield* readOptions(process, busyboxRules)
+  const options = yield* parseOptions(process, busyboxRules)
   if (typeof options === 'number') return options
   const asked = options.values('o').join(',') || 'pid,user,time,args'
   const columns = columnsOf(asked, 'busybox')
@@ -62,7 +62,7 @@ function* procps(process: Process): Task<number> {
   const letters = isBsd ? (args.shift() as string) : ''
   const isKnown = /^[auxfwelocrhnjsTv]*$/.test(letters)
   const takes = letters.includes('o') ? ['-o', args.shift() ?? ''] : []
-  const options = isKnown ? yield* readOptions(process, rules, [...takes, ...args]) : 1
+  const options = isKnown ? yield* parseOptions(process, rules, [...takes, ...args]) : 1
   if (typeof options === 'number') {
     if (isBsd && !isKnown)
       yield* process.errors.write(`error: unsupported option (BSD syntax)${help}`)

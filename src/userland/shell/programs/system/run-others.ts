@@ -2,7 +2,7 @@ import { type Future, firstOf, type Task, wait } from '../../../../sim/task'
 import { type Micros, seconds } from '../../../../sim/time'
 import { execProgram, startChild } from '../../child'
 import { formatDate } from '../../dates'
-import { misuse, type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { signalNamed } from '../../signals'
 import { fileStream } from '../../streams'
@@ -12,15 +12,15 @@ import { parseDuration } from './sleep'
 const nohupRules: OptionRules = {
   short: '+',
   usage: 'PROG ARGS',
-  misuse: { busybox: 127, gnu: 125 },
+  usageExitCodes: { busybox: 127, gnu: 125 },
 }
 
 /** What would go to a terminal that may go away goes to `nohup.out`. */
 export function* nohup(process: Process): Task<number> {
-  const options = yield* readOptions(process, nohupRules)
+  const options = yield* parseOptions(process, nohupRules)
   if (typeof options === 'number') return options
   const [name] = options.operands
-  if (name === undefined) return yield* misuse(process, nohupRules, 'missing operand')
+  if (name === undefined) return yield* reportUsageError(process, nohupRules, 'missing operand')
   let { output, errors } = process
   if (process.terminal) {
     const opened = process.files.open('nohup.out', 'append', 0o600)
@@ -44,14 +44,14 @@ const niceRules: OptionRules = {
   short: '+n:',
   gnu: { long: { adjustment: 'n' } },
   usage: '[-n ADJUST] [PROG ARGS]',
-  misuse: { gnu: 125 },
+  usageExitCodes: { gnu: 125 },
 }
 
 /** All processes work at the same pace here. */
 export function* nice(process: Process): Task<number> {
   const args = process.args.slice(1)
   if (/^-\d+$/.test(args[0] ?? '')) args.splice(0, 1, '-n', (args[0] as string).slice(1))
-  const options = yield* readOptions(process, niceRules, args)
+  const options = yield* parseOptions(process, niceRules, args)
   if (typeof options === 'number') return options
   const adjustment = options.value('n')
   const isGnu = process.style === 'gnu'
@@ -66,7 +66,7 @@ export function* nice(process: Process): Task<number> {
       yield* process.print('0\n')
       return 0
     }
-    return yield* misuse(process, niceRules, 'a command must be given with an adjustment')
+    return yield* reportUsageError(process, niceRules, 'a command must be given with an adjustment')
   }
   const ended = yield* execProgram(process, options.operands)
   return typeof ended === 'number' ? ended : yield* cannotRun(process, name, ended)
@@ -75,10 +75,10 @@ export function* nice(process: Process): Task<number> {
 /** Runs a program as the first of a job of its own. */
 export function* setsid(process: Process): Task<number> {
   const rules: OptionRules = { short: '+cfw', usage: '[-c] PROG ARGS' }
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const [name] = options.operands
-  if (name === undefined) return yield* misuse(process, rules, 'no command specified')
+  if (name === undefined) return yield* reportUsageError(process, rules, 'no command specified')
   const child = startChild(process, options.operands, { hasOwnGroup: true })
   if (!('exited' in child)) return yield* cannotRun(process, name, child)
   return options.has('w') ? yield* wait(child.exited) : 0
@@ -91,27 +91,28 @@ const timeoutRules: OptionRules = {
     long: { signal: 's', 'kill-after': 'k', 'preserve-status': '', foreground: '', verbose: 'v' },
   },
   usage: '[-s SIG] [-k KILL_SECS] SECS PROG ARGS',
-  misuse: { gnu: 125 },
+  usageExitCodes: { gnu: 125 },
 }
 
 export function* timeout(process: Process): Task<number> {
-  const options = yield* readOptions(process, timeoutRules)
+  const options = yield* parseOptions(process, timeoutRules)
   if (typeof options === 'number') return options
   const [limit = '', ...command] = options.operands
   const isGnu = process.style === 'gnu'
-  if (command.length === 0) return yield* misuse(process, timeoutRules)
+  if (command.length === 0) return yield* reportUsageError(process, timeoutRules)
   const after = parseDuration(limit)
   const killAfter = parseDuration(options.value('k') ?? '0')
   if (after === undefined || killAfter === undefined) {
     const text = after === undefined ? limit : options.value('k')
-    if (isGnu) return yield* misuse(process, timeoutRules, `invalid time interval '${text}'`)
+    if (isGnu)
+      return yield* reportUsageError(process, timeoutRules, `invalid time interval '${text}'`)
     yield* process.complain(`invalid number '${text}'`)
     return 1
   }
   const name = options.value('s') ?? 'TERM'
   const signal = signalNamed(name)
   if (!signal) {
-    if (isGnu) return yield* misuse(process, timeoutRules, `'${name}': invalid signal`)
+    if (isGnu) return yield* reportUsageError(process, timeoutRules, `'${name}': invalid signal`)
     yield* process.complain(`unknown signal '${name}'`)
     return 1
   }
@@ -156,9 +157,9 @@ const watchRules: OptionRules = {
 
 /** Runs a command again and again, until somebody ends it. */
 export function* watch(process: Process): Task<number> {
-  const options = yield* readOptions(process, watchRules)
+  const options = yield* parseOptions(process, watchRules)
   if (typeof options === 'number') return options
-  if (options.operands.length === 0) return yield* misuse(process, watchRules)
+  if (options.operands.length === 0) return yield* reportUsageError(process, watchRules)
   const { computer, terminal, style } = process
   const isGnu = style === 'gnu'
   const every = Math.max(0.1, Number(options.value('n') ?? 2) || 2)
@@ -181,10 +182,10 @@ export function* watch(process: Process): Task<number> {
 /** How long a command takes. */
 export function* time(process: Process): Task<number> {
   const rules: OptionRules = { short: '+vpao:f:', usage: '[-vpa] [-o FILE] PROG ARGS' }
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const [name] = options.operands
-  if (name === undefined) return yield* misuse(process, rules)
+  if (name === undefined) return yield* reportUsageError(process, rules)
   const began = process.computer.now()
   const child = startChild(process, options.operands)
   if (!('exited' in child)) return yield* cannotRun(process, name, child)

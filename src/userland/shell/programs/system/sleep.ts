@@ -1,6 +1,6 @@
 import { Future, type Task, wait } from '../../../../sim/task'
 import { type Micros, seconds } from '../../../../sim/time'
-import { misuse, type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 
 const rules: OptionRules = { short: '', usage: '[N]...' }
@@ -20,14 +20,15 @@ export function* sleep(process: Process): Task<number> {
   // Busybox takes even `-1` for a time.
   const args = process.args.slice(1)
   const options =
-    isGnu || args[0] === '--help' ? yield* readOptions(process, rules) : { operands: args }
+    isGnu || args[0] === '--help' ? yield* parseOptions(process, rules) : { operands: args }
   if (typeof options === 'number') return options
-  if (options.operands.length === 0) return yield* misuse(process, rules, 'missing operand')
+  if (options.operands.length === 0)
+    return yield* reportUsageError(process, rules, 'missing operand')
   let total = 0
   for (const text of options.operands) {
     const duration = parseDuration(text)
     if (duration === undefined) {
-      if (isGnu) return yield* misuse(process, rules, `invalid time interval '${text}'`)
+      if (isGnu) return yield* reportUsageError(process, rules, `invalid time interval '${text}'`)
       yield* process.complain(`invalid number '${text}'`)
       return 1
     }
@@ -41,7 +42,8 @@ export function* sleep(process: Process): Task<number> {
 /** The same in millionths of a second. */
 export function* usleep(process: Process): Task<number> {
   const micros = Number(process.args[1] ?? Number.NaN)
-  if (!(micros >= 0)) return yield* misuse(process, { short: '', usage: 'N' }, 'missing operand')
+  if (!(micros >= 0))
+    return yield* reportUsageError(process, { short: '', usage: 'N' }, 'missing operand')
   yield* wait(process.computer.sleep(Math.round(micros)))
   return 0
 }

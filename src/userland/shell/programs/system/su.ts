@@ -2,7 +2,7 @@ import type { Task } from '../../../../sim/task'
 import type { User } from '../../../files/user'
 import { type Account, Accounts } from '../../accounts'
 import { execProgram } from '../../child'
-import { type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 import { cannotRun } from './cannot-run'
 
@@ -17,7 +17,7 @@ export function* su(process: Process): Task<number> {
   const args = process.args.slice(1)
   const dash = args.indexOf('-')
   if (dash >= 0) args.splice(dash, 1, '-l')
-  const options = yield* readOptions(process, rules, args)
+  const options = yield* parseOptions(process, rules, args)
   if (typeof options === 'number') return options
   const [name = 'root', ...words] = options.operands
   const isGnu = process.style === 'gnu'
@@ -100,7 +100,7 @@ const sudoRules: OptionRules = {
 }
 
 export function* sudo(process: Process): Task<number> {
-  const options = yield* readOptions(process, sudoRules)
+  const options = yield* parseOptions(process, sudoRules)
   if (typeof options === 'number') return options
   const accounts = new Accounts(process.files)
   const { uid } = process.files.user
@@ -143,7 +143,7 @@ export function* sudo(process: Process): Task<number> {
 
 /** Somebody whose password nobody asks for (-f) gets a shell; all others are turned away. */
 export function* login(process: Process): Task<number> {
-  const options = yield* readOptions(process, {
+  const options = yield* parseOptions(process, {
     short: 'ph:f',
     usage: '[-p] [-h HOST] [[-f] USER]',
   })

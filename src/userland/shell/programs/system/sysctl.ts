@@ -1,6 +1,6 @@
 import type { Task } from '../../../../sim/task'
 import { errorText } from '../../../files/errno'
-import { misuse, type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 
 const rules: OptionRules = {
@@ -14,7 +14,7 @@ const rules: OptionRules = {
 const settings = '/proc/sys'
 
 export function* sysctl(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const { files, style } = process
   const isGnu = style === 'gnu'
@@ -27,7 +27,7 @@ export function* sysctl(process: Process): Task<number> {
       .filter((line) => /^[^#;].*=/.test(line))
       .map((line) => line.replace(/\s*=\s*/, '='))
   }
-  if (operands.length === 0 && !options.has('p')) return yield* misuse(process, rules)
+  if (operands.length === 0 && !options.has('p')) return yield* reportUsageError(process, rules)
   let code = 0
   for (const operand of operands) {
     const [name = '', ...value] = operand.split('=')

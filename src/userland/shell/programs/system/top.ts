@@ -3,7 +3,7 @@ import { seconds } from '../../../../sim/time'
 import { Accounts } from '../../accounts'
 import { hardwareOf } from '../../hardware'
 import { memoryOf } from '../../kernel-files'
-import { type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 import { commandOf, residentKb, stateOf, virtualKb } from '../../process-files'
 import type { RunningProcess } from '../../running-process'
@@ -19,7 +19,7 @@ const rules: OptionRules = {
 }
 
 export function* top(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const isGnu = process.style === 'gnu'
   const isBatch = options.has('b')

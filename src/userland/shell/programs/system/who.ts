@@ -1,7 +1,7 @@
 import type { Task } from '../../../../sim/task'
 import type { User } from '../../../files/user'
 import { type Account, Accounts } from '../../accounts'
-import { misuse, type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions, reportUsageError } from '../../options'
 import type { Process } from '../../process'
 
 const rules: OptionRules = {
@@ -11,7 +11,7 @@ const rules: OptionRules = {
 }
 
 export function* id(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   const accounts = new Accounts(process.files)
   const [name] = options.operands
@@ -25,7 +25,7 @@ export function* id(process: Process): Task<number> {
   const asked = ['u', 'g', 'G'].filter((letter) => options.has(letter))
   const isBare = asked.length === 0 && (options.has('n') || options.has('r'))
   if (asked.length > 1 || isBare) {
-    if (!isGnu) return yield* misuse(process, rules)
+    if (!isGnu) return yield* reportUsageError(process, rules)
     const text = isBare
       ? 'cannot print only names or real IDs in default format'
       : 'cannot print "only" of more than one choice'
@@ -69,10 +69,11 @@ function accountOf(accounts: Accounts, name: string): Account | undefined {
 
 export function* whoami(process: Process): Task<number> {
   const whoamiRules: OptionRules = { short: '', usage: '' }
-  const options = yield* readOptions(process, whoamiRules)
+  const options = yield* parseOptions(process, whoamiRules)
   if (typeof options === 'number') return options
   const [extra] = options.operands
-  if (extra !== undefined) return yield* misuse(process, whoamiRules, `extra operand '${extra}'`)
+  if (extra !== undefined)
+    return yield* reportUsageError(process, whoamiRules, `extra operand '${extra}'`)
   const { uid } = process.files.user
   const account = new Accounts(process.files).user(uid)
   if (account) yield* process.print(`${account.name}\n`)
@@ -84,7 +85,7 @@ export function* whoami(process: Process): Task<number> {
 }
 
 export function* groups(process: Process): Task<number> {
-  const options = yield* readOptions(process, { short: '', usage: '[USER]' })
+  const options = yield* parseOptions(process, { short: '', usage: '[USER]' })
   if (typeof options === 'number') return options
   const accounts = new Accounts(process.files)
   const isGnu = process.style === 'gnu'

@@ -1,6 +1,6 @@
 import { decodeBase64, encodeBase64 } from '../../../../api/machinery/base64'
 import type { Task } from '../../../../sim/task'
-import { misuse } from '../../options'
+import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import type { Input } from '../../streams'
 import { readFlags } from './flags'
@@ -21,7 +21,8 @@ export function* base64(process: Process): Task<number> {
     return yield* notNumber(process, options.value('w') as string, 'wrap size')
   }
   const [name = '-', extra] = options.operands
-  if (extra !== undefined) return yield* misuse(process, rules, `extra operand '${extra}'`)
+  if (extra !== undefined)
+    return yield* reportUsageError(process, rules, `extra operand '${extra}'`)
   const input = yield* openInput(process, name)
   if (!input) return 1
   if (options.has('d')) return yield* decode(process, input, options.has('i'))

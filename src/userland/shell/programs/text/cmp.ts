@@ -1,6 +1,6 @@
 import { type Task, wait } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
-import { misuse } from '../../options'
+import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import type { Input } from '../../streams'
 import { readFlags } from './flags'
@@ -21,7 +21,7 @@ const rules = {
     },
   },
   usage: '[-ls] [-n NUM] FILE1 [FILE2 [SKIP1 [SKIP2]]]',
-  misuse: { gnu: 2 },
+  usageExitCodes: { gnu: 2 },
 }
 
 export function* cmp(process: Process): Task<number> {
@@ -29,7 +29,8 @@ export function* cmp(process: Process): Task<number> {
   if (typeof options === 'number') return options
   const [first, second = '-', ...skips] = options.operands
   const isGnu = process.style === 'gnu'
-  if (first === undefined) return yield* misuse(process, rules, "missing operand after 'cmp'")
+  if (first === undefined)
+    return yield* reportUsageError(process, rules, "missing operand after 'cmp'")
   const left = yield* openInput(process, first)
   if (!left) return 2
   const right = yield* openInput(process, second)

@@ -1,6 +1,6 @@
 import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
-import { misuse } from '../../options'
+import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { readFlags } from './flags'
 import { Lines, openInput } from './sources'
@@ -18,9 +18,10 @@ export function* comm(process: Process): Task<number> {
   const { operands } = options
   if (operands.length < 2) {
     const after = operands.length > 0 ? ` after '${operands[0]}'` : ''
-    return yield* misuse(process, rules, `missing operand${after}`)
+    return yield* reportUsageError(process, rules, `missing operand${after}`)
   }
-  if (operands.length > 2) return yield* misuse(process, rules, `extra operand '${operands[2]}'`)
+  if (operands.length > 2)
+    return yield* reportUsageError(process, rules, `extra operand '${operands[2]}'`)
   const files: Lines[] = []
   for (const name of operands) {
     const input = yield* openInput(process, name)

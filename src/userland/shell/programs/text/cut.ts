@@ -1,6 +1,6 @@
 import type { Task } from '../../../../sim/task'
 import { type Bytes, bytesOf } from '../../../files/bytes'
-import { misuse } from '../../options'
+import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { readFlags } from './flags'
 import { isIn, rangesOf } from './ranges'
@@ -29,9 +29,10 @@ export function* cut(process: Process): Task<number> {
   const lists = options.entries.filter(({ name }) => /^[bcf]$/.test(name))
   const [list] = lists
   if (lists.length !== 1 || !list) {
-    if (lists.length > 1) return yield* misuse(process, rules, 'only one list may be specified')
+    if (lists.length > 1)
+      return yield* reportUsageError(process, rules, 'only one list may be specified')
     const missing = 'a list of bytes, characters, or fields'
-    if (isGnu) return yield* misuse(process, rules, `you must specify ${missing}`)
+    if (isGnu) return yield* reportUsageError(process, rules, `you must specify ${missing}`)
     yield* process.complain(`expected ${missing}`)
     return 1
   }
@@ -39,7 +40,7 @@ export function* cut(process: Process): Task<number> {
   const mark = bytesOf(options.value('d') ?? '\t')
   const fault = faultOf(list.value ?? '', { isFields, isGnu, mark, hasMark: options.has('d') })
   if (fault) {
-    if (isGnu) return yield* misuse(process, rules, fault)
+    if (isGnu) return yield* reportUsageError(process, rules, fault)
     yield* process.complain(fault)
     return 1
   }

@@ -1,6 +1,6 @@
 import type { Task } from '../../../../sim/task'
 import type { Options } from '../../getopt'
-import { type OptionRules, readOptions } from '../../options'
+import { type OptionRules, parseOptions } from '../../options'
 import type { Process } from '../../process'
 
 export interface Flags extends OptionRules {
@@ -15,7 +15,7 @@ export function readFlags(
   args?: readonly string[],
 ): Task<Options | number> {
   const { gnu } = flags
-  if (process.style !== 'gnu' || !gnu) return readOptions(process, flags, args)
+  if (process.style !== 'gnu' || !gnu) return parseOptions(process, flags, args)
   const short = flags.short + (gnu.short ?? '')
-  return readOptions(process, { ...flags, short, long: { ...flags.long, ...gnu.long } }, args)
+  return parseOptions(process, { ...flags, short, long: { ...flags.long, ...gnu.long } }, args)
 }

@@ -3,7 +3,7 @@ import { textOf } from '../../../files/bytes'
 import { errorText } from '../../../files/errno'
 import { BadExpression, Expression } from '../../../regex/expression'
 import type { Options } from '../../getopt'
-import { misuse } from '../../options'
+import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { type Flags, readFlags } from './flags'
 import { filesBelow, globs } from './grep-files'
@@ -56,7 +56,7 @@ const flags: Flags = {
     },
   },
   usage: '[-HhnlLoqvsrRiwFEz] [-m N] [-A|B|C N] { PATTERN | -e PATTERN... | -f FILE... } [FILE]...',
-  misuse: { gnu: 2, busybox: 2 },
+  usageExitCodes: { gnu: 2, busybox: 2 },
 }
 
 export const grep = (process: Process) => search(process, '')
@@ -76,7 +76,7 @@ function* search(process: Process, kind: string): Task<number> {
   if (patterns === 'missing') {
     const usage = 'Usage: grep [OPTION]... PATTERNS [FILE]...\n'
     if (process.style === 'gnu') yield* process.errors.write(usage)
-    return yield* misuse(process, flags)
+    return yield* reportUsageError(process, flags)
   }
   const expressions = yield* expressionsOf(process, patterns, options, kind)
   const look = yield* lookOf(process, options)

@@ -1,6 +1,6 @@
 import type { Task } from '../../../../sim/task'
 import type { Bytes } from '../../../files/bytes'
-import { misuse } from '../../options'
+import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { readFlags } from './flags'
 import { Lines, openInput } from './sources'
@@ -20,9 +20,10 @@ export function* join(process: Process): Task<number> {
   const [first, second, third] = options.operands
   if (second === undefined) {
     const after = first === undefined ? '' : ` after '${first}'`
-    return yield* misuse(process, rules, `missing operand${after}`)
+    return yield* reportUsageError(process, rules, `missing operand${after}`)
   }
-  if (third !== undefined) return yield* misuse(process, rules, `extra operand '${third}'`)
+  if (third !== undefined)
+    return yield* reportUsageError(process, rules, `extra operand '${third}'`)
   const fields = [options.value('1'), options.value('2')].map(
     (one) => one ?? options.value('j') ?? '1',
   )

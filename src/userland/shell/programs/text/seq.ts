@@ -1,5 +1,5 @@
 import { type Task, wait } from '../../../../sim/task'
-import { misuse } from '../../options'
+import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { readFlags } from './flags'
 import { formatNumber } from './format'
@@ -20,11 +20,12 @@ export function* seq(process: Process): Task<number> {
   const options = yield* readFlags(process, rules, words)
   if (typeof options === 'number') return options
   const { operands } = options
-  if (operands.length === 0) return yield* misuse(process, rules, 'missing operand')
-  if (operands.length > 3) return yield* misuse(process, rules, `extra operand '${operands[3]}'`)
+  if (operands.length === 0) return yield* reportUsageError(process, rules, 'missing operand')
+  if (operands.length > 3)
+    return yield* reportUsageError(process, rules, `extra operand '${operands[3]}'`)
   const bad = operands.find((word) => word.trim() === '' || Number.isNaN(Number(word)))
   if (bad !== undefined) {
-    return yield* misuse(process, rules, `invalid floating point argument: '${bad}'`)
+    return yield* reportUsageError(process, rules, `invalid floating point argument: '${bad}'`)
   }
   const [first, step] = [
     operands.length > 1 ? operands[0] : '1',
@@ -33,7 +34,7 @@ export function* seq(process: Process): Task<number> {
   const last = operands.at(-1) as string
   const [from, by, to] = [first, step, last].map(Number) as [number, number, number]
   if (by === 0 && process.style === 'gnu') {
-    return yield* misuse(process, rules, `invalid Zero increment value: '${step}'`)
+    return yield* reportUsageError(process, rules, `invalid Zero increment value: '${step}'`)
   }
   const places = Math.max(...[first, step].map((word) => placesOf(word as string)))
   const format = options.value('f')

@@ -1,6 +1,6 @@
 import type { Task } from '../../../../sim/task'
 import { bytesOf } from '../../../files/bytes'
-import { misuse } from '../../options'
+import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { readFlags } from './flags'
 import { type Memory, remembering } from './memory'
@@ -38,7 +38,7 @@ export const shuf = remembering(function* shuf(process, memory) {
   const extra = range === undefined ? second : options.operands[0]
   const isGiven = options.has('e')
   if (extra !== undefined && !isGiven) {
-    return yield* misuse(process, rules, `extra operand '${extra}'`)
+    return yield* reportUsageError(process, rules, `extra operand '${extra}'`)
   }
   const mark = options.has('z') ? '\0' : '\n'
   let lines: string[] | undefined

@@ -34,7 +34,7 @@ const rules = {
     },
   },
   usage: '[-nrugMcszbdfiokt] [-o FILE] [-k START[.OFS][OPTS][,END[.OFS][OPTS]] [-t CHAR] [FILE]...',
-  misuse: { gnu: 2, busybox: 2 },
+  usageExitCodes: { gnu: 2, busybox: 2 },
 }
 
 export const sort = remembering(function* sort(process, memory) {

@@ -1,5 +1,5 @@
 import { type Task, wait } from '../../../../sim/task'
-import { misuse } from '../../options'
+import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import { readFlags } from './flags'
 import { BadSet, bytesIn } from './tr-sets'
@@ -20,13 +20,13 @@ export function* tr(process: Process): Task<number> {
   const [first, second] = operands
   const [isDeleting, isSqueezing] = [options.has('d'), options.has('s')]
   const wanted = isDeleting === isSqueezing ? 2 : 1
-  if (first === undefined) return yield* misuse(process, rules, 'missing operand')
+  if (first === undefined) return yield* reportUsageError(process, rules, 'missing operand')
   if (process.style === 'gnu') {
     if (second === undefined && wanted === 2) {
       const why = isDeleting ? 'both deleting and squeezing repeats' : 'translating'
       yield* process.complain(`missing operand after '${first}'`)
       yield* process.errors.write(`Two strings must be given when ${why}.\n`)
-      return yield* misuse(process, rules)
+      return yield* reportUsageError(process, rules)
     }
     const most = isDeleting && !isSqueezing ? 1 : 2
     if (operands.length > most) {
@@ -36,7 +36,7 @@ export function* tr(process: Process): Task<number> {
           'Only one string may be given when deleting without squeezing repeats.\n',
         )
       }
-      return yield* misuse(process, rules)
+      return yield* reportUsageError(process, rules)
     }
   }
   let from: string[]

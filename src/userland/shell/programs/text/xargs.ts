@@ -2,7 +2,7 @@ import type { Task } from '../../../../sim/task'
 import { firstOf, wait } from '../../../../sim/task'
 import { startChild } from '../../child'
 import type { Options } from '../../getopt'
-import { misuse } from '../../options'
+import { reportUsageError } from '../../options'
 import type { Process } from '../../process'
 import type { RunningProcess } from '../../running-process'
 import { noInput } from '../../streams'
@@ -103,7 +103,7 @@ function* limitsOf(process: Process, options: Options): Task<Limits | number> {
         ? `invalid number "${text}" for -${name} option`
         : `invalid number '${text}'`
       const told = number === 0 ? small : invalid
-      if (isGnu) return yield* misuse(process, flags, told)
+      if (isGnu) return yield* reportUsageError(process, flags, told)
       yield* process.complain(told)
       return 1
     }

@@ -2,7 +2,7 @@ import type { Task } from '../../../../../sim/task'
 import { type Micros, seconds } from '../../../../../sim/time'
 import { errorText } from '../../../../files/errno'
 import type { NetworkError } from '../../../../net/network'
-import { misuse, readOptions } from '../../../options'
+import { parseOptions, reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
 import { addressOf } from '../addresses'
 import { certificateFault } from '../trust'
@@ -43,9 +43,9 @@ const faults: { readonly [fault in NetworkError]: string } = {
 }
 
 export function* busyboxWget(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
-  if (options.operands.length === 0) return yield* misuse(process, rules)
+  if (options.operands.length === 0) return yield* reportUsageError(process, rules)
   const isQuiet = options.has('q')
   const say = (text: string) => (isQuiet ? nothing() : process.errors.write(text))
   const given = options.value('T')

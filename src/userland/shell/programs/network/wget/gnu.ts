@@ -4,7 +4,7 @@ import { errorText } from '../../../../files/errno'
 import type { HttpResponse, NetworkError } from '../../../../net/network'
 import { reasonPhrases } from '../../../../net/statuses'
 import type { Options } from '../../../getopt'
-import { readOptions } from '../../../options'
+import { parseOptions } from '../../../options'
 import type { Process } from '../../../process'
 import { findAddress, isAddress } from '../addresses'
 import { plainClock } from '../clock'
@@ -67,7 +67,7 @@ const triesUsual = 20
 const redirectsMax = 20
 
 export function* gnuWget(process: Process): Task<number> {
-  const options = yield* readOptions(process, rules)
+  const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
   if (options.has('V')) {
     yield* process.print('GNU Wget 1.25.0 built on linux-gnu.\n')

@@ -1,7 +1,7 @@
 import { type Task, wait } from '../../../../../sim/task'
 import { textOf } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
-import { readOptions } from '../../../options'
+import { parseOptions } from '../../../options'
 import type { Process } from '../../../process'
 import { keyboardOf } from '../../text/terminal-streams'
 import { Editor } from './editor'
@@ -11,7 +11,7 @@ import { EditedText } from './text'
 
 /** An editor on a terminal: the commands that everybody knows of vi. */
 export function* vi(process: Process): Task<number> {
-  const options = yield* readOptions(process, {
+  const options = yield* parseOptions(process, {
     short: 'c:RHu:',
     usage: '[-c CMD] [-R] [-H] [FILE]...',
   })

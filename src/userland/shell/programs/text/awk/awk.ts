@@ -2,7 +2,7 @@ import type { Task } from '../../../../../sim/task'
 import { bytesOf } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
 import { BadExpression } from '../../../../regex/expression'
-import { misuse } from '../../../options'
+import { reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
 import { readAll } from '../../../streams'
 import { readFlags } from '../flags'
@@ -20,7 +20,7 @@ import { Variables } from './variables'
 const flags = {
   short: '+F:v:f:e:W:',
   usage: '[-F SEP] [-v VAR=VAL]... [-f FILE | PROGRAM] [FILE]...',
-  misuse: { gnu: 2 },
+  usageExitCodes: { gnu: 2 },
 }
 
 export const awk = remembering(function* awk(process, memory) {
@@ -42,7 +42,7 @@ export const awk = remembering(function* awk(process, memory) {
   }
   if (sources.length === 0) {
     const source = words.shift()
-    if (source === undefined) return yield* misuse(process, flags)
+    if (source === undefined) return yield* reportUsageError(process, flags)
     sources.push(bytesOf(source))
   }
   const code = yield* codeOf(process, sources.join('\n'))

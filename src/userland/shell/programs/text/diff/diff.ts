@@ -5,7 +5,7 @@ import { errorText } from '../../../../files/errno'
 import type { FileNode } from '../../../../files/node'
 import { formatDate } from '../../../dates'
 import type { Options } from '../../../getopt'
-import { misuse } from '../../../options'
+import { reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
 import { readAll } from '../../../streams'
 import { type Flags, readFlags } from '../flags'
@@ -30,7 +30,7 @@ const flags: Flags = {
   },
   gnu: { short: 'yW:', long: { color: '::', 'side-by-side': 'y', width: 'W' } },
   usage: '[-abBdiNqrTstw] [-L LABEL] [-S FILE] [-U LINES] FILE1 FILE2',
-  misuse: { gnu: 2 },
+  usageExitCodes: { gnu: 2 },
 }
 
 export function* diff(process: Process): Task<number> {
@@ -44,7 +44,7 @@ export function* diff(process: Process): Task<number> {
       yield* process.complain("Try 'diff --help' for more information.")
       return 2
     }
-    return yield* misuse(process, flags)
+    return yield* reportUsageError(process, flags)
   }
   const text = options.value('U') ?? options.value('unified')
   if (text !== undefined && sizeOf(text) === undefined) {

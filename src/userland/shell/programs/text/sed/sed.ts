@@ -1,7 +1,7 @@
 import type { Task } from '../../../../../sim/task'
 import { type Bytes, textOf } from '../../../../files/bytes'
 import { errorText } from '../../../../files/errno'
-import { misuse } from '../../../options'
+import { reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
 import { readAll } from '../../../streams'
 import { type Flags, readFlags } from '../flags'
@@ -46,7 +46,7 @@ export const sed = remembering(function* sed(process, memory) {
     if (text === undefined) {
       const usage = 'sed [OPTION]... {script-only-if-no-other-script} [input-file]...'
       if (process.style === 'gnu') yield* process.errors.write(`Usage: ${usage}\n`)
-      return yield* misuse(process, flags)
+      return yield* reportUsageError(process, flags)
     }
     scripts.push({ text })
   }
