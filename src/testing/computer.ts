@@ -78,8 +78,8 @@ export class TestComputer {
       sleep: (delay) => env.clock.sleep(delay),
       random: (bound) => env.random.below(bound),
       program: (name) => programs[name],
-      holdMemory: () => {},
-      onFault: (_name, error) => {
+      chargeMemory: () => {},
+      onException: (_name, error) => {
         throw error
       },
       processes: undefined as unknown as ProcessTable,

@@ -53,9 +53,9 @@ export class HostComputer implements Computer {
     return Object.hasOwn(this.#programs, name) ? this.#programs[name] : undefined
   }
 
-  holdMemory(): void {}
+  chargeMemory(): void {}
 
-  onFault(name: string, error: unknown): string {
+  onException(name: string, error: unknown): string {
     return this.#env.reportProgramError(name, error)
   }
 }

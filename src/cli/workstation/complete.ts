@@ -30,7 +30,7 @@ export function* complete(shell: Shell, line: string, aside: Aside): Task<Comple
   try {
     answer = yield* askKubectl(shell, ['__complete', ...words, prefix], aside)
   } catch (error) {
-    shell.process.computer.onFault(name, error)
+    shell.process.computer.onException(name, error)
   }
   const lines = answer.trimEnd().split('\n')
   const directive = lines.pop()

@@ -27,18 +27,18 @@ export function pageEditor(desks: WeakMap<Terminal, Desk>): Program {
     const desk = process.terminal && desks.get(process.terminal)
     const keyboard = keyboardOf(process)
     if (!desk || !keyboard) {
-      yield* process.complain(noEditor)
+      yield* process.reportError(noEditor)
       return 1
     }
     const { paths, line } = readWords(process.args.slice(1))
     if (paths.length === 0) {
-      yield* process.complain(`which file? For example: ${process.args[0]} web.yaml`)
+      yield* process.reportError(`which file? For example: ${process.args[0]} web.yaml`)
       return 1
     }
     for (const path of paths) {
       const fault = yield* editFile(process, { desk, keys: keyboard.keys }, path, line)
       if (fault === undefined) continue
-      yield* process.complain(`${path}: ${fault}`)
+      yield* process.reportError(`${path}: ${fault}`)
       return 1
     }
     return 0

@@ -98,7 +98,7 @@ function endingWith({ computer, pid }: Process, server: Server): Server {
 function* runChild(process: Process, args: readonly string[]): Task<number> {
   const child = startChild(process, args)
   if ('why' in child) {
-    yield* process.complain(`exec: "${args[0]}": ${child.why}`)
+    yield* process.reportError(`exec: "${args[0]}": ${child.why}`)
     return child.code
   }
   return yield* wait(child.exited)

@@ -4,7 +4,7 @@ import type { Micros } from '../../sim/time'
 import type { FileSystem } from '../../userland/files/file-system'
 import { root } from '../../userland/files/user'
 import type { Hardware } from '../../userland/shell/hardware'
-import type { Computer, Declaration, Program } from '../../userland/shell/process'
+import type { Computer, ContainerDeclaration, Program } from '../../userland/shell/process'
 import { ProcessTable } from '../../userland/shell/process-table'
 import type { RunningProcess } from '../../userland/shell/running-process'
 import { capabilitiesOf } from './capabilities'
@@ -76,7 +76,7 @@ export class ContainerComputer implements Computer {
     return this.#place.sandbox.config.hostname
   }
 
-  get declared(): Declaration {
+  get declared(): ContainerDeclaration {
     const { image, ports, isTask = false } = this.#config
     // What the image says of itself is truer than what a pod says of it.
     const { ports: exposed = [], built } = this.#place.image
@@ -257,12 +257,12 @@ export class ContainerComputer implements Computer {
     this.#owner.noteGuess()
   }
 
-  onFault(name: string, error: unknown): string {
+  onException(name: string, error: unknown): string {
     this.crashMessage = this.#place.host.env.reportProgramError(name, error)
     return this.crashMessage
   }
 
-  holdMemory(bytes: number): void {
+  chargeMemory(bytes: number): void {
     this.#heldBytes = Math.max(0, this.#heldBytes + bytes)
     if (Math.abs(bytes) < blockBytes) this.#keptBytes = Math.max(0, this.#keptBytes + bytes)
     const { memoryLimitBytes = machineMemoryBytes } = this.#config

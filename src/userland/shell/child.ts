@@ -74,7 +74,7 @@ export function* execProgram(
   const { input, output, errors } = process
   const found = resolveProgram(process, args, overrides)
   if (!('program' in found)) return found
-  return yield* process.become({ input, output, errors, ...overrides, ...found })
+  return yield* process.exec({ input, output, errors, ...overrides, ...found })
 }
 
 /** Runs a program as a child of the process and waits for its exit code. */

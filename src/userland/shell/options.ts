@@ -33,7 +33,7 @@ export function* parseOptions(
     return 0
   }
   if (!error) return options
-  yield* process.complain(isGnu ? error.gnu : error.busybox)
+  yield* process.reportError(isGnu ? error.gnu : error.busybox)
   return yield* reportUsageError(process, rules)
 }
 
@@ -47,7 +47,7 @@ export function* reportUsageError(
   text?: string,
 ): Task<number> {
   const isGnu = process.style === 'gnu'
-  if (isGnu && text) yield* process.complain(text)
+  if (isGnu && text) yield* process.reportError(text)
   const hint = `Try '${process.args[0]} --help' for more information.\n`
   yield* process.errors.write(isGnu ? hint : usageText(process, rules))
   return rules.usageExitCodes?.[process.style] ?? 1

@@ -94,11 +94,11 @@ function* noOutput() {
 }
 
 function statOf(process: RunningProcess): string {
-  const { pid, parent, group, worked, startedAt, computer, terminal } = process
+  const { pid, parent, group, cpuTime, startedAt, computer, terminal } = process
   const ticks = (micros: number) => Math.floor(micros / 10_000)
   const startTicks = ticks(startedAt - hardwareOf(computer).bootedAt)
   const head = `${pid} (${commandOf(process)}) ${stateOf(process)} ${parent} ${group} ${group}`
-  const times = `${ticks(worked)} 0 0 0 20 0 1 0 ${startTicks}`
+  const times = `${ticks(cpuTime)} 0 0 0 20 0 1 0 ${startTicks}`
   const sizes = `${virtualKb * 1024} ${residentKb / 4}`
   const rest = Array(28).fill('0').join(' ')
   return `${head} ${terminal ? 34816 : 0} -1 4194560 0 0 0 0 ${times} ${sizes} ${rest}\n`

@@ -102,7 +102,7 @@ it('ends only the process whose program throws an exception', () => {
       },
     },
   )
-  broken.computer.onFault = (name, error) => `${name}: ${error}`
+  broken.computer.onException = (name, error) => `${name}: ${error}`
   const stderr = 'broken: Error: a fault of ours\n'
   expect(broken.run(['broken'])).toMatchObject({ code: 139, stderr })
 })

@@ -19,7 +19,7 @@ export type Program = (process: Process) => Task<number>
  * Its task ends, but its process runs until `process.exit`. A thousand such processes cost almost
  * nothing.
  */
-export const stays = -1
+export const keepRunning = -1
 
 /** The environment that a group of processes shares: a container or a machine. */
 export interface Computer {
@@ -47,11 +47,11 @@ export interface Computer {
    * Adds to the computer's memory use, or subtracts if `bytes` is negative. Above the limit, all
    * its processes are OOM-killed.
    */
-  holdMemory(bytes: number): void
+  chargeMemory(bytes: number): void
   /** Reports an exception in a program, and returns the message for the user. Rethrows it in tests. */
-  onFault(name: string, error: unknown): string
+  onException(name: string, error: unknown): string
   /** The pod spec's information about the container. Undefined on a machine. */
-  readonly declared?: Declaration
+  readonly declared?: ContainerDeclaration
   /**
    * Records that an unknown program has started, so that its simulated behavior from here on is a
    * guess.
@@ -60,7 +60,7 @@ export interface Computer {
 }
 
 /** The parts of a container's spec from which the behavior of an unknown program is guessed. */
-export interface Declaration {
+export interface ContainerDeclaration {
   /** The image name as written in the pod spec. */
   readonly image: string
   readonly ports: readonly number[]
@@ -104,7 +104,7 @@ export interface Process {
   /** Like `print`, but writes raw bytes. */
   write(bytes: Bytes): Task<void>
   /** Prints `NAME: text` and a newline to standard error, where NAME is the program's name. */
-  complain(text: string): Task<void>
+  reportError(text: string): Task<void>
   /**
    * Charges `steps` of CPU work. Every loop that can run without waiting must call this and wait
    * for the returned future, or virtual time would stand still. Undefined if the process can
@@ -117,7 +117,7 @@ export interface Process {
    * Replaces the program and keeps the PID, like `execve`. The calling program must return this
    * task's result.
    */
-  become(image: ProcessImage): Task<number>
+  exec(image: ProcessImage): Task<number>
 }
 
 /** The program that a process runs, with its arguments, environment and open files. */

@@ -5,15 +5,15 @@ import { errorText } from '../files/errno'
 import type { UserFiles } from '../files/file-system'
 import {
   type Computer,
+  keepRunning,
   type OpenFiles,
   type Process,
   type ProcessImage,
   type Style,
-  stays,
   type Terminal,
 } from './process'
 import type { ProcessStartOptions } from './process-table'
-import { harmless, type Signal, signalNumbers } from './signals'
+import { ignoredByDefault, type Signal, signalNumbers } from './signals'
 import type { Input, Output } from './streams'
 
 const noFiles: OpenFiles = new Map()
@@ -24,14 +24,14 @@ const slowStartMicros: Micros = millis(20)
  * After `stepsMax` steps of work, a process pauses for `pauseMicros`, which counts as its CPU time.
  */
 const stepsMax = 10_000
-const restMicros: Micros = millis(10)
+const pauseMicros: Micros = millis(10)
 /**
  * After this many pauses, a busy process's pauses grow, up to one second each. An endless loop must
  * not cost the page more than a normal pod.
  */
-const quickRests = 200
-const restGrowth = 0.1
-const restMax: Micros = seconds(1)
+const shortPausesMax = 200
+const pauseGrowth = 0.1
+const pauseMax: Micros = seconds(1)
 /** The cost, in steps, of writing to a terminal or a container log. */
 const stepsPerLine = 2
 const bytesPerStep = 16
@@ -48,33 +48,33 @@ export class RunningProcess implements Process, Waiter<unknown> {
   readonly computer: Computer
   readonly startedAt: Micros
   /** The CPU time that the process has used. */
-  worked: Micros = 0
+  cpuTime: Micros = 0
   /**
    * Resolves with the exit code, which is 128 plus the signal's number if a signal ended the
    * process.
    */
   readonly exited = new Future<number>()
   /** The signal that terminated the process. Undefined while it runs, and after a normal exit. */
-  endedBy: Signal | undefined
+  terminatedBy: Signal | undefined
   #image: ProcessImage
   #variables: Map<string, string> | undefined
   #files: UserFiles | undefined
   #handlers: Map<Signal, 'ignore' | (() => void)> | undefined
   /** The exit code set by `exit` or a fatal signal, which the task may not have noticed yet. */
-  #killed: number | undefined
+  #pendingExitCode: number | undefined
   /** The image that `exec` has requested. Undefined if no `exec` is pending. */
-  #next: ProcessImage | undefined
+  #pendingImage: ProcessImage | undefined
   /** The future that the task currently waits on. Resolving it wakes the task. */
   #wake: Future<void> | undefined
   /** Whether the program returned `keepRunning`: its task has ended, but the process has not. */
-  #isStaying = false
+  #isRunningWithoutTask = false
   #steps = 0
   /** The cost, in steps, of the output since the last pause. */
   #outputSteps = 0
-  #rests = 0
-  #rest = restMicros
+  #pauses = 0
+  #pause = pauseMicros
   /** Resolves when the latest pause is over. Undefined before the first pause. */
-  #rested: Future<void> | undefined
+  #pauseOver: Future<void> | undefined
 
   constructor(computer: Computer, pid: number, start: ProcessStartOptions) {
     this.computer = computer
@@ -128,29 +128,32 @@ export class RunningProcess implements Process, Waiter<unknown> {
    */
   *run(): Task<void> {
     const isSlow = this.computer.processes.countStart()
-    const begins = isSlow ? slowStartMicros : startMicros
-    yield* this.#until(isSlow ? this.#occupyCpu(begins) : this.computer.sleep(begins))
-    this.worked += begins
+    const startDelay = isSlow ? slowStartMicros : startMicros
+    yield* this.#waitFor(isSlow ? this.#occupyCpu(startDelay) : this.computer.sleep(startDelay))
+    this.cpuTime += startDelay
     let task = this.#launch()
     let sent: unknown
     for (;;) {
       this.computer.processes.current = this
-      const step = this.#killed === undefined && !this.#next ? this.#step(task, sent) : undefined
-      if (!step || this.#next) this.guard(() => task.return(0))
-      if (this.#next && this.#killed === undefined) {
-        task = this.#begin(this.#next)
+      const step =
+        this.#pendingExitCode === undefined && !this.#pendingImage
+          ? this.#step(task, sent)
+          : undefined
+      if (!step || this.#pendingImage) this.guard(() => task.return(0))
+      if (this.#pendingImage && this.#pendingExitCode === undefined) {
+        task = this.#loadImage(this.#pendingImage)
         sent = undefined
         continue
       }
       if (!step || step.done) {
         // The program may have sent itself a fatal signal in its last step.
-        const code = this.#killed ?? step?.value
-        if (code === stays) this.#isStaying = true
+        const code = this.#pendingExitCode ?? step?.value
+        if (code === keepRunning) this.#isRunningWithoutTask = true
         else this.#end(code ?? 0)
         return
       }
       const future = step.value
-      if (!future.done) yield* this.#until(future)
+      if (!future.done) yield* this.#waitFor(future)
       sent = future.value
     }
   }
@@ -186,15 +189,15 @@ export class RunningProcess implements Process, Waiter<unknown> {
   }
 
   #crash(error: unknown): void {
-    const message = this.computer.onFault(this.args[0] ?? '', error)
+    const message = this.computer.onException(this.args[0] ?? '', error)
     // Advance the write by one step only: a crashed process doesn't wait for a slow reader.
     this.errors.write(bytesOf(`${message}\n`)).next()
-    this.#endBy('SEGV')
+    this.#terminateBy('SEGV')
   }
 
   /** Waits until the future resolves or the process is killed. */
-  *#until(future: Future<unknown>): Task<void> {
-    if (this.#killed !== undefined) return
+  *#waitFor(future: Future<unknown>): Task<void> {
+    if (this.#pendingExitCode !== undefined) return
     const wake = new Future<void>()
     this.#wake = wake
     future.awaitBy(this)
@@ -207,9 +210,9 @@ export class RunningProcess implements Process, Waiter<unknown> {
   }
 
   exit(code: number): void {
-    if (this.#killed !== undefined || this.exited.done) return
-    this.#killed = code
-    if (this.#isStaying) this.#end(code)
+    if (this.#pendingExitCode !== undefined || this.exited.done) return
+    this.#pendingExitCode = code
+    if (this.#isRunningWithoutTask) this.#end(code)
     else this.#wake?.resolve()
   }
 
@@ -221,25 +224,25 @@ export class RunningProcess implements Process, Waiter<unknown> {
     const handler = this.#handlers?.get(signal)
     if (handler === 'ignore') return
     if (handler) {
-      if (signal === 'INT') this.#shortenRest()
+      if (signal === 'INT') this.#shortenPause()
       this.guard(handler)
       return
     }
     // Like Linux, do not deliver a signal to PID 1 unless it has a handler.
-    if (this.pid !== 1 && !harmless.has(signal)) this.#endBy(signal)
+    if (this.pid !== 1 && !ignoredByDefault.has(signal)) this.#terminateBy(signal)
   }
 
   /** Lets a shell that an endless loop has slowed down handle Ctrl+C promptly, and at full speed. */
-  #shortenRest(): void {
-    const rested = this.#rested
-    if (!rested || rested.done) return
-    this.#rests = 0
-    this.#rest = restMicros
-    this.computer.sleep(restMicros).onDone(() => rested.resolve())
+  #shortenPause(): void {
+    const pauseOver = this.#pauseOver
+    if (!pauseOver || pauseOver.done) return
+    this.#pauses = 0
+    this.#pause = pauseMicros
+    this.computer.sleep(pauseMicros).onDone(() => pauseOver.resolve())
   }
 
   kill(): void {
-    this.#endBy('KILL')
+    this.#terminateBy('KILL')
   }
 
   handle(signal: Signal, handler: 'ignore' | (() => void) | undefined): void {
@@ -250,8 +253,8 @@ export class RunningProcess implements Process, Waiter<unknown> {
     }
   }
 
-  *become(image: ProcessImage): Task<number> {
-    this.#next = image
+  *exec(image: ProcessImage): Task<number> {
+    this.#pendingImage = image
     this.#wake?.resolve()
     return yield* wait(new Future<number>())
   }
@@ -260,8 +263,8 @@ export class RunningProcess implements Process, Waiter<unknown> {
    * Switches to a new image for `exec`. Signal handlers are reset, but ignored signals stay
    * ignored.
    */
-  #begin(image: ProcessImage): Task<number> {
-    this.#next = undefined
+  #loadImage(image: ProcessImage): Task<number> {
+    this.#pendingImage = undefined
     this.#image = image
     this.#variables = undefined
     this.#files = undefined
@@ -285,37 +288,37 @@ export class RunningProcess implements Process, Waiter<unknown> {
     if (yield* this.output.write(bytes)) return
     const { fault } = this.output
     if (fault) {
-      yield* this.complain(`write error: ${errorText(fault)}`)
+      yield* this.reportError(`write error: ${errorText(fault)}`)
       this.exit(1)
       yield* wait(new Future<void>())
     }
     if (this.#handlers?.get('PIPE') === 'ignore') return
-    this.#endBy('PIPE')
+    this.#terminateBy('PIPE')
     yield* wait(new Future<void>())
   }
 
-  *complain(text: string): Task<void> {
+  *reportError(text: string): Task<void> {
     const [name = ''] = this.args
     // GNU programs print their full `argv[0]`, and busybox prints its base name.
-    const shown = this.style === 'gnu' ? name : name.slice(name.lastIndexOf('/') + 1)
-    yield* this.errors.write(bytesOf(`${shown}: ${text}\n`))
+    const prefix = this.style === 'gnu' ? name : name.slice(name.lastIndexOf('/') + 1)
+    yield* this.errors.write(bytesOf(`${prefix}: ${text}\n`))
   }
 
   busy(steps = 1): Future<void> | undefined {
     this.#steps += steps
     if (this.#steps < stepsMax) return undefined
-    const rests = Math.floor(this.#steps / stepsMax)
+    const pauses = Math.floor(this.#steps / stepsMax)
     this.#steps %= stepsMax
     this.#outputSteps = 0
     // Under load a pause lasts longer, so it counts for more: throttling sets in after the same
     // time.
     const { load } = this.computer.processes
-    this.#rests += rests * load
-    if (this.#rests > quickRests) {
-      this.#rest = Math.min(restMax, this.#rest * (1 + restGrowth * load))
+    this.#pauses += pauses * load
+    if (this.#pauses > shortPausesMax) {
+      this.#pause = Math.min(pauseMax, this.#pause * (1 + pauseGrowth * load))
     }
-    const time = Math.round(this.#rest) * rests
-    this.worked += time
+    const time = Math.round(this.#pause) * pauses
+    this.cpuTime += time
     return this.#occupyCpu(time)
   }
 
@@ -334,23 +337,23 @@ export class RunningProcess implements Process, Waiter<unknown> {
 
   /** Resolves when the process has had `time` on a CPU that it shares with the other busy ones. */
   #occupyCpu(time: Micros): Future<void> {
-    const rested = new Future<void>()
-    this.#rested = rested
+    const pauseOver = new Future<void>()
+    this.#pauseOver = pauseOver
     const { processes } = this.computer
     processes.setRunnable(this, true)
-    rested.onDone(() => processes.setRunnable(this, false))
-    this.computer.sleep(time * processes.load).onDone(() => rested.resolve())
-    return rested
+    pauseOver.onDone(() => processes.setRunnable(this, false))
+    this.computer.sleep(time * processes.load).onDone(() => pauseOver.resolve())
+    return pauseOver
   }
 
-  #endBy(signal: Signal): void {
-    if (this.#killed !== undefined || this.exited.done) return
-    this.endedBy = signal
+  #terminateBy(signal: Signal): void {
+    if (this.#pendingExitCode !== undefined || this.exited.done) return
+    this.terminatedBy = signal
     this.exit(128 + signalNumbers[signal])
   }
 
   #end(code: number): void {
-    this.#rested?.resolve()
+    this.#pauseOver?.resolve()
     this.exited.resolve(code & 255)
   }
 }

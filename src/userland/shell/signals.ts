@@ -28,7 +28,7 @@ export const signalNumbers = {
 export type Signal = keyof typeof signalNumbers
 
 /** The signals that a process ignores by default. */
-export const harmless: ReadonlySet<Signal> = new Set(['CHLD', 'CONT', 'URG', 'WINCH'])
+export const ignoredByDefault: ReadonlySet<Signal> = new Set(['CHLD', 'CONT', 'URG', 'WINCH'])
 
 /** Parses a signal given as `TERM`, `SIGTERM`, `term` or `15`. Undefined if it is unknown. */
 export function signalNamed(text: string): Signal | undefined {

@@ -25,7 +25,7 @@ const readMax = 65_536
 export class Pipe implements Input, Output {
   #bytes = ''
   #isClosed = false
-  #isAbandoned = false
+  #isReadEndClosed = false
   #filled = new Future<void>()
   #emptied = new Future<void>()
 
@@ -36,8 +36,8 @@ export class Pipe implements Input, Output {
   }
 
   /** Closes the read end: buffered bytes are dropped and further writes fail. */
-  abandon(): void {
-    this.#isAbandoned = true
+  closeReadEnd(): void {
+    this.#isReadEndClosed = true
     this.#bytes = ''
     this.#emptied.resolve()
   }
@@ -54,11 +54,11 @@ export class Pipe implements Input, Output {
   }
 
   *write(bytes: Bytes): Task<boolean> {
-    while (this.#bytes.length >= pipeMax && !this.#isAbandoned) {
+    while (this.#bytes.length >= pipeMax && !this.#isReadEndClosed) {
       if (this.#emptied.done) this.#emptied = new Future()
       yield* wait(this.#emptied)
     }
-    if (this.#isAbandoned) return false
+    if (this.#isReadEndClosed) return false
     if (bytes === '') return true
     this.#bytes += bytes
     this.#filled.resolve()
@@ -88,24 +88,24 @@ export function inputOf(bytes: Bytes): Input {
 }
 
 /** An output that passes every write to a callback, without waiting. */
-export function outputTo(take: (bytes: Bytes) => void): Output {
-  return new HandedOn(take)
+export function outputTo(onWrite: (bytes: Bytes) => void): Output {
+  return new CallbackOutput(onWrite)
 }
 
 /**
  * The output of `outputTo`. It is a class because the first call of a per-object generator function
  * is slow.
  */
-class HandedOn implements Output {
-  readonly #take: (bytes: Bytes) => void
+class CallbackOutput implements Output {
+  readonly #onWrite: (bytes: Bytes) => void
 
-  constructor(take: (bytes: Bytes) => void) {
-    this.#take = take
+  constructor(onWrite: (bytes: Bytes) => void) {
+    this.#onWrite = onWrite
   }
 
   // biome-ignore lint/correctness/useYield: this output never waits
   *write(bytes: Bytes) {
-    this.#take(bytes)
+    this.#onWrite(bytes)
     return true
   }
 }
@@ -120,16 +120,16 @@ export function fileStream(file: OpenFile, busy: (bytes: number) => Future<void>
   const stream: Input & Output & { fault: Errno | undefined } = {
     fault: undefined,
     *read(max = readMax) {
-      const rest = busy(max)
-      if (rest) yield* wait(rest)
+      const pause = busy(max)
+      if (pause) yield* wait(pause)
       return file.read(max)
     },
     *write(bytes) {
-      const rest = busy(bytes.length)
-      if (rest) yield* wait(rest)
-      const written = file.write(bytes)
-      if (!written.ok) stream.fault = written.error
-      return written.ok
+      const pause = busy(bytes.length)
+      if (pause) yield* wait(pause)
+      const result = file.write(bytes)
+      if (!result.ok) stream.fault = result.error
+      return result.ok
     },
   }
   return stream

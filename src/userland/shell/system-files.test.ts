@@ -25,7 +25,7 @@ const programs: { readonly [name: string]: Program } = {
   *run(process) {
     const code = yield* runChild(process, process.args.slice(1))
     if (typeof code === 'number') return code
-    yield* process.complain(code.why)
+    yield* process.reportError(code.why)
     return code.code
   },
 }
@@ -37,14 +37,14 @@ const computer = new TestComputer(
 for (const mount of systemMounts(computer.computer)) computer.computer.files.mount(mount)
 
 const variables = { PATH: '/bin' }
-const shown = (...words: string[]) => computer.run(words, { input: 'typed', variables }).stdout
+const stdoutOf = (...args: string[]) => computer.run(args, { input: 'typed', variables }).stdout
 
 it('reports the current state of processes in /proc', () => {
-  expect(shown('show', '/proc/self/cmdline')).toBe('show\0/proc/self/cmdline\0')
-  expect(shown('run', 'show', '/proc/self/stat')).toMatch(/^\d+ \(show\) R \d+ /)
-  expect(shown('show', '/proc/self/environ')).toBe('PATH=/bin\0')
-  expect(shown('show', '/proc/self/status')).toContain('\nUid:\t0\t0\t0\t0\n')
-  expect(shown('show', '/proc/99/status')).toBe('ENOENT')
+  expect(stdoutOf('show', '/proc/self/cmdline')).toBe('show\0/proc/self/cmdline\0')
+  expect(stdoutOf('run', 'show', '/proc/self/stat')).toMatch(/^\d+ \(show\) R \d+ /)
+  expect(stdoutOf('show', '/proc/self/environ')).toBe('PATH=/bin\0')
+  expect(stdoutOf('show', '/proc/self/status')).toContain('\nUid:\t0\t0\t0\t0\n')
+  expect(stdoutOf('show', '/proc/99/status')).toBe('ENOENT')
   const files = computer.computer.files.for({ uid: 0, gid: 0 })
   expect(files.realPath('/proc/1')).toMatchObject({ error: 'ENOENT' })
   expect(files.remove('/proc/meminfo')).toMatchObject({ error: 'EPERM' })
@@ -52,23 +52,23 @@ it('reports the current state of processes in /proc', () => {
 })
 
 it("reports the machine's facts in /proc and /sys", () => {
-  expect(shown('show', '/proc/meminfo')).toMatch(/^MemTotal: +4194304 kB\n/)
-  expect(shown('show', '/proc/cpuinfo').match(/^processor/gm)).toHaveLength(2)
-  expect(shown('show', '/proc/mounts')).toContain('\nproc /proc proc rw,nosuid,nodev,noexec,')
-  expect(shown('show', '/proc/sys/kernel/hostname')).toBe('test\n')
-  expect(shown('show', '/sys/fs/cgroup/memory.max')).toBe('max\n')
-  expect(shown('show', '/proc/sys/vm/swappiness', '1')).toBe('EROFS')
+  expect(stdoutOf('show', '/proc/meminfo')).toMatch(/^MemTotal: +4194304 kB\n/)
+  expect(stdoutOf('show', '/proc/cpuinfo').match(/^processor/gm)).toHaveLength(2)
+  expect(stdoutOf('show', '/proc/mounts')).toContain('\nproc /proc proc rw,nosuid,nodev,noexec,')
+  expect(stdoutOf('show', '/proc/sys/kernel/hostname')).toBe('test\n')
+  expect(stdoutOf('show', '/sys/fs/cgroup/memory.max')).toBe('max\n')
+  expect(stdoutOf('show', '/proc/sys/vm/swappiness', '1')).toBe('EROFS')
 })
 
 it('has standard devices, and links to the streams of the process', () => {
-  expect(shown('show', '/dev/stdin')).toBe('typed')
-  expect(shown('show', '/dev/fd/0')).toBe('typed')
-  expect(shown('show', '/dev/stdout', 'out')).toBe('out')
-  expect(shown('show', '/dev/null')).toBe('')
-  expect(shown('show', '/dev/zero')).toBe('\0'.repeat(2_000))
-  expect(new Set(shown('show', '/dev/urandom')).size).toBeGreaterThan(60)
-  expect(shown('show', '/dev/full', 'x')).toBe(' full')
-  expect(shown('show', '/dev/tty')).toBe('ENXIO')
+  expect(stdoutOf('show', '/dev/stdin')).toBe('typed')
+  expect(stdoutOf('show', '/dev/fd/0')).toBe('typed')
+  expect(stdoutOf('show', '/dev/stdout', 'out')).toBe('out')
+  expect(stdoutOf('show', '/dev/null')).toBe('')
+  expect(stdoutOf('show', '/dev/zero')).toBe('\0'.repeat(2_000))
+  expect(new Set(stdoutOf('show', '/dev/urandom')).size).toBeGreaterThan(60)
+  expect(stdoutOf('show', '/dev/full', 'x')).toBe(' full')
+  expect(stdoutOf('show', '/dev/tty')).toBe('ENXIO')
 })
 
 it('reports why a child program cannot run', () => {

@@ -19,16 +19,16 @@ import { noInput, outputTo } from './streams'
  * The `/proc`, `/sys` and `/dev` mounts of a computer, whose content is generated on access. With
  * `isPrivileged`, for a machine or a privileged container, `/proc/sys` and `/sys` are writable.
  */
-export function systemMounts(computer: Computer, mayTune = false): readonly Mount[] {
-  const readOnly = !mayTune
-  const settings = new FileTree(treeOf({ 'fs/cgroup': limits(computer) }, kernelSettings))
+export function systemMounts(computer: Computer, isPrivileged = false): readonly Mount[] {
+  const readOnly = !isPrivileged
+  const sysfs = new FileTree(treeOf({ 'fs/cgroup': cgroupFiles(computer) }, kernelSettings))
   const part = ['fs', 'cgroup']
   return [
     { at: '/proc', tree: new FileTree(processes(computer)), source: 'proc' },
     { at: '/proc/sys', tree: new FileTree(sysctlFiles(computer)), source: 'proc', readOnly },
     { at: '/dev', tree: new FileTree(devices(computer)), source: 'tmpfs' },
-    { at: '/sys', tree: settings, source: 'sysfs', readOnly },
-    { at: '/sys/fs/cgroup', tree: settings, part, source: 'cgroup2', readOnly },
+    { at: '/sys', tree: sysfs, source: 'sysfs', readOnly },
+    { at: '/sys/fs/cgroup', tree: sysfs, part, source: 'cgroup2', readOnly },
   ]
 }
 
@@ -45,9 +45,11 @@ function processes(computer: Computer) {
   ])
   return newLiveDirectory(() => {
     const { all, current } = computer.processes
-    const folders = all.map((process) => [String(process.pid), processDirectory(process)] as const)
+    const directories = all.map(
+      (process) => [String(process.pid), processDirectory(process)] as const,
+    )
     const self = newLink(String(current?.pid ?? 1))
-    return new Map<string, FileNode>([...folders, ...fixed, ['self', self]])
+    return new Map<string, FileNode>([...directories, ...fixed, ['self', self]])
   })
 }
 
@@ -55,8 +57,8 @@ function devices(computer: Computer) {
   const write = () => {}
   const read = () => ''
   const zeros = (max: number) => '\0'.repeat(max)
-  const device = (minor: number, own: Partial<Device>) =>
-    newDevice({ read, write, numbers: [1, minor], ...own })
+  const device = (minor: number, overrides: Partial<Device>) =>
+    newDevice({ read, write, numbers: [1, minor], ...overrides })
   const random = { read: (max: number) => randomBytes(computer, max) }
   return treeOf({
     core: newLink('/proc/kcore'),
@@ -96,7 +98,7 @@ function randomBytes(computer: Computer, max: number): string {
   let state = computer.random(0xffffffff) + 1
   let bytes = ''
   while (bytes.length < max) {
-    const codes = Array.from({ length: Math.min(piece, max - bytes.length) }, () => {
+    const codes = Array.from({ length: Math.min(chunkSize, max - bytes.length) }, () => {
       state ^= state << 13
       state ^= state >>> 17
       state ^= state << 5
@@ -110,21 +112,21 @@ function randomBytes(computer: Computer, max: number): string {
 /**
  * How many random bytes are converted to a string at once; chunks of this size are cheap to join.
  */
-const piece = 4_096
+const chunkSize = 4_096
 
 /** The cgroup v2 files in which a container reads its resource limits and usage. */
-function limits(computer: Computer) {
-  const most = () => hardwareOf(computer).limits ?? {}
+function cgroupFiles(computer: Computer) {
+  const currentLimits = () => hardwareOf(computer).limits ?? {}
   return liveTree({
     'cgroup.controllers': () => 'cpuset cpu io memory hugetlb pids rdma misc',
     'cgroup.procs': () => computer.processes.all.map(({ pid }) => pid).join('\n'),
     'cpu.max': () => {
-      const { milliCpu } = most()
+      const { milliCpu } = currentLimits()
       return `${milliCpu === undefined ? 'max' : milliCpu * 100} 100000`
     },
-    'cpu.weight': () => String(weightOf(most().cpuShares ?? 1024)),
+    'cpu.weight': () => String(weightOf(currentLimits().cpuShares ?? 1024)),
     'memory.current': () => String(residentKb * 1024 * computer.processes.all.length),
-    'memory.max': () => String(most().memoryBytes ?? 'max'),
+    'memory.max': () => String(currentLimits().memoryBytes ?? 'max'),
     'pids.current': () => String(computer.processes.all.length),
   })
 }

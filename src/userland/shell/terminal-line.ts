@@ -41,7 +41,7 @@ export class TerminalLine implements Terminal, Input, Output {
   #line = ''
   /** The input that no process has read yet: complete lines or, in raw mode, single keys. */
   #typed = ''
-  #ends = 0
+  #pendingEofs = 0
   #isClosed = false
   #filled = new Future<void>()
 
@@ -71,8 +71,8 @@ export class TerminalLine implements Terminal, Input, Output {
   }
 
   type(bytes: Bytes): void {
-    if (this.isRaw) this.#give(bytes)
-    else for (const key of bytes) this.#key(key)
+    if (this.isRaw) this.#enqueue(bytes)
+    else for (const key of bytes) this.#handleKey(key)
   }
 
   resize(columns: number, rows: number): void {
@@ -88,7 +88,7 @@ export class TerminalLine implements Terminal, Input, Output {
   }
 
   *read(max = Number.POSITIVE_INFINITY): Task<Bytes> {
-    while (this.#typed === '' && this.#ends === 0 && !this.#isClosed) {
+    while (this.#typed === '' && this.#pendingEofs === 0 && !this.#isClosed) {
       if (this.#filled.done) this.#filled = new Future()
       this.#readers++
       try {
@@ -98,7 +98,7 @@ export class TerminalLine implements Terminal, Input, Output {
       }
     }
     if (this.#typed === '') {
-      this.#ends = Math.max(0, this.#ends - 1)
+      this.#pendingEofs = Math.max(0, this.#pendingEofs - 1)
       return ''
     }
     const end = this.isRaw ? max : Math.min(max, this.#typed.indexOf('\n') + 1 || max)
@@ -114,14 +114,14 @@ export class TerminalLine implements Terminal, Input, Output {
     return true
   }
 
-  #key(typed: string): void {
+  #handleKey(typed: string): void {
     const key = typed === '\r' ? '\n' : typed
     const signal = interrupts[key]
     if (signal) {
       this.#line = ''
       this.#echo(key)
       this.#signal(this.foreground, signal)
-    } else if (key === endOfInput) this.#end()
+    } else if (key === endOfInput) this.#handleEof()
     else if (erases.has(key)) this.#erase(1)
     else if (key === erasesLine) this.#erase(this.#line.length)
     else {
@@ -131,10 +131,10 @@ export class TerminalLine implements Terminal, Input, Output {
     }
   }
 
-  #end(): void {
+  #handleEof(): void {
     if (this.#line !== '') this.#flush()
     else {
-      this.#ends++
+      this.#pendingEofs++
       this.#filled.resolve()
     }
   }
@@ -142,24 +142,24 @@ export class TerminalLine implements Terminal, Input, Output {
   #flush(): void {
     const line = this.#line
     this.#line = ''
-    this.#give(line)
+    this.#enqueue(line)
   }
 
-  #give(bytes: Bytes): void {
+  #enqueue(bytes: Bytes): void {
     this.#typed += bytes
     this.#filled.resolve()
   }
 
   #erase(count: number): void {
-    const gone = Math.min(count, this.#line.length)
-    this.#line = this.#line.slice(0, this.#line.length - gone)
-    if (this.#options.hasEcho) this.#show('\b \b'.repeat(gone))
+    const erased = Math.min(count, this.#line.length)
+    this.#line = this.#line.slice(0, this.#line.length - erased)
+    if (this.#options.hasEcho) this.#show('\b \b'.repeat(erased))
   }
 
   /** Echoes a key. Control characters are shown in caret notation, such as `^C`. */
   #echo(key: string): void {
     if (!this.#options.hasEcho) return
-    const shown = key.replace(controls, (one) => `^${String.fromCharCode(one.charCodeAt(0) ^ 64)}`)
-    this.#show(shown === '\n' ? '\r\n' : shown)
+    const echoed = key.replace(controls, (one) => `^${String.fromCharCode(one.charCodeAt(0) ^ 64)}`)
+    this.#show(echoed === '\n' ? '\r\n' : echoed)
   }
 }

@@ -17,7 +17,7 @@ export function systemctl(env: ProcessEnv): Program {
     const [verb = 'list-units', ...names] = words
     const systemd = systemdOf(env.host)
     if (!systemd) {
-      yield* process.complain('System has not been booted with systemd as init system.')
+      yield* process.reportError('System has not been booted with systemd as init system.')
       return 1
     }
     if (verb === 'list-units' || verb === 'list-unit-files') {

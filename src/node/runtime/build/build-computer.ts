@@ -73,9 +73,9 @@ export class BuildComputer implements Computer {
     return known ?? ((process) => this.#takenAsDone(process))
   }
 
-  holdMemory(): void {}
+  chargeMemory(): void {}
 
-  onFault(name: string, error: unknown): string {
+  onException(name: string, error: unknown): string {
     return this.#env.reportProgramError(name, error)
   }
 

@@ -32,5 +32,5 @@ export function* busyboxProgram(process: Process): Task<number> {
     yield* errors.write(`${name}: ${isKnown ? 'not simulated here' : 'applet not found'}\n`)
     return isKnown ? 126 : 127
   }
-  return yield* process.become({ program, args: words, variables, files, input, output, errors })
+  return yield* process.exec({ program, args: words, variables, files, input, output, errors })
 }

@@ -12,7 +12,7 @@ export function* goOnAs(process: Process, args: readonly string[], user?: User):
   const found = findExecutable(computer, files, variables, args)
   if (found.ok) {
     const image: ProcessImage = { variables, files, input, output, errors, ...found.value }
-    return yield* process.become(image)
+    return yield* process.exec(image)
   }
   const script = process.args[0]?.split('/').at(-1)
   yield* errors.write(`${script}: exec: ${args[0]}: ${found.why}\n`)

@@ -87,6 +87,6 @@ export class Server {
 
 /** Holds memory and takes the time that a program needs until it is up. */
 export function* begin(process: Process, memoryMiB: number, startMillis: number): Task<void> {
-  process.computer.holdMemory(memoryMiB * 1_048_576)
+  process.computer.chargeMemory(memoryMiB * 1_048_576)
   yield* wait(process.computer.sleep(millis(startMillis)))
 }

@@ -33,7 +33,7 @@ export function* stress(process: Process): Task<number> {
     `stress: info: [${process.pid}] dispatching hogs: ${number(/^(-c|--cpu)$/)} cpu, ${number(/^(-i|--io)$/)} io, ${workers} vm, ${number(/^(-d|--hdd)$/)} hdd\n`,
   )
   yield* wait(process.computer.sleep(seconds(0.5)))
-  process.computer.holdMemory(total)
+  process.computer.chargeMemory(total)
   const server = new Server(process)
   server.endBy(['TERM', 'INT'], 143)
   const timeout = /^(\d+)([smh]?)$/.exec(value(/^(-t|--timeout)/) ?? '')

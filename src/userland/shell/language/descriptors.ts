@@ -111,7 +111,7 @@ export class Stream {
 export function pipeStreams(): readonly [from: Stream, to: Stream] {
   const pipe = new Pipe()
   return [
-    new Stream({ input: pipe }, () => pipe.abandon()),
+    new Stream({ input: pipe }, () => pipe.closeReadEnd()),
     new Stream({ output: pipe }, () => pipe.close()),
   ]
 }

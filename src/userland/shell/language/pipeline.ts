@@ -124,11 +124,11 @@ const signalMessages: { readonly [signal: string]: string } = {
 
 /** Prints the shell's message, such as `Killed`, for a command that a signal has terminated. */
 export function* reportSignalExit(shell: Shell, process: RunningProcess, text: string): Task<void> {
-  const { endedBy, pid } = process
-  if (endedBy === 'INT' && shell.isInteractive) throw new Interrupted()
-  const message = endedBy && signalMessages[endedBy]
+  const { terminatedBy, pid } = process
+  if (terminatedBy === 'INT' && shell.isInteractive) throw new Interrupted()
+  const message = terminatedBy && signalMessages[terminatedBy]
   if (!message) return
-  const isShort = shell.dialect !== 'bash' || shell.isInteractive || endedBy === 'TERM'
+  const isShort = shell.dialect !== 'bash' || shell.isInteractive || terminatedBy === 'TERM'
   if (isShort) yield* shell.printError(`${message}\n`)
   else yield* shell.reportError(`${String(pid).padStart(5)} ${message.padEnd(23)} ${text}`)
 }

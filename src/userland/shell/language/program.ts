@@ -76,7 +76,7 @@ export function replaceShell(shell: Shell, image: ExternalCommand): Task<number>
   // The program inherits the shell's file descriptors, which stay open until it exits.
   const inherited = shell.descriptors.copy()
   process.computer.processes.find(process.pid)?.exited.onDone(() => inherited.releaseAll())
-  return process.become({
+  return process.exec({
     ...image,
     variables: shell.variables.exported(),
     files: shell.files,

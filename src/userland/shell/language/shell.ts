@@ -375,7 +375,7 @@ export class Shell implements ArithmeticScope {
    */
   *checkSignals(): Task<void> {
     const { computer, pid } = this.process
-    if (computer.processes.find(pid)?.endedBy) yield* wait(new Future<void>())
+    if (computer.processes.find(pid)?.terminatedBy) yield* wait(new Future<void>())
     yield* this.traps.runPending()
   }
 

@@ -69,20 +69,20 @@ export class Applet implements Process {
     const { computer, pid } = this
     const { fault } = this.output
     if (fault) {
-      yield* this.complain(`write error: ${errorText(fault)}`)
+      yield* this.reportError(`write error: ${errorText(fault)}`)
       throw new CommandFailure(1)
     }
     const self = computer.processes.find(pid)
     self?.signal('PIPE')
-    if (self?.endedBy) yield* wait(new Future<void>())
-    yield* this.complain('write error: Broken pipe')
+    if (self?.terminatedBy) yield* wait(new Future<void>())
+    yield* this.reportError('write error: Broken pipe')
     throw new CommandFailure(1)
   }
 
   /**
    * Prints an error message with the shell's prefix. Bash and dash also include the builtin's name.
    */
-  *complain(text: string): Task<void> {
+  *reportError(text: string): Task<void> {
     const shell = this.#shell
     // In busybox, a builtin's errors carry only the name under which the shell was started.
     if (shell.dialect !== 'ash') yield* shell.reportError(text, this.args[0])
@@ -101,7 +101,7 @@ export class Applet implements Process {
     this.#shell.process.exit(code)
   }
 
-  become(image: ProcessImage): Task<number> {
-    return this.#shell.process.become(image)
+  exec(image: ProcessImage): Task<number> {
+    return this.#shell.process.exec(image)
   }
 }

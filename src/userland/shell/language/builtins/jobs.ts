@@ -11,11 +11,11 @@ import { type Builtin, failWith, parseBuiltinFlags } from './builtin'
 export function jobLine(shell: Shell, job: Job): string {
   const sign = job === shell.jobs.current ? '+' : job === shell.jobs.all.at(-2) ? '-' : ' '
   const code = lastProcessOf(job).exited.value
-  const { endedBy } = lastProcessOf(job)
+  const { terminatedBy } = lastProcessOf(job)
   const state = !isDone(job)
     ? 'Running'
-    : endedBy
-      ? (states[endedBy] ?? endedBy)
+    : terminatedBy
+      ? (states[terminatedBy] ?? terminatedBy)
       : code === 0
         ? 'Done'
         : shell.dialect === 'bash'
@@ -55,9 +55,9 @@ function* waitForJob(shell: Shell, job: Job): Task<number> {
     if (interrupted !== undefined) return interrupted
   }
   shell.jobs.remove(job)
-  const { endedBy } = lastProcessOf(job)
-  if (endedBy && shell.dialect !== 'bash')
-    yield* shell.printError(`${states[endedBy] ?? endedBy}\n`)
+  const { terminatedBy } = lastProcessOf(job)
+  if (terminatedBy && shell.dialect !== 'bash')
+    yield* shell.printError(`${states[terminatedBy] ?? terminatedBy}\n`)
   return lastProcessOf(job).exited.value ?? 0
 }
 

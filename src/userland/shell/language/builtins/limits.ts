@@ -173,7 +173,7 @@ export const limitBuiltins: { readonly [name: string]: Builtin } = {
       const minutes = Math.floor(micros / 60_000_000)
       return `${minutes}m${((micros - minutes * 60_000_000) / 1_000_000).toFixed(digits)}s`
     }
-    const cpuTime = process.computer.processes.find(process.pid)?.worked ?? 0
+    const cpuTime = process.computer.processes.find(process.pid)?.cpuTime ?? 0
     yield* process.print(`${time(cpuTime)} ${time(0)}\n${time(0)} ${time(0)}\n`)
     return 0
   },

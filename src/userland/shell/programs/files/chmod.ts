@@ -32,7 +32,7 @@ export function* chmod(process: Process): Task<number> {
   const change = parseMode(text)
   if (!change) {
     if (isGnu) return yield* reportUsageError(process, rules, `invalid mode: '${text}'`)
-    yield* process.complain(`invalid mode '${text}'`)
+    yield* process.reportError(`invalid mode '${text}'`)
     return 1
   }
   let code = 0
@@ -44,7 +44,7 @@ export function* chmod(process: Process): Task<number> {
     if (!found.ok) {
       code = 1
       if (isGnu && files.stat(path, false).ok) {
-        yield* process.complain(`cannot operate on dangling symlink '${path}'`)
+        yield* process.reportError(`cannot operate on dangling symlink '${path}'`)
       } else if (!options.has('f')) yield* failed(process, 'cannot access', path, found.error)
       return
     }

@@ -39,7 +39,7 @@ export function* chown(process: Process): Task<number> {
   if (typeof owner === 'object') return yield* change(process, options, owner, paths)
   const isGnu = process.style === 'gnu'
   const what = text.includes(':') ? 'user/group' : 'user'
-  yield* process.complain(isGnu ? `invalid ${owner}: '${text}'` : `unknown ${what} ${text}`)
+  yield* process.reportError(isGnu ? `invalid ${owner}: '${text}'` : `unknown ${what} ${text}`)
   return 1
 }
 
@@ -55,7 +55,7 @@ export function* chgrp(process: Process): Task<number> {
   const gid = numberOf(text, new Accounts(process.files).groupNamed(text)?.gid)
   if (gid !== undefined) return yield* change(process, options, { uid: undefined, gid }, paths)
   const isGnu = process.style === 'gnu'
-  yield* process.complain(isGnu ? `invalid group: '${text}'` : `unknown group ${text}`)
+  yield* process.reportError(isGnu ? `invalid group: '${text}'` : `unknown group ${text}`)
   return 1
 }
 

@@ -50,12 +50,12 @@ export class Copying {
     if (isTop) this.#origin = pathOf(process, from)
     const before = target.ok ? target.value : undefined
     if (before === node && (node.type !== 'folder' || !this.#isGnu)) {
-      yield* process.complain(`'${from}' and '${to}' are the same file`)
+      yield* process.reportError(`'${from}' and '${to}' are the same file`)
       return false
     }
     if (node.type === 'folder' && !options.isRecursive) {
       const hint = this.#isGnu ? '-r not specified; ' : ''
-      yield* process.complain(`${hint}omitting directory '${from}'`)
+      yield* process.reportError(`${hint}omitting directory '${from}'`)
       return false
     }
     if (before && node.type !== 'folder') {
@@ -65,7 +65,7 @@ export class Copying {
         const text = this.#isGnu
           ? `cannot overwrite directory '${to}' with non-directory`
           : `'${to}' is a directory`
-        yield* process.complain(text)
+        yield* process.reportError(text)
         return false
       }
       if (options.asks && !(yield* confirm(process, `overwrite '${to}'?`))) return true
@@ -85,14 +85,14 @@ export class Copying {
       const text = this.#isGnu
         ? `cannot copy a directory, '${from}', into itself, '${to}'`
         : `recursion detected, omitting directory '${to}'`
-      yield* process.complain(text)
+      yield* process.reportError(text)
       return false
     }
     if (before && before.type !== 'folder') {
       const text = this.#isGnu
         ? `cannot overwrite non-directory '${to}' with directory '${from}'`
         : `target '${to}' is not a directory`
-      yield* process.complain(text)
+      yield* process.reportError(text)
       return false
     }
     const made = before ? undefined : files.makeDirectory(to)
@@ -125,12 +125,12 @@ export class Copying {
           ? 'create regular file'
           : 'create'
       if (isSource && this.#isGnu) {
-        yield* process.complain(`cannot open '${from}' for reading: Permission denied`)
+        yield* process.reportError(`cannot open '${from}' for reading: Permission denied`)
       } else if (fault.error === 'ELOOP') {
-        yield* process.complain(`not writing through dangling symlink '${to}'`)
+        yield* process.reportError(`not writing through dangling symlink '${to}'`)
       } else if (fault.error === 'ENOSPC') {
         const text = this.#isGnu ? `error writing '${to}'` : 'write error'
-        yield* process.complain(`${text}: No space left on device`)
+        yield* process.reportError(`${text}: No space left on device`)
       } else yield* cannot(process, what, fault.at, fault.error)
       return false
     }

@@ -44,7 +44,7 @@ export function* dd(process: Process): Task<number> {
     if (text === undefined) continue
     const value = parseSize(text)
     if (value === undefined) {
-      yield* process.complain(`invalid number${isGnu ? ':' : ''} '${text}'`)
+      yield* process.reportError(`invalid number${isGnu ? ':' : ''} '${text}'`)
       return 1
     }
     numbers.set(name, value)
@@ -57,7 +57,7 @@ export function* dd(process: Process): Task<number> {
   if (from !== undefined) {
     const opened = files.open(from, 'read')
     if (!opened.ok) {
-      yield* process.complain(`${cannotOpen} '${from}': ${errorText(opened.error)}`)
+      yield* process.reportError(`${cannotOpen} '${from}': ${errorText(opened.error)}`)
       return 1
     }
     input = fileStream(opened.value, busy)
@@ -69,7 +69,7 @@ export function* dd(process: Process): Task<number> {
     const keeps = given.get('conv')?.split(',').includes('notrunc') || seek > 0
     const opened = files.open(to, keeps ? 'append' : 'write')
     if (!opened.ok) {
-      yield* process.complain(`${cannotOpen} '${to}': ${errorText(opened.error)}`)
+      yield* process.reportError(`${cannotOpen} '${to}': ${errorText(opened.error)}`)
       return 1
     }
     place(opened.value, seek, given.get('conv') ?? '')
@@ -82,7 +82,9 @@ export function* dd(process: Process): Task<number> {
     count: numbers.get('count') ?? Number.POSITIVE_INFINITY,
   })
   if (copied.isFull) {
-    yield* process.complain(`error writing '${to ?? 'standard output'}': No space left on device`)
+    yield* process.reportError(
+      `error writing '${to ?? 'standard output'}': No space left on device`,
+    )
   }
   const status = given.get('status')
   if (status === 'none') return copied.isFull ? 1 : 0

@@ -94,7 +94,7 @@ function* run(process: Process, args: readonly string[]): Task<boolean> {
   const code = yield* runChild(process, args)
   if (typeof code === 'number') return code === 0
   const name = process.style === 'gnu' ? `'${args[0]}'` : args[0]
-  yield* process.complain(`${name}: ${code.why}`)
+  yield* process.reportError(`${name}: ${code.why}`)
   return false
 }
 

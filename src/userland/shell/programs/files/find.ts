@@ -24,7 +24,7 @@ export function* find(process: Process): Task<number> {
   const paths = end < 0 ? args : args.slice(0, end)
   const search = parseExpression(process, end < 0 ? [] : args.slice(end))
   if (typeof search === 'string') {
-    yield* process.complain(search)
+    yield* process.reportError(search)
     return search.startsWith('unrecognized:') ? yield* reportUsageError(process, rules) : 1
   }
   const walk = new Walk(process, search, follows === 'all' || search.follows)
@@ -80,6 +80,8 @@ class Walk {
 
   *#fail(path: string, why: string): Task<void> {
     this.code = 1
-    yield* this.#process.complain(`${this.#process.style === 'gnu' ? `'${path}'` : path}: ${why}`)
+    yield* this.#process.reportError(
+      `${this.#process.style === 'gnu' ? `'${path}'` : path}: ${why}`,
+    )
   }
 }

@@ -30,7 +30,7 @@ export function* install(process: Process): Task<number> {
   const { files } = process
   const mode = parseMode(options.value('m') ?? '755', 0)?.(0, false)
   if (mode === undefined) {
-    yield* process.complain(`invalid mode '${options.value('m')}'`)
+    yield* process.reportError(`invalid mode '${options.value('m')}'`)
     return 1
   }
   const accounts = new Accounts(files)

@@ -33,7 +33,7 @@ export function* ln(process: Process): Task<number> {
   const isFolder = place.ok && place.value.type === 'folder' && !options.has('T')
   if (operands.length > 1 && !isFolder) {
     const why = isGnu ? (place.ok ? 'Not a directory' : errorText(place.error)) : 'File exists'
-    yield* process.complain(isGnu ? `target '${to}': ${why}` : `${to}: ${why}`)
+    yield* process.reportError(isGnu ? `target '${to}': ${why}` : `${to}: ${why}`)
     return 1
   }
   let code = 0
@@ -55,7 +55,7 @@ export function* ln(process: Process): Task<number> {
       if (!made.ok) why = `${what}: ${errorText(made.error)}`
     }
     if (why !== undefined) {
-      yield* process.complain(why)
+      yield* process.reportError(why)
       code = 1
     } else if (options.has('v')) {
       yield* process.print(`'${name}' ${isSoft || !isGnu ? '->' : '=>'} '${target}'\n`)

@@ -104,7 +104,7 @@ class Listing {
     const names = files.list(path)
     if (!names.ok) {
       const what = this.#isGnu ? 'cannot open directory' : "can't open"
-      yield* this.#process.complain(`${what} '${path}': Permission denied`)
+      yield* this.#process.reportError(`${what} '${path}': Permission denied`)
       this.code = this.#isGnu ? 2 : 1
       return
     }

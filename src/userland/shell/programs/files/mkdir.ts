@@ -21,7 +21,7 @@ export function* mkdir(process: Process): Task<number> {
   const text = options.value('m')
   const mode = text === undefined ? undefined : parseMode(text, 0)
   if (text !== undefined && !mode) {
-    yield* process.complain(`invalid mode '${text}'`)
+    yield* process.reportError(`invalid mode '${text}'`)
     return 1
   }
   const isGnu = process.style === 'gnu'
@@ -76,7 +76,7 @@ export function* rmdir(process: Process): Task<number> {
       if (!removed.ok) {
         if (removed.error === 'ENOTEMPTY' && options.has('ignore-fail-on-non-empty')) break
         const what = style === 'gnu' ? 'failed to remove ' : ''
-        yield* process.complain(`${what}'${path}': ${errorText(removed.error)}`)
+        yield* process.reportError(`${what}'${path}': ${errorText(removed.error)}`)
         code = 1
         break
       }

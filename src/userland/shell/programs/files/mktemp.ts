@@ -29,7 +29,7 @@ export function* mktemp(process: Process): Task<number> {
   const marks = /X*$/.exec(head)?.[0].length ?? 0
   if (marks < (isGnu ? 3 : 6)) {
     const text = isGnu ? `too few X's in template '${template}'` : '(null): Invalid argument'
-    if (!options.has('q')) yield* process.complain(text)
+    if (!options.has('q')) yield* process.reportError(text)
     return 1
   }
   const random = Array.from({ length: marks }, () => letters[computer.random(letters.length)])
@@ -40,7 +40,7 @@ export function* mktemp(process: Process): Task<number> {
     if (!made.ok) {
       const what = `failed to create ${isFolder ? 'directory' : 'file'} via template '${full}'`
       const told = isGnu ? what : '(null)'
-      if (!options.has('q')) yield* process.complain(`${told}: ${errorText(made.error)}`)
+      if (!options.has('q')) yield* process.reportError(`${told}: ${errorText(made.error)}`)
       return 1
     }
   }

@@ -37,7 +37,7 @@ export function* mount(process: Process): Task<number> {
   const isGnu = style === 'gnu'
   if (!mayMount(process)) {
     const hint = '\n       dmesg(1) may have more information after failed mount system call.'
-    yield* process.complain(
+    yield* process.reportError(
       isGnu ? `${at}: permission denied.${hint}` : 'permission denied (are you root?)',
     )
     return isGnu ? 32 : 1
@@ -46,14 +46,14 @@ export function* mount(process: Process): Task<number> {
   if (!place.ok || !place.value.node) {
     const why = 'No such file or directory'
     const text = `mounting ${source} on ${at} failed: ${why}`
-    yield* process.complain(isGnu ? `${at}: mount point does not exist.` : text)
+    yield* process.reportError(isGnu ? `${at}: mount point does not exist.` : text)
     return isGnu ? 32 : 255
   }
   const readOnly = options.has('r') || /(^|,)ro(,|$)/.test(options.value('o') ?? '')
   const isBound = options.has('B') || /(^|,)r?bind(,|$)/.test(options.value('o') ?? '')
   const from = isBound ? files.find(source) : undefined
   if (from && !(from.ok && from.value.node)) {
-    yield* process.complain(
+    yield* process.reportError(
       isGnu
         ? `${at}: special device ${source} does not exist.`
         : `mounting ${source} on ${at} failed: No such file or directory`,
@@ -74,7 +74,7 @@ export function* mount(process: Process): Task<number> {
   const kind = options.value('t') ?? 'ext4'
   if (kind !== 'tmpfs') {
     const text = `mounting ${source} on ${at} failed: No such device`
-    yield* process.complain(isGnu ? `${at}: special device ${source} does not exist.` : text)
+    yield* process.reportError(isGnu ? `${at}: special device ${source} does not exist.` : text)
     return isGnu ? 32 : 255
   }
   computer.files.mount({ ...to, tree: new FileTree(), source: 'tmpfs' })
@@ -100,7 +100,7 @@ export function* umount(process: Process): Task<number> {
       why = isGnu ? 'must be superuser to unmount.' : 'Operation not permitted'
     else process.computer.files.unmount(place.value.path)
     if (why === undefined) continue
-    yield* process.complain(isGnu ? `${path}: ${why}` : `can't unmount ${path}: ${why}`)
+    yield* process.reportError(isGnu ? `${path}: ${why}` : `can't unmount ${path}: ${why}`)
     code = isGnu ? 32 : 1
   }
   return code

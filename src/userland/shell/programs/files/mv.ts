@@ -40,7 +40,7 @@ function* move(process: Process, options: Options, from: string, to: string): Ta
   const target = files.stat(to, false)
   if (!source.ok) {
     const what = isGnu ? 'cannot stat' : "can't rename"
-    yield* process.complain(`${what} '${from}': ${errorText(source.error)}`)
+    yield* process.reportError(`${what} '${from}': ${errorText(source.error)}`)
     return false
   }
   if (target.ok) {
@@ -54,17 +54,17 @@ function* move(process: Process, options: Options, from: string, to: string): Ta
       return true
     }
     if (isGnu && target.value === source.value) {
-      yield* process.complain(`'${from}' and '${to}' are the same file`)
+      yield* process.reportError(`'${from}' and '${to}' are the same file`)
       return false
     }
     if (isGnu && source.value.type === 'folder' && target.value.type !== 'folder') {
-      yield* process.complain(`cannot overwrite non-directory '${to}' with directory '${from}'`)
+      yield* process.reportError(`cannot overwrite non-directory '${to}' with directory '${from}'`)
       return false
     }
   }
   const moved = files.rename(from, to)
   if (!moved.ok && moved.error !== 'EXDEV') {
-    yield* process.complain(whyNot(isGnu, from, to, moved.error))
+    yield* process.reportError(whyNot(isGnu, from, to, moved.error))
     return false
   }
   if (!moved.ok) {

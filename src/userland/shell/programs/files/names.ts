@@ -82,7 +82,7 @@ export function* readlink(process: Process): Task<number> {
       target = { ok: true, value: found.value.target }
     if (target.ok) yield* process.print(target.value + (options.has('n') ? '' : '\n'))
     else {
-      if (options.has('v')) yield* process.complain(`${path}: ${errorText(target.error)}`)
+      if (options.has('v')) yield* process.reportError(`${path}: ${errorText(target.error)}`)
       code = 1
     }
   }
@@ -115,7 +115,7 @@ export function* realpath(process: Process): Task<number> {
     const real = realPathOf(process, path, options.last('e', 'm') ?? 'f')
     if (real.ok) yield* process.print(`${real.value}\n`)
     else {
-      if (!options.has('q')) yield* process.complain(`${path}: ${errorText(real.error)}`)
+      if (!options.has('q')) yield* process.reportError(`${path}: ${errorText(real.error)}`)
       code = 1
     }
   }

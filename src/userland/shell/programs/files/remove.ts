@@ -27,7 +27,7 @@ export function* removeAll(process: Process, path: string, options: RemoveOption
   const isFolder = found.value.type === 'folder'
   if (isFolder && !options.isRecursive && !options.takesFolders) {
     const text = isGnu ? `cannot remove '${path}': Is a directory` : `'${path}' is a directory`
-    yield* process.complain(text)
+    yield* process.reportError(text)
     return false
   }
   if (isFolder && options.isRecursive) {

@@ -35,14 +35,14 @@ export function* rm(process: Process): Task<number> {
     const name = baseName(path)
     const isRoot = isRecursive && isGnu && name === '/' && !options.has('no-preserve-root')
     if (isRoot) {
-      yield* process.complain("it is dangerous to operate recursively on '/'")
-      yield* process.complain('use --no-preserve-root to override this failsafe')
+      yield* process.reportError("it is dangerous to operate recursively on '/'")
+      yield* process.reportError('use --no-preserve-root to override this failsafe')
       code = 1
     } else if ((name === '.' || name === '..') && (isRecursive || !isGnu)) {
       const text = isGnu
         ? `refusing to remove '.' or '..' directory: skipping '${path}'`
         : "can't remove '.' or '..'"
-      yield* process.complain(text)
+      yield* process.reportError(text)
       code = 1
     } else {
       const isFine = yield* removeAll(process, path, {

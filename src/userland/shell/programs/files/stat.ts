@@ -32,7 +32,7 @@ export function* stat(process: Process): Task<number> {
       const what = options.has('f')
         ? `cannot read file system information for '${path}'`
         : `${isGnu ? 'cannot statx' : "can't stat"} '${path}'`
-      yield* process.complain(`${what}: ${why}`)
+      yield* process.reportError(`${what}: ${why}`)
       code = 1
       continue
     }

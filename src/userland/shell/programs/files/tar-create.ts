@@ -22,8 +22,10 @@ export function* createArchive(process: Process, options: Options): Task<number>
     const opened = files.open(to, 'write')
     if (!opened.ok) {
       const why = errorText(opened.error)
-      yield* process.complain(isGnu ? `${to}: Cannot open: ${why}` : `can't open '${to}': ${why}`)
-      if (isGnu) yield* process.complain('Error is not recoverable: exiting now')
+      yield* process.reportError(
+        isGnu ? `${to}: Cannot open: ${why}` : `can't open '${to}': ${why}`,
+      )
+      if (isGnu) yield* process.reportError('Error is not recoverable: exiting now')
       return isGnu ? 2 : 1
     }
     output = fileStream(opened.value, (bytes) => process.busy(bytes >> 6))
@@ -78,13 +80,13 @@ class NewArchive {
     if (!found.ok || (content && !content.ok)) {
       const why = errorText(!found.ok ? found.error : 'EACCES')
       const what = found.ok ? 'Cannot open: ' : 'Cannot stat: '
-      yield* this.#process.complain(`${path}: ${this.#isGnu ? what : ''}${why}`)
+      yield* this.#process.reportError(`${path}: ${this.#isGnu ? what : ''}${why}`)
       this.#hasFailed = true
       return
     }
     const node = found.value
     if (node === this.#own) {
-      if (this.#isGnu) yield* this.#process.complain(`${path}: file is the archive; not dumped`)
+      if (this.#isGnu) yield* this.#process.reportError(`${path}: file is the archive; not dumped`)
       return
     }
     const name = yield* this.#nameOf(path)
@@ -102,7 +104,7 @@ class NewArchive {
     const names = files.list(full)
     if (!names.ok) {
       const text = this.#isGnu ? 'Cannot open: Permission denied' : 'Permission denied'
-      yield* this.#process.complain(`${path}: ${text}`)
+      yield* this.#process.reportError(`${path}: ${text}`)
       this.#hasFailed = true
       return
     }
@@ -116,7 +118,7 @@ class NewArchive {
     if (this.#options.has('z')) yield* this.#output.write(gzipBytes(this.#held))
     if (!this.#hasFailed) return 0
     const gnu = 'Exiting with failure status due to previous errors'
-    yield* this.#process.complain(this.#isGnu ? gnu : 'error exit delayed from previous errors')
+    yield* this.#process.reportError(this.#isGnu ? gnu : 'error exit delayed from previous errors')
     return this.#isGnu ? 2 : 1
   }
 
@@ -134,7 +136,7 @@ class NewArchive {
       this.#hasTold = true
       const cut = path.slice(0, path.length - name.length) || '/'
       const gnu = `Removing leading \`${cut}' from member names`
-      yield* this.#process.complain(
+      yield* this.#process.reportError(
         this.#isGnu ? gnu : `removing leading '${cut}' from member names`,
       )
     }

@@ -20,10 +20,10 @@ export function* extractArchive(process: Process, options: Options, isList: bool
     const place = process.files.stat(folder)
     if (!place.ok || place.value.type !== 'folder') {
       const why = place.ok ? 'Not a directory' : errorText(place.error)
-      yield* process.complain(
+      yield* process.reportError(
         isGnu ? `${folder}: Cannot open: ${why}` : `can't change directory to '${folder}': ${why}`,
       )
-      if (isGnu) yield* process.complain('Error is not recoverable: exiting now')
+      if (isGnu) yield* process.reportError('Error is not recoverable: exiting now')
       return isGnu ? 2 : 1
     }
   }
@@ -58,13 +58,13 @@ export function* extractArchive(process: Process, options: Options, isList: bool
     const gnu =
       error === 'no archive' ? 'This does not look like a tar archive' : 'Unexpected EOF in archive'
     const isShort = error === 'cut off' || archive.length < 512
-    yield* process.complain(isGnu ? gnu : isShort ? 'short read' : 'invalid tar magic')
+    yield* process.reportError(isGnu ? gnu : isShort ? 'short read' : 'invalid tar magic')
   }
   for (const path of missing) {
-    yield* process.complain(`${path}: ${isGnu ? 'Not' : 'not'} found in archive`)
+    yield* process.reportError(`${path}: ${isGnu ? 'Not' : 'not'} found in archive`)
   }
   if (hasFailed && isGnu) {
-    yield* process.complain('Exiting with failure status due to previous errors')
+    yield* process.reportError('Exiting with failure status due to previous errors')
   }
   return hasFailed ? (isGnu ? 2 : 1) : 0
 }
@@ -77,10 +77,10 @@ function* readArchive(process: Process, from: string): Task<string | undefined> 
     const opened = process.files.open(from, 'read')
     if (!opened.ok) {
       const why = errorText(opened.error)
-      yield* process.complain(
+      yield* process.reportError(
         isGnu ? `${from}: Cannot open: ${why}` : `can't open '${from}': ${why}`,
       )
-      if (isGnu) yield* process.complain('Error is not recoverable: exiting now')
+      if (isGnu) yield* process.reportError('Error is not recoverable: exiting now')
       return undefined
     }
     input = fileStream(opened.value, (bytes) => process.busy(bytes >> 12))
@@ -88,7 +88,7 @@ function* readArchive(process: Process, from: string): Task<string | undefined> 
   const archive = yield* readAll(input)
   if (!isGzipped(archive)) return archive
   const plain = gunzipBytes(archive)
-  if (plain === undefined) yield* process.complain('corrupted data')
+  if (plain === undefined) yield* process.reportError('corrupted data')
   return plain
 }
 
@@ -125,7 +125,7 @@ class Extraction {
       this.hasFailed = true
       const why = errorText(made.error)
       const text = style === 'gnu' ? `${name}: Cannot open: ${why}` : `can't open '${name}': ${why}`
-      yield* this.#process.complain(text)
+      yield* this.#process.reportError(text)
       return
     }
     const isLink = member.type === 'link'

@@ -80,13 +80,13 @@ export function* tar(process: Process): Task<number> {
 /** GNU's tar names another way to learn more than the rest of GNU. */
 function* refuse(process: Process, text: string | undefined): Task<number> {
   if (process.style === 'gnu') {
-    yield* process.complain(text ?? '')
+    yield* process.reportError(text ?? '')
     const name = process.args[0]
     yield* process.errors.write(`Try '${name} --help' or '${name} --usage' for more information.\n`)
     return 2
   }
   if (text === undefined) {
-    yield* process.complain('empty archive')
+    yield* process.reportError('empty archive')
     return 1
   }
   const options = yield* parseOptions(process, rules, ['--help'])

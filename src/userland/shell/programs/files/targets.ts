@@ -32,7 +32,7 @@ export function* targetsOf(
     const [from = ''] = operands
     if (options.has('T')) return [{ from, to }]
     if (style === 'busybox' && !target.ok && target.error === 'ENOTDIR') {
-      yield* process.complain(`can't stat '${to}': Path has non-directory component`)
+      yield* process.reportError(`can't stat '${to}': Path has non-directory component`)
       return 1
     }
     const source = files.stat(from)
@@ -41,6 +41,6 @@ export function* targetsOf(
   }
   if (isFolder || style === 'busybox') return into
   const why = target.ok ? 'Not a directory' : errorText(target.error)
-  yield* process.complain(`target '${to}': ${why}`)
+  yield* process.reportError(`target '${to}': ${why}`)
   return 1
 }

@@ -46,6 +46,6 @@ function* timeOf(process: Process, options: Options): Task<Micros | undefined> {
   if (text === undefined) return now
   const time = date === undefined ? parseStamp(text, now) : parseDate(text, now, isGnu)
   if (time !== undefined) return time
-  yield* process.complain(`invalid date ${isGnu ? 'format ' : ''}'${text}'`)
+  yield* process.reportError(`invalid date ${isGnu ? 'format ' : ''}'${text}'`)
   return undefined
 }

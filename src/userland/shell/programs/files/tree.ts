@@ -45,7 +45,7 @@ class Drawing {
     if (depth === 1)
       yield* this.#process.print(names.ok ? `${path}\n` : `${path}  [error opening dir]\n`)
     if (!names.ok) {
-      if (depth > 1) yield* this.#process.complain(`${path}: ${errorText(names.error)}`)
+      if (depth > 1) yield* this.#process.reportError(`${path}: ${errorText(names.error)}`)
       this.code = 2
       return
     }

@@ -30,7 +30,7 @@ export function* truncate(process: Process): Task<number> {
   const [, sign = '', digits = ''] = /^([-+<>/%]?)(.*)$/.exec(text) ?? []
   const amount = isGnu || sign === '' ? parseSize(digits) : undefined
   if (amount === undefined) {
-    yield* process.complain(isGnu ? `Invalid number: '${text}'` : `invalid number '${text}'`)
+    yield* process.reportError(isGnu ? `Invalid number: '${text}'` : `invalid number '${text}'`)
     return 1
   }
   let code = 0
@@ -42,7 +42,7 @@ export function* truncate(process: Process): Task<number> {
       : opened
     if (resized.ok) continue
     const what = isGnu ? `cannot open '${path}' for writing` : path
-    yield* process.complain(`${what}: ${errorText(resized.error)}`)
+    yield* process.reportError(`${what}: ${errorText(resized.error)}`)
     code = 1
   }
   return code

@@ -10,7 +10,7 @@ export function* outputOf(process: Process, args: readonly string[], input: Byte
   const files = process.files.copy()
   const found = findExecutable(computer, files, variables, args)
   if (!found.ok) {
-    yield* process.complain(`can't execute '${args[0]}': No such file or directory`)
+    yield* process.reportError(`can't execute '${args[0]}': No such file or directory`)
     return ''
   }
   let output = ''

@@ -39,7 +39,7 @@ export function* httpd(process: Process): Task<number> {
       http: ({ path }) => answer(path),
     })
     if (!isFree) {
-      yield* process.complain('bind: Address in use')
+      yield* process.reportError('bind: Address in use')
       return 1
     }
     const ended = new Future<number>()

@@ -75,7 +75,7 @@ function* connect(process: Process, options: Options, host: string, port: number
     options.has('6') ? 6 : options.has('4') ? 4 : undefined,
   )
   if (address === undefined) {
-    yield* process.complain(
+    yield* process.reportError(
       isGnu ? `getaddrinfo for host "${host}" port ${port}: ${unknown}` : `bad address '${host}'`,
     )
     return 1
@@ -95,7 +95,7 @@ function* connect(process: Process, options: Options, host: string, port: number
       : options.has('v') || options.has('z')
         ? `${host} (${address}:${port}): ${why}`
         : `can't connect to remote host (${address}): ${why}`
-    if (isTold) yield* process.complain(text)
+    if (isTold) yield* process.reportError(text)
     return 1
   }
   if (options.has('v')) {
@@ -134,7 +134,7 @@ function* listen(process: Process, options: Options): Task<number> {
     talk: ({ text }) => take(text),
   })
   if (!isFree) {
-    yield* process.complain(
+    yield* process.reportError(
       process.style === 'gnu' ? 'Address already in use' : 'bind: Address in use',
     )
     return 1

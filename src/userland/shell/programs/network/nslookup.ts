@@ -27,7 +27,7 @@ export function* nslookup(process: Process): Task<number> {
   const server = isAddress(asked) ? asked : yield* addressOf(process, asked)
   if (server === undefined) {
     const why = isGnu ? `couldn't get address for '${asked}': not found` : `bad address '${asked}'`
-    yield* process.complain(why)
+    yield* process.reportError(why)
     return 1
   }
   const type = args.flatMap((arg) => /^-(?:q|query|type)=(\w+)$/i.exec(arg)?.[1] ?? []).at(-1)

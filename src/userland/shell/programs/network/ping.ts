@@ -20,7 +20,7 @@ export function* ping(process: Process): Task<number> {
   const isGnu = process.style === 'gnu'
   const [name] = options.operands
   if (name === undefined) {
-    yield* process.complain(isGnu ? 'usage error: Destination address required' : 'missing host')
+    yield* process.reportError(isGnu ? 'usage error: Destination address required' : 'missing host')
     return isGnu ? 1 : 1
   }
   const { computer } = process
@@ -28,7 +28,7 @@ export function* ping(process: Process): Task<number> {
   const family = isSix ? 6 : options.has('4') ? 4 : undefined
   const { address, why } = yield* findAddress(process, name, undefined, family)
   if (address === undefined) {
-    yield* process.complain(isGnu ? `${name}: ${why}` : `bad address '${name}'`)
+    yield* process.reportError(isGnu ? `${name}: ${why}` : `bad address '${name}'`)
     return isGnu ? 2 : 1
   }
   const size = Number(options.value('s') ?? 56)

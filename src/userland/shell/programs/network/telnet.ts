@@ -28,7 +28,7 @@ export function* telnet(process: Process): Task<number> {
   const port = Number(service)
   const { address, why: unknown } = yield* findAddress(process, host)
   if (address === undefined) {
-    yield* process.complain(
+    yield* process.reportError(
       isGnu ? `could not resolve ${host}/${service}: ${unknown}` : `bad address '${host}'`,
     )
     return 1
@@ -37,7 +37,7 @@ export function* telnet(process: Process): Task<number> {
   const outcome = yield* wait(process.computer.network.connect(address, port, kernelPatience))
   if (!outcome.ok) {
     const why = faults[outcome.fault]
-    yield* process.complain(
+    yield* process.reportError(
       isGnu
         ? `Unable to connect to remote host: ${why}`
         : `can't connect to remote host (${address}): ${why}`,
@@ -62,7 +62,7 @@ export function* traceroute(process: Process): Task<number> {
   }
   const address = yield* addressOf(process, host)
   if (address === undefined) {
-    yield* process.complain(`bad address '${host}'`)
+    yield* process.reportError(`bad address '${host}'`)
     return 1
   }
   yield* process.print(`traceroute to ${host} (${address}), 30 hops max, ${size} byte packets\n`)

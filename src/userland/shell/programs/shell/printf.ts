@@ -36,7 +36,7 @@ export function* printfAs(
 ): Task<Made> {
   const [format, ...words] = given[0] === '--' ? given.slice(1) : given
   if (format === undefined) {
-    yield* process.complain(usage[style])
+    yield* process.reportError(usage[style])
     return { bytes: '', code: style === 'gnu' ? 1 : 2 }
   }
   let bytes = ''
@@ -56,7 +56,7 @@ export function* printfAs(
       const isWrong = !'diouxXeEfFgGaAcsbq'.includes(letter) || letter === ''
       if (isWrong || (letter === 'q' && style !== 'bash' && style !== 'gnu')) {
         const rest = format.slice(format.indexOf(piece.text))
-        yield* process.complain(wrongFormat(style === 'ash' ? rest : piece.text, style))
+        yield* process.reportError(wrongFormat(style === 'ash' ? rest : piece.text, style))
         return { bytes, code: style === 'dash' ? 2 : 1 }
       }
       if (letter === 'b') {
@@ -67,7 +67,7 @@ export function* printfAs(
       }
       const number = 'csq'.includes(letter) ? undefined : numberIn(word, letter, style)
       if (number?.complaint !== undefined) {
-        yield* process.complain(number.complaint)
+        yield* process.reportError(number.complaint)
         code = 1
       }
       const shape = { flags, width: Number(width ?? 0), precision, letter }

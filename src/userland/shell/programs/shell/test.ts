@@ -39,7 +39,7 @@ export function* testAs(
     return new Question(process, words, { style, isSet }).answer() ? 0 : 1
   } catch (thrown) {
     if (!(thrown instanceof TestFault)) throw thrown
-    yield* process.complain(thrown.text)
+    yield* process.reportError(thrown.text)
     return 2
   }
 }

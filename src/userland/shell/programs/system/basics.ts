@@ -17,7 +17,7 @@ export { fail as falseProgram, succeed as trueProgram }
 export function* pwd(process: Process): Task<number> {
   const { args, style, files } = process
   if (style === 'gnu' && args.slice(1).some((word) => !word.startsWith('-'))) {
-    yield* process.complain('ignoring non-option arguments')
+    yield* process.reportError('ignoring non-option arguments')
   }
   yield* process.print(`${files.cwd}\n`)
   return 0
@@ -85,7 +85,7 @@ export function* stty(process: Process): Task<number> {
   const { terminal, style } = process
   if (!terminal) {
     const name = style === 'gnu' ? "'standard input'" : 'standard input'
-    yield* process.complain(`${name}: Inappropriate ioctl for device`)
+    yield* process.reportError(`${name}: Inappropriate ioctl for device`)
     return 1
   }
   const { rows, columns } = terminal

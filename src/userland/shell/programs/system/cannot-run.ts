@@ -10,6 +10,6 @@ export function* cannotRun(
   isLong = false,
 ): Task<number> {
   const gnu = isLong ? `failed to run command '${name}'` : `'${name}'`
-  yield* process.complain(`${process.style === 'gnu' ? gnu : `can't execute '${name}'`}: ${why}`)
+  yield* process.reportError(`${process.style === 'gnu' ? gnu : `can't execute '${name}'`}: ${why}`)
   return code
 }

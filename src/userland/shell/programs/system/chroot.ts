@@ -24,7 +24,7 @@ export function* chroot(process: Process): Task<number> {
   if (!found.ok || !isThere || files.user.uid !== 0) {
     const why = found.ok ? (isThere ? 'EPERM' : 'ENOENT') : found.error
     const what = isGnu ? 'cannot' : "can't"
-    yield* process.complain(`${what} change root directory to '${folder}': ${errorText(why)}`)
+    yield* process.reportError(`${what} change root directory to '${folder}': ${errorText(why)}`)
     return isGnu ? 125 : 1
   }
   const command = given.length > 0 ? given : [variables.get('SHELL') ?? '/bin/sh', '-i']

@@ -34,12 +34,12 @@ export function* date(process: Process): Task<number> {
   const formats = options.operands.filter((word) => word.startsWith('+'))
   const given = formats.length > 1 ? formats[1] : first?.startsWith('+') ? undefined : first
   if (given !== undefined && !(isGnu ? /^\d{8}/ : /^[\d.: -]+$/).test(given)) {
-    yield* process.complain(`invalid date '${given}'`)
+    yield* process.reportError(`invalid date '${given}'`)
     return 1
   }
   if (given !== undefined || options.has('s')) {
     const what = isGnu ? 'cannot set date' : "can't set date"
-    yield* process.complain(`${what}: Operation not permitted`)
+    yield* process.reportError(`${what}: Operation not permitted`)
     return 1
   }
   const time = yield* timeOf(process, options)
@@ -59,13 +59,13 @@ function* timeOf(process: Process, options: Options): Task<Micros | undefined> {
     const found = process.files.stat(reference)
     if (found.ok) return found.value.modified
     const name = process.style === 'gnu' ? `'${reference}'` : reference
-    yield* process.complain(`${name}: No such file or directory`)
+    yield* process.reportError(`${name}: No such file or directory`)
     return undefined
   }
   const text = options.value('d')
   if (text === undefined) return now
   const time = parseDate(text, now, process.style === 'gnu')
-  if (time === undefined) yield* process.complain(`invalid date '${text}'`)
+  if (time === undefined) yield* process.reportError(`invalid date '${text}'`)
   return time
 }
 

@@ -21,7 +21,7 @@ export function* dmesg(process: Process): Task<number> {
   const { kernel, capabilities = 0, memoryBytes, cpus } = hardwareOf(process.computer)
   if (process.files.user.uid !== 0 || Math.floor(capabilities / readsLog) % 2 === 0) {
     const what = process.style === 'gnu' ? 'read kernel buffer failed' : 'klogctl'
-    yield* process.complain(`${what}: Operation not permitted`)
+    yield* process.reportError(`${what}: Operation not permitted`)
     return 1
   }
   const kb = Math.floor(memoryBytes / 1_024)

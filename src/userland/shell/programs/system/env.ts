@@ -35,7 +35,9 @@ export function* env(process: Process): Task<number> {
   if (folder !== undefined) {
     const real = files.realPath(folder)
     if (!real.ok) {
-      yield* process.complain(`cannot change directory to '${folder}': No such file or directory`)
+      yield* process.reportError(
+        `cannot change directory to '${folder}': No such file or directory`,
+      )
       return 125
     }
     files.cwd = real.value

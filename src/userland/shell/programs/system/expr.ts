@@ -38,7 +38,7 @@ export function* expr(process: Process): Task<number> {
     return isNothing(value) ? 1 : 0
   } catch (fault) {
     if (!(fault instanceof ExprFault)) throw fault
-    yield* process.complain(fault.message)
+    yield* process.reportError(fault.message)
     return 2
   }
 }

@@ -10,7 +10,7 @@ export function* getent(process: Process): Task<number> {
   const [database, ...keys] = process.args.slice(1).filter((word) => !word.startsWith('-'))
   const hint = `Try \`${process.args[0]} --help' or \`${process.args[0]} --usage' for more information.\n`
   if (database === undefined) {
-    yield* process.complain('wrong number of arguments')
+    yield* process.reportError('wrong number of arguments')
     yield* process.print(hint)
     return 1
   }

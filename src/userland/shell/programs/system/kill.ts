@@ -27,20 +27,20 @@ export function* kill(process: Process): Task<number> {
   if (args[0] === '-l' || args[0] === '-L') return yield* listSignals(process, args[1])
   const { signal, wrong } = signalIn(args)
   if (wrong !== undefined) {
-    yield* process.complain(isGnu ? `unknown signal ${wrong}` : `bad signal name '${wrong}'`)
+    yield* process.reportError(isGnu ? `unknown signal ${wrong}` : `bad signal name '${wrong}'`)
     return 1
   }
   if (args.length === 0) {
     if (isGnu)
       return yield* reportUsageError(process, { short: '', usage: '[options] <pid> [...]' })
-    yield* process.complain('you need to specify whom to kill')
+    yield* process.reportError('you need to specify whom to kill')
     return 1
   }
   let code = 0
   for (const word of args) {
     if (!/^-?\d+$/.test(word)) {
       const text = isGnu ? `failed to parse argument: '${word}'` : `invalid number '${word}'`
-      yield* process.complain(text)
+      yield* process.reportError(text)
       return 1
     }
     const pid = Number(word)
@@ -54,7 +54,7 @@ export function* kill(process: Process): Task<number> {
     const mine = meant.filter(({ files }) => user.uid === 0 || files.user.uid === user.uid)
     if (mine.length === 0) {
       const why = meant.length > 0 ? 'Operation not permitted' : 'No such process'
-      yield* process.complain(isGnu ? `(${pid}): ${why}` : `can't kill pid ${pid}: ${why}`)
+      yield* process.reportError(isGnu ? `(${pid}): ${why}` : `can't kill pid ${pid}: ${why}`)
       code = 1
     }
     if (signal !== 'none') for (const one of mine) one.signal(signal)
@@ -74,7 +74,7 @@ function* listSignals(process: Process, asked: string | undefined): Task<number>
   }
   const signal = signalNamed(String(Number(asked) > 128 ? Number(asked) - 128 : asked))
   if (!signal) {
-    yield* process.complain(`unknown signal '${asked}'`)
+    yield* process.reportError(`unknown signal '${asked}'`)
     return 1
   }
   yield* process.print(`${/^\d/.test(asked) ? signal : signalNumbers[signal]}\n`)
@@ -89,13 +89,13 @@ export function* killall(process: Process): Task<number> {
   if (args[0] === '-l') return yield* listSignals(process, args[1])
   const { signal, wrong } = signalIn(args)
   if (wrong !== undefined) {
-    yield* process.complain(isGnu ? `${wrong}: unknown signal` : `bad signal name '${wrong}'`)
+    yield* process.reportError(isGnu ? `${wrong}: unknown signal` : `bad signal name '${wrong}'`)
     return 1
   }
   if (args.length === 0) {
     if (isGnu)
       return yield* reportUsageError(process, { ...rules, usage: '[OPTION]... [--] NAME...' })
-    yield* process.complain('you need to specify whom to kill')
+    yield* process.reportError('you need to specify whom to kill')
     return 1
   }
   let code = 0
@@ -106,7 +106,7 @@ export function* killall(process: Process): Task<number> {
     code = 1
     if (isQuiet) continue
     if (isGnu) yield* process.errors.write(`${name}: no process found\n`)
-    else yield* process.complain(`${name}: no process killed`)
+    else yield* process.reportError(`${name}: no process killed`)
   }
   return code
 }

@@ -93,7 +93,7 @@ export function* hostname(process: Process): Task<number> {
   const { computer, style } = process
   if (options.operands.length > 0 || options.has('F')) {
     const gnu = 'you must be root to change the host name'
-    yield* process.complain(style === 'gnu' ? gnu : 'sethostname: Operation not permitted')
+    yield* process.reportError(style === 'gnu' ? gnu : 'sethostname: Operation not permitted')
     return 1
   }
   const whole = wholeName(process)

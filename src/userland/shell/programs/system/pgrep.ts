@@ -63,7 +63,7 @@ export function* pkill(process: Process): Task<number> {
   if (typeof options === 'number') return options
   const signal = signalNamed(options.value('signal') ?? name)
   if (!signal && name !== '0') {
-    yield* process.complain(`bad signal name '${name}'`)
+    yield* process.reportError(`bad signal name '${name}'`)
     return 1
   }
   const found = yield* select(process, options)
@@ -78,7 +78,7 @@ function* select(process: Process, options: Options): Task<readonly RunningProce
   const hasOther = ['P', 'u', 'U', 's', 'g', 't'].some((name) => options.has(name))
   if (pattern === undefined && !hasOther) {
     if (!isGnu) return yield* reportUsageError(process, rules)
-    yield* process.complain('no matching criteria specified')
+    yield* process.reportError('no matching criteria specified')
     yield* process.errors.write(`Try \`${process.args[0]} --help' for more information.\n`)
     return 2
   }
@@ -89,7 +89,7 @@ function* select(process: Process, options: Options): Task<readonly RunningProce
     whole: options.has('x') ? 'line' : undefined,
   })
   if (!(regex instanceof Expression)) {
-    yield* process.complain(`bad regex '${source}'`)
+    yield* process.reportError(`bad regex '${source}'`)
     return 2
   }
   const accounts = new Accounts(process.files)

@@ -23,11 +23,11 @@ const groupOf: Value = ({ files: { user } }, accounts) =>
   accounts?.groupName(user.gid) ?? String(user.gid)
 const terminalOf: Value = ({ terminal }) => (terminal ? 'pts/0' : '?')
 const share = (part: number, whole: number) => ((part / Math.max(1, whole)) * 100).toFixed(1)
-const workOf: Value = (process) => share(process.worked, ageOf(process))
+const workOf: Value = (process) => share(process.cpuTime, ageOf(process))
 const startOf: Value = ({ startedAt, computer }) =>
   formatDate(startedAt, computer.now() - startedAt < seconds(86_400) ? '%H:%M' : '%b%d')
-const minutesOf: Value = ({ worked }) => {
-  const total = Math.floor(worked / seconds(1))
+const minutesOf: Value = ({ cpuTime }) => {
+  const total = Math.floor(cpuTime / seconds(1))
   return `${Math.floor(total / 60)}:${String(total % 60).padStart(2, '0')}`
 }
 
@@ -46,7 +46,7 @@ const gnuColumns: { readonly [name: string]: Row } = {
   etimes: ['ELAPSED', 7, 'right', (process) => String(Math.floor(ageOf(process) / seconds(1)))],
   gid: ['GID', 5, 'right', ({ files }) => String(files.user.gid)],
   group: ['GROUP', 8, 'left', groupOf],
-  longtime: ['TIME', 8, 'right', ({ worked }) => clockText(worked, 3)],
+  longtime: ['TIME', 8, 'right', ({ cpuTime }) => clockText(cpuTime, 3)],
   lstart: [
     'STARTED',
     27,

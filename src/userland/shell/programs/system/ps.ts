@@ -21,7 +21,7 @@ function* busyboxPs(process: Process): Task<number> {
   if (typeof columns === 'string') {
     const known =
       'user,group,comm,args,pid,ppid,pgid,etime,nice,rgroup,ruser,time,tty,vsz,sid,stat,rss'
-    yield* process.complain(`bad -o argument '${columns}', supported arguments: ${known}`)
+    yield* process.reportError(`bad -o argument '${columns}', supported arguments: ${known}`)
     return 1
   }
   yield* show(process, columns, process.computer.processes.all)

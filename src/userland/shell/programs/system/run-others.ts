@@ -25,11 +25,11 @@ export function* nohup(process: Process): Task<number> {
   if (process.terminal) {
     const opened = process.files.open('nohup.out', 'append', 0o600)
     if (!opened.ok) {
-      yield* process.complain("can't open 'nohup.out': Permission denied")
+      yield* process.reportError("can't open 'nohup.out': Permission denied")
       return process.style === 'gnu' ? 125 : 127
     }
     const isGnu = process.style === 'gnu'
-    yield* process.complain(
+    yield* process.reportError(
       `${isGnu ? 'ignoring input and ' : ''}appending output to ${isGnu ? "'nohup.out'" : 'nohup.out'}`,
     )
     output = fileStream(opened.value, (bytes) => process.busy(bytes >> 6))
@@ -57,7 +57,7 @@ export function* nice(process: Process): Task<number> {
   const isGnu = process.style === 'gnu'
   if (adjustment !== undefined && !/^[-+]?\d+$/.test(adjustment)) {
     const text = isGnu ? `invalid adjustment '${adjustment}'` : `invalid number '${adjustment}'`
-    yield* process.complain(text)
+    yield* process.reportError(text)
     return isGnu ? 125 : 1
   }
   const [name] = options.operands
@@ -106,14 +106,14 @@ export function* timeout(process: Process): Task<number> {
     const text = after === undefined ? limit : options.value('k')
     if (isGnu)
       return yield* reportUsageError(process, timeoutRules, `invalid time interval '${text}'`)
-    yield* process.complain(`invalid number '${text}'`)
+    yield* process.reportError(`invalid number '${text}'`)
     return 1
   }
   const name = options.value('s') ?? 'TERM'
   const signal = signalNamed(name)
   if (!signal) {
     if (isGnu) return yield* reportUsageError(process, timeoutRules, `'${name}': invalid signal`)
-    yield* process.complain(`unknown signal '${name}'`)
+    yield* process.reportError(`unknown signal '${name}'`)
     return 1
   }
   const child = startChild(process, command)
@@ -199,7 +199,7 @@ export function* time(process: Process): Task<number> {
       }
   const gap = options.has('p') ? ' ' : '\t'
   yield* process.errors.write(
-    `real${gap}${row(took)}\nuser${gap}${row(child.worked)}\nsys${gap}${row(0)}\n`,
+    `real${gap}${row(took)}\nuser${gap}${row(child.cpuTime)}\nsys${gap}${row(0)}\n`,
   )
   return code
 }

@@ -29,7 +29,7 @@ export function* sleep(process: Process): Task<number> {
     const duration = parseDuration(text)
     if (duration === undefined) {
       if (isGnu) return yield* reportUsageError(process, rules, `invalid time interval '${text}'`)
-      yield* process.complain(`invalid number '${text}'`)
+      yield* process.reportError(`invalid number '${text}'`)
       return 1
     }
     total += duration

@@ -24,12 +24,12 @@ export function* su(process: Process): Task<number> {
   const account = new Accounts(process.files).userNamed(name)
   if (!account) {
     const gnu = `user ${name} does not exist or the user entry does not contain all the required fields`
-    yield* process.complain(isGnu ? gnu : `unknown user ${name}`)
+    yield* process.reportError(isGnu ? gnu : `unknown user ${name}`)
     return 1
   }
   if (process.files.user.uid !== 0) {
     yield* askPassword(process)
-    yield* process.complain(isGnu ? 'Authentication failure' : 'incorrect password')
+    yield* process.reportError(isGnu ? 'Authentication failure' : 'incorrect password')
     return 1
   }
   const command = options.value('c')
@@ -113,7 +113,7 @@ export function* sudo(process: Process): Task<number> {
   const account =
     accounts.userNamed(name.replace(/^#/, '')) ?? accounts.user(Number(name.replace('#', '')))
   if (!account) {
-    yield* process.complain(`unknown user ${name}`)
+    yield* process.reportError(`unknown user ${name}`)
     return 1
   }
   const words = [...options.operands]
@@ -137,7 +137,7 @@ export function* sudo(process: Process): Task<number> {
   }
   const ended = yield* execProgram(process, words, { files: process.files.copy(user), variables })
   if (typeof ended === 'number') return ended
-  yield* process.complain(`${words[0]}: command not found`)
+  yield* process.reportError(`${words[0]}: command not found`)
   return 1
 }
 
@@ -149,7 +149,7 @@ export function* login(process: Process): Task<number> {
   })
   if (typeof options === 'number') return options
   if (!process.terminal) {
-    yield* process.complain('standard input is not a terminal')
+    yield* process.reportError('standard input is not a terminal')
     return 1
   }
   const [name = ''] = options.operands

@@ -38,7 +38,7 @@ export function* sysctl(process: Process): Task<number> {
     if (!before.ok) {
       const gnu = `cannot stat ${full}: No such file or directory`
       if (!options.has('e'))
-        yield* process.complain(isGnu ? gnu : `error: '${path}' is an unknown key`)
+        yield* process.reportError(isGnu ? gnu : `error: '${path}' is an unknown key`)
       code = options.has('e') && isGnu ? code : 1
       continue
     }
@@ -47,7 +47,7 @@ export function* sysctl(process: Process): Task<number> {
       if (!written.ok) {
         const why = errorText(written.error)
         const gnu = `setting key "${key}": ${why}`
-        yield* process.complain(isGnu ? gnu : `error setting key '${path}': ${why}`)
+        yield* process.reportError(isGnu ? gnu : `error setting key '${path}': ${why}`)
         code = 1
         continue
       }

@@ -52,7 +52,7 @@ export function* top(process: Process): Task<number> {
 
 /** Part of the time since it began in which it worked. */
 function shareOf(process: RunningProcess): number {
-  return (process.worked / Math.max(1, ageOf(process))) * 100
+  return (process.cpuTime / Math.max(1, ageOf(process))) * 100
 }
 
 function byWork(process: Process): readonly RunningProcess[] {
@@ -93,7 +93,7 @@ function gnuScreen(process: Process): readonly string[] {
   const count = (value: number) => String(value).padStart(3)
   const mib = (kb: number) => (kb / 1_024).toFixed(1).padStart(8)
   const rows = found.map((one) => {
-    const ticks = Math.floor(one.worked / 10_000)
+    const ticks = Math.floor(one.cpuTime / 10_000)
     const clock = `${Math.floor(ticks / 6_000)}:${((ticks % 6_000) / 100).toFixed(2).padStart(5, '0')}`
     return [
       String(one.pid).padStart(7),

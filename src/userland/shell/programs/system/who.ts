@@ -18,7 +18,7 @@ export function* id(process: Process): Task<number> {
   const isGnu = process.style === 'gnu'
   const account = name === undefined ? undefined : accountOf(accounts, name)
   if (name !== undefined && !account) {
-    yield* process.complain(isGnu ? `'${name}': no such user` : `unknown user ${name}`)
+    yield* process.reportError(isGnu ? `'${name}': no such user` : `unknown user ${name}`)
     return 1
   }
   const who = account ? accounts.login(account) : process.files.user
@@ -29,7 +29,7 @@ export function* id(process: Process): Task<number> {
     const text = isBare
       ? 'cannot print only names or real IDs in default format'
       : 'cannot print "only" of more than one choice'
-    yield* process.complain(text)
+    yield* process.reportError(text)
     return 1
   }
   // Of itself, Busybox tells what the kernel does: groups in order, the first one among them.
@@ -79,7 +79,7 @@ export function* whoami(process: Process): Task<number> {
   if (account) yield* process.print(`${account.name}\n`)
   else {
     const isGnu = process.style === 'gnu'
-    yield* process.complain(isGnu ? `cannot find name for user ID ${uid}` : `unknown uid ${uid}`)
+    yield* process.reportError(isGnu ? `cannot find name for user ID ${uid}` : `unknown uid ${uid}`)
   }
   return account ? 0 : 1
 }
@@ -103,7 +103,7 @@ export function* groups(process: Process): Task<number> {
     if (account)
       yield* process.print(`${isGnu ? `${name} : ` : ''}${write(accounts.login(account))}\n`)
     else {
-      yield* process.complain(isGnu ? `'${name}': no such user` : `unknown user ${name}`)
+      yield* process.reportError(isGnu ? `'${name}': no such user` : `unknown user ${name}`)
       code = 1
     }
   }

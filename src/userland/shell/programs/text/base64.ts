@@ -75,13 +75,13 @@ function* decode(process: Process, input: Input, ignoresGarbage: boolean): Task<
     if (good.length < whole) {
       const [begun = ''] = /^[A-Za-z0-9+/]*/.exec(rest.slice(good.length, whole)) ?? []
       yield* process.write(decodeBase64(begun))
-      yield* process.complain('invalid input')
+      yield* process.reportError('invalid input')
       return 1
     }
     rest = rest.slice(whole)
   }
   if (rest === '') return 0
   yield* process.write(decodeBase64(rest))
-  yield* process.complain(process.style === 'gnu' ? 'invalid input' : 'truncated input')
+  yield* process.reportError(process.style === 'gnu' ? 'invalid input' : 'truncated input')
   return 1
 }

@@ -10,7 +10,7 @@ function bounded(program: Program): Program {
       return yield* program(process)
     } catch (error) {
       if (!(error instanceof RangeError)) throw error
-      yield* process.complain(process.style === 'gnu' ? 'memory exhausted' : 'out of memory')
+      yield* process.reportError(process.style === 'gnu' ? 'memory exhausted' : 'out of memory')
       return process.style === 'gnu' ? 2 : 1
     }
   }

@@ -21,7 +21,7 @@ export function readFromShell(
   return {
     input: pipe,
     *end() {
-      pipe.abandon()
+      pipe.closeReadEnd()
       return yield* wait(child.exited)
     },
   }
@@ -35,10 +35,10 @@ export function writeToShell(
   const pipe = new Pipe()
   const child = startChild(process, shell(command), { input: pipe })
   if (!('exited' in child)) {
-    pipe.abandon()
+    pipe.closeReadEnd()
     return { output: pipe, end: () => tell(process, child) }
   }
-  child.exited.onDone(() => pipe.abandon())
+  child.exited.onDone(() => pipe.closeReadEnd())
   return {
     output: pipe,
     *end() {

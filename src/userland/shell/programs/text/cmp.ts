@@ -54,7 +54,7 @@ export function* cmp(process: Process): Task<number> {
       const where = options.has('l') ? '' : at - 1 === 0 ? '' : `, in line ${line}`
       const after = at === 1 ? ' which is empty' : ` after byte ${at - 1}${where}`
       const short = one === '' ? first : second
-      if (!options.has('s')) yield* process.complain(`EOF on ${short}${isGnu ? after : ''}`)
+      if (!options.has('s')) yield* process.reportError(`EOF on ${short}${isGnu ? after : ''}`)
       return 1
     }
     if (one !== other) {

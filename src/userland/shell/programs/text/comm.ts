@@ -42,7 +42,7 @@ export function* comm(process: Process): Task<number> {
     const line = yield* lines.next()
     if (line !== undefined && line < last && isOrdered && !options.has('nocheck-order')) {
       isOrdered = false
-      yield* process.complain(`file ${number} is not in sorted order`)
+      yield* process.reportError(`file ${number} is not in sorted order`)
     }
     return line
   }
@@ -62,6 +62,6 @@ export function* comm(process: Process): Task<number> {
     }
   }
   if (options.has('total')) yield* process.print(`${[...counts, 'total'].join(mark)}\n`)
-  if (!isOrdered) yield* process.complain('input is not in sorted order')
+  if (!isOrdered) yield* process.reportError('input is not in sorted order')
   return isOrdered ? 0 : 1
 }

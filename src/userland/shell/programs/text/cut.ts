@@ -33,7 +33,7 @@ export function* cut(process: Process): Task<number> {
       return yield* reportUsageError(process, rules, 'only one list may be specified')
     const missing = 'a list of bytes, characters, or fields'
     if (isGnu) return yield* reportUsageError(process, rules, `you must specify ${missing}`)
-    yield* process.complain(`expected ${missing}`)
+    yield* process.reportError(`expected ${missing}`)
     return 1
   }
   const isFields = list.name === 'f'
@@ -41,7 +41,7 @@ export function* cut(process: Process): Task<number> {
   const fault = faultOf(list.value ?? '', { isFields, isGnu, mark, hasMark: options.has('d') })
   if (fault) {
     if (isGnu) return yield* reportUsageError(process, rules, fault)
-    yield* process.complain(fault)
+    yield* process.reportError(fault)
     return 1
   }
   const ranges = rangesOf(list.value ?? '')

@@ -71,7 +71,7 @@ function* stopsOf(process: Process, text = '8'): Task<readonly number[] | undefi
   const isGnu = process.style === 'gnu'
   const zero = isGnu && stops.includes(0) ? 'tab size cannot be 0' : undefined
   const what = isGnu ? 'tab size contains invalid character(s):' : 'invalid number'
-  yield* process.complain(zero ?? `${what} '${text}'`)
+  yield* process.reportError(zero ?? `${what} '${text}'`)
   return undefined
 }
 

@@ -89,7 +89,7 @@ function* search(process: Process, kind: string): Task<number> {
   let hasFailed = false
   const complain = function* (text: string): Task<void> {
     hasFailed = true
-    if (!options.has('s')) yield* process.complain(text)
+    if (!options.has('s')) yield* process.reportError(text)
   }
   const begun = names.length > 0 ? names : [isDeep ? '.' : '-']
   const chosen = {
@@ -125,7 +125,7 @@ function* lookOf(
     const number = text === undefined ? undefined : sizeOf(text)
     if (text !== undefined && number === undefined) {
       const what = name === 'm' ? 'invalid max count' : `${text}: invalid context length argument`
-      yield* process.complain(process.style === 'gnu' ? what : `invalid number '${text}'`)
+      yield* process.reportError(process.style === 'gnu' ? what : `invalid number '${text}'`)
       return undefined
     }
     if (number !== undefined) numbers[name] = number
@@ -159,7 +159,7 @@ function* patternsOf(
     const input = openQuietly(process, name)
     if (typeof input === 'string') {
       const isGnu = process.style === 'gnu'
-      yield* process.complain(`${isGnu ? name : `can't open '${name}'`}: ${errorText(input)}`)
+      yield* process.reportError(`${isGnu ? name : `can't open '${name}'`}: ${errorText(input)}`)
       return undefined
     }
     const lines = new Lines(process, input)
@@ -183,7 +183,7 @@ function* expressionsOf(
   const expressions: Expression[] = []
   for (const pattern of patterns) {
     if (process.style === 'gnu' && /^\[:.*:\]$/.test(pattern) && kind !== 'fixed') {
-      yield* process.complain('character class syntax is [[:space:]], not [:space:]')
+      yield* process.reportError('character class syntax is [[:space:]], not [:space:]')
       return undefined
     }
     try {
@@ -192,7 +192,7 @@ function* expressionsOf(
     } catch (error) {
       if (!(error instanceof BadExpression)) throw error
       const isGnu = process.style === 'gnu'
-      yield* process.complain(isGnu ? error.message : `bad regex '${pattern}': ${error.message}`)
+      yield* process.reportError(isGnu ? error.message : `bad regex '${pattern}': ${error.message}`)
       return undefined
     }
   }

@@ -48,7 +48,7 @@ function* pack(process: Process, usual: string): Task<number> {
 /** GNU's programs are all `gzip` by their own account. */
 function* tell(process: Process, text: string): Task<void> {
   if (process.style === 'gnu') yield* process.errors.write(bytesOf(`gzip: ${text}\n`))
-  else yield* process.complain(text)
+  else yield* process.reportError(text)
 }
 
 function* openTold(process: Process, name: string): Task<Input | undefined> {

@@ -43,7 +43,7 @@ export function* hexdump(process: Process): Task<number> {
     shown = own?.print ?? usual(options.last('b', 'c', 'd', 'o', 'x', 'C') ?? '')
   } catch (error) {
     if (!(error instanceof BadFormat)) throw error
-    yield* process.complain(`bad format {${error.message}}`)
+    yield* process.reportError(`bad format {${error.message}}`)
     return 1
   }
   const sources = new Sources(process, options.operands)

@@ -31,14 +31,14 @@ export function* join(process: Process): Task<number> {
   const bad =
     fields.find((field) => !/^[1-9]\d*$/.test(field)) ?? unpaired.find((n) => !/^[12]$/.test(n))
   if (bad !== undefined) {
-    yield* process.complain(`invalid field number: '${bad}'`)
+    yield* process.reportError(`invalid field number: '${bad}'`)
     return 1
   }
   const layout = options.value('o')?.split(/[, ]/)
   const wrong = layout?.find((part) => !/^(0|[12]\.[1-9]\d*|auto)$/.test(part))
   if (wrong !== undefined) {
     const what = /^\d+\./.test(wrong) ? 'file number in field spec' : 'field specifier'
-    yield* process.complain(`invalid ${what}: '${wrong}'`)
+    yield* process.reportError(`invalid ${what}: '${wrong}'`)
     return 1
   }
   const mark = options.value('t')
@@ -99,10 +99,10 @@ export function* join(process: Process): Task<number> {
   let code = 0
   for (const [i, { unsorted }] of sides.entries()) {
     if (!unsorted) continue
-    yield* process.complain(`${names[i]}:${unsorted.at}: is not sorted: ${unsorted.line}`)
+    yield* process.reportError(`${names[i]}:${unsorted.at}: is not sorted: ${unsorted.line}`)
     code = 1
   }
-  if (code) yield* process.complain('input is not in sorted order')
+  if (code) yield* process.reportError('input is not in sorted order')
   return code
 }
 

@@ -26,7 +26,7 @@ export class Memory {
   }
 
   #tell(): void {
-    this.#process.computer.holdMemory(this.#held - this.#told)
+    this.#process.computer.chargeMemory(this.#held - this.#told)
     this.#told = this.#held
   }
 

@@ -44,7 +44,7 @@ export function* nl(process: Process): Task<number> {
   const separator = options.value('s') ?? '\t'
   const counts = countsBy(style)
   if (!counts) {
-    yield* process.complain(`invalid body numbering style: '${style}'`)
+    yield* process.reportError(`invalid body numbering style: '${style}'`)
     return 1
   }
   const isFine = yield* eachLine(process, options.operands, function* write(line) {

@@ -28,6 +28,6 @@ export function sizeOf(text: string): number | undefined {
 /** Tells that an option's value is no number; `what` is what GNU calls it. Gives the exit code. */
 export function* notNumber(process: Process, text: string, what: string): Task<number> {
   const isGnu = process.style === 'gnu'
-  yield* process.complain(isGnu ? `invalid ${what}: '${text}'` : `invalid number '${text}'`)
+  yield* process.reportError(isGnu ? `invalid ${what}: '${text}'` : `invalid number '${text}'`)
   return 1
 }

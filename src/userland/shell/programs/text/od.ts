@@ -62,7 +62,7 @@ export function* od(process: Process): Task<number> {
     if (text === undefined) continue
     const read = kindsIn(text)
     if (!read) {
-      yield* process.complain(`invalid type string '${text}'`)
+      yield* process.reportError(`invalid type string '${text}'`)
       return 1
     }
     kinds.push(...read)
@@ -83,7 +83,7 @@ export function* od(process: Process): Task<number> {
   const asked = options.has('w') ? (numberOf(options.value('w') ?? '32') ?? 32) : 16
   const unit = Math.max(...kinds.map(({ size }) => size))
   const isWhole = asked > 0 && asked % unit === 0
-  if (!isWhole) yield* process.complain(`warning: invalid width ${asked}; using ${unit} instead`)
+  if (!isWhole) yield* process.reportError(`warning: invalid width ${asked}; using ${unit} instead`)
   const width = isWhole ? asked : unit
   const sources = new Sources(process, options.operands)
   const end = yield* eachRow(process, sources, rowsOf(options, width), (row, at) => {

@@ -40,7 +40,7 @@ export function* seq(process: Process): Task<number> {
   const format = options.value('f')
   const directive = format === undefined ? undefined : directiveIn(format)
   if (format !== undefined && !directive) {
-    yield* process.complain(`format '${format}' has no % directive`)
+    yield* process.reportError(`format '${format}' has no % directive`)
     return 1
   }
   const end = Math.floor((to - from) / by + 1e-9)

@@ -56,7 +56,7 @@ export const sort = remembering(function* sort(process, memory) {
   const output = target === undefined ? undefined : process.files.open(target, 'write')
   if (output && !output.ok) {
     const what = process.style === 'gnu' ? `open failed: ${target}` : `can't open '${target}'`
-    yield* process.complain(`${what}: ${errorText(output.error)}`)
+    yield* process.reportError(`${what}: ${errorText(output.error)}`)
     return 2
   }
   const write = function* (): Task<void> {
@@ -106,7 +106,7 @@ function* orderOf(process: Process, options: Options): Task<Order | undefined> {
   const mark = options.value('t')
   if (mark !== undefined && mark.length !== 1 && mark !== '\\0') {
     const what = mark === '' ? 'empty tab' : `multi-character tab '${mark}'`
-    yield* process.complain(isGnu ? what : 'bad -t parameter')
+    yield* process.reportError(isGnu ? what : 'bad -t parameter')
     return undefined
   }
   const flags = options.entries
@@ -114,7 +114,7 @@ function* orderOf(process: Process, options: Options): Task<Order | undefined> {
     .filter((name) => /^[nrgMbdfihVR]$/.test(name))
   const ways = [...new Set(flags)].filter((flag) => /[ghnMVR]/.test(flag))
   if (ways.length > 1) {
-    yield* process.complain(`options '-${ways.sort().join('')}' are incompatible`)
+    yield* process.reportError(`options '-${ways.sort().join('')}' are incompatible`)
     return undefined
   }
   const global = flags.join('')
@@ -122,7 +122,7 @@ function* orderOf(process: Process, options: Options): Task<Order | undefined> {
   for (const text of options.values('k')) {
     const key = sortKey(text)
     if (!key) {
-      yield* process.complain(isGnu ? badKey(text) : 'bad field specification')
+      yield* process.reportError(isGnu ? badKey(text) : 'bad field specification')
       return undefined
     }
     const blanks = global.includes('b') && key.flags === ''
@@ -172,7 +172,7 @@ function shuffled(process: Process, lines: readonly Bytes[], byKeys: Compare): C
 function* check(process: Process, options: Options, compare: Compare): Task<number> {
   const [name = '-', extra] = options.operands
   if (extra !== undefined && process.style === 'gnu') {
-    yield* process.complain(`extra operand '${extra}' not allowed with -c`)
+    yield* process.reportError(`extra operand '${extra}' not allowed with -c`)
     return 2
   }
   const input = yield* openInput(process, name, { gnu: 'cannot read: %' })
@@ -187,7 +187,7 @@ function* check(process: Process, options: Options, compare: Compare): Task<numb
       const gnu = `${name}:${number}: disorder: ${line}`
       const told = process.style === 'gnu' ? gnu : undefined
       if (!options.has('C')) {
-        if (told) yield* process.complain(told)
+        if (told) yield* process.reportError(told)
         else yield* process.errors.write(`Check line ${number - 1}\n`)
       }
       return 1

@@ -25,7 +25,7 @@ export function* openInput(
   // Busybox finds out when it reads, and has forgotten the name by then.
   const folder = wording.busybox && style === 'busybox' ? 'read error' : '%'
   const told = (opened === 'EISDIR' ? folder : usual).replace('%', () => name)
-  yield* process.complain(`${told}: ${errorText(opened)}`)
+  yield* process.reportError(`${told}: ${errorText(opened)}`)
   return undefined
 }
 
@@ -103,10 +103,10 @@ export class Lines {
         break
       }
       // A line without end fills the memory.
-      if (line !== '') this.#process.computer.holdMemory(line.length - held)
+      if (line !== '') this.#process.computer.chargeMemory(line.length - held)
       held = line.length
     }
-    if (held > 0) this.#process.computer.holdMemory(-held)
+    if (held > 0) this.#process.computer.chargeMemory(-held)
     const rest = this.#process.busy(1 + (line.length >> bytesOfStep))
     if (rest) yield* wait(rest)
     return line === '' && !this.isWhole ? undefined : line

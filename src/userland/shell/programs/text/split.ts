@@ -108,13 +108,13 @@ class Parts {
       rest = Math.floor(rest / letters.length)
     }
     if (rest > 0) {
-      yield* this.#process.complain('output file suffixes exhausted')
+      yield* this.#process.reportError('output file suffixes exhausted')
       return false
     }
     const name = prefix + mark + suffix
     const opened = this.#process.files.open(name, 'write')
     if (!opened.ok) {
-      yield* this.#process.complain(`${name}: ${errorText(opened.error)}`)
+      yield* this.#process.reportError(`${name}: ${errorText(opened.error)}`)
       return false
     }
     if (isVerbose) yield* this.#process.print(`creating file '${name}'\n`)

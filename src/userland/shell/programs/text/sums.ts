@@ -99,7 +99,7 @@ function* check(process: Process, lines: Lines, { kind, name, options }: Checked
     if (!listed) {
       counts.bad++
       const told = `${name}: ${counts.all}: improperly formatted ${kind} checksum line`
-      if (options.has('w')) yield* process.complain(isGnu ? told : 'invalid format')
+      if (options.has('w')) yield* process.reportError(isGnu ? told : 'invalid format')
       continue
     }
     const input = yield* openInput(process, listed.name, cannotOpen)
@@ -114,19 +114,19 @@ function* check(process: Process, lines: Lines, { kind, name, options }: Checked
   if (all === bad && (isGnu || all === 0)) {
     const of = name === '-' ? "'standard input'" : name
     const gnu = `${of}: no properly formatted checksum lines found`
-    yield* process.complain(isGnu ? gnu : `${name}: no checksum lines found`)
+    yield* process.reportError(isGnu ? gnu : `${name}: no checksum lines found`)
     return 1
   }
   const failed = bad + unread + wrong
   if (!isSilent && isGnu) {
     const warn = function* (count: number, one: string, more: string): Task<void> {
-      if (count > 0) yield* process.complain(`WARNING: ${count} ${count === 1 ? one : more}`)
+      if (count > 0) yield* process.reportError(`WARNING: ${count} ${count === 1 ? one : more}`)
     }
     yield* warn(bad, 'line is improperly formatted', 'lines are improperly formatted')
     yield* warn(unread, 'listed file could not be read', 'listed files could not be read')
     yield* warn(wrong, 'computed checksum did NOT match', 'computed checksums did NOT match')
   } else if (!isSilent && failed > 0) {
-    yield* process.complain(`WARNING: ${failed} of ${all} computed checksums did NOT match`)
+    yield* process.reportError(`WARNING: ${failed} of ${all} computed checksums did NOT match`)
   }
   return unread + wrong > 0 || (failed > 0 && !isGnu) ? 1 : 0
 }

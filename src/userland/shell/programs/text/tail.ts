@@ -2,7 +2,7 @@ import { type Task, wait } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import type { Bytes } from '../../../files/bytes'
 import type { Options } from '../../getopt'
-import { type Process, stays } from '../../process'
+import { keepRunning, type Process } from '../../process'
 import type { Input } from '../../streams'
 import { readFlags } from './flags'
 import { FollowedFile } from './followed-file'
@@ -66,11 +66,11 @@ export const tail = remembering(function* tail(process, memory) {
   }
   const isGnu = process.style === 'gnu'
   if (followed.length === 0 && code && (isFollowing || !isGnu)) {
-    yield* process.complain(isGnu ? 'no files remaining' : 'no files')
+    yield* process.reportError(isGnu ? 'no files remaining' : 'no files')
   }
   if (!isFollowing || followed.length === 0) return code
   // What will never grow needs no looking after: `tail -f /dev/null` keeps containers alive.
-  if (followed.every((file) => file.isIdle)) return stays
+  if (followed.every((file) => file.isIdle)) return keepRunning
   const pause = Number(options.value('s') ?? 1)
   if (!(pause >= 0))
     return yield* notNumber(process, options.value('s') as string, 'number of seconds')
@@ -79,7 +79,7 @@ export const tail = remembering(function* tail(process, memory) {
     yield* wait(process.computer.sleep(interval))
     for (const file of followed) {
       const { told, bytes } = file.look()
-      if (told) yield* process.complain(told)
+      if (told) yield* process.reportError(told)
       if (bytes !== '') yield* process.write(titles.before(file.name) + bytes)
     }
   }

@@ -20,7 +20,7 @@ export function* tee(process: Process): Task<number> {
     const opened = process.files.open(name, options.has('a') ? 'append' : 'write')
     if (opened.ok) files.push({ name, file: opened.value })
     else {
-      yield* process.complain(`${name}: ${errorText(opened.error)}`)
+      yield* process.reportError(`${name}: ${errorText(opened.error)}`)
       code = 1
     }
   }
@@ -28,7 +28,7 @@ export function* tee(process: Process): Task<number> {
     for (const { name, file } of files) {
       const written = file.write(part)
       if (written.ok) continue
-      yield* process.complain(`${name}: ${errorText(written.error)}`)
+      yield* process.reportError(`${name}: ${errorText(written.error)}`)
       code = 1
     }
     yield* process.write(part)

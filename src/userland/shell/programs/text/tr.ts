@@ -24,13 +24,13 @@ export function* tr(process: Process): Task<number> {
   if (process.style === 'gnu') {
     if (second === undefined && wanted === 2) {
       const why = isDeleting ? 'both deleting and squeezing repeats' : 'translating'
-      yield* process.complain(`missing operand after '${first}'`)
+      yield* process.reportError(`missing operand after '${first}'`)
       yield* process.errors.write(`Two strings must be given when ${why}.\n`)
       return yield* reportUsageError(process, rules)
     }
     const most = isDeleting && !isSqueezing ? 1 : 2
     if (operands.length > most) {
-      yield* process.complain(`extra operand '${operands[most]}'`)
+      yield* process.reportError(`extra operand '${operands[most]}'`)
       if (most === 1 && operands.length === 2) {
         yield* process.errors.write(
           'Only one string may be given when deleting without squeezing repeats.\n',
@@ -48,12 +48,12 @@ export function* tr(process: Process): Task<number> {
     to = second === undefined ? [] : bytesIn(second, from.length)
   } catch (error) {
     if (!(error instanceof BadSet)) throw error
-    yield* process.complain(error.message)
+    yield* process.reportError(error.message)
     return 1
   }
   const isTranslating = !isDeleting && second !== undefined
   if (isTranslating && to.length === 0 && process.style === 'gnu' && from.length > 0) {
-    yield* process.complain('when not truncating set1, string2 must be non-empty')
+    yield* process.reportError('when not truncating set1, string2 must be non-empty')
     return 1
   }
   const map = new Map<string, string>()

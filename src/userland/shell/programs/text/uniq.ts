@@ -44,7 +44,7 @@ export function* uniq(process: Process): Task<number> {
   if (!input) return 1
   const output = target && target !== '-' ? process.files.open(target, 'write') : undefined
   if (output && !output.ok) {
-    yield* process.complain(`${target}: ${errorText(output.error)}`)
+    yield* process.reportError(`${target}: ${errorText(output.error)}`)
     return 1
   }
   const mark = options.has('z') ? '\0' : '\n'

@@ -74,7 +74,7 @@ export function* xargs(process: Process): Task<number> {
     if (!(error instanceof UnmatchedQuote)) throw error
     const rest = '; by default quotes are special to xargs unless you use the -0 option'
     const isGnu = process.style === 'gnu'
-    yield* process.complain(`unmatched ${error.message} quote${isGnu ? rest : ''}`)
+    yield* process.reportError(`unmatched ${error.message} quote${isGnu ? rest : ''}`)
     yield* runner.end()
     return 1
   }
@@ -104,7 +104,7 @@ function* limitsOf(process: Process, options: Options): Task<Limits | number> {
         : `invalid number '${text}'`
       const told = number === 0 ? small : invalid
       if (isGnu) return yield* reportUsageError(process, flags, told)
-      yield* process.complain(told)
+      yield* process.reportError(told)
       return 1
     }
     found[name] = number
@@ -153,7 +153,7 @@ class Runner {
     const child = startChild(this.#process, command, { input: noInput })
     const name = command[0] as string
     if (!('exited' in child)) {
-      yield* this.#process.complain(`${name}: ${child.why}`)
+      yield* this.#process.reportError(`${name}: ${child.why}`)
       this.#code = child.code
       this.isGoingOn = false
       return
@@ -177,10 +177,10 @@ class Runner {
   *#note(code: number, name: string): Task<void> {
     const isGnu = this.#process.style === 'gnu'
     if (code === 255) {
-      yield* this.#process.complain(`${name}: exited with status 255; aborting`)
+      yield* this.#process.reportError(`${name}: exited with status 255; aborting`)
     } else if (code > 128) {
       const signal = `terminated by signal ${code - 128}`
-      yield* this.#process.complain(isGnu ? `${name}: ${signal}` : `'${name}' ${signal}`)
+      yield* this.#process.reportError(isGnu ? `${name}: ${signal}` : `'${name}' ${signal}`)
     }
     if (code === 0 || !this.isGoingOn) return
     this.#code = code === 255 ? 124 : code > 128 ? 125 : 123

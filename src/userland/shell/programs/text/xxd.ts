@@ -26,7 +26,7 @@ export function* xxd(process: Process): Task<number> {
     else {
       const written = process.files.write(target, bytes)
       if (!written.ok) {
-        yield* process.complain(`${target}: ${errorText(written.error)}`)
+        yield* process.reportError(`${target}: ${errorText(written.error)}`)
         return 3
       }
     }

@@ -54,13 +54,13 @@ export function* busyboxWget(process: Process): Task<number> {
     let to = parseUrl(url)
     for (let redirects = 0; ; redirects++) {
       if (!to || !/^https?$/.test(to.scheme)) {
-        yield* process.complain(`not an http or ftp url: ${url}`)
+        yield* process.reportError(`not an http or ftp url: ${url}`)
         return 1
       }
       const began = process.computer.now()
       const address = yield* addressOf(process, to.host, patience)
       if (address === undefined) {
-        yield* process.complain(`bad address '${to.host}${to.port === 80 ? '' : `:${to.port}`}'`)
+        yield* process.reportError(`bad address '${to.host}${to.port === 80 ? '' : `:${to.port}`}'`)
         return 1
       }
       yield* say(`Connecting to ${to.host}${portText(to)} (${address}:${to.port})\n`)
@@ -68,7 +68,7 @@ export function* busyboxWget(process: Process): Task<number> {
       const answer = yield* ask(process, to, options, { agent: 'Wget', patience: left })
       if (typeof answer === 'string') {
         const isOver = answer === 'timeout' && given !== undefined
-        yield* process.complain(
+        yield* process.reportError(
           isOver
             ? 'download timed out'
             : `can't connect to remote host (${address}): ${faults[answer]}`,
@@ -97,14 +97,14 @@ export function* busyboxWget(process: Process): Task<number> {
       const location = headerOf(answer, 'location')
       if (location && answer.status >= 300 && answer.status < 400) {
         if (redirects === redirectsMax) {
-          yield* process.complain('too many redirections')
+          yield* process.reportError('too many redirections')
           return 1
         }
         to = parseUrl(follow(to, location))
         continue
       }
       if (answer.status >= 300 || answer.status < 200) {
-        yield* process.complain(`server returned error: ${statusLine(answer)}`)
+        yield* process.reportError(`server returned error: ${statusLine(answer)}`)
         return 1
       }
       if (options.has('spider')) {
@@ -157,7 +157,7 @@ function* keep(process: Process, path: string, { bytes, isForced, say }: Kept): 
   const written = isThere ? undefined : process.files.write(path, bytes)
   if (!written?.ok) {
     const why = written ? errorText(written.error) : 'File exists'
-    yield* process.complain(`can't open '${path}': ${why}`)
+    yield* process.reportError(`can't open '${path}': ${why}`)
     return false
   }
   yield* say(`saving to '${path}'\n${bar}'${path}' saved\n`)

@@ -18,7 +18,7 @@ export function* vi(process: Process): Task<number> {
   if (typeof options === 'number') return options
   const keyboard = keyboardOf(process)
   if (!keyboard) {
-    yield* process.complain('standard input is not a terminal')
+    yield* process.reportError('standard input is not a terminal')
     return 1
   }
   const { terminal, keys } = keyboard
@@ -26,7 +26,7 @@ export function* vi(process: Process): Task<number> {
   const [path] = options.operands
   const content = path === undefined ? undefined : files.read(path)
   if (content && !content.ok && content.error !== 'ENOENT') {
-    yield* process.complain(`'${path}' ${errorText(content.error)}`)
+    yield* process.reportError(`'${path}' ${errorText(content.error)}`)
     return 1
   }
   const text = new EditedText(content?.ok ? textOf(content.value) : '')

@@ -33,7 +33,7 @@ export const awk = remembering(function* awk(process, memory) {
     const input = openQuietly(process, name)
     if (typeof input === 'string') {
       const why = errorText(input)
-      yield* process.complain(
+      yield* process.reportError(
         isBusybox ? `can't open '${name}': ${why}` : `cannot open ${name} (${why})`,
       )
       return isBusybox ? 1 : 2
@@ -64,7 +64,7 @@ export const awk = remembering(function* awk(process, memory) {
     const fault = error instanceof AwkFault || error instanceof BadExpression ? error : undefined
     if (!fault) throw error
     const busybox = fault instanceof AwkFault ? fault.busybox : `bad regex: ${fault.message}`
-    yield* process.complain(isBusybox ? busybox : fault.message + placeOf(fault, variables))
+    yield* process.reportError(isBusybox ? busybox : fault.message + placeOf(fault, variables))
     return isBusybox ? 1 : 2
   }
   return machine.exitCode ?? (machine.hasFailed ? (isBusybox ? 1 : 2) : 0)
@@ -86,14 +86,14 @@ function* codeOf(process: Process, source: string): Task<Code | undefined> {
   } catch (error) {
     if (error instanceof BadExpression) {
       const gnu = `line 1: regular expression compile failed (${error.message})`
-      yield* process.complain(isBusybox ? `bad regex: ${error.message}` : gnu)
+      yield* process.reportError(isBusybox ? `bad regex: ${error.message}` : gnu)
       return undefined
     }
     if (!(error instanceof BadProgram)) throw error
     const { line, message, busybox } = error
     const last = source.split('\n').length
     const told = `cmd. line:${Math.min(line, last)}: ${busybox}`
-    yield* process.complain(isBusybox ? told : `line ${line}: ${message}`)
+    yield* process.reportError(isBusybox ? told : `line ${line}: ${message}`)
     return undefined
   }
 }

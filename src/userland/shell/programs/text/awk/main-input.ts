@@ -63,7 +63,7 @@ export class MainInput {
       // Mawk gives up; busybox goes on to the next.
       const why = errorText(input)
       if (this.#process.style === 'gnu') throw new AwkFault(`cannot open ${name} (${why})`)
-      yield* this.#process.complain(`${name}: ${why}`)
+      yield* this.#process.reportError(`${name}: ${why}`)
       this.hasFailed = true
       return false
     }

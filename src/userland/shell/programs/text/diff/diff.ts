@@ -40,8 +40,8 @@ export function* diff(process: Process): Task<number> {
   if (first === undefined || second === undefined || extra !== undefined) {
     if (process.style === 'gnu') {
       const missing = `missing operand after '${first ?? 'diff'}'`
-      yield* process.complain(extra === undefined ? missing : `extra operand '${extra}'`)
-      yield* process.complain("Try 'diff --help' for more information.")
+      yield* process.reportError(extra === undefined ? missing : `extra operand '${extra}'`)
+      yield* process.reportError("Try 'diff --help' for more information.")
       return 2
     }
     return yield* reportUsageError(process, flags)
@@ -95,7 +95,7 @@ class Comparison {
 
   *#missing(name: string, why: string): Task<void> {
     const isGnu = this.#process.style === 'gnu'
-    yield* this.#process.complain(isGnu ? `${name}: ${why}` : `can't stat '${name}': ${why}`)
+    yield* this.#process.reportError(isGnu ? `${name}: ${why}` : `can't stat '${name}': ${why}`)
   }
 
   *#folders(first: string, second: string): Task<number> {
@@ -136,7 +136,7 @@ class Comparison {
       if (typeof input !== 'string') texts.push(yield* readAll(input))
       else if (options.has('N') && input === 'ENOENT') texts.push('')
       else {
-        yield* process.complain(`${name}: ${errorText(input)}`)
+        yield* process.reportError(`${name}: ${errorText(input)}`)
         return 2
       }
     }

@@ -205,7 +205,7 @@ export class Editor {
     yield* this.#memory.hold(size - this.#held)
     this.#held = size
     if (size < spaceMax) return
-    yield* this.#process.complain('memory exhausted')
+    yield* this.#process.reportError('memory exhausted')
     this.#pattern = ''
     this.#hold = ''
   }

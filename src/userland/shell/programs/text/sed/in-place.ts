@@ -30,7 +30,7 @@ export function* replaceFile(
     const what = isGnu
       ? `couldn't open temporary file ${beside}`
       : `can't create temp file '${beside}'`
-    yield* process.complain(`${what}: ${errorText(written.error)}`)
+    yield* process.reportError(`${what}: ${errorText(written.error)}`)
     return isGnu ? 4 : 1
   }
   if (found.ok) files.changeOwner(beside, found.value.uid, found.value.gid)
@@ -42,6 +42,6 @@ export function* replaceFile(
   if (moved.ok) return 0
   files.remove(beside)
   const what = isGnu ? `cannot rename ${beside}` : `can't move '${beside}' to '${name}'`
-  yield* process.complain(`${what}: ${errorText(moved.error)}`)
+  yield* process.reportError(`${what}: ${errorText(moved.error)}`)
   return isGnu ? 4 : 1
 }

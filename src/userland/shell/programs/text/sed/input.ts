@@ -78,7 +78,7 @@ export class SedInput {
     const isGnu = process.style === 'gnu'
     if (!isGnu && input === 'EISDIR') return false
     const what = input === 'EISDIR' ? `read error on ${name}` : `can't read ${name}`
-    yield* process.complain(`${isGnu ? what : name}: ${errorText(input)}`)
+    yield* process.reportError(`${isGnu ? what : name}: ${errorText(input)}`)
     this.code = isGnu ? 2 : 1
     if (input === 'EISDIR') {
       this.code = 4

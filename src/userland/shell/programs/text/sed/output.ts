@@ -53,7 +53,7 @@ export class WrittenFiles {
     const opened = process.files.open(name, 'write')
     if (!opened.ok) {
       const what = process.style === 'gnu' ? `couldn't open file ${name}` : `can't open '${name}'`
-      yield* process.complain(`${what}: ${errorText(opened.error)}`)
+      yield* process.reportError(`${what}: ${errorText(opened.error)}`)
       return false
     }
     this.#files.set(name, new SedOutput(writerOf(opened.value), mark))

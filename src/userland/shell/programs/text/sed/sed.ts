@@ -100,7 +100,7 @@ function* scriptIn(process: Process, name: string): Task<string | undefined> {
   if (typeof input !== 'string') return textOf(yield* readAll(input))
   const isGnu = process.style === 'gnu'
   const what = isGnu ? `couldn't open file ${name}` : name
-  yield* process.complain(`${what}: ${errorText(input)}`)
+  yield* process.reportError(`${what}: ${errorText(input)}`)
   return undefined
 }
 
@@ -117,7 +117,7 @@ function* commandsOf(
   } catch (error) {
     if (!(error instanceof BadScript)) throw error
     const where = isGnu && error.at >= 0 ? placeIn(scripts, error.at) : ''
-    yield* process.complain(isGnu ? where + error.message : error.busybox)
+    yield* process.reportError(isGnu ? where + error.message : error.busybox)
     // GNU finds a missing label when it has read all.
     return isGnu && error.at < 0 ? 4 : 1
   }
