@@ -2,7 +2,11 @@ import type { TestExpression, Word } from 'unbash'
 import type { Task } from '../../../sim/task'
 import { bytesOf, textOf } from '../../files/bytes'
 import { BadExpression, Expression, type Match } from '../../regex/expression'
-import { binaryHolds, numeric, unaryHolds } from '../programs/shell/conditions'
+import {
+  evaluateBinaryTest,
+  evaluateUnaryTest,
+  integerComparisons,
+} from '../programs/shell/conditions'
 import { CommandFailure } from './control'
 import { expandRegex } from './expression'
 import { matchEnds, parsePattern } from './pattern'
@@ -28,7 +32,7 @@ export function* evaluateCondition(shell: Shell, node: TestExpression): Task<boo
       const operand = yield* shell.expandText(node.operand)
       if (node.operator === '-v') return shell.isSet(operand)
       if (node.operator === '-o') return shell.options.has(operand)
-      return unaryHolds(shell.process, node.operator, operand) ?? false
+      return evaluateUnaryTest(shell.process, node.operator, operand) ?? false
     }
     case 'TestBinary': {
       const left = yield* shell.expandText(node.left)
@@ -39,9 +43,9 @@ export function* evaluateCondition(shell: Shell, node: TestExpression): Task<boo
         return (matchEnds(pattern, left).at(-1) === left.length) === (operator !== '!=')
       }
       const right = yield* shell.expandText(node.right)
-      const compare = numeric[operator]
+      const compare = integerComparisons[operator]
       if (compare) return compare(yield* shell.calculate(left), yield* shell.calculate(right))
-      return binaryHolds(shell.process, operator, left, right) ?? false
+      return evaluateBinaryTest(shell.process, operator, left, right) ?? false
     }
   }
 }

@@ -1,5 +1,5 @@
 import { textOf } from '../../../files/bytes'
-import { echo, plainEcho } from '../../programs/shell/echo'
+import { dashEcho, echo } from '../../programs/shell/echo'
 import { printfAs } from '../../programs/shell/printf'
 import { testAs } from '../../programs/shell/test'
 import type { Shell } from '../shell'
@@ -49,7 +49,7 @@ const builtins: { readonly [name: string]: Builtin } = {
   false: fail,
   test,
   '[': test,
-  echo: (shell, process) => (shell.dialect === 'dash' ? plainEcho(process) : echo(process)),
+  echo: (shell, process) => (shell.dialect === 'dash' ? dashEcho(process) : echo(process)),
 
   *printf(shell, process) {
     const words = process.args.slice(1)

@@ -4,20 +4,24 @@ import { executeAccess, readAccess, writeAccess } from '../../../files/user'
 import type { Process } from '../../process'
 
 /** Evaluates a unary test such as `-f FILE` or `-z STRING`. Undefined for an unknown operator. */
-export function unaryHolds(process: Process, operator: string, text: string): boolean | undefined {
+export function evaluateUnaryTest(
+  process: Process,
+  operator: string,
+  text: string,
+): boolean | undefined {
   if (operator === '-z') return text === ''
   if (operator === '-n') return text !== ''
   if (operator === '-t') return process.terminal !== undefined && /^[012]$/.test(text)
   const { files } = process
-  const right = { '-r': readAccess, '-w': writeAccess, '-x': executeAccess }[operator]
-  if (right !== undefined) return files.canAccess(text, right)
-  const ask = ofFile[operator]
-  if (!ask) return undefined
+  const access = { '-r': readAccess, '-w': writeAccess, '-x': executeAccess }[operator]
+  if (access !== undefined) return files.canAccess(text, access)
+  const predicate = fileTests[operator]
+  if (!predicate) return undefined
   const found = files.stat(text, operator !== '-L' && operator !== '-h')
-  return found.ok && ask(found.value, process)
+  return found.ok && predicate(found.value, process)
 }
 
-const ofFile: { readonly [operator: string]: (node: FileNode, process: Process) => boolean } = {
+const fileTests: { readonly [operator: string]: (node: FileNode, process: Process) => boolean } = {
   '-e': () => true,
   '-a': () => true,
   '-f': (node) => node.type === 'file',
@@ -40,7 +44,7 @@ const ofFile: { readonly [operator: string]: (node: FileNode, process: Process) 
  * Evaluates a binary test on strings or files, such as `A = B` or `A -nt B`. Undefined for a
  * numeric or unknown operator.
  */
-export function binaryHolds(
+export function evaluateBinaryTest(
   process: Process,
   operator: string,
   left: string,
@@ -68,7 +72,9 @@ export function binaryHolds(
 }
 
 /** The integer comparisons of `test` and `[[ … ]]`, by operator. */
-export const numeric: { readonly [operator: string]: (a: bigint, b: bigint) => boolean } = {
+export const integerComparisons: {
+  readonly [operator: string]: (a: bigint, b: bigint) => boolean
+} = {
   '-eq': (a, b) => a === b,
   '-ne': (a, b) => a !== b,
   '-lt': (a, b) => a < b,

@@ -1,6 +1,6 @@
 import { bytesOf } from '../../../files/bytes'
 
-const letters: { readonly [letter: string]: string } = {
+const characterEscapes: { readonly [letter: string]: string } = {
   a: '\x07',
   b: '\b',
   e: '\x1b',
@@ -19,7 +19,7 @@ const letters: { readonly [letter: string]: string } = {
  */
 export interface Unescaped {
   readonly bytes: string
-  readonly isEnd: boolean
+  readonly endsOutput: boolean
 }
 
 const escapePatterns = {
@@ -34,19 +34,22 @@ const escapePatterns = {
  * Interprets backslash escapes. With `zero`, an octal escape can have a leading 0 before its three
  * digits, as in `echo` and `%b`. With `hex`, `\xHH` is supported.
  */
-export function unescaped(text: string, how: { zero: boolean; hex: boolean }): Unescaped {
-  const pattern = escapePatterns[how.zero ? 'zero' : 'plain'][how.hex ? 'hex' : 'octal']
+export function interpretEscapes(
+  text: string,
+  options: { zero: boolean; hex: boolean },
+): Unescaped {
+  const pattern = escapePatterns[options.zero ? 'zero' : 'plain'][options.hex ? 'hex' : 'octal']
   let bytes = ''
   let from = 0
   for (const found of text.matchAll(pattern)) {
     const [whole, code = ''] = found
     bytes += bytesOf(text.slice(from, found.index))
     from = found.index + whole.length
-    if (code === 'c') return { bytes, isEnd: true }
+    if (code === 'c') return { bytes, endsOutput: true }
     if (/^[0-7]/.test(code)) bytes += String.fromCharCode(Number.parseInt(code, 8) & 255)
-    else if (how.hex && /^x./.test(code)) {
+    else if (options.hex && /^x./.test(code)) {
       bytes += String.fromCharCode(Number.parseInt(code.slice(1), 16))
-    } else bytes += letters[code] ?? bytesOf(whole)
+    } else bytes += characterEscapes[code] ?? bytesOf(whole)
   }
-  return { bytes: bytes + bytesOf(text.slice(from)), isEnd: false }
+  return { bytes: bytes + bytesOf(text.slice(from)), endsOutput: false }
 }

@@ -1,19 +1,19 @@
 import type { Task } from '../../../../sim/task'
 import type { Process } from '../../process'
-import { binaryHolds, numeric, unaryHolds } from './conditions'
+import { evaluateBinaryTest, evaluateUnaryTest, integerComparisons } from './conditions'
 
 /** The implementation of `test` to emulate: that of busybox, dash, bash or GNU coreutils. */
 export type TestStyle = 'ash' | 'dash' | 'bash' | 'gnu'
 
-class TestFault {
+class TestSyntaxError {
   readonly text: string
   constructor(text: string) {
     this.text = text
   }
 }
 
-const textual = ['=', '==', '!=', '<', '>', '-nt', '-ot', '-ef']
-const unary = /^-[abcdefghkLnOGprsStuwxz]$/
+const nonNumericOperators = ['=', '==', '!=', '<', '>', '-nt', '-ot', '-ef']
+const unaryOperator = /^-[abcdefghkLnOGprsStuwxz]$/
 
 /**
  * `test` and `[`. Exits with 0 if the expression is true, 1 if it is false and 2 if it is
@@ -29,38 +29,38 @@ export function* testAs(
   style: TestStyle,
   isSet?: (name: string) => boolean,
 ): Task<number> {
-  const words = process.args.slice(1)
+  const args = process.args.slice(1)
   try {
-    if (process.args[0]?.endsWith('[') && words.pop() !== ']') {
-      throw new TestFault(
+    if (process.args[0]?.endsWith('[') && args.pop() !== ']') {
+      throw new TestSyntaxError(
         style === 'bash' ? "missing `]'" : style === 'gnu' ? "missing ']'" : 'missing ]',
       )
     }
-    return new Question(process, words, { style, isSet }).answer() ? 0 : 1
+    return new TestEvaluator(process, args, { style, isSet }).evaluate() ? 0 : 1
   } catch (thrown) {
-    if (!(thrown instanceof TestFault)) throw thrown
+    if (!(thrown instanceof TestSyntaxError)) throw thrown
     yield* process.reportError(thrown.text)
     return 2
   }
 }
 
-interface Asker {
+interface EvaluatorOptions {
   readonly style: TestStyle
   readonly isSet: ((name: string) => boolean) | undefined
 }
 
-class Question {
+class TestEvaluator {
   readonly #process: Process
-  readonly #words: readonly string[]
+  readonly #args: readonly string[]
   readonly #style: TestStyle
   #at = 0
 
   readonly #isSet: ((name: string) => boolean) | undefined
 
-  constructor(process: Process, words: readonly string[], { style, isSet }: Asker) {
+  constructor(process: Process, args: readonly string[], { style, isSet }: EvaluatorOptions) {
     this.#isSet = isSet
     this.#process = process
-    this.#words = words
+    this.#args = args
     this.#style = style
   }
 
@@ -68,90 +68,94 @@ class Question {
    * Evaluates the expression. POSIX defines short expressions by their number of arguments, even if
    * an operand resembles an operator.
    */
-  answer(): boolean {
-    const words = this.#words
-    const [a = '', b = ''] = words
-    if (words.length === 0) return false
-    if (words.length === 1) return a !== ''
-    if (words.length === 2) {
+  evaluate(): boolean {
+    const args = this.#args
+    const [a = '', b = ''] = args
+    if (args.length === 0) return false
+    if (args.length === 1) return a !== ''
+    if (args.length === 2) {
       if (a === '!') return b === ''
       if (this.#isUnary(a)) return this.#unary(a, b)
-      throw this.#odd(a, b)
+      throw this.#unexpectedArgument(a, b)
     }
-    if (words.length === 3 && this.#isBinary(b)) return this.#binary()
-    if (words.length === 3 && a !== '!' && a !== '(' && !/^-[ao]$/.test(b))
-      throw this.#isUnary(a) ? this.#odd(b, words[2] ?? '', true) : this.#odd(a, b, true)
-    const is = this.#or()
-    const rest = words[this.#at]
-    if (rest === undefined) return is
-    throw this.#odd(words[this.#at - 1] ?? '', rest, true)
+    if (args.length === 3 && this.#isBinary(b)) return this.#binary()
+    if (args.length === 3 && a !== '!' && a !== '(' && !/^-[ao]$/.test(b))
+      throw this.#isUnary(a)
+        ? this.#unexpectedArgument(b, args[2] ?? '', true)
+        : this.#unexpectedArgument(a, b, true)
+    const result = this.#or()
+    const rest = args[this.#at]
+    if (rest === undefined) return result
+    throw this.#unexpectedArgument(args[this.#at - 1] ?? '', rest, true)
   }
 
   #or(): boolean {
-    let is = this.#and()
-    while (this.#takes('-o')) is = this.#and() || is
-    return is
+    let result = this.#and()
+    while (this.#consume('-o')) result = this.#and() || result
+    return result
   }
 
   #and(): boolean {
-    let is = this.#not()
-    while (this.#takes('-a')) is = this.#not() && is
-    return is
+    let result = this.#not()
+    while (this.#consume('-a')) result = this.#not() && result
+    return result
   }
 
   #not(): boolean {
-    const isBinary = this.#isBinary(this.#words[this.#at + 1])
-    if (!isBinary && this.#takes('!')) return !this.#not()
-    if (!isBinary && this.#takes('(')) {
-      const is = this.#or()
-      if (!this.#takes(')'))
-        throw new TestFault(this.#style === 'bash' ? "`)' expected" : 'closing paren expected')
-      return is
+    const isBinary = this.#isBinary(this.#args[this.#at + 1])
+    if (!isBinary && this.#consume('!')) return !this.#not()
+    if (!isBinary && this.#consume('(')) {
+      const result = this.#or()
+      if (!this.#consume(')'))
+        throw new TestSyntaxError(
+          this.#style === 'bash' ? "`)' expected" : 'closing paren expected',
+        )
+      return result
     }
     if (isBinary) return this.#binary()
-    const word = this.#words[this.#at]
-    if (word === undefined) throw new TestFault('argument expected')
-    const operand = this.#words[this.#at + 1]
-    if (this.#isUnary(word) && operand !== undefined) {
+    const arg = this.#args[this.#at]
+    if (arg === undefined) throw new TestSyntaxError('argument expected')
+    const operand = this.#args[this.#at + 1]
+    if (this.#isUnary(arg) && operand !== undefined) {
       this.#at += 2
-      return this.#unary(word, operand)
+      return this.#unary(arg, operand)
     }
     this.#at++
-    return word !== ''
+    return arg !== ''
   }
 
-  #takes(word: string): boolean {
-    if (this.#words[this.#at] !== word) return false
+  #consume(arg: string): boolean {
+    if (this.#args[this.#at] !== arg) return false
     this.#at++
     return true
   }
 
-  #isBinary(word: string | undefined): boolean {
-    if (word === undefined || (word === '==' && this.#style === 'dash')) return false
-    return word in numeric || textual.includes(word)
+  #isBinary(arg: string | undefined): boolean {
+    if (arg === undefined || (arg === '==' && this.#style === 'dash')) return false
+    return arg in integerComparisons || nonNumericOperators.includes(arg)
   }
 
   #binary(): boolean {
-    const [left = '', operator = '', right] = this.#words.slice(this.#at, this.#at + 3)
-    if (right === undefined) throw new TestFault(`${operator}: argument expected`)
+    const [left = '', operator = '', right] = this.#args.slice(this.#at, this.#at + 3)
+    if (right === undefined) throw new TestSyntaxError(`${operator}: argument expected`)
     this.#at += 3
-    const compare = numeric[operator]
+    const compare = integerComparisons[operator]
     if (compare) return compare(this.#number(left), this.#number(right))
-    return binaryHolds(this.#process, operator, left, right) ?? false
+    return evaluateBinaryTest(this.#process, operator, left, right) ?? false
   }
 
-  #isUnary(word: string): boolean {
-    return unary.test(word) || (word === '-v' && this.#style === 'bash')
+  #isUnary(arg: string): boolean {
+    return unaryOperator.test(arg) || (arg === '-v' && this.#style === 'bash')
   }
 
   #unary(operator: string, operand: string): boolean {
     if (operator === '-v') return this.#isSet?.(operand) ?? false
-    return unaryHolds(this.#process, operator, operand) ?? false
+    return evaluateUnaryTest(this.#process, operator, operand) ?? false
   }
 
   #number(text: string): bigint {
     if (/^\s*[-+]?\d+\s*$/.test(text)) return BigInt(text.trim().replace('+', ''))
-    throw new TestFault(
+    throw new TestSyntaxError(
       {
         ash: text === '' ? 'bad number' : `${text}: bad number`,
         dash: `Illegal number: ${text}`,
@@ -162,17 +166,17 @@ class Question {
   }
 
   /** Creates the error for two adjacent arguments that do not form an expression. */
-  #odd(before: string, word: string, isLong = false): TestFault {
-    if (this.#isBinary(word) && this.#style !== 'bash') {
-      return new TestFault(`${word}: argument expected`)
+  #unexpectedArgument(before: string, arg: string, isLong = false): TestSyntaxError {
+    if (this.#isBinary(arg) && this.#style !== 'bash') {
+      return new TestSyntaxError(`${arg}: argument expected`)
     }
-    const inBash = isLong ? `${word}: binary` : `${before}: unary`
-    return new TestFault(
+    const bashMessage = isLong ? `${arg}: binary` : `${before}: unary`
+    return new TestSyntaxError(
       {
-        ash: `${word}: unknown operand`,
+        ash: `${arg}: unknown operand`,
         dash: `${before}: unexpected operator`,
-        bash: `${inBash} operator expected`,
-        gnu: `extra argument '${word}'`,
+        bash: `${bashMessage} operator expected`,
+        gnu: `extra argument '${arg}'`,
       }[this.#style],
     )
   }
