@@ -1,9 +1,9 @@
 // Kubernetes' protobuf envelope, a magic prefix and a `runtime.Unknown`: apimachinery's
 // `serializer/protobuf`.
 import { string } from './codec'
-import { ProtobufError } from './fault'
 import { codecOf, readMessage } from './message-codec'
 import { messageOfKind } from './messages'
+import { ProtobufError } from './protobuf-error'
 import { BYTES, WireReader } from './reader'
 import { WireWriter } from './writer'
 

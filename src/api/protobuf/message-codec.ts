@@ -2,8 +2,8 @@
 // generates.
 import { setOwn } from '../machinery/json'
 import { bool, type Codec, int32, int64, string } from './codec'
-import { ProtobufError } from './fault'
 import { type FieldDescriptor, fieldDescriptorsOf } from './messages'
+import { ProtobufError } from './protobuf-error'
 import { BYTES, END_GROUP, WireReader } from './reader'
 import { bytes, double, schemaOr, specialTypes } from './special-types'
 import { WireWriter } from './writer'

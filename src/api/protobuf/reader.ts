@@ -1,4 +1,4 @@
-import { ProtobufError } from './fault'
+import { ProtobufError } from './protobuf-error'
 
 /** The maximum nesting depth of messages. Real objects stay far below it. */
 export const depthMax = 1000

@@ -4,7 +4,7 @@ import { formatGoDuration, parseGoDuration } from '../machinery/go-duration'
 import { parseJson } from '../machinery/json'
 import { formatMicroTime, formatTime, parseTime } from '../machinery/time'
 import { type Codec, int32, int64, string, wrapperCodec } from './codec'
-import { ProtobufError } from './fault'
+import { ProtobufError } from './protobuf-error'
 import { BYTES, decodeUtf8, FIXED64, VARINT, type WireReader } from './reader'
 import type { WireWriter } from './writer'
 
