@@ -5,7 +5,7 @@ import {
   freshRunStart,
   type RunStart,
   resolveRunStart,
-} from './session/runs/own-run'
+} from './session/runs/tab-run'
 
 const root = document.getElementById('root')
 if (!root) throw new Error('index.html has no element with the id "root"')

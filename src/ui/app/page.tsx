@@ -1,6 +1,6 @@
 import { createRoot } from 'react-dom/client'
 import { type EngineClient, startEngine } from '../../hosts/engine/client'
-import type { RunStart } from '../session/runs/own-run'
+import type { RunStart } from '../session/runs/tab-run'
 import { App } from './app'
 import '../base/theme/theme.css'
 

@@ -5,7 +5,7 @@ import { Switch } from 'react-aria-components/Switch'
 import { DialogFrame } from '../base/dialog-frame'
 import { clearSettings } from '../base/settings'
 import { type ThemeChoice, useThemeChoice } from '../base/theme/theme-choice'
-import { deleteUnlockedRuns } from '../session/runs/own-run'
+import { deleteUnlockedRuns } from '../session/runs/tab-run'
 import { useUi } from '../session/ui-state'
 import { useView } from '../session/view-settings'
 

@@ -10,7 +10,7 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { Session } from '../../hosts/engine/session'
 import { readRun } from '../runs/run-files'
 import { LocksFixture } from '../session/runs/locks-fixture'
-import { claimStoredRun, type RunStart } from '../session/runs/own-run'
+import { claimStoredRun, type RunStart } from '../session/runs/tab-run'
 
 const readFixture = (file: string) =>
   fs.readFileSync(path.join(import.meta.dirname, 'testdata/stored', file), 'utf8')

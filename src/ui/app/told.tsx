@@ -1,9 +1,9 @@
 import { useEffect } from 'react'
 import { activityOf } from '../kinds/activity/activity-of'
 import type { ActivityItem } from '../kinds/activity/item'
-import type { RunStart } from '../session/runs/own-run'
-import { setReliableInterval } from '../session/runs/steadily'
+import { setReliableInterval } from '../session/runs/reliable-interval'
 import { putCaptions } from '../session/runs/storage'
+import type { RunStart } from '../session/runs/tab-run'
 import { type Session, useSession } from '../session/session'
 
 const PERSIST_INTERVAL_MS = 1000

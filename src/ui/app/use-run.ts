@@ -3,13 +3,13 @@ import type { EngineClient, EngineOptions } from '../../hosts/engine/client'
 import { isSpeed } from '../../lab/run'
 import type { ClusterSpec } from '../../lab/spec'
 import { endSession } from '../base/stores'
-import { flushRun } from '../session/runs/keep-run'
+import { flushRun } from '../session/runs/persist-run'
 import {
   claimNewRunId,
   engineNameFor,
   type RunStart,
   withHistorySkipped,
-} from '../session/runs/own-run'
+} from '../session/runs/tab-run'
 import { useTask } from '../session/runs/task'
 import { useVisit } from '../session/runs/visit'
 import { openSession, type Session } from '../session/session'

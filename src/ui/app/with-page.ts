@@ -1,6 +1,6 @@
 import { useTabs } from '../editor/tabs/tabs'
 import { useArrangement } from '../session/arrangement-state'
-import type { RunStart } from '../session/runs/own-run'
+import type { RunStart } from '../session/runs/tab-run'
 
 /** Opens the editor tabs and the view that come with a link or a run file. */
 export function applySharedPage(next: RunStart): RunStart {

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import type { InspectRequest, MachineInspection, PodInspection } from '../../lab/inspection'
 import { useSession } from '../session/session'
-import { shareStructure } from '../session/share'
+import { shareStructure } from '../session/structural-sharing'
 
 /**
  * How often an inspection is polled. Polling pauses while the page is hidden or virtual time is

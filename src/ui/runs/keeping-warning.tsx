@@ -1,5 +1,5 @@
 import { Save, TriangleAlert } from 'lucide-react'
-import { usePersistenceStatus } from '../session/runs/keep-run'
+import { usePersistenceStatus } from '../session/runs/persist-run'
 import { useSession } from '../session/session'
 import { saveRun } from './save-run'
 

@@ -7,7 +7,7 @@ import {
   lastSpeedOf,
   type RunStart,
   withRestoreTarget,
-} from '../session/runs/own-run'
+} from '../session/runs/tab-run'
 import { useTask } from '../session/runs/task'
 import type { Session } from '../session/session'
 import { presentPage, sharedPage } from './shared-page'

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useState } from 'react'
-import { lockedRunIds } from '../session/runs/own-run'
 import { allRuns, type ListedRun } from '../session/runs/storage'
+import { lockedRunIds } from '../session/runs/tab-run'
 
 interface KeptRuns {
   readonly runs: readonly ListedRun[]

@@ -1,4 +1,4 @@
-import { shareStructure } from './share'
+import { shareStructure } from './structural-sharing'
 
 /** An observable data source. `version` increases with every change. */
 export interface Source {

@@ -2,7 +2,7 @@ import type { LabChannel } from '../../lab/lab'
 import type { LabState, MachineState } from '../../lab/state'
 import type { Source } from './derive'
 import { isInteracting, nextRefreshDelay } from './refresh-rate'
-import { shareStructure } from './share'
+import { shareStructure } from './structural-sharing'
 
 /**
  * The latest lab state: the physical state of the machines, as opposed to what the API reports.

@@ -5,7 +5,7 @@ import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { Transport, WatchSink } from '../../client/transport'
 import { derive } from './derive'
 import { type ReflectorHealth, reflect } from './reflector'
-import { shareStructure } from './share'
+import { shareStructure } from './structural-sharing'
 import { ObjectTable } from './table'
 
 const pod = (name: string, resourceVersion: string, uid = name): Pod => ({

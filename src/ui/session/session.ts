@@ -3,8 +3,8 @@ import type { EngineClient } from '../../hosts/engine/client'
 import type { ClusterSpec } from '../../lab/spec'
 import { type ApiProbe, openApiProbe } from './api-probe'
 import { type ClusterStore, openClusterStore } from './cluster-store'
-import { waitForBoot } from './first-look'
 import { type LabStore, openLabStore } from './lab-store'
+import { waitForBoot } from './wait-for-boot'
 
 /** The page's connection to one running cluster: its engine and the stores that track it. */
 export interface Session {

@@ -15,7 +15,7 @@ import {
 } from '../../lab/spec'
 import { NumberInput, RadioButtons, TextField } from '../base/fields'
 import { workerRuntimes } from '../kinds/machine/runtimes'
-import { type QuantityField, validateSpecQuantity } from '../session/spec-faults'
+import { type QuantityField, validateSpecQuantity } from '../session/spec-validation'
 import type { Form } from './draft'
 import { latencyMaxMicros } from './explain'
 import { Toggle } from './toggle'

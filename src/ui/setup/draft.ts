@@ -2,7 +2,11 @@ import { useEffect, useState } from 'react'
 import { nodeGroupText, parseNodeGroups } from '../../lab/node-groups'
 import { presets, specOf } from '../../lab/presets'
 import type { ClusterSpec } from '../../lab/spec'
-import { type QuantityField, validateSpecQuantity, validateZoneNames } from '../session/spec-faults'
+import {
+  type QuantityField,
+  validateSpecQuantity,
+  validateZoneNames,
+} from '../session/spec-validation'
 import { zonesOf } from './explain'
 import { useSetup } from './setup-state'
 

@@ -3,7 +3,7 @@ import { pageStore } from '../../base/stores'
 import { isRunLink } from '../../runs/link'
 import { beginningFrom } from '../../runs/run-files'
 import { useArrangement } from '../../session/arrangement-state'
-import type { RunStart } from '../../session/runs/own-run'
+import type { RunStart } from '../../session/runs/tab-run'
 import { parseRunLink } from '../share/run-link'
 
 /** The note below an embedded stage: the note of its link, or an error if the link is invalid. */

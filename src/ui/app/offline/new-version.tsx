@@ -1,7 +1,7 @@
 import { RefreshCw, X } from 'lucide-react'
 import { IconButton } from '../../base/icon-button'
 import { usePresenter } from '../../base/presenter-mode'
-import { usePersistenceStatus } from '../../session/runs/keep-run'
+import { usePersistenceStatus } from '../../session/runs/persist-run'
 import { useNewVersion } from './versions'
 
 /**

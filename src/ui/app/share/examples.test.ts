@@ -6,7 +6,7 @@ import { startProgram } from '../../commands/kubectl'
 import { examples } from '../../editor/examples'
 import { LINK_MAX } from '../../runs/link'
 import { beginningFrom } from '../../runs/run-files'
-import type { RunStart } from '../../session/runs/own-run'
+import type { RunStart } from '../../session/runs/tab-run'
 import type { Session as PageSession } from '../../session/session'
 import { parseRunLink, runLink } from './run-link'
 

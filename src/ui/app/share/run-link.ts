@@ -1,7 +1,7 @@
 import { type ParsedRun, parseRun, type RunFile, writeRun } from '../../../lab/run-file'
 import { hashOf, textOfHash } from '../../runs/link'
 import { runFileOf } from '../../runs/run-files'
-import { ENGINE_VERSION } from '../../session/runs/own-run'
+import { ENGINE_VERSION } from '../../session/runs/tab-run'
 import type { Session } from '../../session/session'
 
 /** Captures the current run and page state, both as a run file and as a URL fragment. */

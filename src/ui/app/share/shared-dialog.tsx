@@ -6,7 +6,7 @@ import { formatCount } from '../../base/words'
 import { isRunLink } from '../../runs/link'
 import { beginningFrom } from '../../runs/run-files'
 import { sharedPage } from '../../runs/shared-page'
-import { ENGINE_VERSION, type RunStart } from '../../session/runs/own-run'
+import { ENGINE_VERSION, type RunStart } from '../../session/runs/tab-run'
 import { useTour } from '../../tour/tour-state'
 import { parseRunLink } from './run-link'
 

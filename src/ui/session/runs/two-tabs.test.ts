@@ -8,8 +8,8 @@ import { defaultSpec } from '../../../lab/spec'
 import { type Random, randomStream } from '../../../sim/random'
 import type { Session } from '../session'
 import { LocksFixture } from './locks-fixture'
-import type { RunStart } from './own-run'
 import { allRuns, pastOf } from './storage'
+import type { RunStart } from './tab-run'
 
 const ROUNDS = 100
 const ACTIONS_PER_TAB = 14
@@ -96,7 +96,7 @@ let loading: Promise<unknown> = Promise.resolve()
 function loadPage() {
   const loaded = loading.then(async () => {
     vi.resetModules()
-    return { ...(await import('./own-run')), ...(await import('./keep-run')) }
+    return { ...(await import('./tab-run')), ...(await import('./persist-run')) }
   })
   loading = loaded
   return loaded

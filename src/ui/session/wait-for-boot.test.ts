@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { LabState } from '../../lab/state'
-import { waitForBoot } from './first-look'
 import type { LabStore } from './lab-store'
+import { waitForBoot } from './wait-for-boot'
 
 beforeEach(() => {
   vi.useFakeTimers()

@@ -6,8 +6,8 @@ import { Session as Engine } from '../../../hosts/engine/session'
 import { defaultSpec } from '../../../lab/spec'
 import { openLabStore } from '../lab-store'
 import type { Session } from '../session'
-import { persistRun } from './keep-run'
 import { LocksFixture } from './locks-fixture'
+import { persistRun } from './persist-run'
 import { findRun, outcomeOf, pastOf } from './storage'
 
 const objectsOf = async (id: string) => (await outcomeOf(id)).objects

@@ -4,8 +4,8 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { KubeObject } from '../../../api/object'
 import { defaultSpec, newCluster } from '../../../lab/spec'
 import { LocksFixture } from './locks-fixture'
-import { deleteRunIfUnlocked, ENGINE_VERSION, resolveRunStart, setTabRunId } from './own-run'
 import { findRun, putRun, type StoredRun } from './storage'
+import { deleteRunIfUnlocked, ENGINE_VERSION, resolveRunStart, setTabRunId } from './tab-run'
 
 beforeEach(() => {
   Object.defineProperty(navigator, 'locks', { value: new LocksFixture(), configurable: true })
