@@ -18,7 +18,7 @@ import { AppShell } from './shell'
 import { type StartEngine, useRun } from './use-run'
 import { whenUp } from './when-up'
 
-const PersistTimeline = lazyWithRetry(() => import('./told'))
+const PersistTimeline = lazyWithRetry(() => import('./persist-timeline'))
 
 interface Props {
   /** The run that this tab starts with. Its `engine` was started before the page's code loaded. */

@@ -21,6 +21,7 @@ import { useUi } from '../session/ui-state'
 import { SetUpDialog } from '../setup/set-up-dialog'
 import { Tour } from '../tour/tour'
 import { pageActions } from './actions'
+import { applySharedPage } from './apply-shared-page'
 import { KeysDialog } from './keys-dialog'
 import { NewVersion } from './offline/new-version'
 import { registerServiceWorker } from './offline/versions'
@@ -29,7 +30,6 @@ import { ShareDialog } from './share/share-dialog'
 import { SharedDialog } from './share/shared-dialog'
 import { bindShortcuts } from './shortcuts'
 import { whenUp } from './when-up'
-import { applySharedPage } from './with-page'
 
 lendOpener(openInEditor)
 lendTexts(fileTexts)
