@@ -1,6 +1,6 @@
 import { cloudControllerManager } from '../add-ons/cloud/manager/cloud-controller-manager'
 import { parseRange } from '../api/machinery/address-range'
-import { type HealthResponse, healthPorts } from '../client/health-wire'
+import { type HealthResponse, healthPorts } from '../client/healthz'
 import { kubeApiserver } from '../control-plane/apiserver/server'
 import { kubeControllerManager } from '../control-plane/controllers/controller-manager'
 import { etcdMember } from '../control-plane/etcd/member'

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../api/object'
 import * as resources from '../api/resources'
 import type { ConnectionFrame, ConnectionInput } from '../client/connection'
-import type { KubeletRequest } from '../client/kubelet-wire'
+import type { KubeletRequest } from '../client/kubelet-api'
 import type { ApiResponse, WatchEvent } from '../client/request'
 import type { WatchFrame, WireRequest } from '../client/wire'
 import type { EtcdRequest, EtcdResult, WatchMessage, WatchRequest } from '../control-plane/etcd/rpc'

@@ -1,7 +1,7 @@
 import type { Status } from '../../api/generated/meta-v1'
 import { internalErrorStatus } from '../../api/machinery/status'
 import type { ConnectionFrame, ConnectionInput } from '../../client/connection'
-import type { KubeletRequest } from '../../client/kubelet-wire'
+import type { KubeletRequest } from '../../client/kubelet-api'
 import type { FlowControl } from '../../client/receive-buffer'
 import type { StreamEnd } from '../../sim/network'
 import type { ProcessEnv } from '../../sim/process'

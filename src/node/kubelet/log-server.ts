@@ -5,7 +5,7 @@ import {
   type KubeletRequest,
   type KubeletResponse,
   kubeletPort,
-} from '../../client/kubelet-wire'
+} from '../../client/kubelet-api'
 import type { Service, StreamEnd } from '../../sim/network'
 import type { ProcessEnv } from '../../sim/process'
 import type { Cri } from '../runtime/cri'

@@ -7,7 +7,7 @@ import {
   subtractQuantity,
 } from '../../api/machinery/quantity'
 import { formatTime } from '../../api/machinery/time'
-import { kubeletPort } from '../../client/kubelet-wire'
+import { kubeletPort } from '../../client/kubelet-api'
 import { hash32 } from '../../sim/random'
 import type { Micros } from '../../sim/time'
 import type { ImageStatus } from '../runtime/cri'

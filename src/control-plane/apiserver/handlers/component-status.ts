@@ -1,6 +1,6 @@
 import type { ComponentCondition, ComponentStatus } from '../../../api/generated/core-v1'
 import { notFoundStatus } from '../../../api/machinery/status'
-import { type HealthResponse, healthPorts } from '../../../client/health-wire'
+import { type HealthResponse, healthPorts } from '../../../client/healthz'
 import type { ApiResponse } from '../../../client/request'
 import type { CallResult } from '../../../sim/network'
 import { type Task, wait } from '../../../sim/task'

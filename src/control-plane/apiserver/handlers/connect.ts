@@ -7,7 +7,7 @@ import {
   unknownErrorStatus,
 } from '../../../api/machinery/status'
 import type { ConnectionFrame } from '../../../client/connection'
-import type { KubeletRequest } from '../../../client/kubelet-wire'
+import type { KubeletRequest } from '../../../client/kubelet-api'
 import type { ApiResponse } from '../../../client/request'
 import type { StreamEnd } from '../../../sim/network'
 import type { Task } from '../../../sim/task'

@@ -1,6 +1,6 @@
 import type { Node } from '../../../api/generated/core-v1'
 import { notFoundStatus, unknownErrorStatus } from '../../../api/machinery/status'
-import { kubeletPort } from '../../../client/kubelet-wire'
+import { kubeletPort } from '../../../client/kubelet-api'
 import { storagePrefix } from '../storage/keys'
 import type { Backend } from './backend'
 import type { Parsed } from './list-options'

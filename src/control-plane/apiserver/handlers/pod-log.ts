@@ -9,7 +9,7 @@ import {
   unknownErrorStatus,
 } from '../../../api/machinery/status'
 import { parseTime, timeError } from '../../../api/machinery/time'
-import type { KubeletFrame, KubeletRequest, KubeletResponse } from '../../../client/kubelet-wire'
+import type { KubeletFrame, KubeletRequest, KubeletResponse } from '../../../client/kubelet-api'
 import type { ApiResponse } from '../../../client/request'
 import type { CallFailure, CallResult, StreamEnd } from '../../../sim/network'
 import type { Task } from '../../../sim/task'

@@ -1,7 +1,7 @@
 import type { Endpoints, Pod, Service } from '../../../api/generated/core-v1'
 import type { Status } from '../../../api/generated/meta-v1'
 import { badRequestStatus, failure, notFoundStatus } from '../../../api/machinery/status'
-import type { KubeletRequest, KubeletResponse } from '../../../client/kubelet-wire'
+import type { KubeletRequest, KubeletResponse } from '../../../client/kubelet-api'
 import {
   type MachineHttp,
   type MachineHttpResponse,
