@@ -2,7 +2,7 @@
 import { parse, type Word, type WordPart } from 'unbash'
 import type { Task } from '../../../sim/task'
 import { expandBraces } from './braces'
-import { substituteCommand } from './capture'
+import { substituteCommand } from './command-substitution'
 import { type Field, Fields } from './fields'
 import { expandPathnames } from './glob'
 import { expandParameter } from './parameter'
