@@ -8,7 +8,7 @@ import {
   integerComparisons,
 } from '../programs/shell/conditions'
 import { CommandFailure } from './control'
-import { expandRegex } from './expression'
+import { expandRegex } from './expand-regex'
 import { matchEnds, parsePattern } from './pattern'
 import type { Shell } from './shell'
 

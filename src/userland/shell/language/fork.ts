@@ -2,8 +2,8 @@ import type { Task } from '../../../sim/task'
 import type { Process, ProcessImage } from '../process'
 import type { ProcessStartOptions } from '../process-table'
 import type { RunningProcess } from '../running-process'
-import { handleThrown } from './complaint'
 import type { Descriptors, Stream } from './descriptors'
+import { handleThrown } from './errors'
 import type { Shell } from './shell'
 
 export type Body = (shell: Shell) => Task<number>

@@ -6,9 +6,9 @@ import type { Process } from '../process'
 import { type ArithmeticScope, evaluate } from './arithmetic'
 import { builtinNamed } from './builtins'
 import { runWords } from './command'
-import { errorPrefix, reportSyntaxError } from './complaint'
 import { ShellError, ShellExit } from './control'
 import { Descriptors } from './descriptors'
+import { errorPrefix, reportSyntaxError } from './errors'
 import {
   type ExpansionContext,
   expandHereText,

@@ -1,5 +1,5 @@
 import { forEachChild, type HereDoc, parse, type Statement, type SyntaxNode } from 'unbash'
-import { findBashism } from './foreign'
+import { findBashism } from './bashisms'
 import { firstSyntaxError, type ShellSyntaxError } from './syntax'
 import type { Dialect } from './words'
 
