@@ -4,7 +4,7 @@ import type { Shell } from '../../userland/shell/language/shell'
 import {
   completionContextOf,
   sanitizeCompletions,
-} from '../../userland/shell/language/typing/place'
+} from '../../userland/shell/language/typing/completion-context'
 import { noInput, outputTo } from '../../userland/shell/streams'
 import type { Environment } from '../kubectl/environment'
 import { runKubectl } from '../kubectl/kubectl'

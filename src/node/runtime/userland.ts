@@ -1,9 +1,9 @@
 import { findImage } from '../../userland/images/catalogue'
-import { latestShell } from '../../userland/shell/language/typing/interactive'
 import {
   type CompletionContext,
   completionContextOf,
-} from '../../userland/shell/language/typing/place'
+} from '../../userland/shell/language/typing/completion-context'
+import { latestShell } from '../../userland/shell/language/typing/interactive'
 import type { Computer } from '../../userland/shell/process'
 import { findProgram } from './programs'
 

@@ -1,6 +1,6 @@
 // Shell arithmetic, `$((…))`: bash's `expr.c`, with the error messages of ash and dash too.
 import { ShellError } from './control'
-import type { Dialect } from './words'
+import type { Dialect } from './messages'
 
 /** The shell variables that an arithmetic expression reads and assigns. */
 export interface ArithmeticScope {

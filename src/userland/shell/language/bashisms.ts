@@ -1,5 +1,5 @@
 import { forEachChild, type Statement, type SyntaxNode } from 'unbash'
-import type { Dialect } from './words'
+import type { Dialect } from './messages'
 
 /** Bash-only syntax that is a syntax error in ash or dash. */
 export interface Bashism {

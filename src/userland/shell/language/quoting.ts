@@ -1,4 +1,4 @@
-import type { Dialect } from './words'
+import type { Dialect } from './messages'
 
 const controls = /[^ -~\x80-\uffff]/
 const escapes: { readonly [character: string]: string } = {

@@ -20,6 +20,7 @@ import {
 } from './expand'
 import type { Fields } from './fields'
 import { Jobs } from './jobs'
+import { type Dialect, formatShellMessage, type ShellMessage } from './messages'
 import { quoteForTrace } from './quoting'
 import { runNode, runStatements } from './run'
 import { parseSource, Source } from './source'
@@ -27,7 +28,6 @@ import { specialArray, specialParameter } from './special'
 import type { ShellSyntaxError } from './syntax'
 import { Traps } from './traps'
 import { type ArrayElements, highestIndex, Variables } from './variables'
-import { type Dialect, formatShellMessage, type ShellMessage } from './words'
 
 export interface ShellFunction {
   readonly body: Statement['command']

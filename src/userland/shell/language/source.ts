@@ -1,7 +1,7 @@
 import { forEachChild, type HereDoc, parse, type Statement, type SyntaxNode } from 'unbash'
 import { findBashism } from './bashisms'
+import type { Dialect } from './messages'
 import { firstSyntaxError, type ShellSyntaxError } from './syntax'
-import type { Dialect } from './words'
 
 /** Shell source code: a script, a typed line or the argument of `eval`. */
 export class Source {

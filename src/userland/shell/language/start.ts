@@ -4,11 +4,11 @@ import type { Process } from '../process'
 import { setOptions } from './builtins/options'
 import { Stream } from './descriptors'
 import { runToExit } from './fork'
+import type { Dialect } from './messages'
 import { runInput, runSource } from './session'
 import { Shell } from './shell'
 import { Source } from './source'
 import { registerInteractive } from './typing/interactive'
-import type { Dialect } from './words'
 
 /**
  * The `main` of a shell: parses its command line, then runs `-c` text, a script file or standard

@@ -1,6 +1,6 @@
 // Translates the parser's errors into the syntax error messages of ash, dash and bash.
 import type { ParsedScript } from 'unbash'
-import type { Dialect } from './words'
+import type { Dialect } from './messages'
 
 export interface ShellSyntaxError {
   readonly position: number

@@ -1,6 +1,6 @@
 import type { Task } from '../../../../sim/task'
+import type { ShellMessage } from '../messages'
 import type { Shell } from '../shell'
-import type { ShellMessage } from '../words'
 import type { Applet } from './applet'
 
 /** A shell builtin command. Returns its exit code. */
