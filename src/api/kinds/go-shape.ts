@@ -24,7 +24,11 @@ interface StructRules {
 
 type Plain = Readonly<Record<string, unknown>>
 
-const structs = new Map<string, StructRules>()
+/**
+ * Caches each struct's serialization rules by type name, so the schema bounds its size. Without
+ * this cache and `kindStructCache` in schema.ts, `bench idle` takes 27 % more CPU time when warm.
+ */
+const structRulesCache = new Map<string, StructRules>()
 
 /**
  * The object as the Go server would write it: fields with Go's zero value and `omitempty` are left
@@ -48,7 +52,7 @@ export function goShape<T extends object>(
 const isCustom = (group: string) => group === gatewayGroup
 
 function rulesOf(type: StructType): StructRules {
-  let known = structs.get(type.name)
+  let known = structRulesCache.get(type.name)
   if (known === undefined) {
     const rules = [...type.fields.values()].map((field) => fieldRule(type.name, field))
     known = {
@@ -56,7 +60,7 @@ function rulesOf(type: StructType): StructRules {
       writers: new Map(rules.flatMap(({ name, write }) => (write ? [[name, write]] : []))),
       whenAbsent: rules.filter((rule) => rule.absent),
     }
-    structs.set(type.name, known)
+    structRulesCache.set(type.name, known)
   }
   return known
 }

@@ -131,12 +131,16 @@ class OpenApiDocuments {
   }
 }
 
-let latest: OpenApiDocuments | undefined
+/**
+ * Caches the OpenAPI documents of one set of descriptions. Without this cache, each schema request
+ * from kubectl takes 30 to 80 ms more CPU time.
+ */
+let openApiCache: OpenApiDocuments | undefined
 
 function documents(): OpenApiDocuments {
   const source = descriptions()
-  if (!latest?.isBuiltFrom(source)) latest = new OpenApiDocuments(source)
-  return latest
+  if (!openApiCache?.isBuiltFrom(source)) openApiCache = new OpenApiDocuments(source)
+  return openApiCache
 }
 
 /** The document at `/openapi/v3/<path>`. Undefined if that group version does not exist. */

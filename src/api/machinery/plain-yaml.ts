@@ -21,7 +21,8 @@ const reservedWords = /^(?:true|false|yes|no|on|off|y|n|null)$/i
 
 /**
  * A fast path for machine-written YAML that has only block mappings, block lists and simple
- * scalars. Many times faster than the full parser. Undefined for any other input.
+ * scalars. Undefined for any other input. With only the `yaml` package, `bench boot` takes 18 % more
+ * CPU time.
  */
 export function parsePlainYaml(source: string): Plain | undefined {
   const lines: Line[] = []

@@ -145,7 +145,8 @@ const INT32: ScalarType = { kind: 'int32', goName: 'int32' }
 const INT64: ScalarType = { kind: 'int64', goName: 'int64' }
 const DOUBLE: ScalarType = { kind: 'double', goName: 'float64' }
 
-const compiled = new Map<string, TypeNode>()
+/** The one shared `TypeNode` of each OpenAPI definition, by name. `typeOf` adds it on first use. */
+const typesByName = new Map<string, TypeNode>()
 
 /**
  * Shortens an OpenAPI name to its last three parts: `io.k8s.api.core.v1.Pod` becomes `core.v1.Pod`.
@@ -156,7 +157,7 @@ export function shortName(definition: string): string {
 
 /** The compiled type for an OpenAPI name. Throws if there is no such definition. */
 export function typeOf(openApiName: string): TypeNode {
-  const known = compiled.get(openApiName)
+  const known = typesByName.get(openApiName)
   if (known !== undefined) return known
   const schema = definition(openApiName)
   if (schema === undefined) throw new Error(`no definition ${openApiName}`)
@@ -165,7 +166,7 @@ export function typeOf(openApiName: string): TypeNode {
   const goName = name.slice(name.indexOf('.') + 1)
   const type: TypeNode =
     scalar ?? (schema.properties === undefined ? { kind: 'raw', goName } : new Struct(name, schema))
-  compiled.set(openApiName, type)
+  typesByName.set(openApiName, type)
   return type
 }
 
@@ -285,18 +286,21 @@ interface KnownKind {
   readonly type: StructType
 }
 
-/** By the kind's name alone, which hardly any shares with another: every write asks. */
-const knownKinds = new Map<string, KnownKind[]>()
+/**
+ * Caches the struct of each built-in kind by kind name, so the schema bounds its size. Every write
+ * looks it up. The gain was measured together with `structRulesCache` in go-shape.ts.
+ */
+const kindStructCache = new Map<string, KnownKind[]>()
 
 /** The struct type of a kind. Undefined if the kind is not built in. */
 export function structOfKind(group: string, version: string, kind: string): StructType | undefined {
-  const namesakes = knownKinds.get(kind) ?? []
+  const namesakes = kindStructCache.get(kind) ?? []
   for (const known of namesakes) {
     if (known.group === group && known.version === version) return known.type
   }
   const name = definitionOfKind(group, version, kind)
   const type = name === undefined ? undefined : typeOf(name)
   if (type?.kind !== 'struct') return undefined
-  knownKinds.set(kind, [...namesakes, { group, version, type }])
+  kindStructCache.set(kind, [...namesakes, { group, version, type }])
   return type
 }

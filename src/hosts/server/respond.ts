@@ -58,7 +58,11 @@ export function sendAnswer(response: ServerResponse, request: ApiRequest, api: A
 
 type Plain = { readonly [key: string]: unknown }
 
-const documents = new WeakMap<Plain, Uint8Array>()
+/**
+ * Caches the protobuf encoding of the OpenAPI v2 document, keyed weakly by the document. Without
+ * this cache, each such request from a real kubectl blocks the server for 240 ms of CPU time.
+ */
+const openApiProtobufCache = new WeakMap<Plain, Uint8Array>()
 
 /** The schema: of version 2 kubectl wants protobuf, of version 3 there is JSON only. */
 function sendOpenApi(response: ServerResponse, { path, accept }: ApiRequest, body: Plain): void {
@@ -69,8 +73,8 @@ function sendOpenApi(response: ServerResponse, { path, accept }: ApiRequest, bod
     response.end()
   } else if (wanted === mediaTypes.json) sendJson(response, 200, body)
   else {
-    const content = documents.get(body) ?? writeOpenApi(body)
-    documents.set(body, content)
+    const content = openApiProtobufCache.get(body) ?? writeOpenApi(body)
+    openApiProtobufCache.set(body, content)
     send(response, { status: 200, type: openApiTypes[0], content })
   }
 }

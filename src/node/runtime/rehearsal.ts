@@ -36,8 +36,11 @@ const sandbox: SandboxStatus = {
   createdAt: 0,
 }
 
-/** The last one of each image. */
-const rehearsals = new WeakMap<Image, Rehearsal>()
+/**
+ * Caches the latest rehearsal of each image, keyed weakly by the image. Without rehearsals, `bench
+ * fleet-300` takes 2 % more CPU time, and the trace has different events.
+ */
+const rehearsalCache = new WeakMap<Image, Rehearsal>()
 
 /**
  * How a container begins that runs what its image is made for, and that no machine has seen yet. It is
@@ -51,10 +54,10 @@ export function rehearsedStart(
 ): QuietStart | undefined {
   const isFromElsewhere = config.mounts?.some((mount) => mount.hostPath ?? mount.image)
   if (config.command || config.isTask || isFromElsewhere) return undefined
-  let last = rehearsals.get(image)
+  let last = rehearsalCache.get(image)
   if (!last || !isLike(last.config, config, last.seen)) {
     last = rehearse(image, config, userland)
-    rehearsals.set(image, last)
+    rehearsalCache.set(image, last)
   }
   return last.start
 }

@@ -57,19 +57,23 @@ function statusOf({ spec, status }: CronJob, { epochMs }: RelatedObjects): Statu
   }
 }
 
-const dueTimes = new WeakMap<CronJob, { readonly from: number; readonly due?: number }>()
+/**
+ * Caches each CronJob's next schedule time until it is due, keyed weakly by the CronJob. Without
+ * this cache, every update of the clock takes 0.1 to 1.9 ms per CronJob, depending on its schedule.
+ */
+const nextScheduleCache = new WeakMap<CronJob, { readonly from: number; readonly due?: number }>()
 
 /**
  * Returns a CronJob's next schedule time after `now`, in microseconds since 1970. Undefined if the
- * schedule is invalid. The result is cached until it is due.
+ * schedule is invalid.
  */
 function dueOf(object: CronJob, zone: TimeZone, now: number): number | undefined {
-  const before = dueTimes.get(object)
+  const before = nextScheduleCache.get(object)
   const holds = before && now >= before.from && now < (before.due ?? Number.POSITIVE_INFINITY)
   if (holds) return before.due
   const schedule = parseSchedule(object.spec.schedule, zone)
   const due = typeof schedule === 'string' ? undefined : schedule.next(now)
-  dueTimes.set(object, { from: now, due })
+  nextScheduleCache.set(object, { from: now, due })
   return due
 }
 

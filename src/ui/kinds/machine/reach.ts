@@ -19,20 +19,25 @@ const ALL: Reach = { kind: 'all' }
 
 type Isolation = 'nobody' | 'no-master'
 
-const known = new WeakMap<readonly MachineState[], ReadonlyMap<string, Isolation> | 'no cuts'>()
-
 /**
- * Returns the isolated machines, or `no cuts` in the common case that no link is cut. The result is
- * cached per array, because `reachOf` runs for thousands of machines.
+ * Caches the isolated machines, keyed weakly by the array of machines. Without this cache, calling
+ * `reachOf` for each machine is quadratic: 20 ms instead of 0.4 ms for as many machines as
+ * `bench:page nodes-500` has.
  */
+const isolationCache = new WeakMap<
+  readonly MachineState[],
+  ReadonlyMap<string, Isolation> | 'no cuts'
+>()
+
+/** Returns the isolated machines, or `no cuts` in the common case that no link is cut. */
 function isolatedMachines(
   machines: readonly MachineState[],
 ): ReadonlyMap<string, Isolation> | 'no cuts' {
-  let found = known.get(machines)
+  let found = isolationCache.get(machines)
   if (!found) {
     const hasCuts = machines.some((machine) => cutLinks(machine).length > 0)
     found = hasCuts ? findIsolated(machines) : 'no cuts'
-    known.set(machines, found)
+    isolationCache.set(machines, found)
   }
   return found
 }
@@ -117,11 +122,17 @@ export function slowLinkOf({ links }: MachineState): LinkState | undefined {
   return slow.length > 1 ? slow[0] : undefined
 }
 
-const balancers = new WeakMap<readonly MachineState[], readonly MachineState[]>()
+/**
+ * Caches the load balancers, keyed weakly by the array of machines. Without this cache, checking
+ * each kubelet's connection is quadratic: 9 ms instead of 1.7 ms for as many machines as
+ * `bench:page nodes-500` has.
+ */
+const loadBalancerCache = new WeakMap<readonly MachineState[], readonly MachineState[]>()
 
 function balancersAmong(machines: readonly MachineState[]): readonly MachineState[] {
-  const found = balancers.get(machines) ?? machines.filter((m) => m.role === 'load-balancer')
-  balancers.set(machines, found)
+  const found =
+    loadBalancerCache.get(machines) ?? machines.filter((m) => m.role === 'load-balancer')
+  loadBalancerCache.set(machines, found)
   return found
 }
 
