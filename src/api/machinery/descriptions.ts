@@ -8,7 +8,8 @@ export type Descriptions = {
 
 const none: Descriptions = {}
 let load: () => Descriptions | undefined = () => undefined
-let known: Descriptions | undefined
+/** The descriptions of API fields. Undefined until they have been read successfully. */
+let loaded: Descriptions | undefined
 
 /**
  * Sets the function that loads the descriptions; the engine's host calls this. Loading is lazy and
@@ -16,7 +17,7 @@ let known: Descriptions | undefined
  */
 export function setDescriptionsLoader(loader: () => Descriptions | undefined): void {
   load = loader
-  known = undefined
+  loaded = undefined
 }
 
 /**
@@ -24,6 +25,6 @@ export function setDescriptionsLoader(loader: () => Descriptions | undefined): v
  * then retries.
  */
 export function descriptions(): Descriptions {
-  known ??= load()
-  return known ?? none
+  loaded ??= load()
+  return loaded ?? none
 }

@@ -3,7 +3,8 @@ import type { TraceRecord } from '../../lab/state'
 import { kindOfPlural } from '../session/object-path'
 import type { Session } from '../session/session'
 
-const lastSeen = new WeakMap<Session, number>()
+/** The id of the newest trace record found in each session. The next search starts at that id. */
+const lastRecordIds = new WeakMap<Session, number>()
 
 /**
  * Finds the newest record of the simulation's trace. The lab does not expose its id, so this does
@@ -13,7 +14,7 @@ async function latestRecord(session: Session): Promise<TraceRecord | undefined> 
   const { lab } = session.engine
   const recordAfter = async (id: number) => (await lab.trace(id, 1).catch(() => []))[0]
   let found: TraceRecord | undefined
-  let low = Math.max(0, (lastSeen.get(session) ?? 0) - 1)
+  let low = Math.max(0, (lastRecordIds.get(session) ?? 0) - 1)
   let stride = 1
   for (let record = await recordAfter(low); record; record = await recordAfter(low + stride)) {
     found = record
@@ -28,7 +29,7 @@ async function latestRecord(session: Session): Promise<TraceRecord | undefined> 
   }
   const last = await recordAfter(low)
   const newest = last ?? found
-  if (newest) lastSeen.set(session, newest.id)
+  if (newest) lastRecordIds.set(session, newest.id)
   return newest
 }
 

@@ -24,14 +24,17 @@ interface LiveSource extends Source {
 const REMEMBERED_MAX = 30
 const RETRY_MS = 1000
 
-/** What was last seen of objects looked at lately, so that coming back finds it again. */
-const remembered = new WeakMap<Session, Map<string, LiveObjectState>>()
+/**
+ * The last known state of the objects that the user inspected recently, per session. The inspector
+ * can show a deleted object again from this state.
+ */
+const recentObjectsBySession = new WeakMap<Session, Map<string, LiveObjectState>>()
 
 function memoryOf(session: Session): Map<string, LiveObjectState> {
-  let memory = remembered.get(session)
+  let memory = recentObjectsBySession.get(session)
   if (!memory) {
     memory = new Map()
-    remembered.set(session, memory)
+    recentObjectsBySession.set(session, memory)
   }
   return memory
 }

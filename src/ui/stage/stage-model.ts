@@ -74,12 +74,16 @@ export function byAge(a: KubeObject, b: KubeObject): number {
 const MASTER_ROW = 2
 const MASTER_ROWS_MAX = 2
 
-const known = new WeakMap<Session, Map<boolean, StageViews>>()
+/**
+ * Each session's stage views, with and without system pods. They hold the positions of the pods,
+ * which must survive when the stage unmounts.
+ */
+const stageViewsBySession = new WeakMap<Session, Map<boolean, StageViews>>()
 
 /** The same for as long as the cluster lives: whoever comes back finds every pod in its place. */
 export function stageViews(session: Session, showSystem: boolean): StageViews {
-  const ofSession = known.get(session) ?? new Map<boolean, StageViews>()
-  known.set(session, ofSession)
+  const ofSession = stageViewsBySession.get(session) ?? new Map<boolean, StageViews>()
+  stageViewsBySession.set(session, ofSession)
   const views = ofSession.get(showSystem) ?? openViews(session, showSystem)
   ofSession.set(showSystem, views)
   return views

@@ -161,15 +161,18 @@ function machineRows(session: Session, { filter, areMastersHidden }: Choice): re
     })
 }
 
-/** Rows by object and what else they depend on: objects are never changed in place. */
-const known = new WeakMap<KubeObject, { readonly from: unknown; readonly row: Row }>()
+/**
+ * The latest row of each object, and the other input that the row was built from. React Aria
+ * renders a row again whenever its identity changes, so an unchanged object must keep its row.
+ */
+const rowsByObject = new WeakMap<KubeObject, { readonly from: unknown; readonly row: Row }>()
 
 /** The row made before from the same object and the same surroundings, or a new one. */
 function keep(object: KubeObject, from: unknown, make: () => Row): Row {
-  const kept = known.get(object)
+  const kept = rowsByObject.get(object)
   if (kept && kept.from === from) return kept.row
   const row = make()
-  known.set(object, { from, row })
+  rowsByObject.set(object, { from, row })
   return row
 }
 

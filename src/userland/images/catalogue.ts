@@ -59,13 +59,16 @@ function isAbsent(repository: string): boolean {
   return catalogue().some((entry) => isNearMiss(repository, entry.repository))
 }
 
-/** All that were ever asked for: machines know an image again by its identity, whatever ran before. */
-const guesses = new Map<string, Image>()
+/**
+ * The one `Image` of each repository that is not in the catalogue. The runtime compares images by
+ * identity, so entries are never removed.
+ */
+const guessedImages = new Map<string, Image>()
 
 function guessed(repository: string): Image {
-  const known = guesses.get(repository)
+  const known = guessedImages.get(repository)
   if (known) return known
   const image = guessedImage(repository, 20_000_000 + (hash32(repository) % 80_000_000))
-  guesses.set(repository, image)
+  guessedImages.set(repository, image)
   return image
 }

@@ -65,6 +65,7 @@ export function chargedQuotas(
 const keyOf = ({ metadata: { namespace = '', name } }: ResourceQuota): string =>
   keyAt({ prefix, namespace, name })
 
+/** The last queued write in each namespace that has a ResourceQuota, per API server. */
 const turns = new WeakMap<Backend, Map<string, Future<void>>>()
 
 /**

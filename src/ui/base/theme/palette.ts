@@ -31,14 +31,18 @@ const TOKENS = {
 /** The colors of a theme, each as `rgb(r, g, b)`. */
 export type Palette = { readonly [name in keyof typeof TOKENS]: string }
 
-const known = new Map<Theme, Palette>()
+/**
+ * The one `Palette` of each theme. React hooks list the palette as a dependency, so its identity
+ * must be stable.
+ */
+const palettesByTheme = new Map<Theme, Palette>()
 
 /** The colors of the given theme, whether or not it is active. */
 export function paletteOf(theme: Theme): Palette {
-  let palette = known.get(theme)
+  let palette = palettesByTheme.get(theme)
   if (!palette) {
     palette = readPalette(theme)
-    known.set(theme, palette)
+    palettesByTheme.set(theme, palette)
   }
   return palette
 }

@@ -23,7 +23,8 @@ interface TroubledPod {
   readonly owner: string
 }
 
-const known = new WeakMap<ObjectTable<Pod>, Derived<PodTroubles>>()
+/** The one derived source of each pod table, which all of its subscribers share. */
+const troublesByPodTable = new WeakMap<ObjectTable<Pod>, Derived<PodTroubles>>()
 const TROUBLES_BY_SEVERITY: readonly Trouble[] = ['failing', 'failed', 'waiting']
 
 /**
@@ -31,8 +32,8 @@ const TROUBLES_BY_SEVERITY: readonly Trouble[] = ['failing', 'failed', 'waiting'
  * only the pods that changed.
  */
 export function podTroubles(pods: ObjectTable<Pod>): Derived<PodTroubles> {
-  const source = known.get(pods) ?? followPods(pods)
-  known.set(pods, source)
+  const source = troublesByPodTable.get(pods) ?? followPods(pods)
+  troublesByPodTable.set(pods, source)
   return source
 }
 

@@ -58,9 +58,10 @@ const more = `anyauth basic ca-native cacert: capath: cert-type: ciphers: compre
   unix-socket: url: url-query: variable: abstract-unix-socket: no-styled-output no-alpn no-sessionid
   disallow-username-in-url crlfile: pinnedpubkey: curves: tr-encoding xattr remote-time`
 
-const known = new Map<string, boolean>()
+/** Whether each of curl's long options takes a value, by option name. */
+const takesValue = new Map<string, boolean>()
 for (const name of [...Object.values(letters), ...more.trim().split(/\s+/)]) {
-  known.set(name.replace(':', ''), name.endsWith(':'))
+  takesValue.set(name.replace(':', ''), name.endsWith(':'))
 }
 
 export interface CurlOptions {
@@ -86,9 +87,9 @@ export function readCurlOptions(args: readonly string[]): CurlOptions | string {
     }
     const long = word.startsWith('--') ? word.slice(2) : undefined
     if (long !== undefined) {
-      const isKnown = known.has(long) || known.has(long.replace(/^no-/, ''))
+      const isKnown = takesValue.has(long) || takesValue.has(long.replace(/^no-/, ''))
       if (!isKnown) return `option ${word}: is unknown`
-      const value = known.get(long) ? rest.pop() : ''
+      const value = takesValue.get(long) ? rest.pop() : ''
       if (value === undefined) return `option ${word}: requires parameter`
       given.push([long, value])
       continue

@@ -141,16 +141,19 @@ function definitions(): ReadonlyMap<string, Definition> {
   return new Map(all.map((one) => [`${one.name}/${one.parameters.length}`, one]))
 }
 
-let known: ReadonlyMap<string, Definition> | undefined
+/**
+ * The built-in jq functions that are written in jq, by `name/arity`. Undefined until first used.
+ */
+let builtIns: ReadonlyMap<string, Definition> | undefined
 
 /** Read when jq runs for the first time. */
 export const library = {
   get(name: string): Definition | undefined {
-    known ??= definitions()
-    return known.get(name)
+    builtIns ??= definitions()
+    return builtIns.get(name)
   },
   names(): readonly string[] {
-    known ??= definitions()
-    return [...known.keys()]
+    builtIns ??= definitions()
+    return [...builtIns.keys()]
   },
 }
