@@ -1,18 +1,13 @@
-import { beforeAll, describe, expect, it } from 'vitest'
-import { isReady } from '../api/machinery/conditions'
-import { CONFIGMAPS, GATEWAYCLASSES, GATEWAYS, PODS } from '../api/resources'
-import { minutes, seconds } from '../sim/time'
-import { type Scenario, scenario } from '../testing/scenario/scenario'
-import { workstationAt } from '../testing/workstation/workstation'
+import { describe, expect, it } from 'vitest'
+import { CONFIGMAPS, PODS } from '../api/resources'
+import { seconds } from '../sim/time'
+import { ingressCluster } from '../testing/scenario/ingress-cluster'
 
 const dropped = 'kubarium: dropped a request that servers forward in a loop'
 
-let c: Scenario
-
-function run(line: string): string {
-  const { stdout, stderr } = workstationAt(c).type(line)
-  return stdout + stderr
-}
+const { c, run, createGateway } = ingressCluster([
+  'kubectl run client --image=nicolaka/netshoot -- sleep 99999',
+])
 
 /** A Service without a selector, whose one endpoint is an address. */
 const serviceFor = (name: string, address: string | undefined) => `
@@ -37,13 +32,6 @@ function restartCoreDns(plugins: string): void {
 }
 
 const coreDnsLogs = () => run('kubectl -n kube-system logs -l k8s-app=kube-dns --tail=100')
-
-beforeAll(() => {
-  c = scenario({ masters: 1, workers: 1, ingress: true })
-  c.boot()
-  run('kubectl run client --image=nicolaka/netshoot -- sleep 99999')
-  c.until('the client is ready', () => c.list(PODS, 'default').every(isReady))
-}, 120_000)
 
 describe('a request that comes back', () => {
   it.each([
@@ -75,15 +63,7 @@ spec: { defaultBackend: { service: { name: ingress, port: { number: 80 } } } }`)
   })
 
   it('ends in a Gateway, with mirrors too', () => {
-    c.apply(`
-apiVersion: gateway.networking.k8s.io/v1
-kind: Gateway
-metadata: { name: gate }
-spec:
-  gatewayClassName: ${c.list(GATEWAYCLASSES)[0]?.metadata.name}
-  listeners: [{ name: http, port: 80, protocol: HTTP }]`)
-    c.advance(minutes(1))
-    const address = c.get(GATEWAYS, 'default/gate')?.status?.addresses?.[0]?.value
+    const address = createGateway()
     c.apply(`${serviceFor('gateway', address)}
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute

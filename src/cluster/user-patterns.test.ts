@@ -1,30 +1,16 @@
-import { beforeAll, describe, expect, it } from 'vitest'
-import { isReady } from '../api/machinery/conditions'
-import { CONFIGMAPS, GATEWAYCLASSES, GATEWAYS, PODS } from '../api/resources'
+import { describe, expect, it } from 'vitest'
+import { CONFIGMAPS, PODS } from '../api/resources'
 import { minutes, seconds } from '../sim/time'
-import { type Scenario, scenario } from '../testing/scenario/scenario'
-import { workstationAt } from '../testing/workstation/workstation'
+import { ingressCluster } from '../testing/scenario/ingress-cluster'
 
 /** The native `RegExp` needs hours to find that `(a+)+$` doesn't match this. */
 const text = `${'a'.repeat(40)}b`
 const stars = `${'*a'.repeat(25)}c`
 
-let c: Scenario
-let type: (line: string) => { readonly stdout: string; readonly stderr: string }
-
-function run(line: string): string {
-  const { stdout, stderr } = type(line)
-  return stdout + stderr
-}
-
-beforeAll(() => {
-  c = scenario({ masters: 1, workers: 1, ingress: true })
-  c.boot()
-  ;({ type } = workstationAt(c))
-  run('kubectl run web --image=nginx --port=80 --expose')
-  run('kubectl run redis --image=redis')
-  c.until('the pods are ready', () => c.list(PODS, 'default').every(isReady))
-}, 120_000)
+const { c, run, createGateway } = ingressCluster([
+  'kubectl run web --image=nginx --port=80 --expose',
+  'kubectl run redis --image=redis',
+])
 
 describe('a catastrophic pattern', () => {
   it.each([
@@ -77,14 +63,8 @@ spec:
   })
 
   it("gets RE2's result in an HTTPRoute", () => {
+    const address = createGateway()
     c.apply(`
-apiVersion: gateway.networking.k8s.io/v1
-kind: Gateway
-metadata: { name: gate }
-spec:
-  gatewayClassName: ${c.list(GATEWAYCLASSES)[0]?.metadata.name}
-  listeners: [{ name: http, port: 80, protocol: HTTP }]
----
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
 metadata: { name: web }
@@ -93,8 +73,7 @@ spec:
   rules:
     - matches: [{ path: { type: RegularExpression, value: "/(a+)+|(?i)/A*B" } }]
       filters: [{ type: RequestRedirect, requestRedirect: { hostname: found.example } }]`)
-    c.advance(minutes(1))
-    const address = c.get(GATEWAYS, 'default/gate')?.status?.addresses?.[0]?.value
+    c.advance(seconds(10))
     expect(c.request('outside', `http://${address}/${text}`).status).toBe(302)
     expect(c.request('outside', `http://${address}/${text}b`).status).toBe(404)
   })
