@@ -14,8 +14,8 @@ function formatManager({ manager = '', operation, apiVersion, subresource }: Man
 }
 
 /**
- * The 409 Status that lists every conflicting field and its manager: apimachinery's `managedfields`
- * function `NewConflictError`.
+ * The 409 Status that lists every conflicting field and its manager: `NewConflictError` in
+ * apimachinery's `managedfields`.
  */
 export function applyConflictStatus(conflicts: readonly Conflict[]): Status {
   const found = conflicts.flatMap(({ entry, fields }) =>

@@ -189,8 +189,8 @@ export const TIME_LAYOUT = '2006-01-02T15:04:05Z07:00'
 export const MICRO_TIME_LAYOUT = '2006-01-02T15:04:05.000000Z07:00'
 
 /**
- * Formats a duration as in kubectl's AGE column: `45s`, `3m20s`, `12m`, `3h5m`, `2d4h`, `150d`,
- * `2y10d`. apimachinery's `HumanDuration`. Minus two seconds or less is `<invalid>`.
+ * Formats a duration as in kubectl's AGE column, like apimachinery's `HumanDuration`: `45s`,
+ * `3m20s`, `12m`, `3h5m`, `2d4h`, `150d`, `2y10d`. A duration of -2 s or less is `<invalid>`.
  */
 export function humanDuration(micros: number): string {
   const seconds = Math.trunc(micros / 1_000_000)
