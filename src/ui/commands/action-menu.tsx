@@ -14,7 +14,7 @@ function inspectChoice({ subject, label }: MenuChoice): ObjectAction {
   return { id: subject.key, label, icon: Search, section: 'look', run }
 }
 
-/** The menu of a thing on the stage, at the pointer or beside the thing. */
+/** The context menu of an item on the stage, opened at the pointer or beside the item. */
 export function ActionMenu({ menu }: { readonly menu: OpenMenu }) {
   const session = useSession()
   const anchor = useRef<HTMLSpanElement>(null)
@@ -51,7 +51,9 @@ export function ActionMenu({ menu }: { readonly menu: OpenMenu }) {
   )
 }
 
-/** React Aria sets how high it may be; the menu in it scrolls. */
+/**
+ * The classes of a menu's popover. React Aria sets its maximum height, and the menu inside scrolls.
+ */
 const PANEL =
   'flex min-w-60 flex-col rounded-xl border border-line bg-raised p-1 shadow-lg outline-none'
 
@@ -72,7 +74,7 @@ interface ActionListProps {
   onClose?(): void
 }
 
-/** Actions as a menu, a hairline between those of one sort and the next. */
+/** Renders actions as a menu, with a divider between sections. */
 export function ActionList({ label, actions, onClose }: ActionListProps) {
   return (
     <Menu
@@ -106,7 +108,10 @@ function inSections(actions: readonly ObjectAction[]): [ActionSection, ObjectAct
   return [...sections]
 }
 
-/** A submenu does not close the menu that it came from: what is chosen in it does. */
+/**
+ * Renders an action as a menu item or a submenu. Choosing a submenu item does not close the parent
+ * menu by itself, so the item calls `onClose`.
+ */
 function itemOf(action: ObjectAction, onClose?: () => void): ReactElement {
   const { children } = action
   if (!children || action.disabled) return <Item key={action.id} action={action} />

@@ -1,29 +1,34 @@
 import type { LucideIcon } from 'lucide-react'
 
-/** Something a person can do, in whatever way it is offered: by key, palette, menu or button. */
+/** An action that the user can trigger by keyboard, command palette, menu or button. */
 export interface Action {
-  /** The same for the same action in every session: what was used recently is kept by it. */
+  /** The action's id. It must be stable, because the palette saves recently used actions by id. */
   readonly id: string
   readonly label: string
   readonly icon?: LucideIcon
-  /** The key that does it, as people read it: `Ctrl/Cmd + K`. */
+  /** The keyboard shortcut, as displayed to the user: `Ctrl/Cmd + K`. */
   readonly keys?: string
-  /** Why it cannot be done now. */
+  /** The reason why the action is unavailable. Undefined if it is enabled. */
   readonly disabled?: string
   run(): void
 }
 
-/** What the page or one of its rooms can do. */
+/** An action of the page or of one of its features, rather than of a single object. */
 export interface PageAction extends Action {
-  /** Heading that it stands under: `Time`. */
+  /** The heading under which the action is listed: `Time`. */
   readonly group: string
-  /** The same key as the page listens for it, unless the room does so itself: `$mod+KeyK`. */
+  /**
+   * The shortcut in tinykeys syntax: `$mod+KeyK`. Undefined if there is none, or the feature binds
+   * it itself.
+   */
   readonly binding?: string | readonly string[]
-  /** What the key does, where the label tells only what it does now. */
+  /**
+   * The description for the keyboard help, if `label` changes with the state. Defaults to `label`.
+   */
   readonly help?: string
 }
 
-/** Under which heading of a thing's menu an action stands. */
+/** The section of a subject's menu in which an action is listed. */
 export type ActionSection =
   | 'look'
   | 'power'
@@ -34,20 +39,23 @@ export type ActionSection =
   | 'scale'
   | 'object'
 
-/** What can be done to a thing: a machine, a pod, any object. */
+/** An action on one subject: a machine, a pod or any other object. */
 export interface ObjectAction extends Action {
   readonly icon: LucideIcon
   readonly section: ActionSection
   readonly danger?: boolean
-  /** Acts on the thing's owner: in its menu, but not among its own buttons. */
+  /**
+   * Whether the action targets the subject's owner. It then appears in the subject's menu, but not
+   * among its inspector buttons.
+   */
   readonly owner?: boolean
-  /** Done so often that it has a button of its own in the inspector. */
+  /** Whether the action is common enough to get its own button in the inspector. */
   readonly primary?: boolean
-  /** A choice to be made first: `run` does nothing. */
+  /** The items of a submenu. If set, `run` does nothing. */
   readonly children?: readonly ObjectAction[]
 }
 
-/** An entry that opens others. */
+/** Creates a menu entry that opens a submenu. */
 export function submenu(
   entry: Omit<ObjectAction, 'run' | 'children'>,
   children: readonly ObjectAction[],
@@ -55,7 +63,7 @@ export function submenu(
   return { ...entry, children, run: () => undefined }
 }
 
-/** Gives every action of a room its heading. */
+/** Sets the `group` of each action. */
 export function inGroup(
   group: string,
   actions: readonly Omit<PageAction, 'group'>[],

@@ -12,8 +12,8 @@ function pod(name: string, owner?: string, more: object = {}): Pod {
   return { metadata: { name, ownerReferences, ...more } } as Pod
 }
 
-describe('a drain', () => {
-  it('leaves DaemonSets and files alone and knows what nobody makes again', () => {
+describe('drainPlan', () => {
+  it('skips DaemonSet and mirror pods, and lists the pods without a controller', () => {
     const mirror = { annotations: { 'kubernetes.io/config.mirror': 'x' } }
     const plan = drainPlan([
       pod('web', 'ReplicaSet'),
@@ -28,7 +28,7 @@ describe('a drain', () => {
   })
 })
 
-describe('what is made again', () => {
+describe('the copy of an object to recreate', () => {
   const metadata = {
     name: 'x',
     namespace: 'default',
@@ -39,7 +39,7 @@ describe('what is made again', () => {
   }
   it.each([
     [
-      'a pod finds a node anew',
+      'a pod loses its node name',
       {
         kind: 'Pod',
         metadata,
@@ -53,7 +53,7 @@ describe('what is made again', () => {
       },
     ],
     [
-      'a Job gets a selector of its own',
+      'a Job loses its generated selector and labels',
       {
         kind: 'Job',
         metadata: { ...metadata, labels: { 'job-name': 'x', team: 'a' } },
@@ -77,7 +77,7 @@ it.each([
   ['/apis/apps/v1/namespaces/shop/statefulsets/db', 'StatefulSet', 'shop', 'db'],
   ['/apis/batch/v1/namespaces/shop/cronjobs/night', 'CronJob', 'shop', 'night'],
   ['/api/v1/namespaces/shop/configmaps/x', undefined, undefined, undefined],
-])('what makes pods at %s', (path, kind, namespace, name) => {
+])('finds the workload, if any, at %s', (path, kind, namespace, name) => {
   const found = workloadAt(path)
   expect([found?.kind, found?.namespace, found?.name]).toEqual([kind, namespace, name])
 })

@@ -36,7 +36,7 @@ import { workloadActions } from './workload-actions'
 
 export type { ObjectAction } from './action'
 
-/** What can be done with a subject now, in the order of the menu. */
+/** The actions that are currently available for a subject, in menu order. */
 export function actionsFor(session: Session, subject: Subject): readonly ObjectAction[] {
   const inspect: ObjectAction = {
     id: 'inspect',
@@ -118,7 +118,10 @@ function podActions(session: Session, subject: Subject): readonly ObjectAction[]
   return [...actions, ...above]
 }
 
-/** For images that no registry gives: they may be the user's own. */
+/**
+ * Offers Describe image for a pod whose image can't be pulled, since the image may be the user's
+ * own.
+ */
 function describeActions(session: Session, pod: Pod): readonly ObjectAction[] {
   return unpulledContainers(pod)
     .slice(0, 1)
@@ -203,7 +206,7 @@ function serviceActions(session: Session, key: string): readonly ObjectAction[] 
   ]
 }
 
-/** As somebody on the internet who wants what an Ingress or a Gateway leads to. */
+/** Offers to test a connection from the internet to an Ingress or a Gateway. */
 function gateActions(session: Session, path: string): readonly ObjectAction[] {
   const gate = viewsOf(session).gates.get().get(path)
   if (!gate) return []
@@ -216,13 +219,13 @@ function gateActions(session: Session, path: string): readonly ObjectAction[] {
   ]
 }
 
-/** `web.default:8080`. */
+/** A Service's address for a connection test: `web.default:8080`. */
 function targetOf(key: string, port = 80): string {
   const { namespace, name } = splitKey(key)
   return `${name}.${namespace}${port === 80 ? '' : `:${port}`}`
 }
 
-/** The way of a request from or to something. */
+/** The action that opens the connection test with its source or target filled in. */
 function testAction(
   known: { readonly from?: string; readonly to?: string | undefined },
   disabled: string | undefined,
@@ -240,7 +243,7 @@ function testAction(
   }
 }
 
-/** What can be done with any object of the API. */
+/** The actions for any API object: Edit YAML and Delete. */
 function objectActions(session: Session, subject: Subject): readonly ObjectAction[] {
   const path = pathOfSubject(subject)
   if (!path) return []
@@ -267,7 +270,10 @@ function editAction(session: Session, subject: Subject, path: string): ObjectAct
   }
 }
 
-/** A Node whose machine is off or gone stays until somebody deletes it. */
+/**
+ * The actions for a machine's Node object. Delete is offered only if the machine is off or removed,
+ * since its Node stays until the user deletes it.
+ */
 function nodeActions(session: Session, subject: Subject): readonly ObjectAction[] {
   if (!session.cluster.nodes.get(subject.key)) return []
   const machine = session.lab.get()?.machines.find(({ id }) => id === subject.key)
@@ -279,7 +285,10 @@ function nodeActions(session: Session, subject: Subject): readonly ObjectAction[
 
 const WIRE = /^[^:]+:(?<from>[^>]+)>(?<to>[^>]+)$/
 
-/** Wires between machines can be cut; the others are what Services and owners stand for. */
+/**
+ * The actions for a line on the stage. A network link between machines can be cut or restored, and
+ * a line from a Service to an endpoint offers a connection test.
+ */
 function wireActions(session: Session, key: string): readonly ObjectAction[] {
   const { from = '', to = '' } = WIRE.exec(key)?.groups ?? {}
   const service = key.startsWith('endpoint:') ? session.cluster.services.get(from) : undefined

@@ -2,18 +2,20 @@ import type { TrafficResponse } from '../../lab/commands'
 import { sessionStore } from '../base/stores'
 
 export interface Answer {
-  /** How many requests the Service has answered, or has not. */
+  /** How many requests the user has sent to this Service, including failed ones. */
   readonly count: number
   readonly url: string
   readonly response: TrafficResponse
 }
 
-/** The latest answer of each Service, by its key. */
+/** The latest response of each Service, by `namespace/name`. */
 const useAnswers = sessionStore<{ readonly answers: ReadonlyMap<string, Answer> }>(() => ({
   answers: new Map(),
 }))
 
-/** Remembers what came back from a request to a Service, for who shows it on its way. */
+/**
+ * Records the response to a request that the user sent to a Service, so that the stage can show it.
+ */
 export function keepAnswer(service: string, url: string, response: TrafficResponse): void {
   const { answers } = useAnswers.getState()
   const count = (answers.get(service)?.count ?? 0) + 1

@@ -6,7 +6,10 @@ import { useUi } from '../session/ui-state'
 import { keepAnswer } from './answers'
 import { runLab } from './lab'
 
-/** One request from outside the cluster to a Service by its name; answers who answered. */
+/**
+ * Sends one HTTP request from outside the cluster to a Service by name, and shows the result as a
+ * notice. Returns undefined if the lab command fails.
+ */
 export async function sendRequest(
   session: Session,
   key: string,

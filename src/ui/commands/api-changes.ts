@@ -6,33 +6,35 @@ import { createAgain } from './create-again'
 import { answerText, isGood } from './requests'
 import { notifyDone } from './undo-history'
 
-/** One object that the person created (no `before`), changed, or deleted (no `after`). */
+/** One object that the user created (no `before`), changed, or deleted (no `after`). */
 export interface ApiChange {
-  /** `deployment.apps/web` */
+  /** The object's name as kubectl prints it: `deployment.apps/web`. */
   readonly name: string
   readonly before?: KubeObject
   readonly after?: KubeObject
 }
 
 interface Written {
-  /** What was done, in kubectl's words. */
+  /** The notice text, in kubectl's wording. */
   readonly text: string
-  /** As the end of "Undo: ". */
+  /** The description of the undo, shown after "Undo: ". */
   readonly undoes: string
   readonly subject?: Subject
   readonly changes: readonly ApiChange[]
-  /** When it began, in virtual microseconds. */
+  /** When the write started, in virtual microseconds. */
   readonly since?: number
 }
 
-/** Tells of what the person wrote to the API; Undo puts every object back as it was. */
+/**
+ * Shows a notice for the user's write to the API, with an Undo that reverts every changed object.
+ */
 export function notifyWritten(session: Session, written: Written): void {
   const { text, undoes, subject, changes, since } = written
   const undo = { undoes, undo: () => putBack(session, changes) }
   notifyDone(session, { text, subject, undo, since })
 }
 
-/** The last first, as what came later may need what came before. */
+/** Reverts changes in reverse order, because a later object may depend on an earlier one. */
 async function putBack(session: Session, changes: readonly ApiChange[]): Promise<void> {
   const done: string[] = []
   for (const change of [...changes].reverse()) {
@@ -51,7 +53,7 @@ function verbOf({ before, after }: ApiChange): string {
   return after ? 'restored' : 'created again'
 }
 
-/** Answers why it could not be done. */
+/** Reverts one change. Returns the error message, or undefined on success. */
 async function putOneBack(session: Session, change: ApiChange): Promise<string | undefined> {
   const { before, after } = change
   const path = pathOf((after ?? before)!)

@@ -4,7 +4,7 @@ import { emptyForm } from './describe-image'
 import { useActionDialog } from './dialog-state'
 import { latestUndoable, undoLatest } from './undo-history'
 
-/** What can be done with the cluster as a whole. */
+/** The page actions that apply to the whole cluster. */
 export function clusterActions(): readonly PageAction[] {
   const { ask } = useActionDialog.getState()
   const latest = latestUndoable()

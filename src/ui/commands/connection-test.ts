@@ -5,13 +5,15 @@ import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { runLab } from './lab'
 
-/** Opens the form, with what is known of the connection filled in. */
+/** Opens the connection test panel, with the given source and target filled in. */
 export function openConnectionTest(known: { readonly from?: string; readonly to?: string } = {}) {
   useUi.getState().select(undefined)
   useConnectionTest.getState().change({ ...known, isOpen: true })
 }
 
-/** The way of a request that was sent from outside. */
+/**
+ * Opens the connection test panel with the hops of a request that was already sent from outside.
+ */
 export function showSteps(url: string, response: TrafficResponse): void {
   const from = 'outside'
   const to = url.replace(/^http:\/\/|\/$/g, '')
@@ -29,7 +31,7 @@ const urlOf = (to: string): string => {
   return /^https?:\/\//.test(host) ? host : `http://${host}`
 }
 
-/** Keeps sending requests; one stream at a time. */
+/** Starts continuous traffic with the source, target and rate of the connection test panel. */
 export async function startTraffic(session: Session): Promise<void> {
   const { from, to, perSecond } = useConnectionTest.getState()
   await runLab(session, [{ type: 'startTraffic', from, url: urlOf(to), perSecond }])
@@ -39,7 +41,7 @@ export async function stopTraffic(session: Session, name: string): Promise<void>
   await runLab(session, [{ type: 'stopTraffic', name }])
 }
 
-/** Sends the request and lights its way. */
+/** Sends the connection test's request, and highlights its path on the stage. */
 export async function testConnection(session: Session): Promise<void> {
   const { from, to, isRunning, change } = useConnectionTest.getState()
   if (isRunning || to.trim() === '') return

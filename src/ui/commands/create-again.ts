@@ -5,12 +5,12 @@ import { answerText, isGood } from './requests'
 import { virtualWait } from './virtual-wait'
 
 const SECOND = 1_000_000
-/** How long the old object may take to be gone, in virtual seconds. */
+/** How long to wait for the old object's deletion to finish, in virtual seconds. */
 const GONE_SECONDS_MAX = 120
 
 /**
- * Creates an object as it was, as soon as the old one with its name is gone. Answers why it could
- * not be done.
+ * Recreates an object, retrying until the old one with its name is deleted. Returns the error
+ * message, or undefined on success.
  */
 export async function createAgain(
   session: Session,
@@ -31,7 +31,7 @@ export async function createAgain(
   return 'The old object is still being deleted.'
 }
 
-/** Without what the server and the controllers add to an object. */
+/** Copies an object without the fields that the API server and the controllers have set. */
 export function freshCopy(object: KubeObject): KubeObject {
   const { metadata, ...rest } = object as KubeObject & { readonly status?: unknown }
   const { status: _status, ...kept } = rest
@@ -68,7 +68,7 @@ function withoutJobLabels(labels: { readonly [name: string]: string }): {
   return Object.fromEntries(Object.entries(labels).filter(([name]) => !JOB_LABELS.includes(name)))
 }
 
-/** A Job's selector and labels name the uid of the Job that was. */
+/** Removes a Job's generated selector and pod labels, which contain the UID of the deleted Job. */
 function withoutJobSelector(job: KubeObject): KubeObject {
   const { spec } = job as { readonly spec?: { readonly [field: string]: unknown } }
   if (!spec || spec.manualSelector === true) return job

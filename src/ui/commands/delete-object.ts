@@ -12,18 +12,20 @@ import { notifyDone } from './undo-history'
 interface Deletion {
   readonly path: string
   readonly subject: Subject
-  /** At once, without the grace period. */
+  /** Whether to skip the grace period, as `kubectl delete --force` does. */
   readonly isForced?: boolean
 }
 
-/** As `kubectl delete`. What had no owner can be made again from what it was. */
+/**
+ * Runs `kubectl delete`. Undo recreates the object, unless it had a controller or was a Namespace.
+ */
 export async function deleteObject(session: Session, deletion: Deletion): Promise<void> {
   const { path, subject, isForced } = deletion
   const time = timeOf(session)
   const before = await read(session, path)
   if (!before) return
   const force = isForced ? ['--force'] : []
-  // The notice tells of it at once; the stage shows what ends.
+  // Don't wait: the notice appears at once, and the stage shows the termination.
   const words = ['delete', ...typedObject(path), ...force, '--wait=false']
   if (!(await kubectl(session, words))) return
   const what = before.kind === 'Pod' ? `Pod ${podName(before as Pod)}` : kindTitle(subject)
@@ -36,7 +38,7 @@ export async function deleteObject(session: Session, deletion: Deletion): Promis
   notifyDone(session, { text, subject, ...(why ? { final: { why, before: time } } : { undo }) })
 }
 
-/** The words that name it on a command line: `pod web-1 -n shop`. */
+/** The kubectl arguments that identify an object: `pod web-1 -n shop`. */
 function typedObject(path: string): readonly string[] {
   const { resource, group, namespace, name } = partsOfPath(path) as PathParts
   const kind = kindOfPlural(resource)?.toLowerCase() ?? `${resource}.${group}`

@@ -7,10 +7,12 @@ import { useActionDialog } from './dialog-state'
 import { runLab } from './lab'
 import { notifyDone } from './undo-history'
 
-/** What a person fills in: all of it text, as it is typed. */
+/** The values of the Describe image form. Text fields are unparsed, as the user typed them. */
 export interface ImageForm {
   readonly image: string
-  /** A server answers until it is stopped; a task does its work and ends. */
+  /**
+   * `serves`: the image responds to requests until it is stopped. `ends`: it does a task and exits.
+   */
   readonly does: 'serves' | 'ends'
   readonly ports: string
   readonly status: number
@@ -20,7 +22,10 @@ export interface ImageForm {
   readonly startsIn: string
   readonly memory: string
   readonly logs: string
-  /** Answers of a lab command that the form has no field for. */
+  /**
+   * The responses for paths other than `/`. The form has no field for them, so they are carried
+   * over from an earlier `describeImage` command.
+   */
   readonly others: Describe['answers']
 }
 
@@ -42,7 +47,10 @@ export const emptyForm: ImageForm = {
   logs: '',
 }
 
-/** Asks what an image does, with what the pod tells of it and what was said before. */
+/**
+ * Opens the Describe image dialog, filled in from the pod's spec and the image's previous
+ * description.
+ */
 export async function askToDescribe(
   session: Session,
   pod: Pod,
@@ -62,7 +70,7 @@ export async function askToDescribe(
   useActionDialog.getState().ask({ kind: 'describe-image', form })
 }
 
-/** All that was ever said stands among what came into the cluster. */
+/** Finds the latest `describeImage` command for an image among the run's inputs. */
 async function latestDescription(session: Session, image: string): Promise<Describe | undefined> {
   const run = await session.engine.lab.run().catch(() => undefined)
   return run?.inputs
@@ -114,12 +122,15 @@ const FAULTS: { readonly [field: string]: string } = {
   memory: 'Use a quantity like 64Mi or 1Gi.',
 }
 
-/** What to change in the name of an image, if anything. */
+/** Validates an image name. Returns the error message, or undefined if the name is valid. */
 export function imageNameFault(image: string): string | undefined {
   return imageName(image.trim()) === undefined ? undefined : FAULTS.image
 }
 
-/** The command that the form stands for, or what to change in which field. */
+/**
+ * Converts the form to a `describeImage` command, or returns the invalid field and its error
+ * message.
+ */
 export function readForm(
   form: ImageForm,
 ): { readonly command: Describe } | { readonly field: string; readonly fault: string } {

@@ -2,7 +2,7 @@ import { sessionStore } from '../base/stores'
 import type { ImageForm } from './describe-image'
 import type { Workload } from './workload'
 
-/** What a person is asked before something is done. */
+/** A dialog that asks for input or confirmation before an action runs. */
 export type ActionDialog =
   | { readonly kind: 'scale'; readonly workload: Workload }
   | { readonly kind: 'slow'; readonly machine: string }
@@ -12,7 +12,7 @@ export type ActionDialog =
   | { readonly kind: 'describe-image'; readonly form: ImageForm }
   | {
       readonly kind: 'build-image'
-      /** The name that is offered. */
+      /** The suggested image name. */
       readonly image: string
       build(image: string): void
     }
@@ -21,7 +21,6 @@ export type ActionDialog =
       readonly kind: 'confirm'
       readonly title: string
       readonly text: string
-      /** What the button says. */
       readonly verb: string
       run(): void
     }

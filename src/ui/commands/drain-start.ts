@@ -3,7 +3,10 @@ import type { Session } from '../session/session'
 import { useActionDialog } from './dialog-state'
 import { drain, drainPlan } from './drain'
 
-/** Drains a node, after asking where pods would be lost for good. */
+/**
+ * Drains a node. Asks for confirmation first if the node has pods without a controller, which would
+ * be lost.
+ */
 export function drainAsking(session: Session, node: string): void {
   const { unmanaged } = drainPlan(viewsOf(session).podsByNode.get().get(node) ?? [])
   const run = () => void drain(session, node)

@@ -20,7 +20,10 @@ const budget = {
 }
 const refused = `error when evicting pods/"web-1" -n "default" (will retry after 5s): Cannot evict pod.`
 
-/** A node with one pod; kubectl runs until it is told how it ends. */
+/**
+ * A session with one pod on worker-1, and a fake kubectl whose output and exit code the test
+ * controls.
+ */
 function sessionWithPod() {
   const over = new AbortController()
   const commands: string[] = []
@@ -47,7 +50,7 @@ const latest = () => useDrains.getState().drains[0]
 
 beforeEach(endSession)
 
-it('runs kubectl, and tells how far it has come by what that prints', async () => {
+it('runs kubectl drain and tracks its progress from the output', async () => {
   const { session, commands, print, exit } = sessionWithPod()
   const drained = drain(session, 'worker-1')
   expect(commands).toEqual([
@@ -65,7 +68,7 @@ it('runs kubectl, and tells how far it has come by what that prints', async () =
   expect(latest()).toMatchObject({ phase: 'done', gone: 1, total: 1, refused: [] })
 })
 
-it('hangs up when it is called off, and says what kubectl failed of', async () => {
+it("hangs up when canceled, and reports kubectl's error on failure", async () => {
   const first = sessionWithPod()
   const drained = drain(first.session, 'worker-1')
   cancelDrain(latest()?.id ?? 0)
@@ -80,7 +83,7 @@ it('hangs up when it is called off, and says what kubectl failed of', async () =
   expect(latest()).toMatchObject({ phase: 'failed', error: 'the API servers are off' })
 })
 
-it('ends with its cluster and says nothing of it to the next', async () => {
+it('ends with its session and shows no notice in the next', async () => {
   const { session, print, exit, end } = sessionWithPod()
   const drained = drain(session, 'worker-1')
   print(2, refused)

@@ -14,20 +14,20 @@ import { isGood } from './requests'
 import { notifyDone } from './undo-history'
 import { virtualWait } from './virtual-wait'
 
-/** How far a drain has come. */
+/** The progress of a node drain. */
 export interface Drain {
   readonly id: number
   readonly node: string
   readonly phase: 'running' | 'done' | 'cancelled' | 'failed'
-  /** Pods that are to go. */
+  /** The number of pods to evict. */
   readonly total: number
-  /** Of these, how many are gone. */
+  /** The number of pods that are evicted and deleted. */
   readonly gone: number
-  /** Pods whose eviction was granted and that still end. */
+  /** The names of the pods whose eviction was accepted and that are still terminating. */
   readonly ending: readonly string[]
-  /** Pods whose eviction is refused for now, and the server's words. */
+  /** The pods whose eviction is currently rejected, each with the API server's message. */
   readonly refused: readonly { readonly pod: string; readonly why: string }[]
-  /** Pods of DaemonSets, which stay. */
+  /** The number of DaemonSet pods, which stay on the node. */
   readonly left: number
   readonly error?: string
 }
@@ -37,7 +37,7 @@ interface DrainState {
 }
 
 const LOOK_MICROS = 1_000_000
-/** How long an ended drain is still shown, in real milliseconds. */
+/** How long a completed or canceled drain stays visible, in real milliseconds. */
 const SHOWN_MS = 20_000
 
 export const useDrains = sessionStore<DrainState>(() => ({ drains: [] }))
@@ -49,7 +49,7 @@ export function cancelDrain(id: number): void {
   cancels.get(id)?.()
 }
 
-/** Takes what has ended out of sight. */
+/** Removes a finished drain from the page. */
 export function dismissDrain(id: number): void {
   useDrains.setState(({ drains }) => ({ drains: drains.filter((drain) => drain.id !== id) }))
 }
@@ -57,11 +57,14 @@ export function dismissDrain(id: number): void {
 export interface DrainPlan {
   readonly evict: readonly Pod[]
   readonly left: readonly Pod[]
-  /** Of what is to be evicted, the pods that nobody would make again. */
+  /** The pods among `evict` that have no controller to replace them. */
   readonly unmanaged: readonly Pod[]
 }
 
-/** Which pods of a node a drain evicts: all but those of DaemonSets and those from files. */
+/**
+ * Selects the pods that a drain evicts: all except mirror pods and unfinished DaemonSet pods, like
+ * the filters in kubectl's `drain` package.
+ */
 export function drainPlan(pods: readonly Pod[]): DrainPlan {
   const mirror = 'kubernetes.io/config.mirror'
   const kinds = pods
@@ -77,8 +80,8 @@ export function drainPlan(pods: readonly Pod[]): DrainPlan {
 }
 
 /**
- * `kubectl drain` on the user's computer: it goes on there until the pods are gone, and what it prints
- * tells how far it has come.
+ * Runs `kubectl drain` on the user's simulated computer until the pods are deleted, and tracks the
+ * progress from its output.
  */
 export async function drain(session: Session, node: string): Promise<void> {
   ids += 1
@@ -114,7 +117,7 @@ export async function drain(session: Session, node: string): Promise<void> {
 
 const refusal = /^error when evicting pods\/"(.+)" -n "(.+)" \(will retry after 5s\): (.+)$/
 
-/** One line of `kubectl drain`. */
+/** Updates a drain's progress from one line of `kubectl drain` output. */
 function hear(session: Session, id: number, line: string): void {
   if (/^pod\/\S+ evicted$/.test(line)) change(id, ({ gone }) => ({ gone: gone + 1 }))
   const [, name = '', namespace = '', why = ''] = refusal.exec(line) ?? []
@@ -131,7 +134,10 @@ function hear(session: Session, id: number, line: string): void {
   if (pod) void budgetText(session, pod).then((text) => text && tell(`${why} ${text}`))
 }
 
-/** Which pods are ending: kubectl says nothing until they are gone. */
+/**
+ * Polls which of a drain's pods are terminating, because kubectl reports an eviction only once the
+ * pod is deleted.
+ */
 async function watchLeaving(
   session: Session,
   id: number,
@@ -151,10 +157,10 @@ async function watchLeaving(
   }
 }
 
-/** What there was before it. */
+/** The state before a drain, which determines whether it can be undone. */
 interface Start {
   readonly wasCordoned: boolean
-  /** Virtual microseconds. */
+  /** When the drain started, in virtual microseconds. */
   readonly before: number
 }
 
@@ -216,7 +222,10 @@ function without(refused: Drain['refused'], name: string): Drain['refused'] {
   return refused.filter(({ pod }) => pod !== name)
 }
 
-/** Why a budget refuses, in the server's words: kubectl leaves them out. */
+/**
+ * Explains why a PodDisruptionBudget blocks a pod's eviction, in the API server's wording. kubectl
+ * omits this detail.
+ */
 async function budgetText(session: Session, { metadata }: Pod): Promise<string | undefined> {
   const path = `/apis/policy/v1/namespaces/${metadata.namespace}/poddisruptionbudgets`
   const answer = await session.engine.transport.send<{

@@ -6,7 +6,7 @@ import { LAST_APPLIED } from './last-applied'
 import { openText } from './open-text'
 import { read } from './requests'
 
-/** Opens the object as it is now in a tab of the editor, as `kubectl edit` would. */
+/** Opens the object's current state in an editor tab, like `kubectl edit`. */
 export async function editYaml(session: Session, path: string, subject: Subject): Promise<void> {
   const object = await read(session, path)
   if (!object) return
@@ -15,7 +15,7 @@ export async function editYaml(session: Session, path: string, subject: Subject)
   openText(`${name}.yaml`, stringify(withoutBookkeeping(object)))
 }
 
-/** Without what nobody edits: managed fields, and the copy that the last apply left. */
+/** Removes the fields that users don't edit: `managedFields` and the last-applied annotation. */
 function withoutBookkeeping(object: KubeObject): KubeObject {
   const { managedFields: _fields, annotations, ...metadata } = object.metadata
   const { [LAST_APPLIED]: _copy, ...own } = annotations ?? {}

@@ -2,17 +2,17 @@ import type { Input } from '../../lab/run'
 import { useVisit } from '../session/runs/visit'
 import { type Session, timeOf } from '../session/session'
 
-/** Microseconds of virtual time. */
+/** How far one step back goes, in virtual microseconds. */
 const STEP_BACK = 30_000_000
 
-/** Shows the cluster as it was a moment ago, from an earlier moment too. */
+/** Shows the cluster as it was 30 virtual seconds earlier. Works during a visit too. */
 export function goBackStep(session: Session): void {
   useVisit.getState().goBack?.(Math.max(0, timeOf(session) - STEP_BACK))
 }
 
 /**
- * Shows the cluster as it was just before the first thing that came in after `since`. The page knows
- * the time only roughly, and the run exactly.
+ * Shows the cluster just before the first input after `since`. The page's time is approximate, so
+ * the exact time comes from the run's inputs.
  */
 export async function goBackBefore({ engine }: Session, since: number): Promise<void> {
   const run = await engine.lab.run().catch(() => undefined)

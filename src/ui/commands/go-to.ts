@@ -2,19 +2,22 @@ import { useArrangement } from '../session/arrangement-state'
 import { stageCommands } from '../session/stage-commands'
 import { type Subject, useUi } from '../session/ui-state'
 
-/** Machines stand in one arrangement only, and workloads that are no Deployment in another. */
+/**
+ * The arrangement that shows a subject: `machines` for a machine, `ownership` for a generic object.
+ * Undefined if the current arrangement will do.
+ */
 function placeOf(subject: Subject): 'machines' | 'ownership' | undefined {
   if (subject.kind === 'machine') return 'machines'
   return subject.kind === 'object' ? 'ownership' : undefined
 }
 
-/** Selects a thing and has the stage move to it. */
+/** Selects a subject and pans the stage to it. */
 export function goTo(subject: Subject): void {
   useUi.getState().select(subject)
   showOnStage(subject)
 }
 
-/** Has the stage move to a thing, in an arrangement that shows it. */
+/** Pans the stage to a subject, switching to an arrangement that shows it if necessary. */
 export function showOnStage(subject: Subject): void {
   const place = placeOf(subject)
   const { arrangement, set } = useArrangement.getState()
@@ -30,7 +33,10 @@ export function showOnStage(subject: Subject): void {
 
 const TRIES = 40
 
-/** The other arrangement may have to be loaded first. */
+/**
+ * Retries on each frame until the subject is rendered, because the new arrangement may still be
+ * loading.
+ */
 function revealLater(subject: Subject, tries: number): void {
   requestAnimationFrame(() => {
     const there = document.querySelector(`[data-subject="${CSS.escape(idOf(subject))}"]`)

@@ -5,12 +5,12 @@ import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { useTypedLines } from './typed-lines'
 
-/** What kubectl says before the server's own words. */
+/** The prefix that kubectl prints before an error message. */
 const prefix = /^(error: |Error from server( \(\w+\))?: )/
 
 /**
- * Runs a command on the user's computer in the cluster, as if it had been typed there: the terminal
- * offers its line again. False when it failed; the person has been told why.
+ * Runs kubectl on the user's simulated computer, and adds the command to the shell history. On
+ * failure it shows the error as a notice and returns false.
  */
 export async function kubectl(session: Session, words: readonly string[]): Promise<boolean> {
   const { code, errors } = await startKubectl(session, words).ended
@@ -19,10 +19,10 @@ export async function kubectl(session: Session, words: readonly string[]): Promi
   return false
 }
 
-/** The server's words, or kubectl's own. */
+/** Strips kubectl's prefix from its error output, which leaves the message itself. */
 export const withoutPrefix = (errors: string) => errors.trim().replace(prefix, '')
 
-/** `-n` only where it is needed, as a person types it. */
+/** The `-n` arguments for a namespace. None for `default`, as a user would type it. */
 export const inNamespace = (namespace: string): readonly string[] =>
   namespace === 'default' ? [] : ['-n', namespace]
 
@@ -33,11 +33,14 @@ interface Ended {
 
 export interface Running {
   readonly ended: Promise<Ended>
-  /** As closing its terminal would. */
+  /** Stops the program, as closing its terminal would. */
   stop(): void
 }
 
-/** The same for a command that takes its time: `onLine` hears what it prints, errors too. */
+/**
+ * Starts a long-running kubectl command, and adds it to the shell history. `onLine` receives each
+ * line of stdout and stderr.
+ */
 export function startKubectl(
   session: Session,
   words: readonly string[],
@@ -48,18 +51,18 @@ export function startKubectl(
   return startProgram(session, { command }, { onLine })
 }
 
-/** A program on the user's computer, with texts that are written there first. */
+/** A command to run on the user's simulated computer, with the files to write there first. */
 export interface StartedProgram extends ProgramBody {
   readonly command: readonly string[]
 }
 
 interface Hearer {
   readonly onLine?: ((line: string) => void) | undefined
-  /** Of each object of a file that kubectl works through. */
+  /** Called with the result for each object of a manifest that kubectl processes. */
   readonly onOutcome?: (outcome: ObjectOutcome) => void
 }
 
-/** Runs a program there; the terminal does not offer it again. */
+/** Starts a program on the user's simulated computer, without adding it to the shell history. */
 export function startProgram(
   { engine }: Session,
   { command, files }: StartedProgram,
@@ -92,7 +95,7 @@ export function startProgram(
   return { ended, stop: () => stop() }
 }
 
-/** As a person types these words. */
+/** Formats arguments as a shell command line, quoting them where needed. */
 export const lineOf = (words: readonly string[]) => words.map(quoted).join(' ')
 
 const quoted = (word: string) =>

@@ -2,7 +2,10 @@ import type { CommandResult, LabCommand } from '../../lab/commands'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
 
-/** Runs lab commands and tells the person when one was refused. An engine that ended answers nothing. */
+/**
+ * Runs lab commands, and shows a notice if one is rejected. Returns no results if the engine has
+ * stopped.
+ */
 export async function runLab(
   session: Session,
   commands: readonly LabCommand[],

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../api/object'
 
-/** Where `kubectl apply` keeps an object as it was applied last. */
+/** The annotation in which `kubectl apply` stores the last applied configuration. */
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 
 export function lastApplied(object: KubeObject): unknown {

@@ -40,7 +40,7 @@ import {
 } from './machine-commands'
 import { instanceActions } from './provider-actions'
 
-/** What can be done with a machine, and with its Node. */
+/** The actions for a machine and its Node: power, provider, network, cordon and drain. */
 export function machineActions(session: Session, id: string): readonly ObjectAction[] {
   const lab = session.lab.get()
   const machine = lab?.machines.find((m) => m.id === id)
@@ -99,7 +99,10 @@ function powerActions(session: Session, machine: MachineState): ObjectAction[] {
   ]
 }
 
-/** Only where the zone has other machines that would come along. */
+/**
+ * The action that cuts or restores power in a machine's zone. Offered only if it would affect other
+ * machines too.
+ */
 function zoneActions(session: Session, { zone, power }: MachineState): ObjectAction[] {
   const isOff = power === 'off'
   const machines = machinesOfZone(session.lab.get(), zone ?? '', isOff ? 'off' : 'on')
@@ -116,7 +119,10 @@ function zoneActions(session: Session, { zone, power }: MachineState): ObjectAct
   ]
 }
 
-/** What holds a machine together, and what has nothing to come back from. */
+/**
+ * The processes that Kill component doesn't offer: the machine depends on them, or nothing would
+ * restart them.
+ */
 const SPARED = ['systemd', 'network', 'kubeadm', 'you', 'outside']
 
 function killMenu(session: Session, { id, processes }: MachineState): ObjectAction {
@@ -263,7 +269,7 @@ function nodeActions(session: Session, machine: MachineState): ObjectAction[] {
     )
   }
   if (role === 'worker') {
-    // A rented one is deleted at its provider.
+    // A rented worker has no Remove action, because it is deleted at its provider.
     actions.push(...sizeActions(session, id).slice(0, isRented(session, id) ? 1 : 2))
   }
   return actions

@@ -7,10 +7,13 @@ import { removeWorker } from './machine-commands'
 it.each([
   ['rented', [{ machine: 'x' }], 'Removed x. Its Node object is deleted within a minute.'],
   ['your own', [], 'Removed x. Its Node object remains until you delete it.'],
-])('says what becomes of the Node of a worker that is %s', async (_whose, instances, text) => {
-  const engine = { lab: { command: async () => [{ ok: true }] } }
-  const state = lab([machine('x')], { provider: { instances } as never })
-  await removeWorker(sessionFixture(state, { engine }).session, 'x')
-  expect(useUi.getState().notice?.text).toContain(text)
-  await vi.dynamicImportSettled()
-})
+])(
+  'reports what happens to the Node of a removed worker that is %s',
+  async (_whose, instances, text) => {
+    const engine = { lab: { command: async () => [{ ok: true }] } }
+    const state = lab([machine('x')], { provider: { instances } as never })
+    await removeWorker(sessionFixture(state, { engine }).session, 'x')
+    expect(useUi.getState().notice?.text).toContain(text)
+    await vi.dynamicImportSettled()
+  },
+)

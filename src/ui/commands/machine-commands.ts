@@ -17,11 +17,11 @@ interface Act {
   readonly text: string
   readonly subject: Subject
   readonly undo?: Pick<UndoableAction, 'undoes' | 'undo'>
-  /** Why there is no way back, in a sentence. */
+  /** The sentence that explains why the action can't be undone. Undefined if it can. */
   readonly final?: string
 }
 
-/** Carries out lab commands and, when none was refused, tells of it. */
+/** Runs an action's lab commands, and shows its notice if all of them succeed. */
 export async function act(session: Session, { commands, final, ...telling }: Act): Promise<void> {
   const before = timeOf(session)
   const results = await runLab(session, commands)
@@ -30,6 +30,7 @@ export async function act(session: Session, { commands, final, ...telling }: Act
   notifyDone(session, { ...telling, final: final ? { why: final, before } : undefined })
 }
 
+/** Builds an undo that runs the inverse lab commands. */
 export function back(
   session: Session,
   undoes: string,
@@ -38,7 +39,7 @@ export function back(
   return { undoes, undo: () => act(session, inverse) }
 }
 
-/** Takes the power away. */
+/** Powers a machine off, abruptly or with a graceful shutdown. */
 export function powerOff(session: Session, machine: string, how: 'abrupt' | 'graceful') {
   const subject = subjectOf(machine)
   const commands = [{ type: 'powerOn', machine }] as const
@@ -72,7 +73,7 @@ export function powerOn(session: Session, machine: string) {
   })
 }
 
-/** All machines of a zone at once, as when a data center loses its power or gets it back. */
+/** Cuts or restores the power of all machines in a zone at once, as in a data center outage. */
 export function setZonePower(session: Session, zone: string, power: 'on' | 'off'): Promise<void> {
   const machines = machinesOfZone(session.lab.get(), zone, power === 'on' ? 'off' : 'on')
   const commands = (isOn: boolean): readonly LabCommand[] =>
@@ -95,7 +96,7 @@ export function setZonePower(session: Session, zone: string, power: 'on' | 'off'
   })
 }
 
-/** Those that are on, or off. */
+/** The ids of a zone's machines that are off, or, for `on`, in any other power state. */
 export function machinesOfZone(
   state: LabState | undefined,
   zone: string,
@@ -134,7 +135,7 @@ function restartText(process: string): string {
     : 'The kubelet restarts it automatically.'
 }
 
-/** Which of the wires of a machine are not in order, as commands that would make them so. */
+/** The `cutLink` commands that reproduce the currently cut links from and to a machine. */
 function wiresAsCommands(state: LabState | undefined, machine: string): LabCommand[] {
   const commands: LabCommand[] = []
   const isCut = (link: LinkState) => link.state === 'cut'
@@ -146,7 +147,10 @@ function wiresAsCommands(state: LabState | undefined, machine: string): LabComma
   return commands
 }
 
-/** What brings the wires of a machine back to how they are now. */
+/**
+ * The action that reconnects a machine and then repeats its current cuts. Added latency and loss
+ * are not restored.
+ */
 function wiresBack(session: Session, machine: string): Act & { readonly undoes: string } {
   const cuts = wiresAsCommands(session.lab.get(), machine)
   const whole = cuts.length === 0
@@ -219,7 +223,7 @@ export function reconnect(session: Session, machine: string) {
   })
 }
 
-/** Cuts or heals one wire, both ways or one. */
+/** Cuts or restores the network link between two machines, in one direction or both. */
 export function setWire(
   session: Session,
   wire: { readonly from: string; readonly to: string; readonly both: boolean },
@@ -250,7 +254,7 @@ export interface WorkerSize {
   readonly memory: string
   readonly zone?: string
   readonly runtime?: RuntimeName
-  /** In a cloud: a machine of your own, not the provider's. */
+  /** In a cloud cluster, whether the machine is the user's own rather than the provider's. */
   readonly own?: boolean
 }
 
@@ -269,7 +273,7 @@ export async function addWorker(session: Session, size: WorkerSize): Promise<voi
   })
 }
 
-/** Whether a machine is an instance of the provider. */
+/** Whether a machine is an instance at the cloud provider. */
 export const isRented = ({ lab }: Session, id: string): boolean =>
   lab.get()?.provider?.instances.some(({ machine }) => machine === id) === true
 

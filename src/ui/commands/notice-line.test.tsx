@@ -17,7 +17,7 @@ afterEach(() => vi.useRealTimers())
 
 const { session } = sessionFixture(lab([]))
 
-it('tells of an action for a while, whichever part of the page shows it then', async () => {
+it('hides a notice after a fixed time, even if another component takes over showing it', async () => {
   const show = async () => {
     const box = document.createElement('div')
     const line = createRoot(box)

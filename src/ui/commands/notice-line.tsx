@@ -6,14 +6,14 @@ import { goBackBefore } from './go-back'
 import { undoAction, undoableOf, useUndoHistory } from './undo-history'
 
 const SHOWN_MS = 8000
-/** What can be undone, or looked at as it was before, stays longer. */
+/** How long a notice stays visible if it offers Undo or Go back. */
 const UNDO_MS = 20_000
 const SIGNS = { plain: Info, good: CircleCheck, bad: CircleX }
 const TONES = { plain: 'tone-blue', good: 'tone-green', bad: 'tone-red' }
 
 /**
- * What came of the person's latest action, for a while, and the way to undo it. Its time runs from
- * when it came, whoever shows it: a part of the page that opens later does not bring it back.
+ * Returns the latest notice until it expires, with its undo. The time counts from when the notice
+ * was posted, so a component that mounts later does not show it again.
  */
 export function useShownNotice() {
   const notice = useUi((state) => state.notice)
@@ -32,7 +32,7 @@ export function useShownNotice() {
   return { shown: left > 0 ? notice : undefined, undoable, past }
 }
 
-/** The latest notice with its Undo; read out when it comes. */
+/** Shows the latest notice with its Undo button. Screen readers announce it when it appears. */
 export function NoticeLine() {
   const session = useSession()
   const { shown, undoable, past } = useShownNotice()

@@ -1,24 +1,27 @@
+// Lets other features use the editor without importing it. The app shell registers the
+// implementations.
+
 type Opener = (name: string, text: string) => unknown
 
 let opener: Opener | undefined
 let runOpener: Opener | undefined
 
-/** Opens a text in a tab of its own in the editor, which is another room. */
+/** Opens text in its own editor tab. */
 export function openText(name: string, text: string): void {
   opener?.(name, text)
 }
 
-/** The roof lends the editor's way to open a text. */
+/** Registers the editor's implementation of `openText`. */
 export function lendOpener(open: Opener): void {
   opener = open
 }
 
-/** Whether a text, or its beginning, is that of a saved run. */
+/** Whether text is a saved run file. The start of the file is enough. */
 export function isRunText(text: string): boolean {
   return /^\s*\{\s*"kubarium"\s*:\s*"run"/.test(text.slice(0, 200))
 }
 
-/** Goes on with a saved run, if the text of a file is one. */
+/** Opens a file's text as a saved run, if it is one. Returns whether it was. */
 export function openIfRun(name: string, text: string): boolean {
   const isRun = isRunText(text)
   if (isRun) runOpener?.(name, text)
@@ -29,36 +32,39 @@ export function lendRunOpener(open: Opener): void {
   runOpener = open
 }
 
-/** The editor's texts, by the names of their tabs. */
+/** Access to the contents of the editor's tabs, by tab name. */
 export interface Texts {
   all(): readonly { readonly name: string; readonly text: string }[]
-  /** Without empty tabs and unchanged examples. */
+  /** The tabs that hold the user's own content: no empty tabs or unchanged examples. */
   own(): readonly { readonly name: string; readonly text: string }[]
   write(name: string, text: string): void
 }
 
 let lent: Texts | undefined
 
-/** Undefined before the editor has lent them. */
+/** The editor's tabs. Undefined until the app shell has registered them. */
 export const editorTexts = (): Texts | undefined => lent
 
 export function lendTexts(texts: Texts): void {
   lent = texts
 }
 
-/** A text that a program in a terminal waits for. */
+/** Text that a program in a terminal has opened in the editor, and waits for the user to save. */
 export interface AwaitedText {
   readonly name: string
   readonly text: string
-  /** One of the files that the editor keeps as tabs: it stays when the program goes on. */
+  /**
+   * Whether the text is one of the files that the editor has as tabs. That tab stays open when the
+   * program continues.
+   */
   readonly isFile: boolean
-  /** What was typed: `kubectl edit deployment web`. */
+  /** The command that opened the editor: `kubectl edit deployment web`. */
   readonly command: string
-  /** Where the cursor shall be; counts from 1. */
+  /** The 1-based line on which to place the cursor. */
   readonly line?: number | undefined
-  /** Why it could not be saved the last time. */
+  /** The error from the previous attempt to save the text. */
   readonly problem?: string | undefined
-  /** As it was saved; undefined: it was given up. */
+  /** Called with the saved text, or with undefined if the user discarded it. */
   onEnd(text: string | undefined): void
 }
 
@@ -66,7 +72,10 @@ type Desk = (text: AwaitedText) => () => void
 
 let desk: Desk | undefined
 
-/** Has a text edited. Call the answer when nobody waits for it any more. */
+/**
+ * Opens text in the editor for a waiting program. Returns the function to call when the program
+ * stops waiting.
+ */
 export function editText(text: AwaitedText): () => void {
   return desk?.(text) ?? (() => {})
 }

@@ -28,7 +28,10 @@ export async function crashContainer(
   })
 }
 
-/** Asks for an eviction, which a disruption budget may refuse; `kubectl drain` does the same. */
+/**
+ * Evicts a pod through the Eviction API, as `kubectl drain` does. A PodDisruptionBudget may reject
+ * the eviction.
+ */
 export async function evictPod(session: Session, key: string): Promise<void> {
   const { namespace, name } = splitKey(key)
   const pod = session.cluster.pods.get(key)

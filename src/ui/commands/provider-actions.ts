@@ -22,7 +22,7 @@ import {
   upgradeMasters,
 } from './provider-commands'
 
-/** What can be done with the cloud around the cluster. */
+/** The actions for the cloud provider: API faults, upgrading the masters and adding a worker. */
 export function providerActions(session: Session): readonly ObjectAction[] {
   const api = session.lab.get()?.provider?.api
   if (api === undefined) return []
@@ -76,7 +76,10 @@ export function providerActions(session: Session): readonly ObjectAction[] {
   ]
 }
 
-/** Of a rented machine: what its provider's console does with it. */
+/**
+ * The actions that a cloud console offers for an instance: start, stop and delete. Empty if the
+ * machine is not rented.
+ */
 export function instanceActions(
   session: Session,
   { id, power, role }: MachineState,

@@ -4,7 +4,10 @@ import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
 
-/** The server's own words when it refuses, or what no answer means. */
+/**
+ * The error message for a failed API request: the server's own, or an explanation if there was no
+ * response.
+ */
 export function answerText(answer: ApiResponse): string {
   const message = (answer.body as Status | undefined)?.message
   if (answer.status === 0) return `The API server didn't respond: ${message ?? 'no connection'}.`
@@ -16,8 +19,8 @@ export function isGood(answer: ApiResponse): boolean {
 }
 
 /**
- * Answers what the server said when it agreed; otherwise tells the person why not, unless the cluster
- * has ended meanwhile.
+ * Sends an API request and returns its body. On failure it returns undefined and, unless the
+ * session has ended, shows the error as a notice.
  */
 export async function send<T = unknown>(
   session: Session,
@@ -44,7 +47,7 @@ export async function patch(
   return (await send(session, { method: 'PATCH', path, contentType, body })) !== undefined
 }
 
-/** Sets one field, whatever it was: `/spec/template`. */
+/** Replaces one field with a JSON patch. `field` is a JSON pointer: `/spec/template`. */
 export function replaceField(
   session: Session,
   path: string,

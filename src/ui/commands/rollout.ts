@@ -10,7 +10,7 @@ import { patch, read, replaceField, send } from './requests'
 import { notifyDone } from './undo-history'
 import { kubectlName, objectOf, replicasOf, typed, type Workload } from './workload'
 
-/** As `kubectl scale`. */
+/** Runs `kubectl scale`, with an Undo that restores the previous replica count. */
 export async function scaleTo(session: Session, workload: Workload, to: number): Promise<void> {
   const before = replicasOf(session, workload)
   if (!(await setReplicas(session, workload, to))) return
@@ -38,7 +38,9 @@ function setReplicas(session: Session, workload: Workload, replicas: number): Pr
 
 type Templated = KubeObject & { readonly spec?: { readonly template?: unknown } }
 
-/** Changes the template; Undo puts the one back that was there. */
+/**
+ * Applies a change to a workload's pod template, with an Undo that restores the previous template.
+ */
 export async function changeTemplate(
   session: Session,
   workload: Workload,
@@ -71,7 +73,10 @@ export async function restartRollout(session: Session, workload: Workload): Prom
   })
 }
 
-/** As `kubectl rollout pause` and `resume`; Jobs and CronJobs are suspended. */
+/**
+ * Pauses or resumes a Deployment with `kubectl rollout`. For a Job or CronJob it sets
+ * `spec.suspend`.
+ */
 export async function setPaused(
   session: Session,
   workload: Workload,
@@ -100,17 +105,17 @@ export async function setPaused(
 
 const CAUSE = 'kubernetes.io/change-cause'
 
-/** One state of a template that can be gone back to. */
+/** A revision of a workload's pod template, to which the user can roll back. */
 export interface Revision {
   readonly number: number
-  /** Of the ReplicaSet or ControllerRevision that keeps it. */
+  /** The name of the ReplicaSet or ControllerRevision that holds the revision. */
   readonly object: string
   readonly images: readonly string[]
   readonly cause?: string
 }
 
 interface KeptRevision extends Revision {
-  /** A merge of the workload that brings it back. */
+  /** The revision's pod template, without `pod-template-hash` or the `$patch` directive. */
   readonly template: unknown
 }
 
@@ -125,7 +130,10 @@ interface Template {
   readonly spec?: { readonly containers?: readonly { readonly image?: string }[] }
 }
 
-/** Newest first; read from the API for kinds that keep ControllerRevisions. */
+/**
+ * A workload's revisions, newest first. ControllerRevisions are fetched from the API, because the
+ * page doesn't watch them.
+ */
 export async function readRevisions(
   session: Session,
   workload: Workload,
@@ -168,7 +176,7 @@ export async function readRevisions(
     })
 }
 
-/** As `kubectl rollout undo`, to a revision or to the one before the present. */
+/** Runs `kubectl rollout undo`, to revision `to` or else to the previous revision. */
 export async function rollBack(session: Session, workload: Workload, to?: number): Promise<void> {
   const revisions = await readRevisions(session, workload)
   const chosen = to === undefined ? revisions[1] : revisions.find(({ number }) => number === to)
@@ -186,7 +194,7 @@ export async function rollBack(session: Session, workload: Workload, to?: number
   })
 }
 
-/** Why there is nothing to roll back to; undefined when there is. */
+/** The reason why a Deployment can't be rolled back. Undefined if it can, and for other kinds. */
 export function noHistory(session: Session, workload: Workload): string | undefined {
   if (workload.kind !== 'Deployment') return undefined
   const deployment = objectOf(session, workload) as Deployment | undefined
@@ -195,7 +203,7 @@ export function noHistory(session: Session, workload: Workload): string | undefi
   return revisionsOf(session, key).length < 2 ? 'No earlier revision' : undefined
 }
 
-/** As `kubectl create job --from=cronjob/NAME`. */
+/** Creates a Job from a CronJob's template, like `kubectl create job --from=cronjob/NAME`. */
 export async function runNow(session: Session, workload: Workload): Promise<void> {
   const cronJob = (await read(session, workload.path)) as
     | (KubeObject & { readonly spec?: { readonly jobTemplate?: Templated } })

@@ -4,7 +4,7 @@ import { kubectl } from './kubectl'
 import { changeTemplate } from './rollout'
 import { kubectlName, objectOf, typed, type Workload } from './workload'
 
-/** The container of a workload's pods that runs an image. */
+/** A container in a workload's pod template, and its image. */
 export interface ContainerImage {
   readonly container: string
   readonly image: string
@@ -16,7 +16,7 @@ export function containerImages(session: Session, workload: Workload): readonly 
   return containers.map(({ name, image = '' }) => ({ container: name, image }))
 }
 
-/** As `kubectl set image`. */
+/** Runs `kubectl set image`, with an Undo that restores the previous template. */
 export async function setImage(
   session: Session,
   workload: Workload,
@@ -28,7 +28,10 @@ export async function setImage(
   })
 }
 
-/** `docker.io/library/nginx:1.27@sha256:…` → `docker.io/library/nginx` and `1.27`. */
+/**
+ * Splits an image reference: `docker.io/library/nginx:1.27@sha256:…` → `docker.io/library/nginx`
+ * and `1.27`.
+ */
 export function splitImage(image: string): { readonly repository: string; readonly tag: string } {
   const [name = ''] = image.split('@')
   const colon = name.lastIndexOf(':')
@@ -36,7 +39,10 @@ export function splitImage(image: string): { readonly repository: string; readon
   return { repository: name.slice(0, colon), tag: name.slice(colon + 1) }
 }
 
-/** The name that an image has among Docker Hub's official ones: `nginx`. */
+/**
+ * A repository's short name among Docker Hub's official images: `nginx`. Undefined for any other
+ * repository.
+ */
 export function officialName(repository: string): string | undefined {
   return /^(?:(?:docker\.io\/)?library\/)?(?<name>[^/]+)$/.exec(repository)?.groups?.name
 }

@@ -1,7 +1,7 @@
 import { perSession } from '../session/per-session'
 
 /**
- * The editor's tabs as the user's computer has them, by name. A file there that differs was written
- * there: only such a one comes into its tab.
+ * The contents of each editor tab as last synced with the user's simulated computer, by name. A
+ * file that differs from it was changed by a program, and only such a file is copied into its tab.
  */
 export const sharedTexts = perSession(() => new Map<string, string>())

@@ -1,17 +1,17 @@
 import { sessionStore } from '../base/stores'
 import { useUi } from '../session/ui-state'
 
-/** A container that a shell runs in. */
+/** The container in which a shell runs. */
 export interface ShellPlace {
-  /** `namespace/name`. */
+  /** The container's pod, as `namespace/name`. */
   readonly pod: string
   readonly container: string
 }
 
 export interface ShellTab {
-  /** Counts what was opened: the same container again is a new shell. */
+  /** A unique id for the tab. Opening the same container again starts a new shell with a new id. */
   readonly id: number
-  /** Missing: the user's own computer. */
+  /** The container in which the shell runs. Undefined for the user's simulated computer. */
   readonly place?: ShellPlace
 }
 
@@ -19,16 +19,19 @@ interface ShellState {
   readonly tabs: readonly ShellTab[]
   readonly current: number
   readonly isOpen: boolean
-  /** Where the keyboard's focus goes back to. */
+  /** The element that gets keyboard focus back when the terminal is hidden. */
   readonly opener: Element | null
-  /** Without a place, the first shell of the user's own computer, or a new one where it is open. */
+  /**
+   * Opens a new shell in a container. Without an argument, it selects the first shell on the user's
+   * computer, or starts one if there is none.
+   */
   open(place?: ShellPlace): void
-  /** Another shell of the user's own computer. */
+  /** Starts another shell on the user's computer. */
   add(): void
   select(id: number): void
   close(id: number): void
   hide(): void
-  /** Shows the shells that are there, or begins one. */
+  /** Hides or shows the terminal panel. Starts a shell if there is none. */
   toggle(): void
 }
 
@@ -36,7 +39,7 @@ let opened = 0
 
 const focusNow = () => useUi.getState().menu?.opener ?? document.activeElement
 
-/** The shells that are open below the stage. */
+/** The shells in the terminal panel below the stage. */
 export const useShell = sessionStore<ShellState>((set, get) => {
   const begin = (place?: ShellPlace) => {
     opened += 1

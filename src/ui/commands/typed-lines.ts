@@ -4,19 +4,19 @@ import { savedStore } from '../base/stores'
 const keptMax = 500
 
 interface TypedLines {
-  /** Older ones first. */
+  /** The command lines, oldest first. */
   readonly lines: readonly string[]
   add(line: string): void
 }
 
-/** What was typed at shells; this browser keeps it. */
+/** The command history that all shells share. It is saved in `localStorage`. */
 export const useTypedLines = savedStore<TypedLines>(
   ({ lines }) => ({ typedLines: lines }),
   (set, get) => ({
     lines: readSetting<readonly string[]>('typedLines', []),
     add: (line) => {
       const { lines } = get()
-      // As bash does: a space before it keeps a line out of the history.
+      // Like bash with `HISTCONTROL=ignoreboth`: skip lines that start with a space, and repeats.
       if (line.trim() === '' || line.startsWith(' ') || lines.at(-1) === line) return
       set({ lines: [...lines, line].slice(-keptMax) })
     },

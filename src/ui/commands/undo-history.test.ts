@@ -10,7 +10,7 @@ import { notifyWritten } from './api-changes'
 import { goBackBefore } from './go-back'
 import { notifyDone, undoLatest, useUndoHistory } from './undo-history'
 
-/** A cluster with one object, and what was sent to it. */
+/** A session whose API returns `object` for every request, and the list of requests sent. */
 function sessionWith(object: KubeObject) {
   const sent: ApiRequest[] = []
   const send = async (request: ApiRequest) => {
@@ -31,7 +31,7 @@ const web = (replicas: number, resourceVersion: string) =>
 
 beforeEach(endSession)
 
-it('undoes an Apply before the older power-on, and puts the object back as it was', async () => {
+it('undoes an Apply before an older power-on, and restores the object', async () => {
   const { session, sent } = sessionWith(web(5, '9'))
   let isOff = false
   const undo = async () => {
@@ -47,7 +47,7 @@ it('undoes an Apply before the older power-on, and puts the object back as it wa
   await expect.poll(() => useUi.getState().notice?.text).toContain('web restored')
 })
 
-it('says that the latest action was for good, and undoes an older one only when asked again', () => {
+it('reports that the latest action is irreversible, and undoes an older one only on a second Undo', () => {
   const { session } = sessionWith(web(1, '1'))
   let undone = 0
   const undo = async () => {
@@ -64,7 +64,7 @@ it('says that the latest action was for good, and undoes an older one only when 
   expect(undone).toBe(1)
 })
 
-it('goes back to just before what first came in after a moment', async () => {
+it('goes back to just before the first input after a given time', async () => {
   const command = { type: 'powerOn', machine: 'worker-1' }
   const inputs = [
     { at: 3, command },
@@ -81,7 +81,7 @@ it('goes back to just before what first came in after a moment', async () => {
   expect(times).toEqual([8, 20])
 })
 
-it('has nothing to undo in a new cluster', () => {
+it('has nothing to undo in a new session', () => {
   const { session } = sessionWith(web(1, '1'))
   notifyDone(session, { text: 'Cordoned.', undo: { undoes: 'uncordon', undo: async () => {} } })
   endSession()

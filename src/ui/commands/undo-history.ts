@@ -2,34 +2,39 @@ import { sessionStore } from '../base/stores'
 import type { Session } from '../session/session'
 import { type Notice, type Subject, useUi } from '../session/ui-state'
 
-/** Something that the person did and that can be taken back. */
+/** A completed user action that can be undone. */
 export interface UndoableAction {
-  /** The notice that told of it. */
+  /** The id of the notice that reported the action. */
   readonly notice: number
-  /** What Undo does: `power worker-2 on`. */
+  /** The description of the undo: `power worker-2 on`. */
   readonly undoes: string
   undo(): Promise<unknown>
 }
 
-/** Something that the person did for good. */
+/** A completed user action that can't be undone. */
 interface FinalAction {
   readonly notice: number
   readonly final: Final
 }
 
 interface Final {
-  /** Why there is no way back, in a sentence. */
+  /** The sentence that explains why the action can't be undone. */
   readonly why: string
-  /** Virtual microseconds: it began after this moment, and nothing else did before it. */
+  /**
+   * A virtual time just before the action, in microseconds. The action is the first input after it.
+   */
   readonly before: number
 }
 
 type DoneAction = UndoableAction | FinalAction
 
 interface UndoState {
-  /** The latest last. */
+  /** The completed actions, oldest first. */
   readonly actions: readonly DoneAction[]
-  /** The latest action was for good; the cluster before it can be seen. This notice offers it. */
+  /**
+   * Set if the latest action is irreversible: the notice with this id offers to go back to the time
+   * `before`.
+   */
   readonly past?: { readonly notice: number; readonly before: number }
 }
 
@@ -38,23 +43,30 @@ const ACTIONS_MAX = 50
 export const useUndoHistory = sessionStore<UndoState>(() => ({ actions: [] }))
 
 interface DoneNotice {
-  /** What was done, in a sentence. */
+  /** The sentence that reports the completed action. */
   readonly text: string
   readonly subject?: Subject
   readonly tone?: Notice['tone']
   readonly undo?: Pick<UndoableAction, 'undoes' | 'undo'>
+  /** Set if the action can't be undone. */
   readonly final?: Final | undefined
-  /** When it began, in virtual microseconds: what came of it stands after it. */
+  /**
+   * When the action started, in virtual microseconds, so that the timeline lists it before its
+   * effects.
+   */
   readonly since?: number
 }
 
-/** Tells the person what was done, offers to undo it or says why not, and puts it on the timeline. */
+/**
+ * Reports a completed action: shows a notice with an Undo or the reason why there is none, and adds
+ * the action to the timeline.
+ */
 export function notifyDone(session: Session, done: DoneNotice): void {
   if (session.ended.aborted) return
   const { text, subject, tone = 'good', undo, final, since } = done
   useUi.getState().notify(final ? `${text} ${final.why}` : text, tone)
   const note = { text, subject, since: since ?? session.lab.get()?.time }
-  // Not needed for the first paint, which this is part of.
+  // Imported lazily: this module is part of the first paint, which doesn't need the activity log.
   import('../kinds/activity/activity-of').then(({ activityOf }) =>
     activityOf(session).recordAction(note),
   )
@@ -67,7 +79,7 @@ export function notifyDone(session: Session, done: DoneNotice): void {
   } else if (undo) remember({ notice, ...undo })
 }
 
-/** By the notice that stands now. */
+/** Makes the current notice offer to go back to before an irreversible action. */
 function offerPast({ before }: Final): void {
   const notice = useUi.getState().notice?.id
   if (notice !== undefined) useUndoHistory.setState({ past: { notice, before } })
@@ -84,7 +96,7 @@ function forget(action: DoneAction): void {
 const isUndoable = (action: DoneAction | undefined): action is UndoableAction =>
   action !== undefined && 'undo' in action
 
-/** Undoes one action; it cannot be undone twice. */
+/** Undoes an action and removes it from the history, so that it can't be undone twice. */
 export function undoAction(action: UndoableAction): void {
   if (!useUndoHistory.getState().actions.includes(action)) return
   forget(action)
@@ -92,8 +104,8 @@ export function undoAction(action: UndoableAction): void {
 }
 
 /**
- * Undoes the latest action. Where that was for good, it says so, offers to go back to before it and
- * changes nothing: an older action is undone only by asking once more.
+ * Undoes the latest action. If that is irreversible, this only shows the reason and offers to go
+ * back to before it; a second call then undoes the action before it.
  */
 export function undoLatest(): void {
   const latest = useUndoHistory.getState().actions.at(-1)
@@ -112,14 +124,17 @@ export function undoLatest(): void {
   offerPast(latest.final)
 }
 
-/** The action that told of itself by this notice, if it can be undone. */
+/** A store selector for the undoable action that the given notice reported, if any. */
 export function undoableOf(
   notice: number | undefined,
 ): (state: UndoState) => UndoableAction | undefined {
   return ({ actions }) => actions.filter(isUndoable).find((one) => one.notice === notice)
 }
 
-/** What Undo does now: undefined when the latest action was for good, or there is none. */
+/**
+ * The action that Undo would revert. Undefined if the latest action is irreversible, or there is
+ * none.
+ */
 export function latestUndoable(): UndoableAction | undefined {
   const latest = useUndoHistory.getState().actions.at(-1)
   return isUndoable(latest) ? latest : undefined

@@ -1,6 +1,6 @@
 import type { Session } from '../session/session'
 
-/** Resolves after this much virtual time, or at once when it is called off. */
+/** Resolves after `micros` of virtual time, or immediately when the signal aborts. */
 export function virtualWait({ lab }: Session, micros: number, signal?: AbortSignal): Promise<void> {
   const until = (lab.get()?.time ?? 0) + micros
   return new Promise((resolve) => {

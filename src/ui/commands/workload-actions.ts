@@ -21,7 +21,9 @@ import { objectOf, replicasOf, type Workload } from './workload'
 
 const ROLLS = ['Deployment', 'StatefulSet', 'DaemonSet']
 
-/** What can be done with what makes pods, beside deleting it. */
+/**
+ * The actions for a workload: scale, rollout and pause. Edit and Delete are added by the caller.
+ */
 export function workloadActions(session: Session, workload: Workload): readonly ObjectAction[] {
   if (!objectOf(session, workload)) return []
   const replicas = replicasOf(session, workload)
@@ -66,7 +68,7 @@ function scaleActions(session: Session, workload: Workload, replicas: number): O
 function rolloutActions(session: Session, workload: Workload): ObjectAction[] {
   const { name } = workload
   const none = noHistory(session, workload)
-  // While a rollout is not through, going back is what a person wants at hand.
+  // During a rollout, Roll back replaces Restart as the primary action.
   const isUnderWay =
     workload.kind === 'Deployment' && isRollingOut(objectOf(session, workload) as Deployment)
   return [

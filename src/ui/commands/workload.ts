@@ -7,7 +7,7 @@ import type { ObjectTable } from '../session/table'
 import type { Subject } from '../session/ui-state'
 import { inNamespace } from './kubectl'
 
-/** Kinds that make pods, or make what makes them. */
+/** The kinds that create pods, directly or through another workload. */
 export type WorkloadKind =
   | 'Deployment'
   | 'StatefulSet'
@@ -20,7 +20,7 @@ export interface Workload {
   readonly kind: WorkloadKind
   readonly namespace: string
   readonly name: string
-  /** In the API. */
+  /** The workload's API path. */
   readonly path: string
   readonly subject: Subject
 }
@@ -40,7 +40,7 @@ export function workloadOf(kind: WorkloadKind, key: string): Workload {
   return { kind, namespace, name, path, subject: subjectOfPath(path) }
 }
 
-/** The workload that lives at a path of the API; undefined when it is something else. */
+/** The workload at an API path. Undefined if the path is not that of a workload. */
 export function workloadAt(path: string): Workload | undefined {
   const parts = partsOfPath(path)
   const kinds = Object.keys(GROUPS) as WorkloadKind[]
@@ -51,12 +51,12 @@ export function workloadAt(path: string): Workload | undefined {
 
 export type WorkloadObject = Deployment | StatefulSet | DaemonSet | ReplicaSet | Job | CronJob
 
-/** `deployment.apps/web`, as kubectl names it. */
+/** A workload's name as kubectl prints it: `deployment.apps/web`. */
 export function kubectlName({ kind, name }: Workload): string {
   return `${kind.toLowerCase()}.${GROUPS[kind]}/${name}`
 }
 
-/** The words that name it on a command line: `deployment/web`. */
+/** The kubectl arguments that identify a workload: `deployment/web -n shop`. */
 export function typed({ kind, namespace, name }: Workload): readonly string[] {
   return [`${kind.toLowerCase()}/${name}`, ...inNamespace(namespace)]
 }
@@ -73,14 +73,14 @@ export function objectOf({ cluster }: Session, workload: Workload): WorkloadObje
   return tables[workload.kind].get(`${workload.namespace}/${workload.name}`)
 }
 
-/** How many replicas are wanted; undefined for kinds that cannot be scaled. */
+/** A workload's desired replica count. Undefined if it can't be scaled or doesn't exist. */
 export function replicasOf(session: Session, workload: Workload): number | undefined {
   if (!['Deployment', 'StatefulSet', 'ReplicaSet'].includes(workload.kind)) return undefined
   const object = objectOf(session, workload) as Deployment | undefined
   return object && (object.spec?.replicas ?? 1)
 }
 
-/** The workload at the top of what owns this object: a pod's Deployment, not its ReplicaSet. */
+/** The workload at the top of an object's owner chain: a pod's Deployment, not its ReplicaSet. */
 export function topOwnerOf(session: Session, object: KubeObject): Workload | undefined {
   let found: Workload | undefined
   let at: KubeObject | undefined = object

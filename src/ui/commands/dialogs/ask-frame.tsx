@@ -6,16 +6,15 @@ import { useActionDialog } from '../dialog-state'
 
 interface Props {
   readonly title: string
-  /** What the button says. */
   readonly verb: string
   readonly danger?: boolean
   readonly disabled?: boolean
   readonly children: ReactNode
-  /** Esc, Cancel or a click outside is not it. */
+  /** Called when the user confirms. Not called for Esc, Cancel or a click outside. */
   onDone(): void
 }
 
-/** A small question: Enter does it, Esc leaves it. */
+/** A small modal form for an action. Enter submits it and Esc cancels it. */
 export function AskFrame({
   title,
   verb,
@@ -61,7 +60,7 @@ export function AskFrame({
               </button>
               <button
                 type="submit"
-                // biome-ignore lint/a11y/noAutofocus: a question without a field is answered by Enter
+                // biome-ignore lint/a11y/noAutofocus: Enter must confirm a dialog that has no field
                 autoFocus={danger}
                 className={`btn h-9 px-4 ${danger ? 'btn-danger' : 'btn-primary'}`}
                 disabled={disabled}
@@ -76,7 +75,7 @@ export function AskFrame({
   )
 }
 
-/** Enter in a text field submits by itself; in a group of choices it does so here. */
+/** Submits the form on Enter in a radio group. A text field does this natively. */
 function submitOfRadio(event: KeyboardEvent<HTMLFormElement>): void {
   const { target } = event
   if (event.key !== 'Enter' || !(target instanceof HTMLInputElement) || target.type !== 'radio')

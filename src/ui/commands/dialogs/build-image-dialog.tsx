@@ -4,7 +4,7 @@ import { imageNameFault } from '../describe-image'
 import type { ActionDialog } from '../dialog-state'
 import { AskFrame } from './ask-frame'
 
-/** Asks how the image of a Dockerfile is to be called. */
+/** Asks for the name of the image to build from a Dockerfile. */
 export function BuildImageDialog({
   image: first,
   build,

@@ -10,7 +10,10 @@ const KINDS = [
 ] as const
 const STATUSES = [200, 404, 500, 503].map((value) => ({ value, label: String(value) }))
 
-/** What an image does that no registry has, or whose programs are unknown here. */
+/**
+ * The form in which the user describes the behavior of an image that no registry has, or whose
+ * programs aren't simulated.
+ */
 export function DescribeImageDialog({ form: first }: { readonly form: ImageForm }) {
   const session = useSession()
   const [form, setForm] = useState(first)

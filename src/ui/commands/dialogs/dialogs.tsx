@@ -15,7 +15,7 @@ import { DescribeImageDialog } from './describe-image-dialog'
 import { RevisionsDialog } from './revisions-dialog'
 import { SetImageDialog } from './set-image-dialog'
 
-/** The question that is open, if any. `onReset` restarts the cluster from scratch. */
+/** Renders the open action dialog, if any. `onReset` restarts the cluster from scratch. */
 export function ActionDialogs({ onReset }: { onReset(): void }) {
   const dialog = useActionDialog((state) => state.dialog)
   if (!dialog) return null
@@ -128,7 +128,10 @@ function SlowDialog({ machine }: { readonly machine: string }) {
   )
 }
 
-/** etcd's heartbeat interval is 100 ms and its election timeout 1 s, as kubeadm leaves them. */
+/**
+ * Explains the effect of added latency. It assumes kubeadm's etcd defaults: a heartbeat interval of
+ * 100 ms and an election timeout of 1 s.
+ */
 function slowEffect(latencyMicros: number, isMaster: boolean): string {
   if (!isMaster)
     return 'Each request to a pod on this machine is delayed twice: on the way in and on the way out.'

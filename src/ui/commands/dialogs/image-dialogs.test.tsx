@@ -28,7 +28,7 @@ afterEach(() => act(async () => page.unmount()))
 const show = (dialog: ReactNode) =>
   act(async () => page.render(<SessionProvider value={session}>{dialog}</SessionProvider>))
 
-/** Types into the field whose label begins so. */
+/** Types into the field whose label starts with `label`. */
 function type(label: string, text: string) {
   const labels = [...document.querySelectorAll('label')]
   const input = labels.find((one) => one.textContent?.startsWith(label))?.querySelector('input')
@@ -42,7 +42,7 @@ function type(label: string, text: string) {
 const alerts = () => [...document.querySelectorAll('[role=alert]')].map((one) => one.textContent)
 const button = () => document.querySelector<HTMLButtonElement>('button[type=submit]')!
 
-it('says what an image does by a lab command', async () => {
+it('validates the form and sends a describeImage command', async () => {
   await show(<DescribeImageDialog form={{ ...emptyForm, image: 'my-app:1.0' }} />)
   await type('Ports', '80, 99999')
   expect(alerts()).toEqual(['Use port numbers from 1 to 65535, like 8080, 9090.'])
@@ -63,7 +63,7 @@ it('says what an image does by a lab command', async () => {
   ])
 })
 
-it('asks for the name of the image that a Dockerfile gives', async () => {
+it('validates the name of the image to build from a Dockerfile', async () => {
   const build = vi.fn()
   await show(<BuildImageDialog kind="build-image" image="My App" build={build} />)
   expect(alerts()).toEqual(['Use lowercase letters, digits and a tag, like my-app:1.0.'])

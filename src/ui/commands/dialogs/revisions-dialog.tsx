@@ -5,7 +5,10 @@ import { type Revision, readRevisions, rollBack } from '../rollout'
 import type { Workload } from '../workload'
 import { AskFrame } from './ask-frame'
 
-/** As `kubectl rollout history` and `kubectl rollout undo --to-revision`. */
+/**
+ * Lists a workload's revisions and rolls back to one, like `kubectl rollout history` and `kubectl
+ * rollout undo --to-revision`.
+ */
 export function RevisionsDialog({ workload }: { readonly workload: Workload }) {
   const session = useSession()
   const [revisions, setRevisions] = useState<readonly Revision[]>()

@@ -6,7 +6,7 @@ import type { Workload } from '../workload'
 import { AskFrame } from './ask-frame'
 
 const OFFERED_MAX = 7
-/** No version that an image will ever have. */
+/** A tag that no image has, for demonstrating a failed pull. */
 const MISSING_TAG = 'no-such-tag'
 
 interface TagChoice {
@@ -14,7 +14,7 @@ interface TagChoice {
   readonly label: string
 }
 
-/** Tags that the image has, the present one among them, and one that it has not. */
+/** The tags to offer for a repository: the current tag, some that exist, and `MISSING_TAG`. */
 function useTags(repository: string, present: string): readonly TagChoice[] {
   const [offered, setOffered] = useState<readonly string[]>([])
   useEffect(() => {
@@ -34,7 +34,7 @@ function useTags(repository: string, present: string): readonly TagChoice[] {
   ]
 }
 
-/** As `kubectl set image`, with the tags at hand. */
+/** The dialog for `kubectl set image`, with a choice of tags. */
 export function SetImageDialog({ workload }: { readonly workload: Workload }) {
   const session = useSession()
   const containers = containerImages(session, workload)

@@ -1,7 +1,7 @@
 /**
- * The parser calls itself for every level, and a text made for it exhausts the stack in ways that
- * end the whole worker. So the levels are bounded before: by brackets, and by the column at which
- * a line's own content begins, for every level of block style takes at least one.
+ * Estimates whether YAML is nested too deeply, without parsing it. The parser is recursive, and a
+ * crafted document can overflow the stack and crash the worker. Flow style is bounded by counting
+ * brackets, and block style by indentation, since each level takes at least one column.
  */
 export function looksTooDeep(text: string, depthMax: number): boolean {
   let brackets = 0

@@ -3,7 +3,10 @@ import { findQuantityFault, findValue } from './find-value'
 
 export type FieldPath = readonly (string | number)[]
 
-/** `spec.containers[0].image` → `['spec', 'containers', 0, 'image']`; `labels[app]` by name. */
+/**
+ * Parses a field path: `spec.containers[0].image` → `['spec', 'containers', 0, 'image']`. A map key
+ * may be in brackets too: `labels[app]`.
+ */
 export function parseFieldPath(text: string): FieldPath {
   const path: (string | number)[] = []
   for (const match of text.matchAll(/\[([^\]]*)\]|([^.[\]]+)/g)) {
@@ -22,8 +25,9 @@ export interface FieldProblem {
 }
 
 /**
- * What a refusal says about single fields; a refusal about none has one problem at the root. The
- * object that was refused tells which value is meant where the server's words do not.
+ * Extracts the errors of individual fields from a failure Status. An error without a field is
+ * reported at the root. The rejected `object` is searched for the value when the message has no
+ * exact path.
  */
 export function fieldProblems(status: Partial<Status>, object?: object): readonly FieldProblem[] {
   const causes = status.details?.causes ?? []
@@ -52,14 +56,16 @@ export function fieldProblems(status: Partial<Status>, object?: object): readonl
 
 const MISMATCH = /cannot unmarshal (\w+)(?: (\S+))? into Go struct field \w+\.([\w.[\]]+) of type/
 
-/** A value of the wrong type: Go's decoder names its field, without the numbers of the lists. */
+/**
+ * Locates a value of the wrong type. Go's JSON decoder names the field, but without list indexes.
+ */
 function typeProblem(message: string, object: object | undefined): FieldProblem | undefined {
   if (message.includes('quantities must match')) {
     return { path: findQuantityFault(object) ?? [], message }
   }
   const [, type, text, field] = MISMATCH.exec(message) ?? []
   if (type === undefined || field === undefined) return undefined
-  // Parts in capitals are Go's own and no fields.
+  // Capitalized segments are Go struct names, not JSON fields.
   const steps = parseFieldPath(field).filter((step) => !/^[A-Z]/.test(String(step)))
   return { path: findValue(object, steps, { type, text }) ?? steps, message }
 }

@@ -1,10 +1,10 @@
 import { notSimulated } from './not-simulated'
 import type { Manifest, TextRange } from './parse-manifest'
 
-/** One field of a text that is accepted and surprises: what is so of it, and why. */
+/** A note on a manifest field that is valid but may not do what the user expects. */
 export interface Note {
   readonly document: number
-  /** `spec.template.spec.hostNetwork`, with indexes where it is in lists. */
+  /** The field's path, with list indexes: `spec.containers[0].securityContext.procMount`. */
   readonly field: string
   readonly fact: 'is stored, not simulated' | 'has curly quotes'
   readonly sentence: string
@@ -15,7 +15,9 @@ const NOTES_MAX = 500
 
 type Path = readonly (string | number)[]
 
-/** The fields of a manifest that the table names or that are quoted the wrong way, in order of the text. */
+/**
+ * Finds the fields of a manifest that are in `notSimulated` or have curly quotes, in line order.
+ */
 export function findNotes(manifest: Manifest, hasProvider = false): readonly Note[] {
   const notes: Note[] = []
   for (const { index, value } of manifest.documents) {
@@ -41,7 +43,10 @@ export function findNotes(manifest: Manifest, hasProvider = false): readonly Not
 
 export const CURLY_QUOTES = "They're part of the text here. Use straight quotes."
 
-/** Where a word processor has replaced the quotes around a text, which YAML then takes for letters. */
+/**
+ * The paths of the strings that are wrapped in curly quotes, as word processors produce. YAML
+ * treats these quotes as part of the value.
+ */
 function curlyQuoted(value: unknown, path: Path = []): readonly Path[] {
   if (typeof value === 'string') return /^[“”„‘’‚].*[“”‘’]$/s.test(value) ? [path] : []
   if (typeof value !== 'object' || value === null) return []
@@ -54,7 +59,7 @@ interface Found {
   readonly value: unknown
 }
 
-/** Every place that a pattern leads to; `name[]` goes through all items of a list. */
+/** Finds every field that matches a path pattern. `name[]` matches all items of a list. */
 function places(value: unknown, steps: readonly string[], path: Path = []): readonly Found[] {
   const [step, ...rest] = steps
   if (step === undefined) return [{ path, value }]

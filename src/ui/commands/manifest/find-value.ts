@@ -1,13 +1,13 @@
 import { parseQuantity } from '../../../api/machinery/quantity'
 import type { FieldPath } from './field-path'
 
-/** A value by its JSON type, and by its text where that is known. */
+/** The value to search for: its JSON type and, if the error message has it, its text. */
 interface Wanted {
   readonly type: string
   readonly text?: string
 }
 
-/** Where a path without the numbers of its lists leads to a value of this type. */
+/** Resolves a path without list indexes to the full path of the first matching value. */
 export function findValue(from: unknown, steps: FieldPath, wanted: Wanted): FieldPath | undefined {
   const [step, ...rest] = steps
   if (step === undefined) {
@@ -24,7 +24,10 @@ export function findValue(from: unknown, steps: FieldPath, wanted: Wanted): Fiel
 const HOLDERS = ['requests', 'limits', 'overhead', 'hard', 'capacity', 'allocatable']
 const QUANTITIES = ['sizeLimit', 'divisor']
 
-/** The first quantity that is none: the server does not say which. */
+/**
+ * The path of the first invalid quantity in an object. The API server's error doesn't name the
+ * field.
+ */
 export function findQuantityFault(from: unknown): FieldPath | undefined {
   const isFault = (value: unknown) =>
     typeof value === 'string' ? !parseQuantity(value).ok : typeof value !== 'number'
@@ -35,7 +38,10 @@ export function findQuantityFault(from: unknown): FieldPath | undefined {
   })
 }
 
-/** The first answer about a part of a list or map, with the part's key before it. */
+/**
+ * Calls `search` for each entry of a list or map. Returns the first path found, prefixed with the
+ * entry's key.
+ */
 function firstOf(
   from: unknown,
   ask: (value: unknown, key: string | number) => FieldPath | undefined,

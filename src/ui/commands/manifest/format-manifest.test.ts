@@ -63,20 +63,20 @@ data:
 `
 
 describe('formatManifest', () => {
-  it('tidies, keeps comments, and is stable', () => {
+  it('normalizes the layout, keeps comments, and is idempotent', () => {
     expect(formatManifest(untidy)).toEqual({ ok: true, text: tidy })
     expect(formatManifest(tidy)).toEqual({ ok: true, text: tidy })
   })
 
   it.each(['', '\n', '# only a comment\n', 'a: &x [1, 2]\nb: *x\n', 'kind: "yes"\non: 0x1F\n'])(
-    'is stable for %j',
+    'is idempotent for %j',
     (text) => {
       const once = formatManifest(text)
       expect(once.ok && formatManifest(once.text)).toEqual(once)
     },
   )
 
-  it('leaves what it cannot read', () => {
+  it('rejects invalid YAML', () => {
     const refused = formatManifest('a: 1\na: 2\n')
     expect(refused.ok ? [] : refused.faults.map(({ range }) => range?.startLine)).toEqual([2])
   })

@@ -6,9 +6,9 @@ export type Formatted =
   | { readonly ok: false; readonly faults: readonly ManifestFault[] }
 
 /**
- * The text with two spaces for each level, lists indented, one blank line at most, and the comments
- * where they were. Formatting twice changes nothing more. A text that cannot be read, or would come
- * to mean something else, is refused.
+ * Formats a manifest with two spaces per level, indented lists, at most one blank line in a row,
+ * and its comments in place. Formatting is idempotent. Fails if the YAML is invalid or its meaning
+ * would change.
  */
 export function formatManifest(text: string): Formatted {
   const read = parseManifest(text)
@@ -20,7 +20,7 @@ export function formatManifest(text: string): Formatted {
     document.directives.docStart = null
     document.directives.docEnd = false
     visit(document, (_key, node) => {
-      // A short list or map in brackets stays so; one that was broken into lines becomes a block.
+      // A flow collection on one line stays as it is; one that spans lines becomes block style.
       if (isCollection(node) && node.flow && isBroken(text, node.range)) node.flow = false
     })
     const written = document
@@ -46,7 +46,7 @@ function meaning(text: string): string {
   return JSON.stringify(parseManifest(text).documents.map(({ value }) => value))
 }
 
-/** How many comments a text has: none may get lost. */
+/** Counts the comments in YAML, to check that formatting loses none. */
 function comments(text: string): number {
   return [...new Lexer().lex(text)].filter((token) => token.startsWith('#')).length
 }

@@ -6,15 +6,18 @@ export interface KeyFault {
   readonly key: Node
 }
 
-/** What every object begins with. */
+/** Top-level keys of an object. If one repeats, a `---` separator is probably missing. */
 const FIRST_KEYS = ['apiVersion', 'kind', 'metadata', 'spec']
 
-/** The first key of a map that is there twice, or that the parser took for a key and nobody meant as one. */
+/**
+ * Finds the first bad key of a map: a duplicate, a Helm template expression, or a key with a
+ * non-breaking or invisible space.
+ */
 export function keyFault(items: readonly unknown[], isObject: boolean): KeyFault | undefined {
   const seen = new Set<string>()
   for (const item of items) {
     if (!isPair(item)) continue
-    // `{{ .Values.name }}` is a map in a map to YAML.
+    // YAML parses `{{ .Values.name }}` as a map whose key is a map.
     if (isCollection(item.key)) return { message: HELM_TEMPLATE, key: item.key }
     if (!isScalar(item.key) || item.key.value === '<<') continue
     const key = String(item.key.value)

@@ -1,4 +1,4 @@
-/** The parts of an OpenAPI definition that patches and completion read. */
+/** The parts of an OpenAPI definition that patching and completion use. */
 export interface SchemaNode {
   readonly type?: string
   readonly $ref?: string
@@ -22,13 +22,13 @@ export interface SchemaData {
   readonly definitions: { readonly [name: string]: SchemaNode }
 }
 
-/** Loads the Kubernetes schema once, as a chunk of its own. */
+/** Loads the Kubernetes OpenAPI schema lazily, as a separate chunk. */
 export async function loadSchema(): Promise<SchemaData> {
   const module: unknown = await import('../../../api/data/schema.json')
   return (module as { default: SchemaData }).default
 }
 
-/** Follows references to the definition itself. */
+/** Resolves a node's `$ref` to its definition. A node without one is returned unchanged. */
 export function resolveNode(
   schema: SchemaData,
   node: SchemaNode | undefined,
@@ -52,7 +52,7 @@ export function definitionOf(
   )
 }
 
-/** Every `apiVersion` that has objects of a kind. */
+/** Every `apiVersion` in which a kind exists. */
 export function versionsOf(schema: SchemaData, kind: string): readonly string[] {
   return Object.values(schema.definitions)
     .filter(({ properties }) => properties?.metadata)

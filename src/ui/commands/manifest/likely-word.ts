@@ -1,4 +1,7 @@
-/** The word that a misspelt one was meant to be, when one of these looks like it. */
+/**
+ * Suggests the correction for a misspelled word. Undefined if the word is correct or no candidate
+ * is close enough.
+ */
 export function likelyWord(word: string, words: Iterable<string>): string | undefined {
   let best: string | undefined
   let least = Math.max(1, Math.floor(word.length / 3)) + 1
@@ -11,7 +14,10 @@ export function likelyWord(word: string, words: Iterable<string>): string | unde
   return best === word ? undefined : best
 }
 
-/** How many letters must be put in, taken out or changed to make one word of another. */
+/**
+ * The Levenshtein distance: the number of insertions, deletions and substitutions between two
+ * strings.
+ */
 export function editDistance(from: string, to: string): number {
   let row = Array.from({ length: to.length + 1 }, (_, index) => index)
   for (let i = 1; i <= from.length; i += 1) {

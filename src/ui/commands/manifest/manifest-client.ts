@@ -8,14 +8,14 @@ export interface Place {
   readonly path: readonly (string | number)[]
 }
 
-/** What the worker is asked. `locate` speaks of the text parsed last. */
+/** A query for the manifest worker. `locate` refers to the text of the latest `parse`. */
 export type Ask =
   | { readonly type: 'parse' | 'format'; readonly text: string }
   | { readonly type: 'notes'; readonly text: string; readonly hasProvider: boolean }
   | { readonly type: 'locate'; readonly places: readonly Place[] }
   | { readonly type: 'yaml'; readonly values: readonly unknown[] }
 
-/** A text as it is read while somebody types. */
+/** The notes and objects of a manifest, computed while the user types. */
 export interface ReadText {
   readonly notes: readonly Note[]
   readonly objects: readonly ManifestDocument['value'][]
@@ -42,7 +42,10 @@ export interface ManifestReply {
 const PATIENCE_MS = 15_000
 const LOST = "Couldn't read the manifest in time. Nothing was changed. Try again."
 
-/** YAML is read in a worker, so that no text can freeze the page. A stuck worker is replaced. */
+/**
+ * Parses and formats YAML in a Web Worker, so that no input can freeze the page. A worker that
+ * times out is replaced.
+ */
 export class ManifestClient {
   #worker: Worker | undefined
   #next = 1
@@ -63,7 +66,10 @@ export class ManifestClient {
     return answer ?? { ok: false, faults: [{ message: LOST }] }
   }
 
-  /** What there is to say of a text, and its objects; nothing when it cannot be read. */
+  /**
+   * Returns the notes on a manifest and its objects. Both are empty if the manifest can't be
+   * parsed.
+   */
   async notes(text: string, provider: ProviderName): Promise<ReadText> {
     const hasProvider = provider !== 'none'
     return (
@@ -71,7 +77,10 @@ export class ManifestClient {
     )
   }
 
-  /** Each value as YAML, or a sentence in its place. */
+  /**
+   * Serializes each value as YAML. If the worker fails, each result is a YAML comment with an error
+   * message.
+   */
   async toYaml(values: readonly unknown[]): Promise<readonly string[]> {
     const answer = await this.#ask<'yaml'>({ type: 'yaml', values })
     return answer ?? values.map(() => "# This couldn't be written as YAML.\n")

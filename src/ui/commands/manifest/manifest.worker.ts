@@ -1,3 +1,4 @@
+// The Web Worker behind `ManifestClient`.
 import { findNotes } from './find-notes'
 import { formatManifest } from './format-manifest'
 import type { Answers, Ask, ManifestReply, ManifestRequest } from './manifest-client'

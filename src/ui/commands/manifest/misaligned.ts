@@ -1,4 +1,7 @@
-/** A key or a dash that stands beside those it belongs to. */
+/**
+ * A YAML key or list dash that is not aligned with its siblings. `start` and `end` are offsets in
+ * the text.
+ */
 export interface Misaligned {
   readonly message: string
   readonly start: number
@@ -8,15 +11,17 @@ export interface Misaligned {
 interface Column {
   readonly column: number
   readonly key: string
-  /** The line ends after its colon, so that what follows may stand deeper. */
+  /**
+   * Whether the line has no value after its colon, so that the next line may be indented further.
+   */
   readonly opens: boolean
 }
 
 const LINE = /^( *)((?:- +)*)(?:(-)$|("[^"]*"|'[^']*'|[^\s#'"[\]{}][^\s:]*)\s*:(?=\s|$)(.*))/
 
 /**
- * The first line from a given one on that is no part of the blocks above it. The parser speaks of a
- * line that is too deep on the line before it, so the next one is looked at too.
+ * Checks the line at offset `from` for indentation that matches no enclosing block. The parser
+ * reports an over-indented line on the line before it, so the next line is checked too.
  */
 export function misalignedLine(text: string, from: number): Misaligned | undefined {
   const open: Column[] = []
@@ -50,7 +55,10 @@ export function misalignedLine(text: string, from: number): Misaligned | undefin
 
 const DASH = '-'
 
-/** `- - name: web` has a column for each dash and one for its key. */
+/**
+ * The columns at which a line opens blocks. `- - name: web` has one for each dash and one for the
+ * key.
+ */
 function columnsOf(indent: number, dashes: string, key: string, value: string): readonly Column[] {
   const marks = [...dashes.matchAll(/-/g)].map(({ index }) => ({
     column: indent + index,
@@ -62,7 +70,7 @@ function columnsOf(indent: number, dashes: string, key: string, value: string): 
   return [...marks, { column: indent + dashes.length, key, opens }]
 }
 
-/** A list may stand right below its key, no deeper than that. */
+/** Whether a dash is in the same column as its parent key, which YAML allows. */
 function holds(above: Column, item: Column): boolean {
   return above.column === item.column && above.key !== DASH && above.opens && item.key === DASH
 }

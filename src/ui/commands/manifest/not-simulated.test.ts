@@ -11,7 +11,10 @@ const schema = JSON.parse(
   readFileSync(path.join(src, 'api/data/schema.json'), 'utf8'),
 ) as SchemaData
 
-/** What acts on fields. The API server and `api` only store and check them. */
+/**
+ * The source files of the components that act on fields. The API server and `api` only store and
+ * validate them.
+ */
 const engine = [
   'node',
   'userland/images',
@@ -29,9 +32,9 @@ const engine = [
     })),
 )
 
-/** Words that the engine says for another reason, with the files in which it does. */
+/** Field names that occur in the engine for another reason, each with the files where they may. */
 const otherUses: { readonly [field: string]: RegExp } = {
-  // Only told in /proc.
+  // `seccompProfile` is only reported in /proc.
   seccompProfile: /^(cluster\/control-plane|node\/kubelet\/rights)/,
   type: /./,
   kind: /./,
@@ -43,7 +46,7 @@ const otherUses: { readonly [field: string]: RegExp } = {
   claims:
     /^(control-plane\/scheduler\/|control-plane\/controllers\/(statefulset|storage-protection))/,
   service: /./,
-  // No static pod may refer to them.
+  // The kubelet reads these fields only to reject static pods that use them.
   imagePullSecrets: /^node\/kubelet\/api-references/,
   resourceClaims: /^node\/kubelet\/api-references/,
   image: /./,
@@ -57,7 +60,7 @@ const otherUses: { readonly [field: string]: RegExp } = {
   nfs: /^userland\/images\//,
 }
 
-/** What the API server acts on alone, or what means nothing to a real cluster either. */
+/** Fields that only the API server acts on, or that have no effect in a real cluster either. */
 const settledElsewhere = new Set([
   'immutable',
   'stringData',
@@ -72,11 +75,11 @@ const settledElsewhere = new Set([
   'configSource',
   'externalID',
   'serviceAccount',
-  // Read by the rule for restarts that the API server and the kubelet share.
+  // `exitCodes` is read by the restart rules that the API server and the kubelet share.
   'exitCodes',
 ])
 
-/** Kinds that people write and that something acts on. */
+/** The kinds that users write and that some component acts on. */
 const simulated = [
   'Pod',
   'Deployment',
@@ -100,7 +103,7 @@ const simulated = [
 
 const last = (pattern: string) => pattern.split('.').at(-1)!.replace('[]', '')
 
-describe('what is stored and not simulated', () => {
+describe('the table of fields that are stored but not simulated', () => {
   const never = notSimulated.filter(({ isForProvider }) => !isForProvider)
   const fields = [...new Set(never.map((entry) => last(entry.path)))]
   it.each(fields)('%s is not read by the engine', (field) => {
@@ -110,13 +113,13 @@ describe('what is stored and not simulated', () => {
     expect(readers.filter((file) => !allowed?.test(file))).toEqual([])
   })
 
-  it('names only fields that Kubernetes has', () => {
+  it('lists only fields that Kubernetes has', () => {
     for (const { kinds, path: pattern } of notSimulated) {
       for (const kind of kinds) expect(hasField(kind, pattern), `${kind} ${pattern}`).toBe(true)
     }
   })
 
-  it.each(simulated)('names every field of a %s that nothing reads', (kind) => {
+  it.each(simulated)('lists every field of a %s that no component reads', (kind) => {
     const named = notSimulated
       .filter(({ kinds }) => kinds.includes(kind))
       .map((entry) => entry.path.replaceAll('[]', ''))
@@ -128,7 +131,7 @@ describe('what is stored and not simulated', () => {
     expect(forgotten).toEqual([])
   })
 
-  it('finds them in a text, with their lines', () => {
+  it('finds the listed fields in a manifest, with their line numbers', () => {
     const text = `apiVersion: apps/v1
 kind: Deployment
 metadata: {name: a}
@@ -153,7 +156,7 @@ kind: DeviceClass
     ])
   })
 
-  it('tells of quotes that a word processor has bent, and not of those inside a text', () => {
+  it('reports curly quotes around a value, but not inside one', () => {
     const text = `kind: Pod
 metadata: {name: a, annotations: {note: the “big” one}}
 spec:
@@ -180,13 +183,14 @@ function hasField(kind: string, pattern: string): boolean {
   return definitionsOf(kind).some((definition) => leadsOn(definition, pattern.split('.')))
 }
 
-/** Every field below a kind that a manifest can have, as a path without the marks of lists. */
+/** The paths of all fields that a manifest of this kind can have, without `[]` for lists. */
 function fieldsOf(kind: string): readonly string[] {
   const walk = (node: SchemaNode | undefined, path: string): readonly string[] => {
     const here = resolveNode(schema, node)
     const { properties = {} } = resolveNode(schema, here?.items) ?? here ?? {}
     return Object.entries({ ...here?.properties, ...properties }).flatMap(([name, next]) => {
-      // Metadata is the API server's; ephemeral containers come by a subresource alone.
+      // The API server handles metadata, and ephemeral containers are set only through a
+      // subresource.
       if (/^(metadata|status|apiVersion|kind|ephemeralContainers)$/.test(name)) return []
       const field = path === '' ? name : `${path}.${name}`
       return [field, ...walk(next, field)]

@@ -1,13 +1,13 @@
-/** A field that Kubarium stores, shows and checks as Kubernetes does, and does not act on. */
+/** A field that Kubarium stores, shows and validates as Kubernetes does, but does not act on. */
 export interface StoredOnly {
   readonly kinds: readonly string[]
-  /** Path from the object; `name[]` is every item of a list. */
+  /** The field's path from the object's root. `name[]` stands for every item of a list. */
   readonly path: string
-  /** Values that have no effect, where others have one. */
+  /** Selects the values that have no effect. Undefined if no value has an effect. */
   readonly when?: (value: unknown) => boolean
-  /** A provider acts on it, where there is one. */
+  /** Set if the field does have an effect in a cluster with a cloud provider. */
   readonly isForProvider?: true
-  /** What the field would need, or what happens in its place. */
+  /** The explanation for the user: what is missing, or what happens instead. */
   readonly sentence: string
 }
 
@@ -103,7 +103,7 @@ const POD_SPECS: { readonly [kind: string]: string } = {
   CronJob: 'spec.jobTemplate.spec.template.spec',
 }
 
-/** Kinds that are stored whole and that nothing acts on. */
+/** The kinds that are stored but that no component acts on, each with its explanation. */
 const inert: { readonly [kind: string]: string } = {
   PersistentVolume: "It's never bound to a claim.",
   PersistentVolumeClaim:
@@ -142,7 +142,10 @@ function rowsOf(kinds: readonly string[], prefix: string, rows: Rows): readonly 
   }))
 }
 
-/** All that Kubarium stores and does not act on. Its test looks each field up in the engine. */
+/**
+ * Every field that Kubarium stores but does not act on. A test checks the list against the engine's
+ * source.
+ */
 export const notSimulated: readonly StoredOnly[] = [
   ...Object.entries(POD_SPECS).flatMap(([kind, prefix]) => rowsOf([kind], prefix, pod)),
   ...rowsOf(['Service'], 'spec', balancedService).map(

@@ -14,7 +14,7 @@ function laughs(levels: number): string {
 }
 
 describe('parseManifest', () => {
-  it('reads several documents and leaves empty ones out', () => {
+  it('parses several documents and skips empty ones', () => {
     const { documents, faults } = parseManifest(
       `---\n${pod('a')}---\n---\n# nothing\n---\n${pod('b')}`,
     )
@@ -22,7 +22,7 @@ describe('parseManifest', () => {
     expect(documents.map((d) => (d.value.metadata as { name: string }).name)).toEqual(['a', 'b'])
   })
 
-  it("reads words as kubectl's YAML does", () => {
+  it("parses scalars and merge keys as kubectl's YAML 1.1 does", () => {
     const text =
       'on: yes\nmode: 0644\nport: 22:22\nday: 2026-01-01\nbase: &b { x: 1 }\nmore: { <<: *b, z: 2 }\n'
     expect(parseManifest(text).documents[0]!.value).toEqual({
@@ -37,7 +37,7 @@ describe('parseManifest', () => {
 
   const refused: { name: string; text: string; message: RegExp; line?: number }[] = [
     { name: 'broken YAML', text: 'a: 1\nb: [1, 2\nc: 3', message: /./, line: 3 },
-    { name: 'a key twice', text: 'a: 1\na: 2', message: /key "a" already set/, line: 2 },
+    { name: 'a duplicate key', text: 'a: 1\na: 2', message: /key "a" already set/, line: 2 },
     { name: 'a plain word', text: 'hello', message: /must be an object/, line: 1 },
     { name: 'a list', text: '- a\n- b', message: /must be an object/, line: 1 },
     {
@@ -52,29 +52,32 @@ describe('parseManifest', () => {
     },
     { name: 'a billion laughs', text: laughs(12), message: /too large once its aliases/ },
     {
-      name: 'great depth in flow style',
+      name: 'deep nesting in flow style',
       text: `a: ${'['.repeat(20_000)}`,
       message: /nested too deeply/,
     },
     {
-      name: 'great depth on one line',
+      name: 'deep nesting on one line',
       text: `${'- '.repeat(20_000)}a`,
       message: /nested too deeply/,
     },
     {
-      name: 'great depth in block style',
+      name: 'deep nesting in block style',
       text: Array.from({ length: 150 }, (_, i) => `${' '.repeat(i)}a:`).join('\n'),
       message: /nested too deeply/,
     },
-    { name: 'an alias of nothing', text: 'a: *nothing', message: /nothing/, line: 1 },
+    { name: 'an alias without an anchor', text: 'a: *nothing', message: /nothing/, line: 1 },
   ]
-  it.each(refused)('refuses $name with a sentence and reads nothing', ({ text, message, line }) => {
-    const { documents, faults } = parseManifest(text)
-    expect(documents).toEqual([])
-    expect(faults.length).toBeGreaterThan(0)
-    expect(faults[0]!.message).toMatch(message)
-    if (line !== undefined) expect(faults.some((f) => f.range?.startLine === line)).toBe(true)
-  })
+  it.each(refused)(
+    'rejects $name with a message and returns no documents',
+    ({ text, message, line }) => {
+      const { documents, faults } = parseManifest(text)
+      expect(documents).toEqual([])
+      expect(faults.length).toBeGreaterThan(0)
+      expect(faults[0]!.message).toMatch(message)
+      if (line !== undefined) expect(faults.some((f) => f.range?.startLine === line)).toBe(true)
+    },
+  )
 
   it.each([
     ['metadata:\n  name: web\n    labels: {}\n', 'Line up labels with name above.'],
@@ -103,18 +106,18 @@ describe('parseManifest', () => {
       'apiVersion: v1\nkind: Pod\napiVersion: v1\nkind: Pod\n',
       'Another object starts here. Separate objects with ---.',
     ],
-  ])('says once what is wrong with %j', (text, message) => {
+  ])('reports exactly one error for %j', (text, message) => {
     const { faults } = parseManifest(text)
     expect(faults.map((fault) => fault.message)).toEqual([message])
   })
 
-  it('counts values over all documents', () => {
+  it('applies the value limit across all documents', () => {
     const limits = { ...defaultLimits, valuesMax: 40 }
     const { faults } = parseManifest(`${pod('a')}---\n${pod('b')}---\n${laughs(1)}`, limits)
     expect(faults).toHaveLength(1)
   })
 
-  it('keeps __proto__ a field like any other', () => {
+  it('treats __proto__ as an ordinary field', () => {
     const { value } = parseManifest('kind: Pod\n__proto__:\n  polluted: true\n').documents[0]!
     expect(Object.keys(value)).toContain('__proto__')
     expect(Object.getPrototypeOf(value)).toBe(Object.prototype)
@@ -129,13 +132,13 @@ describe('parseManifest', () => {
     ['spec.replicas', 6],
     ['spec.containers.image', 10],
     ['', 6],
-  ])('finds the line of %s, or of what is there of it', (path, line) => {
+  ])('finds the line of %s, or of its longest existing prefix', (path, line) => {
     expect(parseManifest(text).locate(1, parseFieldPath(path))?.startLine).toBe(line)
   })
 })
 
 describe('fieldProblems', () => {
-  it('takes each cause', () => {
+  it('returns one problem for each cause', () => {
     const causes = [
       {
         field: 'spec.containers[0].image',
@@ -160,7 +163,7 @@ describe('fieldProblems', () => {
     ])
   })
 
-  it('finds the field of a wrong type', () => {
+  it('finds a field that has the wrong type', () => {
     const message =
       'Deployment in version "v1" cannot be handled as a Deployment: json: cannot unmarshal string into Go struct field DeploymentSpec.spec.replicas of type int32'
     expect(fieldProblems({ message })).toEqual([{ path: ['spec', 'replicas'], message }])
@@ -181,7 +184,7 @@ describe('fieldProblems', () => {
       'number 1.5 into Go struct field ContainerPort.spec.containers.ports.containerPort of type int32',
       '2.ports.1.containerPort',
     ],
-  ])('finds which value is meant by %s', (what, where) => {
+  ])('finds the value referred to by %s', (what, where) => {
     const [problem] = fieldProblems(
       { message: `json: cannot unmarshal ${what}` },
       { spec: { containers } },
@@ -189,7 +192,7 @@ describe('fieldProblems', () => {
     expect(problem!.path.join('.')).toBe(`spec.containers.${where}`)
   })
 
-  it('finds the quantity that is none', () => {
+  it('finds the invalid quantity', () => {
     const message = "quantities must match the regular expression '…'"
     const [problem] = fieldProblems({ message }, { spec: { containers } })
     expect(problem!.path.join('.')).toBe('spec.containers.1.resources.limits.cpu')

@@ -13,11 +13,11 @@ import { looksTooDeep } from './depth'
 import { keyFault } from './key-fault'
 import { textFault } from './yaml-fault'
 
-/** Bounds for pasted text. Whatever is larger is refused whole, with a sentence. */
+/** The size limits for a manifest. Input that exceeds one is rejected with an error message. */
 export interface ManifestLimits {
   readonly textLengthMax: number
   readonly documentsMax: number
-  /** Values after all aliases are expanded, over the whole text. */
+  /** The maximum number of values in all documents together, after expanding aliases. */
   readonly valuesMax: number
   readonly depthMax: number
 }
@@ -29,7 +29,7 @@ export const defaultLimits: ManifestLimits = {
   depthMax: 100,
 }
 
-/** Lines and columns count from 1, as editors do; the end is exclusive. */
+/** A range in a text. Lines and columns are 1-based, as in editors, and the end is exclusive. */
 export interface TextRange {
   readonly startLine: number
   readonly startColumn: number
@@ -43,11 +43,11 @@ export interface ManifestFault {
 }
 
 export interface ManifestDocument {
-  /** Its number in the text, for `locate`. */
+  /** The document's 0-based position in the text, counting empty documents. `locate` takes it. */
   readonly index: number
   readonly value: { readonly [field: string]: unknown }
   readonly range: TextRange
-  /** From the first to the last line that it has something on. */
+  /** The first and the last line of the document's content. */
   readonly lines: { readonly first: number; readonly last: number }
 }
 
@@ -56,9 +56,9 @@ export interface ParsedManifest {
   readonly faults: readonly ManifestFault[]
 }
 
-/** A parsed text whose places can be asked for. */
+/** A parsed manifest that can map field paths to positions in its text. */
 export interface Manifest extends ParsedManifest {
-  /** The place of a field path, or of its longest part that is there. */
+  /** The range of a field, or of the longest prefix of its path that exists. */
   locate(document: number, path: readonly (string | number)[]): TextRange | undefined
 }
 
@@ -68,7 +68,10 @@ const refused = (message: string): Manifest => ({
   locate: () => undefined,
 })
 
-/** Reads YAML as kubectl does (YAML 1.1 words, several documents), within limits. Never throws. */
+/**
+ * Parses multi-document YAML as kubectl does, with YAML 1.1 scalars, within size limits. Never
+ * throws.
+ */
 export function parseManifest(text: string, limits: ManifestLimits = defaultLimits): Manifest {
   if (text.length > limits.textLengthMax) {
     return refused(
@@ -91,7 +94,10 @@ function tooMany(count: number, limits: ManifestLimits): string {
   return `The manifest has ${count} documents. You can apply at most ${limits.documentsMax} at once, so split it.`
 }
 
-/** Every document of a text, by the YAML that kubectl reads. Errors stand in the documents. */
+/**
+ * Parses every YAML document of a text, in the dialect that kubectl reads. Syntax errors are in
+ * each document's `errors`.
+ */
 export function yamlDocuments(text: string, lines?: LineCounter): readonly Document.Parsed[] {
   const parsed = parseAllDocuments(text, {
     version: '1.1',
@@ -111,7 +117,7 @@ function readDocuments(text: string, limits: ManifestLimits): Manifest {
   const faults: ManifestFault[] = []
   let room = limits.valuesMax
   docs.forEach((doc, index) => {
-    // What follows the first fault of a document mostly comes of it.
+    // Report only a document's first error, since later ones usually follow from it.
     const [error] = doc.errors
     if (error) {
       const { message, start, end } = textFault(error, text)
@@ -146,8 +152,8 @@ function readDocuments(text: string, limits: ManifestLimits): Manifest {
 const ALIASES_MAX = 1000
 
 /**
- * How many values a document has when every alias is written out, or why it is refused. Anchors
- * are counted once, so that a billion laughs cost nothing to reject.
+ * Counts a document's values with every alias expanded, or returns why it is rejected. Each anchor
+ * is measured once, so a billion laughs attack is cheap to reject.
  */
 function expandedSize(doc: Document.Parsed, room: number, depthMax: number): number | Refusal {
   const anchors = new Map<string, Measured>()
@@ -229,7 +235,10 @@ function locate(
   return rangeOf(lines, found)
 }
 
-/** The node that a path leads to: for a field its key, so that the mark stands on its name. */
+/**
+ * Finds the YAML node at a path. For a field it returns the key, so that the editor marks the
+ * field's name.
+ */
 function descend(
   doc: Document.Parsed,
   from: unknown,
@@ -254,7 +263,7 @@ function descend(
   return place
 }
 
-/** Some messages name a field in a list without its index: the first item that has it. */
+/** Finds a path in the first list item that has it, for error messages that omit the list index. */
 function firstIn(
   doc: Document.Parsed,
   items: readonly unknown[],

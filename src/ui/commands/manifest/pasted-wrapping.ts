@@ -1,8 +1,9 @@
-/** What people copy together with a manifest: Markdown, shell commands, prompts, line numbers. */
+// Removes the wrapping that users copy along with a manifest: Markdown fences, shell commands,
+// prompts and line numbers.
 
 /**
- * Tells lines that can wrap a manifest from those inside its own values: a script or a Markdown text
- * in a ConfigMap stands deeper than the object's first key.
+ * Returns a test for lines that are indented no further than the object's first key. Only those can
+ * be wrapping: a script or Markdown inside a ConfigMap is indented further.
  */
 function marginOf(lines: readonly string[]): (line: string) => boolean {
   const [, indent] = /^(\s*)(?:apiVersion|kind):/m.exec(lines.join('\n')) ?? []
@@ -10,7 +11,7 @@ function marginOf(lines: readonly string[]): (line: string) => boolean {
   return (line) => line.length - line.trimStart().length <= margin
 }
 
-/** The code blocks of a Markdown text, one after the other. */
+/** Extracts the fenced code blocks from Markdown, and joins them as YAML documents. */
 export function outOfFences(text: string): string {
   const lines = text.split('\n')
   const isAtMargin = marginOf(lines)
@@ -32,7 +33,10 @@ export function outOfFences(text: string): string {
   return joined(blocks)
 }
 
-/** Whether the first fence opens a block, with its language or with what follows. */
+/**
+ * Whether the first fence opens a block rather than closes one: it names a language, or no YAML key
+ * precedes it.
+ */
 function opensLater(lines: readonly string[]): boolean {
   const first = lines.findIndex((line) => /^\s*(```|~~~)/.test(line))
   const before = lines.slice(0, first)
@@ -43,7 +47,7 @@ const isKey = (line: string): boolean => /^\s*(- )?[\w./-]+:(\s|$)/.test(line)
 
 const HEREDOC = /<<-?\s*(['"]?)([A-Za-z_]\w*)\1/
 
-/** The texts that shell commands are fed by `<<EOF`; the commands go. */
+/** Extracts the bodies of here-documents (`<<EOF`), and drops the shell commands around them. */
 export function outOfHeredocs(text: string): string {
   const lines = text.split('\n')
   const isAtMargin = marginOf(lines)
@@ -60,7 +64,7 @@ export function outOfHeredocs(text: string): string {
     const body = lines.slice(at + 1, last)
     blocks.push(outside.filter((line) => !isCommand(line)))
     outside = []
-    // A shell reads its own signs in it unless the word is quoted.
+    // Unless the delimiter is quoted, the shell would remove the backslash escapes in the body.
     blocks.push(quote === '' ? body.map((line) => line.replace(/\\([$`\\])/g, '$1')) : body)
     at = last
   }
@@ -74,7 +78,10 @@ function isCommand(line: string): boolean {
 
 const PROMPT = /^\s*(?:[\w.-]+@[\w.-]+[^$#%\n]*|\([^)]*\)\s*|~?[\w/.-]*\s*)[$%❯➜]\s+(?=\S)/
 
-/** `$ kubectl apply …` and its `> ` lines; a command that prints the manifest goes whole. */
+/**
+ * Removes shell prompts (`$ kubectl apply …`) and `> ` continuation prompts. A command without a
+ * here-document, such as one that printed the manifest, is dropped entirely.
+ */
 export function withoutPrompts(text: string): string {
   const lines = text.split('\n')
   const isAtMargin = marginOf(lines)
@@ -88,7 +95,10 @@ export function withoutPrompts(text: string): string {
   return isFed ? withoutQuoteMarks(bare, HEREDOC).join('\n') : bare.join('\n')
 }
 
-/** A quoted mail or a shell's second prompt: every line but a command begins with `>`. */
+/**
+ * Removes the `>` of a quoted email or a shell's continuation prompt, if every line that doesn't
+ * match `except` starts with it.
+ */
 function withoutQuoteMarks(lines: readonly string[], except?: RegExp): readonly string[] {
   const isMarked = (line: string) => /^\s*>( |$)/.test(line)
   const others = lines.filter((line) => line.trim() !== '' && !isMarked(line))
@@ -98,7 +108,7 @@ function withoutQuoteMarks(lines: readonly string[], except?: RegExp): readonly 
 
 const NUMBERED = /^\s*(\d+)(?:[:|]? |$)/
 
-/** Numbers that count up at the margin, as pages show them beside code. */
+/** Removes consecutive line numbers from the left margin, as web pages show them beside code. */
 export function withoutLineNumbers(text: string): string {
   const lines = text.replace(/\n+$/, '').split('\n')
   const first = Number(NUMBERED.exec(lines[0] ?? '')?.[1])

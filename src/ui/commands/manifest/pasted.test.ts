@@ -8,24 +8,24 @@ const marked = (text: string, mark: string) => text.replace(/^(?=.)/gm, mark)
 
 const cases: readonly [what: string, pasted: string, text: string, said: RegExp][] = [
   ['a fence', `\`\`\`yaml\n${pod}\`\`\`\n`, pod, /code fences/],
-  ['a fence without its end', `\`\`\`yaml\n${pod}`, pod, /code fences/],
-  ['a fence without its beginning', `${pod}\`\`\`\n`, pod, /code fences/],
+  ['no closing fence', `\`\`\`yaml\n${pod}`, pod, /code fences/],
+  ['no opening fence', `${pod}\`\`\`\n`, pod, /code fences/],
   [
-    'two fences and what is written around them',
+    'two fenced blocks with prose around them',
     `First this:\n\n\`\`\`yaml\n${pod}\`\`\`\n\nthen that:\n\n~~~\n${map}~~~\nDone.\n`,
     both,
     /code fences/,
   ],
   ['a here-document', `kubectl apply -f - <<EOF\n${pod}EOF\n`, pod, /shell command/],
   [
-    'one of cat',
+    'a here-document piped from cat',
     `cat <<'EOF' | kubectl apply -f -\n${pod}EOF\nkubectl get pods\n`,
     pod,
     /shell command/,
   ],
-  ['one whose end was not copied', `cat > pod.yaml <<-"END"\n${pod}`, pod, /shell command/],
+  ['an unterminated here-document', `cat > pod.yaml <<-"END"\n${pod}`, pod, /shell command/],
   [
-    'signs that the shell would have read',
+    'shell escapes',
     `cat <<EOF | kubectl apply -f -\n${pod}  labels:\n    price: \\$5\nEOF\n`,
     `${pod}  labels:\n    price: $5\n`,
     /shell command/,
@@ -37,13 +37,13 @@ const cases: readonly [what: string, pasted: string, text: string, said: RegExp]
     /shell command/,
   ],
   [
-    'prompts of a shell',
+    'shell prompts',
     `$ kubectl apply -f - <<EOF\n${marked(pod, '> ')}> EOF\n`,
     pod,
     /prompts.*shell command/,
   ],
   ['the command that printed it', `user@host:~$ cat pod.yaml\n${pod}`, pod, /prompts/],
-  ['a quoted mail', marked(pod, '> '), pod, /prompts/],
+  ['email quote marks', marked(pod, '> '), pod, /prompts/],
   ['non-breaking spaces', pod.replace('  name', '\u00a0\u00a0name'), pod, /non-breaking/],
   ['a zero-width space', pod.replace('web', 'web\u200b'), pod, /invisible/],
   ['no separator', `${pod}${map}`, both, /separated/],
@@ -63,12 +63,12 @@ const cases: readonly [what: string, pasted: string, text: string, said: RegExp]
     pod.trimEnd(),
     /line numbers/,
   ],
-  ['a margin', marked(pod, '    '), pod, /common indentation/],
+  ['common indentation', marked(pod, '    '), pod, /common indentation/],
   ['tabs', pod.replace('  name', '\tname'), pod, /tabs/],
 ]
 
 describe('a pasted manifest', () => {
-  it.each(cases)('loses %s', (_what, pasted, text, said) => {
+  it.each(cases)('is repaired when it has %s', (_what, pasted, text, said) => {
     const repaired = repairPasted(pasted)
     expect(repaired.text).toBe(text)
     expect(repaired.repairs.join(', ')).toMatch(said)
@@ -79,24 +79,27 @@ describe('a pasted manifest', () => {
     ['name: “web”', 'name: "web"'],
     ['- ‘a b’  # why', "- 'a b'  # why"],
     ['note: it’s what “they” say', 'note: it’s what “they” say'],
-  ])('has straight quotes around values alone: %s', (pasted, text) => {
+  ])('gets straight quotes only around whole values: %s', (pasted, text) => {
     expect(repairPasted(pasted).text).toBe(text)
   })
 
   it.each([
-    ['as it should be', both],
+    ['already correct', both],
     [
-      'with a script in it',
+      'an object that contains a script',
       `${pod}spec:\n  args:\n    - |\n      cat <<EOF > /x\n      a: b\n      EOF\n`,
     ],
-    ['with a Markdown text in it', `${map}data:\n  a.md: |\n    \`\`\`\n    code\n    \`\`\`\n`],
-    ['with a shell prompt in it', `${map}data:\n  howto: |\n    $ kubectl get pods\n`],
-    ['in part', '  - name: web\n    image: nginx\n'],
-  ])('stays as it is when it is %s', (_what, text) => {
+    [
+      'an object that contains Markdown',
+      `${map}data:\n  a.md: |\n    \`\`\`\n    code\n    \`\`\`\n`,
+    ],
+    ['an object that contains a shell prompt', `${map}data:\n  howto: |\n    $ kubectl get pods\n`],
+    ['a fragment', '  - name: web\n    image: nginx\n'],
+  ])('stays unchanged when it is %s', (_what, text) => {
     expect(repairPasted(text)).toEqual({ text, repairs: [] })
   })
 
-  it('keeps apart from what is there already', () => {
+  it('is separated from the surrounding documents with ---', () => {
     expect(repairPasted(map, { before: pod, after: '' }).text).toBe(`---\n${map}`)
     expect(repairPasted(map, { before: `${pod}---\n`, after: '' }).text).toBe(map)
     expect(repairPasted(map, { before: '', after: pod }).text).toBe(`${map}---\n`)

@@ -1,6 +1,6 @@
 import { outOfFences, outOfHeredocs, withoutLineNumbers, withoutPrompts } from './pasted-wrapping'
 
-/** What stands around the place where a text is pasted. */
+/** The editor's text before and after the paste position. */
 export interface PastePlace {
   readonly before: string
   readonly after: string
@@ -8,24 +8,27 @@ export interface PastePlace {
 
 export interface Pasted {
   readonly text: string
-  /** What was changed, each as the end of "Pasted text: …". */
+  /** A description of each repair, worded to follow "Pasted text: ". */
   readonly repairs: readonly string[]
 }
 
 type Repair = readonly [what: string, change: (text: string) => string]
 
-/** Spaces that look like one and are none to YAML: non-breaking, thin, ideographic … */
+/**
+ * Space characters that YAML doesn't treat as whitespace: non-breaking, thin, ideographic and
+ * others.
+ */
 const ODD_SPACES = /[\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000]/g
 const INVISIBLE = /[\u200b-\u200d\u2060\ufeff]/g
 
-/** Holds for any text: nobody means these signs in a manifest. */
+/** The repairs for any pasted text: these characters are never intended in a manifest. */
 const SIGNS: readonly Repair[] = [
   ['replaced non-breaking spaces', (text) => text.replace(ODD_SPACES, ' ')],
   ['removed invisible characters', (text) => text.replace(INVISIBLE, '')],
   ['straightened curly quotes', straightQuotes],
 ]
 
-/** Holds for whole manifests only: a part of one may rightly look like this. */
+/** The repairs for complete manifests only. In a fragment, the same patterns may be intended. */
 const WRAPPING: readonly Repair[] = [
   ['removed code fences', outOfFences],
   ['removed shell prompts', withoutPrompts],
@@ -36,7 +39,10 @@ const WRAPPING: readonly Repair[] = [
   ['separated objects with ---', separated],
 ]
 
-/** A text as it was meant, and what had to be changed for it. What is right stays as it is. */
+/**
+ * Repairs common copy-and-paste damage in a manifest, and lists the repairs. Correct text is
+ * unchanged.
+ */
 export function repairPasted(pasted: string, place: PastePlace = NOWHERE): Pasted {
   const repairs: string[] = []
   let text = pasted.replace(/\r\n?/g, '\n')
@@ -59,12 +65,14 @@ export function repairPasted(pasted: string, place: PastePlace = NOWHERE): Paste
 
 const NOWHERE: PastePlace = { before: '', after: '' }
 
-/** Whether there is a whole object in it, however it is wrapped. */
+/**
+ * Whether the text contains a complete object, with `apiVersion` and `kind`, however it is wrapped.
+ */
 function isManifest(text: string): boolean {
   return /^[^\n]*?\bapiVersion:\s*\S/m.test(text) && /^[^\n]*?\bkind:\s*\S/m.test(text)
 }
 
-/** Curly quotes around a whole value; those inside a sentence are its own. */
+/** Straightens curly quotes around a whole value. Quotes inside a value are left alone. */
 function straightQuotes(text: string): string {
   return text
     .replace(/(^|[:\-[{,]\s*)[“”„]([^“”„\n]*)[“”](?=\s*($|[\]},:#]))/gm, '$1"$2"')
@@ -75,7 +83,9 @@ function withoutTabs(text: string): string {
   return text.replace(/^[ \t]*\t[ \t]*/gm, (indent) => indent.replaceAll('\t', '  '))
 }
 
-/** Copied out of a list or a page that indents its code. */
+/**
+ * Removes the indentation that all lines share, as in code copied from a list or an indented block.
+ */
 function withoutMargin(text: string): string {
   const lines = text.split('\n').filter((line) => line.trim() !== '')
   const margin = Math.min(...lines.map((line) => line.length - line.trimStart().length))
@@ -84,7 +94,10 @@ function withoutMargin(text: string): string {
     : text.replace(/^ +/gm, (spaces) => (spaces.length < margin ? spaces : spaces.slice(margin)))
 }
 
-/** A second `apiVersion` or `kind` at the margin begins another object. */
+/**
+ * Inserts `---` where a top-level `apiVersion`, `kind`, `metadata` or `spec` repeats, which starts
+ * another object.
+ */
 function separated(text: string): string {
   const seen = new Set<string>()
   const lines: string[] = []
@@ -92,7 +105,7 @@ function separated(text: string): string {
     const [, key] = /^(apiVersion|kind|metadata|spec):/.exec(line) ?? []
     if (/^(---|\.\.\.)(\s|$)/.test(line)) seen.clear()
     else if (key && seen.has(key)) {
-      // Comments right above belong to the object that they stand before.
+      // Comments directly above the key belong to the new object.
       let at = lines.length
       while (at > 0 && lines[at - 1]?.startsWith('#')) at -= 1
       lines.splice(at, 0, '---')
@@ -104,7 +117,7 @@ function separated(text: string): string {
   return lines.join('\n')
 }
 
-/** Keeps a whole manifest apart from what stands before and after it in the editor. */
+/** Adds `---` between a pasted manifest and the editor's text before and after it, where needed. */
 function joinedTo(text: string, { before, after }: PastePlace): string {
   const isApart = (near: string | undefined) => near === undefined || /^(---|\.\.\.)/.test(near)
   const last = before.split('\n').findLast((line) => line.trim() !== '')

@@ -1,6 +1,9 @@
 import { stringify } from 'yaml'
 
-/** An object as YAML that kubectl reads back to the same (YAML 1.1 words are quoted). */
+/**
+ * Serializes a value as YAML that kubectl parses back unchanged. Strings such as `yes`, which are
+ * special in YAML 1.1, are quoted.
+ */
 export function toYaml(value: unknown): string {
   return stringify(value, {
     version: '1.1',

@@ -1,14 +1,14 @@
 import type { YAMLParseError } from 'yaml'
 import { misalignedLine } from './misaligned'
 
-/** A fault of the syntax in a sentence for who wrote it, and where it stands in the text. */
+/** A YAML syntax error, with a message for the user and its offsets in the text. */
 export interface TextFault {
   readonly message: string
   readonly start: number
   readonly end: number
 }
 
-/** What is to be done about a fault of the syntax; the parser's own words where they say it. */
+/** Advice for the user, by the parser's error code. Other codes keep the parser's own message. */
 const SENTENCES: { readonly [code in YAMLParseError['code']]?: string } = {
   TAB_AS_INDENT: 'Use spaces instead of tabs for indentation.',
   BAD_ALIAS: 'Put this value in quotes. Without them, * refers to an anchor.',
@@ -19,7 +19,7 @@ export const HELM_TEMPLATE = 'This is a Helm template. Run “helm template” a
 export const ODD_SPACE = /[\u00a0\u2000-\u200d\u202f\u3000\ufeff]/
 export const ODD_SPACE_FAULT = 'Replace the non-breaking or invisible space here with a normal one.'
 
-/** What the line itself gives away, whatever the parser makes of it. */
+/** Patterns in the failing line that reveal the mistake, whichever error the parser reports. */
 const SIGNS: readonly (readonly [sign: RegExp, sentence: string])[] = [
   [/\{\{.*\}\}/, HELM_TEMPLATE],
   [/^\s*(```|~~~)/, 'This line is Markdown, not YAML. Remove it.'],
@@ -59,7 +59,10 @@ function sentenceFor(code: YAMLParseError['code'], message: string, line: string
   return SENTENCES[code] ?? message
 }
 
-/** The parser notices at the end of the text; the quote stands where their number is odd. */
+/**
+ * Locates an unclosed quote. The parser reports it at the end of the text, so this finds the last
+ * line with an odd number of quotes.
+ */
 function unclosedQuote(text: string, quote: string, from: number): TextFault {
   const lines = text.slice(0, from).split('\n')
   const at = lines.findLastIndex((line) => line.split(quote).length % 2 === 0)
