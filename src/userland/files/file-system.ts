@@ -328,15 +328,15 @@ export class UserFiles {
     const denied = this.#checkEntryChange(resolved)
     if (denied) return denied
     const { mount, segments } = resolved
-    const cwd = segments.slice(0, -1)
-    const parent = mount.tree.writableNode(cwd)
+    const parentPath = segments.slice(0, -1)
+    const parent = mount.tree.writableNode(parentPath)
     // A new entry in a setgid directory inherits the directory's group.
     if (parent && (parent.mode & setGid) !== 0 && !resolved.node) {
       node.gid = parent.gid
       if (node.type === 'folder') node.mode |= setGid
     }
     if (parent) parent.modified = this.#now()
-    mount.tree.put(cwd, segments.at(-1) as string, node)
+    mount.tree.put(parentPath, segments.at(-1) as string, node)
     return done
   }
 
@@ -344,10 +344,10 @@ export class UserFiles {
     const denied = this.#checkEntryChange(resolved)
     if (denied) return denied
     const { mount, segments } = resolved
-    const cwd = segments.slice(0, -1)
-    const parent = mount.tree.writableNode(cwd)
+    const parentPath = segments.slice(0, -1)
+    const parent = mount.tree.writableNode(parentPath)
     if (parent) parent.modified = this.#now()
-    mount.tree.remove(cwd, segments.at(-1) as string)
+    mount.tree.remove(parentPath, segments.at(-1) as string)
     return done
   }
 

@@ -96,7 +96,7 @@ export class Matcher {
   }
 
   /** Returns the match that starts exactly at `start`. Undefined if there is none. */
-  matchAt(start2: number, sub?: Submatch): number[] | undefined {
+  matchAt(start: number, sub?: Submatch): number[] | undefined {
     if (sub && ++this.#attempts > attemptsMax) return undefined
     const costs = this.#costs
     const end = sub?.end
@@ -107,12 +107,12 @@ export class Matcher {
     const saved: number[] = new Array(loops + (isPathDependent ? forks : 0)).fill(-1)
     this.#steps += saved.length
     if (sub) for (let slot = 2; slot < loops; slot++) saved[slot] = sub.captures[slot] as number
-    saved[0] = start2
+    saved[0] = start
     /**
      * The backtracking stack, in pairs: a step and a text position to try, or `~slot` and the value
      * to restore.
      */
-    const stack: number[] = [sub?.step ?? 0, start2]
+    const stack: number[] = [sub?.step ?? 0, start]
     let longest: number[] | undefined
     while (stack.length > 0) {
       let at = stack.pop() as number
@@ -228,8 +228,8 @@ export class Matcher {
   }
 
   #matchBehind(end: number, body: Submatch): number[] | undefined {
-    for (let start2 = end; start2 >= Math.max(0, end - lookbehindMax); start2--) {
-      const found = this.matchAt(start2, { ...body, end })
+    for (let start = end; start >= Math.max(0, end - lookbehindMax); start--) {
+      const found = this.matchAt(start, { ...body, end })
       if (found) return found
     }
     return undefined

@@ -18,8 +18,8 @@ const programs: { readonly [name: string]: Program } = {
   },
   *spin(process) {
     for (;;) {
-      const rest = process.busy()
-      if (rest) yield rest
+      const pause = process.busy()
+      if (pause) yield pause
     }
   },
 }
@@ -63,8 +63,8 @@ it('throttles a program that runs for long without waiting', () => {
       *spin(process) {
         for (;;) {
           rounds++
-          const rest = process.busy()
-          if (rest) yield rest
+          const pause = process.busy()
+          if (pause) yield pause
         }
       },
       *begin(process) {

@@ -27,7 +27,7 @@ function* assignArray(
   isAppend: boolean,
 ): Task<void> {
   const variable = shell.variables.getOrCreate(name)
-  if (variable.isReadOnly) throw shell.fault('readOnly', name, 1)
+  if (variable.isReadOnly) throw shell.newError('readOnly', name, 1)
   const old = variable.value
   const elements = new Map(isAppend && old instanceof Map ? old : [])
   if (isAppend && typeof old === 'string') elements.set('0', old)

@@ -34,7 +34,7 @@ export function* substituteCommand(shell: Shell, { script }: CommandExpansionPar
     bytes += more
     if (bytes.length > bytesMax) {
       child.kill()
-      throw shell.fault('tooLarge', '', 2)
+      throw shell.newError('tooLarge', '', 2)
     }
   }
   from.release()

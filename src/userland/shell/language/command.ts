@@ -21,7 +21,7 @@ export function* runSimple(shell: Shell, node: Command): Task<number> {
   if (aliased !== undefined) return yield* aliased
   const bogusName = yield* bashOnlyAssignmentIn(shell, node)
   if (bogusName !== undefined) {
-    yield* shell.reportError(shell.fault('notFound', bogusName, 127).text)
+    yield* shell.reportError(shell.newError('notFound', bogusName, 127).text)
     return 127
   }
   if (shell.dialect === 'dash' && node.redirects.some(redirectsBothOutputs))

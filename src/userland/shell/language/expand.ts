@@ -39,7 +39,7 @@ export function* expandWords(shell: Shell, words: readonly Word[]): Task<string[
         else if (field.isPattern) for (const path of expandPathnames(shell, field)) args.push(path)
         else args.push(field.text)
       }
-      if (characters > 1_000) yield* shell.rest(characters >> 3)
+      if (characters > 1_000) yield* shell.consumeCpu(characters >> 3)
     }
   }
   return args

@@ -70,7 +70,7 @@ function spawnChild(shell: Shell, descriptors: Descriptors, image: Image): Runni
   const started = isBlocked ? undefined : processes.start(child)
   if (!started) {
     descriptors.releaseAll()
-    throw shell.fault('noFork', '', 2)
+    throw shell.newError('noFork', '', 2)
   }
   started.exited.onDone(() => descriptors.releaseAll())
   return started

@@ -89,7 +89,7 @@ function* valueIn(shell: Shell, part: ParameterExpansionPart): Task<Value> {
 function requireSet(shell: Shell, value: Value): Value {
   if (value.isSet || value.list || !shell.options.has('nounset')) return value
   const isPositional = shell.dialect === 'bash' && /^\d+$/.test(value.name)
-  throw shell.fault('unset', isPositional ? `$${value.name}` : value.name, shell.unsetCode)
+  throw shell.newError('unset', isPositional ? `$${value.name}` : value.name, shell.unsetCode)
 }
 
 /**
@@ -110,7 +110,7 @@ function validateSyntax(shell: Shell, part: ParameterExpansionPart): void {
     part.parameter === '' ||
     (dialect !== 'bash' && needsBash) ||
     (dialect === 'dash' && needsAshOrBash)
-  if (isInvalid) throw shell.fault('badSubstitution', text, dialect === 'bash' ? 1 : 2)
+  if (isInvalid) throw shell.newError('badSubstitution', text, dialect === 'bash' ? 1 : 2)
 }
 
 interface DefaultExpansion {
@@ -146,7 +146,7 @@ function* expandDefault(
   }
   const code = shell.unsetCode
   if (text !== '') throw new ShellError(`${value.name}: ${text}`, code)
-  throw shell.fault(operator === '?' ? 'unsetAsked' : 'unsetOrEmpty', value.name, code)
+  throw shell.newError(operator === '?' ? 'unsetAsked' : 'unsetOrEmpty', value.name, code)
 }
 
 function* applyOperation(shell: Shell, value: Value, operation: ParameterOperation): Task<Value> {
@@ -161,7 +161,7 @@ function* applyOperation(shell: Shell, value: Value, operation: ParameterOperati
     operation.type === 'Replace' ? yield* shell.expandText(operation.replacement) : ''
   const strings: string[] = []
   for (const text of value.strings) {
-    yield* shell.rest(1 + (text.length >> 6))
+    yield* shell.consumeCpu(1 + (text.length >> 6))
     strings.push(applyStringOperation(text, operation, { pattern, replacement }))
   }
   return { ...value, strings }

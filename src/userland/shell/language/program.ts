@@ -48,9 +48,9 @@ export function resolveExternal(
     }
     return new ShellError(`${name}: ${found.why}`, 126)
   }
-  if (found.why === 'Is a directory') return shell.fault('isFolder', name, 126)
+  if (found.why === 'Is a directory') return shell.newError('isFolder', name, 126)
   if (found.code === 126) return new ShellError(`${name}: ${found.why}`, 126)
-  return shell.fault(name.includes('/') ? 'noSuchProgram' : 'notFound', name, 127)
+  return shell.newError(name.includes('/') ? 'noSuchProgram' : 'notFound', name, 127)
 }
 
 export function* runProgram(

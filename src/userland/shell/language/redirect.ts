@@ -107,7 +107,7 @@ function duplicate(
     return undefined
   }
   const stream = descriptors.get(source)
-  if (!stream) return shell.fault('badDescriptor', String(source), shell.redirectErrorCode)
+  if (!stream) return shell.newError('badDescriptor', String(source), shell.redirectErrorCode)
   descriptors.set(number, stream)
   if (target.endsWith('-')) descriptors.set(source, undefined)
   return undefined

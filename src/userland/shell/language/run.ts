@@ -226,7 +226,7 @@ function* runFor(shell: Shell, node: For): Task<number> {
   const words = node.wordlist ? yield* shell.expandWords(node.wordlist) : shell.parameters
   const name = node.name.value
   if (!/^[A-Za-z_]\w*$/.test(name)) {
-    throw shell.fault('badLoopName', name, shell.dialect === 'bash' ? 1 : 2)
+    throw shell.newError('badLoopName', name, shell.dialect === 'bash' ? 1 : 2)
   }
   let code = 0
   for (const word of words) {

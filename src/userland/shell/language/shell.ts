@@ -247,7 +247,7 @@ export class Shell implements ArithmeticScope {
    */
   assign(name: string, key: string | undefined, text: string, isAppend = false): void {
     const variable = this.variables.getOrCreate(name)
-    if (variable.isReadOnly) throw this.fault('readOnly', name, this.dialect === 'bash' ? 1 : 2)
+    if (variable.isReadOnly) throw this.newError('readOnly', name, this.dialect === 'bash' ? 1 : 2)
     if (this.options.has('allexport')) variable.isExported = true
     const old = (key === undefined ? this.variables.text(name) : this.getValue(name, key)) ?? ''
     let next = text
@@ -255,7 +255,7 @@ export class Shell implements ArithmeticScope {
     else if (isAppend) next = old + text
     if (variable.letterCase === 'upper') next = next.toUpperCase()
     if (variable.letterCase === 'lower') next = next.toLowerCase()
-    if (!this.variables.reserve(next.length - old.length)) throw this.fault('tooLarge', name, 2)
+    if (!this.variables.reserve(next.length - old.length)) throw this.newError('tooLarge', name, 2)
     if (key === undefined && !(variable.value instanceof Map)) {
       variable.value = next
       return
@@ -275,7 +275,7 @@ export class Shell implements ArithmeticScope {
   readOperand(name: string, key: string | undefined): string | undefined {
     const text = this.getValue(name, this.#arithmeticKey(name, key))
     if (text === undefined && this.options.has('nounset')) {
-      throw this.fault('unset', name, this.unsetCode)
+      throw this.newError('unset', name, this.unsetCode)
     }
     return text
   }
@@ -347,7 +347,7 @@ export class Shell implements ArithmeticScope {
    */
   *withSource(source: Source, run: () => Task<number>): Task<number> {
     const before = { source: this.source, position: this.position }
-    if (this.depth >= depthMax) throw this.fault('tooDeep', String(depthMax), 2)
+    if (this.depth >= depthMax) throw this.newError('tooDeep', String(depthMax), 2)
     this.depth++
     this.source = source
     try {
@@ -364,8 +364,8 @@ export class Shell implements ArithmeticScope {
 
   /** Must be called before each command: charges its CPU cost and runs pending traps. */
   *beforeCommand(): Task<void> {
-    const rest = this.process.busy(commandSteps)
-    if (rest) yield* wait(rest)
+    const pause = this.process.busy(commandSteps)
+    if (pause) yield* wait(pause)
     yield* this.traps.runPending()
   }
 
@@ -380,9 +380,9 @@ export class Shell implements ArithmeticScope {
   }
 
   /** Charges CPU steps to the shell's process, and waits if it has used up its time slice. */
-  *rest(steps: number): Task<void> {
-    const rest = this.process.busy(steps)
-    if (rest) yield* wait(rest)
+  *consumeCpu(steps: number): Task<void> {
+    const pause = this.process.busy(steps)
+    if (pause) yield* wait(pause)
   }
 
   /** Copies the shell's state for a subshell. */
@@ -418,7 +418,7 @@ export class Shell implements ArithmeticScope {
 
   // Error messages
 
-  fault(message: ShellMessage, subject: string, code: number): ShellError {
+  newError(message: ShellMessage, subject: string, code: number): ShellError {
     const isRecoverable = code === 1 && !message.startsWith('unset')
     return new ShellError(formatShellMessage(this.dialect, message, subject), code, isRecoverable)
   }

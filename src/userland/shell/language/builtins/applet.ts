@@ -63,8 +63,8 @@ export class Applet implements Process {
   }
 
   *write(bytes: Bytes): Task<void> {
-    const rest = this.busy(1 + (bytes.length >> 7))
-    if (rest) yield* wait(rest)
+    const pause = this.busy(1 + (bytes.length >> 7))
+    if (pause) yield* wait(pause)
     if (yield* this.output.write(bytes)) return
     const { computer, pid } = this
     const { fault } = this.output

@@ -15,7 +15,7 @@ export function* failWith(
   process: Applet,
   [message, subject, code]: readonly [message: ShellMessage, subject: string, code: number],
 ): Task<number> {
-  yield* shell.reportError(shell.fault(message, subject, code).text, process.args[0])
+  yield* shell.reportError(shell.newError(message, subject, code).text, process.args[0])
   return code
 }
 

@@ -113,8 +113,8 @@ function* source(...[shell, process]: Parameters<Builtin>) {
   if (shell.dialect !== 'bash') shell.nestedName = path
   if (args.length > 0) shell.parameters = args
   shell.isSourced = true
-  const rest = shell.process.busy(content.value.length >> 6)
-  if (rest) yield* wait(rest)
+  const pause = shell.process.busy(content.value.length >> 6)
+  if (pause) yield* wait(pause)
   try {
     return yield* shell.runText(new Source(textOf(content.value), 0, path))
   } catch (thrown) {

@@ -152,7 +152,7 @@ function* readLine(
         continue
       } else if (byte === options.delimiter) {
         input.unread(part.slice(at + 1))
-        yield* shell.rest(1 + (at >> 5))
+        yield* shell.consumeCpu(1 + (at >> 5))
         return { text: textOf(bytes), isComplete: true, isTimedOut: false }
       } else if (byte !== '\0') bytes += byte
       if (++taken >= options.count) {
@@ -160,7 +160,7 @@ function* readLine(
         return { text: textOf(bytes), isComplete: true, isTimedOut: false }
       }
     }
-    yield* shell.rest(1 + (part.length >> 5))
+    yield* shell.consumeCpu(1 + (part.length >> 5))
   }
 }
 
@@ -188,7 +188,7 @@ function* assignFields(
     return
   }
   const words = splitWords(text, separators, names.length, isBlank)
-  yield* shell.rest(1 + process.args.length)
+  yield* shell.consumeCpu(1 + process.args.length)
   for (const [position, name] of names.entries()) {
     const [, variable = name, key] = /^(\w+)\[(.*)\]$/.exec(name) ?? []
     shell.assign(variable, key, words[position] ?? '')

@@ -147,7 +147,7 @@ export const variables: { readonly [name: string]: Builtin } = {
 
   *local(shell, process) {
     if (shell.variables.isInFunction) return yield* declare(shell, process)
-    const error = shell.fault('notInFunction', '', 2)
+    const error = shell.newError('notInFunction', '', 2)
     if (shell.dialect !== 'bash') throw new ShellError(error.text, 2, false, 'local')
     yield* shell.reportError(error.text, 'local')
     return 1
