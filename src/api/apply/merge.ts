@@ -17,7 +17,7 @@ export function mergeConfiguration(
   const [before, desired] = [elementsOf(type, field, live), elementsOf(type, field, applied)]
   if (!before || !desired) return semanticEqual(live, applied) ? live : applied
   const parts = new Map<string, unknown>()
-  for (const key of mergeKeyOrder([...before.keys()], [...desired.keys()])) {
+  for (const key of orderKeys([...before.keys()], [...desired.keys()])) {
     const [old, next] = [before.get(key), desired.get(key)]
     const part =
       next && old ? mergeConfiguration(next.type, next.field, old.value, next.value) : undefined
@@ -31,7 +31,7 @@ export function mergeConfiguration(
  * The keys of a merged value: the applied keys in the configuration's order, with the other live
  * keys kept in their positions between them.
  */
-function mergeKeyOrder(before: readonly string[], desired: readonly string[]): readonly string[] {
+function orderKeys(before: readonly string[], desired: readonly string[]): readonly string[] {
   const [liveKeys, desiredKeys] = [new Set(before), new Set(desired)]
   const order: string[] = []
   let at = 0

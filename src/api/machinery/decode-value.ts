@@ -53,7 +53,7 @@ export function decodeValue(type: TypeNode, value: unknown, baseline?: unknown):
   }
   const decoder = new Decoder()
   try {
-    const decoded = decoder.read(type, value, baseline)
+    const decoded = decoder.decode(type, value, baseline)
     const { error, conversionError, strict } = decoder
     return { value: decoded, error, conversionError, strict }
   } catch (thrown) {
@@ -191,7 +191,7 @@ class Decoder {
   /**
    * Decodes one value. Returns undefined for Go's zero value, and the caller then omits the field.
    */
-  read(type: TypeNode, value: unknown, baseline?: unknown): unknown {
+  decode(type: TypeNode, value: unknown, baseline?: unknown): unknown {
     if (value === null || value === undefined) return undefined
     if (value === baseline) return value
     switch (type.kind) {
@@ -281,7 +281,7 @@ class Decoder {
     for (let i = 0; i < value.length; i++) {
       const item: unknown = value[i]
       this.#path.push(i)
-      const decoded = item === null ? zeroOf(items) : this.read(items, item, before[i])
+      const decoded = item === null ? zeroOf(items) : this.decode(items, item, before[i])
       this.#path.pop()
       if (out !== undefined) out.push(decoded)
       else if (decoded !== item) {
@@ -303,7 +303,7 @@ class Decoder {
       const key = keys[i]!
       const item = map[key]
       this.#path.push(key)
-      const decoded = item === null ? zeroOf(type.values) : this.read(type.values, item)
+      const decoded = item === null ? zeroOf(type.values) : this.decode(type.values, item)
       this.#path.pop()
       if (out === undefined) {
         if (decoded === item) continue
@@ -348,7 +348,7 @@ class Decoder {
     if (field.embedded !== undefined) this.#fields.push(field.embedded)
     this.#fields.push(field.name)
     this.#path.push(field.name)
-    const decoded = this.read(field.type, item, baseline)
+    const decoded = this.decode(field.type, item, baseline)
     this.#path.pop()
     while (this.#fields.length > depth) this.#fields.pop()
     return decoded

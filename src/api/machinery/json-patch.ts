@@ -11,7 +11,7 @@ type JsonPatchResult =
    * `malformed`: the body is not a JSON patch (400). `inapplicable`: an operation cannot be applied
    * to the document (422).
    */
-  | { readonly ok: false; readonly fault: 'malformed' | 'inapplicable'; readonly error: string }
+  | { readonly ok: false; readonly reason: 'malformed' | 'inapplicable'; readonly error: string }
 
 /** The maximum number of operations that the API server accepts in one JSON patch. */
 export const JSON_PATCH_OPERATIONS_MAX = 10_000
@@ -23,12 +23,12 @@ export const JSON_PATCH_OPERATIONS_MAX = 10_000
 export function applyJsonPatch(document: unknown, patch: unknown): JsonPatchResult {
   if (!Array.isArray(patch)) {
     const error = 'json: cannot unmarshal object into Go value of type jsonpatch.Patch'
-    return { ok: false, fault: 'malformed', error }
+    return { ok: false, reason: 'malformed', error }
   }
   let value = document
   for (const operation of patch as unknown[]) {
     const step = applyOperation(value, operation)
-    if ('error' in step) return { ok: false, fault: 'inapplicable', error: step.error }
+    if ('error' in step) return { ok: false, reason: 'inapplicable', error: step.error }
     value = step.value
   }
   return { ok: true, value }

@@ -86,7 +86,7 @@ function applyJson(request: PatchRequest, patch: unknown): PatchResult {
   const patched = applyJsonPatch(request.original, patch)
   if (patched.ok) return decodePatched(request, patched.value, [])
   return reject(
-    patched.fault === 'malformed' ? badRequestStatus(patched.error) : unprocessableStatus(),
+    patched.reason === 'malformed' ? badRequestStatus(patched.error) : unprocessableStatus(),
   )
 }
 

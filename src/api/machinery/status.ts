@@ -100,13 +100,13 @@ export function preconditionStatus(
   resource: GroupName,
   name: string,
   field: 'UID' | 'ResourceVersion',
-  values: { readonly wanted: string; readonly actual: string },
+  values: { readonly expected: string; readonly actual: string },
 ): Status {
-  const { wanted, actual } = values
+  const { expected, actual } = values
   return conflictStatus(
     resource,
     name,
-    `Precondition failed: ${field} in precondition: ${wanted}, ${field} in object meta: ${actual}`,
+    `Precondition failed: ${field} in precondition: ${expected}, ${field} in object meta: ${actual}`,
   )
 }
 

@@ -93,14 +93,14 @@ function goYamlMessage(text: string, { code, message: summary, pos: [at] }: YAML
   }
   if (/^Flow (map|seq)/.test(summary)) {
     const end = summary.startsWith('Flow map') ? '}' : ']'
-    return parsed(line, `did not find expected ',' or '${end}'`)
+    return parserError(line, `did not find expected ',' or '${end}'`)
   }
   if (summary.startsWith('Missing closing'))
     return scannerError(line, 'found unexpected end of stream')
   const isMisplaced = /same column|without - indicator|A block sequence|^Unexpected|single line/
   if (isMisplaced.test(summary)) {
     const expected = expectsListItem(text, at) ? "'-' indicator" : 'key'
-    return parsed(line, `did not find expected ${expected}`)
+    return parserError(line, `did not find expected ${expected}`)
   }
   return scannerError(line, summary)
 }
@@ -112,7 +112,7 @@ const scannerError = (line: number, message: string) =>
   line > 1 ? `yaml: line ${line}: ${message}` : `yaml: ${message}`
 
 /** Formats an error of go-yaml's parser, which counts lines from 0. */
-const parsed = (line: number, message: string) =>
+const parserError = (line: number, message: string) =>
   line > 1 ? `yaml: line ${line - 1}: ${message}` : `yaml: ${message}`
 
 const lineOf = (text: string, at: number) => text.slice(0, at).split('\n').length

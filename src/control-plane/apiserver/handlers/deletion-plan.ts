@@ -64,12 +64,12 @@ function preconditionRefusal(deletion: Deletion): Status | undefined {
   if (!preconditions) return undefined
   const { uid = '', resourceVersion = '', name } = current.metadata
   if (preconditions.uid !== undefined && preconditions.uid !== uid) {
-    const values = { wanted: preconditions.uid, actual: uid }
+    const values = { expected: preconditions.uid, actual: uid }
     return preconditionStatus(resource, name, 'UID', values)
   }
-  const wanted = preconditions.resourceVersion
-  if (wanted !== undefined && wanted !== resourceVersion) {
-    const values = { wanted, actual: resourceVersion }
+  const expected = preconditions.resourceVersion
+  if (expected !== undefined && expected !== resourceVersion) {
+    const values = { expected, actual: resourceVersion }
     return preconditionStatus(resource, name, 'ResourceVersion', values)
   }
   return undefined
