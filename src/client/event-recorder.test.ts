@@ -25,7 +25,7 @@ function setUp() {
     api.sim.inject('test', () => recorder.event(subject, 'Normal', reason, message, fieldPath))
   const warn = (message: string) =>
     api.sim.inject('test', () => recorder.event(web, 'Warning', 'BackOff', message))
-  return { api, say: record, warn }
+  return { api, record, warn }
 }
 
 /** The stored events as `message ×count`, in the order of their last write. */
@@ -43,7 +43,7 @@ function events(api: ApiFixture): readonly Event[] {
 
 describe('event recorder', () => {
   it('C18 increments the count of an existing Event for an equal event', () => {
-    const { api, say: record } = setUp()
+    const { api, record } = setUp()
     for (let i = 0; i < 3; i++) {
       record('ready', 'Pulled', web, 'spec.containers{a}')
       api.advance(seconds(7))
@@ -64,7 +64,7 @@ describe('event recorder', () => {
   })
 
   it('C18 recreates a deleted Event with its count', () => {
-    const { api, say: record } = setUp()
+    const { api, record } = setUp()
     record('ready')
     api.advance(seconds(1))
     const [first] = events(api) as [Event]
@@ -75,7 +75,7 @@ describe('event recorder', () => {
   })
 
   it('C19 aggregates similar events from the tenth different message on', () => {
-    const { api, say: record } = setUp()
+    const { api, record } = setUp()
     for (let i = 1; i <= 12; i++) record(`try ${i}`)
     record('try 3')
     record('another reason', 'Failed')
@@ -92,7 +92,7 @@ describe('event recorder', () => {
   })
 
   it('C20 writes a burst of 25 events per object, then one every five minutes, and counts the rest', () => {
-    const { api, say: record } = setUp()
+    const { api, record } = setUp()
     for (let i = 0; i < 40; i++) record('again')
     record('of another', 'Pulled', { ...web, metadata: { ...web.metadata, name: 'db', uid: 'db' } })
     api.advance(seconds(5))
@@ -105,7 +105,7 @@ describe('event recorder', () => {
   })
 
   it('C20 rate-limits warnings separately from normal events', () => {
-    const { api, say: record, warn } = setUp()
+    const { api, record, warn } = setUp()
     for (let i = 0; i < 30; i++) record('pulled again')
     for (let i = 0; i < 30; i++) warn('crashed again')
     api.advance(seconds(5))
@@ -113,7 +113,7 @@ describe('event recorder', () => {
   })
 
   it('C18 C21 writes events after an outage, in order and with their original timestamps', () => {
-    const { api, say: record } = setUp()
+    const { api, record } = setUp()
     api.advance(seconds(1))
     const startedAt = api.sim.epochMs + Math.floor(api.sim.now / seconds(1)) * 1000
     const master = api.masters[0]
@@ -131,7 +131,7 @@ describe('event recorder', () => {
   })
 
   it('C21 queues at most 1,000 events, and drops an event after 12 attempts', () => {
-    const { api, say: record } = setUp()
+    const { api, record } = setUp()
     const master = api.masters[0]
     api.sim.inject('test', () => master?.powerOff('abrupt'))
     for (let i = 0; i < 1500; i++) {

@@ -136,13 +136,13 @@ describe('reflector', () => {
         const server = new Collection()
         reflector.replace([], '1')
         let lost = false
-        for (const what of steps) {
-          const events = server.change(what)
-          if (what.type === 'lose') {
+        for (const step of steps) {
+          const events = server.change(step)
+          if (step.type === 'lose') {
             lost = true
             reflector.expire()
           }
-          if (what.type === 'list') {
+          if (step.type === 'list') {
             reflector.replace([...server.objects.values()], String(server.version))
             lost = false
           }

@@ -24,11 +24,11 @@ function setUp() {
     if (!listed.ok) throw new Error(listed.error.message)
     return listed.value.items.filter(({ involvedObject }) => involvedObject.name === 'web')
   }
-  return { api, say: record, told: storedEvents }
+  return { api, record, storedEvents }
 }
 
 it('C22 records the event with its time and its reporting controller', () => {
-  const { api, say: record, told: storedEvents } = setUp()
+  const { api, record, storedEvents } = setUp()
   record()
   api.advance(seconds(1))
   expect(storedEvents()).toHaveLength(1)
@@ -45,7 +45,7 @@ it('C22 records the event with its time and its reporting controller', () => {
 })
 
 it('C22 records repeats for the same object version as a series, and writes its count periodically', () => {
-  const { api, say: record, told: storedEvents } = setUp()
+  const { api, record, storedEvents } = setUp()
   const counts = () => storedEvents().map(({ series }) => series?.count ?? 1)
   for (let i = 0; i < 4; i++) {
     record()
@@ -62,7 +62,7 @@ it('C22 records repeats for the same object version as a series, and writes its 
 })
 
 it('C22 retries until an API server accepts the event', () => {
-  const { api, say: record, told: storedEvents } = setUp()
+  const { api, record, storedEvents } = setUp()
   api.sim.inject('test', () => api.masters[0]?.powerOff('abrupt'))
   record()
   api.advance(seconds(5))
