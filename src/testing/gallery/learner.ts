@@ -37,7 +37,7 @@ export class Learner {
   /** The editor's Apply. Answers what was refused, in the server's words. */
   async apply(yaml = this.#yaml): Promise<readonly string[]> {
     this.#yaml = yaml
-    const { faults } = parseManifest(this.#yaml)
+    const { errors: faults } = parseManifest(this.#yaml)
     if (faults.length > 0) return faults.map(({ message }) => message)
     const files = { 'example.yaml': yaml }
     const { errors } = this.#run({

@@ -41,7 +41,7 @@ export function Logo() {
           className="btn max-[479px]:hidden"
           aria-label="Reset the cluster"
           data-testid="reset"
-          onClick={() => useActionDialog.getState().ask({ kind: 'reset' })}
+          onClick={() => useActionDialog.getState().setDialog({ kind: 'reset' })}
         >
           Reset
         </button>

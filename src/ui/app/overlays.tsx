@@ -5,7 +5,12 @@ import { lazyWithRetry } from '../base/lazy-with-retry'
 import { TipLayer } from '../base/tip-layer'
 import { ActionMenu } from '../commands/action-menu'
 import { ActionDialogs } from '../commands/dialogs/dialogs'
-import { lendDesk, lendOpener, lendRunOpener, lendTexts } from '../commands/open-text'
+import {
+  registerEditHandler,
+  registerEditorTexts,
+  registerRunOpener,
+  registerTextOpener,
+} from '../commands/open-text'
 import { fileTexts, showAwaited } from '../editor/awaited/awaited'
 import { editorActions, exampleActions } from '../editor/editor-actions'
 import { openInEditor } from '../editor/editor-commands'
@@ -31,9 +36,9 @@ import { SharedDialog } from './share/shared-dialog'
 import { bindShortcuts } from './shortcuts'
 import { whenUp } from './when-up'
 
-lendOpener(openInEditor)
-lendTexts(fileTexts)
-lendDesk(showAwaited)
+registerTextOpener(openInEditor)
+registerEditorTexts(fileTexts)
+registerEditHandler(showAwaited)
 
 const Palette = lazyWithRetry(() => import('../palette/palette'))
 const CompareDialog = lazyWithRetry(() => import('../runs/compare/compare-dialog'))
@@ -53,7 +58,7 @@ export default function Overlays({ run, onNewCluster, onBegin: begin }: Props) {
   const session = useSession()
   const onBegin = useCallback((next: RunStart) => begin(applySharedPage(next)), [begin])
   useEffect(() => {
-    lendRunOpener(async (name, text) => {
+    registerRunOpener(async (name, text) => {
       const next = await readRun(name, text)
       if (typeof next === 'string') useUi.getState().notify(next, 'bad')
       else onBegin(next)

@@ -67,8 +67,8 @@ it('loads the single manifest saved by 4d66985', async () => {
 
 it('loads the shell history saved by e404144', async () => {
   loadLocalStorageOf('e404144')
-  const { useTypedLines } = await import('../commands/typed-lines')
-  expect(useTypedLines.getState().lines).toEqual(['kubectl get pods', 'kubectl logs -f web'])
+  const { useShellHistory } = await import('../commands/typed-lines')
+  expect(useShellHistory.getState().lines).toEqual(['kubectl get pods', 'kubectl logs -f web'])
 })
 
 it('loads the run saved by 16cc9c2', async () => {

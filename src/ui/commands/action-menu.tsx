@@ -43,7 +43,7 @@ export function ActionMenu({ menu }: { readonly menu: OpenMenu }) {
         onOpenChange={(open) => {
           if (!open) close()
         }}
-        className={PANEL}
+        className={POPOVER_CLASS}
       >
         <ActionList label={label} actions={actions} onClose={close} />
       </Popover>
@@ -54,7 +54,7 @@ export function ActionMenu({ menu }: { readonly menu: OpenMenu }) {
 /**
  * The classes of a menu's popover. React Aria sets its maximum height, and the menu inside scrolls.
  */
-const PANEL =
+const POPOVER_CLASS =
   'flex min-w-60 flex-col rounded-xl border border-line bg-raised p-1 shadow-lg outline-none'
 
 const HEADINGS: { readonly [section in ActionSection]: string } = {
@@ -117,15 +117,15 @@ function itemOf(action: ObjectAction, onClose?: () => void): ReactElement {
   if (!children || action.disabled) return <Item key={action.id} action={action} />
   return (
     <SubmenuTrigger key={action.id}>
-      <Item action={action} opens />
-      <Popover className={PANEL} offset={0} crossOffset={-5}>
+      <Item action={action} hasSubmenu />
+      <Popover className={POPOVER_CLASS} offset={0} crossOffset={-5}>
         <Menu
           aria-label={action.label}
           className="min-h-0 overflow-auto outline-none"
           disabledKeys={children.filter((a) => a.disabled).map((a) => a.id)}
         >
           {children.map((child) => (
-            <Item key={child.id} action={{ ...child, run: after(onClose, child.run) }} />
+            <Item key={child.id} action={{ ...child, run: inSequence(onClose, child.run) }} />
           ))}
         </Menu>
       </Popover>
@@ -133,7 +133,7 @@ function itemOf(action: ObjectAction, onClose?: () => void): ReactElement {
   )
 }
 
-function after(first: (() => void) | undefined, second: () => void): () => void {
+function inSequence(first: (() => void) | undefined, second: () => void): () => void {
   return () => {
     first?.()
     second()
@@ -142,16 +142,16 @@ function after(first: (() => void) | undefined, second: () => void): () => void 
 
 function Item({
   action,
-  opens = false,
+  hasSubmenu = false,
 }: {
   readonly action: ObjectAction
-  readonly opens?: boolean
+  readonly hasSubmenu?: boolean
 }) {
   return (
     <MenuItem
       id={action.id}
       textValue={action.label}
-      onAction={opens ? undefined : action.run}
+      onAction={hasSubmenu ? undefined : action.run}
       data-action={action.id}
       className={({ isFocused, isDisabled, isOpen }) =>
         `flex items-center gap-2 rounded-lg px-2.5 py-1.5 text-[13px] outline-none ${
@@ -168,7 +168,7 @@ function Item({
           {action.disabled}
         </Text>
       )}
-      {opens && <ChevronRight size={14} aria-hidden className="ml-auto shrink-0 text-muted" />}
+      {hasSubmenu && <ChevronRight size={14} aria-hidden className="ml-auto shrink-0 text-muted" />}
     </MenuItem>
   )
 }

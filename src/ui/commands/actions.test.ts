@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import type { Pod } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
-import { freshCopy } from './create-again'
+import { withoutGeneratedFields } from './create-again'
 import { drainPlan } from './drain'
 import { workloadAt } from './workload'
 
-function pod(name: string, owner?: string, more: object = {}): Pod {
+function pod(name: string, owner?: string, metadata: object = {}): Pod {
   const ownerReferences = owner
     ? [{ kind: owner, name: 'o', uid: 'u', apiVersion: 'v1', controller: true }]
     : undefined
-  return { metadata: { name, ownerReferences, ...more } } as Pod
+  return { metadata: { name, ownerReferences, ...metadata } } as Pod
 }
 
 describe('drainPlan', () => {
@@ -69,7 +69,7 @@ describe('the copy of an object to recreate', () => {
       },
     ],
   ])('%s', (_name, before, after) => {
-    expect(freshCopy(before as unknown as KubeObject)).toEqual(after)
+    expect(withoutGeneratedFields(before as unknown as KubeObject)).toEqual(after)
   })
 })
 

@@ -21,13 +21,13 @@ import { kindTitle, pathOfSubject } from '../session/object-path'
 import type { Session } from '../session/session'
 import { type Subject, useUi } from '../session/ui-state'
 import { type ObjectAction, submenu } from './action'
-import { sendRequest } from './api-actions'
+import { sendServiceRequest } from './api-actions'
 import { openConnectionTest } from './connection-test'
 import { deleteObject } from './delete-object'
-import { askToDescribe } from './describe-image'
+import { openDescribeImageDialog } from './describe-image'
 import { editYaml } from './edit-yaml'
 import { machineActions } from './machine-actions'
-import { setWire } from './machine-commands'
+import { setLinkCut } from './machine-commands'
 import { crashContainer, evictPod } from './pod-commands'
 import { providerActions } from './provider-actions'
 import { useShell } from './shell-state'
@@ -45,10 +45,10 @@ export function actionsFor(session: Session, subject: Subject): readonly ObjectA
     section: 'look',
     run: () => useUi.getState().select(subject),
   }
-  return [inspect, ...ownActions(session, subject)]
+  return [inspect, ...kindActions(session, subject)]
 }
 
-function ownActions(session: Session, subject: Subject): readonly ObjectAction[] {
+function kindActions(session: Session, subject: Subject): readonly ObjectAction[] {
   const { kind, key } = subject
   switch (kind) {
     case 'machine':
@@ -67,7 +67,7 @@ function ownActions(session: Session, subject: Subject): readonly ObjectAction[]
       return [...actions, ...gateActions(session, key), ...objectActions(session, subject)]
     }
     case 'wire':
-      return wireActions(session, key)
+      return linkActions(session, key)
     case 'provider':
       return providerActions(session)
   }
@@ -78,13 +78,13 @@ function podActions(session: Session, subject: Subject): readonly ObjectAction[]
   const pod = session.cluster.pods.get(key)
   const path = pathOfSubject(subject)
   if (!pod || !path) return []
-  const isGoing = pod.metadata.deletionTimestamp !== undefined
+  const isTerminating = pod.metadata.deletionTimestamp !== undefined
   const running = isRunning(pod)
   const actions: ObjectAction[] = [
     ...describeActions(session, pod),
     shellAction(key, pod),
     crashAction(session, key),
-    testAction({ from: `pod/${key}` }, running ? undefined : 'Not running'),
+    connectionTestAction({ from: `pod/${key}` }, running ? undefined : 'Not running'),
     {
       id: 'delete',
       label: 'Delete',
@@ -92,7 +92,7 @@ function podActions(session: Session, subject: Subject): readonly ObjectAction[]
       section: 'pod',
       danger: true,
       primary: true,
-      disabled: isGoing ? 'Being deleted' : undefined,
+      disabled: isTerminating ? 'Being deleted' : undefined,
       run: () => void deleteObject(session, { path, subject }),
     },
     {
@@ -114,8 +114,8 @@ function podActions(session: Session, subject: Subject): readonly ObjectAction[]
   ]
   const owner = topOwnerOf(session, pod)
   if (!owner) return actions
-  const above = workloadActions(session, owner).map((action) => ({ ...action, owner: true }))
-  return [...actions, ...above]
+  const ownerActions = workloadActions(session, owner).map((action) => ({ ...action, owner: true }))
+  return [...actions, ...ownerActions]
 }
 
 /**
@@ -131,7 +131,7 @@ function describeActions(session: Session, pod: Pod): readonly ObjectAction[] {
       icon: PackagePlus,
       section: 'pod',
       primary: !isTagMissing,
-      run: () => void askToDescribe(session, pod, container),
+      run: () => void openDescribeImageDialog(session, pod, container),
     }))
 }
 
@@ -200,9 +200,9 @@ function serviceActions(session: Session, key: string): readonly ObjectAction[] 
       section: 'pod',
       primary: true,
       disabled: port === undefined ? 'No port' : undefined,
-      run: () => void sendRequest(session, key),
+      run: () => void sendServiceRequest(session, key),
     },
-    testAction({ to: targetOf(key, port) }, port === undefined ? 'No port' : undefined),
+    connectionTestAction({ to: targetOf(key, port) }, port === undefined ? 'No port' : undefined),
   ]
 }
 
@@ -213,7 +213,10 @@ function gateActions(session: Session, path: string): readonly ObjectAction[] {
   const [to] = gate.urls
   return [
     {
-      ...testAction({ from: 'internet', to }, to === undefined ? 'No address' : undefined),
+      ...connectionTestAction(
+        { from: 'internet', to },
+        to === undefined ? 'No address' : undefined,
+      ),
       primary: true,
     },
   ]
@@ -226,8 +229,8 @@ function targetOf(key: string, port = 80): string {
 }
 
 /** The action that opens the connection test with its source or target filled in. */
-function testAction(
-  known: { readonly from?: string; readonly to?: string | undefined },
+function connectionTestAction(
+  prefill: { readonly from?: string; readonly to?: string | undefined },
   disabled: string | undefined,
 ): ObjectAction {
   return {
@@ -237,7 +240,7 @@ function testAction(
     section: 'pod',
     disabled,
     run: () => {
-      const { from, to } = known
+      const { from, to } = prefill
       openConnectionTest({ ...(from && { from }), ...(to && { to }) })
     },
   }
@@ -283,19 +286,19 @@ function nodeActions(session: Session, subject: Subject): readonly ObjectAction[
   return isOff ? [edit, { ...remove, label: 'Delete Node object' }] : [edit]
 }
 
-const WIRE = /^[^:]+:(?<from>[^>]+)>(?<to>[^>]+)$/
+const LINK_KEY = /^[^:]+:(?<from>[^>]+)>(?<to>[^>]+)$/
 
 /**
  * The actions for a line on the stage. A network link between machines can be cut or restored, and
  * a line from a Service to an endpoint offers a connection test.
  */
-function wireActions(session: Session, key: string): readonly ObjectAction[] {
-  const { from = '', to = '' } = WIRE.exec(key)?.groups ?? {}
+function linkActions(session: Session, key: string): readonly ObjectAction[] {
+  const { from = '', to = '' } = LINK_KEY.exec(key)?.groups ?? {}
   const service = key.startsWith('endpoint:') ? session.cluster.services.get(from) : undefined
   if (service) {
     const port = service.spec?.ports?.[0]?.port
     const disabled = port === undefined ? 'No port' : undefined
-    return [{ ...testAction({ to: targetOf(from, port) }, disabled), primary: true }]
+    return [{ ...connectionTestAction({ to: targetOf(from, port) }, disabled), primary: true }]
   }
   const machines = session.lab.get()?.machines ?? []
   const ends = [from, to].map((id) => machines.find((machine) => machine.id === id))
@@ -305,7 +308,8 @@ function wireActions(session: Session, key: string): readonly ObjectAction[] {
   const cuts = [isCut(from, to), isCut(to, from)]
   const actions: ObjectAction[] = []
   const section = 'network'
-  const run = (both: boolean, cut: boolean) => () => void setWire(session, { from, to, both }, cut)
+  const run = (both: boolean, cut: boolean) => () =>
+    void setLinkCut(session, { from, to, both }, cut)
   if (cuts.includes(false)) {
     const label = 'Cut connection'
     actions.push({

@@ -1,7 +1,7 @@
 import type { TrafficResponse } from '../../lab/commands'
 import { sessionStore } from '../base/stores'
 
-export interface Answer {
+export interface ServiceResponse {
   /** How many requests the user has sent to this Service, including failed ones. */
   readonly count: number
   readonly url: string
@@ -9,19 +9,27 @@ export interface Answer {
 }
 
 /** The latest response of each Service, by `namespace/name`. */
-const useAnswers = sessionStore<{ readonly answers: ReadonlyMap<string, Answer> }>(() => ({
+const useServiceResponses = sessionStore<{
+  readonly answers: ReadonlyMap<string, ServiceResponse>
+}>(() => ({
   answers: new Map(),
 }))
 
 /**
  * Records the response to a request that the user sent to a Service, so that the stage can show it.
  */
-export function keepAnswer(service: string, url: string, response: TrafficResponse): void {
-  const { answers } = useAnswers.getState()
-  const count = (answers.get(service)?.count ?? 0) + 1
-  useAnswers.setState({ answers: new Map(answers).set(service, { count, url, response }) })
+export function recordServiceResponse(
+  service: string,
+  url: string,
+  response: TrafficResponse,
+): void {
+  const { answers: responses } = useServiceResponses.getState()
+  const count = (responses.get(service)?.count ?? 0) + 1
+  useServiceResponses.setState({
+    answers: new Map(responses).set(service, { count, url, response }),
+  })
 }
 
-export function useAnswer(service: string): Answer | undefined {
-  return useAnswers(({ answers }) => answers.get(service))
+export function useServiceResponse(service: string): ServiceResponse | undefined {
+  return useServiceResponses(({ answers: responses }) => responses.get(service))
 }

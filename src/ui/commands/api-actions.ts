@@ -3,14 +3,14 @@ import type { TrafficResponse } from '../../lab/commands'
 import { answeringPod } from '../../lab/hop-text'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
-import { keepAnswer } from './answers'
+import { recordServiceResponse } from './answers'
 import { runLab } from './lab'
 
 /**
  * Sends one HTTP request from outside the cluster to a Service by name, and shows the result as a
  * notice. Returns undefined if the lab command fails.
  */
-export async function sendRequest(
+export async function sendServiceRequest(
   session: Session,
   key: string,
 ): Promise<TrafficResponse | undefined> {
@@ -21,7 +21,7 @@ export async function sendRequest(
   const [result] = await runLab(session, [{ type: 'request', from: 'outside', url }])
   const response = result?.ok ? result.response : undefined
   if (response) {
-    keepAnswer(key, url, response)
+    recordServiceResponse(key, url, response)
     useUi.getState().notify(requestText(url, response), requestTone(response))
   }
   return response
@@ -32,10 +32,10 @@ function requestTone(response: TrafficResponse): 'good' | 'bad' {
 }
 
 export function requestText(url: string, response: TrafficResponse): string {
-  const took = `${Math.round(response.latencyMicros / 100) / 10} ms`
+  const latency = `${Math.round(response.latencyMicros / 100) / 10} ms`
   if (response.status === 0)
-    return `GET ${url}: no response, ${response.error ?? 'timed out'} (${took}).`
+    return `GET ${url}: no response, ${response.error ?? 'timed out'} (${latency}).`
   const pod = answeringPod(response)
-  const who = pod ? ` from ${splitKey(pod).name}` : ''
-  return `GET ${url}: ${response.status}${who} in ${took}.`
+  const fromPod = pod ? ` from ${splitKey(pod).name}` : ''
+  return `GET ${url}: ${response.status}${fromPod} in ${latency}.`
 }

@@ -2,8 +2,8 @@ import type { KubeObject } from '../../api/object'
 import { pathOf } from '../session/object-path'
 import type { Session } from '../session/session'
 import type { Subject } from '../session/ui-state'
-import { createAgain } from './create-again'
-import { answerText, isGood } from './requests'
+import { recreateObject } from './create-again'
+import { describeApiError, isSuccess } from './requests'
 import { notifyDone } from './undo-history'
 
 /** One object that the user created (no `before`), changed, or deleted (no `after`). */
@@ -14,7 +14,7 @@ export interface ApiChange {
   readonly after?: KubeObject
 }
 
-interface Written {
+interface ApiWrite {
   /** The notice text, in kubectl's wording. */
   readonly text: string
   /** The description of the undo, shown after "Undo: ". */
@@ -28,17 +28,17 @@ interface Written {
 /**
  * Shows a notice for the user's write to the API, with an Undo that reverts every changed object.
  */
-export function notifyWritten(session: Session, written: Written): void {
-  const { text, undoes, subject, changes, since } = written
-  const undo = { undoes, undo: () => putBack(session, changes) }
+export function notifyApiWrite(session: Session, write: ApiWrite): void {
+  const { text, undoes, subject, changes, since } = write
+  const undo = { undoes, undo: () => revertChanges(session, changes) }
   notifyDone(session, { text, subject, undo, since })
 }
 
 /** Reverts changes in reverse order, because a later object may depend on an earlier one. */
-async function putBack(session: Session, changes: readonly ApiChange[]): Promise<void> {
+async function revertChanges(session: Session, changes: readonly ApiChange[]): Promise<void> {
   const done: string[] = []
   for (const change of [...changes].reverse()) {
-    const failure = await putOneBack(session, change)
+    const failure = await revertChange(session, change)
     if (failure === undefined) done.push(`${change.name} ${verbOf(change)}`)
     else {
       notifyDone(session, { text: `Couldn't restore ${change.name}. ${failure}`, tone: 'bad' })
@@ -54,21 +54,21 @@ function verbOf({ before, after }: ApiChange): string {
 }
 
 /** Reverts one change. Returns the error message, or undefined on success. */
-async function putOneBack(session: Session, change: ApiChange): Promise<string | undefined> {
+async function revertChange(session: Session, change: ApiChange): Promise<string | undefined> {
   const { before, after } = change
   const path = pathOf((after ?? before)!)
   const { transport } = session.engine
   if (!before) {
     const body = { propagationPolicy: 'Background' }
-    const answer = await transport.send({ method: 'DELETE', path, body })
-    return isGood(answer) || answer.status === 404 ? undefined : answerText(answer)
+    const response = await transport.send({ method: 'DELETE', path, body })
+    return isSuccess(response) || response.status === 404 ? undefined : describeApiError(response)
   }
-  if (!after) return createAgain(session, path, before)
-  const now = await transport.send<KubeObject>({ method: 'GET', path })
-  if (now.status === 404) return createAgain(session, path, before)
-  if (!isGood(now)) return answerText(now)
-  const { resourceVersion, uid } = (now.body as KubeObject).metadata
+  if (!after) return recreateObject(session, path, before)
+  const current = await transport.send<KubeObject>({ method: 'GET', path })
+  if (current.status === 404) return recreateObject(session, path, before)
+  if (!isSuccess(current)) return describeApiError(current)
+  const { resourceVersion, uid } = (current.body as KubeObject).metadata
   const body = { ...before, metadata: { ...before.metadata, resourceVersion, uid } }
-  const answer = await transport.send({ method: 'PUT', path, body })
-  return isGood(answer) ? undefined : answerText(answer)
+  const response = await transport.send({ method: 'PUT', path, body })
+  return isSuccess(response) ? undefined : describeApiError(response)
 }

@@ -6,7 +6,7 @@ import { latestUndoable, undoLatest } from './undo-history'
 
 /** The page actions that apply to the whole cluster. */
 export function clusterActions(): readonly PageAction[] {
-  const { ask } = useActionDialog.getState()
+  const { setDialog } = useActionDialog.getState()
   const latest = latestUndoable()
   return inGroup('Cluster', [
     {
@@ -23,7 +23,7 @@ export function clusterActions(): readonly PageAction[] {
       label: 'Reset cluster…',
       keys: 'r',
       binding: 'r',
-      run: () => ask({ kind: 'reset' }),
+      run: () => setDialog({ kind: 'reset' }),
     },
     {
       id: 'test-connection',
@@ -32,11 +32,11 @@ export function clusterActions(): readonly PageAction[] {
       binding: 'c',
       run: () => openConnectionTest(),
     },
-    { id: 'add-worker', label: 'Add worker…', run: () => ask({ kind: 'add-worker' }) },
+    { id: 'add-worker', label: 'Add worker…', run: () => setDialog({ kind: 'add-worker' }) },
     {
       id: 'describe-image',
       label: 'Describe an image…',
-      run: () => ask({ kind: 'describe-image', form: emptyForm }),
+      run: () => setDialog({ kind: 'describe-image', form: emptyForm }),
     },
   ])
 }

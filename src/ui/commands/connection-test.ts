@@ -6,15 +6,15 @@ import { useUi } from '../session/ui-state'
 import { runLab } from './lab'
 
 /** Opens the connection test panel, with the given source and target filled in. */
-export function openConnectionTest(known: { readonly from?: string; readonly to?: string } = {}) {
+export function openConnectionTest(prefill: { readonly from?: string; readonly to?: string } = {}) {
   useUi.getState().select(undefined)
-  useConnectionTest.getState().change({ ...known, isOpen: true })
+  useConnectionTest.getState().change({ ...prefill, isOpen: true })
 }
 
 /**
  * Opens the connection test panel with the hops of a request that was already sent from outside.
  */
-export function showSteps(url: string, response: TrafficResponse): void {
+export function showRequestTrace(url: string, response: TrafficResponse): void {
   const from = 'outside'
   const to = url.replace(/^http:\/\/|\/$/g, '')
   const stops = stopsOf(from, response.hops ?? [])

@@ -1,28 +1,28 @@
 import type { KubeObject } from '../../api/object'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
-import { answerText, isGood } from './requests'
+import { describeApiError, isSuccess } from './requests'
 import { virtualWait } from './virtual-wait'
 
 const SECOND = 1_000_000
 /** How long to wait for the old object's deletion to finish, in virtual seconds. */
-const GONE_SECONDS_MAX = 120
+const DELETION_TIMEOUT_SECONDS = 120
 
 /**
  * Recreates an object, retrying until the old one with its name is deleted. Returns the error
  * message, or undefined on success.
  */
-export async function createAgain(
+export async function recreateObject(
   session: Session,
   path: string,
   before: KubeObject,
 ): Promise<string | undefined> {
   const collection = path.slice(0, path.lastIndexOf('/'))
-  const body = freshCopy(before)
-  for (let seconds = 0; seconds < GONE_SECONDS_MAX; seconds += 1) {
-    const answer = await session.engine.transport.send({ method: 'POST', path: collection, body })
-    if (isGood(answer)) return undefined
-    if (answer.status !== 409) return answerText(answer)
+  const body = withoutGeneratedFields(before)
+  for (let seconds = 0; seconds < DELETION_TIMEOUT_SECONDS; seconds += 1) {
+    const response = await session.engine.transport.send({ method: 'POST', path: collection, body })
+    if (isSuccess(response)) return undefined
+    if (response.status !== 409) return describeApiError(response)
     const { name } = before.metadata
     useUi.getState().notify(`Waiting for the old ${before.kind} ${name} to be deleted`)
     await virtualWait(session, SECOND, session.ended)
@@ -32,13 +32,13 @@ export async function createAgain(
 }
 
 /** Copies an object without the fields that the API server and the controllers have set. */
-export function freshCopy(object: KubeObject): KubeObject {
+export function withoutGeneratedFields(object: KubeObject): KubeObject {
   const { metadata, ...rest } = object as KubeObject & { readonly status?: unknown }
-  const { status: _status, ...kept } = rest
+  const { status: _status, ...otherFields } = rest
   const { name, namespace, labels, annotations, finalizers, ownerReferences } = metadata
   const owned = ownerReferences ? { ownerReferences } : {}
   const copy = {
-    ...kept,
+    ...otherFields,
     metadata: {
       name,
       ...(namespace ? { namespace } : {}),
@@ -72,13 +72,13 @@ function withoutJobLabels(labels: { readonly [name: string]: string }): {
 function withoutJobSelector(job: KubeObject): KubeObject {
   const { spec } = job as { readonly spec?: { readonly [field: string]: unknown } }
   if (!spec || spec.manualSelector === true) return job
-  const { selector: _selector, template, ...kept } = spec
+  const { selector: _selector, template, ...otherFields } = spec
   const { metadata, ...pod } = template as {
     readonly metadata?: { readonly labels?: { readonly [name: string]: string } }
   }
   const labels = withoutJobLabels(metadata?.labels ?? {})
   return {
     ...job,
-    spec: { ...kept, template: { ...pod, metadata: { ...metadata, labels } } },
+    spec: { ...otherFields, template: { ...pod, metadata: { ...metadata, labels } } },
   } as KubeObject
 }

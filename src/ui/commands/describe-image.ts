@@ -26,10 +26,10 @@ export interface ImageForm {
    * The responses for paths other than `/`. The form has no field for them, so they are carried
    * over from an earlier `describeImage` command.
    */
-  readonly others: Describe['answers']
+  readonly others: DescribeImageCommand['answers']
 }
 
-type Describe = Extract<LabCommand, { type: 'describeImage' }>
+type DescribeImageCommand = Extract<LabCommand, { type: 'describeImage' }>
 
 export type ImageField = keyof ImageForm
 
@@ -51,7 +51,7 @@ export const emptyForm: ImageForm = {
  * Opens the Describe image dialog, filled in from the pod's spec and the image's previous
  * description.
  */
-export async function askToDescribe(
+export async function openDescribeImageDialog(
   session: Session,
   pod: Pod,
   container: Container,
@@ -67,11 +67,14 @@ export async function askToDescribe(
     ...(ports.length > 0 ? { ports: ports.join(', ') } : {}),
     ...(before ? formOf(before) : {}),
   }
-  useActionDialog.getState().ask({ kind: 'describe-image', form })
+  useActionDialog.getState().setDialog({ kind: 'describe-image', form })
 }
 
 /** Finds the latest `describeImage` command for an image among the run's inputs. */
-async function latestDescription(session: Session, image: string): Promise<Describe | undefined> {
+async function latestDescription(
+  session: Session,
+  image: string,
+): Promise<DescribeImageCommand | undefined> {
   const run = await session.engine.lab.run().catch(() => undefined)
   return run?.inputs
     .flatMap((input) =>
@@ -80,8 +83,8 @@ async function latestDescription(session: Session, image: string): Promise<Descr
     .findLast((command) => command.image === image)
 }
 
-function formOf(command: Describe): Partial<ImageForm> {
-  const { ports = [], answers: { '/': answer = {}, ...others } = {}, runsFor, exitCode } = command
+function formOf(command: DescribeImageCommand): Partial<ImageForm> {
+  const { ports = [], answers: { '/': response = {}, ...others } = {}, runsFor, exitCode } = command
   const { startsIn = emptyForm.startsIn, memory = emptyForm.memory, logs = '' } = command
   const ends = runsFor !== undefined || exitCode !== undefined
   return {
@@ -91,8 +94,8 @@ function formOf(command: Describe): Partial<ImageForm> {
     others,
     does: ends ? 'ends' : 'serves',
     ports: ports.join(', '),
-    status: answer.status ?? 200,
-    text: answer.text ?? '',
+    status: response.status ?? 200,
+    text: response.text ?? '',
     runsFor: runsFor ?? '0s',
     exitCode: exitCode ?? 0,
   }
@@ -101,12 +104,12 @@ function formOf(command: Describe): Partial<ImageForm> {
 function commandOf(form: ImageForm): unknown {
   const { image, does, status, text, exitCode, runsFor, startsIn, memory, logs, others } = form
   const ports = form.ports.split(/[\s,]+/).filter((port) => port !== '')
-  const answer = { status, ...(text === '' ? {} : { text }) }
+  const response = { status, ...(text === '' ? {} : { text }) }
   return {
     type: 'describeImage',
     image: image.trim(),
     ...(does === 'serves'
-      ? { ports: ports.map(Number), answers: { '/': answer, ...others } }
+      ? { ports: ports.map(Number), answers: { '/': response, ...others } }
       : { runsFor: runsFor.trim(), exitCode }),
     startsIn: startsIn.trim(),
     memory: memory.trim(),
@@ -114,7 +117,7 @@ function commandOf(form: ImageForm): unknown {
   }
 }
 
-const FAULTS: { readonly [field: string]: string } = {
+const FIELD_ERRORS: { readonly [field: string]: string } = {
   image: 'Use lowercase letters, digits and a tag, like my-app:1.0.',
   ports: 'Use port numbers from 1 to 65535, like 8080, 9090.',
   runsFor: 'Use a duration like 5s or 2m.',
@@ -123,24 +126,27 @@ const FAULTS: { readonly [field: string]: string } = {
 }
 
 /** Validates an image name. Returns the error message, or undefined if the name is valid. */
-export function imageNameFault(image: string): string | undefined {
-  return imageName(image.trim()) === undefined ? undefined : FAULTS.image
+export function validateImageName(image: string): string | undefined {
+  return imageName(image.trim()) === undefined ? undefined : FIELD_ERRORS.image
 }
 
 /**
  * Converts the form to a `describeImage` command, or returns the invalid field and its error
  * message.
  */
-export function readForm(
+export function parseImageForm(
   form: ImageForm,
-): { readonly command: Describe } | { readonly field: string; readonly fault: string } {
+): { readonly command: DescribeImageCommand } | { readonly field: string; readonly fault: string } {
   const parsed = parseCommand(commandOf(form))
-  if (parsed.ok) return { command: parsed.command as Describe }
+  if (parsed.ok) return { command: parsed.command as DescribeImageCommand }
   const [, field = 'image'] = /^describeImage\.(\w+) /.exec(parsed.error) ?? []
-  return { field, fault: FAULTS[field] ?? parsed.error }
+  return { field, fault: FIELD_ERRORS[field] ?? parsed.error }
 }
 
-export async function describeImage(session: Session, command: Describe): Promise<void> {
+export async function describeImage(
+  session: Session,
+  command: DescribeImageCommand,
+): Promise<void> {
   const before = timeOf(session)
   const [result] = await runLab(session, [command])
   if (!result?.ok) return

@@ -21,15 +21,15 @@ export type ActionDialog =
       readonly kind: 'confirm'
       readonly title: string
       readonly text: string
-      readonly verb: string
+      readonly submitLabel: string
       run(): void
     }
 
 interface ActionDialogState {
   readonly dialog?: ActionDialog
-  ask(dialog: ActionDialog | undefined): void
+  setDialog(dialog: ActionDialog | undefined): void
 }
 
 export const useActionDialog = sessionStore<ActionDialogState>((set) => ({
-  ask: (dialog) => set({ dialog }),
+  setDialog: (dialog) => set({ dialog }),
 }))

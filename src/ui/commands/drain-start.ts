@@ -7,7 +7,7 @@ import { drain, drainPlan } from './drain'
  * Drains a node. Asks for confirmation first if the node has pods without a controller, which would
  * be lost.
  */
-export function drainAsking(session: Session, node: string): void {
+export function confirmAndDrain(session: Session, node: string): void {
   const { unmanaged } = drainPlan(viewsOf(session).podsByNode.get().get(node) ?? [])
   const run = () => void drain(session, node)
   if (unmanaged.length === 0) {
@@ -15,17 +15,17 @@ export function drainAsking(session: Session, node: string): void {
     return
   }
   const names = unmanaged.map((pod) => pod.metadata.name)
-  const few =
+  const nameList =
     names.length > 3
       ? `${names.slice(0, 3).join(', ')} and ${names.length - 3} more`
       : names.join(', ')
   const isOne = names.length === 1
-  const whose = isOne ? 'has no controller, so it' : 'have no controller, so they'
-  useActionDialog.getState().ask({
+  const consequence = isOne ? 'has no controller, so it' : 'have no controller, so they'
+  useActionDialog.getState().setDialog({
     kind: 'confirm',
     title: `Drain ${node}?`,
-    text: `${few} ${whose} won't be recreated on another node. Draining deletes ${isOne ? 'it' : 'them'}, like kubectl drain --force.`,
-    verb: 'Drain and delete',
+    text: `${nameList} ${consequence} won't be recreated on another node. Draining deletes ${isOne ? 'it' : 'them'}, like kubectl drain --force.`,
+    submitLabel: 'Drain and delete',
     run,
   })
 }

@@ -18,32 +18,32 @@ const budget = {
   spec: { selector: { matchLabels: { app: 'web' } } },
   status: { disruptionsAllowed: 0, desiredHealthy: 1, currentHealthy: 1 },
 }
-const refused = `error when evicting pods/"web-1" -n "default" (will retry after 5s): Cannot evict pod.`
+const blockedLine = `error when evicting pods/"web-1" -n "default" (will retry after 5s): Cannot evict pod.`
 
 /**
  * A session with one pod on worker-1, and a fake kubectl whose output and exit code the test
  * controls.
  */
 function sessionWithPod() {
-  const over = new AbortController()
+  const sessionEnd = new AbortController()
   const commands: string[] = []
-  const said: string[] = []
-  let hear: (frame: ConnectionFrame) => void = () => {}
-  const connect: Transport['connect'] = ({ command = [] }: ApiRequest, heard) => {
+  const sentFrames: string[] = []
+  let emit: (frame: ConnectionFrame) => void = () => {}
+  const connect: Transport['connect'] = ({ command = [] }: ApiRequest, onFrame) => {
     commands.push(command.join(' '))
-    hear = heard
-    return { send: ({ type }) => said.push(type) }
+    emit = onFrame
+    return { send: ({ type }) => sentFrames.push(type) }
   }
   const send = async () => ({ status: 200, body: { items: [budget] } })
-  const parts = { ended: over.signal, engine: { transport: { send, connect } } }
+  const parts = { ended: sessionEnd.signal, engine: { transport: { send, connect } } }
   const { session } = sessionFixture(lab([]), parts)
   session.cluster.pods.put(pod)
   session.cluster.pods.flush()
   const exit = (code: number, status = 200) =>
-    hear({ type: 'done', response: { status, body: { kind: 'Status', code } } })
+    emit({ type: 'done', response: { status, body: { kind: 'Status', code } } })
   const print = (channel: 1 | 2, text: string) =>
-    hear({ type: 'bytes', channel, bytes: `${text}\n` })
-  return { session, commands, said, print, exit, end: () => over.abort() }
+    emit({ type: 'bytes', channel, bytes: `${text}\n` })
+  return { session, commands, said: sentFrames, print, exit, end: () => sessionEnd.abort() }
 }
 
 const latest = () => useDrains.getState().drains[0]
@@ -58,7 +58,7 @@ it('runs kubectl drain and tracks its progress from the output', async () => {
   ])
   print(1, 'node/worker-1 cordoned')
   expect(useUi.getState().notice?.text).toBe("Draining worker-1. It's cordoned.")
-  print(2, refused)
+  print(2, blockedLine)
   const why =
     'Cannot evict pod. The disruption budget careful needs 1 healthy pods and has 1 currently.'
   await expect.poll(() => latest()?.refused).toEqual([{ pod: 'web-1', why }])
@@ -86,7 +86,7 @@ it("hangs up when canceled, and reports kubectl's error on failure", async () =>
 it('ends with its session and shows no notice in the next', async () => {
   const { session, print, exit, end } = sessionWithPod()
   const drained = drain(session, 'worker-1')
-  print(2, refused)
+  print(2, blockedLine)
   expect(latest()?.refused).toHaveLength(1)
   end()
   endSession()

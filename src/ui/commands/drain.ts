@@ -8,9 +8,9 @@ import { podName } from '../kinds/pod/names'
 import { hasEnded } from '../kinds/pod/phase'
 import { evictionBlockReason } from '../kinds/pod-disruption-budget'
 import { type Session, timeOf } from '../session/session'
-import { startKubectl, withoutPrefix } from './kubectl'
+import { startKubectl, stripErrorPrefix } from './kubectl'
 import { patchCordon } from './machine-commands'
-import { isGood } from './requests'
+import { isSuccess } from './requests'
 import { notifyDone } from './undo-history'
 import { virtualWait } from './virtual-wait'
 
@@ -36,14 +36,14 @@ interface DrainState {
   readonly drains: readonly Drain[]
 }
 
-const LOOK_MICROS = 1_000_000
+const POLL_INTERVAL_MICROS = 1_000_000
 /** How long a completed or canceled drain stays visible, in real milliseconds. */
 const SHOWN_MS = 20_000
 
 export const useDrains = sessionStore<DrainState>(() => ({ drains: [] }))
 
 const cancels = new Map<number, () => void>()
-let ids = 0
+let lastDrainId = 0
 
 export function cancelDrain(id: number): void {
   cancels.get(id)?.()
@@ -84,94 +84,102 @@ export function drainPlan(pods: readonly Pod[]): DrainPlan {
  * progress from its output.
  */
 export async function drain(session: Session, node: string): Promise<void> {
-  ids += 1
-  const id = ids
+  lastDrainId += 1
+  const id = lastDrainId
   const plan = drainPlan(viewsOf(session).podsByNode.get().get(node) ?? [])
   const wasCordoned = session.cluster.nodes.get(node)?.spec?.unschedulable === true
   const start = { wasCordoned, before: timeOf(session) }
-  begin({ id, node, total: plan.evict.length, left: plan.left.length })
+  addDrain({ id, node, total: plan.evict.length, left: plan.left.length })
   const force = plan.unmanaged.length > 0 ? ['--force'] : []
-  const words = ['drain', node, '--ignore-daemonsets', '--delete-emptydir-data', ...force]
-  const running = startKubectl(session, words, (line) => {
+  const args = ['drain', node, '--ignore-daemonsets', '--delete-emptydir-data', ...force]
+  const running = startKubectl(session, args, (line) => {
     if (/^node\/\S+ (already )?cordoned$/.test(line)) {
-      tellOf(session, node, { text: `Draining ${node}. It's cordoned.`, ...start })
-    } else hear(session, id, line)
+      notifyDrain(session, node, { text: `Draining ${node}. It's cordoned.`, ...start })
+    } else handleOutputLine(session, id, line)
   })
-  const over = new AbortController()
+  const drainEnd = new AbortController()
   let cancelled = false
   cancels.set(id, () => {
     cancelled = true
     running.stop()
   })
-  void watchLeaving(session, id, { pods: plan.evict, signal: over.signal })
-  const { code, errors } = await running.ended
-  over.abort()
+  void pollTerminating(session, id, { pods: plan.evict, signal: drainEnd.signal })
+  const { code, stderr } = await running.ended
+  drainEnd.abort()
   cancels.delete(id)
   if (session.ended.aborted) return
   if (code !== 0 && !cancelled) {
-    change(id, { phase: 'failed', error: withoutPrefix(errors.trim().split('\n').at(-1) ?? '') })
+    updateDrain(id, {
+      phase: 'failed',
+      error: stripErrorPrefix(stderr.trim().split('\n').at(-1) ?? ''),
+    })
   }
-  if (code === 0) change(id, ({ total }) => ({ gone: total }))
+  if (code === 0) updateDrain(id, ({ total }) => ({ gone: total }))
   finish(session, id, { cancelled, ...start })
 }
 
-const refusal = /^error when evicting pods\/"(.+)" -n "(.+)" \(will retry after 5s\): (.+)$/
+const EVICTION_BLOCKED =
+  /^error when evicting pods\/"(.+)" -n "(.+)" \(will retry after 5s\): (.+)$/
 
 /** Updates a drain's progress from one line of `kubectl drain` output. */
-function hear(session: Session, id: number, line: string): void {
-  if (/^pod\/\S+ evicted$/.test(line)) change(id, ({ gone }) => ({ gone: gone + 1 }))
-  const [, name = '', namespace = '', why = ''] = refusal.exec(line) ?? []
+function handleOutputLine(session: Session, id: number, line: string): void {
+  if (/^pod\/\S+ evicted$/.test(line)) updateDrain(id, ({ gone }) => ({ gone: gone + 1 }))
+  const [, name = '', namespace = '', why = ''] = EVICTION_BLOCKED.exec(line) ?? []
   if (name === '') return
   const pod = session.cluster.pods.get(`${namespace}/${name}`)
-  const shown = pod ? podName(pod) : name
-  const tell = (text: string) =>
-    change(id, ({ phase, refused }) =>
+  const displayName = pod ? podName(pod) : name
+  const markBlocked = (text: string) =>
+    updateDrain(id, ({ phase, refused }) =>
       phase === 'running'
-        ? { refused: [...without(refused, shown), { pod: shown, why: text }] }
+        ? { refused: [...without(refused, displayName), { pod: displayName, why: text }] }
         : {},
     )
-  tell(why)
-  if (pod) void budgetText(session, pod).then((text) => text && tell(`${why} ${text}`))
+  markBlocked(why)
+  if (pod) void budgetText(session, pod).then((text) => text && markBlocked(`${why} ${text}`))
 }
 
 /**
  * Polls which of a drain's pods are terminating, because kubectl reports an eviction only once the
  * pod is deleted.
  */
-async function watchLeaving(
+async function pollTerminating(
   session: Session,
   id: number,
   { pods, signal }: { readonly pods: readonly Pod[]; readonly signal: AbortSignal },
 ): Promise<void> {
   while (!signal.aborted && !session.ended.aborted) {
     const ending = pods.flatMap((pod) => {
-      const now = session.cluster.pods.get(keyOf(pod))
-      const isEnding = now?.metadata.uid === pod.metadata.uid && now?.metadata.deletionTimestamp
-      return isEnding ? [podName(pod)] : []
+      const current = session.cluster.pods.get(keyOf(pod))
+      const isTerminating =
+        current?.metadata.uid === pod.metadata.uid && current?.metadata.deletionTimestamp
+      return isTerminating ? [podName(pod)] : []
     })
-    change(id, ({ refused }) => ({
+    updateDrain(id, ({ refused }) => ({
       ending,
       refused: refused.filter(({ pod }) => !ending.includes(pod)),
     }))
-    await virtualWait(session, LOOK_MICROS, AbortSignal.any([signal, session.ended]))
+    await virtualWait(session, POLL_INTERVAL_MICROS, AbortSignal.any([signal, session.ended]))
   }
 }
 
 /** The state before a drain, which determines whether it can be undone. */
-interface Start {
+interface DrainStart {
   readonly wasCordoned: boolean
   /** When the drain started, in virtual microseconds. */
   readonly before: number
 }
 
-function begin(start: Pick<Drain, 'id' | 'node' | 'total' | 'left'>): void {
+function addDrain(start: Pick<Drain, 'id' | 'node' | 'total' | 'left'>): void {
   const fresh: Drain = { ...start, phase: 'running', gone: 0, ending: [], refused: [] }
   useDrains.setState(({ drains }) => ({
     drains: [...drains.filter(({ node }) => node !== start.node), fresh],
   }))
 }
 
-function change(id: number, changes: Partial<Drain> | ((drain: Drain) => Partial<Drain>)): void {
+function updateDrain(
+  id: number,
+  changes: Partial<Drain> | ((drain: Drain) => Partial<Drain>),
+): void {
   useDrains.setState(({ drains }) => ({
     drains: drains.map((drain) =>
       drain.id === id
@@ -184,25 +192,25 @@ function change(id: number, changes: Partial<Drain> | ((drain: Drain) => Partial
 function finish(
   session: Session,
   id: number,
-  { cancelled, ...start }: Start & { readonly cancelled: boolean },
+  { cancelled, ...start }: DrainStart & { readonly cancelled: boolean },
 ): void {
   const ended = useDrains.getState().drains.find((drain) => drain.id === id)
   if (!ended || ended.phase === 'failed') return
   const phase = cancelled ? 'cancelled' : 'done'
-  change(id, { phase, refused: [], ending: [] })
+  updateDrain(id, { phase, refused: [], ending: [] })
   setTimeout(() => dismissDrain(id), SHOWN_MS)
   const { node, gone, total } = ended
   const pods = gone === 1 ? '1 pod was' : `${gone} pods were`
   const text = cancelled
     ? `Canceled draining ${node} after ${gone} of ${total} pods. It stays cordoned.`
     : `node/${node} drained: ${pods} evicted.`
-  tellOf(session, node, { text, ...start })
+  notifyDrain(session, node, { text, ...start })
 }
 
-function tellOf(
+function notifyDrain(
   session: Session,
   node: string,
-  { text, wasCordoned, before }: Start & { readonly text: string },
+  { text, wasCordoned, before }: DrainStart & { readonly text: string },
 ): void {
   const subject = { kind: 'machine', key: node } as const
   if (wasCordoned) {
@@ -212,8 +220,8 @@ function tellOf(
   }
   const undo = async () => {
     if (!(await patchCordon(session, node, false))) return
-    const back = `node/${node} uncordoned. Evicted pods don't move back.`
-    notifyDone(session, { text: back, subject })
+    const undoneText = `node/${node} uncordoned. Evicted pods don't move back.`
+    notifyDone(session, { text: undoneText, subject })
   }
   notifyDone(session, { text, subject, undo: { undoes: `uncordon ${node}`, undo } })
 }
@@ -228,11 +236,11 @@ function without(refused: Drain['refused'], name: string): Drain['refused'] {
  */
 async function budgetText(session: Session, { metadata }: Pod): Promise<string | undefined> {
   const path = `/apis/policy/v1/namespaces/${metadata.namespace}/poddisruptionbudgets`
-  const answer = await session.engine.transport.send<{
+  const response = await session.engine.transport.send<{
     readonly items: readonly PodDisruptionBudget[]
   }>({ method: 'GET', path })
-  if (!isGood(answer)) return undefined
-  const { items } = answer.body as { readonly items: readonly PodDisruptionBudget[] }
-  const own = items.filter(({ spec }) => selectorMatches(spec?.selector, metadata.labels))
-  return own.map(evictionBlockReason).find((text) => text !== undefined)
+  if (!isSuccess(response)) return undefined
+  const { items } = response.body as { readonly items: readonly PodDisruptionBudget[] }
+  const matching = items.filter(({ spec }) => selectorMatches(spec?.selector, metadata.labels))
+  return matching.map(evictionBlockReason).find((text) => text !== undefined)
 }

@@ -4,11 +4,11 @@ import type { Session } from '../session/session'
 import type { Subject } from '../session/ui-state'
 import { LAST_APPLIED } from './last-applied'
 import { openText } from './open-text'
-import { read } from './requests'
+import { getApiObject } from './requests'
 
 /** Opens the object's current state in an editor tab, like `kubectl edit`. */
 export async function editYaml(session: Session, path: string, subject: Subject): Promise<void> {
-  const object = await read(session, path)
+  const object = await getApiObject(session, path)
   if (!object) return
   const { stringify } = await import('yaml')
   const name = kindTitle(subject).toLowerCase().replace(/\s+/g, '-')
@@ -18,7 +18,8 @@ export async function editYaml(session: Session, path: string, subject: Subject)
 /** Removes the fields that users don't edit: `managedFields` and the last-applied annotation. */
 function withoutBookkeeping(object: KubeObject): KubeObject {
   const { managedFields: _fields, annotations, ...metadata } = object.metadata
-  const { [LAST_APPLIED]: _copy, ...own } = annotations ?? {}
-  const kept = Object.keys(own).length > 0 ? { annotations: own } : {}
-  return { ...object, metadata: { ...metadata, ...kept } } as KubeObject
+  const { [LAST_APPLIED]: _copy, ...otherAnnotations } = annotations ?? {}
+  const annotationsField =
+    Object.keys(otherAnnotations).length > 0 ? { annotations: otherAnnotations } : {}
+  return { ...object, metadata: { ...metadata, ...annotationsField } } as KubeObject
 }

@@ -3,11 +3,11 @@ import { useVisit } from '../session/runs/visit'
 import { type Session, timeOf } from '../session/session'
 
 /** How far one step back goes, in virtual microseconds. */
-const STEP_BACK = 30_000_000
+const STEP_BACK_MICROS = 30_000_000
 
 /** Shows the cluster as it was 30 virtual seconds earlier. Works during a visit too. */
 export function goBackStep(session: Session): void {
-  useVisit.getState().goBack?.(Math.max(0, timeOf(session) - STEP_BACK))
+  useVisit.getState().goBack?.(Math.max(0, timeOf(session) - STEP_BACK_MICROS))
 }
 
 /**

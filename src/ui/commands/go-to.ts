@@ -6,7 +6,7 @@ import { type Subject, useUi } from '../session/ui-state'
  * The arrangement that shows a subject: `machines` for a machine, `ownership` for a generic object.
  * Undefined if the current arrangement will do.
  */
-function placeOf(subject: Subject): 'machines' | 'ownership' | undefined {
+function arrangementFor(subject: Subject): 'machines' | 'ownership' | undefined {
   if (subject.kind === 'machine') return 'machines'
   return subject.kind === 'object' ? 'ownership' : undefined
 }
@@ -19,19 +19,19 @@ export function goTo(subject: Subject): void {
 
 /** Pans the stage to a subject, switching to an arrangement that shows it if necessary. */
 export function showOnStage(subject: Subject): void {
-  const place = placeOf(subject)
+  const required = arrangementFor(subject)
   const { arrangement, set } = useArrangement.getState()
-  const isThere = place === undefined || place === arrangement
-  const alsoHere = place === 'machines' && arrangement === 'traffic'
-  if (isThere || alsoHere) {
+  const isInArrangement = required === undefined || required === arrangement
+  const isMachineInTraffic = required === 'machines' && arrangement === 'traffic'
+  if (isInArrangement || isMachineInTraffic) {
     stageCommands.reveal(subject)
     return
   }
-  set(place)
-  revealLater(subject, TRIES)
+  set(required)
+  revealLater(subject, REVEAL_FRAMES_MAX)
 }
 
-const TRIES = 40
+const REVEAL_FRAMES_MAX = 40
 
 /**
  * Retries on each frame until the subject is rendered, because the new arrangement may still be
@@ -39,9 +39,9 @@ const TRIES = 40
  */
 function revealLater(subject: Subject, tries: number): void {
   requestAnimationFrame(() => {
-    const there = document.querySelector(`[data-subject="${CSS.escape(idOf(subject))}"]`)
+    const element = document.querySelector(`[data-subject="${CSS.escape(idOf(subject))}"]`)
     stageCommands.reveal(subject)
-    if (!there && tries > 0) revealLater(subject, tries - 1)
+    if (!element && tries > 0) revealLater(subject, tries - 1)
   })
 }
 

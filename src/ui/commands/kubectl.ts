@@ -3,36 +3,36 @@ import type { ObjectOutcome } from '../../client/connection'
 import { type ProgramBody, shellPath } from '../../lab/lab'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
-import { useTypedLines } from './typed-lines'
+import { useShellHistory } from './typed-lines'
 
 /** The prefix that kubectl prints before an error message. */
-const prefix = /^(error: |Error from server( \(\w+\))?: )/
+const ERROR_PREFIX = /^(error: |Error from server( \(\w+\))?: )/
 
 /**
  * Runs kubectl on the user's simulated computer, and adds the command to the shell history. On
  * failure it shows the error as a notice and returns false.
  */
-export async function kubectl(session: Session, words: readonly string[]): Promise<boolean> {
-  const { code, errors } = await startKubectl(session, words).ended
+export async function kubectl(session: Session, args: readonly string[]): Promise<boolean> {
+  const { code, stderr } = await startKubectl(session, args).ended
   if (code === 0) return true
-  if (!session.ended.aborted) useUi.getState().notify(withoutPrefix(errors), 'bad')
+  if (!session.ended.aborted) useUi.getState().notify(stripErrorPrefix(stderr), 'bad')
   return false
 }
 
 /** Strips kubectl's prefix from its error output, which leaves the message itself. */
-export const withoutPrefix = (errors: string) => errors.trim().replace(prefix, '')
+export const stripErrorPrefix = (stderr: string) => stderr.trim().replace(ERROR_PREFIX, '')
 
 /** The `-n` arguments for a namespace. None for `default`, as a user would type it. */
 export const inNamespace = (namespace: string): readonly string[] =>
   namespace === 'default' ? [] : ['-n', namespace]
 
-interface Ended {
+interface ProgramExit {
   readonly code: number
-  readonly errors: string
+  readonly stderr: string
 }
 
-export interface Running {
-  readonly ended: Promise<Ended>
+export interface RunningProgram {
+  readonly ended: Promise<ProgramExit>
   /** Stops the program, as closing its terminal would. */
   stop(): void
 }
@@ -43,20 +43,20 @@ export interface Running {
  */
 export function startKubectl(
   session: Session,
-  words: readonly string[],
+  args: readonly string[],
   onLine?: (line: string) => void,
-): Running {
-  const command = ['kubectl', ...words]
-  useTypedLines.getState().add(lineOf(command))
+): RunningProgram {
+  const command = ['kubectl', ...args]
+  useShellHistory.getState().add(formatCommandLine(command))
   return startProgram(session, { command }, { onLine })
 }
 
 /** A command to run on the user's simulated computer, with the files to write there first. */
-export interface StartedProgram extends ProgramBody {
+export interface ProgramInvocation extends ProgramBody {
   readonly command: readonly string[]
 }
 
-interface Hearer {
+interface ProgramCallbacks {
   readonly onLine?: ((line: string) => void) | undefined
   /** Called with the result for each object of a manifest that kubectl processes. */
   readonly onOutcome?: (outcome: ObjectOutcome) => void
@@ -65,38 +65,38 @@ interface Hearer {
 /** Starts a program on the user's simulated computer, without adding it to the shell history. */
 export function startProgram(
   { engine }: Session,
-  { command, files }: StartedProgram,
-  { onLine = () => {}, onOutcome }: Hearer,
-): Running {
+  { command, files }: ProgramInvocation,
+  { onLine = () => {}, onOutcome }: ProgramCallbacks,
+): RunningProgram {
   const body = files && { body: { files } }
   const request = { method: 'POST', path: shellPath, command, ...body } as const
-  const rest = { 1: '', 2: '' }
-  let errors = ''
+  const partialLines = { 1: '', 2: '' }
+  let stderr = ''
   let stop = () => {}
-  const ended = new Promise<Ended>((resolve) => {
+  const ended = new Promise<ProgramExit>((resolve) => {
     const connection = engine.transport.connect(request, (frame) => {
       if (frame.type === 'bytes' && (frame.channel === 1 || frame.channel === 2)) {
-        if (frame.channel === 2) errors += frame.bytes
-        const lines = (rest[frame.channel] + frame.bytes).split('\n')
-        rest[frame.channel] = lines.pop() ?? ''
+        if (frame.channel === 2) stderr += frame.bytes
+        const lines = (partialLines[frame.channel] + frame.bytes).split('\n')
+        partialLines[frame.channel] = lines.pop() ?? ''
         for (const line of lines) onLine(line)
       }
       if (frame.type === 'outcome') onOutcome?.(frame.outcome)
       if (frame.type !== 'done') return
       const { code = 0, message = '' } = frame.response.body as Status
-      const isHeard = frame.response.status === 200
-      resolve(isHeard ? { code, errors } : { code: 1, errors: message })
+      const hasExited = frame.response.status === 200
+      resolve(hasExited ? { code, stderr } : { code: 1, stderr: message })
     })
     stop = () => {
       connection.send({ type: 'hangUp' })
-      resolve({ code: 1, errors })
+      resolve({ code: 1, stderr })
     }
   })
   return { ended, stop: () => stop() }
 }
 
 /** Formats arguments as a shell command line, quoting them where needed. */
-export const lineOf = (words: readonly string[]) => words.map(quoted).join(' ')
+export const formatCommandLine = (args: readonly string[]) => args.map(shellQuote).join(' ')
 
-const quoted = (word: string) =>
-  /^[\w./:=@,-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`
+const shellQuote = (arg: string) =>
+  /^[\w./:=@,-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", "'\\''")}'`

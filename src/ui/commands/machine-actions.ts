@@ -24,7 +24,7 @@ import { type ObjectAction, submenu } from './action'
 import { openConnectionTest } from './connection-test'
 import { useActionDialog } from './dialog-state'
 import { useDrains } from './drain'
-import { drainAsking } from './drain-start'
+import { confirmAndDrain } from './drain-start'
 import {
   isolate,
   isRented,
@@ -123,13 +123,13 @@ function zoneActions(session: Session, { zone, power }: MachineState): ObjectAct
  * The processes that Kill component doesn't offer: the machine depends on them, or nothing would
  * restart them.
  */
-const SPARED = ['systemd', 'network', 'kubeadm', 'you', 'outside']
+const UNKILLABLE = ['systemd', 'network', 'kubeadm', 'you', 'outside']
 
 function killMenu(session: Session, { id, processes }: MachineState): ObjectAction {
   const running = processes
     .filter(({ state }) => state === 'running')
     .map(({ name }) => ({ process: name, name: name.split('/').at(-1) ?? name }))
-    .filter(({ name }) => !SPARED.includes(name))
+    .filter(({ name }) => !UNKILLABLE.includes(name))
     .sort((a, b) => compareText(a.name, b.name))
   return submenu(
     {
@@ -219,7 +219,7 @@ function faultMenu(session: Session, { id, role }: MachineState, lab: LabState):
         label: 'Slow network…',
         icon: Snail,
         section: 'network',
-        run: () => useActionDialog.getState().ask({ kind: 'slow', machine: id }),
+        run: () => useActionDialog.getState().setDialog({ kind: 'slow', machine: id }),
       },
       cut(
         { id: 'isolate-in', label: 'Block incoming traffic', icon: ArrowLeftToLine },
@@ -264,26 +264,26 @@ function nodeActions(session: Session, machine: MachineState): ObjectAction[] {
         icon: LogOut,
         section: 'node',
         disabled: running ? 'Draining' : undefined,
-        run: () => drainAsking(session, id),
+        run: () => confirmAndDrain(session, id),
       },
     )
   }
   if (role === 'worker') {
     // A rented worker has no Remove action, because it is deleted at its provider.
-    actions.push(...sizeActions(session, id).slice(0, isRented(session, id) ? 1 : 2))
+    actions.push(...addRemoveWorkerActions(session, id).slice(0, isRented(session, id) ? 1 : 2))
   }
   return actions
 }
 
-function sizeActions(session: Session, id: string): ObjectAction[] {
-  const { ask } = useActionDialog.getState()
+function addRemoveWorkerActions(session: Session, id: string): ObjectAction[] {
+  const { setDialog } = useActionDialog.getState()
   return [
     {
       id: 'add-worker',
       label: 'Add worker…',
       icon: SquarePlus,
       section: 'object',
-      run: () => ask({ kind: 'add-worker' }),
+      run: () => setDialog({ kind: 'add-worker' }),
     },
     {
       id: 'remove-worker',
@@ -292,11 +292,11 @@ function sizeActions(session: Session, id: string): ObjectAction[] {
       section: 'object',
       danger: true,
       run: () =>
-        ask({
+        setDialog({
           kind: 'confirm',
           title: `Remove ${id}?`,
           text: `This permanently removes ${id} and its disk. As in a real cluster, the Node object remains until you delete it. You can't undo this.`,
-          verb: `Remove ${id}`,
+          submitLabel: `Remove ${id}`,
           run: () => void removeWorker(session, id),
         }),
     },

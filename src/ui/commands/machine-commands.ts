@@ -8,11 +8,11 @@ import { kubectl } from './kubectl'
 import { runLab } from './lab'
 import { notifyDone, type UndoableAction } from './undo-history'
 
-export function subjectOf(machine: string): Subject {
+export function subjectOfMachine(machine: string): Subject {
   return { kind: 'machine', key: machine }
 }
 
-interface Act {
+interface LabAction {
   readonly commands: readonly LabCommand[]
   readonly text: string
   readonly subject: Subject
@@ -22,35 +22,38 @@ interface Act {
 }
 
 /** Runs an action's lab commands, and shows its notice if all of them succeed. */
-export async function act(session: Session, { commands, final, ...telling }: Act): Promise<void> {
+export async function runLabAction(
+  session: Session,
+  { commands, final, ...notice }: LabAction,
+): Promise<void> {
   const before = timeOf(session)
   const results = await runLab(session, commands)
-  const refused = results.length === 0 || results.some((result) => !result.ok)
-  if (refused) return
-  notifyDone(session, { ...telling, final: final ? { why: final, before } : undefined })
+  const hasFailed = results.length === 0 || results.some((result) => !result.ok)
+  if (hasFailed) return
+  notifyDone(session, { ...notice, final: final ? { why: final, before } : undefined })
 }
 
 /** Builds an undo that runs the inverse lab commands. */
-export function back(
+export function undoWith(
   session: Session,
   undoes: string,
   inverse: { readonly commands: readonly LabCommand[]; readonly text: string; subject: Subject },
 ): Pick<UndoableAction, 'undoes' | 'undo'> {
-  return { undoes, undo: () => act(session, inverse) }
+  return { undoes, undo: () => runLabAction(session, inverse) }
 }
 
 /** Powers a machine off, abruptly or with a graceful shutdown. */
 export function powerOff(session: Session, machine: string, how: 'abrupt' | 'graceful') {
-  const subject = subjectOf(machine)
+  const subject = subjectOfMachine(machine)
   const commands = [{ type: 'powerOn', machine }] as const
-  return act(session, {
+  return runLabAction(session, {
     commands: [{ type: 'powerOff', machine, how }],
     text:
       how === 'abrupt'
         ? `Powered off ${machine}.`
         : `Shutting down ${machine}. Its containers stop first.`,
     subject,
-    undo: back(session, `power ${machine} on`, {
+    undo: undoWith(session, `power ${machine} on`, {
       commands,
       text: `Powered on ${machine}.`,
       subject,
@@ -59,17 +62,17 @@ export function powerOff(session: Session, machine: string, how: 'abrupt' | 'gra
 }
 
 export function powerOn(session: Session, machine: string) {
-  const subject = subjectOf(machine)
+  const subject = subjectOfMachine(machine)
   const inverse = {
     commands: [{ type: 'powerOff', machine, how: 'abrupt' }],
     text: `Powered off ${machine}.`,
     subject,
   } as const
-  return act(session, {
+  return runLabAction(session, {
     commands: [{ type: 'powerOn', machine }],
     text: `Powered on ${machine}.`,
     subject,
-    undo: back(session, `power ${machine} off`, inverse),
+    undo: undoWith(session, `power ${machine} off`, inverse),
   })
 }
 
@@ -82,13 +85,13 @@ export function setZonePower(session: Session, zone: string, power: 'on' | 'off'
     )
   const text = (isOn: boolean) =>
     `${isOn ? 'Restored' : 'Cut'} power in zone ${zone}: ${machines.join(', ')}.`
-  const subject = subjectOf(machines[0] ?? '')
+  const subject = subjectOfMachine(machines[0] ?? '')
   const isOn = power === 'on'
-  return act(session, {
+  return runLabAction(session, {
     commands: commands(isOn),
     text: text(isOn),
     subject,
-    undo: back(session, `${isOn ? 'cut' : 'restore'} power in zone ${zone}`, {
+    undo: undoWith(session, `${isOn ? 'cut' : 'restore'} power in zone ${zone}`, {
       commands: commands(!isOn),
       text: text(!isOn),
       subject,
@@ -109,20 +112,20 @@ export function machinesOfZone(
 }
 
 export function restartMachine(session: Session, machine: string) {
-  return act(session, {
+  return runLabAction(session, {
     commands: [{ type: 'restart', machine }],
     text: `Restarted ${machine}.`,
-    subject: subjectOf(machine),
+    subject: subjectOfMachine(machine),
     final: 'It boots again automatically.',
   })
 }
 
 export function killProcess(session: Session, machine: string, process: string) {
   const name = process.split('/').at(-1) ?? process
-  return act(session, {
+  return runLabAction(session, {
     commands: [{ type: 'crashProcess', machine, process }],
     text: `Killed ${name} on ${machine}.`,
-    subject: subjectOf(machine),
+    subject: subjectOfMachine(machine),
     final: restartText(name),
   })
 }
@@ -136,7 +139,7 @@ function restartText(process: string): string {
 }
 
 /** The `cutLink` commands that reproduce the currently cut links from and to a machine. */
-function wiresAsCommands(state: LabState | undefined, machine: string): LabCommand[] {
+function cutLinkCommands(state: LabState | undefined, machine: string): LabCommand[] {
   const commands: LabCommand[] = []
   const isCut = (link: LinkState) => link.state === 'cut'
   for (const { id, links } of state?.machines ?? []) {
@@ -151,14 +154,17 @@ function wiresAsCommands(state: LabState | undefined, machine: string): LabComma
  * The action that reconnects a machine and then repeats its current cuts. Added latency and loss
  * are not restored.
  */
-function wiresBack(session: Session, machine: string): Act & { readonly undoes: string } {
-  const cuts = wiresAsCommands(session.lab.get(), machine)
-  const whole = cuts.length === 0
+function restoreLinksAction(
+  session: Session,
+  machine: string,
+): LabAction & { readonly undoes: string } {
+  const cuts = cutLinkCommands(session.lab.get(), machine)
+  const hasNoCuts = cuts.length === 0
   return {
     commands: [{ type: 'reconnect', machine }, ...cuts],
-    text: whole ? `Reconnected ${machine}.` : `Restored the connections of ${machine}.`,
-    subject: subjectOf(machine),
-    undoes: whole ? `reconnect ${machine}` : `restore the connections of ${machine}`,
+    text: hasNoCuts ? `Reconnected ${machine}.` : `Restored the connections of ${machine}.`,
+    subject: subjectOfMachine(machine),
+    undoes: hasNoCuts ? `reconnect ${machine}` : `restore the connections of ${machine}`,
   }
 }
 
@@ -167,21 +173,21 @@ interface Isolation {
   readonly direction: 'both' | 'in' | 'out'
 }
 
-const ISOLATED: { readonly [direction in Isolation['direction']]: string } = {
+const ISOLATION_PHRASES: { readonly [direction in Isolation['direction']]: string } = {
   both: 'is cut off from',
   in: 'no longer receives traffic from',
   out: 'can no longer send traffic to',
 }
 
 export function isolate(session: Session, machine: string, { from, direction }: Isolation) {
-  const { undoes, ...inverse } = wiresBack(session, machine)
+  const { undoes, ...inverse } = restoreLinksAction(session, machine)
   const others = from === 'peers' ? 'the other masters' : 'the network'
-  const whom = from === 'all' && direction !== 'both' ? 'other machines' : others
-  return act(session, {
+  const counterpart = from === 'all' && direction !== 'both' ? 'other machines' : others
+  return runLabAction(session, {
     commands: [{ type: 'isolate', machine, from, direction }],
-    text: `${machine} ${ISOLATED[direction]} ${whom}.`,
-    subject: subjectOf(machine),
-    undo: back(session, undoes, inverse),
+    text: `${machine} ${ISOLATION_PHRASES[direction]} ${counterpart}.`,
+    subject: subjectOfMachine(machine),
+    undo: undoWith(session, undoes, inverse),
   })
 }
 
@@ -192,29 +198,29 @@ interface Slowness {
 
 export function slowDown(session: Session, machine: string, slowness: Slowness) {
   const { latencyMicros, lossPermille } = slowness
-  const { undoes, ...inverse } = wiresBack(session, machine)
+  const { undoes, ...inverse } = restoreLinksAction(session, machine)
   const millis = latencyMicros / 1000
-  const late = millis < 1000 ? `${millis} ms` : durationText(latencyMicros)
+  const latencyText = millis < 1000 ? `${millis} ms` : durationText(latencyMicros)
   const loss = lossPermille > 0 ? ` and ${lossPermille / 10}% packet loss` : ''
-  return act(session, {
+  return runLabAction(session, {
     commands: [{ type: 'slowLinks', machine, latency: `${millis}ms`, lossPermille }],
-    text: `Slowed ${machine}: ${late} added latency${loss}.`,
-    subject: subjectOf(machine),
-    undo: back(session, undoes, inverse),
+    text: `Slowed ${machine}: ${latencyText} added latency${loss}.`,
+    subject: subjectOfMachine(machine),
+    undo: undoWith(session, undoes, inverse),
   })
 }
 
 export function reconnect(session: Session, machine: string) {
-  const cuts = wiresAsCommands(session.lab.get(), machine)
-  const subject = subjectOf(machine)
+  const cuts = cutLinkCommands(session.lab.get(), machine)
+  const subject = subjectOfMachine(machine)
   const text = `Cut the connections of ${machine} again.`
-  return act(session, {
+  return runLabAction(session, {
     commands: [{ type: 'reconnect', machine }],
     text: `Reconnected ${machine}.`,
     subject,
     undo:
       cuts.length > 0
-        ? back(session, `cut the connections of ${machine} again`, {
+        ? undoWith(session, `cut the connections of ${machine} again`, {
             commands: cuts,
             text,
             subject,
@@ -224,32 +230,32 @@ export function reconnect(session: Session, machine: string) {
 }
 
 /** Cuts or restores the network link between two machines, in one direction or both. */
-export function setWire(
+export function setLinkCut(
   session: Session,
-  wire: { readonly from: string; readonly to: string; readonly both: boolean },
+  link: { readonly from: string; readonly to: string; readonly both: boolean },
   cut: boolean,
 ) {
-  const { from, to, both } = wire
-  const make = (type: 'cutLink' | 'healLink'): LabCommand[] => [
+  const { from, to, both } = link
+  const commandsFor = (type: 'cutLink' | 'healLink'): LabCommand[] => [
     { type, from, to },
     ...(both ? [{ type, from: to, to: from } as const] : []),
   ]
   const between = both ? `between ${from} and ${to}` : `from ${from} to ${to}`
   const text = (isCut: boolean) => `${isCut ? 'Cut' : 'Restored'} the connection ${between}.`
-  const subject = subjectOf(from)
-  return act(session, {
-    commands: make(cut ? 'cutLink' : 'healLink'),
+  const subject = subjectOfMachine(from)
+  return runLabAction(session, {
+    commands: commandsFor(cut ? 'cutLink' : 'healLink'),
     text: text(cut),
     subject,
-    undo: back(session, `${cut ? 'restore' : 'cut'} the connection ${between}`, {
-      commands: make(cut ? 'healLink' : 'cutLink'),
+    undo: undoWith(session, `${cut ? 'restore' : 'cut'} the connection ${between}`, {
+      commands: commandsFor(cut ? 'healLink' : 'cutLink'),
       text: text(!cut),
       subject,
     }),
   })
 }
 
-export interface WorkerSize {
+export interface NewWorkerOptions {
   readonly cpu: string
   readonly memory: string
   readonly zone?: string
@@ -258,14 +264,14 @@ export interface WorkerSize {
   readonly own?: boolean
 }
 
-export async function addWorker(session: Session, size: WorkerSize): Promise<void> {
+export async function addWorker(session: Session, options: NewWorkerOptions): Promise<void> {
   const before = new Set(session.lab.get()?.machines.map(({ id }) => id))
-  const results = await runLab(session, [{ type: 'addWorker', ...size }])
+  const results = await runLab(session, [{ type: 'addWorker', ...options }])
   if (results.length === 0 || results.some((result) => !result.ok)) return
   const state = await session.engine.lab.state().catch(() => undefined)
   const machine = state?.machines.find(({ id }) => !before.has(id))?.id
   if (!machine) return
-  const subject = subjectOf(machine)
+  const subject = subjectOfMachine(machine)
   notifyDone(session, {
     text: `Added ${machine}. It's booting.`,
     subject,
@@ -278,20 +284,20 @@ export const isRented = ({ lab }: Session, id: string): boolean =>
   lab.get()?.provider?.instances.some(({ machine }) => machine === id) === true
 
 export function removeWorker(session: Session, machine: string) {
-  const rest = isRented(session, machine)
+  const nodeFate = isRented(session, machine)
     ? 'is deleted within a minute'
     : 'remains until you delete it'
-  return act(session, {
+  return runLabAction(session, {
     commands: [{ type: 'removeWorker', machine }],
-    text: `Removed ${machine}. Its Node object ${rest}.`,
-    subject: subjectOf(machine),
+    text: `Removed ${machine}. Its Node object ${nodeFate}.`,
+    subject: subjectOfMachine(machine),
     final: "You can't undo this.",
   })
 }
 
 export async function setCordon(session: Session, node: string, cordoned: boolean): Promise<void> {
   const text = (value: boolean) => `node/${node} ${value ? 'cordoned' : 'uncordoned'}`
-  const subject = subjectOf(node)
+  const subject = subjectOfMachine(node)
   if (!(await patchCordon(session, node, cordoned))) return
   notifyDone(session, {
     text: text(cordoned),

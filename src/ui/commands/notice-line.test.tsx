@@ -19,15 +19,15 @@ const { session } = sessionFixture(lab([]))
 
 it('hides a notice after a fixed time, even if another component takes over showing it', async () => {
   const show = async () => {
-    const box = document.createElement('div')
-    const line = createRoot(box)
+    const container = document.createElement('div')
+    const line = createRoot(container)
     const shown = (
       <SessionProvider value={session}>
         <NoticeLine />
       </SessionProvider>
     )
     await act(async () => line.render(shown))
-    return { text: () => box.textContent, hide: () => act(async () => line.unmount()) }
+    return { text: () => container.textContent, hide: () => act(async () => line.unmount()) }
   }
   useUi.getState().notify('Powered on worker-3.')
   const notice = useUi.getState().notice!.id

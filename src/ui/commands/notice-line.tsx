@@ -7,8 +7,8 @@ import { undoAction, undoableOf, useUndoHistory } from './undo-history'
 
 const SHOWN_MS = 8000
 /** How long a notice stays visible if it offers Undo or Go back. */
-const UNDO_MS = 20_000
-const SIGNS = { plain: Info, good: CircleCheck, bad: CircleX }
+const SHOWN_WITH_UNDO_MS = 20_000
+const ICONS = { plain: Info, good: CircleCheck, bad: CircleX }
 const TONES = { plain: 'tone-blue', good: 'tone-green', bad: 'tone-red' }
 
 /**
@@ -19,24 +19,24 @@ export function useShownNotice() {
   const notice = useUi((state) => state.notice)
   const undoable = useUndoHistory(undoableOf(notice?.id))
   const past = useUndoHistory(({ past }) => (past?.notice === notice?.id ? past : undefined))
-  const lasts = undoable || past ? UNDO_MS : SHOWN_MS
-  const left = notice ? notice.atMs + lasts - performance.now() : 0
+  const durationMs = undoable || past ? SHOWN_WITH_UNDO_MS : SHOWN_MS
+  const remainingMs = notice ? notice.atMs + durationMs - performance.now() : 0
   useEffect(() => {
     if (!notice) return
     const hide = () => {
       if (useUi.getState().notice === notice) useUi.setState({ notice: undefined })
     }
-    const timer = setTimeout(hide, notice.atMs + lasts - performance.now())
+    const timer = setTimeout(hide, notice.atMs + durationMs - performance.now())
     return () => clearTimeout(timer)
-  }, [notice, lasts])
-  return { shown: left > 0 ? notice : undefined, undoable, past }
+  }, [notice, durationMs])
+  return { shown: remainingMs > 0 ? notice : undefined, undoable, past }
 }
 
 /** Shows the latest notice with its Undo button. Screen readers announce it when it appears. */
 export function NoticeLine() {
   const session = useSession()
   const { shown, undoable, past } = useShownNotice()
-  const Sign = shown && SIGNS[shown.tone]
+  const Icon = shown && ICONS[shown.tone]
   return (
     <div className="flex max-w-[70%] items-center gap-1.5 not-has-[p]:-mr-4 has-[p]:min-w-40">
       <div
@@ -45,9 +45,9 @@ export function NoticeLine() {
         data-testid="notice"
         data-tone={shown?.tone}
       >
-        {shown && Sign && (
+        {shown && Icon && (
           <p className={`chip max-w-full py-0.5 ${TONES[shown.tone]}`} title={shown.text}>
-            <Sign size={14} aria-hidden className="shrink-0" />
+            <Icon size={14} aria-hidden className="shrink-0" />
             <span className="truncate">{shown.text}</span>
           </p>
         )}

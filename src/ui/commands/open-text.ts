@@ -12,7 +12,7 @@ export function openText(name: string, text: string): void {
 }
 
 /** Registers the editor's implementation of `openText`. */
-export function lendOpener(open: Opener): void {
+export function registerTextOpener(open: Opener): void {
   opener = open
 }
 
@@ -28,25 +28,25 @@ export function openIfRun(name: string, text: string): boolean {
   return isRun
 }
 
-export function lendRunOpener(open: Opener): void {
+export function registerRunOpener(open: Opener): void {
   runOpener = open
 }
 
 /** Access to the contents of the editor's tabs, by tab name. */
-export interface Texts {
+export interface EditorTexts {
   all(): readonly { readonly name: string; readonly text: string }[]
   /** The tabs that hold the user's own content: no empty tabs or unchanged examples. */
   own(): readonly { readonly name: string; readonly text: string }[]
   write(name: string, text: string): void
 }
 
-let lent: Texts | undefined
+let registeredTexts: EditorTexts | undefined
 
 /** The editor's tabs. Undefined until the app shell has registered them. */
-export const editorTexts = (): Texts | undefined => lent
+export const editorTexts = (): EditorTexts | undefined => registeredTexts
 
-export function lendTexts(texts: Texts): void {
-  lent = texts
+export function registerEditorTexts(texts: EditorTexts): void {
+  registeredTexts = texts
 }
 
 /** Text that a program in a terminal has opened in the editor, and waits for the user to save. */
@@ -68,18 +68,18 @@ export interface AwaitedText {
   onEnd(text: string | undefined): void
 }
 
-type Desk = (text: AwaitedText) => () => void
+type EditHandler = (text: AwaitedText) => () => void
 
-let desk: Desk | undefined
+let editHandler: EditHandler | undefined
 
 /**
  * Opens text in the editor for a waiting program. Returns the function to call when the program
  * stops waiting.
  */
 export function editText(text: AwaitedText): () => void {
-  return desk?.(text) ?? (() => {})
+  return editHandler?.(text) ?? (() => {})
 }
 
-export function lendDesk(lending: Desk): void {
-  desk = lending
+export function registerEditHandler(handler: EditHandler): void {
+  editHandler = handler
 }

@@ -2,7 +2,7 @@ import { controllerOf, splitKey } from '../../api/object'
 import { podName } from '../kinds/pod/names'
 import { type Session, timeOf } from '../session/session'
 import { runLab } from './lab'
-import { send } from './requests'
+import { sendApiRequest } from './requests'
 import { notifyDone } from './undo-history'
 
 export async function crashContainer(
@@ -39,7 +39,7 @@ export async function evictPod(session: Session, key: string): Promise<void> {
   const path = `/api/v1/namespaces/${namespace}/pods/${name}/eviction`
   const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace } }
   const before = timeOf(session)
-  if (!(await send(session, { method: 'POST', path, body }))) return
+  if (!(await sendApiRequest(session, { method: 'POST', path, body }))) return
   const why = owner
     ? `${owner.kind} ${owner.name} replaces it.`
     : "It has no controller, so it won't be replaced."

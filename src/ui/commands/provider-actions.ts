@@ -58,7 +58,7 @@ export function providerActions(session: Session): readonly ObjectAction[] {
     label: 'Add worker…',
     icon: SquarePlus,
     section: 'object',
-    run: () => useActionDialog.getState().ask({ kind: 'add-worker' }),
+    run: () => useActionDialog.getState().setDialog({ kind: 'add-worker' }),
   }
   const upgrade: ObjectAction = {
     id: 'upgrade-masters',
@@ -108,11 +108,11 @@ export function instanceActions(
     section,
     danger: true,
     run: () =>
-      useActionDialog.getState().ask({
+      useActionDialog.getState().setDialog({
         kind: 'confirm',
         title: `Delete instance ${id}?`,
         text: `This permanently deletes ${id} and its disk at the provider. Its Node object is deleted soon after. You can't undo this.`,
-        verb: `Delete ${id}`,
+        submitLabel: `Delete ${id}`,
         run: () => void deleteInstance(session, id),
       }),
   }

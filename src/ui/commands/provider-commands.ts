@@ -2,15 +2,15 @@ import type { LabCommand } from '../../lab/commands'
 import type { ProviderApiState, QuotaName } from '../../lab/state'
 import { providerSubject, quotaLabels } from '../kinds/provider'
 import type { Session } from '../session/session'
-import { act, back, subjectOf } from './machine-commands'
+import { runLabAction, subjectOfMachine, undoWith } from './machine-commands'
 
-const told: { readonly [state in ProviderApiState]: string } = {
+const NOTICE_TEXTS: { readonly [state in ProviderApiState]: string } = {
   ok: "The provider's API works again.",
   throttled: "The provider's API is throttled.",
   failing: "The provider's API is failing.",
 }
 
-const undoes: { readonly [state in ProviderApiState]: string } = {
+const UNDO_LABELS: { readonly [state in ProviderApiState]: string } = {
   ok: "restore the provider's API",
   throttled: "throttle the provider's API again",
   failing: "make the provider's API fail again",
@@ -21,13 +21,13 @@ export function setCloudApi(session: Session, state: ProviderApiState) {
   const commandFor = (next: ProviderApiState): readonly LabCommand[] => [
     { type: 'setCloudApi', state: next },
   ]
-  return act(session, {
+  return runLabAction(session, {
     commands: commandFor(state),
-    text: told[state],
+    text: NOTICE_TEXTS[state],
     subject: providerSubject,
-    undo: back(session, undoes[before], {
+    undo: undoWith(session, UNDO_LABELS[before], {
       commands: commandFor(before),
-      text: told[before],
+      text: NOTICE_TEXTS[before],
       subject: providerSubject,
     }),
   })
@@ -40,11 +40,11 @@ export function setCloudQuota(session: Session, quota: QuotaName, max: number) {
   const commandFor = (next: number): readonly LabCommand[] => [
     { type: 'setCloudQuota', quota, max: next },
   ]
-  return act(session, {
+  return runLabAction(session, {
     commands: commandFor(max),
     text: `Changed the provider's quota. ${label}: ${max}.`,
     subject: providerSubject,
-    undo: back(session, 'change the quota back', {
+    undo: undoWith(session, 'change the quota back', {
       commands: commandFor(before),
       text: `Changed the quota back. ${label}: ${before}.`,
       subject: providerSubject,
@@ -53,7 +53,7 @@ export function setCloudQuota(session: Session, quota: QuotaName, max: number) {
 }
 
 export function upgradeMasters(session: Session) {
-  return act(session, {
+  return runLabAction(session, {
     commands: [{ type: 'upgradeMasters' }],
     text: 'The provider is upgrading the masters, one at a time.',
     subject: providerSubject,
@@ -61,12 +61,12 @@ export function upgradeMasters(session: Session) {
 }
 
 export function stopInstance(session: Session, machine: string) {
-  const subject = subjectOf(machine)
-  return act(session, {
+  const subject = subjectOfMachine(machine)
+  return runLabAction(session, {
     commands: [{ type: 'stopInstance', machine }],
     text: `Stopping instance ${machine}. Its containers stop first.`,
     subject,
-    undo: back(session, `start instance ${machine}`, {
+    undo: undoWith(session, `start instance ${machine}`, {
       commands: [{ type: 'startInstance', machine }],
       text: `Started instance ${machine}.`,
       subject,
@@ -75,12 +75,12 @@ export function stopInstance(session: Session, machine: string) {
 }
 
 export function startInstance(session: Session, machine: string) {
-  const subject = subjectOf(machine)
-  return act(session, {
+  const subject = subjectOfMachine(machine)
+  return runLabAction(session, {
     commands: [{ type: 'startInstance', machine }],
     text: `Started instance ${machine}.`,
     subject,
-    undo: back(session, `stop instance ${machine}`, {
+    undo: undoWith(session, `stop instance ${machine}`, {
       commands: [{ type: 'stopInstance', machine }],
       text: `Stopping instance ${machine}. Its containers stop first.`,
       subject,
@@ -89,10 +89,10 @@ export function startInstance(session: Session, machine: string) {
 }
 
 export function deleteInstance(session: Session, machine: string) {
-  return act(session, {
+  return runLabAction(session, {
     commands: [{ type: 'deleteInstance', machine }],
     text: `Deleted instance ${machine}. Its Node object is deleted within a minute.`,
-    subject: subjectOf(machine),
+    subject: subjectOfMachine(machine),
     final: "You can't undo this.",
   })
 }

@@ -6,9 +6,9 @@ import { replicaSetsOf, revisionOf } from '../kinds/revisions'
 import { type Session, timeOf } from '../session/session'
 import { useUi } from '../session/ui-state'
 import { kubectl } from './kubectl'
-import { patch, read, replaceField, send } from './requests'
+import { getApiObject, patchApiObject, replaceField, sendApiRequest } from './requests'
 import { notifyDone } from './undo-history'
-import { kubectlName, objectOf, replicasOf, typed, type Workload } from './workload'
+import { kubectlName, objectOf, replicasOf, type Workload, workloadArgs } from './workload'
 
 /** Runs `kubectl scale`, with an Undo that restores the previous replica count. */
 export async function scaleTo(session: Session, workload: Workload, to: number): Promise<void> {
@@ -33,7 +33,7 @@ function scaleBack(session: Session, workload: Workload, before: number) {
 }
 
 function setReplicas(session: Session, workload: Workload, replicas: number): Promise<boolean> {
-  return kubectl(session, ['scale', ...typed(workload), `--replicas=${replicas}`])
+  return kubectl(session, ['scale', ...workloadArgs(workload), `--replicas=${replicas}`])
 }
 
 type Templated = KubeObject & { readonly spec?: { readonly template?: unknown } }
@@ -44,11 +44,11 @@ type Templated = KubeObject & { readonly spec?: { readonly template?: unknown } 
 export async function changeTemplate(
   session: Session,
   workload: Workload,
-  change: { readonly text: string; act(path: string): Promise<boolean> },
+  change: { readonly text: string; apply(path: string): Promise<boolean> },
 ): Promise<void> {
   const { path, subject, name } = workload
-  const before = (await read(session, path)) as Templated | undefined
-  if (!before || !(await change.act(path))) return
+  const before = (await getApiObject(session, path)) as Templated | undefined
+  if (!before || !(await change.apply(path))) return
   notifyDone(session, {
     text: change.text,
     subject,
@@ -69,7 +69,7 @@ export async function changeTemplate(
 export async function restartRollout(session: Session, workload: Workload): Promise<void> {
   await changeTemplate(session, workload, {
     text: `${kubectlName(workload)} restarted`,
-    act: () => kubectl(session, ['rollout', 'restart', ...typed(workload)]),
+    apply: () => kubectl(session, ['rollout', 'restart', ...workloadArgs(workload)]),
   })
 }
 
@@ -83,13 +83,13 @@ export async function setPaused(
   paused: boolean,
 ): Promise<void> {
   const isRollout = workload.kind === 'Deployment'
-  const [stopped, going] = isRollout ? ['paused', 'resumed'] : ['suspended', 'resumed']
-  const act = (value: boolean) =>
+  const [pausedVerb, resumedVerb] = isRollout ? ['paused', 'resumed'] : ['suspended', 'resumed']
+  const apply = (value: boolean) =>
     isRollout
-      ? kubectl(session, ['rollout', value ? 'pause' : 'resume', ...typed(workload)])
-      : patch(session, workload.path, { body: { spec: { suspend: value } } })
-  const text = (value: boolean) => `${kubectlName(workload)} ${value ? stopped : going}`
-  if (!(await act(paused))) return
+      ? kubectl(session, ['rollout', value ? 'pause' : 'resume', ...workloadArgs(workload)])
+      : patchApiObject(session, workload.path, { body: { spec: { suspend: value } } })
+  const text = (value: boolean) => `${kubectlName(workload)} ${value ? pausedVerb : resumedVerb}`
+  if (!(await apply(paused))) return
   const { subject } = workload
   notifyDone(session, {
     text: text(paused),
@@ -97,13 +97,13 @@ export async function setPaused(
     undo: {
       undoes: `${paused ? 'resume' : isRollout ? 'pause' : 'suspend'} ${workload.name}`,
       undo: async () => {
-        if (await act(!paused)) notifyDone(session, { text: text(!paused), subject })
+        if (await apply(!paused)) notifyDone(session, { text: text(!paused), subject })
       },
     },
   })
 }
 
-const CAUSE = 'kubernetes.io/change-cause'
+const CHANGE_CAUSE = 'kubernetes.io/change-cause'
 
 /** A revision of a workload's pod template, to which the user can roll back. */
 export interface Revision {
@@ -114,7 +114,7 @@ export interface Revision {
   readonly cause?: string
 }
 
-interface KeptRevision extends Revision {
+interface RevisionWithTemplate extends Revision {
   /** The revision's pod template, without `pod-template-hash` or the `$patch` directive. */
   readonly template: unknown
 }
@@ -137,23 +137,23 @@ interface Template {
 export async function readRevisions(
   session: Session,
   workload: Workload,
-): Promise<readonly KeptRevision[]> {
+): Promise<readonly RevisionWithTemplate[]> {
   if (workload.kind === 'Deployment') {
     const key = `${workload.namespace}/${workload.name}`
-    return revisionsOf(session, key).map((set): KeptRevision => {
+    return revisionsOf(session, key).map((set): RevisionWithTemplate => {
       const { template } = set.spec as { readonly template: Template }
       const { 'pod-template-hash': _hash, ...labels } = template.metadata?.labels ?? {}
       return {
         number: revisionOf(set),
         object: set.metadata.name,
         images: imagesOf(template),
-        cause: set.metadata.annotations?.[CAUSE],
+        cause: set.metadata.annotations?.[CHANGE_CAUSE],
         template: { ...template, metadata: { ...template.metadata, labels } },
       }
     })
   }
   const path = resourcePath(CONTROLLERREVISIONS, { namespace: workload.namespace })
-  const list = await send<{ readonly items?: readonly ControllerRevision[] }>(session, {
+  const list = await sendApiRequest<{ readonly items?: readonly ControllerRevision[] }>(session, {
     method: 'GET',
     path,
   })
@@ -161,7 +161,7 @@ export async function readRevisions(
   return (list?.body.items ?? [])
     .filter((one) => controllerOf(one)?.uid === uid)
     .sort((a, b) => b.revision - a.revision)
-    .map((one): KeptRevision => {
+    .map((one): RevisionWithTemplate => {
       const data = one.data as { readonly spec?: { readonly template?: Template } } | undefined
       const { $patch: _patch, ...template } = (data?.spec?.template ?? {}) as Template & {
         readonly $patch?: string
@@ -170,7 +170,7 @@ export async function readRevisions(
         number: one.revision,
         object: one.metadata.name,
         images: imagesOf(template),
-        cause: one.metadata.annotations?.[CAUSE],
+        cause: one.metadata.annotations?.[CHANGE_CAUSE],
         template,
       }
     })
@@ -179,23 +179,23 @@ export async function readRevisions(
 /** Runs `kubectl rollout undo`, to revision `to` or else to the previous revision. */
 export async function rollBack(session: Session, workload: Workload, to?: number): Promise<void> {
   const revisions = await readRevisions(session, workload)
-  const chosen = to === undefined ? revisions[1] : revisions.find(({ number }) => number === to)
-  if (!chosen) {
+  const target = to === undefined ? revisions[1] : revisions.find(({ number }) => number === to)
+  if (!target) {
     const kind = workload.kind.toLowerCase()
     useUi.getState().notify(`no rollout history found for ${kind} "${workload.name}"`, 'bad')
     return
   }
   await changeTemplate(session, workload, {
-    text: `${kubectlName(workload)} rolled back to revision ${chosen.number}`,
-    act: () => {
-      const revision = `--to-revision=${chosen.number}`
-      return kubectl(session, ['rollout', 'undo', ...typed(workload), revision])
+    text: `${kubectlName(workload)} rolled back to revision ${target.number}`,
+    apply: () => {
+      const revision = `--to-revision=${target.number}`
+      return kubectl(session, ['rollout', 'undo', ...workloadArgs(workload), revision])
     },
   })
 }
 
 /** The reason why a Deployment can't be rolled back. Undefined if it can, and for other kinds. */
-export function noHistory(session: Session, workload: Workload): string | undefined {
+export function rollbackBlockedReason(session: Session, workload: Workload): string | undefined {
   if (workload.kind !== 'Deployment') return undefined
   const deployment = objectOf(session, workload) as Deployment | undefined
   if (deployment?.spec?.paused) return 'Rollout is paused'
@@ -205,7 +205,7 @@ export function noHistory(session: Session, workload: Workload): string | undefi
 
 /** Creates a Job from a CronJob's template, like `kubectl create job --from=cronjob/NAME`. */
 export async function runNow(session: Session, workload: Workload): Promise<void> {
-  const cronJob = (await read(session, workload.path)) as
+  const cronJob = (await getApiObject(session, workload.path)) as
     | (KubeObject & { readonly spec?: { readonly jobTemplate?: Templated } })
     | undefined
   if (!cronJob) return
@@ -231,7 +231,7 @@ export async function runNow(session: Session, workload: Workload): Promise<void
   }
   const path = `/apis/batch/v1/namespaces/${namespace}/jobs`
   const before = timeOf(session)
-  if (!(await send(session, { method: 'POST', path, body }))) return
+  if (!(await sendApiRequest(session, { method: 'POST', path, body }))) return
   const final = { why: 'To undo this, delete the Job.', before }
   notifyDone(session, { text: `job.batch/${jobName} created`, subject: workload.subject, final })
 }

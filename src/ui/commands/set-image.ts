@@ -2,7 +2,7 @@ import type { Deployment } from '../../api/generated/apps-v1'
 import type { Session } from '../session/session'
 import { kubectl } from './kubectl'
 import { changeTemplate } from './rollout'
-import { kubectlName, objectOf, typed, type Workload } from './workload'
+import { kubectlName, objectOf, type Workload, workloadArgs } from './workload'
 
 /** A container in a workload's pod template, and its image. */
 export interface ContainerImage {
@@ -24,7 +24,8 @@ export async function setImage(
 ): Promise<void> {
   await changeTemplate(session, workload, {
     text: `${kubectlName(workload)} image updated to ${image}`,
-    act: () => kubectl(session, ['set', 'image', ...typed(workload), `${container}=${image}`]),
+    apply: () =>
+      kubectl(session, ['set', 'image', ...workloadArgs(workload), `${container}=${image}`]),
   })
 }
 

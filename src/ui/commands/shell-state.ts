@@ -2,7 +2,7 @@ import { sessionStore } from '../base/stores'
 import { useUi } from '../session/ui-state'
 
 /** The container in which a shell runs. */
-export interface ShellPlace {
+export interface ShellContainer {
   /** The container's pod, as `namespace/name`. */
   readonly pod: string
   readonly container: string
@@ -12,7 +12,7 @@ export interface ShellTab {
   /** A unique id for the tab. Opening the same container again starts a new shell with a new id. */
   readonly id: number
   /** The container in which the shell runs. Undefined for the user's simulated computer. */
-  readonly place?: ShellPlace
+  readonly place?: ShellContainer
 }
 
 interface ShellState {
@@ -25,7 +25,7 @@ interface ShellState {
    * Opens a new shell in a container. Without an argument, it selects the first shell on the user's
    * computer, or starts one if there is none.
    */
-  open(place?: ShellPlace): void
+  open(place?: ShellContainer): void
   /** Starts another shell on the user's computer. */
   add(): void
   select(id: number): void
@@ -35,16 +35,16 @@ interface ShellState {
   toggle(): void
 }
 
-let opened = 0
+let lastTabId = 0
 
-const focusNow = () => useUi.getState().menu?.opener ?? document.activeElement
+const currentOpener = () => useUi.getState().menu?.opener ?? document.activeElement
 
 /** The shells in the terminal panel below the stage. */
 export const useShell = sessionStore<ShellState>((set, get) => {
-  const begin = (place?: ShellPlace) => {
-    opened += 1
-    const tab = { id: opened, ...(place ? { place } : {}) }
-    set({ tabs: [...get().tabs, tab], current: tab.id, isOpen: true, opener: focusNow() })
+  const startShell = (place?: ShellContainer) => {
+    lastTabId += 1
+    const tab = { id: lastTabId, ...(place ? { place } : {}) }
+    set({ tabs: [...get().tabs, tab], current: tab.id, isOpen: true, opener: currentOpener() })
   }
   return {
     tabs: [],
@@ -52,11 +52,11 @@ export const useShell = sessionStore<ShellState>((set, get) => {
     isOpen: false,
     opener: null,
     open: (place) => {
-      const own = get().tabs.find((tab) => !tab.place)
-      if (place || !own) begin(place)
-      else set({ current: own.id, isOpen: true, opener: focusNow() })
+      const localTab = get().tabs.find((tab) => !tab.place)
+      if (place || !localTab) startShell(place)
+      else set({ current: localTab.id, isOpen: true, opener: currentOpener() })
     },
-    add: () => begin(),
+    add: () => startShell(),
     select: (current) => set({ current }),
     close: (id) => {
       const tabs = get().tabs.filter((tab) => tab.id !== id)
@@ -68,7 +68,7 @@ export const useShell = sessionStore<ShellState>((set, get) => {
     toggle: () => {
       const { isOpen, tabs, open } = get()
       if (isOpen) set({ isOpen: false })
-      else if (tabs.length > 0) set({ isOpen: true, opener: focusNow() })
+      else if (tabs.length > 0) set({ isOpen: true, opener: currentOpener() })
       else open()
     },
   }

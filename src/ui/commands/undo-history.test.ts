@@ -6,7 +6,7 @@ import { lab } from '../kinds/machine/lab-fixture'
 import { useVisit } from '../session/runs/visit'
 import { sessionFixture } from '../session/session-fixture'
 import { useUi } from '../session/ui-state'
-import { notifyWritten } from './api-changes'
+import { notifyApiWrite } from './api-changes'
 import { goBackBefore } from './go-back'
 import { notifyDone, undoLatest, useUndoHistory } from './undo-history'
 
@@ -39,7 +39,7 @@ it('undoes an Apply before an older power-on, and restores the object', async ()
   }
   notifyDone(session, { text: 'Powered on worker-3.', undo: { undoes: 'power it off', undo } })
   const changes = [{ name: 'deployment.apps/web', before: web(3, '4'), after: web(5, '9') }]
-  notifyWritten(session, { text: 'deployment.apps/web configured', undoes: 'undo it', changes })
+  notifyApiWrite(session, { text: 'deployment.apps/web configured', undoes: 'undo it', changes })
   undoLatest()
   await expect.poll(() => sent.at(-1)?.method).toBe('PUT')
   expect(sent.at(-1)).toMatchObject({ path: expect.stringContaining('/web'), body: web(3, '9') })

@@ -12,12 +12,12 @@ export interface UndoableAction {
 }
 
 /** A completed user action that can't be undone. */
-interface FinalAction {
+interface IrreversibleAction {
   readonly notice: number
-  readonly final: Final
+  readonly final: Irreversibility
 }
 
-interface Final {
+interface Irreversibility {
   /** The sentence that explains why the action can't be undone. */
   readonly why: string
   /**
@@ -26,7 +26,7 @@ interface Final {
   readonly before: number
 }
 
-type DoneAction = UndoableAction | FinalAction
+type DoneAction = UndoableAction | IrreversibleAction
 
 interface UndoState {
   /** The completed actions, oldest first. */
@@ -49,7 +49,7 @@ interface DoneNotice {
   readonly tone?: Notice['tone']
   readonly undo?: Pick<UndoableAction, 'undoes' | 'undo'>
   /** Set if the action can't be undone. */
-  readonly final?: Final | undefined
+  readonly final?: Irreversibility | undefined
   /**
    * When the action started, in virtual microseconds, so that the timeline lists it before its
    * effects.
@@ -74,22 +74,22 @@ export function notifyDone(session: Session, done: DoneNotice): void {
   if (notice === undefined) return
   useUndoHistory.setState({ past: undefined })
   if (final) {
-    remember({ notice, final })
-    offerPast(final)
-  } else if (undo) remember({ notice, ...undo })
+    pushAction({ notice, final })
+    offerGoBack(final)
+  } else if (undo) pushAction({ notice, ...undo })
 }
 
 /** Makes the current notice offer to go back to before an irreversible action. */
-function offerPast({ before }: Final): void {
+function offerGoBack({ before }: Irreversibility): void {
   const notice = useUi.getState().notice?.id
   if (notice !== undefined) useUndoHistory.setState({ past: { notice, before } })
 }
 
-function remember(action: DoneAction): void {
+function pushAction(action: DoneAction): void {
   useUndoHistory.setState(({ actions }) => ({ actions: [...actions, action].slice(-ACTIONS_MAX) }))
 }
 
-function forget(action: DoneAction): void {
+function removeAction(action: DoneAction): void {
   useUndoHistory.setState(({ actions }) => ({ actions: actions.filter((one) => one !== action) }))
 }
 
@@ -99,7 +99,7 @@ const isUndoable = (action: DoneAction | undefined): action is UndoableAction =>
 /** Undoes an action and removes it from the history, so that it can't be undone twice. */
 export function undoAction(action: UndoableAction): void {
   if (!useUndoHistory.getState().actions.includes(action)) return
-  forget(action)
+  removeAction(action)
   void action.undo()
 }
 
@@ -117,11 +117,11 @@ export function undoLatest(): void {
     useUi.getState().notify('Nothing to undo')
     return
   }
-  forget(latest)
+  removeAction(latest)
   const older = useUndoHistory.getState().actions.at(-1)
   const next = isUndoable(older) ? ` Undo again to ${older.undoes}.` : ''
   useUi.getState().notify(`${latest.final.why}${next}`)
-  offerPast(latest.final)
+  offerGoBack(latest.final)
 }
 
 /** A store selector for the undoable action that the given notice reported, if any. */

@@ -16,10 +16,17 @@ import { isRollingOut } from '../kinds/deployment'
 import type { Session } from '../session/session'
 import type { ObjectAction } from './action'
 import { useActionDialog } from './dialog-state'
-import { noHistory, restartRollout, rollBack, runNow, scaleTo, setPaused } from './rollout'
+import {
+  restartRollout,
+  rollBack,
+  rollbackBlockedReason,
+  runNow,
+  scaleTo,
+  setPaused,
+} from './rollout'
 import { objectOf, replicasOf, type Workload } from './workload'
 
-const ROLLS = ['Deployment', 'StatefulSet', 'DaemonSet']
+const ROLLOUT_KINDS = ['Deployment', 'StatefulSet', 'DaemonSet']
 
 /**
  * The actions for a workload: scale, rollout and pause. Edit and Delete are added by the caller.
@@ -29,7 +36,7 @@ export function workloadActions(session: Session, workload: Workload): readonly 
   const replicas = replicasOf(session, workload)
   return [
     ...(replicas === undefined ? [] : scaleActions(session, workload, replicas)),
-    ...(ROLLS.includes(workload.kind) ? rolloutActions(session, workload) : []),
+    ...(ROLLOUT_KINDS.includes(workload.kind) ? rolloutActions(session, workload) : []),
     ...pauseActions(session, workload),
   ]
 }
@@ -60,16 +67,16 @@ function scaleActions(session: Session, workload: Workload, replicas: number): O
       label: `Scale ${name} to…`,
       icon: Scaling,
       section: 'scale',
-      run: () => useActionDialog.getState().ask({ kind: 'scale', workload }),
+      run: () => useActionDialog.getState().setDialog({ kind: 'scale', workload }),
     },
   ]
 }
 
 function rolloutActions(session: Session, workload: Workload): ObjectAction[] {
   const { name } = workload
-  const none = noHistory(session, workload)
+  const rollbackBlocked = rollbackBlockedReason(session, workload)
   // During a rollout, Roll back replaces Restart as the primary action.
-  const isUnderWay =
+  const isInProgress =
     workload.kind === 'Deployment' && isRollingOut(objectOf(session, workload) as Deployment)
   return [
     {
@@ -77,14 +84,14 @@ function rolloutActions(session: Session, workload: Workload): ObjectAction[] {
       label: `Set image of ${name}…`,
       icon: Package,
       section: 'scale',
-      run: () => useActionDialog.getState().ask({ kind: 'set-image', workload }),
+      run: () => useActionDialog.getState().setDialog({ kind: 'set-image', workload }),
     },
     {
       id: 'restart',
       label: `Restart ${name}`,
       icon: RotateCw,
       section: 'scale',
-      primary: !isUnderWay || none !== undefined,
+      primary: !isInProgress || rollbackBlocked !== undefined,
       disabled: pausedReason(session, workload),
       run: () => void restartRollout(session, workload),
     },
@@ -93,8 +100,8 @@ function rolloutActions(session: Session, workload: Workload): ObjectAction[] {
       label: `Roll back ${name}`,
       icon: Undo2,
       section: 'scale',
-      primary: isUnderWay && none === undefined,
-      disabled: none,
+      primary: isInProgress && rollbackBlocked === undefined,
+      disabled: rollbackBlocked,
       run: () => void rollBack(session, workload),
     },
     {
@@ -102,7 +109,7 @@ function rolloutActions(session: Session, workload: Workload): ObjectAction[] {
       label: `Revisions of ${name}…`,
       icon: History,
       section: 'scale',
-      run: () => useActionDialog.getState().ask({ kind: 'revisions', workload }),
+      run: () => useActionDialog.getState().setDialog({ kind: 'revisions', workload }),
     },
   ]
 }
@@ -112,21 +119,21 @@ function pausedReason(session: Session, workload: Workload): string | undefined 
   return isPaused ? 'Rollout is paused' : undefined
 }
 
-const PAUSES: { readonly [kind: string]: readonly [stop: string, go: string] } = {
+const PAUSE_LABELS: { readonly [kind: string]: readonly [pause: string, resume: string] } = {
   Deployment: ['Pause rollout of', 'Resume rollout of'],
   Job: ['Suspend', 'Resume'],
   CronJob: ['Suspend', 'Resume'],
 }
 
 function pauseActions(session: Session, workload: Workload): ObjectAction[] {
-  const words = PAUSES[workload.kind]
-  if (!words) return []
+  const labels = PAUSE_LABELS[workload.kind]
+  if (!labels) return []
   const { spec } = objectOf(session, workload) as CronJob & Deployment
   const isStopped = spec?.paused === true || spec?.suspend === true
   const actions: ObjectAction[] = [
     {
       id: isStopped ? 'resume' : 'pause',
-      label: `${words[isStopped ? 1 : 0]} ${workload.name}`,
+      label: `${labels[isStopped ? 1 : 0]} ${workload.name}`,
       icon: isStopped ? CirclePlay : CirclePause,
       section: 'scale',
       run: () => void setPaused(session, workload, !isStopped),

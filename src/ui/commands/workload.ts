@@ -57,7 +57,7 @@ export function kubectlName({ kind, name }: Workload): string {
 }
 
 /** The kubectl arguments that identify a workload: `deployment/web -n shop`. */
-export function typed({ kind, namespace, name }: Workload): readonly string[] {
+export function workloadArgs({ kind, namespace, name }: Workload): readonly string[] {
   return [`${kind.toLowerCase()}/${name}`, ...inNamespace(namespace)]
 }
 
@@ -83,13 +83,13 @@ export function replicasOf(session: Session, workload: Workload): number | undef
 /** The workload at the top of an object's owner chain: a pod's Deployment, not its ReplicaSet. */
 export function topOwnerOf(session: Session, object: KubeObject): Workload | undefined {
   let found: Workload | undefined
-  let at: KubeObject | undefined = object
-  while (at) {
-    const owner = controllerOf(at)
+  let current: KubeObject | undefined = object
+  while (current) {
+    const owner = controllerOf(current)
     const kind = owner?.kind as WorkloadKind | undefined
     if (!owner || !kind || !(kind in GROUPS)) break
-    found = workloadOf(kind, `${at.metadata.namespace}/${owner.name}`)
-    at = objectOf(session, found)
+    found = workloadOf(kind, `${current.metadata.namespace}/${owner.name}`)
+    current = objectOf(session, found)
   }
   return found
 }

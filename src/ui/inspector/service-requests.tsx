@@ -3,8 +3,8 @@ import { useMemo, useState } from 'react'
 import type { Service } from '../../api/generated/core-v1'
 import { keyOf, splitKey } from '../../api/object'
 import type { TrafficResponse } from '../../lab/commands'
-import { requestText, sendRequest } from '../commands/api-actions'
-import { showSteps } from '../commands/connection-test'
+import { requestText, sendServiceRequest } from '../commands/api-actions'
+import { showRequestTrace } from '../commands/connection-test'
 import { viewsOf } from '../kinds/cluster/views'
 import { derive } from '../session/derive'
 import { useValue } from '../session/hooks'
@@ -40,7 +40,7 @@ function TryIt({ service }: { readonly service: Service }) {
   const port = service.spec?.ports?.[0]?.port ?? 80
   const url = `${name}.${namespace}${port === 80 ? '' : `:${port}`}`
   const send = async () => {
-    const response = await sendRequest(session, keyOf(service))
+    const response = await sendServiceRequest(session, keyOf(service))
     if (!response) return
     setResults((old) =>
       [{ id: (old[0]?.id ?? 0) + 1, url, response }, ...old].slice(0, RESULTS_MAX),
@@ -70,7 +70,7 @@ function TryIt({ service }: { readonly service: Service }) {
               <button
                 type="button"
                 className="rounded font-medium text-accent underline-offset-2 hover:underline"
-                onClick={() => showSteps(result.url, result.response)}
+                onClick={() => showRequestTrace(result.url, result.response)}
                 data-testid="show-steps"
               >
                 Show steps

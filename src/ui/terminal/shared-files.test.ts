@@ -1,6 +1,6 @@
 import { beforeEach, expect, it, vi } from 'vitest'
-import { lendTexts } from '../commands/open-text'
-import { sharedTexts } from '../commands/shared-texts'
+import { registerEditorTexts } from '../commands/open-text'
+import { syncedTabContents } from '../commands/shared-texts'
 import { lab } from '../kinds/machine/lab-fixture'
 import { sessionFixture } from '../session/session-fixture'
 import { SharedFiles } from './shared-files'
@@ -14,7 +14,7 @@ const session = () =>
 
 beforeEach(() => {
   written = []
-  lendTexts({
+  registerEditorTexts({
     all: () => [],
     own: () => [],
     write: (name, text) => written.push(`${name}: ${text}`),
@@ -46,7 +46,7 @@ it('leaves a tab alone that was changed after its text was applied', async () =>
   files = []
   const here = session()
   const shared = new SharedFiles(here)
-  sharedTexts(here).set('web.yaml', 'applied')
+  syncedTabContents(here).set('web.yaml', 'applied')
   files = [{ name: 'web.yaml', text: 'applied' }]
   expect(await afterOutput(shared)).toEqual([])
 })

@@ -1,6 +1,6 @@
 import type { FilesInspection } from '../../lab/inspection'
 import { editorTexts } from '../commands/open-text'
-import { sharedTexts } from '../commands/shared-texts'
+import { syncedTabContents } from '../commands/shared-texts'
 import { perSession } from '../session/per-session'
 import type { Session } from '../session/session'
 
@@ -19,7 +19,7 @@ export class SharedFiles {
 
   constructor(session: Session) {
     this.#session = session
-    this.#known = sharedTexts(session)
+    this.#known = syncedTabContents(session)
     void begun(session)
   }
 
@@ -62,7 +62,7 @@ export class SharedFiles {
 
 /** What lay there before the first shell is older than what the tabs hold now. */
 const begun = perSession(async (session) => {
-  const known = sharedTexts(session)
+  const known = syncedTabContents(session)
   for (const { name, text } of await filesOf(session)) {
     if (text !== undefined && !known.has(name)) known.set(name, text)
   }

@@ -3,7 +3,7 @@ import { splitKey } from '../../api/object'
 import type { Connection, ConnectionFrame, TextToEdit } from '../../client/connection'
 import type { ApiRequest } from '../../client/request'
 import { shellPath } from '../../lab/lab'
-import type { ShellPlace } from '../commands/shell-state'
+import type { ShellContainer } from '../commands/shell-state'
 import type { Session } from '../session/session'
 import type { Completion } from './line-editor'
 
@@ -18,13 +18,13 @@ interface Hearer {
 }
 
 /** The words that a person types in their own terminal for the same. */
-export function execLine({ pod, container }: ShellPlace): string {
+export function execLine({ pod, container }: ShellContainer): string {
   const { namespace, name } = splitKey(pod)
   const where = namespace === 'default' ? '' : `-n ${namespace} `
   return `kubectl exec -it ${where}${name} -c ${container} -- sh`
 }
 
-function requestFor(place: ShellPlace | undefined, shell: string): ApiRequest {
+function requestFor(place: ShellContainer | undefined, shell: string): ApiRequest {
   const query = { stdin: 'true', stdout: 'true', tty: 'true' }
   if (!place) return { method: 'POST', path: shellPath, query: { ...query, shell } }
   const { namespace, name } = splitKey(place.pod)
@@ -45,9 +45,9 @@ export class ShellConnection {
   readonly #encoder = new TextEncoder()
   readonly #session: Session
   /** As the engine knows the shell. */
-  readonly #shell: ShellPlace | { readonly shell: string }
+  readonly #shell: ShellContainer | { readonly shell: string }
 
-  constructor(session: Session, place: ShellPlace | undefined, hearer: Hearer) {
+  constructor(session: Session, place: ShellContainer | undefined, hearer: Hearer) {
     this.#hearer = hearer
     this.#session = session
     opened += 1

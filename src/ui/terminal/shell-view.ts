@@ -1,8 +1,8 @@
 import type { Terminal } from '@xterm/xterm'
 import type { TextToEdit } from '../../client/connection'
 import { editText } from '../commands/open-text'
-import type { ShellPlace } from '../commands/shell-state'
-import { useTypedLines } from '../commands/typed-lines'
+import type { ShellContainer } from '../commands/shell-state'
+import { useShellHistory } from '../commands/typed-lines'
 import type { Session } from '../session/session'
 import { LineEditor } from './line-editor'
 import { OutputQueue } from './output-queue'
@@ -33,7 +33,7 @@ export class ShellView {
 
   constructor(
     session: Session,
-    place: ShellPlace | undefined,
+    place: ShellContainer | undefined,
     box: HTMLElement,
     onEnd: (why: string) => void,
   ) {
@@ -65,7 +65,7 @@ export class ShellView {
       {
         isEchoed: place !== undefined,
         get history() {
-          return useTypedLines.getState().lines
+          return useShellHistory.getState().lines
         },
         submit: (line) => this.#submit(line),
         interrupt: () => this.#connection.type(interrupt),
@@ -144,7 +144,7 @@ export class ShellView {
   }
 
   #submit(line: string): void {
-    useTypedLines.getState().add(line)
+    useShellHistory.getState().add(line)
     const run = () => this.#connection.type(`${line}\r`)
     const sent = line.trim() === '' ? undefined : this.#files?.send()
     if (sent) sent.then(run, run)

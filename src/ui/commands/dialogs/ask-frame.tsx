@@ -6,24 +6,24 @@ import { useActionDialog } from '../dialog-state'
 
 interface Props {
   readonly title: string
-  readonly verb: string
+  readonly submitLabel: string
   readonly danger?: boolean
   readonly disabled?: boolean
   readonly children: ReactNode
   /** Called when the user confirms. Not called for Esc, Cancel or a click outside. */
-  onDone(): void
+  onSubmit(): void
 }
 
 /** A small modal form for an action. Enter submits it and Esc cancels it. */
-export function AskFrame({
+export function PromptDialog({
   title,
-  verb,
+  submitLabel,
   danger = false,
   disabled = false,
   children,
-  onDone,
+  onSubmit,
 }: Props) {
-  const ask = useActionDialog((state) => state.ask)
+  const setDialog = useActionDialog((state) => state.setDialog)
   const opener = useRef(document.activeElement)
   useEffect(
     () => () => {
@@ -31,12 +31,12 @@ export function AskFrame({
     },
     [],
   )
-  const close = () => ask(undefined)
+  const close = () => setDialog(undefined)
   const submit = (event: FormEvent) => {
     event.preventDefault()
     if (disabled) return
     close()
-    onDone()
+    onSubmit()
   }
   return (
     <ModalOverlay
@@ -49,7 +49,7 @@ export function AskFrame({
     >
       <Modal className="max-h-[92vh] w-[min(440px,94vw)] overflow-auto rounded-2xl border border-line bg-surface shadow-xl">
         <Dialog role={danger ? 'alertdialog' : 'dialog'} className="enlarged p-5 outline-none">
-          <form onSubmit={submit} onKeyDown={submitOfRadio} data-testid="action-dialog">
+          <form onSubmit={submit} onKeyDown={submitOnRadioEnter} data-testid="action-dialog">
             <Heading slot="title" className="mb-3 text-lg font-semibold">
               {title}
             </Heading>
@@ -65,7 +65,7 @@ export function AskFrame({
                 className={`btn h-9 px-4 ${danger ? 'btn-danger' : 'btn-primary'}`}
                 disabled={disabled}
               >
-                {verb}
+                {submitLabel}
               </button>
             </div>
           </form>
@@ -76,7 +76,7 @@ export function AskFrame({
 }
 
 /** Submits the form on Enter in a radio group. A text field does this natively. */
-function submitOfRadio(event: KeyboardEvent<HTMLFormElement>): void {
+function submitOnRadioEnter(event: KeyboardEvent<HTMLFormElement>): void {
   const { target } = event
   if (event.key !== 'Enter' || !(target instanceof HTMLInputElement) || target.type !== 'radio')
     return

@@ -1,34 +1,34 @@
 import { useState } from 'react'
 import { TextField } from '../../base/fields'
-import { imageNameFault } from '../describe-image'
+import { validateImageName } from '../describe-image'
 import type { ActionDialog } from '../dialog-state'
-import { AskFrame } from './ask-frame'
+import { PromptDialog } from './ask-frame'
 
 /** Asks for the name of the image to build from a Dockerfile. */
 export function BuildImageDialog({
-  image: first,
+  image: suggested,
   build,
 }: Extract<ActionDialog, { kind: 'build-image' }>) {
-  const [image, setImage] = useState(first)
-  const fault = imageNameFault(image)
+  const [image, setImage] = useState(suggested)
+  const error = validateImageName(image)
   return (
-    <AskFrame
+    <PromptDialog
       title="Build an image"
-      verb="Build image"
-      disabled={fault !== undefined}
-      onDone={() => build(image.trim())}
+      submitLabel="Build image"
+      disabled={error !== undefined}
+      onSubmit={() => build(image.trim())}
     >
       <TextField
         label="Image"
         hint="name and tag"
         value={image}
-        fault={fault}
+        fault={error}
         autoFocus
         onChange={setImage}
       />
       <p className="mt-3 text-[13px] text-muted">
         COPY finds your other tabs by their names. All machines get the image.
       </p>
-    </AskFrame>
+    </PromptDialog>
   )
 }

@@ -1,8 +1,8 @@
 import { useState } from 'react'
 import { NumberInput, RadioButtons, TextField } from '../../base/fields'
 import { useSession } from '../../session/session'
-import { describeImage, type ImageField, type ImageForm, readForm } from '../describe-image'
-import { AskFrame } from './ask-frame'
+import { describeImage, type ImageField, type ImageForm, parseImageForm } from '../describe-image'
+import { PromptDialog } from './ask-frame'
 
 const KINDS = [
   { value: 'serves', label: 'Serves requests' },
@@ -14,10 +14,10 @@ const STATUSES = [200, 404, 500, 503].map((value) => ({ value, label: String(val
  * The form in which the user describes the behavior of an image that no registry has, or whose
  * programs aren't simulated.
  */
-export function DescribeImageDialog({ form: first }: { readonly form: ImageForm }) {
+export function DescribeImageDialog({ form: initial }: { readonly form: ImageForm }) {
   const session = useSession()
-  const [form, setForm] = useState(first)
-  const read = readForm(form)
+  const [form, setForm] = useState(initial)
+  const parsed = parseImageForm(form)
   const set = (field: ImageField) => (value: string | number) =>
     setForm({ ...form, [field]: value })
   const field = (name: ImageField, label: string, hint: string) => (
@@ -25,16 +25,16 @@ export function DescribeImageDialog({ form: first }: { readonly form: ImageForm 
       label={label}
       hint={hint}
       value={String(form[name])}
-      fault={'field' in read && read.field === name ? read.fault : undefined}
+      fault={'field' in parsed && parsed.field === name ? parsed.fault : undefined}
       onChange={set(name)}
     />
   )
   return (
-    <AskFrame
-      title={first.image === '' ? 'Describe an image' : 'Describe this image'}
-      verb="Describe image"
-      disabled={!('command' in read)}
-      onDone={() => 'command' in read && void describeImage(session, read.command)}
+    <PromptDialog
+      title={initial.image === '' ? 'Describe an image' : 'Describe this image'}
+      submitLabel="Describe image"
+      disabled={!('command' in parsed)}
+      onSubmit={() => 'command' in parsed && void describeImage(session, parsed.command)}
     >
       <p className="mb-3 text-[13px] text-muted">
         Say what your own image does, and the cluster can run it. If the name is misspelled, fix the
@@ -80,6 +80,6 @@ export function DescribeImageDialog({ form: first }: { readonly form: ImageForm 
         </div>
         {field('logs', 'Log output', 'Listening on port 8080')}
       </div>
-    </AskFrame>
+    </PromptDialog>
   )
 }

@@ -9,7 +9,7 @@ import { type ActionDialog, useActionDialog } from '../dialog-state'
 import { addWorker, slowDown } from '../machine-commands'
 import { scaleTo } from '../rollout'
 import { replicasOf, type Workload } from '../workload'
-import { AskFrame } from './ask-frame'
+import { PromptDialog } from './ask-frame'
 import { BuildImageDialog } from './build-image-dialog'
 import { DescribeImageDialog } from './describe-image-dialog'
 import { RevisionsDialog } from './revisions-dialog'
@@ -41,22 +41,27 @@ export function ActionDialogs({ onReset }: { onReset(): void }) {
   }
 }
 
-function ConfirmDialog({ title, text, verb, run }: Extract<ActionDialog, { kind: 'confirm' }>) {
+function ConfirmDialog({
+  title,
+  text,
+  submitLabel,
+  run,
+}: Extract<ActionDialog, { kind: 'confirm' }>) {
   return (
-    <AskFrame title={title} verb={verb} danger onDone={run}>
+    <PromptDialog title={title} submitLabel={submitLabel} danger onSubmit={run}>
       <p className="text-sm text-muted">{text}</p>
-    </AskFrame>
+    </PromptDialog>
   )
 }
 
 function ResetDialog({ onReset }: { onReset(): void }) {
   return (
-    <AskFrame title="Reset cluster?" verb="Reset cluster" danger onDone={onReset}>
+    <PromptDialog title="Reset cluster?" submitLabel="Reset cluster" danger onSubmit={onReset}>
       <p className="text-sm text-muted">
         A new cluster with the same settings takes its place. Your manifests are kept. To return to
         this cluster later, choose Menu, Runs….
       </p>
-    </AskFrame>
+    </PromptDialog>
   )
 }
 
@@ -67,10 +72,10 @@ function ScaleDialog({ workload }: { readonly workload: Workload }) {
   const before = replicasOf(session, workload) ?? 1
   const [replicas, setReplicas] = useState(before)
   return (
-    <AskFrame
+    <PromptDialog
       title={`Scale ${workload.kind} ${workload.name}`}
-      verb={`Scale ${workload.name}`}
-      onDone={() => void scaleTo(session, workload, replicas)}
+      submitLabel={`Scale ${workload.name}`}
+      onSubmit={() => void scaleTo(session, workload, replicas)}
     >
       <NumberInput
         label="Replicas"
@@ -81,7 +86,7 @@ function ScaleDialog({ workload }: { readonly workload: Workload }) {
         onChange={setReplicas}
       />
       <p className="mt-2 text-[13px] text-muted">Currently {formatCount(before, 'replica')}</p>
-    </AskFrame>
+    </PromptDialog>
   )
 }
 
@@ -101,10 +106,10 @@ function SlowDialog({ machine }: { readonly machine: string }) {
   const [latencyMicros, setLatency] = useState(100_000)
   const [lossPermille, setLoss] = useState(0)
   return (
-    <AskFrame
+    <PromptDialog
       title={`Slow network for ${machine}`}
-      verb="Slow down"
-      onDone={() => void slowDown(session, machine, { latencyMicros, lossPermille })}
+      submitLabel="Slow down"
+      onSubmit={() => void slowDown(session, machine, { latencyMicros, lossPermille })}
     >
       <div className="space-y-4">
         <RadioButtons<number>
@@ -124,7 +129,7 @@ function SlowDialog({ machine }: { readonly machine: string }) {
       <p className="mt-3 text-[13px] text-muted">
         {slowEffect(latencyMicros, machine.startsWith('master-'))}
       </p>
-    </AskFrame>
+    </PromptDialog>
   )
 }
 
@@ -158,7 +163,7 @@ function AddWorkerDialog() {
   const isCloud = spec.provider === 'cloud'
   const own = isCloud && owner === 'you'
   const isRented = isCloud && !own
-  const faults = {
+  const errors = {
     cpu: validateSpecQuantity('workerCpu', cpu),
     memory: validateSpecQuantity('workerMemory', memory),
   }
@@ -167,11 +172,11 @@ function AddWorkerDialog() {
     ...spec.zones.map((z) => ({ value: z, label: z })),
   ]
   return (
-    <AskFrame
+    <PromptDialog
       title="Add worker"
-      verb="Add worker"
-      disabled={faults.cpu !== undefined || faults.memory !== undefined}
-      onDone={() =>
+      submitLabel="Add worker"
+      disabled={errors.cpu !== undefined || errors.memory !== undefined}
+      onSubmit={() =>
         void addWorker(session, {
           cpu,
           memory,
@@ -187,12 +192,12 @@ function AddWorkerDialog() {
         </div>
       )}
       <div className="grid grid-cols-2 gap-4">
-        <TextField label="CPU" hint="4, 500m" value={cpu} fault={faults.cpu} onChange={setCpu} />
+        <TextField label="CPU" hint="4, 500m" value={cpu} fault={errors.cpu} onChange={setCpu} />
         <TextField
           label="Memory"
           hint="8Gi, 512Mi"
           value={memory}
-          fault={faults.memory}
+          fault={errors.memory}
           onChange={setMemory}
         />
       </div>
@@ -212,6 +217,6 @@ function AddWorkerDialog() {
         {isRented ? 'about half a minute' : 'a few seconds'}.
         {own && " The provider doesn't bill or manage it."}
       </p>
-    </AskFrame>
+    </PromptDialog>
   )
 }

@@ -3,7 +3,7 @@ import { Radio, RadioGroup } from 'react-aria-components/RadioGroup'
 import { useSession } from '../../session/session'
 import { type Revision, readRevisions, rollBack } from '../rollout'
 import type { Workload } from '../workload'
-import { AskFrame } from './ask-frame'
+import { PromptDialog } from './ask-frame'
 
 /**
  * Lists a workload's revisions and rolls back to one, like `kubectl rollout history` and `kubectl
@@ -12,33 +12,33 @@ import { AskFrame } from './ask-frame'
 export function RevisionsDialog({ workload }: { readonly workload: Workload }) {
   const session = useSession()
   const [revisions, setRevisions] = useState<readonly Revision[]>()
-  const [chosen, setChosen] = useState<number>()
+  const [selected, setSelected] = useState<number>()
   useEffect(() => {
-    let over = false
+    let isStale = false
     void readRevisions(session, workload).then((found) => {
-      if (over) return
+      if (isStale) return
       setRevisions(found)
-      setChosen(found[1]?.number)
+      setSelected(found[1]?.number)
     })
     return () => {
-      over = true
+      isStale = true
     }
   }, [session, workload])
   const current = revisions?.[0]?.number
   return (
-    <AskFrame
+    <PromptDialog
       title={`Revisions of ${workload.name}`}
-      verb={chosen === undefined ? 'Roll back' : `Roll back to ${chosen}`}
-      disabled={chosen === undefined || chosen === current}
-      onDone={() => void rollBack(session, workload, chosen)}
+      submitLabel={selected === undefined ? 'Roll back' : `Roll back to ${selected}`}
+      disabled={selected === undefined || selected === current}
+      onSubmit={() => void rollBack(session, workload, selected)}
     >
       {revisions?.length === 0 && <p className="text-sm text-muted">No revisions yet</p>}
       {!revisions && <p className="text-sm text-muted">Loading revisions…</p>}
       {revisions && revisions.length > 0 && (
         <RadioGroup
           aria-label="Revision"
-          value={String(chosen ?? current)}
-          onChange={(value) => setChosen(Number(value))}
+          value={String(selected ?? current)}
+          onChange={(value) => setSelected(Number(value))}
           className="max-h-72 space-y-1 overflow-auto"
         >
           {revisions.map((revision) => (
@@ -46,7 +46,7 @@ export function RevisionsDialog({ workload }: { readonly workload: Workload }) {
               key={revision.number}
               revision={revision}
               isCurrent={revision.number === current}
-              isFirst={revision === revisions[1]}
+              isPrevious={revision === revisions[1]}
             />
           ))}
         </RadioGroup>
@@ -54,22 +54,22 @@ export function RevisionsDialog({ workload }: { readonly workload: Workload }) {
       <p className="mt-3 text-[13px] text-muted">
         Rolling back creates a new revision from the old template and replaces the pods.
       </p>
-    </AskFrame>
+    </PromptDialog>
   )
 }
 
 interface RevisionRowProps {
   readonly revision: Revision
   readonly isCurrent: boolean
-  readonly isFirst: boolean
+  readonly isPrevious: boolean
 }
 
-function RevisionRow({ revision, isCurrent, isFirst }: RevisionRowProps) {
+function RevisionRow({ revision, isCurrent, isPrevious }: RevisionRowProps) {
   return (
     <Radio
       value={String(revision.number)}
       isDisabled={isCurrent}
-      autoFocus={isFirst}
+      autoFocus={isPrevious}
       className={({ isSelected, isFocusVisible }) =>
         `flex items-baseline gap-3 rounded-lg border px-3 py-1.5 text-[13px] ${isSelected ? 'border-accent bg-accent-soft' : 'border-line'} ${isFocusVisible ? 'outline-2 outline-offset-1 outline-accent' : ''}`
       }

@@ -3,7 +3,7 @@ import { RadioButtons, TextField } from '../../base/fields'
 import { useSession } from '../../session/session'
 import { containerImages, officialName, setImage, splitImage } from '../set-image'
 import type { Workload } from '../workload'
-import { AskFrame } from './ask-frame'
+import { PromptDialog } from './ask-frame'
 
 const OFFERED_MAX = 7
 /** A tag that no image has, for demonstrating a failed pull. */
@@ -15,19 +15,19 @@ interface TagChoice {
 }
 
 /** The tags to offer for a repository: the current tag, some that exist, and `MISSING_TAG`. */
-function useTags(repository: string, present: string): readonly TagChoice[] {
+function useTags(repository: string, currentTag: string): readonly TagChoice[] {
   const [offered, setOffered] = useState<readonly string[]>([])
   useEffect(() => {
-    let over = false
+    let isStale = false
     const name = officialName(repository)
     void import('../../../api/machinery/image-tags').then(({ suggestedTags }) => {
-      if (!over) setOffered(name === undefined ? [] : suggestedTags(name, OFFERED_MAX))
+      if (!isStale) setOffered(name === undefined ? [] : suggestedTags(name, OFFERED_MAX))
     })
     return () => {
-      over = true
+      isStale = true
     }
   }, [repository])
-  const tags = [...new Set([present, ...offered])].filter((tag) => tag !== '')
+  const tags = [...new Set([currentTag, ...offered])].filter((tag) => tag !== '')
   return [
     ...tags.map((tag) => ({ value: tag, label: tag })),
     { value: MISSING_TAG, label: `${MISSING_TAG} (doesn't exist)` },
@@ -44,13 +44,13 @@ export function SetImageDialog({ workload }: { readonly workload: Workload }) {
   const image = typed[container] ?? before
   const { repository, tag } = splitImage(image)
   const tags = useTags(repository, splitImage(before).tag)
-  const write = (next: string) => setTyped({ ...typed, [container]: next })
+  const editImage = (next: string) => setTyped({ ...typed, [container]: next })
   return (
-    <AskFrame
+    <PromptDialog
       title={`Set image of ${workload.name}`}
-      verb="Set image"
+      submitLabel="Set image"
       disabled={image.trim() === '' || image === before}
-      onDone={() => void setImage(session, workload, { container, image: image.trim() })}
+      onSubmit={() => void setImage(session, workload, { container, image: image.trim() })}
     >
       <div className="space-y-4">
         {containers.length > 1 && (
@@ -66,11 +66,11 @@ export function SetImageDialog({ workload }: { readonly workload: Workload }) {
           autoFocus
           value={tag}
           choices={tags}
-          onChange={(next) => write(`${repository}:${next}`)}
+          onChange={(next) => editImage(`${repository}:${next}`)}
         />
-        <TextField label="Image" hint="any name and tag" value={image} onChange={write} />
+        <TextField label="Image" hint="any name and tag" value={image} onChange={editImage} />
       </div>
       <p className="mt-3 text-[13px] text-muted">Currently {before}</p>
-    </AskFrame>
+    </PromptDialog>
   )
 }

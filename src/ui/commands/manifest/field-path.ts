@@ -1,5 +1,5 @@
 import type { Status } from '../../../api/generated/meta-v1'
-import { findQuantityFault, findValue } from './find-value'
+import { findInvalidQuantity, findValue } from './find-value'
 
 export type FieldPath = readonly (string | number)[]
 
@@ -31,9 +31,9 @@ export interface FieldProblem {
  */
 export function fieldProblems(status: Partial<Status>, object?: object): readonly FieldProblem[] {
   const causes = status.details?.causes ?? []
-  const named = causes.filter((cause) => cause.field)
-  if (named.length > 0) {
-    return named.map((cause) => ({
+  const fieldCauses = causes.filter((cause) => cause.field)
+  if (fieldCauses.length > 0) {
+    return fieldCauses.map((cause) => ({
       path: parseFieldPath(cause.field!),
       message: `${cause.field}: ${cause.message ?? cause.reason ?? 'Invalid'}`,
     }))
@@ -61,7 +61,7 @@ const MISMATCH = /cannot unmarshal (\w+)(?: (\S+))? into Go struct field \w+\.([
  */
 function typeProblem(message: string, object: object | undefined): FieldProblem | undefined {
   if (message.includes('quantities must match')) {
-    return { path: findQuantityFault(object) ?? [], message }
+    return { path: findInvalidQuantity(object) ?? [], message }
   }
   const [, type, text, field] = MISMATCH.exec(message) ?? []
   if (type === undefined || field === undefined) return undefined

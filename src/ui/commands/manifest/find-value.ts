@@ -2,39 +2,43 @@ import { parseQuantity } from '../../../api/machinery/quantity'
 import type { FieldPath } from './field-path'
 
 /** The value to search for: its JSON type and, if the error message has it, its text. */
-interface Wanted {
+interface ValueQuery {
   readonly type: string
   readonly text?: string
 }
 
 /** Resolves a path without list indexes to the full path of the first matching value. */
-export function findValue(from: unknown, steps: FieldPath, wanted: Wanted): FieldPath | undefined {
+export function findValue(
+  from: unknown,
+  steps: FieldPath,
+  query: ValueQuery,
+): FieldPath | undefined {
   const [step, ...rest] = steps
   if (step === undefined) {
-    if (isWanted(from, wanted)) return []
-    return firstOf(from, (value) => (isWanted(value, wanted) ? [] : undefined))
+    if (matchesQuery(from, query)) return []
+    return searchEntries(from, (value) => (matchesQuery(value, query) ? [] : undefined))
   }
   if (Array.isArray(from) && typeof step === 'string') {
-    return firstOf(from, (item) => findValue(item, steps, wanted))
+    return searchEntries(from, (item) => findValue(item, steps, query))
   }
-  const found = findValue(own(from, step), rest, wanted)
+  const found = findValue(own(from, step), rest, query)
   return found && [step, ...found]
 }
 
-const HOLDERS = ['requests', 'limits', 'overhead', 'hard', 'capacity', 'allocatable']
-const QUANTITIES = ['sizeLimit', 'divisor']
+const RESOURCE_LIST_FIELDS = ['requests', 'limits', 'overhead', 'hard', 'capacity', 'allocatable']
+const QUANTITY_FIELDS = ['sizeLimit', 'divisor']
 
 /**
  * The path of the first invalid quantity in an object. The API server's error doesn't name the
  * field.
  */
-export function findQuantityFault(from: unknown): FieldPath | undefined {
-  const isFault = (value: unknown) =>
+export function findInvalidQuantity(from: unknown): FieldPath | undefined {
+  const isInvalid = (value: unknown) =>
     typeof value === 'string' ? !parseQuantity(value).ok : typeof value !== 'number'
-  return firstOf(from, (value, key) => {
-    if (QUANTITIES.includes(String(key))) return isFault(value) ? [] : undefined
-    if (!HOLDERS.includes(String(key))) return findQuantityFault(value)
-    return firstOf(value, (quantity) => (isFault(quantity) ? [] : undefined))
+  return searchEntries(from, (value, key) => {
+    if (QUANTITY_FIELDS.includes(String(key))) return isInvalid(value) ? [] : undefined
+    if (!RESOURCE_LIST_FIELDS.includes(String(key))) return findInvalidQuantity(value)
+    return searchEntries(value, (quantity) => (isInvalid(quantity) ? [] : undefined))
   })
 }
 
@@ -42,15 +46,15 @@ export function findQuantityFault(from: unknown): FieldPath | undefined {
  * Calls `search` for each entry of a list or map. Returns the first path found, prefixed with the
  * entry's key.
  */
-function firstOf(
+function searchEntries(
   from: unknown,
-  ask: (value: unknown, key: string | number) => FieldPath | undefined,
+  search: (value: unknown, key: string | number) => FieldPath | undefined,
 ): FieldPath | undefined {
   if (typeof from !== 'object' || from === null) return undefined
   const isList = Array.isArray(from)
   for (const [name, value] of Object.entries(from)) {
     const key = isList ? Number(name) : name
-    const found = ask(value, key)
+    const found = search(value, key)
     if (found) return [key, ...found]
   }
   return undefined
@@ -61,7 +65,7 @@ function own(from: unknown, step: string | number): unknown {
   return (from as { readonly [field: string]: unknown })[step]
 }
 
-function isWanted(value: unknown, { type, text }: Wanted): boolean {
-  const own = Array.isArray(value) ? 'array' : typeof value
-  return own.startsWith(type) && (text === undefined || String(value) === text)
+function matchesQuery(value: unknown, { type, text }: ValueQuery): boolean {
+  const actualType = Array.isArray(value) ? 'array' : typeof value
+  return actualType.startsWith(type) && (text === undefined || String(value) === text)
 }

@@ -77,7 +77,7 @@ describe('formatManifest', () => {
   )
 
   it('rejects invalid YAML', () => {
-    const refused = formatManifest('a: 1\na: 2\n')
-    expect(refused.ok ? [] : refused.faults.map(({ range }) => range?.startLine)).toEqual([2])
+    const result = formatManifest('a: 1\na: 2\n')
+    expect(result.ok ? [] : result.errors.map(({ range }) => range?.startLine)).toEqual([2])
   })
 })

@@ -2,14 +2,14 @@
  * Suggests the correction for a misspelled word. Undefined if the word is correct or no candidate
  * is close enough.
  */
-export function likelyWord(word: string, words: Iterable<string>): string | undefined {
+export function closestWord(word: string, candidates: Iterable<string>): string | undefined {
   let best: string | undefined
-  let least = Math.max(1, Math.floor(word.length / 3)) + 1
-  for (const one of words) {
-    const distance = editDistance(word.toLowerCase(), one.toLowerCase())
-    if (distance >= least) continue
-    least = distance
-    best = one
+  let bestDistance = Math.max(1, Math.floor(word.length / 3)) + 1
+  for (const candidate of candidates) {
+    const distance = editDistance(word.toLowerCase(), candidate.toLowerCase())
+    if (distance >= bestDistance) continue
+    bestDistance = distance
+    best = candidate
   }
   return best === word ? undefined : best
 }

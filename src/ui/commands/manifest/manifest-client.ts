@@ -1,46 +1,46 @@
 import type { ProviderName } from '../../../lab/spec'
 import type { Note } from './find-notes'
-import type { Formatted } from './format-manifest'
+import type { FormatResult } from './format-manifest'
 import type { ManifestDocument, ParsedManifest, TextRange } from './parse-manifest'
 
-export interface Place {
+export interface FieldRef {
   readonly document: number
   readonly path: readonly (string | number)[]
 }
 
 /** A query for the manifest worker. `locate` refers to the text of the latest `parse`. */
-export type Ask =
+export type ManifestQuery =
   | { readonly type: 'parse' | 'format'; readonly text: string }
   | { readonly type: 'notes'; readonly text: string; readonly hasProvider: boolean }
-  | { readonly type: 'locate'; readonly places: readonly Place[] }
+  | { readonly type: 'locate'; readonly fields: readonly FieldRef[] }
   | { readonly type: 'yaml'; readonly values: readonly unknown[] }
 
 /** The notes and objects of a manifest, computed while the user types. */
-export interface ReadText {
+export interface AnnotatedManifest {
   readonly notes: readonly Note[]
   readonly objects: readonly ManifestDocument['value'][]
 }
 
-export interface Answers {
+export interface ManifestResults {
   readonly parse: ParsedManifest
   readonly locate: readonly (TextRange | undefined)[]
-  readonly format: Formatted
-  readonly notes: ReadText
+  readonly format: FormatResult
+  readonly notes: AnnotatedManifest
   readonly yaml: readonly string[]
 }
 
 export interface ManifestRequest {
   readonly id: number
-  readonly ask: Ask
+  readonly query: ManifestQuery
 }
 
 export interface ManifestReply {
   readonly id: number
-  readonly answer: Answers[Ask['type']]
+  readonly result: ManifestResults[ManifestQuery['type']]
 }
 
-const PATIENCE_MS = 15_000
-const LOST = "Couldn't read the manifest in time. Nothing was changed. Try again."
+const TIMEOUT_MS = 15_000
+const TIMEOUT_MESSAGE = "Couldn't read the manifest in time. Nothing was changed. Try again."
 
 /**
  * Parses and formats YAML in a Web Worker, so that no input can freeze the page. A worker that
@@ -48,32 +48,35 @@ const LOST = "Couldn't read the manifest in time. Nothing was changed. Try again
  */
 export class ManifestClient {
   #worker: Worker | undefined
-  #next = 1
-  readonly #waiting = new Map<number, (answer: ManifestReply['answer'] | undefined) => void>()
+  #nextId = 1
+  readonly #pending = new Map<number, (result: ManifestReply['result'] | undefined) => void>()
 
   async parse(text: string): Promise<ParsedManifest> {
-    const answer = await this.#ask<'parse'>({ type: 'parse', text })
-    return answer ?? { documents: [], faults: [{ message: LOST }] }
+    const result = await this.#send<'parse'>({ type: 'parse', text })
+    return result ?? { documents: [], errors: [{ message: TIMEOUT_MESSAGE }] }
   }
 
-  async locate(places: readonly Place[]): Promise<readonly (TextRange | undefined)[]> {
-    if (places.length === 0) return []
-    return (await this.#ask<'locate'>({ type: 'locate', places })) ?? []
+  async locate(fields: readonly FieldRef[]): Promise<readonly (TextRange | undefined)[]> {
+    if (fields.length === 0) return []
+    return (await this.#send<'locate'>({ type: 'locate', fields })) ?? []
   }
 
-  async format(text: string): Promise<Formatted> {
-    const answer = await this.#ask<'format'>({ type: 'format', text })
-    return answer ?? { ok: false, faults: [{ message: LOST }] }
+  async format(text: string): Promise<FormatResult> {
+    const result = await this.#send<'format'>({ type: 'format', text })
+    return result ?? { ok: false, errors: [{ message: TIMEOUT_MESSAGE }] }
   }
 
   /**
    * Returns the notes on a manifest and its objects. Both are empty if the manifest can't be
    * parsed.
    */
-  async notes(text: string, provider: ProviderName): Promise<ReadText> {
+  async notes(text: string, provider: ProviderName): Promise<AnnotatedManifest> {
     const hasProvider = provider !== 'none'
     return (
-      (await this.#ask<'notes'>({ type: 'notes', text, hasProvider })) ?? { notes: [], objects: [] }
+      (await this.#send<'notes'>({ type: 'notes', text, hasProvider })) ?? {
+        notes: [],
+        objects: [],
+      }
     )
   }
 
@@ -82,37 +85,39 @@ export class ManifestClient {
    * message.
    */
   async toYaml(values: readonly unknown[]): Promise<readonly string[]> {
-    const answer = await this.#ask<'yaml'>({ type: 'yaml', values })
-    return answer ?? values.map(() => "# This couldn't be written as YAML.\n")
+    const result = await this.#send<'yaml'>({ type: 'yaml', values })
+    return result ?? values.map(() => "# This couldn't be written as YAML.\n")
   }
 
   close(): void {
     this.#worker?.terminate()
     this.#worker = undefined
-    for (const settle of this.#waiting.values()) settle(undefined)
-    this.#waiting.clear()
+    for (const settle of this.#pending.values()) settle(undefined)
+    this.#pending.clear()
   }
 
-  #ask<T extends Ask['type']>(ask: Ask & { readonly type: T }): Promise<Answers[T] | undefined> {
-    const id = this.#next
-    this.#next += 1
+  #send<T extends ManifestQuery['type']>(
+    query: ManifestQuery & { readonly type: T },
+  ): Promise<ManifestResults[T] | undefined> {
+    const id = this.#nextId
+    this.#nextId += 1
     return new Promise((resolve) => {
-      const timer = setTimeout(() => this.close(), PATIENCE_MS)
-      this.#waiting.set(id, (answer) => {
+      const timer = setTimeout(() => this.close(), TIMEOUT_MS)
+      this.#pending.set(id, (result) => {
         clearTimeout(timer)
-        resolve(answer as Answers[T] | undefined)
+        resolve(result as ManifestResults[T] | undefined)
       })
-      const request: ManifestRequest = { id, ask }
-      this.#started().postMessage(request)
+      const request: ManifestRequest = { id, query }
+      this.#ensureWorker().postMessage(request)
     })
   }
 
-  #started(): Worker {
+  #ensureWorker(): Worker {
     if (this.#worker) return this.#worker
     const worker = new Worker(new URL('./manifest.worker.ts', import.meta.url), { type: 'module' })
     worker.onmessage = (event: MessageEvent<ManifestReply>) => {
-      this.#waiting.get(event.data.id)?.(event.data.answer)
-      this.#waiting.delete(event.data.id)
+      this.#pending.get(event.data.id)?.(event.data.result)
+      this.#pending.delete(event.data.id)
     }
     worker.onerror = () => this.close()
     this.#worker = worker

@@ -1,35 +1,40 @@
 // The Web Worker behind `ManifestClient`.
 import { findNotes } from './find-notes'
 import { formatManifest } from './format-manifest'
-import type { Answers, Ask, ManifestReply, ManifestRequest } from './manifest-client'
+import type {
+  ManifestQuery,
+  ManifestReply,
+  ManifestRequest,
+  ManifestResults,
+} from './manifest-client'
 import { type Manifest, parseManifest } from './parse-manifest'
 import { toYaml } from './to-yaml'
 
 let manifest: Manifest | undefined
 
-function answerTo(ask: Ask): Answers[Ask['type']] {
-  switch (ask.type) {
+function handleQuery(query: ManifestQuery): ManifestResults[ManifestQuery['type']] {
+  switch (query.type) {
     case 'parse':
-      manifest = parseManifest(ask.text)
-      return { documents: manifest.documents, faults: manifest.faults }
+      manifest = parseManifest(query.text)
+      return { documents: manifest.documents, errors: manifest.errors }
     case 'locate':
-      return ask.places.map(({ document, path }) => manifest?.locate(document, path))
+      return query.fields.map(({ document, path }) => manifest?.locate(document, path))
     case 'format':
-      return formatManifest(ask.text)
+      return formatManifest(query.text)
     case 'notes': {
-      const read = parseManifest(ask.text)
+      const parsed = parseManifest(query.text)
       return {
-        notes: findNotes(read, ask.hasProvider),
-        objects: read.documents.map(({ value }) => value),
+        notes: findNotes(parsed, query.hasProvider),
+        objects: parsed.documents.map(({ value }) => value),
       }
     }
     case 'yaml':
-      return ask.values.map(toYaml)
+      return query.values.map(toYaml)
   }
 }
 
 self.onmessage = (event: MessageEvent<ManifestRequest>) => {
-  const { id, ask } = event.data
-  const reply: ManifestReply = { id, answer: answerTo(ask) }
+  const { id, query } = event.data
+  const reply: ManifestReply = { id, result: handleQuery(query) }
   self.postMessage(reply)
 }

@@ -26,29 +26,33 @@ const LINE = /^( *)((?:- +)*)(?:(-)$|("[^"]*"|'[^']*'|[^\s#'"[\]{}][^\s:]*)\s*:(
 export function misalignedLine(text: string, from: number): Misaligned | undefined {
   const open: Column[] = []
   let start = 0
-  let textIsDeeperThan = Number.POSITIVE_INFINITY
-  let looked = 0
+  let blockScalarIndent = Number.POSITIVE_INFINITY
+  let checkedLines = 0
   for (const line of text.split('\n')) {
-    const at = start
+    const lineStart = start
     start += line.length + 1
     if (/^(---|\.\.\.)(\s|$)/.test(line)) open.length = 0
-    if (line.search(/\S/) > textIsDeeperThan) continue
-    textIsDeeperThan = Number.POSITIVE_INFINITY
+    if (line.search(/\S/) > blockScalarIndent) continue
+    blockScalarIndent = Number.POSITIVE_INFINITY
     const found = LINE.exec(line)
     if (!found) continue
     const [, indent = '', dashes = '', dash, key = '', value = ''] = found
     const columns = columnsOf(indent.length, dashes + (dash ?? ''), key, value)
-    const message = at >= from ? besides(columns[0]!, open) : undefined
-    if (message) return { message, start: at + indent.length, end: at + line.length }
+    const message = lineStart >= from ? alignmentError(columns[0]!, open) : undefined
+    if (message) return { message, start: lineStart + indent.length, end: lineStart + line.length }
     for (const one of columns) {
-      while (open.length > 0 && open.at(-1)!.column >= one.column && !holds(open.at(-1)!, one)) {
+      while (
+        open.length > 0 &&
+        open.at(-1)!.column >= one.column &&
+        !isListUnderKey(open.at(-1)!, one)
+      ) {
         open.pop()
       }
       open.push(one)
     }
-    if (/^\s*[|>][-+\d]*\s*(#.*)?$/.test(value)) textIsDeeperThan = indent.length
-    if (at >= from) looked += 1
-    if (looked === 2) return undefined
+    if (/^\s*[|>][-+\d]*\s*(#.*)?$/.test(value)) blockScalarIndent = indent.length
+    if (lineStart >= from) checkedLines += 1
+    if (checkedLines === 2) return undefined
   }
   return undefined
 }
@@ -71,18 +75,20 @@ function columnsOf(indent: number, dashes: string, key: string, value: string): 
 }
 
 /** Whether a dash is in the same column as its parent key, which YAML allows. */
-function holds(above: Column, item: Column): boolean {
+function isListUnderKey(above: Column, item: Column): boolean {
   return above.column === item.column && above.key !== DASH && above.opens && item.key === DASH
 }
 
-function besides(line: Column, open: readonly Column[]): string | undefined {
+function alignmentError(line: Column, open: readonly Column[]): string | undefined {
   const isDash = line.key === DASH
-  const kept = open.filter(({ column }) => column <= line.column)
-  const last = kept.at(-1)
+  const enclosing = open.filter(({ column }) => column <= line.column)
+  const last = enclosing.at(-1)
   if (!last) return undefined
-  const isSibling = kept.some((one) => one.column === line.column && (one.key === DASH) === isDash)
+  const isSibling = enclosing.some(
+    (one) => one.column === line.column && (one.key === DASH) === isDash,
+  )
   const isInside = last === open.at(-1) && last.opens && last.column < line.column
-  if (isSibling || isInside || holds(last, line)) return undefined
+  if (isSibling || isInside || isListUnderKey(last, line)) return undefined
   const [nearest] = open
     .filter(({ key }) => (key === DASH) === isDash)
     .reverse()

@@ -23,12 +23,12 @@ const engine = [
   'cluster',
   'add-ons/ingress',
   'add-ons/cloud',
-].flatMap((folder) =>
-  readdirSync(path.join(src, folder), { recursive: true, encoding: 'utf8' })
+].flatMap((directory) =>
+  readdirSync(path.join(src, directory), { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ts') && !/test|testing|-flags/.test(file))
     .map((file) => ({
-      file: `${folder}/${file}`,
-      text: readFileSync(path.join(src, folder, file), 'utf8'),
+      file: `${directory}/${file}`,
+      text: readFileSync(path.join(src, directory, file), 'utf8'),
     })),
 )
 
@@ -61,7 +61,7 @@ const otherUses: { readonly [field: string]: RegExp } = {
 }
 
 /** Fields that only the API server acts on, or that have no effect in a real cluster either. */
-const settledElsewhere = new Set([
+const exemptFields = new Set([
   'immutable',
   'stringData',
   'manualSelector',
@@ -120,15 +120,15 @@ describe('the table of fields that are stored but not simulated', () => {
   })
 
   it.each(simulated)('lists every field of a %s that no component reads', (kind) => {
-    const named = notSimulated
+    const listedPaths = notSimulated
       .filter(({ kinds }) => kinds.includes(kind))
       .map((entry) => entry.path.replaceAll('[]', ''))
     const words = new Set(engine.flatMap(({ text }) => text.match(/\w+/g) ?? []))
-    const forgotten = fieldsOf(kind).filter((field) => {
-      const isNamed = named.some((path) => field === path || field.startsWith(`${path}.`))
-      return !isNamed && !settledElsewhere.has(last(field)) && !words.has(last(field))
+    const unlisted = fieldsOf(kind).filter((field) => {
+      const isListed = listedPaths.some((path) => field === path || field.startsWith(`${path}.`))
+      return !isListed && !exemptFields.has(last(field)) && !words.has(last(field))
     })
-    expect(forgotten).toEqual([])
+    expect(unlisted).toEqual([])
   })
 
   it('finds the listed fields in a manifest, with their line numbers', () => {
@@ -180,15 +180,15 @@ function definitionsOf(kind: string): readonly SchemaNode[] {
 }
 
 function hasField(kind: string, pattern: string): boolean {
-  return definitionsOf(kind).some((definition) => leadsOn(definition, pattern.split('.')))
+  return definitionsOf(kind).some((definition) => hasPath(definition, pattern.split('.')))
 }
 
 /** The paths of all fields that a manifest of this kind can have, without `[]` for lists. */
 function fieldsOf(kind: string): readonly string[] {
   const walk = (node: SchemaNode | undefined, path: string): readonly string[] => {
-    const here = resolveNode(schema, node)
-    const { properties = {} } = resolveNode(schema, here?.items) ?? here ?? {}
-    return Object.entries({ ...here?.properties, ...properties }).flatMap(([name, next]) => {
+    const resolved = resolveNode(schema, node)
+    const { properties = {} } = resolveNode(schema, resolved?.items) ?? resolved ?? {}
+    return Object.entries({ ...resolved?.properties, ...properties }).flatMap(([name, next]) => {
       // The API server handles metadata, and ephemeral containers are set only through a
       // subresource.
       if (/^(metadata|status|apiVersion|kind|ephemeralContainers)$/.test(name)) return []
@@ -199,12 +199,12 @@ function fieldsOf(kind: string): readonly string[] {
   return definitionsOf(kind).flatMap((definition) => walk(definition, ''))
 }
 
-function leadsOn(node: SchemaNode | undefined, steps: readonly string[]): boolean {
+function hasPath(node: SchemaNode | undefined, steps: readonly string[]): boolean {
   const [step, ...rest] = steps
-  const here = resolveNode(schema, node)
-  if (step === undefined) return here !== undefined
-  const { properties, additionalProperties } = here ?? {}
+  const resolved = resolveNode(schema, node)
+  if (step === undefined) return resolved !== undefined
+  const { properties, additionalProperties } = resolved ?? {}
   const next = properties?.[step.replace('[]', '')]
-  if (next) return leadsOn(step.endsWith('[]') ? resolveNode(schema, next)?.items : next, rest)
-  return typeof additionalProperties === 'object' && leadsOn(additionalProperties, rest)
+  if (next) return hasPath(step.endsWith('[]') ? resolveNode(schema, next)?.items : next, rest)
+  return typeof additionalProperties === 'object' && hasPath(additionalProperties, rest)
 }

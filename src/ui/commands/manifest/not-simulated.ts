@@ -1,5 +1,5 @@
 /** A field that Kubarium stores, shows and validates as Kubernetes does, but does not act on. */
-export interface StoredOnly {
+export interface UnsimulatedField {
   readonly kinds: readonly string[]
   /** The field's path from the object's root. `name[]` stands for every item of a list. */
   readonly path: string
@@ -11,21 +11,21 @@ export interface StoredOnly {
   readonly sentence: string
 }
 
-type Rows = readonly (readonly [path: string, sentence: string, when?: StoredOnly['when']])[]
+type Rows = readonly (readonly [path: string, sentence: string, when?: UnsimulatedField['when']])[]
 
-const NOT_CONFINED = "This isn't enforced here."
+const NOT_ENFORCED = "This isn't enforced here."
 const OWN_PROCESSES = 'Containers only see their own processes.'
 const NO_DISKS = "Disks aren't simulated. This volume is an empty directory."
 const NO_DEVICES = "Devices aren't simulated."
-const NO_CALLS = "Webhooks aren't called."
-const EVERYBODY = 'Every authenticated user can do everything.'
+const NO_WEBHOOKS = "Webhooks aren't called."
+const NO_AUTHORIZATION = 'Every authenticated user can do everything.'
 
-const confined = (fields: string): Rows =>
-  fields.split(' ').map((field) => [`securityContext.${field}`, NOT_CONFINED] as const)
+const securityContextRows = (fields: string): Rows =>
+  fields.split(' ').map((field) => [`securityContext.${field}`, NOT_ENFORCED] as const)
 
 const confinement = 'appArmorProfile seccompProfile seLinuxOptions windowsOptions'
-const containerSecurity = confined(`${confinement} procMount`)
-const podSecurity = confined(
+const containerSecurity = securityContextRows(`${confinement} procMount`)
+const podSecurity = securityContextRows(
   `${confinement} fsGroupChangePolicy seLinuxChangePolicy supplementalGroupsPolicy`,
 )
 
@@ -83,7 +83,7 @@ const pod: Rows = [
   ]),
 ]
 
-const balancedService: Rows = [
+const loadBalancerService: Rows = [
   [
     'type',
     "There's no provider, so the Service gets no external address. Its node port works.",
@@ -104,7 +104,7 @@ const POD_SPECS: { readonly [kind: string]: string } = {
 }
 
 /** The kinds that are stored but that no component acts on, each with its explanation. */
-const inert: { readonly [kind: string]: string } = {
+const inertKinds: { readonly [kind: string]: string } = {
   PersistentVolume: "It's never bound to a claim.",
   PersistentVolumeClaim:
     "It's never bound to a volume, so it stays Pending. So do pods that use it.",
@@ -118,12 +118,12 @@ const inert: { readonly [kind: string]: string } = {
   ResourceClaimTemplate: NO_DEVICES,
   ResourceSlice: NO_DEVICES,
   ServiceCIDR: 'Services keep getting addresses from the original range.',
-  Role: EVERYBODY,
-  RoleBinding: EVERYBODY,
-  ClusterRole: EVERYBODY,
-  ClusterRoleBinding: EVERYBODY,
-  ValidatingWebhookConfiguration: NO_CALLS,
-  MutatingWebhookConfiguration: NO_CALLS,
+  Role: NO_AUTHORIZATION,
+  RoleBinding: NO_AUTHORIZATION,
+  ClusterRole: NO_AUTHORIZATION,
+  ClusterRoleBinding: NO_AUTHORIZATION,
+  ValidatingWebhookConfiguration: NO_WEBHOOKS,
+  MutatingWebhookConfiguration: NO_WEBHOOKS,
   ValidatingAdmissionPolicy: "Its rules aren't evaluated.",
   ValidatingAdmissionPolicyBinding: "Its rules aren't evaluated.",
   MutatingAdmissionPolicy: "Its rules aren't evaluated.",
@@ -133,7 +133,7 @@ const inert: { readonly [kind: string]: string } = {
   PriorityLevelConfiguration: "Requests aren't limited by it.",
 }
 
-function rowsOf(kinds: readonly string[], prefix: string, rows: Rows): readonly StoredOnly[] {
+function rowsOf(kinds: readonly string[], prefix: string, rows: Rows): readonly UnsimulatedField[] {
   return rows.map(([path, sentence, when]) => ({
     kinds,
     path: `${prefix}.${path}`,
@@ -146,9 +146,9 @@ function rowsOf(kinds: readonly string[], prefix: string, rows: Rows): readonly 
  * Every field that Kubarium stores but does not act on. A test checks the list against the engine's
  * source.
  */
-export const notSimulated: readonly StoredOnly[] = [
+export const notSimulated: readonly UnsimulatedField[] = [
   ...Object.entries(POD_SPECS).flatMap(([kind, prefix]) => rowsOf([kind], prefix, pod)),
-  ...rowsOf(['Service'], 'spec', balancedService).map(
+  ...rowsOf(['Service'], 'spec', loadBalancerService).map(
     (row) => ({ ...row, isForProvider: true }) as const,
   ),
   ...rowsOf(['StatefulSet'], 'spec', [
@@ -167,5 +167,9 @@ export const notSimulated: readonly StoredOnly[] = [
     path: 'imagePullSecrets',
     sentence: "Registries here don't need a password.",
   },
-  ...Object.entries(inert).map(([kind, sentence]) => ({ kinds: [kind], path: 'kind', sentence })),
+  ...Object.entries(inertKinds).map(([kind, sentence]) => ({
+    kinds: [kind],
+    path: 'kind',
+    sentence,
+  })),
 ]

@@ -4,7 +4,7 @@ import { defaultLimits, parseManifest } from './parse-manifest'
 
 const pod = (name: string) => `apiVersion: v1\nkind: Pod\nmetadata:\n  name: ${name}\n`
 
-function laughs(levels: number): string {
+function billionLaughs(levels: number): string {
   const lines = ['a0: &a0 [lol, lol, lol, lol, lol, lol, lol, lol, lol]']
   for (let level = 1; level <= levels; level += 1) {
     const parts = Array.from({ length: 9 }, () => `*a${level - 1}`)
@@ -15,10 +15,10 @@ function laughs(levels: number): string {
 
 describe('parseManifest', () => {
   it('parses several documents and skips empty ones', () => {
-    const { documents, faults } = parseManifest(
+    const { documents, errors } = parseManifest(
       `---\n${pod('a')}---\n---\n# nothing\n---\n${pod('b')}`,
     )
-    expect(faults).toEqual([])
+    expect(errors).toEqual([])
     expect(documents.map((d) => (d.value.metadata as { name: string }).name)).toEqual(['a', 'b'])
   })
 
@@ -35,7 +35,7 @@ describe('parseManifest', () => {
     })
   })
 
-  const refused: { name: string; text: string; message: RegExp; line?: number }[] = [
+  const invalid: { name: string; text: string; message: RegExp; line?: number }[] = [
     { name: 'broken YAML', text: 'a: 1\nb: [1, 2\nc: 3', message: /./, line: 3 },
     { name: 'a duplicate key', text: 'a: 1\na: 2', message: /key "a" already set/, line: 2 },
     { name: 'a plain word', text: 'hello', message: /must be an object/, line: 1 },
@@ -50,7 +50,7 @@ describe('parseManifest', () => {
       text: pod('x').concat('---\n').repeat(10_000),
       message: /10001 documents.*at most 500/,
     },
-    { name: 'a billion laughs', text: laughs(12), message: /too large once its aliases/ },
+    { name: 'a billion laughs', text: billionLaughs(12), message: /too large once its aliases/ },
     {
       name: 'deep nesting in flow style',
       text: `a: ${'['.repeat(20_000)}`,
@@ -68,14 +68,14 @@ describe('parseManifest', () => {
     },
     { name: 'an alias without an anchor', text: 'a: *nothing', message: /nothing/, line: 1 },
   ]
-  it.each(refused)(
+  it.each(invalid)(
     'rejects $name with a message and returns no documents',
     ({ text, message, line }) => {
-      const { documents, faults } = parseManifest(text)
+      const { documents, errors } = parseManifest(text)
       expect(documents).toEqual([])
-      expect(faults.length).toBeGreaterThan(0)
-      expect(faults[0]!.message).toMatch(message)
-      if (line !== undefined) expect(faults.some((f) => f.range?.startLine === line)).toBe(true)
+      expect(errors.length).toBeGreaterThan(0)
+      expect(errors[0]!.message).toMatch(message)
+      if (line !== undefined) expect(errors.some((f) => f.range?.startLine === line)).toBe(true)
     },
   )
 
@@ -107,14 +107,14 @@ describe('parseManifest', () => {
       'Another object starts here. Separate objects with ---.',
     ],
   ])('reports exactly one error for %j', (text, message) => {
-    const { faults } = parseManifest(text)
-    expect(faults.map((fault) => fault.message)).toEqual([message])
+    const { errors } = parseManifest(text)
+    expect(errors.map((error) => error.message)).toEqual([message])
   })
 
   it('applies the value limit across all documents', () => {
     const limits = { ...defaultLimits, valuesMax: 40 }
-    const { faults } = parseManifest(`${pod('a')}---\n${pod('b')}---\n${laughs(1)}`, limits)
-    expect(faults).toHaveLength(1)
+    const { errors } = parseManifest(`${pod('a')}---\n${pod('b')}---\n${billionLaughs(1)}`, limits)
+    expect(errors).toHaveLength(1)
   })
 
   it('treats __proto__ as an ordinary field', () => {

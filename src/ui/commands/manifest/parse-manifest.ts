@@ -10,8 +10,8 @@ import {
 } from 'yaml'
 import { kubernetesScalars } from '../../../api/machinery/yaml-scalars'
 import { looksTooDeep } from './depth'
-import { keyFault } from './key-fault'
-import { textFault } from './yaml-fault'
+import { findKeyError } from './key-fault'
+import { explainSyntaxError } from './yaml-fault'
 
 /** The size limits for a manifest. Input that exceeds one is rejected with an error message. */
 export interface ManifestLimits {
@@ -37,7 +37,7 @@ export interface TextRange {
   readonly endColumn: number
 }
 
-export interface ManifestFault {
+export interface ManifestError {
   readonly message: string
   readonly range?: TextRange
 }
@@ -53,7 +53,7 @@ export interface ManifestDocument {
 
 export interface ParsedManifest {
   readonly documents: readonly ManifestDocument[]
-  readonly faults: readonly ManifestFault[]
+  readonly errors: readonly ManifestError[]
 }
 
 /** A parsed manifest that can map field paths to positions in its text. */
@@ -62,9 +62,9 @@ export interface Manifest extends ParsedManifest {
   locate(document: number, path: readonly (string | number)[]): TextRange | undefined
 }
 
-const refused = (message: string): Manifest => ({
+const rejectedManifest = (message: string): Manifest => ({
   documents: [],
-  faults: [{ message }],
+  errors: [{ message }],
   locate: () => undefined,
 })
 
@@ -74,16 +74,18 @@ const refused = (message: string): Manifest => ({
  */
 export function parseManifest(text: string, limits: ManifestLimits = defaultLimits): Manifest {
   if (text.length > limits.textLengthMax) {
-    return refused(
+    return rejectedManifest(
       `The manifest is ${megabytes(text.length)}. You can apply at most ${megabytes(limits.textLengthMax)} at once, so split it.`,
     )
   }
   const separators = text.match(/^---(\s|$)/gm)?.length ?? 0
-  if (separators > limits.documentsMax) return refused(tooMany(separators + 1, limits))
+  if (separators > limits.documentsMax) return rejectedManifest(tooMany(separators + 1, limits))
   if (looksTooDeep(text, limits.depthMax)) {
-    return refused(`The manifest is nested too deeply. The limit is ${limits.depthMax} levels.`)
+    return rejectedManifest(
+      `The manifest is nested too deeply. The limit is ${limits.depthMax} levels.`,
+    )
   }
-  return readDocuments(text, limits)
+  return parseDocuments(text, limits)
 }
 
 function megabytes(length: number): string {
@@ -110,32 +112,32 @@ export function yamlDocuments(text: string, lines?: LineCounter): readonly Docum
   return Array.isArray(parsed) ? (parsed as Document.Parsed[]) : []
 }
 
-function readDocuments(text: string, limits: ManifestLimits): Manifest {
+function parseDocuments(text: string, limits: ManifestLimits): Manifest {
   const lines = new LineCounter()
   const docs = yamlDocuments(text, lines)
   const documents: ManifestDocument[] = []
-  const faults: ManifestFault[] = []
-  let room = limits.valuesMax
+  const errors: ManifestError[] = []
+  let valueBudget = limits.valuesMax
   docs.forEach((doc, index) => {
     // Report only a document's first error, since later ones usually follow from it.
     const [error] = doc.errors
     if (error) {
-      const { message, start, end } = textFault(error, text)
-      faults.push({ message, range: rangeAt(lines, start, end) })
+      const { message, start, end } = explainSyntaxError(error, text)
+      errors.push({ message, range: rangeAt(lines, start, end) })
     }
     if (error || doc.contents === null) return
-    const size = expandedSize(doc, room, limits.depthMax)
+    const size = expandedSize(doc, valueBudget, limits.depthMax)
     const range = rangeOf(lines, doc.contents)
     if (typeof size !== 'number') {
       const at = size.key ? rangeOf(lines, size.key) : range
-      faults.push({ message: size.message, range: at })
+      errors.push({ message: size.message, range: at })
       return
     }
-    room -= size
+    valueBudget -= size
     const value: unknown = doc.toJS({ maxAliasCount: -1 })
     if (value === null) return
     if (typeof value !== 'object' || Array.isArray(value)) {
-      faults.push({ message: 'A document must be an object with apiVersion and kind.', range })
+      errors.push({ message: 'A document must be an object with apiVersion and kind.', range })
       return
     }
     const [start = 0, end = 0] = doc.contents.range ?? []
@@ -145,8 +147,9 @@ function readDocuments(text: string, limits: ManifestLimits): Manifest {
     }
     documents.push({ index, value: value as ManifestDocument['value'], range, lines: span })
   })
-  if (documents.length > limits.documentsMax) return refused(tooMany(documents.length, limits))
-  return { documents, faults, locate: (document, path) => locate(docs[document], path, lines) }
+  if (documents.length > limits.documentsMax)
+    return rejectedManifest(tooMany(documents.length, limits))
+  return { documents, errors, locate: (document, path) => locate(docs[document], path, lines) }
 }
 
 const ALIASES_MAX = 1000
@@ -155,15 +158,20 @@ const ALIASES_MAX = 1000
  * Counts a document's values with every alias expanded, or returns why it is rejected. Each anchor
  * is measured once, so a billion laughs attack is cheap to reject.
  */
-function expandedSize(doc: Document.Parsed, room: number, depthMax: number): number | Refusal {
-  const anchors = new Map<string, Measured>()
+function expandedSize(
+  doc: Document.Parsed,
+  valueBudget: number,
+  depthMax: number,
+): number | Rejection {
+  const anchors = new Map<string, Measurement>()
   let aliases = 0
-  let refusal: Refusal | undefined
-  const measure = (node: unknown): Measured => {
+  let rejection: Rejection | undefined
+  const measure = (node: unknown): Measurement => {
     if (isAlias(node)) {
       aliases += 1
       const target = anchors.get(node.source)
-      if (!target) refusal ??= { message: `unknown anchor '${node.source}' referenced`, key: node }
+      if (!target)
+        rejection ??= { message: `unknown anchor '${node.source}' referenced`, key: node }
       return target ?? { size: 1, depth: 1 }
     }
     if (isPair(node)) {
@@ -174,7 +182,7 @@ function expandedSize(doc: Document.Parsed, room: number, depthMax: number): num
     let size = 1
     let depth = 1
     if (isCollection(node)) {
-      refusal ??= keyFault(node.items, node === doc.contents)
+      rejection ??= findKeyError(node.items, node === doc.contents)
       for (const item of node.items) {
         const part = measure(item)
         size += part.size
@@ -186,22 +194,22 @@ function expandedSize(doc: Document.Parsed, room: number, depthMax: number): num
     return result
   }
   const { size, depth } = measure(doc.contents)
-  if (refusal) return refusal
+  if (rejection) return rejection
   if (aliases > ALIASES_MAX)
     return { message: `The document has more than ${ALIASES_MAX} aliases.` }
   if (depth > depthMax) {
     return { message: `The document is nested too deeply. The limit is ${depthMax} levels.` }
   }
   const large = 'The document is too large once its aliases are expanded.'
-  return size > room ? { message: large } : size
+  return size > valueBudget ? { message: large } : size
 }
 
-interface Measured {
+interface Measurement {
   readonly size: number
   readonly depth: number
 }
 
-interface Refusal {
+interface Rejection {
   readonly message: string
   readonly key?: Node
 }
@@ -245,22 +253,22 @@ function descend(
   path: readonly (string | number)[],
 ): Node | undefined {
   let node: unknown = isAlias(from) ? from.resolve(doc) : from
-  let place: Node | undefined
+  let deepest: Node | undefined
   for (const [index, step] of path.entries()) {
-    if (!isCollection(node)) return place
+    if (!isCollection(node)) return deepest
     const items: readonly unknown[] = node.items
     const pair = items.find((item) => isPair(item) && String(item.key) === String(step))
     if (isPair(pair)) {
-      place = pair.key as Node
+      deepest = pair.key as Node
       node = isAlias(pair.value) ? pair.value.resolve(doc) : pair.value
     } else if (typeof step === 'number' && items[step] && !isPair(items[step])) {
       node = isAlias(items[step]) ? items[step].resolve(doc) : items[step]
-      place = node as Node
+      deepest = node as Node
     } else if (typeof step === 'string' && items.some((item) => !isPair(item))) {
-      return firstIn(doc, items, path.slice(index)) ?? place
-    } else return place
+      return firstIn(doc, items, path.slice(index)) ?? deepest
+    } else return deepest
   }
-  return place
+  return deepest
 }
 
 /** Finds a path in the first list item that has it, for error messages that omit the list index. */

@@ -5,21 +5,21 @@
  * Returns a test for lines that are indented no further than the object's first key. Only those can
  * be wrapping: a script or Markdown inside a ConfigMap is indented further.
  */
-function marginOf(lines: readonly string[]): (line: string) => boolean {
+function marginTest(lines: readonly string[]): (line: string) => boolean {
   const [, indent] = /^(\s*)(?:apiVersion|kind):/m.exec(lines.join('\n')) ?? []
   const margin = indent?.replace(/\n/g, '').length ?? Number.POSITIVE_INFINITY
   return (line) => line.length - line.trimStart().length <= margin
 }
 
 /** Extracts the fenced code blocks from Markdown, and joins them as YAML documents. */
-export function outOfFences(text: string): string {
+export function extractFencedBlocks(text: string): string {
   const lines = text.split('\n')
-  const isAtMargin = marginOf(lines)
+  const isAtMargin = marginTest(lines)
   const isFence = (line: string) => /^\s*(```|~~~)/.test(line) && isAtMargin(line)
   if (!lines.some(isFence)) return text
   const blocks: string[][] = []
   let block: string[] = []
-  let inside = !isFence(lines.find((line) => line.trim() !== '') ?? '') && !opensLater(lines)
+  let inside = !isFence(lines.find((line) => line.trim() !== '') ?? '') && !firstFenceOpens(lines)
   for (const line of lines) {
     if (!isFence(line)) {
       if (inside) block.push(line)
@@ -30,14 +30,14 @@ export function outOfFences(text: string): string {
     inside = !inside
   }
   if (inside) blocks.push(block)
-  return joined(blocks)
+  return joinDocuments(blocks)
 }
 
 /**
  * Whether the first fence opens a block rather than closes one: it names a language, or no YAML key
  * precedes it.
  */
-function opensLater(lines: readonly string[]): boolean {
+function firstFenceOpens(lines: readonly string[]): boolean {
   const first = lines.findIndex((line) => /^\s*(```|~~~)/.test(line))
   const before = lines.slice(0, first)
   return /(```|~~~)\s*\S/.test(lines[first] ?? '') || !before.some(isKey)
@@ -48,18 +48,18 @@ const isKey = (line: string): boolean => /^\s*(- )?[\w./-]+:(\s|$)/.test(line)
 const HEREDOC = /<<-?\s*(['"]?)([A-Za-z_]\w*)\1/
 
 /** Extracts the bodies of here-documents (`<<EOF`), and drops the shell commands around them. */
-export function outOfHeredocs(text: string): string {
+export function extractHeredocs(text: string): string {
   const lines = text.split('\n')
-  const isAtMargin = marginOf(lines)
+  const isAtMargin = marginTest(lines)
   const blocks: string[][] = []
   let outside: string[] = []
   for (let at = 0; at < lines.length; at += 1) {
-    const [, quote, word] = (isAtMargin(lines[at]!) && HEREDOC.exec(lines[at]!)) || []
-    if (word === undefined) {
+    const [, quote, delimiter] = (isAtMargin(lines[at]!) && HEREDOC.exec(lines[at]!)) || []
+    if (delimiter === undefined) {
       outside.push(lines[at]!)
       continue
     }
-    const end = lines.findIndex((line, index) => index > at && line.trim() === word)
+    const end = lines.findIndex((line, index) => index > at && line.trim() === delimiter)
     const last = end < 0 ? lines.length : end
     const body = lines.slice(at + 1, last)
     blocks.push(outside.filter((line) => !isCommand(line)))
@@ -69,7 +69,7 @@ export function outOfHeredocs(text: string): string {
     at = last
   }
   if (blocks.length === 0) return text
-  return joined([...blocks, outside.filter((line) => !isCommand(line))])
+  return joinDocuments([...blocks, outside.filter((line) => !isCommand(line))])
 }
 
 function isCommand(line: string): boolean {
@@ -84,15 +84,15 @@ const PROMPT = /^\s*(?:[\w.-]+@[\w.-]+[^$#%\n]*|\([^)]*\)\s*|~?[\w/.-]*\s*)[$%â
  */
 export function withoutPrompts(text: string): string {
   const lines = text.split('\n')
-  const isAtMargin = marginOf(lines)
+  const isAtMargin = marginTest(lines)
   const isPrompt = (line: string) => isAtMargin(line) && PROMPT.test(line)
   if (!lines.some(isPrompt)) return withoutQuoteMarks(lines).join('\n')
-  const isFed = lines.some((line) => isPrompt(line) && HEREDOC.test(line))
+  const hasHeredoc = lines.some((line) => isPrompt(line) && HEREDOC.test(line))
   const bare = lines.flatMap((line) => {
     if (!isPrompt(line)) return [line]
-    return isFed ? [line.replace(PROMPT, '')] : []
+    return hasHeredoc ? [line.replace(PROMPT, '')] : []
   })
-  return isFed ? withoutQuoteMarks(bare, HEREDOC).join('\n') : bare.join('\n')
+  return hasHeredoc ? withoutQuoteMarks(bare, HEREDOC).join('\n') : bare.join('\n')
 }
 
 /**
@@ -112,16 +112,16 @@ const NUMBERED = /^\s*(\d+)(?:[:|]? |$)/
 export function withoutLineNumbers(text: string): string {
   const lines = text.replace(/\n+$/, '').split('\n')
   const first = Number(NUMBERED.exec(lines[0] ?? '')?.[1])
-  const counts = lines.every((line, at) => Number(NUMBERED.exec(line)?.[1]) === first + at)
-  return counts && lines.length > 1
+  const isConsecutive = lines.every((line, at) => Number(NUMBERED.exec(line)?.[1]) === first + at)
+  return isConsecutive && lines.length > 1
     ? lines.map((line) => line.replace(/^\s*\d+[:|]? ?/, '')).join('\n')
     : text
 }
 
-function joined(blocks: readonly (readonly string[])[]): string {
-  const texts = blocks.map((block) => block.join('\n').replace(/^\n+|\s+$/g, ''))
-  const filled = texts.filter((block) => block !== '')
-  return filled.reduce((all, block) => {
+function joinDocuments(blocks: readonly (readonly string[])[]): string {
+  const documents = blocks.map((block) => block.join('\n').replace(/^\n+|\s+$/g, ''))
+  const nonEmpty = documents.filter((block) => block !== '')
+  return nonEmpty.reduce((all, block) => {
     if (all === '') return `${block}\n`
     return /^---(\s|$)/.test(block) ? `${all}${block}\n` : `${all}---\n${block}\n`
   }, '')

@@ -4,9 +4,9 @@ import { repairPasted } from './pasted'
 const pod = 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\n'
 const map = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: page\n'
 const both = `${pod}---\n${map}`
-const marked = (text: string, mark: string) => text.replace(/^(?=.)/gm, mark)
+const prefixLines = (text: string, prefix: string) => text.replace(/^(?=.)/gm, prefix)
 
-const cases: readonly [what: string, pasted: string, text: string, said: RegExp][] = [
+const cases: readonly [what: string, pasted: string, text: string, expectedRepair: RegExp][] = [
   ['a fence', `\`\`\`yaml\n${pod}\`\`\`\n`, pod, /code fences/],
   ['no closing fence', `\`\`\`yaml\n${pod}`, pod, /code fences/],
   ['no opening fence', `${pod}\`\`\`\n`, pod, /code fences/],
@@ -38,12 +38,12 @@ const cases: readonly [what: string, pasted: string, text: string, said: RegExp]
   ],
   [
     'shell prompts',
-    `$ kubectl apply -f - <<EOF\n${marked(pod, '> ')}> EOF\n`,
+    `$ kubectl apply -f - <<EOF\n${prefixLines(pod, '> ')}> EOF\n`,
     pod,
     /prompts.*shell command/,
   ],
   ['the command that printed it', `user@host:~$ cat pod.yaml\n${pod}`, pod, /prompts/],
-  ['email quote marks', marked(pod, '> '), pod, /prompts/],
+  ['email quote marks', prefixLines(pod, '> '), pod, /prompts/],
   ['non-breaking spaces', pod.replace('  name', '\u00a0\u00a0name'), pod, /non-breaking/],
   ['a zero-width space', pod.replace('web', 'web\u200b'), pod, /invisible/],
   ['no separator', `${pod}${map}`, both, /separated/],
@@ -63,15 +63,15 @@ const cases: readonly [what: string, pasted: string, text: string, said: RegExp]
     pod.trimEnd(),
     /line numbers/,
   ],
-  ['common indentation', marked(pod, '    '), pod, /common indentation/],
+  ['common indentation', prefixLines(pod, '    '), pod, /common indentation/],
   ['tabs', pod.replace('  name', '\tname'), pod, /tabs/],
 ]
 
 describe('a pasted manifest', () => {
-  it.each(cases)('is repaired when it has %s', (_what, pasted, text, said) => {
+  it.each(cases)('is repaired when it has %s', (_what, pasted, text, expectedRepair) => {
     const repaired = repairPasted(pasted)
     expect(repaired.text).toBe(text)
-    expect(repaired.repairs.join(', ')).toMatch(said)
+    expect(repaired.repairs.join(', ')).toMatch(expectedRepair)
   })
 
   it.each([

@@ -1,18 +1,23 @@
-import { outOfFences, outOfHeredocs, withoutLineNumbers, withoutPrompts } from './pasted-wrapping'
+import {
+  extractFencedBlocks,
+  extractHeredocs,
+  withoutLineNumbers,
+  withoutPrompts,
+} from './pasted-wrapping'
 
 /** The editor's text before and after the paste position. */
-export interface PastePlace {
+export interface PasteContext {
   readonly before: string
   readonly after: string
 }
 
-export interface Pasted {
+export interface RepairedPaste {
   readonly text: string
   /** A description of each repair, worded to follow "Pasted text: ". */
   readonly repairs: readonly string[]
 }
 
-type Repair = readonly [what: string, change: (text: string) => string]
+type Repair = readonly [description: string, change: (text: string) => string]
 
 /**
  * Space characters that YAML doesn't treat as whitespace: non-breaking, thin, ideographic and
@@ -22,48 +27,48 @@ const ODD_SPACES = /[\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000]/g
 const INVISIBLE = /[\u200b-\u200d\u2060\ufeff]/g
 
 /** The repairs for any pasted text: these characters are never intended in a manifest. */
-const SIGNS: readonly Repair[] = [
+const CHARACTER_REPAIRS: readonly Repair[] = [
   ['replaced non-breaking spaces', (text) => text.replace(ODD_SPACES, ' ')],
   ['removed invisible characters', (text) => text.replace(INVISIBLE, '')],
-  ['straightened curly quotes', straightQuotes],
+  ['straightened curly quotes', straightenQuotes],
 ]
 
 /** The repairs for complete manifests only. In a fragment, the same patterns may be intended. */
-const WRAPPING: readonly Repair[] = [
-  ['removed code fences', outOfFences],
+const WRAPPING_REPAIRS: readonly Repair[] = [
+  ['removed code fences', extractFencedBlocks],
   ['removed shell prompts', withoutPrompts],
-  ['took the manifest out of the shell command', outOfHeredocs],
+  ['took the manifest out of the shell command', extractHeredocs],
   ['removed line numbers', withoutLineNumbers],
   ['replaced tabs with spaces', withoutTabs],
   ['removed the common indentation', withoutMargin],
-  ['separated objects with ---', separated],
+  ['separated objects with ---', insertSeparators],
 ]
 
 /**
  * Repairs common copy-and-paste damage in a manifest, and lists the repairs. Correct text is
  * unchanged.
  */
-export function repairPasted(pasted: string, place: PastePlace = NOWHERE): Pasted {
+export function repairPasted(pasted: string, context: PasteContext = EMPTY_CONTEXT): RepairedPaste {
   const repairs: string[] = []
   let text = pasted.replace(/\r\n?/g, '\n')
   const apply = (all: readonly Repair[]) => {
-    for (const [what, change] of all) {
+    for (const [description, change] of all) {
       const changed = change(text)
-      if (changed !== text) repairs.push(what)
+      if (changed !== text) repairs.push(description)
       text = changed
     }
   }
-  apply(SIGNS)
+  apply(CHARACTER_REPAIRS)
   if (!isManifest(text)) return { text, repairs }
-  apply(WRAPPING)
-  const joined = joinedTo(text, place)
+  apply(WRAPPING_REPAIRS)
+  const joined = separateFromContext(text, context)
   if (joined !== text && !repairs.includes('separated objects with ---')) {
     repairs.push('separated objects with ---')
   }
   return { text: joined, repairs }
 }
 
-const NOWHERE: PastePlace = { before: '', after: '' }
+const EMPTY_CONTEXT: PasteContext = { before: '', after: '' }
 
 /**
  * Whether the text contains a complete object, with `apiVersion` and `kind`, however it is wrapped.
@@ -73,7 +78,7 @@ function isManifest(text: string): boolean {
 }
 
 /** Straightens curly quotes around a whole value. Quotes inside a value are left alone. */
-function straightQuotes(text: string): string {
+function straightenQuotes(text: string): string {
   return text
     .replace(/(^|[:\-[{,]\s*)[“”„]([^“”„\n]*)[“”](?=\s*($|[\]},:#]))/gm, '$1"$2"')
     .replace(/(^|[:\-[{,]\s*)[‘’‚]([^‘’‚\n]*)[‘’](?=\s*($|[\]},:#]))/gm, "$1'$2'")
@@ -98,7 +103,7 @@ function withoutMargin(text: string): string {
  * Inserts `---` where a top-level `apiVersion`, `kind`, `metadata` or `spec` repeats, which starts
  * another object.
  */
-function separated(text: string): string {
+function insertSeparators(text: string): string {
   const seen = new Set<string>()
   const lines: string[] = []
   for (const line of text.split('\n')) {
@@ -118,13 +123,13 @@ function separated(text: string): string {
 }
 
 /** Adds `---` between a pasted manifest and the editor's text before and after it, where needed. */
-function joinedTo(text: string, { before, after }: PastePlace): string {
-  const isApart = (near: string | undefined) => near === undefined || /^(---|\.\.\.)/.test(near)
+function separateFromContext(text: string, { before, after }: PasteContext): string {
+  const isBoundary = (line: string | undefined) => line === undefined || /^(---|\.\.\.)/.test(line)
   const last = before.split('\n').findLast((line) => line.trim() !== '')
   const next = after.split('\n').find((line) => line.trim() !== '')
   const atLineStart = before === '' || before.endsWith('\n')
-  const head = !atLineStart || isApart(last) || isApart(text.trimStart()) ? '' : '---\n'
-  const isEnded = text.endsWith('\n')
-  const tail = isApart(next) || !atLineStart ? '' : `${isEnded ? '' : '\n'}---\n`
+  const head = !atLineStart || isBoundary(last) || isBoundary(text.trimStart()) ? '' : '---\n'
+  const endsWithNewline = text.endsWith('\n')
+  const tail = isBoundary(next) || !atLineStart ? '' : `${endsWithNewline ? '' : '\n'}---\n`
   return `${head}${text}${tail}`
 }

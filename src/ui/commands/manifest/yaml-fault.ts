@@ -2,14 +2,14 @@ import type { YAMLParseError } from 'yaml'
 import { misalignedLine } from './misaligned'
 
 /** A YAML syntax error, with a message for the user and its offsets in the text. */
-export interface TextFault {
+export interface YamlSyntaxError {
   readonly message: string
   readonly start: number
   readonly end: number
 }
 
 /** Advice for the user, by the parser's error code. Other codes keep the parser's own message. */
-const SENTENCES: { readonly [code in YAMLParseError['code']]?: string } = {
+const MESSAGE_BY_CODE: { readonly [code in YAMLParseError['code']]?: string } = {
   TAB_AS_INDENT: 'Use spaces instead of tabs for indentation.',
   BAD_ALIAS: 'Put this value in quotes. Without them, * refers to an anchor.',
   MULTILINE_IMPLICIT_KEY: 'Expected “key: value”. Is a colon missing?',
@@ -17,37 +17,41 @@ const SENTENCES: { readonly [code in YAMLParseError['code']]?: string } = {
 
 export const HELM_TEMPLATE = 'This is a Helm template. Run “helm template” and use its output.'
 export const ODD_SPACE = /[\u00a0\u2000-\u200d\u202f\u3000\ufeff]/
-export const ODD_SPACE_FAULT = 'Replace the non-breaking or invisible space here with a normal one.'
+export const ODD_SPACE_MESSAGE =
+  'Replace the non-breaking or invisible space here with a normal one.'
 
 /** Patterns in the failing line that reveal the mistake, whichever error the parser reports. */
-const SIGNS: readonly (readonly [sign: RegExp, sentence: string])[] = [
+const LINE_PATTERNS: readonly (readonly [pattern: RegExp, message: string])[] = [
   [/\{\{.*\}\}/, HELM_TEMPLATE],
   [/^\s*(```|~~~)/, 'This line is Markdown, not YAML. Remove it.'],
   [
     /<<-?\s*['"]?\w+|^\s*[$%]\s+\w|^\s*(kubectl|cat|helm|sudo)\s/,
     'This is a shell command, not YAML. Keep the manifest only.',
   ],
-  [ODD_SPACE, ODD_SPACE_FAULT],
+  [ODD_SPACE, ODD_SPACE_MESSAGE],
   [/^\s*-[A-Za-z]\w*:(\s|$)/, 'Add a space after the dash.'],
   [/^\s*(- )?[A-Za-z]\w*:[^\s:/]+$/, 'Add a space after the colon.'],
 ]
 
-export function textFault({ code, message, pos }: YAMLParseError, text: string): TextFault {
+export function explainSyntaxError(
+  { code, message, pos }: YAMLParseError,
+  text: string,
+): YamlSyntaxError {
   const [start, end] = pos
   const lineStart = text.lastIndexOf('\n', start - 1) + 1
   const lineEnd = text.indexOf('\n', start)
   const line = text.slice(lineStart, lineEnd < 0 ? text.length : lineEnd)
-  const sign = SIGNS.find(([pattern]) => pattern.test(line))
-  if (sign) return { message: sign[1], start: lineStart, end: lineStart + line.length }
+  const match = LINE_PATTERNS.find(([pattern]) => pattern.test(line))
+  if (match) return { message: match[1], start: lineStart, end: lineStart + line.length }
   const quote = /^Missing closing (.)quote/.exec(message)?.[1]
   if (quote) return unclosedQuote(text, quote, start)
-  const isOfIndent = code !== 'TAB_AS_INDENT' && code !== 'BAD_SCALAR_START'
-  const misaligned = isOfIndent && misalignedLine(text, lineStart)
+  const mayBeMisaligned = code !== 'TAB_AS_INDENT' && code !== 'BAD_SCALAR_START'
+  const misaligned = mayBeMisaligned && misalignedLine(text, lineStart)
   if (misaligned) return misaligned
-  return { message: sentenceFor(code, message, line), start, end }
+  return { message: messageFor(code, message, line), start, end }
 }
 
-function sentenceFor(code: YAMLParseError['code'], message: string, line: string): string {
+function messageFor(code: YAMLParseError['code'], message: string, line: string): string {
   if (code === 'BAD_SCALAR_START') {
     return `Put this value in quotes. It can't start with ${message.slice(-1)} otherwise.`
   }
@@ -56,14 +60,14 @@ function sentenceFor(code: YAMLParseError['code'], message: string, line: string
   }
   const [, closing] = /sufficiently indented and end with a (.)/.exec(message) ?? []
   if (closing) return `A list or map above this line isn't closed. Add the missing ${closing}.`
-  return SENTENCES[code] ?? message
+  return MESSAGE_BY_CODE[code] ?? message
 }
 
 /**
  * Locates an unclosed quote. The parser reports it at the end of the text, so this finds the last
  * line with an odd number of quotes.
  */
-function unclosedQuote(text: string, quote: string, from: number): TextFault {
+function unclosedQuote(text: string, quote: string, from: number): YamlSyntaxError {
   const lines = text.slice(0, from).split('\n')
   const at = lines.findLastIndex((line) => line.split(quote).length % 2 === 0)
   const start = lines.slice(0, at).reduce((sum, line) => sum + line.length + 1, 0)

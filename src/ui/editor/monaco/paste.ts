@@ -1,9 +1,9 @@
-import type { PastePlace } from '../../commands/manifest/pasted'
+import type { PasteContext } from '../../commands/manifest/pasted'
 import { monaco } from './monaco'
 
 type Editor = monaco.editor.IStandaloneCodeEditor
 
-export function textAround(editor: Editor): PastePlace | undefined {
+export function textAround(editor: Editor): PasteContext | undefined {
   const model = editor.getModel()!
   const [selection, ...others] = editor.getSelections() ?? []
   if (!selection || others.length > 0) return undefined

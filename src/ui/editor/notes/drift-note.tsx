@@ -2,7 +2,7 @@ import { History } from 'lucide-react'
 import { useMemo } from 'react'
 import type { KubeObject } from '../../../api/object'
 import { formatCount } from '../../base/words'
-import type { ReadText } from '../../commands/manifest/manifest-client'
+import type { AnnotatedManifest } from '../../commands/manifest/manifest-client'
 import { tableOf } from '../../kinds/cluster/related'
 import { derive } from '../../session/derive'
 import { useValue } from '../../session/hooks'
@@ -15,7 +15,7 @@ import { type Drift, driftOf } from './drift'
  * Warns that Apply would revert a change made in the cluster, for example from a menu or by an
  * autoscaler.
  */
-export function DriftNote({ objects }: { readonly objects: ReadText['objects'] }) {
+export function DriftNote({ objects }: { readonly objects: AnnotatedManifest['objects'] }) {
   const session = useSession()
   const drifts = useValue(useMemo(() => driftsOf(session, objects), [session, objects]))
   const [first] = drifts
@@ -48,7 +48,7 @@ interface NamedDrift extends Drift {
  * Derives the drift between the manifest's objects and their live versions. Only kinds that the
  * page already watches are compared.
  */
-function driftsOf(session: Session, objects: ReadText['objects']) {
+function driftsOf(session: Session, objects: AnnotatedManifest['objects']) {
   const watched = objects.flatMap((value) => {
     const { apiVersion, kind, metadata } = value as unknown as Partial<KubeObject>
     if (typeof kind !== 'string' || typeof metadata?.name !== 'string') return []

@@ -1,5 +1,5 @@
 import { type RefObject, useEffect, useState } from 'react'
-import type { ManifestClient, ReadText } from '../../commands/manifest/manifest-client'
+import type { AnnotatedManifest, ManifestClient } from '../../commands/manifest/manifest-client'
 import { useSession } from '../../session/session'
 import { useTabs } from '../tabs/tabs'
 import type { TextEditor } from '../text/text-editor'
@@ -13,9 +13,9 @@ const DEBOUNCE_MS = 500
 export function useNotes(
   editor: RefObject<TextEditor | undefined>,
   client: ManifestClient,
-): ReadText['objects'] {
+): AnnotatedManifest['objects'] {
   const { provider } = useSession().spec
-  const [objects, setObjects] = useState<ReadText['objects']>([])
+  const [objects, setObjects] = useState<AnnotatedManifest['objects']>([])
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined
     const refresh = async () => {

@@ -7,7 +7,7 @@ import {
   type SchemaNode,
   versionsOf,
 } from '../../commands/manifest/kubernetes-schema'
-import { likelyWord } from '../../commands/manifest/likely-word'
+import { closestWord } from '../../commands/manifest/likely-word'
 
 /** Appends a suggested fix to the API server's error message, if one is known. */
 export function withHint(problem: FieldProblem, object: unknown, schema: SchemaData): FieldProblem {
@@ -29,7 +29,7 @@ function kindHint(problem: FieldProblem, object: unknown, schema: SchemaData): F
       message: appendHint(message, `Use ${otherVersions.join(' or ')}.`),
     }
   }
-  const suggestion = likelyWord(kind, kindsOf(schema))
+  const suggestion = closestWord(kind, kindsOf(schema))
   return { ...problem, message: appendHint(message, suggestion && `Did you mean ${suggestion}?`) }
 }
 
@@ -44,7 +44,7 @@ function hintFor(
   schema: SchemaData,
 ): string | undefined {
   if (/unknown field/.test(message)) {
-    const suggestion = likelyWord(String(path.at(-1)), siblingFields(path, object, schema))
+    const suggestion = closestWord(String(path.at(-1)), siblingFields(path, object, schema))
     return suggestion && `Did you mean ${suggestion}?`
   }
   if (/cannot unmarshal (number|bool)\b.* of type string/.test(message)) {

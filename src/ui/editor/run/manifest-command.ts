@@ -1,7 +1,12 @@
 import type { ObjectOutcome } from '../../../client/connection'
-import { lineOf, type StartedProgram, startProgram, withoutPrefix } from '../../commands/kubectl'
-import { sharedTexts } from '../../commands/shared-texts'
-import { useTypedLines } from '../../commands/typed-lines'
+import {
+  formatCommandLine,
+  type ProgramInvocation,
+  startProgram,
+  stripErrorPrefix,
+} from '../../commands/kubectl'
+import { syncedTabContents } from '../../commands/shared-texts'
+import { useShellHistory } from '../../commands/typed-lines'
 import type { Session } from '../../session/session'
 import type { LineSpan } from '../text/text-editor'
 
@@ -22,7 +27,7 @@ const commands = {
 
 export type ManifestAction = keyof typeof commands
 
-interface KubectlCommand extends Required<StartedProgram> {
+interface KubectlCommand extends Required<ProgramInvocation> {
   /** The command line as it appears in the terminal's history. */
   readonly line: string
 }
@@ -39,9 +44,9 @@ export function commandFor(
   const files = { [file]: text }
   const { verb, flags } = commands[action]
   const kubectl = (source: string) => ['kubectl', verb, '-f', source, ...flags]
-  if (!lines) return { command: kubectl(file), line: lineOf(kubectl(file)), files }
-  const sedCommand = lineOf(['sed', '-n', `${lines.first},${lines.last}p`, file])
-  const line = `${sedCommand} | ${lineOf(kubectl('-'))}`
+  if (!lines) return { command: kubectl(file), line: formatCommandLine(kubectl(file)), files }
+  const sedCommand = formatCommandLine(['sed', '-n', `${lines.first},${lines.last}p`, file])
+  const line = `${sedCommand} | ${formatCommandLine(kubectl('-'))}`
   return { command: ['bash', '-c', line], line, files }
 }
 
@@ -76,8 +81,9 @@ export async function runManifest(
   { signal, onOutcome }: RunManifestOptions,
 ): Promise<KubectlResult> {
   const { line, ...program } = commandFor(action, manifest)
-  useTypedLines.getState().add(line)
-  for (const [file, text] of Object.entries(program.files)) sharedTexts(session).set(file, text)
+  useShellHistory.getState().add(line)
+  for (const [file, text] of Object.entries(program.files))
+    syncedTabContents(session).set(file, text)
   const outcomes: ObjectOutcome[] = []
   const running = startProgram(session, program, {
     onOutcome(outcome) {
@@ -87,13 +93,13 @@ export async function runManifest(
   })
   signal.addEventListener('abort', running.stop)
   if (signal.aborted) running.stop()
-  const { code, errors } = await running.ended
+  const { code, stderr } = await running.ended
   signal.removeEventListener('abort', running.stop)
-  const lines = errors.split('\n')
+  const lines = stderr.split('\n')
   const warnings = lines.filter((one) => one.startsWith(WARNING_PREFIX))
   const isExplained = code === 0 || signal.aborted || outcomes.some(({ failure }) => failure)
   const errorOutput = lines.filter((one) => !one.startsWith(WARNING_PREFIX)).join('\n')
-  const errorField = isExplained ? {} : { error: withoutPrefix(errorOutput) }
+  const errorField = isExplained ? {} : { error: stripErrorPrefix(errorOutput) }
   return {
     outcomes,
     warnings: warnings.map((one) => one.slice(WARNING_PREFIX.length)),

@@ -32,8 +32,8 @@ export async function parseManifestObjects(
   span?: LineSpan,
 ): Promise<ParseObjectsResult> {
   const parsed = await client.parse(text)
-  if (parsed.faults.length > 0) {
-    const errors = parsed.faults.map(
+  if (parsed.errors.length > 0) {
+    const errors = parsed.errors.map(
       ({ message, range }): Message => ({ tone: 'bad', text: message, range }),
     )
     return { ok: false, messages: [...errors, { tone: 'plain', text: 'Nothing was applied.' }] }

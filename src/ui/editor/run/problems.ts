@@ -1,14 +1,14 @@
 import type { ObjectOutcome } from '../../../client/connection'
 import { type FieldProblem, fieldProblems } from '../../commands/manifest/field-path'
 import { loadSchema } from '../../commands/manifest/kubernetes-schema'
-import type { Place } from '../../commands/manifest/manifest-client'
+import type { FieldRef } from '../../commands/manifest/manifest-client'
 import { withHint } from './hints'
 import type { LocatedObject } from './objects'
 
 interface Problem {
   readonly text: string
   /** The field that caused the error. `NO_LOCATION` if no line of the manifest is at fault. */
-  readonly location: Place
+  readonly location: FieldRef
   /**
    * The label to count in the summary. Only an object's first problem has it, so that each object
    * counts once.
@@ -48,4 +48,4 @@ export async function problemsOf(
   })
 }
 
-const NO_LOCATION: Place = { document: -1, path: [] }
+const NO_LOCATION: FieldRef = { document: -1, path: [] }

@@ -4,7 +4,7 @@ import { defaultSpec } from '../../../lab/spec'
 import { endSession } from '../../base/stores'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { type Manifest, parseManifest } from '../../commands/manifest/parse-manifest'
-import { useTypedLines } from '../../commands/typed-lines'
+import { useShellHistory } from '../../commands/typed-lines'
 import { undoLatest } from '../../commands/undo-history'
 import { lab as labStore } from '../../kinds/machine/lab-fixture'
 import type { Session as PageSession } from '../../session/session'
@@ -75,7 +75,7 @@ const storedAfterAdvance = async (name: string) => {
   await engine.command([{ type: 'advance', by: '1s' }])
   return stored(name)
 }
-const lastLine = () => useTypedLines.getState().lines.at(-1)
+const lastLine = () => useShellHistory.getState().lines.at(-1)
 
 describe('the editor', () => {
   it("runs kubectl on the tab's file and reports the outcome of each object", async () => {

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../api/object'
 import type { ObjectOutcome } from '../../../client/connection'
-import { notifyWritten } from '../../commands/api-changes'
+import { notifyApiWrite } from '../../commands/api-changes'
 import type { Note } from '../../commands/manifest/find-notes'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import type { TextRange } from '../../commands/manifest/parse-manifest'
@@ -166,7 +166,7 @@ function notifyChanges(
     .map(({ name, operation }) => `${name} ${operation}`)
   const more =
     changed.length > NAMED_CHANGES_MAX ? ` and ${changed.length - NAMED_CHANGES_MAX} more` : ''
-  notifyWritten(session, {
+  notifyApiWrite(session, {
     text: `${named.join(', ')}${more}`,
     since,
     undoes: action === 'apply' ? 'undo the last Apply' : 'create them again',

@@ -97,7 +97,7 @@ export function useRuns(
     const currentTab = activeTab(useTabs.getState())
     if (textKind(currentTab) === 'dockerfile') {
       const dialog = { kind: 'build-image', image: suggestedImageName(session), build } as const
-      useActionDialog.getState().ask(dialog)
+      useActionDialog.getState().setDialog(dialog)
       return
     }
     void runExclusive(action, async (signal) => {
@@ -156,7 +156,7 @@ async function format(
   }
   const formatted = await client.format(before)
   if (!formatted.ok) {
-    const errors = formatted.faults.map(
+    const errors = formatted.errors.map(
       ({ message, range }): Message => ({ tone: 'bad', text: message, range }),
     )
     setOutcome(tab, [...errors, { tone: 'plain', text: "The manifest wasn't formatted." }])

@@ -1,5 +1,5 @@
 import type { TextRange } from '../../commands/manifest/parse-manifest'
-import type { PastePlace } from '../../commands/manifest/pasted'
+import type { PasteContext } from '../../commands/manifest/pasted'
 import type { Cursor, Tab } from '../tabs/tab-storage'
 
 /** A message attached to a range of the editor's text. */
@@ -34,7 +34,7 @@ export interface TextEditor {
   /**
    * Returns the text before and after the selection. Undefined if there are multiple selections.
    */
-  textAroundSelection(): PastePlace | undefined
+  textAroundSelection(): PasteContext | undefined
   /**
    * Replaces the selection with the pasted text and then with its repaired form, so that one undo
    * restores the original paste.

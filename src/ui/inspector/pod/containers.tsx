@@ -4,7 +4,7 @@ import { keyOf } from '../../../api/object'
 import type { PodInspection } from '../../../lab/inspection'
 import { IconButton } from '../../base/icon-button'
 import { durationText } from '../../base/time'
-import { askToDescribe } from '../../commands/describe-image'
+import { openDescribeImageDialog } from '../../commands/describe-image'
 import { useShell } from '../../commands/shell-state'
 import { amountsText, type ContainerView, containerViews } from '../../kinds/pod/container-view'
 import { ToneIcon } from '../../marks/tone-icon'
@@ -123,7 +123,7 @@ function ProgramSource({ source, pod, container }: SourceProps) {
         <button
           type="button"
           className="rounded font-medium text-accent underline-offset-2 hover:underline"
-          onClick={() => void askToDescribe(session, pod, container)}
+          onClick={() => void openDescribeImageDialog(session, pod, container)}
         >
           {isGuess ? 'Describe this image…' : 'Change description…'}
         </button>

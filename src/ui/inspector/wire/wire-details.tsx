@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { useAnswer } from '../../commands/answers'
+import { useServiceResponse } from '../../commands/answers'
 import { viewsOf } from '../../kinds/cluster/views'
 import { wireView } from '../../kinds/wire/wire-view'
 import { derive } from '../../session/derive'
@@ -69,7 +69,7 @@ export function WireDetails({ wire }: { readonly wire: string }) {
 function LastResponse({ wireKey }: { readonly wireKey: string }) {
   const isEndpoint = wireKey.startsWith('endpoint:')
   const [service = '', pod = ''] = wireKey.slice('endpoint:'.length).split('>')
-  const lastRequest = useAnswer(isEndpoint ? service : '')
+  const lastRequest = useServiceResponse(isEndpoint ? service : '')
   if (!lastRequest || lastRequest.response.pod !== pod) return null
   const { status, latencyMicros } = lastRequest.response
   return (

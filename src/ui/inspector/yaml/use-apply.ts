@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import type { Status } from '../../../api/generated/meta-v1'
 import type { KubeObject } from '../../../api/object'
-import { notifyWritten } from '../../commands/api-changes'
+import { notifyApiWrite } from '../../commands/api-changes'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { partsOfPath } from '../../session/object-path'
 import { useSession } from '../../session/session'
@@ -33,7 +33,7 @@ export function useApply(path: string, key: string): Apply {
   const send = async ({ text, base }: Draft) => {
     setOutcome({ state: 'sending' })
     client.current ??= new ManifestClient()
-    const { documents, faults } = await client.current.parse(text)
+    const { documents, errors: faults } = await client.current.parse(text)
     const errors = faults.map(({ message, range }) =>
       range ? `Line ${range.startLine}: ${message}` : message,
     )
@@ -55,7 +55,7 @@ export function useApply(path: string, key: string): Apply {
       const name = kubectlName({ ...base, ...object }, partsOfPath(path)?.group ?? '')
       const undoes = `restore ${name}`
       const changes = [{ name, before: { ...object, ...base }, after: { ...base, ...object } }]
-      notifyWritten(session, { text: `${name} edited`, undoes, changes })
+      notifyApiWrite(session, { text: `${name} edited`, undoes, changes })
       return
     }
     const status = response.body as Status | undefined

@@ -17,9 +17,9 @@ import {
 import { memo, useMemo } from 'react'
 import { splitKey } from '../../../api/object'
 import type { Rect } from '../../base/rect'
-import { useAnswer } from '../../commands/answers'
-import { sendRequest } from '../../commands/api-actions'
-import { showSteps } from '../../commands/connection-test'
+import { useServiceResponse } from '../../commands/answers'
+import { sendServiceRequest } from '../../commands/api-actions'
+import { showRequestTrace } from '../../commands/connection-test'
 import type {
   EndpointState,
   TrafficEndpoint,
@@ -185,7 +185,7 @@ export const ServiceCard = memo(
           data-testid="ask-service"
           data-name={name}
           disabled={ports.length === 0}
-          onClick={() => void sendRequest(session, key)}
+          onClick={() => void sendServiceRequest(session, key)}
         >
           <Send size={13} aria-hidden /> Send request
         </StageButton>
@@ -201,7 +201,7 @@ export const ServiceCard = memo(
  * pod shows the latency.
  */
 function LastResponse({ service, rect }: { readonly service: string; readonly rect: Rect }) {
-  const result = useAnswer(service)
+  const result = useServiceResponse(service)
   if (!result) return null
   const { status, error, pod = '' } = result.response
   const good = status >= 200 && status < 400
@@ -210,7 +210,7 @@ function LastResponse({ service, rect }: { readonly service: string; readonly re
   return (
     <button
       type="button"
-      onClick={() => showSteps(result.url, result.response)}
+      onClick={() => showRequestTrace(result.url, result.response)}
       className={`flow-answer nopan ${good ? 'text-green' : 'text-red'}`}
       style={{ left: x, top: rect.y + rect.height - 34, width: rect.x + rect.width - x - 8 }}
       title={`${text}${pod ? ` from ${pod}` : ''}. Show steps`}

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import type { MachineState } from '../../../lab/state'
-import { useAnswer } from '../../commands/answers'
+import { useServiceResponse } from '../../commands/answers'
 import type { Gate } from '../../kinds/gates'
 import type { EndpointState, TrafficService } from '../../kinds/service/traffic-model'
 import { sharesOf } from '../../kinds/traffic'
@@ -90,7 +90,7 @@ function Tag({ wire, tone }: { readonly wire: TrafficWire; readonly tone: WireTo
   const { key, tag } = wire
   const [from = '', to = ''] = key.slice(key.indexOf(':') + 1).split('>')
   const isEndpoint = key.startsWith('endpoint:')
-  const result = useAnswer(isEndpoint ? from : '')
+  const result = useServiceResponse(isEndpoint ? from : '')
   const pod = result?.response.pod
   const hasResponded =
     pod !== undefined && (pod === to || (to === '*ready' && result !== undefined))
