@@ -31,11 +31,8 @@ interface Props {
 export function App({ initialRun, engine, startEngine }: Props) {
   useThemeAttribute()
   usePresenterAttribute()
-  const { run, held, session, isVisit, begin, restart, skipHistory, comeBack } = useRun(
-    initialRun,
-    engine,
-    startEngine,
-  )
+  const { run, heldRunId, session, isVisit, switchRun, restart, skipHistory, returnToPresent } =
+    useRun(initialRun, engine, startEngine)
   const [failure, setFailure] = useState<Failure>()
   useEffect(() => {
     setFailure(undefined)
@@ -52,7 +49,7 @@ export function App({ initialRun, engine, startEngine }: Props) {
   return (
     <SessionProvider value={session}>
       <ErrorBoundary key={session.id} what="The page">
-        <AppShell run={held} onNewCluster={restart} onBegin={begin} />
+        <AppShell run={heldRunId} onNewCluster={restart} onSwitchRun={switchRun} />
       </ErrorBoundary>
       <Suspense>
         <PersistTimeline key={`told ${session.id}`} run={run} isVisit={isVisit} />
@@ -62,7 +59,7 @@ export function App({ initialRun, engine, startEngine }: Props) {
           key={`restoring ${session.id}`}
           until={run.past.time}
           isVisit={isVisit}
-          onStop={() => (isVisit ? comeBack() : restart(run.spec))}
+          onStop={() => (isVisit ? returnToPresent() : restart(run.spec))}
           onSkip={run.outcome && skipHistory}
         />
       )}

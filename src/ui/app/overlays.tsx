@@ -47,23 +47,23 @@ interface Props {
   /** The id of the run that this tab holds. Undefined if the run is not persisted. */
   readonly run: string | undefined
   onNewCluster(spec: ClusterSpec): void
-  onBegin(next: RunStart): void
+  onSwitchRun(next: RunStart): void
 }
 
 /** The menus, dialogs and other layers above the page. Loaded after the first paint. */
-export default function Overlays({ run, onNewCluster, onBegin: begin }: Props) {
+export default function Overlays({ run, onNewCluster, onSwitchRun: switchRun }: Props) {
   const menu = useUi((state) => state.menu)
   const dialog = useUi((state) => state.dialog)
   const palette = usePalette((state) => state.open)
   const session = useSession()
-  const onBegin = useCallback((next: RunStart) => begin(applySharedPage(next)), [begin])
+  const onSwitchRun = useCallback((next: RunStart) => switchRun(applySharedPage(next)), [switchRun])
   useEffect(() => {
     registerRunOpener(async (name, text) => {
       const next = await readRun(name, text)
       if (typeof next === 'string') useUi.getState().notify(next, 'bad')
-      else onBegin(next)
+      else onSwitchRun(next)
     })
-  }, [onBegin])
+  }, [onSwitchRun])
   // Keyboard shortcuts are bound here, so that their actions' code loads after the first paint.
   useEffect(() => bindShortcuts(session), [session])
   useEffect(() => openKubectlBridge(session), [session])
@@ -85,14 +85,14 @@ export default function Overlays({ run, onNewCluster, onBegin: begin }: Props) {
       )}
       {dialog === 'set-up' && <SetUpDialog onNewCluster={onNewCluster} />}
       {dialog === 'keys' && <KeysDialog />}
-      {dialog === 'runs' && <RunsDialog current={run} onBegin={onBegin} />}
+      {dialog === 'runs' && <RunsDialog current={run} onBegin={onSwitchRun} />}
       {dialog === 'compare' && (
         <Suspense>
           <CompareDialog />
         </Suspense>
       )}
       {dialog === 'share' && <ShareDialog />}
-      {!isEmbedded && <SharedDialog onBegin={onBegin} />}
+      {!isEmbedded && <SharedDialog onSwitchRun={onSwitchRun} />}
       {dialog === 'settings' && <SettingsDialog />}
     </>
   )

@@ -38,7 +38,7 @@ interface Props {
   /** The id of the run that this tab holds. Undefined if the run is not persisted. */
   readonly run: string | undefined
   onNewCluster(spec: ClusterSpec): void
-  onBegin(next: RunStart): void
+  onSwitchRun(next: RunStart): void
 }
 
 /**
@@ -55,7 +55,7 @@ const SIDE_BY_SIDE_WIDTH_MIN = 800
  * either panel covers the stage while it is open. Presenter mode hides editor and timeline, and in
  * a narrow window lays the inspector over the stage's right side.
  */
-export function AppShell({ run, onNewCluster, onBegin }: Props) {
+export function AppShell({ run, onNewCluster, onSwitchRun }: Props) {
   const isPresenting = usePresenter((state) => state.on)
   const showsManifest = useView(({ editorOpen }) => editorOpen) && !isPresenting && !isEmbedded
   const showsTimeline = useView(({ timelineOpen }) => timelineOpen) && !isPresenting && !isEmbedded
@@ -136,7 +136,7 @@ export function AppShell({ run, onNewCluster, onBegin }: Props) {
       <Announcer />
       <ErrorBoundary what="A menu or dialog">
         <Suspense>
-          <Overlays run={run} onNewCluster={onNewCluster} onBegin={onBegin} />
+          <Overlays run={run} onNewCluster={onNewCluster} onSwitchRun={onSwitchRun} />
         </Suspense>
       </ErrorBoundary>
     </div>

@@ -37,7 +37,7 @@ function togglePalette(event: KeyboardEvent): void {
  * presenter mode.
  */
 function handleEscape(session: Session): void {
-  if (useFastForward.getState().run) cancelFastForward(session)
+  if (useFastForward.getState().active) cancelFastForward(session)
   else if (useUi.getState().selection !== undefined) useUi.getState().select(undefined)
   else if (useConnectionTest.getState().isOpen) closeConnectionTest()
   else if (usePresenter.getState().on) usePresenter.getState().toggle()

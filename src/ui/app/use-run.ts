@@ -73,19 +73,19 @@ export function useRun(initialRun: RunStart, engine: EngineClient, startEngine: 
     async () => switchRun(withHistorySkipped({ ...run, id: await claimNewRunId() })),
     [switchRun, run],
   )
-  const { comeBack: returnToPresent } = useVisits(active, leavingSession, setActive, open)
+  const { returnToPresent } = useVisits(active, leavingSession, setActive, open)
   /** The id of the run whose lock this tab holds, even during a visit to an earlier moment. */
   const heldRunId = (present?.active ?? active).run.id
   const isVisit = present !== undefined
   return {
     run,
-    held: heldRunId,
+    heldRunId,
     session,
     isVisit,
-    begin: switchRun,
+    switchRun,
     restart,
     skipHistory,
-    comeBack: returnToPresent,
+    returnToPresent,
   }
 }
 
@@ -168,7 +168,7 @@ function useVisits(
       useVisit.setState({ moment, present: waiting, goBack, returnToPresent, continueFromHere }),
     [moment, waiting, goBack, returnToPresent, continueFromHere],
   )
-  return { comeBack: returnToPresent }
+  return { returnToPresent }
 }
 
 /**

@@ -45,13 +45,13 @@ export function lazyWithRetry<P extends object>(load: () => Promise<Part<P>>): L
     ) as unknown as ComponentType<P>
   let current = createLazy(load)
   // biome-ignore lint/correctness/noComponentHookFactories: called once per component, at module level
-  const LazyPart = (props: P) => {
-    const [Part] = useState(() => loaded ?? current)
-    return createElement(Part, props)
+  const LazyWrapper = (props: P) => {
+    const [Component] = useState(() => loaded ?? current)
+    return createElement(Component, props)
   }
   const preload = () =>
     load()
       .then(onLoaded, () => undefined)
       .then(() => undefined)
-  return Object.assign(LazyPart, { preload })
+  return Object.assign(LazyWrapper, { preload })
 }

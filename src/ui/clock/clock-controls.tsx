@@ -183,7 +183,7 @@ const STOP_BUTTON_DELAY_MS = 250
  * from flickering.
  */
 function useIsLongFastForward(): boolean {
-  const fastForward = useFastForward((state) => state.run)
+  const fastForward = useFastForward((state) => state.active)
   const [long, setLong] = useState<typeof fastForward>()
   useEffect(() => {
     if (!fastForward) return
@@ -194,7 +194,7 @@ function useIsLongFastForward(): boolean {
 }
 
 function StopButton({ session }: { readonly session: Session }) {
-  const fastForward = useFastForward((state) => state.run)
+  const fastForward = useFastForward((state) => state.active)
   const now = useValue(session.lab)?.time ?? 0
   if (!fastForward) return null
   const { from, to, label } = fastForward

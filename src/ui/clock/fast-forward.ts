@@ -18,7 +18,7 @@ export interface FastForward {
 }
 
 interface FastForwardState {
-  readonly run?: FastForward
+  readonly active?: FastForward
 }
 
 export const useFastForward = sessionStore<FastForwardState>(() => ({}))
@@ -35,9 +35,9 @@ async function fastForward(
   target: Omit<FastForward, 'from'>,
 ): Promise<CommandResult | undefined> {
   const started = { ...target, from: session.lab.get()?.time ?? 0 }
-  useFastForward.setState({ run: started })
+  useFastForward.setState({ active: started })
   const results = await session.engine.lab.command([command]).catch(() => [])
-  if (useFastForward.getState().run === started) useFastForward.setState({ run: undefined })
+  if (useFastForward.getState().active === started) useFastForward.setState({ active: undefined })
   return results[0]
 }
 

@@ -36,7 +36,7 @@ function useSharedRun(): readonly [Shared, (shared: Shared) => void] {
 }
 
 /** Previews a shared link, and asks the user before opening it. */
-export function SharedDialog({ onBegin }: { onBegin(next: RunStart): void }) {
+export function SharedDialog({ onSwitchRun }: { onSwitchRun(next: RunStart): void }) {
   const [shared, setShared] = useSharedRun()
   if (shared === undefined) return null
   const close = () => setShared(undefined)
@@ -53,7 +53,7 @@ export function SharedDialog({ onBegin }: { onBegin(next: RunStart): void }) {
   const open = async () => {
     const next = await beginningFrom(shared)
     close()
-    onBegin(next)
+    onSwitchRun(next)
   }
   const { spec, time } = shared
   return (
