@@ -10,7 +10,7 @@ import {
   registerEditorTexts,
   registerRunOpener,
   registerTextOpener,
-} from '../commands/open-text'
+} from '../commands/editor-registry'
 import { fileTexts, showAwaited } from '../editor/awaited/awaited'
 import { editorActions, exampleActions } from '../editor/editor-actions'
 import { openInEditor } from '../editor/editor-commands'

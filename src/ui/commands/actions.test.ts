@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Pod } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
-import { withoutGeneratedFields } from './create-again'
 import { drainPlan } from './drain'
+import { withoutGeneratedFields } from './recreate-object'
 import { workloadAt } from './workload'
 
 function pod(name: string, owner?: string, metadata: object = {}): Pod {

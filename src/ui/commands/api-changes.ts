@@ -2,7 +2,7 @@ import type { KubeObject } from '../../api/object'
 import { pathOf } from '../session/object-path'
 import type { Session } from '../session/session'
 import type { Subject } from '../session/ui-state'
-import { recreateObject } from './create-again'
+import { recreateObject } from './recreate-object'
 import { describeApiError, isSuccess } from './requests'
 import { notifyDone } from './undo-history'
 

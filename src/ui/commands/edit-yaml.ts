@@ -2,8 +2,8 @@ import type { KubeObject } from '../../api/object'
 import { kindTitle } from '../session/object-path'
 import type { Session } from '../session/session'
 import type { Subject } from '../session/ui-state'
+import { openText } from './editor-registry'
 import { LAST_APPLIED } from './last-applied'
-import { openText } from './open-text'
 import { getApiObject } from './requests'
 
 /** Opens the object's current state in an editor tab, like `kubectl edit`. */

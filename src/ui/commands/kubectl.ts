@@ -3,7 +3,7 @@ import type { ObjectOutcome } from '../../client/connection'
 import { type ProgramBody, shellPath } from '../../lab/lab'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
-import { useShellHistory } from './typed-lines'
+import { useShellHistory } from './shell-history'
 
 /** The prefix that kubectl prints before an error message. */
 const ERROR_PREFIX = /^(error: |Error from server( \(\w+\))?: )/

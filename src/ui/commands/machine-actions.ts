@@ -21,10 +21,10 @@ import type { LabState, MachineState } from '../../lab/state'
 import { machineView } from '../kinds/machine/state'
 import type { Session } from '../session/session'
 import { type ObjectAction, submenu } from './action'
+import { confirmAndDrain } from './confirm-drain'
 import { openConnectionTest } from './connection-test'
 import { useActionDialog } from './dialog-state'
 import { useDrains } from './drain'
-import { confirmAndDrain } from './drain-start'
 import {
   isolate,
   isRented,

@@ -1,6 +1,6 @@
 import { isPlainObject } from '../../lab/checks'
 import type { RunFile } from '../../lab/run-file'
-import { editorTexts } from '../commands/open-text'
+import { editorTexts } from '../commands/editor-registry'
 import { type Arrangement, arrangements, useArrangement } from '../session/arrangement-state'
 import { type Subject, useUi } from '../session/ui-state'
 

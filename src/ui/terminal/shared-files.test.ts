@@ -1,6 +1,6 @@
 import { beforeEach, expect, it, vi } from 'vitest'
-import { registerEditorTexts } from '../commands/open-text'
-import { syncedTabContents } from '../commands/shared-texts'
+import { registerEditorTexts } from '../commands/editor-registry'
+import { syncedTabContents } from '../commands/synced-tab-contents'
 import { lab } from '../kinds/machine/lab-fixture'
 import { sessionFixture } from '../session/session-fixture'
 import { SharedFiles } from './shared-files'

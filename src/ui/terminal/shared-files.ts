@@ -1,6 +1,6 @@
 import type { FilesInspection } from '../../lab/inspection'
-import { editorTexts } from '../commands/open-text'
-import { syncedTabContents } from '../commands/shared-texts'
+import { editorTexts } from '../commands/editor-registry'
+import { syncedTabContents } from '../commands/synced-tab-contents'
 import { perSession } from '../session/per-session'
 import type { Session } from '../session/session'
 

@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { TextField } from '../../base/fields'
 import { validateImageName } from '../describe-image'
 import type { ActionDialog } from '../dialog-state'
-import { PromptDialog } from './ask-frame'
+import { PromptDialog } from './prompt-dialog'
 
 /** Asks for the name of the image to build from a Dockerfile. */
 export function BuildImageDialog({

@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { NumberInput, RadioButtons, TextField } from '../../base/fields'
 import { useSession } from '../../session/session'
 import { describeImage, type ImageField, type ImageForm, parseImageForm } from '../describe-image'
-import { PromptDialog } from './ask-frame'
+import { PromptDialog } from './prompt-dialog'
 
 const KINDS = [
   { value: 'serves', label: 'Serves requests' },

@@ -3,7 +3,7 @@ import { Radio, RadioGroup } from 'react-aria-components/RadioGroup'
 import { useSession } from '../../session/session'
 import { type Revision, readRevisions, rollBack } from '../rollout'
 import type { Workload } from '../workload'
-import { PromptDialog } from './ask-frame'
+import { PromptDialog } from './prompt-dialog'
 
 /**
  * Lists a workload's revisions and rolls back to one, like `kubectl rollout history` and `kubectl

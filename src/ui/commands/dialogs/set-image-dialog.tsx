@@ -3,7 +3,7 @@ import { RadioButtons, TextField } from '../../base/fields'
 import { useSession } from '../../session/session'
 import { containerImages, officialName, setImage, splitImage } from '../set-image'
 import type { Workload } from '../workload'
-import { PromptDialog } from './ask-frame'
+import { PromptDialog } from './prompt-dialog'
 
 const OFFERED_MAX = 7
 /** A tag that no image has, for demonstrating a failed pull. */

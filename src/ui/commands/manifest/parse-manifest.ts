@@ -10,8 +10,8 @@ import {
 } from 'yaml'
 import { kubernetesScalars } from '../../../api/machinery/yaml-scalars'
 import { looksTooDeep } from './depth'
-import { findKeyError } from './key-fault'
-import { explainSyntaxError } from './yaml-fault'
+import { findKeyError } from './key-error'
+import { explainSyntaxError } from './syntax-error'
 
 /** The size limits for a manifest. Input that exceeds one is rejected with an error message. */
 export interface ManifestLimits {

@@ -1,7 +1,7 @@
 // Lets the page's editor act as `$EDITOR` for terminal commands such as `vi` and `kubectl edit`.
 import { isEmbedded } from '../../base/embedded'
 import { pageStore } from '../../base/stores'
-import type { AwaitedText } from '../../commands/open-text'
+import type { AwaitedText } from '../../commands/editor-registry'
 import { useUi } from '../../session/ui-state'
 import { requestEditorAction } from '../editor-commands'
 import { removeStoredTab, START_CURSOR, type Tab } from '../tabs/tab-storage'

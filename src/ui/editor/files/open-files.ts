@@ -1,5 +1,5 @@
 import { announce } from '../../base/announce'
-import { isRunText, openIfRun } from '../../commands/open-text'
+import { isRunText, openIfRun } from '../../commands/editor-registry'
 import { useUi } from '../../session/ui-state'
 import { TABS_MAX, useTabs } from '../tabs/tabs'
 import { decodeText } from './decode-text'

@@ -1,5 +1,5 @@
 import type * as monaco from 'monaco-editor/editor'
-import { editDistance } from '../../commands/manifest/likely-word'
+import { editDistance } from '../../commands/manifest/closest-word'
 
 type CodeActionProvider = monaco.languages.CodeActionProvider
 

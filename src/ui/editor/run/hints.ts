@@ -1,3 +1,4 @@
+import { closestWord } from '../../commands/manifest/closest-word'
 import type { FieldPath, FieldProblem } from '../../commands/manifest/field-path'
 import { CURLY_QUOTES } from '../../commands/manifest/find-notes'
 import {
@@ -7,7 +8,6 @@ import {
   type SchemaNode,
   versionsOf,
 } from '../../commands/manifest/kubernetes-schema'
-import { closestWord } from '../../commands/manifest/likely-word'
 
 /** Appends a suggested fix to the API server's error message, if one is known. */
 export function withHint(problem: FieldProblem, object: unknown, schema: SchemaData): FieldProblem {

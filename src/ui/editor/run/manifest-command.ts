@@ -5,8 +5,8 @@ import {
   startProgram,
   stripErrorPrefix,
 } from '../../commands/kubectl'
-import { syncedTabContents } from '../../commands/shared-texts'
-import { useShellHistory } from '../../commands/typed-lines'
+import { useShellHistory } from '../../commands/shell-history'
+import { syncedTabContents } from '../../commands/synced-tab-contents'
 import type { Session } from '../../session/session'
 import type { LineSpan } from '../text/text-editor'
 

@@ -2,7 +2,7 @@ import { CircleCheck, CircleX } from 'lucide-react'
 import type { TrafficResponse } from '../../../lab/commands'
 import { hopText } from '../../../lab/hop-text'
 import type { Hop } from '../../../lab/hops'
-import { requestText } from '../../commands/api-actions'
+import { requestText } from '../../commands/service-request'
 import { Section, StatusSummary } from '../parts'
 
 interface Props {

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { useServiceResponse } from '../../commands/answers'
+import { useServiceResponse } from '../../commands/service-responses'
 import { viewsOf } from '../../kinds/cluster/views'
 import { wireView } from '../../kinds/wire/wire-view'
 import { derive } from '../../session/derive'

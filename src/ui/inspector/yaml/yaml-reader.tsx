@@ -3,7 +3,7 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import type { KubeObject } from '../../../api/object'
 import { copyText } from '../../base/clipboard'
 import { isEmbedded } from '../../base/embedded'
-import { openText } from '../../commands/open-text'
+import { openText } from '../../commands/editor-registry'
 import { focusIfLost } from '../restore-focus'
 import { editableText, yamlText } from './yaml-text'
 

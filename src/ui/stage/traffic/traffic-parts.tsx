@@ -17,9 +17,9 @@ import {
 import { memo, useMemo } from 'react'
 import { splitKey } from '../../../api/object'
 import type { Rect } from '../../base/rect'
-import { useServiceResponse } from '../../commands/answers'
-import { sendServiceRequest } from '../../commands/api-actions'
 import { showRequestTrace } from '../../commands/connection-test'
+import { sendServiceRequest } from '../../commands/service-request'
+import { useServiceResponse } from '../../commands/service-responses'
 import type {
   EndpointState,
   TrafficEndpoint,

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import type { MachineState } from '../../../lab/state'
-import { useServiceResponse } from '../../commands/answers'
+import { useServiceResponse } from '../../commands/service-responses'
 import type { Gate } from '../../kinds/gates'
 import type { EndpointState, TrafficService } from '../../kinds/service/traffic-model'
 import { sharesOf } from '../../kinds/traffic'

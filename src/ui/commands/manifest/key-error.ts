@@ -1,5 +1,5 @@
 import { isCollection, isPair, isScalar, type Node } from 'yaml'
-import { HELM_TEMPLATE, ODD_SPACE, ODD_SPACE_MESSAGE } from './yaml-fault'
+import { HELM_TEMPLATE, ODD_SPACE, ODD_SPACE_MESSAGE } from './syntax-error'
 
 export interface KeyError {
   readonly message: string

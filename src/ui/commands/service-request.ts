@@ -3,8 +3,8 @@ import type { TrafficResponse } from '../../lab/commands'
 import { answeringPod } from '../../lab/hop-text'
 import type { Session } from '../session/session'
 import { useUi } from '../session/ui-state'
-import { recordServiceResponse } from './answers'
 import { runLab } from './lab'
+import { recordServiceResponse } from './service-responses'
 
 /**
  * Sends one HTTP request from outside the cluster to a Service by name, and shows the result as a
