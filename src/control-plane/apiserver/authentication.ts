@@ -7,8 +7,10 @@ const anonymous: Identity = { user: 'system:anonymous', groups: ['system:unauthe
 const authenticatedGroup = 'system:authenticated'
 
 /**
- * Who is asking: whose token the request bears, else whom the connection proves, or whom that one
- * acts as. Only members of `system:masters` may impersonate; groups are those the headers name.
+ * Authenticates a request, like upstream's `WithAuthentication` and `WithImpersonation` filters. A
+ * bearer token takes precedence over the connection's identity. Only members of `system:masters`
+ * may impersonate, and an impersonated user has only the requested groups and
+ * `system:authenticated`.
  */
 export function authenticated(
   wire: WireRequest,
@@ -32,6 +34,9 @@ export function authenticated(
   return { identity: { user: wanted.user, groups: [...groups, authenticatedGroup] } }
 }
 
+/**
+ * Adds `system:authenticated` to a user's groups. A missing identity becomes `system:anonymous`.
+ */
 function withAuthenticated(identity: Identity | undefined): Identity {
   if (!identity?.user || identity.user === anonymous.user) return anonymous
   const { user, groups } = identity

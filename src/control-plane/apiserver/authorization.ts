@@ -1,6 +1,9 @@
 import type { Identity } from '../../client/request'
 
-/** What an authorizer decides on, besides who asks. */
+/**
+ * The request attributes that authorization is based on: upstream's `authorizer.Attributes`,
+ * without the user.
+ */
 export interface Attributes {
   readonly verb: string
   readonly isResource: boolean
@@ -9,7 +12,7 @@ export interface Attributes {
   readonly subresource: string
   readonly namespace: string
   readonly name: string
-  /** Of requests for something that is no resource. */
+  /** The URL path, for non-resource requests. */
   readonly path: string
 }
 
@@ -23,8 +26,9 @@ const denied: AccessDecision = { allowed: false, reason: '' }
 const publicPaths: ReadonlySet<string> = new Set(['/healthz', '/livez', '/readyz', '/version'])
 
 /**
- * Every authenticated user may do everything; anonymous ones may look at health and version, as the
- * `system:public-info-viewer` role says. RBAC objects are stored but not evaluated.
+ * Authorizes a request. Authenticated users may do everything. Anonymous users may only GET the
+ * health and version endpoints, as with the `system:public-info-viewer` role. RBAC objects are
+ * stored but not evaluated.
  */
 export function authorize(user: Identity, attributes: Attributes): AccessDecision {
   if (user.groups.includes('system:authenticated')) return allowed
@@ -35,7 +39,10 @@ export function authorize(user: Identity, attributes: Attributes): AccessDecisio
   return denied
 }
 
-/** `User "jane" cannot list resource "pods" in API group "" in the namespace "x"`. */
+/**
+ * Formats the message of a 403 response, such as `User "jane" cannot list resource "pods" in API
+ * group "" in the namespace "x"`.
+ */
 export function denialText(user: Identity, attributes: Attributes): string {
   const { verb, group, resource, subresource, namespace, path } = attributes
   const who = `User "${user.user}" cannot ${verb}`

@@ -78,7 +78,7 @@ const autoscaler = (spec: object, more: object = {}) =>
   }) as unknown as KubeObject
 
 describe('HorizontalPodAutoscalers in autoscaling/v1', () => {
-  it('lose nothing on the way there and back', () => {
+  it('round-trip without losing fields', () => {
     const stored = autoscaler({ metrics: [...metrics, cpu], behavior }, { status })
     const old = autoscalerConversion.fromStored(stored)
     expect(old).toMatchObject({
@@ -90,7 +90,7 @@ describe('HorizontalPodAutoscalers in autoscaling/v1', () => {
     expect(autoscalerConversion.toStored(old)).toEqual(stored)
   })
 
-  it('carry what v1 has no field for as the real server writes it', () => {
+  it('store fields that v1 lacks in annotations, in the upstream format', () => {
     const stored = autoscaler({ metrics: [metrics[0]], behavior })
     const { annotations } = autoscalerConversion.fromStored(stored).metadata
     expect(annotations).toEqual({
@@ -104,7 +104,7 @@ describe('HorizontalPodAutoscalers in autoscaling/v1', () => {
     })
   })
 
-  it('follow 80 % of the CPU when they name nothing', () => {
+  it('default to a CPU utilization target of 80%', () => {
     const { spec } = autoscalerConversion.toStored(autoscaler({})) as KubeObject & { spec: object }
     expect(spec).toMatchObject({
       metrics: [{ resource: { name: 'cpu', target: { averageUtilization: 80 } } }],
@@ -112,27 +112,27 @@ describe('HorizontalPodAutoscalers in autoscaling/v1', () => {
   })
 })
 
-describe('metrics of autoscalers', () => {
+describe('HorizontalPodAutoscaler metric validation', () => {
   const strategy = strategyFor('autoscaling', 'horizontalpodautoscalers')
   const faults = (spec: object) => strategy.validate(autoscaler(spec)).map(fieldErrorText)
 
-  it('are good in every type', () => {
+  it('accepts every metric type', () => {
     expect(faults({ metrics: [...metrics, cpu], behavior })).toEqual([])
   })
 
   it.each<[string, object, string]>([
     [
-      'a scaled object without a group',
+      'a scale target without an API group',
       { scaleTargetRef: service },
       'spec.scaleTargetRef.apiVersion: Invalid value: "v1": apiVersion must specify API group',
     ],
     [
-      'zero replicas by CPU',
+      'scaling to zero with only a CPU metric',
       { minReplicas: 0, metrics: [cpu] },
       'spec.metrics: Forbidden: must specify at least one Object or External metric to support scaling to zero replicas',
     ],
     [
-      'two targets of an external metric',
+      'an external metric with two targets',
       {
         metrics: [
           {
@@ -144,7 +144,7 @@ describe('metrics of autoscalers', () => {
       'spec.metrics[0].external.target.value: Forbidden: may not set both a target value for metric and a per-pod target',
     ],
     [
-      'no resource of containers',
+      'a resource name that containers do not have',
       {
         metrics: [
           {
@@ -155,5 +155,5 @@ describe('metrics of autoscalers', () => {
       },
       'spec.metrics[0].containerResource.name: Invalid value: "pods": must be a standard resource for containers',
     ],
-  ])('are refused: %s', (_, spec, fault) => expect(faults(spec)).toContain(fault))
+  ])('rejects %s', (_, spec, fault) => expect(faults(spec)).toContain(fault))
 })

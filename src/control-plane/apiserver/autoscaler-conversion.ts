@@ -7,7 +7,7 @@ type Plain = { readonly [key: string]: unknown }
 type Annotations = { readonly [name: string]: string }
 
 const prefix = 'autoscaling.alpha.kubernetes.io/'
-/** What `autoscaling/v1` has no fields for travels in these annotations. */
+/** The annotations that hold the v2 fields that `autoscaling/v1` lacks. */
 const carriers = {
   metrics: `${prefix}metrics`,
   behavior: `${prefix}behavior`,
@@ -27,7 +27,11 @@ type Autoscaler = KubeObject & { readonly spec?: Plain; readonly status?: Plain 
 const list = (value: unknown): readonly Plain[] =>
   Array.isArray(value) ? (value as readonly Plain[]) : []
 
-/** `autoscaling/v1`, stored as v2: one CPU target in a field, everything else in annotations. */
+/**
+ * Converts a HorizontalPodAutoscaler between `autoscaling/v1` and the stored v2, like upstream's
+ * `pkg/apis/autoscaling/v1/conversion.go`. v1 has a field for one CPU target; all other metrics,
+ * the behavior and the conditions round-trip through annotations.
+ */
 export const autoscalerConversion: Conversion = {
   storedGroup: 'autoscaling',
   fromStored(object) {
@@ -82,6 +86,7 @@ export const autoscalerConversion: Conversion = {
   },
 }
 
+/** Replaces an object's round-trip annotations with `carried`, and keeps its other annotations. */
 function withAnnotations<T extends KubeObject>(object: T, carried: Annotations): T {
   const before = Object.entries(object.metadata.annotations ?? {})
   const own = before.filter(([name]) => !reserved.has(name))
@@ -91,7 +96,7 @@ function withAnnotations<T extends KubeObject>(object: T, carried: Annotations):
   return { ...object, metadata: { ...metadata, annotations } }
 }
 
-/** What the annotations say; those that are no JSON say nothing. */
+/** Parses the round-trip annotations. An annotation that is not valid JSON is ignored. */
 function carriedBy(annotations: Annotations): {
   readonly [part in keyof typeof carriers]?: unknown
 } {
@@ -120,7 +125,10 @@ function cpuMetric(key: 'target' | 'current', averageUtilization: unknown): read
   return [{ type: 'Resource', resource: { name: 'cpu', [key]: value } }]
 }
 
-/** Kubernetes writes this part with the field names of its Go structs, and all of them. */
+/**
+ * Formats `spec.behavior` for its annotation. Upstream serializes the internal Go struct, so field
+ * names are capitalized and unset fields are `null`.
+ */
 function internalBehavior(behavior: Plain): Plain {
   const rules = (given: unknown): Plain | null => {
     if (!given) return null
@@ -139,7 +147,10 @@ function internalBehavior(behavior: Plain): Plain {
   return { ScaleUp: rules(behavior.scaleUp), ScaleDown: rules(behavior.scaleDown) }
 }
 
-/** Field names of any case, as Go reads them; `null` is nothing. */
+/**
+ * Converts the parsed behavior annotation to v2: lowercases the first character of each field name
+ * and drops `null` fields.
+ */
 function fromInternal(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(fromInternal)
   if (typeof value !== 'object' || value === null) return value

@@ -1,8 +1,11 @@
+// Converts HorizontalPodAutoscaler metrics between `autoscaling/v1` and v2, like the `MetricSpec`
+// and `MetricStatus` conversions in upstream's `pkg/apis/autoscaling/v1`.
+
 type Plain = { readonly [key: string]: unknown }
 
-/** How one type of metric is written in `autoscaling/v1` and in v2. */
+/** Converts the spec and status of one metric type between `autoscaling/v1` and v2. */
 interface MetricForm {
-  /** Name of the field that holds it. */
+  /** The field of a metric that holds this type's source, such as `pods` or `external`. */
   readonly field: string
   specToV1(source: Plain): Plain
   specFromV1(source: Plain): Plain
@@ -12,7 +15,6 @@ interface MetricForm {
 
 const part = (of: Plain, key: string): Plain => (of[key] ?? {}) as Plain
 
-/** Without what is not there. */
 function given(values: Plain): Plain {
   return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined))
 }
@@ -73,7 +75,10 @@ const pods: MetricForm = {
   }),
 }
 
-/** CPU or memory, of whole pods or of one of their containers. */
+/**
+ * The converter for CPU and memory metrics, of whole pods (`resource`) or of one container
+ * (`containerResource`).
+ */
 const resource = (field: 'resource' | 'containerResource'): MetricForm => ({
   field,
   specToV1: ({ name, target, container }) => ({

@@ -9,13 +9,14 @@ import { uuid } from './handlers/create'
 import { resourceOfKind } from './resources'
 import { keyAt } from './storage/object-store'
 
-/** Objects made in one transaction; etcd takes 128 operations. */
+/** The most objects to create in one transaction. etcd allows 128 operations per transaction. */
 const batchMax = 64
 const retryDelay: Micros = millis(250)
 
 /**
- * Creates what every cluster has from the start and this one does not have yet: system namespaces,
- * priority classes, RBAC defaults and so on. Several servers may do so at the same time.
+ * Creates the missing bootstrap objects (system namespaces, priority classes, default RBAC roles
+ * and so on), as upstream's post-start hooks do. Safe to run on several API servers at once.
+ * `kinds` limits the objects to those kinds.
  */
 export function* createBootstrapObjects(backend: Backend, kinds?: ReadonlySet<string>): Task<void> {
   const { env, cache, etcd } = backend
@@ -38,7 +39,10 @@ export function* createBootstrapObjects(backend: Backend, kinds?: ReadonlySet<st
   }
 }
 
-/** Kinds of which the server makes again what was deleted; the others only when it starts. */
+/**
+ * The kinds of bootstrap objects that a running server recreates after deletion. Other kinds are
+ * recreated only at startup.
+ */
 const keptKinds: ReadonlySet<string> = new Set([
   'Namespace',
   'ServiceCIDR',
@@ -48,7 +52,9 @@ const keptKinds: ReadonlySet<string> = new Set([
 ])
 const keepInterval: Micros = minutes(1)
 
-/** Brings system namespaces, flow schemas and the like back within a minute. */
+/**
+ * Recreates deleted system namespaces, flow schemas and the other `reconciledKinds` once a minute.
+ */
 export function* keepBootstrapObjects(backend: Backend): Task<void> {
   for (;;) {
     yield* wait(backend.env.clock.sleep(keepInterval, 'apiserver.bootstrap'))
@@ -78,7 +84,7 @@ function missingObjects({ cache, pools }: Backend, kinds?: ReadonlySet<string>):
   return missing
 }
 
-/** The cluster's own range object says what this server was told. */
+/** Sets the default ServiceCIDR's `spec.cidrs` to this server's `--service-cluster-ip-range`. */
 const withCidrs = (object: KubeObject, { cidrs }: Backend['pools']): KubeObject =>
   ({ ...object, spec: { cidrs } }) as KubeObject
 

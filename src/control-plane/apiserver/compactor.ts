@@ -4,18 +4,19 @@ import { type Micros, minutes } from '../../sim/time'
 import type { EtcdClient } from '../etcd/client'
 import { compactRevisionKey } from './storage/keys'
 
-/** History older than this, and up to twice as old, is dropped. */
+/** The interval between compactions. etcd retains between one and two intervals of history. */
 const compactInterval: Micros = minutes(5)
 
-/** What a server knows of the history that etcd still has. */
+/** The extent of etcd's revision history, as last observed by this server. */
 export interface History {
-  /** Nothing can be listed as it was before this revision. */
+  /** The last compacted revision. Lists at an earlier revision fail. */
   compacted: number
 }
 
 /**
- * Drops etcd's old history. The servers agree by a transaction on one key: whoever notes the present
- * revision first compacts up to what was noted an interval before.
+ * Compacts etcd periodically, like upstream's compactor in `storage/etcd3/compact.go`. The servers
+ * race to update one key in a transaction, and the winner compacts up to the revision that it
+ * observed one interval earlier.
  */
 export function* compactRegularly(env: ProcessEnv, etcd: EtcdClient, history: History): Task<void> {
   let version = 0

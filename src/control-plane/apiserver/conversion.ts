@@ -2,15 +2,15 @@ import { gatewayGroup } from '../../api/gateway-group'
 import type { KubeObject } from '../../api/object'
 import { autoscalerConversion } from './autoscaler-conversion'
 
-/** Between the version that is stored and another one in which it is served. */
+/** Converts objects between a resource's storage version and another served version. */
 export interface Conversion {
-  /** Group of the stored version. */
+  /** The API group of the storage version. */
   readonly storedGroup: string
   fromStored(object: KubeObject): KubeObject
   toStored(object: KubeObject): KubeObject
 }
 
-/** Field names of `v1` Events and what they are called in `events.k8s.io/v1`. */
+/** The Event fields whose names differ between core `v1` and `events.k8s.io/v1`. */
 const eventFields: readonly (readonly [core: string, events: string])[] = [
   ['message', 'note'],
   ['involvedObject', 'regarding'],
@@ -37,7 +37,7 @@ const events: Conversion = {
   toStored: (object) => renamed(object, toCore, 'v1'),
 }
 
-/** The older version of the Gateway API differs by its name alone. */
+/** The Gateway API's `v1beta1` differs from `v1` only in `apiVersion`. */
 const gateways: Conversion = {
   storedGroup: gatewayGroup,
   fromStored: (object) => ({ ...object, apiVersion: `${gatewayGroup}/v1beta1` }),
@@ -52,7 +52,10 @@ const conversions: ReadonlyMap<string, Conversion> = new Map([
   ),
 ])
 
-/** Undefined for resources served as they are stored, which nearly all are. */
+/**
+ * Returns the conversion for a served resource version. Undefined for a storage version, which is
+ * the common case.
+ */
 export function conversionOf(
   group: string,
   version: string,

@@ -4,16 +4,17 @@ import type { WatchEvent } from '../../../client/request'
 import type { Micros } from '../../../sim/time'
 
 /**
- * One change of one object. What it looks like on a watch depends on whether the watch's filter
- * matched the object before and after; each look is made once and shared by all watches.
+ * One change to one object: upstream's `watchCacheEvent`. A watch receives the change as ADDED,
+ * MODIFIED or DELETED, depending on whether its filter matched the object before and after. Each of
+ * those events is built lazily and shared by all watches.
  */
 export class CacheEvent {
   readonly revision: number
-  /** When it came, in virtual time. */
+  /** The virtual time at which the watch cache received the change. */
   readonly time: Micros
   readonly namespace: string
   readonly name: string
-  /** Missing when the object was deleted. */
+  /** The object after the change. Undefined if it was deleted. */
   readonly after: KubeObject | undefined
   readonly before: KubeObject | undefined
   #added: WatchEvent<KubeObject> | undefined
@@ -36,7 +37,10 @@ export class CacheEvent {
     this.before = change.before
   }
 
-  /** For a watch whose filter matched before and after as told; undefined: nothing to tell. */
+  /**
+   * Returns the event for a watch, given whether its filter matches the object before and after the
+   * change. Undefined if the watch gets no event.
+   */
   seenBy(matchedBefore: boolean, matchesAfter: boolean): WatchEvent<KubeObject> | undefined {
     if (matchesAfter && this.after) {
       if (matchedBefore) {
@@ -58,9 +62,9 @@ const recentObjects: (KubeObject | undefined)[] = new Array(recentMax).fill(unde
 const recentRevisions = new Float64Array(recentMax)
 
 /**
- * A stored value as clients see it: with its revision as resourceVersion. The servers of one
- * simulation store the same value by reference and see it at nearly the same time, so that they
- * share what is made of it.
+ * Returns a stored value as clients see it, with its revision as the resourceVersion. Results are
+ * cached by revision in `recentMax` slots: the API servers of one simulation receive the same value
+ * by reference at nearly the same time, and so share one object.
  */
 export function withRevision(value: KubeObject, revision: number): KubeObject {
   const slot = revision & (recentMax - 1)

@@ -4,31 +4,39 @@ import type { EtcdFailure, KeyValue } from '../../etcd/client'
 import type { ResourceCache } from './resource-cache'
 import type { WatcherIndex } from './watcher-index'
 
+/** The result of waiting for the watch cache to reach a revision. */
 export type Freshness =
   | { readonly ok: true }
-  /** etcd could not tell the present revision. */
+  /** The request for etcd's current revision failed. */
   | { readonly ok: false; readonly failure: EtcdFailure }
-  /** The cache did not get there in time. */
+  /** The watch cache did not reach the requested revision in time. */
   | { readonly ok: false; readonly behind: { readonly wanted: number; readonly current: number } }
-  /** The cache is not filled yet. */
+  /** The watch cache has not finished its initial list. */
   | { readonly ok: false; readonly initializing: true }
 
-/** A server's cache as those see it who answer requests. */
+/** The watch cache as request handlers use it. */
 export interface CacheView {
   readonly revision: number
   readonly ready: boolean
-  /** The cache of the resource stored below a prefix. */
+  /** Returns the cache of the resource stored under an etcd key prefix. */
   resource(prefix: string): ResourceCache
-  /** Where to add who watches it. */
+  /** Returns the index in which this view registers new watchers of a resource. */
   watchersOf(resource: ResourceCache): WatcherIndex
+  /**
+   * Returns a cached etcd key that holds no API object, such as a master lease. Undefined if the
+   * key does not exist.
+   */
   internal(key: string): KeyValue | undefined
   internalWithPrefix(prefix: string): IterableIterator<KeyValue>
-  /** Waits until the first list from etcd is in, for at most the given time. */
+  /** Waits for the initial list from etcd. Returns false on timeout. */
   untilReady(timeout: Micros): Task<boolean>
-  /** Waits until the cache shows every write acknowledged before the call. */
+  /** Waits until the cache reflects every write acknowledged before the call. */
   fresh(): Task<Freshness>
-  /** The same for those who can read past a cache that is behind. */
+  /**
+   * Like `waitUntilFresh`, for callers that fall back to etcd when the cache is behind. May return
+   * `behind` without waiting.
+   */
   freshOrBehind(): Task<Freshness>
-  /** Waits until the cache has seen a revision. */
+  /** Waits until the cache has reached a revision, for up to `freshnessTimeout`. */
   reach(revision: number): Task<Freshness>
 }

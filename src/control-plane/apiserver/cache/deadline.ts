@@ -2,7 +2,7 @@ import type { Clock } from '../../../sim/process'
 import { Future, type Task, wait } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 
-/** Waits for a future, at most the given time; false when the time was up first. */
+/** Waits for a future, with a timeout. Returns false if the timeout expires first. */
 export function* waitAtMost<T>(clock: Clock, future: Future<T>, timeout: Micros): Task<boolean> {
   if (future.done) return true
   const either = new Future<boolean>()

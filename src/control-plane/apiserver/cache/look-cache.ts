@@ -8,10 +8,13 @@ import type { ResourceCache } from './resource-cache'
 import { freshnessTimeout, type WatchCache } from './watch-cache'
 import type { WatcherIndex } from './watcher-index'
 
-/** The cache for those who only look: they see what it knows and leave no trace in it. */
+/**
+ * The watch cache as seen by read-only requests in the mirror. Reads through this view have no
+ * effect on the run.
+ */
 export class LookCache implements CacheView {
   readonly #cache: WatchCache
-  /** Both of the mirror. */
+  /** The mirror's clock. `#etcd` is the mirror's etcd client. */
   readonly #clock: Clock
   readonly #etcd: EtcdClient
 
@@ -55,7 +58,10 @@ export class LookCache implements CacheView {
     return yield* this.reach(present.value)
   }
 
-  /** Does not wait: the clock may be paused. */
+  /**
+   * Returns `behind` instead of waiting for a stale cache to catch up, because the simulation clock
+   * may be paused.
+   */
   *freshOrBehind(): Task<Freshness> {
     const present = yield* this.#etcd.currentRevision()
     if (!present.ok) return { ok: false, failure: present }

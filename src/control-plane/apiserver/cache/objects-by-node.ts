@@ -1,11 +1,17 @@
 import type { KubeObject } from '../../../api/object'
 import { nodeNameOf } from './watcher'
 
-/** The pods of each node, by key: every kubelet asks for its own, however many others there are. */
+/**
+ * An index of pods by node, like the watch cache's `spec.nodeName` index upstream. A kubelet's list
+ * then costs only as much as its own pods.
+ */
 export class ObjectsByNode {
   readonly #nodes = new Map<string, Map<string, KubeObject>>()
 
-  /** Takes a change in: what stands under the key now, and what stood there before. */
+  /**
+   * Updates the index after the object at `key` changes. `before` is undefined for a create, and
+   * `after` for a delete.
+   */
   change(key: string, before: KubeObject | undefined, after: KubeObject | undefined): void {
     const from = before && nodeNameOf(before)
     const to = after && nodeNameOf(after)
@@ -16,7 +22,7 @@ export class ObjectsByNode {
     else this.#nodes.set(to, new Map([[key, after]]))
   }
 
-  /** In key order. */
+  /** Returns a node's pods in key order. */
   on(node: string): KubeObject[] {
     const here = this.#nodes.get(node) ?? new Map<string, KubeObject>()
     return [...here.keys()].sort().map((key) => here.get(key) as KubeObject)

@@ -1,11 +1,17 @@
 import type { KubeObject } from '../../../api/object'
 
-/** The objects of one namespace, listed by name as etcd sorts its keys. Lists are made when asked for. */
+/**
+ * The objects of one namespace, sorted by name as etcd sorts their keys. The sorted list is built
+ * lazily.
+ */
 class NamespaceObjects {
   readonly byName = new Map<string, KubeObject>()
-  /** Sorted; missing while names have come or gone since. */
+  /** The sorted names. Undefined if a name was added or removed since the last sort. */
   #names: readonly string[] | undefined
-  /** Handed out, so that it never changes; missing while something has changed since. */
+  /**
+   * The sorted objects. Callers share this array, so it is never mutated. Undefined if an object
+   * changed since it was built.
+   */
   #items: readonly KubeObject[] | undefined
 
   put(name: string, object: KubeObject): KubeObject | undefined {
@@ -35,10 +41,13 @@ class NamespaceObjects {
 
 const nothing: readonly KubeObject[] = []
 
-/** All objects of one resource in key order, per namespace. Cluster-scoped ones have namespace ''. */
+/**
+ * All objects of one resource, grouped by namespace and listed in etcd key order. Cluster-scoped
+ * objects have the namespace ''.
+ */
 export class OrderedObjects {
   readonly #namespaces = new Map<string, NamespaceObjects>()
-  /** Sorted as their keys are: `a-b/` comes before `a/`. */
+  /** The namespaces in etcd key order, in which `a-b/` comes before `a/`. */
   #order: string[] = []
   #all: readonly KubeObject[] | undefined
   #size = 0
@@ -51,7 +60,7 @@ export class OrderedObjects {
     return this.#namespaces.get(namespace)?.byName.get(name)
   }
 
-  /** One of each namespace at most. */
+  /** Returns the objects with this name, at most one per namespace. */
   named(name: string): readonly KubeObject[] {
     return this.#order.flatMap((namespace) => this.get(namespace, name) ?? [])
   }
@@ -83,7 +92,10 @@ export class OrderedObjects {
     return before
   }
 
-  /** In key order; a snapshot that never changes, shared by whoever asks before the next change. */
+  /**
+   * Lists the objects of a namespace in key order, or of all namespaces if `namespace` is
+   * undefined. The array is an immutable snapshot that callers share until the next change.
+   */
   list(namespace: string | undefined): readonly KubeObject[] {
     if (namespace !== undefined) return this.#namespaces.get(namespace)?.items ?? nothing
     this.#all ??=

@@ -8,24 +8,28 @@ import { type ObjectFilter, selects, type Watcher } from './watcher'
 import { WatcherIndex } from './watcher-index'
 
 /**
- * So many changes are remembered per resource for watches that begin in the past, and more while
- * they are young: the real server's dynamic cache size.
+ * The number of recent events that each resource always retains for watches from an older
+ * resourceVersion. More are retained while they are younger than `eventFreshDuration`, as with
+ * upstream's dynamically sized watch cache.
  */
 export const historyEventsMin = 100
 const historyEventsMax = 16_384
-/** A change younger than this is kept beyond the minimum. */
+/** Events younger than this stay in the history, up to `historyEventsMax`. */
 const freshFor: Micros = seconds(75)
 
-/** The objects of one resource, their latest changes, and who watches them. */
+/**
+ * The objects of one resource, their recent events and their watchers: upstream's per-resource
+ * `watchCache`.
+ */
 export class ResourceCache {
   readonly objects = new OrderedObjects()
-  /** Oldest first; those before `#head` are forgotten. */
+  /** Recent events, oldest first. Events before `#head` have been evicted. */
   #history: CacheEvent[] = []
   #head = 0
-  /** Everything after this revision is in the history. */
+  /** The history holds every event after this revision. */
   #floor: number
   readonly watchers: WatcherIndex
-  /** Those from outside, who only look: nothing in the run may depend on them. */
+  /** Watchers from the mirror. Nothing in the run may depend on them. */
   readonly onlookers: WatcherIndex
   readonly #byNode: ObjectsByNode | undefined
 
@@ -36,23 +40,23 @@ export class ResourceCache {
     this.onlookers = new WatcherIndex(indexesNodes)
   }
 
-  /** A watch can begin after any revision not below this one. */
+  /** The oldest revision from which a watch can start. */
   get floor(): number {
     return this.#floor
   }
 
-  /** The revision of the last change; the floor when there was none since. */
+  /** The revision of the resource's last event, or `floor` if the history is empty. */
   get lastRevision(): number {
     return this.#history.at(-1)?.revision ?? this.#floor
   }
 
-  /** Puts what a first list brought; no event. */
+  /** Adds an object from a list of etcd, without emitting an event. */
   seed({ namespace, name, full }: ObjectKey, object: KubeObject): void {
     const before = this.objects.put(namespace, name, object)
     this.#byNode?.change(full, before, object)
   }
 
-  /** What a filter selects, in key order. */
+  /** Returns the objects that match a filter, in key order. */
   find(filter: ObjectFilter): KubeObject[] {
     const { namespace, name, nodeName } = filter
     let near = name === undefined ? undefined : this.objects.named(name)
@@ -60,7 +64,10 @@ export class ResourceCache {
     return (near ?? this.objects.list(namespace)).filter((object) => selects(filter, object))
   }
 
-  /** Takes a change in and offers it to the watchers that may want it; `touched` collects them. */
+  /**
+   * Applies a put, or a delete if `object` is undefined, and offers the event to the watchers.
+   * Watchers that need a flush are appended to `touched`.
+   */
   apply(
     { namespace, name, full }: ObjectKey,
     object: KubeObject | undefined,
@@ -79,7 +86,7 @@ export class ResourceCache {
     if (this.onlookers.size > 0) this.onlookers.offer(event, touched)
   }
 
-  /** The events after a revision, oldest first. The revision must not be below the floor. */
+  /** Yields the events after a revision, oldest first. The revision must not be below `floor`. */
   *since(revision: number): IterableIterator<CacheEvent> {
     const history = this.#history
     let low = this.#head

@@ -8,7 +8,10 @@ interface RevisionWaiter {
   readonly reached: Future<unknown>
 }
 
-/** Requests that want the cache to have seen a revision. */
+/**
+ * The requests that are waiting for the watch cache to reach a revision, as in upstream's
+ * `waitUntilFreshAndBlock`.
+ */
 export class RevisionWaiters {
   readonly #waiters: RevisionWaiter[] = []
 
@@ -16,7 +19,7 @@ export class RevisionWaiters {
     return this.#waiters.length
   }
 
-  /** False when the time was up first. */
+  /** Waits until the cache reaches `revision`. Returns false on timeout. */
   *wait(clock: Clock, revision: number, timeout: Micros): Task<boolean> {
     const waiter = { revision, reached: new Future<unknown>() }
     this.#waiters.push(waiter)
@@ -26,7 +29,7 @@ export class RevisionWaiters {
     return false
   }
 
-  /** The cache has seen this revision. */
+  /** Wakes the requests that are waiting for `revision` or an earlier revision. */
   advance(revision: number): void {
     const waiters = this.#waiters
     if (waiters.length === 0) return

@@ -18,37 +18,50 @@ import { RevisionWaiters } from './revision-waiters'
 import type { Watcher } from './watcher'
 import type { WatcherIndex } from './watcher-index'
 
-/** Wait before etcd is asked again after it failed; doubled up to the maximum. */
+/**
+ * The initial delay before a failed etcd list or watch is retried. The delay doubles up to
+ * `retryMax`.
+ */
 const retryFirst: Micros = millis(100)
 const retryMax: Micros = seconds(2)
-/** How often etcd is asked for its progress while requests wait for a revision. */
+/**
+ * The interval between watch progress requests to etcd while API requests are waiting for a
+ * revision.
+ */
 const progressInterval: Micros = millis(100)
-/** A request waits this long for the cache to reach a revision. */
+/** How long a request waits for the watch cache to reach a revision: upstream's `blockTimeout`. */
 export const freshnessTimeout: Micros = seconds(3)
 
 /**
- * All that etcd stores, fed by one watch: the objects of each resource with their history, and the
- * keys that hold no objects. `revision` never goes back while the process lives.
+ * The watch cache: upstream's `Cacher`, but with one etcd watch for all resources. It holds each
+ * resource's objects and recent events, and the internal keys that are not API objects. `revision`
+ * never decreases during the life of the process.
  */
 export class WatchCache implements CacheView {
   readonly #env: ProcessEnv
   readonly #etcd: EtcdClient
   readonly #corePlurals: ReadonlySet<string>
   readonly #resources = new Map<string, ResourceCache>()
-  /** Looked at from outside before anything of theirs was stored or asked for. */
+  /**
+   * Empty resource caches that only the mirror has accessed so far. `resource` moves them to
+   * `#resources`.
+   */
   readonly #unborn = new Map<string, ResourceCache>()
   readonly #internal = new Map<string, KeyValue>()
   #revision = 0
-  /** The revision of the last list from etcd; histories begin there. */
+  /**
+   * The revision of the last list from etcd, at which every event history starts. 0 if a new list
+   * is needed.
+   */
   #base = 0
-  /** Resolves when the first list from etcd is in. */
+  /** Resolves when the initial list from etcd has been loaded. */
   readonly filled = new Future<unknown>()
   #watch: WatchHandle | undefined
   readonly #waiters = new RevisionWaiters()
   readonly onlookersWaiting = new RevisionWaiters()
   #progressTimer = false
   #touched: Watcher[] = []
-  /** Called after each batch of changes, for those who follow keys without objects. */
+  /** Called for each change to an internal key, which is a key that holds no API object. */
   onInternalChange: ((key: string) => void) | undefined
 
   constructor(env: ProcessEnv, etcd: EtcdClient, corePlurals: ReadonlySet<string>) {
@@ -85,7 +98,10 @@ export class WatchCache implements CacheView {
     return resource
   }
 
-  /** As `resource`, for who only looks: the order in which resources came is part of the run. */
+  /**
+   * Like `resource`, but for the mirror: does not add to `#resources`, whose insertion order
+   * affects the run.
+   */
   peek(prefix: string): ResourceCache {
     let resource = this.#resources.get(prefix) ?? this.#unborn.get(prefix)
     if (!resource) {
@@ -117,7 +133,7 @@ export class WatchCache implements CacheView {
     }
   }
 
-  /** Nobody can watch on. */
+  /** Terminates every open watch, including the mirror's. */
   endWatches(): void {
     for (const watcher of [...this.allWatchers()]) watcher.end()
     for (const watcher of [...this.allOnlookers()]) watcher.end()
@@ -160,7 +176,10 @@ export class WatchCache implements CacheView {
     }
   }
 
-  /** Reads everything and begins all histories anew. */
+  /**
+   * Lists all keys from etcd, replaces the cache's contents and terminates all watches. Returns
+   * false if the list fails or is older than the cache.
+   */
   *#list(): Task<boolean> {
     const result = yield* this.#etcd.range({
       key: registryPrefix,
@@ -187,7 +206,7 @@ export class WatchCache implements CacheView {
     return true
   }
 
-  /** Resolves when the watch is over. */
+  /** Watches etcd from the cache's revision, and returns when that watch closes. */
   *#watchUntilClosed(): Task<void> {
     const closed = new Future<unknown>()
     this.#watch = this.#etcd.watch(
@@ -240,7 +259,10 @@ export class WatchCache implements CacheView {
     this.onlookersWaiting.advance(revision)
   }
 
-  /** The member's watch may have nothing to send: its progress tells that the cache is there. */
+  /**
+   * Periodically requests a progress notification while requests are waiting. An etcd watch with no
+   * events to send would otherwise never advance the cache's revision.
+   */
   #askProgress(): void {
     if (this.#progressTimer) return
     this.#progressTimer = true

@@ -9,12 +9,18 @@ import {
   type WatcherBucket,
 } from './watcher'
 
-/** The watchers of one resource, found by what they look at. */
+/**
+ * The watchers of one resource, indexed by name, node or namespace so that an event reaches only
+ * those it may match: upstream's `indexedWatchers`.
+ */
 export class WatcherIndex {
   readonly #indexesNodes: boolean
   readonly #buckets = new Map<WatcherBucket, Set<Watcher>>()
   size = 0
-  /** Of those, the ones that look at one name, or else at one namespace. */
+  /**
+   * The number of watchers that filter by name. `#namespaceWatchers` counts the remaining watchers
+   * that filter by namespace.
+   */
   #ofNames = 0
   #ofNamespaces = 0
 
@@ -43,7 +49,10 @@ export class WatcherIndex {
     for (const bucket of this.#buckets.values()) yield* bucket
   }
 
-  /** Offers a change to those that may want it; `touched` collects who has something to tell now. */
+  /**
+   * Offers an event to the watchers that may match it. A watcher that gets its first pending event
+   * is appended to `touched`, for the caller to flush.
+   */
   offer(event: CacheEvent, touched: Watcher[]): void {
     const { namespace, name, before, after } = event
     this.#offerTo(everyBucket, event, touched)

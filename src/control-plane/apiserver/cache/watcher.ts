@@ -2,18 +2,18 @@ import type { KubeObject } from '../../../api/object'
 import type { WatchEvent } from '../../../client/request'
 import type { CacheEvent } from './cache-event'
 
-/** What a watch or list wants to see. All parts must hold. */
+/** The selection of a list or watch. An object must match every field that is set. */
 export interface ObjectFilter {
   readonly namespace?: string
-  /** From a field selector `metadata.name=…` or a path with a name. */
+  /** The object's name, from a `metadata.name=…` field selector or from the request path. */
   readonly name?: string
-  /** From a field selector `spec.nodeName=…` on pods. */
+  /** The pod's node, from a `spec.nodeName=…` field selector. */
   readonly nodeName?: string
-  /** The rest of the selectors; missing: everything matches. */
+  /** Evaluates the remaining label and field selectors. Undefined if there are none. */
   readonly matches?: (object: KubeObject) => boolean
 }
 
-/** Where a watcher is looked for when an event comes: the most selective of its filter's parts. */
+/** A watcher's key in `WatcherIndex`, derived from the most selective field of its filter. */
 export type WatcherBucket = string
 
 export const everyBucket: WatcherBucket = '*'
@@ -29,17 +29,20 @@ export function bucketOf(filter: ObjectFilter): WatcherBucket {
   return everyBucket
 }
 
-/** One watch of one resource. Events gather here until the server sends them on. */
+/**
+ * One client's watch of one resource: upstream's `cacheWatcher`. Events are buffered until `flush`
+ * sends them.
+ */
 export class Watcher {
   readonly filter: ObjectFilter
   readonly bucket: WatcherBucket
   readonly wantsBookmarks: boolean
-  /** Events up to this revision are known to the client already. */
+  /** The client already has the events up to and including this revision. */
   readonly startRevision: number
   readonly #deliver: (events: readonly WatchEvent<KubeObject>[]) => void
-  /** The cache cannot go on: the stream must end with this. */
+  /** Terminates the watch's stream. Called when the cache relists or the server shuts down. */
   readonly end: () => void
-  /** Tells the client how far it is. */
+  /** Sends the client a BOOKMARK event with the cache's current revision. */
   readonly bookmark: () => void
   #pending: WatchEvent<KubeObject>[] | undefined
 
@@ -64,7 +67,7 @@ export class Watcher {
     return this.#pending !== undefined
   }
 
-  /** Takes the event in if it concerns this watch; true when something new is pending. */
+  /** Buffers an event if it matches this watch. Returns whether the event was buffered. */
   offer(event: CacheEvent): boolean {
     if (event.revision <= this.startRevision) return false
     const { filter } = this
@@ -101,7 +104,7 @@ export function nodeNameOf(object: KubeObject): string {
   return spec?.nodeName ?? ''
 }
 
-/** Whether a filter selects an object, its namespace and name included. */
+/** Whether an object matches a filter, including the filter's namespace and name. */
 export function selects(filter: ObjectFilter, object: KubeObject): boolean {
   const { namespace, name } = object.metadata
   if (filter.namespace !== undefined && filter.namespace !== (namespace ?? '')) return false

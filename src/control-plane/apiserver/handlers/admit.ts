@@ -1,3 +1,4 @@
+// Connects the create and update handlers to the admission and validation pipeline in `api/kinds`.
 import type { LimitRange, Namespace, Pod, ServiceAccount } from '../../../api/generated/core-v1'
 import type { IngressClass } from '../../../api/generated/networking-v1'
 import type { RuntimeClass } from '../../../api/generated/node-v1'
@@ -27,9 +28,16 @@ const runtimeClassesPrefix = '/registry/node.k8s.io/runtimeclasses/'
 const ingressClassesPrefix = '/registry/networking.k8s.io/ingressclasses/'
 const priorityClassesPrefix = '/registry/scheduling.k8s.io/priorityclasses/'
 
+/**
+ * The values that a failed transaction read at its companion keys, by etcd key. Undefined for a key
+ * that does not exist. Empty on a write's first attempt.
+ */
 export type Seen = ReadonlyMap<string, KeyValue | undefined>
 
-/** What admission plugins look up, as this server's cache knows it. */
+/**
+ * Returns the lookups that admission plugins use, backed by this server's watch cache. Upstream's
+ * plugins use informers.
+ */
 export function lookupsOf(cache: CacheView): AdmissionLookups {
   return {
     namespacePhase(name) {
@@ -62,7 +70,9 @@ export function lookupsOf(cache: CacheView): AdmissionLookups {
   }
 }
 
-/** The new object as it is to be stored, from a POSTed body. */
+/**
+ * Decodes, defaults, admits and validates the body of a create, and returns the object to store.
+ */
 export function admitNew(
   backend: Backend,
   request: ResourceRequest,
@@ -80,7 +90,10 @@ export function admitNew(
   )
 }
 
-/** The changed object, or `old` itself when nothing changes. */
+/**
+ * Admits and validates an update, and returns the object to store. Returns `old` itself if nothing
+ * changes.
+ */
 export function admitChange(
   backend: Backend,
   request: ResourceRequest,

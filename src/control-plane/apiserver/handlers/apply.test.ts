@@ -33,7 +33,7 @@ const managersOf = ({ metadata }: Deployment) =>
     [manager, operation, subresource].filter(Boolean).join(' '),
   )
 
-it('creates and changes what a manager applies, and refuses what another one owns (P15)', () => {
+it('creates and updates applied fields, and reports a conflict for fields of another manager (P15)', () => {
   const api = apiFixture()
   const send = client(api)
   const apply = (spec: object, query: object) =>
@@ -62,7 +62,7 @@ it('creates and changes what a manager applies, and refuses what another one own
   expect([without.status, without.body.spec.replicas]).toEqual([200, 1])
 })
 
-it('takes fields that nobody kept account of for those of one before', () => {
+it('assigns the fields of an object without managedFields to before-first-apply', () => {
   const api = apiFixture()
   const body = { ...configuration({ replicas: 2 }) }
   const collection = path.slice(0, path.lastIndexOf('/'))
@@ -74,7 +74,7 @@ it('takes fields that nobody kept account of for those of one before', () => {
   )
 })
 
-it('says what is wrong with a configuration', () => {
+it('rejects an invalid apply configuration with the upstream message', () => {
   const send = client(apiFixture())
   const query = { fieldManager: 'a' }
   expect(send('apply', path, configuration({}))).toMatchObject({

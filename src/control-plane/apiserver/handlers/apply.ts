@@ -15,10 +15,13 @@ import { blank, typeOfRequest, withManagers, writerOf } from './field-managers'
 import type { Parsed } from './list-options'
 import { writeObject } from './update'
 
-/** Owns what was there before anybody's fields were kept. */
+/** The field manager that owns the fields set before the object had `managedFields`. */
 const beforeFirstApply = 'before-first-apply'
 
-/** PATCH with a configuration, of which the server keeps who wants what: server-side apply. */
+/**
+ * Serves server-side apply: merges the applied configuration into the object and records which
+ * manager owns each field. Creates the object if it does not exist.
+ */
 export function* applyObject(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const read = readConfiguration(request)
   if (!read.ok) return refused(read.status)
@@ -37,7 +40,7 @@ export function* applyObject(backend: Backend, request: ResourceRequest): Task<A
     },
   )
   if (!isMissing) return response
-  // Upstream's `applyPatcher` refuses a uid of an object that is gone, and ignores a resourceVersion.
+  // For a missing object, upstream's `applyPatcher` rejects a uid and ignores a resourceVersion.
   const { resourceVersion: _, ...metadata } = configuration.metadata
   if (metadata.uid) {
     const why = `uid mismatch: the provided object specified uid ${metadata.uid}, and no existing object was found`
@@ -49,6 +52,10 @@ export function* applyObject(backend: Backend, request: ResourceRequest): Task<A
   return yield* createObject(backend, { ...request, managers }, { ...configuration, metadata })
 }
 
+/**
+ * Merges an applied configuration into the live object and updates its `managedFields`. Fails with
+ * 409 on a conflict.
+ */
 function appliedTo(
   live: KubeObject,
   given: {

@@ -13,36 +13,39 @@ import type { ServicePools } from '../service/pools'
 import type { LeasePool } from '../storage/lease-pool'
 import { etcdFailureStatus, type ObjectStore } from '../storage/object-store'
 
-/** What the handlers work with. */
+/** The dependencies that all request handlers share. */
 export interface Backend {
   readonly env: ProcessEnv
   readonly etcd: EtcdClient
   readonly cache: CacheView
   readonly store: ObjectStore
-  /** Events live by these. */
+  /** The etcd leases that expire Event objects. */
   readonly eventLeases: LeasePool
   readonly pools: ServicePools
   readonly lookups: AdmissionLookups
   readonly plugins?: SwitchedPlugins | undefined
-  /** Kubarium's own limit on the pods of a cluster. */
+  /** The most pods that the cluster may have. This limit is Kubarium's, not Kubernetes'. */
   readonly podsMax: number
   readonly history: Readonly<History>
-  /** Signs the tokens of service accounts. */
+  /** The secret that signs service account tokens. */
   readonly accountSecret: string
 }
 
-/** One request for a resource, after routing and authentication. */
+/** A request for an API resource, after authentication, authorization and routing. */
 export interface ResourceRequest {
   readonly request: ApiRequest
   readonly info: RequestInfo
   readonly query: { readonly [name: string]: string | undefined }
   readonly user: Identity
   readonly resource: ServedResource
-  /** Wall clock when the request came, microseconds. */
+  /** The wall-clock time at which the request arrived, in microseconds. */
   readonly now: number
-  /** The subresource by which a part of the object is written: `scale`. */
+  /**
+   * The subresource to record in `managedFields` when a subresource write, such as `scale`, runs as
+   * an update of the main object.
+   */
   readonly through?: string
-  /** Of the object that an applied configuration creates. */
+  /** The `managedFields` of the new object, when server-side apply creates it. */
   readonly managers?: Managers | undefined
 }
 
@@ -54,7 +57,10 @@ export function refused(status: Status): ApiResponse {
   return { status: status.code ?? 500, body: status }
 }
 
-/** Why a read cannot be answered, as the real server words it. */
+/**
+ * Returns upstream's error Status for a read that the watch cache cannot serve at the required
+ * freshness.
+ */
 export function stalenessStatus(freshness: Exclude<Freshness, { ok: true }>): Status {
   if ('failure' in freshness) return etcdFailureStatus(freshness.failure)
   if ('initializing' in freshness) {
@@ -72,7 +78,9 @@ export function stalenessStatus(freshness: Exclude<Freshness, { ok: true }>): St
   }
 }
 
-/** `{kind: Status, status: Success}` of subresources that answer no object. */
+/**
+ * Returns a `Success` Status response, for subresources such as `binding` that return no object.
+ */
 export function successStatus(code: number): ApiResponse {
   const body = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code }
   return { status: code, body }

@@ -18,7 +18,10 @@ const nodesPrefix = '/registry/nodes/'
 const zoneLabel = 'topology.kubernetes.io/zone'
 const regionLabel = 'topology.kubernetes.io/region'
 
-/** POST of `pods/x/binding`: gives the pod its node, once. */
+/**
+ * Serves POST on `pods/binding`, like upstream's `BindingREST`: sets the pod's `spec.nodeName`,
+ * unless it is already set.
+ */
 export function* bindPod(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const body = readBody(request, bindingKind)
   if (!body.ok) return refused(body.status)
@@ -52,7 +55,10 @@ export function* bindPod(backend: Backend, request: ResourceRequest): Task<ApiRe
   return withWarnings(successStatus(201), body.value.warnings)
 }
 
-/** The PodTopologyLabels plugin: a pod is told the zone and the region of its node. */
+/**
+ * Returns the target node's zone and region labels, which the PodTopologyLabels admission plugin
+ * copies to the pod. Undefined if the node has neither.
+ */
 function topologyOf({ cache }: Backend, { target }: Binding): Labels | undefined {
   const node = cache.resource(nodesPrefix).objects.get('', target.name ?? '')
   const { [zoneLabel]: zone, [regionLabel]: region } = node?.metadata.labels ?? {}
@@ -60,6 +66,7 @@ function topologyOf({ cache }: Backend, { target }: Binding): Labels | undefined
   return region === undefined ? { [zoneLabel]: zone } : { [zoneLabel]: zone, [regionLabel]: region }
 }
 
+/** Returns the reason why a pod cannot be bound. Undefined if it can. */
 function bindingObstacle(pod: Pod): string | undefined {
   const { name } = pod.metadata
   if (pod.metadata.deletionTimestamp !== undefined) {

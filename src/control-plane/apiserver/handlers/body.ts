@@ -1,3 +1,4 @@
+// Decodes request bodies and the options of write requests.
 import type { DeleteOptions } from '../../../api/generated/meta-v1'
 import { decodeBody, type FieldValidation } from '../../../api/machinery/decode'
 import { decodeValue } from '../../../api/machinery/decode-value'
@@ -15,7 +16,10 @@ export interface Body {
   readonly warnings: readonly string[]
 }
 
-/** The request's body as an object of the given kind; `name` and namespace are not checked yet. */
+/**
+ * Decodes a request's body as an object of the given kind. The name and namespace are checked
+ * separately, by `checkName`.
+ */
 export function readBody(
   request: ResourceRequest,
   kind: { readonly group: string; readonly version: string; readonly kind: string },
@@ -42,7 +46,7 @@ export function isDryRun(request: ResourceRequest): boolean {
   return request.query.dryRun === 'All'
 }
 
-/** Body and path must name the same object. */
+/** Checks that the body has the same name and namespace as the URL, like upstream's `checkName`. */
 export function checkName<T>(request: ResourceRequest, body: T): Parsed<T> {
   const { name, namespace } = request.info
   const own = (body as { readonly metadata?: { readonly [key: string]: unknown } } | null)?.metadata
@@ -60,7 +64,10 @@ export function checkName<T>(request: ResourceRequest, body: T): Parsed<T> {
   return { ok: false, status: badRequestStatus(message) }
 }
 
-/** Options of a delete, from the body or, without one, from the query. */
+/**
+ * Parses and validates the DeleteOptions in a request's body, or in its query string if there is no
+ * body.
+ */
 export function deleteOptions(request: ResourceRequest): Parsed<DeleteOptions> {
   const { body } = request.request
   const { query } = request
@@ -81,7 +88,7 @@ export function deleteOptions(request: ResourceRequest): Parsed<DeleteOptions> {
     }
   }
   if (isDryRun(request)) options = { ...options, dryRun: ['All'] }
-  // Negative values stand for one second, as in the real server.
+  // As upstream, a negative grace period means one second.
   if ((options.gracePeriodSeconds ?? 0) < 0) options = { ...options, gracePeriodSeconds: 1 }
   const errors = deleteOptionErrors(options)
   if (errors.length === 0) return { ok: true, value: options }
@@ -89,7 +96,7 @@ export function deleteOptions(request: ResourceRequest): Parsed<DeleteOptions> {
   return { ok: false, status: invalidStatus(kind, '', errors) }
 }
 
-/** Every group has its own DeleteOptions; they are all alike. */
+/** Decodes DeleteOptions with the `meta/v1` schema. Every API group registers the same type. */
 function readDeleteOptions(body: unknown): Parsed<DeleteOptions> {
   let plain = body
   if (typeof body === 'string') {

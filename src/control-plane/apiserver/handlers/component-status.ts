@@ -18,7 +18,10 @@ const probeTimeout = seconds(20)
 
 type Condition = Omit<ComponentCondition, 'type'>
 
-/** What this server's machine can tell of the components beside it; nothing of it is stored. */
+/**
+ * The health check of each control plane component, as run from this server's machine. Results are
+ * not stored.
+ */
 const checks: ReadonlyMap<string, (backend: Backend) => Task<Condition>> = new Map([
   ['scheduler', (backend: Backend) => askComponent(backend, healthPorts.scheduler)],
   [
@@ -28,7 +31,10 @@ const checks: ReadonlyMap<string, (backend: Backend) => Task<Condition>> = new M
   ['etcd-0', askEtcd],
 ])
 
-/** GET and LIST of `componentstatuses`: every component is asked anew. */
+/**
+ * Serves GET and LIST on `componentstatuses`, like upstream's `componentstatus.REST`. Every request
+ * probes the components again.
+ */
 export function* serveComponentStatuses(
   backend: Backend,
   request: ResourceRequest,
@@ -36,7 +42,7 @@ export function* serveComponentStatuses(
   const { info } = request
   if (info.verb === 'get') {
     const check = checks.get(info.name)
-    // The real server names the resource in the singular here.
+    // Upstream uses the singular resource name in this NotFound error.
     const singular = { group: '', name: 'componentstatus' }
     if (!check) return refused(notFoundStatus(singular, info.name))
     return objectBody(request, statusOf(info.name, yield* check(backend)))
