@@ -20,7 +20,10 @@ import { dialFailure } from './unreachable'
 
 const connecting: ReadonlySet<string> = new Set(['exec', 'attach', 'portforward'])
 
-/** A request that leads to a program and goes on. */
+/**
+ * Whether a request is for a pod's `exec`, `attach` or `portforward` subresource, which need a
+ * bidirectional stream.
+ */
 export function connects({ info }: Pick<ResourceRequest, 'info'>): boolean {
   return info.resource === 'pods' && connecting.has(info.subresource)
 }
@@ -33,9 +36,10 @@ interface Target {
 const no = (status: Status): { ok: false; status: Status } => ({ ok: false, status })
 
 /**
- * Hands on what a client and a program say to each other. As in the real server, exec and attach are
- * open once the pod is found: what the kubelet then says against it comes as the program's end. A
- * port-forward is open when the kubelet says so.
+ * Proxies an exec, attach or port-forward stream between the client and the kubelet, like
+ * upstream's `ExecREST`, `AttachREST` and `PortForwardREST`. As upstream, exec and attach open as
+ * soon as the pod is found, and a kubelet error arrives as the command's exit status. A
+ * port-forward opens only when the kubelet accepts it.
  */
 export function* connectToPod(
   backend: Backend,
@@ -78,6 +82,7 @@ export function* connectToPod(
   client.onClose = () => kubelet.close()
 }
 
+/** Resolves the address of the pod's kubelet and builds the request to send to it. */
 function* locate(backend: Backend, request: ResourceRequest): Task<Parsed<Target>> {
   const { info, query } = request
   const { command } = request.request
@@ -108,7 +113,7 @@ function* locate(backend: Backend, request: ResourceRequest): Task<Parsed<Target
   return { ok: true, value: { address: address.value, asked } }
 }
 
-/** What the options are called between API server and kubelet. */
+/** The kubelet's query parameter for each stream option of the API. */
 const kubeletNames: { readonly [option: string]: string } = {
   stdin: 'input',
   stdout: 'output',
@@ -125,7 +130,10 @@ function urlOf({ path, query, command = [] }: KubeletRequest): string {
   return text === '' ? path : `${path}?${text}`
 }
 
-/** The end of a program, as the server tells it to a client whose protocol is not the kubelet's. */
+/**
+ * Converts the kubelet's final response to the exit Status for the client, as upstream's
+ * WebSocket-to-SPDY stream translator does.
+ */
 function translated({ body }: ApiResponse, wasOpen: boolean): Status {
   if (!wasOpen) return internalErrorStatus(`unable to upgrade connection: ${body}`)
   const status = body as Status

@@ -1,23 +1,29 @@
 import { decodeBase64Url, encodeBase64Url } from '../../../api/machinery/base64'
 import { bytesOf, textOf } from '../../../api/machinery/bytes'
 
-/** Where the next chunk of a list begins. */
+/** The contents of a `continue` token: the position at which the next chunk of a list starts. */
 export interface Continuation {
-  /** The revision of the whole list; below 0: whatever is the present one. */
+  /** The revision of every chunk of the list. Negative means the latest revision. */
   readonly revision: number
-  /** The first key not sent yet, after the resource's prefix (and namespace, if the list has one). */
+  /**
+   * The key at which the next chunk starts, relative to the resource's prefix, and to the namespace
+   * if the list has one.
+   */
   readonly start: string
 }
 
 const version = 'meta.k8s.io/v1'
 
-/** The opaque token of the real server: URL-safe base64 of a small JSON object. */
+/**
+ * Encodes a `continue` token like upstream's `EncodeContinue`: a small JSON object in URL-safe
+ * base64.
+ */
 export function encodeContinue(next: Continuation): string {
   const text = JSON.stringify({ v: version, rv: next.revision, start: `/${next.start}` })
   return encodeBase64Url(bytesOf(text))
 }
 
-/** Undefined when the token is not one of ours. */
+/** Decodes a `continue` token. Undefined if the token is malformed. */
 export function decodeContinue(token: string): Continuation | undefined {
   const text = textOf(decodeBase64Url(token) ?? '')
   const match = /^\{"v":"meta\.k8s\.io\/v1","rv":(-?\d+),"start":("\/(?:[^"\\]|\\.)*")\}$/.exec(

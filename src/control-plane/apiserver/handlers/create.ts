@@ -29,12 +29,15 @@ import { chargedQuotas, quotaTurn } from './quota'
 import { withWarnings } from './warnings'
 import { writeAt } from './write'
 
-/** A generated name that is taken is replaced this often. */
+/** The most names to try for `generateName` before a create fails. */
 const namesMax = 8
-/** Rounds of looking again after the namespace has changed in the middle of a create. */
+/** The most attempts of a create whose namespace keeps changing between admission and the write. */
 const roundsMax = 4
 
-/** POST to a collection: stores a new object, under a generated name if it asks for one. */
+/**
+ * Serves POST on a collection, like upstream's `Store.Create`: admits and stores a new object. With
+ * `generateName`, retries with another name if the name is taken.
+ */
 export function* createObject(
   backend: Backend,
   request: ResourceRequest,
@@ -63,7 +66,10 @@ export function* createObject(
   }
 }
 
-/** Only the store minds a resourceVersion in a new object, and a dry run does not get there. */
+/**
+ * Removes the resourceVersion from the body of a dry-run create. Upstream rejects that field only
+ * in the storage layer, which a dry run does not reach.
+ */
 function withoutVersion(body: unknown): unknown {
   if (typeof body === 'string') {
     if (!body.includes('"resourceVersion"')) return body
@@ -77,7 +83,10 @@ function withoutVersion(body: unknown): unknown {
   return { ...body, metadata: rest }
 }
 
-/** What admission missed may have been created a moment ago through another server. */
+/**
+ * Waits for a fresh watch cache, then runs admission. An object that admission needs may have just
+ * been created through another server.
+ */
 function* admitFreshly(
   backend: Backend,
   request: ResourceRequest,
@@ -98,15 +107,23 @@ function nameIn(body: unknown): unknown {
   return (plain as Partial<KubeObject>).metadata?.name
 }
 
+/** An object that has passed admission and is about to be created. */
 interface Newcomer {
-  /** Already admitted. */
+  /** The object as admission returned it. */
   readonly object: KubeObject
-  /** What it was made from, should it have to be admitted again. */
+  /** The request body, retained in case admission has to run again. */
   readonly body: unknown
-  /** The namespace as admission saw it. */
+  /**
+   * The comparison that fails the transaction if the namespace has changed since admission.
+   * Undefined for a cluster-scoped object.
+   */
   readonly guard: Companions | undefined
 }
 
+/**
+ * Stores an admitted object under its final name. Repeats admission if the namespace changes in the
+ * meantime.
+ */
 function* insertNamed(
   backend: Backend,
   request: ResourceRequest,
@@ -136,12 +153,19 @@ function* insertNamed(
   }
 }
 
-/** The body with the name that was generated for it. */
+/**
+ * Returns the request body with the admitted object's name, so that repeating admission does not
+ * generate another name.
+ */
 function namedBody({ object, body }: Newcomer): unknown {
   const plain = (typeof body === 'string' ? JSON.parse(body) : body) as KubeObject
   return { ...plain, metadata: { ...plain.metadata, name: object.metadata.name } }
 }
 
+/**
+ * Whether an admission error may come from a stale cache, such as a missing namespace or service
+ * account.
+ */
 function isLookup(status: Status): boolean {
   return status.code === 403 || status.code === 404
 }
@@ -149,14 +173,20 @@ function isLookup(status: Status): boolean {
 type KeyLease = { readonly ok: true; readonly id: number | undefined }
 const noLease: KeyLease = { ok: true, id: undefined }
 
-/** The lease that a short-lived object's key hangs on, if none has to be granted first. */
+/**
+ * Returns the etcd lease for the request's object without waiting. Only Events have a lease.
+ * Undefined if a new lease must be granted first.
+ */
 export function leaseAtHand(backend: Backend, request: ResourceRequest): KeyLease | undefined {
   if (request.resource.prefix !== '/registry/events/' || isDryRun(request)) return noLease
   const id = backend.eventLeases.takeAtHand()
   return id === undefined ? undefined : { ok: true, id }
 }
 
-/** The lease that a short-lived object's key hangs on. */
+/**
+ * Returns the etcd lease for the request's object, and grants a new lease if needed. Only Events
+ * have a lease.
+ */
 export function* leaseFor(
   backend: Backend,
   request: ResourceRequest,
@@ -205,7 +235,10 @@ function decideCreate(
   return { type: 'put', object, companions: joined(guard, own), lease }
 }
 
-/** Nothing is created in a namespace that has changed since admission looked at it. */
+/**
+ * Returns a comparison on the namespace's revision, so that a create fails if the namespace has
+ * changed since admission.
+ */
 function namespaceGuard(backend: Backend, request: ResourceRequest): Companions | undefined {
   if (!request.resource.namespaced) return undefined
   const { namespace } = request.info
@@ -216,7 +249,10 @@ function namespaceGuard(backend: Backend, request: ResourceRequest): Companions 
   return { compare: [{ key, target: 'mod', result: '=', value }], ops: [] }
 }
 
-/** Keys that change together with an object: a Service's addresses and ports. */
+/**
+ * Returns the operations on a Service's cluster IP and node port keys that commit with the Service.
+ * Undefined for other resources.
+ */
 export function companionsFor(
   backend: Backend,
   request: ResourceRequest,
@@ -239,12 +275,15 @@ export function joined(
 
 const hexBytes = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'))
 
-/** The lower 16 bits in four digits. */
+/** Formats the low 16 bits of a number as four hex digits. */
 function hex16(value: number): string {
   return `${hexBytes[(value >>> 8) & 0xff]}${hexBytes[value & 0xff]}`
 }
 
-/** A random (version 4) UUID; joined, for V8 keeps the parts of what is put together with `+`. */
+/**
+ * Returns a random (version 4) UUID. Uses `join` because V8 retains the parts of a string built
+ * with `+`.
+ */
 export function uuid({ random }: ProcessEnv): string {
   const a = random.next32()
   const b = random.next32()

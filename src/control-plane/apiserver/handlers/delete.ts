@@ -15,7 +15,10 @@ import { listOptions } from './list-options'
 import { withWarnings } from './warnings'
 import { writeAt } from './write'
 
-/** Kinds whose delete answers the object instead of a Status. */
+/**
+ * The resources whose DELETE returns the object instead of a Status (upstream's
+ * `ReturnDeletedObject`), as `plural.group`.
+ */
 const returnsObject: ReadonlySet<string> = new Set([
   'pods.',
   'services.',
@@ -36,13 +39,16 @@ const jobsKeepPods =
   'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background ' +
   'to remove them or set propagationPolicy=Orphan to suppress this warning'
 
-/** Jobs are the one kind whose dependents stay unless the client says otherwise. */
+/**
+ * Returns a warning if a Job is deleted without a propagation policy, because its pods are then
+ * orphaned.
+ */
 function deletionWarnings({ resource }: ResourceRequest, options: DeleteOptions): string[] {
   const isSilent = options.propagationPolicy === undefined && options.orphanDependents === undefined
   return isSilent && resource.prefix === '/registry/batch/jobs/' ? [jobsKeepPods] : []
 }
 
-/** DELETE of one object. */
+/** Serves DELETE on one object, like upstream's `Store.Delete`. */
 export function* deleteObject(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const options = deleteOptions(request)
   if (!options.ok) return refused(options.status)
@@ -67,7 +73,10 @@ function* deleteAsTold(
   return { status: 200, body: status }
 }
 
-/** Deletes by the rules of grace periods and finalizers; `done` tells whether the object is gone. */
+/**
+ * Deletes an object, honoring grace periods and finalizers. The result's `done` is `deleted` if the
+ * object was removed from etcd.
+ */
 export function* removeObject(
   backend: Backend,
   request: ResourceRequest,
@@ -119,7 +128,10 @@ function decisionOf(
   }
 }
 
-/** The second step of a deletion without grace: somebody else may have been faster. */
+/**
+ * Removes an object that was just marked with a zero grace period. Also succeeds if another request
+ * has removed it first.
+ */
 function* removeMarked(
   backend: Backend,
   request: ResourceRequest,
@@ -137,7 +149,7 @@ function* removeMarked(
   return second.ok || !gone ? second : { ok: true, object: marked, done: 'deleted' }
 }
 
-/** DELETE of a collection: every object that the selectors choose, one after the other. */
+/** Serves DELETE on a collection: deletes the objects that match the selectors, one at a time. */
 export function* deleteCollection(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const { resource } = request
   const selection = listOptions(request, false)
@@ -160,7 +172,7 @@ export function* deleteCollection(backend: Backend, request: ResourceRequest): T
   return withWarnings(list, deletionWarnings(request, options.value))
 }
 
-/** The same request as if it were for one object. */
+/** Returns a copy of a collection request that addresses one object. */
 function forObject(
   request: ResourceRequest,
   resource: ServedResource,

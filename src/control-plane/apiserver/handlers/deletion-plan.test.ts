@@ -28,11 +28,11 @@ const marked = (result: DeletionPlan) =>
 
 const bound = { spec: { nodeName: 'n', terminationGracePeriodSeconds: 30 } }
 
-describe('A9 the plan of a deletion', () => {
+describe('A9 planDeletion', () => {
   it.each<[string, DeletionPlan, unknown]>([
-    ['no finalizer: at once', plan('configmaps', {}), 'remove'],
+    ['an object without finalizers is removed immediately', plan('configmaps', {}), 'remove'],
     [
-      'a finalizer holds it',
+      'an object with a finalizer is only marked',
       plan('configmaps', { finalizers: ['x/y'], generation: 3 }),
       {
         deletionTimestamp: at(0),
@@ -52,49 +52,53 @@ describe('A9 the plan of a deletion', () => {
       'pending',
     ],
     [
-      'foreground waits for dependents',
+      'Foreground adds the foregroundDeletion finalizer',
       plan('deployments.apps', { generation: 1 }, { propagationPolicy: 'Foreground' }),
       { finalizers: ['foregroundDeletion'], generation: 2, removes: false },
     ],
     [
-      'orphan releases them first',
+      'Orphan adds the orphan finalizer',
       plan('deployments.apps', {}, { propagationPolicy: 'Orphan' }),
       { finalizers: ['orphan'], removes: false },
     ],
-    ['jobs orphan by default', plan('jobs.batch', {}), { finalizers: ['orphan'] }],
-    ['background does not', plan('jobs.batch', {}, { propagationPolicy: 'Background' }), 'remove'],
+    ['a Job orphans its pods by default', plan('jobs.batch', {}), { finalizers: ['orphan'] }],
     [
-      'a policy replaces the finalizer of another',
+      'Background removes a Job immediately',
+      plan('jobs.batch', {}, { propagationPolicy: 'Background' }),
+      'remove',
+    ],
+    [
+      'a propagation policy replaces the finalizer of an earlier policy',
       plan('deployments.apps', { finalizers: ['orphan'] }, { propagationPolicy: 'Foreground' }),
       { finalizers: ['foregroundDeletion'], removes: false },
     ],
     [
-      'an object goes in one step with its last finalizer',
+      'an object is removed in one write if the policy drops its last finalizer',
       plan('deployments.apps', { finalizers: ['orphan'] }, { propagationPolicy: 'Background' }),
       'remove',
     ],
     [
-      'a bound pod has its own grace',
+      'a bound pod gets its terminationGracePeriodSeconds',
       plan('pods', { generation: 1 }, {}, bound),
       { deletionTimestamp: at(30), deletionGracePeriodSeconds: 30, generation: 2, removes: false },
     ],
     [
-      'or the client says which',
+      'the grace period of the request overrides that of the pod',
       plan('pods', {}, { gracePeriodSeconds: 5 }, bound),
       { deletionTimestamp: at(5), deletionGracePeriodSeconds: 5 },
     ],
     [
-      'an unscheduled pod has none',
+      'an unscheduled pod has no grace period',
       plan('pods', {}, {}, { spec: { terminationGracePeriodSeconds: 30 } }),
       { deletionTimestamp: at(0), deletionGracePeriodSeconds: 0, removes: true },
     ],
     [
-      'an ended one neither',
+      'a terminated pod has no grace period',
       plan('pods', {}, {}, { ...bound, status: { phase: 'Succeeded' } }),
       { deletionGracePeriodSeconds: 0, removes: true },
     ],
     [
-      'grace is shortened from where it began',
+      'a shortened grace period counts from the first delete',
       plan(
         'pods',
         { deletionTimestamp: at(30), deletionGracePeriodSeconds: 30 },
@@ -104,7 +108,7 @@ describe('A9 the plan of a deletion', () => {
       { deletionTimestamp: at(10), deletionGracePeriodSeconds: 10 },
     ],
     [
-      'but never made longer',
+      'a grace period is never extended',
       plan(
         'pods',
         { deletionTimestamp: at(30), deletionGracePeriodSeconds: 30 },
@@ -114,18 +118,22 @@ describe('A9 the plan of a deletion', () => {
       'pending',
     ],
     [
-      'a pod marked without grace but not removed goes with the next delete',
+      'a pod marked with a zero grace period is removed by the next delete',
       plan('pods', { deletionTimestamp: at(0), deletionGracePeriodSeconds: 0 }, {}, bound),
       'remove',
     ],
     [
-      'a namespace terminates while it has content',
+      'a namespace with spec.finalizers is only marked',
       plan('namespaces', {}, {}, { spec: { finalizers: ['kubernetes'] } }),
       { deletionTimestamp: at(0), removes: false },
     ],
-    ['another uid is refused', plan('configmaps', {}, { preconditions: { uid: 'x' } }), 'refuse'],
     [
-      'another version too',
+      'a failed uid precondition is rejected',
+      plan('configmaps', {}, { preconditions: { uid: 'x' } }),
+      'refuse',
+    ],
+    [
+      'a failed resourceVersion precondition is rejected',
       plan('configmaps', {}, { preconditions: { resourceVersion: '6' } }),
       'refuse',
     ],

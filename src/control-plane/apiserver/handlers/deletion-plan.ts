@@ -5,12 +5,15 @@ import { formatTime, parseTime } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
 import { seconds } from '../../../sim/time'
 
-/** What a DELETE does to an object as it is. */
+/** The effect of a DELETE on an object in its current state. */
 export type DeletionPlan =
   | { readonly type: 'refuse'; readonly status: Status }
-  /** It is being deleted already and nothing changes. */
+  /** The object is already being deleted, and the request changes nothing. */
   | { readonly type: 'pending' }
-  /** It is marked; it goes at once (`removes`), or later by its finalizers or its kubelet. */
+  /**
+   * Store the object with a deletionTimestamp. If `removes` is set, a second write removes it
+   * immediately; otherwise it waits for its finalizers or its kubelet.
+   */
   | { readonly type: 'mark'; readonly object: KubeObject; readonly removes: boolean }
   | { readonly type: 'remove' }
 
@@ -18,19 +21,22 @@ export interface Deletion {
   readonly current: KubeObject
   readonly options: DeleteOptions
   readonly resource: GroupName
-  /** Wall clock, microseconds. */
+  /** The wall-clock time of the deletion, in microseconds. */
   readonly now: number
 }
 
 const orphan = 'orphan'
 const foreground = 'foregroundDeletion'
 
-/** Kinds whose dependents are orphaned unless the client says otherwise. */
+/** The resources whose default propagation policy is `Orphan`, as `plural.group`. */
 const orphansByDefault: ReadonlySet<string> = new Set(['jobs.batch', 'replicationcontrollers.'])
-/** Kinds whose owners are never looked at. */
+/** The resources that do not support garbage collection, so their propagation policy is ignored. */
 const withoutGarbageCollection: ReadonlySet<string> = new Set(['events.', 'events.events.k8s.io'])
 
-/** The rules of the real server's generic registry (BeforeDelete and its finalizer handling). */
+/**
+ * Plans a deletion by the rules of upstream's generic registry: `BeforeDelete` and
+ * `updateForGracefulDeletionAndFinalizers`.
+ */
 export function planDeletion(deletion: Deletion): DeletionPlan {
   const { current, resource } = deletion
   const refusal = preconditionRefusal(deletion)
@@ -47,8 +53,8 @@ export function planDeletion(deletion: Deletion): DeletionPlan {
     return { type: 'mark', object: { ...current, metadata }, removes }
   }
   const finalizers = finalizersFor(deletion, before)
-  // The real server writes once more without the last finalizer, then removes: a server that dies in
-  // between leaves an object that nobody ever takes away.
+  // Upstream first writes the object without its last finalizer and then removes it. One write is
+  // used here, because a crash between the two would leave an object that is never removed.
   if (finalizers.length === 0) return { type: 'remove' }
   const marked = markedNow(deletion)
   if (marked === current.metadata && finalizers === before) return { type: 'pending' }
@@ -75,12 +81,18 @@ function preconditionRefusal(deletion: Deletion): Status | undefined {
   return undefined
 }
 
-/** Marked without grace, but never removed: whoever marked it died before the second step. */
+/**
+ * Whether an object is marked for deletion with a zero grace period, as when a server crashed
+ * between marking and removing it.
+ */
 function hasNoGraceLeft({ metadata }: KubeObject): boolean {
   return metadata.deletionTimestamp !== undefined && !metadata.deletionGracePeriodSeconds
 }
 
-/** Pods: a deadline that may come nearer but never moves away. */
+/**
+ * Returns a pod's metadata with its deletion deadline. A later delete can shorten the grace period
+ * but not extend it; `pending` means that nothing changes.
+ */
 function planGraceful(deletion: Deletion): Meta | 'pending' {
   const { current, options, now } = deletion
   const { metadata } = current
@@ -110,7 +122,10 @@ function podGracePeriod(pod: Pod, asked: number | undefined): number {
   return period < 0 ? 1 : period
 }
 
-/** Deletion has begun; it ends when the finalizers are gone. */
+/**
+ * Marks metadata for deletion with a zero grace period, like upstream's `markAsDeleting`. Returns
+ * the same metadata if it is already marked that way.
+ */
 function markedNow(deletion: Deletion): Meta {
   const { metadata } = deletion.current
   if (metadata.deletionTimestamp !== undefined && metadata.deletionGracePeriodSeconds === 0) {
@@ -134,7 +149,10 @@ function withFinalizers(metadata: Meta, finalizers: readonly string[]): Meta {
   return rest
 }
 
-/** `before` itself when nothing changes. */
+/**
+ * Returns the finalizers with `orphan` or `foregroundDeletion` set to match the propagation policy.
+ * Returns `before` itself if nothing changes.
+ */
 function finalizersFor(deletion: Deletion, before: readonly string[]): readonly string[] {
   const policy = propagation(deletion, before)
   const others = before.filter((name) => name !== orphan && name !== foreground)
@@ -167,7 +185,10 @@ function propagation(
   return orphansByDefault.has(name) ? 'orphan' : 'background'
 }
 
-/** A namespace is terminating until its controller has emptied it and taken the finalizer. */
+/**
+ * Plans a namespace's deletion. The namespace stays Terminating until the namespace controller has
+ * emptied it and removed its finalizer.
+ */
 function planNamespace(deletion: Deletion): DeletionPlan {
   const namespace = deletion.current as Namespace
   const pendingContent = (namespace.spec?.finalizers?.length ?? 0) > 0

@@ -27,7 +27,10 @@ const violation = "Cannot evict pod as it would violate the pod's disruption bud
 const severalBudgets =
   'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.'
 
-/** POST of `pods/x/eviction`: a delete, if the pod's disruption budget has one to spare. */
+/**
+ * Serves POST on `pods/eviction`, like upstream's `EvictionREST`: deletes the pod if its
+ * PodDisruptionBudget allows a disruption.
+ */
 export function* evictPod(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const { info, resource } = request
   const body = readBody(request, evictionKind)
@@ -53,14 +56,20 @@ export function* evictPod(backend: Backend, request: ResourceRequest): Task<ApiR
   return withWarnings(successStatus(201), body.value.warnings)
 }
 
-/** Its disruption has happened already. */
+/**
+ * Whether a pod can be evicted regardless of its PodDisruptionBudget, because it is pending,
+ * terminated or already being deleted.
+ */
 function needsNoBudget(pod: Pod): boolean {
   const phase = pod.status?.phase
   const ended = phase === 'Succeeded' || phase === 'Failed' || phase === 'Pending'
   return ended || pod.metadata.deletionTimestamp !== undefined
 }
 
-/** Takes one disruption from the pod's budget, if it has one; the Status says why not. */
+/**
+ * Decrements `disruptionsAllowed` in the pod's PodDisruptionBudget, if it has one. Returns the
+ * Status that rejects the eviction, or undefined if the eviction may proceed.
+ */
 function* spend(backend: Backend, request: ResourceRequest, pod: Pod): Task<Status | undefined> {
   const { namespace = '' } = pod.metadata
   const all = backend.cache.resource(budgetsPrefix).objects.list(namespace)
@@ -83,6 +92,10 @@ function* spend(backend: Backend, request: ResourceRequest, pod: Pod): Task<Stat
   return spent.ok ? undefined : spent.status
 }
 
+/**
+ * Whether a budget's `unhealthyPodEvictionPolicy` lets an unready pod be evicted without using a
+ * disruption.
+ */
 function mayGoUnready({ spec, status }: PodDisruptionBudget): boolean {
   if (spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow') return true
   const { currentHealthy = 0, desiredHealthy = 0 } = status ?? {}
@@ -109,7 +122,7 @@ function withDisruption(budget: PodDisruptionBudget, pod: string, now: string): 
   return { ...budget, status: { ...status, disruptedPods, disruptionsAllowed } } as KubeObject
 }
 
-/** Tells whoever looks at the pod why it goes. */
+/** Adds the `DisruptionTarget` condition to the pod, to record why it is being deleted. */
 function* markTarget(backend: Backend, request: ResourceRequest): Task<void> {
   const { name } = request.info
   yield* writeAt(backend, request, name, (current) => {

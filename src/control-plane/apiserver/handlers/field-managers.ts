@@ -1,3 +1,4 @@
+// Maintains `metadata.managedFields` on creates and updates, like upstream's `FieldManager`.
 import { type FieldWriter, type Managers, managersAfterUpdate } from '../../../api/apply/managers'
 import { goShape } from '../../../api/kinds/go-shape'
 import { findResource } from '../../../api/machinery/discovery'
@@ -8,7 +9,10 @@ import type { Backend, ResourceRequest } from './backend'
 
 const managerLengthMax = 128
 
-/** Who the request says it comes from, or else the program's name. */
+/**
+ * Describes a request's field manager. Its name is the `fieldManager` parameter, or else the
+ * product name in the User-Agent.
+ */
 export function writerOf(backend: Backend, request: ResourceRequest): FieldWriter {
   const { resource, info, query } = request
   const { group, version } = resource
@@ -32,13 +36,19 @@ export function withManagers(object: KubeObject, managedFields: Managers): KubeO
   return { ...object, metadata: { ...object.metadata, managedFields } }
 }
 
-/** What an object of the kind is before anybody has written anything. */
+/**
+ * Returns an empty object of the request's kind: the baseline against which a first write's fields
+ * are computed.
+ */
 export function blank({ resource }: ResourceRequest): KubeObject {
   const { group, version, kind } = resource
   return goShape(group, version, kind, { metadata: {} } as KubeObject)
 }
 
-/** A new object, with its first manager if the request names one. */
+/**
+ * Sets the initial `managedFields` of a new object. Leaves the object unchanged if the request has
+ * no field manager.
+ */
 export function managedFromBirth(
   backend: Backend,
   request: ResourceRequest,
@@ -58,7 +68,10 @@ export function isApply({ request, info }: ResourceRequest): boolean {
   return request.contentType.split(';')[0]?.trim() === APPLY_PATCH
 }
 
-/** A changed object; only those whose fields have managers are looked at. Who applies has told. */
+/**
+ * Updates `managedFields` after an update or patch. Skips objects that have none, and server-side
+ * apply, which has already set them.
+ */
 export function managedOn(
   backend: Backend,
   request: ResourceRequest,

@@ -8,7 +8,11 @@ import { type Backend, type ResourceRequest, refused } from './backend'
 import { checkName, isDryRun, readBody } from './body'
 import { withWarnings } from './warnings'
 
-/** PUT of `namespaces/x/finalize`: the only way to change `spec.finalizers`. */
+/**
+ * Serves PUT on `namespaces/finalize`, like upstream's `FinalizeREST`. This is the only way to
+ * change a namespace's `spec.finalizers`. A terminating namespace is removed when no finalizer is
+ * left.
+ */
 export function* finalizeNamespace(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const { resource, info } = request
   const body = readBody(request, resource)

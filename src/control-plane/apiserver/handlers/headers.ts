@@ -9,8 +9,9 @@ import { badRequestStatus } from '../../../api/machinery/status'
 import type { ResourceRequest } from './backend'
 
 /**
- * Why a request is refused before its body is looked at: nothing it accepts is served (406), its body
- * is in an unknown encoding (415), or could not be decoded (400). Patches have types of their own.
+ * Checks content negotiation before a request is handled. Fails if no accepted media type is served
+ * (406), the body's media type is unsupported (415) or the body could not be decoded (400). The
+ * patch handler checks its own media types. Undefined if the request passes.
  */
 export function headerRefusal({ request, info }: ResourceRequest): Status | undefined {
   const { accept, contentType, method, body, bodyFault } = request

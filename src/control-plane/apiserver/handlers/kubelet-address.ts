@@ -5,7 +5,7 @@ import { storagePrefix } from '../storage/keys'
 import type { Backend } from './backend'
 import type { Parsed } from './list-options'
 
-/** Where the kubelet of a node listens. */
+/** Returns the `ip:port` of a node's kubelet, like upstream's `NodeConnectionInfoGetter`. */
 export function kubeletAddress({ cache }: Backend, nodeName: string): Parsed<string> {
   const node = cache.resource(storagePrefix('', 'nodes')).objects.get('', nodeName) as
     | Node

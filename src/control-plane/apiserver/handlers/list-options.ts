@@ -21,22 +21,26 @@ import type { ResourceRequest } from './backend'
 
 export interface ListOptions {
   readonly filter: ObjectFilter
-  /** Undefined: the latest. */
+  /** The revision that the client requested. Undefined means the latest. */
   readonly resourceVersion: number | undefined
   readonly match: 'Exact' | 'NotOlderThan' | undefined
   readonly limit: number
   readonly continue: string | undefined
   readonly allowBookmarks: boolean
   readonly sendInitialEvents: boolean | undefined
-  /** 0: the server chooses. */
+  /** The timeout of a watch. 0 lets the server choose. */
   readonly timeoutSeconds: number
 }
 
+/** A value, or the error Status to respond with. */
 export type Parsed<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly status: Status }
 
-/** The query of a list, watch or deletecollection, checked as the real server does. */
+/**
+ * Parses the query of a list, watch or deletecollection request, and validates it like upstream's
+ * `ValidateListOptions`.
+ */
 export function listOptions(request: ResourceRequest, isWatch: boolean): Parsed<ListOptions> {
   const { query } = request
   const filter = objectFilter(request)
@@ -73,7 +77,10 @@ export function listOptions(request: ResourceRequest, isWatch: boolean): Parsed<
   }
 }
 
-/** `undefined` when there is none; the text is a decimal number. */
+/**
+ * Parses a `resourceVersion` parameter as a decimal revision. The value is undefined if the
+ * parameter is missing or empty.
+ */
 export function parseRevision(text: string | undefined): Parsed<number | undefined> {
   if (!text) return { ok: true, value: undefined }
   const value = Number(text)
@@ -125,7 +132,7 @@ function optionErrors(query: ResourceRequest['query'], isWatch: boolean): FieldE
   return errors
 }
 
-/** Selectors, namespace and name of a request as one filter. */
+/** Combines a request's namespace, name, label selector and field selector into one filter. */
 function objectFilter(request: ResourceRequest): Parsed<ObjectFilter> {
   const { info, query, resource } = request
   let labels: Requirements = []

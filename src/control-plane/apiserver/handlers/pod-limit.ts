@@ -10,12 +10,16 @@ export const defaultPodsMax = 60_000
 
 /** Pods of kube-system may exceed the limit by this many, so that a full cluster keeps working. */
 const systemReserve = 1_000
-/** The static and DaemonSet pods among them by this many: two for each node of the largest cluster. */
+/**
+ * Static and DaemonSet pods of kube-system may exceed the limit by this many: the system reserve
+ * plus two for each node of the largest cluster.
+ */
 const nodeReserve = systemReserve + 10_000
 
 /**
- * Refuses a new pod in a full cluster, as the ResourceQuota admission plugin would; Kubernetes has no
- * such limit. Undefined if the object may be created. Concurrent requests can overshoot a little.
+ * Rejects a new pod in a full cluster, as the ResourceQuota admission plugin would; Kubernetes has
+ * no such limit. Undefined if the object may be created. Concurrent requests can overshoot a
+ * little.
  */
 export function checkPodLimit(
   { cache, podsMax }: Backend,

@@ -19,7 +19,7 @@ import { kubeletAddress } from './kubelet-address'
 import { findObject } from './read'
 import { getFailure } from './unreachable'
 
-/** The dialler of the API server's kubelet client gives up after this. */
+/** The dial timeout of the API server's kubelet client. */
 const kubeletTimeout: Micros = seconds(30)
 
 const wholeNumbers = ['tailLines', 'limitBytes', 'sinceSeconds'] as const
@@ -30,13 +30,16 @@ type Read<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; 
 
 const no = (status: Status): { ok: false; status: Status } => ({ ok: false, status })
 
-/** Where a log is to be had; no address: the pod runs nowhere yet. */
+/**
+ * The kubelet address and request for a container's log, like the result of upstream's
+ * `LogLocation`. `address` is undefined if the pod is not scheduled yet.
+ */
 interface LogLocation {
   readonly address: string | undefined
   readonly request: KubeletRequest
 }
 
-/** GET of `pods/log`: the API server asks the kubelet and hands its answer on. */
+/** Serves GET on `pods/log`: requests the log from the kubelet and forwards its response. */
 export function* readPodLog(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const located = yield* locate(backend, request)
   if (!located.ok) return refused(located.status)
@@ -51,7 +54,9 @@ export function* readPodLog(backend: Backend, request: ResourceRequest): Task<Ap
   return handedOn(answer.value as KubeletResponse, request)
 }
 
-/** The same with `follow=true`, on a stream: text as it comes, until the container ends. */
+/**
+ * Serves `pods/log` with `follow=true`: streams the log from the kubelet until the container exits.
+ */
 export function* followPodLog(
   backend: Backend,
   request: ResourceRequest,
@@ -84,7 +89,7 @@ export function* followPodLog(
     }
   }
   source.onClose = (reason) => {
-    // What has been said cannot be taken back: a log that breaks off just ends.
+    // The 200 status has already been sent, so an interrupted log ends without an error.
     if (begun) end({ status: 200, body: '' })
     else end(refused(unreachable(address, asked, reason === 'closed' ? 'reset' : reason)))
   }
@@ -108,7 +113,10 @@ function* locate(backend: Backend, request: ResourceRequest): Task<Read<LogLocat
   return address.ok ? { ok: true, value: { address: address.value, request: asked } } : address
 }
 
-/** The options as the kubelet gets them, in the order of the real query; or what is wrong. */
+/**
+ * Parses and validates the PodLogOptions in a request's query, and returns them as the query for
+ * the kubelet.
+ */
 function logOptions({ query, info }: ResourceRequest): Read<Query> {
   const given: { [name: string]: string } = {}
   for (const name of [...switches].sort()) {
@@ -152,11 +160,17 @@ function optionProblems({ tailLines, limitBytes, sinceSeconds, sinceTime }: Quer
   return problems
 }
 
-/** As Kubernetes reads a boolean of a query: there and not `false` or `0`. */
+/**
+ * Parses a boolean query parameter as Kubernetes does: true if it is present and not `false` or
+ * `0`.
+ */
 const isOn = (text: string | undefined): boolean =>
   text !== undefined && text !== '0' && text.toLowerCase() !== 'false'
 
-/** The container meant, where the pod has one of that name or only one. */
+/**
+ * Validates the requested container name. An empty name selects the pod's only container, and is an
+ * error if the pod has several.
+ */
 export function containerOf(pod: Pod, wanted: string): Read<string> {
   const { containers, initContainers = [], ephemeralContainers = [] } = pod.spec
   const { name: podName } = pod.metadata
@@ -178,7 +192,7 @@ export function containerOf(pod: Pod, wanted: string): Read<string> {
   return no(badRequestStatus(text))
 }
 
-/** The kubelet's answer as the client gets it. */
+/** Converts the kubelet's log response to the API server's response. */
 function handedOn({ status, body }: KubeletResponse, { info }: ResourceRequest): ApiResponse {
   if (status === 200) return { status, body, headers: { 'Content-Type': 'text/plain' } }
   if (status === 400) return refused(badRequestStatus(body))
@@ -189,14 +203,17 @@ function handedOn({ status, body }: KubeletResponse, { info }: ResourceRequest):
   return refused(failure(status, 'NotFound', message, details))
 }
 
-/** The kubelet could not be asked, in the words of Go's HTTP client. */
+/**
+ * Returns the Status for a failed connection to the kubelet, with the error message of Go's HTTP
+ * client.
+ */
 function unreachable(address: string, { path, query }: KubeletRequest, why: CallFailure): Status {
   const pairs = Object.entries(query).map(([name, value]) => `${name}=${encodeURIComponent(value)}`)
   const text = pairs.length > 0 ? `?${pairs.sort().join('&')}` : ''
   return unknownErrorStatus(getFailure(address, path + text, why))
 }
 
-/** A GET of a log that goes on. */
+/** Whether a request is for `pods/log` with `follow=true`. */
 export function followsLog({ info, query }: ResourceRequest): boolean {
   return info.resource === 'pods' && info.subresource === 'log' && isOn(query.follow)
 }

@@ -27,7 +27,7 @@ const patch = (part: string, body: object): ApiRequest => ({
   body: JSON.stringify(body),
 })
 
-it('adds containers for debugging, and lets nobody change them', () => {
+it('adds ephemeral containers, and rejects changes to existing ones', () => {
   const api = withPod({})
   const add = (name: string, image: string) => {
     const spec = { ephemeralContainers: [{ name, image }], hostname: 'ignored' }
@@ -43,7 +43,7 @@ it('adds containers for debugging, and lets nobody change them', () => {
   expect(add('other', 'busybox').body.spec.ephemeralContainers).toHaveLength(2)
 })
 
-it('resizes containers within the class of the pod, on nodes that can', () => {
+it('resizes cpu and memory, and rejects other resources, removed requests and nodes without resize support', () => {
   const api = withPod({ requests: { cpu: '100m' } })
   const resize = (resources: object) =>
     send(api, patch('resize', { spec: { containers: [{ name: 'c', resources }] } }))

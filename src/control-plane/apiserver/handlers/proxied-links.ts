@@ -1,4 +1,4 @@
-/** Attributes with links, by the elements that have them. */
+/** The HTML attributes that hold URLs, space-separated, by element name. */
 const linked: { readonly [element: string]: string } = {
   a: 'href',
   area: 'href',
@@ -27,8 +27,8 @@ const element = /<([a-z]+)(\s[^>]*)>/gi
 const attribute = /(\s)([a-z]+)(\s*=\s*)("[^"]*"|'[^']*'|[^\s"'>]+)/gi
 
 /**
- * A page that is seen through the API server: its links to paths of its own server lead back through
- * the proxy, which is at `prefix`.
+ * Rewrites the absolute paths in a proxied HTML page so that they go through the proxy at `prefix`,
+ * like `rewriteHTML` in apimachinery's proxy transport.
  */
 export function withProxiedLinks(page: string, prefix: string): string {
   return page.replace(element, (whole, name: string, attributes: string) => {
@@ -47,7 +47,10 @@ export function withProxiedLinks(page: string, prefix: string): string {
   })
 }
 
-/** Links to other servers, and relative ones, stay as they are. */
+/**
+ * Prepends the proxy's prefix to an absolute path. Relative URLs and URLs of other hosts are
+ * unchanged.
+ */
 export function proxiedLink(link: string, prefix: string): string {
   const isOwn = link.startsWith('/') && !link.startsWith('//')
   return isOwn && !link.startsWith(prefix) ? prefix + link : link

@@ -21,7 +21,7 @@ import { getFailure } from './unreachable'
 
 const timeout: Micros = seconds(30)
 
-/** The target of a proxy path: `web`, `web:8080` or `http:web:8080`. */
+/** The parsed name in a proxy path: `web`, `web:8080` or `http:web:8080`. */
 interface Target {
   readonly scheme: string
   readonly name: string
@@ -31,7 +31,10 @@ interface Target {
 const no = (status: Status): { ok: false; status: Status } => ({ ok: false, status })
 const unavailable = (message: string) => failure(503, 'ServiceUnavailable', message)
 
-/** Hands a request on to a pod, to one behind a Service, or to a kubelet. */
+/**
+ * Serves the `proxy` subresource, like upstream's `ProxyREST`: forwards the request to a pod, to an
+ * endpoint of a Service, or to a kubelet.
+ */
 export function* serveProxy(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const { info } = request
   const { method } = request.request
@@ -65,14 +68,14 @@ export function* serveProxy(backend: Backend, request: ResourceRequest): Task<Ap
   return handedBack({ status, body, headers }, prefixOf(request))
 }
 
-/** Where the proxy is, for links that come back through it. */
+/** Returns the request path up to and including `proxy`: the prefix for rewritten links. */
 function prefixOf({ info }: ResourceRequest): string {
   const rest = info.rest === '' ? '' : `/${info.rest}`
   const path = info.path.replace(/\/$/, '')
   return path.endsWith(rest) ? path.slice(0, path.length - rest.length) : path
 }
 
-/** The client's own request, as the pod gets it. */
+/** Builds the HTTP request to send to the pod from the client's request. */
 function questionOf(request: ResourceRequest, { scheme }: Target, address: string) {
   const { method, body, accept, contentType, userAgent } = request.request
   const given = { accept, 'content-type': contentType, 'user-agent': userAgent }
@@ -87,9 +90,13 @@ function questionOf(request: ResourceRequest, { scheme }: Target, address: strin
   }
 }
 
-/** These are about the connection, which is another one. */
+/** The response headers that describe one connection, which the proxy does not forward. */
 const hopByHop: ReadonlySet<string> = new Set(['connection', 'content-length', 'transfer-encoding'])
 
+/**
+ * Converts a pod's HTTP response for the client, and rewrites its links and redirects to go through
+ * the proxy.
+ */
 function handedBack(
   { body, headers = {}, status }: MachineHttpResponse,
   prefix: string,
@@ -108,6 +115,10 @@ function handedBack(
 
 const unreachable = (why: string) => unavailable(`error trying to reach service: ${why}`)
 
+/**
+ * Parses `[scheme:]name[:port]`, like upstream's `SplitSchemeNamePort`. Undefined if the string is
+ * invalid.
+ */
 function targetOf(id: string): Target | undefined {
   const parts = id.split(':')
   const [scheme = '', name = '', port = ''] = parts.length === 3 ? parts : ['', parts[0], parts[1]]
@@ -115,7 +126,7 @@ function targetOf(id: string): Target | undefined {
   return parts.length > 3 || name === '' || !isKnown ? undefined : { scheme, name, port }
 }
 
-/** What follows `proxy`, as it was sent but for its encoding. */
+/** Returns the part of the request path after `proxy`, percent-encoded again. */
 function pathOf({ info }: ResourceRequest): string {
   const end = info.rest !== '' && info.path.endsWith('/') ? '/' : ''
   return `/${encodeURI(info.rest)}${end}`
@@ -133,7 +144,10 @@ function* find<T>(backend: Backend, request: ResourceRequest, name: string): Tas
   return (yield* findObject(backend, { ...request, info, query: {} })) as Parsed<T>
 }
 
-/** Without a port, the first that a container declares. */
+/**
+ * Resolves a pod target to an address. The port defaults to the first port that a container
+ * declares.
+ */
 function* podAddress(
   backend: Backend,
   request: ResourceRequest,
@@ -148,7 +162,10 @@ function* podAddress(
   return { ok: true, value: chosen ? `${status.podIP}:${chosen}` : status.podIP }
 }
 
-/** The port is a number or a name of the Service; one of its ready addresses is taken by chance. */
+/**
+ * Resolves a Service target to a random ready endpoint. The target's port is the number or name of
+ * a Service port.
+ */
 function* serviceAddress(
   backend: Backend,
   request: ResourceRequest,

@@ -22,8 +22,9 @@ type Charged =
   | { readonly ok: false; readonly status: Status }
 
 /**
- * Takes what the object uses from its namespace's quotas, in the same transaction that stores it. `seen`
- * has the quotas that a former try failed on.
+ * The ResourceQuota admission plugin: charges an object's usage to its namespace's quotas, in the
+ * same transaction that stores the object. Quotas in `seen` were read by a failed attempt and
+ * replace the cached ones.
  */
 export function chargedQuotas(
   backend: Backend,
@@ -69,8 +70,8 @@ const keyOf = ({ metadata: { namespace = '', name } }: ResourceQuota): string =>
 const turns = new WeakMap<Backend, Map<string, Future<void>>>()
 
 /**
- * One write after the other in a namespace with quotas: they would all want to change the same quota. Call
- * the answer when done.
+ * Serializes creates in a namespace that has quotas, because concurrent creates would conflict on
+ * the same ResourceQuota. Returns the function that releases the lock.
  */
 export function* quotaTurn(backend: Backend, request: ResourceRequest): Task<() => void> {
   if (quotasIn(backend, request).length === 0) return noTurn
