@@ -4,9 +4,9 @@ import { type Micros, seconds } from '../../sim/time'
 import { waitAtMost } from './cache/deadline'
 import type { Backend } from './handlers/backend'
 
-/** etcd must answer a health check within this. */
+/** The timeout of the etcd health check, like upstream's `--etcd-healthcheck-timeout`. */
 const etcdTimeout: Micros = seconds(2)
-/** One answer of etcd's counts for all probes in this time. */
+/** How long the result of an etcd health check is reused by later probes. */
 const answerValid: Micros = seconds(1)
 
 type HealthPath = 'healthz' | 'livez' | 'readyz'
@@ -16,15 +16,18 @@ interface Check {
   readonly passes: boolean
 }
 
-/** How far a server's life has come. */
+/** The server's lifecycle state, as `/readyz` reports it. */
 export interface ServerPhase {
-  /** What a new server does before it is ready. */
+  /** Whether the post-start hooks have finished. */
   hooksDone: boolean
-  /** The server is about to end: no new requests, please. */
+  /** Whether graceful shutdown has started. */
   shuttingDown: boolean
 }
 
-/** `/healthz`, `/livez` and `/readyz`: one line per check when asked for or when one fails. */
+/**
+ * Serves `/healthz`, `/livez` and `/readyz`, like upstream's `healthz` package. The response has
+ * one line per check if `verbose` is set or a check fails.
+ */
 export class Health {
   readonly #backend: Backend
   readonly #phase: ServerPhase
@@ -35,7 +38,10 @@ export class Health {
     this.#phase = phase
   }
 
-  /** Undefined for other paths. A path below names one check: `/readyz/etcd`. */
+  /**
+   * Serves a health path. A subpath such as `/readyz/etcd` selects one check. Undefined for any
+   * other path or an unknown check.
+   */
   *answer(path: string, verbose: boolean): Task<ApiResponse | undefined> {
     const [, root = '', name] = path.split('/')
     if (root !== 'healthz' && root !== 'livez' && root !== 'readyz') return undefined

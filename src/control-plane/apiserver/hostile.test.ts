@@ -91,8 +91,8 @@ const patchTypes = [
 
 const accepts = [undefined, 'application/json;as=Table;v=v1;g=meta.k8s.io', 'nonsense;;;==,,']
 
-describe('A16 P12 whatever comes', () => {
-  it('gets a typed answer that is no server error, and the server goes on', () => {
+describe('A16 P12 malformed requests', () => {
+  it('get a well-formed response that is not a server error, and leave the server healthy', () => {
     const api = apiFixture()
     createServiceAccount(api)
     const random = api.sim.random('hostile')

@@ -19,9 +19,10 @@ const component = 'kube-apiserver'
 const identityLabel = 'apiserver.kubernetes.io/identity'
 
 /**
- * The Lease in `kube-system` by which every API server tells that it is there (the feature
- * APIServerIdentity). A new server replaces what one of the same machine has left; any server
- * removes those that nobody has renewed for an hour.
+ * Maintains this API server's identity Lease in `kube-system` (the APIServerIdentity feature). A
+ * starting server replaces the Lease that its predecessor on the same machine left. Every server
+ * deletes Leases that have not been renewed for an hour, like upstream's `apiserverleasegc`
+ * controller.
  */
 export class IdentityLease {
   readonly #backend: Backend
@@ -31,7 +32,7 @@ export class IdentityLease {
 
   readonly #address: string
 
-  /** `address`: where other servers reach this one. */
+  /** `address` is the `host:port` at which other API servers reach this server. */
   constructor(backend: Backend, address: string) {
     const { env } = backend
     const name = serverIdentity(env.self.machine)
@@ -53,13 +54,16 @@ export class IdentityLease {
     }
   }
 
-  /** Takes the lease away before the server ends. */
+  /** Stops renewing and deletes the Lease. Called on graceful shutdown. */
   *leave(): Task<void> {
     this.#stopped = true
     yield* removeLease(this.#backend, this.#at, () => true)
   }
 
-  /** One of the server that was here before may have been written late: it has to go first. */
+  /**
+   * Creates or renews the Lease. First deletes a Lease with another holder, which a delayed write
+   * of the previous server process may have left.
+   */
   *#renew(): Task<void> {
     for (let isOther = true; isOther; ) {
       const written = yield* this.#backend.store.write(this.#at, (current) => {
@@ -121,14 +125,17 @@ function* removeLease(
 
 const nothing = { metadata: { name: '' } } as KubeObject
 
-/** Without a time or a duration a lease is worth nothing. */
+/** Whether a Lease has expired. A Lease without a renew time or a duration counts as expired. */
 function isExpired({ spec }: Lease, now: Micros): boolean {
   const renewed = parseTime(spec?.renewTime ?? '')
   const { leaseDurationSeconds: lasts } = spec ?? {}
   return renewed === undefined || lasts === undefined || renewed + seconds(lasts) < now
 }
 
-/** `apiserver-` and 26 characters from the machine's name, as the real server computes them. */
+/**
+ * Returns a server's Lease name as upstream computes it: `apiserver-` and 26 base32 characters of a
+ * hash of the hostname.
+ */
 export function serverIdentity(hostname: string): string {
   const bytes = [hostname, component].flatMap((text) => [
     text.length >> 8,

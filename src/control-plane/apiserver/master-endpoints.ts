@@ -17,17 +17,17 @@ const renewInterval: Micros = seconds(10)
 const retryInterval: Micros = seconds(1)
 
 export interface MasterEndpointsOptions {
-  /** This server's address, as the endpoints will name it. */
+  /** This server's IP address, as listed in the endpoints. */
   readonly address: string
   readonly port: number
-  /** Cluster IP of the `kubernetes` Service. */
+  /** The cluster IP of the `kubernetes` Service. */
   readonly clusterIP: string
 }
 
 /**
- * Keeps the `kubernetes` Service in `default` and its endpoints: every server has a key that lives
- * by a lease of 15 s, and the addresses of those that are there are the endpoints (kubeadm's
- * default, the lease endpoint reconciler). What was deleted is made again at the next renewal.
+ * Maintains the `kubernetes` Service in `default` and its endpoints, like upstream's default
+ * `leaseEndpointReconciler`. Each API server keeps an etcd key on a 15 s lease, and the endpoints
+ * are the addresses of the existing keys. Deleted objects are recreated at the next renewal.
  */
 export class MasterEndpoints {
   readonly #backend: Backend
@@ -42,7 +42,7 @@ export class MasterEndpoints {
     this.#options = options
   }
 
-  /** Makes the Service, joins its endpoints, and goes on renewing. */
+  /** Creates the Service, adds this server to its endpoints, and starts the renewal loop. */
   *begin(): Task<void> {
     const { env } = this.#backend
     while (!(yield* this.#createService())) {
@@ -56,14 +56,20 @@ export class MasterEndpoints {
     env.spawn(this.#keepOn())
   }
 
-  /** A server came or went. */
+  /**
+   * Reconciles the endpoints if the changed etcd key is a master lease, which means that a server
+   * joined or left.
+   */
   keyChanged(key: string): void {
     if (!this.#stopped && key.startsWith(masterLeasePrefix)) {
       this.#backend.env.spawn(this.#reconcile())
     }
   }
 
-  /** Leaves the endpoints before the server ends. */
+  /**
+   * Revokes this server's lease, so that the other servers remove it from the endpoints. Called on
+   * graceful shutdown.
+   */
   *leave(): Task<void> {
     this.#stopped = true
     yield* this.#backend.etcd.leaseRevoke(this.#lease)

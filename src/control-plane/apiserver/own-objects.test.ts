@@ -15,7 +15,7 @@ function identities(api: ApiFixture): readonly Lease[] {
   return listed.ok ? listed.value.items : []
 }
 
-it('P8 the kubernetes Service and its endpoints come back when somebody deletes them', () => {
+it('P8 recreates the kubernetes Service and its endpoints after they are deleted', () => {
   const api = apiFixture()
   const parts: ResourceRef<KubeObject>[] = [SERVICES, ENDPOINTS, ENDPOINTSLICES]
   const found = () => parts.map((kind) => api.runTask(api.client.get(kind, kubernetes)).ok)
@@ -26,7 +26,7 @@ it('P8 the kubernetes Service and its endpoints come back when somebody deletes 
   expect(found()).toEqual([true, true, true])
 })
 
-it('P9 makes again what is deleted of its own configuration', () => {
+it('P9 recreates a deleted flow schema within a minute', () => {
   const api = apiFixture()
   const path = '/apis/flowcontrol.apiserver.k8s.io/v1/flowschemas/exempt'
   const status = (method: 'GET' | 'DELETE') => api.runTask(api.client.send({ method, path })).status
@@ -35,11 +35,11 @@ it('P9 makes again what is deleted of its own configuration', () => {
   expect(status('GET')).toBe(200)
 })
 
-it('names a server as the real one does', () => {
+it('computes the same server identity as upstream', () => {
   expect(serverIdentity('vm')).toBe('apiserver-wlv32tlttr4jl3gtroqexyxapa')
 })
 
-it('P13 every server keeps a lease as long as it runs', () => {
+it('P13 every server renews its Lease while it runs, and deletes it on shutdown', () => {
   const api = apiFixture({ masters: 3 })
   api.until(() => identities(api).length === 3, seconds(1))
   const [first] = identities(api)
@@ -54,7 +54,7 @@ it('P13 every server keeps a lease as long as it runs', () => {
   expect(identities(api)).toHaveLength(2)
 })
 
-it('P13 a lease that nobody renews any more is removed after an hour', () => {
+it('P13 deletes a Lease that has not been renewed for an hour', () => {
   const api = apiFixture({ masters: 3 })
   api.until(() => identities(api).length === 3, seconds(1))
   api.sim.inject('off', () => api.masters[2]?.powerOff('abrupt'))
@@ -64,7 +64,7 @@ it('P13 a lease that nobody renews any more is removed after an hour', () => {
   expect(identities(api)).toHaveLength(2)
 })
 
-it('asks the components beside it for componentstatuses', () => {
+it('probes the local components to serve componentstatuses', () => {
   const api = apiFixture()
   const health = () => {
     const path = '/api/v1/componentstatuses'

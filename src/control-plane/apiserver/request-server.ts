@@ -29,15 +29,18 @@ import { storagePrefix } from './storage/keys'
 
 const definitionsPrefix = storagePrefix('apiextensions.k8s.io', 'customresourcedefinitions')
 
-/** What a server says of itself. */
+/** The details that the server reports about itself in discovery and `/version`. */
 interface About {
-  /** `host:port`, as discovery tells it. */
+  /** The server's `host:port`, as reported by discovery. */
   readonly address: string
-  /** Missing: that of Kubernetes' own release. */
+  /** The `gitVersion` that `/version` reports. Undefined means the upstream release's version. */
   readonly gitVersion?: string | undefined
 }
 
-/** Takes requests from the wire to their handlers. */
+/**
+ * Receives requests from the network and routes them to their handlers, like upstream's
+ * `DefaultBuildHandlerChain`.
+ */
 export class RequestServer implements Service {
   readonly #backend: Backend
   readonly #health: Health
@@ -102,7 +105,10 @@ export class RequestServer implements Service {
     stream.close()
   }
 
-  /** One request must not take the server down: as in the real one, it gets a 500. */
+  /**
+   * Records a handler's exception and returns a 500 response. As with upstream's panic recovery,
+   * one request must not crash the server.
+   */
   #panicked({ request }: WireRequest, error: unknown): ApiResponse {
     this.panics++
     const why = error instanceof Error ? error.message : String(error)
@@ -111,7 +117,10 @@ export class RequestServer implements Service {
     return refused(internalErrorStatus(text))
   }
 
-  /** What the request is for, by whom, and whether it may. */
+  /**
+   * Parses, authenticates and authorizes a request, and resolves its resource. Returns an error
+   * response if any step fails.
+   */
   #route(wire: WireRequest): Routed | { readonly response: ApiResponse } {
     const request = withBody(wire.request)
     const query = request.query ?? {}
@@ -134,7 +143,10 @@ export class RequestServer implements Service {
     return { request, info, query, user: identity, now, resource }
   }
 
-  /** The Gateway API's kinds are there once somebody has installed them. */
+  /**
+   * Whether the Gateway API's CustomResourceDefinitions are installed. Its kinds are served only if
+   * they are.
+   */
   get #hasGateways(): boolean {
     const { objects } = this.#backend.cache.resource(definitionsPrefix)
     return objects.get('', `gateways.${gatewayGroup}`) !== undefined
@@ -168,14 +180,14 @@ function openApiAnswer(path: string): object | undefined {
   return path.startsWith('/openapi/v3/') ? openApiDocument(path.slice(12)) : undefined
 }
 
-/** No body is the empty text. */
+/** Replaces a missing POST, PUT or PATCH body with the empty string. */
 function withBody(request: ApiRequest): ApiRequest {
   const { method, body } = request
   const needed = method === 'POST' || method === 'PUT' || method === 'PATCH'
   return needed && body === undefined ? { ...request, body: '' } : request
 }
 
-/** A cluster-scoped resource below a namespace's path. */
+/** Whether a request addresses a cluster-scoped resource under a namespace's path. */
 function isMisplaced(resource: ServedResource, info: RequestInfo): boolean {
   return !resource.namespaced && info.namespace !== '' && info.resource !== 'namespaces'
 }

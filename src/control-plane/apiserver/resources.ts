@@ -4,21 +4,21 @@ import { type Conversion, conversionOf } from './conversion'
 import { storagePrefix } from './storage/keys'
 import type { ObjectAddress } from './storage/object-store'
 
-/** One resource in one version, as this server serves it. */
+/** One version of an API resource that this server serves. */
 export interface ServedResource {
   readonly group: string
   readonly version: string
-  /** Plural: `pods`. */
+  /** The plural resource name, such as `pods`. */
   readonly resource: string
   readonly kind: string
   readonly apiVersion: string
   readonly namespaced: boolean
   readonly verbs: ReadonlySet<string>
-  /** How messages name it. */
+  /** The group and resource as error messages name them. */
   readonly groupResource: GroupName
-  /** Where its objects are stored: `/registry/pods/`. */
+  /** The etcd key prefix of the resource's objects, such as `/registry/pods/`. */
   readonly prefix: string
-  /** Missing: served as it is stored. */
+  /** The conversion to and from the storage version. Undefined if this is the storage version. */
   readonly conversion: Conversion | undefined
 }
 
@@ -36,7 +36,10 @@ const byPath = new Map(
   ]),
 )
 
-/** The resource of a path, or undefined when no such one is served. */
+/**
+ * Returns the resource for a request path's group, version and plural name. Undefined if it is not
+ * served.
+ */
 export function servedResource(
   group: string,
   version: string,
@@ -60,7 +63,7 @@ function servedAs(group: string, version: string, resource: ApiResource): Served
   }
 }
 
-/** The core group's resources: tells keys without a group from those with one. */
+/** The plural names of the core group's resources, whose etcd keys have no group segment. */
 export const corePlurals: ReadonlySet<string> = new Set(
   API_GROUPS.filter((group) => group.name === '').flatMap((group) =>
     group.versions.flatMap((version) => version.resources.map((resource) => resource.name)),
@@ -81,7 +84,10 @@ const byKind = new Map(
     .map((served) => [`${served.apiVersion} ${served.kind}`, served]),
 )
 
-/** The resource that stores objects of a kind. */
+/**
+ * Returns the resource that stores objects of a kind. Undefined if the kind is unknown or not
+ * stored.
+ */
 export function resourceOfKind(apiVersion: string, kind: string): ServedResource | undefined {
   return byKind.get(`${apiVersion} ${kind}`)
 }

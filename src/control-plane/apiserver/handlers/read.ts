@@ -1,3 +1,5 @@
+// Serves GET and LIST from the watch cache, with etcd as the fallback, like upstream's `Cacher.Get`
+// and `Cacher.GetList`.
 import type { Status } from '../../../api/generated/meta-v1'
 import { badRequestStatus, expiredStatus, notFoundStatus } from '../../../api/machinery/status'
 import type { KubeObject } from '../../../api/object'
@@ -21,13 +23,16 @@ const continueTooOld =
   'inconsistent list - objects that were created, modified, or deleted between the time the first ' +
   'chunk was returned and now may show up in the list.'
 
-/** Objects in key order and the revision at which the collection was so. */
+/** A resource's objects in key order, as of one revision. */
 interface Collection {
   readonly items: readonly KubeObject[]
   readonly revision: number
 }
 
-/** GET of one object. Without a resourceVersion it shows every write acknowledged before. */
+/**
+ * Serves GET on one object. Without a resourceVersion, the read reflects every write acknowledged
+ * before it.
+ */
 export function* getObject(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const found = yield* findObject(backend, request)
   return found.ok ? objectBody(request, found.value) : refused(found.status)
@@ -52,7 +57,10 @@ export function* findObject(backend: Backend, request: ResourceRequest): Task<Pa
   return { ok: false, status: notFoundStatus(resource.groupResource, info.name) }
 }
 
-/** LIST: the latest, any cached (`0`), not older than, or exactly at a resourceVersion; in chunks. */
+/**
+ * Serves LIST, paginated by `limit` and `continue`. The resourceVersion selects the latest data
+ * (unset), any cached data (`0`), or data at or not older than a revision.
+ */
 export function* listObjects(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const { resource } = request
   const options = listOptions(request, false)
@@ -107,6 +115,7 @@ function* collection(
   return { ok: true, value: { items, revision: cache.revision } }
 }
 
+/** Returns the revision at which a list must be served. Undefined if newer data is acceptable. */
 function exactRevision(options: ListOptions): number | undefined {
   const { resourceVersion, match, limit } = options
   if (resourceVersion === undefined || resourceVersion === 0) return undefined
@@ -119,7 +128,10 @@ interface Exactly {
   readonly from: Continuation | undefined
 }
 
-/** The collection as it was: from the cache when nothing has changed since, else from etcd. */
+/**
+ * Reads a collection at an exact revision: from the watch cache if the resource has not changed
+ * since, otherwise from etcd.
+ */
 function* collectionAt(
   backend: Backend,
   resource: ServedResource,
@@ -130,7 +142,8 @@ function* collectionAt(
   if (!freshness.ok) return { ok: false, status: stalenessStatus(freshness) }
   const cached = cache.resource(resource.prefix)
   const { namespace } = at.options.filter
-  // A list that goes on is as old as when it began: it ends with etcd's history of that time.
+  // A paginated list expires when etcd compacts its revision, even if the cache could still serve
+  // it.
   if (cached.lastRevision <= at.exact && at.exact >= backend.history.compacted) {
     const items = cached.objects.list(resource.namespaced ? namespace : undefined)
     return { ok: true, value: { items, revision: at.exact } }
@@ -138,7 +151,10 @@ function* collectionAt(
   return yield* collectionFromEtcd(backend, resource, at)
 }
 
-/** Past the cache; without a revision, as it is. */
+/**
+ * Reads a collection from etcd, bypassing the watch cache. Reads the latest revision if `exact` is
+ * undefined.
+ */
 function* collectionFromEtcd(
   backend: Backend,
   resource: ServedResource,
@@ -163,7 +179,7 @@ function compactedStatus(from: Continuation | undefined): Status {
   return { ...status, metadata }
 }
 
-/** Waits for the freshness that a resourceVersion asks for. */
+/** Waits until the watch cache is as fresh as a request's resourceVersion requires. */
 function freshnessFor(backend: Backend, resourceVersion: number | undefined): Task<Freshness> {
   const { cache } = backend
   return resourceVersion === undefined ? cache.freshOrBehind() : cache.reach(resourceVersion)

@@ -26,7 +26,7 @@ import { serveScale } from './scale'
 import { requestToken } from './token'
 import { patchObject, updateObject } from './update'
 
-/** The object itself, of which only one part can be written. */
+/** The subresources that, like `status`, read the whole object but write only part of it. */
 const statusLike: ReadonlySet<string> = new Set([
   'status',
   'approval',
@@ -34,7 +34,10 @@ const statusLike: ReadonlySet<string> = new Set([
   'resize',
 ])
 
-/** Serves every request for a resource but watches. */
+/**
+ * Dispatches a resource request to the handler for its verb and subresource, like the routes of
+ * upstream's `APIInstaller`. Watches are served by `serveWatch`.
+ */
 export function serveResource(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const { info, resource } = request
   if (!isRouted(request)) {
@@ -69,7 +72,10 @@ export function serveResource(backend: Backend, request: ResourceRequest): Task<
   }
 }
 
-/** Objects of namespaces are reached through theirs; only reading goes across all of them. */
+/**
+ * Whether a route exists for a request. For a namespaced resource, only list and watch may omit the
+ * namespace.
+ */
 function isRouted({ info, resource }: ResourceRequest): boolean {
   if (!resource.namespaced || info.namespace !== '') return true
   return info.verb === 'list' || info.verb === 'watch'
@@ -117,8 +123,8 @@ function refusal(status: Status): Task<ApiResponse> {
   return settled(refused(status))
 }
 
-/** An answer that nothing has to be waited for. */
-// biome-ignore lint/correctness/useYield: a task that does not wait is a task too
+/** Wraps a response in a task that completes immediately. */
+// biome-ignore lint/correctness/useYield: callers need a Task, although this one never waits
 function* settled(response: ApiResponse): Task<ApiResponse> {
   return response
 }

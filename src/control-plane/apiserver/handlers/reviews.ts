@@ -16,7 +16,10 @@ interface AccessSpec {
 
 const reviewGroups: ReadonlySet<string> = new Set(['authentication.k8s.io', 'authorization.k8s.io'])
 
-/** Kinds that are questions: they are answered, never stored. Undefined: not one of them. */
+/**
+ * Serves the review kinds of `authentication.k8s.io` and `authorization.k8s.io`, which are
+ * evaluated and never stored. Undefined if the request is for another resource.
+ */
 export function answerReview(backend: Backend, request: ResourceRequest): ApiResponse | undefined {
   const { resource, user } = request
   if (!reviewGroups.has(resource.group)) return undefined
@@ -57,6 +60,7 @@ interface TokenReview {
   readonly spec: { readonly token?: string }
 }
 
+/** Returns the `status` of a TokenReview. */
 function tokenVerdict(backend: Backend, { token = '' }: TokenReview['spec']): object {
   const user = tokenUser(backend, token)
   if (!user) return { user: {}, error: 'invalid bearer token' }
@@ -64,6 +68,10 @@ function tokenVerdict(backend: Backend, { token = '' }: TokenReview['spec']): ob
   return { authenticated: true, user: { ...user, groups }, audiences: [tokenIssuer] }
 }
 
+/**
+ * Returns a SubjectAccessReview with its `status`. `self` is the requesting user of a self review;
+ * if undefined, the spec's user is reviewed.
+ */
 function reviewed(object: KubeObject, self?: ResourceRequest['user']): object {
   const spec = (object as { readonly spec?: AccessSpec }).spec ?? {}
   const { resourceAttributes: resource, nonResourceAttributes: path } = spec

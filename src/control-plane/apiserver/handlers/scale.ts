@@ -25,7 +25,7 @@ type Scalable = KubeObject & {
   readonly status?: { readonly replicas?: number; readonly selector?: string }
 }
 
-/** GET, PUT and PATCH of the scale subresource. */
+/** Serves GET, PUT and PATCH on the `scale` subresource, like upstream's `ScaleREST`. */
 export function* serveScale(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   switch (request.info.verb) {
     case 'get': {
@@ -75,7 +75,10 @@ function* writeScale(
   )
 }
 
-/** The Scale in the form asked for; its columns are its own. */
+/**
+ * Returns an object's Scale in the format that the client accepts. A Table has the columns of
+ * Scale, not of the scaled kind.
+ */
 function scaleBody(request: ResourceRequest, object: Scalable): ApiResponse {
   const resource = { ...request.resource, ...scaleKind, conversion: undefined }
   return objectBody({ ...request, resource }, scaleOf(object))
@@ -100,7 +103,7 @@ function applyScale(request: ResourceRequest, current: Scalable, scale: Scale): 
   return { ok: true, value: { ...current, spec: { ...current.spec, replicas } } }
 }
 
-/** The Scale of a Deployment, ReplicaSet, StatefulSet or ReplicationController. */
+/** Builds the Scale of a Deployment, ReplicaSet, StatefulSet or ReplicationController. */
 function scaleOf(object: Scalable): Scale {
   const { name, namespace, uid, resourceVersion, creationTimestamp } = object.metadata
   const { replicas } = object.spec ?? {}

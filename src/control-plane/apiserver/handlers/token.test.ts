@@ -21,7 +21,7 @@ function whoIs(api: ApiFixture, token: string) {
   return send(api, { method: 'POST', path, body: {}, token })
 }
 
-it('makes the bearer of a token the service account, until it expires', () => {
+it('authenticates a token as its service account until the token expires', () => {
   const api = apiFixture({ masters: 3 })
   createServiceAccount(api)
   const token = tokenOf(api, { expirationSeconds: 600 })
@@ -40,7 +40,7 @@ it('makes the bearer of a token the service account, until it expires', () => {
   expect(whoIs(api, token).status).toBe(401)
 })
 
-it('ends with the account or the pod that it is bound to', () => {
+it('invalidates a token when its service account or bound pod is deleted', () => {
   const api = apiFixture()
   createServiceAccount(api)
   const pods = '/api/v1/namespaces/default/pods'
@@ -60,7 +60,7 @@ it('ends with the account or the pod that it is bound to', () => {
   expect(verdict(free)).toBeUndefined()
 })
 
-it('refuses what the real server refuses', () => {
+it('rejects invalid TokenRequests with the upstream messages', () => {
   const api = apiFixture()
   createServiceAccount(api)
   const ask = (name: string, spec: object) => {

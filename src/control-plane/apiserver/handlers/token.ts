@@ -21,13 +21,19 @@ const podsPrefix = storagePrefix('', 'pods')
 const nodesPrefix = storagePrefix('', 'nodes')
 const lifetimeMin = 600
 const lifetimeMax = 2 ** 32
-/** What kubelets ask for; such tokens of pods live on for a year, for clients that never reload. */
+/**
+ * The lifetime in seconds that kubelets request for projected tokens. As upstream, a pod-bound
+ * token with this lifetime is extended to a year, for clients that never reload it.
+ */
 const kubeletLifetime = 3607
 const extendedLifetime = 31_536_000
 
 type Bound = Pick<TokenClaims['kubernetes.io'], 'node' | 'pod'>
 
-/** POST of `serviceaccounts/x/token`: a token by which its bearer is that account for a time. */
+/**
+ * Serves POST on `serviceaccounts/token`, like upstream's `TokenREST`: issues an expiring bearer
+ * token for the service account.
+ */
 export function* requestToken(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const { info } = request
   const body = readBody(request, kind)
@@ -70,7 +76,10 @@ export function* requestToken(backend: Backend, request: ResourceRequest): Task<
   })
 }
 
-/** From the cache, if it is there: kubelets ask once for each pod. */
+/**
+ * Finds the service account in the watch cache, and falls back to a consistent read. Kubelets
+ * request a token for every pod, so the common case must not reach etcd.
+ */
 function* findAccount(backend: Backend, request: ResourceRequest): Task<Parsed<KubeObject>> {
   const cached = yield* findObject(backend, { ...request, query: { resourceVersion: '0' } })
   return cached.ok ? cached : yield* findObject(backend, { ...request, query: {} })
@@ -98,7 +107,7 @@ function requestErrors(
   return errors
 }
 
-/** The object with whose end the token ends too. */
+/** Resolves a TokenRequest's `boundObjectRef` to the token's `pod` and `node` claims. */
 function boundTo(
   { cache }: Backend,
   { name, namespace }: ResourceRequest['info'],

@@ -7,7 +7,7 @@ const failureTexts: { readonly [why in CallFailure]: string } = {
   reset: 'read: connection reset by peer',
 }
 
-/** Why a GET over TLS got no answer, in the words of Go's HTTP client. */
+/** Formats the error of Go's HTTP client for an HTTPS GET that received no response. */
 export function getFailure(address: string, path: string, why: CallFailure): string {
   return `Get "https://${address}${path}": ${dialFailure(address, why)}`
 }

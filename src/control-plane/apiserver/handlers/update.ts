@@ -23,14 +23,17 @@ import { withWarnings } from './warnings'
 import { writeAt } from './write'
 
 /**
- * What a write makes of the object as it is: the body of an update, with its resourceVersion.
- * `isRead`: the body has been read into the kind's type.
+ * Computes the body of an update from the current object, like upstream's `UpdatedObjectInfo`. The
+ * body's resourceVersion is a precondition. `isRead` means that the body is already decoded.
  */
 export type Transform = (current: KubeObject) => Parsed<unknown> & { readonly isRead?: boolean }
 
 const patchTypes: ReadonlySet<string> = new Set([JSON_PATCH, MERGE_PATCH, STRATEGIC_MERGE_PATCH])
 
-/** PUT of an object or of its status. */
+/**
+ * Serves PUT on an object or on a status-like subresource. Creates a missing object if its strategy
+ * has `allowCreateOnUpdate`.
+ */
 export function* updateObject(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const { resource, info } = request
   let { body } = request.request
@@ -60,7 +63,7 @@ export function* updateObject(backend: Backend, request: ResourceRequest): Task<
   return withWarnings(yield* createObject(backend, request, body), warnings)
 }
 
-/** PATCH of an object or of its status: JSON, merge or strategic merge. */
+/** Serves a JSON, merge or strategic merge PATCH on an object or on a status-like subresource. */
 export function* patchObject(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const { resource } = request
   const type = structOfKind(resource.group, resource.version, resource.kind)
@@ -76,7 +79,10 @@ export function* patchObject(backend: Backend, request: ResourceRequest): Task<A
   return withWarnings(response, warnings)
 }
 
-/** Refuses what is no patch that this server knows. */
+/**
+ * Returns a 415 response if a request's Content-Type is not a supported patch type. Undefined if it
+ * is supported.
+ */
 export function patchTypeRefusal(request: ResourceRequest): ApiResponse | undefined {
   const given = request.request.contentType ?? ''
   if (patchTypes.has(given)) return undefined
@@ -95,8 +101,9 @@ export function patchOf(request: ResourceRequest, original: KubeObject, type: St
 }
 
 /**
- * Reads, changes and writes one object with optimistic locking. What `transform` gives is checked
- * against the resourceVersion and uid it carries, then admitted and validated.
+ * Updates one object with optimistic concurrency, like upstream's `Store.Update`. The result of
+ * `transform` is checked against the current resourceVersion and uid, then admitted and validated.
+ * `onMissing` is called if the object does not exist.
  */
 export function* writeObject(
   backend: Backend,
@@ -158,19 +165,28 @@ function decideUpdate(backend: Backend, request: ResourceRequest, state: UpdateS
 
 const uncharged = { ok: true, companions: undefined } as const
 
-/** Whether a change of such an object may use more of a quota than before. */
+/**
+ * Whether an update can increase quota usage, which is true only for Services and
+ * PersistentVolumeClaims.
+ */
 function chargesMore({ resource, info }: ResourceRequest): boolean {
   const { name } = resource.groupResource
   return info.subresource === '' && (name === 'services' || name === 'persistentvolumeclaims')
 }
 
-/** The caller speaks of a version that is surely past, however old the cache may be. */
+/**
+ * Whether the body's resourceVersion is older than the current object's. That conflict is certain
+ * even if the watch cache is stale.
+ */
 function isOutdated(body: unknown, current: KubeObject): boolean {
   const wanted = Number((body as KubeObject).metadata?.resourceVersion)
   return wanted > 0 && Number(current.metadata.resourceVersion) > wanted
 }
 
-/** The last finalizer of an object that waits for its deletion was taken away. */
+/**
+ * Whether an update removes the last finalizer of a terminating object, which deletes the object:
+ * upstream's `ShouldDeleteDuringUpdate`.
+ */
 function isDeletedByUpdate(next: KubeObject, current: KubeObject): boolean {
   const { deletionTimestamp, deletionGracePeriodSeconds, finalizers } = next.metadata
   if (deletionTimestamp === undefined || (finalizers?.length ?? 0) > 0) return false

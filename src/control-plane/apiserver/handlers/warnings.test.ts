@@ -17,7 +17,7 @@ const keepsPods =
   'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning'
 
 describe('P14 warnings', () => {
-  it('come with every answer about a deprecated kind', () => {
+  it('are sent with every response for a deprecated kind', () => {
     const api = apiFixture()
     const path = '/api/v1/namespaces/default/endpoints'
     const news = 'v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice'
@@ -32,7 +32,7 @@ describe('P14 warnings', () => {
     )
   })
 
-  it('tell what was not meant, beside unknown fields, on create, update and patch', () => {
+  it('report deprecated and unknown fields on create, update and patch', () => {
     const api = apiFixture()
     createServiceAccount(api)
     const path = '/api/v1/namespaces/default/services'
@@ -54,7 +54,7 @@ describe('P14 warnings', () => {
     ])
   })
 
-  it('say that the pods of a deleted Job stay, unless the client chose', () => {
+  it('report that deleting a Job orphans its pods, unless the client sets a policy', () => {
     const api = apiFixture()
     for (const name of ['a', 'b', 'c']) {
       const body = { metadata: { name }, spec: { template } }
@@ -66,7 +66,7 @@ describe('P14 warnings', () => {
     expect(warned(api, { method: 'DELETE', path: jobs })).toEqual([200, [keepsPods]])
   })
 
-  it('are told once, and cut when they are very many', () => {
+  it('are deduplicated, and truncated when they are too long in total', () => {
     const once = withWarnings(withWarnings({ status: 200, body: {} }, ['"b"', 'c']), ['a', '"b"'])
     expect(warningTexts(once.headers?.Warning)).toEqual(['a', '"b"', 'c'])
     const many = Array.from({ length: 100 }, (_, i) => `${i} `.padEnd(1_000, 'x'))

@@ -1,7 +1,7 @@
 import type { ApiResponse } from '../../../client/request'
 import type { ServedResource } from '../resources'
 
-/** Kinds that are on their way out, and what to use instead. */
+/** The warning for each deprecated resource, by storage prefix. */
 const DEPRECATED: ReadonlyMap<string, string> = new Map([
   ['/registry/componentstatuses/', 'v1 ComponentStatus is deprecated in v1.19+'],
   [
@@ -10,7 +10,7 @@ const DEPRECATED: ReadonlyMap<string, string> = new Map([
   ],
 ])
 
-/** What every answer about a resource warns of. */
+/** Returns the deprecation warnings to send with every response for a resource. */
 export function deprecationOf({ prefix }: ServedResource): readonly string[] {
   const text = DEPRECATED.get(prefix)
   return text === undefined ? none : [text]
@@ -18,11 +18,17 @@ export function deprecationOf({ prefix }: ServedResource): readonly string[] {
 
 const none: readonly string[] = []
 
-/** All texts of an answer together may have so many characters; beyond that each is cut. */
+/**
+ * If a response's warnings total more characters than this, each is truncated to `truncatedLength`
+ * and those past the limit are dropped.
+ */
 const totalMax = 4096
 const cutTo = 256
 
-/** Adds texts before those that the answer warns of already; each is told once. No header has control characters. */
+/**
+ * Prepends warnings to a response's `Warning` header, like upstream's `WithWarningRecorder` filter.
+ * Drops duplicates and warnings that contain control characters.
+ */
 export function withWarnings(response: ApiResponse, earlier: readonly string[]): ApiResponse {
   if (earlier.length === 0) return response
   const all = new Set([...earlier, ...warningTexts(response.headers?.Warning)])
@@ -45,7 +51,7 @@ function shortened(texts: readonly string[]): string[] {
   return shown
 }
 
-/** The texts of a `Warning` header. */
+/** Parses a `Warning` header into its messages. */
 export function warningTexts(header = ''): string[] {
   const quoted = header.matchAll(/299 - "((?:[^"\\]|\\.)*)"/g)
   return [...quoted].map(([, text = '']) => text.replace(/\\(.)/g, '$1'))

@@ -19,12 +19,18 @@ import { type Backend, type ResourceRequest, refused, stalenessStatus } from './
 import { headerRefusal } from './headers'
 import { type ListOptions, listOptions } from './list-options'
 
-/** Without a time-out of the client's a watch lives this long, and up to twice as long. */
+/**
+ * A watch without `timeoutSeconds` lasts a random time between this and twice this: upstream's
+ * `--min-request-timeout`.
+ */
 const timeoutMinSeconds = 1800
-/** A last bookmark comes this long before the end. */
+/** The last bookmark is sent this many seconds before a watch times out. */
 const farewellSeconds = 2
 
-/** Serves one watch until its time is up, the client leaves, or the cache begins anew. */
+/**
+ * Serves a watch from the watch cache, like upstream's `Cacher.Watch`, until it times out, the
+ * client disconnects or the cache relists.
+ */
 export function* serveWatch(
   backend: Backend,
   request: ResourceRequest,
@@ -54,8 +60,9 @@ export function* serveWatch(
 }
 
 /**
- * Why a watch that begins in the future will stay silent: etcd itself has not got there, so that the
- * revision comes from a cluster of former times. A server that only lags behind catches up.
+ * Checks a watch that starts after the cache's revision. Returns a 410 Status if etcd has not
+ * reached that revision either, which means that it came from an earlier cluster. Undefined if this
+ * server only lags behind, or if etcd is unavailable.
  */
 function* lostHistory({ cache, etcd }: Backend, after: number): Task<Status | undefined> {
   if ((yield* cache.reach(after)).ok) return undefined
@@ -64,13 +71,22 @@ function* lostHistory({ cache, etcd }: Backend, after: number): Task<Status | un
   return expiredStatus(`Too large resource version: ${after}, current: ${present.value}`)
 }
 
+/** The starting point of a watch, derived from `resourceVersion` and `sendInitialEvents`. */
 interface WatchStart {
-  /** The cache must have reached this before the watch begins; undefined: the present. */
+  /**
+   * The revision that the cache must reach before the watch starts. Undefined means etcd's current
+   * revision.
+   */
   readonly freshAt: number | undefined
-  /** First the objects that are there, then changes. */
+  /** Whether the watch starts with an ADDED event for each existing object. */
   readonly initial: boolean
-  /** Changes after this; undefined: from where the cache is. */
+  /**
+   * The watch sends the changes after this revision. Undefined means the cache's current revision.
+   */
   readonly after: number | undefined
+  /**
+   * Whether a bookmark with the `k8s.io/initial-events-end` annotation follows the initial events.
+   */
   readonly markInitialEnd: boolean
 }
 
@@ -154,7 +170,7 @@ function open(
   )
 }
 
-/** A filter of the request's version for objects as they are stored. */
+/** Adapts a filter written for the request's API version to objects in the storage version. */
 function storedFilter(request: ResourceRequest, filter: ObjectFilter): ObjectFilter {
   const { conversion } = request.resource
   const { matches } = filter
@@ -162,7 +178,10 @@ function storedFilter(request: ResourceRequest, filter: ObjectFilter): ObjectFil
   return { ...filter, matches: (object) => matches(conversion.fromStored(object)) }
 }
 
-/** What the client must be told before live events: the objects there are, or missed changes. */
+/**
+ * Buffers the events that precede live events: the existing objects, or the changes since the
+ * requested revision.
+ */
 function replay(resource: ResourceCache, watcher: Watcher, start: WatchStart): void {
   const { filter } = watcher
   if (start.initial) {
@@ -199,7 +218,7 @@ function send(stream: StreamEnd, frame: WatchFrame): void {
   stream.send(frame)
 }
 
-/** What goes wrong once the request is understood is told as an event. */
+/** Ends an accepted watch with an ERROR event. The HTTP status is still 200. */
 function fail(stream: StreamEnd, { details: _, ...status }: Status): void {
   send(stream, { type: 'events', events: [{ type: 'ERROR', object: status }] })
   end(stream, { status: 200, body: ended })
@@ -214,7 +233,7 @@ function end(stream: StreamEnd, response: ApiResponse): void {
   stream.close()
 }
 
-/** A watch that came where only calls are answered. */
+/** Returns the error for a watch request that arrived as a unary call instead of a stream. */
 export function watchNeedsStream(): Status {
   return badRequestStatus('a watch is served on a stream')
 }

@@ -12,7 +12,10 @@ import type {
 import { mayBeLarge, withinSizeLimit } from '../storage/size-limit'
 import type { Backend, ResourceRequest } from './backend'
 
-/** Writes the request's object: decisions and answers are in the version of the request. */
+/**
+ * Writes the named object of a request's resource, subject to etcd's size limit. `decide` and the
+ * result use the request's API version; this function converts to and from the storage version.
+ */
 export function writeAt(
   backend: Backend,
   request: ResourceRequest,
