@@ -1,3 +1,5 @@
+// Converts responses to the form that the Accept header requests (the object, a Table or
+// PartialObjectMetadata), like upstream's `transformResponseObject`.
 import type { ListMeta } from '../../api/generated/meta-v1'
 import { type NegotiatedFormat, negotiate } from '../../api/machinery/negotiation'
 import { toPartialObjectMetadata } from '../../api/machinery/partial-metadata'
@@ -6,20 +8,26 @@ import type { KubeObject } from '../../api/object'
 import type { ApiResponse, WatchEvent } from '../../client/request'
 import type { ResourceRequest } from './handlers/backend'
 
-/** What the Accept header turns an answer into. */
+/**
+ * Returns the transformation that a request's Accept header selects. Undefined for the plain
+ * object.
+ */
 function transformOf(request: ResourceRequest): NegotiatedFormat['transform'] {
   const { accept } = request.request
   return accept ? negotiate(accept)?.transform : undefined
 }
 
-/** An older client may ask for the transformed object in an older version of `meta.k8s.io`. */
+/**
+ * Relabels a Table or PartialObjectMetadata as `meta.k8s.io/v1beta1` if the client requested that
+ * version.
+ */
 function inMetaVersion<T extends object>(request: ResourceRequest, body: T): T {
   const { accept } = request.request
   if (!accept || negotiate(accept)?.version !== 'v1beta1') return body
   return { ...body, apiVersion: 'meta.k8s.io/v1beta1' }
 }
 
-/** One object in the form asked for. */
+/** Returns a response with one object, in the form that the client accepts. */
 export function objectBody(
   request: ResourceRequest,
   object: KubeObject,
@@ -33,7 +41,10 @@ export function objectBody(
   return { status, body: table(request, [object], { resourceVersion }) }
 }
 
-/** A list in the form asked for. Items carry apiVersion and kind, unlike the real server's lists. */
+/**
+ * Returns a list response in the form that the client accepts. Unlike upstream's, the items have
+ * `apiVersion` and `kind`.
+ */
 export function listBody(
   request: ResourceRequest,
   items: readonly KubeObject[],
@@ -55,8 +66,9 @@ export function listBody(
 }
 
 /**
- * How a watch's events must be changed on their way out; undefined: not at all. `wall` tells the
- * time, for a row says how old its object is when the event is sent.
+ * Returns the function that converts a watch's events to the requested version and form, or
+ * undefined if they need no conversion. `wall` returns the current time, because a Table row shows
+ * the object's age when the event is sent.
  */
 export function eventForm(
   request: ResourceRequest,
@@ -98,7 +110,7 @@ function table(
   const { resource, now } = request
   const { kind, conversion } = resource
   const includeObject = request.query.includeObject as IncludeObject | undefined
-  // Columns are those of the stored version.
+  // Table columns are defined for the storage version.
   const group = conversion?.storedGroup ?? resource.group
   const printed = conversion ? objects.map(conversion.toStored) : objects
   const shown = { group, kind, objects: printed, metadata, now, includeObject, omitColumns }

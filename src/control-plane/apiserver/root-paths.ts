@@ -1,6 +1,6 @@
 import { API_GROUPS } from '../../api/machinery/discovery'
 
-/** The paths that `GET /` names. */
+/** The paths that `GET /` lists. */
 export const rootPaths: readonly string[] = [
   '/api',
   '/apis',

@@ -49,7 +49,7 @@ const binding = (name: string) => ({
 })
 
 describe('objects', () => {
-  it('A1 A2 A8 a stored object has what the system gives, and a no-op writes nothing', () => {
+  it('A1 A2 A8 sets the system metadata on create, and does not write a no-op update', () => {
     const api = apiFixture()
     const { client, runTask } = api
     const made = must(runTask(client.create(CONFIGMAPS, configMap('a'))))
@@ -63,10 +63,10 @@ describe('objects', () => {
     expect(Number(listed.metadata.resourceVersion)).toBe(Number(made.metadata.resourceVersion))
   })
 
-  it('A3 concurrent writers through three servers lose no update', () => {
+  it('A3 loses no update when clients write concurrently through three servers', () => {
     const api = apiFixture({ masters: 3 })
     must(api.runTask(api.client.create(CONFIGMAPS, configMap('counter'))))
-    // Two of the three read what their caches have.
+    // Two of the three writers read from their server's watch cache, so let the caches catch up.
     api.advance(seconds(1))
     const where = { namespace: 'default', name: 'counter' }
     let conflicts = 0
@@ -95,7 +95,7 @@ describe('objects', () => {
     expect(conflicts).toBeGreaterThan(0)
   })
 
-  it('A16 says what is wrong in the real words', () => {
+  it('A16 returns the upstream status codes and error messages', () => {
     const api = apiFixture()
     const path = '/api/v1/namespaces/default/configmaps'
     must(api.runTask(api.client.create(CONFIGMAPS, configMap('a'))))
@@ -147,7 +147,7 @@ describe('objects', () => {
     }
   })
 
-  it('generates names, dry runs, and makes lists smaller by chunks (P4)', () => {
+  it('generates names, does not store dry runs, and paginates lists (P4)', () => {
     const api = apiFixture()
     const path = '/api/v1/namespaces/default/configmaps'
     for (let i = 0; i < 5; i++) {
@@ -178,7 +178,7 @@ describe('objects', () => {
     expect(versions.size).toBe(1)
   })
 
-  it('P3 lists share the objects, and without selectors the array too', () => {
+  it('P3 lists share the cached objects, and also the array if there is no selector', () => {
     const api = apiFixture()
     for (const name of ['a', 'b']) {
       must(api.runTask(api.client.create(CONFIGMAPS, configMap(name, { labels: { name } }))))
@@ -191,7 +191,7 @@ describe('objects', () => {
     expect(items({ labelSelector: 'name=b' })[0]).toBe(all[1])
   })
 
-  it('answers Tables and bare metadata when asked', () => {
+  it('returns a Table or PartialObjectMetadataList if the Accept header requests it', () => {
     const api = apiFixture()
     must(api.runTask(api.client.create(CONFIGMAPS, configMap('a'))))
     const path = '/api/v1/namespaces/default/configmaps'
@@ -206,7 +206,7 @@ describe('objects', () => {
 })
 
 describe('pods and deletion', () => {
-  it('A9 tells a pod the zone and region of the node that it is bound to', () => {
+  it('A9 binding copies the zone and region labels of the node to the pod', () => {
     const api = apiFixture()
     const { client, runTask } = api
     createServiceAccount(api)
@@ -226,7 +226,7 @@ describe('pods and deletion', () => {
     expect(bound.metadata.labels).toEqual(topology)
   })
 
-  it('A9 binds once and deletes with grace that only shrinks', () => {
+  it('A9 binds a pod only once, and only shortens its grace period', () => {
     const api = apiFixture()
     const { client, runTask } = api
     createServiceAccount(api)
@@ -260,7 +260,7 @@ describe('pods and deletion', () => {
     expect(runTask(client.get(PODS, { ...where, name: 'b' }))).toMatchObject({ ok: false })
   })
 
-  it('A9 A10 a namespace empties before it goes', () => {
+  it('A9 A10 a terminating namespace rejects creates, and is removed when it is finalized', () => {
     const api = apiFixture({ masters: 3 })
     const { client, runTask } = api
     must(runTask(client.create(NAMESPACES, { metadata: { name: 'x' } })))
@@ -286,7 +286,7 @@ describe('pods and deletion', () => {
     expect(runTask(client.get(NAMESPACES, { name: 'x' }))).toMatchObject({ error: { code: 404 } })
   })
 
-  it('A10 a create that races with the end of its namespace loses', () => {
+  it('A10 a create that races with the deletion of its namespace commits first or gets 403', () => {
     for (let seed = 1; seed <= 10; seed++) {
       const api = apiFixture({ masters: 3, seed })
       must(api.runTask(api.client.create(NAMESPACES, { metadata: { name: 'x' } })))
@@ -351,8 +351,8 @@ describe('pods and deletion', () => {
   })
 })
 
-describe('other ways to an object', () => {
-  it('evicts only what a disruption budget can spare', () => {
+describe('subresources and API versions', () => {
+  it('evicts a pod only if its PodDisruptionBudget allows a disruption', () => {
     const api = apiFixture()
     createServiceAccount(api)
     const labels = { app: 'x' }
@@ -397,7 +397,7 @@ describe('other ways to an object', () => {
     })
   })
 
-  it('serves one Event in two versions, and keeps it for an hour', () => {
+  it('serves one Event in two API groups, and expires it after an hour', () => {
     const api = apiFixture()
     const core = '/api/v1/namespaces/default/events'
     const events = '/apis/events.k8s.io/v1/namespaces/default/events'
@@ -434,7 +434,7 @@ describe('other ways to an object', () => {
 })
 
 describe('services', () => {
-  it('A15 three servers never give one address or port twice, and give back what is free', () => {
+  it('A15 three servers never allocate a cluster IP or node port twice, and reuse a released IP', () => {
     const api = apiFixture({ masters: 3 })
     const made = Array.from({ length: 60 }, (_, i) =>
       api.env.spawn(
@@ -457,7 +457,7 @@ describe('services', () => {
     expect((send(api, { method: 'GET', path }).body as { items: object[] }).items).toHaveLength(61)
   })
 
-  it('P8 P9 the kubernetes Service follows the servers that live', () => {
+  it('P8 P9 the endpoints of the kubernetes Service track the running servers', () => {
     const api = apiFixture({ masters: 3 })
     const where = { namespace: 'default', name: 'kubernetes' }
     const addresses = () =>
@@ -481,8 +481,8 @@ describe('services', () => {
   })
 })
 
-describe('a server that is told to end', () => {
-  it('P17 leaves the endpoints, ends its watches, refuses what comes after', () => {
+describe('graceful shutdown', () => {
+  it('P17 removes the server from the endpoints, closes its watches and refuses new connections', () => {
     const api = apiFixture({ masters: 3 })
     let end: ApiResponse | undefined
     const onClose = (response: ApiResponse) => {
@@ -503,8 +503,8 @@ describe('a server that is told to end', () => {
   })
 })
 
-describe('without a majority of etcd', () => {
-  it('A16 P5 nothing is acknowledged, health says so, and it heals', () => {
+describe('without etcd quorum', () => {
+  it('A16 P5 writes and health checks fail, and succeed again when quorum returns', () => {
     const api = apiFixture({ masters: 3 })
     must(api.runTask(api.client.create(NODES, { metadata: { name: 'before' } })))
     const [, second, third] = api.masters

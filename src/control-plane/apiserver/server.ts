@@ -25,37 +25,52 @@ import { ObjectStore } from './storage/object-store'
 
 const bookmarkInterval: Micros = minutes(1)
 const usualEventTtlSeconds = 3600
-/** What is in flight when the server is told to end may take this long. */
+/** How long requests in flight may continue after SIGTERM. */
 const shutdownGrace: Micros = seconds(2)
 const shutdownPoll: Micros = millis(50)
 
 export interface ApiServerOptions {
-  /** Machine names or addresses of the etcd members; the nearest first. */
+  /** The machine names or addresses of the etcd members, nearest first: `--etcd-servers`. */
   readonly etcdEndpoints: readonly string[]
-  /** `--service-cluster-ip-range`: a network, or one of each family with a comma between them. */
+  /** `--service-cluster-ip-range`: one CIDR, or a comma-separated CIDR for each IP family. */
   readonly serviceCidr: string
   readonly nodePortRange: PortRange
-  /** `--advertise-address`: where the other machines reach this server. */
+  /** `--advertise-address`: the IP address at which other machines reach this server. */
   readonly advertiseAddress: string
-  /** `--service-account-signing-key-file`: all servers have the same. */
+  /**
+   * The secret that signs service account tokens, in place of `--service-account-signing-key-file`.
+   * All servers must share it.
+   */
   readonly accountSecret: string
-  /** `--secure-port`; 6443 unless given. */
+  /** `--secure-port`. Defaults to 6443. */
   readonly port?: number
-  /** What it says that it is, where somebody else has released it. */
+  /**
+   * The `gitVersion` that `/version` reports, for a vendor's build of Kubernetes. Undefined means
+   * the upstream release's version.
+   */
   readonly gitVersion?: string
-  /** `--event-ttl`; an hour unless given. */
+  /** `--event-ttl`, in seconds. Defaults to one hour. */
   readonly eventTtlSeconds?: number
-  /** `--enable-admission-plugins` and `--disable-admission-plugins`; missing: the usual ones. */
+  /**
+   * `--enable-admission-plugins` and `--disable-admission-plugins`. Undefined means the default
+   * plugins.
+   */
   readonly plugins?: SwitchedPlugins
-  /** Kubarium's own limit on the pods of a cluster. Undefined means `defaultPodsMax`. */
+  /**
+   * The most pods that the cluster may have; this limit is Kubarium's, not Kubernetes'. Undefined
+   * means `defaultPodsMax`.
+   */
   readonly podsMax?: number | undefined
 }
 
-/** What `inspect()` of a running server tells. */
+/** The result of `inspect()` on a running API server. */
 export interface ApiServerInspection {
   readonly requestsServed: number
   readonly inFlight: number
-  /** Requests that ended in a defect of the server: see the trace's `apiserver.panic`. */
+  /**
+   * The number of requests whose handler threw an exception. Each is recorded in the trace as
+   * `apiserver.panic`.
+   */
   readonly panics: number
   readonly watchers: number
   readonly cacheRevision: number
@@ -63,9 +78,8 @@ export interface ApiServerInspection {
 }
 
 /**
- * kube-apiserver. It keeps nothing that etcd does not have: any number of them can run
- * beside each other on one etcd cluster. `onCall` takes a `WireRequest` and answers an `ApiResponse`;
- * a watch comes as a stream and gets `WatchFrame`s.
+ * kube-apiserver. All state is in etcd, so any number of servers can share one etcd cluster. A call
+ * takes a `WireRequest` and returns an `ApiResponse`; a watch is a stream of `WatchFrame`s.
  */
 export function kubeApiserver(options: ApiServerOptions): ProcessFactory {
   return (env) => new ApiServer(env, options)
@@ -79,7 +93,7 @@ class ApiServer implements Process {
   readonly #history: History = { compacted: 0 }
   readonly #phase: ServerPhase = { hooksDone: false, shuttingDown: false }
   readonly #requests: RequestServer
-  /** Answers those who only look, beside the run. */
+  /** Serves read-only requests in the mirror, with no effect on the run. */
   readonly #looks: RequestServer
   readonly #masters: MasterEndpoints
   readonly #identity: IdentityLease
@@ -121,7 +135,10 @@ class ApiServer implements Process {
     this.#scheduleBookmarks(aside, () => this.#cache.allOnlookers())
   }
 
-  /** SIGTERM: no longer ready, out of the endpoints, then gone; what is in flight gets a moment. */
+  /**
+   * Handles SIGTERM: fails `/readyz`, leaves the `kubernetes` endpoints, waits up to
+   * `shutdownGrace` for requests in flight, and exits.
+   */
   stop(): void {
     if (this.#phase.shuttingDown) return
     this.#phase.shuttingDown = true

@@ -4,10 +4,12 @@ import type { Backend } from './handlers/backend'
 import { storagePrefix } from './storage/keys'
 import { readToken } from './web-token'
 
-/** Issuer and audience of the tokens: what kubeadm sets. */
+/**
+ * The issuer and audience of service account tokens: kubeadm's default `--service-account-issuer`.
+ */
 export const tokenIssuer = 'https://kubernetes.default.svc.cluster.local'
 
-/** A service account that proved itself, as a TokenReview tells of it. */
+/** An authenticated service account, as a TokenReview's `status.user` reports it. */
 export interface TokenUser {
   readonly username: string
   readonly uid: string
@@ -16,8 +18,9 @@ export interface TokenUser {
 }
 
 /**
- * Whose token it is. Undefined when it was not signed by this cluster, is not valid now, or when the
- * account or the pod that it is bound to is gone.
+ * Authenticates a service account token, like upstream's `JWTTokenAuthenticator`. Undefined if this
+ * cluster did not sign the token, it has expired or is for another audience, or its service account
+ * or bound pod has been deleted.
  */
 export function tokenUser(backend: Backend, token: string): TokenUser | undefined {
   const claims = readToken(token, backend.accountSecret)

@@ -56,7 +56,7 @@ const told = ({ events }: Seen) =>
   events.map(({ type, object }) => `${type} ${object.metadata.name}`)
 
 describe('watch', () => {
-  it('A6 tells transitions of a selector, and begins with what is there', () => {
+  it('A6 starts with the existing objects, and sends ADDED or DELETED when a selector match changes', () => {
     const api = apiFixture()
     put(api, 'a', { w: 'y' }, 1)
     put(api, 'b', { w: 'n' }, 1)
@@ -90,7 +90,7 @@ describe('watch', () => {
     expect(initial.end?.status).toBe(200)
   })
 
-  it('A6 P1 resumes at a resourceVersion, or says that it is too old', () => {
+  it('A6 P1 resumes from a resourceVersion, or fails with 410 if it is too old or too large', () => {
     const api = apiFixture()
     put(api, 'a', {}, 0)
     const listed = api.runTask(api.client.list<ConfigMap>(CONFIGMAPS, {}))
@@ -118,7 +118,7 @@ describe('watch', () => {
     )
   })
 
-  it('A6 an informer hears of the cluster that took the place of the one it knew', () => {
+  it('A6 an informer resyncs after the cluster loses its etcd data', () => {
     const api = apiFixture()
     for (let n = 0; n < 300; n++) put(api, `old-${n}`, {}, n)
     const informer = new Informer(api.env, api.client, CONFIGMAPS, { namespace: 'default' })
@@ -137,7 +137,7 @@ describe('watch', () => {
     expect([...informer.store.values()].map(({ metadata }) => metadata.name)).toEqual(['new'])
   })
 
-  it('refuses bad options with the real words', () => {
+  it('rejects invalid options with the upstream messages', () => {
     const api = apiFixture()
     const bad = watch(api, configMaps, { sendInitialEvents: 'true' })
     const denied = watch(api, '/api/v1/componentstatuses', {})
@@ -152,7 +152,7 @@ describe('watch', () => {
     expect(denied.end?.status).toBe(405)
   })
 
-  it('tells in a table how old an object is when the change comes', () => {
+  it('computes the age in a Table row when the event is sent', () => {
     const api = apiFixture()
     put(api, 'a', {}, 1)
     const accept = 'application/json;as=Table;v=v1;g=meta.k8s.io'
@@ -166,7 +166,7 @@ describe('watch', () => {
     expect(tables.map((table) => table.rows?.[0]?.cells.at(-1))).toEqual(['0s', '5m', '15m'])
   })
 
-  it('P2 looks only at the watches that a change may concern', () => {
+  it('P2 evaluates an event only against the watchers that may match it', () => {
     const cache = new ResourceCache(0, true)
     let looks = 0
     const watcher = (nodeName: string) =>
@@ -196,7 +196,10 @@ describe('watch', () => {
   })
 })
 
-/** Follows a collection as a client would: lists, watches, and begins again after whatever breaks. */
+/**
+ * A minimal reflector for ConfigMaps: lists, watches through random servers, and retries after any
+ * failure.
+ */
 class Follower {
   readonly state = new Map<string, string>()
   revision = 0
@@ -295,7 +298,10 @@ function* workload(api: ApiFixture, worker: number, acknowledged: Map<string, st
   }
 }
 
-/** A7: nobody else writes this object, so any server must show it now, or say that it cannot. */
+/**
+ * A7: only the caller writes this object, so any server must return the version just written, or an
+ * error other than 404.
+ */
 function* expectShown(api: ApiFixture, master: number, written: ConfigMap): Task<void> {
   const { name, resourceVersion } = written.metadata
   const shown = yield* api.clientOf(master).get(CONFIGMAPS, { namespace: 'default', name })
@@ -303,7 +309,7 @@ function* expectShown(api: ApiFixture, master: number, written: ConfigMap): Task
   else expect(shown.error.code).not.toBe(404)
 }
 
-/** What every server shows of a collection, and etcd itself. */
+/** Lists the ConfigMaps through each server, and returns one summary string per server. */
 function pictures(api: ApiFixture, labelSelector: string | undefined): string[] {
   return api.masters.map((_, master) => {
     const options = { namespace: 'default', labelSelector }
@@ -316,7 +322,7 @@ function pictures(api: ApiFixture, labelSelector: string | undefined): string[] 
 
 describe('several servers under faults', () => {
   it.each([1, 2, 3, 4, 5, 6])(
-    'A4 A5 A6 A7 P6 P7 followers of any server end with the truth, seed %i',
+    'A4 A5 A6 A7 P6 P7 watch clients converge on the state in etcd through any server, seed %i',
     (seed) => {
       const api = apiFixture({ masters: 3, seed })
       const followers = [undefined, 'w=y', 'w!=y'].map((selector) => new Follower(api, selector))
@@ -394,8 +400,8 @@ function etcdPicture(api: ApiFixture): string {
     .join()
 }
 
-describe('a lost history', () => {
-  it('P10 is dropped by one of the servers every five minutes', () => {
+describe('compaction', () => {
+  it('P10 one of the servers compacts etcd every five minutes', () => {
     const api = apiFixture({ masters: 3 })
     put(api, 'a', {}, 0)
     api.advance(minutes(16))
@@ -408,7 +414,7 @@ describe('a lost history', () => {
     expect(new Set(pictures(api, undefined)).size).toBe(1)
   })
 
-  it('P4 a compacted revision cannot be listed any more', () => {
+  it('P4 a list at a compacted revision fails with 410', () => {
     const api = apiFixture()
     put(api, 'a', {}, 0)
     const etcd = new EtcdClient(api.env, ['10.0.0.1'])
@@ -425,7 +431,7 @@ describe('a lost history', () => {
     })
   })
 
-  it('P6 A5 a server that missed what was compacted begins anew and ends its watches', () => {
+  it('P6 A5 a server that missed compacted events relists and closes its watches', () => {
     const api = apiFixture({ masters: 3 })
     put(api, 'a', {}, 0)
     const open = watch(api, configMaps, {})

@@ -2,13 +2,13 @@ import { decodeBase64Url, encodeBase64Url } from '../../api/machinery/base64'
 import { bytesOf, fromByteArray, textOf } from '../../api/machinery/bytes'
 import { hash32 } from '../../sim/random'
 
-/** 256 bits. */
+/** The length of a token's signature in 32-bit words: 256 bits, as for HS256. */
 const signatureWords = 8
 
-/** What a service account's token says: the claims of a JSON Web Token. */
+/** The JSON Web Token claims of a service account token. */
 export interface TokenClaims {
   readonly aud: readonly string[]
-  /** Seconds since 1970, as are the other times. */
+  /** The expiration time in seconds since the Unix epoch. `iat` and `nbf` use the same unit. */
   readonly exp: number
   readonly iat: number
   readonly iss: string
@@ -30,13 +30,19 @@ interface Reference {
 
 const header = encodeBase64Url(bytesOf(JSON.stringify({ alg: 'HS256', typ: 'JWT' })))
 
-/** Signed with a secret that all API servers share, where a real cluster has a pair of RSA keys. */
+/**
+ * Returns a JWT with the given claims, signed with the secret that all API servers share. A real
+ * cluster uses an RSA key pair.
+ */
 export function signToken(claims: TokenClaims, secret: string): string {
   const signed = `${header}.${encodeBase64Url(bytesOf(JSON.stringify(claims)))}`
   return `${signed}.${signatureOf(signed, secret)}`
 }
 
-/** The claims of a token that was signed with the secret; undefined for any other text. */
+/**
+ * Verifies a token's signature and returns its claims. Undefined if the token was not signed with
+ * `secret`.
+ */
 export function readToken(token: string, secret: string): TokenClaims | undefined {
   const end = token.lastIndexOf('.')
   const signed = token.slice(0, end)
@@ -46,8 +52,9 @@ export function readToken(token: string, secret: string): TokenClaims | undefine
 }
 
 /**
- * As long as a real one, but of a plain hash: a cryptographic one would cost more than all else of the
- * request, for each pod that starts, and nobody in here forges tokens.
+ * Computes a signature of realistic length with a non-cryptographic hash. Every pod start requests
+ * a token, a cryptographic hash would dominate the cost of that request, and the simulation does
+ * not need to resist forgery.
  */
 function signatureOf(text: string, secret: string): string {
   const bytes: number[] = []

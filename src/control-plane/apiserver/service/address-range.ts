@@ -7,16 +7,21 @@ import {
 } from '../../../api/machinery/address-range'
 import { assert } from '../../../sim/assert'
 
-/** The addresses that the cluster has for Services of one family. */
+/** The cluster IP range of one IP family. */
 export class ServiceRange {
   readonly family: Family
-  /** `10.96.0.0/16` */
+  /** The range in canonical CIDR notation, such as `10.96.0.0/16`. */
   readonly text: string
-  /** Addresses that a Service can get: not the network's own, nor the broadcast address of IPv4. */
+  /**
+   * The number of addresses that Services can use, which excludes the network address and the IPv4
+   * broadcast address.
+   */
   readonly usable: number
   readonly #range: AddressRange
 
-  /** A bad text is a mistake of whoever configured the server. */
+  /**
+   * Throws if the CIDR is malformed, too large or too small, which is a server configuration error.
+   */
   constructor(cidr: string) {
     const isSix = cidr.includes(':')
     const range = parseRange(cidr)
@@ -29,12 +34,12 @@ export class ServiceRange {
     this.text = `${addressAt(range, 0)}/${bits}`
   }
 
-  /** The first is at 0. */
+  /** Returns the usable address at an offset. Offset 0 is the address after the network address. */
   at(offset: number): string {
     return addressAt(this.#range, offset + 1)
   }
 
-  /** Whether a Service can have it. */
+  /** Whether an address is in the range and usable as a cluster IP. */
   has(address: string): boolean {
     const isUsable = this.family === 'IPv6' || address !== this.at(this.usable)
     return isInRange(this.#range, address) && address !== this.at(-1) && isUsable

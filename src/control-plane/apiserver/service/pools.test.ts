@@ -11,8 +11,8 @@ function pools(): ServicePools {
   return new ServicePools(env, cache, { serviceCidr: '10.96.0.0/29', nodePortRange })
 }
 
-describe('A15 pools', () => {
-  it('give every address and port of their range once, then none', () => {
+describe('A15 ServicePools', () => {
+  it('allocates every address and port once, then reports that the range is full', () => {
     const allocator = pools().allocator(new Map(), 'default')
     const addresses = Array.from({ length: 6 }, () => allocator.clusterIP('IPv4', undefined))
     expect(addresses.map((a) => a.ok && a.value).sort()).toEqual(
@@ -24,7 +24,7 @@ describe('A15 pools', () => {
     expect(allocator.nodePort(undefined)).toEqual({ ok: false, detail: 'range is full' })
   })
 
-  it('say why a wanted one cannot be had', () => {
+  it('reports why a requested address or port cannot be allocated', () => {
     const taken = new Map([[`${ipAddressPrefix}10.96.0.3`, {} as never]])
     const allocator = pools().allocator(taken, 'default')
     expect(allocator.clusterIP('IPv4', '10.96.0.3')).toEqual({

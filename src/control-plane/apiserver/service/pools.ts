@@ -10,7 +10,7 @@ import { nodePortPrefix } from '../storage/keys'
 import type { Companions } from '../storage/object-store'
 import { ServiceRange } from './address-range'
 
-/** Where the IPAddress objects are stored, one per cluster IP in use. */
+/** The etcd key prefix of IPAddress objects. One exists for each allocated cluster IP. */
 export const ipAddressPrefix = '/registry/networking.k8s.io/ipaddresses/'
 
 export interface PortRange {
@@ -18,24 +18,25 @@ export interface PortRange {
   readonly last: number
 }
 
-/** Random picks before the range is searched in order. */
+/** The number of random picks before the allocator scans the range in order. */
 const randomPicks = 16
 
 type Seen = ReadonlyMap<string, KeyValue | undefined>
 
-/** One attempt to allocate for a Service. */
+/** The state of one attempt to allocate a Service's cluster IPs and node ports. */
 interface Attempt {
   readonly seen: Seen
-  /** The keys that this attempt has taken. */
+  /** The etcd keys that this attempt has already allocated. */
   readonly picked: Set<string>
   readonly random: Random
 }
 
 /**
- * Cluster IPs and node ports, unique over all API servers: each one in use is a key of its own in
- * etcd, made and removed in the same transaction as the Service that holds it. A cluster IP's key is
- * an IPAddress object, as in the real server; a node port's is internal. Nothing is kept in memory:
- * a pick that another server took in between makes the transaction fail and a new pick follow.
+ * Allocates cluster IPs and node ports uniquely across all API servers, like upstream's
+ * `ipallocator` and `portallocator`. Each allocation is an etcd key that is created and deleted in
+ * its Service's transaction: an IPAddress object for a cluster IP, as upstream, and an internal key
+ * for a node port. The pools hold no state. If another server takes a value first, the transaction
+ * fails and the write picks again.
  */
 export class ServicePools {
   readonly #env: ProcessEnv
@@ -56,17 +57,22 @@ export class ServicePools {
     this.#ports = options.nodePortRange
   }
 
-  /** The networks of `--service-cluster-ip-range`. */
+  /** The CIDRs of `--service-cluster-ip-range`. */
   get cidrs(): readonly string[] {
     return this.#ranges.map(({ text }) => text)
   }
 
-  /** The address of the `kubernetes` Service: the range's first. */
+  /**
+   * The first address of the primary range, which is the cluster IP of the `kubernetes` Service.
+   */
   get firstAddress(): string {
     return (this.#ranges[0] as ServiceRange).at(0)
   }
 
-  /** For one try of one write; `seen` is what the last try found at the keys it wanted. */
+  /**
+   * Returns an allocator for one attempt of a Service write. `seen` has the values that the
+   * previous attempt read at the keys it tried to allocate.
+   */
   allocator(seen: Seen, namespace: string): ServiceAllocator {
     const picked = new Set<string>()
     const attempt = (pool: string) => {
@@ -88,7 +94,8 @@ export class ServicePools {
       return this.#take(ipAddressPrefix + canonicalAddress(requested), requested, by, 'IP')
     }
     const { usable } = range
-    // The lower band is kept for those who ask for an address by name, as in the real allocator.
+    // As upstream, the lower band of the range is used last, to leave it for Services that request
+    // a specific IP.
     const band = Math.min(Math.max(16, Math.floor((usable + 2) / 16)), 256, usable >> 1)
     const isFree = (offset: number) => {
       return this.#isFree(ipAddressPrefix + range.at(offset), by.seen, by.picked)
@@ -136,7 +143,10 @@ export class ServicePools {
   }
 }
 
-/** An offset at random above the band, else the first free one from there on, else below. */
+/**
+ * Picks a free offset: a random one above the static band, else the first that a scan above the
+ * band finds, else the lowest in the band. Undefined if the range is full.
+ */
 function pickOffset(
   { size, band }: { readonly size: number; readonly band: number },
   isFree: (offset: number) => boolean,
@@ -160,7 +170,10 @@ function outOfRange(address: string, range: string): string {
   return `the provided IP (${address}) is not in the valid range. The range of valid IPs is ${range}`
 }
 
-/** The keys that come and go when a Service becomes another; undefined: none do. */
+/**
+ * Returns the operations that allocate and release cluster IP and node port keys when a Service
+ * changes from `before` to `after`. Undefined if no allocation changes.
+ */
 export function serviceCompanions(
   before: KubeObject | undefined,
   after: KubeObject | undefined,
@@ -193,6 +206,10 @@ function keysOf(service: Service | undefined): ReadonlySet<string> {
   return keys
 }
 
+/**
+ * Returns the value of an allocation key: an IPAddress object for a cluster IP, or a reference to
+ * the Service for a node port.
+ */
 function holderOf(
   key: string,
   service: Service,

@@ -1,22 +1,29 @@
-/** Everything a cluster stores lies below this. */
+/** The prefix of every etcd key that the API server stores: `--etcd-prefix`. */
 export const registryPrefix = '/registry/'
 
-/** One API server's lease on being an endpoint of the `kubernetes` Service. */
+/**
+ * The prefix of the leased keys, one per API server, that define the endpoints of the `kubernetes`
+ * Service.
+ */
 export const masterLeasePrefix = '/registry/masterleases/'
-/** One key per node port in use; the value says by which Service. */
+/**
+ * The prefix of the node port allocations. Each allocated port has a key, whose value names its
+ * Service.
+ */
 export const nodePortPrefix = '/registry/ranges/servicenodeports/'
 /**
- * Agreement of the API servers on the revision to compact at. The real key, `compact_rev_key`, lies
- * outside the registry; here its changes arrive on the one watch that every server has.
+ * The key through which the API servers coordinate compaction. Upstream's `compact_rev_key` is
+ * outside `/registry/`; here it is inside, so that its changes arrive on each server's single etcd
+ * watch.
  */
 export const compactRevisionKey = '/registry/compact_rev_key'
 
-/** Segments below the registry that hold no API objects. */
+/** The key segments under `/registry/` that hold no API objects. */
 const internalSegments: ReadonlySet<string> = new Set(['masterleases', 'ranges', 'compact_rev_key'])
 
 /**
- * Where a resource's objects are stored: `/registry/pods/`, `/registry/apps/deployments/`. A
- * resource served by two groups has one place.
+ * Returns a resource's etcd key prefix, such as `/registry/pods/` or `/registry/apps/deployments/`.
+ * Events have one prefix for both of their API groups.
  */
 export function storagePrefix(group: string, resource: string): string {
   if (group === '' || (group === 'events.k8s.io' && resource === 'events')) {
@@ -25,22 +32,25 @@ export function storagePrefix(group: string, resource: string): string {
   return `${registryPrefix}${group}/${resource}/`
 }
 
-/** Which of a resource's objects it is. */
+/** Identifies an object within its resource. */
 export interface ObjectKey {
   readonly namespace: string
   readonly name: string
-  /** Both: `default/web`, or `worker-1` where there are no namespaces. */
+  /**
+   * The key relative to the resource's prefix: `default/web`, or `worker-1` for a cluster-scoped
+   * object.
+   */
   readonly full: string
 }
 
 interface ParsedKey extends ObjectKey {
-  /** `/registry/pods/`. */
+  /** The resource's etcd key prefix, such as `/registry/pods/`. */
   readonly prefix: string
 }
 
 /**
- * Takes a key apart; undefined for keys that hold no API object. `corePlurals` tells the core
- * group's resources from group names.
+ * Parses an etcd key. Undefined if the key holds no API object. `corePlurals` distinguishes core
+ * resources from group names in the first segment.
  */
 export function parseKey(key: string, corePlurals: ReadonlySet<string>): ParsedKey | undefined {
   const start = registryPrefix.length

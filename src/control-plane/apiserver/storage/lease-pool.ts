@@ -3,11 +3,14 @@ import type { Task } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import type { EtcdClient, EtcdResult } from '../../etcd/client'
 
-/** A lease is shared by the keys of this long, and by at most so many, as the real server does. */
+/** As upstream, new keys reuse an etcd lease for this long, and for up to `keysMax` keys. */
 const reuseFor: Micros = seconds(60)
 const keysMax = 1000
 
-/** Leases for short-lived objects: granted for a while longer than asked, shared by many keys. */
+/**
+ * The etcd leases for objects with a TTL, like upstream's `leaseManager`. Many keys share a lease,
+ * so each lease is granted for the TTL plus `reuseDuration`.
+ */
 export class LeasePool {
   readonly #env: ProcessEnv
   readonly #etcd: EtcdClient
@@ -20,7 +23,10 @@ export class LeasePool {
     this.#ttlSeconds = ttlSeconds
   }
 
-  /** Undefined when one has to be granted first. */
+  /**
+   * Returns the ID of the current lease and counts one more key on it. Undefined if a new lease
+   * must be granted first.
+   */
   takeAtHand(): number | undefined {
     const lease = this.#lease
     if (!lease || this.#env.clock.monotonic() >= lease.until || lease.keys >= keysMax) {
@@ -30,7 +36,9 @@ export class LeasePool {
     return lease.id
   }
 
-  /** The id of a lease with at least the pool's time to live. */
+  /**
+   * Returns the ID of a lease that lasts at least the pool's TTL, and grants a new lease if needed.
+   */
   *take(): Task<EtcdResult<number>> {
     const id = this.takeAtHand()
     if (id !== undefined) return { ok: true, value: id }

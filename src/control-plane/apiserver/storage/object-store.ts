@@ -17,43 +17,52 @@ import { withRevision } from '../cache/cache-event'
 import type { CacheView } from '../cache/cache-view'
 import { objectKey } from '../cache/ordered-objects'
 
-/** Where an object is stored. */
+/** The parts of an object's etcd key. */
 export interface ObjectAddress {
   readonly prefix: string
-  /** '' for cluster-scoped objects. */
+  /** The object's namespace, or '' for a cluster-scoped object. */
   readonly namespace: string
   readonly name: string
 }
 
-/** Keys besides the object's own that change with it, all or nothing. */
+/**
+ * Comparisons and operations on other etcd keys ("companion keys") that commit in the same
+ * transaction as an object's write.
+ */
 export interface Companions {
   readonly compare: readonly Compare[]
   readonly ops: readonly RequestOp[]
 }
 
-/** What a write wants to do to the object as it is. */
+/** The action that a write takes, given the object's current state. */
 export type Decision =
   | {
       readonly type: 'put'
       readonly object: KubeObject
       readonly companions?: Companions
-      /** Id of the lease that the key lives by. */
+      /**
+       * The ID of the etcd lease to attach the key to. Undefined for a key that does not expire.
+       */
       readonly lease?: number
     }
-  /** Answers with the object as it was, or with `answer`. */
+  /** Deletes the object. The result is `answer` if it is set, otherwise the deleted object. */
   | { readonly type: 'delete'; readonly companions?: Companions; readonly answer?: KubeObject }
-  /** Answers without writing: `object` as it would be. */
+  /** Returns `object` without writing anything, as for a dry run. */
   | { readonly type: 'answer'; readonly object: KubeObject }
   | {
       readonly type: 'refuse'
       readonly status: Status
-      /** Also true of every later state: no need to look whether the cache is behind. */
+      /**
+       * Whether the rejection also holds for every later state of the object, so that etcd need not
+       * confirm the cached state.
+       */
       readonly final?: boolean
     }
 
 /**
- * `current` carries its resourceVersion and is missing when there is no such object. `companions`
- * has what was found at the companions' keys when a former try failed on them.
+ * Decides a write, like the `tryUpdate` callback of `GuaranteedUpdate`; may be called several
+ * times. `current` includes its resourceVersion, and is undefined if the object does not exist.
+ * `companions` has the values that the previous failed transaction read at the companion keys.
  */
 export type Decide = (
   current: KubeObject | undefined,
@@ -68,18 +77,20 @@ export type WriteResult =
     }
   | { readonly ok: false; readonly status: Status }
 
-/** Tries before a write that always loses the race is given up. */
+/** The most attempts of a write that keeps conflicting, before it fails with a timeout. */
 const triesMax = 64
 const nothingSeen: ReadonlyMap<string, KeyValue | undefined> = new Map()
 
 interface Current {
   readonly object: KubeObject | undefined
   readonly revision: number
-  /** Read from etcd, not from the cache. */
+  /** Whether the object was read from etcd rather than from the watch cache. */
   readonly certain: boolean
 }
 
-/** Objects in etcd with optimistic locking: a write that lost a race decides again. */
+/**
+ * Reads and writes objects in etcd with optimistic concurrency: upstream's `storage/etcd3` store.
+ */
 export class ObjectStore {
   readonly #etcd: EtcdClient
   readonly #cache: CacheView
@@ -89,7 +100,7 @@ export class ObjectStore {
     this.#cache = cache
   }
 
-  /** The object as etcd has it, past the cache. */
+  /** Reads an object from etcd, bypassing the watch cache. */
   *read(at: ObjectAddress): Task<{ ok: true; object: KubeObject | undefined } | Refused> {
     const read = yield* this.#readCurrent(keyAt(at))
     return read.ok ? { ok: true, object: read.current.object } : read
@@ -102,8 +113,10 @@ export class ObjectStore {
   }
 
   /**
-   * Begins with the cached object; a refusal or a change of nothing counts only once etcd has
-   * confirmed what it was decided upon.
+   * Upstream's `GuaranteedUpdate`, used here for creates and deletes too. Calls `decide` with the
+   * cached object, and again with etcd's object after each conflict. A rejection or no-op is
+   * returned only after etcd confirms the object that it was based on, unless the rejection is
+   * `final`.
    */
   *write(at: ObjectAddress, decide: Decide): Task<WriteResult> {
     const key = keyAt(at)
@@ -141,7 +154,10 @@ export class ObjectStore {
 type Change = Extract<Decision, { type: 'put' | 'delete' }>
 type Refused = { readonly ok: false; readonly status: Status }
 
-/** Puts or deletes if nothing has changed; otherwise tells what is there now. */
+/**
+ * Builds the transaction for a change: it writes if all compared keys are unchanged, and otherwise
+ * reads their current values.
+ */
 function txnOf(key: string, revision: number, change: Change): TxnRequest {
   const { compare, ops } = change.companions ?? alone
   const own: Compare = { key, target: 'mod', result: '=', value: revision }
@@ -158,7 +174,7 @@ function txnOf(key: string, revision: number, change: Change): TxnRequest {
 
 const alone: Companions = { compare: [], ops: [] }
 
-/** What is at the key of a comparison that failed. */
+/** Returns the operation that reads a compared key when the transaction fails. */
 function readOf({ key }: Compare): RequestOp {
   return { type: 'range', request: { key } }
 }
@@ -171,7 +187,10 @@ export function objectOf(kv: KeyValue): KubeObject {
   return withRevision(kv.value as KubeObject, kv.modRevision)
 }
 
-/** What the real server answers when etcd fails: etcd's words, or a time-out of its own. */
+/**
+ * Converts an etcd failure to a Status as upstream does: 504 for an exceeded deadline, otherwise
+ * 500 with etcd's message.
+ */
 export function etcdFailureStatus(failure: EtcdFailure): Status {
   if (failure.error === 'timeout' && failure.message === 'context deadline exceeded') {
     return requestTimeoutStatus()
@@ -179,7 +198,10 @@ export function etcdFailureStatus(failure: EtcdFailure): Status {
   return unknownErrorStatus(failure.message)
 }
 
-/** The result of a decision that needs no write. */
+/**
+ * Returns the result of a decision that needs no write. Undefined if the decision must be written
+ * to etcd.
+ */
 function settle(decision: Decision, current: Current): WriteResult | undefined {
   switch (decision.type) {
     case 'refuse':
@@ -208,7 +230,10 @@ function written(change: Change, current: Current, revision: number): WriteResul
   return { ok: true, object, done: 'deleted' }
 }
 
-/** Stored objects do not know their revision: the store does. */
+/**
+ * Removes the resourceVersion from an object before it is stored. Reads restore it from the key's
+ * mod revision.
+ */
 function withoutRevision(change: Change): Change {
   if (change.type !== 'put' || change.object.metadata.resourceVersion === undefined) return change
   const { resourceVersion: _, ...metadata } = change.object.metadata

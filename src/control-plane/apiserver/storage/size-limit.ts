@@ -3,16 +3,22 @@ import type { ApiRequest } from '../../../client/request'
 import type { Decide } from './object-store'
 
 const smallBodyMax = 65_536
-/** etcd's `--max-request-bytes`, and the most that its client sends. */
+/**
+ * etcd's default `--max-request-bytes`. `messageBytesMax` is the etcd client's default limit on a
+ * gRPC message.
+ */
 const requestBytesMax = 1_572_864
 const messageBytesMax = 2_097_152
 
-/** Whether it came from outside with much in it: the cluster's own programs send small objects. */
+/**
+ * Whether a request's object needs a size check: its body is a long string, or was YAML or
+ * protobuf. The cluster's own components send only small objects.
+ */
 export function mayBeLarge({ body, contentType = '' }: ApiRequest): boolean {
   return typeof body === 'string' ? body.length > smallBodyMax : /yaml|protobuf/.test(contentType)
 }
 
-/** Refuses in etcd's words what it would not take. */
+/** Wraps `decide` so that an object too large for etcd is rejected with etcd's error message. */
 export function withinSizeLimit(decide: Decide): Decide {
   return (current, companions) => {
     const decision = decide(current, companions)
@@ -28,7 +34,9 @@ export function withinSizeLimit(decide: Decide): Decide {
   }
 }
 
-/** About what a value takes in protobuf: texts, and two bytes around each part. */
+/**
+ * Estimates a value's protobuf size in bytes: the length of its strings, plus two bytes per value.
+ */
 function bytesOf(value: unknown): number {
   if (typeof value === 'string') return value.length + 2
   if (typeof value !== 'object' || value === null) return 2
