@@ -9,35 +9,45 @@ import {
   selectorRequirements,
 } from '../../api/machinery/selectors'
 
-/** A term of pod (anti-)affinity, made ready for matching. */
+/**
+ * A pod affinity or anti-affinity term with parsed selectors: the scheduler framework's
+ * `AffinityTerm`.
+ */
 export interface AffinityTerm {
-  /** Equal for terms that mean the same, weights apart. */
+  /** Identifies the term: equal for terms that differ at most in weight. */
   readonly key: string
   readonly topologyKey: string
   readonly namespaces: readonly string[]
   readonly namespaceSelector: Requirements | undefined
-  /** Undefined selects nothing. */
+  /** The parsed `labelSelector`. Undefined matches no pods. */
   readonly selector: Requirements | undefined
-  /** Below zero for anti-affinity; 0 when the term is required. */
+  /** The weight of a preferred term, negative for anti-affinity. 0 for a required term. */
   readonly weight: number
 }
 
+/** The parsed inter-pod terms of one pod. `affinity` and `antiAffinity` are the required terms. */
 export interface AffinityTerms {
   readonly affinity: readonly AffinityTerm[]
   readonly antiAffinity: readonly AffinityTerm[]
   readonly preferred: readonly AffinityTerm[]
-  /** What these terms make of nodes for other pods: the preferred ones, and required affinity as 1. */
+  /**
+   * The terms that affect other pods' scores once this pod is placed: the preferred terms, and the
+   * required affinity terms with `hardPodAffinityWeight`.
+   */
   readonly forOthers: readonly AffinityTerm[]
 }
 
 export type NamespaceLabels = (namespace: string) => Labels | undefined
 
-/** Weight of a placed pod's required affinity in the score of those it would like to have near. */
+/**
+ * The score that a placed pod's required affinity term adds for a matching incoming pod:
+ * InterPodAffinity's default `hardPodAffinityWeight`.
+ */
 const hardPodAffinityWeight = 1
 
 /**
- * The selector with the pod's own values of `matchLabelKeys` (wanted) and `mismatchLabelKeys`
- * (unwanted) merged in; the API server has often done so already.
+ * Parses a label selector and merges in the pod's own values of `matchLabelKeys` (as `in`) and
+ * `mismatchLabelKeys` (as `notin`). The API server has often merged them already.
  */
 export function selectorFor(
   pod: Pod,
@@ -75,7 +85,10 @@ function textOf(requirements: Requirements | undefined): string {
 
 type Weighted = readonly WeightedPodAffinityTerm[] | undefined
 
-/** Undefined for the many pods without any such term. */
+/**
+ * Parses a pod's inter-pod affinity and anti-affinity terms. Undefined if the pod has neither,
+ * which is the common case.
+ */
 export function affinityTerms(pod: Pod): AffinityTerms | undefined {
   const { podAffinity, podAntiAffinity } = pod.spec.affinity ?? {}
   if (!podAffinity && !podAntiAffinity) return undefined
@@ -93,7 +106,7 @@ export function affinityTerms(pod: Pod): AffinityTerms | undefined {
   return { affinity, antiAffinity, preferred, forOthers: [...attracting, ...preferred] }
 }
 
-/** Whether the term speaks of this pod. */
+/** Whether a pod matches a term's namespaces and label selector. */
 export function termMatches(term: AffinityTerm, pod: Pod, labelsOf: NamespaceLabels): boolean {
   const { selector, namespaces, namespaceSelector } = term
   const namespace = pod.metadata.namespace ?? ''

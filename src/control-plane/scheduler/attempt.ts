@@ -1,21 +1,27 @@
 import type { Cluster, FilterStep, Refusal, Rejection, SchedulerPlugin } from './framework'
 import type { NodeInfo, PodInfo } from './node-info'
 
-/** A daemon's pod is for one node: the thousands of others cost nothing. */
+/**
+ * The nodes to filter for a pod. `others` lazily builds the rejections of the nodes that PreFilter
+ * excluded, so that a DaemonSet pod does not pay for thousands of them.
+ */
 interface Candidates {
   readonly nodes: readonly NodeInfo[]
   readonly others: () => Map<string, Rejection>
 }
 
-/** The filters of all plugins for one pod, at one moment of the cluster. */
+/**
+ * Runs the PreFilter and Filter plugins for one pod, and holds their state like upstream's
+ * `CycleState`. Valid only until the cluster changes.
+ */
 export class Attempt {
   readonly pod: PodInfo
-  /** The first plugin that refuses the pod as a whole. */
+  /** The first plugin's rejection of the pod in PreFilter. Undefined if all plugins passed. */
   readonly refusal: (Refusal & { readonly plugin: string }) | undefined
   readonly #cluster: Cluster
   readonly #steps: FilterStep[] = []
   readonly #names: string[] = []
-  /** The steps' questions alone, for they are asked for every node. */
+  /** Each step's `reject` function, extracted because filtering calls them for every node. */
   readonly #rejects: FilterStep['reject'][] = []
 
   constructor(plugins: readonly SchedulerPlugin[], pod: PodInfo, cluster: Cluster) {
@@ -34,13 +40,16 @@ export class Attempt {
     }
   }
 
-  /** The node this pod was promised when others were evicted for it. */
+  /**
+   * Returns the node that preemption nominated for this pod. Undefined if there is none, or if the
+   * node was deleted.
+   */
   promised(): NodeInfo | undefined {
     const name = this.#cluster.nominations.nodeOf(this.pod.uid)
     return name === undefined ? undefined : this.#cluster.nodes.get(name)
   }
 
-  /** The nodes worth looking at. Why the others are not is only told to who asks. */
+  /** Returns the nodes that remain after the plugins' PreFilter results are intersected. */
   candidates(): Candidates {
     const { nodeList, nodes: byName } = this.#cluster
     const sieves = this.#steps.flatMap(({ only }, position) =>
@@ -56,8 +65,9 @@ export class Attempt {
   }
 
   /**
-   * The first reason against this node, if any. Pods that were promised the node and must not be
-   * pushed aside count as placed; but the pod must fit without them too, for they may go elsewhere.
+   * Returns the first filter's rejection of a node, or undefined if the pod fits: upstream's
+   * `RunFilterPluginsWithNominatedPods`. The pod must fit both with the node's nominated pods of
+   * equal or higher priority and without them, because they may be scheduled elsewhere.
    */
   reject(node: NodeInfo): Rejection | undefined {
     const { nominations } = this.#cluster
@@ -70,7 +80,10 @@ export class Attempt {
     return rejection ?? this.#filter(node)
   }
 
-  /** Puts a pod on a node (1) or takes it away (−1) for the filters' eyes; to be undone. */
+  /**
+   * Temporarily adds a pod to a node (`sign` 1) or removes it (−1), and updates the filters' state.
+   * The caller must undo the change.
+   */
   suppose(other: PodInfo, node: NodeInfo, sign: 1 | -1): void {
     if (sign === 1) node.add(other)
     else node.remove(other.uid)
@@ -87,6 +100,7 @@ export class Attempt {
   }
 }
 
+/** The only nodes that one plugin's PreFilter allows. */
 interface Sieve {
   readonly plugin: string
   readonly only: ReadonlySet<string>

@@ -8,18 +8,25 @@ import type { ProcessEnv } from '../../sim/process'
 import type { Task } from '../../sim/task'
 import type { Victims } from './preemption'
 
+/** The outcome of a scheduling cycle that found no node for a pod. */
 export interface Refused {
   readonly pod: Pod
   readonly message: string
-  /** Who has to go for the pod. */
+  /** The pods to preempt. Undefined if preemption was not attempted or found no candidate. */
   readonly victims: Victims | undefined
-  /** Pods of lower priority that were promised the same node. */
+  /** The lower-priority pods that lose their nomination for the victims' node. */
   readonly displaced: readonly Pod[]
-  /** What `status.nominatedNodeName` becomes: a node, '' for none, undefined leaves it. */
+  /**
+   * The new `status.nominatedNodeName`: a node name, '' to clear the field, or undefined to leave
+   * it unchanged.
+   */
   readonly nominated: string | undefined
 }
 
-/** Carries decisions to the API: bindings, refusals, preemptions, and their events. */
+/**
+ * Writes scheduling decisions to the API server: bindings (upstream's DefaultBinder plugin),
+ * failure conditions, preemptions and their Events.
+ */
 export class PodBinder {
   readonly #env: ProcessEnv
   readonly #client: ApiClient
@@ -31,7 +38,10 @@ export class PodBinder {
     this.#recorder = recorder
   }
 
-  /** False when the API refused or did not answer: the pod has to be tried again. */
+  /**
+   * Binds a pod to a node. Returns false if the request fails or gets no response; the caller must
+   * then retry the pod.
+   */
   *bind(pod: Pod, node: string): Task<boolean> {
     const { namespace, name, uid } = pod.metadata
     const where = { namespace, name, subresource: 'binding' }
@@ -53,8 +63,8 @@ export class PodBinder {
   }
 
   /**
-   * A pod that is gone needs no word; a server that did not answer could not take it; and one that
-   * says the pod is bound already knows better.
+   * Reports a failed binding. Reports nothing if the pod was deleted (404) or the server did not
+   * respond. After a conflict (409) the pod may already be bound, so only the Event is recorded.
    */
   *#bindingFailed(pod: Pod, { code, message: why }: ApiError): Task<void> {
     if (code === 0 || code === 404) return
@@ -63,6 +73,10 @@ export class PodBinder {
     if (code !== 409) yield* this.#setUnscheduled(pod, { reason: 'SchedulerError', message })
   }
 
+  /**
+   * Records the FailedScheduling Event, evicts the victims, clears displaced nominations and
+   * updates the pod's status.
+   */
   *refuse({ pod, message, victims, displaced, nominated }: Refused): Task<void> {
     this.#tellFailure(pod, message)
     if (victims) {
@@ -128,7 +142,10 @@ export class PodBinder {
   }
 }
 
-/** What a watch delivers carries its own kind; what was made from a list need not. */
+/**
+ * Returns a pod with the `apiVersion` and `kind` that an Event's reference needs. Pods from a watch
+ * have them, but list items may not.
+ */
 function subjectOf(pod: Pod): Pod {
   return pod.kind ? pod : { ...pod, apiVersion: 'v1', kind: 'Pod' }
 }

@@ -7,16 +7,19 @@ import {
 import type { Cluster } from './framework'
 import type { NodeInfo, PodInfo } from './node-info'
 
-/** A PodDisruptionBudget as preemption weighs it. */
+/** The parts of a PodDisruptionBudget that preemption uses. */
 export interface Budget {
   readonly namespace: string
   readonly selector: Requirements
   readonly disruptionsAllowed: number
-  /** Names of pods whose disruption is counted already. */
+  /** The budget's `status.disruptedPods`: the pods whose disruption is already counted, by name. */
   readonly disrupted: { readonly [pod: string]: unknown }
 }
 
-/** The budgets of the namespaces that have pods on this node. One without selector says nothing. */
+/**
+ * Returns the PodDisruptionBudgets of the namespaces that have pods on a node. A budget with a
+ * missing or empty selector is ignored.
+ */
 export function budgetsFor({ surroundings }: Cluster, node: NodeInfo): readonly Budget[] {
   const budgets: Budget[] = []
   const namespaces = new Set<string>()
@@ -40,7 +43,10 @@ function covers(budget: Budget, { metadata }: Pod): boolean {
   )
 }
 
-/** Parts the pods, asked in turn, into those whose eviction a budget forbids and the others. */
+/**
+ * Splits pods into those whose eviction would violate a budget and the rest, like upstream's
+ * `filterPodsWithPDBViolation`. The pods use up the allowed disruptions in the order given.
+ */
 export function allows(
   budgets: readonly Budget[],
   pods: readonly PodInfo[],

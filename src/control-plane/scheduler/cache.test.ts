@@ -10,7 +10,7 @@ const query = {
 }
 
 describe('SchedulerCache', () => {
-  it('counts an assumed pod at once, once it is confirmed too, and not when it is forgotten', () => {
+  it('counts an assumed pod immediately and after confirmation, but not after it is forgotten', () => {
     const cache = cacheOf({ nodes: [nodeOf('a')] })
     const node = cache.nodes.get('a')
     cache.assume(podInfo(small), 'a')
@@ -26,7 +26,7 @@ describe('SchedulerCache', () => {
     expect(node?.pods.size).toBe(0)
   })
 
-  it('moves an assumed pod that was bound elsewhere', () => {
+  it('moves an assumed pod that was bound to another node', () => {
     const cache = cacheOf({ nodes: [nodeOf('a'), nodeOf('b')] })
     cache.assume(podInfo(small), 'a')
     cache.setPod(boundTo(small, 'b'))
@@ -34,13 +34,13 @@ describe('SchedulerCache', () => {
     expect(cache.nodes.get('b')?.requested.milliCpu).toBe(1000)
   })
 
-  it('frees what a pod took when it ends', () => {
+  it('releases the requests of a pod that has terminated', () => {
     const cache = cacheOf({ nodes: [nodeOf('a')], pods: { a: [small] } })
     cache.setPod({ ...boundTo(small, 'a'), status: { phase: 'Succeeded' } })
     expect(cache.nodes.get('a')?.requested.milliCpu).toBe(0)
   })
 
-  it('remembers the pods of a node that is gone, until they are gone or it is back', () => {
+  it('retains the pods of a deleted node until they are deleted or the node returns', () => {
     const cache = cacheOf({ nodes: [nodeOf('a'), nodeOf('b')], pods: { a: [small] } })
     cache.removeNode('a')
     expect(cache.nodeList.map(({ name }) => name)).toEqual(['b'])
@@ -52,7 +52,7 @@ describe('SchedulerCache', () => {
     expect(cache.nodes.get('a')?.requested.milliCpu).toBe(0)
   })
 
-  it('counts pods by a label of their nodes, whatever becomes of these', () => {
+  it('counts pods by node label while nodes are relabeled, removed and added', () => {
     const inZone = (name: string, zone: string) => nodeOf(name, { labels: { zone } })
     const cache = cacheOf({
       nodes: [inZone('a', '1'), inZone('b', '2'), nodeOf('c')],
@@ -70,13 +70,13 @@ describe('SchedulerCache', () => {
     expect(zones()).toEqual([3, ['2', 1], ['3', 1]])
   })
 
-  it('takes pods that are told before their node', () => {
+  it('accepts a pod that arrives before its node', () => {
     const cache = cacheOf({ nodes: [], pods: { a: [small] } })
     cache.setNode(nodeOf('a'))
     expect(cache.nodes.get('a')?.pods.size).toBe(1)
   })
 
-  it('keeps tallies as pods come, change and go', () => {
+  it('updates tallies when pods are added, changed and removed', () => {
     const first = boundTo(small, 'a')
     const cache = cacheOf({ nodes: [nodeOf('a'), nodeOf('b')] })
     const tally = cache.tally(query)
@@ -103,7 +103,7 @@ describe('SchedulerCache', () => {
     expect([cache.nodesWithImage('x'), cache.nodesWithImage('y')]).toEqual([0, 1])
   })
 
-  it('lists nodes one zone after the other in turn', () => {
+  it('lists nodes round-robin across zones', () => {
     const inZone = (name: string, zone: string) =>
       nodeOf(name, { labels: { 'topology.kubernetes.io/zone': zone } })
     const nodes = [inZone('a1', 'a'), inZone('a2', 'a'), inZone('a3', 'a'), inZone('b1', 'b')]

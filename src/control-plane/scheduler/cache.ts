@@ -10,20 +10,24 @@ import { TermIndex } from './term-index'
 
 const noImages: ReadonlyMap<string, number> = new Map()
 
-/** Everything placed so far: bound pods as the API tells, and assumed ones it has not told yet. */
+/**
+ * The scheduler cache (upstream's `backend/cache`): the nodes and the pods placed on them. A placed
+ * pod is either bound, or assumed while the informer has not yet shown its binding.
+ */
 export class SchedulerCache implements Cluster {
   readonly nodes = new Map<string, NodeInfo>()
   readonly antiAffinity = new TermIndex()
   readonly preferences = new TermIndex()
   readonly nominations = new Nominations()
   readonly surroundings: SchedulingSnapshot
-  /** Pods on nodes that are not there (any more). */
+  /** Placeholders, by name, for nodes that have pods but have been deleted or not observed yet. */
   readonly #homeless = new Map<string, NodeInfo>()
+  /** The node of each placed pod, by pod UID. */
   readonly #placed = new Map<string, NodeInfo>()
   readonly #assumed = new Set<string>()
   readonly #imageNodes = new Map<string, number>()
   readonly #tallies = new PodTallies()
-  /** Of labels that were asked for, until a node changes. */
+  /** Caches `countLabelValues` by label key. Cleared when a node is added, removed or relabeled. */
   readonly #values = new Map<string, number>()
   #nodeList: readonly NodeInfo[] | undefined
 
@@ -91,7 +95,10 @@ export class SchedulerCache implements Cluster {
     this.#tallies.nodesChanged()
   }
 
-  /** A pod the API shows on a node. Confirms an assumed one; a pod that has ended takes nothing. */
+  /**
+   * Adds or updates a bound pod from the informer, which confirms an assumed pod. A terminated or
+   * unbound pod is removed.
+   */
   setPod(pod: Pod): void {
     const uid = pod.metadata.uid ?? ''
     const { phase } = pod.status
@@ -109,6 +116,7 @@ export class SchedulerCache implements Cluster {
     } else this.#place(podInfo(pod), pod.spec.nodeName)
   }
 
+  /** Counts a pod on a node before its binding is confirmed: upstream's `AssumePod`. */
   assume(info: PodInfo, node: string): void {
     this.#assumed.add(info.uid)
     this.nominations.delete(info.uid)
@@ -119,12 +127,15 @@ export class SchedulerCache implements Cluster {
     return this.#assumed.has(uid)
   }
 
-  /** The binding of an assumed pod failed: its room is free again. */
+  /**
+   * Removes an assumed pod whose binding failed: upstream's `ForgetPod`. A confirmed pod is not
+   * affected.
+   */
   forget(uid: string): void {
     if (this.#assumed.has(uid)) this.removePod(uid)
   }
 
-  /** True when the pod was on a node. */
+  /** Removes a pod from its node. Returns false if the pod was not in the cache. */
   removePod(uid: string): boolean {
     const home = this.#placed.get(uid)
     const info = home?.remove(uid)
@@ -182,12 +193,16 @@ export class SchedulerCache implements Cluster {
   }
 }
 
-/** A binding changes nothing that was worked out from the pod; anything else may. */
+/**
+ * Whether a bound pod differs from its assumed version only by the binding, so that its `PodInfo`
+ * can be reused.
+ */
 function sameBut({ pod: assumed, terms }: PodInfo, bound: Pod): boolean {
   const { generation, labels } = bound.metadata
-  // The server adds labels for where the node is. They matter to terms alone.
+  // Binding adds the node's topology labels to the pod. Labels affect a `PodInfo` only through its
+  // affinity terms.
   if (terms && !semanticEqual(assumed.metadata.labels, labels)) return false
-  // Every other change of the spec is counted.
+  // Any other change to the spec increments the generation.
   if (generation !== undefined && generation === assumed.metadata.generation) return true
   return semanticEqual({ ...assumed.spec, nodeName: bound.spec.nodeName }, bound.spec)
 }

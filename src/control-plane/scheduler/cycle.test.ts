@@ -15,11 +15,11 @@ describe('SchedulingCycle', () => {
     [1000, 420],
     [5000, 500],
     [6000, 300],
-  ])('of %i nodes looks for %i feasible ones', (nodes, wanted) => {
+  ])('of %i nodes, searches for %i feasible nodes', (nodes, wanted) => {
     expect(feasibleWanted(nodes)).toBe(wanted)
   })
 
-  it('goes on where it stopped, so that every node gets its turn', () => {
+  it('resumes the search where the previous cycle stopped, so that every node is considered', () => {
     const cache = cacheOf({ nodes: nodesOf(250) })
     const cycle = cycleOf()
     const starts = [0, 1, 2].map((i) => {
@@ -30,7 +30,7 @@ describe('SchedulingCycle', () => {
     expect(starts).toEqual(['n0', 'n120', 'n240'])
   })
 
-  it('tosses a coin between equals, the same one for the same seed', () => {
+  it('breaks ties randomly, and deterministically for a seed', () => {
     const chosen = (seed: number) => {
       const cache = cacheOf({ nodes: nodesOf(4) })
       const cycle = cycleOf(seed)
@@ -47,7 +47,7 @@ describe('SchedulingCycle', () => {
     }
   })
 
-  it('leaves the room promised to others alone, whoever is not more important', () => {
+  it('reserves the resources of a nominated pod against pods of equal or lower priority', () => {
     const cache = cacheOf({ nodes: [nodeOf('a')] })
     const requests = { cpu: '3' }
     cache.nominations.set(podInfo(podOf('promised', { requests, priority: 5 })), 'a')
@@ -57,7 +57,7 @@ describe('SchedulingCycle', () => {
     expect(cache.nodes.get('a')?.requested.milliCpu).toBe(0)
   })
 
-  it('does not rely on promised pods: they may end up elsewhere', () => {
+  it('does not let a nominated pod satisfy pod affinity, because it may be scheduled elsewhere', () => {
     const cache = cacheOf({ nodes: [nodeOf('a')] })
     cache.nominations.set(podInfo(podOf('db', { labels: { app: 'db' }, priority: 5 })), 'a')
     const term = {
@@ -69,7 +69,7 @@ describe('SchedulingCycle', () => {
     expect(decision.node).toBeUndefined()
   })
 
-  it('looks at the node the pod itself was promised first', () => {
+  it('tries the nominated node of the pod first', () => {
     const cache = cacheOf({ nodes: nodesOf(5) })
     const info = podInfo(podOf('p'))
     cache.nominations.set(info, 'n3')
@@ -79,7 +79,7 @@ describe('SchedulingCycle', () => {
 })
 
 describe('DecisionLog', () => {
-  it('tells the funnel of a decision', () => {
+  it('reports the rejected nodes, the scores and the selected node of a decision', () => {
     const nodes = [nodeOf('a', { unschedulable: true }), nodeOf('b', { cpu: '1' }), nodeOf('c')]
     const cache = cacheOf({ nodes: [...nodes, nodeOf('d', { cpu: '8' })] })
     const pod = podInfo(podOf('p', { requests: { cpu: '2' } }))
@@ -107,7 +107,7 @@ describe('DecisionLog', () => {
     ])
   })
 
-  it('stays bounded', () => {
+  it('limits the number of decisions and of nodes per decision', () => {
     const cache = cacheOf({ nodes: nodesOf(300) })
     const log = new DecisionLog()
     const cycle = cycleOf()

@@ -3,29 +3,35 @@ import { Attempt } from './attempt'
 import type { Cluster, Refusal, Rejection, SchedulerPlugin, ScoreStep } from './framework'
 import type { NodeInfo, PodInfo } from './node-info'
 
-/** Points of the feasible nodes, a row for each plugin, weights included. */
+/**
+ * The weighted scores of the feasible nodes. `points` has a row for each plugin and a column for
+ * each node.
+ */
 export interface Scores {
   readonly plugins: readonly string[]
   readonly points: readonly (readonly number[])[]
-  /** The sum of each node's. */
+  /** Each node's total score over all plugins. */
   readonly totals: readonly number[]
 }
 
-/** What the scheduler found out about one pod: where it goes, or why nowhere. */
+/**
+ * The result of one scheduling cycle: the selected node, or the reasons why no node fits. Combines
+ * upstream's `ScheduleResult` and `Diagnosis`.
+ */
 export interface Decision {
-  /** The chosen node. */
+  /** The name of the selected node. Undefined if no node fits. */
   readonly node: string | undefined
-  /** Why the pod as a whole is refused, without a look at the nodes. */
+  /** The PreFilter rejection, if a plugin rejected the pod before any node was filtered. */
   readonly refusal: (Refusal & { readonly plugin: string }) | undefined
-  /** Nodes there were. */
+  /** The number of nodes in the cluster during the cycle. */
   readonly nodes: number
   readonly feasible: readonly NodeInfo[]
   readonly rejected: ReadonlyMap<string, Rejection>
-  /** Undefined when there was nothing to choose between. */
+  /** The scores of the feasible nodes. Undefined if fewer than two nodes were feasible. */
   readonly scores: Scores | undefined
 }
 
-/** Why nodes were not taken: a map of them all is only made for who asks. */
+/** The node rejections of one cycle. The map of all rejections is built lazily. */
 class Rejections {
   readonly looked: [node: string, rejection: Rejection][] = []
   others: () => Map<string, Rejection> = () => new Map()
@@ -56,22 +62,35 @@ class Decided implements Decision {
 
 const none: readonly NodeInfo[] = []
 
-/** Fewer feasible nodes than this are never enough to stop looking. */
+/**
+ * Filtering never stops early with fewer feasible nodes than this: upstream's
+ * `minFeasibleNodesToFind`.
+ */
 const feasibleMin = 100
 const percentMin = 5
 
-/** Kube-scheduler's adaptive sampling: half of 100 nodes, a twentieth of very many. */
+/**
+ * Returns how many feasible nodes are enough to stop filtering, like upstream's adaptive
+ * `percentageOfNodesToScore`: 50% of the nodes, less one point per 125 nodes, but at least 5% and
+ * 100 nodes.
+ */
 export function feasibleWanted(nodes: number): number {
   if (nodes < feasibleMin) return nodes
   const percent = Math.max(percentMin, 50 - Math.floor(nodes / 125))
   return Math.max(feasibleMin, Math.floor((nodes * percent) / 100))
 }
 
-/** One scheduling cycle after another over the same plugins. Synchronous; changes nothing. */
+/**
+ * Filters and scores nodes for one pod at a time: the scheduler's `schedulePod`. Runs synchronously
+ * and leaves the cluster state unchanged.
+ */
 export class SchedulingCycle {
   readonly plugins: readonly SchedulerPlugin[]
   readonly #streamOf: (workload: string) => Random
-  /** Where the next pod's search begins, so that all nodes get their turn. */
+  /**
+   * The index at which the next search starts, so that all nodes are considered over time:
+   * upstream's `nextStartNodeIndex`.
+   */
   #nextStart = 0
 
   constructor(plugins: readonly SchedulerPlugin[], streamOf: (workload: string) => Random) {
@@ -79,7 +98,10 @@ export class SchedulingCycle {
     this.#streamOf = streamOf
   }
 
-  /** The pods of one workload share a stream, so other workloads don't affect their placement. */
+  /**
+   * Returns a pod's random stream. The pods of one workload share a stream, so other workloads
+   * don't affect their placement.
+   */
   randomFor({ pod }: PodInfo): Random {
     const { namespace, generateName, name } = pod.metadata
     return this.#streamOf(`${namespace}/${generateName ?? name}`)
@@ -157,13 +179,17 @@ export class SchedulingCycle {
   }
 }
 
-/** Uniform in 0 … 2³²−1, also for names that differ only in their last character. */
+/**
+ * Hashes a node name with a random draw, to break ties. The result is uniform in 0 … 2³²−1, even
+ * for names that differ only in their last character.
+ */
 function rankOf(name: string, draw: number): number {
   const hash = hash32(name, draw)
   const mixed = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b)
   return Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35) >>> 0
 }
 
+/** Runs one score step on the nodes, and returns the normalized and weighted scores. */
 function pointsOf(step: ScoreStep, nodes: readonly NodeInfo[], weight: number): number[] {
   const { score } = step
   const points = new Array<number>(nodes.length)

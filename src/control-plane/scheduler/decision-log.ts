@@ -3,7 +3,7 @@ import type { Decision } from './cycle'
 import type { NodeInfo, PodInfo } from './node-info'
 import type { Victims } from './preemption'
 
-/** How many decisions are remembered, and of how many nodes each tells. */
+/** The most decisions that the log retains. `nodesMax` limits the nodes that each report lists. */
 const decisionsMax = 200
 const nodesMax = 100
 
@@ -16,28 +16,37 @@ export interface RejectedNode {
 export interface ScoredNode {
   readonly node: string
   readonly total: number
-  /** Weighted points by plugin. */
+  /** The node's weighted score from each plugin. */
   readonly points: { readonly [plugin: string]: number }
 }
 
-/** One decision as a funnel: all nodes, those no plugin rejects, their points, the chosen one. */
+/**
+ * A scheduling decision for display: the nodes that were filtered out, the scores of the feasible
+ * nodes, and the selected node.
+ */
 export interface DecisionReport {
   readonly pod: string
   readonly uid: string
-  /** Virtual time in microseconds. */
+  /** The virtual time of the decision, in microseconds. */
   readonly at: Micros
   readonly node: string | undefined
-  /** FailedScheduling's text. */
+  /** The message of the FailedScheduling Event. Undefined if a node was selected. */
   readonly message: string | undefined
-  /** Nodes in the cluster, and how many of them were looked at before enough were found. */
+  /**
+   * The number of nodes in the cluster. `evaluated` is how many were checked before enough feasible
+   * nodes were found.
+   */
   readonly nodes: number
   readonly evaluated: number
-  /** In the order the plugins are asked: how many nodes each took out. */
+  /** The number of nodes that each plugin rejected, in plugin order. */
   readonly rejectedBy: { readonly [plugin: string]: number }
-  /** 100 at most. */
+  /** The rejected nodes with their reasons, at most 100. */
   readonly rejected: readonly RejectedNode[]
   readonly feasible: number
-  /** The best first, 100 at most; without points when there was nothing to choose between. */
+  /**
+   * The feasible nodes, highest score first, at most 100. If only one node was feasible, it was not
+   * scored and has no points.
+   */
   readonly scores: readonly ScoredNode[]
   readonly preemption: { readonly node: string; readonly victims: readonly string[] } | undefined
 }
@@ -50,7 +59,7 @@ interface Entry {
   readonly victims: Victims | undefined
 }
 
-/** The last decision about each of the pods decided lately; told in full only when asked. */
+/** Retains the last decision for each recently processed pod. Reports are built on demand. */
 export class DecisionLog {
   readonly #entries = new Map<string, Entry>()
 
@@ -67,7 +76,10 @@ export class DecisionLog {
     this.#entries.delete(uid)
   }
 
-  /** The last one about a pod of this key, `namespace/name`. */
+  /**
+   * Reports the last decision for the pod with this `namespace/name` key. Undefined if the log has
+   * none.
+   */
   report(key: string, plugins: readonly string[]): DecisionReport | undefined {
     let found: Entry | undefined
     for (const entry of this.#entries.values()) {
@@ -77,7 +89,7 @@ export class DecisionLog {
     return found && reportOf(found, plugins)
   }
 
-  /** Oldest first. */
+  /** Reports all retained decisions, oldest first. */
   reports(plugins: readonly string[]): DecisionReport[] {
     return [...this.#entries.values()].map((entry) => reportOf(entry, plugins))
   }
@@ -122,7 +134,7 @@ function rejectedNodes({ rejected }: Decision): RejectedNode[] {
   return nodes
 }
 
-/** The weighted points of each feasible node, the best first. */
+/** Returns the weighted scores of a decision's feasible nodes, highest total first. */
 export function scoredNodes({ feasible, scores }: Decision, max = nodesMax): ScoredNode[] {
   const scored = feasible.map((node: NodeInfo, at): ScoredNode => {
     const points: { [plugin: string]: number } = {}

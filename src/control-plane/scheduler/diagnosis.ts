@@ -1,6 +1,9 @@
 import type { Decision } from './cycle'
 
-/** `2 node(s) were unschedulable, 1 Insufficient cpu`, in the order kube-scheduler sorts them. */
+/**
+ * Counts and formats rejection reasons in kube-scheduler's order, such as `1 Insufficient cpu, 2
+ * node(s) were unschedulable`.
+ */
 function counted(all: Iterable<readonly string[]>): string {
   const counts = new Map<string, number>()
   for (const reasons of all) {
@@ -10,11 +13,11 @@ function counted(all: Iterable<readonly string[]>): string {
   return texts.sort().join(', ')
 }
 
-/** How the attempt to make room ended. */
+/** The outcome of a preemption attempt. */
 export type PreemptionOutcome =
   | { readonly type: 'nominated' }
   | { readonly type: 'not eligible'; readonly why: string }
-  /** By node: why removing pods does not help there. */
+  /** Preemption cannot make the pod fit on any node. `reasons` is keyed by node name. */
   | { readonly type: 'impossible'; readonly reasons: ReadonlyMap<string, readonly string[]> }
 
 const noNodesMessage = 'no nodes available to schedule pods'
@@ -28,8 +31,9 @@ function preemptionText(outcome: PreemptionOutcome, nodes: number): string {
 }
 
 /**
- * The message of FailedScheduling and of the PodScheduled condition. After a refusal of the pod as a
- * whole the real scheduler's next step finds no state and adds `not found`; people search for that.
+ * Formats the message of the FailedScheduling Event and the PodScheduled condition, like upstream's
+ * `FitError`. After a PreFilter rejection, upstream's PostFilter finds no cycle state and appends
+ * `not found`; that is reproduced because users search for the exact message.
  */
 export function unschedulableMessage(
   { nodes, refusal, rejected }: Decision,

@@ -1,3 +1,4 @@
+// The plugin interfaces: a reduced form of kube-scheduler's scheduling framework.
 import type { Node, Pod } from '../../api/generated/core-v1'
 import type { NodeInfo, PodInfo } from './node-info'
 import type { Nominations } from './nominations'
@@ -6,8 +7,8 @@ import type { SchedulingSnapshot } from './surroundings'
 import type { TermIndex } from './term-index'
 
 /**
- * Why a node is out. `unresolvable`: no preemption could make room. Several reasons of one plugin
- * are counted each.
+ * A filter plugin's rejection of one node. `unresolvable` means that preemption cannot help:
+ * upstream's `UnschedulableAndUnresolvable`. The failure message counts each reason separately.
  */
 export interface Rejection {
   readonly plugin: string
@@ -15,7 +16,7 @@ export interface Rejection {
   readonly unresolvable: boolean
 }
 
-/** What changed in the cluster and may make a refusal void. */
+/** A change in the cluster that may make a rejected pod schedulable. */
 export type ClusterChange =
   | {
       readonly type: 'NodeAdd' | 'NodeAllocatable' | 'NodeLabel' | 'NodeTaint' | 'NodeUnschedulable'
@@ -29,67 +30,96 @@ export type ClusterChange =
 
 export type ClusterEvent = ClusterChange['type']
 
-/** All that plugins may know of the cluster. Kept up to date by changes, not worked out anew. */
+/**
+ * The cluster state that plugins can read. Unlike upstream's per-cycle `Snapshot`, this is the live
+ * scheduler cache, which is updated incrementally.
+ */
 export interface Cluster {
   readonly nodes: ReadonlyMap<string, NodeInfo>
-  /** The same nodes in the order they are looked at: one zone after the other in turn. */
+  /** The nodes in the order in which they are filtered: round-robin across zones. */
   readonly nodeList: readonly NodeInfo[]
-  /** How many values a label has among the nodes; not to have it is one more. */
+  /**
+   * Returns the number of distinct values of a label among the nodes. A missing label counts as the
+   * empty value.
+   */
   valuesOf(label: string): number
-  /** On how many nodes an image is. */
+  /** Returns the number of nodes that have an image. */
   nodesWithImage(name: string): number
-  /** How many placed pods answer a query, by node. */
+  /** Returns the per-node counts of the placed pods that match a query. */
   tally(query: PodQuery): PodTally
-  /** Required anti-affinity terms of placed pods. */
+  /** The required anti-affinity terms of placed pods. */
   readonly antiAffinity: TermIndex
-  /** Terms of placed pods that make nodes better or worse for others. */
+  /** The terms of placed pods that raise or lower nodes' scores for other pods. */
   readonly preferences: TermIndex
-  /** Room promised to pods that wait for their victims to go. */
+  /** The nominated nodes of pods that are waiting for their preemption victims to terminate. */
   readonly nominations: Nominations
   readonly surroundings: SchedulingSnapshot
 }
 
-/** A plugin's part in one pod's search for feasible nodes. */
+/**
+ * A plugin's filter for one pod: upstream's `Filter`, bound to the state that `PreFilter` computed.
+ */
 export interface FilterStep {
-  /** Names of the only nodes worth looking at, when the pod itself names them. */
+  /**
+   * The names of the only nodes that can match: upstream's `PreFilterResult.NodeNames`. Undefined
+   * means all nodes.
+   */
   readonly only?: ReadonlySet<string>
-  /** A function of its own, not a method: it is called without its step. */
+  /** Returns the rejection of a node, or undefined if the node passes. Called without `this`. */
   readonly reject: (node: NodeInfo) => Rejection | undefined
-  /** What if this pod were on that node too (`sign` 1) or not any more (−1)? */
+  /**
+   * Updates the filter's state as if `other` were added to (`sign` 1) or removed from (−1) the
+   * node: upstream's `AddPod` and `RemovePod` extensions.
+   */
   supposed?(other: PodInfo, node: NodeInfo, sign: 1 | -1): void
 }
 
-/** The pod cannot be placed anywhere, whatever the nodes are like. */
+/** A PreFilter rejection: the pod cannot be scheduled on any node. */
 export interface Refusal {
   readonly refusal: string
 }
 
-/** A plugin's part in rating the feasible nodes of one pod. */
+/**
+ * A plugin's scoring for one pod: upstream's `Score`, bound to the state that `PreScore` computed.
+ */
 export interface ScoreStep {
-  /** Any whole number; without `normalize` 0 … 100. A function of its own, as `reject`. */
+  /**
+   * Returns a node's score as an integer, which must be from 0 to 100 unless the step has
+   * `normalize`. Called without `this`.
+   */
   readonly score: (node: NodeInfo) => number
-  /** Scales the points to 0 … 100 in place. `nodes` has the same order. */
+  /**
+   * Scales the scores to 0–100 in place: upstream's `NormalizeScore`. `nodes` is in the same order
+   * as the scores.
+   */
   normalize?(points: number[], nodes: readonly NodeInfo[]): void
 }
 
 /**
- * An extension of the scheduling cycle. Both steps are made once per pod and may be left out for it
- * (undefined), which must be cheap; they change nothing outside themselves.
+ * A scheduler plugin. `filterStep` (PreFilter) and `scoreStep` (PreScore) run once per scheduling
+ * cycle and must have no side effects. Either returns undefined to skip the plugin for that pod,
+ * which must be cheap.
  */
 export interface SchedulerPlugin {
   readonly name: string
   filterStep?(pod: PodInfo, cluster: Cluster): FilterStep | Refusal | undefined
   scoreStep?(pod: PodInfo, cluster: Cluster, feasible: readonly NodeInfo[]): ScoreStep | undefined
   readonly weight?: number
-  /** Changes after which a pod this plugin refused is worth another try. */
+  /**
+   * The events after which a pod that this plugin rejected is retried: upstream's
+   * `EventsToRegister`.
+   */
   readonly events: readonly ClusterEvent[]
-  /** A closer look at one of `events`: false when it cannot help this pod. */
+  /**
+   * Returns false if a change of a type in `events` cannot make the pod schedulable: upstream's
+   * `QueueingHintFn`. Without this method, every such change requeues the pod.
+   */
   helps?(waiting: PodInfo, change: ClusterChange, cluster: Cluster): boolean
 }
 
 export const scoreMax = 100
 
-/** Scaled so that the best has 100. */
+/** Scales scores in place so that the highest is 100, like upstream's `DefaultNormalizeScore`. */
 export function proportional(points: number[]): void {
   let highest = 0
   for (const point of points) if (point > highest) highest = point
@@ -99,7 +129,9 @@ export function proportional(points: number[]): void {
   }
 }
 
-/** Scaled so that the worst has 0 and what has no point 100. */
+/**
+ * Scales and reverses scores in place: the highest score becomes 0, and a score of 0 becomes 100.
+ */
 export function inverted(points: number[]): void {
   proportional(points)
   for (let at = 0; at < points.length; at++) points[at] = scoreMax - (points[at] as number)

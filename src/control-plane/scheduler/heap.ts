@@ -1,4 +1,4 @@
-/** A binary heap: the first by `before` is on top. */
+/** A binary heap. `pop` returns the item that sorts first according to `before`. */
 export class Heap<T> {
   readonly #items: T[] = []
   readonly #before: (a: T, b: T) => boolean

@@ -95,7 +95,7 @@ describe('kube-scheduler', () => {
     bench = new Bench(1)
   })
 
-  it('binds, and serves what waited as soon as a node comes', () => {
+  it('binds a pending pod as soon as a node is added', () => {
     bench.addPod('a', '1')
     bench.api.advance(seconds(2))
     expect(bench.pod('a')?.status.conditions).toMatchObject([
@@ -113,7 +113,7 @@ describe('kube-scheduler', () => {
     expect(decisions).toMatchObject([{ pod: 'default/a', node: 'n1', nodes: 1, feasible: 1 }])
   })
 
-  it('keeps the room it made for the pod it made it for', () => {
+  it('reserves the resources that preemption freed for the preemptor', () => {
     const { api } = bench
     addPriorities(api)
     bench.addNode('n1')
@@ -138,7 +138,7 @@ describe('kube-scheduler', () => {
     api.until(() => bench.nodeOf('thief') === 'n1', seconds(5))
   })
 
-  it('gives promised room free again when the pod it was for is gone', () => {
+  it('releases the reserved resources when the nominated pod is deleted', () => {
     const { api } = bench
     addPriorities(api)
     bench.addNode('n1')
@@ -153,7 +153,7 @@ describe('kube-scheduler', () => {
     api.until(() => bench.nodeOf('next') === 'n1', seconds(5))
   })
 
-  it('places a pod when its claim is there and bound', () => {
+  it('schedules a pod once its PersistentVolumeClaim exists and is bound', () => {
     const { api } = bench
     const claim = { metadata: { name: 'data', namespace } }
     const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
@@ -174,8 +174,8 @@ describe('kube-scheduler', () => {
   })
 })
 
-describe('replicas of kube-scheduler', () => {
-  it('go on where the leader died, and bind each pod once', () => {
+describe('kube-scheduler replicas', () => {
+  it('fail over when the leader dies, and bind each pod once', () => {
     const bench = new Bench(3)
     const { api } = bench
     const names = ['a', 'b', 'c', 'd', 'e', 'f']

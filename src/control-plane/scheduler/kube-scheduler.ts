@@ -22,9 +22,11 @@ import { SchedulingQueue } from './queue'
 import { watchSurroundings } from './surroundings'
 
 export interface SchedulerOptions {
-  /** `host:port` of the API server. */
+  /** The `host:port` of the API server. */
   readonly server: string
-  /** --kube-api-qps and --kube-api-burst */
+  /**
+   * The API client's rate limit: `--kube-api-qps` and `--kube-api-burst`. Defaults to 50 and 100.
+   */
   readonly clientLimit?: ClientLimit
 }
 
@@ -32,7 +34,9 @@ const schedulerName = 'default-scheduler'
 export const usualLimit: ClientLimit = { qps: 50, burst: 100 }
 const plugins = new Map(defaultPlugins.map((plugin) => [plugin.name, plugin]))
 
-/** kube-scheduler: the replica that holds the lease fills its caches and places pods. */
+/**
+ * kube-scheduler. The replica that holds the leader Lease starts its informers and schedules pods.
+ */
 export function kubeScheduler(options: SchedulerOptions): ProcessFactory {
   return (env) => new KubeScheduler(env, options)
 }
@@ -83,19 +87,25 @@ export class KubeScheduler implements Process {
     return {
       ...this.#election.inspect(),
       queue: this.#queue.counts(),
-      /** Told in full only to who reads it. */
+      /** The decision reports, as a getter so that they are built only when read. */
       get decisions() {
         return decisions()
       },
     }
   }
 
-  /** The last decision about the pod of this key, `namespace/name`, if it is remembered. */
+  /**
+   * Reports the last decision for the pod with this `namespace/name` key. Undefined if the decision
+   * log has none.
+   */
   decision(pod: string): DecisionReport | undefined {
     return this.#decisions.report(pod, [...plugins.keys()])
   }
 
-  /** As with delayCacheUntilActive: a standby watches nothing, a new leader lists first. */
+  /**
+   * Runs when this replica becomes the leader. As with upstream's `delayCacheUntilActive`, a
+   * standby has no watches, so a new leader first syncs its informers.
+   */
   *#lead(): Task<void> {
     this.#informers.start()
     yield* this.#informers.waitForCacheSync()
@@ -148,14 +158,16 @@ export class KubeScheduler implements Process {
     if (changed) this.#queue.wakeOne(uid)
   }
 
-  /** The pod is not, or no longer, to be placed. */
+  /** Removes a pod that no longer needs scheduling from the queue, and clears its nomination. */
   #forget(pod: Pod): void {
     const uid = pod.metadata.uid ?? ''
     this.#queue.delete(uid)
     this.#unpromise(pod)
   }
 
-  /** Room that was kept for the pod is free for others. */
+  /**
+   * Clears a pod's nomination, and wakes the pods that may fit in the resources it had reserved.
+   */
   #unpromise(pod: Pod): void {
     const uid = pod.metadata.uid ?? ''
     if (this.#cache.nominations.nodeOf(uid) === undefined) return
@@ -184,6 +196,10 @@ export class KubeScheduler implements Process {
     })
   }
 
+  /**
+   * Requeues the unschedulable pods that a change may help, according to the queueing hints of the
+   * plugins that rejected them.
+   */
   #wake(change: ClusterChange): void {
     this.#queue.wake((name, waiting) => {
       const plugin = plugins.get(name)
@@ -199,7 +215,10 @@ export class KubeScheduler implements Process {
     }
   }
 
-  /** One cycle: decides at once; the binding goes on in a task of its own. */
+  /**
+   * The scheduler's `scheduleOne`: runs the scheduling cycle synchronously, assumes the pod on the
+   * selected node, and binds it in a separate task.
+   */
   #schedule(pod: PodInfo): void {
     const decision = this.#cycle.decide(pod, this.#cache)
     if (decision.node === undefined) {
@@ -224,7 +243,10 @@ export class KubeScheduler implements Process {
     this.#wake({ type: 'AssignedPodDelete', pod: pod.pod })
   }
 
-  /** Makes room if it can; the pod waits for a change in any case. */
+  /**
+   * Handles a pod that fits on no node: attempts preemption (upstream's PostFilter), moves the pod
+   * to the unschedulable set, and reports the failure in a separate task.
+   */
   #refuse(pod: PodInfo, decision: Decision): void {
     const { nominations } = this.#cache
     const worthIt = decision.nodes > 0 && !decision.refusal
@@ -257,7 +279,10 @@ export class KubeScheduler implements Process {
   }
 }
 
-/** The node the pod is promised now, '' for none; undefined when its promise stands. */
+/**
+ * Returns a pod's new nominated node after preemption: a node name, '' to clear the nomination, or
+ * undefined to leave it unchanged.
+ */
 function nominatedBy(preemption: Preemption | undefined): string | undefined {
   if (preemption?.victims) return preemption.victims.node
   return preemption?.outcome.type === 'impossible' ? '' : undefined

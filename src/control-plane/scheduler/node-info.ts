@@ -11,11 +11,15 @@ import {
   resourcesOf,
 } from './resources'
 
-/** A pod with what the scheduler needs of it, worked out once. */
+/**
+ * A pod with the values that the scheduler precomputes from it: the scheduler framework's
+ * `PodInfo`.
+ */
 export interface PodInfo {
   readonly pod: Pod
   readonly uid: string
   readonly requests: Resources
+  /** The pod's requests for scoring, with defaults for containers that request no CPU or memory. */
   readonly scoring: Resources
   readonly hostPorts: readonly string[]
   readonly terms: AffinityTerms | undefined
@@ -34,27 +38,35 @@ export function podInfo(pod: Pod): PodInfo {
   }
 }
 
-/** The same pod with other metadata or status; what it takes is unchanged. */
+/**
+ * Returns a `PodInfo` for a newer version of a pod, and reuses the precomputed values. Only for
+ * changes that do not affect them.
+ */
 export function renewedInfo(known: PodInfo, pod: Pod): PodInfo {
   const { uid, requests, scoring, hostPorts, terms } = known
   return { pod, uid, requests, scoring, hostPorts, terms }
 }
 
-/** One node as the scheduler sees it: what it offers and what its pods, assumed ones too, take. */
+/**
+ * A node's allocatable resources and the aggregated requests of its pods, including assumed pods:
+ * the scheduler framework's `NodeInfo`.
+ */
 export class NodeInfo {
   readonly name: string
+  /** The Node object. Undefined if the node has been deleted or not observed yet. */
   node: Node | undefined
   labels: Labels = {}
   taints: readonly Taint[] | undefined
-  /** Cordoned. */
+  /** Whether the node is cordoned. */
   unschedulable = false
   allocatable: Resources = noResources()
   podsMax = 0
   readonly pods = new Map<string, PodInfo>()
   readonly requested = noResources()
+  /** The sum of the pods' requests for scoring: upstream's `NonZeroRequested`. */
   readonly scoring = noResources()
   readonly hostPorts = new Map<string, number>()
-  /** Bytes by image name. */
+  /** The size in bytes of each image on the node, by image name. */
   images = new Map<string, number>()
 
   constructor(name: string) {
@@ -91,7 +103,10 @@ export class NodeInfo {
     return info
   }
 
-  /** Takes note of a pod's other metadata or status. */
+  /**
+   * Replaces a pod's object after a change that does not affect its precomputed values, such as a
+   * status update.
+   */
   refresh(info: PodInfo, pod: Pod): void {
     this.pods.set(info.uid, renewedInfo(info, pod))
   }

@@ -6,7 +6,7 @@ const regionLabel = 'topology.kubernetes.io/region'
 export const zoneOf = ({ labels }: NodeInfo): string =>
   `${labels[regionLabel] ?? ''}/${labels[zoneLabel] ?? ''}`
 
-/** One node of each zone in turn, as kube-scheduler's node tree lists them. */
+/** Orders nodes round-robin across zones, like kube-scheduler's `nodeTree`. */
 export function zonesInTurn(nodes: Iterable<NodeInfo>): NodeInfo[] {
   const zones = new Map<string, NodeInfo[]>()
   for (const node of nodes) {

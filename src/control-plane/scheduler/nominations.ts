@@ -2,7 +2,10 @@ import { type PodInfo, priorityOf } from './node-info'
 
 const none: readonly PodInfo[] = []
 
-/** Pods that have been promised a node, until they are placed, promised another or gone. */
+/**
+ * Tracks the node that preemption nominated for each pod, until the pod is placed, nominated for
+ * another node or deleted: upstream's `nominator`.
+ */
 export class Nominations {
   readonly #byNode = new Map<string, Map<string, PodInfo>>()
   readonly #nodeOf = new Map<string, string>()
@@ -32,7 +35,10 @@ export class Nominations {
     if (pods?.size === 0) this.#byNode.delete(node)
   }
 
-  /** Those on this node that the pod must not push aside: of its own priority or higher. */
+  /**
+   * Returns the other pods nominated for a node whose priority is equal to or higher than `pod`'s.
+   * `pod` must leave room for them.
+   */
   notBelow(pod: PodInfo, node: string): readonly PodInfo[] {
     const pods = this.#byNode.get(node)
     if (!pods) return none
@@ -40,7 +46,10 @@ export class Nominations {
     return [...pods.values()].filter((p) => p.uid !== pod.uid && priorityOf(p.pod) >= priority)
   }
 
-  /** Those that lose their promise when the pod takes this node. */
+  /**
+   * Returns the pods nominated for a node whose priority is lower than `pod`'s. They lose their
+   * nomination when `pod` preempts on that node.
+   */
   below(pod: PodInfo, node: string): readonly PodInfo[] {
     const pods = this.#byNode.get(node)
     if (!pods) return none

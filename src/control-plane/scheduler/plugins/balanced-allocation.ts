@@ -1,7 +1,10 @@
 import { type SchedulerPlugin, scoreMax } from '../framework'
 import type { NodeInfo } from '../node-info'
 
-/** 100 when cpu and memory are taken in equal parts, less the more they differ. */
+/**
+ * Scores a node's balance with the given requests added: 100 if equal fractions of its CPU and
+ * memory are requested, and less as the fractions diverge.
+ */
 function balance({ requested, allocatable }: NodeInfo, milliCpu: number, bytes: number): number {
   if (allocatable.milliCpu === 0 || allocatable.memoryBytes === 0) return scoreMax
   const cpu = Math.min(1, (requested.milliCpu + milliCpu) / allocatable.milliCpu)
@@ -9,12 +12,15 @@ function balance({ requested, allocatable }: NodeInfo, milliCpu: number, bytes: 
   return Math.floor((1 - Math.abs((cpu - memory) / 2)) * scoreMax)
 }
 
-/** Rates what the pod would change: 50 … 100, 75 when it leaves the balance as it is. */
+/**
+ * kube-scheduler's NodeResourcesBalancedAllocation plugin. Scores how the pod would change a node's
+ * CPU and memory balance, from 50 to 100; 75 means no change.
+ */
 export const balancedAllocation: SchedulerPlugin = {
   name: 'NodeResourcesBalancedAllocation',
   weight: 1,
   events: [],
-  /** A pod that asks for nothing cannot unbalance anything. */
+  /** Skips a pod that requests no CPU or memory, because it cannot change the balance. */
   scoreStep({ requests }) {
     const { milliCpu, memoryBytes } = requests
     if (milliCpu === 0 && memoryBytes === 0) return undefined

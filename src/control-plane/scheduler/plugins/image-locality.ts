@@ -1,17 +1,24 @@
 import { type SchedulerPlugin, scoreMax } from '../framework'
 
 const mebibyte = 1024 * 1024
-/** Bounds of what counts: less is not worth a thought, more is all the same. */
+/**
+ * The summed image size is clamped to the range from `bytesMin`, which scores 0, to
+ * `bytesMaxPerContainer` times the number of containers, which scores 100.
+ */
 const bytesMin = 23 * mebibyte
 const bytesMaxPerContainer = 1000 * mebibyte
 
-/** As the container runtime lists it: with a tag. */
+/** Appends `:latest` to an image name without a tag, to match the names in the node's status. */
 function normalized(image: string): string {
   return image.lastIndexOf(':') <= image.lastIndexOf('/') ? `${image}:latest` : image
 }
 
 const nowhere = { score: () => 0 }
 
+/**
+ * kube-scheduler's ImageLocality plugin. Prefers nodes that already have the pod's images. Each
+ * image's size is scaled by the fraction of nodes that have it.
+ */
 export const imageLocality: SchedulerPlugin = {
   name: 'ImageLocality',
   weight: 1,

@@ -11,7 +11,10 @@ import { podTopologySpread } from './pod-topology-spread'
 import { taintToleration } from './taint-toleration'
 import { volumeBinding } from './volume-binding'
 
-/** In the order the default profile asks them: the first refusal ends the look at a node. */
+/**
+ * The plugins in the order of kube-scheduler's default profile. Filtering of a node stops at the
+ * first rejection.
+ */
 export const defaultPlugins: readonly SchedulerPlugin[] = [
   nodeUnschedulable,
   nodeName,

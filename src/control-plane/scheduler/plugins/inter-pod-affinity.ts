@@ -21,7 +21,7 @@ const isFoe: Rejection = {
   unresolvable: false,
 }
 
-/** Sums by topology key and value; pairs that come to nothing are absent. */
+/** Sums of pod counts or weights, by topology key and value. An absent pair counts as zero. */
 class TopologySums {
   readonly #byKey = new Map<string, Map<string, number>>()
 
@@ -40,7 +40,7 @@ class TopologySums {
     sums.set(value, (sums.get(value) ?? 0) + amount)
   }
 
-  /** As `add`, forgetting what is used up. */
+  /** Like `add`, but deletes a pair whose sum becomes zero. */
   change(key: string, node: NodeInfo, amount: number): void {
     this.add(key, node, amount)
     const value = node.labels[key]
@@ -54,7 +54,7 @@ class TopologySums {
     return this.#byKey.get(key)?.get(value) ?? 0
   }
 
-  /** The sum over all keys of what the node's values have. */
+  /** Returns the total of the sums for a node's value of each topology key. */
   total({ labels }: NodeInfo): number {
     let total = 0
     for (const [key, sums] of this.#byKey) {
@@ -76,7 +76,7 @@ function queryOf(terms: readonly AffinityTerm[], labelsOf: NamespaceLabels): Pod
   }
 }
 
-/** Where the pods are that all required affinity terms match. */
+/** Counts the placed pods that match all of the required affinity terms, by topology domain. */
 function friends(terms: readonly AffinityTerm[], cluster: Cluster): TopologySums {
   const sums = new TopologySums()
   if (terms.length === 0) return sums
@@ -86,7 +86,10 @@ function friends(terms: readonly AffinityTerm[], cluster: Cluster): TopologySums
   return sums
 }
 
-/** Where the pods are that one or another of these terms matches, times its weight. */
+/**
+ * Adds the number of placed pods that match each term to `sums`, by topology domain and multiplied
+ * by the term's weight (1 for a required term).
+ */
 function matchesOfEach(
   terms: readonly AffinityTerm[],
   cluster: Cluster,
@@ -100,7 +103,10 @@ function matchesOfEach(
   return sums
 }
 
-/** Where placed pods are whose own anti-affinity speaks of this pod. */
+/**
+ * Counts the placed pods' required anti-affinity terms that match the incoming pod, by topology
+ * domain.
+ */
 function foes(pod: PodInfo, cluster: Cluster): TopologySums {
   const sums = new TopologySums()
   const labelsOf = namespaceLabels(cluster)
@@ -111,7 +117,10 @@ function foes(pod: PodInfo, cluster: Cluster): TopologySums {
   return sums
 }
 
-/** The state of one pod's required terms, and of others' against it. */
+/**
+ * InterPodAffinity's PreFilter state for one pod: the matches of its required terms, and the placed
+ * pods' anti-affinity terms that match it.
+ */
 class RequiredTerms {
   readonly #pod: PodInfo
   readonly #labelsOf: NamespaceLabels
@@ -131,6 +140,7 @@ class RequiredTerms {
     this.#foes = foes(pod, cluster)
   }
 
+  /** Whether the filter would pass every node. */
   get idle(): boolean {
     return this.#affinity.length + this.#antiAffinity.length === 0 && this.#foes.empty
   }
@@ -144,7 +154,11 @@ class RequiredTerms {
     return !this.#foes.empty && this.#foes.total(node) > 0 ? isFoe : undefined
   }
 
-  /** The first of a group that is to stay together may go anywhere the topology keys exist. */
+  /**
+   * Whether a node satisfies the pod's required affinity. If no placed pod matches the terms but
+   * the pod itself does, it is the first of its group and may use any node that has the topology
+   * keys.
+   */
   #hasFriends({ labels }: NodeInfo): boolean {
     let all = true
     for (const { topologyKey } of this.#affinity) {
@@ -173,7 +187,10 @@ class RequiredTerms {
   }
 }
 
-/** 0 … 100 from the lowest to the highest sum; all 0 when there is no difference. */
+/**
+ * Scales scores in place so that the lowest is 0 and the highest is 100. If all scores are equal,
+ * they become 0.
+ */
 function stretched(points: number[]): void {
   let lowest = Number.MAX_SAFE_INTEGER
   let highest = Number.MIN_SAFE_INTEGER
@@ -188,6 +205,10 @@ function stretched(points: number[]): void {
   }
 }
 
+/**
+ * kube-scheduler's InterPodAffinity plugin. Filters by required pod affinity and anti-affinity, and
+ * scores by the preferred terms of both the incoming pod and the placed pods.
+ */
 export const interPodAffinity: SchedulerPlugin = {
   name,
   weight: 2,
@@ -213,7 +234,10 @@ export const interPodAffinity: SchedulerPlugin = {
     if (sums.empty) return undefined
     return { score: (node) => sums.total(node), normalize: stretched }
   },
-  /** A pod that came helps only those that want it near; one that went, those it kept away. */
+  /**
+   * An added pod helps only a waiting pod whose required affinity matches it. Every other
+   * registered event requeues the pod.
+   */
   helps({ terms, pod }, change, cluster) {
     if (change.type !== 'AssignedPodAdd') return true
     const labelsOf = namespaceLabels(cluster)

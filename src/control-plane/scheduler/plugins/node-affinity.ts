@@ -7,13 +7,16 @@ function requiredTerms(pod: Pod): readonly NodeSelectorTerm[] | undefined {
     ?.nodeSelectorTerms
 }
 
-/** Whether the pod asks for certain nodes at all. */
+/** Whether a pod has a `nodeSelector` or required node affinity. */
 export function hasNodeConstraints({ spec }: Pod): boolean {
   const required = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
   return !!required || !!spec.nodeSelector
 }
 
-/** The nodes a term names by `metadata.name`; undefined when it does not name any. */
+/**
+ * Returns the nodes that a term's `matchFields` selects by `metadata.name`. Undefined if the term
+ * does not select by name.
+ */
 function namedNodes(term: NodeSelectorTerm): ReadonlySet<string> | undefined {
   let named: Set<string> | undefined
   for (const { key, operator, values = [] } of term.matchFields ?? []) {
@@ -23,7 +26,10 @@ function namedNodes(term: NodeSelectorTerm): ReadonlySet<string> | undefined {
   return named
 }
 
-/** The only nodes that can match, when every required term names some. */
+/**
+ * Returns the only nodes that can match a pod's required node affinity. Undefined unless every term
+ * selects nodes by name.
+ */
 function onlyNodes(pod: Pod): ReadonlySet<string> | undefined {
   const terms = requiredTerms(pod)
   if (!terms || terms.length === 0) return undefined
@@ -42,6 +48,10 @@ const rejection: Rejection = {
   unresolvable: true,
 }
 
+/**
+ * kube-scheduler's NodeAffinity plugin. Filters by `nodeSelector` and required node affinity, and
+ * scores by the preferred terms.
+ */
 export const nodeAffinity: SchedulerPlugin = {
   name: 'NodeAffinity',
   weight: 2,

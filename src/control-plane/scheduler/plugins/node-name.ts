@@ -2,6 +2,7 @@ import type { SchedulerPlugin } from '../framework'
 
 const reasons = ["node(s) didn't match the requested node name"]
 
+/** kube-scheduler's NodeName plugin. If a pod has `spec.nodeName`, rejects all other nodes. */
 export const nodeName: SchedulerPlugin = {
   name: 'NodeName',
   events: ['NodeAdd'],

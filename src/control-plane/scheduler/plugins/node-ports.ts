@@ -7,6 +7,9 @@ const rejection: Rejection = {
   unresolvable: false,
 }
 
+/**
+ * kube-scheduler's NodePorts plugin. Rejects nodes on which one of the pod's host ports is in use.
+ */
 export const nodePorts: SchedulerPlugin = {
   name: 'NodePorts',
   events: ['NodeAdd', 'AssignedPodDelete'],
