@@ -1,17 +1,23 @@
 import type { Pod } from '../../api/generated/core-v1'
 import type { NodeInfo } from './node-info'
 
-/** Which placed pods to count. Queries of one key must mean the same. */
+/**
+ * A predicate that selects the placed pods to count. Queries with the same `key` must match the
+ * same pods.
+ */
 export interface PodQuery {
   readonly key: string
   matches(pod: Pod): boolean
 }
 
-/** A standing count of the pods a query matches, by node; nodes without any are absent. */
+/**
+ * The number of pods that match a query on each node, updated incrementally. Nodes without a
+ * matching pod are absent.
+ */
 export class PodTally {
   readonly query: PodQuery
   readonly counts = new Map<NodeInfo, number>()
-  /** By label: how many are on nodes with each of its values. Those labels that were asked for. */
+  /** Caches `byLabel` by label key, for the labels requested since the last node change. */
   readonly #byLabel = new Map<string, Map<string, number>>()
 
   constructor(query: PodQuery) {
@@ -26,7 +32,7 @@ export class PodTally {
     for (const [label, sums] of this.#byLabel) addTo(sums, node, label, sign)
   }
 
-  /** Pods on the nodes that have each value of the label. */
+  /** Returns the number of matching pods for each value of a node label. */
   byLabel(label: string): ReadonlyMap<string, number> {
     let sums = this.#byLabel.get(label)
     if (!sums) {
@@ -49,7 +55,10 @@ function addTo(sums: Map<string, number>, node: NodeInfo, label: string, pods: n
 
 const talliesMax = 256
 
-/** The tallies asked for lately; every pod that comes or goes is counted in each of them. */
+/**
+ * An LRU cache of up to `talliesMax` tallies, keyed by `PodQuery.key`, which saves a scan of all
+ * pods in each scheduling cycle. Every added or removed pod updates all cached tallies.
+ */
 export class PodTallies {
   readonly #tallies = new Map<string, PodTally>()
 
@@ -75,12 +84,12 @@ export class PodTallies {
     for (const tally of this.#tallies.values()) tally.count(pod, node, sign)
   }
 
-  /** Nodes came, went or have other labels. */
+  /** Invalidates the per-label counts after a node is added, removed or relabeled. */
   nodesChanged(): void {
     for (const tally of this.#tallies.values()) tally.nodesChanged()
   }
 
-  /** What queries depend on beside the pods has changed. */
+  /** Drops all tallies. Called when namespace labels, on which queries may depend, have changed. */
   clear(): void {
     this.#tallies.clear()
   }

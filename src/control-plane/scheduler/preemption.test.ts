@@ -35,7 +35,7 @@ const budget: PodDisruptionBudget = {
 }
 
 describe('preemption', () => {
-  it('takes as few as it can, the least important of them', () => {
+  it('selects as few victims as possible, least important first', () => {
     const pods = [
       podOf('a', { ...one, priority: 3, ...at('01:00') }),
       podOf('b', { ...one, priority: 1, ...at('01:00') }),
@@ -48,7 +48,7 @@ describe('preemption', () => {
     expect(attempt(podOf('p', { ...two, priority: 2 }), cache).victims).toEqual(['b', 'c'])
   })
 
-  it('never takes pods of its own priority or higher', () => {
+  it('never preempts pods of equal or higher priority', () => {
     const pods = { n: [podOf('a', { ...four, priority: 5 })] }
     const cache = cacheOf({ nodes: [nodeOf('n')], pods })
     expect(attempt(podOf('p', { ...one, priority: 5 }), cache)).toEqual({
@@ -62,7 +62,7 @@ describe('preemption', () => {
 
   it.each<[string, { [node: string]: Pod[] }, string]>([
     [
-      'the lowest of the highest priorities',
+      'the lowest maximum victim priority',
       {
         m: [podOf('a', { ...four, priority: 3 })],
         n: [podOf('b', { ...two, priority: 2 }), podOf('c', { ...two, priority: 2 })],
@@ -70,7 +70,7 @@ describe('preemption', () => {
       'n',
     ],
     [
-      'the lowest sum',
+      'the lowest sum of victim priorities',
       {
         m: [podOf('a', { ...two, priority: 2 }), podOf('b', { ...two, priority: 2 })],
         n: [podOf('c', { ...two, priority: 2 }), podOf('d', { ...two, priority: 1 })],
@@ -78,19 +78,19 @@ describe('preemption', () => {
       'n',
     ],
     [
-      'the latest start',
+      'the most recently started victims',
       {
         m: [podOf('a', { ...four, priority: 2, ...at('01:00') })],
         n: [podOf('b', { ...four, priority: 2, ...at('02:00') })],
       },
       'n',
     ],
-  ])('prefers %s', (_, pods, node) => {
+  ])('prefers the node with %s', (_, pods, node) => {
     const cache = cacheOf({ nodes: [nodeOf('m'), nodeOf('n')], pods })
     expect(attempt(podOf('p', { ...four, priority: 9 }), cache).node).toBe(node)
   })
 
-  it('spares what a disruption budget protects, if it can', () => {
+  it('spares pods that a PodDisruptionBudget protects, if possible', () => {
     const kept = podOf('a', { ...two, priority: 1, labels: { app: 'kept' } })
     const free = podOf('b', { ...two, priority: 2 })
     const around = { budgets: lookup({ 'default/b': budget }) }
@@ -99,7 +99,7 @@ describe('preemption', () => {
     expect(attempt(podOf('p', { ...four, priority: 9 }), cache).victims).toEqual(['b', 'a'])
   })
 
-  it('sees what the going of a pod means for anti-affinity', () => {
+  it('preempts a pod that conflicts with the anti-affinity of the preemptor', () => {
     const term = {
       labelSelector: { matchLabels: { app: 'web' } },
       topologyKey: 'kubernetes.io/hostname',
@@ -112,7 +112,7 @@ describe('preemption', () => {
     expect(attempt(pod, cache).victims).toEqual(['a'])
   })
 
-  it('tells why it does not help, node by node', () => {
+  it('reports for each node why preemption does not help', () => {
     const cache = cacheOf({
       nodes: [nodeOf('m', { unschedulable: true }), nodeOf('n'), nodeOf('o', { cpu: '1' })],
       pods: { n: [podOf('a', { ...four, priority: 9 }), podOf('b', { priority: 0 })] },
@@ -124,7 +124,7 @@ describe('preemption', () => {
     )
   })
 
-  it('waits for victims that are on their way out', () => {
+  it('waits for terminating victims on the nominated node', () => {
     const conditions = [
       { type: 'DisruptionTarget', status: 'True', reason: 'PreemptionByScheduler' },
     ] as const
@@ -140,7 +140,7 @@ describe('preemption', () => {
     expect(attempt(pod, cache).victims).toEqual(['a'])
   })
 
-  it('is not for the polite', () => {
+  it('does not preempt for a pod with preemptionPolicy Never', () => {
     const cache = cacheOf({ nodes: [nodeOf('n')], pods: { n: [podOf('a', four)] } })
     const pod = podOf('p', { ...one, priority: 9, spec: { preemptionPolicy: 'Never' } })
     expect(attempt(pod, cache).message).toMatch(
@@ -149,8 +149,8 @@ describe('preemption', () => {
   })
 })
 
-describe('the message of a refusal', () => {
-  it('says when there are no nodes', () => {
+describe('unschedulableMessage', () => {
+  it('reports that the cluster has no nodes', () => {
     const decision = cycleOf().decide(podInfo(podOf('p')), cacheOf({ nodes: [] }))
     expect(unschedulableMessage(decision, undefined)).toBe('no nodes available to schedule pods')
   })

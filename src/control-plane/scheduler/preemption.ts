@@ -7,26 +7,33 @@ import type { PreemptionOutcome } from './diagnosis'
 import type { Cluster } from './framework'
 import { type NodeInfo, type PodInfo, priorityOf } from './node-info'
 
+/** The pods to preempt on one node. */
 export interface Victims {
   readonly node: string
-  /** Most important first. */
+  /** The victims, highest priority first. */
   readonly pods: readonly Pod[]
-  /** How many of them a disruption budget would rather keep. */
+  /** The number of victims whose eviction violates a PodDisruptionBudget. */
   readonly violations: number
 }
 
-/** A pod that has not begun counts as begun just now. */
+/** The start time of a pod that has not started. It sorts after every real timestamp. */
 const notBegun = '9999'
 const startOf = (pod: Pod): string => pod.status.startTime ?? notBegun
 
-/** Of how many candidates at least the best is taken before looking no further. */
+/**
+ * Preemption stops searching after this many candidate nodes, or `candidatesPercent` of the nodes
+ * if that is more: upstream's `minCandidateNodesAbsolute`.
+ */
 const candidatesMin = 100
 const candidatesPercent = 10
 
 const helpless = ['Preemption is not helpful for scheduling']
 const noVictims = ['No preemption victims found for incoming pod']
 
-/** More important first: higher priority, then longer running; of those not begun the later one. */
+/**
+ * Orders pods by importance, like upstream's `MoreImportantPod`: higher priority first, then
+ * earlier start time.
+ */
 function byImportance(a: PodInfo, b: PodInfo): number {
   const difference = priorityOf(b.pod) - priorityOf(a.pod)
   if (difference !== 0) return difference
@@ -34,6 +41,10 @@ function byImportance(a: PodInfo, b: PodInfo): number {
   return first === second ? 0 : first < second ? -1 : 1
 }
 
+/**
+ * Sorts pods by importance. Among pods of equal priority that have not started, the pod added last
+ * comes first.
+ */
 function mostImportantFirst(pods: readonly PodInfo[]): PodInfo[] {
   const begun = pods.filter(({ pod }) => startOf(pod) !== notBegun)
   const others = pods.filter(({ pod }) => startOf(pod) === notBegun).reverse()
@@ -41,9 +52,9 @@ function mostImportantFirst(pods: readonly PodInfo[]): PodInfo[] {
 }
 
 /**
- * The least important pods whose going makes room on this node: all lower ones are taken away, then
- * as many as possible are let back in, first those that budgets protect, the important ones first.
- * Otherwise the reasons why that does not help.
+ * Selects the victims on one node, like upstream's `SelectVictimsOnNode`. Removes all
+ * lower-priority pods, then reprieves as many as possible: first those that a budget protects, and
+ * the most important first. Returns rejection reasons if preemption does not help on the node.
  */
 function victimsOn(
   attempt: Attempt,
@@ -76,7 +87,7 @@ function victimsOn(
   return { node: node.name, pods: victims, violations }
 }
 
-/** When the longest running of the most important victims began. */
+/** Returns the earliest start time among the highest-priority victims. */
 function earliestStart({ pods }: Victims): string {
   const highest = Math.max(...pods.map(priorityOf))
   let earliest = notBegun
@@ -86,7 +97,11 @@ function earliestStart({ pods }: Victims): string {
   return earliest
 }
 
-/** Smaller is better, place by place. */
+/**
+ * Returns the criteria by which upstream's `pickOneNodeForPreemption` compares candidates, in
+ * order: budget violations, highest priority, sum of priorities and number of victims. Lower is
+ * better.
+ */
 function cost({ pods, violations }: Victims): readonly number[] {
   const priorities = pods.map(priorityOf)
   const offset = 2 ** 31
@@ -112,7 +127,10 @@ export interface Preemption {
   readonly outcome: PreemptionOutcome
 }
 
-/** Looks for lower-priority pods to make room for one that fits nowhere. Changes nothing. */
+/**
+ * kube-scheduler's DefaultPreemption plugin: finds lower-priority pods whose eviction lets an
+ * unschedulable pod fit. Evicts nothing, and leaves the cluster state unchanged.
+ */
 export function preempt(
   pod: PodInfo,
   cluster: Cluster,
@@ -147,7 +165,10 @@ function notEligible(why: string): Preemption {
   return { victims: undefined, outcome: { type: 'not eligible', why } }
 }
 
-/** Looks from a random node on, until there are candidates enough. */
+/**
+ * Evaluates nodes until there are enough candidates, and returns the best candidate. Starts at a
+ * random node if it may not reach them all.
+ */
 function cheapest(
   nodes: readonly NodeInfo[],
   random: Random,
@@ -167,7 +188,10 @@ function cheapest(
   return best
 }
 
-/** Victims on the node it was promised are still ending. */
+/**
+ * Whether preempted pods are still terminating on a pod's nominated node, in which case the pod may
+ * not preempt again.
+ */
 function waitsForVictims(pod: PodInfo, cluster: Cluster, rejected: Decision['rejected']): boolean {
   const promised = cluster.nominations.nodeOf(pod.uid) ?? pod.pod.status.nominatedNodeName
   if (!promised || rejected.get(promised)?.unresolvable) return false

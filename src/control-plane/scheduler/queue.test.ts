@@ -11,7 +11,9 @@ function begin(...pods: readonly Pod[]) {
   const queue = new SchedulingQueue(clock)
   const served: string[] = []
   for (const pod of pods) queue.set(pod)
-  /** Takes the next pod when it comes; `then` is what becomes of it. */
+  /**
+   * Pops the next pod when one is available, records it in `popped`, and calls `then` with its UID.
+   */
   const takeOne = (then: (uid: string) => void = () => {}) => {
     queue.take().onDone(({ uid }) => {
       served.push(uid)
@@ -24,7 +26,7 @@ function begin(...pods: readonly Pod[]) {
 const gated = (name: string) => podOf(name, { spec: { schedulingGates: [{ name: 'wait' }] } })
 
 describe('SchedulingQueue', () => {
-  it('serves by priority, then by age', () => {
+  it('pops pods by priority, then by age', () => {
     const { served, takeOne } = begin(
       podOf('a', { priority: 1 }),
       podOf('b', { priority: 5 }),
@@ -35,7 +37,7 @@ describe('SchedulingQueue', () => {
     expect(served).toEqual(['b', 'c', 'a', 'd'])
   })
 
-  it('keeps gated pods out until the gates are gone', () => {
+  it('holds a gated pod until its scheduling gates are removed', () => {
     const { queue, served, takeOne } = begin(gated('a'))
     takeOne()
     queue.set(gated('a'))
@@ -45,7 +47,7 @@ describe('SchedulingQueue', () => {
     expect(served).toEqual(['a'])
   })
 
-  it('wakes a refused pod by a change that helps a plugin which refused it, and no other', () => {
+  it('requeues a pod only for a change that concerns a plugin that rejected it', () => {
     const { queue, served, takeOne } = begin(podOf('a'))
     takeOne((uid) => queue.addUnschedulable(uid, fit))
     takeOne()
@@ -56,7 +58,7 @@ describe('SchedulingQueue', () => {
     expect(served).toEqual(['a', 'a'])
   })
 
-  it('of several woken pods serves the most important first', () => {
+  it('pops the requeued pod with the highest priority first', () => {
     const { queue, served, takeOne } = begin(podOf('low'), podOf('high', { priority: 9 }))
     takeOne((uid) => queue.addUnschedulable(uid, fit))
     takeOne((uid) => queue.addUnschedulable(uid, fit))
@@ -65,7 +67,7 @@ describe('SchedulingQueue', () => {
     expect(served).toEqual(['high', 'low', 'high'])
   })
 
-  it('tries a pod again after five minutes, at the next look, though nothing changed', () => {
+  it('retries an unschedulable pod at the first flush after five minutes', () => {
     const { clock, queue, served, takeOne } = begin(podOf('a'))
     takeOne((uid) => queue.addUnschedulable(uid, fit))
     takeOne()
@@ -75,7 +77,7 @@ describe('SchedulingQueue', () => {
     expect(served).toEqual(['a', 'a'])
   })
 
-  it('lets errors wait 1 s, doubling up to 10 s', () => {
+  it('backs off for 1 s after an error, doubling up to 10 s', () => {
     const { clock, queue, takeOne } = begin(podOf('a'))
     const failures: number[] = []
     const failOnceMore = () =>
@@ -89,7 +91,7 @@ describe('SchedulingQueue', () => {
     expect(failures).toEqual([0, 1, 3, 7, 15, 25, 35])
   })
 
-  it('forgets what is deleted, wherever it is', () => {
+  it('drops a deleted pod from any of the queues', () => {
     const { clock, queue, served, takeOne } = begin(podOf('a'), podOf('b'), gated('c'))
     takeOne((uid) => queue.addUnschedulable(uid, fit))
     for (const uid of ['a', 'b', 'c']) queue.delete(uid)
@@ -99,7 +101,7 @@ describe('SchedulingQueue', () => {
     expect(served).toEqual(['a'])
   })
 
-  it('does not serve a pod while room is being made for it, but right after', () => {
+  it('holds a pod while its victims are evicted, and pops it immediately after the release', () => {
     const { queue, served, takeOne } = begin(podOf('a'))
     takeOne((uid) => {
       queue.addUnschedulable(uid, fit)

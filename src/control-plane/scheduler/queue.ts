@@ -7,43 +7,52 @@ import { type PodInfo, podInfo, priorityOf, renewedInfo } from './node-info'
 
 const backoffFirst: Micros = seconds(1)
 const backoffMax: Micros = seconds(10)
-/** Pods whose back-off ends within the same of these go by priority. */
+/** Pods whose backoff expires within the same window of this length are ordered by priority. */
 const backoffWindow: Micros = seconds(1)
-/** A pod that nobody woke for so long is tried again; who that is, is looked up this often. */
+/**
+ * A pod that stays unschedulable for this long is retried without a cluster event, at the next
+ * `flushPeriod`: upstream's `podMaxInUnschedulablePodsDuration`.
+ */
 const unschedulableMax: Micros = minutes(5)
 const flushPeriod: Micros = seconds(30)
 
 type Place = 'active' | 'backoff' | 'unschedulable' | 'gated' | 'in flight'
 
+/** A pod's state in the scheduling queue. */
 interface Entry {
   info: PodInfo
   place: Place
-  /** Counts the places, so that what a heap still holds of an earlier one is known as stale. */
+  /** Incremented whenever the pod leaves a queue, which marks its existing heap items as stale. */
   moves: number
   attempts: number
   failedAt: Micros
-  /** When the back-off ends. */
+  /** The virtual time at which the pod's backoff expires. */
   until: Micros
-  /** When the pod came into the active queue, for the order among equals. */
+  /** The virtual time at which the pod entered the activeQ, which orders pods of equal priority. */
   since: Micros
   readonly sequence: number
   rejectedBy: ReadonlySet<string>
-  /** Room is being made for it: waking it only counts once that is done. */
+  /**
+   * `held` while the pod's preemption victims are being evicted. `woken` records a wake-up that is
+   * deferred until `release`.
+   */
   hold: 'none' | 'held' | 'woken'
   timer: Timer | undefined
 }
 
-/** An entry as it was when it came to a place. */
+/**
+ * A reference to a queued pod in a heap. The item is stale once `version` differs from the pod's.
+ */
 interface Ticket {
   readonly entry: Entry
   readonly move: number
 }
 
 /**
- * Kube-scheduler's three queues: active (by priority, then age), back-off (1 s doubling to 10 s)
- * and unschedulable, which a pod leaves when something changes that its refusals depend on. When
- * nothing is active, pods that were refused are served from the back-off queue before their time;
- * those that met an error wait it out.
+ * kube-scheduler's `PriorityQueue`. The `activeQ` is ordered by priority, then age. The `backoffQ`
+ * delays retries by 1 s, doubling up to 10 s. Pods stay in `unschedulablePods` until a change
+ * concerns a plugin that rejected them. When the activeQ is empty, rejected pods are popped from
+ * the backoffQ early; pods that hit an error wait for their full backoff.
  */
 export class SchedulingQueue {
   readonly #clock: Clock
@@ -60,7 +69,10 @@ export class SchedulingQueue {
     this.#began = clock.monotonic()
   }
 
-  /** Adds a new pod or takes note of its changed object. */
+  /**
+   * Adds a pod to the queue or updates its object. A pod with scheduling gates is not activated
+   * until they are removed.
+   */
   set(pod: Pod): void {
     const uid = pod.metadata.uid ?? ''
     let entry = this.#entries.get(uid)
@@ -74,7 +86,7 @@ export class SchedulingQueue {
     this.#serve()
   }
 
-  /** The pod is bound, gone or not ours any more. */
+  /** Removes a pod that is bound, deleted or no longer this scheduler's responsibility. */
   delete(uid: string): void {
     const entry = this.#entries.get(uid)
     if (!entry) return
@@ -82,7 +94,7 @@ export class SchedulingQueue {
     this.#entries.delete(uid)
   }
 
-  /** The next pod to place. One taker at a time. */
+  /** Resolves with the next pod to schedule. Only one caller may wait at a time. */
   take(): Future<PodInfo> {
     const future = new Future<PodInfo>()
     this.#waiting = future
@@ -90,7 +102,10 @@ export class SchedulingQueue {
     return future
   }
 
-  /** No node fitted; `rejectedBy` names the plugins that saw to it. */
+  /**
+   * Moves a pod that fits on no node to the unschedulable set. `rejectedBy` names the plugins that
+   * rejected it.
+   */
   addUnschedulable(uid: string, rejectedBy: ReadonlySet<string>): void {
     const entry = this.#entries.get(uid)
     if (!entry) return
@@ -105,7 +120,10 @@ export class SchedulingQueue {
     entry.timer = this.#clock.after(this.#untilFlush(), flush, 'scheduler.flush')
   }
 
-  /** The first look that finds the pod here for longer than it should be. */
+  /**
+   * Returns the delay until the first periodic flush at which a pod added now has been
+   * unschedulable for longer than `unschedulableMax`.
+   */
   #untilFlush(): Micros {
     const looks = Math.floor(
       (this.#clock.monotonic() + unschedulableMax - this.#began) / flushPeriod,
@@ -113,7 +131,7 @@ export class SchedulingQueue {
     return this.#began + (looks + 1) * flushPeriod - this.#clock.monotonic()
   }
 
-  /** Until `release` the pod is not served: its victims are being evicted. */
+  /** Defers a pod's wake-ups until `release`, while its preemption victims are being evicted. */
   hold(uid: string): void {
     const entry = this.#entries.get(uid)
     if (entry) entry.hold = 'held'
@@ -127,7 +145,7 @@ export class SchedulingQueue {
     if (woken) this.wakeOne(uid)
   }
 
-  /** Something failed that is not the pod's fault: a binding that was refused. */
+  /** Backs off a pod after an error that no plugin caused, such as a failed binding. */
   addFailed(uid: string): void {
     const entry = this.#entries.get(uid)
     if (!entry) return
@@ -135,7 +153,11 @@ export class SchedulingQueue {
     this.#backOff(entry)
   }
 
-  /** Wakes the pods a change may help; asks once per plugin that refused, until one says yes. */
+  /**
+   * Moves the unschedulable pods that a change may help to the activeQ or backoffQ, like upstream's
+   * `MoveAllToActiveOrBackoffQueue`. Calls `queueingHint` for each plugin that rejected a pod,
+   * until a call returns true.
+   */
   wake(helps: (plugin: string, waiting: PodInfo) => boolean): void {
     if (this.#unschedulable.size === 0) return
     const woken: Entry[] = []
@@ -149,7 +171,7 @@ export class SchedulingQueue {
     this.#serve()
   }
 
-  /** Wakes this one pod, if it waits. */
+  /** Moves one pod to the activeQ or backoffQ, if it is unschedulable. */
   wakeOne(uid: string): void {
     const entry = this.#entries.get(uid)
     if (entry?.place !== 'unschedulable') return
@@ -157,7 +179,7 @@ export class SchedulingQueue {
     this.#serve()
   }
 
-  /** What waits, for inspection. */
+  /** Returns the number of pods in each queue, for `inspect()`. */
   counts(): { readonly [place in Place]: number } {
     const counts = { active: 0, backoff: 0, unschedulable: 0, gated: 0, 'in flight': 0 }
     for (const { place } of this.#entries.values()) counts[place]++
@@ -208,6 +230,7 @@ export class SchedulingQueue {
     this.#unschedulable.delete(entry)
   }
 
+  /** Resolves the waiting `pop` call, if there is one and a pod is available. */
   #serve(): void {
     const waiting = this.#waiting
     if (!waiting) return
@@ -219,7 +242,7 @@ export class SchedulingQueue {
     waiting.resolve(next.info)
   }
 
-  /** Skips what has gone elsewhere since it was pushed. */
+  /** Pops a heap's next pod, and discards stale items whose pod has moved since the push. */
   #pop(heap: Heap<Ticket>): Entry | undefined {
     for (;;) {
       const top = heap.pop()
@@ -245,7 +268,10 @@ function newEntry(pod: Pod, sequence: number): Entry {
   }
 }
 
-/** What a pod takes depends on its spec and labels alone. */
+/**
+ * Updates a `PodInfo` for a newer version of its pod. The precomputed values are reused if the spec
+ * and labels, on which they depend, are unchanged.
+ */
 function renewed(known: PodInfo, pod: Pod): PodInfo {
   const { spec, metadata } = known.pod
   const same = spec === pod.spec && metadata.labels === pod.metadata.labels

@@ -11,21 +11,21 @@ const container = (cpu: string, more: Partial<Container> = {}): Container => ({
 })
 const sidecar = (cpu: string) => container(cpu, { restartPolicy: 'Always' })
 
-describe('what a pod asks for', () => {
+describe('podRequests', () => {
   it.each<[string, Partial<PodSpec>, number]>([
-    ['containers add up', { containers: [container('1'), container('500m')] }, 1500],
+    ['container requests are summed', { containers: [container('1'), container('500m')] }, 1500],
     [
       'an init container only raises the peak',
       { initContainers: [container('2')], containers: [container('1')] },
       2000,
     ],
     [
-      'init containers do not add up',
+      'init container requests are not summed',
       { initContainers: [container('2'), container('3')], containers: [container('1')] },
       3000,
     ],
     [
-      'sidecars stay, and run beside the init containers after them',
+      'sidecars add to the containers and to later init containers',
       {
         initContainers: [sidecar('1'), container('3'), sidecar('1')],
         containers: [container('1')],
@@ -33,13 +33,13 @@ describe('what a pod asks for', () => {
       4000,
     ],
     [
-      'an init container before the sidecar runs alone',
+      'a sidecar does not add to an earlier init container',
       { initContainers: [container('3'), sidecar('1')], containers: [container('1')] },
       3000,
     ],
-    ['overhead comes on top', { overhead: { cpu: '250m' } }, 350],
+    ['pod overhead is added', { overhead: { cpu: '250m' } }, 350],
     [
-      'the pod as a whole stands for its containers',
+      'pod-level requests override the sum of the containers',
       { containers: [container('1')], resources: { requests: { cpu: '3' } } },
       3000,
     ],
@@ -48,7 +48,7 @@ describe('what a pod asks for', () => {
     expect(podRequests(pod).milliCpu).toBe(milliCpu)
   })
 
-  it('assumes something in scoring for each container that asks for nothing', () => {
+  it('uses default requests in scoring for each container that has none', () => {
     const containers = [container('1'), { name: 'd', image: 'x' }]
     const pod = podOf('p', { spec: { containers } })
     const mebibyte = 1024 * 1024

@@ -1,7 +1,10 @@
 import type { Container, Pod, ResourceRequirements } from '../../api/generated/core-v1'
 import { mustQuantity, quantityMilliValue, quantityValue } from '../../api/machinery/quantity'
 
-/** What a pod asks for or a node offers: thousandths of a core, bytes, and counts of the rest. */
+/**
+ * The requests of a pod or the allocatable resources of a node: the scheduler framework's
+ * `Resource`. `scalars` has all other resources, such as GPUs and huge pages.
+ */
 export interface Resources {
   milliCpu: number
   memoryBytes: number
@@ -11,7 +14,10 @@ export interface Resources {
 
 type Amounts = { readonly [name: string]: string | number } | undefined
 
-/** Asked for in scoring when a container names none (as kube-scheduler does). */
+/**
+ * The CPU request that scoring assumes for a container without one, as in kube-scheduler.
+ * `defaultMemoryRequest` is the same for memory.
+ */
 const milliCpuAssumed = 100
 const memoryBytesAssumed = 200 * 1024 * 1024
 
@@ -21,7 +27,10 @@ function amount(name: string, value: string | number): number {
   return name === 'cpu' ? quantityMilliValue(quantity) : quantityValue(quantity)
 }
 
-/** Most pods ask for nothing else, and each is remembered: all of them share this. */
+/**
+ * The empty `scalars` map, shared to save memory: most pods request no other resources, and the
+ * scheduler retains every pod's requests.
+ */
 const noScalars: ReadonlyMap<string, number> = new Map()
 
 export function noResources(): Resources {
@@ -46,7 +55,7 @@ export function resourcesOf(amounts: Amounts): Resources {
   return total
 }
 
-/** Adds `sign` times `other` in place. */
+/** Adds `other` to `total` in place, or subtracts it if `sign` is −1. */
 export function addResources(total: Resources, other: Resources, sign: 1 | -1 = 1): void {
   total.milliCpu += sign * other.milliCpu
   total.memoryBytes += sign * other.memoryBytes
@@ -56,6 +65,7 @@ export function addResources(total: Resources, other: Resources, sign: 1 | -1 = 
   }
 }
 
+/** Sets each resource in `total` to the maximum of its value and `other`'s. */
 function raise(total: Resources, other: Resources): void {
   total.milliCpu = Math.max(total.milliCpu, other.milliCpu)
   total.memoryBytes = Math.max(total.memoryBytes, other.memoryBytes)
@@ -65,7 +75,10 @@ function raise(total: Resources, other: Resources): void {
   }
 }
 
-/** What the pod asks for as a whole stands for the sum of its containers. */
+/**
+ * Replaces the containers' summed CPU, memory and huge page requests with the pod-level requests
+ * that are set.
+ */
 function override(total: Resources, whole: Resources): void {
   if (whole.milliCpu > 0) total.milliCpu = whole.milliCpu
   if (whole.memoryBytes > 0) total.memoryBytes = whole.memoryBytes
@@ -87,7 +100,10 @@ const atLeastAssumed: RequestsOf = (requirements) => {
 
 const isSidecar = (container: Container) => container.restartPolicy === 'Always'
 
-/** Sidecars add up; an ordinary init container only raises what is needed at its time. */
+/**
+ * Adds init containers to a pod's requests. Sidecars add to the sum. A regular init container only
+ * raises the peak, together with the sidecars that start before it.
+ */
 function addInit(sum: Resources, containers: readonly Container[], requestsOf: RequestsOf): void {
   const sidecars = noResources()
   const peak = noResources()
@@ -114,11 +130,17 @@ function total(pod: Pod, requestsOf: RequestsOf): Resources {
   return sum
 }
 
+/**
+ * Returns a pod's effective requests, like upstream's `PodRequests`: containers, init containers,
+ * pod-level resources and overhead.
+ */
 export function podRequests(pod: Pod): Resources {
   return total(pod, exactly)
 }
 
-/** With what scoring assumes for containers that ask for nothing. */
+/**
+ * Returns a pod's requests for scoring, with defaults for containers that request no CPU or memory.
+ */
 export function podRequestsForScoring(pod: Pod): Resources {
   return total(pod, atLeastAssumed)
 }

@@ -19,17 +19,20 @@ import {
 } from '../../api/resources'
 import type { InformerSet } from '../../client/informer'
 
-/** Looks up an object by `namespace/name`, or by its name when it has no namespace. */
+/**
+ * Gets cached objects by `namespace/name`, or by name if they are cluster-scoped, like a client-go
+ * lister.
+ */
 export interface Lookup<T> {
   get(key: string): T | undefined
 }
 
 interface NamespacedLookup<T> extends Lookup<T> {
-  /** `index` is `namespace`. */
+  /** Lists the objects of a namespace. `index` must be `'namespace'`. */
   byIndex(index: string, namespace: string): readonly T[]
 }
 
-/** The objects beside pods and nodes that plugins ask about. */
+/** The listers for the objects other than pods and nodes that scheduler plugins read. */
 export interface SchedulingSnapshot {
   readonly namespaces: Lookup<Namespace>
   readonly services: NamespacedLookup<Service>
@@ -67,12 +70,16 @@ const budgets: ResourceRef<PodDisruptionBudget> = {
 }
 
 export interface SurroundingChanges {
-  /** What namespace selectors match may have changed. */
+  /**
+   * Called when a namespace is added, deleted or relabeled, which may change what namespace
+   * selectors match.
+   */
   namespaces(): void
+  /** Called when a PersistentVolumeClaim, PersistentVolume or StorageClass is added or updated. */
   storage(): void
 }
 
-/** Keeps the surroundings by watching them. */
+/** Registers the informers that back the scheduler's listers. */
 export function watchSurroundings(
   informers: InformerSet,
   changes: SurroundingChanges,

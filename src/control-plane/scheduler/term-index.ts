@@ -1,15 +1,15 @@
 import type { AffinityTerm } from './affinity-term'
 import type { NodeInfo } from './node-info'
 
-/** One term that pods have in common, and on which nodes how many of them are. */
+/** An affinity term that placed pods share, with the number of those pods on each node. */
 interface TermGroup {
   readonly term: AffinityTerm
   readonly nodes: Map<NodeInfo, number>
 }
 
 /**
- * Terms of placed pods, grouped: a thousand pods of one Deployment have one group, so that asking
- * which terms concern a new pod costs as much as there are different terms.
+ * The affinity terms of placed pods, grouped by equal term. The pods of a Deployment share a group,
+ * so matching an incoming pod costs one check per distinct term instead of one per pod.
  */
 export class TermIndex {
   readonly #groups = new Map<string, TermGroup>()

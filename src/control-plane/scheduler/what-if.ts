@@ -6,7 +6,10 @@ import { podInfo } from './node-info'
 import { defaultPlugins } from './plugins'
 import { type SchedulingSnapshot, watchSurroundings } from './surroundings'
 
-/** What the scheduler would do with a cluster that is not there (yet, or any more). */
+/**
+ * Runs the scheduler's filters on a hypothetical set of nodes and pods, like the cluster
+ * autoscaler's `ClusterSnapshot`.
+ */
 export class WhatIf {
   readonly #cache: SchedulerCache
 
@@ -30,7 +33,10 @@ export class WhatIf {
     this.#cache.removePod(pod.metadata.uid ?? '')
   }
 
-  /** Puts the pod on the first of these nodes that takes it, or says why the last one does not. */
+  /**
+   * Places a pod on the first of the given nodes that passes the filters. If none does, returns the
+   * reasons for the last node.
+   */
   place(pod: Pod, nodes: readonly string[]): { node: string } | { reasons: readonly string[] } {
     const info = podInfo(pod)
     const attempt = new Attempt(defaultPlugins, info, this.#cache)
@@ -52,7 +58,10 @@ export class WhatIf {
     return { reasons }
   }
 
-  /** How much of a node's processors or memory, whichever is more, its pods ask for: 0 to 1. */
+  /**
+   * Returns the requested fraction of a node's allocatable CPU or memory, whichever is higher, from
+   * 0 to 1.
+   */
   utilization(name: string): number {
     const node = this.#cache.nodes.get(name)
     if (!node) return 0
@@ -64,7 +73,10 @@ export class WhatIf {
     )
   }
 
-  /** What of these nodes' processors and of their memory nobody asks for: two parts, added up. */
+  /**
+   * Returns the unrequested fraction of the nodes' total CPU plus the unrequested fraction of their
+   * total memory.
+   */
   waste(names: readonly string[]): number {
     const nodes = names.flatMap((name) => this.#cache.nodes.get(name) ?? [])
     const idle = (resource: 'milliCpu' | 'memoryBytes') => {
@@ -78,7 +90,9 @@ export class WhatIf {
 
 const nothing = () => {}
 
-/** Each call gives an empty cluster to try things out on, among the objects that surround pods. */
+/**
+ * Returns a factory for empty hypothetical clusters, which share the listers backed by `informers`.
+ */
 export function whatIfs(informers: InformerSet): () => WhatIf {
   const surroundings = watchSurroundings(informers, { namespaces: nothing, storage: nothing })
   return () => new WhatIf(surroundings)

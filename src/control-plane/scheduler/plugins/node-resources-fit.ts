@@ -10,7 +10,10 @@ interface Shortage {
   unresolvable: boolean
 }
 
-/** Nothing is ever short of what is not asked for, however overcommitted the node is. */
+/**
+ * Whether a request exceeds a node's free amount of a resource. A zero request always fits, even on
+ * an overcommitted node.
+ */
 function lacks(wanted: number, used: number, offered: number): boolean {
   return wanted > 0 && wanted > offered - used
 }
@@ -33,6 +36,10 @@ function shortages({ requests }: PodInfo, { requested, allocatable }: NodeInfo):
   return shortage
 }
 
+/**
+ * The fast path of the filter: whether the CPU, memory and ephemeral storage requests fit. Always
+ * false for a pod that requests other resources, which needs the full check.
+ */
 function fits(requests: Resources, requested: Resources, allocatable: Resources): boolean {
   return (
     requests.scalars.size === 0 &&
@@ -55,7 +62,10 @@ function freeShare(wanted: number, used: number, offered: number): number {
   return taken > offered ? 0 : Math.floor(((offered - taken) * scoreMax) / offered)
 }
 
-/** LeastAllocated over cpu and memory, weighing both alike: the emptier node is better. */
+/**
+ * The LeastAllocated scoring strategy, with equal weights for CPU and memory: the less of a node is
+ * requested, the higher its score.
+ */
 function leastAllocated({ scoring: wanted }: PodInfo, node: NodeInfo): number {
   const { scoring: used, allocatable } = node
   let sum = 0
@@ -71,7 +81,7 @@ function leastAllocated({ scoring: wanted }: PodInfo, node: NodeInfo): number {
   return resources === 0 ? 0 : Math.floor(sum / resources)
 }
 
-/** Whether the node would be large enough if it were empty. */
+/** Whether a pod's requests would fit on a node if the node were empty. */
 function couldFit(requests: Resources, node: Node): boolean {
   const offered = resourcesOf(node.status.allocatable)
   for (const [resource, wanted] of requests.scalars) {
@@ -85,8 +95,9 @@ function couldFit(requests: Resources, node: Node): boolean {
 }
 
 /**
- * A pod that went helps those that fit now, and those that might push others aside. (The real
- * scheduler wakes all, and finds the rest as unschedulable as before.)
+ * The queueing hint for a deleted pod. Requeues a waiting pod that now fits on the node, has a
+ * positive priority and so may preempt, or is nominated. Upstream requeues the other pods too, and
+ * finds them still unschedulable.
  */
 function roomCame(waiting: PodInfo, gone: Pod, cluster: Cluster): boolean {
   const node = cluster.nodes.get(gone.spec.nodeName ?? '')
@@ -94,6 +105,10 @@ function roomCame(waiting: PodInfo, gone: Pod, cluster: Cluster): boolean {
   return cluster.nominations.nodeOf(waiting.uid) !== undefined
 }
 
+/**
+ * kube-scheduler's NodeResourcesFit plugin. Rejects nodes that lack the resources that the pod
+ * requests, and scores by LeastAllocated.
+ */
 export const nodeResourcesFit: SchedulerPlugin = {
   name,
   weight: 1,

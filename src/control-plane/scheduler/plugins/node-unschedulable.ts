@@ -9,6 +9,10 @@ const rejection: Rejection = {
   unresolvable: true,
 }
 
+/**
+ * kube-scheduler's NodeUnschedulable plugin. Rejects cordoned nodes, unless the pod tolerates the
+ * `unschedulable` taint.
+ */
 export const nodeUnschedulable: SchedulerPlugin = {
   name: 'NodeUnschedulable',
   events: ['NodeAdd', 'NodeUnschedulable'],

@@ -22,7 +22,7 @@ interface FilterCase {
   readonly nodes: readonly Node[]
   readonly pods?: { readonly [node: string]: readonly Pod[] }
   readonly around?: Partial<SchedulingSnapshot>
-  /** By node; nodes that are not named are feasible. */
+  /** The expected rejection of each node, by node name. All other nodes must be feasible. */
   readonly rejected: { readonly [node: string]: string }
 }
 
@@ -87,13 +87,13 @@ const tainted = 'TaintToleration: node(s) had untolerated taint(s) !'
 
 const nodeCases: readonly FilterCase[] = [
   {
-    name: 'cordoned',
+    name: 'a cordoned node is rejected',
     pod: podOf('p'),
     nodes: [nodeOf('a', { unschedulable: true }), nodeOf('b')],
     rejected: { a: 'NodeUnschedulable: node(s) were unschedulable !' },
   },
   {
-    name: 'cordoned, and the pod does not mind',
+    name: 'a cordoned node passes if the pod tolerates it',
     pod: podOf('p', {
       spec: { tolerations: [{ key: 'node.kubernetes.io/unschedulable', operator: 'Exists' }] },
     }),
@@ -101,7 +101,7 @@ const nodeCases: readonly FilterCase[] = [
     rejected: {},
   },
   {
-    name: 'taints: equal value and effect, or not',
+    name: 'taints: a toleration must match the value, and PreferNoSchedule does not filter',
     pod: podOf('p', { spec: { tolerations: [{ key: 'dedicated', value: 'gpu' }] } }),
     nodes: [
       nodeOf('a', { taints: [dedicated] }),
@@ -112,7 +112,7 @@ const nodeCases: readonly FilterCase[] = [
     rejected: { b: tainted },
   },
   {
-    name: 'node affinity operators',
+    name: 'NotIn passes nodes with another value or without the label',
     pod: podOf('p', onNodes('NotIn', 'a')),
     nodes: [zoned('a', 'a'), zoned('b', 'b'), nodeOf('c')],
     rejected: { a: wrongNode },
@@ -124,7 +124,7 @@ const nodeCases: readonly FilterCase[] = [
     rejected: { b: wrongNode, c: wrongNode },
   },
   {
-    name: 'a term that names nodes keeps the others from being looked at',
+    name: 'a term that selects nodes by name excludes the others in PreFilter',
     pod: podOf(
       'p',
       affinity({
@@ -148,7 +148,7 @@ const nodeCases: readonly FilterCase[] = [
     rejected: { a: "NodePorts: node(s) didn't have free ports for the requested pod ports" },
   },
   {
-    name: 'resources: every shortage is told; what could never fit is beyond help',
+    name: 'resources: every shortage is reported, and a request above allocatable is unresolvable',
     pod: podOf('p', { requests: { cpu: '3', memory: '6Gi', 'example.com/gpu': '1' } }),
     nodes: [
       nodeOf('a', { more: { 'example.com/gpu': '1' } }),
@@ -166,7 +166,7 @@ const nodeCases: readonly FilterCase[] = [
     },
   },
   {
-    name: 'an overcommitted node still takes what asks for nothing',
+    name: 'an overcommitted node accepts a pod without requests',
     pod: podOf('p'),
     nodes: [nodeOf('a', { cpu: '1' })],
     pods: { a: [podOf('x', { requests: { cpu: '2' } })] },
@@ -176,27 +176,27 @@ const nodeCases: readonly FilterCase[] = [
 
 const podCases: readonly FilterCase[] = [
   {
-    name: 'affinity wants every term’s topology occupied',
+    name: 'affinity requires a matching pod in the topology domain',
     pod: podOf('p', near('zone')),
     nodes: [zoned('a', '1'), zoned('b', '1'), zoned('c', '2'), nodeOf('d')],
     pods: { a: [podOf('x', { labels: app })] },
     rejected: { c: noFriends, d: noFriends },
   },
   {
-    name: 'the first of a group that wants to be together may go where the key exists',
+    name: 'the first pod of a group with affinity to itself fits any node that has the topology key',
     pod: podOf('p', { ...near('zone'), labels: app }),
     nodes: [zoned('a', '1'), nodeOf('b')],
     rejected: { b: noFriends },
   },
   {
-    name: 'affinity looks into its own namespace only',
+    name: 'affinity matches only pods of the same namespace by default',
     pod: podOf('p', near('zone')),
     nodes: [zoned('a', '1')],
     pods: { a: [podOf('x', { labels: app, namespace: 'other' })] },
     rejected: { a: noFriends },
   },
   {
-    name: 'affinity by namespace selector',
+    name: 'affinity matches pods of the namespaces that namespaceSelector selects',
     pod: podOf('p', near('zone', { namespaceSelector: { matchLabels: { team: 'a' } } })),
     nodes: [zoned('a', '1'), zoned('b', '2')],
     pods: {
@@ -212,7 +212,7 @@ const podCases: readonly FilterCase[] = [
     rejected: { b: noFriends },
   },
   {
-    name: 'anti-affinity, with the pod’s own value of a key left out',
+    name: 'anti-affinity with mismatchLabelKeys ignores pods that have the same label value',
     pod: podOf('p', {
       ...apart('zone', { mismatchLabelKeys: ['version'] }),
       labels: { ...app, version: '2' },
@@ -225,35 +225,35 @@ const podCases: readonly FilterCase[] = [
     rejected: { a: foes },
   },
   {
-    name: 'anti-affinity of those already there',
+    name: 'the anti-affinity of existing pods rejects their topology domain',
     pod: podOf('p', { labels: app }),
     nodes: [zoned('a', '1'), zoned('b', '1'), zoned('c', '2')],
     pods: { a: [podOf('x', apart('zone'))] },
     rejected: { a: isFoe, b: isFoe },
   },
   {
-    name: 'spread: no domain more than maxSkew above the least',
+    name: 'spread: no domain may exceed the minimum by more than maxSkew',
     pod: podOf('p', { ...spread(), labels: app }),
     nodes: [zoned('a', '1'), zoned('b', '2'), nodeOf('c')],
     pods: { a: [podOf('x', { labels: app })] },
     rejected: { a: skewed, c: `${skewed} (missing required label) !` },
   },
   {
-    name: 'spread: pods on their way out do not count',
+    name: 'spread: terminating pods do not count',
     pod: podOf('p', { ...spread(), labels: app }),
     nodes: [zoned('a', '1'), zoned('b', '2')],
     pods: { a: [podOf('x', { labels: app, terminating: true })] },
     rejected: {},
   },
   {
-    name: 'spread: fewer domains than minDomains count the least as none',
+    name: 'spread: the minimum is zero if there are fewer domains than minDomains',
     pod: podOf('p', { ...spread({ minDomains: 3 }), labels: app }),
     nodes: [zoned('a', '1'), zoned('b', '2')],
     pods: { a: [podOf('x', { labels: app })], b: [podOf('y', { labels: app })] },
     rejected: { a: skewed, b: skewed },
   },
   {
-    name: 'spread: nodes the pod cannot have do not count by default',
+    name: 'spread: nodes that fail node affinity do not count by default',
     pod: podOf('p', {
       labels: app,
       spec: { ...spread().spec, ...onNodes('NotIn', '3').spec },
@@ -263,7 +263,7 @@ const podCases: readonly FilterCase[] = [
     rejected: { c: wrongNode },
   },
   {
-    name: 'spread: nodeAffinityPolicy Ignore counts them',
+    name: 'spread: nodeAffinityPolicy Ignore counts nodes that fail node affinity',
     pod: podOf('p', {
       labels: app,
       spec: { ...spread({ nodeAffinityPolicy: 'Ignore' }).spec, ...onNodes('NotIn', '3').spec },
@@ -273,14 +273,14 @@ const podCases: readonly FilterCase[] = [
     rejected: { a: skewed, b: skewed, c: wrongNode },
   },
   {
-    name: 'spread: nodeTaintsPolicy Honor leaves tainted nodes out',
+    name: 'spread: nodeTaintsPolicy Honor excludes tainted nodes',
     pod: podOf('p', { ...spread({ nodeTaintsPolicy: 'Honor' }), labels: app }),
     nodes: [zoned('a', '1'), nodeOf('b', { labels: { zone: '2' }, taints: [dedicated] })],
     pods: { a: [podOf('x', { labels: app })] },
     rejected: { b: tainted },
   },
   {
-    name: 'spread: matchLabelKeys count one revision only',
+    name: 'spread: matchLabelKeys counts only pods of the same revision',
     pod: podOf('p', {
       ...spread({ matchLabelKeys: ['version'] }),
       labels: { ...app, version: '2' },
@@ -303,8 +303,8 @@ function filterCase({ pod, nodes, pods, around, rejected }: FilterCase): void {
 }
 
 describe('filters', () => {
-  it.each(nodeCases)('of nodes · $name', filterCase)
-  it.each(podCases)('between pods · $name', filterCase)
+  it.each(nodeCases)('node filters · $name', filterCase)
+  it.each(podCases)('inter-pod filters · $name', filterCase)
 })
 
 function claim(spec: object, more: object = {}): PersistentVolumeClaim {
@@ -346,14 +346,14 @@ describe('VolumeBinding', () => {
   it.each([
     ['missing', withClaim, undefined, 'persistentvolumeclaim "c" not found'],
     [
-      'not made yet',
+      'ephemeral and not created yet',
       withTemplate,
       undefined,
       'waiting for ephemeral volume controller to create the persistentvolumeclaim "p-v"',
     ],
     ['unbound', withClaim, claim({}), 'pod has unbound immediate PersistentVolumeClaims'],
     [
-      'ending',
+      'being deleted',
       withClaim,
       claim({}, { deletionTimestamp: '2026-01-01T00:00:00Z' }),
       'persistentvolumeclaim "c" is being deleted',
@@ -364,13 +364,13 @@ describe('VolumeBinding', () => {
       { ...claim({ volumeName: 'pv' }), status: { phase: 'Lost' } },
       'persistentvolumeclaim "c" bound to non-existent persistentvolume "pv"',
     ],
-  ])('refuses the pod when a claim is %s', (_, pod, given, refusal) => {
+  ])('rejects the pod when a claim is %s', (_, pod, given, refusal) => {
     const claims = lookup(given ? { 'default/c': given } : {})
     const decision = decide(pod, cacheOf({ nodes: [nodeOf('a')], around: { claims } }))
     expect(decision.refusal).toEqual({ plugin: 'VolumeBinding', refusal })
   })
 
-  it('keeps the pod where its volumes are', () => {
+  it('rejects nodes outside the node affinity of a bound volume', () => {
     const around = { claims: lookup({ 'default/c': bound }), volumes: lookup({ pv: local }) }
     const cache = cacheOf({ nodes: [zoned('a', '1'), zoned('b', '2')], around })
     expect(rejections(decide(withClaim, cache).rejected)).toEqual({
@@ -378,7 +378,7 @@ describe('VolumeBinding', () => {
     })
   })
 
-  it('has no volume for a claim that waits for its first consumer', () => {
+  it('finds no volume for a WaitForFirstConsumer claim', () => {
     const claims = lookup({ 'default/c': claim({ storageClassName: 'late' }) })
     const around = { claims, storageClasses: lookup({ late: delayed }) }
     const cache = cacheOf({ nodes: [nodeOf('a')], around })
@@ -395,7 +395,7 @@ interface ScoreCase {
   readonly nodes: readonly Node[]
   readonly pods?: { readonly [node: string]: readonly Pod[] }
   readonly around?: Partial<SchedulingSnapshot>
-  /** Weighted; undefined: the plugin has nothing to say. */
+  /** The plugin's expected weighted score for each node. Undefined if the plugin skips the pod. */
   readonly points: { readonly [node: string]: number | undefined }
 }
 
@@ -422,7 +422,7 @@ const mebibytes = (n: number) => n * 1024 * 1024
 
 const scoreCases: readonly ScoreCase[] = [
   {
-    name: 'the fewer PreferNoSchedule taints the better',
+    name: 'fewer PreferNoSchedule taints score higher',
     plugin: 'TaintToleration',
     pod: podOf('p'),
     nodes: [
@@ -438,7 +438,7 @@ const scoreCases: readonly ScoreCase[] = [
     points: { a: 300, b: 150, c: 0 },
   },
   {
-    name: 'preferred terms add up and are scaled to the best',
+    name: 'the weights of preferred terms are summed and normalized',
     plugin: 'NodeAffinity',
     pod: podOf(
       'p',
@@ -455,7 +455,7 @@ const scoreCases: readonly ScoreCase[] = [
     points: { a: 150, b: 200, c: 0 },
   },
   {
-    name: 'least allocated, with what a container that asks for nothing is thought to take',
+    name: 'LeastAllocated uses default requests for containers that have none',
     plugin: 'NodeResourcesFit',
     pod: podOf('p'),
     nodes: [nodeOf('a'), nodeOf('b'), nodeOf('c', { cpu: '100m' })],
@@ -463,7 +463,7 @@ const scoreCases: readonly ScoreCase[] = [
     points: { a: 97, b: 47, c: 48 },
   },
   {
-    name: 'balance: 75 unchanged, more when the pod evens things out',
+    name: 'an unchanged balance scores 75, and an improved balance scores higher',
     plugin: 'NodeResourcesBalancedAllocation',
     pod: podOf('p', { requests: { cpu: '2' } }),
     nodes: [nodeOf('a'), nodeOf('b'), nodeOf('c', { memory: '0' })],
@@ -471,14 +471,14 @@ const scoreCases: readonly ScoreCase[] = [
     points: { a: 62, b: 87, c: 75 },
   },
   {
-    name: 'balance has nothing to say about pods that ask for nothing',
+    name: 'a pod without requests is skipped',
     plugin: 'NodeResourcesBalancedAllocation',
     pod: podOf('p'),
     nodes: [nodeOf('a'), nodeOf('b')],
     points: { a: undefined, b: undefined },
   },
   {
-    name: 'images by size and by how far they have spread',
+    name: 'an image scores by its size and the fraction of nodes that have it',
     plugin: 'ImageLocality',
     pod: podOf('p'),
     nodes: [
@@ -488,7 +488,7 @@ const scoreCases: readonly ScoreCase[] = [
     points: { a: 50, b: 0 },
   },
   {
-    name: 'soft spread: the fewest matching pods have the most points',
+    name: 'soft spread: the domain with the fewest matching pods scores highest',
     plugin: 'PodTopologySpread',
     pod: podOf('p', { ...softSpread, labels: app }),
     nodes: [...three, nodeOf('d')],
@@ -496,7 +496,7 @@ const scoreCases: readonly ScoreCase[] = [
     points: { a: 200, b: 0, c: 0, d: 0 },
   },
   {
-    name: 'without constraints of its own a pod of a service is spread over hosts and zones',
+    name: 'the default constraints spread the pods of a Service',
     plugin: 'PodTopologySpread',
     pod: podOf('p', { labels: app }),
     nodes: [nodeOf('a'), nodeOf('b')],
@@ -505,7 +505,7 @@ const scoreCases: readonly ScoreCase[] = [
     points: { a: 80, b: 200 },
   },
   {
-    name: 'a pod that belongs to nothing is not spread',
+    name: 'a pod without a Service or controller is skipped',
     plugin: 'PodTopologySpread',
     pod: podOf('p', { labels: app }),
     nodes: [nodeOf('a'), nodeOf('b')],
@@ -513,7 +513,7 @@ const scoreCases: readonly ScoreCase[] = [
     points: { a: undefined, b: undefined },
   },
   {
-    name: 'preferred affinity, stretched from the lowest to the highest',
+    name: 'preferred affinity is normalized between the lowest and highest sum',
     plugin: 'InterPodAffinity',
     pod: podOf('p', wish('podAffinity', 10)),
     nodes: three,
@@ -521,7 +521,7 @@ const scoreCases: readonly ScoreCase[] = [
     points: { a: 0, b: 200, c: 200 },
   },
   {
-    name: 'what placed pods would rather not have near them',
+    name: 'the preferred anti-affinity of placed pods lowers the score',
     plugin: 'InterPodAffinity',
     pod: podOf('p', { labels: app }),
     nodes: three,
@@ -529,7 +529,7 @@ const scoreCases: readonly ScoreCase[] = [
     points: { a: 200, b: 0, c: 0 },
   },
   {
-    name: 'required affinity of placed pods counts as a weak wish',
+    name: 'the required affinity of placed pods raises the score',
     plugin: 'InterPodAffinity',
     pod: podOf('p', { labels: app }),
     nodes: three,
@@ -556,7 +556,7 @@ const came = (labels: { [key: string]: string }): ClusterChange => ({
   pod: boundTo(podOf('y', { labels }), 'n'),
 })
 
-describe('which changes are worth another try', () => {
+describe('queueing hints', () => {
   const plugin = (name: string) => defaultPlugins.find((one) => one.name === name)
   const helps = (name: string, waiting: Pod, change: ClusterChange, cache: SchedulerCache) =>
     plugin(name)?.events.includes(change.type) &&
@@ -565,25 +565,73 @@ describe('which changes are worth another try', () => {
   const full = { n: [podOf('x', { requests: { cpu: '2' } })] }
 
   it.each<[string, string, Pod, ClusterChange, boolean]>([
-    ['a node that could hold it', 'NodeResourcesFit', big, added(nodeOf('m')), true],
-    ['one too small', 'NodeResourcesFit', big, added(nodeOf('m', { cpu: '2' })), false],
-    ['a node it tolerates', 'TaintToleration', big, added(nodeOf('m')), true],
-    ['one it does not', 'TaintToleration', big, added(nodeOf('m', { taints: [dedicated] })), false],
-    ['a pod gone, still no room', 'NodeResourcesFit', big, gone('n'), false],
-    ['a pod gone from the right node', 'NodeResourcesFit', big, gone('m'), true],
+    ['a large enough node is added', 'NodeResourcesFit', big, added(nodeOf('m')), true],
     [
-      'a pod gone, for one that may push others aside',
+      'a node that is too small is added',
+      'NodeResourcesFit',
+      big,
+      added(nodeOf('m', { cpu: '2' })),
+      false,
+    ],
+    ['an untainted node is added', 'TaintToleration', big, added(nodeOf('m')), true],
+    [
+      'a node with an untolerated taint is added',
+      'TaintToleration',
+      big,
+      added(nodeOf('m', { taints: [dedicated] })),
+      false,
+    ],
+    [
+      'a pod is deleted from a node that is still too full',
+      'NodeResourcesFit',
+      big,
+      gone('n'),
+      false,
+    ],
+    ['a pod is deleted from a node that then has room', 'NodeResourcesFit', big, gone('m'), true],
+    [
+      'a pod is deleted, and the waiting pod may preempt',
       'NodeResourcesFit',
       podOf('p', { requests: { cpu: '3' }, priority: 1 }),
       gone('n'),
       true,
     ],
-    ['a friend', 'InterPodAffinity', podOf('p', near('zone')), came(app), true],
-    ['somebody else', 'InterPodAffinity', podOf('p', near('zone')), came({}), false],
-    ['another foe', 'InterPodAffinity', podOf('p', apart('zone')), came(app), false],
-    ['one that counts', 'PodTopologySpread', podOf('p', spread()), came(app), true],
-    ['one that does not', 'PodTopologySpread', podOf('p', spread()), came({}), false],
-    ['a plugin’s other events', 'NodeAffinity', big, came(app), false],
+    [
+      'a pod that matches the affinity is added',
+      'InterPodAffinity',
+      podOf('p', near('zone')),
+      came(app),
+      true,
+    ],
+    [
+      'a pod that does not match the affinity is added',
+      'InterPodAffinity',
+      podOf('p', near('zone')),
+      came({}),
+      false,
+    ],
+    [
+      'a pod that matches the anti-affinity is added',
+      'InterPodAffinity',
+      podOf('p', apart('zone')),
+      came(app),
+      false,
+    ],
+    [
+      'a pod that matches the constraint is added',
+      'PodTopologySpread',
+      podOf('p', spread()),
+      came(app),
+      true,
+    ],
+    [
+      'a pod that does not match the constraint is added',
+      'PodTopologySpread',
+      podOf('p', spread()),
+      came({}),
+      false,
+    ],
+    ['an event that the plugin did not register', 'NodeAffinity', big, came(app), false],
   ])('%s · %s', (_, name, waiting, change, expected) => {
     const cache = cacheOf({ nodes: [nodeOf('m'), nodeOf('n')], pods: full })
     expect(helps(name, waiting, change, cache)).toBe(expected)

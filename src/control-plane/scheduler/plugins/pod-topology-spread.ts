@@ -23,10 +23,13 @@ const unlabelled: Rejection = {
   unresolvable: true,
 }
 
-/** How many matching pods each domain of one hard constraint has. */
+/** The number of matching pods in each topology domain of one `DoNotSchedule` constraint. */
 class Domains {
   readonly constraint: Constraint
-  /** 1 when the pod itself is one of those it counts. */
+  /**
+   * 1 if the incoming pod matches the constraint's own selector, otherwise 0: upstream's
+   * `selfMatchNum`.
+   */
   readonly self: 0 | 1
   readonly #pods = new Map<string, number>()
   #least: number | undefined
@@ -41,6 +44,7 @@ class Domains {
     this.#least = undefined
   }
 
+  /** Returns the skew that a domain would have with the incoming pod placed in it. */
   skewIn(domain: string): number {
     this.#least ??= this.#pods.size < this.constraint.minDomains ? 0 : this.#lowest()
     return (this.#pods.get(domain) ?? 0) + this.self - this.#least
@@ -74,7 +78,7 @@ function softConstraints(pod: PodInfo, cluster: Cluster): readonly Constraint[] 
   return defaultConstraints(pod.pod, cluster.surroundings)
 }
 
-/** Pods by domain, for the domains in which there is a feasible node. */
+/** Counts the pods that match a constraint, for each topology domain that has a feasible node. */
 function countsByDomain(
   pod: PodInfo,
   { constraint, feasible, isIgnored }: Counting,
@@ -98,10 +102,16 @@ interface Counting {
   readonly isIgnored: Ignoring
 }
 
-/** Tells the nodes that do not count; undefined when all do. */
+/**
+ * Returns whether scoring ignores a node because it lacks a topology key. Undefined if no node is
+ * ignored.
+ */
 type Ignoring = ((node: NodeInfo) => boolean) | undefined
 
-/** One soft constraint: the points of a node grow with the pods that are in its domain already. */
+/**
+ * Returns the raw score function of one `ScheduleAnyway` constraint. A node's cost grows with the
+ * number of matching pods in its domain.
+ */
 function costOf(pod: PodInfo, counting: Counting, cluster: Cluster): (node: NodeInfo) => number {
   const { constraint, feasible, isIgnored } = counting
   const { key, maxSkew, query } = constraint
@@ -124,7 +134,9 @@ function costOf(pod: PodInfo, counting: Counting, cluster: Cluster): (node: Node
   }
 }
 
-/** The fewest matching pods have the most points; ignored nodes none. */
+/**
+ * Normalizes costs to scores in place: the lowest cost scores highest, and ignored nodes score 0.
+ */
 function fewestBest(points: number[], nodes: readonly NodeInfo[], isIgnored: Ignoring): void {
   let least = Number.MAX_SAFE_INTEGER
   let most = 0
@@ -148,6 +160,10 @@ function hardConstraints(pod: PodInfo): readonly Constraint[] {
   return given?.length ? constraintsOf(pod.pod, 'DoNotSchedule') : []
 }
 
+/**
+ * kube-scheduler's PodTopologySpread plugin. Filters by `DoNotSchedule` constraints, and scores by
+ * `ScheduleAnyway` constraints or the system defaults.
+ */
 export const podTopologySpread: SchedulerPlugin = {
   name,
   weight: 2,
@@ -201,7 +217,10 @@ export const podTopologySpread: SchedulerPlugin = {
       normalize: (points, nodes) => fewestBest(points, nodes, isIgnored),
     }
   },
-  /** Another pod matters only where it counts. */
+  /**
+   * An added or deleted pod requeues the waiting pod only if it matches one of the waiting pod's
+   * `DoNotSchedule` constraints. Node and label changes always do.
+   */
   helps(waiting, change) {
     if (!('pod' in change)) return true
     if (change.type === 'AssignedPodLabels') return true

@@ -17,22 +17,34 @@ import type { SchedulingSnapshot } from '../surroundings'
 import { hasNodeConstraints } from './node-affinity'
 import { toleratesNode } from './taint-toleration'
 
-/** A spread constraint, made ready for counting. */
+/**
+ * A topology spread constraint with a parsed selector: PodTopologySpread's
+ * `topologySpreadConstraint`. `key` is the topology key.
+ */
 export interface Constraint {
   readonly key: string
   readonly maxSkew: number
   readonly minDomains: number
   readonly selector: Requirements
   readonly query: PodQuery
-  /** Nodes the pod cannot go to for their labels do not count. */
+  /**
+   * Whether `nodeAffinityPolicy` is `Honor`: nodes that fail the pod's node affinity or
+   * `nodeSelector` are not counted.
+   */
   readonly honorAffinity: boolean
-  /** Nor those it cannot go to for their taints. */
+  /**
+   * Whether `nodeTaintsPolicy` is `Honor`: nodes with taints that the pod does not tolerate are not
+   * counted.
+   */
   readonly honorTaints: boolean
 }
 
 const nothing: Requirements = [{ key: '', operator: 'in', values: [] }]
 
-/** Pods of the namespace that are not on their way out; an empty selector counts none. */
+/**
+ * Returns the query for a namespace's pods that match a selector and are not terminating. An empty
+ * selector matches no pods.
+ */
 function queryOf(namespace: string, selector: Requirements): PodQuery {
   return {
     key: `spread|${namespace}|${formatRequirements(selector)}`,
@@ -44,7 +56,7 @@ function queryOf(namespace: string, selector: Requirements): PodQuery {
   }
 }
 
-/** Whether a placed pod is one of those the constraint counts. */
+/** Whether a placed pod counts toward a constraint's skew. */
 export function counts({ query }: Constraint, pod: Pod): boolean {
   return query.matches(pod)
 }
@@ -73,12 +85,15 @@ export function constraintsOf(
     .map((constraint) => constraintOf(pod, constraint))
 }
 
-/** What selects the pods that one belongs with. */
+/**
+ * The selectors of a pod's Services and controller, which upstream's `DefaultSelector` combines for
+ * the default constraints.
+ */
 interface Kin {
   readonly namespace: string
-  /** Of its services and its ReplicationController. */
+  /** The selectors of the Services that match the pod, and of its ReplicationController. */
   readonly labels: readonly Labels[]
-  /** Of the workload that made it. */
+  /** The selector of the pod's ReplicaSet or StatefulSet. Undefined if it has neither. */
   readonly workload: LabelSelector | undefined
 }
 
@@ -104,7 +119,7 @@ function kinOf(pod: Pod, surroundings: SchedulingSnapshot): Kin {
   return { namespace, labels, workload: undefined }
 }
 
-/** A service without a selector has no pods. */
+/** Whether a Service's selector matches a pod's labels. An empty selector matches no pods. */
 function isAmong(selector: Labels, labels: Labels | undefined): boolean {
   const keys = Object.keys(selector)
   return keys.length > 0 && keys.every((key) => labels?.[key] === selector[key])
@@ -132,8 +147,8 @@ function spreadOf({ namespace, labels, workload }: Kin): readonly Constraint[] {
 }
 
 /**
- * What the system asks for a pod without constraints of its own: a soft spread over hosts and
- * zones.
+ * Returns the system default constraints, for a pod that has none of its own: a soft spread over
+ * hosts and zones. Empty if the pod has no Service or supported controller.
  */
 export function defaultConstraints(
   pod: Pod,
@@ -147,12 +162,12 @@ export function hasEveryKey(node: NodeInfo, constraints: readonly Constraint[]):
   return true
 }
 
-/** Whether no node's pods are left out by the constraint's inclusion policies. */
+/** Whether a constraint's node inclusion policies are certain to include every node. */
 export function includesAll({ honorAffinity, honorTaints }: Constraint, pod: Pod): boolean {
   return !honorTaints && !(honorAffinity && hasNodeConstraints(pod))
 }
 
-/** Whether the node's pods count, by the constraint's inclusion policies. */
+/** Whether a constraint's node inclusion policies include a node, so that its pods are counted. */
 export function includes(constraint: Constraint, pod: Pod, { node, taints }: NodeInfo): boolean {
   if (!node) return false
   if (constraint.honorAffinity && hasNodeConstraints(pod) && !matchesNodeAffinity(node, pod.spec))

@@ -2,7 +2,7 @@ import type { Pod, Taint } from '../../../api/generated/core-v1'
 import { tolerates } from '../../../api/machinery/toleration'
 import { inverted, type Rejection, type SchedulerPlugin } from '../framework'
 
-/** Effects that keep a pod from being placed. */
+/** The taint effects that prevent scheduling. */
 const hardEffects: readonly string[] = ['NoSchedule', 'NoExecute']
 const softEffects: readonly string[] = ['PreferNoSchedule']
 
@@ -15,7 +15,7 @@ function untolerated(pod: Pod, taints: readonly Taint[], effects: readonly strin
   return count
 }
 
-/** Whether no taint of the node keeps the pod away. */
+/** Whether a pod tolerates all of a node's `NoSchedule` and `NoExecute` taints. */
 export function toleratesNode(pod: Pod, taints: readonly Taint[] | undefined): boolean {
   return !taints || untolerated(pod, taints, hardEffects) === 0
 }
@@ -26,6 +26,10 @@ const rejection: Rejection = {
   unresolvable: true,
 }
 
+/**
+ * kube-scheduler's TaintToleration plugin. Rejects nodes with untolerated `NoSchedule` or
+ * `NoExecute` taints, and prefers nodes with fewer untolerated `PreferNoSchedule` taints.
+ */
 export const taintToleration: SchedulerPlugin = {
   name: 'TaintToleration',
   weight: 3,

@@ -9,7 +9,7 @@ const reasonOfClaim = "node(s) didn't find available persistent volumes to bind"
 
 interface ClaimUse {
   readonly name: string
-  /** Made for this pod from its volume's template. */
+  /** Whether the claim is created for this pod from a generic ephemeral volume's template. */
   readonly ephemeral: boolean
 }
 
@@ -19,7 +19,10 @@ function claimUse(pod: Pod, volume: Volume): ClaimUse | undefined {
   return ephemeral ? { name: `${pod.metadata.name}-${name}`, ephemeral: true } : undefined
 }
 
-/** Why the claim as it is makes any placement pointless. */
+/**
+ * Returns the error for a claim that is missing, lost or being deleted. Undefined if the claim is
+ * usable.
+ */
 function flaw(use: ClaimUse, claim: PersistentVolumeClaim | undefined): string | undefined {
   const named = `persistentvolumeclaim "${use.name}"`
   if (!claim) {
@@ -47,9 +50,10 @@ function rejectionOf(reasons: readonly string[]): Rejection {
 }
 
 /**
- * Pods with claims: refused while a claim is missing, ending or must be bound first, and kept to
- * the nodes their bound volumes can be reached from. Binding on first use is not done here: a claim
- * that waits for its first consumer keeps the pod waiting as though no volume were available.
+ * kube-scheduler's VolumeBinding plugin. Rejects a pod while a claim is missing, lost, being
+ * deleted or awaiting immediate binding, and restricts the pod to nodes that match its bound
+ * volumes' node affinity. Delayed binding is not implemented: a `WaitForFirstConsumer` claim keeps
+ * the pod pending as if no volume were available.
  */
 export const volumeBinding: SchedulerPlugin = {
   name: 'VolumeBinding',

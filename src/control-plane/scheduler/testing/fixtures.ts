@@ -23,7 +23,7 @@ interface NodeOptions {
   readonly images?: Node['status']['images']
 }
 
-/** A node of 4 cores, 8 GiB and 110 pods, unless told otherwise. */
+/** Builds a Node, by default with 4 CPUs, 8 GiB of memory and room for 110 pods. */
 export function nodeOf(name: string, options: NodeOptions = {}): Node {
   const { labels, taints, unschedulable, cpu = '4', memory = '8Gi', pods = '110' } = options
   return {
@@ -45,7 +45,7 @@ interface PodOptions {
   readonly metadata?: Partial<Pod['metadata']>
 }
 
-/** A pod whose uid is its name. */
+/** Builds a Pod whose UID is its name. */
 export function podOf(name: string, options: PodOptions = {}): Pod {
   const { namespace = 'default', labels, requests, priority, startTime, conditions } = options
   const deletionTimestamp = options.terminating ? '2026-01-01T00:00:00Z' : undefined
@@ -67,7 +67,10 @@ export function boundTo(pod: Pod, nodeName: string): Pod {
 
 const nothing = { get: () => undefined, byIndex: () => [] }
 
-/** Objects by `namespace/name`; every namespace lookup has them all. */
+/**
+ * Builds a fake lister from objects keyed by `namespace/name`. `byIndex` returns all objects for
+ * any namespace.
+ */
 export function lookup<T>(objects: { readonly [key: string]: T }) {
   const all = Object.values(objects)
   return { get: (key: string) => objects[key], byIndex: () => all }
@@ -90,7 +93,7 @@ export function surroundings(given: Partial<SchedulingSnapshot> = {}): Schedulin
 
 interface Placed {
   readonly nodes: readonly Node[]
-  /** By node name. */
+  /** The pods that are bound to each node, by node name. */
   readonly pods?: { readonly [node: string]: readonly Pod[] }
   readonly around?: Partial<SchedulingSnapshot>
 }
@@ -113,7 +116,7 @@ export function decide(pod: Pod, cache: SchedulerCache, seed = 1): Decision {
   return cycleOf(seed).decide(podInfo(pod), cache)
 }
 
-/** Why each node is out: `plugin: reasons`, with `!` when nothing could be done about it. */
+/** Formats each node's rejection as `plugin: reasons`, followed by `!` if it is unresolvable. */
 export function rejections(rejected: ReadonlyMap<string, Rejection>): { [node: string]: string } {
   const texts: { [node: string]: string } = {}
   for (const [node, { plugin, reasons, unresolvable }] of rejected) {
@@ -126,7 +129,7 @@ export function uidsOf(pods: Iterable<PodInfo>): string[] {
   return [...pods].map(({ uid }) => uid)
 }
 
-/** A clock that goes on when told to. */
+/** A fake clock that moves only when the test calls `advance`. */
 export class ManualClock implements Clock {
   #now: Micros = 0
   #timers: { at: Micros; action: () => void }[] = []
