@@ -66,7 +66,10 @@ export function chargedQuotas(
 const keyOf = ({ metadata: { namespace = '', name } }: ResourceQuota): string =>
   keyAt({ prefix, namespace, name })
 
-/** The last queued write in each namespace that has a ResourceQuota, per API server. */
+/**
+ * The last queued create in each namespace that has a ResourceQuota, per API server. The future
+ * resolves when that create releases the lock.
+ */
 const turns = new WeakMap<Backend, Map<string, Future<void>>>()
 
 /**
