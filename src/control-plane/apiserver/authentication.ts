@@ -12,32 +12,32 @@ const authenticatedGroup = 'system:authenticated'
  * may impersonate, and an impersonated user has only the requested groups and
  * `system:authenticated`.
  */
-export function authenticated(
+export function authenticate(
   wire: WireRequest,
-  bearer: (token: string) => Identity | undefined,
+  authenticateToken: (token: string) => Identity | undefined,
 ): { readonly identity: Identity } | { readonly status: Status } {
   const { token } = wire.request
-  const proved = token === undefined ? wire.identity : bearer(token)
-  if (token !== undefined && !proved) {
+  const presented = token === undefined ? wire.identity : authenticateToken(token)
+  if (token !== undefined && !presented) {
     return { status: failure(401, 'Unauthorized', 'Unauthorized') }
   }
-  const own = withAuthenticated(proved)
-  const wanted = wire.request.impersonate
-  if (!wanted) return { identity: own }
-  if (!own.groups.includes('system:masters')) {
-    const why = `User "${own.user}" cannot impersonate resource "users" in API group "" at the cluster scope`
-    return { status: forbiddenStatus({ group: '', name: 'users' }, wanted.user, why) }
+  const caller = withAuthenticatedGroup(presented)
+  const impersonated = wire.request.impersonate
+  if (!impersonated) return { identity: caller }
+  if (!caller.groups.includes('system:masters')) {
+    const why = `User "${caller.user}" cannot impersonate resource "users" in API group "" at the cluster scope`
+    return { status: forbiddenStatus({ group: '', name: 'users' }, impersonated.user, why) }
   }
-  const groups = wanted.groups ?? []
-  if (wanted.user === anonymous.user)
-    return { identity: { user: wanted.user, groups: anonymous.groups } }
-  return { identity: { user: wanted.user, groups: [...groups, authenticatedGroup] } }
+  const groups = impersonated.groups ?? []
+  if (impersonated.user === anonymous.user)
+    return { identity: { user: impersonated.user, groups: anonymous.groups } }
+  return { identity: { user: impersonated.user, groups: [...groups, authenticatedGroup] } }
 }
 
 /**
  * Adds `system:authenticated` to a user's groups. A missing identity becomes `system:anonymous`.
  */
-function withAuthenticated(identity: Identity | undefined): Identity {
+function withAuthenticatedGroup(identity: Identity | undefined): Identity {
   if (!identity?.user || identity.user === anonymous.user) return anonymous
   const { user, groups } = identity
   if (groups.includes(authenticatedGroup)) return identity

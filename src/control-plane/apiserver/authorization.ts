@@ -4,7 +4,7 @@ import type { Identity } from '../../client/request'
  * The request attributes that authorization is based on: upstream's `authorizer.Attributes`,
  * without the user.
  */
-export interface Attributes {
+export interface AuthorizationAttributes {
   readonly verb: string
   readonly isResource: boolean
   readonly group: string
@@ -30,7 +30,7 @@ const publicPaths: ReadonlySet<string> = new Set(['/healthz', '/livez', '/readyz
  * health and version endpoints, as with the `system:public-info-viewer` role. RBAC objects are
  * stored but not evaluated.
  */
-export function authorize(user: Identity, attributes: Attributes): AccessDecision {
+export function authorize(user: Identity, attributes: AuthorizationAttributes): AccessDecision {
   if (user.groups.includes('system:authenticated')) return allowed
   const root = `/${attributes.path.split('/')[1] ?? ''}`
   if (!attributes.isResource && attributes.verb === 'get' && publicPaths.has(root)) {
@@ -43,11 +43,11 @@ export function authorize(user: Identity, attributes: Attributes): AccessDecisio
  * Formats the message of a 403 response, such as `User "jane" cannot list resource "pods" in API
  * group "" in the namespace "x"`.
  */
-export function denialText(user: Identity, attributes: Attributes): string {
+export function forbiddenMessage(user: Identity, attributes: AuthorizationAttributes): string {
   const { verb, group, resource, subresource, namespace, path } = attributes
-  const who = `User "${user.user}" cannot ${verb}`
-  if (!attributes.isResource) return `${who} path "${path}"`
-  const what = subresource === '' ? resource : `${resource}/${subresource}`
-  const where = namespace === '' ? 'at the cluster scope' : `in the namespace "${namespace}"`
-  return `${who} resource "${what}" in API group "${group}" ${where}`
+  const prefix = `User "${user.user}" cannot ${verb}`
+  if (!attributes.isResource) return `${prefix} path "${path}"`
+  const target = subresource === '' ? resource : `${resource}/${subresource}`
+  const scope = namespace === '' ? 'at the cluster scope' : `in the namespace "${namespace}"`
+  return `${prefix} resource "${target}" in API group "${group}" ${scope}`
 }

@@ -80,14 +80,14 @@ const autoscaler = (spec: object, more: object = {}) =>
 describe('HorizontalPodAutoscalers in autoscaling/v1', () => {
   it('round-trip without losing fields', () => {
     const stored = autoscaler({ metrics: [...metrics, cpu], behavior }, { status })
-    const old = autoscalerConversion.fromStored(stored)
-    expect(old).toMatchObject({
+    const v1 = autoscalerConversion.fromStored(stored)
+    expect(v1).toMatchObject({
       apiVersion: 'autoscaling/v1',
       spec: { targetCPUUtilizationPercentage: 60 },
       status: { currentCPUUtilizationPercentage: 7 },
     })
-    expect(old).not.toHaveProperty('spec.metrics')
-    expect(autoscalerConversion.toStored(old)).toEqual(stored)
+    expect(v1).not.toHaveProperty('spec.metrics')
+    expect(autoscalerConversion.toStored(v1)).toEqual(stored)
   })
 
   it('store fields that v1 lacks in annotations, in the upstream format', () => {
@@ -114,10 +114,10 @@ describe('HorizontalPodAutoscalers in autoscaling/v1', () => {
 
 describe('HorizontalPodAutoscaler metric validation', () => {
   const strategy = strategyFor('autoscaling', 'horizontalpodautoscalers')
-  const faults = (spec: object) => strategy.validate(autoscaler(spec)).map(fieldErrorText)
+  const errorsOf = (spec: object) => strategy.validate(autoscaler(spec)).map(fieldErrorText)
 
   it('accepts every metric type', () => {
-    expect(faults({ metrics: [...metrics, cpu], behavior })).toEqual([])
+    expect(errorsOf({ metrics: [...metrics, cpu], behavior })).toEqual([])
   })
 
   it.each<[string, object, string]>([
@@ -155,5 +155,5 @@ describe('HorizontalPodAutoscaler metric validation', () => {
       },
       'spec.metrics[0].containerResource.name: Invalid value: "pods": must be a standard resource for containers',
     ],
-  ])('rejects %s', (_, spec, fault) => expect(faults(spec)).toContain(fault))
+  ])('rejects %s', (_, spec, error) => expect(errorsOf(spec)).toContain(error))
 })

@@ -3,29 +3,29 @@ import type { KubeObject } from '../../api/object'
 import { specsFromV1, specsToV1, statusesFromV1, statusesToV1 } from './autoscaler-metrics'
 import type { Conversion } from './conversion'
 
-type Plain = { readonly [key: string]: unknown }
+type JsonObject = { readonly [key: string]: unknown }
 type Annotations = { readonly [name: string]: string }
 
 const prefix = 'autoscaling.alpha.kubernetes.io/'
 /** The annotations that hold the v2 fields that `autoscaling/v1` lacks. */
-const carriers = {
+const roundTripAnnotations = {
   metrics: `${prefix}metrics`,
   behavior: `${prefix}behavior`,
   currentMetrics: `${prefix}current-metrics`,
   conditions: `${prefix}conditions`,
 } as const
-const reserved: ReadonlySet<string> = new Set([
-  ...Object.values(carriers),
+const reservedAnnotations: ReadonlySet<string> = new Set([
+  ...Object.values(roundTripAnnotations),
   `${prefix}scale-down-tolerance`,
   `${prefix}scale-up-tolerance`,
 ])
 
 const defaultUtilization = 80
 
-type Autoscaler = KubeObject & { readonly spec?: Plain; readonly status?: Plain }
+type Autoscaler = KubeObject & { readonly spec?: JsonObject; readonly status?: JsonObject }
 
-const list = (value: unknown): readonly Plain[] =>
-  Array.isArray(value) ? (value as readonly Plain[]) : []
+const asList = (value: unknown): readonly JsonObject[] =>
+  Array.isArray(value) ? (value as readonly JsonObject[]) : []
 
 /**
  * Converts a HorizontalPodAutoscaler between `autoscaling/v1` and the stored v2, like upstream's
@@ -37,23 +37,31 @@ export const autoscalerConversion: Conversion = {
   fromStored(object) {
     const { spec = {}, status = {} } = object as Autoscaler
     const { metrics, behavior, ...rest } = spec
-    const { currentMetrics, conditions, ...oldStatus } = status
-    const others = list(metrics).filter((metric) => cpuShare(metric, 'target') === undefined)
+    const { currentMetrics, conditions, ...otherStatus } = status
+    const others = asList(metrics).filter(
+      (metric) => cpuUtilization(metric, 'target') === undefined,
+    )
     const carried: { [name: string]: string } = {}
-    if (others.length > 0) carried[carriers.metrics] = JSON.stringify(specsToV1(others))
-    if (list(currentMetrics).length > 0) {
-      carried[carriers.currentMetrics] = JSON.stringify(statusesToV1(list(currentMetrics)))
+    if (others.length > 0) carried[roundTripAnnotations.metrics] = JSON.stringify(specsToV1(others))
+    if (asList(currentMetrics).length > 0) {
+      carried[roundTripAnnotations.currentMetrics] = JSON.stringify(
+        statusesToV1(asList(currentMetrics)),
+      )
     }
-    if (behavior) carried[carriers.behavior] = JSON.stringify(internalBehavior(behavior as Plain))
-    if (list(conditions).length > 0) carried[carriers.conditions] = JSON.stringify(conditions)
-    const target = firstShare(list(metrics), 'target')
-    const current = firstShare(list(currentMetrics), 'current')
+    if (behavior)
+      carried[roundTripAnnotations.behavior] = JSON.stringify(
+        toInternalBehavior(behavior as JsonObject),
+      )
+    if (asList(conditions).length > 0)
+      carried[roundTripAnnotations.conditions] = JSON.stringify(conditions)
+    const target = firstCpuUtilization(asList(metrics), 'target')
+    const current = firstCpuUtilization(asList(currentMetrics), 'current')
     return {
       ...withAnnotations(object, carried),
       apiVersion: 'autoscaling/v1',
       spec: { ...rest, ...(target !== undefined && { targetCPUUtilizationPercentage: target }) },
       status: {
-        ...oldStatus,
+        ...otherStatus,
         ...(current !== undefined && { currentCPUUtilizationPercentage: current }),
       },
     } as KubeObject
@@ -61,14 +69,14 @@ export const autoscalerConversion: Conversion = {
   toStored(object) {
     const { spec = {}, status = {} } = object as Autoscaler
     const { targetCPUUtilizationPercentage: target, ...rest } = spec
-    const { currentCPUUtilizationPercentage: current, ...oldStatus } = status
-    const carried = carriedBy(object.metadata.annotations ?? {})
-    const metrics = specsFromV1(list(carried.metrics))
+    const { currentCPUUtilizationPercentage: current, ...otherStatus } = status
+    const carried = parseRoundTripAnnotations(object.metadata.annotations ?? {})
+    const metrics = specsFromV1(asList(carried.metrics))
     const utilization = target ?? (metrics.length === 0 ? defaultUtilization : undefined)
     const currentMetrics = carried.currentMetrics
-      ? statusesFromV1(list(carried.currentMetrics))
+      ? statusesFromV1(asList(carried.currentMetrics))
       : cpuMetric('current', current)
-    const behavior = fromInternal(carried.behavior)
+    const behavior = fromInternalBehavior(carried.behavior)
     return {
       ...withAnnotations(object, {}),
       apiVersion: 'autoscaling/v2',
@@ -78,7 +86,7 @@ export const autoscalerConversion: Conversion = {
         ...(behavior === undefined ? undefined : { behavior }),
       },
       status: {
-        ...oldStatus,
+        ...otherStatus,
         ...(currentMetrics.length > 0 && { currentMetrics }),
         ...(carried.conditions ? { conditions: carried.conditions } : undefined),
       },
@@ -89,36 +97,38 @@ export const autoscalerConversion: Conversion = {
 /** Replaces an object's round-trip annotations with `carried`, and keeps its other annotations. */
 function withAnnotations<T extends KubeObject>(object: T, carried: Annotations): T {
   const before = Object.entries(object.metadata.annotations ?? {})
-  const own = before.filter(([name]) => !reserved.has(name))
+  const userAnnotations = before.filter(([name]) => !reservedAnnotations.has(name))
   const { annotations: _, ...metadata } = object.metadata
-  const annotations = { ...Object.fromEntries(own), ...carried }
+  const annotations = { ...Object.fromEntries(userAnnotations), ...carried }
   if (Object.keys(annotations).length === 0) return { ...object, metadata }
   return { ...object, metadata: { ...metadata, annotations } }
 }
 
 /** Parses the round-trip annotations. An annotation that is not valid JSON is ignored. */
-function carriedBy(annotations: Annotations): {
-  readonly [part in keyof typeof carriers]?: unknown
+function parseRoundTripAnnotations(annotations: Annotations): {
+  readonly [part in keyof typeof roundTripAnnotations]?: unknown
 } {
   const out: { [part: string]: unknown } = {}
-  for (const [part, name] of Object.entries(carriers)) {
+  for (const [part, name] of Object.entries(roundTripAnnotations)) {
     const parsed = parseJson(annotations[name] ?? '')
     if (parsed.ok) out[part] = parsed.value
   }
   return out
 }
 
-function cpuShare(metric: Plain, key: 'target' | 'current'): unknown {
-  const resource = metric.resource as Plain | undefined
+function cpuUtilization(metric: JsonObject, key: 'target' | 'current'): unknown {
+  const resource = metric.resource as JsonObject | undefined
   if (metric.type !== 'Resource' || resource?.name !== 'cpu') return undefined
-  return (resource[key] as Plain | undefined)?.averageUtilization
+  return (resource[key] as JsonObject | undefined)?.averageUtilization
 }
 
-function firstShare(metrics: readonly Plain[], key: 'target' | 'current'): unknown {
-  return metrics.map((metric) => cpuShare(metric, key)).find((share) => share !== undefined)
+function firstCpuUtilization(metrics: readonly JsonObject[], key: 'target' | 'current'): unknown {
+  return metrics
+    .map((metric) => cpuUtilization(metric, key))
+    .find((utilization) => utilization !== undefined)
 }
 
-function cpuMetric(key: 'target' | 'current', averageUtilization: unknown): readonly Plain[] {
+function cpuMetric(key: 'target' | 'current', averageUtilization: unknown): readonly JsonObject[] {
   if (averageUtilization === undefined) return []
   const value =
     key === 'target' ? { type: 'Utilization', averageUtilization } : { averageUtilization }
@@ -129,14 +139,14 @@ function cpuMetric(key: 'target' | 'current', averageUtilization: unknown): read
  * Formats `spec.behavior` for its annotation. Upstream serializes the internal Go struct, so field
  * names are capitalized and unset fields are `null`.
  */
-function internalBehavior(behavior: Plain): Plain {
-  const rules = (given: unknown): Plain | null => {
-    if (!given) return null
-    const { stabilizationWindowSeconds, selectPolicy, policies, tolerance } = given as Plain
+function toInternalBehavior(behavior: JsonObject): JsonObject {
+  const rules = (input: unknown): JsonObject | null => {
+    if (!input) return null
+    const { stabilizationWindowSeconds, selectPolicy, policies, tolerance } = input as JsonObject
     return {
       StabilizationWindowSeconds: stabilizationWindowSeconds ?? null,
       SelectPolicy: selectPolicy ?? null,
-      Policies: list(policies).map(({ type, value, periodSeconds }) => ({
+      Policies: asList(policies).map(({ type, value, periodSeconds }) => ({
         Type: type,
         Value: value,
         PeriodSeconds: periodSeconds,
@@ -151,14 +161,14 @@ function internalBehavior(behavior: Plain): Plain {
  * Converts the parsed behavior annotation to v2: lowercases the first character of each field name
  * and drops `null` fields.
  */
-function fromInternal(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(fromInternal)
+function fromInternalBehavior(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(fromInternalBehavior)
   if (typeof value !== 'object' || value === null) return value
   const entries = Object.entries(value).filter(([, item]) => item !== null)
   return Object.fromEntries(
     entries.map(([name, item]) => [
       name.charAt(0).toLowerCase() + name.slice(1),
-      fromInternal(item),
+      fromInternalBehavior(item),
     ]),
   )
 }

@@ -1,73 +1,74 @@
 // Converts HorizontalPodAutoscaler metrics between `autoscaling/v1` and v2, like the `MetricSpec`
 // and `MetricStatus` conversions in upstream's `pkg/apis/autoscaling/v1`.
 
-type Plain = { readonly [key: string]: unknown }
+type JsonObject = { readonly [key: string]: unknown }
 
 /** Converts the spec and status of one metric type between `autoscaling/v1` and v2. */
-interface MetricForm {
+interface MetricConverter {
   /** The field of a metric that holds this type's source, such as `pods` or `external`. */
   readonly field: string
-  specToV1(source: Plain): Plain
-  specFromV1(source: Plain): Plain
-  statusToV1(source: Plain): Plain
-  statusFromV1(source: Plain): Plain
+  specToV1(source: JsonObject): JsonObject
+  specFromV1(source: JsonObject): JsonObject
+  statusToV1(source: JsonObject): JsonObject
+  statusFromV1(source: JsonObject): JsonObject
 }
 
-const part = (of: Plain, key: string): Plain => (of[key] ?? {}) as Plain
+const objectField = (parent: JsonObject, key: string): JsonObject =>
+  (parent[key] ?? {}) as JsonObject
 
-function given(values: Plain): Plain {
+function omitUndefined(values: JsonObject): JsonObject {
   return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined))
 }
 
-const metric = (name: unknown, selector: unknown): Plain => given({ name, selector })
+const metric = (name: unknown, selector: unknown): JsonObject => omitUndefined({ name, selector })
 
-const object: MetricForm = {
+const object: MetricConverter = {
   field: 'object',
   specToV1: (source) => ({
     target: source.describedObject,
-    metricName: part(source, 'metric').name,
-    targetValue: part(source, 'target').value ?? '0',
-    selector: part(source, 'metric').selector,
-    averageValue: part(source, 'target').averageValue,
+    metricName: objectField(source, 'metric').name,
+    targetValue: objectField(source, 'target').value ?? '0',
+    selector: objectField(source, 'metric').selector,
+    averageValue: objectField(source, 'target').averageValue,
   }),
   specFromV1({ target, metricName, targetValue, selector, averageValue }) {
     const isAverage = averageValue !== undefined
     const value = isAverage && targetValue === '0' ? undefined : targetValue
     return {
       describedObject: target,
-      target: given({ type: isAverage ? 'AverageValue' : 'Value', value, averageValue }),
+      target: omitUndefined({ type: isAverage ? 'AverageValue' : 'Value', value, averageValue }),
       metric: metric(metricName, selector),
     }
   },
   statusToV1: (source) => ({
     target: source.describedObject,
-    metricName: part(source, 'metric').name,
-    currentValue: part(source, 'current').value ?? '0',
-    selector: part(source, 'metric').selector,
-    averageValue: part(source, 'current').averageValue,
+    metricName: objectField(source, 'metric').name,
+    currentValue: objectField(source, 'current').value ?? '0',
+    selector: objectField(source, 'metric').selector,
+    averageValue: objectField(source, 'current').averageValue,
   }),
   statusFromV1: ({ target, metricName, currentValue, selector, averageValue }) => ({
     metric: metric(metricName, selector),
-    current: given({ value: currentValue, averageValue }),
+    current: omitUndefined({ value: currentValue, averageValue }),
     describedObject: target,
   }),
 }
 
-const pods: MetricForm = {
+const pods: MetricConverter = {
   field: 'pods',
   specToV1: (source) => ({
-    metricName: part(source, 'metric').name,
-    targetAverageValue: part(source, 'target').averageValue ?? '0',
-    selector: part(source, 'metric').selector,
+    metricName: objectField(source, 'metric').name,
+    targetAverageValue: objectField(source, 'target').averageValue ?? '0',
+    selector: objectField(source, 'metric').selector,
   }),
   specFromV1: ({ metricName, targetAverageValue, selector }) => ({
     metric: metric(metricName, selector),
     target: { type: 'AverageValue', averageValue: targetAverageValue },
   }),
   statusToV1: (source) => ({
-    metricName: part(source, 'metric').name,
-    currentAverageValue: part(source, 'current').averageValue ?? '0',
-    selector: part(source, 'metric').selector,
+    metricName: objectField(source, 'metric').name,
+    currentAverageValue: objectField(source, 'current').averageValue ?? '0',
+    selector: objectField(source, 'metric').selector,
   }),
   statusFromV1: ({ metricName, currentAverageValue, selector }) => ({
     metric: metric(metricName, selector),
@@ -79,81 +80,81 @@ const pods: MetricForm = {
  * The converter for CPU and memory metrics, of whole pods (`resource`) or of one container
  * (`containerResource`).
  */
-const resource = (field: 'resource' | 'containerResource'): MetricForm => ({
+const resource = (field: 'resource' | 'containerResource'): MetricConverter => ({
   field,
   specToV1: ({ name, target, container }) => ({
     name,
-    targetAverageUtilization: (target as Plain | undefined)?.averageUtilization,
-    targetAverageValue: (target as Plain | undefined)?.averageValue,
+    targetAverageUtilization: (target as JsonObject | undefined)?.averageUtilization,
+    targetAverageValue: (target as JsonObject | undefined)?.averageValue,
     container,
   }),
   specFromV1({ name, container, targetAverageUtilization, targetAverageValue }) {
     const type = targetAverageUtilization === undefined ? 'AverageValue' : 'Utilization'
     const averageUtilization = targetAverageUtilization
-    const target = given({ type, averageUtilization, averageValue: targetAverageValue })
-    return given({ name, target, container })
+    const target = omitUndefined({ type, averageUtilization, averageValue: targetAverageValue })
+    return omitUndefined({ name, target, container })
   },
   statusToV1: ({ name, current, container }) => ({
     name,
-    currentAverageUtilization: (current as Plain | undefined)?.averageUtilization,
-    currentAverageValue: (current as Plain | undefined)?.averageValue ?? '0',
+    currentAverageUtilization: (current as JsonObject | undefined)?.averageUtilization,
+    currentAverageValue: (current as JsonObject | undefined)?.averageValue ?? '0',
     container,
   }),
   statusFromV1({ name, container, currentAverageUtilization, currentAverageValue }) {
     const averageUtilization = currentAverageUtilization
-    const current = given({ averageUtilization, averageValue: currentAverageValue })
-    return given({ name, current, container })
+    const current = omitUndefined({ averageUtilization, averageValue: currentAverageValue })
+    return omitUndefined({ name, current, container })
   },
 })
 
-const external: MetricForm = {
+const external: MetricConverter = {
   field: 'external',
   specToV1: (source) => ({
-    metricName: part(source, 'metric').name,
-    metricSelector: part(source, 'metric').selector,
-    targetValue: part(source, 'target').value,
-    targetAverageValue: part(source, 'target').averageValue,
+    metricName: objectField(source, 'metric').name,
+    metricSelector: objectField(source, 'metric').selector,
+    targetValue: objectField(source, 'target').value,
+    targetAverageValue: objectField(source, 'target').averageValue,
   }),
   specFromV1({ metricName, metricSelector, targetValue, targetAverageValue }) {
     const type = targetValue === undefined ? 'AverageValue' : 'Value'
     return {
       metric: metric(metricName, metricSelector),
-      target: given({ type, value: targetValue, averageValue: targetAverageValue }),
+      target: omitUndefined({ type, value: targetValue, averageValue: targetAverageValue }),
     }
   },
   statusToV1: (source) => ({
-    metricName: part(source, 'metric').name,
-    metricSelector: part(source, 'metric').selector,
-    currentValue: part(source, 'current').value ?? '0',
-    currentAverageValue: part(source, 'current').averageValue,
+    metricName: objectField(source, 'metric').name,
+    metricSelector: objectField(source, 'metric').selector,
+    currentValue: objectField(source, 'current').value ?? '0',
+    currentAverageValue: objectField(source, 'current').averageValue,
   }),
   statusFromV1: ({ metricName, metricSelector, currentValue, currentAverageValue }) => ({
     metric: metric(metricName, metricSelector),
-    current: given({ value: currentValue, averageValue: currentAverageValue }),
+    current: omitUndefined({ value: currentValue, averageValue: currentAverageValue }),
   }),
 }
 
-const forms = [object, pods, resource('resource'), resource('containerResource'), external]
+const converters = [object, pods, resource('resource'), resource('containerResource'), external]
 
-function converted(
-  metrics: readonly Plain[],
-  convert: (form: MetricForm, source: Plain) => Plain,
-): readonly Plain[] {
+function convertMetrics(
+  metrics: readonly JsonObject[],
+  convert: (converter: MetricConverter, source: JsonObject) => JsonObject,
+): readonly JsonObject[] {
   return metrics.map((each) => {
     const out: { [key: string]: unknown } = { type: each.type }
-    for (const form of forms) {
-      const source = each[form.field]
-      if (source) out[form.field] = convert(form, source as Plain)
+    for (const converter of converters) {
+      const source = each[converter.field]
+      if (source) out[converter.field] = convert(converter, source as JsonObject)
     }
     return out
   })
 }
 
-export const specsToV1 = (metrics: readonly Plain[]) =>
-  converted(metrics, (form, source) => form.specToV1(source))
-export const specsFromV1 = (metrics: readonly Plain[]) =>
-  converted(metrics, (form, source) => form.specFromV1(source))
-export const statusesToV1 = (metrics: readonly Plain[]) =>
-  converted(metrics, (form, source) => form.statusToV1(source))
-export const statusesFromV1 = (metrics: readonly Plain[]) =>
-  converted(metrics, (form, source) => form.statusFromV1(source))
+export const specsToV1 = (metrics: readonly JsonObject[]) =>
+  convertMetrics(metrics, (converter, source) => converter.specToV1(source))
+export const specsFromV1 = (metrics: readonly JsonObject[]) =>
+  convertMetrics(metrics, (converter, source) => converter.specFromV1(source))
+export const statusesToV1 = (metrics: readonly JsonObject[]) =>
+  convertMetrics(metrics, (converter, source) => converter.statusToV1(source))
+export const statusesFromV1 = (metrics: readonly JsonObject[]) =>
+  convertMetrics(metrics, (converter, source) => converter.statusFromV1(source))

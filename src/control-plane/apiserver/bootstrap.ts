@@ -23,19 +23,19 @@ export function* createBootstrapObjects(backend: Backend, kinds?: ReadonlySet<st
   for (;;) {
     const missing = missingObjects(backend, kinds)
     if (missing.length === 0) return
-    let complete = true
-    for (let from = 0; from < missing.length && complete; from += batchMax) {
+    let succeeded = true
+    for (let from = 0; from < missing.length && succeeded; from += batchMax) {
       const compare: Compare[] = []
       const success: RequestOp[] = []
       for (const { key, object } of missing.slice(from, from + batchMax)) {
         compare.push({ key, target: 'version', result: '=', value: 0 })
-        success.push({ type: 'put', request: { key, value: born(backend, object) } })
+        success.push({ type: 'put', request: { key, value: withSystemFields(backend, object) } })
       }
       const result = yield* etcd.txn({ compare, success, failure: [] })
-      complete = result.ok && result.value.succeeded
+      succeeded = result.ok && result.value.succeeded
     }
-    yield* cache.fresh()
-    if (!complete) yield* wait(env.clock.sleep(retryDelay, 'apiserver.bootstrap'))
+    yield* cache.waitUntilFresh()
+    if (!succeeded) yield* wait(env.clock.sleep(retryDelay, 'apiserver.bootstrap'))
   }
 }
 
@@ -43,34 +43,34 @@ export function* createBootstrapObjects(backend: Backend, kinds?: ReadonlySet<st
  * The kinds of bootstrap objects that a running server recreates after deletion. Other kinds are
  * recreated only at startup.
  */
-const keptKinds: ReadonlySet<string> = new Set([
+const reconciledKinds: ReadonlySet<string> = new Set([
   'Namespace',
   'ServiceCIDR',
   'APIService',
   'FlowSchema',
   'PriorityLevelConfiguration',
 ])
-const keepInterval: Micros = minutes(1)
+const reconcileInterval: Micros = minutes(1)
 
 /**
  * Recreates deleted system namespaces, flow schemas and the other `reconciledKinds` once a minute.
  */
-export function* keepBootstrapObjects(backend: Backend): Task<void> {
+export function* reconcileBootstrapObjects(backend: Backend): Task<void> {
   for (;;) {
-    yield* wait(backend.env.clock.sleep(keepInterval, 'apiserver.bootstrap'))
-    if (missingObjects(backend, keptKinds).length > 0) {
-      yield* createBootstrapObjects(backend, keptKinds)
+    yield* wait(backend.env.clock.sleep(reconcileInterval, 'apiserver.bootstrap'))
+    if (missingObjects(backend, reconciledKinds).length > 0) {
+      yield* createBootstrapObjects(backend, reconciledKinds)
     }
   }
 }
 
-interface Missing {
+interface MissingObject {
   readonly key: string
   readonly object: KubeObject
 }
 
-function missingObjects({ cache, pools }: Backend, kinds?: ReadonlySet<string>): Missing[] {
-  const missing: Missing[] = []
+function missingObjects({ cache, pools }: Backend, kinds?: ReadonlySet<string>): MissingObject[] {
+  const missing: MissingObject[] = []
   for (const object of BOOTSTRAP_OBJECTS) {
     const { apiVersion = '', kind = '' } = object
     if (kinds && !kinds.has(kind)) continue
@@ -88,7 +88,7 @@ function missingObjects({ cache, pools }: Backend, kinds?: ReadonlySet<string>):
 const withCidrs = (object: KubeObject, { cidrs }: Backend['pools']): KubeObject =>
   ({ ...object, spec: { cidrs } }) as KubeObject
 
-function born({ env }: Backend, object: KubeObject): KubeObject {
+function withSystemFields({ env }: Backend, object: KubeObject): KubeObject {
   const creationTimestamp = formatTime(env.clock.wall())
   return { ...object, metadata: { ...object.metadata, uid: uuid(env), creationTimestamp } }
 }

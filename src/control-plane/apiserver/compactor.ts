@@ -8,7 +8,7 @@ import { compactRevisionKey } from './storage/keys'
 const compactInterval: Micros = minutes(5)
 
 /** The extent of etcd's revision history, as last observed by this server. */
-export interface History {
+export interface CompactionState {
   /** The last compacted revision. Lists at an earlier revision fail. */
   compacted: number
 }
@@ -18,7 +18,11 @@ export interface History {
  * race to update one key in a transaction, and the winner compacts up to the revision that it
  * observed one interval earlier.
  */
-export function* compactRegularly(env: ProcessEnv, etcd: EtcdClient, history: History): Task<void> {
+export function* runCompactor(
+  env: ProcessEnv,
+  etcd: EtcdClient,
+  history: CompactionState,
+): Task<void> {
   let version = 0
   let revision = 0
   for (;;) {
@@ -30,15 +34,15 @@ export function* compactRegularly(env: ProcessEnv, etcd: EtcdClient, history: Hi
     })
     if (!result.ok) continue
     const { succeeded, responses, header } = result.value
-    const noted = responses[0]
+    const firstResponse = responses[0]
     if (succeeded) {
       if (revision > 0) yield* etcd.compact(revision)
       history.compacted = revision
       version++
-    } else if (noted?.type === 'range') {
-      const [agreed] = noted.response.kvs
-      history.compacted = Number(agreed?.value ?? 0)
-      version = agreed?.version ?? 0
+    } else if (firstResponse?.type === 'range') {
+      const [compactKey] = firstResponse.response.kvs
+      history.compacted = Number(compactKey?.value ?? 0)
+      version = compactKey?.version ?? 0
     }
     revision = header.revision
   }

@@ -23,7 +23,7 @@ const eventFields: readonly (readonly [core: string, events: string])[] = [
 const toEvents = new Map(eventFields)
 const toCore = new Map(eventFields.map(([core, events]) => [events, core] as const))
 
-function renamed(object: KubeObject, names: ReadonlyMap<string, string>, apiVersion: string) {
+function renameFields(object: KubeObject, names: ReadonlyMap<string, string>, apiVersion: string) {
   const source = object as unknown as { readonly [key: string]: unknown }
   const out: { [key: string]: unknown } = {}
   for (const key of Object.keys(source)) out[names.get(key) ?? key] = source[key]
@@ -33,8 +33,8 @@ function renamed(object: KubeObject, names: ReadonlyMap<string, string>, apiVers
 
 const events: Conversion = {
   storedGroup: '',
-  fromStored: (object) => renamed(object, toEvents, 'events.k8s.io/v1'),
-  toStored: (object) => renamed(object, toCore, 'v1'),
+  fromStored: (object) => renameFields(object, toEvents, 'events.k8s.io/v1'),
+  toStored: (object) => renameFields(object, toCore, 'v1'),
 }
 
 /** The Gateway API's `v1beta1` differs from `v1` only in `apiVersion`. */

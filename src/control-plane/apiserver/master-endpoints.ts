@@ -51,7 +51,7 @@ export class MasterEndpoints {
     while (!(yield* this.#renew())) {
       yield* wait(env.clock.sleep(retryInterval, 'apiserver.endpoints'))
     }
-    yield* this.#backend.cache.fresh()
+    yield* this.#backend.cache.waitUntilFresh()
     yield* this.#reconcile()
     env.spawn(this.#keepOn())
   }
@@ -90,7 +90,7 @@ export class MasterEndpoints {
   *#renew(): Task<boolean> {
     const { etcd, cache } = this.#backend
     const key = masterLeasePrefix + this.#options.address
-    if (this.#lease !== 0 && cache.internal(key)?.lease === this.#lease) {
+    if (this.#lease !== 0 && cache.internalKey(key)?.lease === this.#lease) {
       const kept = yield* etcd.leaseKeepAlive(this.#lease)
       if (kept.ok && kept.value.ttlSeconds > 0) return true
       if (!kept.ok && kept.error !== 'lease not found') return false
@@ -117,7 +117,7 @@ export class MasterEndpoints {
     this.#reconciling = true
     do {
       this.#again = false
-      const addresses = [...this.#backend.cache.internalWithPrefix(masterLeasePrefix)]
+      const addresses = [...this.#backend.cache.internalKeysWithPrefix(masterLeasePrefix)]
         .map(({ key }) => key.slice(masterLeasePrefix.length))
         .sort()
       if (addresses.length === 0) break

@@ -13,9 +13,9 @@ import type { ApiRequest, ApiResponse } from '../../client/request'
 import { streamKind, type WireRequest } from '../../client/wire'
 import type { Service, StreamEnd } from '../../sim/network'
 import type { Task } from '../../sim/task'
-import { authenticated } from './authentication'
-import { authorize, denialText } from './authorization'
-import { type Backend, type ResourceRequest, refused } from './handlers/backend'
+import { authenticate } from './authentication'
+import { authorize, forbiddenMessage } from './authorization'
+import { type Backend, errorResponse, type ResourceRequest } from './handlers/backend'
 import { connects, connectToPod } from './handlers/connect'
 import { followPodLog, followsLog } from './handlers/pod-log'
 import { serveResource } from './handlers/resource'
@@ -70,7 +70,7 @@ export class RequestServer implements Service {
       const routed = this.#route(wire)
       if ('response' in routed) response = routed.response
       else if (!isForResource(routed)) response = yield* this.#servePath(routed)
-      else if (routed.info.verb === 'watch') response = refused(watchNeedsStream())
+      else if (routed.info.verb === 'watch') response = errorResponse(watchNeedsStream())
       else {
         const answer = yield* serveResource(this.#backend, routed)
         response = withWarnings(answer, deprecationOf(routed.resource))
@@ -94,7 +94,7 @@ export class RequestServer implements Service {
       } else if (isForResource(routed) && connects(routed)) {
         yield* connectToPod(this.#backend, routed, stream)
       } else if (!isForResource(routed) || routed.info.verb !== 'watch') {
-        response = refused(badRequestStatus('only a watch is served on a stream'))
+        response = errorResponse(badRequestStatus('only a watch is served on a stream'))
       } else yield* serveWatch(this.#backend, routed, stream)
     } catch (error) {
       response = this.#panicked(wire, error)
@@ -114,7 +114,7 @@ export class RequestServer implements Service {
     const why = error instanceof Error ? error.message : String(error)
     this.#backend.env.note('apiserver.panic', `${request.method} ${request.path}: ${why}`)
     const text = 'This request caused apiserver to panic. Look in the logs for details.'
-    return refused(internalErrorStatus(text))
+    return errorResponse(internalErrorStatus(text))
   }
 
   /**
@@ -125,20 +125,20 @@ export class RequestServer implements Service {
     const request = withBody(wire.request)
     const query = request.query ?? {}
     const info = requestInfo(request.method, request.path, query)
-    const user = authenticated(wire, (token) => tokenIdentity(this.#backend, token))
-    if ('status' in user) return { response: refused(user.status) }
+    const user = authenticate(wire, (token) => tokenIdentity(this.#backend, token))
+    if ('status' in user) return { response: errorResponse(user.status) }
     const { identity } = user
     if (!authorize(identity, info).allowed) {
       const resource = { group: info.group, name: info.resource }
-      const status = forbiddenStatus(resource, info.name, denialText(identity, info))
-      return { response: refused(status) }
+      const status = forbiddenStatus(resource, info.name, forbiddenMessage(identity, info))
+      return { response: errorResponse(status) }
     }
     const now = this.#backend.env.clock.wall()
     if (!info.isResource) return { request, info, query, user: identity, now, resource: undefined }
     const resource = servedResource(info.group, info.version, info.resource)
     const isMissing = info.group === gatewayGroup && !this.#hasGateways
     if (!resource || isMissing || isMisplaced(resource, info)) {
-      return { response: refused(resourceNotFoundStatus()) }
+      return { response: errorResponse(resourceNotFoundStatus()) }
     }
     return { request, info, query, user: identity, now, resource }
   }
@@ -163,14 +163,14 @@ export class RequestServer implements Service {
     const asked = { path, serverAddress, without }
     const answer = discoveryResponse(accept ? { ...asked, accept } : asked)
     if (answer) {
-      if (request.method !== 'GET') return refused(methodNotAllowedStatus())
+      if (request.method !== 'GET') return errorResponse(methodNotAllowedStatus())
       const body = gitVersion && path === '/version' ? { ...answer.body, gitVersion } : answer.body
       return { status: 200, body, headers: { 'Content-Type': answer.contentType } }
     }
     const document = openApiAnswer(path)
     if (document) return { status: 200, body: document }
     if (path === '/' || path === '') return { status: 200, body: { paths: rootPaths } }
-    return refused(resourceNotFoundStatus())
+    return errorResponse(resourceNotFoundStatus())
   }
 }
 

@@ -4,14 +4,14 @@ import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
 import { EtcdClient } from '../etcd/client'
-import { createBootstrapObjects, keepBootstrapObjects } from './bootstrap'
+import { createBootstrapObjects, reconcileBootstrapObjects } from './bootstrap'
 import type { CacheView } from './cache/cache-view'
 import { waitAtMost } from './cache/deadline'
-import { LookCache } from './cache/look-cache'
+import { ReadOnlyCacheView } from './cache/look-cache'
 import { WatchCache } from './cache/watch-cache'
 import type { Watcher } from './cache/watcher'
-import { compactRegularly, type History } from './compactor'
-import { lookupsOf } from './handlers/admit'
+import { type CompactionState, runCompactor } from './compactor'
+import { admissionLookups } from './handlers/admit'
 import type { Backend } from './handlers/backend'
 import { defaultPodsMax } from './handlers/pod-limit'
 import { Health, type ServerPhase } from './health'
@@ -90,7 +90,7 @@ class ApiServer implements Process {
   readonly #options: ApiServerOptions
   readonly #cache: WatchCache
   readonly #backend: Backend
-  readonly #history: History = { compacted: 0 }
+  readonly #history: CompactionState = { compacted: 0 }
   readonly #phase: ServerPhase = { hooksDone: false, shuttingDown: false }
   readonly #requests: RequestServer
   /** Serves read-only requests in the mirror, with no effect on the run. */
@@ -108,7 +108,7 @@ class ApiServer implements Process {
     this.#requests = this.#serverOf(this.#backend)
     const { aside } = env
     const lookingEtcd = new EtcdClient(aside, options.etcdEndpoints)
-    const seen = new LookCache(cache, { clock: aside.clock, etcd: lookingEtcd })
+    const seen = new ReadOnlyCacheView(cache, { clock: aside.clock, etcd: lookingEtcd })
     const looking = { ...options, history: this.#history }
     this.#looks = this.#serverOf(backendOf(aside, lookingEtcd, seen, looking))
     this.#identity = new IdentityLease(this.#backend, `${options.advertiseAddress}:${this.#port}`)
@@ -130,9 +130,9 @@ class ApiServer implements Process {
     network.listen(this.#port, this.#requests)
     aside.network.listen(this.#port, this.#looks)
     spawn(this.#runHooks())
-    spawn(compactRegularly(this.#env, this.#backend.etcd, this.#history))
+    spawn(runCompactor(this.#env, this.#backend.etcd, this.#history))
     this.#scheduleBookmarks(this.#env, () => this.#cache.allWatchers())
-    this.#scheduleBookmarks(aside, () => this.#cache.allOnlookers())
+    this.#scheduleBookmarks(aside, () => this.#cache.allReadOnlyWatchers())
   }
 
   /**
@@ -173,12 +173,12 @@ class ApiServer implements Process {
   }
 
   *#runHooks(): Task<void> {
-    while (!(yield* this.#cache.untilReady(seconds(30))))
+    while (!(yield* this.#cache.waitUntilReady(seconds(30))))
       this.#env.note('apiserver.waiting', 'etcd')
     yield* createBootstrapObjects(this.#backend)
     yield* this.#masters.begin()
     this.#env.spawn(this.#identity.keep())
-    this.#env.spawn(keepBootstrapObjects(this.#backend))
+    this.#env.spawn(reconcileBootstrapObjects(this.#backend))
     this.#phase.hooksDone = true
     this.#env.note('apiserver.ready', '')
   }
@@ -208,7 +208,7 @@ function backendOf(
   env: ProcessEnv,
   etcd: EtcdClient,
   cache: CacheView,
-  options: ApiServerOptions & { readonly history: History },
+  options: ApiServerOptions & { readonly history: CompactionState },
 ): Backend {
   return {
     env,
@@ -217,7 +217,7 @@ function backendOf(
     pools: new ServicePools(env, cache, options),
     store: new ObjectStore(etcd, cache),
     eventLeases: new LeasePool(env, etcd, options.eventTtlSeconds ?? usualEventTtlSeconds),
-    lookups: lookupsOf(cache),
+    lookups: admissionLookups(cache),
     plugins: options.plugins,
     podsMax: options.podsMax ?? defaultPodsMax,
     history: options.history,

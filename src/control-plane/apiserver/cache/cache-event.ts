@@ -41,7 +41,7 @@ export class CacheEvent {
    * Returns the event for a watch, given whether its filter matches the object before and after the
    * change. Undefined if the watch gets no event.
    */
-  seenBy(matchedBefore: boolean, matchesAfter: boolean): WatchEvent<KubeObject> | undefined {
+  toWatchEvent(matchedBefore: boolean, matchesAfter: boolean): WatchEvent<KubeObject> | undefined {
     if (matchesAfter && this.after) {
       if (matchedBefore) {
         this.#modified ??= { type: 'MODIFIED', object: this.after }

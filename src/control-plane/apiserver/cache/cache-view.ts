@@ -26,12 +26,12 @@ export interface CacheView {
    * Returns a cached etcd key that holds no API object, such as a master lease. Undefined if the
    * key does not exist.
    */
-  internal(key: string): KeyValue | undefined
-  internalWithPrefix(prefix: string): IterableIterator<KeyValue>
+  internalKey(key: string): KeyValue | undefined
+  internalKeysWithPrefix(prefix: string): IterableIterator<KeyValue>
   /** Waits for the initial list from etcd. Returns false on timeout. */
-  untilReady(timeout: Micros): Task<boolean>
+  waitUntilReady(timeout: Micros): Task<boolean>
   /** Waits until the cache reflects every write acknowledged before the call. */
-  fresh(): Task<Freshness>
+  waitUntilFresh(): Task<Freshness>
   /**
    * Like `waitUntilFresh`, for callers that fall back to etcd when the cache is behind. May return
    * `behind` without waiting.

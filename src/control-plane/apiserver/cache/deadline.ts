@@ -5,11 +5,11 @@ import type { Micros } from '../../../sim/time'
 /** Waits for a future, with a timeout. Returns false if the timeout expires first. */
 export function* waitAtMost<T>(clock: Clock, future: Future<T>, timeout: Micros): Task<boolean> {
   if (future.done) return true
-  const either = new Future<boolean>()
-  const timer = clock.after(timeout, () => either.resolve(false), 'apiserver.deadline')
+  const result = new Future<boolean>()
+  const timer = clock.after(timeout, () => result.resolve(false), 'apiserver.deadline')
   future.onDone(() => {
     timer.cancel()
-    either.resolve(true)
+    result.resolve(true)
   })
-  return yield* wait(either)
+  return yield* wait(result)
 }

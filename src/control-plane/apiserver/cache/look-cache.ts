@@ -12,7 +12,7 @@ import type { WatcherIndex } from './watcher-index'
  * The watch cache as seen by read-only requests in the mirror. Reads through this view have no
  * effect on the run.
  */
-export class LookCache implements CacheView {
+export class ReadOnlyCacheView implements CacheView {
   readonly #cache: WatchCache
   /** The mirror's clock. `#etcd` is the mirror's etcd client. */
   readonly #clock: Clock
@@ -37,25 +37,25 @@ export class LookCache implements CacheView {
   }
 
   watchersOf(resource: ResourceCache): WatcherIndex {
-    return resource.onlookers
+    return resource.readOnlyWatchers
   }
 
-  internal(key: string): KeyValue | undefined {
-    return this.#cache.internal(key)
+  internalKey(key: string): KeyValue | undefined {
+    return this.#cache.internalKey(key)
   }
 
-  internalWithPrefix(prefix: string): IterableIterator<KeyValue> {
-    return this.#cache.internalWithPrefix(prefix)
+  internalKeysWithPrefix(prefix: string): IterableIterator<KeyValue> {
+    return this.#cache.internalKeysWithPrefix(prefix)
   }
 
-  *untilReady(timeout: Micros): Task<boolean> {
-    return yield* waitAtMost(this.#clock, this.#cache.filled, timeout)
+  *waitUntilReady(timeout: Micros): Task<boolean> {
+    return yield* waitAtMost(this.#clock, this.#cache.initialized, timeout)
   }
 
-  *fresh(): Task<Freshness> {
-    const present = yield* this.#etcd.currentRevision()
-    if (!present.ok) return { ok: false, failure: present }
-    return yield* this.reach(present.value)
+  *waitUntilFresh(): Task<Freshness> {
+    const etcdRevision = yield* this.#etcd.currentRevision()
+    if (!etcdRevision.ok) return { ok: false, failure: etcdRevision }
+    return yield* this.reach(etcdRevision.value)
   }
 
   /**
@@ -63,21 +63,21 @@ export class LookCache implements CacheView {
    * may be paused.
    */
   *freshOrBehind(): Task<Freshness> {
-    const present = yield* this.#etcd.currentRevision()
-    if (!present.ok) return { ok: false, failure: present }
+    const etcdRevision = yield* this.#etcd.currentRevision()
+    if (!etcdRevision.ok) return { ok: false, failure: etcdRevision }
     const { ready, revision: current } = this.#cache
-    if (!ready) return yield* this.reach(present.value)
-    if (current >= present.value) return { ok: true }
-    return { ok: false, behind: { wanted: present.value, current } }
+    if (!ready) return yield* this.reach(etcdRevision.value)
+    if (current >= etcdRevision.value) return { ok: true }
+    return { ok: false, behind: { wanted: etcdRevision.value, current } }
   }
 
   *reach(revision: number): Task<Freshness> {
-    if (!this.ready && !(yield* this.untilReady(freshnessTimeout))) {
+    if (!this.ready && !(yield* this.waitUntilReady(freshnessTimeout))) {
       return { ok: false, initializing: true }
     }
     if (this.revision >= revision) return { ok: true }
-    const { onlookersWaiting } = this.#cache
-    if (yield* onlookersWaiting.wait(this.#clock, revision, freshnessTimeout)) return { ok: true }
+    const { readOnlyWaiters } = this.#cache
+    if (yield* readOnlyWaiters.wait(this.#clock, revision, freshnessTimeout)) return { ok: true }
     return { ok: false, behind: { wanted: revision, current: this.revision } }
   }
 }

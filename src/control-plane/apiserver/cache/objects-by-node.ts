@@ -12,25 +12,25 @@ export class ObjectsByNode {
    * Updates the index after the object at `key` changes. `before` is undefined for a create, and
    * `after` for a delete.
    */
-  change(key: string, before: KubeObject | undefined, after: KubeObject | undefined): void {
+  update(key: string, before: KubeObject | undefined, after: KubeObject | undefined): void {
     const from = before && nodeNameOf(before)
     const to = after && nodeNameOf(after)
     if (from && from !== to) this.#remove(from, key)
     if (!after || !to) return
-    const here = this.#nodes.get(to)
-    if (here) here.set(key, after)
+    const objects = this.#nodes.get(to)
+    if (objects) objects.set(key, after)
     else this.#nodes.set(to, new Map([[key, after]]))
   }
 
   /** Returns a node's pods in key order. */
-  on(node: string): KubeObject[] {
-    const here = this.#nodes.get(node) ?? new Map<string, KubeObject>()
-    return [...here.keys()].sort().map((key) => here.get(key) as KubeObject)
+  list(node: string): KubeObject[] {
+    const objects = this.#nodes.get(node) ?? new Map<string, KubeObject>()
+    return [...objects.keys()].sort().map((key) => objects.get(key) as KubeObject)
   }
 
   #remove(node: string, key: string): void {
-    const here = this.#nodes.get(node)
-    here?.delete(key)
-    if (here?.size === 0) this.#nodes.delete(node)
+    const objects = this.#nodes.get(node)
+    objects?.delete(key)
+    if (objects?.size === 0) this.#nodes.delete(node)
   }
 }

@@ -39,7 +39,7 @@ class NamespaceObjects {
   }
 }
 
-const nothing: readonly KubeObject[] = []
+const noObjects: readonly KubeObject[] = []
 
 /**
  * All objects of one resource, grouped by namespace and listed in etcd key order. Cluster-scoped
@@ -61,7 +61,7 @@ export class OrderedObjects {
   }
 
   /** Returns the objects with this name, at most one per namespace. */
-  named(name: string): readonly KubeObject[] {
+  findByName(name: string): readonly KubeObject[] {
     return this.#order.flatMap((namespace) => this.get(namespace, name) ?? [])
   }
 
@@ -97,11 +97,11 @@ export class OrderedObjects {
    * undefined. The array is an immutable snapshot that callers share until the next change.
    */
   list(namespace: string | undefined): readonly KubeObject[] {
-    if (namespace !== undefined) return this.#namespaces.get(namespace)?.items ?? nothing
+    if (namespace !== undefined) return this.#namespaces.get(namespace)?.items ?? noObjects
     this.#all ??=
       this.#order.length === 1
-        ? (this.#namespaces.get(this.#order[0] as string)?.items ?? nothing)
-        : this.#order.flatMap((name) => this.#namespaces.get(name)?.items ?? nothing)
+        ? (this.#namespaces.get(this.#order[0] as string)?.items ?? noObjects)
+        : this.#order.flatMap((name) => this.#namespaces.get(name)?.items ?? noObjects)
     return this.#all
   }
 }

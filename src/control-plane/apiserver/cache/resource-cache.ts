@@ -4,7 +4,7 @@ import type { ObjectKey } from '../storage/keys'
 import { CacheEvent } from './cache-event'
 import { ObjectsByNode } from './objects-by-node'
 import { OrderedObjects } from './ordered-objects'
-import { type ObjectFilter, selects, type Watcher } from './watcher'
+import { matchesFilter, type ObjectFilter, type Watcher } from './watcher'
 import { WatcherIndex } from './watcher-index'
 
 /**
@@ -15,7 +15,7 @@ import { WatcherIndex } from './watcher-index'
 export const historyEventsMin = 100
 const historyEventsMax = 16_384
 /** Events younger than this stay in the history, up to `historyEventsMax`. */
-const freshFor: Micros = seconds(75)
+const eventFreshDuration: Micros = seconds(75)
 
 /**
  * The objects of one resource, their recent events and their watchers: upstream's per-resource
@@ -30,14 +30,14 @@ export class ResourceCache {
   #floor: number
   readonly watchers: WatcherIndex
   /** Watchers from the mirror. Nothing in the run may depend on them. */
-  readonly onlookers: WatcherIndex
+  readonly readOnlyWatchers: WatcherIndex
   readonly #byNode: ObjectsByNode | undefined
 
   constructor(floor: number, indexesNodes: boolean) {
     this.#floor = floor
     if (indexesNodes) this.#byNode = new ObjectsByNode()
     this.watchers = new WatcherIndex(indexesNodes)
-    this.onlookers = new WatcherIndex(indexesNodes)
+    this.readOnlyWatchers = new WatcherIndex(indexesNodes)
   }
 
   /** The oldest revision from which a watch can start. */
@@ -53,15 +53,17 @@ export class ResourceCache {
   /** Adds an object from a list of etcd, without emitting an event. */
   seed({ namespace, name, full }: ObjectKey, object: KubeObject): void {
     const before = this.objects.put(namespace, name, object)
-    this.#byNode?.change(full, before, object)
+    this.#byNode?.update(full, before, object)
   }
 
   /** Returns the objects that match a filter, in key order. */
   find(filter: ObjectFilter): KubeObject[] {
     const { namespace, name, nodeName } = filter
-    let near = name === undefined ? undefined : this.objects.named(name)
-    if (nodeName) near ??= this.#byNode?.on(nodeName)
-    return (near ?? this.objects.list(namespace)).filter((object) => selects(filter, object))
+    let candidates = name === undefined ? undefined : this.objects.findByName(name)
+    if (nodeName) candidates ??= this.#byNode?.list(nodeName)
+    return (candidates ?? this.objects.list(namespace)).filter((object) =>
+      matchesFilter(filter, object),
+    )
   }
 
   /**
@@ -71,23 +73,23 @@ export class ResourceCache {
   apply(
     { namespace, name, full }: ObjectKey,
     object: KubeObject | undefined,
-    at: { readonly revision: number; readonly time: Micros },
+    position: { readonly revision: number; readonly time: Micros },
     touched: Watcher[],
   ): void {
     const before = object
       ? this.objects.put(namespace, name, object)
       : this.objects.remove(namespace, name)
     if (!object && !before) return
-    this.#byNode?.change(full, before, object)
-    const { revision, time } = at
+    this.#byNode?.update(full, before, object)
+    const { revision, time } = position
     const event = new CacheEvent({ revision, time, namespace, name, after: object, before })
-    this.#remember(event)
+    this.#appendToHistory(event)
     if (this.watchers.size > 0) this.watchers.offer(event, touched)
-    if (this.onlookers.size > 0) this.onlookers.offer(event, touched)
+    if (this.readOnlyWatchers.size > 0) this.readOnlyWatchers.offer(event, touched)
   }
 
   /** Yields the events after a revision, oldest first. The revision must not be below `floor`. */
-  *since(revision: number): IterableIterator<CacheEvent> {
+  *eventsSince(revision: number): IterableIterator<CacheEvent> {
     const history = this.#history
     let low = this.#head
     let high = history.length
@@ -99,12 +101,12 @@ export class ResourceCache {
     for (let i = low; i < history.length; i++) yield history[i] as CacheEvent
   }
 
-  #remember(event: CacheEvent): void {
+  #appendToHistory(event: CacheEvent): void {
     const history = this.#history
     history.push(event)
     for (let count = history.length - this.#head; count > historyEventsMin; count--) {
       const oldest = history[this.#head] as CacheEvent
-      if (count <= historyEventsMax && event.time - oldest.time < freshFor) break
+      if (count <= historyEventsMax && event.time - oldest.time < eventFreshDuration) break
       this.#floor = oldest.revision
       this.#head++
     }

@@ -33,11 +33,11 @@ export class RevisionWaiters {
   advance(revision: number): void {
     const waiters = this.#waiters
     if (waiters.length === 0) return
-    let kept = 0
+    let remaining = 0
     for (const waiter of waiters) {
       if (waiter.revision <= revision) waiter.reached.resolve(undefined)
-      else waiters[kept++] = waiter
+      else waiters[remaining++] = waiter
     }
-    waiters.length = kept
+    waiters.length = remaining
   }
 }

@@ -22,7 +22,7 @@ import type { WatcherIndex } from './watcher-index'
  * The initial delay before a failed etcd list or watch is retried. The delay doubles up to
  * `retryMax`.
  */
-const retryFirst: Micros = millis(100)
+const retryInitial: Micros = millis(100)
 const retryMax: Micros = seconds(2)
 /**
  * The interval between watch progress requests to etcd while API requests are waiting for a
@@ -46,20 +46,20 @@ export class WatchCache implements CacheView {
    * Empty resource caches that only the mirror has accessed so far. `resource` moves them to
    * `#resources`.
    */
-  readonly #unborn = new Map<string, ResourceCache>()
+  readonly #peekedResources = new Map<string, ResourceCache>()
   readonly #internal = new Map<string, KeyValue>()
   #revision = 0
   /**
    * The revision of the last list from etcd, at which every event history starts. 0 if a new list
    * is needed.
    */
-  #base = 0
+  #listRevision = 0
   /** Resolves when the initial list from etcd has been loaded. */
-  readonly filled = new Future<unknown>()
+  readonly initialized = new Future<unknown>()
   #watch: WatchHandle | undefined
   readonly #waiters = new RevisionWaiters()
-  readonly onlookersWaiting = new RevisionWaiters()
-  #progressTimer = false
+  readonly readOnlyWaiters = new RevisionWaiters()
+  #isProgressScheduled = false
   #touched: Watcher[] = []
   /** Called for each change to an internal key, which is a key that holds no API object. */
   onInternalChange: ((key: string) => void) | undefined
@@ -75,7 +75,7 @@ export class WatchCache implements CacheView {
   }
 
   get ready(): boolean {
-    return this.filled.done
+    return this.initialized.done
   }
 
   get watchers(): number {
@@ -85,14 +85,14 @@ export class WatchCache implements CacheView {
   }
 
   start(): void {
-    this.#env.spawn(this.#follow())
+    this.#env.spawn(this.#listAndWatch())
   }
 
   resource(prefix: string): ResourceCache {
     let resource = this.#resources.get(prefix)
     if (!resource) {
       resource = this.peek(prefix)
-      this.#unborn.delete(prefix)
+      this.#peekedResources.delete(prefix)
       this.#resources.set(prefix, resource)
     }
     return resource
@@ -103,10 +103,10 @@ export class WatchCache implements CacheView {
    * affects the run.
    */
   peek(prefix: string): ResourceCache {
-    let resource = this.#resources.get(prefix) ?? this.#unborn.get(prefix)
+    let resource = this.#resources.get(prefix) ?? this.#peekedResources.get(prefix)
     if (!resource) {
-      resource = new ResourceCache(this.#base, prefix === '/registry/pods/')
-      this.#unborn.set(prefix, resource)
+      resource = new ResourceCache(this.#listRevision, prefix === '/registry/pods/')
+      this.#peekedResources.set(prefix, resource)
     }
     return resource
   }
@@ -115,11 +115,11 @@ export class WatchCache implements CacheView {
     return resource.watchers
   }
 
-  internal(key: string): KeyValue | undefined {
+  internalKey(key: string): KeyValue | undefined {
     return this.#internal.get(key)
   }
 
-  *internalWithPrefix(prefix: string): IterableIterator<KeyValue> {
+  *internalKeysWithPrefix(prefix: string): IterableIterator<KeyValue> {
     for (const [key, kv] of this.#internal) if (key.startsWith(prefix)) yield kv
   }
 
@@ -127,50 +127,50 @@ export class WatchCache implements CacheView {
     for (const resource of this.#resources.values()) yield* resource.watchers.all()
   }
 
-  *allOnlookers(): IterableIterator<Watcher> {
-    for (const resources of [this.#resources, this.#unborn]) {
-      for (const resource of resources.values()) yield* resource.onlookers.all()
+  *allReadOnlyWatchers(): IterableIterator<Watcher> {
+    for (const resources of [this.#resources, this.#peekedResources]) {
+      for (const resource of resources.values()) yield* resource.readOnlyWatchers.all()
     }
   }
 
   /** Terminates every open watch, including the mirror's. */
   endWatches(): void {
     for (const watcher of [...this.allWatchers()]) watcher.end()
-    for (const watcher of [...this.allOnlookers()]) watcher.end()
+    for (const watcher of [...this.allReadOnlyWatchers()]) watcher.end()
   }
 
-  *untilReady(timeout: Micros): Task<boolean> {
-    return yield* waitAtMost(this.#env.clock, this.filled, timeout)
+  *waitUntilReady(timeout: Micros): Task<boolean> {
+    return yield* waitAtMost(this.#env.clock, this.initialized, timeout)
   }
 
-  *fresh(): Task<Freshness> {
+  *waitUntilFresh(): Task<Freshness> {
     const barrier = yield* this.#etcd.currentRevision()
     if (!barrier.ok) return { ok: false, failure: barrier }
     return yield* this.reach(barrier.value)
   }
 
   freshOrBehind(): Task<Freshness> {
-    return this.fresh()
+    return this.waitUntilFresh()
   }
 
   *reach(revision: number): Task<Freshness> {
-    if (!this.filled.done && !(yield* this.untilReady(freshnessTimeout))) {
+    if (!this.initialized.done && !(yield* this.waitUntilReady(freshnessTimeout))) {
       return { ok: false, initializing: true }
     }
     if (this.#revision >= revision) return { ok: true }
     const { clock } = this.#env
-    this.#askProgress()
+    this.#scheduleProgressRequest()
     if (yield* this.#waiters.wait(clock, revision, freshnessTimeout)) return { ok: true }
     return { ok: false, behind: { wanted: revision, current: this.#revision } }
   }
 
-  *#follow(): Task<void> {
-    let delay = retryFirst
+  *#listAndWatch(): Task<void> {
+    let delay = retryInitial
     for (;;) {
-      const began = this.#env.clock.monotonic()
-      const listed = this.filled.done && this.#base > 0 ? true : yield* this.#list()
+      const startedAt = this.#env.clock.monotonic()
+      const listed = this.initialized.done && this.#listRevision > 0 ? true : yield* this.#list()
       if (listed) yield* this.#watchUntilClosed()
-      if (this.#env.clock.monotonic() - began > retryMax * 2) delay = retryFirst
+      if (this.#env.clock.monotonic() - startedAt > retryMax * 2) delay = retryInitial
       yield* wait(this.#env.clock.sleep(delay, 'apiserver.rewatch'))
       delay = Math.min(delay * 2, retryMax)
     }
@@ -190,9 +190,9 @@ export class WatchCache implements CacheView {
     if (header.revision < this.#revision) return false
     this.endWatches()
     this.#resources.clear()
-    this.#unborn.clear()
+    this.#peekedResources.clear()
     this.#internal.clear()
-    this.#base = header.revision
+    this.#listRevision = header.revision
     for (const kv of kvs) {
       const parsed = parseKey(kv.key, this.#corePlurals)
       if (!parsed) this.#internal.set(kv.key, kv)
@@ -202,7 +202,7 @@ export class WatchCache implements CacheView {
       }
     }
     this.#advance(header.revision)
-    this.filled.resolve(undefined)
+    this.initialized.resolve(undefined)
     return true
   }
 
@@ -217,20 +217,20 @@ export class WatchCache implements CacheView {
         progressNotify: true,
       },
       {
-        onEvents: (events, revision) => this.#take(events, revision),
+        onEvents: (events, revision) => this.#processEvents(events, revision),
         onProgress: (revision) => this.#advance(revision),
         onClosed: (reason) => {
-          if (reason.reason === 'compacted') this.#base = 0
+          if (reason.reason === 'compacted') this.#listRevision = 0
           closed.resolve(undefined)
         },
       },
     )
-    if (this.#waiters.size > 0) this.#askProgress()
+    if (this.#waiters.size > 0) this.#scheduleProgressRequest()
     yield* wait(closed)
     this.#watch = undefined
   }
 
-  #take(events: readonly EtcdEvent[], revision: number): void {
+  #processEvents(events: readonly EtcdEvent[], revision: number): void {
     const touched = this.#touched
     const time = this.#env.clock.monotonic()
     for (const { type, kv } of events) {
@@ -238,8 +238,8 @@ export class WatchCache implements CacheView {
       if (parsed) {
         const object =
           type === 'put' ? withRevision(kv.value as KubeObject, kv.modRevision) : undefined
-        const at = { revision: kv.modRevision, time }
-        this.resource(parsed.prefix).apply(parsed, object, at, touched)
+        const position = { revision: kv.modRevision, time }
+        this.resource(parsed.prefix).apply(parsed, object, position, touched)
       } else {
         if (type === 'put') this.#internal.set(kv.key, kv)
         else this.#internal.delete(kv.key)
@@ -256,23 +256,23 @@ export class WatchCache implements CacheView {
     if (revision <= this.#revision) return
     this.#revision = revision
     this.#waiters.advance(revision)
-    this.onlookersWaiting.advance(revision)
+    this.readOnlyWaiters.advance(revision)
   }
 
   /**
    * Periodically requests a progress notification while requests are waiting. An etcd watch with no
    * events to send would otherwise never advance the cache's revision.
    */
-  #askProgress(): void {
-    if (this.#progressTimer) return
-    this.#progressTimer = true
+  #scheduleProgressRequest(): void {
+    if (this.#isProgressScheduled) return
+    this.#isProgressScheduled = true
     this.#env.clock.after(
       progressInterval,
       () => {
-        this.#progressTimer = false
+        this.#isProgressScheduled = false
         if (this.#waiters.size === 0) return
         this.#watch?.requestProgress()
-        this.#askProgress()
+        this.#scheduleProgressRequest()
       },
       'apiserver.progress',
     )

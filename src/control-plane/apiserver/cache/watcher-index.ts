@@ -1,10 +1,10 @@
 import type { CacheEvent } from './cache-event'
 import {
-  everyBucket,
   nameBucket,
   namespaceBucket,
   nodeBucket,
   nodeNameOf,
+  unfilteredBucket,
   type Watcher,
   type WatcherBucket,
 } from './watcher'
@@ -21,8 +21,8 @@ export class WatcherIndex {
    * The number of watchers that filter by name. `#namespaceWatchers` counts the remaining watchers
    * that filter by namespace.
    */
-  #ofNames = 0
-  #ofNamespaces = 0
+  #nameWatchers = 0
+  #namespaceWatchers = 0
 
   constructor(indexesNodes: boolean) {
     this.#indexesNodes = indexesNodes
@@ -55,11 +55,11 @@ export class WatcherIndex {
    */
   offer(event: CacheEvent, touched: Watcher[]): void {
     const { namespace, name, before, after } = event
-    this.#offerTo(everyBucket, event, touched)
-    if (this.#ofNamespaces > 0 && namespace !== '') {
+    this.#offerTo(unfilteredBucket, event, touched)
+    if (this.#namespaceWatchers > 0 && namespace !== '') {
       this.#offerTo(namespaceBucket(namespace), event, touched)
     }
-    if (this.#ofNames > 0) {
+    if (this.#nameWatchers > 0) {
       if (namespace !== '') this.#offerTo(nameBucket(namespace, name), event, touched)
       this.#offerTo(nameBucket(undefined, name), event, touched)
     }
@@ -74,14 +74,14 @@ export class WatcherIndex {
     const watchers = this.#buckets.get(bucket)
     if (!watchers) return
     for (const watcher of watchers) {
-      const waiting = watcher.hasPending
-      if (watcher.offer(event) && !waiting) touched.push(watcher)
+      const hadPending = watcher.hasPending
+      if (watcher.offer(event) && !hadPending) touched.push(watcher)
     }
   }
 
-  #count({ filter }: Watcher, by: 1 | -1): void {
-    this.size += by
-    if (filter.name !== undefined) this.#ofNames += by
-    else if (filter.namespace !== undefined) this.#ofNamespaces += by
+  #count({ filter }: Watcher, delta: 1 | -1): void {
+    this.size += delta
+    if (filter.name !== undefined) this.#nameWatchers += delta
+    else if (filter.namespace !== undefined) this.#namespaceWatchers += delta
   }
 }

@@ -16,7 +16,7 @@ export interface ObjectFilter {
 /** A watcher's key in `WatcherIndex`, derived from the most selective field of its filter. */
 export type WatcherBucket = string
 
-export const everyBucket: WatcherBucket = '*'
+export const unfilteredBucket: WatcherBucket = '*'
 export const nameBucket = (namespace: string | undefined, name: string): WatcherBucket =>
   `n:${namespace ?? '*'}/${name}`
 export const nodeBucket = (nodeName: string): WatcherBucket => nodeName
@@ -26,7 +26,7 @@ export function bucketOf(filter: ObjectFilter): WatcherBucket {
   if (filter.name !== undefined) return nameBucket(filter.namespace, filter.name)
   if (filter.nodeName !== undefined) return nodeBucket(filter.nodeName)
   if (filter.namespace !== undefined) return namespaceBucket(filter.namespace)
-  return everyBucket
+  return unfilteredBucket
 }
 
 /**
@@ -73,9 +73,12 @@ export class Watcher {
     const { filter } = this
     if (filter.namespace !== undefined && filter.namespace !== event.namespace) return false
     if (filter.name !== undefined && filter.name !== event.name) return false
-    const seen = event.seenBy(this.#selects(event.before), this.#selects(event.after))
-    if (!seen) return false
-    this.push(seen)
+    const watchEvent = event.toWatchEvent(
+      this.#matchesSelectors(event.before),
+      this.#matchesSelectors(event.after),
+    )
+    if (!watchEvent) return false
+    this.push(watchEvent)
     return true
   }
 
@@ -91,7 +94,7 @@ export class Watcher {
     this.#deliver(events)
   }
 
-  #selects(object: KubeObject | undefined): boolean {
+  #matchesSelectors(object: KubeObject | undefined): boolean {
     if (!object) return false
     const { nodeName, matches } = this.filter
     if (nodeName !== undefined && nodeNameOf(object) !== nodeName) return false
@@ -105,7 +108,7 @@ export function nodeNameOf(object: KubeObject): string {
 }
 
 /** Whether an object matches a filter, including the filter's namespace and name. */
-export function selects(filter: ObjectFilter, object: KubeObject): boolean {
+export function matchesFilter(filter: ObjectFilter, object: KubeObject): boolean {
   const { namespace, name } = object.metadata
   if (filter.namespace !== undefined && filter.namespace !== (namespace ?? '')) return false
   if (filter.name !== undefined && filter.name !== name) return false

@@ -32,21 +32,21 @@ const priorityClassesPrefix = '/registry/scheduling.k8s.io/priorityclasses/'
  * The values that a failed transaction read at its companion keys, by etcd key. Undefined for a key
  * that does not exist. Empty on a write's first attempt.
  */
-export type Seen = ReadonlyMap<string, KeyValue | undefined>
+export type SeenKeys = ReadonlyMap<string, KeyValue | undefined>
 
 /**
  * Returns the lookups that admission plugins use, backed by this server's watch cache. Upstream's
  * plugins use informers.
  */
-export function lookupsOf(cache: CacheView): AdmissionLookups {
+export function admissionLookups(cache: CacheView): AdmissionLookups {
   return {
     namespacePhase(name) {
       const namespace = cache.resource(namespacesPrefix).objects.get('', name) as
         | Namespace
         | undefined
       if (!namespace) return undefined
-      const ends = namespace.metadata.deletionTimestamp !== undefined
-      return ends || namespace.status?.phase === 'Terminating' ? 'Terminating' : 'Active'
+      const isDeleting = namespace.metadata.deletionTimestamp !== undefined
+      return isDeleting || namespace.status?.phase === 'Terminating' ? 'Terminating' : 'Active'
     },
     namespaceLabels: (name) =>
       cache.resource(namespacesPrefix).objects.get('', name)?.metadata.labels,
@@ -76,7 +76,7 @@ export function lookupsOf(cache: CacheView): AdmissionLookups {
 export function admitNew(
   backend: Backend,
   request: ResourceRequest,
-  create: { readonly body: unknown; readonly uid: string; readonly seen: Seen },
+  create: { readonly body: unknown; readonly uid: string; readonly seen: SeenKeys },
 ): Admitted {
   const { env } = backend
   return admitCreate(
@@ -86,7 +86,7 @@ export function admitNew(
       now: formatTime(env.clock.wall()),
       uid: create.uid,
     },
-    contextOf(backend, request, create.seen),
+    admissionContext(backend, request, create.seen),
   )
 }
 
@@ -100,7 +100,7 @@ export function admitChange(
   change: {
     readonly body: unknown
     readonly old: KubeObject
-    readonly seen: Seen
+    readonly seen: SeenKeys
     readonly isRead?: boolean
   },
 ): Admitted {
@@ -111,13 +111,17 @@ export function admitChange(
     name: request.info.name,
     old: change.old,
   }
-  const context = contextOf(backend, request, change.seen)
+  const context = admissionContext(backend, request, change.seen)
   return request.info.subresource === ''
     ? admitUpdate(update, context)
     : admitStatusUpdate(update, context)
 }
 
-function contextOf(backend: Backend, request: ResourceRequest, seen: Seen): AdmissionContext {
+function admissionContext(
+  backend: Backend,
+  request: ResourceRequest,
+  seen: SeenKeys,
+): AdmissionContext {
   const { resource, info } = request
   return {
     resource,

@@ -15,8 +15,13 @@ const types = {
 }
 
 function client(api: ApiFixture) {
-  return (how: keyof typeof types, target: string, body: object, query = {}) => {
-    const request = { path: target, contentType: types[how], body: JSON.stringify(body), query }
+  return (patchType: keyof typeof types, target: string, body: object, query = {}) => {
+    const request = {
+      path: target,
+      contentType: types[patchType],
+      body: JSON.stringify(body),
+      query,
+    }
     const response = api.runTask(api.client.send({ method: 'PATCH', ...request }))
     return { status: response.status, body: response.body as unknown as Deployment & Error }
   }
@@ -38,14 +43,14 @@ it('creates and updates applied fields, and reports a conflict for fields of ano
   const send = client(api)
   const apply = (spec: object, query: object) =>
     send('apply', path, configuration(spec), { fieldManager: 'alice', ...query })
-  const made = apply({ replicas: 2 }, {})
-  expect([made.status, made.body.spec.strategy?.type]).toEqual([201, 'RollingUpdate'])
-  expect(managersOf(made.body)).toEqual(['alice Apply'])
+  const created = apply({ replicas: 2 }, {})
+  expect([created.status, created.body.spec.strategy?.type]).toEqual([201, 'RollingUpdate'])
+  expect(managersOf(created.body)).toEqual(['alice Apply'])
 
   const scaled = send('merge', `${path}/scale`, { spec: { replicas: 5 } }, { fieldManager: 'bob' })
   expect(scaled.status).toBe(200)
-  const refused = apply({ replicas: 2 }, {})
-  expect(refused).toMatchObject({
+  const conflict = apply({ replicas: 2 }, {})
+  expect(conflict).toMatchObject({
     status: 409,
     body: {
       message:
@@ -58,18 +63,18 @@ it('creates and updates applied fields, and reports a conflict for fields of ano
 
   const again = apply({ replicas: 2 }, {})
   expect(again.body.metadata.resourceVersion).toBe(forced.body.metadata.resourceVersion)
-  const without = apply({}, {})
-  expect([without.status, without.body.spec.replicas]).toEqual([200, 1])
+  const withoutReplicas = apply({}, {})
+  expect([withoutReplicas.status, withoutReplicas.body.spec.replicas]).toEqual([200, 1])
 })
 
 it('assigns the fields of an object without managedFields to before-first-apply', () => {
   const api = apiFixture()
   const body = { ...configuration({ replicas: 2 }) }
   const collection = path.slice(0, path.lastIndexOf('/'))
-  const made = api.runTask(api.client.send({ method: 'POST', path: collection, body }))
-  expect((made.body as unknown as Deployment).metadata.managedFields).toBeUndefined()
-  const refused = client(api)('apply', path, configuration({ replicas: 3 }), { fieldManager: 'a' })
-  expect(refused.body.message).toContain(
+  const created = api.runTask(api.client.send({ method: 'POST', path: collection, body }))
+  expect((created.body as unknown as Deployment).metadata.managedFields).toBeUndefined()
+  const conflict = client(api)('apply', path, configuration({ replicas: 3 }), { fieldManager: 'a' })
+  expect(conflict.body.message).toContain(
     'conflict with "before-first-apply" using apps/v1: .spec.replicas',
   )
 })

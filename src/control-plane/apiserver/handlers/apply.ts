@@ -8,7 +8,7 @@ import { badRequestStatus, conflictStatus, unknownErrorStatus } from '../../../a
 import type { KubeObject } from '../../../api/object'
 import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
-import { type Backend, type ResourceRequest, refused } from './backend'
+import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { checkName } from './body'
 import { createObject } from './create'
 import { blank, typeOfRequest, withManagers, writerOf } from './field-managers'
@@ -23,9 +23,9 @@ const beforeFirstApply = 'before-first-apply'
  * manager owns each field. Creates the object if it does not exist.
  */
 export function* applyObject(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
-  const read = readConfiguration(request)
-  if (!read.ok) return refused(read.status)
-  const configuration = read.value
+  const parsed = parseConfiguration(request)
+  if (!parsed.ok) return errorResponse(parsed.status)
+  const configuration = parsed.value
   const writer = writerOf(backend, request)
   let isMissing = false
   const response = yield* writeObject(
@@ -33,7 +33,7 @@ export function* applyObject(backend: Backend, request: ResourceRequest): Task<A
     request,
     (live) => {
       isMissing = false
-      return appliedTo(live, { request, configuration, writer })
+      return applyConfiguration(live, { request, configuration, writer })
     },
     () => {
       isMissing = request.info.subresource === ''
@@ -44,11 +44,11 @@ export function* applyObject(backend: Backend, request: ResourceRequest): Task<A
   const { resourceVersion: _, ...metadata } = configuration.metadata
   if (metadata.uid) {
     const why = `uid mismatch: the provided object specified uid ${metadata.uid}, and no existing object was found`
-    return refused(conflictStatus(request.resource.groupResource, metadata.name, why))
+    return errorResponse(conflictStatus(request.resource.groupResource, metadata.name, why))
   }
-  const fresh = appliedTo(blank(request), { request, configuration, writer })
-  if (!fresh.ok) return refused(fresh.status)
-  const managers = fresh.value.metadata.managedFields
+  const newObject = applyConfiguration(blank(request), { request, configuration, writer })
+  if (!newObject.ok) return errorResponse(newObject.status)
+  const managers = newObject.value.metadata.managedFields
   return yield* createObject(backend, { ...request, managers }, { ...configuration, metadata })
 }
 
@@ -56,15 +56,15 @@ export function* applyObject(backend: Backend, request: ResourceRequest): Task<A
  * Merges an applied configuration into the live object and updates its `managedFields`. Fails with
  * 409 on a conflict.
  */
-function appliedTo(
+function applyConfiguration(
   live: KubeObject,
-  given: {
+  input: {
     readonly request: ResourceRequest
     readonly configuration: KubeObject
     readonly writer: FieldWriter
   },
 ): Parsed<KubeObject> & { readonly isRead?: boolean } {
-  const { request, configuration, writer } = given
+  const { request, configuration, writer } = input
   const type = typeOfRequest(request)
   let managers = live.metadata.managedFields ?? []
   if (managers.length === 0) {
@@ -78,36 +78,37 @@ function appliedTo(
   return { ok: true, value: object, isRead: true }
 }
 
-function readConfiguration(request: ResourceRequest): Parsed<KubeObject> {
-  const refuse = (status: Status) => ({ ok: false, status }) as const
+function parseConfiguration(request: ResourceRequest): Parsed<KubeObject> {
+  const reject = (status: Status) => ({ ok: false, status }) as const
   const { resource, info, query } = request
   if (!query.fieldManager) {
     const errors = [required('fieldManager', 'is required for apply patch')]
-    return refuse(invalidStatus({ group: 'meta.k8s.io', kind: 'PatchOptions' }, '', errors))
+    return reject(invalidStatus({ group: 'meta.k8s.io', kind: 'PatchOptions' }, '', errors))
   }
   let { body } = request.request
   if (typeof body === 'string') {
     const parsed = parseJson(body)
-    if (!parsed.ok) return refuse(badRequestStatus(`error decoding YAML: ${parsed.error}`))
+    if (!parsed.ok) return reject(badRequestStatus(`error decoding YAML: ${parsed.error}`))
     body = parsed.value
   }
   const { apiVersion, kind, metadata } = (body ?? {}) as Partial<KubeObject>
   const expected =
     resource.group === '' ? resource.version : `${resource.group}/${resource.version}`
   if (apiVersion !== expected) {
-    const what = `Specified patch version: ${apiVersion ?? ''}, expected: ${expected}`
-    return refuse(badRequestStatus(`Incorrect version specified in apply patch. ${what}`))
+    const versions = `Specified patch version: ${apiVersion ?? ''}, expected: ${expected}`
+    return reject(badRequestStatus(`Incorrect version specified in apply patch. ${versions}`))
   }
   if (metadata?.managedFields !== undefined) {
-    return refuse(badRequestStatus('metadata.managedFields must be nil'))
+    return reject(badRequestStatus('metadata.managedFields must be nil'))
   }
   const typed = decodeValue(typeOfRequest(request), body)
-  const fault = typed.error ?? typed.strict[0]?.replace(/^unknown field "(.*)"$/, undeclared)
-  if (fault !== undefined) {
-    const which = `${info.namespace}/${info.name}; ${expected}, Kind=${kind ?? ''}`
-    return refuse(unknownErrorStatus(`failed to create typed patch object (${which}): ${fault}`))
+  const error =
+    typed.error ?? typed.strict[0]?.replace(/^unknown field "(.*)"$/, undeclaredFieldMessage)
+  if (error !== undefined) {
+    const target = `${info.namespace}/${info.name}; ${expected}, Kind=${kind ?? ''}`
+    return reject(unknownErrorStatus(`failed to create typed patch object (${target}): ${error}`))
   }
   return checkName(request, typed.value as KubeObject)
 }
 
-const undeclared = '.$1: field not declared in schema'
+const undeclaredFieldMessage = '.$1: field not declared in schema'

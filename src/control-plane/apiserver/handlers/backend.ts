@@ -7,7 +7,7 @@ import type { ApiRequest, ApiResponse, Identity } from '../../../client/request'
 import type { ProcessEnv } from '../../../sim/process'
 import type { EtcdClient } from '../../etcd/client'
 import type { CacheView, Freshness } from '../cache/cache-view'
-import type { History } from '../compactor'
+import type { CompactionState } from '../compactor'
 import type { ServedResource } from '../resources'
 import type { ServicePools } from '../service/pools'
 import type { LeasePool } from '../storage/lease-pool'
@@ -26,7 +26,7 @@ export interface Backend {
   readonly plugins?: SwitchedPlugins | undefined
   /** The most pods that the cluster may have. This limit is Kubarium's, not Kubernetes'. */
   readonly podsMax: number
-  readonly history: Readonly<History>
+  readonly history: Readonly<CompactionState>
   /** The secret that signs service account tokens. */
   readonly accountSecret: string
 }
@@ -49,11 +49,11 @@ export interface ResourceRequest {
   readonly managers?: Managers | undefined
 }
 
-export function created(body: unknown): ApiResponse {
+export function createdResponse(body: unknown): ApiResponse {
   return { status: 201, body }
 }
 
-export function refused(status: Status): ApiResponse {
+export function errorResponse(status: Status): ApiResponse {
   return { status: status.code ?? 500, body: status }
 }
 
@@ -81,7 +81,7 @@ export function stalenessStatus(freshness: Exclude<Freshness, { ok: true }>): St
 /**
  * Returns a `Success` Status response, for subresources such as `binding` that return no object.
  */
-export function successStatus(code: number): ApiResponse {
+export function successResponse(code: number): ApiResponse {
   const body = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code }
   return { status: code, body }
 }

@@ -7,8 +7,8 @@ import { formatTime } from '../../../api/machinery/time'
 import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
 import { addressOf } from '../resources'
-import { type Backend, type ResourceRequest, refused, successStatus } from './backend'
-import { checkName, isDryRun, readBody } from './body'
+import { type Backend, errorResponse, type ResourceRequest, successResponse } from './backend'
+import { checkName, decodeRequestBody, isDryRun } from './body'
 import { withWarnings } from './warnings'
 
 const bindingKind = { group: '', version: 'v1', kind: 'Binding' }
@@ -23,20 +23,20 @@ const regionLabel = 'topology.kubernetes.io/region'
  * unless it is already set.
  */
 export function* bindPod(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
-  const body = readBody(request, bindingKind)
-  if (!body.ok) return refused(body.status)
-  const named = checkName(request, body.value.object)
-  if (!named.ok) return refused(named.status)
-  const binding = named.value as Binding
+  const body = decodeRequestBody(request, bindingKind)
+  if (!body.ok) return errorResponse(body.status)
+  const nameCheck = checkName(request, body.value.object)
+  if (!nameCheck.ok) return errorResponse(nameCheck.status)
+  const binding = nameCheck.value as Binding
   const { info, resource } = request
   const errors = []
   if (!binding.target?.name) errors.push(required('target.name'))
   const kind = binding.target?.kind
   if (kind && kind !== 'Node') errors.push(notSupported('target.kind', kind, ['Node', '<empty>']))
-  if (errors.length > 0) return refused(invalidStatus(bindingKind, info.name, errors))
-  const topology = topologyOf(backend, binding)
-  const at = addressOf(resource, info.namespace, info.name)
-  const result = yield* backend.store.write(at, (current) => {
+  if (errors.length > 0) return errorResponse(invalidStatus(bindingKind, info.name, errors))
+  const topology = topologyLabelsOf(backend, binding)
+  const address = addressOf(resource, info.namespace, info.name)
+  const result = yield* backend.store.write(address, (current) => {
     if (!current) {
       return { type: 'refuse', status: notFoundStatus(resource.groupResource, info.name) }
     }
@@ -46,20 +46,20 @@ export function* bindPod(backend: Backend, request: ResourceRequest): Task<ApiRe
       return { type: 'refuse', status: preconditionStatus(bindings, info.name, 'UID', values) }
     }
     const pod = current as Pod
-    const obstacle = bindingObstacle(pod)
-    if (obstacle) return { type: 'refuse', status: conflictStatus(bindings, info.name, obstacle) }
+    const conflict = bindingConflict(pod)
+    if (conflict) return { type: 'refuse', status: conflictStatus(bindings, info.name, conflict) }
     const bound = withNode(pod, binding, topology, formatTime(backend.env.clock.wall()))
     return isDryRun(request) ? { type: 'answer', object: bound } : { type: 'put', object: bound }
   })
-  if (!result.ok) return refused(result.status)
-  return withWarnings(successStatus(201), body.value.warnings)
+  if (!result.ok) return errorResponse(result.status)
+  return withWarnings(successResponse(201), body.value.warnings)
 }
 
 /**
  * Returns the target node's zone and region labels, which the PodTopologyLabels admission plugin
  * copies to the pod. Undefined if the node has neither.
  */
-function topologyOf({ cache }: Backend, { target }: Binding): Labels | undefined {
+function topologyLabelsOf({ cache }: Backend, { target }: Binding): Labels | undefined {
   const node = cache.resource(nodesPrefix).objects.get('', target.name ?? '')
   const { [zoneLabel]: zone, [regionLabel]: region } = node?.metadata.labels ?? {}
   if (zone === undefined) return region === undefined ? undefined : { [regionLabel]: region }
@@ -67,7 +67,7 @@ function topologyOf({ cache }: Backend, { target }: Binding): Labels | undefined
 }
 
 /** Returns the reason why a pod cannot be bound. Undefined if it can. */
-function bindingObstacle(pod: Pod): string | undefined {
+function bindingConflict(pod: Pod): string | undefined {
   const { name } = pod.metadata
   if (pod.metadata.deletionTimestamp !== undefined) {
     return `pod ${name} is being deleted, cannot be assigned to a host`
@@ -89,8 +89,8 @@ function withNode(pod: Pod, binding: Binding, topology: Labels | undefined, now:
     lastTransitionTime: now,
   } as unknown as PodCondition
   const before = pod.status?.conditions ?? []
-  const known = before.some(({ type }) => type === 'PodScheduled')
-  const conditions = known
+  const hasCondition = before.some(({ type }) => type === 'PodScheduled')
+  const conditions = hasCondition
     ? before.map((old) => (old.type === 'PodScheduled' ? scheduled : old))
     : [...before, scheduled]
   const { annotations, labels } = binding.metadata

@@ -11,7 +11,7 @@ import type { KubeObject } from '../../../api/object'
 import type { ResourceRequest } from './backend'
 import type { Parsed } from './list-options'
 
-export interface Body {
+export interface DecodedBody {
   readonly object: KubeObject
   readonly warnings: readonly string[]
 }
@@ -20,10 +20,10 @@ export interface Body {
  * Decodes a request's body as an object of the given kind. The name and namespace are checked
  * separately, by `checkName`.
  */
-export function readBody(
+export function decodeRequestBody(
   request: ResourceRequest,
   kind: { readonly group: string; readonly version: string; readonly kind: string },
-): Parsed<Body> {
+): Parsed<DecodedBody> {
   const decoded = decodeBody({
     body: request.request.body,
     group: kind.group,
@@ -33,13 +33,15 @@ export function readBody(
   })
   if (!decoded.ok) return decoded
   const { object, warnings } = decoded
-  const complete = object.metadata ? object : { ...object, metadata: {} as KubeObject['metadata'] }
-  return { ok: true, value: { object: complete, warnings } }
+  const withMetadata = object.metadata
+    ? object
+    : { ...object, metadata: {} as KubeObject['metadata'] }
+  return { ok: true, value: { object: withMetadata, warnings } }
 }
 
 export function fieldValidation(request: ResourceRequest): FieldValidation {
-  const { fieldValidation: wanted } = request.query
-  return wanted === 'Strict' || wanted === 'Ignore' ? wanted : 'Warn'
+  const { fieldValidation: requested } = request.query
+  return requested === 'Strict' || requested === 'Ignore' ? requested : 'Warn'
 }
 
 export function isDryRun(request: ResourceRequest): boolean {
@@ -49,16 +51,21 @@ export function isDryRun(request: ResourceRequest): boolean {
 /** Checks that the body has the same name and namespace as the URL, like upstream's `checkName`. */
 export function checkName<T>(request: ResourceRequest, body: T): Parsed<T> {
   const { name, namespace } = request.info
-  const own = (body as { readonly metadata?: { readonly [key: string]: unknown } } | null)?.metadata
+  const metadata = (body as { readonly metadata?: { readonly [key: string]: unknown } } | null)
+    ?.metadata
   let message: string | undefined
-  if (!own?.name) {
+  if (!metadata?.name) {
     const why = 'was undeterminable: name must be provided'
     message = `the name of the object (${name} based on URL) ${why}`
-  } else if (own.name !== name) {
-    message = `the name of the object (${own.name}) does not match the name on the URL (${name})`
-  } else if (request.resource.namespaced && own.namespace && own.namespace !== namespace) {
+  } else if (metadata.name !== name) {
+    message = `the name of the object (${metadata.name}) does not match the name on the URL (${name})`
+  } else if (
+    request.resource.namespaced &&
+    metadata.namespace &&
+    metadata.namespace !== namespace
+  ) {
     const where = `the namespace on the request (${namespace})`
-    message = `the namespace of the object (${own.namespace}) does not match ${where}`
+    message = `the namespace of the object (${metadata.namespace}) does not match ${where}`
   }
   if (message === undefined) return { ok: true, value: body }
   return { ok: false, status: badRequestStatus(message) }
@@ -68,14 +75,14 @@ export function checkName<T>(request: ResourceRequest, body: T): Parsed<T> {
  * Parses and validates the DeleteOptions in a request's body, or in its query string if there is no
  * body.
  */
-export function deleteOptions(request: ResourceRequest): Parsed<DeleteOptions> {
+export function parseDeleteOptions(request: ResourceRequest): Parsed<DeleteOptions> {
   const { body } = request.request
   const { query } = request
   let options: DeleteOptions = {}
   if (body !== undefined && body !== '') {
-    const read = readDeleteOptions(body)
-    if (!read.ok) return read
-    options = read.value
+    const decoded = decodeDeleteOptions(body)
+    if (!decoded.ok) return decoded
+    options = decoded.value
   } else {
     if (query.gracePeriodSeconds) {
       options = { ...options, gracePeriodSeconds: Number(query.gracePeriodSeconds) }
@@ -97,19 +104,19 @@ export function deleteOptions(request: ResourceRequest): Parsed<DeleteOptions> {
 }
 
 /** Decodes DeleteOptions with the `meta/v1` schema. Every API group registers the same type. */
-function readDeleteOptions(body: unknown): Parsed<DeleteOptions> {
-  let plain = body
+function decodeDeleteOptions(body: unknown): Parsed<DeleteOptions> {
+  let json = body
   if (typeof body === 'string') {
     const parsed = parseJson(body)
     if (!parsed.ok) return { ok: false, status: badRequestStatus(parsed.error) }
-    plain = parsed.value
+    json = parsed.value
   }
-  const read = decodeValue(typeOf('io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions'), plain)
-  if (read.error !== undefined) {
-    const why = `DeleteOptions in version "v1" cannot be handled as a DeleteOptions: ${read.error}`
+  const decoded = decodeValue(typeOf('io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions'), json)
+  if (decoded.error !== undefined) {
+    const why = `DeleteOptions in version "v1" cannot be handled as a DeleteOptions: ${decoded.error}`
     return { ok: false, status: badRequestStatus(why) }
   }
-  return { ok: true, value: (read.value ?? {}) as DeleteOptions }
+  return { ok: true, value: (decoded.value ?? {}) as DeleteOptions }
 }
 
 const policies = ['Foreground', 'Background', 'Orphan']

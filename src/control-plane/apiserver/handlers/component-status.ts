@@ -5,10 +5,10 @@ import type { ApiResponse } from '../../../client/request'
 import type { CallResult } from '../../../sim/network'
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
-import { selects } from '../cache/watcher'
+import { matchesFilter } from '../cache/watcher'
 import { listBody, objectBody } from '../response'
 import { storagePrefix } from '../storage/keys'
-import { type Backend, type ResourceRequest, refused } from './backend'
+import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { listOptions } from './list-options'
 import { getFailure } from './unreachable'
 
@@ -23,12 +23,12 @@ type Condition = Omit<ComponentCondition, 'type'>
  * not stored.
  */
 const checks: ReadonlyMap<string, (backend: Backend) => Task<Condition>> = new Map([
-  ['scheduler', (backend: Backend) => askComponent(backend, healthPorts.scheduler)],
+  ['scheduler', (backend: Backend) => probeComponent(backend, healthPorts.scheduler)],
   [
     'controller-manager',
-    (backend: Backend) => askComponent(backend, healthPorts['controller-manager']),
+    (backend: Backend) => probeComponent(backend, healthPorts['controller-manager']),
   ],
-  ['etcd-0', askEtcd],
+  ['etcd-0', probeEtcd],
 ])
 
 /**
@@ -44,19 +44,19 @@ export function* serveComponentStatuses(
     const check = checks.get(info.name)
     // Upstream uses the singular resource name in this NotFound error.
     const singular = { group: '', name: 'componentstatus' }
-    if (!check) return refused(notFoundStatus(singular, info.name))
+    if (!check) return errorResponse(notFoundStatus(singular, info.name))
     return objectBody(request, statusOf(info.name, yield* check(backend)))
   }
   const options = listOptions(request, false)
-  if (!options.ok) return refused(options.status)
-  const asked = [...checks].map(([name, check]) => ({
+  if (!options.ok) return errorResponse(options.status)
+  const probes = [...checks].map(([name, check]) => ({
     name,
-    answer: backend.env.spawn(check(backend)),
+    result: backend.env.spawn(check(backend)),
   }))
   const items: ComponentStatus[] = []
-  for (const { name, answer } of asked) {
-    const item = statusOf(name, yield* wait(answer))
-    if (selects(options.value.filter, item)) items.push(item)
+  for (const { name, result } of probes) {
+    const item = statusOf(name, yield* wait(result))
+    if (matchesFilter(options.value.filter, item)) items.push(item)
   }
   return listBody(request, items, {})
 }
@@ -66,7 +66,7 @@ function statusOf(name: string, condition: Condition): ComponentStatus {
   return { kind: 'ComponentStatus', apiVersion: 'v1', metadata: { name }, conditions }
 }
 
-function* askComponent({ env }: Backend, port: number): Task<Condition> {
+function* probeComponent({ env }: Backend, port: number): Task<Condition> {
   const address = `127.0.0.1:${port}`
   const path = '/healthz'
   const call = env.network.call(address, { method: 'GET', path }, probeTimeout, 'health')
@@ -77,8 +77,8 @@ function* askComponent({ env }: Backend, port: number): Task<Condition> {
   return { status: 'False', message: `HTTP probe failed with statuscode: ${status}` }
 }
 
-function* askEtcd({ etcd }: Backend): Task<Condition> {
-  const present = yield* etcd.currentRevision()
-  if (present.ok) return { status: 'True', message: 'ok' }
-  return { status: 'False', error: present.message }
+function* probeEtcd({ etcd }: Backend): Task<Condition> {
+  const revision = yield* etcd.currentRevision()
+  if (revision.ok) return { status: 'True', message: 'ok' }
+  return { status: 'False', error: revision.message }
 }

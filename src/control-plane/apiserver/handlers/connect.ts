@@ -11,7 +11,7 @@ import type { KubeletRequest } from '../../../client/kubelet-api'
 import type { ApiResponse } from '../../../client/request'
 import type { StreamEnd } from '../../../sim/network'
 import type { Task } from '../../../sim/task'
-import { type Backend, type ResourceRequest, refused } from './backend'
+import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { kubeletAddress } from './kubelet-address'
 import type { Parsed } from './list-options'
 import { containerOf } from './pod-log'
@@ -53,7 +53,7 @@ export function* connectToPod(
   const target = yield* locate(backend, request)
   if (!client.open) return
   if (!target.ok) {
-    end(refused(target.status))
+    end(errorResponse(target.status))
     return
   }
   const { address, asked } = target.value
@@ -72,7 +72,7 @@ export function* connectToPod(
   kubelet.onClose = (reason) => {
     const why = dialFailure(address, reason === 'closed' ? 'reset' : reason)
     if (isOpen) client.close()
-    else if (isForward) end(refused(unknownErrorStatus(`error dialing backend: ${why}`)))
+    else if (isForward) end(errorResponse(unknownErrorStatus(`error dialing backend: ${why}`)))
     else {
       const post = `Post "https://${address}${urlOf(asked)}"`
       end({ status: 200, body: internalErrorStatus(`error sending request: ${post}: ${why}`) })

@@ -20,8 +20,8 @@ import {
   etcdFailureStatus,
   type WriteResult,
 } from '../storage/object-store'
-import { admitNew, namespacesPrefix, type Seen, servicesPrefix } from './admit'
-import { type Backend, type ResourceRequest, refused, stalenessStatus } from './backend'
+import { admitNew, namespacesPrefix, type SeenKeys, servicesPrefix } from './admit'
+import { type Backend, errorResponse, type ResourceRequest, stalenessStatus } from './backend'
 import { isDryRun } from './body'
 import { managedFromBirth } from './field-managers'
 import { checkPodLimit } from './pod-limit'
@@ -50,7 +50,7 @@ export function* createObject(
     if (!admitted || (!admitted.ok && isLookup(admitted.status))) {
       admitted = yield* admitFreshly(backend, request, create)
     }
-    if (!admitted.ok) return refused(admitted.status)
+    if (!admitted.ok) return errorResponse(admitted.status)
     const { object, warnings } = admitted
     const guard = namespaceGuard(backend, request)
     const done = yield* quotaTurn(backend, request)
@@ -58,10 +58,10 @@ export function* createObject(
     done()
     if (result.ok) return withWarnings(objectBody(request, result.object, 201), warnings)
     const generated = object.metadata.generateName !== undefined && !nameIn(body)
-    if (result.status.reason !== 'AlreadyExists' || !generated) return refused(result.status)
+    if (result.status.reason !== 'AlreadyExists' || !generated) return errorResponse(result.status)
     if (tries >= namesMax) {
       const { name } = object.metadata
-      return refused(generateNameConflictStatus(request.resource.groupResource, name))
+      return errorResponse(generateNameConflictStatus(request.resource.groupResource, name))
     }
   }
 }
@@ -90,17 +90,17 @@ function withoutVersion(body: unknown): unknown {
 function* admitFreshly(
   backend: Backend,
   request: ResourceRequest,
-  create: { readonly body: unknown; readonly uid: string; readonly seen: Seen },
+  create: { readonly body: unknown; readonly uid: string; readonly seen: SeenKeys },
 ): Task<Admitted> {
-  if (!(yield* backend.cache.untilReady(freshnessTimeout))) {
+  if (!(yield* backend.cache.waitUntilReady(freshnessTimeout))) {
     return { ok: false, status: stalenessStatus({ ok: false, initializing: true }) }
   }
-  const fresh = yield* backend.cache.fresh()
+  const fresh = yield* backend.cache.waitUntilFresh()
   if (!fresh.ok) return { ok: false, status: stalenessStatus(fresh) }
   return admitNew(backend, request, create)
 }
 
-const nothingSeen: Seen = new Map()
+const nothingSeen: SeenKeys = new Map()
 
 function nameIn(body: unknown): unknown {
   const plain = typeof body === 'string' ? JSON.parse(body) : body
@@ -144,7 +144,7 @@ function* insertNamed(
       return { type: 'refuse', status, final: true }
     })
     if (!namespaceChanged || round >= roundsMax) return result
-    const fresh = yield* backend.cache.fresh()
+    const fresh = yield* backend.cache.waitUntilFresh()
     if (!fresh.ok) return { ok: false, status: stalenessStatus(fresh) }
     const { uid = '' } = newcomer.object.metadata
     const again = admitNew(backend, request, { body: namedBody(newcomer), uid, seen: nothingSeen })
@@ -203,7 +203,7 @@ function decideCreate(
   state: {
     readonly newcomer: Newcomer
     readonly current: KubeObject | undefined
-    readonly seen: Seen
+    readonly seen: SeenKeys
     readonly lease: number | undefined
   },
 ): Decision | 'namespace changed' {

@@ -3,12 +3,12 @@ import { deletedStatus, forbiddenStatus, notFoundStatus } from '../../../api/mac
 import type { KubeObject } from '../../../api/object'
 import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
-import { selects } from '../cache/watcher'
+import { matchesFilter } from '../cache/watcher'
 import type { ServedResource } from '../resources'
 import { listBody, objectBody } from '../response'
 import type { Decision, WriteResult } from '../storage/object-store'
-import { type Backend, type ResourceRequest, refused, stalenessStatus } from './backend'
-import { deleteOptions } from './body'
+import { type Backend, errorResponse, type ResourceRequest, stalenessStatus } from './backend'
+import { parseDeleteOptions } from './body'
 import { companionsFor } from './create'
 import { type DeletionPlan, planDeletion } from './deletion-plan'
 import { listOptions } from './list-options'
@@ -50,8 +50,8 @@ function deletionWarnings({ resource }: ResourceRequest, options: DeleteOptions)
 
 /** Serves DELETE on one object, like upstream's `Store.Delete`. */
 export function* deleteObject(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
-  const options = deleteOptions(request)
-  if (!options.ok) return refused(options.status)
+  const options = parseDeleteOptions(request)
+  if (!options.ok) return errorResponse(options.status)
   const response = yield* deleteAsTold(backend, request, options.value)
   return withWarnings(response, deletionWarnings(request, options.value))
 }
@@ -63,7 +63,7 @@ function* deleteAsTold(
 ): Task<ApiResponse> {
   const { resource, info } = request
   const removed = yield* removeObject(backend, request, options)
-  if (!removed.ok) return refused(removed.status)
+  if (!removed.ok) return errorResponse(removed.status)
   const { object } = removed
   const { group, resource: plural } = resource
   if (removed.done !== 'deleted' || returnsObject.has(`${plural}.${group}`)) {
@@ -153,20 +153,20 @@ function* removeMarked(
 export function* deleteCollection(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const { resource } = request
   const selection = listOptions(request, false)
-  if (!selection.ok) return refused(selection.status)
-  const options = deleteOptions(request)
-  if (!options.ok) return refused(options.status)
-  const fresh = yield* backend.cache.fresh()
-  if (!fresh.ok) return refused(stalenessStatus(fresh))
+  if (!selection.ok) return errorResponse(selection.status)
+  const options = parseDeleteOptions(request)
+  if (!options.ok) return errorResponse(options.status)
+  const fresh = yield* backend.cache.waitUntilFresh()
+  if (!fresh.ok) return errorResponse(stalenessStatus(fresh))
   const { filter } = selection.value
   const { objects } = backend.cache.resource(resource.prefix)
   const { conversion } = resource
   const removed: KubeObject[] = []
   for (const object of objects.list(resource.namespaced ? filter.namespace : undefined)) {
-    if (!selects(filter, conversion ? conversion.fromStored(object) : object)) continue
+    if (!matchesFilter(filter, conversion ? conversion.fromStored(object) : object)) continue
     const result = yield* removeObject(backend, forObject(request, resource, object), options.value)
     if (result.ok) removed.push(result.object)
-    else if (result.status.code !== 404) return refused(result.status)
+    else if (result.status.code !== 404) return errorResponse(result.status)
   }
   const list = listBody(request, removed, { resourceVersion: String(backend.cache.revision) })
   return withWarnings(list, deletionWarnings(request, options.value))

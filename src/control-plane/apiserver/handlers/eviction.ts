@@ -11,12 +11,12 @@ import type { Task } from '../../../sim/task'
 import type { Decision } from '../storage/object-store'
 import {
   type Backend,
+  errorResponse,
   type ResourceRequest,
-  refused,
   stalenessStatus,
-  successStatus,
+  successResponse,
 } from './backend'
-import { checkName, isDryRun, readBody } from './body'
+import { checkName, decodeRequestBody, isDryRun } from './body'
 import { removeObject } from './delete'
 import { withWarnings } from './warnings'
 import { writeAt } from './write'
@@ -33,27 +33,27 @@ const severalBudgets =
  */
 export function* evictPod(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const { info, resource } = request
-  const body = readBody(request, evictionKind)
-  if (!body.ok) return refused(body.status)
+  const body = decodeRequestBody(request, evictionKind)
+  if (!body.ok) return errorResponse(body.status)
   const named = checkName(request, body.value.object)
-  if (!named.ok) return refused(named.status)
-  const fresh = yield* backend.cache.fresh()
-  if (!fresh.ok) return refused(stalenessStatus(fresh))
+  if (!named.ok) return errorResponse(named.status)
+  const fresh = yield* backend.cache.waitUntilFresh()
+  if (!fresh.ok) return errorResponse(stalenessStatus(fresh))
   const { objects } = backend.cache.resource(resource.prefix)
   const pod = objects.get(info.namespace, info.name) as Pod | undefined
-  if (!pod) return refused(notFoundStatus(resource.groupResource, info.name))
+  if (!pod) return errorResponse(notFoundStatus(resource.groupResource, info.name))
   const guarded = !needsNoBudget(pod)
   if (guarded) {
     const refusal = yield* spend(backend, request, pod)
-    if (refusal) return refused(refusal)
+    if (refusal) return errorResponse(refusal)
   }
   const { deleteOptions = {} } = named.value as Eviction
   const dryRun = isDryRun(request)
   if (guarded && !dryRun) yield* markTarget(backend, request)
   const options = dryRun ? { ...deleteOptions, dryRun: ['All'] } : deleteOptions
   const result = yield* removeObject(backend, request, options)
-  if (!result.ok) return refused(result.status)
-  return withWarnings(successStatus(201), body.value.warnings)
+  if (!result.ok) return errorResponse(result.status)
+  return withWarnings(successResponse(201), body.value.warnings)
 }
 
 /**

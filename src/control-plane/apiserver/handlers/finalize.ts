@@ -4,8 +4,8 @@ import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
 import { addressOf } from '../resources'
 import { objectBody } from '../response'
-import { type Backend, type ResourceRequest, refused } from './backend'
-import { checkName, isDryRun, readBody } from './body'
+import { type Backend, errorResponse, type ResourceRequest } from './backend'
+import { checkName, decodeRequestBody, isDryRun } from './body'
 import { withWarnings } from './warnings'
 
 /**
@@ -15,10 +15,10 @@ import { withWarnings } from './warnings'
  */
 export function* finalizeNamespace(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const { resource, info } = request
-  const body = readBody(request, resource)
-  if (!body.ok) return refused(body.status)
+  const body = decodeRequestBody(request, resource)
+  if (!body.ok) return errorResponse(body.status)
   const named = checkName(request, body.value.object)
-  if (!named.ok) return refused(named.status)
+  if (!named.ok) return errorResponse(named.status)
   const wanted = named.value as Namespace
   const finalizers = wanted.spec?.finalizers ?? []
   const result = yield* backend.store.write(addressOf(resource, '', info.name), (current) => {
@@ -40,6 +40,6 @@ export function* finalizeNamespace(backend: Backend, request: ResourceRequest): 
     }
     return { type: 'put', object: next }
   })
-  if (!result.ok) return refused(result.status)
+  if (!result.ok) return errorResponse(result.status)
   return withWarnings(objectBody(request, result.object), body.value.warnings)
 }

@@ -14,7 +14,7 @@ import type { ApiResponse } from '../../../client/request'
 import type { CallFailure, CallResult, StreamEnd } from '../../../sim/network'
 import type { Task } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
-import { type Backend, type ResourceRequest, refused } from './backend'
+import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { kubeletAddress } from './kubelet-address'
 import { findObject } from './read'
 import { getFailure } from './unreachable'
@@ -42,15 +42,15 @@ interface LogLocation {
 /** Serves GET on `pods/log`: requests the log from the kubelet and forwards its response. */
 export function* readPodLog(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const located = yield* locate(backend, request)
-  if (!located.ok) return refused(located.status)
+  if (!located.ok) return errorResponse(located.status)
   const { address, request: asked } = located.value
   if (address === undefined) return { status: 204, body: '' }
   if (asked.query.follow === 'true') {
-    return refused(badRequestStatus('a log is followed on a stream'))
+    return errorResponse(badRequestStatus('a log is followed on a stream'))
   }
   const call = backend.env.network.call(address, asked, kubeletTimeout, 'kubelet.logs')
   const answer = (yield call) as CallResult
-  if (!answer.ok) return refused(unreachable(address, asked, answer.error))
+  if (!answer.ok) return errorResponse(unreachable(address, asked, answer.error))
   return handedOn(answer.value as KubeletResponse, request)
 }
 
@@ -68,7 +68,7 @@ export function* followPodLog(
   }
   const located = yield* locate(backend, request)
   if (!located.ok) {
-    end(refused(located.status))
+    end(errorResponse(located.status))
     return
   }
   const { address, request: asked } = located.value
@@ -91,7 +91,7 @@ export function* followPodLog(
   source.onClose = (reason) => {
     // The 200 status has already been sent, so an interrupted log ends without an error.
     if (begun) end({ status: 200, body: '' })
-    else end(refused(unreachable(address, asked, reason === 'closed' ? 'reset' : reason)))
+    else end(errorResponse(unreachable(address, asked, reason === 'closed' ? 'reset' : reason)))
   }
   stream.onClose = () => source.close()
 }
@@ -195,12 +195,12 @@ export function containerOf(pod: Pod, wanted: string): Read<string> {
 /** Converts the kubelet's log response to the API server's response. */
 function handedOn({ status, body }: KubeletResponse, { info }: ResourceRequest): ApiResponse {
   if (status === 200) return { status, body, headers: { 'Content-Type': 'text/plain' } }
-  if (status === 400) return refused(badRequestStatus(body))
-  if (status === 500) return refused(internalErrorStatus(body))
+  if (status === 400) return errorResponse(badRequestStatus(body))
+  if (status === 500) return errorResponse(internalErrorStatus(body))
   const what = `( pods/log ${info.name})`
   const message = `the server could not find the requested resource ${what}`
   const details = { name: info.name, kind: 'pods/log' }
-  return refused(failure(status, 'NotFound', message, details))
+  return errorResponse(failure(status, 'NotFound', message, details))
 }
 
 /**

@@ -12,7 +12,7 @@ import type { CallResult } from '../../../sim/network'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import { storagePrefix } from '../storage/keys'
-import { type Backend, type ResourceRequest, refused } from './backend'
+import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { kubeletAddress } from './kubelet-address'
 import type { Parsed } from './list-options'
 import { proxiedLink, withProxiedLinks } from './proxied-links'
@@ -45,17 +45,18 @@ export function* serveProxy(backend: Backend, request: ResourceRequest): Task<Ap
   const target = targetOf(info.name)
   if (!target) {
     const kind = info.resource.replace(/s$/, '')
-    return refused(badRequestStatus(`invalid ${kind} request "${info.name}"`))
+    return errorResponse(badRequestStatus(`invalid ${kind} request "${info.name}"`))
   }
   if (info.resource === 'nodes') return yield* askKubelet(backend, request, target)
   const located =
     info.resource === 'pods'
       ? yield* podAddress(backend, request, target)
       : yield* serviceAddress(backend, request, target)
-  if (!located.ok) return refused(located.status)
+  if (!located.ok) return errorResponse(located.status)
   const { value: address } = located
   const http = backend.env.host.find<MachineHttp>(machineHttpName)
-  if (!http) return refused(unreachable(`dial tcp ${address}: connect: network is unreachable`))
+  if (!http)
+    return errorResponse(unreachable(`dial tcp ${address}: connect: network is unreachable`))
   const [host = '', port = '80'] = address.split(':')
   const question = { http: questionOf(request, target, address) }
   const answer = http.send('node', { host, port: Number(port) }, question, timeout)
@@ -63,7 +64,7 @@ export function* serveProxy(backend: Backend, request: ResourceRequest): Task<Ap
   if (status === 0) {
     const why =
       error === 'Connection timed out' ? 'i/o timeout' : `connect: ${error?.toLowerCase()}`
-    return refused(unreachable(`dial tcp ${address}: ${why}`))
+    return errorResponse(unreachable(`dial tcp ${address}: ${why}`))
   }
   return handedBack({ status, body, headers }, prefixOf(request))
 }
@@ -199,7 +200,7 @@ function* askKubelet(
   { name, port }: Target,
 ): Task<ApiResponse> {
   const located = kubeletAddress(backend, name)
-  if (!located.ok) return refused(located.status)
+  if (!located.ok) return errorResponse(located.status)
   const own = located.value
   const address = port === '' ? own : `${own.slice(0, own.lastIndexOf(':'))}:${port}`
   const query = request.query as KubeletRequest['query']
@@ -210,7 +211,7 @@ function* askKubelet(
     timeout,
     'kubelet.proxy',
   )) as CallResult
-  if (!answer.ok) return refused(unreachable(getFailure(address, asked.path, answer.error)))
+  if (!answer.ok) return errorResponse(unreachable(getFailure(address, asked.path, answer.error)))
   const { status, body } = answer.value as KubeletResponse
   return { status, body, headers: { 'Content-Type': 'text/plain; charset=utf-8' } }
 }

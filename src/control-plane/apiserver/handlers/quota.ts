@@ -5,7 +5,7 @@ import { forbiddenStatus } from '../../../api/machinery/status'
 import type { KubeObject } from '../../../api/object'
 import { Future, type Task, wait } from '../../../sim/task'
 import { type Companions, keyAt, objectOf } from '../storage/object-store'
-import type { Seen } from './admit'
+import type { SeenKeys } from './admit'
 import type { Backend, ResourceRequest } from './backend'
 
 const prefix = '/registry/resourcequotas/'
@@ -32,7 +32,7 @@ export function chargedQuotas(
   change: {
     readonly object: KubeObject
     readonly old: KubeObject | undefined
-    readonly seen: Seen
+    readonly seen: SeenKeys
   },
 ): Charged {
   const cached = quotasIn(backend, request)

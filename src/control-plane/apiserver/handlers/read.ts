@@ -8,11 +8,11 @@ import type { Task } from '../../../sim/task'
 import { prefixEnd } from '../../etcd/client'
 import type { Freshness } from '../cache/cache-view'
 import { objectKey } from '../cache/ordered-objects'
-import { type ObjectFilter, selects } from '../cache/watcher'
+import { matchesFilter, type ObjectFilter } from '../cache/watcher'
 import { addressOf, type ServedResource } from '../resources'
 import { listBody, objectBody } from '../response'
 import { etcdFailureStatus, objectOf } from '../storage/object-store'
-import { type Backend, type ResourceRequest, refused, stalenessStatus } from './backend'
+import { type Backend, errorResponse, type ResourceRequest, stalenessStatus } from './backend'
 import { type Continuation, decodeContinue, encodeContinue } from './continue-token'
 import { type ListOptions, listOptions, type Parsed, parseRevision } from './list-options'
 
@@ -35,7 +35,7 @@ interface Collection {
  */
 export function* getObject(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const found = yield* findObject(backend, request)
-  return found.ok ? objectBody(request, found.value) : refused(found.status)
+  return found.ok ? objectBody(request, found.value) : errorResponse(found.status)
 }
 
 export function* findObject(backend: Backend, request: ResourceRequest): Task<Parsed<KubeObject>> {
@@ -64,15 +64,15 @@ export function* findObject(backend: Backend, request: ResourceRequest): Task<Pa
 export function* listObjects(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const { resource } = request
   const options = listOptions(request, false)
-  if (!options.ok) return refused(options.status)
+  if (!options.ok) return errorResponse(options.status)
   const { filter, limit, continue: token } = options.value
   let from: Continuation | undefined
   if (token !== undefined) {
     from = decodeContinue(token)
-    if (!from) return refused(badRequestStatus('continue key is not valid: invalid token'))
+    if (!from) return errorResponse(badRequestStatus('continue key is not valid: invalid token'))
   }
   const found = yield* collection(backend, resource, options.value, from)
-  if (!found.ok) return refused(found.status)
+  if (!found.ok) return errorResponse(found.status)
   const { revision } = found.value
   const { conversion } = resource
   const items = conversion ? found.value.items.map(conversion.fromStored) : found.value.items
@@ -219,7 +219,7 @@ function pageOf(
   let last = first
   for (; last < all.length && (limit === 0 || items.length < limit); last++) {
     const object = all[last] as KubeObject
-    if (!selective || selects(filter, object)) items.push(object)
+    if (!selective || matchesFilter(filter, object)) items.push(object)
   }
   if (limit === 0 || last >= all.length) return { items, next: undefined, remaining: undefined }
   const next = encodeContinue({ revision, start: `${keyOf(all[last - 1]!)}\0` })

@@ -8,7 +8,7 @@ import {
 import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
 import { applyObject } from './apply'
-import { type Backend, type ResourceRequest, refused } from './backend'
+import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { bindPod } from './binding'
 import { componentStatusesPrefix, serveComponentStatuses } from './component-status'
 import { connects } from './connect'
@@ -120,7 +120,7 @@ function createOrReview(backend: Backend, request: ResourceRequest, body: unknow
 }
 
 function refusal(status: Status): Task<ApiResponse> {
-  return settled(refused(status))
+  return settled(errorResponse(status))
 }
 
 /** Wraps a response in a task that completes immediately. */

@@ -2,10 +2,10 @@ import { badRequestStatus } from '../../../api/machinery/status'
 import { formatTime } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
 import type { ApiResponse } from '../../../client/request'
-import { type Attributes, authorize } from '../authorization'
+import { type AuthorizationAttributes, authorize } from '../authorization'
 import { tokenIssuer, tokenUser } from '../service-account'
-import { type Backend, created, type ResourceRequest, refused } from './backend'
-import { readBody } from './body'
+import { type Backend, createdResponse, errorResponse, type ResourceRequest } from './backend'
+import { decodeRequestBody } from './body'
 
 interface AccessSpec {
   readonly user?: string
@@ -47,13 +47,13 @@ export function answerReview(backend: Backend, request: ResourceRequest): ApiRes
   }
   const answer = answers[`${resource.resource}.${resource.group}`]
   if (!answer) return undefined
-  const body = readBody(request, resource)
-  if (!body.ok) return refused(body.status)
+  const body = decodeRequestBody(request, resource)
+  if (!body.ok) return errorResponse(body.status)
   const { spec } = body.value.object as Partial<TokenReview>
   if (resource.kind === 'TokenReview' && !spec?.token) {
-    return refused(badRequestStatus('token is required for TokenReview in authentication'))
+    return errorResponse(badRequestStatus('token is required for TokenReview in authentication'))
   }
-  return created(answer(body.value.object))
+  return createdResponse(answer(body.value.object))
 }
 
 interface TokenReview {
@@ -75,7 +75,7 @@ function tokenVerdict(backend: Backend, { token = '' }: TokenReview['spec']): ob
 function reviewed(object: KubeObject, self?: ResourceRequest['user']): object {
   const spec = (object as { readonly spec?: AccessSpec }).spec ?? {}
   const { resourceAttributes: resource, nonResourceAttributes: path } = spec
-  const attributes: Attributes = {
+  const attributes: AuthorizationAttributes = {
     verb: resource?.verb ?? path?.verb ?? '',
     group: resource?.group ?? '',
     resource: resource?.resource ?? '',

@@ -8,8 +8,8 @@ import type { KubeObject } from '../../../api/object'
 import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
 import { objectBody } from '../response'
-import { type Backend, type ResourceRequest, refused } from './backend'
-import { readBody } from './body'
+import { type Backend, errorResponse, type ResourceRequest } from './backend'
+import { decodeRequestBody } from './body'
 import type { Parsed } from './list-options'
 import { findObject } from './read'
 import { patchOf, patchTypeRefusal, writeObject } from './update'
@@ -30,7 +30,7 @@ export function* serveScale(backend: Backend, request: ResourceRequest): Task<Ap
   switch (request.info.verb) {
     case 'get': {
       const found = yield* findObject(backend, request)
-      return found.ok ? scaleBody(request, found.value) : refused(found.status)
+      return found.ok ? scaleBody(request, found.value) : errorResponse(found.status)
     }
     case 'update':
       return yield* updateScale(backend, request)
@@ -40,8 +40,8 @@ export function* serveScale(backend: Backend, request: ResourceRequest): Task<Ap
 }
 
 function* updateScale(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
-  const body = readBody(request, scaleKind)
-  if (!body.ok) return refused(body.status)
+  const body = decodeRequestBody(request, scaleKind)
+  if (!body.ok) return errorResponse(body.status)
   const scale = body.value.object as Scale
   const response = yield* writeScale(backend, request, () => ({ ok: true, value: scale }))
   return withWarnings(response, body.value.warnings)

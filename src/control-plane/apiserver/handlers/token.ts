@@ -10,8 +10,8 @@ import { seconds } from '../../../sim/time'
 import { tokenIssuer } from '../service-account'
 import { storagePrefix } from '../storage/keys'
 import { signToken, type TokenClaims } from '../web-token'
-import { type Backend, created, type ResourceRequest, refused } from './backend'
-import { readBody } from './body'
+import { type Backend, createdResponse, errorResponse, type ResourceRequest } from './backend'
+import { decodeRequestBody } from './body'
 import { uuid } from './create'
 import type { Parsed } from './list-options'
 import { findObject } from './read'
@@ -36,17 +36,17 @@ type Bound = Pick<TokenClaims['kubernetes.io'], 'node' | 'pod'>
  */
 export function* requestToken(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const { info } = request
-  const body = readBody(request, kind)
-  if (!body.ok) return refused(body.status)
+  const body = decodeRequestBody(request, kind)
+  if (!body.ok) return errorResponse(body.status)
   const asked = body.value.object as unknown as TokenRequest
   const found = yield* findAccount(backend, request)
-  if (!found.ok) return refused(found.status)
+  if (!found.ok) return errorResponse(found.status)
   const { uid = '' } = found.value.metadata
   const { expirationSeconds = 3600, boundObjectRef, audiences } = asked.spec ?? {}
   const errors = requestErrors(asked, info, expirationSeconds)
-  if (errors.length > 0) return refused(invalidStatus(kind, info.name, errors))
+  if (errors.length > 0) return errorResponse(invalidStatus(kind, info.name, errors))
   const bound = boundTo(backend, info, boundObjectRef)
-  if (!bound.ok) return refused(bound.status)
+  if (!bound.ok) return errorResponse(bound.status)
   const isExtended = bound.value.pod !== undefined && expirationSeconds === kubeletLifetime
   const now = Math.floor(request.now / seconds(1))
   const claims: TokenClaims = {
@@ -64,7 +64,7 @@ export function* requestToken(backend: Backend, request: ResourceRequest): Task<
     sub: `system:serviceaccount:${info.namespace}:${info.name}`,
   }
   const creationTimestamp = formatTime(request.now)
-  return created({
+  return createdResponse({
     kind: kind.kind,
     apiVersion: `${kind.group}/${kind.version}`,
     metadata: { name: info.name, namespace: info.namespace, uid, creationTimestamp },

@@ -12,9 +12,9 @@ import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
 import { objectBody } from '../response'
 import type { Decision } from '../storage/object-store'
-import { admitChange, type Seen } from './admit'
-import { type Backend, type ResourceRequest, refused } from './backend'
-import { checkName, fieldValidation, isDryRun, readBody } from './body'
+import { admitChange, type SeenKeys } from './admit'
+import { type Backend, errorResponse, type ResourceRequest } from './backend'
+import { checkName, decodeRequestBody, fieldValidation, isDryRun } from './body'
 import { companionsFor, createObject, joined, leaseAtHand, leaseFor } from './create'
 import { managedOn } from './field-managers'
 import type { Parsed } from './list-options'
@@ -39,13 +39,13 @@ export function* updateObject(backend: Backend, request: ResourceRequest): Task<
   let { body } = request.request
   let warnings: readonly string[] = []
   if (typeof body === 'string') {
-    const read = readBody(request, resource)
-    if (!read.ok) return refused(read.status)
+    const read = decodeRequestBody(request, resource)
+    if (!read.ok) return errorResponse(read.status)
     body = read.value.object
     warnings = read.value.warnings
   }
   const named = checkName(request, body)
-  if (!named.ok) return refused(named.status)
+  if (!named.ok) return errorResponse(named.status)
   const { allowCreateOnUpdate } = strategyFor(resource.group, resource.resource)
   let creates = false
   const update = { ok: true, value: body } as const
@@ -87,7 +87,7 @@ export function patchTypeRefusal(request: ResourceRequest): ApiResponse | undefi
   const given = request.request.contentType ?? ''
   if (patchTypes.has(given)) return undefined
   const contentType = given.split(';')[0]?.trim() ?? ''
-  return patchTypes.has(contentType) ? undefined : refused(unsupportedPatchTypeStatus())
+  return patchTypes.has(contentType) ? undefined : errorResponse(unsupportedPatchTypeStatus())
 }
 
 export function patchOf(request: ResourceRequest, original: KubeObject, type: StructType) {
@@ -113,7 +113,7 @@ export function* writeObject(
 ): Task<ApiResponse> {
   const { resource, info } = request
   const lease = leaseAtHand(backend, request) ?? (yield* leaseFor(backend, request))
-  if (!lease.ok) return refused(lease.status)
+  if (!lease.ok) return errorResponse(lease.status)
   let warnings: readonly string[] = []
   const onWarnings = (given: readonly string[]) => {
     warnings = given
@@ -125,13 +125,13 @@ export function* writeObject(
     }
     return decideUpdate(backend, request, { current, seen, transform, lease: lease.id, onWarnings })
   })
-  if (!result.ok) return refused(result.status)
+  if (!result.ok) return errorResponse(result.status)
   return withWarnings(objectBody(request, result.object), warnings)
 }
 
 interface UpdateState {
   readonly current: KubeObject
-  readonly seen: Seen
+  readonly seen: SeenKeys
   readonly transform: Transform
   readonly lease: number | undefined
   readonly onWarnings?: (warnings: readonly string[]) => void

@@ -15,7 +15,7 @@ import { seconds } from '../../../sim/time'
 import type { ResourceCache } from '../cache/resource-cache'
 import { type ObjectFilter, Watcher } from '../cache/watcher'
 import { eventForm } from '../response'
-import { type Backend, type ResourceRequest, refused, stalenessStatus } from './backend'
+import { type Backend, errorResponse, type ResourceRequest, stalenessStatus } from './backend'
 import { headerRefusal } from './headers'
 import { type ListOptions, listOptions } from './list-options'
 
@@ -54,7 +54,7 @@ export function* serveWatch(
   const start = watchStart(options.value)
   const { cache } = backend
   const freshness =
-    start.freshAt === undefined ? yield* cache.fresh() : yield* cache.reach(start.freshAt)
+    start.freshAt === undefined ? yield* cache.waitUntilFresh() : yield* cache.reach(start.freshAt)
   if (!freshness.ok) refuse(stream, stalenessStatus(freshness))
   else if (stream.open) open(backend, request, { stream, options: options.value, start })
 }
@@ -189,7 +189,7 @@ function replay(resource: ResourceCache, watcher: Watcher, start: WatchStart): v
     return
   }
   if (start.after === undefined) return
-  for (const event of resource.since(start.after)) watcher.offer(event)
+  for (const event of resource.eventsSince(start.after)) watcher.offer(event)
 }
 
 function sendBookmark(backend: Backend, request: ResourceRequest, watcher: Watcher): void {
@@ -225,7 +225,7 @@ function fail(stream: StreamEnd, { details: _, ...status }: Status): void {
 }
 
 function refuse(stream: StreamEnd, status: Status): void {
-  end(stream, refused(status))
+  end(stream, errorResponse(status))
 }
 
 function end(stream: StreamEnd, response: ApiResponse): void {

@@ -137,7 +137,7 @@ export class ServicePools {
   #isFree(key: string, seen: Seen, picked: ReadonlySet<string>): boolean {
     if (picked.has(key)) return false
     if (seen.has(key)) return seen.get(key) === undefined
-    if (key.startsWith(nodePortPrefix)) return this.#cache.internal(key) === undefined
+    if (key.startsWith(nodePortPrefix)) return this.#cache.internalKey(key) === undefined
     const name = key.slice(ipAddressPrefix.length)
     return this.#cache.resource(ipAddressPrefix).objects.get('', name) === undefined
   }
