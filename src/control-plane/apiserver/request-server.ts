@@ -16,8 +16,8 @@ import type { Task } from '../../sim/task'
 import { authenticate } from './authentication'
 import { authorize, forbiddenMessage } from './authorization'
 import { type Backend, errorResponse, type ResourceRequest } from './handlers/backend'
-import { connects, connectToPod } from './handlers/connect'
-import { followPodLog, followsLog } from './handlers/pod-log'
+import { connectToPod, isConnectRequest } from './handlers/connect'
+import { followPodLog, isFollowLogRequest } from './handlers/pod-log'
 import { serveResource } from './handlers/resource'
 import { deprecationOf, withWarnings } from './handlers/warnings'
 import { serveWatch, watchNeedsStream } from './handlers/watch'
@@ -89,9 +89,9 @@ export class RequestServer implements Service {
     try {
       const routed = this.#route(wire)
       if ('response' in routed) response = routed.response
-      else if (isForResource(routed) && followsLog(routed)) {
+      else if (isForResource(routed) && isFollowLogRequest(routed)) {
         yield* followPodLog(this.#backend, routed, stream)
-      } else if (isForResource(routed) && connects(routed)) {
+      } else if (isForResource(routed) && isConnectRequest(routed)) {
         yield* connectToPod(this.#backend, routed, stream)
       } else if (!isForResource(routed) || routed.info.verb !== 'watch') {
         response = errorResponse(badRequestStatus('only a watch is served on a stream'))

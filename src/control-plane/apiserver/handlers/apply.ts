@@ -11,7 +11,7 @@ import type { Task } from '../../../sim/task'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { checkName } from './body'
 import { createObject } from './create'
-import { blank, typeOfRequest, withManagers, writerOf } from './field-managers'
+import { emptyObjectFor, typeOfRequest, withManagers, writerOf } from './field-managers'
 import type { Parsed } from './list-options'
 import { writeObject } from './update'
 
@@ -46,7 +46,7 @@ export function* applyObject(backend: Backend, request: ResourceRequest): Task<A
     const why = `uid mismatch: the provided object specified uid ${metadata.uid}, and no existing object was found`
     return errorResponse(conflictStatus(request.resource.groupResource, metadata.name, why))
   }
-  const newObject = applyConfiguration(blank(request), { request, configuration, writer })
+  const newObject = applyConfiguration(emptyObjectFor(request), { request, configuration, writer })
   if (!newObject.ok) return errorResponse(newObject.status)
   const managers = newObject.value.metadata.managedFields
   return yield* createObject(backend, { ...request, managers }, { ...configuration, metadata })
@@ -68,7 +68,7 @@ function applyConfiguration(
   const type = typeOfRequest(request)
   let managers = live.metadata.managedFields ?? []
   if (managers.length === 0) {
-    const change = { before: blank(request), after: live, managers }
+    const change = { before: emptyObjectFor(request), after: live, managers }
     managers = managersAfterUpdate(type, change, { ...writer, manager: beforeFirstApply })
   }
   const force = request.query.force === 'true'

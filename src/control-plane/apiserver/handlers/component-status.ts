@@ -9,7 +9,7 @@ import { matchesFilter } from '../cache/watcher'
 import { listBody, objectBody } from '../response'
 import { storagePrefix } from '../storage/keys'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
-import { listOptions } from './list-options'
+import { parseListOptions } from './list-options'
 import { getFailure } from './unreachable'
 
 export const componentStatusesPrefix = storagePrefix('', 'componentstatuses')
@@ -47,7 +47,7 @@ export function* serveComponentStatuses(
     if (!check) return errorResponse(notFoundStatus(singular, info.name))
     return objectBody(request, statusOf(info.name, yield* check(backend)))
   }
-  const options = listOptions(request, false)
+  const options = parseListOptions(request, false)
   if (!options.ok) return errorResponse(options.status)
   const probes = [...checks].map(([name, check]) => ({
     name,

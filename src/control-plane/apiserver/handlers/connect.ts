@@ -14,26 +14,26 @@ import type { Task } from '../../../sim/task'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { kubeletAddress } from './kubelet-address'
 import type { Parsed } from './list-options'
-import { containerOf } from './pod-log'
+import { resolveContainerName } from './pod-log'
 import { findObject } from './read'
 import { dialFailure } from './unreachable'
 
-const connecting: ReadonlySet<string> = new Set(['exec', 'attach', 'portforward'])
+const connectSubresources: ReadonlySet<string> = new Set(['exec', 'attach', 'portforward'])
 
 /**
  * Whether a request is for a pod's `exec`, `attach` or `portforward` subresource, which need a
  * bidirectional stream.
  */
-export function connects({ info }: Pick<ResourceRequest, 'info'>): boolean {
-  return info.resource === 'pods' && connecting.has(info.subresource)
+export function isConnectRequest({ info }: Pick<ResourceRequest, 'info'>): boolean {
+  return info.resource === 'pods' && connectSubresources.has(info.subresource)
 }
 
-interface Target {
+interface KubeletTarget {
   readonly address: string
   readonly asked: KubeletRequest
 }
 
-const no = (status: Status): { ok: false; status: Status } => ({ ok: false, status })
+const reject = (status: Status): { ok: false; status: Status } => ({ ok: false, status })
 
 /**
  * Proxies an exec, attach or port-forward stream between the client and the kubelet, like
@@ -50,31 +50,35 @@ export function* connectToPod(
     client.send({ type: 'done', response })
     client.close()
   }
-  const target = yield* locate(backend, request)
+  const target = yield* resolveTarget(backend, request)
   if (!client.open) return
   if (!target.ok) {
     end(errorResponse(target.status))
     return
   }
-  const { address, asked } = target.value
-  const isForward = request.info.subresource === 'portforward'
-  const kubelet = backend.env.network.stream(address, asked, 'kubelet.connect')
+  const { address, asked: kubeletRequest } = target.value
+  const isPortForward = request.info.subresource === 'portforward'
+  const kubelet = backend.env.network.stream(address, kubeletRequest, 'kubelet.connect')
   let isOpen = false
-  if (!isForward) client.send({ type: 'open' })
+  if (!isPortForward) client.send({ type: 'open' })
   kubelet.onMessage = (message) => {
     const frame = message as ConnectionFrame
     if (frame.type === 'done') {
       kubelet.close()
-      end(isForward ? frame.response : { status: 200, body: translated(frame.response, isOpen) })
-    } else if (frame.type !== 'open' || isForward) client.send(frame)
+      end(
+        isPortForward
+          ? frame.response
+          : { status: 200, body: toExitStatus(frame.response, isOpen) },
+      )
+    } else if (frame.type !== 'open' || isPortForward) client.send(frame)
     if (frame.type === 'open') isOpen = true
   }
   kubelet.onClose = (reason) => {
     const why = dialFailure(address, reason === 'closed' ? 'reset' : reason)
     if (isOpen) client.close()
-    else if (isForward) end(errorResponse(unknownErrorStatus(`error dialing backend: ${why}`)))
+    else if (isPortForward) end(errorResponse(unknownErrorStatus(`error dialing backend: ${why}`)))
     else {
-      const post = `Post "https://${address}${urlOf(asked)}"`
+      const post = `Post "https://${address}${urlOf(kubeletRequest)}"`
       end({ status: 200, body: internalErrorStatus(`error sending request: ${post}: ${why}`) })
     }
   }
@@ -83,7 +87,7 @@ export function* connectToPod(
 }
 
 /** Resolves the address of the pod's kubelet and builds the request to send to it. */
-function* locate(backend: Backend, request: ResourceRequest): Task<Parsed<Target>> {
+function* resolveTarget(backend: Backend, request: ResourceRequest): Task<Parsed<KubeletTarget>> {
   const { info, query } = request
   const { command } = request.request
   const options = ['stdin', 'stdout', 'stderr', 'tty'].filter((name) => isTrue(query[name]))
@@ -93,28 +97,28 @@ function* locate(backend: Backend, request: ResourceRequest): Task<Parsed<Target
   const { namespace = '', name } = pod.metadata
   let path = `/portForward/${namespace}/${name}`
   if (info.subresource !== 'portforward') {
-    const container = containerOf(pod, query.container ?? '')
+    const container = resolveContainerName(pod, query.container ?? '')
     if (!container.ok) return container
     path = `/${info.subresource}/${namespace}/${name}/${container.value}`
     if (options.filter((option) => option !== 'tty').length === 0) {
-      return no(badRequestStatus('you must specify at least 1 of stdin, stdout, stderr'))
+      return reject(badRequestStatus('you must specify at least 1 of stdin, stdout, stderr'))
     }
   }
   const { nodeName } = pod.spec
-  if (!nodeName) return no(badRequestStatus(`pod ${name} does not have a host assigned`))
+  if (!nodeName) return reject(badRequestStatus(`pod ${name} does not have a host assigned`))
   const address = kubeletAddress(backend, nodeName)
   if (!address.ok) return address
-  const asked: KubeletRequest = {
+  const kubeletRequest: KubeletRequest = {
     method: 'POST',
     path,
-    query: Object.fromEntries(options.map((option) => [kubeletNames[option], '1'])),
+    query: Object.fromEntries(options.map((option) => [kubeletParameters[option], '1'])),
     command,
   }
-  return { ok: true, value: { address: address.value, asked } }
+  return { ok: true, value: { address: address.value, asked: kubeletRequest } }
 }
 
 /** The kubelet's query parameter for each stream option of the API. */
-const kubeletNames: { readonly [option: string]: string } = {
+const kubeletParameters: { readonly [option: string]: string } = {
   stdin: 'input',
   stdout: 'output',
   stderr: 'error',
@@ -123,7 +127,7 @@ const kubeletNames: { readonly [option: string]: string } = {
 
 function urlOf({ path, query, command = [] }: KubeletRequest): string {
   const pairs = [
-    ...command.map((word) => ['command', word] as const),
+    ...command.map((argument) => ['command', argument] as const),
     ...Object.entries(query).sort(([a], [b]) => (a < b ? -1 : 1)),
   ]
   const text = pairs.map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join('&')
@@ -134,9 +138,9 @@ function urlOf({ path, query, command = [] }: KubeletRequest): string {
  * Converts the kubelet's final response to the exit Status for the client, as upstream's
  * WebSocket-to-SPDY stream translator does.
  */
-function translated({ body }: ApiResponse, wasOpen: boolean): Status {
+function toExitStatus({ body }: ApiResponse, wasOpen: boolean): Status {
   if (!wasOpen) return internalErrorStatus(`unable to upgrade connection: ${body}`)
   const status = body as Status
-  const isOwnEnd = status.status === 'Success' || status.reason === 'NonZeroExitCode'
-  return isOwnEnd ? status : internalErrorStatus(status.message ?? '')
+  const isCommandExit = status.status === 'Success' || status.reason === 'NonZeroExitCode'
+  return isCommandExit ? status : internalErrorStatus(status.message ?? '')
 }

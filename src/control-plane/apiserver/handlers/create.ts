@@ -23,16 +23,16 @@ import {
 import { admitNew, namespacesPrefix, type SeenKeys, servicesPrefix } from './admit'
 import { type Backend, errorResponse, type ResourceRequest, stalenessStatus } from './backend'
 import { isDryRun } from './body'
-import { managedFromBirth } from './field-managers'
+import { withInitialManagedFields } from './field-managers'
 import { checkPodLimit } from './pod-limit'
-import { chargedQuotas, quotaTurn } from './quota'
+import { chargeNamespaceQuotas, lockQuotas } from './quota'
 import { withWarnings } from './warnings'
 import { writeAt } from './write'
 
 /** The most names to try for `generateName` before a create fails. */
-const namesMax = 8
+const nameAttemptsMax = 8
 /** The most attempts of a create whose namespace keeps changing between admission and the write. */
-const roundsMax = 4
+const namespaceAttemptsMax = 4
 
 /**
  * Serves POST on a collection, like upstream's `Store.Create`: admits and stores a new object. With
@@ -43,23 +43,24 @@ export function* createObject(
   request: ResourceRequest,
   body: unknown,
 ): Task<ApiResponse> {
-  const sent = isDryRun(request) ? withoutVersion(body) : body
-  for (let tries = 1; ; tries++) {
-    const create = { body: sent, uid: uuid(backend.env), seen: nothingSeen }
+  const input = isDryRun(request) ? withoutResourceVersion(body) : body
+  for (let attempt = 1; ; attempt++) {
+    const create = { body: input, uid: uuid(backend.env), seen: nothingSeen }
     let admitted = backend.cache.ready ? admitNew(backend, request, create) : undefined
-    if (!admitted || (!admitted.ok && isLookup(admitted.status))) {
-      admitted = yield* admitFreshly(backend, request, create)
+    if (!admitted || (!admitted.ok && mayBeCacheMiss(admitted.status))) {
+      admitted = yield* admitWithFreshCache(backend, request, create)
     }
     if (!admitted.ok) return errorResponse(admitted.status)
     const { object, warnings } = admitted
     const guard = namespaceGuard(backend, request)
-    const done = yield* quotaTurn(backend, request)
-    const result = yield* insertNamed(backend, request, { object, body, guard })
-    done()
+    const unlock = yield* lockQuotas(backend, request)
+    const result = yield* insertObject(backend, request, { object, body, guard })
+    unlock()
     if (result.ok) return withWarnings(objectBody(request, result.object, 201), warnings)
-    const generated = object.metadata.generateName !== undefined && !nameIn(body)
-    if (result.status.reason !== 'AlreadyExists' || !generated) return errorResponse(result.status)
-    if (tries >= namesMax) {
+    const isNameGenerated = object.metadata.generateName !== undefined && !nameIn(body)
+    if (result.status.reason !== 'AlreadyExists' || !isNameGenerated)
+      return errorResponse(result.status)
+    if (attempt >= nameAttemptsMax) {
       const { name } = object.metadata
       return errorResponse(generateNameConflictStatus(request.resource.groupResource, name))
     }
@@ -70,11 +71,11 @@ export function* createObject(
  * Removes the resourceVersion from the body of a dry-run create. Upstream rejects that field only
  * in the storage layer, which a dry run does not reach.
  */
-function withoutVersion(body: unknown): unknown {
+function withoutResourceVersion(body: unknown): unknown {
   if (typeof body === 'string') {
     if (!body.includes('"resourceVersion"')) return body
     const parsed = parseJson(body)
-    return parsed.ok && parsed.duplicates.length === 0 ? withoutVersion(parsed.value) : body
+    return parsed.ok && parsed.duplicates.length === 0 ? withoutResourceVersion(parsed.value) : body
   }
   if (typeof body !== 'object' || body === null) return body
   const { metadata } = body as { readonly metadata?: { readonly resourceVersion?: unknown } }
@@ -87,7 +88,7 @@ function withoutVersion(body: unknown): unknown {
  * Waits for a fresh watch cache, then runs admission. An object that admission needs may have just
  * been created through another server.
  */
-function* admitFreshly(
+function* admitWithFreshCache(
   backend: Backend,
   request: ResourceRequest,
   create: { readonly body: unknown; readonly uid: string; readonly seen: SeenKeys },
@@ -103,12 +104,12 @@ function* admitFreshly(
 const nothingSeen: SeenKeys = new Map()
 
 function nameIn(body: unknown): unknown {
-  const plain = typeof body === 'string' ? JSON.parse(body) : body
-  return (plain as Partial<KubeObject>).metadata?.name
+  const parsedBody = typeof body === 'string' ? JSON.parse(body) : body
+  return (parsedBody as Partial<KubeObject>).metadata?.name
 }
 
 /** An object that has passed admission and is about to be created. */
-interface Newcomer {
+interface PendingCreate {
   /** The object as admission returned it. */
   readonly object: KubeObject
   /** The request body, retained in case admission has to run again. */
@@ -124,32 +125,36 @@ interface Newcomer {
  * Stores an admitted object under its final name. Repeats admission if the namespace changes in the
  * meantime.
  */
-function* insertNamed(
+function* insertObject(
   backend: Backend,
   request: ResourceRequest,
-  given: Newcomer,
+  initial: PendingCreate,
 ): Task<WriteResult> {
   const { resource } = request
-  let newcomer = given
-  const { name } = newcomer.object.metadata
-  const lease = leaseAtHand(backend, request) ?? (yield* leaseFor(backend, request))
+  let pending = initial
+  const { name } = pending.object.metadata
+  const lease = reusableLeaseFor(backend, request) ?? (yield* acquireLeaseFor(backend, request))
   if (!lease.ok) return lease
-  for (let round = 1; ; round++) {
+  for (let attempt = 1; ; attempt++) {
     let namespaceChanged = false
     const result = yield* writeAt(backend, request, name, (current, seen) => {
-      const decision = decideCreate(backend, request, { newcomer, current, seen, lease: lease.id })
+      const decision = decideCreate(backend, request, { pending, current, seen, lease: lease.id })
       if (decision !== 'namespace changed') return decision
       namespaceChanged = true
       const status = serverTimeoutStatus(resource.groupResource, 'create', 1)
       return { type: 'refuse', status, final: true }
     })
-    if (!namespaceChanged || round >= roundsMax) return result
+    if (!namespaceChanged || attempt >= namespaceAttemptsMax) return result
     const fresh = yield* backend.cache.waitUntilFresh()
     if (!fresh.ok) return { ok: false, status: stalenessStatus(fresh) }
-    const { uid = '' } = newcomer.object.metadata
-    const again = admitNew(backend, request, { body: namedBody(newcomer), uid, seen: nothingSeen })
-    if (!again.ok) return again
-    newcomer = { ...newcomer, object: again.object, guard: namespaceGuard(backend, request) }
+    const { uid = '' } = pending.object.metadata
+    const readmitted = admitNew(backend, request, {
+      body: bodyWithName(pending),
+      uid,
+      seen: nothingSeen,
+    })
+    if (!readmitted.ok) return readmitted
+    pending = { ...pending, object: readmitted.object, guard: namespaceGuard(backend, request) }
   }
 }
 
@@ -157,16 +162,16 @@ function* insertNamed(
  * Returns the request body with the admitted object's name, so that repeating admission does not
  * generate another name.
  */
-function namedBody({ object, body }: Newcomer): unknown {
-  const plain = (typeof body === 'string' ? JSON.parse(body) : body) as KubeObject
-  return { ...plain, metadata: { ...plain.metadata, name: object.metadata.name } }
+function bodyWithName({ object, body }: PendingCreate): unknown {
+  const parsedBody = (typeof body === 'string' ? JSON.parse(body) : body) as KubeObject
+  return { ...parsedBody, metadata: { ...parsedBody.metadata, name: object.metadata.name } }
 }
 
 /**
  * Whether an admission error may come from a stale cache, such as a missing namespace or service
  * account.
  */
-function isLookup(status: Status): boolean {
+function mayBeCacheMiss(status: Status): boolean {
   return status.code === 403 || status.code === 404
 }
 
@@ -177,7 +182,7 @@ const noLease: KeyLease = { ok: true, id: undefined }
  * Returns the etcd lease for the request's object without waiting. Only Events have a lease.
  * Undefined if a new lease must be granted first.
  */
-export function leaseAtHand(backend: Backend, request: ResourceRequest): KeyLease | undefined {
+export function reusableLeaseFor(backend: Backend, request: ResourceRequest): KeyLease | undefined {
   if (request.resource.prefix !== '/registry/events/' || isDryRun(request)) return noLease
   const id = backend.eventLeases.takeAtHand()
   return id === undefined ? undefined : { ok: true, id }
@@ -187,7 +192,7 @@ export function leaseAtHand(backend: Backend, request: ResourceRequest): KeyLeas
  * Returns the etcd lease for the request's object, and grants a new lease if needed. Only Events
  * have a lease.
  */
-export function* leaseFor(
+export function* acquireLeaseFor(
   backend: Backend,
   request: ResourceRequest,
 ): Task<KeyLease | Extract<WriteResult, { ok: false }>> {
@@ -201,38 +206,41 @@ function decideCreate(
   backend: Backend,
   request: ResourceRequest,
   state: {
-    readonly newcomer: Newcomer
+    readonly pending: PendingCreate
     readonly current: KubeObject | undefined
     readonly seen: SeenKeys
     readonly lease: number | undefined
   },
 ): Decision | 'namespace changed' {
   const { resource } = request
-  const { newcomer, current, seen, lease } = state
+  const { pending, current, seen, lease } = state
   if (current) {
-    const { name } = newcomer.object.metadata
+    const { name } = pending.object.metadata
     return { type: 'refuse', status: alreadyExistsStatus(resource.groupResource, name) }
   }
-  const { guard } = newcomer
+  const { guard } = pending
   const compare = guard?.compare[0]
   if (compare && seen.has(compare.key)) {
     if (seen.get(compare.key)?.modRevision !== compare.value) return 'namespace changed'
   }
-  let { object } = newcomer
+  let { object } = pending
   if (seen.size > 0 && resource.prefix === servicesPrefix) {
     const { uid = '' } = object.metadata
-    const again = admitNew(backend, request, { body: namedBody(newcomer), uid, seen })
-    if (!again.ok) return { type: 'refuse', status: again.status, final: true }
-    object = again.object
+    const readmitted = admitNew(backend, request, { body: bodyWithName(pending), uid, seen })
+    if (!readmitted.ok) return { type: 'refuse', status: readmitted.status, final: true }
+    object = readmitted.object
   }
   const overLimit = checkPodLimit(backend, request, object)
   if (overLimit) return { type: 'refuse', status: overLimit, final: true }
-  object = managedFromBirth(backend, request, object)
-  const charged = chargedQuotas(backend, request, { object, old: undefined, seen })
+  object = withInitialManagedFields(backend, request, object)
+  const charged = chargeNamespaceQuotas(backend, request, { object, old: undefined, seen })
   if (!charged.ok) return { type: 'refuse', status: charged.status, final: true }
   if (isDryRun(request)) return { type: 'answer', object }
-  const own = joined(companionsFor(backend, request, undefined, object), charged.companions)
-  return { type: 'put', object, companions: joined(guard, own), lease }
+  const companionOps = mergeCompanions(
+    companionsFor(backend, request, undefined, object),
+    charged.companions,
+  )
+  return { type: 'put', object, companions: mergeCompanions(guard, companionOps), lease }
 }
 
 /**
@@ -265,7 +273,7 @@ export function companionsFor(
   return serviceCompanions(before, after, { uid, creationTimestamp })
 }
 
-export function joined(
+export function mergeCompanions(
   a: Companions | undefined,
   b: Companions | undefined,
 ): Companions | undefined {

@@ -11,7 +11,7 @@ import { type Backend, errorResponse, type ResourceRequest, stalenessStatus } fr
 import { parseDeleteOptions } from './body'
 import { companionsFor } from './create'
 import { type DeletionPlan, planDeletion } from './deletion-plan'
-import { listOptions } from './list-options'
+import { parseListOptions } from './list-options'
 import { withWarnings } from './warnings'
 import { writeAt } from './write'
 
@@ -35,7 +35,7 @@ const returnsObject: ReadonlySet<string> = new Set([
 
 const immortalNamespaces: ReadonlySet<string> = new Set(['default', 'kube-system', 'kube-public'])
 
-const jobsKeepPods =
+const orphanedPodsWarning =
   'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background ' +
   'to remove them or set propagationPolicy=Orphan to suppress this warning'
 
@@ -44,19 +44,20 @@ const jobsKeepPods =
  * orphaned.
  */
 function deletionWarnings({ resource }: ResourceRequest, options: DeleteOptions): string[] {
-  const isSilent = options.propagationPolicy === undefined && options.orphanDependents === undefined
-  return isSilent && resource.prefix === '/registry/batch/jobs/' ? [jobsKeepPods] : []
+  const hasNoPolicy =
+    options.propagationPolicy === undefined && options.orphanDependents === undefined
+  return hasNoPolicy && resource.prefix === '/registry/batch/jobs/' ? [orphanedPodsWarning] : []
 }
 
 /** Serves DELETE on one object, like upstream's `Store.Delete`. */
 export function* deleteObject(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const options = parseDeleteOptions(request)
   if (!options.ok) return errorResponse(options.status)
-  const response = yield* deleteAsTold(backend, request, options.value)
+  const response = yield* deleteWithOptions(backend, request, options.value)
   return withWarnings(response, deletionWarnings(request, options.value))
 }
 
-function* deleteAsTold(
+function* deleteWithOptions(
   backend: Backend,
   request: ResourceRequest,
   options: DeleteOptions,
@@ -138,21 +139,21 @@ function* removeMarked(
   marked: KubeObject,
 ): Task<WriteResult> {
   const { resource, info } = request
-  let gone = false
+  let isDeleted = false
   const second = yield* writeAt(backend, request, info.name, (current) => {
-    gone = current === undefined || current.metadata.uid !== marked.metadata.uid
-    if (gone || !current) {
+    isDeleted = current === undefined || current.metadata.uid !== marked.metadata.uid
+    if (isDeleted || !current) {
       return { type: 'refuse', status: notFoundStatus(resource.groupResource, info.name) }
     }
     return { type: 'delete', companions: companionsFor(backend, request, current, undefined) }
   })
-  return second.ok || !gone ? second : { ok: true, object: marked, done: 'deleted' }
+  return second.ok || !isDeleted ? second : { ok: true, object: marked, done: 'deleted' }
 }
 
 /** Serves DELETE on a collection: deletes the objects that match the selectors, one at a time. */
 export function* deleteCollection(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const { resource } = request
-  const selection = listOptions(request, false)
+  const selection = parseListOptions(request, false)
   if (!selection.ok) return errorResponse(selection.status)
   const options = parseDeleteOptions(request)
   if (!options.ok) return errorResponse(options.status)
@@ -164,7 +165,11 @@ export function* deleteCollection(backend: Backend, request: ResourceRequest): T
   const removed: KubeObject[] = []
   for (const object of objects.list(resource.namespaced ? filter.namespace : undefined)) {
     if (!matchesFilter(filter, conversion ? conversion.fromStored(object) : object)) continue
-    const result = yield* removeObject(backend, forObject(request, resource, object), options.value)
+    const result = yield* removeObject(
+      backend,
+      requestForObject(request, resource, object),
+      options.value,
+    )
     if (result.ok) removed.push(result.object)
     else if (result.status.code !== 404) return errorResponse(result.status)
   }
@@ -173,7 +178,7 @@ export function* deleteCollection(backend: Backend, request: ResourceRequest): T
 }
 
 /** Returns a copy of a collection request that addresses one object. */
-function forObject(
+function requestForObject(
   request: ResourceRequest,
   resource: ServedResource,
   object: KubeObject,

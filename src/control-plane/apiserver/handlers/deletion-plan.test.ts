@@ -5,7 +5,7 @@ import { seconds } from '../../../sim/time'
 import { type DeletionPlan, planDeletion } from './deletion-plan'
 
 const now = seconds(1_767_225_600)
-const at = (second: number) => `2026-01-01T00:00:${String(second).padStart(2, '0')}Z`
+const timestamp = (second: number) => `2026-01-01T00:00:${String(second).padStart(2, '0')}Z`
 
 function plan(
   resource: string,
@@ -23,7 +23,7 @@ function plan(
   })
 }
 
-const marked = (result: DeletionPlan) =>
+const summarize = (result: DeletionPlan) =>
   result.type === 'mark' ? { ...result.object.metadata, removes: result.removes } : result.type
 
 const bound = { spec: { nodeName: 'n', terminationGracePeriodSeconds: 30 } }
@@ -35,7 +35,7 @@ describe('A9 planDeletion', () => {
       'an object with a finalizer is only marked',
       plan('configmaps', { finalizers: ['x/y'], generation: 3 }),
       {
-        deletionTimestamp: at(0),
+        deletionTimestamp: timestamp(0),
         deletionGracePeriodSeconds: 0,
         generation: 4,
         finalizers: ['x/y'],
@@ -46,7 +46,7 @@ describe('A9 planDeletion', () => {
       'a second delete changes nothing',
       plan('configmaps', {
         finalizers: ['x/y'],
-        deletionTimestamp: at(0),
+        deletionTimestamp: timestamp(0),
         deletionGracePeriodSeconds: 0,
       }),
       'pending',
@@ -80,17 +80,22 @@ describe('A9 planDeletion', () => {
     [
       'a bound pod gets its terminationGracePeriodSeconds',
       plan('pods', { generation: 1 }, {}, bound),
-      { deletionTimestamp: at(30), deletionGracePeriodSeconds: 30, generation: 2, removes: false },
+      {
+        deletionTimestamp: timestamp(30),
+        deletionGracePeriodSeconds: 30,
+        generation: 2,
+        removes: false,
+      },
     ],
     [
       'the grace period of the request overrides that of the pod',
       plan('pods', {}, { gracePeriodSeconds: 5 }, bound),
-      { deletionTimestamp: at(5), deletionGracePeriodSeconds: 5 },
+      { deletionTimestamp: timestamp(5), deletionGracePeriodSeconds: 5 },
     ],
     [
       'an unscheduled pod has no grace period',
       plan('pods', {}, {}, { spec: { terminationGracePeriodSeconds: 30 } }),
-      { deletionTimestamp: at(0), deletionGracePeriodSeconds: 0, removes: true },
+      { deletionTimestamp: timestamp(0), deletionGracePeriodSeconds: 0, removes: true },
     ],
     [
       'a terminated pod has no grace period',
@@ -101,17 +106,17 @@ describe('A9 planDeletion', () => {
       'a shortened grace period counts from the first delete',
       plan(
         'pods',
-        { deletionTimestamp: at(30), deletionGracePeriodSeconds: 30 },
+        { deletionTimestamp: timestamp(30), deletionGracePeriodSeconds: 30 },
         { gracePeriodSeconds: 10 },
         bound,
       ),
-      { deletionTimestamp: at(10), deletionGracePeriodSeconds: 10 },
+      { deletionTimestamp: timestamp(10), deletionGracePeriodSeconds: 10 },
     ],
     [
       'a grace period is never extended',
       plan(
         'pods',
-        { deletionTimestamp: at(30), deletionGracePeriodSeconds: 30 },
+        { deletionTimestamp: timestamp(30), deletionGracePeriodSeconds: 30 },
         { gracePeriodSeconds: 31 },
         bound,
       ),
@@ -119,13 +124,13 @@ describe('A9 planDeletion', () => {
     ],
     [
       'a pod marked with a zero grace period is removed by the next delete',
-      plan('pods', { deletionTimestamp: at(0), deletionGracePeriodSeconds: 0 }, {}, bound),
+      plan('pods', { deletionTimestamp: timestamp(0), deletionGracePeriodSeconds: 0 }, {}, bound),
       'remove',
     ],
     [
       'a namespace with spec.finalizers is only marked',
       plan('namespaces', {}, {}, { spec: { finalizers: ['kubernetes'] } }),
-      { deletionTimestamp: at(0), removes: false },
+      { deletionTimestamp: timestamp(0), removes: false },
     ],
     [
       'a failed uid precondition is rejected',
@@ -139,6 +144,6 @@ describe('A9 planDeletion', () => {
     ],
   ])('%s', (_, result, expected) => {
     if (typeof expected === 'string') expect(result.type).toBe(expected)
-    else expect(marked(result)).toMatchObject(expected as object)
+    else expect(summarize(result)).toMatchObject(expected as object)
   })
 })

@@ -17,7 +17,7 @@ export type DeletionPlan =
   | { readonly type: 'mark'; readonly object: KubeObject; readonly removes: boolean }
   | { readonly type: 'remove' }
 
-export interface Deletion {
+export interface DeletionInput {
   readonly current: KubeObject
   readonly options: DeleteOptions
   readonly resource: GroupName
@@ -25,8 +25,8 @@ export interface Deletion {
   readonly now: number
 }
 
-const orphan = 'orphan'
-const foreground = 'foregroundDeletion'
+const orphanFinalizer = 'orphan'
+const foregroundFinalizer = 'foregroundDeletion'
 
 /** The resources whose default propagation policy is `Orphan`, as `plural.group`. */
 const orphansByDefault: ReadonlySet<string> = new Set(['jobs.batch', 'replicationcontrollers.'])
@@ -37,10 +37,10 @@ const withoutGarbageCollection: ReadonlySet<string> = new Set(['events.', 'event
  * Plans a deletion by the rules of upstream's generic registry: `BeforeDelete` and
  * `updateForGracefulDeletionAndFinalizers`.
  */
-export function planDeletion(deletion: Deletion): DeletionPlan {
+export function planDeletion(deletion: DeletionInput): DeletionPlan {
   const { current, resource } = deletion
-  const refusal = preconditionRefusal(deletion)
-  if (refusal) return { type: 'refuse', status: refusal }
+  const rejection = checkPreconditions(deletion)
+  if (rejection) return { type: 'refuse', status: rejection }
   if (resource.group === '' && resource.name === 'namespaces') return planNamespace(deletion)
   const before = current.metadata.finalizers ?? []
   if (resource.group === '' && resource.name === 'pods' && !hasNoGraceLeft(current)) {
@@ -48,15 +48,15 @@ export function planDeletion(deletion: Deletion): DeletionPlan {
     if (graceful === 'pending') return { type: 'pending' }
     const finalizers = finalizersFor(deletion, before)
     const metadata = withFinalizers(graceful, finalizers)
-    const lasts = (metadata.deletionGracePeriodSeconds ?? 0) > 0
-    const removes = finalizers.length === 0 && !lasts
+    const hasGracePeriod = (metadata.deletionGracePeriodSeconds ?? 0) > 0
+    const removes = finalizers.length === 0 && !hasGracePeriod
     return { type: 'mark', object: { ...current, metadata }, removes }
   }
   const finalizers = finalizersFor(deletion, before)
   // Upstream first writes the object without its last finalizer and then removes it. One write is
   // used here, because a crash between the two would leave an object that is never removed.
   if (finalizers.length === 0) return { type: 'remove' }
-  const marked = markedNow(deletion)
+  const marked = markAsDeleting(deletion)
   if (marked === current.metadata && finalizers === before) return { type: 'pending' }
   const object = { ...current, metadata: withFinalizers(marked, finalizers) }
   return { type: 'mark', object, removes: false }
@@ -64,7 +64,7 @@ export function planDeletion(deletion: Deletion): DeletionPlan {
 
 type Meta = KubeObject['metadata']
 
-function preconditionRefusal(deletion: Deletion): Status | undefined {
+function checkPreconditions(deletion: DeletionInput): Status | undefined {
   const { current, options, resource } = deletion
   const { preconditions } = options
   if (!preconditions) return undefined
@@ -93,32 +93,32 @@ function hasNoGraceLeft({ metadata }: KubeObject): boolean {
  * Returns a pod's metadata with its deletion deadline. A later delete can shorten the grace period
  * but not extend it; `pending` means that nothing changes.
  */
-function planGraceful(deletion: Deletion): Meta | 'pending' {
+function planGraceful(deletion: DeletionInput): Meta | 'pending' {
   const { current, options, now } = deletion
   const { metadata } = current
-  const asked = options.gracePeriodSeconds
+  const requested = options.gracePeriodSeconds
   if (metadata.deletionTimestamp !== undefined) {
-    const present = metadata.deletionGracePeriodSeconds ?? 0
-    if (asked === undefined || asked >= present) return 'pending'
-    const began = (parseTime(metadata.deletionTimestamp) ?? now) - seconds(present)
+    const currentPeriod = metadata.deletionGracePeriodSeconds ?? 0
+    if (requested === undefined || requested >= currentPeriod) return 'pending'
+    const startedAt = (parseTime(metadata.deletionTimestamp) ?? now) - seconds(currentPeriod)
     return {
       ...metadata,
-      deletionTimestamp: formatTime(began + seconds(asked)),
-      deletionGracePeriodSeconds: asked,
+      deletionTimestamp: formatTime(startedAt + seconds(requested)),
+      deletionGracePeriodSeconds: requested,
     }
   }
-  const period = podGracePeriod(current as Pod, asked)
-  return withGeneration({
+  const period = podGracePeriod(current as Pod, requested)
+  return withNextGeneration({
     ...metadata,
     deletionTimestamp: formatTime(now + seconds(period)),
     deletionGracePeriodSeconds: period,
   })
 }
 
-function podGracePeriod(pod: Pod, asked: number | undefined): number {
+function podGracePeriod(pod: Pod, requested: number | undefined): number {
   const phase = pod.status?.phase
   if (!pod.spec?.nodeName || phase === 'Failed' || phase === 'Succeeded') return 0
-  const period = asked ?? pod.spec.terminationGracePeriodSeconds ?? 0
+  const period = requested ?? pod.spec.terminationGracePeriodSeconds ?? 0
   return period < 0 ? 1 : period
 }
 
@@ -126,17 +126,17 @@ function podGracePeriod(pod: Pod, asked: number | undefined): number {
  * Marks metadata for deletion with a zero grace period, like upstream's `markAsDeleting`. Returns
  * the same metadata if it is already marked that way.
  */
-function markedNow(deletion: Deletion): Meta {
+function markAsDeleting(deletion: DeletionInput): Meta {
   const { metadata } = deletion.current
   if (metadata.deletionTimestamp !== undefined && metadata.deletionGracePeriodSeconds === 0) {
     return metadata
   }
   const deletionTimestamp = metadata.deletionTimestamp ?? formatTime(deletion.now)
   const marked = { ...metadata, deletionTimestamp, deletionGracePeriodSeconds: 0 }
-  return metadata.deletionTimestamp === undefined ? withGeneration(marked) : marked
+  return metadata.deletionTimestamp === undefined ? withNextGeneration(marked) : marked
 }
 
-function withGeneration(metadata: Meta): Meta {
+function withNextGeneration(metadata: Meta): Meta {
   const { generation } = metadata
   return generation ? { ...metadata, generation: generation + 1 } : metadata
 }
@@ -153,17 +153,17 @@ function withFinalizers(metadata: Meta, finalizers: readonly string[]): Meta {
  * Returns the finalizers with `orphan` or `foregroundDeletion` set to match the propagation policy.
  * Returns `before` itself if nothing changes.
  */
-function finalizersFor(deletion: Deletion, before: readonly string[]): readonly string[] {
-  const policy = propagation(deletion, before)
-  const others = before.filter((name) => name !== orphan && name !== foreground)
-  if (policy === 'orphan') others.push(orphan)
-  else if (policy === 'foreground') others.push(foreground)
+function finalizersFor(deletion: DeletionInput, before: readonly string[]): readonly string[] {
+  const policy = propagationPolicyOf(deletion, before)
+  const others = before.filter((name) => name !== orphanFinalizer && name !== foregroundFinalizer)
+  if (policy === 'orphan') others.push(orphanFinalizer)
+  else if (policy === 'foreground') others.push(foregroundFinalizer)
   const same = others.length === before.length && others.every((name) => before.includes(name))
   return same ? before : others
 }
 
-function propagation(
-  deletion: Deletion,
+function propagationPolicyOf(
+  deletion: DeletionInput,
   before: readonly string[],
 ): 'orphan' | 'foreground' | 'background' {
   const { options, resource } = deletion
@@ -180,8 +180,8 @@ function propagation(
     case 'Background':
       return 'background'
   }
-  if (before.includes(orphan)) return 'orphan'
-  if (before.includes(foreground)) return 'foreground'
+  if (before.includes(orphanFinalizer)) return 'orphan'
+  if (before.includes(foregroundFinalizer)) return 'foreground'
   return orphansByDefault.has(name) ? 'orphan' : 'background'
 }
 
@@ -189,7 +189,7 @@ function propagation(
  * Plans a namespace's deletion. The namespace stays Terminating until the namespace controller has
  * emptied it and removed its finalizer.
  */
-function planNamespace(deletion: Deletion): DeletionPlan {
+function planNamespace(deletion: DeletionInput): DeletionPlan {
   const namespace = deletion.current as Namespace
   const pendingContent = (namespace.spec?.finalizers?.length ?? 0) > 0
   if (namespace.metadata.deletionTimestamp === undefined) {

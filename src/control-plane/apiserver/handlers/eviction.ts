@@ -23,8 +23,8 @@ import { writeAt } from './write'
 
 const evictionKind = { group: 'policy', version: 'v1', kind: 'Eviction' }
 const budgetsPrefix = '/registry/policy/poddisruptionbudgets/'
-const violation = "Cannot evict pod as it would violate the pod's disruption budget."
-const severalBudgets =
+const violationMessage = "Cannot evict pod as it would violate the pod's disruption budget."
+const multipleBudgetsMessage =
   'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.'
 
 /**
@@ -35,21 +35,21 @@ export function* evictPod(backend: Backend, request: ResourceRequest): Task<ApiR
   const { info, resource } = request
   const body = decodeRequestBody(request, evictionKind)
   if (!body.ok) return errorResponse(body.status)
-  const named = checkName(request, body.value.object)
-  if (!named.ok) return errorResponse(named.status)
+  const nameCheck = checkName(request, body.value.object)
+  if (!nameCheck.ok) return errorResponse(nameCheck.status)
   const fresh = yield* backend.cache.waitUntilFresh()
   if (!fresh.ok) return errorResponse(stalenessStatus(fresh))
   const { objects } = backend.cache.resource(resource.prefix)
   const pod = objects.get(info.namespace, info.name) as Pod | undefined
   if (!pod) return errorResponse(notFoundStatus(resource.groupResource, info.name))
-  const guarded = !needsNoBudget(pod)
-  if (guarded) {
-    const refusal = yield* spend(backend, request, pod)
-    if (refusal) return errorResponse(refusal)
+  const needsBudget = !canIgnoreBudget(pod)
+  if (needsBudget) {
+    const rejection = yield* checkAndDecrement(backend, request, pod)
+    if (rejection) return errorResponse(rejection)
   }
-  const { deleteOptions = {} } = named.value as Eviction
+  const { deleteOptions = {} } = nameCheck.value as Eviction
   const dryRun = isDryRun(request)
-  if (guarded && !dryRun) yield* markTarget(backend, request)
+  if (needsBudget && !dryRun) yield* addDisruptionCondition(backend, request)
   const options = dryRun ? { ...deleteOptions, dryRun: ['All'] } : deleteOptions
   const result = yield* removeObject(backend, request, options)
   if (!result.ok) return errorResponse(result.status)
@@ -60,17 +60,21 @@ export function* evictPod(backend: Backend, request: ResourceRequest): Task<ApiR
  * Whether a pod can be evicted regardless of its PodDisruptionBudget, because it is pending,
  * terminated or already being deleted.
  */
-function needsNoBudget(pod: Pod): boolean {
+function canIgnoreBudget(pod: Pod): boolean {
   const phase = pod.status?.phase
-  const ended = phase === 'Succeeded' || phase === 'Failed' || phase === 'Pending'
-  return ended || pod.metadata.deletionTimestamp !== undefined
+  const isNotRunning = phase === 'Succeeded' || phase === 'Failed' || phase === 'Pending'
+  return isNotRunning || pod.metadata.deletionTimestamp !== undefined
 }
 
 /**
  * Decrements `disruptionsAllowed` in the pod's PodDisruptionBudget, if it has one. Returns the
  * Status that rejects the eviction, or undefined if the eviction may proceed.
  */
-function* spend(backend: Backend, request: ResourceRequest, pod: Pod): Task<Status | undefined> {
+function* checkAndDecrement(
+  backend: Backend,
+  request: ResourceRequest,
+  pod: Pod,
+): Task<Status | undefined> {
   const { namespace = '' } = pod.metadata
   const all = backend.cache.resource(budgetsPrefix).objects.list(namespace)
   const budgets = (all as readonly PodDisruptionBudget[]).filter((budget) =>
@@ -78,41 +82,43 @@ function* spend(backend: Backend, request: ResourceRequest, pod: Pod): Task<Stat
   )
   const [budget] = budgets
   if (!budget) return undefined
-  if (budgets.length > 1) return failure(500, '', severalBudgets)
-  if (!isReady(pod) && mayGoUnready(budget)) return undefined
+  if (budgets.length > 1) return failure(500, '', multipleBudgetsMessage)
+  if (!isReady(pod) && allowsUnreadyEviction(budget)) return undefined
   const now = formatTime(backend.env.clock.wall())
-  const at = { prefix: budgetsPrefix, namespace, name: budget.metadata.name }
-  const spent = yield* backend.store.write(at, (current): Decision => {
-    const present = (current ?? budget) as PodDisruptionBudget
-    const status = budgetRefusal(present)
+  const address = { prefix: budgetsPrefix, namespace, name: budget.metadata.name }
+  const result = yield* backend.store.write(address, (current): Decision => {
+    const latest = (current ?? budget) as PodDisruptionBudget
+    const status = checkBudget(latest)
     if (status) return { type: 'refuse', status }
-    const object = withDisruption(present, pod.metadata.name, now)
+    const object = withDisruption(latest, pod.metadata.name, now)
     return isDryRun(request) ? { type: 'answer', object } : { type: 'put', object }
   })
-  return spent.ok ? undefined : spent.status
+  return result.ok ? undefined : result.status
 }
 
 /**
  * Whether a budget's `unhealthyPodEvictionPolicy` lets an unready pod be evicted without using a
  * disruption.
  */
-function mayGoUnready({ spec, status }: PodDisruptionBudget): boolean {
+function allowsUnreadyEviction({ spec, status }: PodDisruptionBudget): boolean {
   if (spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow') return true
   const { currentHealthy = 0, desiredHealthy = 0 } = status ?? {}
   return currentHealthy >= desiredHealthy && desiredHealthy > 0
 }
 
-function budgetRefusal({ metadata, status }: PodDisruptionBudget): Status | undefined {
+function checkBudget({ metadata, status }: PodDisruptionBudget): Status | undefined {
   const { name, generation = 0 } = metadata
   const { currentHealthy = 0, desiredHealthy = 0, disruptionsAllowed = 0 } = status ?? {}
-  const refuse = (message: string, retryAfterSeconds: number) =>
-    tooManyRequestsStatus(violation, retryAfterSeconds, [{ reason: 'DisruptionBudget', message }])
+  const reject = (message: string, retryAfterSeconds: number) =>
+    tooManyRequestsStatus(violationMessage, retryAfterSeconds, [
+      { reason: 'DisruptionBudget', message },
+    ])
   if ((status?.observedGeneration ?? 0) < generation) {
-    return refuse(`The disruption budget ${name} is still being processed by the server.`, 10)
+    return reject(`The disruption budget ${name} is still being processed by the server.`, 10)
   }
   if (disruptionsAllowed > 0) return undefined
   const message = `The disruption budget ${name} needs ${desiredHealthy} healthy pods and has ${currentHealthy} currently`
-  return refuse(message, 0)
+  return reject(message, 0)
 }
 
 function withDisruption(budget: PodDisruptionBudget, pod: string, now: string): KubeObject {
@@ -123,7 +129,7 @@ function withDisruption(budget: PodDisruptionBudget, pod: string, now: string): 
 }
 
 /** Adds the `DisruptionTarget` condition to the pod, to record why it is being deleted. */
-function* markTarget(backend: Backend, request: ResourceRequest): Task<void> {
+function* addDisruptionCondition(backend: Backend, request: ResourceRequest): Task<void> {
   const { name } = request.info
   yield* writeAt(backend, request, name, (current) => {
     if (!current)

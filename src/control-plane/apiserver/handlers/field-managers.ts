@@ -40,7 +40,7 @@ export function withManagers(object: KubeObject, managedFields: Managers): KubeO
  * Returns an empty object of the request's kind: the baseline against which a first write's fields
  * are computed.
  */
-export function blank({ resource }: ResourceRequest): KubeObject {
+export function emptyObjectFor({ resource }: ResourceRequest): KubeObject {
   const { group, version, kind } = resource
   return goShape(group, version, kind, { metadata: {} } as KubeObject)
 }
@@ -49,14 +49,14 @@ export function blank({ resource }: ResourceRequest): KubeObject {
  * Sets the initial `managedFields` of a new object. Leaves the object unchanged if the request has
  * no field manager.
  */
-export function managedFromBirth(
+export function withInitialManagedFields(
   backend: Backend,
   request: ResourceRequest,
   object: KubeObject,
 ): KubeObject {
   if (request.managers) return withManagers(object, request.managers)
   if (!request.query.fieldManager) return object
-  const change = { before: blank(request), after: object, managers: [] }
+  const change = { before: emptyObjectFor(request), after: object, managers: [] }
   const managers = managersAfterUpdate(typeOfRequest(request), change, writerOf(backend, request))
   return withManagers(object, managers)
 }
@@ -72,7 +72,7 @@ export function isApply({ request, info }: ResourceRequest): boolean {
  * Updates `managedFields` after an update or patch. Skips objects that have none, and server-side
  * apply, which has already set them.
  */
-export function managedOn(
+export function withUpdatedManagedFields(
   backend: Backend,
   request: ResourceRequest,
   change: { readonly before: KubeObject; readonly after: KubeObject },

@@ -17,15 +17,15 @@ export function* finalizeNamespace(backend: Backend, request: ResourceRequest): 
   const { resource, info } = request
   const body = decodeRequestBody(request, resource)
   if (!body.ok) return errorResponse(body.status)
-  const named = checkName(request, body.value.object)
-  if (!named.ok) return errorResponse(named.status)
-  const wanted = named.value as Namespace
-  const finalizers = wanted.spec?.finalizers ?? []
+  const nameCheck = checkName(request, body.value.object)
+  if (!nameCheck.ok) return errorResponse(nameCheck.status)
+  const desired = nameCheck.value as Namespace
+  const finalizers = desired.spec?.finalizers ?? []
   const result = yield* backend.store.write(addressOf(resource, '', info.name), (current) => {
     if (!current) {
       return { type: 'refuse', status: notFoundStatus(resource.groupResource, info.name) }
     }
-    const { resourceVersion } = wanted.metadata
+    const { resourceVersion } = desired.metadata
     if (resourceVersion && resourceVersion !== current.metadata.resourceVersion) {
       const final = Number(current.metadata.resourceVersion) > Number(resourceVersion)
       const status = conflictStatus(resource.groupResource, info.name)

@@ -13,12 +13,12 @@ import type { ResourceRequest } from './backend'
  * (406), the body's media type is unsupported (415) or the body could not be decoded (400). The
  * patch handler checks its own media types. Undefined if the request passes.
  */
-export function headerRefusal({ request, info }: ResourceRequest): Status | undefined {
+export function checkHeaders({ request, info }: ResourceRequest): Status | undefined {
   const { accept, contentType, method, body, bodyFault } = request
   if (accept) {
     const verb = info.verb === 'list' || info.verb === 'watch' ? info.verb : 'other'
-    const refusal = notAcceptableStatus(accept, verb, endpointKindOf(info))
-    if (refusal) return refusal
+    const rejection = notAcceptableStatus(accept, verb, endpointKindOf(info))
+    if (rejection) return rejection
   }
   if (contentType && method !== 'PATCH' && method !== 'GET') {
     const hasBody = method !== 'DELETE' || body !== undefined || bodyFault !== undefined

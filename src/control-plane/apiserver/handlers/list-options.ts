@@ -41,9 +41,9 @@ export type Parsed<T> =
  * Parses the query of a list, watch or deletecollection request, and validates it like upstream's
  * `ValidateListOptions`.
  */
-export function listOptions(request: ResourceRequest, isWatch: boolean): Parsed<ListOptions> {
+export function parseListOptions(request: ResourceRequest, isWatch: boolean): Parsed<ListOptions> {
   const { query } = request
-  const filter = objectFilter(request)
+  const filter = parseObjectFilter(request)
   if (!filter.ok) return filter
   const version = parseRevision(query.resourceVersion)
   if (!version.ok) return version
@@ -51,15 +51,15 @@ export function listOptions(request: ResourceRequest, isWatch: boolean): Parsed<
   const timeoutSeconds = Number(query.timeoutSeconds || 0)
   if (!Number.isInteger(limit) || !Number.isInteger(timeoutSeconds)) {
     const text = Number.isInteger(limit) ? query.timeoutSeconds : query.limit
-    return refuse(`strconv.ParseInt: parsing "${text}": invalid syntax`)
+    return badRequest(`strconv.ParseInt: parsing "${text}": invalid syntax`)
   }
-  const errors = optionErrors(query, isWatch)
+  const errors = validateListOptions(query, isWatch)
   if (errors.length > 0) {
     const kind = { group: 'meta.k8s.io', kind: 'ListOptions' }
     return { ok: false, status: invalidStatus(kind, '', errors) }
   }
   if (query.continue && query.resourceVersion && query.resourceVersion !== '0') {
-    return refuse('specifying resource version is not allowed when using continue')
+    return badRequest('specifying resource version is not allowed when using continue')
   }
   return {
     ok: true,
@@ -86,14 +86,14 @@ export function parseRevision(text: string | undefined): Parsed<number | undefin
   const value = Number(text)
   if (/^\d+$/.test(text) && Number.isSafeInteger(value)) return { ok: true, value }
   const why = `strconv.ParseUint: parsing ${JSON.stringify(text)}: invalid syntax`
-  return refuse(`resourceVersion: Invalid value: ${JSON.stringify(text)}: ${why}`)
+  return badRequest(`resourceVersion: Invalid value: ${JSON.stringify(text)}: ${why}`)
 }
 
-function refuse(message: string): { readonly ok: false; readonly status: Status } {
+function badRequest(message: string): { readonly ok: false; readonly status: Status } {
   return { ok: false, status: badRequestStatus(message) }
 }
 
-function optionErrors(query: ResourceRequest['query'], isWatch: boolean): FieldError[] {
+function validateListOptions(query: ResourceRequest['query'], isWatch: boolean): FieldError[] {
   const { resourceVersion = '', resourceVersionMatch: match, continue: token } = query
   const errors: FieldError[] = []
   const deny = (field: string, why: string) => errors.push(forbidden(field, why))
@@ -133,20 +133,20 @@ function optionErrors(query: ResourceRequest['query'], isWatch: boolean): FieldE
 }
 
 /** Combines a request's namespace, name, label selector and field selector into one filter. */
-function objectFilter(request: ResourceRequest): Parsed<ObjectFilter> {
+function parseObjectFilter(request: ResourceRequest): Parsed<ObjectFilter> {
   const { info, query, resource } = request
   let labels: Requirements = []
   if (query.labelSelector) {
     const parsed = parseLabelSelector(query.labelSelector)
-    if (!parsed.ok) return refuse(parsed.error)
+    if (!parsed.ok) return badRequest(parsed.error)
     labels = parsed.selector
   }
   let fields: readonly FieldTerm[] = []
   if (query.fieldSelector) {
     const parsed = parseFieldSelector(query.fieldSelector)
-    if (!parsed.ok) return refuse(parsed.error)
+    if (!parsed.ok) return badRequest(parsed.error)
     const unsupported = unsupportedFieldMessage(resource.group, resource.kind, parsed.selector)
-    if (unsupported !== undefined) return refuse(unsupported)
+    if (unsupported !== undefined) return badRequest(unsupported)
     fields = parsed.selector
   }
   const isPods = resource.group === '' && resource.resource === 'pods'

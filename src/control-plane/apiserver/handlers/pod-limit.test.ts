@@ -4,7 +4,7 @@ import { scenario } from '../../../testing/scenario/scenario'
 import { workstationAt } from '../../../testing/workstation/workstation'
 
 const podsMax = 40
-const refusal = `is forbidden: exceeded Kubarium's limit of ${podsMax} pods`
+const rejection = `is forbidden: exceeded Kubarium's limit of ${podsMax} pods`
 
 const lab = scenario({ masters: 1, workers: 1 }, { podsMax })
 lab.boot()
@@ -36,12 +36,12 @@ it('stops every kind of workload at the pod limit, and keeps the cluster working
 
   const events = type('kubectl get events --field-selector reason=FailedCreate').stdout.split('\n')
   for (const owner of ['deployment-', 'replicaset/replicaset', 'statefulset/', 'job/']) {
-    expect(events.find((line) => line.includes(owner))).toContain(refusal)
+    expect(events.find((line) => line.includes(owner))).toContain(rejection)
   }
   const condition = '{.status.conditions[?(@.type=="ReplicaFailure")].message}'
   const { stdout } = type(`kubectl get deployment deployment -o jsonpath='${condition}'`)
   expect(stdout).toContain('is not a limit of Kubernetes')
-  expect(type('kubectl run one --image=nginx').stderr).toContain(`pods "one" ${refusal}`)
+  expect(type('kubectl run one --image=nginx').stderr).toContain(`pods "one" ${rejection}`)
 
   // The controllers back off instead of retrying at the rate of their clients.
   lab.advance(seconds(300))

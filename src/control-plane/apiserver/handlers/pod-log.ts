@@ -22,13 +22,13 @@ import { getFailure } from './unreachable'
 /** The dial timeout of the API server's kubelet client. */
 const kubeletTimeout: Micros = seconds(30)
 
-const wholeNumbers = ['tailLines', 'limitBytes', 'sinceSeconds'] as const
-const switches = ['previous', 'timestamps', 'follow', 'insecureSkipTLSVerifyBackend'] as const
+const integerOptions = ['tailLines', 'limitBytes', 'sinceSeconds'] as const
+const booleanOptions = ['previous', 'timestamps', 'follow', 'insecureSkipTLSVerifyBackend'] as const
 
 type Query = { readonly [name: string]: string }
-type Read<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; status: Status }
+type Result<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; status: Status }
 
-const no = (status: Status): { ok: false; status: Status } => ({ ok: false, status })
+const reject = (status: Status): { ok: false; status: Status } => ({ ok: false, status })
 
 /**
  * The kubelet address and request for a container's log, like the result of upstream's
@@ -41,17 +41,18 @@ interface LogLocation {
 
 /** Serves GET on `pods/log`: requests the log from the kubelet and forwards its response. */
 export function* readPodLog(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
-  const located = yield* locate(backend, request)
-  if (!located.ok) return errorResponse(located.status)
-  const { address, request: asked } = located.value
+  const location = yield* resolveLogLocation(backend, request)
+  if (!location.ok) return errorResponse(location.status)
+  const { address, request: kubeletRequest } = location.value
   if (address === undefined) return { status: 204, body: '' }
-  if (asked.query.follow === 'true') {
+  if (kubeletRequest.query.follow === 'true') {
     return errorResponse(badRequestStatus('a log is followed on a stream'))
   }
-  const call = backend.env.network.call(address, asked, kubeletTimeout, 'kubelet.logs')
-  const answer = (yield call) as CallResult
-  if (!answer.ok) return errorResponse(unreachable(address, asked, answer.error))
-  return handedOn(answer.value as KubeletResponse, request)
+  const call = backend.env.network.call(address, kubeletRequest, kubeletTimeout, 'kubelet.logs')
+  const result = (yield call) as CallResult
+  if (!result.ok)
+    return errorResponse(kubeletUnreachableStatus(address, kubeletRequest, result.error))
+  return toApiResponse(result.value as KubeletResponse, request)
 }
 
 /**
@@ -66,118 +67,129 @@ export function* followPodLog(
     stream.send({ type: 'end', response })
     stream.close()
   }
-  const located = yield* locate(backend, request)
-  if (!located.ok) {
-    end(errorResponse(located.status))
+  const location = yield* resolveLogLocation(backend, request)
+  if (!location.ok) {
+    end(errorResponse(location.status))
     return
   }
-  const { address, request: asked } = located.value
+  const { address, request: kubeletRequest } = location.value
   if (address === undefined) {
     end({ status: 204, body: '' })
     return
   }
-  const source = backend.env.network.stream(address, asked, 'kubelet.logs')
-  let begun = false
+  const source = backend.env.network.stream(address, kubeletRequest, 'kubelet.logs')
+  let hasStarted = false
   source.onMessage = (message) => {
     const frame = message as KubeletFrame
-    if (!begun && (frame.type === 'text' || frame.status === 200)) stream.send({ type: 'open' })
-    begun = true
+    if (!hasStarted && (frame.type === 'text' || frame.status === 200))
+      stream.send({ type: 'open' })
+    hasStarted = true
     if (frame.type === 'text') stream.send(frame)
     else {
       source.close()
-      end(handedOn(frame, request))
+      end(toApiResponse(frame, request))
     }
   }
   source.onClose = (reason) => {
     // The 200 status has already been sent, so an interrupted log ends without an error.
-    if (begun) end({ status: 200, body: '' })
-    else end(errorResponse(unreachable(address, asked, reason === 'closed' ? 'reset' : reason)))
+    if (hasStarted) end({ status: 200, body: '' })
+    else
+      end(
+        errorResponse(
+          kubeletUnreachableStatus(address, kubeletRequest, reason === 'closed' ? 'reset' : reason),
+        ),
+      )
   }
   stream.onClose = () => source.close()
 }
 
-function* locate(backend: Backend, request: ResourceRequest): Task<Read<LogLocation>> {
-  const options = logOptions(request)
+function* resolveLogLocation(
+  backend: Backend,
+  request: ResourceRequest,
+): Task<Result<LogLocation>> {
+  const options = parseLogOptions(request)
   if (!options.ok) return options
   const found = yield* findObject(backend, { ...request, query: {} })
   if (!found.ok) return found
   const pod = found.value as Pod
   const { namespace = '', name } = pod.metadata
-  const container = containerOf(pod, request.query.container ?? '')
+  const container = resolveContainerName(pod, request.query.container ?? '')
   if (!container.ok) return container
   const path = `/containerLogs/${namespace}/${name}/${container.value}`
-  const asked: KubeletRequest = { method: 'GET', path, query: options.value }
+  const kubeletRequest: KubeletRequest = { method: 'GET', path, query: options.value }
   const { nodeName } = pod.spec
-  if (!nodeName) return { ok: true, value: { address: undefined, request: asked } }
+  if (!nodeName) return { ok: true, value: { address: undefined, request: kubeletRequest } }
   const address = kubeletAddress(backend, nodeName)
-  return address.ok ? { ok: true, value: { address: address.value, request: asked } } : address
+  return address.ok
+    ? { ok: true, value: { address: address.value, request: kubeletRequest } }
+    : address
 }
 
 /**
  * Parses and validates the PodLogOptions in a request's query, and returns them as the query for
  * the kubelet.
  */
-function logOptions({ query, info }: ResourceRequest): Read<Query> {
-  const given: { [name: string]: string } = {}
-  for (const name of [...switches].sort()) {
-    if (name !== 'insecureSkipTLSVerifyBackend' && isOn(query[name])) given[name] = 'true'
+function parseLogOptions({ query, info }: ResourceRequest): Result<Query> {
+  const options: { [name: string]: string } = {}
+  for (const name of [...booleanOptions].sort()) {
+    if (name !== 'insecureSkipTLSVerifyBackend' && parseBoolean(query[name])) options[name] = 'true'
   }
-  for (const name of wholeNumbers) {
+  for (const name of integerOptions) {
     const text = query[name]
     if (text === undefined) continue
     if (!/^[+-]?\d+$/.test(text)) {
-      return no(badRequestStatus(`strconv.ParseInt: parsing ${goQuote(text)}: invalid syntax`))
+      return reject(badRequestStatus(`strconv.ParseInt: parsing ${goQuote(text)}: invalid syntax`))
     }
-    given[name] = String(Number(text))
+    options[name] = String(Number(text))
   }
   const { sinceTime } = query
   if (sinceTime) {
     if (parseTime(sinceTime) === undefined) {
-      return no(badRequestStatus(timeError(sinceTime, '2006-01-02T15:04:05Z07:00')))
+      return reject(badRequestStatus(timeError(sinceTime, '2006-01-02T15:04:05Z07:00')))
     }
-    given.sinceTime = sinceTime
+    options.sinceTime = sinceTime
   }
-  const problems = optionProblems(given)
-  if (problems.length === 0) return { ok: true, value: given }
-  return no(invalidStatus({ group: '', kind: 'PodLogOptions' }, info.name, problems))
+  const errors = validateLogOptions(options)
+  if (errors.length === 0) return { ok: true, value: options }
+  return reject(invalidStatus({ group: '', kind: 'PodLogOptions' }, info.name, errors))
 }
 
-function optionProblems({ tailLines, limitBytes, sinceSeconds, sinceTime }: Query) {
-  const problems = []
+function validateLogOptions({ tailLines, limitBytes, sinceSeconds, sinceTime }: Query) {
+  const errors = []
   if (tailLines !== undefined && Number(tailLines) < 0) {
     const detail = 'must be greater than or equal to 0'
-    problems.push(invalid('tailLines', Number(tailLines), detail))
+    errors.push(invalid('tailLines', Number(tailLines), detail))
   }
   if (limitBytes !== undefined && Number(limitBytes) < 1) {
-    problems.push(invalid('limitBytes', Number(limitBytes), 'must be greater than 0'))
+    errors.push(invalid('limitBytes', Number(limitBytes), 'must be greater than 0'))
   }
   if (sinceSeconds !== undefined && sinceTime !== undefined) {
     const detail = 'at most one of `sinceTime` or `sinceSeconds` may be specified'
-    problems.push(forbidden(wholeObject, detail))
+    errors.push(forbidden(wholeObject, detail))
   } else if (sinceSeconds !== undefined && Number(sinceSeconds) < 1) {
-    problems.push(invalid('sinceSeconds', Number(sinceSeconds), 'must be greater than 0'))
+    errors.push(invalid('sinceSeconds', Number(sinceSeconds), 'must be greater than 0'))
   }
-  return problems
+  return errors
 }
 
 /**
  * Parses a boolean query parameter as Kubernetes does: true if it is present and not `false` or
  * `0`.
  */
-const isOn = (text: string | undefined): boolean =>
+const parseBoolean = (text: string | undefined): boolean =>
   text !== undefined && text !== '0' && text.toLowerCase() !== 'false'
 
 /**
  * Validates the requested container name. An empty name selects the pod's only container, and is an
  * error if the pod has several.
  */
-export function containerOf(pod: Pod, wanted: string): Read<string> {
+export function resolveContainerName(pod: Pod, requested: string): Result<string> {
   const { containers, initContainers = [], ephemeralContainers = [] } = pod.spec
   const { name: podName } = pod.metadata
-  if (wanted !== '') {
+  if (requested !== '') {
     const all = [...containers, ...initContainers, ...ephemeralContainers]
-    if (all.some(({ name }) => name === wanted)) return { ok: true, value: wanted }
-    return no(badRequestStatus(`container ${wanted} is not valid for pod ${podName}`))
+    if (all.some(({ name }) => name === requested)) return { ok: true, value: requested }
+    return reject(badRequestStatus(`container ${requested} is not valid for pod ${podName}`))
   }
   const [only] = containers
   if (only && containers.length === 1) return { ok: true, value: only.name }
@@ -189,16 +201,16 @@ export function containerOf(pod: Pod, wanted: string): Read<string> {
   if (ephemeralContainers.length > 0) {
     text += ` or one of the ephemeral containers: ${names(ephemeralContainers)}`
   }
-  return no(badRequestStatus(text))
+  return reject(badRequestStatus(text))
 }
 
 /** Converts the kubelet's log response to the API server's response. */
-function handedOn({ status, body }: KubeletResponse, { info }: ResourceRequest): ApiResponse {
+function toApiResponse({ status, body }: KubeletResponse, { info }: ResourceRequest): ApiResponse {
   if (status === 200) return { status, body, headers: { 'Content-Type': 'text/plain' } }
   if (status === 400) return errorResponse(badRequestStatus(body))
   if (status === 500) return errorResponse(internalErrorStatus(body))
-  const what = `( pods/log ${info.name})`
-  const message = `the server could not find the requested resource ${what}`
+  const target = `( pods/log ${info.name})`
+  const message = `the server could not find the requested resource ${target}`
   const details = { name: info.name, kind: 'pods/log' }
   return errorResponse(failure(status, 'NotFound', message, details))
 }
@@ -207,13 +219,17 @@ function handedOn({ status, body }: KubeletResponse, { info }: ResourceRequest):
  * Returns the Status for a failed connection to the kubelet, with the error message of Go's HTTP
  * client.
  */
-function unreachable(address: string, { path, query }: KubeletRequest, why: CallFailure): Status {
+function kubeletUnreachableStatus(
+  address: string,
+  { path, query }: KubeletRequest,
+  why: CallFailure,
+): Status {
   const pairs = Object.entries(query).map(([name, value]) => `${name}=${encodeURIComponent(value)}`)
   const text = pairs.length > 0 ? `?${pairs.sort().join('&')}` : ''
   return unknownErrorStatus(getFailure(address, path + text, why))
 }
 
 /** Whether a request is for `pods/log` with `follow=true`. */
-export function followsLog({ info, query }: ResourceRequest): boolean {
-  return info.resource === 'pods' && info.subresource === 'log' && isOn(query.follow)
+export function isFollowLogRequest({ info, query }: ResourceRequest): boolean {
+  return info.resource === 'pods' && info.subresource === 'log' && parseBoolean(query.follow)
 }

@@ -20,9 +20,9 @@ function withPod(resources: object): ApiFixture {
   return api
 }
 
-const patch = (part: string, body: object): ApiRequest => ({
+const patch = (subresource: string, body: object): ApiRequest => ({
   method: 'PATCH',
-  path: `${pods}/a/${part}`,
+  path: `${pods}/a/${subresource}`,
   contentType,
   body: JSON.stringify(body),
 })

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { withProxiedLinks } from './proxied-links'
+import { rewriteHtmlLinks } from './proxied-links'
 
 it.each([
   ['<a class="x" href="/a/b">/a</a>', '<a class="x" href="/p/a/b">/a</a>'],
@@ -10,6 +10,6 @@ it.each([
   ['<a href="https://other/b">', '<a href="https://other/b">'],
   ['<a href="/p/b">', '<a href="/p/b">'],
   ['<p title="/a">', '<p title="/a">'],
-])('%s', (page, shown) => {
-  expect(withProxiedLinks(page, '/p')).toBe(shown)
+])('%s', (html, expected) => {
+  expect(rewriteHtmlLinks(html, '/p')).toBe(expected)
 })

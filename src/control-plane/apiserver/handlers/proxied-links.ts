@@ -1,5 +1,5 @@
 /** The HTML attributes that hold URLs, space-separated, by element name. */
-const linked: { readonly [element: string]: string } = {
+const urlAttributes: { readonly [elementPattern: string]: string } = {
   a: 'href',
   area: 'href',
   audio: 'src',
@@ -23,24 +23,24 @@ const linked: { readonly [element: string]: string } = {
   video: 'poster src',
 }
 
-const element = /<([a-z]+)(\s[^>]*)>/gi
-const attribute = /(\s)([a-z]+)(\s*=\s*)("[^"]*"|'[^']*'|[^\s"'>]+)/gi
+const elementPattern = /<([a-z]+)(\s[^>]*)>/gi
+const attributePattern = /(\s)([a-z]+)(\s*=\s*)("[^"]*"|'[^']*'|[^\s"'>]+)/gi
 
 /**
  * Rewrites the absolute paths in a proxied HTML page so that they go through the proxy at `prefix`,
  * like `rewriteHTML` in apimachinery's proxy transport.
  */
-export function withProxiedLinks(page: string, prefix: string): string {
-  return page.replace(element, (whole, name: string, attributes: string) => {
-    const names = linked[name.toLowerCase()]?.split(' ')
-    if (!names) return whole
+export function rewriteHtmlLinks(html: string, prefix: string): string {
+  return html.replace(elementPattern, (tag, name: string, attributes: string) => {
+    const names = urlAttributes[name.toLowerCase()]?.split(' ')
+    if (!names) return tag
     const changed = attributes.replace(
-      attribute,
-      (given, space: string, key: string, sign: string, value: string) => {
-        if (!names.includes(key.toLowerCase())) return given
+      attributePattern,
+      (original, space: string, key: string, equals: string, value: string) => {
+        if (!names.includes(key.toLowerCase())) return original
         const quote = /^["']/.test(value) ? value.charAt(0) : ''
         const link = quote === '' ? value : value.slice(1, -1)
-        return `${space}${key}${sign}${quote}${proxiedLink(link, prefix)}${quote}`
+        return `${space}${key}${equals}${quote}${rewriteLink(link, prefix)}${quote}`
       },
     )
     return `<${name}${changed}>`
@@ -51,7 +51,7 @@ export function withProxiedLinks(page: string, prefix: string): string {
  * Prepends the proxy's prefix to an absolute path. Relative URLs and URLs of other hosts are
  * unchanged.
  */
-export function proxiedLink(link: string, prefix: string): string {
-  const isOwn = link.startsWith('/') && !link.startsWith('//')
-  return isOwn && !link.startsWith(prefix) ? prefix + link : link
+export function rewriteLink(link: string, prefix: string): string {
+  const isAbsolutePath = link.startsWith('/') && !link.startsWith('//')
+  return isAbsolutePath && !link.startsWith(prefix) ? prefix + link : link
 }

@@ -15,20 +15,20 @@ import { storagePrefix } from '../storage/keys'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { kubeletAddress } from './kubelet-address'
 import type { Parsed } from './list-options'
-import { proxiedLink, withProxiedLinks } from './proxied-links'
+import { rewriteHtmlLinks, rewriteLink } from './proxied-links'
 import { findObject } from './read'
 import { getFailure } from './unreachable'
 
 const timeout: Micros = seconds(30)
 
 /** The parsed name in a proxy path: `web`, `web:8080` or `http:web:8080`. */
-interface Target {
+interface ProxyTarget {
   readonly scheme: string
   readonly name: string
   readonly port: string
 }
 
-const no = (status: Status): { ok: false; status: Status } => ({ ok: false, status })
+const reject = (status: Status): { ok: false; status: Status } => ({ ok: false, status })
 const unavailable = (message: string) => failure(503, 'ServiceUnavailable', message)
 
 /**
@@ -42,46 +42,47 @@ export function* serveProxy(backend: Backend, request: ResourceRequest): Task<Ap
   if (info.rest === '' && !info.path.endsWith('/') && isRead) {
     return { status: 301, body: '', headers: { Location: `${info.path}/${queryOf(request)}` } }
   }
-  const target = targetOf(info.name)
+  const target = parseTarget(info.name)
   if (!target) {
     const kind = info.resource.replace(/s$/, '')
     return errorResponse(badRequestStatus(`invalid ${kind} request "${info.name}"`))
   }
-  if (info.resource === 'nodes') return yield* askKubelet(backend, request, target)
-  const located =
+  if (info.resource === 'nodes') return yield* proxyToKubelet(backend, request, target)
+  const resolved =
     info.resource === 'pods'
       ? yield* podAddress(backend, request, target)
       : yield* serviceAddress(backend, request, target)
-  if (!located.ok) return errorResponse(located.status)
-  const { value: address } = located
+  if (!resolved.ok) return errorResponse(resolved.status)
+  const { value: address } = resolved
   const http = backend.env.host.find<MachineHttp>(machineHttpName)
   if (!http)
     return errorResponse(unreachable(`dial tcp ${address}: connect: network is unreachable`))
   const [host = '', port = '80'] = address.split(':')
-  const question = { http: questionOf(request, target, address) }
-  const answer = http.send('node', { host, port: Number(port) }, question, timeout)
-  const { status, headers, body, error } = yield* wait(answer)
+  const payload = { http: buildPodRequest(request, target, address) }
+  const result = http.send('node', { host, port: Number(port) }, payload, timeout)
+  const { status, headers, body, error } = yield* wait(result)
   if (status === 0) {
     const why =
       error === 'Connection timed out' ? 'i/o timeout' : `connect: ${error?.toLowerCase()}`
     return errorResponse(unreachable(`dial tcp ${address}: ${why}`))
   }
-  return handedBack({ status, body, headers }, prefixOf(request))
+  return toProxyResponse({ status, body, headers }, proxyPrefix(request))
 }
 
 /** Returns the request path up to and including `proxy`: the prefix for rewritten links. */
-function prefixOf({ info }: ResourceRequest): string {
+function proxyPrefix({ info }: ResourceRequest): string {
   const rest = info.rest === '' ? '' : `/${info.rest}`
   const path = info.path.replace(/\/$/, '')
   return path.endsWith(rest) ? path.slice(0, path.length - rest.length) : path
 }
 
 /** Builds the HTTP request to send to the pod from the client's request. */
-function questionOf(request: ResourceRequest, { scheme }: Target, address: string) {
+function buildPodRequest(request: ResourceRequest, { scheme }: ProxyTarget, address: string) {
   const { method, body, accept, contentType, userAgent } = request.request
-  const given = { accept, 'content-type': contentType, 'user-agent': userAgent }
+  const forwarded = { accept, 'content-type': contentType, 'user-agent': userAgent }
   const headers: { [name: string]: string } = { host: address }
-  for (const [name, value] of Object.entries(given)) if (value !== undefined) headers[name] = value
+  for (const [name, value] of Object.entries(forwarded))
+    if (value !== undefined) headers[name] = value
   return {
     method,
     path: pathOf(request) + queryOf(request),
@@ -92,26 +93,30 @@ function questionOf(request: ResourceRequest, { scheme }: Target, address: strin
 }
 
 /** The response headers that describe one connection, which the proxy does not forward. */
-const hopByHop: ReadonlySet<string> = new Set(['connection', 'content-length', 'transfer-encoding'])
+const hopByHopHeaders: ReadonlySet<string> = new Set([
+  'connection',
+  'content-length',
+  'transfer-encoding',
+])
 
 /**
  * Converts a pod's HTTP response for the client, and rewrites its links and redirects to go through
  * the proxy.
  */
-function handedBack(
+function toProxyResponse(
   { body, headers = {}, status }: MachineHttpResponse,
   prefix: string,
 ): ApiResponse {
   const type = body.trimStart().startsWith('<') ? 'text/html' : 'text/plain'
-  const handed: { [name: string]: string } = { 'Content-Type': `${type}; charset=utf-8` }
+  const responseHeaders: { [name: string]: string } = { 'Content-Type': `${type}; charset=utf-8` }
   for (const [name, value] of Object.entries(headers)) {
-    const known = name.toLowerCase()
-    if (known === 'content-type') handed['Content-Type'] = value
-    else if (known === 'location') handed.Location = proxiedLink(value, prefix)
-    else if (!hopByHop.has(known)) handed[name] = value
+    const lowerName = name.toLowerCase()
+    if (lowerName === 'content-type') responseHeaders['Content-Type'] = value
+    else if (lowerName === 'location') responseHeaders.Location = rewriteLink(value, prefix)
+    else if (!hopByHopHeaders.has(lowerName)) responseHeaders[name] = value
   }
-  const isPage = handed['Content-Type']?.startsWith('text/html')
-  return { status, body: isPage ? withProxiedLinks(body, prefix) : body, headers: handed }
+  const isHtml = responseHeaders['Content-Type']?.startsWith('text/html')
+  return { status, body: isHtml ? rewriteHtmlLinks(body, prefix) : body, headers: responseHeaders }
 }
 
 const unreachable = (why: string) => unavailable(`error trying to reach service: ${why}`)
@@ -120,11 +125,11 @@ const unreachable = (why: string) => unavailable(`error trying to reach service:
  * Parses `[scheme:]name[:port]`, like upstream's `SplitSchemeNamePort`. Undefined if the string is
  * invalid.
  */
-function targetOf(id: string): Target | undefined {
+function parseTarget(id: string): ProxyTarget | undefined {
   const parts = id.split(':')
   const [scheme = '', name = '', port = ''] = parts.length === 3 ? parts : ['', parts[0], parts[1]]
-  const isKnown = scheme === '' || scheme === 'http' || scheme === 'https'
-  return parts.length > 3 || name === '' || !isKnown ? undefined : { scheme, name, port }
+  const isValidScheme = scheme === '' || scheme === 'http' || scheme === 'https'
+  return parts.length > 3 || name === '' || !isValidScheme ? undefined : { scheme, name, port }
 }
 
 /** Returns the part of the request path after `proxy`, percent-encoded again. */
@@ -152,12 +157,12 @@ function* find<T>(backend: Backend, request: ResourceRequest, name: string): Tas
 function* podAddress(
   backend: Backend,
   request: ResourceRequest,
-  { name, port }: Target,
+  { name, port }: ProxyTarget,
 ): Task<Parsed<string>> {
   const found = yield* find<Pod>(backend, request, name)
   if (!found.ok) return found
   const { spec, status } = found.value
-  if (!status?.podIP) return no(badRequestStatus('address not allowed'))
+  if (!status?.podIP) return reject(badRequestStatus('address not allowed'))
   const declared = spec.containers.find(({ ports }) => ports?.length)?.ports?.[0]?.containerPort
   const chosen = port || declared
   return { ok: true, value: chosen ? `${status.podIP}:${chosen}` : status.podIP }
@@ -170,48 +175,53 @@ function* podAddress(
 function* serviceAddress(
   backend: Backend,
   request: ResourceRequest,
-  { name, port }: Target,
+  { name, port }: ProxyTarget,
 ): Task<Parsed<string>> {
   const found = yield* find<Service>(backend, request, name)
   if (!found.ok) return found
-  let wanted = port
+  let portName = port
   if (/^\d+$/.test(port)) {
-    const own = found.value.spec.ports?.find((one) => one.port === Number(port))
-    if (!own) return no(unavailable(`no service port ${port} found for service "${name}"`))
-    wanted = own.name ?? ''
+    const servicePort = found.value.spec.ports?.find((one) => one.port === Number(port))
+    if (!servicePort)
+      return reject(unavailable(`no service port ${port} found for service "${name}"`))
+    portName = servicePort.name ?? ''
   }
   const endpoints = backend.cache
     .resource(storagePrefix('', 'endpoints'))
     .objects.get(request.info.namespace, name) as Endpoints | undefined
-  if (!endpoints) return no(notFoundStatus({ group: '', name: 'endpoints' }, name))
+  if (!endpoints) return reject(notFoundStatus({ group: '', name: 'endpoints' }, name))
   const subsets = endpoints.subsets ?? []
   for (const { addresses = [], ports = [] } of subsets) {
-    const match = ports.find((one) => (one.name ?? '') === wanted)
+    const match = ports.find((one) => (one.name ?? '') === portName)
     const address = match && addresses[backend.env.random.below(Math.max(1, addresses.length))]
     if (address) return { ok: true, value: `${address.ip}:${match.port}` }
   }
-  const what = subsets.length === 0 ? name : request.info.name
-  return no(unavailable(`no endpoints available for service "${what}"`))
+  const serviceName = subsets.length === 0 ? name : request.info.name
+  return reject(unavailable(`no endpoints available for service "${serviceName}"`))
 }
 
-function* askKubelet(
+function* proxyToKubelet(
   backend: Backend,
   request: ResourceRequest,
-  { name, port }: Target,
+  { name, port }: ProxyTarget,
 ): Task<ApiResponse> {
-  const located = kubeletAddress(backend, name)
-  if (!located.ok) return errorResponse(located.status)
-  const own = located.value
-  const address = port === '' ? own : `${own.slice(0, own.lastIndexOf(':'))}:${port}`
+  const resolved = kubeletAddress(backend, name)
+  if (!resolved.ok) return errorResponse(resolved.status)
+  const defaultAddress = resolved.value
+  const address =
+    port === ''
+      ? defaultAddress
+      : `${defaultAddress.slice(0, defaultAddress.lastIndexOf(':'))}:${port}`
   const query = request.query as KubeletRequest['query']
-  const asked: KubeletRequest = { method: 'GET', path: pathOf(request), query }
-  const answer = (yield backend.env.network.call(
+  const kubeletRequest: KubeletRequest = { method: 'GET', path: pathOf(request), query }
+  const result = (yield backend.env.network.call(
     address,
-    asked,
+    kubeletRequest,
     timeout,
     'kubelet.proxy',
   )) as CallResult
-  if (!answer.ok) return errorResponse(unreachable(getFailure(address, asked.path, answer.error)))
-  const { status, body } = answer.value as KubeletResponse
+  if (!result.ok)
+    return errorResponse(unreachable(getFailure(address, kubeletRequest.path, result.error)))
+  const { status, body } = result.value as KubeletResponse
   return { status, body, headers: { 'Content-Type': 'text/plain; charset=utf-8' } }
 }

@@ -17,7 +17,7 @@ function quotasIn(backend: Backend, request: ResourceRequest): readonly Resource
   return objects.list(request.info.namespace) as readonly ResourceQuota[]
 }
 
-type Charged =
+type QuotaChargeResult =
   | { readonly ok: true; readonly companions: Companions | undefined }
   | { readonly ok: false; readonly status: Status }
 
@@ -26,7 +26,7 @@ type Charged =
  * same transaction that stores the object. Quotas in `seen` were read by a failed attempt and
  * replace the cached ones.
  */
-export function chargedQuotas(
+export function chargeNamespaceQuotas(
   backend: Backend,
   request: ResourceRequest,
   change: {
@@ -34,7 +34,7 @@ export function chargedQuotas(
     readonly old: KubeObject | undefined
     readonly seen: SeenKeys
   },
-): Charged {
+): QuotaChargeResult {
   const cached = quotasIn(backend, request)
   if (cached.length === 0) return { ok: true, companions: undefined }
   const { resource } = request
@@ -76,19 +76,19 @@ const turns = new WeakMap<Backend, Map<string, Future<void>>>()
  * Serializes creates in a namespace that has quotas, because concurrent creates would conflict on
  * the same ResourceQuota. Returns the function that releases the lock.
  */
-export function* quotaTurn(backend: Backend, request: ResourceRequest): Task<() => void> {
-  if (quotasIn(backend, request).length === 0) return noTurn
-  const last = turns.get(backend) ?? new Map<string, Future<void>>()
-  turns.set(backend, last)
+export function* lockQuotas(backend: Backend, request: ResourceRequest): Task<() => void> {
+  if (quotasIn(backend, request).length === 0) return noUnlock
+  const lastLocks = turns.get(backend) ?? new Map<string, Future<void>>()
+  turns.set(backend, lastLocks)
   const { namespace } = request.info
-  const before = last.get(namespace)
-  const mine = new Future<void>()
-  last.set(namespace, mine)
-  if (before) yield* wait(before)
+  const previous = lastLocks.get(namespace)
+  const released = new Future<void>()
+  lastLocks.set(namespace, released)
+  if (previous) yield* wait(previous)
   return () => {
-    if (last.get(namespace) === mine) last.delete(namespace)
-    mine.resolve()
+    if (lastLocks.get(namespace) === released) lastLocks.delete(namespace)
+    released.resolve()
   }
 }
 
-const noTurn = (): void => {}
+const noUnlock = (): void => {}

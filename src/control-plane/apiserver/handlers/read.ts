@@ -14,7 +14,7 @@ import { listBody, objectBody } from '../response'
 import { etcdFailureStatus, objectOf } from '../storage/object-store'
 import { type Backend, errorResponse, type ResourceRequest, stalenessStatus } from './backend'
 import { type Continuation, decodeContinue, encodeContinue } from './continue-token'
-import { type ListOptions, listOptions, type Parsed, parseRevision } from './list-options'
+import { type ListOptions, type Parsed, parseListOptions, parseRevision } from './list-options'
 
 const continueTooOld =
   'The provided continue parameter is too old to display a consistent list result. You can start ' +
@@ -63,7 +63,7 @@ export function* findObject(backend: Backend, request: ResourceRequest): Task<Pa
  */
 export function* listObjects(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const { resource } = request
-  const options = listOptions(request, false)
+  const options = parseListOptions(request, false)
   if (!options.ok) return errorResponse(options.status)
   const { filter, limit, continue: token } = options.value
   let from: Continuation | undefined

@@ -11,13 +11,13 @@ import { applyObject } from './apply'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { bindPod } from './binding'
 import { componentStatusesPrefix, serveComponentStatuses } from './component-status'
-import { connects } from './connect'
+import { isConnectRequest } from './connect'
 import { createObject } from './create'
 import { deleteCollection, deleteObject } from './delete'
 import { evictPod } from './eviction'
 import { isApply } from './field-managers'
 import { finalizeNamespace } from './finalize'
-import { headerRefusal } from './headers'
+import { checkHeaders } from './headers'
 import { readPodLog } from './pod-log'
 import { serveProxy } from './proxy'
 import { getObject, listObjects } from './read'
@@ -45,7 +45,7 @@ export function serveResource(backend: Backend, request: ResourceRequest): Task<
   }
   if (info.subresource !== '') return serveSubresource(backend, request)
   if (!resource.verbs.has(info.verb)) return refusal(methodNotAllowedStatus())
-  const refused = headerRefusal(request)
+  const refused = checkHeaders(request)
   if (refused) return refusal(refused)
   const { body } = request.request
   if (resource.prefix === componentStatusesPrefix) return serveComponentStatuses(backend, request)
@@ -88,8 +88,8 @@ function serveSubresource(backend: Backend, request: ResourceRequest): Task<ApiR
   if (info.subresource === 'proxy') return serveProxy(backend, request)
   if (!found.verbs.includes(info.verb)) return refusal(methodNotAllowedStatus())
   if (info.subresource === 'log') return readPodLog(backend, request)
-  if (connects(request)) return refusal(badRequestStatus('Upgrade request required'))
-  const refused = headerRefusal(request)
+  if (isConnectRequest(request)) return refusal(badRequestStatus('Upgrade request required'))
+  const refused = checkHeaders(request)
   if (refused) return refusal(refused)
   switch (info.subresource) {
     case 'scale':

@@ -15,10 +15,16 @@ import type { Decision } from '../storage/object-store'
 import { admitChange, type SeenKeys } from './admit'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { checkName, decodeRequestBody, fieldValidation, isDryRun } from './body'
-import { companionsFor, createObject, joined, leaseAtHand, leaseFor } from './create'
-import { managedOn } from './field-managers'
+import {
+  acquireLeaseFor,
+  companionsFor,
+  createObject,
+  mergeCompanions,
+  reusableLeaseFor,
+} from './create'
+import { withUpdatedManagedFields } from './field-managers'
 import type { Parsed } from './list-options'
-import { chargedQuotas } from './quota'
+import { chargeNamespaceQuotas } from './quota'
 import { withWarnings } from './warnings'
 import { writeAt } from './write'
 
@@ -112,7 +118,7 @@ export function* writeObject(
   onMissing?: () => void,
 ): Task<ApiResponse> {
   const { resource, info } = request
-  const lease = leaseAtHand(backend, request) ?? (yield* leaseFor(backend, request))
+  const lease = reusableLeaseFor(backend, request) ?? (yield* acquireLeaseFor(backend, request))
   if (!lease.ok) return errorResponse(lease.status)
   let warnings: readonly string[] = []
   const onWarnings = (given: readonly string[]) => {
@@ -149,9 +155,12 @@ function decideUpdate(backend: Backend, request: ResourceRequest, state: UpdateS
     return { type: 'refuse', status: admitted.status, final }
   }
   state.onWarnings?.(admitted.warnings)
-  const object = managedOn(backend, request, { before: current, after: admitted.object })
+  const object = withUpdatedManagedFields(backend, request, {
+    before: current,
+    after: admitted.object,
+  })
   const charged = chargesMore(request)
-    ? chargedQuotas(backend, request, { object, old: current, seen })
+    ? chargeNamespaceQuotas(backend, request, { object, old: current, seen })
     : uncharged
   if (!charged.ok) return { type: 'refuse', status: charged.status, final: true }
   if (isDryRun(request)) return { type: 'answer', object }
@@ -160,7 +169,7 @@ function decideUpdate(backend: Backend, request: ResourceRequest, state: UpdateS
     return { type: 'delete', companions, answer: object }
   }
   const own = companionsFor(backend, request, current, object)
-  return { type: 'put', object, companions: joined(own, charged.companions), lease }
+  return { type: 'put', object, companions: mergeCompanions(own, charged.companions), lease }
 }
 
 const uncharged = { ok: true, companions: undefined } as const

@@ -16,8 +16,8 @@ import type { ResourceCache } from '../cache/resource-cache'
 import { type ObjectFilter, Watcher } from '../cache/watcher'
 import { eventForm } from '../response'
 import { type Backend, errorResponse, type ResourceRequest, stalenessStatus } from './backend'
-import { headerRefusal } from './headers'
-import { type ListOptions, listOptions } from './list-options'
+import { checkHeaders } from './headers'
+import { type ListOptions, parseListOptions } from './list-options'
 
 /**
  * A watch without `timeoutSeconds` lasts a random time between this and twice this: upstream's
@@ -41,12 +41,12 @@ export function* serveWatch(
     refuse(stream, methodNotAllowedStatus())
     return
   }
-  const refusal = headerRefusal(request)
+  const refusal = checkHeaders(request)
   if (refusal) {
     refuse(stream, refusal)
     return
   }
-  const options = listOptions(request, true)
+  const options = parseListOptions(request, true)
   if (!options.ok) {
     refuse(stream, options.status)
     return
