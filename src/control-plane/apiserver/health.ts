@@ -7,7 +7,7 @@ import type { Backend } from './handlers/backend'
 /** The timeout of the etcd health check, like upstream's `--etcd-healthcheck-timeout`. */
 const etcdTimeout: Micros = seconds(2)
 /** How long the result of an etcd health check is reused by later probes. */
-const answerValid: Micros = seconds(1)
+const etcdResultTtl: Micros = seconds(1)
 
 type HealthPath = 'healthz' | 'livez' | 'readyz'
 
@@ -28,10 +28,10 @@ export interface ServerPhase {
  * Serves `/healthz`, `/livez` and `/readyz`, like upstream's `healthz` package. The response has
  * one line per check if `verbose` is set or a check fails.
  */
-export class Health {
+export class HealthHandler {
   readonly #backend: Backend
   readonly #phase: ServerPhase
-  #asked: { readonly at: Micros; readonly answer: Future<boolean> } | undefined
+  #lastEtcdCheck: { readonly at: Micros; readonly result: Future<boolean> } | undefined
 
   constructor(backend: Backend, phase: ServerPhase) {
     this.#backend = backend
@@ -45,23 +45,25 @@ export class Health {
   *answer(path: string, verbose: boolean): Task<ApiResponse | undefined> {
     const [, root = '', name] = path.split('/')
     if (root !== 'healthz' && root !== 'livez' && root !== 'readyz') return undefined
-    const checks = yield* this.#checks(root)
+    const checks = yield* this.#runChecks(root)
     if (name) {
       const check = checks.find((candidate) => candidate.name === name)
       if (!check) return undefined
-      return check.passes ? text(200, 'ok') : text(500, `internal server error: ${name} failed`)
+      return check.passes
+        ? plainTextResponse(200, 'ok')
+        : plainTextResponse(500, `internal server error: ${name} failed`)
     }
     const failed = checks.some((check) => !check.passes)
-    if (!failed && !verbose) return text(200, 'ok')
+    if (!failed && !verbose) return plainTextResponse(200, 'ok')
     const lines = checks.map((check) =>
       check.passes ? `[+]${check.name} ok` : `[-]${check.name} failed: reason withheld`,
     )
     lines.push(`${root} check ${failed ? 'failed' : 'passed'}`)
-    return text(failed ? 500 : 200, `${lines.join('\n')}\n`)
+    return plainTextResponse(failed ? 500 : 200, `${lines.join('\n')}\n`)
   }
 
-  *#checks(path: HealthPath): Task<readonly Check[]> {
-    const etcd = yield* this.#etcdAnswers()
+  *#runChecks(path: HealthPath): Task<readonly Check[]> {
+    const etcd = yield* this.#isEtcdHealthy()
     const checks: Check[] = [
       { name: 'ping', passes: true },
       { name: 'log', passes: true },
@@ -81,24 +83,24 @@ export class Health {
     return checks
   }
 
-  *#etcdAnswers(): Task<boolean> {
+  *#isEtcdHealthy(): Task<boolean> {
     const { env } = this.#backend
     const now = env.clock.monotonic()
-    let asked = this.#asked
-    if (!asked || (asked.answer.done && now - asked.at >= answerValid)) {
-      asked = { at: now, answer: env.spawn(this.#ask()) }
-      this.#asked = asked
+    let check = this.#lastEtcdCheck
+    if (!check || (check.result.done && now - check.at >= etcdResultTtl)) {
+      check = { at: now, result: env.spawn(this.#checkEtcd()) }
+      this.#lastEtcdCheck = check
     }
-    const { answer, at } = asked
-    const left = Math.max(at + etcdTimeout - now, 0)
-    return (yield* waitAtMost(env.clock, answer, left)) && answer.value === true
+    const { result, at } = check
+    const remaining = Math.max(at + etcdTimeout - now, 0)
+    return (yield* waitAtMost(env.clock, result, remaining)) && result.value === true
   }
 
-  *#ask(): Task<boolean> {
+  *#checkEtcd(): Task<boolean> {
     return (yield* this.#backend.etcd.currentRevision()).ok
   }
 }
 
-function text(status: number, body: string): ApiResponse {
+function plainTextResponse(status: number, body: string): ApiResponse {
   return { status, body, headers: { 'Content-Type': 'text/plain; charset=utf-8' } }
 }

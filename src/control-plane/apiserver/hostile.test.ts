@@ -96,25 +96,25 @@ describe('A16 P12 malformed requests', () => {
     const api = apiFixture()
     createServiceAccount(api)
     const random = api.sim.random('hostile')
-    const any = <T>(list: readonly T[]): T => list[random.below(list.length)] as T
+    const pick = <T>(list: readonly T[]): T => list[random.below(list.length)] as T
     const methods = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'] as const
-    const odd: unknown[] = []
+    const unexpected: unknown[] = []
     for (let i = 0; i < 6_000; i++) {
-      const method = any(methods)
+      const method = pick(methods)
       const request: ApiRequest = {
         method,
-        path: any(paths),
-        query: any(queries),
-        body: method === 'GET' ? undefined : any(bodies),
-        contentType: any(patchTypes),
-        accept: any(accepts),
+        path: pick(paths),
+        query: pick(queries),
+        body: method === 'GET' ? undefined : pick(bodies),
+        contentType: pick(patchTypes),
+        accept: pick(accepts),
       }
       const { status, body } = api.runTask(api.client.send(request))
       const isStatus = (body as { kind?: unknown } | null)?.kind === 'Status'
       const timeout = request.query?.resourceVersion === '99999999' && status === 504
       if ((status >= 500 && !timeout) || (status >= 400 && !isStatus && !isText(body))) {
         const why = lastPanic(api)
-        odd.push([
+        unexpected.push([
           request.method,
           request.path,
           status,
@@ -125,7 +125,7 @@ describe('A16 P12 malformed requests', () => {
         ])
       }
     }
-    expect(odd.slice(0, 5)).toEqual([])
+    expect(unexpected.slice(0, 5)).toEqual([])
     const server = api.masters[0]?.process('kube-apiserver')?.program
     expect(server?.inspect?.()).toMatchObject({ panics: 0, inFlight: 0 })
     expect(({} as { polluted?: unknown }).polluted).toBeUndefined()

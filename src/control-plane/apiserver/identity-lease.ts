@@ -26,27 +26,27 @@ const identityLabel = 'apiserver.kubernetes.io/identity'
  */
 export class IdentityLease {
   readonly #backend: Backend
-  readonly #at: ObjectAddress
+  readonly #leaseAddress: ObjectAddress
   readonly #holder: string
   #stopped = false
 
-  readonly #address: string
+  readonly #advertiseAddress: string
 
   /** `address` is the `host:port` at which other API servers reach this server. */
   constructor(backend: Backend, address: string) {
     const { env } = backend
     const name = serverIdentity(env.self.machine)
     this.#backend = backend
-    this.#at = leaseAt(name)
-    this.#address = address
+    this.#leaseAddress = leaseAddress(name)
+    this.#advertiseAddress = address
     this.#holder = `${name}_${uuid(env)}`
   }
 
-  *keep(): Task<void> {
+  *run(): Task<void> {
     const { env } = this.#backend
-    yield* removeLease(this.#backend, this.#at, () => true)
+    yield* removeLease(this.#backend, this.#leaseAddress, () => true)
     yield* this.#renew()
-    env.spawn(this.#collect())
+    env.spawn(this.#collectExpired())
     for (;;) {
       yield* wait(env.clock.sleep(renewInterval, 'apiserver.identity'))
       if (this.#stopped) return
@@ -55,9 +55,9 @@ export class IdentityLease {
   }
 
   /** Stops renewing and deletes the Lease. Called on graceful shutdown. */
-  *leave(): Task<void> {
+  *stop(): Task<void> {
     this.#stopped = true
-    yield* removeLease(this.#backend, this.#at, () => true)
+    yield* removeLease(this.#backend, this.#leaseAddress, () => true)
   }
 
   /**
@@ -65,71 +65,73 @@ export class IdentityLease {
    * of the previous server process may have left.
    */
   *#renew(): Task<void> {
-    for (let isOther = true; isOther; ) {
-      const written = yield* this.#backend.store.write(this.#at, (current) => {
+    for (let hasOtherHolder = true; hasOtherHolder; ) {
+      const written = yield* this.#backend.store.write(this.#leaseAddress, (current) => {
         const lease = current as Lease | undefined
-        isOther = lease !== undefined && lease.spec?.holderIdentity !== this.#holder
-        if (isOther) return { type: 'delete' }
-        return { type: 'put', object: lease ? this.#renewed(lease) : this.#born() }
+        hasOtherHolder = lease !== undefined && lease.spec?.holderIdentity !== this.#holder
+        if (hasOtherHolder) return { type: 'delete' }
+        return { type: 'put', object: lease ? this.#withRenewTime(lease) : this.#newLease() }
       })
       if (!written.ok) return
     }
   }
 
-  #born(): Lease {
+  #newLease(): Lease {
     const { env } = this.#backend
-    const { name, namespace } = this.#at
+    const { name, namespace } = this.#leaseAddress
     const labels = { [identityLabel]: component, 'kubernetes.io/hostname': env.self.machine }
     const creationTimestamp = formatTime(env.clock.wall())
-    const annotations = { 'kubernetes.io/peer-advertise-address': this.#address }
+    const annotations = { 'kubernetes.io/peer-advertise-address': this.#advertiseAddress }
     const system = { uid: uuid(env), creationTimestamp }
     const metadata = { name, namespace, ...system, labels, annotations }
     const spec = { holderIdentity: this.#holder, leaseDurationSeconds }
     const lease = { kind: 'Lease', apiVersion: 'coordination.k8s.io/v1', metadata, spec }
-    return this.#renewed(lease as Lease)
+    return this.#withRenewTime(lease as Lease)
   }
 
-  #renewed(lease: Lease): Lease {
+  #withRenewTime(lease: Lease): Lease {
     const renewTime = formatMicroTime(this.#backend.env.clock.wall())
     return { ...lease, spec: { ...lease.spec, renewTime } }
   }
 
-  *#collect(): Task<void> {
+  *#collectExpired(): Task<void> {
     const { env, cache } = this.#backend
     while (!this.#stopped) {
-      const { prefix, namespace } = this.#at
+      const { prefix, namespace } = this.#leaseAddress
       const isStale = (lease: KubeObject) => isExpired(lease as Lease, env.clock.wall())
       for (const lease of cache.resource(prefix).objects.list(namespace)) {
         if (lease.metadata.labels?.[identityLabel] !== component || !isStale(lease)) continue
-        yield* removeLease(this.#backend, leaseAt(lease.metadata.name), isStale)
+        yield* removeLease(this.#backend, leaseAddress(lease.metadata.name), isStale)
       }
       yield* wait(env.clock.sleep(collectInterval, 'apiserver.identity'))
     }
   }
 }
 
-function leaseAt(name: string): ObjectAddress {
+function leaseAddress(name: string): ObjectAddress {
   const prefix = storagePrefix('coordination.k8s.io', 'leases')
   return { prefix, namespace: 'kube-system', name }
 }
 
 function* removeLease(
   backend: Backend,
-  at: ObjectAddress,
+  address: ObjectAddress,
   condition: (lease: KubeObject) => boolean,
 ): Task<void> {
-  yield* backend.store.write(at, (lease) =>
-    lease && condition(lease) ? { type: 'delete' } : { type: 'answer', object: lease ?? nothing },
+  yield* backend.store.write(address, (lease) =>
+    lease && condition(lease)
+      ? { type: 'delete' }
+      : { type: 'answer', object: lease ?? placeholderObject },
   )
 }
 
-const nothing = { metadata: { name: '' } } as KubeObject
+const placeholderObject = { metadata: { name: '' } } as KubeObject
 
 /** Whether a Lease has expired. A Lease without a renew time or a duration counts as expired. */
 function isExpired({ spec }: Lease, now: Micros): boolean {
   const renewed = parseTime(spec?.renewTime ?? '')
-  const { leaseDurationSeconds: lasts } = spec ?? {}
-  return renewed === undefined || lasts === undefined || renewed + seconds(lasts) < now
+  const { leaseDurationSeconds: duration } = spec ?? {}
+  return renewed === undefined || duration === undefined || renewed + seconds(duration) < now
 }
 
 /**

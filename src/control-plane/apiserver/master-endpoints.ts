@@ -35,7 +35,7 @@ export class MasterEndpoints {
   #lease = 0
   #stopped = false
   #reconciling = false
-  #again = false
+  #needsReconcile = false
 
   constructor(backend: Backend, options: MasterEndpointsOptions) {
     this.#backend = backend
@@ -43,7 +43,7 @@ export class MasterEndpoints {
   }
 
   /** Creates the Service, adds this server to its endpoints, and starts the renewal loop. */
-  *begin(): Task<void> {
+  *start(): Task<void> {
     const { env } = this.#backend
     while (!(yield* this.#createService())) {
       yield* wait(env.clock.sleep(retryInterval, 'apiserver.endpoints'))
@@ -53,14 +53,14 @@ export class MasterEndpoints {
     }
     yield* this.#backend.cache.waitUntilFresh()
     yield* this.#reconcile()
-    env.spawn(this.#keepOn())
+    env.spawn(this.#renewLoop())
   }
 
   /**
    * Reconciles the endpoints if the changed etcd key is a master lease, which means that a server
    * joined or left.
    */
-  keyChanged(key: string): void {
+  onKeyChanged(key: string): void {
     if (!this.#stopped && key.startsWith(masterLeasePrefix)) {
       this.#backend.env.spawn(this.#reconcile())
     }
@@ -70,12 +70,12 @@ export class MasterEndpoints {
    * Revokes this server's lease, so that the other servers remove it from the endpoints. Called on
    * graceful shutdown.
    */
-  *leave(): Task<void> {
+  *stop(): Task<void> {
     this.#stopped = true
     yield* this.#backend.etcd.leaseRevoke(this.#lease)
   }
 
-  *#keepOn(): Task<void> {
+  *#renewLoop(): Task<void> {
     const { clock } = this.#backend.env
     let interval = renewInterval
     for (;;) {
@@ -91,9 +91,9 @@ export class MasterEndpoints {
     const { etcd, cache } = this.#backend
     const key = masterLeasePrefix + this.#options.address
     if (this.#lease !== 0 && cache.internalKey(key)?.lease === this.#lease) {
-      const kept = yield* etcd.leaseKeepAlive(this.#lease)
-      if (kept.ok && kept.value.ttlSeconds > 0) return true
-      if (!kept.ok && kept.error !== 'lease not found') return false
+      const keepAlive = yield* etcd.leaseKeepAlive(this.#lease)
+      if (keepAlive.ok && keepAlive.value.ttlSeconds > 0) return true
+      if (!keepAlive.ok && keepAlive.error !== 'lease not found') return false
     }
     const granted = yield* etcd.leaseGrant(leaseSeconds)
     if (!granted.ok) return false
@@ -111,12 +111,12 @@ export class MasterEndpoints {
 
   *#reconcile(): Task<void> {
     if (this.#reconciling) {
-      this.#again = true
+      this.#needsReconcile = true
       return
     }
     this.#reconciling = true
     do {
-      this.#again = false
+      this.#needsReconcile = false
       const addresses = [...this.#backend.cache.internalKeysWithPrefix(masterLeasePrefix)]
         .map(({ key }) => key.slice(masterLeasePrefix.length))
         .sort()
@@ -125,32 +125,33 @@ export class MasterEndpoints {
       yield* this.#write('discovery.k8s.io/v1', 'EndpointSlice', (old) =>
         this.#slice(addresses, old),
       )
-    } while (this.#again)
+    } while (this.#needsReconcile)
     this.#reconciling = false
   }
 
   *#write(
     apiVersion: string,
     kind: string,
-    wanted: (current: KubeObject | undefined) => object,
+    desired: (current: KubeObject | undefined) => object,
   ): Task<WriteResult> {
     const { store, env, cache } = this.#backend
     const { namespace, name } = splitKey('default/kubernetes')
-    const at = { prefix: resourceOfKind(apiVersion, kind)?.prefix ?? '', namespace, name }
-    const cached = cache.resource(at.prefix).objects.get(namespace, name)
-    if (cached && wanted(cached) === cached) return { ok: true, object: cached, done: 'unchanged' }
-    return yield* store.write(at, (current) => {
-      const object = wanted(current) as KubeObject
+    const address = { prefix: resourceOfKind(apiVersion, kind)?.prefix ?? '', namespace, name }
+    const cached = cache.resource(address.prefix).objects.get(namespace, name)
+    if (cached && desired(cached) === cached) return { ok: true, object: cached, done: 'unchanged' }
+    return yield* store.write(address, (current) => {
+      const object = desired(current) as KubeObject
       if (object === current) return { type: 'answer', object }
-      const born = current?.metadata ?? {
+      const existing = current?.metadata ?? {
         uid: uuid(env),
         creationTimestamp: formatTime(env.clock.wall()),
       }
-      const { uid = '', creationTimestamp = '' } = born
+      const { uid = '', creationTimestamp = '' } = existing
       const metadata = { ...object.metadata, namespace, name, uid, creationTimestamp }
       const next = { ...object, metadata }
-      const made = { uid: uuid(env), creationTimestamp }
-      const companions = kind === 'Service' ? serviceCompanions(current, next, made) : undefined
+      const systemFields = { uid: uuid(env), creationTimestamp }
+      const companions =
+        kind === 'Service' ? serviceCompanions(current, next, systemFields) : undefined
       return { type: 'put', object: next, companions }
     })
   }
@@ -181,8 +182,8 @@ export class MasterEndpoints {
 
   #endpoints(addresses: readonly string[], old: KubeObject | undefined): object {
     const subset = (old as Endpoints | undefined)?.subsets?.[0]
-    const present = (subset?.addresses ?? []).map(({ ip }) => ip).sort()
-    if (old && sameTexts(present, addresses)) return old
+    const currentAddresses = (subset?.addresses ?? []).map(({ ip }) => ip).sort()
+    if (old && sameStrings(currentAddresses, addresses)) return old
     const { port } = this.#options
     return {
       kind: 'Endpoints',
@@ -202,8 +203,10 @@ export class MasterEndpoints {
 
   #slice(addresses: readonly string[], old: KubeObject | undefined): object {
     const slice = old as EndpointSlice | undefined
-    const present = (slice?.endpoints ?? []).flatMap((endpoint) => endpoint.addresses).sort()
-    if (old && sameTexts(present, addresses)) return old
+    const currentAddresses = (slice?.endpoints ?? [])
+      .flatMap((endpoint) => endpoint.addresses)
+      .sort()
+    if (old && sameStrings(currentAddresses, addresses)) return old
     const { port } = this.#options
     return {
       kind: 'EndpointSlice',
@@ -220,6 +223,6 @@ export class MasterEndpoints {
   }
 }
 
-function sameTexts(a: readonly string[], b: readonly string[]): boolean {
+function sameStrings(a: readonly string[], b: readonly string[]): boolean {
   return a.length === b.length && a.every((text, i) => text === b[i])
 }

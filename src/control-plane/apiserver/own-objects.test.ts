@@ -10,17 +10,17 @@ import { serverIdentity } from './identity-lease'
 
 const kubernetes = { namespace: 'default', name: 'kubernetes' }
 
-function identities(api: ApiFixture): readonly Lease[] {
+function identityLeases(api: ApiFixture): readonly Lease[] {
   const listed = api.runTask(api.client.list<Lease>(LEASES, { namespace: 'kube-system' }))
   return listed.ok ? listed.value.items : []
 }
 
 it('P8 recreates the kubernetes Service and its endpoints after they are deleted', () => {
   const api = apiFixture()
-  const parts: ResourceRef<KubeObject>[] = [SERVICES, ENDPOINTS, ENDPOINTSLICES]
-  const found = () => parts.map((kind) => api.runTask(api.client.get(kind, kubernetes)).ok)
+  const resources: ResourceRef<KubeObject>[] = [SERVICES, ENDPOINTS, ENDPOINTSLICES]
+  const found = () => resources.map((kind) => api.runTask(api.client.get(kind, kubernetes)).ok)
   expect(found()).toEqual([true, true, true])
-  for (const kind of parts) api.runTask(api.client.delete(kind, kubernetes))
+  for (const kind of resources) api.runTask(api.client.delete(kind, kubernetes))
   expect(found()).toEqual([false, false, false])
   api.advance(seconds(11))
   expect(found()).toEqual([true, true, true])
@@ -41,27 +41,27 @@ it('computes the same server identity as upstream', () => {
 
 it('P13 every server renews its Lease while it runs, and deletes it on shutdown', () => {
   const api = apiFixture({ masters: 3 })
-  api.until(() => identities(api).length === 3, seconds(1))
-  const [first] = identities(api)
+  api.until(() => identityLeases(api).length === 3, seconds(1))
+  const [first] = identityLeases(api)
   expect(first?.spec.holderIdentity).toMatch(/^apiserver-[a-z2-7]{26}_[0-9a-f-]{36}$/)
   api.advance(seconds(11))
-  const [later] = identities(api)
+  const [later] = identityLeases(api)
   expect(later?.metadata.uid).toBe(first?.metadata.uid)
   const renewed = (lease: Lease | undefined) => Date.parse(String(lease?.spec.renewTime))
   expect(Math.round((renewed(later) - renewed(first)) / 1_000)).toBe(10)
   api.sim.inject('stop', () => api.masters[2]?.process('kube-apiserver')?.terminate())
   api.advance(seconds(3))
-  expect(identities(api)).toHaveLength(2)
+  expect(identityLeases(api)).toHaveLength(2)
 })
 
 it('P13 deletes a Lease that has not been renewed for an hour', () => {
   const api = apiFixture({ masters: 3 })
-  api.until(() => identities(api).length === 3, seconds(1))
+  api.until(() => identityLeases(api).length === 3, seconds(1))
   api.sim.inject('off', () => api.masters[2]?.powerOff('abrupt'))
   api.advance(minutes(30))
-  expect(identities(api)).toHaveLength(3)
+  expect(identityLeases(api)).toHaveLength(3)
   api.advance(minutes(95))
-  expect(identities(api)).toHaveLength(2)
+  expect(identityLeases(api)).toHaveLength(2)
 })
 
 it('probes the local components to serve componentstatuses', () => {

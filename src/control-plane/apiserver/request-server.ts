@@ -19,9 +19,9 @@ import { type Backend, errorResponse, type ResourceRequest } from './handlers/ba
 import { connectToPod, isConnectRequest } from './handlers/connect'
 import { followPodLog, isFollowLogRequest } from './handlers/pod-log'
 import { serveResource } from './handlers/resource'
-import { deprecationOf, withWarnings } from './handlers/warnings'
-import { serveWatch, watchNeedsStream } from './handlers/watch'
-import type { Health } from './health'
+import { deprecationWarnings, withWarnings } from './handlers/warnings'
+import { serveWatch, watchNeedsStreamStatus } from './handlers/watch'
+import type { HealthHandler } from './health'
 import { type ServedResource, servedResource } from './resources'
 import { rootPaths } from './root-paths'
 import { tokenIdentity } from './service-account'
@@ -30,7 +30,7 @@ import { storagePrefix } from './storage/keys'
 const definitionsPrefix = storagePrefix('apiextensions.k8s.io', 'customresourcedefinitions')
 
 /** The details that the server reports about itself in discovery and `/version`. */
-interface About {
+interface ServerInfo {
   /** The server's `host:port`, as reported by discovery. */
   readonly address: string
   /** The `gitVersion` that `/version` reports. Undefined means the upstream release's version. */
@@ -43,47 +43,47 @@ interface About {
  */
 export class RequestServer implements Service {
   readonly #backend: Backend
-  readonly #health: Health
-  readonly #about: About
+  readonly #health: HealthHandler
+  readonly #serverInfo: ServerInfo
   served = 0
   inFlight = 0
   panics = 0
 
-  constructor(backend: Backend, health: Health, about: About) {
+  constructor(backend: Backend, health: HealthHandler, serverInfo: ServerInfo) {
     this.#backend = backend
     this.#health = health
-    this.#about = about
+    this.#serverInfo = serverInfo
   }
 
   onCall(request: unknown, reply: (response: unknown) => void): void {
-    this.#backend.env.spawn(this.#call(request as WireRequest, reply))
+    this.#backend.env.spawn(this.#serveCall(request as WireRequest, reply))
   }
 
   onStream(request: unknown, stream: StreamEnd): void {
-    this.#backend.env.spawn(this.#stream(request as WireRequest, stream))
+    this.#backend.env.spawn(this.#serveStream(request as WireRequest, stream))
   }
 
-  *#call(wire: WireRequest, reply: (response: unknown) => void): Task<void> {
+  *#serveCall(wire: WireRequest, reply: (response: unknown) => void): Task<void> {
     this.inFlight++
     let response: ApiResponse
     try {
       const routed = this.#route(wire)
       if ('response' in routed) response = routed.response
-      else if (!isForResource(routed)) response = yield* this.#servePath(routed)
-      else if (routed.info.verb === 'watch') response = errorResponse(watchNeedsStream())
+      else if (!isForResource(routed)) response = yield* this.#serveNonResource(routed)
+      else if (routed.info.verb === 'watch') response = errorResponse(watchNeedsStreamStatus())
       else {
-        const answer = yield* serveResource(this.#backend, routed)
-        response = withWarnings(answer, deprecationOf(routed.resource))
+        const result = yield* serveResource(this.#backend, routed)
+        response = withWarnings(result, deprecationWarnings(routed.resource))
       }
     } catch (error) {
-      response = this.#panicked(wire, error)
+      response = this.#recoverPanic(wire, error)
     }
     this.inFlight--
     this.served++
     reply(response)
   }
 
-  *#stream(wire: WireRequest, stream: StreamEnd): Task<void> {
+  *#serveStream(wire: WireRequest, stream: StreamEnd): Task<void> {
     this.served++
     let response: ApiResponse | undefined
     try {
@@ -97,7 +97,7 @@ export class RequestServer implements Service {
         response = errorResponse(badRequestStatus('only a watch is served on a stream'))
       } else yield* serveWatch(this.#backend, routed, stream)
     } catch (error) {
-      response = this.#panicked(wire, error)
+      response = this.#recoverPanic(wire, error)
     }
     if (!response) return
     const isWatch = streamKind(wire) === 'api.watch'
@@ -109,7 +109,7 @@ export class RequestServer implements Service {
    * Records a handler's exception and returns a 500 response. As with upstream's panic recovery,
    * one request must not crash the server.
    */
-  #panicked({ request }: WireRequest, error: unknown): ApiResponse {
+  #recoverPanic({ request }: WireRequest, error: unknown): ApiResponse {
     this.panics++
     const why = error instanceof Error ? error.message : String(error)
     this.#backend.env.note('apiserver.panic', `${request.method} ${request.path}: ${why}`)
@@ -121,8 +121,8 @@ export class RequestServer implements Service {
    * Parses, authenticates and authorizes a request, and resolves its resource. Returns an error
    * response if any step fails.
    */
-  #route(wire: WireRequest): Routed | { readonly response: ApiResponse } {
-    const request = withBody(wire.request)
+  #route(wire: WireRequest): RoutedRequest | { readonly response: ApiResponse } {
+    const request = withDefaultBody(wire.request)
     const query = request.query ?? {}
     const info = requestInfo(request.method, request.path, query)
     const user = authenticate(wire, (token) => tokenIdentity(this.#backend, token))
@@ -136,8 +136,8 @@ export class RequestServer implements Service {
     const now = this.#backend.env.clock.wall()
     if (!info.isResource) return { request, info, query, user: identity, now, resource: undefined }
     const resource = servedResource(info.group, info.version, info.resource)
-    const isMissing = info.group === gatewayGroup && !this.#hasGateways
-    if (!resource || isMissing || isMisplaced(resource, info)) {
+    const isMissing = info.group === gatewayGroup && !this.#hasGatewayApi
+    if (!resource || isMissing || hasUnexpectedNamespace(resource, info)) {
       return { response: errorResponse(resourceNotFoundStatus()) }
     }
     return { request, info, query, user: identity, now, resource }
@@ -147,53 +147,56 @@ export class RequestServer implements Service {
    * Whether the Gateway API's CustomResourceDefinitions are installed. Its kinds are served only if
    * they are.
    */
-  get #hasGateways(): boolean {
+  get #hasGatewayApi(): boolean {
     const { objects } = this.#backend.cache.resource(definitionsPrefix)
     return objects.get('', `gateways.${gatewayGroup}`) !== undefined
   }
 
-  *#servePath(routed: Routed): Task<ApiResponse> {
+  *#serveNonResource(routed: RoutedRequest): Task<ApiResponse> {
     const { request, query } = routed
     const { path } = request
     const health = yield* this.#health.answer(path, isTrue(query.verbose) || query.verbose === '')
     if (health) return health
-    const { address: serverAddress, gitVersion } = this.#about
+    const { address: serverAddress, gitVersion } = this.#serverInfo
     const accept = request.accept
-    const without = this.#hasGateways ? undefined : gatewayGroup
-    const asked = { path, serverAddress, without }
-    const answer = discoveryResponse(accept ? { ...asked, accept } : asked)
-    if (answer) {
+    const without = this.#hasGatewayApi ? undefined : gatewayGroup
+    const discoveryRequest = { path, serverAddress, without }
+    const discovery = discoveryResponse(accept ? { ...discoveryRequest, accept } : discoveryRequest)
+    if (discovery) {
       if (request.method !== 'GET') return errorResponse(methodNotAllowedStatus())
-      const body = gitVersion && path === '/version' ? { ...answer.body, gitVersion } : answer.body
-      return { status: 200, body, headers: { 'Content-Type': answer.contentType } }
+      const body =
+        gitVersion && path === '/version' ? { ...discovery.body, gitVersion } : discovery.body
+      return { status: 200, body, headers: { 'Content-Type': discovery.contentType } }
     }
-    const document = openApiAnswer(path)
+    const document = openApiBody(path)
     if (document) return { status: 200, body: document }
     if (path === '/' || path === '') return { status: 200, body: { paths: rootPaths } }
     return errorResponse(resourceNotFoundStatus())
   }
 }
 
-function openApiAnswer(path: string): object | undefined {
+function openApiBody(path: string): object | undefined {
   if (path === '/openapi/v3') return openApiIndex()
   if (path === '/openapi/v2') return swaggerDocument()
   return path.startsWith('/openapi/v3/') ? openApiDocument(path.slice(12)) : undefined
 }
 
 /** Replaces a missing POST, PUT or PATCH body with the empty string. */
-function withBody(request: ApiRequest): ApiRequest {
+function withDefaultBody(request: ApiRequest): ApiRequest {
   const { method, body } = request
   const needed = method === 'POST' || method === 'PUT' || method === 'PATCH'
   return needed && body === undefined ? { ...request, body: '' } : request
 }
 
 /** Whether a request addresses a cluster-scoped resource under a namespace's path. */
-function isMisplaced(resource: ServedResource, info: RequestInfo): boolean {
+function hasUnexpectedNamespace(resource: ServedResource, info: RequestInfo): boolean {
   return !resource.namespaced && info.namespace !== '' && info.resource !== 'namespaces'
 }
 
-type Routed = Omit<ResourceRequest, 'resource'> & { readonly resource: ServedResource | undefined }
+type RoutedRequest = Omit<ResourceRequest, 'resource'> & {
+  readonly resource: ServedResource | undefined
+}
 
-function isForResource(routed: Routed): routed is ResourceRequest {
+function isForResource(routed: RoutedRequest): routed is ResourceRequest {
   return routed.resource !== undefined
 }

@@ -25,7 +25,7 @@ export interface ServedResource {
 /** Every built-in resource, in each of its versions. */
 const builtInResources = API_GROUPS.flatMap(({ name, versions }) =>
   versions.flatMap(({ version, resources }) =>
-    resources.map((resource) => servedAs(name, version, resource)),
+    resources.map((resource) => toServedResource(name, version, resource)),
   ),
 )
 
@@ -48,7 +48,7 @@ export function servedResource(
   return byPath.get(`${group}/${version}/${resource}`)
 }
 
-function servedAs(group: string, version: string, resource: ApiResource): ServedResource {
+function toServedResource(group: string, version: string, resource: ApiResource): ServedResource {
   return {
     group,
     version,

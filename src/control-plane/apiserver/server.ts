@@ -14,7 +14,7 @@ import { type CompactionState, runCompactor } from './compactor'
 import { admissionLookups } from './handlers/admit'
 import type { Backend } from './handlers/backend'
 import { defaultPodsMax } from './handlers/pod-limit'
-import { Health, type ServerPhase } from './health'
+import { HealthHandler, type ServerPhase } from './health'
 import { IdentityLease } from './identity-lease'
 import { MasterEndpoints } from './master-endpoints'
 import { RequestServer } from './request-server'
@@ -125,7 +125,7 @@ class ApiServer implements Process {
 
   start(): void {
     const { network, spawn, aside } = this.#env
-    this.#cache.onInternalChange = (key) => this.#masters.keyChanged(key)
+    this.#cache.onInternalChange = (key) => this.#masters.onKeyChanged(key)
     this.#cache.start()
     network.listen(this.#port, this.#requests)
     aside.network.listen(this.#port, this.#looks)
@@ -161,7 +161,7 @@ class ApiServer implements Process {
     network.unlisten(this.#port)
     aside.network.unlisten(this.#port)
     const deadline = clock.monotonic() + shutdownGrace
-    const farewells = [this.#masters.leave(), this.#identity.leave()].map(spawn)
+    const farewells = [this.#masters.stop(), this.#identity.stop()].map(spawn)
     for (const farewell of farewells) {
       yield* waitAtMost(clock, farewell, Math.max(deadline - clock.monotonic(), 0))
     }
@@ -176,15 +176,15 @@ class ApiServer implements Process {
     while (!(yield* this.#cache.waitUntilReady(seconds(30))))
       this.#env.note('apiserver.waiting', 'etcd')
     yield* createBootstrapObjects(this.#backend)
-    yield* this.#masters.begin()
-    this.#env.spawn(this.#identity.keep())
+    yield* this.#masters.start()
+    this.#env.spawn(this.#identity.run())
     this.#env.spawn(reconcileBootstrapObjects(this.#backend))
     this.#phase.hooksDone = true
     this.#env.note('apiserver.ready', '')
   }
 
   #serverOf(backend: Backend): RequestServer {
-    const health = new Health(backend, this.#phase)
+    const health = new HealthHandler(backend, this.#phase)
     const { advertiseAddress, gitVersion } = this.#options
     return new RequestServer(backend, health, {
       address: `${advertiseAddress}:${this.#port}`,

@@ -10,7 +10,7 @@ import { listBody, objectBody } from '../response'
 import { storagePrefix } from '../storage/keys'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { parseListOptions } from './list-options'
-import { getFailure } from './unreachable'
+import { formatGetError } from './unreachable'
 
 export const componentStatusesPrefix = storagePrefix('', 'componentstatuses')
 
@@ -71,7 +71,7 @@ function* probeComponent({ env }: Backend, port: number): Task<Condition> {
   const path = '/healthz'
   const call = env.network.call(address, { method: 'GET', path }, probeTimeout, 'health')
   const result: CallResult = yield* wait(call)
-  if (!result.ok) return { status: 'False', message: getFailure(address, path, result.error) }
+  if (!result.ok) return { status: 'False', message: formatGetError(address, path, result.error) }
   const { status, body } = result.value as HealthResponse
   if (status < 400) return { status: 'True', message: body }
   return { status: 'False', message: `HTTP probe failed with statuscode: ${status}` }

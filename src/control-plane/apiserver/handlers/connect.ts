@@ -16,7 +16,7 @@ import { kubeletAddress } from './kubelet-address'
 import type { Parsed } from './list-options'
 import { resolveContainerName } from './pod-log'
 import { findObject } from './read'
-import { dialFailure } from './unreachable'
+import { formatDialError } from './unreachable'
 
 const connectSubresources: ReadonlySet<string> = new Set(['exec', 'attach', 'portforward'])
 
@@ -74,7 +74,7 @@ export function* connectToPod(
     if (frame.type === 'open') isOpen = true
   }
   kubelet.onClose = (reason) => {
-    const why = dialFailure(address, reason === 'closed' ? 'reset' : reason)
+    const why = formatDialError(address, reason === 'closed' ? 'reset' : reason)
     if (isOpen) client.close()
     else if (isPortForward) end(errorResponse(unknownErrorStatus(`error dialing backend: ${why}`)))
     else {

@@ -27,7 +27,7 @@ import { withInitialManagedFields } from './field-managers'
 import { checkPodLimit } from './pod-limit'
 import { chargeNamespaceQuotas, lockQuotas } from './quota'
 import { withWarnings } from './warnings'
-import { writeAt } from './write'
+import { writeForRequest } from './write'
 
 /** The most names to try for `generateName` before a create fails. */
 const nameAttemptsMax = 8
@@ -137,7 +137,7 @@ function* insertObject(
   if (!lease.ok) return lease
   for (let attempt = 1; ; attempt++) {
     let namespaceChanged = false
-    const result = yield* writeAt(backend, request, name, (current, seen) => {
+    const result = yield* writeForRequest(backend, request, name, (current, seen) => {
       const decision = decideCreate(backend, request, { pending, current, seen, lease: lease.id })
       if (decision !== 'namespace changed') return decision
       namespaceChanged = true

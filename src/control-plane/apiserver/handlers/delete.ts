@@ -13,7 +13,7 @@ import { companionsFor } from './create'
 import { type DeletionPlan, planDeletion } from './deletion-plan'
 import { parseListOptions } from './list-options'
 import { withWarnings } from './warnings'
-import { writeAt } from './write'
+import { writeForRequest } from './write'
 
 /**
  * The resources whose DELETE returns the object instead of a Status (upstream's
@@ -95,7 +95,7 @@ export function* removeObject(
   }
   const dryRun = options.dryRun?.includes('All') ?? false
   let plan: DeletionPlan | undefined
-  const first = yield* writeAt(backend, request, name, (current) => {
+  const first = yield* writeForRequest(backend, request, name, (current) => {
     if (!current) {
       return { type: 'refuse', status: notFoundStatus(resource.groupResource, name) }
     }
@@ -140,7 +140,7 @@ function* removeMarked(
 ): Task<WriteResult> {
   const { resource, info } = request
   let isDeleted = false
-  const second = yield* writeAt(backend, request, info.name, (current) => {
+  const second = yield* writeForRequest(backend, request, info.name, (current) => {
     isDeleted = current === undefined || current.metadata.uid !== marked.metadata.uid
     if (isDeleted || !current) {
       return { type: 'refuse', status: notFoundStatus(resource.groupResource, info.name) }

@@ -19,7 +19,7 @@ import {
 import { checkName, decodeRequestBody, isDryRun } from './body'
 import { removeObject } from './delete'
 import { withWarnings } from './warnings'
-import { writeAt } from './write'
+import { writeForRequest } from './write'
 
 const evictionKind = { group: 'policy', version: 'v1', kind: 'Eviction' }
 const budgetsPrefix = '/registry/policy/poddisruptionbudgets/'
@@ -131,7 +131,7 @@ function withDisruption(budget: PodDisruptionBudget, pod: string, now: string): 
 /** Adds the `DisruptionTarget` condition to the pod, to record why it is being deleted. */
 function* addDisruptionCondition(backend: Backend, request: ResourceRequest): Task<void> {
   const { name } = request.info
-  yield* writeAt(backend, request, name, (current) => {
+  yield* writeForRequest(backend, request, name, (current) => {
     if (!current)
       return { type: 'refuse', status: notFoundStatus(request.resource.groupResource, name) }
     const pod = current as Pod

@@ -17,7 +17,7 @@ import { type Micros, seconds } from '../../../sim/time'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { kubeletAddress } from './kubelet-address'
 import { findObject } from './read'
-import { getFailure } from './unreachable'
+import { formatGetError } from './unreachable'
 
 /** The dial timeout of the API server's kubelet client. */
 const kubeletTimeout: Micros = seconds(30)
@@ -226,7 +226,7 @@ function kubeletUnreachableStatus(
 ): Status {
   const pairs = Object.entries(query).map(([name, value]) => `${name}=${encodeURIComponent(value)}`)
   const text = pairs.length > 0 ? `?${pairs.sort().join('&')}` : ''
-  return unknownErrorStatus(getFailure(address, path + text, why))
+  return unknownErrorStatus(formatGetError(address, path + text, why))
 }
 
 /** Whether a request is for `pods/log` with `follow=true`. */

@@ -17,7 +17,7 @@ import { kubeletAddress } from './kubelet-address'
 import type { Parsed } from './list-options'
 import { rewriteHtmlLinks, rewriteLink } from './proxied-links'
 import { findObject } from './read'
-import { getFailure } from './unreachable'
+import { formatGetError } from './unreachable'
 
 const timeout: Micros = seconds(30)
 
@@ -221,7 +221,7 @@ function* proxyToKubelet(
     'kubelet.proxy',
   )) as CallResult
   if (!result.ok)
-    return errorResponse(unreachable(getFailure(address, kubeletRequest.path, result.error)))
+    return errorResponse(unreachable(formatGetError(address, kubeletRequest.path, result.error)))
   const { status, body } = result.value as KubeletResponse
   return { status, body, headers: { 'Content-Type': 'text/plain; charset=utf-8' } }
 }

@@ -42,12 +42,13 @@ export function* findObject(backend: Backend, request: ResourceRequest): Task<Pa
   const { resource, info, query } = request
   const version = parseRevision(query.resourceVersion)
   if (!version.ok) return version
-  const at = addressOf(resource, info.namespace, info.name)
-  const freshness = yield* freshnessFor(backend, version.value)
+  const address = addressOf(resource, info.namespace, info.name)
+  const freshness = yield* waitForFreshness(backend, version.value)
   let object: KubeObject | undefined
-  if (freshness.ok) object = backend.cache.resource(at.prefix).objects.get(at.namespace, at.name)
+  if (freshness.ok)
+    object = backend.cache.resource(address.prefix).objects.get(address.namespace, address.name)
   else if (version.value === undefined && 'behind' in freshness) {
-    const read = yield* backend.store.read(at)
+    const read = yield* backend.store.read(address)
     if (!read.ok) return read
     object = read.object
   } else return { ok: false, status: stalenessStatus(freshness) }
@@ -71,12 +72,12 @@ export function* listObjects(backend: Backend, request: ResourceRequest): Task<A
     from = decodeContinue(token)
     if (!from) return errorResponse(badRequestStatus('continue key is not valid: invalid token'))
   }
-  const found = yield* collection(backend, resource, options.value, from)
+  const found = yield* readCollection(backend, resource, options.value, from)
   if (!found.ok) return errorResponse(found.status)
   const { revision } = found.value
   const { conversion } = resource
   const items = conversion ? found.value.items.map(conversion.fromStored) : found.value.items
-  const page = pageOf(items, { filter, limit, start: from?.start, revision })
+  const page = paginate(items, { filter, limit, start: from?.start, revision })
   return listBody(request, page.items, {
     resourceVersion: String(revision),
     ...(page.next === undefined ? undefined : { continue: page.next }),
@@ -84,19 +85,20 @@ export function* listObjects(backend: Backend, request: ResourceRequest): Task<A
   })
 }
 
-function* collection(
+function* readCollection(
   backend: Backend,
   resource: ServedResource,
   options: ListOptions,
   from: Continuation | undefined,
 ): Task<Parsed<Collection>> {
   const exact = from ? (from.revision < 0 ? undefined : from.revision) : exactRevision(options)
-  if (exact !== undefined) return yield* collectionAt(backend, resource, { exact, options, from })
+  if (exact !== undefined)
+    return yield* readCollectionAt(backend, resource, { exact, options, from })
   const version = from ? undefined : options.resourceVersion
-  const freshness = yield* freshnessFor(backend, version)
+  const freshness = yield* waitForFreshness(backend, version)
   if (!freshness.ok) {
     if (version === undefined && 'behind' in freshness) {
-      return yield* collectionFromEtcd(backend, resource, { options, from })
+      return yield* readCollectionFromEtcd(backend, resource, { options, from })
     }
     return { ok: false, status: stalenessStatus(freshness) }
   }
@@ -104,14 +106,14 @@ function* collection(
   const cached = cache.resource(resource.prefix)
   const { objects } = cached
   const { namespace, name } = options.filter
-  const within = resource.namespaced ? namespace : undefined
+  const listNamespace = resource.namespaced ? namespace : undefined
   let items: readonly KubeObject[]
   if (name !== undefined && (namespace !== undefined || !resource.namespaced)) {
     const object = objects.get(namespace ?? '', name)
     items = object ? [object] : []
   } else if (isSelective(options.filter) && options.limit === 0 && !resource.conversion) {
     items = cached.find(options.filter)
-  } else items = objects.list(within)
+  } else items = objects.list(listNamespace)
   return { ok: true, value: { items, revision: cache.revision } }
 }
 
@@ -123,7 +125,7 @@ function exactRevision(options: ListOptions): number | undefined {
   return undefined
 }
 
-interface Exactly {
+interface ListQuery {
   readonly options: ListOptions
   readonly from: Continuation | undefined
 }
@@ -132,44 +134,44 @@ interface Exactly {
  * Reads a collection at an exact revision: from the watch cache if the resource has not changed
  * since, otherwise from etcd.
  */
-function* collectionAt(
+function* readCollectionAt(
   backend: Backend,
   resource: ServedResource,
-  at: Exactly & { readonly exact: number },
+  query: ListQuery & { readonly exact: number },
 ): Task<Parsed<Collection>> {
   const { cache } = backend
-  const freshness = yield* freshnessFor(backend, at.exact)
+  const freshness = yield* waitForFreshness(backend, query.exact)
   if (!freshness.ok) return { ok: false, status: stalenessStatus(freshness) }
   const cached = cache.resource(resource.prefix)
-  const { namespace } = at.options.filter
+  const { namespace } = query.options.filter
   // A paginated list expires when etcd compacts its revision, even if the cache could still serve
   // it.
-  if (cached.lastRevision <= at.exact && at.exact >= backend.history.compacted) {
+  if (cached.lastRevision <= query.exact && query.exact >= backend.history.compacted) {
     const items = cached.objects.list(resource.namespaced ? namespace : undefined)
-    return { ok: true, value: { items, revision: at.exact } }
+    return { ok: true, value: { items, revision: query.exact } }
   }
-  return yield* collectionFromEtcd(backend, resource, at)
+  return yield* readCollectionFromEtcd(backend, resource, query)
 }
 
 /**
  * Reads a collection from etcd, bypassing the watch cache. Reads the latest revision if `exact` is
  * undefined.
  */
-function* collectionFromEtcd(
+function* readCollectionFromEtcd(
   backend: Backend,
   resource: ServedResource,
-  at: Exactly & { readonly exact?: number },
+  query: ListQuery & { readonly exact?: number },
 ): Task<Parsed<Collection>> {
-  const { namespace } = at.options.filter
+  const { namespace } = query.options.filter
   const key = namespace === undefined ? resource.prefix : `${resource.prefix}${namespace}/`
-  const request = { key, rangeEnd: prefixEnd(key), revision: at.exact ?? 0 }
+  const request = { key, rangeEnd: prefixEnd(key), revision: query.exact ?? 0 }
   const result = yield* backend.etcd.range(request)
   if (result.ok) {
     const items = result.value.kvs.map(objectOf)
-    return { ok: true, value: { items, revision: at.exact ?? result.value.header.revision } }
+    return { ok: true, value: { items, revision: query.exact ?? result.value.header.revision } }
   }
   if (result.error !== 'compacted') return { ok: false, status: etcdFailureStatus(result) }
-  return { ok: false, status: compactedStatus(at.from) }
+  return { ok: false, status: compactedStatus(query.from) }
 }
 
 function compactedStatus(from: Continuation | undefined): Status {
@@ -180,7 +182,7 @@ function compactedStatus(from: Continuation | undefined): Status {
 }
 
 /** Waits until the watch cache is as fresh as a request's resourceVersion requires. */
-function freshnessFor(backend: Backend, resourceVersion: number | undefined): Task<Freshness> {
+function waitForFreshness(backend: Backend, resourceVersion: number | undefined): Task<Freshness> {
   const { cache } = backend
   return resourceVersion === undefined ? cache.freshOrBehind() : cache.reach(resourceVersion)
 }
@@ -195,16 +197,16 @@ interface Page {
   readonly remaining: number | undefined
 }
 
-function pageOf(
+function paginate(
   all: readonly KubeObject[],
-  want: {
+  query: {
     readonly filter: ObjectFilter
     readonly limit: number
     readonly start: string | undefined
     readonly revision: number
   },
 ): Page {
-  const { filter, limit, start, revision } = want
+  const { filter, limit, start, revision } = query
   const selective = isSelective(filter)
   if (!selective && limit === 0 && start === undefined) {
     return { items: all, next: undefined, remaining: undefined }

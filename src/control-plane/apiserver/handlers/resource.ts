@@ -21,7 +21,7 @@ import { checkHeaders } from './headers'
 import { readPodLog } from './pod-log'
 import { serveProxy } from './proxy'
 import { getObject, listObjects } from './read'
-import { answerReview } from './reviews'
+import { serveReview } from './reviews'
 import { serveScale } from './scale'
 import { requestToken } from './token'
 import { patchObject, updateObject } from './update'
@@ -40,13 +40,13 @@ const statusLike: ReadonlySet<string> = new Set([
  */
 export function serveResource(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const { info, resource } = request
-  if (!isRouted(request)) {
-    return refusal(info.name === '' ? methodNotAllowedStatus() : resourceNotFoundStatus())
+  if (!hasRoute(request)) {
+    return errorTask(info.name === '' ? methodNotAllowedStatus() : resourceNotFoundStatus())
   }
   if (info.subresource !== '') return serveSubresource(backend, request)
-  if (!resource.verbs.has(info.verb)) return refusal(methodNotAllowedStatus())
-  const refused = checkHeaders(request)
-  if (refused) return refusal(refused)
+  if (!resource.verbs.has(info.verb)) return errorTask(methodNotAllowedStatus())
+  const rejection = checkHeaders(request)
+  if (rejection) return errorTask(rejection)
   const { body } = request.request
   if (resource.prefix === componentStatusesPrefix) return serveComponentStatuses(backend, request)
   const hasName = info.name !== '' && info.verb !== 'list' && info.verb !== 'deletecollection'
@@ -56,19 +56,19 @@ export function serveResource(backend: Backend, request: ResourceRequest): Task<
     case 'list':
       return listObjects(backend, request)
     case 'create':
-      if (hasName) return refusal(methodNotAllowedStatus())
+      if (hasName) return errorTask(methodNotAllowedStatus())
       return createOrReview(backend, request, body)
     case 'update':
-      return hasName ? updateObject(backend, request) : refusal(methodNotAllowedStatus())
+      return hasName ? updateObject(backend, request) : errorTask(methodNotAllowedStatus())
     case 'patch':
-      if (!hasName) return refusal(methodNotAllowedStatus())
+      if (!hasName) return errorTask(methodNotAllowedStatus())
       return isApply(request) ? applyObject(backend, request) : patchObject(backend, request)
     case 'delete':
       return deleteObject(backend, request)
     case 'deletecollection':
       return deleteCollection(backend, request)
     default:
-      return refusal(methodNotAllowedStatus())
+      return errorTask(methodNotAllowedStatus())
   }
 }
 
@@ -76,7 +76,7 @@ export function serveResource(backend: Backend, request: ResourceRequest): Task<
  * Whether a route exists for a request. For a namespaced resource, only list and watch may omit the
  * namespace.
  */
-function isRouted({ info, resource }: ResourceRequest): boolean {
+function hasRoute({ info, resource }: ResourceRequest): boolean {
   if (!resource.namespaced || info.namespace !== '') return true
   return info.verb === 'list' || info.verb === 'watch'
 }
@@ -84,13 +84,13 @@ function isRouted({ info, resource }: ResourceRequest): boolean {
 function serveSubresource(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const { resource, info } = request
   const found = findResource(resource.group, resource.version, resource.resource, info.subresource)
-  if (!found) return refusal(resourceNotFoundStatus())
+  if (!found) return errorTask(resourceNotFoundStatus())
   if (info.subresource === 'proxy') return serveProxy(backend, request)
-  if (!found.verbs.includes(info.verb)) return refusal(methodNotAllowedStatus())
+  if (!found.verbs.includes(info.verb)) return errorTask(methodNotAllowedStatus())
   if (info.subresource === 'log') return readPodLog(backend, request)
-  if (isConnectRequest(request)) return refusal(badRequestStatus('Upgrade request required'))
-  const refused = checkHeaders(request)
-  if (refused) return refusal(refused)
+  if (isConnectRequest(request)) return errorTask(badRequestStatus('Upgrade request required'))
+  const rejection = checkHeaders(request)
+  if (rejection) return errorTask(rejection)
   switch (info.subresource) {
     case 'scale':
       return serveScale(backend, request)
@@ -103,7 +103,7 @@ function serveSubresource(backend: Backend, request: ResourceRequest): Task<ApiR
     case 'token':
       return requestToken(backend, request)
   }
-  if (!statusLike.has(info.subresource)) return refusal(resourceNotFoundStatus())
+  if (!statusLike.has(info.subresource)) return errorTask(resourceNotFoundStatus())
   switch (info.verb) {
     case 'get':
       return getObject(backend, request)
@@ -115,16 +115,16 @@ function serveSubresource(backend: Backend, request: ResourceRequest): Task<ApiR
 }
 
 function createOrReview(backend: Backend, request: ResourceRequest, body: unknown) {
-  const review = answerReview(backend, request)
-  return review ? settled(review) : createObject(backend, request, body)
+  const review = serveReview(backend, request)
+  return review ? completedTask(review) : createObject(backend, request, body)
 }
 
-function refusal(status: Status): Task<ApiResponse> {
-  return settled(errorResponse(status))
+function errorTask(status: Status): Task<ApiResponse> {
+  return completedTask(errorResponse(status))
 }
 
 /** Wraps a response in a task that completes immediately. */
 // biome-ignore lint/correctness/useYield: callers need a Task, although this one never waits
-function* settled(response: ApiResponse): Task<ApiResponse> {
+function* completedTask(response: ApiResponse): Task<ApiResponse> {
   return response
 }

@@ -20,10 +20,10 @@ const reviewGroups: ReadonlySet<string> = new Set(['authentication.k8s.io', 'aut
  * Serves the review kinds of `authentication.k8s.io` and `authorization.k8s.io`, which are
  * evaluated and never stored. Undefined if the request is for another resource.
  */
-export function answerReview(backend: Backend, request: ResourceRequest): ApiResponse | undefined {
+export function serveReview(backend: Backend, request: ResourceRequest): ApiResponse | undefined {
   const { resource, user } = request
   if (!reviewGroups.has(resource.group)) return undefined
-  const answers: { readonly [name: string]: (object: KubeObject) => object } = {
+  const handlers: { readonly [name: string]: (object: KubeObject) => object } = {
     'selfsubjectreviews.authentication.k8s.io': (object) => ({
       ...object,
       metadata: { ...object.metadata, creationTimestamp: formatTime(backend.env.clock.wall()) },
@@ -31,11 +31,11 @@ export function answerReview(backend: Backend, request: ResourceRequest): ApiRes
     }),
     'tokenreviews.authentication.k8s.io': (object) => ({
       ...object,
-      status: tokenVerdict(backend, (object as KubeObject & TokenReview).spec),
+      status: reviewToken(backend, (object as KubeObject & TokenReview).spec),
     }),
-    'selfsubjectaccessreviews.authorization.k8s.io': (object) => reviewed(object, user),
-    'localsubjectaccessreviews.authorization.k8s.io': (object) => reviewed(object),
-    'subjectaccessreviews.authorization.k8s.io': (object) => reviewed(object),
+    'selfsubjectaccessreviews.authorization.k8s.io': (object) => reviewAccess(object, user),
+    'localsubjectaccessreviews.authorization.k8s.io': (object) => reviewAccess(object),
+    'subjectaccessreviews.authorization.k8s.io': (object) => reviewAccess(object),
     'selfsubjectrulesreviews.authorization.k8s.io': (object) => ({
       ...object,
       status: {
@@ -45,15 +45,15 @@ export function answerReview(backend: Backend, request: ResourceRequest): ApiRes
       },
     }),
   }
-  const answer = answers[`${resource.resource}.${resource.group}`]
-  if (!answer) return undefined
+  const handler = handlers[`${resource.resource}.${resource.group}`]
+  if (!handler) return undefined
   const body = decodeRequestBody(request, resource)
   if (!body.ok) return errorResponse(body.status)
   const { spec } = body.value.object as Partial<TokenReview>
   if (resource.kind === 'TokenReview' && !spec?.token) {
     return errorResponse(badRequestStatus('token is required for TokenReview in authentication'))
   }
-  return createdResponse(answer(body.value.object))
+  return createdResponse(handler(body.value.object))
 }
 
 interface TokenReview {
@@ -61,7 +61,7 @@ interface TokenReview {
 }
 
 /** Returns the `status` of a TokenReview. */
-function tokenVerdict(backend: Backend, { token = '' }: TokenReview['spec']): object {
+function reviewToken(backend: Backend, { token = '' }: TokenReview['spec']): object {
   const user = tokenUser(backend, token)
   if (!user) return { user: {}, error: 'invalid bearer token' }
   const groups = [...user.groups, 'system:authenticated']
@@ -72,7 +72,7 @@ function tokenVerdict(backend: Backend, { token = '' }: TokenReview['spec']): ob
  * Returns a SubjectAccessReview with its `status`. `self` is the requesting user of a self review;
  * if undefined, the spec's user is reviewed.
  */
-function reviewed(object: KubeObject, self?: ResourceRequest['user']): object {
+function reviewAccess(object: KubeObject, self?: ResourceRequest['user']): object {
   const spec = (object as { readonly spec?: AccessSpec }).spec ?? {}
   const { resourceAttributes: resource, nonResourceAttributes: path } = spec
   const attributes: AuthorizationAttributes = {

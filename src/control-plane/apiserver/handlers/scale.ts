@@ -12,8 +12,8 @@ import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { decodeRequestBody } from './body'
 import type { Parsed } from './list-options'
 import { findObject } from './read'
-import { patchOf, patchTypeRefusal, writeObject } from './update'
-import { warningTexts, withWarnings } from './warnings'
+import { applyRequestPatch, checkPatchType, writeObject } from './update'
+import { parseWarningHeader, withWarnings } from './warnings'
 
 const scaleKind = { group: 'autoscaling', version: 'v1', kind: 'Scale' }
 
@@ -30,7 +30,7 @@ export function* serveScale(backend: Backend, request: ResourceRequest): Task<Ap
   switch (request.info.verb) {
     case 'get': {
       const found = yield* findObject(backend, request)
-      return found.ok ? scaleBody(request, found.value) : errorResponse(found.status)
+      return found.ok ? scaleResponse(request, found.value) : errorResponse(found.status)
     }
     case 'update':
       return yield* updateScale(backend, request)
@@ -48,11 +48,11 @@ function* updateScale(backend: Backend, request: ResourceRequest): Task<ApiRespo
 }
 
 function* patchScale(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
-  const refusal = patchTypeRefusal(request)
-  if (refusal) return refusal
+  const rejection = checkPatchType(request)
+  if (rejection) return rejection
   const type = structOfKind(scaleKind.group, scaleKind.version, scaleKind.kind) as StructType
   return yield* writeScale(backend, request, (current) => {
-    const patched = patchOf(request, scaleOf(current), type)
+    const patched = applyRequestPatch(request, scaleOf(current), type)
     return patched.ok ? { ok: true, value: patched.object as Scale } : patched
   })
 }
@@ -60,18 +60,22 @@ function* patchScale(backend: Backend, request: ResourceRequest): Task<ApiRespon
 function* writeScale(
   backend: Backend,
   request: ResourceRequest,
-  wanted: (current: Scalable) => Parsed<Scale>,
+  desiredScale: (current: Scalable) => Parsed<Scale>,
 ): Task<ApiResponse> {
-  const plain = { ...request, request: { ...request.request, accept: undefined } }
-  const main = { ...plain, info: { ...request.info, subresource: '' }, through: 'scale' }
-  const response = yield* writeObject(backend, main, (current) => {
-    const scale = wanted(current)
+  const withoutAccept = { ...request, request: { ...request.request, accept: undefined } }
+  const mainRequest = {
+    ...withoutAccept,
+    info: { ...request.info, subresource: '' },
+    through: 'scale',
+  }
+  const response = yield* writeObject(backend, mainRequest, (current) => {
+    const scale = desiredScale(current)
     return scale.ok ? applyScale(request, current, scale.value) : scale
   })
   if (response.status !== 200) return response
   return withWarnings(
-    scaleBody(request, response.body as Scalable),
-    warningTexts(response.headers?.Warning),
+    scaleResponse(request, response.body as Scalable),
+    parseWarningHeader(response.headers?.Warning),
   )
 }
 
@@ -79,7 +83,7 @@ function* writeScale(
  * Returns an object's Scale in the format that the client accepts. A Table has the columns of
  * Scale, not of the scaled kind.
  */
-function scaleBody(request: ResourceRequest, object: Scalable): ApiResponse {
+function scaleResponse(request: ResourceRequest, object: Scalable): ApiResponse {
   const resource = { ...request.resource, ...scaleKind, conversion: undefined }
   return objectBody({ ...request, resource }, scaleOf(object))
 }
@@ -112,16 +116,16 @@ function scaleOf(object: Scalable): Scale {
     apiVersion: 'autoscaling/v1',
     metadata: { name, namespace, uid, resourceVersion, creationTimestamp },
     spec: replicas ? { replicas } : {},
-    status: { replicas: object.status?.replicas ?? 0, selector: selectorText(object) },
+    status: { replicas: object.status?.replicas ?? 0, selector: formatScaleSelector(object) },
   } as Scale
 }
 
-function selectorText(object: Scalable): string {
+function formatScaleSelector(object: Scalable): string {
   const selector = object.spec?.selector
   if (!selector) return ''
-  const full =
+  const labelSelector =
     object.kind === 'ReplicationController'
       ? { matchLabels: selector as { readonly [label: string]: string } }
       : (selector as LabelSelector)
-  return formatRequirements(selectorRequirements(full) ?? [])
+  return formatRequirements(selectorRequirements(labelSelector) ?? [])
 }

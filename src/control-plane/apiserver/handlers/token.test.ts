@@ -5,7 +5,7 @@ import { minutes } from '../../../sim/time'
 import { type ApiFixture, apiFixture, createServiceAccount } from '../../../testing/api-fixture'
 
 const accounts = '/api/v1/namespaces/default/serviceaccounts'
-const review = (kind: string, group: string) => `/apis/${group}/v1/${kind.toLowerCase()}s`
+const reviewPath = (kind: string, group: string) => `/apis/${group}/v1/${kind.toLowerCase()}s`
 
 const send = (api: ApiFixture, request: ApiRequest) => api.runTask(api.client.send(request))
 
@@ -16,8 +16,8 @@ function tokenOf(api: ApiFixture, spec: object = {}): string {
   return (body as TokenRequest).status.token ?? ''
 }
 
-function whoIs(api: ApiFixture, token: string) {
-  const path = review('SelfSubjectReview', 'authentication.k8s.io')
+function whoAmI(api: ApiFixture, token: string) {
+  const path = reviewPath('SelfSubjectReview', 'authentication.k8s.io')
   return send(api, { method: 'POST', path, body: {}, token })
 }
 
@@ -34,10 +34,10 @@ it('authenticates a token as its service account until the token expires', () =>
     username: 'system:serviceaccount:default:default',
     groups: ['system:serviceaccounts', 'system:serviceaccounts:default', 'system:authenticated'],
   }
-  expect(whoIs(api, token)).toMatchObject({ status: 201, body: { status: { userInfo } } })
-  expect(whoIs(api, `${token}x`)).toMatchObject({ status: 401, body: { reason: 'Unauthorized' } })
+  expect(whoAmI(api, token)).toMatchObject({ status: 201, body: { status: { userInfo } } })
+  expect(whoAmI(api, `${token}x`)).toMatchObject({ status: 401, body: { reason: 'Unauthorized' } })
   api.advance(minutes(11))
-  expect(whoIs(api, token).status).toBe(401)
+  expect(whoAmI(api, token).status).toBe(401)
 })
 
 it('invalidates a token when its service account or bound pod is deleted', () => {
@@ -47,29 +47,31 @@ it('invalidates a token when its service account or bound pod is deleted', () =>
   const spec = { containers: [{ name: 'c', image: 'nginx' }] }
   send(api, { method: 'POST', path: pods, body: { metadata: { name: 'p' }, spec } })
   const bound = tokenOf(api, { boundObjectRef: { apiVersion: 'v1', kind: 'Pod', name: 'p' } })
-  const free = tokenOf(api)
-  const verdict = (token: string) => {
-    const path = review('TokenReview', 'authentication.k8s.io')
+  const unbound = tokenOf(api)
+  const isAuthenticated = (token: string) => {
+    const path = reviewPath('TokenReview', 'authentication.k8s.io')
     const { body } = send(api, { method: 'POST', path, body: { spec: { token } } })
     return (body as { status: { authenticated?: boolean } }).status.authenticated
   }
-  expect([verdict(bound), verdict(free)]).toEqual([true, true])
+  expect([isAuthenticated(bound), isAuthenticated(unbound)]).toEqual([true, true])
   send(api, { method: 'DELETE', path: `${pods}/p`, query: { gracePeriodSeconds: '0' } })
-  expect([verdict(bound), verdict(free)]).toEqual([undefined, true])
+  expect([isAuthenticated(bound), isAuthenticated(unbound)]).toEqual([undefined, true])
   send(api, { method: 'DELETE', path: `${accounts}/default` })
-  expect(verdict(free)).toBeUndefined()
+  expect(isAuthenticated(unbound)).toBeUndefined()
 })
 
 it('rejects invalid TokenRequests with the upstream messages', () => {
   const api = apiFixture()
   createServiceAccount(api)
-  const ask = (name: string, spec: object) => {
+  const errorOf = (name: string, spec: object) => {
     const request = { method: 'POST', path: `${accounts}/${name}/token`, body: { spec } } as const
     return (send(api, request).body as Error).message
   }
-  expect(ask('ghost', {})).toBe('serviceaccounts "ghost" not found')
-  expect(ask('default', { expirationSeconds: 5 })).toContain(
+  expect(errorOf('ghost', {})).toBe('serviceaccounts "ghost" not found')
+  expect(errorOf('default', { expirationSeconds: 5 })).toContain(
     'may not specify a duration less than 10 minutes',
   )
-  expect(ask('default', { boundObjectRef: { kind: 'Pod', name: 'p' } })).toBe('pods "p" not found')
+  expect(errorOf('default', { boundObjectRef: { kind: 'Pod', name: 'p' } })).toBe(
+    'pods "p" not found',
+  )
 })

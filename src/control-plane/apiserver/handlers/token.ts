@@ -28,7 +28,7 @@ const lifetimeMax = 2 ** 32
 const kubeletLifetime = 3607
 const extendedLifetime = 31_536_000
 
-type Bound = Pick<TokenClaims['kubernetes.io'], 'node' | 'pod'>
+type BoundClaims = Pick<TokenClaims['kubernetes.io'], 'node' | 'pod'>
 
 /**
  * Serves POST on `serviceaccounts/token`, like upstream's `TokenREST`: issues an expiring bearer
@@ -38,14 +38,14 @@ export function* requestToken(backend: Backend, request: ResourceRequest): Task<
   const { info } = request
   const body = decodeRequestBody(request, kind)
   if (!body.ok) return errorResponse(body.status)
-  const asked = body.value.object as unknown as TokenRequest
+  const tokenRequest = body.value.object as unknown as TokenRequest
   const found = yield* findAccount(backend, request)
   if (!found.ok) return errorResponse(found.status)
   const { uid = '' } = found.value.metadata
-  const { expirationSeconds = 3600, boundObjectRef, audiences } = asked.spec ?? {}
-  const errors = requestErrors(asked, info, expirationSeconds)
+  const { expirationSeconds = 3600, boundObjectRef, audiences } = tokenRequest.spec ?? {}
+  const errors = validateTokenRequest(tokenRequest, info, expirationSeconds)
   if (errors.length > 0) return errorResponse(invalidStatus(kind, info.name, errors))
-  const bound = boundTo(backend, info, boundObjectRef)
+  const bound = resolveBoundObject(backend, info, boundObjectRef)
   if (!bound.ok) return errorResponse(bound.status)
   const isExtended = bound.value.pod !== undefined && expirationSeconds === kubeletLifetime
   const now = Math.floor(request.now / seconds(1))
@@ -85,57 +85,58 @@ function* findAccount(backend: Backend, request: ResourceRequest): Task<Parsed<K
   return cached.ok ? cached : yield* findObject(backend, { ...request, query: {} })
 }
 
-function requestErrors(
+function validateTokenRequest(
   { metadata }: TokenRequest,
   info: ResourceRequest['info'],
   lifetime: number,
 ): FieldError[] {
   const errors: FieldError[] = []
   for (const field of ['name', 'namespace'] as const) {
-    const given = metadata?.[field]
-    if (!given || given === info[field]) continue
+    const value = metadata?.[field]
+    if (!value || value === info[field]) continue
     const detail = `must match the service account ${field} if specified`
-    errors.push(invalid(`metadata.${field}`, given, detail))
+    errors.push(invalid(`metadata.${field}`, value, detail))
   }
-  const at = 'spec.expirationSeconds'
+  const field = 'spec.expirationSeconds'
   if (lifetime < lifetimeMin) {
-    errors.push(invalid(at, lifetime, 'may not specify a duration less than 10 minutes'))
+    errors.push(invalid(field, lifetime, 'may not specify a duration less than 10 minutes'))
   }
   if (lifetime > lifetimeMax) {
-    errors.push(invalid(at, lifetime, 'may not specify a duration larger than 2^32 seconds'))
+    errors.push(invalid(field, lifetime, 'may not specify a duration larger than 2^32 seconds'))
   }
   return errors
 }
 
 /** Resolves a TokenRequest's `boundObjectRef` to the token's `pod` and `node` claims. */
-function boundTo(
+function resolveBoundObject(
   { cache }: Backend,
   { name, namespace }: ResourceRequest['info'],
   reference: TokenRequest['spec']['boundObjectRef'],
-): Parsed<Bound> {
+): Parsed<BoundClaims> {
   if (!reference) return { ok: true, value: {} }
-  const { kind: bound = '', name: wanted = '', uid } = reference
-  if (bound !== 'Pod' && bound !== 'Node') {
-    const message = `cannot bind token to object of type /${reference.apiVersion ?? 'v1'}, Kind=${bound}`
+  const { kind: boundKind = '', name: boundName = '', uid } = reference
+  if (boundKind !== 'Pod' && boundKind !== 'Node') {
+    const message = `cannot bind token to object of type /${reference.apiVersion ?? 'v1'}, Kind=${boundKind}`
     return { ok: false, status: badRequestStatus(message) }
   }
-  const find = (resource: string, within: string, key: string): KubeObject | undefined =>
-    cache.resource(resource === 'pods' ? podsPrefix : nodesPrefix).objects.get(within, key)
-  const resource = `${bound.toLowerCase()}s`
-  const object = find(resource, bound === 'Pod' ? namespace : '', wanted)
-  if (!object) return { ok: false, status: notFoundStatus({ group: '', name: resource }, wanted) }
-  const own = { name: wanted, uid: object.metadata.uid }
-  if (uid && uid !== own.uid) {
+  const find = (resource: string, objectNamespace: string, key: string): KubeObject | undefined =>
+    cache.resource(resource === 'pods' ? podsPrefix : nodesPrefix).objects.get(objectNamespace, key)
+  const resource = `${boundKind.toLowerCase()}s`
+  const object = find(resource, boundKind === 'Pod' ? namespace : '', boundName)
+  if (!object)
+    return { ok: false, status: notFoundStatus({ group: '', name: resource }, boundName) }
+  const claim = { name: boundName, uid: object.metadata.uid }
+  if (uid && uid !== claim.uid) {
     const why = `the UID in the bound object reference (${uid}) does not match the UID in record. The object might have been deleted and then recreated`
-    return { ok: false, status: conflictStatus({ group: '', name: bound }, wanted, why) }
+    return { ok: false, status: conflictStatus({ group: '', name: boundKind }, boundName, why) }
   }
-  if (bound === 'Node') return { ok: true, value: { node: own } }
+  if (boundKind === 'Node') return { ok: true, value: { node: claim } }
   const { serviceAccountName, nodeName } = (object as Pod).spec
   if (serviceAccountName !== name) {
     const message = `cannot bind token for serviceaccount "${name}" to pod running with different serviceaccount name.`
     return { ok: false, status: badRequestStatus(message) }
   }
-  if (!nodeName) return { ok: true, value: { pod: own } }
+  if (!nodeName) return { ok: true, value: { pod: claim } }
   const node = { name: nodeName, uid: find('nodes', '', nodeName)?.metadata.uid }
-  return { ok: true, value: { node, pod: own } }
+  return { ok: true, value: { node, pod: claim } }
 }

@@ -1,6 +1,6 @@
 import type { CallFailure } from '../../../sim/network'
 
-const failureTexts: { readonly [why in CallFailure]: string } = {
+const failureMessages: { readonly [why in CallFailure]: string } = {
   refused: 'connect: connection refused',
   timeout: 'i/o timeout',
   'no route': 'connect: no route to host',
@@ -8,11 +8,11 @@ const failureTexts: { readonly [why in CallFailure]: string } = {
 }
 
 /** Formats the error of Go's HTTP client for an HTTPS GET that received no response. */
-export function getFailure(address: string, path: string, why: CallFailure): string {
-  return `Get "https://${address}${path}": ${dialFailure(address, why)}`
+export function formatGetError(address: string, path: string, why: CallFailure): string {
+  return `Get "https://${address}${path}": ${formatDialError(address, why)}`
 }
 
-export function dialFailure(address: string, why: CallFailure): string {
-  const dialled = why === 'reset' ? '' : `dial tcp ${address}: `
-  return `${dialled}${failureTexts[why]}`
+export function formatDialError(address: string, why: CallFailure): string {
+  const prefix = why === 'reset' ? '' : `dial tcp ${address}: `
+  return `${prefix}${failureMessages[why]}`
 }

@@ -26,7 +26,7 @@ import { withUpdatedManagedFields } from './field-managers'
 import type { Parsed } from './list-options'
 import { chargeNamespaceQuotas } from './quota'
 import { withWarnings } from './warnings'
-import { writeAt } from './write'
+import { writeForRequest } from './write'
 
 /**
  * Computes the body of an update from the current object, like upstream's `UpdatedObjectInfo`. The
@@ -45,15 +45,15 @@ export function* updateObject(backend: Backend, request: ResourceRequest): Task<
   let { body } = request.request
   let warnings: readonly string[] = []
   if (typeof body === 'string') {
-    const read = decodeRequestBody(request, resource)
-    if (!read.ok) return errorResponse(read.status)
-    body = read.value.object
-    warnings = read.value.warnings
+    const decoded = decodeRequestBody(request, resource)
+    if (!decoded.ok) return errorResponse(decoded.status)
+    body = decoded.value.object
+    warnings = decoded.value.warnings
   }
-  const named = checkName(request, body)
-  if (!named.ok) return errorResponse(named.status)
+  const nameCheck = checkName(request, body)
+  if (!nameCheck.ok) return errorResponse(nameCheck.status)
   const { allowCreateOnUpdate } = strategyFor(resource.group, resource.resource)
-  let creates = false
+  let shouldCreate = false
   const update = { ok: true, value: body } as const
   const response = yield* writeObject(
     backend,
@@ -62,10 +62,10 @@ export function* updateObject(backend: Backend, request: ResourceRequest): Task<
     () => {
       const metadata = (body as Partial<KubeObject>).metadata
       const isNew = !metadata?.resourceVersion && !metadata?.uid
-      creates = allowCreateOnUpdate && info.subresource === '' && isNew
+      shouldCreate = allowCreateOnUpdate && info.subresource === '' && isNew
     },
   )
-  if (!creates) return withWarnings(response, warnings)
+  if (!shouldCreate) return withWarnings(response, warnings)
   return withWarnings(yield* createObject(backend, request, body), warnings)
 }
 
@@ -73,11 +73,11 @@ export function* updateObject(backend: Backend, request: ResourceRequest): Task<
 export function* patchObject(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const { resource } = request
   const type = structOfKind(resource.group, resource.version, resource.kind)
-  const refusal = patchTypeRefusal(request)
-  if (refusal) return refusal
+  const rejection = checkPatchType(request)
+  if (rejection) return rejection
   let warnings: readonly string[] = []
   const response = yield* writeObject(backend, request, (current) => {
-    const patched = patchOf(request, current, type as StructType)
+    const patched = applyRequestPatch(request, current, type as StructType)
     if (!patched.ok) return patched
     warnings = patched.warnings
     return { ok: true, value: patched.object, isRead: true }
@@ -89,14 +89,18 @@ export function* patchObject(backend: Backend, request: ResourceRequest): Task<A
  * Returns a 415 response if a request's Content-Type is not a supported patch type. Undefined if it
  * is supported.
  */
-export function patchTypeRefusal(request: ResourceRequest): ApiResponse | undefined {
-  const given = request.request.contentType ?? ''
-  if (patchTypes.has(given)) return undefined
-  const contentType = given.split(';')[0]?.trim() ?? ''
+export function checkPatchType(request: ResourceRequest): ApiResponse | undefined {
+  const header = request.request.contentType ?? ''
+  if (patchTypes.has(header)) return undefined
+  const contentType = header.split(';')[0]?.trim() ?? ''
   return patchTypes.has(contentType) ? undefined : errorResponse(unsupportedPatchTypeStatus())
 }
 
-export function patchOf(request: ResourceRequest, original: KubeObject, type: StructType) {
+export function applyRequestPatch(
+  request: ResourceRequest,
+  original: KubeObject,
+  type: StructType,
+) {
   return applyPatch({
     contentType: request.request.contentType ?? '',
     patch: request.request.body,
@@ -121,10 +125,10 @@ export function* writeObject(
   const lease = reusableLeaseFor(backend, request) ?? (yield* acquireLeaseFor(backend, request))
   if (!lease.ok) return errorResponse(lease.status)
   let warnings: readonly string[] = []
-  const onWarnings = (given: readonly string[]) => {
-    warnings = given
+  const onWarnings = (latest: readonly string[]) => {
+    warnings = latest
   }
-  const result = yield* writeAt(backend, request, info.name, (current, seen) => {
+  const result = yield* writeForRequest(backend, request, info.name, (current, seen) => {
     if (!current) {
       onMissing?.()
       return { type: 'refuse', status: notFoundStatus(resource.groupResource, info.name) }
@@ -159,17 +163,17 @@ function decideUpdate(backend: Backend, request: ResourceRequest, state: UpdateS
     before: current,
     after: admitted.object,
   })
-  const charged = chargesMore(request)
+  const charged = mayIncreaseQuotaUsage(request)
     ? chargeNamespaceQuotas(backend, request, { object, old: current, seen })
     : uncharged
   if (!charged.ok) return { type: 'refuse', status: charged.status, final: true }
   if (isDryRun(request)) return { type: 'answer', object }
-  if (isDeletedByUpdate(object, current)) {
+  if (shouldDeleteDuringUpdate(object, current)) {
     const companions = companionsFor(backend, request, current, undefined)
     return { type: 'delete', companions, answer: object }
   }
-  const own = companionsFor(backend, request, current, object)
-  return { type: 'put', object, companions: mergeCompanions(own, charged.companions), lease }
+  const serviceOps = companionsFor(backend, request, current, object)
+  return { type: 'put', object, companions: mergeCompanions(serviceOps, charged.companions), lease }
 }
 
 const uncharged = { ok: true, companions: undefined } as const
@@ -178,7 +182,7 @@ const uncharged = { ok: true, companions: undefined } as const
  * Whether an update can increase quota usage, which is true only for Services and
  * PersistentVolumeClaims.
  */
-function chargesMore({ resource, info }: ResourceRequest): boolean {
+function mayIncreaseQuotaUsage({ resource, info }: ResourceRequest): boolean {
   const { name } = resource.groupResource
   return info.subresource === '' && (name === 'services' || name === 'persistentvolumeclaims')
 }
@@ -188,15 +192,15 @@ function chargesMore({ resource, info }: ResourceRequest): boolean {
  * even if the watch cache is stale.
  */
 function isOutdated(body: unknown, current: KubeObject): boolean {
-  const wanted = Number((body as KubeObject).metadata?.resourceVersion)
-  return wanted > 0 && Number(current.metadata.resourceVersion) > wanted
+  const requested = Number((body as KubeObject).metadata?.resourceVersion)
+  return requested > 0 && Number(current.metadata.resourceVersion) > requested
 }
 
 /**
  * Whether an update removes the last finalizer of a terminating object, which deletes the object:
  * upstream's `ShouldDeleteDuringUpdate`.
  */
-function isDeletedByUpdate(next: KubeObject, current: KubeObject): boolean {
+function shouldDeleteDuringUpdate(next: KubeObject, current: KubeObject): boolean {
   const { deletionTimestamp, deletionGracePeriodSeconds, finalizers } = next.metadata
   if (deletionTimestamp === undefined || (finalizers?.length ?? 0) > 0) return false
   if ((deletionGracePeriodSeconds ?? 0) > 0) return false

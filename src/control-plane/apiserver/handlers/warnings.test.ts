@@ -1,11 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import type { ApiRequest } from '../../../client/request'
 import { type ApiFixture, apiFixture, createServiceAccount } from '../../../testing/api-fixture'
-import { warningTexts, withWarnings } from './warnings'
+import { parseWarningHeader, withWarnings } from './warnings'
 
-function warned(api: ApiFixture, request: ApiRequest): [status: number, texts: string[]] {
+function sendForWarnings(
+  api: ApiFixture,
+  request: ApiRequest,
+): [status: number, warnings: string[]] {
   const { status, headers } = api.runTask(api.client.send(request))
-  return [status, warningTexts(headers?.Warning)]
+  return [status, parseWarningHeader(headers?.Warning)]
 }
 
 const template = {
@@ -13,23 +16,27 @@ const template = {
   spec: { restartPolicy: 'Never', containers: [{ name: 'c', image: 'busybox' }] },
 }
 const jobs = '/apis/batch/v1/namespaces/default/jobs'
-const keepsPods =
+const orphanedPodsWarning =
   'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning'
 
 describe('P14 warnings', () => {
   it('are sent with every response for a deprecated kind', () => {
     const api = apiFixture()
     const path = '/api/v1/namespaces/default/endpoints'
-    const news = 'v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice'
-    expect(warned(api, { method: 'GET', path })).toEqual([200, [news]])
-    expect(warned(api, { method: 'GET', path: `${path}/none` })).toEqual([404, [news]])
-    expect(warned(api, { method: 'GET', path: '/api/v1/componentstatuses' })).toEqual([
+    const deprecation =
+      'v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice'
+    expect(sendForWarnings(api, { method: 'GET', path })).toEqual([200, [deprecation]])
+    expect(sendForWarnings(api, { method: 'GET', path: `${path}/none` })).toEqual([
+      404,
+      [deprecation],
+    ])
+    expect(sendForWarnings(api, { method: 'GET', path: '/api/v1/componentstatuses' })).toEqual([
       200,
       ['v1 ComponentStatus is deprecated in v1.19+'],
     ])
-    expect(warned(api, { method: 'GET', path: '/api/v1/namespaces/default/services' })[1]).toEqual(
-      [],
-    )
+    expect(
+      sendForWarnings(api, { method: 'GET', path: '/api/v1/namespaces/default/services' })[1],
+    ).toEqual([])
   })
 
   it('report deprecated and unknown fields on create, update and patch', () => {
@@ -38,39 +45,47 @@ describe('P14 warnings', () => {
     const path = '/api/v1/namespaces/default/services'
     const ports = [{ port: 80 }]
     const body = { metadata: { name: 's' }, spec: { ports, externalIPs: ['10.1.1.1'] }, x: 1 }
-    const news = 'spec.externalIPs is deprecated and may no longer be implemented in some clusters'
+    const deprecation =
+      'spec.externalIPs is deprecated and may no longer be implemented in some clusters'
     const unknown = 'unknown field "x"'
-    expect(warned(api, { method: 'POST', path, body: JSON.stringify(body) })).toEqual([
+    expect(sendForWarnings(api, { method: 'POST', path, body: JSON.stringify(body) })).toEqual([
       201,
-      [unknown, news],
+      [unknown, deprecation],
     ])
     const patch = { metadata: { labels: { a: 'b' } }, x: 1 }
     const contentType = 'application/merge-patch+json'
     const patched = { method: 'PATCH', path: `${path}/s`, body: JSON.stringify(patch) } as const
-    expect(warned(api, { ...patched, contentType })).toEqual([200, [unknown, news]])
-    expect(warned(api, { method: 'PUT', path: `${path}/s`, body: JSON.stringify(body) })).toEqual([
-      200,
-      [unknown, news],
-    ])
+    expect(sendForWarnings(api, { ...patched, contentType })).toEqual([200, [unknown, deprecation]])
+    expect(
+      sendForWarnings(api, { method: 'PUT', path: `${path}/s`, body: JSON.stringify(body) }),
+    ).toEqual([200, [unknown, deprecation]])
   })
 
   it('report that deleting a Job orphans its pods, unless the client sets a policy', () => {
     const api = apiFixture()
     for (const name of ['a', 'b', 'c']) {
       const body = { metadata: { name }, spec: { template } }
-      expect(warned(api, { method: 'POST', path: jobs, body })[0]).toBe(201)
+      expect(sendForWarnings(api, { method: 'POST', path: jobs, body })[0]).toBe(201)
     }
     const query = { propagationPolicy: 'Background' }
-    expect(warned(api, { method: 'DELETE', path: `${jobs}/a` })).toEqual([200, [keepsPods]])
-    expect(warned(api, { method: 'DELETE', path: `${jobs}/b`, query })).toEqual([200, []])
-    expect(warned(api, { method: 'DELETE', path: jobs })).toEqual([200, [keepsPods]])
+    expect(sendForWarnings(api, { method: 'DELETE', path: `${jobs}/a` })).toEqual([
+      200,
+      [orphanedPodsWarning],
+    ])
+    expect(sendForWarnings(api, { method: 'DELETE', path: `${jobs}/b`, query })).toEqual([200, []])
+    expect(sendForWarnings(api, { method: 'DELETE', path: jobs })).toEqual([
+      200,
+      [orphanedPodsWarning],
+    ])
   })
 
   it('are deduplicated, and truncated when they are too long in total', () => {
     const once = withWarnings(withWarnings({ status: 200, body: {} }, ['"b"', 'c']), ['a', '"b"'])
-    expect(warningTexts(once.headers?.Warning)).toEqual(['a', '"b"', 'c'])
+    expect(parseWarningHeader(once.headers?.Warning)).toEqual(['a', '"b"', 'c'])
     const many = Array.from({ length: 100 }, (_, i) => `${i} `.padEnd(1_000, 'x'))
-    const texts = warningTexts(withWarnings({ status: 200, body: {} }, many).headers?.Warning)
-    expect(texts.map((text) => text.length)).toEqual(Array.from({ length: 16 }, () => 256))
+    const warnings = parseWarningHeader(
+      withWarnings({ status: 200, body: {} }, many).headers?.Warning,
+    )
+    expect(warnings.map((text) => text.length)).toEqual(Array.from({ length: 16 }, () => 256))
   })
 })

@@ -11,7 +11,7 @@ const DEPRECATED: ReadonlyMap<string, string> = new Map([
 ])
 
 /** Returns the deprecation warnings to send with every response for a resource. */
-export function deprecationOf({ prefix }: ServedResource): readonly string[] {
+export function deprecationWarnings({ prefix }: ServedResource): readonly string[] {
   const text = DEPRECATED.get(prefix)
   return text === undefined ? none : [text]
 }
@@ -23,7 +23,7 @@ const none: readonly string[] = []
  * and those past the limit are dropped.
  */
 const totalMax = 4096
-const cutTo = 256
+const truncatedLength = 256
 
 /**
  * Prepends warnings to a response's `Warning` header, like upstream's `WithWarningRecorder` filter.
@@ -31,28 +31,28 @@ const cutTo = 256
  */
 export function withWarnings(response: ApiResponse, earlier: readonly string[]): ApiResponse {
   if (earlier.length === 0) return response
-  const all = new Set([...earlier, ...warningTexts(response.headers?.Warning)])
-  const texts = [...all].filter((text) => !/\p{Cc}/u.test(text))
-  if (texts.length === 0) return response
-  const length = texts.reduce((sum, text) => sum + text.length, 0)
-  const shown = length > totalMax ? shortened(texts) : texts
-  const Warning = shown.map((text) => `299 - "${text.replace(/["\\]/g, '\\$&')}"`).join(', ')
+  const all = new Set([...earlier, ...parseWarningHeader(response.headers?.Warning)])
+  const warnings = [...all].filter((text) => !/\p{Cc}/u.test(text))
+  if (warnings.length === 0) return response
+  const length = warnings.reduce((sum, text) => sum + text.length, 0)
+  const sent = length > totalMax ? truncateWarnings(warnings) : warnings
+  const Warning = sent.map((text) => `299 - "${text.replace(/["\\]/g, '\\$&')}"`).join(', ')
   return { ...response, headers: { ...response.headers, Warning } }
 }
 
-function shortened(texts: readonly string[]): string[] {
-  const shown: string[] = []
+function truncateWarnings(warnings: readonly string[]): string[] {
+  const truncated: string[] = []
   let length = 0
-  for (const text of texts) {
+  for (const text of warnings) {
     if (length >= totalMax) break
-    shown.push(text.slice(0, cutTo))
-    length += Math.min(text.length, cutTo)
+    truncated.push(text.slice(0, truncatedLength))
+    length += Math.min(text.length, truncatedLength)
   }
-  return shown
+  return truncated
 }
 
 /** Parses a `Warning` header into its messages. */
-export function warningTexts(header = ''): string[] {
+export function parseWarningHeader(header = ''): string[] {
   const quoted = header.matchAll(/299 - "((?:[^"\\]|\\.)*)"/g)
   return [...quoted].map(([, text = '']) => text.replace(/\\(.)/g, '$1'))
 }

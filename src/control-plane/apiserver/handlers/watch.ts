@@ -25,7 +25,7 @@ import { type ListOptions, parseListOptions } from './list-options'
  */
 const timeoutMinSeconds = 1800
 /** The last bookmark is sent this many seconds before a watch times out. */
-const farewellSeconds = 2
+const lastBookmarkSeconds = 2
 
 /**
  * Serves a watch from the watch cache, like upstream's `Cacher.Watch`, until it times out, the
@@ -38,25 +38,25 @@ export function* serveWatch(
 ): Task<void> {
   const { resource } = request
   if (!resource.verbs.has('watch')) {
-    refuse(stream, methodNotAllowedStatus())
+    reject(stream, methodNotAllowedStatus())
     return
   }
-  const refusal = checkHeaders(request)
-  if (refusal) {
-    refuse(stream, refusal)
+  const rejection = checkHeaders(request)
+  if (rejection) {
+    reject(stream, rejection)
     return
   }
   const options = parseListOptions(request, true)
   if (!options.ok) {
-    refuse(stream, options.status)
+    reject(stream, options.status)
     return
   }
   const start = watchStart(options.value)
   const { cache } = backend
   const freshness =
     start.freshAt === undefined ? yield* cache.waitUntilFresh() : yield* cache.reach(start.freshAt)
-  if (!freshness.ok) refuse(stream, stalenessStatus(freshness))
-  else if (stream.open) open(backend, request, { stream, options: options.value, start })
+  if (!freshness.ok) reject(stream, stalenessStatus(freshness))
+  else if (stream.open) startWatch(backend, request, { stream, options: options.value, start })
 }
 
 /**
@@ -64,11 +64,11 @@ export function* serveWatch(
  * reached that revision either, which means that it came from an earlier cluster. Undefined if this
  * server only lags behind, or if etcd is unavailable.
  */
-function* lostHistory({ cache, etcd }: Backend, after: number): Task<Status | undefined> {
+function* checkFutureRevision({ cache, etcd }: Backend, after: number): Task<Status | undefined> {
   if ((yield* cache.reach(after)).ok) return undefined
-  const present = yield* etcd.currentRevision()
-  if (!present.ok || present.value >= after) return undefined
-  return expiredStatus(`Too large resource version: ${after}, current: ${present.value}`)
+  const etcdRevision = yield* etcd.currentRevision()
+  if (!etcdRevision.ok || etcdRevision.value >= after) return undefined
+  return expiredStatus(`Too large resource version: ${after}, current: ${etcdRevision.value}`)
 }
 
 /** The starting point of a watch, derived from `resourceVersion` and `sendInitialEvents`. */
@@ -92,11 +92,11 @@ interface WatchStart {
 
 function watchStart(options: ListOptions): WatchStart {
   const { resourceVersion, sendInitialEvents } = options
-  const any = resourceVersion === 0 || resourceVersion === undefined
+  const isAnyVersion = resourceVersion === 0 || resourceVersion === undefined
   if (sendInitialEvents !== undefined) {
     const freshAt = resourceVersion
     const markInitialEnd = sendInitialEvents && options.allowBookmarks
-    const after = sendInitialEvents || any ? undefined : resourceVersion
+    const after = sendInitialEvents || isAnyVersion ? undefined : resourceVersion
     return {
       freshAt: after === undefined ? freshAt : 0,
       initial: sendInitialEvents,
@@ -104,13 +104,13 @@ function watchStart(options: ListOptions): WatchStart {
       markInitialEnd,
     }
   }
-  if (any) {
+  if (isAnyVersion) {
     return { freshAt: resourceVersion, initial: true, after: undefined, markInitialEnd: false }
   }
   return { freshAt: 0, initial: false, after: resourceVersion, markInitialEnd: false }
 }
 
-function open(
+function startWatch(
   backend: Backend,
   request: ResourceRequest,
   watch: { readonly stream: StreamEnd; readonly options: ListOptions; readonly start: WatchStart },
@@ -122,48 +122,51 @@ function open(
   const watchers = cache.watchersOf(resource)
   if (!start.markInitialEnd) send(stream, { type: 'open' })
   if (start.after !== undefined && start.after < resource.floor) {
-    fail(stream, resourceVersionTooOldStatus(String(start.after), String(resource.floor)))
+    endWithErrorEvent(
+      stream,
+      resourceVersionTooOldStatus(String(start.after), String(resource.floor)),
+    )
     return
   }
   let deadline: Timer | undefined
-  const change = eventForm(request, env.clock.wall)
+  const transform = eventForm(request, env.clock.wall)
   const watcher: Watcher = new Watcher({
     filter,
     startRevision: start.after ?? cache.revision,
     wantsBookmarks: options.allowBookmarks,
     deliver: (events) =>
-      send(stream, { type: 'events', events: change ? events.map(change) : events }),
+      send(stream, { type: 'events', events: transform ? events.map(transform) : events }),
     end: () => finish(),
     bookmark: () => sendBookmark(backend, request, watcher),
   })
-  const leave = () => {
+  const unregister = () => {
     deadline?.cancel()
     watchers.remove(watcher)
   }
   const finish = () => {
-    leave()
-    end(stream, { status: 200, body: ended })
+    unregister()
+    end(stream, { status: 200, body: successStatus })
   }
-  stream.onClose = leave
+  stream.onClose = unregister
   const { after = 0 } = start
   if (after > cache.revision) {
-    env.whenDone(env.spawn(lostHistory(backend, after)), (lost) => {
-      if (!lost || !stream.open) return
-      leave()
-      fail(stream, lost)
+    env.whenDone(env.spawn(checkFutureRevision(backend, after)), (status) => {
+      if (!status || !stream.open) return
+      unregister()
+      endWithErrorEvent(stream, status)
     })
   }
   replay(resource, watcher, start)
   if (start.markInitialEnd) watcher.push(bookmark(request, cache.revision, true))
   watcher.flush()
   watchers.add(watcher)
-  const chosen = timeoutMinSeconds + env.random.below(timeoutMinSeconds)
-  const lifetime = options.timeoutSeconds || chosen
-  const beforeEnd = Math.min(farewellSeconds, lifetime)
+  const randomTimeout = timeoutMinSeconds + env.random.below(timeoutMinSeconds)
+  const lifetime = options.timeoutSeconds || randomTimeout
+  const beforeEnd = Math.min(lastBookmarkSeconds, lifetime)
   deadline = env.clock.after(
     seconds(lifetime - beforeEnd),
     () => {
-      if (options.allowBookmarks && lifetime > farewellSeconds) watcher.bookmark()
+      if (options.allowBookmarks && lifetime > lastBookmarkSeconds) watcher.bookmark()
       deadline = env.clock.after(seconds(beforeEnd), finish, 'apiserver.watch.end')
     },
     'apiserver.watch.end',
@@ -212,19 +215,19 @@ function bookmark(
   return { type: 'BOOKMARK', object: { kind, apiVersion, metadata } as unknown as KubeObject }
 }
 
-const ended = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success' } as const
+const successStatus = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success' } as const
 
 function send(stream: StreamEnd, frame: WatchFrame): void {
   stream.send(frame)
 }
 
 /** Ends an accepted watch with an ERROR event. The HTTP status is still 200. */
-function fail(stream: StreamEnd, { details: _, ...status }: Status): void {
+function endWithErrorEvent(stream: StreamEnd, { details: _, ...status }: Status): void {
   send(stream, { type: 'events', events: [{ type: 'ERROR', object: status }] })
-  end(stream, { status: 200, body: ended })
+  end(stream, { status: 200, body: successStatus })
 }
 
-function refuse(stream: StreamEnd, status: Status): void {
+function reject(stream: StreamEnd, status: Status): void {
   end(stream, errorResponse(status))
 }
 
@@ -234,6 +237,6 @@ function end(stream: StreamEnd, response: ApiResponse): void {
 }
 
 /** Returns the error for a watch request that arrived as a unary call instead of a stream. */
-export function watchNeedsStream(): Status {
+export function watchNeedsStreamStatus(): Status {
   return badRequestStatus('a watch is served on a stream')
 }

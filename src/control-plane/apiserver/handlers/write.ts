@@ -16,34 +16,39 @@ import type { Backend, ResourceRequest } from './backend'
  * Writes the named object of a request's resource, subject to etcd's size limit. `decide` and the
  * result use the request's API version; this function converts to and from the storage version.
  */
-export function writeAt(
+export function writeForRequest(
   backend: Backend,
   request: ResourceRequest,
   name: string,
   decide: Decide,
 ): Task<WriteResult> {
   const { resource, info } = request
-  const at = addressOf(resource, info.namespace, name)
+  const address = addressOf(resource, info.namespace, name)
   const { conversion } = resource
   const { store } = backend
-  const held = mayBeLarge(request.request) ? withinSizeLimit(decide) : decide
-  return conversion ? writeConverted(store, at, conversion, held) : store.write(at, held)
+  const sizeChecked = mayBeLarge(request.request) ? withinSizeLimit(decide) : decide
+  return conversion
+    ? writeConverted(store, address, conversion, sizeChecked)
+    : store.write(address, sizeChecked)
 }
 
 function* writeConverted(
   store: ObjectStore,
-  at: ObjectAddress,
+  address: ObjectAddress,
   conversion: Conversion,
   decide: Decide,
 ): Task<WriteResult> {
-  const result = yield* store.write(at, (current, seen) => {
+  const result = yield* store.write(address, (current, seen) => {
     const decision = decide(current && conversion.fromStored(current), seen)
-    return stored(decision, conversion.toStored)
+    return convertDecision(decision, conversion.toStored)
   })
   return result.ok ? { ...result, object: conversion.fromStored(result.object) } : result
 }
 
-function stored(decision: Decision, convert: (object: KubeObject) => KubeObject): Decision {
+function convertDecision(
+  decision: Decision,
+  convert: (object: KubeObject) => KubeObject,
+): Decision {
   switch (decision.type) {
     case 'put':
     case 'answer':
