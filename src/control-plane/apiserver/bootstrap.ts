@@ -7,7 +7,7 @@ import type { Compare, RequestOp } from '../etcd/client'
 import type { Backend } from './handlers/backend'
 import { uuid } from './handlers/create'
 import { resourceOfKind } from './resources'
-import { keyAt } from './storage/object-store'
+import { etcdKeyOf } from './storage/object-store'
 
 /** The most objects to create in one transaction. etcd allows 128 operations per transaction. */
 const batchMax = 64
@@ -78,7 +78,7 @@ function missingObjects({ cache, pools }: Backend, kinds?: ReadonlySet<string>):
     if (!resource) continue
     const { namespace = '', name } = object.metadata
     if (cache.resource(resource.prefix).objects.get(namespace, name)) continue
-    const key = keyAt({ prefix: resource.prefix, namespace, name })
+    const key = etcdKeyOf({ prefix: resource.prefix, namespace, name })
     missing.push({ key, object: kind === 'ServiceCIDR' ? withCidrs(object, pools) : object })
   }
   return missing

@@ -21,14 +21,14 @@ function transformOf(request: ResourceRequest): NegotiatedFormat['transform'] {
  * Relabels a Table or PartialObjectMetadata as `meta.k8s.io/v1beta1` if the client requested that
  * version.
  */
-function inMetaVersion<T extends object>(request: ResourceRequest, body: T): T {
+function withMetaVersion<T extends object>(request: ResourceRequest, body: T): T {
   const { accept } = request.request
   if (!accept || negotiate(accept)?.version !== 'v1beta1') return body
   return { ...body, apiVersion: 'meta.k8s.io/v1beta1' }
 }
 
 /** Returns a response with one object, in the form that the client accepts. */
-export function objectBody(
+export function objectResponse(
   request: ResourceRequest,
   object: KubeObject,
   status = 200,
@@ -36,22 +36,22 @@ export function objectBody(
   const transform = transformOf(request)
   if (transform === undefined) return { status, body: object }
   if (transform !== 'Table')
-    return { status, body: inMetaVersion(request, toPartialObjectMetadata(object)) }
+    return { status, body: withMetaVersion(request, toPartialObjectMetadata(object)) }
   const { resourceVersion } = object.metadata
-  return { status, body: table(request, [object], { resourceVersion }) }
+  return { status, body: buildTable(request, [object], { resourceVersion }) }
 }
 
 /**
  * Returns a list response in the form that the client accepts. Unlike upstream's, the items have
  * `apiVersion` and `kind`.
  */
-export function listBody(
+export function listResponse(
   request: ResourceRequest,
   items: readonly KubeObject[],
   metadata: ListMeta,
 ): ApiResponse {
   const transform = transformOf(request)
-  if (transform === 'Table') return { status: 200, body: table(request, items, metadata) }
+  if (transform === 'Table') return { status: 200, body: buildTable(request, items, metadata) }
   const { kind, apiVersion } = request.resource
   const body =
     transform === undefined
@@ -62,7 +62,7 @@ export function listBody(
           metadata,
           items: items.map(toPartialObjectMetadata),
         }
-  return { status: 200, body: transform === undefined ? body : inMetaVersion(request, body) }
+  return { status: 200, body: transform === undefined ? body : withMetaVersion(request, body) }
 }
 
 /**
@@ -70,7 +70,7 @@ export function listBody(
  * undefined if they need no conversion. `wall` returns the current time, because a Table row shows
  * the object's age when the event is sent.
  */
-export function eventForm(
+export function watchEventTransform(
   request: ResourceRequest,
   wall: () => number,
 ): ((event: WatchEvent<KubeObject>) => WatchEvent) | undefined {
@@ -80,28 +80,28 @@ export function eventForm(
     return ({ type, object }) => {
       const converted = type === 'BOOKMARK' ? object : conversion.fromStored(object)
       if (transform === undefined) return { type, object: converted }
-      return { type, object: inMetaVersion(request, toPartialObjectMetadata(converted)) }
+      return { type, object: withMetaVersion(request, toPartialObjectMetadata(converted)) }
     }
   }
   if (transform === undefined) return undefined
   if (transform !== 'Table') {
     return ({ type, object }) => ({
       type,
-      object: inMetaVersion(request, toPartialObjectMetadata(object)),
+      object: withMetaVersion(request, toPartialObjectMetadata(object)),
     })
   }
   let omitColumns = false
   return ({ type, object }) => {
     const { resourceVersion } = object.metadata
     const rows = type === 'BOOKMARK' ? [] : [conversion?.fromStored(object) ?? object]
-    const sent = { ...request, now: wall() }
-    const body = table(sent, rows, { resourceVersion }, omitColumns)
+    const requestAtSendTime = { ...request, now: wall() }
+    const body = buildTable(requestAtSendTime, rows, { resourceVersion }, omitColumns)
     omitColumns = true
     return { type, object: body }
   }
 }
 
-function table(
+function buildTable(
   request: ResourceRequest,
   objects: readonly KubeObject[],
   metadata: ListMeta,
@@ -113,6 +113,6 @@ function table(
   // Table columns are defined for the storage version.
   const group = conversion?.storedGroup ?? resource.group
   const printed = conversion ? objects.map(conversion.toStored) : objects
-  const shown = { group, kind, objects: printed, metadata, now, includeObject, omitColumns }
-  return inMetaVersion(request, tableOf(shown))
+  const tableOptions = { group, kind, objects: printed, metadata, now, includeObject, omitColumns }
+  return withMetaVersion(request, tableOf(tableOptions))
 }

@@ -52,15 +52,15 @@ describe('objects', () => {
   it('A1 A2 A8 sets the system metadata on create, and does not write a no-op update', () => {
     const api = apiFixture()
     const { client, runTask } = api
-    const made = must(runTask(client.create(CONFIGMAPS, configMap('a'))))
-    expect(made.metadata).toMatchObject({ name: 'a', namespace: 'default' })
-    expect(made.metadata.uid).toMatch(/^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-/)
-    expect(made.metadata.creationTimestamp).toBe('2026-01-01T00:00:01Z')
-    const same = must(runTask(client.update(CONFIGMAPS, made)))
-    expect(same.metadata.resourceVersion).toBe(made.metadata.resourceVersion)
+    const created = must(runTask(client.create(CONFIGMAPS, configMap('a'))))
+    expect(created.metadata).toMatchObject({ name: 'a', namespace: 'default' })
+    expect(created.metadata.uid).toMatch(/^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-/)
+    expect(created.metadata.creationTimestamp).toBe('2026-01-01T00:00:01Z')
+    const same = must(runTask(client.update(CONFIGMAPS, created)))
+    expect(same.metadata.resourceVersion).toBe(created.metadata.resourceVersion)
     const listed = must(runTask(client.list(CONFIGMAPS, { namespace: 'default' })))
-    expect(listed.items[0]).toEqual(made)
-    expect(Number(listed.metadata.resourceVersion)).toBe(Number(made.metadata.resourceVersion))
+    expect(listed.items[0]).toEqual(created)
+    expect(Number(listed.metadata.resourceVersion)).toBe(Number(created.metadata.resourceVersion))
   })
 
   it('A3 loses no update when clients write concurrently through three servers', () => {
@@ -68,12 +68,12 @@ describe('objects', () => {
     must(api.runTask(api.client.create(CONFIGMAPS, configMap('counter'))))
     // Two of the three writers read from their server's watch cache, so let the caches catch up.
     api.advance(seconds(1))
-    const where = { namespace: 'default', name: 'counter' }
+    const key = { namespace: 'default', name: 'counter' }
     let conflicts = 0
     function* count(master: number): Task<void> {
       const client = api.clientOf(master)
       for (let done = 0; done < 20; ) {
-        const old = must(yield* client.get(CONFIGMAPS, where, master === 0 ? undefined : '0'))
+        const old = must(yield* client.get(CONFIGMAPS, key, master === 0 ? undefined : '0'))
         const data = { n: String(Number(old.data?.n) + 1) }
         const put = yield* client.update(CONFIGMAPS, { ...old, data })
         if (put.ok) done++
@@ -90,7 +90,7 @@ describe('objects', () => {
     }
     const tasks = [0, 1, 2].map((master) => api.env.spawn(count(master)))
     api.until(() => tasks.every((task) => task.done))
-    const last = must(api.runTask(api.clientOf(1).get(CONFIGMAPS, where)))
+    const last = must(api.runTask(api.clientOf(1).get(CONFIGMAPS, key)))
     expect(last.data?.n).toBe('60')
     expect(conflicts).toBeGreaterThan(0)
   })
@@ -141,9 +141,9 @@ describe('objects', () => {
       ],
     ]
     for (const [request, status, message] of cases) {
-      const answer = send(api, request)
-      expect([request.path, answer.status]).toEqual([request.path, status])
-      if (message) expect(answer.body).toMatchObject({ kind: 'Status', message, code: status })
+      const response = send(api, request)
+      expect([request.path, response.status]).toEqual([request.path, status])
+      if (message) expect(response.body).toMatchObject({ kind: 'Status', message, code: status })
     }
   })
 
@@ -195,11 +195,11 @@ describe('objects', () => {
     const api = apiFixture()
     must(api.runTask(api.client.create(CONFIGMAPS, configMap('a'))))
     const path = '/api/v1/namespaces/default/configmaps'
-    const as = (form: string) =>
+    const getAs = (form: string) =>
       send(api, { method: 'GET', path, accept: `application/json;as=${form};v=v1;g=meta.k8s.io` })
         .body
-    expect(as('Table')).toMatchObject({ kind: 'Table', rows: [{ cells: ['a', 1, '0s'] }] })
-    const list = as('PartialObjectMetadataList') as { items: object[] }
+    expect(getAs('Table')).toMatchObject({ kind: 'Table', rows: [{ cells: ['a', 1, '0s'] }] })
+    const list = getAs('PartialObjectMetadataList') as { items: object[] }
     expect(list.items[0]).toMatchObject({ kind: 'PartialObjectMetadata', metadata: { name: 'a' } })
     expect(list.items[0]).not.toHaveProperty('data')
   })
@@ -218,11 +218,9 @@ describe('pods and deletion', () => {
     must(runTask(client.create(NODES, { metadata: { name: 'n1', labels } })))
     must(runTask(client.create(PODS, pod('a'))))
     api.advance(seconds(1))
-    const where = { namespace: 'default', name: 'a' }
-    must(
-      runTask(client.createSubresource(PODS, { ...where, subresource: 'binding' }, binding('a'))),
-    )
-    const bound = must(runTask(client.get(PODS, where)))
+    const key = { namespace: 'default', name: 'a' }
+    must(runTask(client.createSubresource(PODS, { ...key, subresource: 'binding' }, binding('a'))))
+    const bound = must(runTask(client.get(PODS, key)))
     expect(bound.metadata.labels).toEqual(topology)
   })
 
@@ -230,12 +228,10 @@ describe('pods and deletion', () => {
     const api = apiFixture()
     const { client, runTask } = api
     createServiceAccount(api)
-    const where = { namespace: 'default', name: 'a' }
+    const key = { namespace: 'default', name: 'a' }
     must(runTask(client.create(PODS, pod('a'))))
-    must(
-      runTask(client.createSubresource(PODS, { ...where, subresource: 'binding' }, binding('a'))),
-    )
-    const again = client.createSubresource(PODS, { ...where, subresource: 'binding' }, binding('a'))
+    must(runTask(client.createSubresource(PODS, { ...key, subresource: 'binding' }, binding('a'))))
+    const again = client.createSubresource(PODS, { ...key, subresource: 'binding' }, binding('a'))
     expect(runTask(again)).toMatchObject({
       error: {
         code: 409,
@@ -245,19 +241,19 @@ describe('pods and deletion', () => {
     })
     const grace = (n: number | undefined) => {
       const options = n === undefined ? undefined : { gracePeriodSeconds: n }
-      return must(runTask(client.delete(PODS, where, options))) as Pod
+      return must(runTask(client.delete(PODS, key, options))) as Pod
     }
     expect(grace(undefined).metadata.deletionGracePeriodSeconds).toBe(30)
     expect(grace(60).metadata.deletionGracePeriodSeconds).toBe(30)
     expect(grace(10).metadata.deletionTimestamp).toBe('2026-01-01T00:00:11Z')
     const patch = { metadata: { deletionTimestamp: null, labels: { a: 'b' } } }
-    const kept = must(runTask(client.patch(PODS, where, 'merge', patch)))
-    expect(kept.metadata.deletionTimestamp).toBe('2026-01-01T00:00:11Z')
+    const patched = must(runTask(client.patch(PODS, key, 'merge', patch)))
+    expect(patched.metadata.deletionTimestamp).toBe('2026-01-01T00:00:11Z')
     expect(grace(0).metadata.deletionGracePeriodSeconds).toBe(0)
-    expect(runTask(client.get(PODS, where))).toMatchObject({ error: { code: 404 } })
+    expect(runTask(client.get(PODS, key))).toMatchObject({ error: { code: 404 } })
     must(runTask(client.create(PODS, pod('b'))))
-    must(runTask(client.delete(PODS, { ...where, name: 'b' })))
-    expect(runTask(client.get(PODS, { ...where, name: 'b' }))).toMatchObject({ ok: false })
+    must(runTask(client.delete(PODS, { ...key, name: 'b' })))
+    expect(runTask(client.get(PODS, { ...key, name: 'b' }))).toMatchObject({ ok: false })
   })
 
   it('A9 A10 a terminating namespace rejects creates, and is removed when it is finalized', () => {
@@ -265,8 +261,8 @@ describe('pods and deletion', () => {
     const { client, runTask } = api
     must(runTask(client.create(NAMESPACES, { metadata: { name: 'x' } })))
     must(runTask(api.clientOf(1).create(CONFIGMAPS, configMap('a', { namespace: 'x' }))))
-    const ending = must(runTask(client.delete(NAMESPACES, { name: 'x' })))
-    expect(ending).toMatchObject({ status: { phase: 'Terminating' } })
+    const terminating = must(runTask(client.delete(NAMESPACES, { name: 'x' })))
+    expect(terminating).toMatchObject({ status: { phase: 'Terminating' } })
     const late = runTask(api.clientOf(2).create(CONFIGMAPS, configMap('b', { namespace: 'x' })))
     expect(late).toMatchObject({
       error: {
@@ -290,15 +286,15 @@ describe('pods and deletion', () => {
     for (let seed = 1; seed <= 10; seed++) {
       const api = apiFixture({ masters: 3, seed })
       must(api.runTask(api.client.create(NAMESPACES, { metadata: { name: 'x' } })))
-      const ended = api.env.spawn(api.client.delete(NAMESPACES, { name: 'x' }))
-      const made = [1, 2].map((master) =>
+      const deletion = api.env.spawn(api.client.delete(NAMESPACES, { name: 'x' }))
+      const created = [1, 2].map((master) =>
         api.env.spawn(
           api.clientOf(master).create(CONFIGMAPS, configMap(`m${master}`, { namespace: 'x' })),
         ),
       )
-      api.until(() => ended.done && made.every((future) => future.done))
-      const end = must(ended.value!) as { metadata: { resourceVersion: string } }
-      for (const { value } of made) {
+      api.until(() => deletion.done && created.every((future) => future.done))
+      const end = must(deletion.value!) as { metadata: { resourceVersion: string } }
+      for (const { value } of created) {
         if (!value?.ok) expect(value?.error.code).toBe(403)
         else {
           const { resourceVersion } = value.value.metadata
@@ -345,8 +341,8 @@ describe('pods and deletion', () => {
       message:
         'Scale.autoscaling "d" is invalid: spec.replicas: Invalid value: -1: must be greater than or equal to 0',
     })
-    const where = { namespace: 'default', name: 'd' }
-    const d = must(api.runTask(api.client.get(DEPLOYMENTS, where)))
+    const key = { namespace: 'default', name: 'd' }
+    const d = must(api.runTask(api.client.get(DEPLOYMENTS, key)))
     expect(d).toMatchObject({ metadata: { generation: 2 }, spec: { replicas: 5 } })
   })
 })
@@ -379,8 +375,13 @@ describe('subresources and API versions', () => {
         path: '/api/v1/namespaces/default/pods/a/eviction',
         body: { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: 'a' } },
       })
-    const counted = { observedGeneration: 1, currentHealthy: 1, desiredHealthy: 1, expectedPods: 1 }
-    status(`${budgets}/b`, { ...counted, disruptionsAllowed: 0 })
+    const budgetStatus = {
+      observedGeneration: 1,
+      currentHealthy: 1,
+      desiredHealthy: 1,
+      expectedPods: 1,
+    }
+    status(`${budgets}/b`, { ...budgetStatus, disruptionsAllowed: 0 })
     expect(evict()).toMatchObject({
       status: 429,
       body: {
@@ -390,7 +391,7 @@ describe('subresources and API versions', () => {
         },
       },
     })
-    status(`${budgets}/b`, { ...counted, disruptionsAllowed: 1 })
+    status(`${budgets}/b`, { ...budgetStatus, disruptionsAllowed: 1 })
     expect(evict()).toMatchObject({ status: 201, body: { status: 'Success' } })
     expect(send(api, { method: 'GET', path: `${budgets}/b` }).body).toMatchObject({
       status: { disruptionsAllowed: 0, disruptedPods: { a: expect.any(String) } },
@@ -436,21 +437,21 @@ describe('subresources and API versions', () => {
 describe('services', () => {
   it('A15 three servers never allocate a cluster IP or node port twice, and reuse a released IP', () => {
     const api = apiFixture({ masters: 3 })
-    const made = Array.from({ length: 60 }, (_, i) =>
+    const created = Array.from({ length: 60 }, (_, i) =>
       api.env.spawn(
         api.clientOf(i % 3).create(SERVICES, service(`s${i}`, i % 2 ? { type: 'NodePort' } : {})),
       ),
     )
-    api.until(() => made.every((future) => future.done))
-    const services = made.map((future) => must(future.value!) as Service)
+    api.until(() => created.every((future) => future.done))
+    const services = created.map((future) => must(future.value!) as Service)
     const addresses = services.map(({ spec }) => spec?.clusterIP)
     expect(new Set(addresses).size).toBe(60)
     const ports = services.flatMap(({ spec }) => spec?.ports?.map((p) => p.nodePort ?? []) ?? [])
     expect(new Set(ports.flat()).size).toBe(30)
     const [first] = services as [Service]
     const taken = service('taken', { clusterIP: first.spec?.clusterIP })
-    const refused = api.runTask(api.clientOf(1).create(SERVICES, taken))
-    expect(refused).toMatchObject({ error: { code: 422 } })
+    const rejected = api.runTask(api.clientOf(1).create(SERVICES, taken))
+    expect(rejected).toMatchObject({ error: { code: 422 } })
     must(api.runTask(api.client.delete(SERVICES, { namespace: 'default', name: 's0' })))
     must(api.runTask(api.clientOf(1).create(SERVICES, taken)))
     const path = '/apis/networking.k8s.io/v1/ipaddresses'
@@ -459,10 +460,10 @@ describe('services', () => {
 
   it('P8 P9 the endpoints of the kubernetes Service track the running servers', () => {
     const api = apiFixture({ masters: 3 })
-    const where = { namespace: 'default', name: 'kubernetes' }
+    const key = { namespace: 'default', name: 'kubernetes' }
     const addresses = () =>
-      must(api.runTask(api.client.get(ENDPOINTS, where))).subsets?.[0]?.addresses?.map((a) => a.ip)
-    expect(must(api.runTask(api.client.get(SERVICES, where))).spec?.clusterIP).toBe('10.96.0.1')
+      must(api.runTask(api.client.get(ENDPOINTS, key))).subsets?.[0]?.addresses?.map((a) => a.ip)
+    expect(must(api.runTask(api.client.get(SERVICES, key))).spec?.clusterIP).toBe('10.96.0.1')
     expect(addresses()).toEqual(['10.0.0.1', '10.0.0.2', '10.0.0.3'])
     const third = api.masters[2]!
     api.sim.inject('off', () => third.powerOff('abrupt'))
@@ -471,7 +472,7 @@ describe('services', () => {
     api.sim.inject('on', () => third.powerOn())
     api.advance(seconds(20))
     expect(addresses()).toEqual(['10.0.0.1', '10.0.0.2', '10.0.0.3'])
-    const slice = must(api.runTask(api.client.get(ENDPOINTSLICES, where)))
+    const slice = must(api.runTask(api.client.get(ENDPOINTSLICES, key)))
     expect(slice.endpoints).toHaveLength(3)
     const roles = {
       method: 'GET',
@@ -497,8 +498,8 @@ describe('graceful shutdown', () => {
     api.advance(seconds(3))
     expect([last.value?.ok, end?.status, server?.status]).toEqual([true, 200, 'exited'])
     expect(api.runTask(api.clientOf(2).list(NODES))).toMatchObject({ error: { code: 0 } })
-    const where = { namespace: 'default', name: 'kubernetes' }
-    const { subsets } = must(api.runTask(api.client.get(ENDPOINTS, where)))
+    const key = { namespace: 'default', name: 'kubernetes' }
+    const { subsets } = must(api.runTask(api.client.get(ENDPOINTS, key)))
     expect(subsets?.[0]?.addresses?.map(({ ip }) => ip)).toEqual(['10.0.0.1', '10.0.0.2'])
   })
 })

@@ -24,7 +24,7 @@ import { LeasePool } from './storage/lease-pool'
 import { ObjectStore } from './storage/object-store'
 
 const bookmarkInterval: Micros = minutes(1)
-const usualEventTtlSeconds = 3600
+const defaultEventTtlSeconds = 3600
 /** How long requests in flight may continue after SIGTERM. */
 const shutdownGrace: Micros = seconds(2)
 const shutdownPoll: Micros = millis(50)
@@ -94,9 +94,9 @@ class ApiServer implements Process {
   readonly #phase: ServerPhase = { hooksDone: false, shuttingDown: false }
   readonly #requests: RequestServer
   /** Serves read-only requests in the mirror, with no effect on the run. */
-  readonly #looks: RequestServer
-  readonly #masters: MasterEndpoints
-  readonly #identity: IdentityLease
+  readonly #readOnlyRequests: RequestServer
+  readonly #masterEndpoints: MasterEndpoints
+  readonly #identityLease: IdentityLease
 
   constructor(env: ProcessEnv, options: ApiServerOptions) {
     this.#env = env
@@ -104,15 +104,20 @@ class ApiServer implements Process {
     const etcd = new EtcdClient(env, options.etcdEndpoints)
     const cache = new WatchCache(env, etcd, corePlurals)
     this.#cache = cache
-    this.#backend = backendOf(env, etcd, cache, { ...options, history: this.#history })
-    this.#requests = this.#serverOf(this.#backend)
+    this.#backend = createBackend(env, etcd, cache, { ...options, history: this.#history })
+    this.#requests = this.#createRequestServer(this.#backend)
     const { aside } = env
-    const lookingEtcd = new EtcdClient(aside, options.etcdEndpoints)
-    const seen = new ReadOnlyCacheView(cache, { clock: aside.clock, etcd: lookingEtcd })
-    const looking = { ...options, history: this.#history }
-    this.#looks = this.#serverOf(backendOf(aside, lookingEtcd, seen, looking))
-    this.#identity = new IdentityLease(this.#backend, `${options.advertiseAddress}:${this.#port}`)
-    this.#masters = new MasterEndpoints(this.#backend, {
+    const readOnlyEtcd = new EtcdClient(aside, options.etcdEndpoints)
+    const readOnlyCache = new ReadOnlyCacheView(cache, { clock: aside.clock, etcd: readOnlyEtcd })
+    const readOnlyOptions = { ...options, history: this.#history }
+    this.#readOnlyRequests = this.#createRequestServer(
+      createBackend(aside, readOnlyEtcd, readOnlyCache, readOnlyOptions),
+    )
+    this.#identityLease = new IdentityLease(
+      this.#backend,
+      `${options.advertiseAddress}:${this.#port}`,
+    )
+    this.#masterEndpoints = new MasterEndpoints(this.#backend, {
       address: options.advertiseAddress,
       port: this.#port,
       clusterIP: this.#backend.pools.firstAddress,
@@ -125,11 +130,11 @@ class ApiServer implements Process {
 
   start(): void {
     const { network, spawn, aside } = this.#env
-    this.#cache.onInternalChange = (key) => this.#masters.onKeyChanged(key)
+    this.#cache.onInternalChange = (key) => this.#masterEndpoints.onKeyChanged(key)
     this.#cache.start()
     network.listen(this.#port, this.#requests)
-    aside.network.listen(this.#port, this.#looks)
-    spawn(this.#runHooks())
+    aside.network.listen(this.#port, this.#readOnlyRequests)
+    spawn(this.#runPostStartHooks())
     spawn(runCompactor(this.#env, this.#backend.etcd, this.#history))
     this.#scheduleBookmarks(this.#env, () => this.#cache.allWatchers())
     this.#scheduleBookmarks(aside, () => this.#cache.allReadOnlyWatchers())
@@ -149,7 +154,7 @@ class ApiServer implements Process {
     return {
       requestsServed: this.#requests.served,
       inFlight: this.#requests.inFlight,
-      panics: this.#requests.panics + this.#looks.panics,
+      panics: this.#requests.panics + this.#readOnlyRequests.panics,
       watchers: this.#cache.watchers,
       cacheRevision: this.#cache.revision,
       ready: this.#cache.ready && this.#phase.hooksDone,
@@ -161,9 +166,9 @@ class ApiServer implements Process {
     network.unlisten(this.#port)
     aside.network.unlisten(this.#port)
     const deadline = clock.monotonic() + shutdownGrace
-    const farewells = [this.#masters.stop(), this.#identity.stop()].map(spawn)
-    for (const farewell of farewells) {
-      yield* waitAtMost(clock, farewell, Math.max(deadline - clock.monotonic(), 0))
+    const cleanups = [this.#masterEndpoints.stop(), this.#identityLease.stop()].map(spawn)
+    for (const cleanup of cleanups) {
+      yield* waitAtMost(clock, cleanup, Math.max(deadline - clock.monotonic(), 0))
     }
     while (this.#requests.inFlight > 0 && clock.monotonic() < deadline) {
       yield* wait(clock.sleep(shutdownPoll, 'apiserver.shutdown'))
@@ -172,18 +177,18 @@ class ApiServer implements Process {
     this.#env.exit(0)
   }
 
-  *#runHooks(): Task<void> {
+  *#runPostStartHooks(): Task<void> {
     while (!(yield* this.#cache.waitUntilReady(seconds(30))))
       this.#env.note('apiserver.waiting', 'etcd')
     yield* createBootstrapObjects(this.#backend)
-    yield* this.#masters.start()
-    this.#env.spawn(this.#identity.run())
+    yield* this.#masterEndpoints.start()
+    this.#env.spawn(this.#identityLease.run())
     this.#env.spawn(reconcileBootstrapObjects(this.#backend))
     this.#phase.hooksDone = true
     this.#env.note('apiserver.ready', '')
   }
 
-  #serverOf(backend: Backend): RequestServer {
+  #createRequestServer(backend: Backend): RequestServer {
     const health = new HealthHandler(backend, this.#phase)
     const { advertiseAddress, gitVersion } = this.#options
     return new RequestServer(backend, health, {
@@ -204,7 +209,7 @@ class ApiServer implements Process {
   }
 }
 
-function backendOf(
+function createBackend(
   env: ProcessEnv,
   etcd: EtcdClient,
   cache: CacheView,
@@ -216,7 +221,7 @@ function backendOf(
     cache,
     pools: new ServicePools(env, cache, options),
     store: new ObjectStore(etcd, cache),
-    eventLeases: new LeasePool(env, etcd, options.eventTtlSeconds ?? usualEventTtlSeconds),
+    eventLeases: new LeasePool(env, etcd, options.eventTtlSeconds ?? defaultEventTtlSeconds),
     lookups: admissionLookups(cache),
     plugins: options.plugins,
     podsMax: options.podsMax ?? defaultPodsMax,

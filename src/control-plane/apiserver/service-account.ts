@@ -2,7 +2,7 @@ import type { Identity } from '../../client/request'
 import { seconds } from '../../sim/time'
 import type { Backend } from './handlers/backend'
 import { storagePrefix } from './storage/keys'
-import { readToken } from './web-token'
+import { verifyToken } from './web-token'
 
 /**
  * The issuer and audience of service account tokens: kubeadm's default `--service-account-issuer`.
@@ -22,8 +22,8 @@ export interface TokenUser {
  * cluster did not sign the token, it has expired or is for another audience, or its service account
  * or bound pod has been deleted.
  */
-export function tokenUser(backend: Backend, token: string): TokenUser | undefined {
-  const claims = readToken(token, backend.accountSecret)
+export function authenticateServiceAccount(backend: Backend, token: string): TokenUser | undefined {
+  const claims = verifyToken(token, backend.accountSecret)
   const now = backend.env.clock.wall()
   if (!claims || now >= seconds(claims.exp) || !claims.aud.includes(tokenIssuer)) return undefined
   const { namespace, serviceaccount, pod, node } = claims['kubernetes.io']
@@ -33,20 +33,26 @@ export function tokenUser(backend: Backend, token: string): TokenUser | undefine
     const found = backend.cache.resource(storagePrefix('', 'pods')).objects.get(namespace, pod.name)
     if (found?.metadata.uid !== pod.uid) return undefined
   }
-  const about = 'authentication.kubernetes.io'
+  const extraPrefix = 'authentication.kubernetes.io'
   return {
     username: claims.sub,
     uid: serviceaccount.uid ?? '',
     groups: ['system:serviceaccounts', `system:serviceaccounts:${namespace}`],
     extra: {
-      [`${about}/credential-id`]: [`JTI=${claims.jti}`],
-      ...(node && { [`${about}/node-name`]: [node.name], [`${about}/node-uid`]: [node.uid ?? ''] }),
-      ...(pod && { [`${about}/pod-name`]: [pod.name], [`${about}/pod-uid`]: [pod.uid ?? ''] }),
+      [`${extraPrefix}/credential-id`]: [`JTI=${claims.jti}`],
+      ...(node && {
+        [`${extraPrefix}/node-name`]: [node.name],
+        [`${extraPrefix}/node-uid`]: [node.uid ?? ''],
+      }),
+      ...(pod && {
+        [`${extraPrefix}/pod-name`]: [pod.name],
+        [`${extraPrefix}/pod-uid`]: [pod.uid ?? ''],
+      }),
     },
   }
 }
 
 export function tokenIdentity(backend: Backend, token: string): Identity | undefined {
-  const user = tokenUser(backend, token)
+  const user = authenticateServiceAccount(backend, token)
   return user && { user: user.username, groups: user.groups }
 }

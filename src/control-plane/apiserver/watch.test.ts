@@ -13,7 +13,7 @@ import { EtcdClient, prefixEnd } from '../etcd/client'
 import { historyEventsMin, ResourceCache } from './cache/resource-cache'
 import { Watcher } from './cache/watcher'
 
-interface Seen {
+interface WatchRecording {
   readonly events: WatchEvent<KubeObject>[]
   end: ApiResponse | undefined
 }
@@ -25,8 +25,8 @@ function watch(
   path: string,
   query: { [name: string]: string },
   { master = 0, accept }: { readonly master?: number; readonly accept?: string } = {},
-): Seen {
-  const seen: Seen = { events: [], end: undefined }
+): WatchRecording {
+  const recording: WatchRecording = { events: [], end: undefined }
   const request = {
     request: { method: 'GET', path, query: { watch: '1', ...query }, accept },
     identity: admin,
@@ -34,10 +34,11 @@ function watch(
   const stream = api.env.network.stream(`${api.masters[master]?.ip}:${apiServerPort}`, request)
   stream.onMessage = (message) => {
     const frame = message as WatchFrame
-    if (frame.type === 'events') seen.events.push(...(frame.events as WatchEvent<KubeObject>[]))
-    if (frame.type === 'end') seen.end = frame.response
+    if (frame.type === 'events')
+      recording.events.push(...(frame.events as WatchEvent<KubeObject>[]))
+    if (frame.type === 'end') recording.end = frame.response
   }
-  return seen
+  return recording
 }
 
 const put = (api: ApiFixture, name: string, labels: { [key: string]: string }, n: number) =>
@@ -52,7 +53,7 @@ const put = (api: ApiFixture, name: string, labels: { [key: string]: string }, n
 const patch = (api: ApiFixture, name: string, body: object) =>
   api.runTask(api.client.patch(CONFIGMAPS, { namespace: 'default', name }, 'merge', body))
 
-const told = ({ events }: Seen) =>
+const summarizeEvents = ({ events }: WatchRecording) =>
   events.map(({ type, object }) => `${type} ${object.metadata.name}`)
 
 describe('watch', () => {
@@ -73,7 +74,7 @@ describe('watch', () => {
     patch(api, 'b', { metadata: { labels: { w: 'y' } } })
     api.runTask(api.client.delete(CONFIGMAPS, { namespace: 'default', name: 'b' }))
     api.advance(seconds(70))
-    expect(told(selected)).toEqual([
+    expect(summarizeEvents(selected)).toEqual([
       'ADDED a',
       'MODIFIED a',
       'DELETED a',
@@ -83,10 +84,16 @@ describe('watch', () => {
     ])
     const versions = selected.events.map(({ object }) => Number(object.metadata.resourceVersion))
     expect(versions).toEqual([...versions].sort((x, y) => x - y))
-    expect(told(initial).slice(0, 3)).toEqual(['ADDED a', 'ADDED b', 'BOOKMARK undefined'])
-    const marks = initial.events.filter(({ type }) => type === 'BOOKMARK')
-    expect(marks[0]?.object.metadata.annotations).toEqual({ 'k8s.io/initial-events-end': 'true' })
-    expect(marks).toHaveLength(2)
+    expect(summarizeEvents(initial).slice(0, 3)).toEqual([
+      'ADDED a',
+      'ADDED b',
+      'BOOKMARK undefined',
+    ])
+    const bookmarks = initial.events.filter(({ type }) => type === 'BOOKMARK')
+    expect(bookmarks[0]?.object.metadata.annotations).toEqual({
+      'k8s.io/initial-events-end': 'true',
+    })
+    expect(bookmarks).toHaveLength(2)
     expect(initial.end?.status).toBe(200)
   })
 
@@ -168,13 +175,13 @@ describe('watch', () => {
 
   it('P2 evaluates an event only against the watchers that may match it', () => {
     const cache = new ResourceCache(0, true)
-    let looks = 0
+    let evaluations = 0
     const watcher = (nodeName: string) =>
       new Watcher({
         filter: {
           nodeName,
           matches: () => {
-            looks++
+            evaluations++
             return true
           },
         },
@@ -191,7 +198,7 @@ describe('watch', () => {
     const key = { namespace: 'x', name: 'a', full: 'x/a' }
     cache.apply(key, pod('n7'), { revision: 1, time: 0 }, touched)
     cache.apply(key, pod('n8'), { revision: 2, time: 0 }, touched)
-    expect(looks).toBeLessThanOrEqual(4)
+    expect(evaluations).toBeLessThanOrEqual(4)
     expect(touched).toHaveLength(2)
   })
 })
@@ -200,7 +207,7 @@ describe('watch', () => {
  * A minimal reflector for ConfigMaps: lists, watches through random servers, and retries after any
  * failure.
  */
-class Follower {
+class TestReflector {
   readonly state = new Map<string, string>()
   revision = 0
   lists = 0
@@ -214,10 +221,10 @@ class Follower {
     this.#labelSelector = labelSelector
     const stream = api.sim.random(`follower/${labelSelector}`)
     this.#random = () => stream.below(api.masters.length)
-    api.env.spawn(this.#follow())
+    api.env.spawn(this.#listAndWatch())
   }
 
-  *#follow(): Task<void> {
+  *#listAndWatch(): Task<void> {
     const { clock } = this.#api.env
     for (;;) {
       if (this.revision === 0 && !(yield* this.#list())) yield* wait(clock.sleep(millis(300)))
@@ -235,8 +242,8 @@ class Follower {
     if (!listed.ok) return false
     this.lists++
     this.state.clear()
-    for (const item of listed.value.items) this.#note(item)
-    this.#reach(Number(listed.value.metadata.resourceVersion))
+    for (const item of listed.value.items) this.#store(item)
+    this.#advanceTo(Number(listed.value.metadata.resourceVersion))
     return true
   }
 
@@ -253,8 +260,8 @@ class Follower {
         if (type === 'ERROR') this.revision = 0
         if (ended.done || type === 'ERROR') return
         if (type === 'DELETED') this.state.delete(object.metadata.name)
-        else if (type !== 'BOOKMARK') this.#note(object)
-        this.#reach(Number(object.metadata.resourceVersion))
+        else if (type !== 'BOOKMARK') this.#store(object)
+        this.#advanceTo(Number(object.metadata.resourceVersion))
       },
       onClose: () => ended.resolve(undefined),
     })
@@ -262,11 +269,11 @@ class Follower {
     handle.close()
   }
 
-  #note({ metadata, data }: ConfigMap): void {
+  #store({ metadata, data }: ConfigMap): void {
     this.state.set(metadata.name, `${metadata.resourceVersion} ${data?.n}`)
   }
 
-  #reach(revision: number): void {
+  #advanceTo(revision: number): void {
     if (revision < this.revision) this.wentBack = true
     this.revision = revision
   }
@@ -292,7 +299,7 @@ function* workload(api: ApiFixture, worker: number, acknowledged: Map<string, st
           ? yield* client.patch<ConfigMap>(CONFIGMAPS, where, 'merge', body)
           : created
       acknowledged.set(name, written.ok ? `${worker}.${i}` : '?')
-      if (written.ok) yield* expectShown(api, random.below(api.masters.length), written.value)
+      if (written.ok) yield* expectVisible(api, random.below(api.masters.length), written.value)
     }
     yield* wait(api.env.clock.sleep(millis(random.below(200))))
   }
@@ -302,15 +309,15 @@ function* workload(api: ApiFixture, worker: number, acknowledged: Map<string, st
  * A7: only the caller writes this object, so any server must return the version just written, or an
  * error other than 404.
  */
-function* expectShown(api: ApiFixture, master: number, written: ConfigMap): Task<void> {
+function* expectVisible(api: ApiFixture, master: number, written: ConfigMap): Task<void> {
   const { name, resourceVersion } = written.metadata
-  const shown = yield* api.clientOf(master).get(CONFIGMAPS, { namespace: 'default', name })
-  if (shown.ok) expect(shown.value.metadata.resourceVersion).toBe(resourceVersion)
-  else expect(shown.error.code).not.toBe(404)
+  const read = yield* api.clientOf(master).get(CONFIGMAPS, { namespace: 'default', name })
+  if (read.ok) expect(read.value.metadata.resourceVersion).toBe(resourceVersion)
+  else expect(read.error.code).not.toBe(404)
 }
 
 /** Lists the ConfigMaps through each server, and returns one summary string per server. */
-function pictures(api: ApiFixture, labelSelector: string | undefined): string[] {
+function serverSnapshots(api: ApiFixture, labelSelector: string | undefined): string[] {
   return api.masters.map((_, master) => {
     const options = { namespace: 'default', labelSelector }
     const listed = api.runTask(api.clientOf(master).list<ConfigMap>(CONFIGMAPS, options))
@@ -325,7 +332,9 @@ describe('several servers under faults', () => {
     'A4 A5 A6 A7 P6 P7 watch clients converge on the state in etcd through any server, seed %i',
     (seed) => {
       const api = apiFixture({ masters: 3, seed })
-      const followers = [undefined, 'w=y', 'w!=y'].map((selector) => new Follower(api, selector))
+      const reflectors = [undefined, 'w=y', 'w!=y'].map(
+        (selector) => new TestReflector(api, selector),
+      )
       const acknowledged = new Map<string, string>()
       const work = [0, 1, 2, 3].map((i) => api.env.spawn(workload(api, i, acknowledged)))
       const random = api.sim.random('faults')
@@ -348,16 +357,16 @@ describe('several servers under faults', () => {
       api.until(() => work.every((task) => task.done), seconds(600))
       api.advance(seconds(60))
       for (const [i, selector] of [undefined, 'w=y', 'w!=y'].entries()) {
-        const shown = pictures(api, selector)
+        const shown = serverSnapshots(api, selector)
         expect(new Set(shown).size).toBe(1)
-        const follower = followers[i]!
-        const state = [...follower.state].sort(([a], [b]) => (a < b ? -1 : 1))
+        const reflector = reflectors[i]!
+        const state = [...reflector.state].sort(([a], [b]) => (a < b ? -1 : 1))
         expect(state.map(([name, rest]) => `${name} ${rest}`).join()).toBe(shown[0])
-        expect(follower.wentBack).toBe(false)
+        expect(reflector.wentBack).toBe(false)
       }
       expect(acknowledged.size).toBeGreaterThan(5)
       const final = new Map(
-        pictures(api, undefined)[0]
+        serverSnapshots(api, undefined)[0]
           ?.split(',')
           .map((line) => {
             const [name = '', , n = ''] = line.split(' ')
@@ -366,7 +375,7 @@ describe('several servers under faults', () => {
       )
       for (const [name, n] of acknowledged)
         if (n !== '?') expect([name, final.get(name)]).toEqual([name, n])
-      expect(etcdPicture(api)).toBe(pictures(api, undefined)[0])
+      expect(etcdSnapshot(api)).toBe(serverSnapshots(api, undefined)[0])
     },
     30_000,
   )
@@ -386,7 +395,7 @@ function heal(api: ApiFixture, a: Machine, b: Machine): void {
   api.sim.wires.setFault(b, a, undefined)
 }
 
-function etcdPicture(api: ApiFixture): string {
+function etcdSnapshot(api: ApiFixture): string {
   const prefix = '/registry/configmaps/default/'
   const etcd = new EtcdClient(api.env, [api.masters[1]!.ip])
   const result = api.runTask(etcd.range({ key: prefix, rangeEnd: prefixEnd(prefix) }))
@@ -411,7 +420,7 @@ describe('compaction', () => {
     })
     expect(oldest[0]).toBeGreaterThan(10)
     expect(new Set(oldest).size).toBe(1)
-    expect(new Set(pictures(api, undefined)).size).toBe(1)
+    expect(new Set(serverSnapshots(api, undefined)).size).toBe(1)
   })
 
   it('P4 a list at a compacted revision fails with 410', () => {
@@ -446,14 +455,14 @@ describe('compaction', () => {
     }
     api.runTask(other.delete(CONFIGMAPS, { namespace: 'default', name: 'a' }))
     const etcd = new EtcdClient(api.env, [api.masters[1]!.ip])
-    const present = api.runTask(etcd.currentRevision())
-    api.runTask(etcd.compact(present.ok ? present.value : 0))
+    const etcdRevision = api.runTask(etcd.currentRevision())
+    api.runTask(etcd.compact(etcdRevision.ok ? etcdRevision.value : 0))
     expect(open.end).toBeUndefined()
     api.startEtcd(0)
     api.advance(seconds(20))
     expect(open.end?.status).toBe(200)
-    expect(told(open)).toEqual(['ADDED a'])
-    expect(new Set(pictures(api, undefined)).size).toBe(1)
+    expect(summarizeEvents(open)).toEqual(['ADDED a'])
+    expect(new Set(serverSnapshots(api, undefined)).size).toBe(1)
     const resumed = watch(api, configMaps, { resourceVersion: '20' })
     api.advance(seconds(1))
     expect(resumed.events[0]).toMatchObject({ type: 'ERROR', object: { code: 410 } })

@@ -43,7 +43,7 @@ export function signToken(claims: TokenClaims, secret: string): string {
  * Verifies a token's signature and returns its claims. Undefined if the token was not signed with
  * `secret`.
  */
-export function readToken(token: string, secret: string): TokenClaims | undefined {
+export function verifyToken(token: string, secret: string): TokenClaims | undefined {
   const end = token.lastIndexOf('.')
   const signed = token.slice(0, end)
   if (end < 0 || token.slice(end + 1) !== signatureOf(signed, secret)) return undefined

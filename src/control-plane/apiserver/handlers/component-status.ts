@@ -6,7 +6,7 @@ import type { CallResult } from '../../../sim/network'
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { matchesFilter } from '../cache/watcher'
-import { listBody, objectBody } from '../response'
+import { listResponse, objectResponse } from '../response'
 import { storagePrefix } from '../storage/keys'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { parseListOptions } from './list-options'
@@ -45,7 +45,7 @@ export function* serveComponentStatuses(
     // Upstream uses the singular resource name in this NotFound error.
     const singular = { group: '', name: 'componentstatus' }
     if (!check) return errorResponse(notFoundStatus(singular, info.name))
-    return objectBody(request, statusOf(info.name, yield* check(backend)))
+    return objectResponse(request, statusOf(info.name, yield* check(backend)))
   }
   const options = parseListOptions(request, false)
   if (!options.ok) return errorResponse(options.status)
@@ -58,7 +58,7 @@ export function* serveComponentStatuses(
     const item = statusOf(name, yield* wait(result))
     if (matchesFilter(options.value.filter, item)) items.push(item)
   }
-  return listBody(request, items, {})
+  return listResponse(request, items, {})
 }
 
 function statusOf(name: string, condition: Condition): ComponentStatus {

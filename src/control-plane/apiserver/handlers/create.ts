@@ -12,12 +12,12 @@ import type { ApiResponse } from '../../../client/request'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { freshnessTimeout } from '../cache/watch-cache'
-import { objectBody } from '../response'
+import { objectResponse } from '../response'
 import { serviceCompanions } from '../service/pools'
 import {
-  type Companions,
-  type Decision,
+  type CompanionOps,
   etcdFailureStatus,
+  type WriteDecision,
   type WriteResult,
 } from '../storage/object-store'
 import { admitNew, namespacesPrefix, type SeenKeys, servicesPrefix } from './admit'
@@ -56,7 +56,7 @@ export function* createObject(
     const unlock = yield* lockQuotas(backend, request)
     const result = yield* insertObject(backend, request, { object, body, guard })
     unlock()
-    if (result.ok) return withWarnings(objectBody(request, result.object, 201), warnings)
+    if (result.ok) return withWarnings(objectResponse(request, result.object, 201), warnings)
     const isNameGenerated = object.metadata.generateName !== undefined && !nameIn(body)
     if (result.status.reason !== 'AlreadyExists' || !isNameGenerated)
       return errorResponse(result.status)
@@ -118,7 +118,7 @@ interface PendingCreate {
    * The comparison that fails the transaction if the namespace has changed since admission.
    * Undefined for a cluster-scoped object.
    */
-  readonly guard: Companions | undefined
+  readonly guard: CompanionOps | undefined
 }
 
 /**
@@ -184,7 +184,7 @@ const noLease: KeyLease = { ok: true, id: undefined }
  */
 export function reusableLeaseFor(backend: Backend, request: ResourceRequest): KeyLease | undefined {
   if (request.resource.prefix !== '/registry/events/' || isDryRun(request)) return noLease
-  const id = backend.eventLeases.takeAtHand()
+  const id = backend.eventLeases.tryReuse()
   return id === undefined ? undefined : { ok: true, id }
 }
 
@@ -197,7 +197,7 @@ export function* acquireLeaseFor(
   request: ResourceRequest,
 ): Task<KeyLease | Extract<WriteResult, { ok: false }>> {
   if (request.resource.prefix !== '/registry/events/') return noLease
-  const lease = yield* backend.eventLeases.take()
+  const lease = yield* backend.eventLeases.acquire()
   if (!lease.ok) return { ok: false, status: etcdFailureStatus(lease) }
   return { ok: true, id: lease.value }
 }
@@ -211,7 +211,7 @@ function decideCreate(
     readonly seen: SeenKeys
     readonly lease: number | undefined
   },
-): Decision | 'namespace changed' {
+): WriteDecision | 'namespace changed' {
   const { resource } = request
   const { pending, current, seen, lease } = state
   if (current) {
@@ -247,7 +247,7 @@ function decideCreate(
  * Returns a comparison on the namespace's revision, so that a create fails if the namespace has
  * changed since admission.
  */
-function namespaceGuard(backend: Backend, request: ResourceRequest): Companions | undefined {
+function namespaceGuard(backend: Backend, request: ResourceRequest): CompanionOps | undefined {
   if (!request.resource.namespaced) return undefined
   const { namespace } = request.info
   const found = backend.cache.resource(namespacesPrefix).objects.get('', namespace)
@@ -266,7 +266,7 @@ export function companionsFor(
   request: ResourceRequest,
   before: KubeObject | undefined,
   after: KubeObject | undefined,
-): Companions | undefined {
+): CompanionOps | undefined {
   if (request.resource.prefix !== servicesPrefix) return undefined
   const uid = uuid(backend.env)
   const creationTimestamp = formatTime(backend.env.clock.wall())
@@ -274,9 +274,9 @@ export function companionsFor(
 }
 
 export function mergeCompanions(
-  a: Companions | undefined,
-  b: Companions | undefined,
-): Companions | undefined {
+  a: CompanionOps | undefined,
+  b: CompanionOps | undefined,
+): CompanionOps | undefined {
   if (!a || !b) return a ?? b
   return { compare: [...a.compare, ...b.compare], ops: [...a.ops, ...b.ops] }
 }

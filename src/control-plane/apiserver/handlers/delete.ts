@@ -5,8 +5,8 @@ import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
 import { matchesFilter } from '../cache/watcher'
 import type { ServedResource } from '../resources'
-import { listBody, objectBody } from '../response'
-import type { Decision, WriteResult } from '../storage/object-store'
+import { listResponse, objectResponse } from '../response'
+import type { WriteDecision, WriteResult } from '../storage/object-store'
 import { type Backend, errorResponse, type ResourceRequest, stalenessStatus } from './backend'
 import { parseDeleteOptions } from './body'
 import { companionsFor } from './create'
@@ -68,7 +68,7 @@ function* deleteWithOptions(
   const { object } = removed
   const { group, resource: plural } = resource
   if (removed.done !== 'deleted' || returnsObject.has(`${plural}.${group}`)) {
-    return objectBody(request, object)
+    return objectResponse(request, object)
   }
   const status = deletedStatus(resource.groupResource, info.name, object.metadata.uid ?? '')
   return { status: 200, body: status }
@@ -112,7 +112,7 @@ function decisionOf(
   backend: Backend,
   request: ResourceRequest,
   state: { readonly plan: DeletionPlan; readonly current: KubeObject; readonly dryRun: boolean },
-): Decision {
+): WriteDecision {
   const { plan, current, dryRun } = state
   switch (plan.type) {
     case 'refuse':
@@ -173,7 +173,7 @@ export function* deleteCollection(backend: Backend, request: ResourceRequest): T
     if (result.ok) removed.push(result.object)
     else if (result.status.code !== 404) return errorResponse(result.status)
   }
-  const list = listBody(request, removed, { resourceVersion: String(backend.cache.revision) })
+  const list = listResponse(request, removed, { resourceVersion: String(backend.cache.revision) })
   return withWarnings(list, deletionWarnings(request, options.value))
 }
 

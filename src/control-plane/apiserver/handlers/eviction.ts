@@ -8,7 +8,7 @@ import { formatTime } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
 import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
-import type { Decision } from '../storage/object-store'
+import type { WriteDecision } from '../storage/object-store'
 import {
   type Backend,
   errorResponse,
@@ -86,7 +86,7 @@ function* checkAndDecrement(
   if (!isReady(pod) && allowsUnreadyEviction(budget)) return undefined
   const now = formatTime(backend.env.clock.wall())
   const address = { prefix: budgetsPrefix, namespace, name: budget.metadata.name }
-  const result = yield* backend.store.write(address, (current): Decision => {
+  const result = yield* backend.store.write(address, (current): WriteDecision => {
     const latest = (current ?? budget) as PodDisruptionBudget
     const status = checkBudget(latest)
     if (status) return { type: 'refuse', status }

@@ -3,7 +3,7 @@ import { conflictStatus, notFoundStatus } from '../../../api/machinery/status'
 import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
 import { addressOf } from '../resources'
-import { objectBody } from '../response'
+import { objectResponse } from '../response'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { checkName, decodeRequestBody, isDryRun } from './body'
 import { withWarnings } from './warnings'
@@ -41,5 +41,5 @@ export function* finalizeNamespace(backend: Backend, request: ResourceRequest): 
     return { type: 'put', object: next }
   })
   if (!result.ok) return errorResponse(result.status)
-  return withWarnings(objectBody(request, result.object), body.value.warnings)
+  return withWarnings(objectResponse(request, result.object), body.value.warnings)
 }

@@ -4,7 +4,7 @@ import { chargeQuotas } from '../../../api/kinds/policy/quota-admission'
 import { forbiddenStatus } from '../../../api/machinery/status'
 import type { KubeObject } from '../../../api/object'
 import { Future, type Task, wait } from '../../../sim/task'
-import { type Companions, keyAt, objectOf } from '../storage/object-store'
+import { type CompanionOps, etcdKeyOf, objectFromKv } from '../storage/object-store'
 import type { SeenKeys } from './admit'
 import type { Backend, ResourceRequest } from './backend'
 
@@ -18,7 +18,7 @@ function quotasIn(backend: Backend, request: ResourceRequest): readonly Resource
 }
 
 type QuotaChargeResult =
-  | { readonly ok: true; readonly companions: Companions | undefined }
+  | { readonly ok: true; readonly companions: CompanionOps | undefined }
   | { readonly ok: false; readonly status: Status }
 
 /**
@@ -42,7 +42,7 @@ export function chargeNamespaceQuotas(
     const key = keyOf(quota)
     if (!change.seen.has(key)) return quota
     const found = change.seen.get(key)
-    return found ? (objectOf(found) as ResourceQuota) : []
+    return found ? (objectFromKv(found) as ResourceQuota) : []
   })
   const { object, old } = change
   const charge = chargeQuotas(quotas, { ref: resource, object, old, now: request.now })
@@ -64,7 +64,7 @@ export function chargeNamespaceQuotas(
 }
 
 const keyOf = ({ metadata: { namespace = '', name } }: ResourceQuota): string =>
-  keyAt({ prefix, namespace, name })
+  etcdKeyOf({ prefix, namespace, name })
 
 /**
  * The last queued create in each namespace that has a ResourceQuota, per API server. The future

@@ -10,8 +10,8 @@ import type { Freshness } from '../cache/cache-view'
 import { objectKey } from '../cache/ordered-objects'
 import { matchesFilter, type ObjectFilter } from '../cache/watcher'
 import { addressOf, type ServedResource } from '../resources'
-import { listBody, objectBody } from '../response'
-import { etcdFailureStatus, objectOf } from '../storage/object-store'
+import { listResponse, objectResponse } from '../response'
+import { etcdFailureStatus, objectFromKv } from '../storage/object-store'
 import { type Backend, errorResponse, type ResourceRequest, stalenessStatus } from './backend'
 import { type Continuation, decodeContinue, encodeContinue } from './continue-token'
 import { type ListOptions, type Parsed, parseListOptions, parseRevision } from './list-options'
@@ -35,7 +35,7 @@ interface Collection {
  */
 export function* getObject(backend: Backend, request: ResourceRequest): Task<ApiResponse> {
   const found = yield* findObject(backend, request)
-  return found.ok ? objectBody(request, found.value) : errorResponse(found.status)
+  return found.ok ? objectResponse(request, found.value) : errorResponse(found.status)
 }
 
 export function* findObject(backend: Backend, request: ResourceRequest): Task<Parsed<KubeObject>> {
@@ -78,7 +78,7 @@ export function* listObjects(backend: Backend, request: ResourceRequest): Task<A
   const { conversion } = resource
   const items = conversion ? found.value.items.map(conversion.fromStored) : found.value.items
   const page = paginate(items, { filter, limit, start: from?.start, revision })
-  return listBody(request, page.items, {
+  return listResponse(request, page.items, {
     resourceVersion: String(revision),
     ...(page.next === undefined ? undefined : { continue: page.next }),
     ...(page.remaining === undefined ? undefined : { remainingItemCount: page.remaining }),
@@ -167,7 +167,7 @@ function* readCollectionFromEtcd(
   const request = { key, rangeEnd: prefixEnd(key), revision: query.exact ?? 0 }
   const result = yield* backend.etcd.range(request)
   if (result.ok) {
-    const items = result.value.kvs.map(objectOf)
+    const items = result.value.kvs.map(objectFromKv)
     return { ok: true, value: { items, revision: query.exact ?? result.value.header.revision } }
   }
   if (result.error !== 'compacted') return { ok: false, status: etcdFailureStatus(result) }

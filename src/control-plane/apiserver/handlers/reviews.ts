@@ -3,7 +3,7 @@ import { formatTime } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
 import type { ApiResponse } from '../../../client/request'
 import { type AuthorizationAttributes, authorize } from '../authorization'
-import { tokenIssuer, tokenUser } from '../service-account'
+import { authenticateServiceAccount, tokenIssuer } from '../service-account'
 import { type Backend, createdResponse, errorResponse, type ResourceRequest } from './backend'
 import { decodeRequestBody } from './body'
 
@@ -62,7 +62,7 @@ interface TokenReview {
 
 /** Returns the `status` of a TokenReview. */
 function reviewToken(backend: Backend, { token = '' }: TokenReview['spec']): object {
-  const user = tokenUser(backend, token)
+  const user = authenticateServiceAccount(backend, token)
   if (!user) return { user: {}, error: 'invalid bearer token' }
   const groups = [...user.groups, 'system:authenticated']
   return { authenticated: true, user: { ...user, groups }, audiences: [tokenIssuer] }

@@ -7,7 +7,7 @@ import { badRequestStatus, conflictStatus } from '../../../api/machinery/status'
 import type { KubeObject } from '../../../api/object'
 import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
-import { objectBody } from '../response'
+import { objectResponse } from '../response'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { decodeRequestBody } from './body'
 import type { Parsed } from './list-options'
@@ -85,7 +85,7 @@ function* writeScale(
  */
 function scaleResponse(request: ResourceRequest, object: Scalable): ApiResponse {
   const resource = { ...request.resource, ...scaleKind, conversion: undefined }
-  return objectBody({ ...request, resource }, scaleOf(object))
+  return objectResponse({ ...request, resource }, scaleOf(object))
 }
 
 function applyScale(request: ResourceRequest, current: Scalable, scale: Scale): Parsed<unknown> {

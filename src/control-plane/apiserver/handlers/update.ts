@@ -10,8 +10,8 @@ import { notFoundStatus, unsupportedPatchTypeStatus } from '../../../api/machine
 import type { KubeObject } from '../../../api/object'
 import type { ApiResponse } from '../../../client/request'
 import type { Task } from '../../../sim/task'
-import { objectBody } from '../response'
-import type { Decision } from '../storage/object-store'
+import { objectResponse } from '../response'
+import type { WriteDecision } from '../storage/object-store'
 import { admitChange, type SeenKeys } from './admit'
 import { type Backend, errorResponse, type ResourceRequest } from './backend'
 import { checkName, decodeRequestBody, fieldValidation, isDryRun } from './body'
@@ -136,7 +136,7 @@ export function* writeObject(
     return decideUpdate(backend, request, { current, seen, transform, lease: lease.id, onWarnings })
   })
   if (!result.ok) return errorResponse(result.status)
-  return withWarnings(objectBody(request, result.object), warnings)
+  return withWarnings(objectResponse(request, result.object), warnings)
 }
 
 interface UpdateState {
@@ -147,7 +147,11 @@ interface UpdateState {
   readonly onWarnings?: (warnings: readonly string[]) => void
 }
 
-function decideUpdate(backend: Backend, request: ResourceRequest, state: UpdateState): Decision {
+function decideUpdate(
+  backend: Backend,
+  request: ResourceRequest,
+  state: UpdateState,
+): WriteDecision {
   const { current, seen, transform, lease } = state
   const changed = transform(current)
   if (!changed.ok) return { type: 'refuse', status: changed.status }

@@ -14,7 +14,7 @@ import type { Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import type { ResourceCache } from '../cache/resource-cache'
 import { type ObjectFilter, Watcher } from '../cache/watcher'
-import { eventForm } from '../response'
+import { watchEventTransform } from '../response'
 import { type Backend, errorResponse, type ResourceRequest, stalenessStatus } from './backend'
 import { checkHeaders } from './headers'
 import { type ListOptions, parseListOptions } from './list-options'
@@ -129,7 +129,7 @@ function startWatch(
     return
   }
   let deadline: Timer | undefined
-  const transform = eventForm(request, env.clock.wall)
+  const transform = watchEventTransform(request, env.clock.wall)
   const watcher: Watcher = new Watcher({
     filter,
     startRevision: start.after ?? cache.revision,

@@ -3,13 +3,13 @@ import type { Task } from '../../../sim/task'
 import type { Conversion } from '../conversion'
 import { addressOf } from '../resources'
 import type {
-  Decide,
-  Decision,
+  DecideWrite,
   ObjectAddress,
   ObjectStore,
+  WriteDecision,
   WriteResult,
 } from '../storage/object-store'
-import { mayBeLarge, withinSizeLimit } from '../storage/size-limit'
+import { mayBeLarge, withSizeLimit } from '../storage/size-limit'
 import type { Backend, ResourceRequest } from './backend'
 
 /**
@@ -20,13 +20,13 @@ export function writeForRequest(
   backend: Backend,
   request: ResourceRequest,
   name: string,
-  decide: Decide,
+  decide: DecideWrite,
 ): Task<WriteResult> {
   const { resource, info } = request
   const address = addressOf(resource, info.namespace, name)
   const { conversion } = resource
   const { store } = backend
-  const sizeChecked = mayBeLarge(request.request) ? withinSizeLimit(decide) : decide
+  const sizeChecked = mayBeLarge(request.request) ? withSizeLimit(decide) : decide
   return conversion
     ? writeConverted(store, address, conversion, sizeChecked)
     : store.write(address, sizeChecked)
@@ -36,7 +36,7 @@ function* writeConverted(
   store: ObjectStore,
   address: ObjectAddress,
   conversion: Conversion,
-  decide: Decide,
+  decide: DecideWrite,
 ): Task<WriteResult> {
   const result = yield* store.write(address, (current, seen) => {
     const decision = decide(current && conversion.fromStored(current), seen)
@@ -46,9 +46,9 @@ function* writeConverted(
 }
 
 function convertDecision(
-  decision: Decision,
+  decision: WriteDecision,
   convert: (object: KubeObject) => KubeObject,
-): Decision {
+): WriteDecision {
   switch (decision.type) {
     case 'put':
     case 'answer':

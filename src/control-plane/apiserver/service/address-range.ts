@@ -11,7 +11,7 @@ import { assert } from '../../../sim/assert'
 export class ServiceRange {
   readonly family: Family
   /** The range in canonical CIDR notation, such as `10.96.0.0/16`. */
-  readonly text: string
+  readonly cidr: string
   /**
    * The number of addresses that Services can use, which excludes the network address and the IPv4
    * broadcast address.
@@ -23,15 +23,15 @@ export class ServiceRange {
    * Throws if the CIDR is malformed, too large or too small, which is a server configuration error.
    */
   constructor(cidr: string) {
-    const isSix = cidr.includes(':')
+    const isIPv6 = cidr.includes(':')
     const range = parseRange(cidr)
     const bits = Number(cidr.slice(cidr.indexOf('/') + 1))
-    const [least, most] = isSix ? [108, 126] : [8, 30]
-    assert(range && bits >= least && bits <= most, `bad service CIDR ${cidr}`)
+    const [minBits, maxBits] = isIPv6 ? [108, 126] : [8, 30]
+    assert(range && bits >= minBits && bits <= maxBits, `bad service CIDR ${cidr}`)
     this.#range = range
-    this.family = isSix ? 'IPv6' : 'IPv4'
-    this.usable = Number(range.size) - (isSix ? 1 : 2)
-    this.text = `${addressAt(range, 0)}/${bits}`
+    this.family = isIPv6 ? 'IPv6' : 'IPv4'
+    this.usable = Number(range.size) - (isIPv6 ? 1 : 2)
+    this.cidr = `${addressAt(range, 0)}/${bits}`
   }
 
   /** Returns the usable address at an offset. Offset 0 is the address after the network address. */

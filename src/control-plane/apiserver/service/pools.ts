@@ -7,7 +7,7 @@ import type { Random } from '../../../sim/random'
 import type { Compare, KeyValue, RequestOp } from '../../etcd/client'
 import type { CacheView } from '../cache/cache-view'
 import { nodePortPrefix } from '../storage/keys'
-import type { Companions } from '../storage/object-store'
+import type { CompanionOps } from '../storage/object-store'
 import { ServiceRange } from './address-range'
 
 /** The etcd key prefix of IPAddress objects. One exists for each allocated cluster IP. */
@@ -21,11 +21,11 @@ export interface PortRange {
 /** The number of random picks before the allocator scans the range in order. */
 const randomPicks = 16
 
-type Seen = ReadonlyMap<string, KeyValue | undefined>
+type SeenKeys = ReadonlyMap<string, KeyValue | undefined>
 
 /** The state of one attempt to allocate a Service's cluster IPs and node ports. */
-interface Attempt {
-  readonly seen: Seen
+interface AllocationAttempt {
+  readonly seen: SeenKeys
   /** The etcd keys that this attempt has already allocated. */
   readonly picked: Set<string>
   readonly random: Random
@@ -59,7 +59,7 @@ export class ServicePools {
 
   /** The CIDRs of `--service-cluster-ip-range`. */
   get cidrs(): readonly string[] {
-    return this.#ranges.map(({ text }) => text)
+    return this.#ranges.map(({ cidr }) => cidr)
   }
 
   /**
@@ -73,7 +73,7 @@ export class ServicePools {
    * Returns an allocator for one attempt of a Service write. `seen` has the values that the
    * previous attempt read at the keys it tried to allocate.
    */
-  allocator(seen: Seen, namespace: string): ServiceAllocator {
+  allocator(seen: SeenKeys, namespace: string): ServiceAllocator {
     const picked = new Set<string>()
     const attempt = (pool: string) => {
       return { seen, picked, random: this.#env.sharedRandom(`${pool}/${namespace}`) }
@@ -82,40 +82,49 @@ export class ServicePools {
       families: this.#families,
       clusterIP: (family, requested) => {
         const range = this.#ranges.find((one) => one.family === family) as ServiceRange
-        return this.#clusterIP(range, requested, attempt(`address/${family}`))
+        return this.#allocateClusterIP(range, requested, attempt(`address/${family}`))
       },
-      nodePort: (requested) => this.#nodePort(requested, attempt('node-port')),
+      nodePort: (requested) => this.#allocateNodePort(requested, attempt('node-port')),
     }
   }
 
-  #clusterIP(range: ServiceRange, requested: string | undefined, by: Attempt): Allocation<string> {
+  #allocateClusterIP(
+    range: ServiceRange,
+    requested: string | undefined,
+    attempt: AllocationAttempt,
+  ): Allocation<string> {
     if (requested !== undefined) {
-      if (!range.has(requested)) return { ok: false, detail: outOfRange(requested, range.text) }
-      return this.#take(ipAddressPrefix + canonicalAddress(requested), requested, by, 'IP')
+      if (!range.has(requested)) return { ok: false, detail: outOfRange(requested, range.cidr) }
+      return this.#allocateRequested(
+        ipAddressPrefix + canonicalAddress(requested),
+        requested,
+        attempt,
+        'IP',
+      )
     }
     const { usable } = range
     // As upstream, the lower band of the range is used last, to leave it for Services that request
     // a specific IP.
     const band = Math.min(Math.max(16, Math.floor((usable + 2) / 16)), 256, usable >> 1)
     const isFree = (offset: number) => {
-      return this.#isFree(ipAddressPrefix + range.at(offset), by.seen, by.picked)
+      return this.#isFree(ipAddressPrefix + range.at(offset), attempt.seen, attempt.picked)
     }
-    const offset = pickOffset({ size: usable, band }, isFree, by.random)
+    const offset = pickOffset({ size: usable, band }, isFree, attempt.random)
     if (offset === undefined) return { ok: false, detail: 'range is full' }
-    const text = range.at(offset)
-    by.picked.add(ipAddressPrefix + text)
-    return { ok: true, value: text }
+    const address = range.at(offset)
+    attempt.picked.add(ipAddressPrefix + address)
+    return { ok: true, value: address }
   }
 
-  #nodePort(requested: number | undefined, by: Attempt): Allocation<number> {
-    const { seen, picked, random } = by
+  #allocateNodePort(requested: number | undefined, attempt: AllocationAttempt): Allocation<number> {
+    const { seen, picked, random } = attempt
     const { first, last } = this.#ports
     if (requested !== undefined) {
       if (requested < first || requested > last) {
         const range = `The range of valid ports is ${first}-${last}`
         return { ok: false, detail: `provided port is not in the valid range. ${range}` }
       }
-      return this.#take(nodePortPrefix + requested, requested, by, 'port')
+      return this.#allocateRequested(nodePortPrefix + requested, requested, attempt, 'port')
     }
     const size = last - first + 1
     const band = Math.min(Math.max(16, Math.floor(size / 32)), 128, size >> 1)
@@ -126,15 +135,20 @@ export class ServicePools {
     return { ok: true, value: first + offset }
   }
 
-  #take<T>(key: string, value: T, by: Attempt, what: 'IP' | 'port'): Allocation<T> {
-    if (!this.#isFree(key, by.seen, by.picked)) {
-      return { ok: false, detail: `provided ${what} is already allocated` }
+  #allocateRequested<T>(
+    key: string,
+    value: T,
+    attempt: AllocationAttempt,
+    kind: 'IP' | 'port',
+  ): Allocation<T> {
+    if (!this.#isFree(key, attempt.seen, attempt.picked)) {
+      return { ok: false, detail: `provided ${kind} is already allocated` }
     }
-    by.picked.add(key)
+    attempt.picked.add(key)
     return { ok: true, value }
   }
 
-  #isFree(key: string, seen: Seen, picked: ReadonlySet<string>): boolean {
+  #isFree(key: string, seen: SeenKeys, picked: ReadonlySet<string>): boolean {
     if (picked.has(key)) return false
     if (seen.has(key)) return seen.get(key) === undefined
     if (key.startsWith(nodePortPrefix)) return this.#cache.internalKey(key) === undefined
@@ -177,24 +191,27 @@ function outOfRange(address: string, range: string): string {
 export function serviceCompanions(
   before: KubeObject | undefined,
   after: KubeObject | undefined,
-  made: { readonly uid: string; readonly creationTimestamp: string },
-): Companions | undefined {
-  const held = keysOf(before as Service | undefined)
-  const wanted = keysOf(after as Service | undefined)
+  systemFields: { readonly uid: string; readonly creationTimestamp: string },
+): CompanionOps | undefined {
+  const held = allocationKeys(before as Service | undefined)
+  const desired = allocationKeys(after as Service | undefined)
   const compare: Compare[] = []
   const ops: RequestOp[] = []
-  for (const key of wanted) {
+  for (const key of desired) {
     if (held.has(key)) continue
     compare.push({ key, target: 'version', result: '=', value: 0 })
-    ops.push({ type: 'put', request: { key, value: holderOf(key, after as Service, made) } })
+    ops.push({
+      type: 'put',
+      request: { key, value: allocationValue(key, after as Service, systemFields) },
+    })
   }
   for (const key of held) {
-    if (!wanted.has(key)) ops.push({ type: 'deleteRange', request: { key } })
+    if (!desired.has(key)) ops.push({ type: 'deleteRange', request: { key } })
   }
   return ops.length === 0 ? undefined : { compare, ops }
 }
 
-function keysOf(service: Service | undefined): ReadonlySet<string> {
+function allocationKeys(service: Service | undefined): ReadonlySet<string> {
   const keys = new Set<string>()
   const spec = service?.spec
   if (!spec) return keys
@@ -210,10 +227,10 @@ function keysOf(service: Service | undefined): ReadonlySet<string> {
  * Returns the value of an allocation key: an IPAddress object for a cluster IP, or a reference to
  * the Service for a node port.
  */
-function holderOf(
+function allocationValue(
   key: string,
   service: Service,
-  made: { readonly uid: string; readonly creationTimestamp: string },
+  systemFields: { readonly uid: string; readonly creationTimestamp: string },
 ): object {
   const { namespace = '', name } = service.metadata
   if (key.startsWith(nodePortPrefix)) return { namespace, name, uid: service.metadata.uid }
@@ -223,7 +240,7 @@ function holderOf(
     apiVersion: 'networking.k8s.io/v1',
     metadata: {
       name: address,
-      ...made,
+      ...systemFields,
       labels: {
         'ipaddress.kubernetes.io/ip-family': address.includes(':') ? 'IPv6' : 'IPv4',
         'ipaddress.kubernetes.io/managed-by': 'ipallocator.k8s.io',

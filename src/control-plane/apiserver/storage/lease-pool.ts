@@ -4,7 +4,7 @@ import { type Micros, seconds } from '../../../sim/time'
 import type { EtcdClient, EtcdResult } from '../../etcd/client'
 
 /** As upstream, new keys reuse an etcd lease for this long, and for up to `keysMax` keys. */
-const reuseFor: Micros = seconds(60)
+const reuseDuration: Micros = seconds(60)
 const keysMax = 1000
 
 /**
@@ -27,7 +27,7 @@ export class LeasePool {
    * Returns the ID of the current lease and counts one more key on it. Undefined if a new lease
    * must be granted first.
    */
-  takeAtHand(): number | undefined {
+  tryReuse(): number | undefined {
     const lease = this.#lease
     if (!lease || this.#env.clock.monotonic() >= lease.until || lease.keys >= keysMax) {
       return undefined
@@ -39,13 +39,13 @@ export class LeasePool {
   /**
    * Returns the ID of a lease that lasts at least the pool's TTL, and grants a new lease if needed.
    */
-  *take(): Task<EtcdResult<number>> {
-    const id = this.takeAtHand()
+  *acquire(): Task<EtcdResult<number>> {
+    const id = this.tryReuse()
     if (id !== undefined) return { ok: true, value: id }
     const now = this.#env.clock.monotonic()
-    const granted = yield* this.#etcd.leaseGrant(this.#ttlSeconds + reuseFor / seconds(1))
+    const granted = yield* this.#etcd.leaseGrant(this.#ttlSeconds + reuseDuration / seconds(1))
     if (!granted.ok) return granted
-    this.#lease = { id: granted.value.id, until: now + reuseFor, keys: 1 }
+    this.#lease = { id: granted.value.id, until: now + reuseDuration, keys: 1 }
     return { ok: true, value: granted.value.id }
   }
 }

@@ -29,24 +29,24 @@ export interface ObjectAddress {
  * Comparisons and operations on other etcd keys ("companion keys") that commit in the same
  * transaction as an object's write.
  */
-export interface Companions {
+export interface CompanionOps {
   readonly compare: readonly Compare[]
   readonly ops: readonly RequestOp[]
 }
 
 /** The action that a write takes, given the object's current state. */
-export type Decision =
+export type WriteDecision =
   | {
       readonly type: 'put'
       readonly object: KubeObject
-      readonly companions?: Companions
+      readonly companions?: CompanionOps
       /**
        * The ID of the etcd lease to attach the key to. Undefined for a key that does not expire.
        */
       readonly lease?: number
     }
   /** Deletes the object. The result is `answer` if it is set, otherwise the deleted object. */
-  | { readonly type: 'delete'; readonly companions?: Companions; readonly answer?: KubeObject }
+  | { readonly type: 'delete'; readonly companions?: CompanionOps; readonly answer?: KubeObject }
   /** Returns `object` without writing anything, as for a dry run. */
   | { readonly type: 'answer'; readonly object: KubeObject }
   | {
@@ -64,10 +64,10 @@ export type Decision =
  * times. `current` includes its resourceVersion, and is undefined if the object does not exist.
  * `companions` has the values that the previous failed transaction read at the companion keys.
  */
-export type Decide = (
+export type DecideWrite = (
   current: KubeObject | undefined,
   companions: ReadonlyMap<string, KeyValue | undefined>,
-) => Decision
+) => WriteDecision
 
 export type WriteResult =
   | {
@@ -78,14 +78,14 @@ export type WriteResult =
   | { readonly ok: false; readonly status: Status }
 
 /** The most attempts of a write that keeps conflicting, before it fails with a timeout. */
-const triesMax = 64
+const attemptsMax = 64
 const nothingSeen: ReadonlyMap<string, KeyValue | undefined> = new Map()
 
-interface Current {
+interface CurrentState {
   readonly object: KubeObject | undefined
   readonly revision: number
   /** Whether the object was read from etcd rather than from the watch cache. */
-  readonly certain: boolean
+  readonly isFromEtcd: boolean
 }
 
 /**
@@ -101,12 +101,12 @@ export class ObjectStore {
   }
 
   /** Reads an object from etcd, bypassing the watch cache. */
-  *read(at: ObjectAddress): Task<{ ok: true; object: KubeObject | undefined } | Refused> {
-    const read = yield* this.#readCurrent(keyAt(at))
+  *read(address: ObjectAddress): Task<{ ok: true; object: KubeObject | undefined } | Rejected> {
+    const read = yield* this.#readCurrent(etcdKeyOf(address))
     return read.ok ? { ok: true, object: read.current.object } : read
   }
 
-  *#readCurrent(key: string): Task<{ ok: true; current: Current } | Refused> {
+  *#readCurrent(key: string): Task<{ ok: true; current: CurrentState } | Rejected> {
     const result = yield* this.#etcd.range({ key })
     if (!result.ok) return { ok: false, status: etcdFailureStatus(result) }
     return { ok: true, current: currentOf(result.value.kvs[0]) }
@@ -118,72 +118,72 @@ export class ObjectStore {
    * returned only after etcd confirms the object that it was based on, unless the rejection is
    * `final`.
    */
-  *write(at: ObjectAddress, decide: Decide): Task<WriteResult> {
-    const key = keyAt(at)
-    let current = this.#cached(at)
+  *write(address: ObjectAddress, decide: DecideWrite): Task<WriteResult> {
+    const key = etcdKeyOf(address)
+    let current = this.#cached(address)
     let seen = nothingSeen
-    for (let tries = 0; tries < triesMax; tries++) {
+    for (let attempt = 0; attempt < attemptsMax; attempt++) {
       const decision = decide(current.object, seen)
-      const settled = settle(decision, current)
-      if (settled) {
-        if (current.certain || (decision.type === 'refuse' && decision.final)) return settled
+      const unwritten = resultWithoutWrite(decision, current)
+      if (unwritten) {
+        if (current.isFromEtcd || (decision.type === 'refuse' && decision.final)) return unwritten
         const read = yield* this.#readCurrent(key)
         if (!read.ok) return read
-        if (read.current.revision === current.revision) return settled
+        if (read.current.revision === current.revision) return unwritten
         current = read.current
         continue
       }
       const change = withoutRevision(decision as Change)
-      const result = yield* this.#etcd.txn(txnOf(key, current.revision, change))
+      const result = yield* this.#etcd.txn(buildTxn(key, current.revision, change))
       if (!result.ok) return { ok: false, status: etcdFailureStatus(result) }
       const { succeeded, header } = result.value
-      if (succeeded) return written(change, current, header.revision)
+      if (succeeded) return resultOfWrite(change, current, header.revision)
       current = currentOf(firstKv(result.value, 0))
-      seen = seenIn(result.value, change.companions)
+      seen = seenCompanionKeys(result.value, change.companions)
     }
     return { ok: false, status: requestTimeoutStatus() }
   }
 
-  #cached(at: ObjectAddress): Current {
-    const object = this.#cache.resource(at.prefix).objects.get(at.namespace, at.name)
+  #cached(address: ObjectAddress): CurrentState {
+    const object = this.#cache.resource(address.prefix).objects.get(address.namespace, address.name)
     const revision = object ? Number(object.metadata.resourceVersion) : 0
-    return { object, revision, certain: false }
+    return { object, revision, isFromEtcd: false }
   }
 }
 
-type Change = Extract<Decision, { type: 'put' | 'delete' }>
-type Refused = { readonly ok: false; readonly status: Status }
+type Change = Extract<WriteDecision, { type: 'put' | 'delete' }>
+type Rejected = { readonly ok: false; readonly status: Status }
 
 /**
  * Builds the transaction for a change: it writes if all compared keys are unchanged, and otherwise
  * reads their current values.
  */
-function txnOf(key: string, revision: number, change: Change): TxnRequest {
-  const { compare, ops } = change.companions ?? alone
-  const own: Compare = { key, target: 'mod', result: '=', value: revision }
+function buildTxn(key: string, revision: number, change: Change): TxnRequest {
+  const { compare, ops } = change.companions ?? noCompanions
+  const objectCompare: Compare = { key, target: 'mod', result: '=', value: revision }
   const write: RequestOp =
     change.type === 'put'
       ? { type: 'put', request: { key, value: change.object, lease: change.lease ?? 0 } }
       : { type: 'deleteRange', request: { key } }
   return {
-    compare: [own, ...compare],
+    compare: [objectCompare, ...compare],
     success: [write, ...ops],
-    failure: [readOf(own), ...compare.map(readOf)],
+    failure: [readOpFor(objectCompare), ...compare.map(readOpFor)],
   }
 }
 
-const alone: Companions = { compare: [], ops: [] }
+const noCompanions: CompanionOps = { compare: [], ops: [] }
 
 /** Returns the operation that reads a compared key when the transaction fails. */
-function readOf({ key }: Compare): RequestOp {
+function readOpFor({ key }: Compare): RequestOp {
   return { type: 'range', request: { key } }
 }
 
-export function keyAt(at: ObjectAddress): string {
-  return at.prefix + objectKey(at.namespace, at.name)
+export function etcdKeyOf(address: ObjectAddress): string {
+  return address.prefix + objectKey(address.namespace, address.name)
 }
 
-export function objectOf(kv: KeyValue): KubeObject {
+export function objectFromKv(kv: KeyValue): KubeObject {
   return withRevision(kv.value as KubeObject, kv.modRevision)
 }
 
@@ -202,7 +202,10 @@ export function etcdFailureStatus(failure: EtcdFailure): Status {
  * Returns the result of a decision that needs no write. Undefined if the decision must be written
  * to etcd.
  */
-function settle(decision: Decision, current: Current): WriteResult | undefined {
+function resultWithoutWrite(
+  decision: WriteDecision,
+  current: CurrentState,
+): WriteResult | undefined {
   switch (decision.type) {
     case 'refuse':
       return { ok: false, status: decision.status }
@@ -221,7 +224,7 @@ function isSame(next: KubeObject, current: KubeObject): boolean {
   return semanticEqual(next, current)
 }
 
-function written(change: Change, current: Current, revision: number): WriteResult {
+function resultOfWrite(change: Change, current: CurrentState, revision: number): WriteResult {
   if (change.type === 'put') {
     const done = current.revision === 0 ? 'created' : 'updated'
     return { ok: true, object: withRevision(change.object, revision), done }
@@ -240,18 +243,18 @@ function withoutRevision(change: Change): Change {
   return put(change, 'object', put(change.object, 'metadata', metadata))
 }
 
-function currentOf(kv: KeyValue | undefined): Current {
-  return { object: kv && objectOf(kv), revision: kv?.modRevision ?? 0, certain: true }
+function currentOf(kv: KeyValue | undefined): CurrentState {
+  return { object: kv && objectFromKv(kv), revision: kv?.modRevision ?? 0, isFromEtcd: true }
 }
 
 function firstKv(response: TxnResponse, position: number): KeyValue | undefined {
-  const answer = response.responses[position]
-  return answer?.type === 'range' ? answer.response.kvs[0] : undefined
+  const opResponse = response.responses[position]
+  return opResponse?.type === 'range' ? opResponse.response.kvs[0] : undefined
 }
 
-function seenIn(
+function seenCompanionKeys(
   response: TxnResponse,
-  companions: Companions | undefined,
+  companions: CompanionOps | undefined,
 ): ReadonlyMap<string, KeyValue | undefined> {
   if (!companions || companions.compare.length === 0) return nothingSeen
   const seen = new Map<string, KeyValue | undefined>()

@@ -1,6 +1,6 @@
 import { unknownErrorStatus } from '../../../api/machinery/status'
 import type { ApiRequest } from '../../../client/request'
-import type { Decide } from './object-store'
+import type { DecideWrite } from './object-store'
 
 const smallBodyMax = 65_536
 /**
@@ -19,11 +19,11 @@ export function mayBeLarge({ body, contentType = '' }: ApiRequest): boolean {
 }
 
 /** Wraps `decide` so that an object too large for etcd is rejected with etcd's error message. */
-export function withinSizeLimit(decide: Decide): Decide {
+export function withSizeLimit(decide: DecideWrite): DecideWrite {
   return (current, companions) => {
     const decision = decide(current, companions)
     if (decision.type !== 'put') return decision
-    const bytes = bytesOf(decision.object)
+    const bytes = estimateSize(decision.object)
     if (bytes <= requestBytesMax) return decision
     const tooLong = `trying to send message larger than max (${bytes} vs. ${messageBytesMax})`
     const message =
@@ -37,10 +37,10 @@ export function withinSizeLimit(decide: Decide): Decide {
 /**
  * Estimates a value's protobuf size in bytes: the length of its strings, plus two bytes per value.
  */
-function bytesOf(value: unknown): number {
+function estimateSize(value: unknown): number {
   if (typeof value === 'string') return value.length + 2
   if (typeof value !== 'object' || value === null) return 2
   let sum = 2
-  for (const part of Object.values(value)) sum += bytesOf(part)
+  for (const part of Object.values(value)) sum += estimateSize(part)
   return sum
 }
