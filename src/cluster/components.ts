@@ -4,7 +4,10 @@ import { type HealthResponse, healthPorts } from '../client/healthz'
 import { kubeApiserver } from '../control-plane/apiserver/server'
 import { kubeControllerManager } from '../control-plane/controllers/controller-manager'
 import { etcdMember } from '../control-plane/etcd/member'
-import { kubeScheduler, usualLimit } from '../control-plane/scheduler/kube-scheduler'
+import {
+  defaultSchedulerClientLimit,
+  kubeScheduler,
+} from '../control-plane/scheduler/kube-scheduler'
 import { type ClusterSpec, serviceNetworksOf } from '../lab/spec'
 import type { Service } from '../sim/network'
 import type { ProcessFactory } from '../sim/process'
@@ -69,7 +72,7 @@ export function masterComponents(
       return withHealth(healthPorts['controller-manager'], program)
     },
     'kube-scheduler': (flags) => {
-      const limit = clientLimit(flags, spec, usualLimit)
+      const limit = clientLimit(flags, spec, defaultSchedulerClientLimit)
       const program = kubeScheduler({ server: localApiServer, clientLimit: limit })
       return withHealth(healthPorts.scheduler, program)
     },

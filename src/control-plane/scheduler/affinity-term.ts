@@ -66,24 +66,24 @@ export function selectorFor(
   return merged
 }
 
-function termOf(pod: Pod, term: PodAffinityTerm, weight: number): AffinityTerm {
+function parseTerm(pod: Pod, term: PodAffinityTerm, weight: number): AffinityTerm {
   const { topologyKey, labelSelector, matchLabelKeys, mismatchLabelKeys } = term
   const namespaceSelector = selectorRequirements(term.namespaceSelector)
   const named = term.namespaces ?? []
-  const own = named.length === 0 && !namespaceSelector
-  const namespaces = own ? [pod.metadata.namespace ?? ''] : named
+  const usesPodNamespace = named.length === 0 && !namespaceSelector
+  const namespaces = usesPodNamespace ? [pod.metadata.namespace ?? ''] : named
   const keys = { match: matchLabelKeys, mismatch: mismatchLabelKeys }
   const selector = selectorFor(pod, labelSelector, keys)
-  const where = `${namespaces.join()}|${textOf(namespaceSelector)}`
-  const key = `${topologyKey}|${where}|${textOf(selector)}`
+  const namespaceKey = `${namespaces.join()}|${formatSelector(namespaceSelector)}`
+  const key = `${topologyKey}|${namespaceKey}|${formatSelector(selector)}`
   return { key, topologyKey, namespaces, namespaceSelector, selector, weight }
 }
 
-function textOf(requirements: Requirements | undefined): string {
+function formatSelector(requirements: Requirements | undefined): string {
   return requirements ? formatRequirements(requirements) : '-'
 }
 
-type Weighted = readonly WeightedPodAffinityTerm[] | undefined
+type WeightedTerms = readonly WeightedPodAffinityTerm[] | undefined
 
 /**
  * Parses a pod's inter-pod affinity and anti-affinity terms. Undefined if the pod has neither,
@@ -93,9 +93,9 @@ export function affinityTerms(pod: Pod): AffinityTerms | undefined {
   const { podAffinity, podAntiAffinity } = pod.spec.affinity ?? {}
   if (!podAffinity && !podAntiAffinity) return undefined
   const required = (terms: readonly PodAffinityTerm[] | undefined) =>
-    (terms ?? []).map((term) => termOf(pod, term, 0))
-  const weighted = (terms: Weighted, sign: 1 | -1) =>
-    (terms ?? []).map((t) => termOf(pod, t.podAffinityTerm, sign * t.weight))
+    (terms ?? []).map((term) => parseTerm(pod, term, 0))
+  const weighted = (terms: WeightedTerms, sign: 1 | -1) =>
+    (terms ?? []).map((t) => parseTerm(pod, t.podAffinityTerm, sign * t.weight))
   const affinity = required(podAffinity?.requiredDuringSchedulingIgnoredDuringExecution)
   const antiAffinity = required(podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution)
   const preferred = [

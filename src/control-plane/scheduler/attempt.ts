@@ -1,4 +1,4 @@
-import type { Cluster, FilterStep, Refusal, Rejection, SchedulerPlugin } from './framework'
+import type { ClusterInfo, FilterStep, PodRejection, Rejection, SchedulerPlugin } from './framework'
 import type { NodeInfo, PodInfo } from './node-info'
 
 /**
@@ -14,28 +14,28 @@ interface Candidates {
  * Runs the PreFilter and Filter plugins for one pod, and holds their state like upstream's
  * `CycleState`. Valid only until the cluster changes.
  */
-export class Attempt {
+export class SchedulingAttempt {
   readonly pod: PodInfo
   /** The first plugin's rejection of the pod in PreFilter. Undefined if all plugins passed. */
-  readonly refusal: (Refusal & { readonly plugin: string }) | undefined
-  readonly #cluster: Cluster
+  readonly podRejection: (PodRejection & { readonly plugin: string }) | undefined
+  readonly #cluster: ClusterInfo
   readonly #steps: FilterStep[] = []
-  readonly #names: string[] = []
+  readonly #pluginNames: string[] = []
   /** Each step's `reject` function, extracted because filtering calls them for every node. */
   readonly #rejects: FilterStep['reject'][] = []
 
-  constructor(plugins: readonly SchedulerPlugin[], pod: PodInfo, cluster: Cluster) {
+  constructor(plugins: readonly SchedulerPlugin[], pod: PodInfo, cluster: ClusterInfo) {
     this.pod = pod
     this.#cluster = cluster
     for (const plugin of plugins) {
       const step = plugin.filterStep?.(pod, cluster)
       if (!step) continue
-      if ('refusal' in step) {
-        this.refusal = { refusal: step.refusal, plugin: plugin.name }
+      if ('reason' in step) {
+        this.podRejection = { reason: step.reason, plugin: plugin.name }
         return
       }
       this.#steps.push(step)
-      this.#names.push(plugin.name)
+      this.#pluginNames.push(plugin.name)
       this.#rejects.push(step.reject)
     }
   }
@@ -44,7 +44,7 @@ export class Attempt {
    * Returns the node that preemption nominated for this pod. Undefined if there is none, or if the
    * node was deleted.
    */
-  promised(): NodeInfo | undefined {
+  nominatedNode(): NodeInfo | undefined {
     const name = this.#cluster.nominations.nodeOf(this.pod.uid)
     return name === undefined ? undefined : this.#cluster.nodes.get(name)
   }
@@ -52,16 +52,16 @@ export class Attempt {
   /** Returns the nodes that remain after the plugins' PreFilter results are intersected. */
   candidates(): Candidates {
     const { nodeList, nodes: byName } = this.#cluster
-    const sieves = this.#steps.flatMap(({ only }, position) =>
-      only ? [{ only, plugin: this.#names[position] as string }] : [],
+    const preFilterResults = this.#steps.flatMap(({ only }, position) =>
+      only ? [{ only, plugin: this.#pluginNames[position] as string }] : [],
     )
     let nodes = nodeList
-    for (const { only } of sieves) {
+    for (const { only } of preFilterResults) {
       const [name = ''] = only
       if (only.size > 1 || nodes !== nodeList) nodes = nodes.filter((node) => only.has(node.name))
       else nodes = [byName.get(name)].filter((node) => node !== undefined)
     }
-    return { nodes, others: () => othersThan(nodeList, sieves) }
+    return { nodes, others: () => rejectExcludedNodes(nodeList, preFilterResults) }
   }
 
   /**
@@ -72,11 +72,11 @@ export class Attempt {
   reject(node: NodeInfo): Rejection | undefined {
     const { nominations } = this.#cluster
     if (nominations.size === 0) return this.#filter(node)
-    const nominated = nominations.notBelow(this.pod, node.name)
+    const nominated = nominations.withEqualOrHigherPriority(this.pod, node.name)
     if (nominated.length === 0) return this.#filter(node)
-    for (const other of nominated) this.suppose(other, node, 1)
+    for (const other of nominated) this.simulatePod(other, node, 1)
     const rejection = this.#filter(node)
-    for (const other of nominated) this.suppose(other, node, -1)
+    for (const other of nominated) this.simulatePod(other, node, -1)
     return rejection ?? this.#filter(node)
   }
 
@@ -84,10 +84,10 @@ export class Attempt {
    * Temporarily adds a pod to a node (`sign` 1) or removes it (−1), and updates the filters' state.
    * The caller must undo the change.
    */
-  suppose(other: PodInfo, node: NodeInfo, sign: 1 | -1): void {
+  simulatePod(other: PodInfo, node: NodeInfo, sign: 1 | -1): void {
     if (sign === 1) node.add(other)
     else node.remove(other.uid)
-    for (const step of this.#steps) step.supposed?.(other, node, sign)
+    for (const step of this.#steps) step.addOrRemovePod?.(other, node, sign)
   }
 
   #filter(node: NodeInfo): Rejection | undefined {
@@ -101,14 +101,17 @@ export class Attempt {
 }
 
 /** The only nodes that one plugin's PreFilter allows. */
-interface Sieve {
+interface PreFilterResult {
   readonly plugin: string
   readonly only: ReadonlySet<string>
 }
 
-function othersThan(nodes: readonly NodeInfo[], sieves: readonly Sieve[]): Map<string, Rejection> {
+function rejectExcludedNodes(
+  nodes: readonly NodeInfo[],
+  preFilterResults: readonly PreFilterResult[],
+): Map<string, Rejection> {
   const others = new Map<string, Rejection>()
-  for (const { plugin, only } of sieves) {
+  for (const { plugin, only } of preFilterResults) {
     const reasons = [`node(s) didn't satisfy plugin(s) [${plugin}]`]
     const rejection = { plugin, reasons, unresolvable: true }
     for (const { name } of nodes) {

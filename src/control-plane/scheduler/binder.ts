@@ -9,7 +9,7 @@ import type { Task } from '../../sim/task'
 import type { Victims } from './preemption'
 
 /** The outcome of a scheduling cycle that found no node for a pod. */
-export interface Refused {
+export interface SchedulingFailure {
   readonly pod: Pod
   readonly message: string
   /** The pods to preempt. Undefined if preemption was not attempted or found no candidate. */
@@ -44,21 +44,21 @@ export class PodBinder {
    */
   *bind(pod: Pod, node: string): Task<boolean> {
     const { namespace, name, uid } = pod.metadata
-    const where = { namespace, name, subresource: 'binding' }
+    const target = { namespace, name, subresource: 'binding' }
     const binding = {
       apiVersion: 'v1',
       kind: 'Binding',
       metadata: { namespace, name, uid },
       target: { kind: 'Node', name: node },
     }
-    const bound = yield* this.#client.createSubresource(PODS, where, binding)
+    const bound = yield* this.#client.createSubresource(PODS, target, binding)
     if (!bound.ok) {
-      yield* this.#bindingFailed(pod, bound.error)
+      yield* this.#reportBindingError(pod, bound.error)
       return false
     }
     const note = `Successfully assigned ${namespace}/${name} to ${node}`
-    const what = { type: 'Normal', reason: 'Scheduled', action: 'Binding' } as const
-    this.#recorder.event({ regarding: subjectOf(pod), ...what, note })
+    const eventFields = { type: 'Normal', reason: 'Scheduled', action: 'Binding' } as const
+    this.#recorder.event({ regarding: withTypeMeta(pod), ...eventFields, note })
     return true
   }
 
@@ -66,10 +66,10 @@ export class PodBinder {
    * Reports a failed binding. Reports nothing if the pod was deleted (404) or the server did not
    * respond. After a conflict (409) the pod may already be bound, so only the Event is recorded.
    */
-  *#bindingFailed(pod: Pod, { code, message: why }: ApiError): Task<void> {
+  *#reportBindingError(pod: Pod, { code, message: why }: ApiError): Task<void> {
     if (code === 0 || code === 404) return
     const message = `running Bind plugin "DefaultBinder": ${why}`
-    this.#tellFailure(pod, message)
+    this.#recordFailedScheduling(pod, message)
     if (code !== 409) yield* this.#setUnscheduled(pod, { reason: 'SchedulerError', message })
   }
 
@@ -77,8 +77,8 @@ export class PodBinder {
    * Records the FailedScheduling Event, evicts the victims, clears displaced nominations and
    * updates the pod's status.
    */
-  *refuse({ pod, message, victims, displaced, nominated }: Refused): Task<void> {
-    this.#tellFailure(pod, message)
+  *handleFailure({ pod, message, victims, displaced, nominated }: SchedulingFailure): Task<void> {
+    this.#recordFailedScheduling(pod, message)
     if (victims) {
       for (const victim of victims.pods) yield* this.#evict(victim, pod, victims.node)
     }
@@ -98,17 +98,25 @@ export class PodBinder {
       lastTransitionTime: formatTime(this.#env.clock.wall()),
     }
     yield* this.#patchStatus(victim, { conditions: [condition] })
-    const gone = yield* this.#client.delete(PODS, { namespace, name }, { preconditions: { uid } })
-    if (!gone.ok) return
+    const deleted = yield* this.#client.delete(
+      PODS,
+      { namespace, name },
+      { preconditions: { uid } },
+    )
+    if (!deleted.ok) return
     const note = `Preempted by pod ${preemptor.metadata.uid} on node ${node}`
-    const what = { type: 'Normal', reason: 'Preempted', action: 'Preempting' } as const
-    const [regarding, related] = [subjectOf(victim), subjectOf(preemptor)]
-    this.#recorder.event({ regarding, related, ...what, note })
+    const eventFields = { type: 'Normal', reason: 'Preempted', action: 'Preempting' } as const
+    const [regarding, related] = [withTypeMeta(victim), withTypeMeta(preemptor)]
+    this.#recorder.event({ regarding, related, ...eventFields, note })
   }
 
-  #tellFailure(pod: Pod, note: string): void {
-    const what = { type: 'Warning', reason: 'FailedScheduling', action: 'Scheduling' } as const
-    this.#recorder.event({ regarding: subjectOf(pod), ...what, note })
+  #recordFailedScheduling(pod: Pod, note: string): void {
+    const eventFields = {
+      type: 'Warning',
+      reason: 'FailedScheduling',
+      action: 'Scheduling',
+    } as const
+    this.#recorder.event({ regarding: withTypeMeta(pod), ...eventFields, note })
   }
 
   *#setUnscheduled(
@@ -119,9 +127,9 @@ export class PodBinder {
     const { conditions, nominatedNodeName = '' } = pod.status
     const old = conditions?.find(({ type }) => type === 'PodScheduled')
     const unchanged = old?.status === 'False' && old.reason === reason && old.message === message
-    const renamed = nominated !== undefined && nominated !== nominatedNodeName
-    if (unchanged && !renamed) return
-    const sameStatus = old?.status === 'False' ? old.lastTransitionTime : undefined
+    const nominationChanged = nominated !== undefined && nominated !== nominatedNodeName
+    if (unchanged && !nominationChanged) return
+    const previousTransitionTime = old?.status === 'False' ? old.lastTransitionTime : undefined
     const condition = {
       type: 'PodScheduled',
       status: 'False',
@@ -129,16 +137,16 @@ export class PodBinder {
       message,
       observedGeneration: pod.metadata.generation,
       lastProbeTime: null,
-      lastTransitionTime: sameStatus ?? formatTime(this.#env.clock.wall()),
+      lastTransitionTime: previousTransitionTime ?? formatTime(this.#env.clock.wall()),
     }
-    const promise = renamed ? { nominatedNodeName: nominated || null } : {}
-    yield* this.#patchStatus(pod, { conditions: [condition], ...promise })
+    const nomination = nominationChanged ? { nominatedNodeName: nominated || null } : {}
+    yield* this.#patchStatus(pod, { conditions: [condition], ...nomination })
   }
 
   *#patchStatus(pod: Pod, status: object): Task<void> {
     const { namespace, name, uid } = pod.metadata
-    const where = { namespace, name, subresource: 'status' }
-    yield* this.#client.patch(PODS, where, 'strategic-merge', { metadata: { uid }, status })
+    const target = { namespace, name, subresource: 'status' }
+    yield* this.#client.patch(PODS, target, 'strategic-merge', { metadata: { uid }, status })
   }
 }
 
@@ -146,6 +154,6 @@ export class PodBinder {
  * Returns a pod with the `apiVersion` and `kind` that an Event's reference needs. Pods from a watch
  * have them, but list items may not.
  */
-function subjectOf(pod: Pod): Pod {
+function withTypeMeta(pod: Pod): Pod {
   return pod.kind ? pod : { ...pod, apiVersion: 'v1', kind: 'Pod' }
 }

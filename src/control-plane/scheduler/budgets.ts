@@ -4,7 +4,7 @@ import {
   type Requirements,
   selectorRequirements,
 } from '../../api/machinery/selectors'
-import type { Cluster } from './framework'
+import type { ClusterInfo } from './framework'
 import type { NodeInfo, PodInfo } from './node-info'
 
 /** The parts of a PodDisruptionBudget that preemption uses. */
@@ -20,12 +20,12 @@ export interface Budget {
  * Returns the PodDisruptionBudgets of the namespaces that have pods on a node. A budget with a
  * missing or empty selector is ignored.
  */
-export function budgetsFor({ surroundings }: Cluster, node: NodeInfo): readonly Budget[] {
+export function budgetsFor({ listers }: ClusterInfo, node: NodeInfo): readonly Budget[] {
   const budgets: Budget[] = []
   const namespaces = new Set<string>()
   for (const { pod } of node.pods.values()) namespaces.add(pod.metadata.namespace ?? '')
   for (const namespace of namespaces) {
-    for (const { spec, status } of surroundings.budgets.byIndex('namespace', namespace)) {
+    for (const { spec, status } of listers.budgets.byIndex('namespace', namespace)) {
       const selector = selectorRequirements(spec.selector) ?? []
       if (selector.length === 0) continue
       const { disruptionsAllowed = 0, disruptedPods = {} } = status ?? {}
@@ -47,19 +47,19 @@ function covers(budget: Budget, { metadata }: Pod): boolean {
  * Splits pods into those whose eviction would violate a budget and the rest, like upstream's
  * `filterPodsWithPDBViolation`. The pods use up the allowed disruptions in the order given.
  */
-export function allows(
+export function partitionByBudgetViolation(
   budgets: readonly Budget[],
   pods: readonly PodInfo[],
 ): { readonly protectedPods: readonly PodInfo[]; readonly others: readonly PodInfo[] } {
-  const left = budgets.map(({ disruptionsAllowed }) => disruptionsAllowed)
+  const remaining = budgets.map(({ disruptionsAllowed }) => disruptionsAllowed)
   const protectedPods: PodInfo[] = []
   const others: PodInfo[] = []
   for (const info of pods) {
     let violates = false
     for (const [at, budget] of budgets.entries()) {
       if (!covers(budget, info.pod)) continue
-      left[at] = (left[at] as number) - 1
-      if ((left[at] as number) < 0) violates = true
+      remaining[at] = (remaining[at] as number) - 1
+      if ((remaining[at] as number) < 0) violates = true
     }
     ;(violates ? protectedPods : others).push(info)
   }

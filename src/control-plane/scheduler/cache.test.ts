@@ -58,7 +58,7 @@ describe('SchedulerCache', () => {
       nodes: [inZone('a', '1'), inZone('b', '2'), nodeOf('c')],
       pods: { a: [small], c: [podOf('q', { labels: { app: 'web' } })] },
     })
-    const zones = () => [cache.valuesOf('zone'), ...cache.tally(query).byLabel('zone')]
+    const zones = () => [cache.countLabelValues('zone'), ...cache.tally(query).byLabel('zone')]
     expect(zones()).toEqual([3, ['1', 1]])
     cache.assume(podInfo(podOf('r', { labels: { app: 'web' } })), 'b')
     expect(zones()).toEqual([3, ['1', 1], ['2', 1]])

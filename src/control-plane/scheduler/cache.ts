@@ -1,8 +1,8 @@
 import type { Node, Pod } from '../../api/generated/core-v1'
 import { semanticEqual } from '../../api/machinery/semantic-equal'
-import type { Cluster } from './framework'
+import type { ClusterInfo } from './framework'
 import { NodeInfo, type PodInfo, podInfo } from './node-info'
-import { zoneOf, zonesInTurn } from './node-order'
+import { interleaveZones, zoneOf } from './node-order'
 import { Nominations } from './nominations'
 import { type PodQuery, PodTallies, type PodTally } from './pod-tally'
 import type { SchedulingSnapshot } from './surroundings'
@@ -14,37 +14,37 @@ const noImages: ReadonlyMap<string, number> = new Map()
  * The scheduler cache (upstream's `backend/cache`): the nodes and the pods placed on them. A placed
  * pod is either bound, or assumed while the informer has not yet shown its binding.
  */
-export class SchedulerCache implements Cluster {
+export class SchedulerCache implements ClusterInfo {
   readonly nodes = new Map<string, NodeInfo>()
   readonly antiAffinity = new TermIndex()
   readonly preferences = new TermIndex()
   readonly nominations = new Nominations()
-  readonly surroundings: SchedulingSnapshot
+  readonly listers: SchedulingSnapshot
   /** Placeholders, by name, for nodes that have pods but have been deleted or not observed yet. */
-  readonly #homeless = new Map<string, NodeInfo>()
+  readonly #missingNodes = new Map<string, NodeInfo>()
   /** The node of each placed pod, by pod UID. */
   readonly #placed = new Map<string, NodeInfo>()
   readonly #assumed = new Set<string>()
   readonly #imageNodes = new Map<string, number>()
   readonly #tallies = new PodTallies()
   /** Caches `countLabelValues` by label key. Cleared when a node is added, removed or relabeled. */
-  readonly #values = new Map<string, number>()
+  readonly #labelValueCountCache = new Map<string, number>()
   #nodeList: readonly NodeInfo[] | undefined
 
-  constructor(surroundings: SchedulingSnapshot) {
-    this.surroundings = surroundings
+  constructor(listers: SchedulingSnapshot) {
+    this.listers = listers
   }
 
   get nodeList(): readonly NodeInfo[] {
-    this.#nodeList ??= zonesInTurn(this.nodes.values())
+    this.#nodeList ??= interleaveZones(this.nodes.values())
     return this.#nodeList
   }
 
-  valuesOf(label: string): number {
-    let count = this.#values.get(label)
+  countLabelValues(label: string): number {
+    let count = this.#labelValueCountCache.get(label)
     if (count === undefined) {
       count = new Set(this.nodeList.map(({ labels }) => labels[label] ?? '')).size
-      this.#values.set(label, count)
+      this.#labelValueCountCache.set(label, count)
     }
     return count
   }
@@ -54,10 +54,10 @@ export class SchedulerCache implements Cluster {
   }
 
   tally(query: PodQuery): PodTally {
-    return this.#tallies.get(query, this.#everywhere())
+    return this.#tallies.get(query, this.#allNodes())
   }
 
-  namespacesChanged(): void {
+  onNamespacesChanged(): void {
     this.#tallies.clear()
   }
 
@@ -66,14 +66,14 @@ export class SchedulerCache implements Cluster {
     let info = this.nodes.get(name)
     const zone = info && zoneOf(info)
     if (!info) {
-      info = this.#homeless.get(name) ?? new NodeInfo(name)
-      this.#homeless.delete(name)
+      info = this.#missingNodes.get(name) ?? new NodeInfo(name)
+      this.#missingNodes.delete(name)
       this.nodes.set(name, info)
     }
     const before = info.images
     const { labels } = info
     info.setNode(node)
-    if (zone === undefined || labels !== info.labels) this.#labelsChanged()
+    if (zone === undefined || labels !== info.labels) this.#onLabelsChanged()
     if (zoneOf(info) !== zone) this.#nodeList = undefined
     if (before !== info.images) this.#countImages(before, info.images)
   }
@@ -86,12 +86,12 @@ export class SchedulerCache implements Cluster {
     this.#countImages(info.images, noImages)
     info.images = new Map()
     info.node = undefined
-    this.#labelsChanged()
-    if (info.pods.size > 0) this.#homeless.set(name, info)
+    this.#onLabelsChanged()
+    if (info.pods.size > 0) this.#missingNodes.set(name, info)
   }
 
-  #labelsChanged(): void {
-    this.#values.clear()
+  #onLabelsChanged(): void {
+    this.#labelValueCountCache.clear()
     this.#tallies.nodesChanged()
   }
 
@@ -108,11 +108,12 @@ export class SchedulerCache implements Cluster {
     }
     const confirmed = this.#assumed.delete(uid)
     this.nominations.delete(uid)
-    const known = this.#placed.get(uid)
-    const info = known?.pods.get(uid)
-    const same = info && (info.pod.spec === pod.spec || (confirmed && sameBut(info, pod)))
-    if (same && known?.name === pod.spec.nodeName) {
-      this.#refresh(known, info, pod)
+    const currentNode = this.#placed.get(uid)
+    const info = currentNode?.pods.get(uid)
+    const same =
+      info && (info.pod.spec === pod.spec || (confirmed && differsOnlyByBinding(info, pod)))
+    if (same && currentNode?.name === pod.spec.nodeName) {
+      this.#refresh(currentNode, info, pod)
     } else this.#place(podInfo(pod), pod.spec.nodeName)
   }
 
@@ -137,48 +138,48 @@ export class SchedulerCache implements Cluster {
 
   /** Removes a pod from its node. Returns false if the pod was not in the cache. */
   removePod(uid: string): boolean {
-    const home = this.#placed.get(uid)
-    const info = home?.remove(uid)
-    if (!home || !info) return false
+    const nodeInfo = this.#placed.get(uid)
+    const info = nodeInfo?.remove(uid)
+    if (!nodeInfo || !info) return false
     this.#placed.delete(uid)
     this.#assumed.delete(uid)
-    this.#count(info, home, -1)
-    if (home.pods.size === 0) this.#homeless.delete(home.name)
+    this.#count(info, nodeInfo, -1)
+    if (nodeInfo.pods.size === 0) this.#missingNodes.delete(nodeInfo.name)
     return true
   }
 
   #place(info: PodInfo, node: string): void {
     this.removePod(info.uid)
-    let home = this.nodes.get(node) ?? this.#homeless.get(node)
-    if (!home) {
-      home = new NodeInfo(node)
-      this.#homeless.set(node, home)
+    let nodeInfo = this.nodes.get(node) ?? this.#missingNodes.get(node)
+    if (!nodeInfo) {
+      nodeInfo = new NodeInfo(node)
+      this.#missingNodes.set(node, nodeInfo)
     }
-    home.add(info)
-    this.#placed.set(info.uid, home)
-    this.#count(info, home, 1)
+    nodeInfo.add(info)
+    this.#placed.set(info.uid, nodeInfo)
+    this.#count(info, nodeInfo, 1)
   }
 
-  #refresh(home: NodeInfo, info: PodInfo, pod: Pod): void {
+  #refresh(nodeInfo: NodeInfo, info: PodInfo, pod: Pod): void {
     const { metadata } = info.pod
-    const counted =
+    const sameForTallies =
       metadata.labels === pod.metadata.labels &&
       metadata.deletionTimestamp === pod.metadata.deletionTimestamp
-    if (!counted) this.#tallies.count(info.pod, home, -1)
-    home.refresh(info, pod)
-    if (!counted) this.#tallies.count(pod, home, 1)
+    if (!sameForTallies) this.#tallies.count(info.pod, nodeInfo, -1)
+    nodeInfo.refresh(info, pod)
+    if (!sameForTallies) this.#tallies.count(pod, nodeInfo, 1)
   }
 
-  #count({ pod, terms }: PodInfo, home: NodeInfo, sign: 1 | -1): void {
-    this.#tallies.count(pod, home, sign)
+  #count({ pod, terms }: PodInfo, nodeInfo: NodeInfo, sign: 1 | -1): void {
+    this.#tallies.count(pod, nodeInfo, sign)
     if (!terms) return
-    this.antiAffinity.count(terms.antiAffinity, home, sign)
-    this.preferences.count(terms.forOthers, home, sign)
+    this.antiAffinity.count(terms.antiAffinity, nodeInfo, sign)
+    this.preferences.count(terms.forOthers, nodeInfo, sign)
   }
 
-  *#everywhere(): Generator<NodeInfo> {
+  *#allNodes(): Generator<NodeInfo> {
     yield* this.nodes.values()
-    yield* this.#homeless.values()
+    yield* this.#missingNodes.values()
   }
 
   #countImages(before: ReadonlyMap<string, number>, after: ReadonlyMap<string, number>): void {
@@ -197,7 +198,7 @@ export class SchedulerCache implements Cluster {
  * Whether a bound pod differs from its assumed version only by the binding, so that its `PodInfo`
  * can be reused.
  */
-function sameBut({ pod: assumed, terms }: PodInfo, bound: Pod): boolean {
+function differsOnlyByBinding({ pod: assumed, terms }: PodInfo, bound: Pod): boolean {
   const { generation, labels } = bound.metadata
   // Binding adds the node's topology labels to the pod. Labels affect a `PodInfo` only through its
   // affinity terms.

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { feasibleWanted } from './cycle'
+import { numFeasibleNodesToFind } from './cycle'
 import { DecisionLog } from './decision-log'
 import { podInfo } from './node-info'
 import { cacheOf, cycleOf, nodeOf, podOf } from './testing/fixtures'
@@ -15,8 +15,8 @@ describe('SchedulingCycle', () => {
     [1000, 420],
     [5000, 500],
     [6000, 300],
-  ])('of %i nodes, searches for %i feasible nodes', (nodes, wanted) => {
-    expect(feasibleWanted(nodes)).toBe(wanted)
+  ])('of %i nodes, searches for %i feasible nodes', (nodes, expected) => {
+    expect(numFeasibleNodesToFind(nodes)).toBe(expected)
   })
 
   it('resumes the search where the previous cycle stopped, so that every node is considered', () => {
@@ -51,9 +51,9 @@ describe('SchedulingCycle', () => {
     const cache = cacheOf({ nodes: [nodeOf('a')] })
     const requests = { cpu: '3' }
     cache.nominations.set(podInfo(podOf('promised', { requests, priority: 5 })), 'a')
-    const where = (priority: number) =>
+    const nodeFor = (priority: number) =>
       cycleOf().decide(podInfo(podOf('p', { requests, priority })), cache).node
-    expect([where(4), where(5), where(6)]).toEqual([undefined, undefined, 'a'])
+    expect([nodeFor(4), nodeFor(5), nodeFor(6)]).toEqual([undefined, undefined, 'a'])
     expect(cache.nodes.get('a')?.requested.milliCpu).toBe(0)
   })
 

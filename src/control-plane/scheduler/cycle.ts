@@ -1,6 +1,6 @@
 import { hash32, type Random } from '../../sim/random'
-import { Attempt } from './attempt'
-import type { Cluster, Refusal, Rejection, SchedulerPlugin, ScoreStep } from './framework'
+import { SchedulingAttempt } from './attempt'
+import type { ClusterInfo, PodRejection, Rejection, SchedulerPlugin, ScoreStep } from './framework'
 import type { NodeInfo, PodInfo } from './node-info'
 
 /**
@@ -18,11 +18,11 @@ export interface Scores {
  * The result of one scheduling cycle: the selected node, or the reasons why no node fits. Combines
  * upstream's `ScheduleResult` and `Diagnosis`.
  */
-export interface Decision {
+export interface SchedulingDecision {
   /** The name of the selected node. Undefined if no node fits. */
   readonly node: string | undefined
   /** The PreFilter rejection, if a plugin rejected the pod before any node was filtered. */
-  readonly refusal: (Refusal & { readonly plugin: string }) | undefined
+  readonly podRejection: (PodRejection & { readonly plugin: string }) | undefined
   /** The number of nodes in the cluster during the cycle. */
   readonly nodes: number
   readonly feasible: readonly NodeInfo[]
@@ -33,20 +33,20 @@ export interface Decision {
 
 /** The node rejections of one cycle. The map of all rejections is built lazily. */
 class Rejections {
-  readonly looked: [node: string, rejection: Rejection][] = []
+  readonly filtered: [node: string, rejection: Rejection][] = []
   others: () => Map<string, Rejection> = () => new Map()
   #all: ReadonlyMap<string, Rejection> | undefined
 
   get all(): ReadonlyMap<string, Rejection> {
-    this.#all ??= new Map([...this.others(), ...this.looked])
+    this.#all ??= new Map([...this.others(), ...this.filtered])
     return this.#all
   }
 }
 
-class Decided implements Decision {
+class MutableDecision implements SchedulingDecision {
   readonly nodes: number
   node: string | undefined
-  refusal: Decision['refusal']
+  podRejection: SchedulingDecision['podRejection']
   feasible: readonly NodeInfo[] = none
   scores: Scores | undefined
   readonly rejections = new Rejections()
@@ -74,7 +74,7 @@ const percentMin = 5
  * `percentageOfNodesToScore`: 50% of the nodes, less one point per 125 nodes, but at least 5% and
  * 100 nodes.
  */
-export function feasibleWanted(nodes: number): number {
+export function numFeasibleNodesToFind(nodes: number): number {
   if (nodes < feasibleMin) return nodes
   const percent = Math.max(percentMin, 50 - Math.floor(nodes / 125))
   return Math.max(feasibleMin, Math.floor((nodes * percent) / 100))
@@ -91,7 +91,7 @@ export class SchedulingCycle {
    * The index at which the next search starts, so that all nodes are considered over time:
    * upstream's `nextStartNodeIndex`.
    */
-  #nextStart = 0
+  #nextStartNodeIndex = 0
 
   constructor(plugins: readonly SchedulerPlugin[], streamOf: (workload: string) => Random) {
     this.plugins = plugins
@@ -107,42 +107,42 @@ export class SchedulingCycle {
     return this.#streamOf(`${namespace}/${generateName ?? name}`)
   }
 
-  decide(pod: PodInfo, cluster: Cluster): Decision {
-    const decision = new Decided(cluster.nodeList.length)
+  decide(pod: PodInfo, cluster: ClusterInfo): SchedulingDecision {
+    const decision = new MutableDecision(cluster.nodeList.length)
     if (decision.nodes === 0) return decision
-    const attempt = new Attempt(this.plugins, pod, cluster)
-    decision.refusal = attempt.refusal
-    if (attempt.refusal) return decision
-    const feasible = this.#feasible(attempt, decision.rejections)
+    const attempt = new SchedulingAttempt(this.plugins, pod, cluster)
+    decision.podRejection = attempt.podRejection
+    if (attempt.podRejection) return decision
+    const feasible = this.#findFeasibleNodes(attempt, decision.rejections)
     if (feasible.length === 0) return decision
     decision.feasible = feasible
-    if (feasible.length > 1) decision.scores = this.#score(pod, feasible, cluster)
-    const chosen = decision.scores ? this.#best(pod, feasible, decision.scores.totals) : 0
+    if (feasible.length > 1) decision.scores = this.#scoreNodes(pod, feasible, cluster)
+    const chosen = decision.scores ? this.#selectHost(pod, feasible, decision.scores.totals) : 0
     decision.node = feasible[chosen]?.name
     return decision
   }
 
-  #feasible(attempt: Attempt, rejections: Rejections): NodeInfo[] {
-    const promised = attempt.promised()
-    if (promised && attempt.reject(promised) === undefined) return [promised]
+  #findFeasibleNodes(attempt: SchedulingAttempt, rejections: Rejections): NodeInfo[] {
+    const nominated = attempt.nominatedNode()
+    if (nominated && attempt.reject(nominated) === undefined) return [nominated]
     const { nodes, others } = attempt.candidates()
     rejections.others = others
-    const wanted = feasibleWanted(nodes.length)
+    const nodesToFind = numFeasibleNodesToFind(nodes.length)
     const feasible: NodeInfo[] = []
-    let at = nodes.length > 0 ? this.#nextStart % nodes.length : 0
-    let looked = 0
-    for (; looked < nodes.length && feasible.length < wanted; looked++) {
+    let at = nodes.length > 0 ? this.#nextStartNodeIndex % nodes.length : 0
+    let evaluated = 0
+    for (; evaluated < nodes.length && feasible.length < nodesToFind; evaluated++) {
       const node = nodes[at] as NodeInfo
       at = at + 1 === nodes.length ? 0 : at + 1
       const rejection = attempt.reject(node)
-      if (rejection) rejections.looked.push([node.name, rejection])
+      if (rejection) rejections.filtered.push([node.name, rejection])
       else feasible.push(node)
     }
-    this.#nextStart = at
+    this.#nextStartNodeIndex = at
     return feasible
   }
 
-  #score(pod: PodInfo, feasible: readonly NodeInfo[], cluster: Cluster): Scores {
+  #scoreNodes(pod: PodInfo, feasible: readonly NodeInfo[], cluster: ClusterInfo): Scores {
     const names: string[] = []
     const points: number[][] = []
     const totals = new Array<number>(feasible.length).fill(0)
@@ -150,7 +150,7 @@ export class SchedulingCycle {
       const step = plugin.scoreStep?.(pod, cluster, feasible)
       if (!step) continue
       names.push(plugin.name)
-      const row = pointsOf(step, feasible, plugin.weight ?? 1)
+      const row = runScoreStep(step, feasible, plugin.weight ?? 1)
       points.push(row)
       for (let at = 0; at < row.length; at++) (totals[at] as number) += row[at] as number
     }
@@ -161,7 +161,7 @@ export class SchedulingCycle {
    * The scheduler's `selectHost`: the index of the highest total, and among equals a random one. The draw
    * is combined with the nodes' names, so the order in which nodes registered doesn't affect it.
    */
-  #best(pod: PodInfo, nodes: readonly NodeInfo[], totals: readonly number[]): number {
+  #selectHost(pod: PodInfo, nodes: readonly NodeInfo[], totals: readonly number[]): number {
     const draw = this.randomFor(pod).next32()
     let best = 0
     let highest = -1
@@ -190,7 +190,7 @@ function rankOf(name: string, draw: number): number {
 }
 
 /** Runs one score step on the nodes, and returns the normalized and weighted scores. */
-function pointsOf(step: ScoreStep, nodes: readonly NodeInfo[], weight: number): number[] {
+function runScoreStep(step: ScoreStep, nodes: readonly NodeInfo[], weight: number): number[] {
   const { score } = step
   const points = new Array<number>(nodes.length)
   for (let at = 0; at < nodes.length; at++) points[at] = score(nodes[at] as NodeInfo)

@@ -1,5 +1,5 @@
 import type { Micros } from '../../sim/time'
-import type { Decision } from './cycle'
+import type { SchedulingDecision } from './cycle'
 import type { NodeInfo, PodInfo } from './node-info'
 import type { Victims } from './preemption'
 
@@ -54,7 +54,7 @@ export interface DecisionReport {
 interface Entry {
   readonly pod: PodInfo
   readonly at: Micros
-  readonly decision: Decision
+  readonly decision: SchedulingDecision
   readonly message: string | undefined
   readonly victims: Victims | undefined
 }
@@ -86,20 +86,20 @@ export class DecisionLog {
       const { namespace, name } = entry.pod.pod.metadata
       if (`${namespace}/${name}` === key) found = entry
     }
-    return found && reportOf(found, plugins)
+    return found && buildReport(found, plugins)
   }
 
   /** Reports all retained decisions, oldest first. */
   reports(plugins: readonly string[]): DecisionReport[] {
-    return [...this.#entries.values()].map((entry) => reportOf(entry, plugins))
+    return [...this.#entries.values()].map((entry) => buildReport(entry, plugins))
   }
 }
 
-function reportOf(entry: Entry, plugins: readonly string[]): DecisionReport {
+function buildReport(entry: Entry, plugins: readonly string[]): DecisionReport {
   const { pod, at, decision, message, victims } = entry
-  const { refusal, rejected, feasible } = decision
+  const { podRejection, rejected, feasible } = decision
   const counts = new Map<string, number>()
-  if (refusal) counts.set(refusal.plugin, decision.nodes)
+  if (podRejection) counts.set(podRejection.plugin, decision.nodes)
   for (const { plugin } of rejected.values()) counts.set(plugin, (counts.get(plugin) ?? 0) + 1)
   const inOrder = plugins.flatMap((plugin) => {
     const count = counts.get(plugin)
@@ -125,7 +125,7 @@ function reportOf(entry: Entry, plugins: readonly string[]): DecisionReport {
   }
 }
 
-function rejectedNodes({ rejected }: Decision): RejectedNode[] {
+function rejectedNodes({ rejected }: SchedulingDecision): RejectedNode[] {
   const nodes: RejectedNode[] = []
   for (const [node, { plugin, reasons }] of rejected) {
     if (nodes.length === nodesMax) break
@@ -135,7 +135,10 @@ function rejectedNodes({ rejected }: Decision): RejectedNode[] {
 }
 
 /** Returns the weighted scores of a decision's feasible nodes, highest total first. */
-export function scoredNodes({ feasible, scores }: Decision, max = nodesMax): ScoredNode[] {
+export function scoredNodes(
+  { feasible, scores }: SchedulingDecision,
+  max = nodesMax,
+): ScoredNode[] {
   const scored = feasible.map((node: NodeInfo, at): ScoredNode => {
     const points: { [plugin: string]: number } = {}
     let total = 0

@@ -1,16 +1,16 @@
-import type { Decision } from './cycle'
+import type { SchedulingDecision } from './cycle'
 
 /**
  * Counts and formats rejection reasons in kube-scheduler's order, such as `1 Insufficient cpu, 2
  * node(s) were unschedulable`.
  */
-function counted(all: Iterable<readonly string[]>): string {
+function formatReasonCounts(all: Iterable<readonly string[]>): string {
   const counts = new Map<string, number>()
   for (const reasons of all) {
     for (const reason of reasons) counts.set(reason, (counts.get(reason) ?? 0) + 1)
   }
-  const texts = [...counts].map(([reason, count]) => `${count} ${reason}`)
-  return texts.sort().join(', ')
+  const parts = [...counts].map(([reason, count]) => `${count} ${reason}`)
+  return parts.sort().join(', ')
 }
 
 /** The outcome of a preemption attempt. */
@@ -22,11 +22,11 @@ export type PreemptionOutcome =
 
 const noNodesMessage = 'no nodes available to schedule pods'
 
-function preemptionText(outcome: PreemptionOutcome, nodes: number): string {
+function formatPreemptionMessage(outcome: PreemptionOutcome, nodes: number): string {
   if (outcome.type === 'nominated') return ''
   const prefix = ' no new claims to deallocate, preemption:'
   if (outcome.type === 'not eligible') return `${prefix} ${outcome.why}`
-  const reasons = counted(outcome.reasons.values())
+  const reasons = formatReasonCounts(outcome.reasons.values())
   return `${prefix} 0/${nodes} nodes are available: ${reasons}.`
 }
 
@@ -36,14 +36,14 @@ function preemptionText(outcome: PreemptionOutcome, nodes: number): string {
  * `not found`; that is reproduced because users search for the exact message.
  */
 export function unschedulableMessage(
-  { nodes, refusal, rejected }: Decision,
+  { nodes, podRejection, rejected }: SchedulingDecision,
   preemption: PreemptionOutcome | undefined,
 ): string {
   if (nodes === 0) return noNodesMessage
   const prefix = `0/${nodes} nodes are available:`
-  if (refusal) return `${prefix} ${refusal.refusal}. not found`
+  if (podRejection) return `${prefix} ${podRejection.reason}. not found`
   const reasons: (readonly string[])[] = []
   for (const rejection of rejected.values()) reasons.push(rejection.reasons)
-  const why = reasons.length > 0 ? ` ${counted(reasons)}.` : ''
-  return prefix + why + (preemption ? preemptionText(preemption, nodes) : '')
+  const why = reasons.length > 0 ? ` ${formatReasonCounts(reasons)}.` : ''
+  return prefix + why + (preemption ? formatPreemptionMessage(preemption, nodes) : '')
 }

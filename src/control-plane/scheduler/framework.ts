@@ -34,7 +34,7 @@ export type ClusterEvent = ClusterChange['type']
  * The cluster state that plugins can read. Unlike upstream's per-cycle `Snapshot`, this is the live
  * scheduler cache, which is updated incrementally.
  */
-export interface Cluster {
+export interface ClusterInfo {
   readonly nodes: ReadonlyMap<string, NodeInfo>
   /** The nodes in the order in which they are filtered: round-robin across zones. */
   readonly nodeList: readonly NodeInfo[]
@@ -42,7 +42,7 @@ export interface Cluster {
    * Returns the number of distinct values of a label among the nodes. A missing label counts as the
    * empty value.
    */
-  valuesOf(label: string): number
+  countLabelValues(label: string): number
   /** Returns the number of nodes that have an image. */
   nodesWithImage(name: string): number
   /** Returns the per-node counts of the placed pods that match a query. */
@@ -53,7 +53,7 @@ export interface Cluster {
   readonly preferences: TermIndex
   /** The nominated nodes of pods that are waiting for their preemption victims to terminate. */
   readonly nominations: Nominations
-  readonly surroundings: SchedulingSnapshot
+  readonly listers: SchedulingSnapshot
 }
 
 /**
@@ -71,12 +71,12 @@ export interface FilterStep {
    * Updates the filter's state as if `other` were added to (`sign` 1) or removed from (−1) the
    * node: upstream's `AddPod` and `RemovePod` extensions.
    */
-  supposed?(other: PodInfo, node: NodeInfo, sign: 1 | -1): void
+  addOrRemovePod?(other: PodInfo, node: NodeInfo, sign: 1 | -1): void
 }
 
 /** A PreFilter rejection: the pod cannot be scheduled on any node. */
-export interface Refusal {
-  readonly refusal: string
+export interface PodRejection {
+  readonly reason: string
 }
 
 /**
@@ -92,7 +92,7 @@ export interface ScoreStep {
    * Scales the scores to 0–100 in place: upstream's `NormalizeScore`. `nodes` is in the same order
    * as the scores.
    */
-  normalize?(points: number[], nodes: readonly NodeInfo[]): void
+  normalize?(scores: number[], nodes: readonly NodeInfo[]): void
 }
 
 /**
@@ -102,8 +102,12 @@ export interface ScoreStep {
  */
 export interface SchedulerPlugin {
   readonly name: string
-  filterStep?(pod: PodInfo, cluster: Cluster): FilterStep | Refusal | undefined
-  scoreStep?(pod: PodInfo, cluster: Cluster, feasible: readonly NodeInfo[]): ScoreStep | undefined
+  filterStep?(pod: PodInfo, cluster: ClusterInfo): FilterStep | PodRejection | undefined
+  scoreStep?(
+    pod: PodInfo,
+    cluster: ClusterInfo,
+    feasible: readonly NodeInfo[],
+  ): ScoreStep | undefined
   readonly weight?: number
   /**
    * The events after which a pod that this plugin rejected is retried: upstream's
@@ -114,25 +118,25 @@ export interface SchedulerPlugin {
    * Returns false if a change of a type in `events` cannot make the pod schedulable: upstream's
    * `QueueingHintFn`. Without this method, every such change requeues the pod.
    */
-  helps?(waiting: PodInfo, change: ClusterChange, cluster: Cluster): boolean
+  queueingHint?(waiting: PodInfo, change: ClusterChange, cluster: ClusterInfo): boolean
 }
 
 export const scoreMax = 100
 
 /** Scales scores in place so that the highest is 100, like upstream's `DefaultNormalizeScore`. */
-export function proportional(points: number[]): void {
+export function normalizeScores(scores: number[]): void {
   let highest = 0
-  for (const point of points) if (point > highest) highest = point
+  for (const score of scores) if (score > highest) highest = score
   if (highest === 0) return
-  for (let at = 0; at < points.length; at++) {
-    points[at] = Math.floor(((points[at] as number) * scoreMax) / highest)
+  for (let at = 0; at < scores.length; at++) {
+    scores[at] = Math.floor(((scores[at] as number) * scoreMax) / highest)
   }
 }
 
 /**
  * Scales and reverses scores in place: the highest score becomes 0, and a score of 0 becomes 100.
  */
-export function inverted(points: number[]): void {
-  proportional(points)
-  for (let at = 0; at < points.length; at++) points[at] = scoreMax - (points[at] as number)
+export function normalizeScoresReversed(scores: number[]): void {
+  normalizeScores(scores)
+  for (let at = 0; at < scores.length; at++) scores[at] = scoreMax - (scores[at] as number)
 }

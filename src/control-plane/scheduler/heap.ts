@@ -12,11 +12,11 @@ export class Heap<T> {
     let at = items.length
     items.push(item)
     while (at > 0) {
-      const up = (at - 1) >> 1
-      const parent = items[up] as T
+      const parentIndex = (at - 1) >> 1
+      const parent = items[parentIndex] as T
       if (!this.#before(item, parent)) break
       items[at] = parent
-      at = up
+      at = parentIndex
     }
     items[at] = item
   }
@@ -24,11 +24,11 @@ export class Heap<T> {
   pop(): T | undefined {
     const top = this.#items[0]
     const last = this.#items.pop()
-    if (this.#items.length > 0 && last !== undefined) this.#sink(last)
+    if (this.#items.length > 0 && last !== undefined) this.#siftDown(last)
     return top
   }
 
-  #sink(item: T): void {
+  #siftDown(item: T): void {
     const items = this.#items
     let at = 0
     for (;;) {

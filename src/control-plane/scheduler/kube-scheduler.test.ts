@@ -21,7 +21,7 @@ function inspect(machine: Machine): Inspection | undefined {
   return handle?.status === 'running' ? (handle.program.inspect?.() as Inspection) : undefined
 }
 
-class Bench {
+class SchedulerFixture {
   readonly api: ApiFixture
 
   constructor(masters: number) {
@@ -42,8 +42,8 @@ class Bench {
     const { status, ...node } = nodeOf(name)
     const all = { capacity: status.allocatable, allocatable: status.allocatable }
     expect(api.runTask(api.client.create(NODES, node))).toMatchObject({ ok: true })
-    const where = { name, subresource: 'status' }
-    api.runTask(api.client.patch(NODES, where, 'merge', { status: all }))
+    const target = { name, subresource: 'status' }
+    api.runTask(api.client.patch(NODES, target, 'merge', { status: all }))
     api.runTask(api.client.patch(NODES, { name }, 'merge', { spec: { taints: null } }))
   }
 
@@ -71,97 +71,97 @@ class Bench {
       .map(({ reason, message }) => `${reason}: ${message}`)
   }
 
-  kill(name: string): void {
-    const where = { namespace, name }
-    this.api.runTask(this.api.client.delete(PODS, where, { gracePeriodSeconds: 0 }))
+  forceDelete(name: string): void {
+    const target = { namespace, name }
+    this.api.runTask(this.api.client.delete(PODS, target, { gracePeriodSeconds: 0 }))
   }
 }
 
 function addPriorities(api: ApiFixture): void {
   const path = '/apis/scheduling.k8s.io/v1/priorityclasses'
-  const about = { apiVersion: 'scheduling.k8s.io/v1', kind: 'PriorityClass' }
+  const typeMeta = { apiVersion: 'scheduling.k8s.io/v1', kind: 'PriorityClass' }
   for (const [name, value] of [
     ['low', 10],
     ['high', 1000],
   ] as const) {
-    const body = { ...about, metadata: { name }, value }
+    const body = { ...typeMeta, metadata: { name }, value }
     expect(api.runTask(api.client.send({ method: 'POST', path, body })).status).toBe(201)
   }
 }
 
 describe('kube-scheduler', () => {
-  let bench: Bench
+  let fixture: SchedulerFixture
   beforeEach(() => {
-    bench = new Bench(1)
+    fixture = new SchedulerFixture(1)
   })
 
   it('binds a pending pod as soon as a node is added', () => {
-    bench.addPod('a', '1')
-    bench.api.advance(seconds(2))
-    expect(bench.pod('a')?.status.conditions).toMatchObject([
+    fixture.addPod('a', '1')
+    fixture.api.advance(seconds(2))
+    expect(fixture.pod('a')?.status.conditions).toMatchObject([
       {
         type: 'PodScheduled',
         reason: 'Unschedulable',
         message: 'no nodes available to schedule pods',
       },
     ])
-    bench.addNode('n1')
-    bench.api.until(() => bench.nodeOf('a') === 'n1', seconds(2))
-    bench.api.advance(seconds(1))
-    expect(bench.messages('a')).toContain('Scheduled: Successfully assigned default/a to n1')
-    const { decisions } = inspect(bench.api.masters[0] as Machine) as Inspection
+    fixture.addNode('n1')
+    fixture.api.until(() => fixture.nodeOf('a') === 'n1', seconds(2))
+    fixture.api.advance(seconds(1))
+    expect(fixture.messages('a')).toContain('Scheduled: Successfully assigned default/a to n1')
+    const { decisions } = inspect(fixture.api.masters[0] as Machine) as Inspection
     expect(decisions).toMatchObject([{ pod: 'default/a', node: 'n1', nodes: 1, feasible: 1 }])
   })
 
   it('reserves the resources that preemption freed for the preemptor', () => {
-    const { api } = bench
+    const { api } = fixture
     addPriorities(api)
-    bench.addNode('n1')
-    bench.addPod('victim', '4', { priorityClassName: 'low' })
-    api.until(() => bench.nodeOf('victim') === 'n1')
-    bench.addPod('winner', '4', { priorityClassName: 'high' })
-    api.until(() => bench.pod('winner')?.status.nominatedNodeName === 'n1')
-    const victim = bench.pod('victim')
+    fixture.addNode('n1')
+    fixture.addPod('victim', '4', { priorityClassName: 'low' })
+    api.until(() => fixture.nodeOf('victim') === 'n1')
+    fixture.addPod('winner', '4', { priorityClassName: 'high' })
+    api.until(() => fixture.pod('winner')?.status.nominatedNodeName === 'n1')
+    const victim = fixture.pod('victim')
     expect(victim?.metadata.deletionTimestamp).toBeDefined()
     expect(victim?.status.conditions).toContainEqual(
       expect.objectContaining({ type: 'DisruptionTarget', reason: 'PreemptionByScheduler' }),
     )
-    const { uid } = bench.pod('winner')?.metadata ?? {}
-    bench.addPod('thief', '4', { priorityClassName: 'low' })
+    const { uid } = fixture.pod('winner')?.metadata ?? {}
+    fixture.addPod('thief', '4', { priorityClassName: 'low' })
     api.advance(seconds(2))
-    expect(bench.messages('victim')).toContain(`Preempted: Preempted by pod ${uid} on node n1`)
-    bench.kill('victim')
-    api.until(() => bench.nodeOf('winner') === 'n1', seconds(5))
+    expect(fixture.messages('victim')).toContain(`Preempted: Preempted by pod ${uid} on node n1`)
+    fixture.forceDelete('victim')
+    api.until(() => fixture.nodeOf('winner') === 'n1', seconds(5))
     api.advance(minutes(6))
-    expect(bench.nodeOf('thief')).toBeUndefined()
-    bench.kill('winner')
-    api.until(() => bench.nodeOf('thief') === 'n1', seconds(5))
+    expect(fixture.nodeOf('thief')).toBeUndefined()
+    fixture.forceDelete('winner')
+    api.until(() => fixture.nodeOf('thief') === 'n1', seconds(5))
   })
 
   it('releases the reserved resources when the nominated pod is deleted', () => {
-    const { api } = bench
+    const { api } = fixture
     addPriorities(api)
-    bench.addNode('n1')
-    bench.addPod('victim', '4', { priorityClassName: 'low' })
-    api.until(() => bench.nodeOf('victim') === 'n1')
-    bench.addPod('winner', '4', { priorityClassName: 'high' })
-    api.until(() => bench.pod('winner')?.status.nominatedNodeName === 'n1')
-    bench.addPod('next', '4', { priorityClassName: 'low' })
+    fixture.addNode('n1')
+    fixture.addPod('victim', '4', { priorityClassName: 'low' })
+    api.until(() => fixture.nodeOf('victim') === 'n1')
+    fixture.addPod('winner', '4', { priorityClassName: 'high' })
+    api.until(() => fixture.pod('winner')?.status.nominatedNodeName === 'n1')
+    fixture.addPod('next', '4', { priorityClassName: 'low' })
     api.advance(seconds(1))
-    bench.kill('victim')
-    bench.kill('winner')
-    api.until(() => bench.nodeOf('next') === 'n1', seconds(5))
+    fixture.forceDelete('victim')
+    fixture.forceDelete('winner')
+    api.until(() => fixture.nodeOf('next') === 'n1', seconds(5))
   })
 
   it('schedules a pod once its PersistentVolumeClaim exists and is bound', () => {
-    const { api } = bench
+    const { api } = fixture
     const claim = { metadata: { name: 'data', namespace } }
     const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
     const volumes = [{ name: 'v', persistentVolumeClaim: { claimName: 'data' } }]
-    bench.addNode('n1')
-    bench.addPod('a', '1', { volumes })
+    fixture.addNode('n1')
+    fixture.addPod('a', '1', { volumes })
     api.advance(seconds(2))
-    expect(bench.messages('a')).toEqual([
+    expect(fixture.messages('a')).toEqual([
       'FailedScheduling: 0/1 nodes are available: persistentvolumeclaim "data" not found. not found',
     ])
     const annotations = { 'pv.kubernetes.io/bind-completed': 'yes' }
@@ -170,30 +170,30 @@ describe('kube-scheduler', () => {
       spec: { ...spec, volumeName: 'pv-1' },
     }
     expect(api.runTask(api.client.create(PERSISTENTVOLUMECLAIMS, bound)).ok).toBe(true)
-    api.until(() => bench.nodeOf('a') === 'n1', seconds(2))
+    api.until(() => fixture.nodeOf('a') === 'n1', seconds(2))
   })
 })
 
 describe('kube-scheduler replicas', () => {
   it('fail over when the leader dies, and bind each pod once', () => {
-    const bench = new Bench(3)
-    const { api } = bench
+    const fixture = new SchedulerFixture(3)
+    const { api } = fixture
     const names = ['a', 'b', 'c', 'd', 'e', 'f']
-    bench.addNode('n1')
-    bench.addNode('n2')
-    for (const name of names) bench.addPod(name, '1')
-    api.until(() => names.some((name) => bench.nodeOf(name)))
-    const first = bench.leader
-    const placed = names.map((name) => bench.nodeOf(name))
+    fixture.addNode('n1')
+    fixture.addNode('n2')
+    for (const name of names) fixture.addPod(name, '1')
+    api.until(() => names.some((name) => fixture.nodeOf(name)))
+    const first = fixture.leader
+    const placed = names.map((name) => fixture.nodeOf(name))
     if (first?.id === 'master-1') first.process(process)?.terminate()
     else first?.powerOff('abrupt')
-    bench.addPod('g', '1')
-    api.until(() => [...names, 'g'].every((name) => bench.nodeOf(name)), minutes(2))
-    expect(bench.leader?.id).not.toBe(first?.id)
+    fixture.addPod('g', '1')
+    api.until(() => [...names, 'g'].every((name) => fixture.nodeOf(name)), minutes(2))
+    expect(fixture.leader?.id).not.toBe(first?.id)
     for (const [at, node] of placed.entries()) {
-      if (node) expect(bench.nodeOf(names[at] as string)).toBe(node)
+      if (node) expect(fixture.nodeOf(names[at] as string)).toBe(node)
     }
-    const perNode = [...names, 'g'].filter((name) => bench.nodeOf(name) === 'n1').length
+    const perNode = [...names, 'g'].filter((name) => fixture.nodeOf(name) === 'n1').length
     expect(perNode).toBeLessThanOrEqual(4)
     expect(perNode).toBeGreaterThanOrEqual(3)
   })

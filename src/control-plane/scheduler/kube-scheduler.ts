@@ -9,9 +9,9 @@ import type { ClientLimit } from '../../client/rate-limit'
 import { SeriesRecorder } from '../../client/series-recorder'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
-import { PodBinder, type Refused } from './binder'
+import { PodBinder, type SchedulingFailure } from './binder'
 import { SchedulerCache } from './cache'
-import { type Decision, SchedulingCycle } from './cycle'
+import { SchedulingCycle, type SchedulingDecision } from './cycle'
 import { DecisionLog, type DecisionReport } from './decision-log'
 import { unschedulableMessage } from './diagnosis'
 import type { ClusterChange } from './framework'
@@ -31,7 +31,7 @@ export interface SchedulerOptions {
 }
 
 const schedulerName = 'default-scheduler'
-export const usualLimit: ClientLimit = { qps: 50, burst: 100 }
+export const defaultSchedulerClientLimit: ClientLimit = { qps: 50, burst: 100 }
 const plugins = new Map(defaultPlugins.map((plugin) => [plugin.name, plugin]))
 
 /**
@@ -57,7 +57,7 @@ export class KubeScheduler implements Process {
       server: options.server,
       identity: { user: 'system:kube-scheduler', groups: ['system:authenticated'] },
       userAgent: 'kube-scheduler',
-      ...(options.clientLimit ?? usualLimit),
+      ...(options.clientLimit ?? defaultSchedulerClientLimit),
     })
     const recorder = new EventRecorder(env, client, schedulerName)
     this.#queue = new SchedulingQueue(env.clock)
@@ -65,11 +65,11 @@ export class KubeScheduler implements Process {
       env.sharedRandom(`node/${workload}`),
     )
     this.#informers = new InformerSet(env, client)
-    const surroundings = watchSurroundings(this.#informers, {
-      namespaces: () => this.#cache.namespacesChanged(),
+    const listers = watchSurroundings(this.#informers, {
+      namespaces: () => this.#cache.onNamespacesChanged(),
       storage: () => this.#wake({ type: 'Storage' }),
     })
-    this.#cache = new SchedulerCache(surroundings)
+    this.#cache = new SchedulerCache(listers)
     this.#binder = new PodBinder(env, client, new SeriesRecorder(env, client, schedulerName))
     const lead = () => void env.spawn(this.#lead())
     const candidate = client.as(client.identity, 'leader-election')
@@ -114,20 +114,21 @@ export class KubeScheduler implements Process {
 
   #watchPods(): void {
     this.#informers.for(PODS).store.addHandler({
-      onAdd: (pod) => this.#podSet(pod),
-      onUpdate: (pod, old) => this.#podSet(pod, old),
-      onDelete: (pod) => this.#podGone(pod),
+      onAdd: (pod) => this.#onPodChanged(pod),
+      onUpdate: (pod, old) => this.#onPodChanged(pod, old),
+      onDelete: (pod) => this.#onPodDeleted(pod),
     })
   }
 
-  #podSet(pod: Pod, old?: Pod): void {
-    const ended = pod.status.phase === 'Succeeded' || pod.status.phase === 'Failed'
-    if (pod.spec.nodeName) this.#assignedSet(pod, old)
-    else if (pod.spec.schedulerName === schedulerName && !ended) this.#pendingSet(pod, old)
-    else this.#forget(pod)
+  #onPodChanged(pod: Pod, old?: Pod): void {
+    const isTerminated = pod.status.phase === 'Succeeded' || pod.status.phase === 'Failed'
+    if (pod.spec.nodeName) this.#onAssignedPodChanged(pod, old)
+    else if (pod.spec.schedulerName === schedulerName && !isTerminated)
+      this.#onPendingPodChanged(pod, old)
+    else this.#stopScheduling(pod)
   }
 
-  #assignedSet(pod: Pod, old: Pod | undefined): void {
+  #onAssignedPodChanged(pod: Pod, old: Pod | undefined): void {
     const uid = pod.metadata.uid ?? ''
     const { phase } = pod.status
     if (!old?.spec.nodeName) this.#queue.delete(uid)
@@ -140,17 +141,17 @@ export class KubeScheduler implements Process {
     }
   }
 
-  #pendingSet(pod: Pod, old: Pod | undefined): void {
+  #onPendingPodChanged(pod: Pod, old: Pod | undefined): void {
     const uid = pod.metadata.uid ?? ''
     if (pod.metadata.deletionTimestamp) {
-      this.#forget(pod)
+      this.#stopScheduling(pod)
       return
     }
     if (this.#cache.isAssumed(uid)) return
-    const promised = pod.status.nominatedNodeName
-    if (promised && this.#cache.nominations.nodeOf(uid) !== promised) {
-      this.#cache.nominations.set(podInfo(pod), promised)
-    } else if (!promised && old?.status.nominatedNodeName) this.#unpromise(pod)
+    const nominatedNode = pod.status.nominatedNodeName
+    if (nominatedNode && this.#cache.nominations.nodeOf(uid) !== nominatedNode) {
+      this.#cache.nominations.set(podInfo(pod), nominatedNode)
+    } else if (!nominatedNode && old?.status.nominatedNodeName) this.#clearNomination(pod)
     this.#queue.set(pod)
     if (!old) return
     const changed =
@@ -159,25 +160,25 @@ export class KubeScheduler implements Process {
   }
 
   /** Removes a pod that no longer needs scheduling from the queue, and clears its nomination. */
-  #forget(pod: Pod): void {
+  #stopScheduling(pod: Pod): void {
     const uid = pod.metadata.uid ?? ''
     this.#queue.delete(uid)
-    this.#unpromise(pod)
+    this.#clearNomination(pod)
   }
 
   /**
    * Clears a pod's nomination, and wakes the pods that may fit in the resources it had reserved.
    */
-  #unpromise(pod: Pod): void {
+  #clearNomination(pod: Pod): void {
     const uid = pod.metadata.uid ?? ''
     if (this.#cache.nominations.nodeOf(uid) === undefined) return
     this.#cache.nominations.delete(uid)
     this.#wake({ type: 'AssignedPodDelete', pod })
   }
 
-  #podGone(pod: Pod): void {
+  #onPodDeleted(pod: Pod): void {
     const uid = pod.metadata.uid ?? ''
-    this.#forget(pod)
+    this.#stopScheduling(pod)
     this.#decisions.delete(uid)
     if (this.#cache.removePod(uid)) this.#wake({ type: 'AssignedPodDelete', pod })
   }
@@ -204,14 +205,14 @@ export class KubeScheduler implements Process {
     this.#queue.wake((name, waiting) => {
       const plugin = plugins.get(name)
       if (!plugin?.events.includes(change.type)) return false
-      return plugin.helps?.(waiting, change, this.#cache) ?? true
+      return plugin.queueingHint?.(waiting, change, this.#cache) ?? true
     })
   }
 
   *#scheduleForever(): Task<void> {
     for (;;) {
       const pod = yield* wait(this.#queue.take())
-      this.#schedule(pod)
+      this.#scheduleOne(pod)
     }
   }
 
@@ -219,17 +220,17 @@ export class KubeScheduler implements Process {
    * The scheduler's `scheduleOne`: runs the scheduling cycle synchronously, assumes the pod on the
    * selected node, and binds it in a separate task.
    */
-  #schedule(pod: PodInfo): void {
+  #scheduleOne(pod: PodInfo): void {
     const decision = this.#cycle.decide(pod, this.#cache)
     if (decision.node === undefined) {
-      this.#refuse(pod, decision)
+      this.#handleSchedulingFailure(pod, decision)
       return
     }
     const at = this.#env.clock.monotonic()
     this.#decisions.add({ pod, at, decision, message: undefined, victims: undefined })
-    const promised = this.#cache.nominations.nodeOf(pod.uid)
+    const nominatedNode = this.#cache.nominations.nodeOf(pod.uid)
     this.#cache.assume(pod, decision.node)
-    if (promised !== undefined && promised !== decision.node) {
+    if (nominatedNode !== undefined && nominatedNode !== decision.node) {
       this.#wake({ type: 'AssignedPodDelete', pod: pod.pod })
     }
     this.#env.spawn(this.#bind(pod, decision.node))
@@ -247,23 +248,25 @@ export class KubeScheduler implements Process {
    * Handles a pod that fits on no node: attempts preemption (upstream's PostFilter), moves the pod
    * to the unschedulable set, and reports the failure in a separate task.
    */
-  #refuse(pod: PodInfo, decision: Decision): void {
+  #handleSchedulingFailure(pod: PodInfo, decision: SchedulingDecision): void {
     const { nominations } = this.#cache
-    const worthIt = decision.nodes > 0 && !decision.refusal
-    const preemption = worthIt ? preempt(pod, this.#cache, decision, this.#cycle) : undefined
+    const shouldTryPreemption = decision.nodes > 0 && !decision.podRejection
+    const preemption = shouldTryPreemption
+      ? preempt(pod, this.#cache, decision, this.#cycle)
+      : undefined
     const victims = preemption?.victims
     const message = unschedulableMessage(decision, preemption?.outcome)
     const at = this.#env.clock.monotonic()
     this.#decisions.add({ pod, at, decision, message, victims })
-    const displaced = victims ? nominations.below(pod, victims.node) : []
+    const displaced = victims ? nominations.withLowerPriority(pod, victims.node) : []
     for (const { uid } of displaced) nominations.delete(uid)
-    const nominated = nominatedBy(preemption)
+    const nominated = nominatedNodeAfter(preemption)
     if (nominated) nominations.set(pod, nominated)
-    else if (nominated === '') this.#unpromise(pod.pod)
-    this.#queue.addUnschedulable(pod.uid, rejectedBy(decision))
+    else if (nominated === '') this.#clearNomination(pod.pod)
+    this.#queue.addUnschedulable(pod.uid, rejectingPlugins(decision))
     if (victims) this.#queue.hold(pod.uid)
     this.#env.spawn(
-      this.#carryOut({
+      this.#reportFailure({
         pod: pod.pod,
         message,
         victims,
@@ -273,9 +276,9 @@ export class KubeScheduler implements Process {
     )
   }
 
-  *#carryOut(refused: Refused): Task<void> {
-    yield* this.#binder.refuse(refused)
-    this.#queue.release(refused.pod.metadata.uid ?? '')
+  *#reportFailure(failure: SchedulingFailure): Task<void> {
+    yield* this.#binder.handleFailure(failure)
+    this.#queue.release(failure.pod.metadata.uid ?? '')
   }
 }
 
@@ -283,14 +286,14 @@ export class KubeScheduler implements Process {
  * Returns a pod's new nominated node after preemption: a node name, '' to clear the nomination, or
  * undefined to leave it unchanged.
  */
-function nominatedBy(preemption: Preemption | undefined): string | undefined {
+function nominatedNodeAfter(preemption: Preemption | undefined): string | undefined {
   if (preemption?.victims) return preemption.victims.node
   return preemption?.outcome.type === 'impossible' ? '' : undefined
 }
 
-function rejectedBy({ refusal, rejected }: Decision): ReadonlySet<string> {
+function rejectingPlugins({ podRejection, rejected }: SchedulingDecision): ReadonlySet<string> {
   const plugins = new Set<string>()
-  if (refusal) plugins.add(refusal.plugin)
+  if (podRejection) plugins.add(podRejection.plugin)
   for (const { plugin } of rejected.values()) plugins.add(plugin)
   return plugins
 }

@@ -42,8 +42,8 @@ export function podInfo(pod: Pod): PodInfo {
  * Returns a `PodInfo` for a newer version of a pod, and reuses the precomputed values. Only for
  * changes that do not affect them.
  */
-export function renewedInfo(known: PodInfo, pod: Pod): PodInfo {
-  const { uid, requests, scoring, hostPorts, terms } = known
+export function withUpdatedPod(info: PodInfo, pod: Pod): PodInfo {
+  const { uid, requests, scoring, hostPorts, terms } = info
   return { pod, uid, requests, scoring, hostPorts, terms }
 }
 
@@ -108,7 +108,7 @@ export class NodeInfo {
    * status update.
    */
   refresh(info: PodInfo, pod: Pod): void {
-    this.pods.set(info.uid, renewedInfo(info, pod))
+    this.pods.set(info.uid, withUpdatedPod(info, pod))
   }
 
   #count(info: PodInfo, sign: 1 | -1): void {

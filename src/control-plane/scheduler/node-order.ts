@@ -7,7 +7,7 @@ export const zoneOf = ({ labels }: NodeInfo): string =>
   `${labels[regionLabel] ?? ''}/${labels[zoneLabel] ?? ''}`
 
 /** Orders nodes round-robin across zones, like kube-scheduler's `nodeTree`. */
-export function zonesInTurn(nodes: Iterable<NodeInfo>): NodeInfo[] {
+export function interleaveZones(nodes: Iterable<NodeInfo>): NodeInfo[] {
   const zones = new Map<string, NodeInfo[]>()
   for (const node of nodes) {
     const zone = zoneOf(node)
@@ -16,10 +16,10 @@ export function zonesInTurn(nodes: Iterable<NodeInfo>): NodeInfo[] {
     else zones.set(zone, [node])
   }
   const ordered: NodeInfo[] = []
-  let left = [...zones.values()]
-  for (let turn = 0; left.length > 0; turn++) {
-    left = left.filter((members) => turn < members.length)
-    for (const members of left) ordered.push(members[turn] as NodeInfo)
+  let remaining = [...zones.values()]
+  for (let round = 0; remaining.length > 0; round++) {
+    remaining = remaining.filter((members) => round < members.length)
+    for (const members of remaining) ordered.push(members[round] as NodeInfo)
   }
   return ordered
 }

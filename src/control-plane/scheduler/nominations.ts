@@ -39,7 +39,7 @@ export class Nominations {
    * Returns the other pods nominated for a node whose priority is equal to or higher than `pod`'s.
    * `pod` must leave room for them.
    */
-  notBelow(pod: PodInfo, node: string): readonly PodInfo[] {
+  withEqualOrHigherPriority(pod: PodInfo, node: string): readonly PodInfo[] {
     const pods = this.#byNode.get(node)
     if (!pods) return none
     const priority = priorityOf(pod.pod)
@@ -50,7 +50,7 @@ export class Nominations {
    * Returns the pods nominated for a node whose priority is lower than `pod`'s. They lose their
    * nomination when `pod` preempts on that node.
    */
-  below(pod: PodInfo, node: string): readonly PodInfo[] {
+  withLowerPriority(pod: PodInfo, node: string): readonly PodInfo[] {
     const pods = this.#byNode.get(node)
     if (!pods) return none
     const priority = priorityOf(pod.pod)

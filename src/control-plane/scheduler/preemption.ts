@@ -1,10 +1,10 @@
 import type { Pod } from '../../api/generated/core-v1'
 import type { Random } from '../../sim/random'
-import { Attempt } from './attempt'
-import { allows, type Budget, budgetsFor } from './budgets'
-import type { Decision, SchedulingCycle } from './cycle'
+import { SchedulingAttempt } from './attempt'
+import { type Budget, budgetsFor, partitionByBudgetViolation } from './budgets'
+import type { SchedulingCycle, SchedulingDecision } from './cycle'
 import type { PreemptionOutcome } from './diagnosis'
-import type { Cluster } from './framework'
+import type { ClusterInfo } from './framework'
 import { type NodeInfo, type PodInfo, priorityOf } from './node-info'
 
 /** The pods to preempt on one node. */
@@ -57,30 +57,30 @@ function mostImportantFirst(pods: readonly PodInfo[]): PodInfo[] {
  * the most important first. Returns rejection reasons if preemption does not help on the node.
  */
 function victimsOn(
-  attempt: Attempt,
+  attempt: SchedulingAttempt,
   node: NodeInfo,
   budgets: readonly Budget[],
 ): Victims | readonly string[] {
   const priority = priorityOf(attempt.pod.pod)
   const lower = [...node.pods.values()].filter(({ pod }) => priorityOf(pod) < priority)
   if (lower.length === 0) return noVictims
-  for (const other of lower) attempt.suppose(other, node, -1)
+  for (const other of lower) attempt.simulatePod(other, node, -1)
   const rejection = attempt.reject(node)
   const victims: Pod[] = []
   let violations = 0
   const reprieve = (other: PodInfo): boolean => {
-    attempt.suppose(other, node, 1)
+    attempt.simulatePod(other, node, 1)
     if (attempt.reject(node) === undefined) return true
-    attempt.suppose(other, node, -1)
+    attempt.simulatePod(other, node, -1)
     victims.push(other.pod)
     return false
   }
   if (!rejection) {
-    const { protectedPods, others } = allows(budgets, mostImportantFirst(lower))
+    const { protectedPods, others } = partitionByBudgetViolation(budgets, mostImportantFirst(lower))
     for (const other of protectedPods) if (!reprieve(other)) violations++
     for (const other of others) reprieve(other)
   }
-  for (const other of lower) if (!node.pods.has(other.uid)) attempt.suppose(other, node, 1)
+  for (const other of lower) if (!node.pods.has(other.uid)) attempt.simulatePod(other, node, 1)
   if (rejection) return rejection.reasons
   if (victims.length === 0) return noVictims
   victims.sort((a, b) => priorityOf(b) - priorityOf(a))
@@ -133,8 +133,8 @@ export interface Preemption {
  */
 export function preempt(
   pod: PodInfo,
-  cluster: Cluster,
-  { rejected }: Decision,
+  cluster: ClusterInfo,
+  { rejected }: SchedulingDecision,
   cycle: SchedulingCycle,
 ): Preemption {
   if (pod.pod.spec.preemptionPolicy === 'Never') {
@@ -150,7 +150,7 @@ export function preempt(
     if (unresolvable || !node) reasons.set(name, helpless)
     else promising.push(node)
   }
-  const attempt = new Attempt(cycle.plugins, pod, cluster)
+  const attempt = new SchedulingAttempt(cycle.plugins, pod, cluster)
   const best = cheapest(promising, cycle.randomFor(pod), (node) => {
     const found = victimsOn(attempt, node, budgetsFor(cluster, node))
     if ('pods' in found) return found
@@ -192,7 +192,11 @@ function cheapest(
  * Whether preempted pods are still terminating on a pod's nominated node, in which case the pod may
  * not preempt again.
  */
-function waitsForVictims(pod: PodInfo, cluster: Cluster, rejected: Decision['rejected']): boolean {
+function waitsForVictims(
+  pod: PodInfo,
+  cluster: ClusterInfo,
+  rejected: SchedulingDecision['rejected'],
+): boolean {
   const promised = cluster.nominations.nodeOf(pod.uid) ?? pod.pod.status.nominatedNodeName
   if (!promised || rejected.get(promised)?.unresolvable) return false
   for (const { pod: other } of cluster.nodes.get(promised)?.pods.values() ?? []) {

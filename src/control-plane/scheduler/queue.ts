@@ -3,7 +3,7 @@ import type { Clock, Timer } from '../../sim/process'
 import { Future } from '../../sim/task'
 import { type Micros, minutes, seconds } from '../../sim/time'
 import { Heap } from './heap'
-import { type PodInfo, podInfo, priorityOf, renewedInfo } from './node-info'
+import { type PodInfo, podInfo, priorityOf, withUpdatedPod } from './node-info'
 
 const backoffFirst: Micros = seconds(1)
 const backoffMax: Micros = seconds(10)
@@ -275,7 +275,7 @@ function newEntry(pod: Pod, sequence: number): Entry {
 function renewed(known: PodInfo, pod: Pod): PodInfo {
   const { spec, metadata } = known.pod
   const same = spec === pod.spec && metadata.labels === pod.metadata.labels
-  return same ? renewedInfo(known, pod) : podInfo(pod)
+  return same ? withUpdatedPod(known, pod) : podInfo(pod)
 }
 
 function backoffOf({ attempts }: Entry): Micros {

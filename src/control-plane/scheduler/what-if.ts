@@ -1,6 +1,6 @@
 import type { Node, Pod } from '../../api/generated/core-v1'
 import type { InformerSet } from '../../client/informer'
-import { Attempt } from './attempt'
+import { SchedulingAttempt } from './attempt'
 import { SchedulerCache } from './cache'
 import { podInfo } from './node-info'
 import { defaultPlugins } from './plugins'
@@ -39,8 +39,8 @@ export class WhatIf {
    */
   place(pod: Pod, nodes: readonly string[]): { node: string } | { reasons: readonly string[] } {
     const info = podInfo(pod)
-    const attempt = new Attempt(defaultPlugins, info, this.#cache)
-    if (attempt.refusal) return { reasons: [attempt.refusal.refusal] }
+    const attempt = new SchedulingAttempt(defaultPlugins, info, this.#cache)
+    if (attempt.podRejection) return { reasons: [attempt.podRejection.reason] }
     const { nodes: worthy, others } = attempt.candidates()
     const candidates = new Set(worthy)
     const rejected = others()

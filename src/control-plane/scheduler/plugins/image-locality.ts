@@ -9,11 +9,11 @@ const bytesMin = 23 * mebibyte
 const bytesMaxPerContainer = 1000 * mebibyte
 
 /** Appends `:latest` to an image name without a tag, to match the names in the node's status. */
-function normalized(image: string): string {
+function normalizeImageName(image: string): string {
   return image.lastIndexOf(':') <= image.lastIndexOf('/') ? `${image}:latest` : image
 }
 
-const nowhere = { score: () => 0 }
+const zeroScoreStep = { score: () => 0 }
 
 /**
  * kube-scheduler's ImageLocality plugin. Prefers nodes that already have the pod's images. Each
@@ -25,22 +25,22 @@ export const imageLocality: SchedulerPlugin = {
   events: [],
   scoreStep({ pod }, cluster) {
     const containers = [...(pod.spec.initContainers ?? []), ...pod.spec.containers]
-    const wanted: { readonly name: string; readonly spread: number }[] = []
+    const images: { readonly name: string; readonly spread: number }[] = []
     for (const { image = '' } of containers) {
-      const name = normalized(image)
+      const name = normalizeImageName(image)
       const nodes = cluster.nodesWithImage(name)
-      if (nodes > 0) wanted.push({ name, spread: nodes / cluster.nodes.size })
+      if (nodes > 0) images.push({ name, spread: nodes / cluster.nodes.size })
     }
-    if (wanted.length === 0) return nowhere
+    if (images.length === 0) return zeroScoreStep
     const bytesMax = bytesMaxPerContainer * containers.length
     return {
       score(node) {
         let bytes = 0
-        for (const { name, spread } of wanted) {
+        for (const { name, spread } of images) {
           bytes += Math.floor((node.images.get(name) ?? 0) * spread)
         }
-        const counted = Math.min(Math.max(bytes, bytesMin), bytesMax)
-        return Math.floor((scoreMax * (counted - bytesMin)) / (bytesMax - bytesMin))
+        const clamped = Math.min(Math.max(bytes, bytesMin), bytesMax)
+        return Math.floor((scoreMax * (clamped - bytesMin)) / (bytesMax - bytesMin))
       },
     }
   },

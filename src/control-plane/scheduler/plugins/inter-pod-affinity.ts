@@ -1,21 +1,21 @@
 import { type AffinityTerm, type NamespaceLabels, termMatches } from '../affinity-term'
-import { type Cluster, type Rejection, type SchedulerPlugin, scoreMax } from '../framework'
+import { type ClusterInfo, type Rejection, type SchedulerPlugin, scoreMax } from '../framework'
 import type { NodeInfo, PodInfo } from '../node-info'
 import type { PodQuery } from '../pod-tally'
 
 const name = 'InterPodAffinity'
 
-const lacksFriends: Rejection = {
+const affinityRejection: Rejection = {
   plugin: name,
   reasons: ["node(s) didn't match pod affinity rules"],
   unresolvable: true,
 }
-const hasFoes: Rejection = {
+const antiAffinityRejection: Rejection = {
   plugin: name,
   reasons: ["node(s) didn't match pod anti-affinity rules"],
   unresolvable: false,
 }
-const isFoe: Rejection = {
+const existingAntiAffinityRejection: Rejection = {
   plugin: name,
   reasons: ["node(s) didn't satisfy existing pods anti-affinity rules"],
   unresolvable: false,
@@ -41,7 +41,7 @@ class TopologySums {
   }
 
   /** Like `add`, but deletes a pair whose sum becomes zero. */
-  change(key: string, node: NodeInfo, amount: number): void {
+  addAndPrune(key: string, node: NodeInfo, amount: number): void {
     this.add(key, node, amount)
     const value = node.labels[key]
     const sums = this.#byKey.get(key)
@@ -50,7 +50,7 @@ class TopologySums {
     if (sums.size === 0) this.#byKey.delete(key)
   }
 
-  at(key: string, value: string): number {
+  get(key: string, value: string): number {
     return this.#byKey.get(key)?.get(value) ?? 0
   }
 
@@ -65,8 +65,8 @@ class TopologySums {
   }
 }
 
-function namespaceLabels({ surroundings }: Cluster): NamespaceLabels {
-  return (namespace) => surroundings.namespaces.get(namespace)?.metadata.labels
+function namespaceLabels({ listers }: ClusterInfo): NamespaceLabels {
+  return (namespace) => listers.namespaces.get(namespace)?.metadata.labels
 }
 
 function queryOf(terms: readonly AffinityTerm[], labelsOf: NamespaceLabels): PodQuery {
@@ -77,7 +77,7 @@ function queryOf(terms: readonly AffinityTerm[], labelsOf: NamespaceLabels): Pod
 }
 
 /** Counts the placed pods that match all of the required affinity terms, by topology domain. */
-function friends(terms: readonly AffinityTerm[], cluster: Cluster): TopologySums {
+function countAffinityMatches(terms: readonly AffinityTerm[], cluster: ClusterInfo): TopologySums {
   const sums = new TopologySums()
   if (terms.length === 0) return sums
   for (const [node, pods] of cluster.tally(queryOf(terms, namespaceLabels(cluster))).counts) {
@@ -90,9 +90,9 @@ function friends(terms: readonly AffinityTerm[], cluster: Cluster): TopologySums
  * Adds the number of placed pods that match each term to `sums`, by topology domain and multiplied
  * by the term's weight (1 for a required term).
  */
-function matchesOfEach(
+function countMatchesPerTerm(
   terms: readonly AffinityTerm[],
-  cluster: Cluster,
+  cluster: ClusterInfo,
   sums: TopologySums,
 ): TopologySums {
   const labelsOf = namespaceLabels(cluster)
@@ -107,7 +107,7 @@ function matchesOfEach(
  * Counts the placed pods' required anti-affinity terms that match the incoming pod, by topology
  * domain.
  */
-function foes(pod: PodInfo, cluster: Cluster): TopologySums {
+function countExistingAntiAffinity(pod: PodInfo, cluster: ClusterInfo): TopologySums {
   const sums = new TopologySums()
   const labelsOf = namespaceLabels(cluster)
   for (const { term, nodes } of cluster.antiAffinity.groups()) {
@@ -121,37 +121,44 @@ function foes(pod: PodInfo, cluster: Cluster): TopologySums {
  * InterPodAffinity's PreFilter state for one pod: the matches of its required terms, and the placed
  * pods' anti-affinity terms that match it.
  */
-class RequiredTerms {
+class PreFilterState {
   readonly #pod: PodInfo
   readonly #labelsOf: NamespaceLabels
   readonly #affinity: readonly AffinityTerm[]
   readonly #antiAffinity: readonly AffinityTerm[]
-  readonly #friends: TopologySums
-  readonly #foesOfPod: TopologySums
-  readonly #foes: TopologySums
+  readonly #affinityCounts: TopologySums
+  readonly #antiAffinityCounts: TopologySums
+  readonly #existingAntiAffinityCounts: TopologySums
 
-  constructor(pod: PodInfo, cluster: Cluster) {
+  constructor(pod: PodInfo, cluster: ClusterInfo) {
     this.#pod = pod
     this.#labelsOf = namespaceLabels(cluster)
     this.#affinity = pod.terms?.affinity ?? []
     this.#antiAffinity = pod.terms?.antiAffinity ?? []
-    this.#friends = friends(this.#affinity, cluster)
-    this.#foesOfPod = matchesOfEach(this.#antiAffinity, cluster, new TopologySums())
-    this.#foes = foes(pod, cluster)
+    this.#affinityCounts = countAffinityMatches(this.#affinity, cluster)
+    this.#antiAffinityCounts = countMatchesPerTerm(this.#antiAffinity, cluster, new TopologySums())
+    this.#existingAntiAffinityCounts = countExistingAntiAffinity(pod, cluster)
   }
 
   /** Whether the filter would pass every node. */
-  get idle(): boolean {
-    return this.#affinity.length + this.#antiAffinity.length === 0 && this.#foes.empty
+  get canSkip(): boolean {
+    return (
+      this.#affinity.length + this.#antiAffinity.length === 0 &&
+      this.#existingAntiAffinityCounts.empty
+    )
   }
 
   reject(node: NodeInfo): Rejection | undefined {
-    if (!this.#hasFriends(node)) return lacksFriends
+    if (!this.#satisfiesAffinity(node)) return affinityRejection
     for (const { topologyKey } of this.#antiAffinity) {
       const value = node.labels[topologyKey]
-      if (value !== undefined && this.#foesOfPod.at(topologyKey, value) > 0) return hasFoes
+      if (value !== undefined && this.#antiAffinityCounts.get(topologyKey, value) > 0)
+        return antiAffinityRejection
     }
-    return !this.#foes.empty && this.#foes.total(node) > 0 ? isFoe : undefined
+    return !this.#existingAntiAffinityCounts.empty &&
+      this.#existingAntiAffinityCounts.total(node) > 0
+      ? existingAntiAffinityRejection
+      : undefined
   }
 
   /**
@@ -159,31 +166,32 @@ class RequiredTerms {
    * the pod itself does, it is the first of its group and may use any node that has the topology
    * keys.
    */
-  #hasFriends({ labels }: NodeInfo): boolean {
+  #satisfiesAffinity({ labels }: NodeInfo): boolean {
     let all = true
     for (const { topologyKey } of this.#affinity) {
       const value = labels[topologyKey]
       if (value === undefined) return false
-      if (this.#friends.at(topologyKey, value) <= 0) all = false
+      if (this.#affinityCounts.get(topologyKey, value) <= 0) all = false
     }
-    return all || (this.#friends.empty && this.#matchesAll(this.#pod))
+    return all || (this.#affinityCounts.empty && this.#matchesAll(this.#pod))
   }
 
   #matchesAll({ pod }: PodInfo): boolean {
     return this.#affinity.every((term) => termMatches(term, pod, this.#labelsOf))
   }
 
-  supposed(other: PodInfo, node: NodeInfo, sign: 1 | -1): void {
+  addOrRemovePod(other: PodInfo, node: NodeInfo, sign: 1 | -1): void {
     for (const term of other.terms?.antiAffinity ?? []) {
       if (!termMatches(term, this.#pod.pod, this.#labelsOf)) continue
-      this.#foes.change(term.topologyKey, node, sign)
+      this.#existingAntiAffinityCounts.addAndPrune(term.topologyKey, node, sign)
     }
     for (const term of this.#antiAffinity) {
       if (!termMatches(term, other.pod, this.#labelsOf)) continue
-      this.#foesOfPod.change(term.topologyKey, node, sign)
+      this.#antiAffinityCounts.addAndPrune(term.topologyKey, node, sign)
     }
     if (this.#affinity.length === 0 || !this.#matchesAll(other)) return
-    for (const { topologyKey } of this.#affinity) this.#friends.change(topologyKey, node, sign)
+    for (const { topologyKey } of this.#affinity)
+      this.#affinityCounts.addAndPrune(topologyKey, node, sign)
   }
 }
 
@@ -191,17 +199,17 @@ class RequiredTerms {
  * Scales scores in place so that the lowest is 0 and the highest is 100. If all scores are equal,
  * they become 0.
  */
-function stretched(points: number[]): void {
+function normalizeMinMax(scores: number[]): void {
   let lowest = Number.MAX_SAFE_INTEGER
   let highest = Number.MIN_SAFE_INTEGER
-  for (const point of points) {
-    if (point < lowest) lowest = point
-    if (point > highest) highest = point
+  for (const score of scores) {
+    if (score < lowest) lowest = score
+    if (score > highest) highest = score
   }
   const range = highest - lowest
-  for (let at = 0; at < points.length; at++) {
-    const above = (points[at] as number) - lowest
-    points[at] = range > 0 ? Math.floor(scoreMax * (above / range)) : 0
+  for (let at = 0; at < scores.length; at++) {
+    const above = (scores[at] as number) - lowest
+    scores[at] = range > 0 ? Math.floor(scoreMax * (above / range)) : 0
   }
 }
 
@@ -215,30 +223,30 @@ export const interPodAffinity: SchedulerPlugin = {
   events: ['NodeAdd', 'NodeLabel', 'AssignedPodAdd', 'AssignedPodLabels', 'AssignedPodDelete'],
   filterStep(pod, cluster) {
     if (!pod.terms && cluster.antiAffinity.size === 0) return undefined
-    const required = new RequiredTerms(pod, cluster)
-    if (required.idle) return undefined
+    const state = new PreFilterState(pod, cluster)
+    if (state.canSkip) return undefined
     return {
-      reject: (node) => required.reject(node),
-      supposed: (other, node, sign) => required.supposed(other, node, sign),
+      reject: (node) => state.reject(node),
+      addOrRemovePod: (other, node, sign) => state.addOrRemovePod(other, node, sign),
     }
   },
   scoreStep(pod, cluster) {
-    const own = pod.terms?.preferred ?? []
-    if (own.length === 0 && cluster.preferences.size === 0) return undefined
-    const sums = matchesOfEach(own, cluster, new TopologySums())
+    const preferred = pod.terms?.preferred ?? []
+    if (preferred.length === 0 && cluster.preferences.size === 0) return undefined
+    const sums = countMatchesPerTerm(preferred, cluster, new TopologySums())
     const labelsOf = namespaceLabels(cluster)
     for (const { term, nodes } of cluster.preferences.groups()) {
       if (!termMatches(term, pod.pod, labelsOf)) continue
       for (const [node, pods] of nodes) sums.add(term.topologyKey, node, pods * term.weight)
     }
     if (sums.empty) return undefined
-    return { score: (node) => sums.total(node), normalize: stretched }
+    return { score: (node) => sums.total(node), normalize: normalizeMinMax }
   },
   /**
    * An added pod helps only a waiting pod whose required affinity matches it. Every other
    * registered event requeues the pod.
    */
-  helps({ terms, pod }, change, cluster) {
+  queueingHint({ terms, pod }, change, cluster) {
     if (change.type !== 'AssignedPodAdd') return true
     const labelsOf = namespaceLabels(cluster)
     if (change.pod.metadata.uid === pod.metadata.uid) return false

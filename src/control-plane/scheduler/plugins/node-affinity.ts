@@ -1,6 +1,6 @@
 import type { NodeSelectorTerm, Pod } from '../../../api/generated/core-v1'
 import { matchesNodeAffinity, nodeMatchesTerm } from '../../../api/machinery/node-selector'
-import { proportional, type Rejection, type SchedulerPlugin } from '../framework'
+import { normalizeScores, type Rejection, type SchedulerPlugin } from '../framework'
 
 function requiredTerms(pod: Pod): readonly NodeSelectorTerm[] | undefined {
   return pod.spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
@@ -75,8 +75,9 @@ export const nodeAffinity: SchedulerPlugin = {
         }
         return sum
       },
-      normalize: proportional,
+      normalize: normalizeScores,
     }
   },
-  helps: ({ pod }, change) => !('node' in change) || matchesNodeAffinity(change.node, pod.spec),
+  queueingHint: ({ pod }, change) =>
+    !('node' in change) || matchesNodeAffinity(change.node, pod.spec),
 }

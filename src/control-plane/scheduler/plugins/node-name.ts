@@ -7,9 +7,9 @@ export const nodeName: SchedulerPlugin = {
   name: 'NodeName',
   events: ['NodeAdd'],
   filterStep({ pod }) {
-    const { nodeName: wanted } = pod.spec
-    if (!wanted) return undefined
+    const { nodeName: requested } = pod.spec
+    if (!requested) return undefined
     const rejection = { plugin: 'NodeName', reasons, unresolvable: true }
-    return { reject: ({ name }) => (name === wanted ? undefined : rejection) }
+    return { reject: ({ name }) => (name === requested ? undefined : rejection) }
   },
 }

@@ -1,5 +1,5 @@
 import type { Node, Pod } from '../../../api/generated/core-v1'
-import { type Cluster, type Rejection, type SchedulerPlugin, scoreMax } from '../framework'
+import { type ClusterInfo, type Rejection, type SchedulerPlugin, scoreMax } from '../framework'
 import { type NodeInfo, type PodInfo, priorityOf } from '../node-info'
 import { type Resources, resourcesOf } from '../resources'
 
@@ -99,7 +99,7 @@ function couldFit(requests: Resources, node: Node): boolean {
  * positive priority and so may preempt, or is nominated. Upstream requeues the other pods too, and
  * finds them still unschedulable.
  */
-function roomCame(waiting: PodInfo, gone: Pod, cluster: Cluster): boolean {
+function roomCame(waiting: PodInfo, gone: Pod, cluster: ClusterInfo): boolean {
   const node = cluster.nodes.get(gone.spec.nodeName ?? '')
   if (!node || priorityOf(waiting.pod) > 0 || reject(waiting, node) === undefined) return true
   return cluster.nominations.nodeOf(waiting.uid) !== undefined
@@ -115,7 +115,7 @@ export const nodeResourcesFit: SchedulerPlugin = {
   events: ['NodeAdd', 'NodeAllocatable', 'AssignedPodDelete'],
   filterStep: (pod) => ({ reject: (node) => reject(pod, node) }),
   scoreStep: (pod) => ({ score: (node) => leastAllocated(pod, node) }),
-  helps(waiting, change, cluster) {
+  queueingHint(waiting, change, cluster) {
     if ('node' in change) return couldFit(waiting.requests, change.node)
     return 'pod' in change ? roomCame(waiting, change.pod, cluster) : true
   },

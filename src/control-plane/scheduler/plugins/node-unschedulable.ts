@@ -20,5 +20,5 @@ export const nodeUnschedulable: SchedulerPlugin = {
     if (pod.spec.tolerations?.some((t) => tolerates(t, unschedulableTaint))) return undefined
     return { reject: ({ unschedulable }) => (unschedulable ? rejection : undefined) }
   },
-  helps: (_, change) => !('node' in change) || !change.node.spec.unschedulable,
+  queueingHint: (_, change) => !('node' in change) || !change.node.spec.unschedulable,
 }

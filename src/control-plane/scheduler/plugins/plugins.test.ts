@@ -296,7 +296,7 @@ const podCases: readonly FilterCase[] = [
 
 function filterCase({ pod, nodes, pods, around, rejected }: FilterCase): void {
   const decision = decide(pod, cacheOf({ nodes, pods, around }))
-  expect(decision.refusal).toBeUndefined()
+  expect(decision.podRejection).toBeUndefined()
   expect(rejections(decision.rejected)).toEqual(rejected)
   const feasible = nodes.map(({ metadata }) => metadata.name).filter((name) => !(name in rejected))
   expect(decision.feasible.map(({ name }) => name).sort()).toEqual(feasible.sort())
@@ -364,10 +364,10 @@ describe('VolumeBinding', () => {
       { ...claim({ volumeName: 'pv' }), status: { phase: 'Lost' } },
       'persistentvolumeclaim "c" bound to non-existent persistentvolume "pv"',
     ],
-  ])('rejects the pod when a claim is %s', (_, pod, given, refusal) => {
+  ])('rejects the pod when a claim is %s', (_, pod, given, podRejection) => {
     const claims = lookup(given ? { 'default/c': given } : {})
     const decision = decide(pod, cacheOf({ nodes: [nodeOf('a')], around: { claims } }))
-    expect(decision.refusal).toEqual({ plugin: 'VolumeBinding', refusal })
+    expect(decision.podRejection).toEqual({ plugin: 'VolumeBinding', podRejection })
   })
 
   it('rejects nodes outside the node affinity of a bound volume', () => {
@@ -560,7 +560,7 @@ describe('queueing hints', () => {
   const plugin = (name: string) => defaultPlugins.find((one) => one.name === name)
   const helps = (name: string, waiting: Pod, change: ClusterChange, cache: SchedulerCache) =>
     plugin(name)?.events.includes(change.type) &&
-    (plugin(name)?.helps?.(podInfo(waiting), change, cache) ?? true)
+    (plugin(name)?.queueingHint?.(podInfo(waiting), change, cache) ?? true)
   const big = podOf('p', { requests: { cpu: '3' } })
   const full = { n: [podOf('x', { requests: { cpu: '2' } })] }
 

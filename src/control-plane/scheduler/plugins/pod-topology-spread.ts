@@ -1,6 +1,6 @@
 import type { TopologySpreadConstraint } from '../../../api/generated/core-v1'
 import { matchesLabels } from '../../../api/machinery/selectors'
-import { type Cluster, type Rejection, type SchedulerPlugin, scoreMax } from '../framework'
+import { type ClusterInfo, type Rejection, type SchedulerPlugin, scoreMax } from '../framework'
 import type { NodeInfo, PodInfo } from '../node-info'
 import {
   type Constraint,
@@ -57,7 +57,11 @@ class Domains {
   }
 }
 
-function domainsOf(pod: PodInfo, constraints: readonly Constraint[], cluster: Cluster): Domains[] {
+function domainsOf(
+  pod: PodInfo,
+  constraints: readonly Constraint[],
+  cluster: ClusterInfo,
+): Domains[] {
   const all: Domains[] = []
   for (const constraint of constraints) {
     const { selector, key, query } = constraint
@@ -72,17 +76,17 @@ function domainsOf(pod: PodInfo, constraints: readonly Constraint[], cluster: Cl
   return all
 }
 
-function softConstraints(pod: PodInfo, cluster: Cluster): readonly Constraint[] {
+function softConstraints(pod: PodInfo, cluster: ClusterInfo): readonly Constraint[] {
   if (pod.pod.spec.topologySpreadConstraints?.length)
     return constraintsOf(pod.pod, 'ScheduleAnyway')
-  return defaultConstraints(pod.pod, cluster.surroundings)
+  return defaultConstraints(pod.pod, cluster.listers)
 }
 
 /** Counts the pods that match a constraint, for each topology domain that has a feasible node. */
 function countsByDomain(
   pod: PodInfo,
   { constraint, feasible, isIgnored }: Counting,
-  cluster: Cluster,
+  cluster: ClusterInfo,
 ): Map<string, number> {
   const { key, query } = constraint
   const domains = new Map<string, number>()
@@ -112,7 +116,11 @@ type Ignoring = ((node: NodeInfo) => boolean) | undefined
  * Returns the raw score function of one `ScheduleAnyway` constraint. A node's cost grows with the
  * number of matching pods in its domain.
  */
-function costOf(pod: PodInfo, counting: Counting, cluster: Cluster): (node: NodeInfo) => number {
+function costOf(
+  pod: PodInfo,
+  counting: Counting,
+  cluster: ClusterInfo,
+): (node: NodeInfo) => number {
   const { constraint, feasible, isIgnored } = counting
   const { key, maxSkew, query } = constraint
   if (key === hostnameLabel) {
@@ -127,7 +135,7 @@ function costOf(pod: PodInfo, counting: Counting, cluster: Cluster): (node: Node
   const domains = isSimple
     ? cluster.tally(query).byLabel(key)
     : countsByDomain(pod, counting, cluster)
-  const weight = Math.log((isSimple ? cluster.valuesOf(key) : domains.size) + 2)
+  const weight = Math.log((isSimple ? cluster.countLabelValues(key) : domains.size) + 2)
   return (node) => {
     const domain = node.labels[key]
     return domain === undefined ? 0 : (domains.get(domain) ?? 0) * weight + maxSkew - 1
@@ -189,7 +197,7 @@ export const podTopologySpread: SchedulerPlugin = {
         }
         return undefined
       },
-      supposed(other, node, sign) {
+      addOrRemovePod(other, node, sign) {
         if (!hasEveryKey(node, constraints)) return
         for (const domains of all) {
           const { constraint } = domains
@@ -221,7 +229,7 @@ export const podTopologySpread: SchedulerPlugin = {
    * An added or deleted pod requeues the waiting pod only if it matches one of the waiting pod's
    * `DoNotSchedule` constraints. Node and label changes always do.
    */
-  helps(waiting, change) {
+  queueingHint(waiting, change) {
     if (!('pod' in change)) return true
     if (change.type === 'AssignedPodLabels') return true
     return hardConstraints(waiting).some((constraint) => counts(constraint, change.pod))

@@ -1,6 +1,6 @@
 import type { Pod, Taint } from '../../../api/generated/core-v1'
 import { tolerates } from '../../../api/machinery/toleration'
-import { inverted, type Rejection, type SchedulerPlugin } from '../framework'
+import { normalizeScoresReversed, type Rejection, type SchedulerPlugin } from '../framework'
 
 /** The taint effects that prevent scheduling. */
 const hardEffects: readonly string[] = ['NoSchedule', 'NoExecute']
@@ -39,7 +39,8 @@ export const taintToleration: SchedulerPlugin = {
   }),
   scoreStep: ({ pod }) => ({
     score: ({ taints }) => (taints ? untolerated(pod, taints, softEffects) : 0),
-    normalize: inverted,
+    normalize: normalizeScoresReversed,
   }),
-  helps: ({ pod }, change) => !('node' in change) || toleratesNode(pod, change.node.spec.taints),
+  queueingHint: ({ pod }, change) =>
+    !('node' in change) || toleratesNode(pod, change.node.spec.taints),
 }

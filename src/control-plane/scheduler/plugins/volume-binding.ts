@@ -1,6 +1,6 @@
 import type { PersistentVolumeClaim, Pod, Volume } from '../../../api/generated/core-v1'
 import { nodeMatchesTerm } from '../../../api/machinery/node-selector'
-import type { Cluster, Rejection, SchedulerPlugin } from '../framework'
+import type { ClusterInfo, Rejection, SchedulerPlugin } from '../framework'
 
 const bindCompleted = 'pv.kubernetes.io/bind-completed'
 const betaStorageClass = 'volume.beta.kubernetes.io/storage-class'
@@ -39,9 +39,12 @@ function isBound({ spec, metadata }: PersistentVolumeClaim): boolean {
   return !!spec.volumeName && metadata.annotations?.[bindCompleted] !== undefined
 }
 
-function waitsForConsumer({ spec, metadata }: PersistentVolumeClaim, cluster: Cluster): boolean {
+function waitsForConsumer(
+  { spec, metadata }: PersistentVolumeClaim,
+  cluster: ClusterInfo,
+): boolean {
   const name = metadata.annotations?.[betaStorageClass] ?? spec.storageClassName ?? ''
-  const { volumeBindingMode } = cluster.surroundings.storageClasses.get(name) ?? {}
+  const { volumeBindingMode } = cluster.listers.storageClasses.get(name) ?? {}
   return volumeBindingMode === 'WaitForFirstConsumer'
 }
 
@@ -59,24 +62,24 @@ export const volumeBinding: SchedulerPlugin = {
   name: 'VolumeBinding',
   events: ['NodeAdd', 'NodeLabel', 'Storage'],
   filterStep({ pod }, cluster) {
-    const { surroundings } = cluster
+    const { listers } = cluster
     const volumes: string[] = []
     let unbound = false
     let waiting = false
     for (const volume of pod.spec.volumes ?? []) {
       const use = claimUse(pod, volume)
       if (!use) continue
-      const claim = surroundings.claims.get(`${pod.metadata.namespace ?? ''}/${use.name}`)
+      const claim = listers.claims.get(`${pod.metadata.namespace ?? ''}/${use.name}`)
       const refusal = flaw(use, claim)
-      if (refusal !== undefined || !claim) return { refusal: refusal ?? '' }
+      if (refusal !== undefined || !claim) return { reason: refusal ?? '' }
       if (isBound(claim)) volumes.push(claim.spec.volumeName ?? '')
       else if (waitsForConsumer(claim, cluster)) waiting = true
       else unbound = true
     }
-    if (unbound) return { refusal: 'pod has unbound immediate PersistentVolumeClaims' }
+    if (unbound) return { reason: 'pod has unbound immediate PersistentVolumeClaims' }
     if (volumes.length === 0 && !waiting) return undefined
     const requirements = volumes.map(
-      (name) => surroundings.volumes.get(name)?.spec.nodeAffinity?.required?.nodeSelectorTerms,
+      (name) => listers.volumes.get(name)?.spec.nodeAffinity?.required?.nodeSelectorTerms,
     )
     return {
       reject({ node }) {

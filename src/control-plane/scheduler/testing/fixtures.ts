@@ -4,7 +4,7 @@ import { randomStream } from '../../../sim/random'
 import { Future } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import { SchedulerCache } from '../cache'
-import { type Decision, SchedulingCycle } from '../cycle'
+import { SchedulingCycle, type SchedulingDecision } from '../cycle'
 import type { Rejection } from '../framework'
 import { type PodInfo, podInfo } from '../node-info'
 import { defaultPlugins } from '../plugins'
@@ -112,7 +112,7 @@ export function cycleOf(seed = 1): SchedulingCycle {
   return new SchedulingCycle(defaultPlugins, () => random)
 }
 
-export function decide(pod: Pod, cache: SchedulerCache, seed = 1): Decision {
+export function decide(pod: Pod, cache: SchedulerCache, seed = 1): SchedulingDecision {
   return cycleOf(seed).decide(podInfo(pod), cache)
 }
 
